@@ -46,17 +46,10 @@ static const struct sw_arg *find_arg(const struct sw_operation *op, const char *
 void sw_call_add_arg(struct sw_call *call, struct sw_str name, struct sw_str value)
 {
     struct sw_str key = sw_arena_str(&call->arena, name);
-    const struct sw_arg *arg;
-    struct sw_json *member;
-    bool is_array;
+    const struct sw_arg *arg = find_arg(call->op, key.p);
+    bool is_array = arg != NULL && arg->is_repeated;
+    struct sw_json *member = sw_json_get(&call->args, key.p);
 
-    for (size_t i = 0; (arg = sw_operation_arg(call->op, i)) != NULL; i++) {
-        if (arg->old_name != NULL && sw_str_is(name, arg->old_name))
-            key = sw_str(arg->name);
-    }
-    arg = find_arg(call->op, key.p);
-    is_array = arg != NULL && arg->is_repeated;
-    member = sw_json_get(&call->args, key.p);
     if (member == NULL && call->args.count > NAMES_MAX)
         return;
     if (member == NULL)

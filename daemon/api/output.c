@@ -105,11 +105,7 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
     struct sw_str text = sw_json_word(result, "text");
     bool has_values = result->count > (sw_json_get(result, "notes") != NULL);
 
-    if (output == SW_OUTPUT_JSON_LINES && op->kind == SW_OP_LIST) {
-        for (const struct sw_json *row = sw_json_first(result, "items"); row != NULL;
-             row = row->next)
-            print_json(row, out);
-    } else if (output == SW_OUTPUT_JSON || output == SW_OUTPUT_JSON_LINES) {
+    if (output == SW_OUTPUT_JSON) {
         print_json(result, out);
     } else if (output == SW_OUTPUT_CSV && op->has_own_csv && op->kind == SW_OP_LIST) {
         print_own_csv(text, out);

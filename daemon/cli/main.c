@@ -16,16 +16,10 @@ enum { EXIT_USAGE = 2 };
 
 enum {
     OPTIONS_MAX = 64,
-    SPELLINGS_MAX = 320,
-    /* the score that match() adds for each word of a command's name that it finds on the command
-     * line */
-    WORD_SCORE = 10,
+    COMMANDS_MAX = 256,
     /* Values that getopt_long() returns. An operation's i-th argument is OPTION_OWN + i. */
     OPTION_POSITIONAL = 1,
     OPTION_FORMAT = 256,
-    OPTION_JSON,
-    OPTION_CSV,
-    OPTION_ENDPOINT,
     OPTION_OWN
 };
 
@@ -87,72 +81,31 @@ static const char *take_config(struct words *w)
 
 /* ---- finding the command ------------------------------------------------------------------ */
 
-/* Returns true if the two words are equal, ignoring a plural "s" at the end of either. */
-static bool is_same_word(struct sw_str a, struct sw_str b)
+/* Returns the number of words in the command's name if the command line starts with them, or 0. */
+static int match(const struct sw_operation *op, const struct words *w)
 {
-    a.n -= a.n > 0 && a.p[a.n - 1] == 's';
-    b.n -= b.n > 0 && b.p[b.n - 1] == 's';
-    return sw_str_eq(a, b);
-}
-
-/* Returns a score for how well the start of the command line matches the command name `spelling`,
- * or 0 if it does not match. A name with more words scores higher. An exact word scores slightly
- * more than one that differs by a plural "s", so that "workbench case" and "workbench cases" stay
- * distinct. A word that is an option, as in "storm discard --preview", may stand anywhere. */
-static int match(struct sw_str spelling, const struct words *w)
-{
+    struct sw_str rest = sw_str(op->name);
     struct sw_str word;
-    int score = 0;
+    int n = 0;
 
-    sw_str_split(&(struct sw_str){spelling.p, spelling.n}, '=', &spelling);
-    for (int n = 0; sw_str_split(&spelling, ' ', &word); n++) {
-        if (word.p[0] == '-' ? find_word(w, word) < 0
-                             : n >= w->argc || !is_same_word(word, sw_str(w->argv[n])))
+    for (; sw_str_split(&rest, ' ', &word); n++) {
+        if (n >= w->argc || !sw_str_is(word, w->argv[n]))
             return 0;
-        score += WORD_SCORE + (n < w->argc && sw_str_is(word, w->argv[n]));
     }
-    return score;
+    return n;
 }
 
-/* Returns the operation with the best matching name or old name, or NULL. *spelling is set to
- * the name that matched. */
-static const struct sw_operation *find_command(const struct words *w, struct sw_str *spelling)
+/* Returns the operation with the longest name that starts the command line, or NULL. */
+static const struct sw_operation *find_command(const struct words *w)
 {
     const struct sw_operation *best = NULL;
     const struct sw_operation *op;
-    int best_score = 0;
 
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
-        struct sw_str old_names = sw_str(op->old_names);
-        struct sw_str name = sw_str(op->name);
-
-        do {
-            if (match(name, w) > best_score) {
-                best_score = match(name, w);
-                best = op;
-                *spelling = name;
-            }
-        } while (sw_str_split(&old_names, '|', &name));
+        if (match(op, w) > (best == NULL ? 0 : match(best, w)))
+            best = op;
     }
     return best;
-}
-
-/* Removes the words of the command name `spelling` from the command line, leaving the arguments. An
- * old name of the form "NAME=ARGUMENT" implies an argument, which is inserted as the first one. */
-static void drop_command(struct words *w, struct sw_str spelling)
-{
-    static char implied[64];
-    struct sw_str name;
-    struct sw_str word;
-
-    sw_str_split(&spelling, '=', &name);
-    while (sw_str_split(&name, ' ', &word))
-        drop_words(w, word.p[0] == '-' ? find_word(w, word) : 0, 1);
-    if (spelling.n > 0) {
-        snprintf(implied, sizeof(implied), "%.*s", SW_STR_ARG(spelling));
-        memmove(w->argv + 1, w->argv, (size_t)++w->argc * sizeof(*w->argv));
-        w->argv[0] = implied;
-    }
 }
 
 /* Prints a summary of each command whose first word is `noun`, such as "gateway" in `gateway list`.
@@ -163,7 +116,7 @@ static bool print_noun(const char *noun, FILE *to)
     bool any = false;
 
     for (size_t i = 0; (op = cli_command_at(i)) != NULL; i++) {
-        if (is_same_word(cli_noun(op), sw_str(noun))) {
+        if (sw_str_is(cli_noun(op), noun)) {
             cli_print_summary(op, to);
             any = true;
         }
@@ -174,64 +127,40 @@ static bool print_noun(const char *noun, FILE *to)
 /* The known command names from which a suggestion is chosen when the user types an unknown
  * command. */
 struct candidates {
-    struct sw_str spelling[SPELLINGS_MAX]; /* current and former names of commands */
-    /* for each name in `spelling`, the current command to suggest */
-    struct sw_str replacement[SPELLINGS_MAX];
+    struct sw_str name[COMMANDS_MAX];
     size_t n;
-    struct sw_arena arena;
 };
 
-/* Adds to `c` the current and former names of the commands whose first word is `noun`, or of all
- * commands if `noun` is NULL. */
+/* Adds to `c` the commands whose first word is `noun`, or all commands if `noun` is NULL. */
 static void collect_candidates(struct candidates *c, const char *noun)
 {
     const struct sw_operation *op;
 
     for (size_t i = 0; (op = cli_command_at(i)) != NULL; i++) {
-        struct sw_str old_names = sw_str(op->old_names);
-        struct sw_str rest = sw_str(op->name);
-        struct sw_str name;
-        struct sw_str first;
-
-        do {
-            /* A command's former name may have the form "NAME=ARGUMENT", if it implies an argument.
-             * Only NAME is wanted here; the split leaves ARGUMENT in `rest`. */
-            sw_str_split(&rest, '=', &name);
-            sw_str_split(&(struct sw_str){name.p, name.n}, ' ', &first);
-            if ((noun != NULL && !is_same_word(first, sw_str(noun))) ||
-                memmem(name.p, name.n, " --", strlen(" --")) != NULL)
-                continue;
-            SW_ASSERT(c->n < SPELLINGS_MAX);
-            c->spelling[c->n] = name;
-            c->replacement[c->n++] =
-                rest.n == 0 ? sw_str(op->name)
-                            : sw_arena_printf(&c->arena, "%s %.*s", op->name, SW_STR_ARG(rest));
-        } while (sw_str_split(&old_names, '|', &rest));
+        if (noun == NULL || sw_str_is(cli_noun(op), noun)) {
+            SW_ASSERT(c->n < COMMANDS_MAX);
+            c->name[c->n++] = sw_str(op->name);
+        }
     }
 }
 
-/* Writes "; did you mean …?" to `hint`, naming the current command for the candidate that is
- * spelled most like `typed`. Does nothing if no candidate is similar enough or `hint` is not
- * empty. */
+/* Writes "; did you mean …?" to `hint`, naming the candidate that is spelled most like `typed`.
+ * Does nothing if no candidate is similar enough or `hint` is not empty. */
 static void put_nearest(const struct candidates *c, struct sw_str typed, struct sw_buf *hint)
 {
-    struct sw_str nearest = sw_str_nearest(typed, c->spelling, c->n);
+    struct sw_str nearest = sw_str_nearest(typed, c->name, c->n);
 
-    for (size_t i = 0; i < c->n && hint->n == 0; i++) {
-        if (sw_str_eq(c->spelling[i], nearest))
-            sw_buf_printf(hint, _("; did you mean %.*s?"), SW_STR_ARG(c->replacement[i]));
-    }
+    if (nearest.n > 0 && hint->n == 0)
+        sw_buf_printf(hint, _("; did you mean %.*s?"), SW_STR_ARG(nearest));
 }
 
 /* Reports an unknown command. It suggests the two words in reverse order if that is a command, else
- * a similar verb of the same noun or all its verbs, else a similar command. Old names are compared
- * too, but the suggestion is always a current name. */
+ * a similar verb of the same noun or all its verbs, else a similar command. */
 static int report_unknown(const struct words *w)
 {
     bool has_verb = w->argc > 1 && w->argv[1][0] != '-';
     struct words reversed = {2, (char *[]){w->argv[1], w->argv[0], NULL}};
-    struct sw_str spelling;
-    const struct sw_operation *op = has_verb ? find_command(&reversed, &spelling) : NULL;
+    const struct sw_operation *op = has_verb ? find_command(&reversed) : NULL;
     struct candidates c = {0};
     struct sw_buf typed = {0};
     struct sw_buf hint = {0};
@@ -251,9 +180,8 @@ static int report_unknown(const struct words *w)
         sw_buf_printf(&typed, " %s", w->argv[1]);
     put_nearest(&c, sw_buf_view(&typed), &hint);
     if (hint.n == 0)
-        sw_put_choices(&hint, SW_STR(""), c.replacement, NULL, is_noun ? c.n : 0);
+        sw_put_choices(&hint, SW_STR(""), c.name, NULL, is_noun ? c.n : 0);
     fprintf(stderr, _("shouwang: there is no command %s%s (see shouwang help)\n"), typed.p, hint.p);
-    sw_arena_free(&c.arena);
     sw_buf_free(&typed);
     sw_buf_free(&hint);
     return EXIT_USAGE;
@@ -261,12 +189,10 @@ static int report_unknown(const struct words *w)
 
 /* ---- parsing the arguments ---------------------------------------------------------------- */
 
-/* Fills in getopt_long()'s tables. An operation's own options come first, so they take precedence.
- * --json, --csv and --endpoint are spellings of version 0.2. */
+/* Fills in getopt_long()'s tables. An operation's own options come first, and take precedence. */
 static void declare_options(struct sw_call *call, struct option *options, struct sw_buf *letters)
 {
     const struct sw_arg *arg;
-    bool has_endpoint = false;
 
     sw_buf_cstr(letters, "-:");
     for (int i = 0; (arg = sw_operation_arg(call->op, (size_t)i)) != NULL; i++) {
@@ -275,21 +201,14 @@ static void declare_options(struct sw_call *call, struct option *options, struct
 
         if (arg->is_positional)
             continue;
-        SW_ASSERT(2 * i + 7 < OPTIONS_MAX);
+        SW_ASSERT(i + 2 < OPTIONS_MAX);
         cli_put_option(arg, &name);
         *options++ =
             (struct option){sw_buf_move(&name, &call->arena).p + 2, takes, NULL, OPTION_OWN + i};
-        if (arg->old_name != NULL)
-            *options++ = (struct option){arg->old_name, takes, NULL, OPTION_OWN + i};
         if (arg->short_name != 0)
             sw_buf_printf(letters, "%c%s", arg->short_name, takes == no_argument ? "" : ":");
-        has_endpoint |= strcmp(arg->name, "endpoint") == 0;
     }
     *options++ = (struct option){"format", required_argument, NULL, OPTION_FORMAT};
-    *options++ = (struct option){"json", no_argument, NULL, OPTION_JSON};
-    *options++ = (struct option){"csv", no_argument, NULL, OPTION_CSV};
-    if (call->op->kind == SW_OP_COMMAND && !has_endpoint)
-        *options++ = (struct option){"endpoint", required_argument, NULL, OPTION_ENDPOINT};
     *options = (struct option){NULL, 0, NULL, 0};
 }
 
@@ -306,43 +225,18 @@ static enum sw_status add_positional(struct sw_call *call, const char *value)
     return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("unexpected argument %s"), value);
 }
 
-/* Checks the value of the obsolete option --endpoint, and fails the call unless `address` is one of
- * the configured daemon's ZeroMQ addresses. Commands now go through the control socket, so an
- * address of another daemon would otherwise be ignored and the wrong county changed. */
-static enum sw_status check_endpoint(struct sw_call *call, const char *address)
-{
-    const struct sw_config *config = sw_call_config(call);
-
-    for (size_t i = 0; config != NULL && i < config->n_routers; i++) {
-        if (strcmp(config->router[i], address) == 0)
-            return SW_STATUS_OK;
-    }
-    return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
-                        _("--endpoint is not one of this daemon's; select the daemon with "
-                          "--config, or use its HTTP API"));
-}
-
-static enum sw_status set_output(struct sw_call *call, enum sw_output output)
-{
-    if (call->output != SW_OUTPUT_TABLE && call->output != output)
-        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("only one format can be chosen"));
-    call->output = output;
-    return SW_STATUS_OK;
-}
-
 static enum sw_status set_format(struct sw_call *call, const char *word)
 {
     enum sw_output before = call->output;
-    enum sw_output output;
 
     if (sw_call_set_format(call, sw_str(word)) != SW_STATUS_OK)
         return SW_STATUS_BAD_ARGUMENTS;
     if (call->is_workbook && isatty(STDOUT_FILENO))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
                             _("a workbook cannot be shown in a terminal; add > FILE.xlsx"));
-    output = call->output;
-    call->output = before;
-    return set_output(call, output);
+    if (before != SW_OUTPUT_TABLE && before != call->output)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("only one format can be chosen"));
+    return SW_STATUS_OK;
 }
 
 static enum sw_status take_option(struct sw_call *call, int option, const char *typed)
@@ -351,9 +245,6 @@ static enum sw_status take_option(struct sw_call *call, int option, const char *
 
     switch (option) {
     case OPTION_POSITIONAL: return add_positional(call, optarg);
-    case OPTION_JSON: return set_output(call, SW_OUTPUT_JSON_LINES);
-    case OPTION_CSV: return set_output(call, SW_OUTPUT_CSV);
-    case OPTION_ENDPOINT: return check_endpoint(call, optarg);
     case OPTION_FORMAT: return set_format(call, optarg);
     case ':': return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s needs a value"), typed);
     default: break;
@@ -393,8 +284,7 @@ static enum sw_status parse_arguments(struct sw_call *call, const struct words *
 }
 
 /* Fills in the default arguments that apply only on the command line, not in the HTTP API: the
- * login name for --by, the operation's default --limit, and --all for a list printed with
- * --json. */
+ * login name for --by, and the operation's default --limit. */
 static void add_defaults(struct sw_call *call)
 {
     const struct sw_operation *op = call->op;
@@ -408,11 +298,6 @@ static void add_defaults(struct sw_call *call)
     }
     if (op->default_limit > 0 && call->output != SW_OUTPUT_CSV && sw_arg(call, "limit").p == NULL)
         sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", op->default_limit));
-    if (call->output == SW_OUTPUT_JSON_LINES && op->list != NULL &&
-        op->list->finished_state != NULL)
-        /* Imply --all for a list printed with --json, because version 0.2 included finished items
-         * in such lists. */
-        sw_arg_set(call, "all", SW_STR("true"));
 }
 
 /* ---- printing the outcome ----------------------------------------------------------------- */
@@ -504,8 +389,7 @@ static int run_help(struct words *w)
 {
     bool wants_manual = take_flag(w, "--man");
     bool wants_completions = take_flag(w, "--complete");
-    struct sw_str spelling;
-    const struct sw_operation *op = find_command(w, &spelling);
+    const struct sw_operation *op = find_command(w);
 
     if (wants_manual)
         cli_print_manual(stdout);
@@ -529,17 +413,9 @@ int main(int argc, char **argv)
     const char *config = take_config(&w);
     bool wants_help = take_flag(&w, "--help") || take_flag(&w, "-h");
     const struct sw_operation *op;
-    struct sw_str spelling;
 
     sw_i18n_init();
     sw_local_time_configure(config);
-    /* Version 0.2 accepted --json before the command, so move it to the end. */
-    if (w.argc > 1 && strcmp(w.argv[0], "--json") == 0) {
-        char *option = w.argv[0];
-
-        drop_words(&w, 0, 1);
-        w.argv[w.argc++] = option;
-    }
     if (w.argc > 0 && strcmp(w.argv[0], "help") == 0) {
         drop_words(&w, 0, 1);
         wants_help = true;
@@ -550,11 +426,11 @@ int main(int argc, char **argv)
         cli_print_overview(stderr);
         return EXIT_USAGE;
     }
-    if (match(SW_STR("version"), &w) + match(SW_STR("--version"), &w) + match(SW_STR("-V"), &w) > 0)
+    if (strcmp(w.argv[0], "version") == 0 || take_flag(&w, "--version") || take_flag(&w, "-V"))
         return printf("shouwang %s\n", sw_version) > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
-    op = find_command(&w, &spelling);
+    op = find_command(&w);
     if (op == NULL)
         return w.argc == 1 && print_noun(w.argv[0], stderr) ? EXIT_USAGE : report_unknown(&w);
-    drop_command(&w, spelling);
+    drop_words(&w, 0, match(op, &w));
     return run_command(op, &w, config);
 }

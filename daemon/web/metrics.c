@@ -371,37 +371,6 @@ static void put_machine(struct page *p, const struct sw_api *api)
         fclose(f);
 }
 
-/* Appends a copy of each renamed metric under the name that it had in version 0.2. The old names
- * are served for one more release. */
-static void put_old_names(struct sw_buf *out)
-{
-    static const char *const renamed[][2] = {
-        {"shouwang_endpoint_over_quota", "shouwang_door_no_room"},
-        {"shouwang_endpoint_", "shouwang_door_"},
-        {"{endpoint=", "{door="},
-        {"shouwang_pending_serious_events", "shouwang_parked_red"},
-        {"shouwang_pending_events", "shouwang_parked"},
-    };
-    struct sw_arena arena = {0};
-    struct sw_str rest = sw_arena_str(&arena, sw_buf_view(out));
-    struct sw_str line;
-
-    while (sw_str_split(&rest, '\n', &line)) {
-        struct sw_str old = sw_arena_str(&arena, line);
-
-        for (size_t i = 0; i < SW_COUNTOF(renamed); i++) {
-            const char *at = strstr(old.p, renamed[i][0]);
-
-            if (at != NULL)
-                old = sw_arena_printf(&arena, "%.*s%s%s", (int)(at - old.p), old.p, renamed[i][1],
-                                      at + strlen(renamed[i][0]));
-        }
-        if (!sw_str_eq(old, line))
-            sw_buf_printf(out, "%s\n", old.p);
-    }
-    sw_arena_free(&arena);
-}
-
 void sw_api_metrics(const struct sw_api *api, bool is_openmetrics, struct sw_buf *out)
 {
     struct page p = {.out = out, .is_openmetrics = is_openmetrics};
@@ -418,7 +387,6 @@ void sw_api_metrics(const struct sw_api *api, bool is_openmetrics, struct sw_buf
     put_feeds(&p, sw_service_engine(api->service));
     put_gateways(&p, api);
     put_machine(&p, api);
-    put_old_names(out);
     if (is_openmetrics)
         sw_buf_cstr(out, "# EOF\n");
 }

@@ -10,23 +10,16 @@
 #include <shouwang/report/xlsx.h>
 #include <stdlib.h>
 
-/* Returns the API operation that an HTTP request's path names, or NULL. Sets *is_old if the request
- * uses the deprecated path that the operation had in version 0.2 of this program. */
-static const struct sw_operation *find_operation(const struct sw_http_incoming *in, bool *is_old)
+/* Returns the API operation that an HTTP request's path names, or NULL. */
+static const struct sw_operation *find_operation(struct sw_str path)
 {
     const struct sw_operation *op;
-    struct sw_str path = in->path;
     struct sw_buf own = {0};
 
-    /* In version 0.2, /api/v1/mismatches served a different query if it had the parameter
-     * "person". */
-    if (sw_str_is(path, "/api/v1/mismatches") && sw_str_starts(in->query, SW_STR("person=")))
-        path = SW_STR("/api/v1/match/person");
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         sw_buf_clear(&own);
         sw_operation_path(op, &own);
-        *is_old = op->old_path != NULL && sw_str_is(path, op->old_path);
-        if (op->place != SW_RUNS_LOCALLY && (*is_old || sw_str_eq(path, sw_buf_view(&own))))
+        if (op->place != SW_RUNS_LOCALLY && sw_str_eq(path, sw_buf_view(&own)))
             break;
     }
     sw_buf_free(&own);
@@ -99,23 +92,6 @@ void sw_http_call_respond(void *exchange, struct sw_call *call)
         respond_with_json(exchange, call);
 }
 
-/* Answers a request to a path of version 0.2, where a list in JSON was a bare array. */
-static void respond_as_before(void *exchange, struct sw_call *call)
-{
-    struct sw_json *result;
-
-    /* Mark the old path as deprecated as of 1 January 2027 (RFC 9745). */
-    sw_exchange_set(exchange, "Deprecation", "@1798761600");
-    if (call->status == SW_STATUS_OK && call->op->kind == SW_OP_LIST &&
-        call->output == SW_OUTPUT_JSON &&
-        sw_json_parse(&call->arena, sw_arena_str(&call->arena, sw_buf_view(&call->out)), &result,
-                      NULL) == SW_OK) {
-        sw_buf_clear(&call->out);
-        sw_jw_value(&(struct sw_jw){.out = &call->out}, sw_json_get(result, "items"));
-    }
-    sw_http_call_respond(exchange, call);
-}
-
 static enum sw_status read_query(struct sw_call *call, struct sw_str rest)
 {
     struct sw_str pair;
@@ -164,13 +140,12 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
                                  const struct sw_http_incoming *in)
 {
     struct sw_str language = sw_exchange_get(x, "Accept-Language");
-    bool is_old = false;
-    struct sw_call *call = sw_call_new(find_operation(in, &is_old), api, NULL);
+    struct sw_call *call = sw_call_new(find_operation(in->path), api, NULL);
     enum sw_language before;
     enum sw_status status;
 
     call->client = x;
-    call->respond = is_old ? respond_as_before : sw_http_call_respond;
+    call->respond = sw_http_call_respond;
     call->idempotency_key = sw_arena_str(&call->arena, sw_exchange_get(x, "Idempotency-Key"));
     if (language.n > 0)
         call->language =
@@ -182,8 +157,6 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
         sw_call_finish(call, status);
         return NULL;
     }
-    if (is_old && call->op->list != NULL && call->op->list->finished_state != NULL)
-        sw_call_add_arg(call, SW_STR("all"), SW_STR("true"));
     return call;
 }
 
@@ -199,7 +172,7 @@ struct sw_call *sw_control_call_new(struct sw_api *api, struct sw_exchange *x,
         sw_audit_local_account(call, sw_exchange_uid(x), sw_exchange_get(x, "X-Sudo-User"));
     /* The CLI prints a result itself, but the handler has to know the format (api/client.c). */
     if (sw_str_int(sw_exchange_get(x, "X-Output"), &output) && output > SW_OUTPUT_JSON &&
-        output <= SW_OUTPUT_JSON_LINES) {
+        output <= SW_OUTPUT_CSV) {
         call->output = (enum sw_output)output;
         call->respond = respond_with_json;
     }
@@ -266,13 +239,7 @@ static void on_token_request(void *api, struct sw_exchange *x, const struct sw_h
 
 void sw_operations_install(struct sw_httpd *control, struct sw_httpd *open, struct sw_api *api)
 {
-    const struct sw_operation *op;
-
     if (open != NULL)
         sw_httpd_route(open, "/api/v1/", on_token_request, api);
     sw_httpd_route(control, "/api/v1/", on_control_request, api);
-    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
-        if (op->old_path != NULL)
-            sw_httpd_route(control, op->old_path, on_control_request, api);
-    }
 }

@@ -35,6 +35,8 @@ is "$({
 is "$(ask case/list -G --data-urlencode area=大溪镇 | jq '.items[].case')" 100 "an area is still found by its name"
 
 like "$(ask 'silence/list?format=csv')" "SILENCE,STATE" "a list can be had as CSV"
+is "$(ask silences | jq -r '"\(.status) \(.detail)"')" '404 there is no such operation; `shouwang schema openapi` lists them' \
+    "an operation has only one path"
 
 cp "$SHOUWANG_CONFIG" "$work/good.yaml"
 echo 'oops: {password: hunter2' >>"$SHOUWANG_CONFIG"

@@ -43,14 +43,14 @@ like "$("$build/shouwangd" -h)" "usage: shouwangd" "shouwangd -h"
 bad=
 commands=$(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')
 while read -r noun verb; do
-    for form in "$noun $verb -h" "help $noun $verb" "${noun%s} $verb --help" "${noun%s}s $verb --help"; do
+    for form in "$noun $verb -h" "help $noun $verb" "$noun $verb --help"; do
         # shellcheck disable=SC2086
         case $(shouwang $form 2>&1) in "usage: shouwang $noun $verb"*) ;; *) bad="$bad, $form" ;; esac
     done
 done <<END
 $commands
 END
-is "$bad" "" "each of $(echo "$commands" | wc -l) commands prints its usage, in the singular and the plural"
+is "$bad" "" "each of $(echo "$commands" | wc -l) commands prints its usage"
 while IFS='|' read -r typed expected; do
     # shellcheck disable=SC2086
     out=$(shouwang $typed 2>&1)
@@ -59,13 +59,20 @@ done <<END
 casse list|casse list; did you mean case list?
 statsu --format json|statsu; did you mean status?
 explian H100421|explian; did you mean explain?
-cases shwo 100|cases shwo; did you mean case show?
+case shwo 100|case shwo; did you mean case show?
 show case 100|show case; did you mean case show?
-params cvs|params cvs; did you mean rules export params.csv?
-queue list|queue list; there is message list, message dead, message summary, message retry, message drop, message release, gateway pause, gateway resume
+cases list|cases list; did you mean case list?
+check rules|check rules; did you mean rules check?
+kit print|kit print; there is kit create, kit confirm
+verify|verify
 sing|sing
 END
-out=$(shouwang silences 2>&1)
+for typed in "case list --json" "case list --csv" "event publish --history" "storm release 1 --endpoint"; do
+    # shellcheck disable=SC2086
+    out=$(shouwang $typed 2>&1)
+    is "$?$(echo "$out" | head -1)" "2shouwang: unknown option ${typed##* }" "shouwang $typed"
+done
+out=$(shouwang silence 2>&1)
 like "$? $out" "2   silence list" "a noun alone lists its commands"
 
 # ---- the journal (a file as stderr, announced in JOURNAL_STREAM) ---------------------------------

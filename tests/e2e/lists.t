@@ -107,14 +107,12 @@ like "$out" "visited 属实待帮扶（帮扶责任人，黄色6个工作小时�
 like "$out" "clearance 拟解除（提出人以外的人，" "who it is not, too"
 
 # ---- unknown commands ----------------------------------------------------------------------------
-out=$(shouwang verfy x 2>&1)
+out=$(shouwang db verfy x 2>&1)
 is $? 2 "an unknown command"
-is "$out" "shouwang: there is no command verfy; did you mean db verify? (see shouwang help)" \
-    "a mistyped old spelling leads to the new command"
-is "$(shouwang cases lsit 2>&1)" "shouwang: there is no command cases lsit; did you mean case list? (see shouwang help)" \
+is "$out" "shouwang: there is no command db verfy; did you mean db verify? (see shouwang help)" \
+    "a mistyped verb leads to the command"
+is "$(shouwang case lsit 2>&1)" "shouwang: there is no command case lsit; did you mean case list? (see shouwang help)" \
     "of two words"
-is "$(shouwang parked 2>&1)" "shouwang: there is no command parked; there is event pending, event drop-pending (see shouwang help)" \
-    "an old noun without its verb"
 is "$(shouwang frobnicate 2>&1)" "shouwang: there is no command frobnicate (see shouwang help)" "and nothing like it"
 
 # ---- a truncated proof ---------------------------------------------------------------------------

@@ -93,8 +93,6 @@ const struct sw_operation sw_cadre_operations[] = {
         .audit = "list/reach",
         .handler = sw_call_county_list,
         .list = &sw_list_reach,
-        .old_names = "phones list",
-        .old_path = "/api/v1/reach",
     },
     {
         .name = "cadre unreachable",
@@ -106,8 +104,6 @@ const struct sw_operation sw_cadre_operations[] = {
         .audit = "list/phones",
         .handler = sw_call_county_list,
         .list = &sw_list_phones,
-        .old_names = "phones bad|cadre list --unreachable",
-        .old_path = "/api/v1/phones",
     },
     {
         .name = "cadre areas",
@@ -126,7 +122,6 @@ const struct sw_operation sw_cadre_operations[] = {
         .example = "C1",
         .kind = SW_OP_COMMAND,
         .handler = cadre_login_code,
-        .old_names = "login",
     },
     {
         .name = "cadre logout",
@@ -137,7 +132,6 @@ const struct sw_operation sw_cadre_operations[] = {
         .example = "C1",
         .kind = SW_OP_COMMAND,
         .handler = cadre_logout,
-        .old_names = "logout",
     },
     {0},
 };

@@ -30,7 +30,6 @@ const struct sw_operation sw_clock_operations[] = {
         .example = "",
         .kind = SW_OP_COMMAND,
         .handler = clock_confirm,
-        .old_path = "/-/clock",
     },
     {0},
 };

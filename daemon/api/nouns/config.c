@@ -113,7 +113,6 @@ const struct sw_operation sw_config_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = config_check,
-        .old_names = "check config",
     },
     {0},
 };

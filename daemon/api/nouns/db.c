@@ -276,7 +276,6 @@ const struct sw_operation sw_db_operations[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_backup_command,
-        .old_names = "backup",
     },
     {
         .name = "db restore",
@@ -295,7 +294,6 @@ const struct sw_operation sw_db_operations[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_restore_command,
-        .old_names = "restore",
     },
     {
         .name = "db check",
@@ -307,7 +305,6 @@ const struct sw_operation sw_db_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = db_check,
-        .old_names = "check database",
     },
     {
         .name = "db status",
@@ -351,9 +348,6 @@ const struct sw_operation sw_db_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = db_verify,
-        /* `db verify` must remain available under its old name, because printed case records
-         * (proofs) give `shouwang db verify` as the command that checks them. */
-        .old_names = "verify",
     },
     {0},
 };

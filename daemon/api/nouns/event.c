@@ -125,9 +125,8 @@ static enum sw_status retract(struct sw_call *call)
      .type = SW_ARG_TEXT}
 #define UPLOAD_OPTIONS                                                                             \
     {"backfill", NULL, N_("load past data: each event counts at its own time, nothing is sent"),   \
-     SW_ARG_FLAG, .old_name = "history"},                                                          \
-    {"quiet", NULL, N_("count refused events without printing them"), .type = SW_ARG_FLAG},        \
-    ENDPOINT
+     .type = SW_ARG_FLAG},                                                                         \
+    {"quiet", NULL, N_("count refused events without printing them"), .type = SW_ARG_FLAG}
 /* clang-format on */
 
 const struct sw_operation sw_event_operations[] = {
@@ -139,7 +138,7 @@ const struct sw_operation sw_event_operations[] = {
         .args = SW_ARGS(
             {"file", "FILE", N_("the events, or - for stdin; optional with --spool"),
              .is_positional = true},
-            UPLOAD_OPTIONS,
+            UPLOAD_OPTIONS, ENDPOINT,
             {"wait", "SECONDS", N_("how long to wait for an answer; by default 60"),
              .type = SW_ARG_NUMBER},
             {"key", "FILE", N_("the secret key for a secured --endpoint"), .type = SW_ARG_TEXT},
@@ -153,7 +152,6 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_event_publish,
-        .old_names = "publish",
     },
     {
         .name = "event import",
@@ -182,13 +180,12 @@ const struct sw_operation sw_event_operations[] = {
              N_("with --watch, the daemon's inbox socket; the configuration is then not read"),
              .type = SW_ARG_TEXT},
             {"wait", "SECONDS",
-             N_("with --watch, how long a file must be unchanged; by default 10"), SW_ARG_NUMBER,
-             .old_name = "settle"}),
+             N_("with --watch, how long a file must be unchanged; by default 10"),
+             .type = SW_ARG_NUMBER}),
         .example = "医保局10月.csv",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_event_import,
-        .old_names = "import",
     },
     {
         .name = "event end-backfill",
@@ -200,7 +197,6 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_event_end_backfill,
-        .old_names = "history end",
     },
     {
         .name = "event imported",
@@ -211,8 +207,6 @@ const struct sw_operation sw_event_operations[] = {
         .audit = "list/imports",
         .handler = sw_call_county_list,
         .list = &sw_list_imports,
-        .old_names = "imports list",
-        .old_path = "/api/v1/imports",
     },
     {
         .name = "event retract",
@@ -228,7 +222,6 @@ const struct sw_operation sw_event_operations[] = {
         .needs_fresh_login = true,
         .handler = retract,
         .cli_handler = retract_file,
-        .old_names = "retract",
     },
     {
         .name = "event pending",
@@ -241,8 +234,6 @@ const struct sw_operation sw_event_operations[] = {
         .audit = "list/pending",
         .handler = sw_call_county_list,
         .list = &sw_list_pending,
-        .old_names = "parked list",
-        .old_path = "/api/v1/parked",
     },
     {
         .name = "event drop-pending",
@@ -258,7 +249,6 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = drop_pending,
-        .old_names = "parked drop",
     },
     {
         .name = "event rejected",
@@ -277,7 +267,6 @@ const struct sw_operation sw_event_operations[] = {
         .handler = sw_event_list_rejected,
         SW_COLUMNS(sw_rejected_columns),
         .default_limit = 50,
-        .old_names = "rejected list",
     },
     {
         .name = "event show",
@@ -289,7 +278,6 @@ const struct sw_operation sw_event_operations[] = {
         .place = SW_RUNS_ON_DATABASE,
         .handler = sw_event_show_rejected,
         SW_COLUMNS(sw_rejected_columns),
-        .old_names = "rejected show",
     },
     {
         .name = "event refused-rows",
@@ -337,7 +325,6 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .handler = sw_event_submit_rejected,
         .cli_handler = sw_event_select_rejected,
-        .old_names = "rejected retry",
     },
     {
         .name = "event drop",
@@ -348,7 +335,6 @@ const struct sw_operation sw_event_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = sw_event_submit_rejected,
         .cli_handler = sw_event_select_rejected,
-        .old_names = "rejected drop",
     },
     {0},
 };

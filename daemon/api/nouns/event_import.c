@@ -203,22 +203,6 @@ static bool import_folder(struct importer *im, const char *dir)
     return good && any;
 }
 
-/* Checks that --endpoint, if it is given, is an address of the daemon that is configured here.
- * Files go through the control socket, so they would not reach any other. */
-static bool check_endpoint(struct sw_call *call, const struct sw_config *config)
-{
-    struct sw_str endpoint = sw_arg(call, "endpoint");
-    bool good = endpoint.n == 0;
-
-    for (size_t i = 0; i < config->n_routers; i++)
-        good |= sw_str_is(endpoint, config->router[i]);
-    if (!good)
-        sw_call_fail(call, SW_STATUS_FAILED,
-                     _("files are imported on the daemon's own machine; name its configuration "
-                       "with --config instead of --endpoint"));
-    return good;
-}
-
 enum sw_status sw_event_import(struct sw_call *call)
 {
     const struct sw_json *path = sw_arg_values(call, "paths");
@@ -232,7 +216,7 @@ enum sw_status sw_event_import(struct sw_call *call)
             _("name at least one file or folder, or --watch and at most one folder"));
     if (watches)
         return sw_event_watch_inbox(call, path == NULL ? NULL : path->text.p);
-    if (sw_call_config(call) == NULL || !check_endpoint(call, call->config))
+    if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;
     for (; good && path != NULL; path = path->next) {
         bool is_folder = sw_arg(call, "feed").n == 0 && sw_file_is_folder(path->text.p);

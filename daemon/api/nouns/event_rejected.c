@@ -186,8 +186,8 @@ static bool lists_only_rows(const struct sw_call *call)
     return sw_arg_flag(call, "rows") || sw_arg(call, "import").n > 0;
 }
 
-/* Adds a rejected input to the list. Its text may contain personal data, so it is included only
- * with the CLI's --json. */
+/* Adds a rejected input to the list. Its text may contain personal data, so only `event show`
+ * includes it. */
 static void list_row(void *ctx, const struct sw_rejected_row *r)
 {
     struct sw_call *call = ctx;
@@ -195,7 +195,7 @@ static void list_row(void *ctx, const struct sw_rejected_row *r)
     if ((lists_only_rows(call) && !is_row_of(r, sw_arg(call, "import"))) || !sw_call_next_row(call))
         return;
     sw_jw_object(&call->rows);
-    put_members(call, &call->rows, r, call->output == SW_OUTPUT_JSON_LINES);
+    put_members(call, &call->rows, r, false);
     sw_jw_end(&call->rows);
 }
 

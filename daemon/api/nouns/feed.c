@@ -181,7 +181,6 @@ const struct sw_operation sw_feed_operations[] = {
         .audit = "list/feeds",
         .handler = sw_call_county_list,
         .list = &sw_list_feeds,
-        .old_path = "/api/v1/feeds",
     },
     {
         .name = "feed show",
@@ -212,7 +211,6 @@ const struct sw_operation sw_feed_operations[] = {
         .example = "残联 kfhcbdnemoap --reason 正在换证",
         .kind = SW_OP_COMMAND,
         .handler = feed_resolve,
-        .old_names = "feeds settle",
     },
     {
         .name = "feed gaps",
@@ -220,8 +218,6 @@ const struct sw_operation sw_feed_operations[] = {
         .example = "",
         .handler = feed_gaps,
         SW_COLUMNS(gap_columns),
-        .old_names = "gaps list",
-        .old_path = "/api/v1/gaps",
     },
     {
         .name = "feed drop-gaps",
@@ -231,7 +227,6 @@ const struct sw_operation sw_feed_operations[] = {
         .example = "/yibao",
         .kind = SW_OP_COMMAND,
         .handler = feed_drop_gaps,
-        .old_names = "gaps drop",
     },
     {
         .name = "feed silent-areas",
@@ -241,7 +236,6 @@ const struct sw_operation sw_feed_operations[] = {
         .place = SW_RUNS_ON_DATABASE,
         .handler = feed_silent_areas,
         SW_COLUMNS(silent_area_columns),
-        .old_names = "feeds areas",
     },
     {
         .name = "feed tap",
@@ -270,7 +264,6 @@ const struct sw_operation sw_feed_operations[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_feed_keygen,
-        .old_names = "keygen",
     },
     {0},
 };

@@ -288,7 +288,6 @@ const struct sw_operation sw_gateway_operations[] = {
         .handler = gateway_setup,
         SW_COLUMNS(setup_columns),
         .render = print_setup,
-        .old_path = "/api/v1/gateways",
     },
     {
         .name = "gateway pause",
@@ -300,7 +299,6 @@ const struct sw_operation sw_gateway_operations[] = {
         .kind = SW_OP_COMMAND,
         .handler = gateway_pause,
         .event = "gateway.pause",
-        .old_names = "queue pause",
     },
     {
         .name = "gateway resume",
@@ -310,7 +308,6 @@ const struct sw_operation sw_gateway_operations[] = {
         .kind = SW_OP_COMMAND,
         .handler = sw_call_event_command,
         .event = "gateway.resume",
-        .old_names = "queue resume",
     },
     {0},
 };

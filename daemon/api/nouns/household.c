@@ -318,8 +318,6 @@ const struct sw_operation sw_household_operations[] = {
         .audit = "list/owners",
         .handler = sw_call_county_list,
         .list = &sw_list_owners,
-        .old_names = "owners missing|household list --unowned",
-        .old_path = "/api/v1/owners",
     },
     {
         .name = "household end",
@@ -355,7 +353,6 @@ const struct sw_operation sw_household_operations[] = {
         .kind = SW_OP_COMMAND,
         .handler = erase,
         .cli_handler = sw_erase_from_cli,
-        .old_names = "person erase",
     },
     {
         .name = "household erase",

@@ -97,8 +97,6 @@ const struct sw_operation sw_match_operations[] = {
         .audit = "list/mismatches",
         .handler = sw_call_county_list,
         .list = &sw_list_mismatches,
-        .old_names = "mismatch list",
-        .old_path = "/api/v1/mismatches",
     },
     {
         .name = "match person",
@@ -113,13 +111,12 @@ const struct sw_operation sw_match_operations[] = {
         .summary = N_("Identify a reported person, so that the pending events take effect"),
         .args = SW_ARGS(MATCH,
                         {"person", "PERSON", N_("the registered person's id"), .kind = "person",
-                         .is_required = true, .old_name = "as"},
+                         .is_required = true},
                         SW_ARG_BY(false), SW_ARG_REASON(false)),
         .example = "kfhcbdnemoap --person P1 --by 王芳",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = match_accept,
-        .old_names = "mismatch accept",
     },
     {
         .name = "match decline",
@@ -129,7 +126,6 @@ const struct sw_operation sw_match_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = match_decline,
-        .old_names = "mismatch decline",
     },
     {0},
 };

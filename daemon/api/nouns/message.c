@@ -114,14 +114,13 @@ const struct sw_operation sw_message_operations[] = {
             {"gateway", "GATEWAY", N_("only through this gateway"), .kind = "gateway"},
             {"case", "CASE", N_("only about this case"), SW_ARG_NUMBER, .kind = "case"},
             {"status", "STATUS", N_("only with this delivery status, such as delivered or failed"),
-             .old_name = "fate"},
+             .type = SW_ARG_TEXT},
             {"waiting", NULL, N_("only messages that are not sent yet"), .type = SW_ARG_FLAG}),
         .example = "--case 100",
         .place = SW_RUNS_ON_DATABASE,
         .handler = message_list,
         SW_COLUMNS(sw_message_columns),
         .default_limit = 50,
-        .old_names = "queue show",
     },
     {
         .name = "message dead",
@@ -134,8 +133,6 @@ const struct sw_operation sw_message_operations[] = {
         .audit = "list/dead",
         .handler = sw_call_county_list,
         .list = &sw_list_dead,
-        .old_names = "queue dead|message list --dead",
-        .old_path = "/api/v1/dead",
     },
     {
         .name = "message summary",
@@ -143,7 +140,6 @@ const struct sw_operation sw_message_operations[] = {
         .example = "",
         .handler = sw_call_gateway_rows,
         SW_COLUMNS(summary_columns),
-        .old_names = "queue shape",
     },
     {
         .name = "message render",
@@ -160,7 +156,6 @@ const struct sw_operation sw_message_operations[] = {
         .handler = sw_call_render_messages,
         SW_COLUMNS(sw_rendered_columns),
         .render = sw_rendered_print,
-        .old_names = "render",
     },
     {
         .name = "message retry",
@@ -171,7 +166,6 @@ const struct sw_operation sw_message_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = retry_or_drop,
         .event = "message.retry",
-        .old_names = "queue retry",
     },
     {
         .name = "message drop",
@@ -182,7 +176,6 @@ const struct sw_operation sw_message_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = retry_or_drop,
         .event = "message.drop",
-        .old_names = "queue drop",
     },
     {
         .name = "message release",
@@ -192,12 +185,10 @@ const struct sw_operation sw_message_operations[] = {
         .args = SW_ARGS({"drop_until", "TIME",
                          N_("first drop the messages created up to this time, such as "
                             "2026-12-18T20:15:00+08:00"),
-                         .old_name = "until"}),
+                         .type = SW_ARG_TEXT}),
         .example = "",
         .kind = SW_OP_COMMAND,
         .handler = message_release,
-        .old_names = "queue release|queue drop --until=--drop-until",
-        .old_path = "/-/release",
     },
     {0},
 };

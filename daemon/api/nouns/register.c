@@ -73,7 +73,6 @@ const struct sw_operation sw_register_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = register_find,
         SW_COLUMNS(match_columns),
-        .old_path = "/api/v1/called",
     },
     {
         .name = "register codes",
@@ -83,7 +82,6 @@ const struct sw_operation sw_register_operations[] = {
         .example = "610999101",
         .permission = SW_PERMISSION_RESOLVE,
         .handler = register_codes,
-        .old_path = "/api/v1/areas",
     },
     {
         .name = "register hashes",

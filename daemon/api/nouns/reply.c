@@ -72,8 +72,6 @@ const struct sw_operation sw_reply_operations[] = {
         .audit = "list/replies",
         .handler = sw_call_county_list,
         .list = &sw_list_replies,
-        .old_names = "replies list",
-        .old_path = "/api/v1/replies",
     },
     {
         .name = "reply close",
@@ -84,7 +82,6 @@ const struct sw_operation sw_reply_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = sw_call_event_command,
         .event = "reply.done",
-        .old_names = "replies done",
     },
     {
         .name = "reply assign",
@@ -100,7 +97,6 @@ const struct sw_operation sw_reply_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = reply_assign,
         .event = "reply.place",
-        .old_names = "replies place",
     },
     {
         .name = "reply kinds",

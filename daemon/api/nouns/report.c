@@ -436,7 +436,6 @@ const struct sw_operation sw_report_operations[] = {
         .handler = sw_report_month,
         .render = sw_monthly_print,
         .has_own_csv = true,
-        .old_names = "report",
     },
     {
         .name = "report stats",
@@ -444,7 +443,7 @@ const struct sw_operation sw_report_operations[] = {
         .details = N_("A case counts in the month in which it opened."),
         .args = SW_ARGS(
             {"group_by", "GROUP", N_("the rows; by default month, or rule with --worth"),
-             .choices = "all|month|level|rule|role|town|village", .old_name = "by"},
+             .choices = "all|month|level|rule|role|town|village"},
             {"from", "MONTH", N_("the first month"), .type = SW_ARG_MONTH},
             {"until", "MONTH", N_("the last month"), .type = SW_ARG_MONTH}, SW_ARG_AREA,
             {"worth", NULL, N_("show the visits per confirmed case, and the informants' accuracy"),
@@ -455,7 +454,6 @@ const struct sw_operation sw_report_operations[] = {
         .scope = "area",
         .handler = report_stats,
         .has_own_csv = true,
-        .old_names = "figures",
     },
     {0},
 };

@@ -369,7 +369,6 @@ const struct sw_operation sw_rules_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_rules_check,
-        .old_names = "check rules",
     },
     {
         .name = "rules test",
@@ -389,7 +388,6 @@ const struct sw_operation sw_rules_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_rules_test,
-        .old_names = "test rules",
     },
     {
         .name = "rules eval",
@@ -403,7 +401,6 @@ const struct sw_operation sw_rules_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = rules_eval,
-        .old_names = "eval",
     },
     {
         .name = "rules list",
@@ -427,7 +424,6 @@ const struct sw_operation sw_rules_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = rules_show,
-        .old_names = "rules read|rules explain=--technical",
     },
     {
         .name = "rules preview",
@@ -438,7 +434,7 @@ const struct sw_operation sw_rules_operations[] = {
                          N_("a folder or an activation's number; by default the configured folder"),
                          .is_positional = true},
                         {"date", "DATE", N_("compare at the end of this day, up to a year ahead"),
-                         .type = SW_ARG_DATE, .old_name = "on"},
+                         .type = SW_ARG_DATE},
                         {"limit", "N", N_("list at most this many households; by default 20"),
                          .type = SW_ARG_NUMBER}),
         .example = "--limit 50",
@@ -505,7 +501,6 @@ const struct sw_operation sw_rules_operations[] = {
         .kind = SW_OP_COMMAND,
         .may_be_anonymous = true,
         .handler = rules_reload,
-        .old_names = "reload",
     },
     {
         .name = "rules rollback",
@@ -538,8 +533,6 @@ const struct sw_operation sw_rules_operations[] = {
         .place = SW_RUNS_LOCALLY,
         .handler = rules_export,
         .has_own_csv = true,
-        .old_names = "params csv=params.csv|params yaml=params.yaml|case "
-                     "states=workflow|texts=texts|measures=measures",
     },
     {0},
 };

@@ -101,7 +101,6 @@ const struct sw_operation sw_silence_operations[] = {
         .audit = "list/silences",
         .handler = sw_call_county_list,
         .list = &sw_list_silences,
-        .old_path = "/api/v1/silences",
     },
     {
         .name = "silence preview",
@@ -116,8 +115,6 @@ const struct sw_operation sw_silence_operations[] = {
         .audit = "list/silences",
         .handler = silence_preview,
         .render = print_preview,
-        .old_names = "silence add --preview",
-        .old_path = "/api/v1/silences/preview",
     },
     {
         .name = "silence add",
@@ -144,7 +141,6 @@ const struct sw_operation sw_silence_operations[] = {
         .scope = "silence",
         .handler = sw_call_event_command,
         .event = "silence.end",
-        .old_names = "silence end",
     },
     {0},
 };

@@ -63,7 +63,6 @@ const struct sw_operation sw_storm_operations[] = {
         .audit = "list/storms",
         .handler = sw_call_county_list,
         .list = &sw_list_storms,
-        .old_path = "/api/v1/storms",
     },
     {
         .name = "storm preview",
@@ -74,7 +73,6 @@ const struct sw_operation sw_storm_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = storm_preview,
         .render = print_preview,
-        .old_names = "storm discard --preview",
     },
     {
         .name = "storm release",

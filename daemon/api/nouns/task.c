@@ -185,7 +185,6 @@ const struct sw_operation sw_task_operations[] = {
         .place = SW_RUNS_ON_DATABASE,
         .handler = task_summary,
         SW_COLUMNS(village_columns),
-        .old_names = "tasks areas",
     },
     {
         .name = "task close",

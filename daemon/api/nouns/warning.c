@@ -13,7 +13,6 @@ const struct sw_operation sw_warning_operations[] = {
         .audit = "list/warnings",
         .handler = sw_call_county_list,
         .list = &sw_list_warnings,
-        .old_path = "/api/v1/warnings",
     },
     {
         .name = "warning close",
@@ -26,7 +25,6 @@ const struct sw_operation sw_warning_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = sw_call_event_command,
         .event = SW_WARNING_DONE,
-        .old_names = "warnings done",
     },
     {0},
 };

@@ -67,7 +67,6 @@ struct sw_arg {
     bool is_repeated; /* the argument takes several values */
     /* The letter of the argument's short command-line option, or 0 if it has none. */
     char short_name;
-    const char *old_name; /* the option's name in version 0.2, if it was different */
 };
 
 /* Defines the list of an operation's arguments, and adds the terminating entry. */
@@ -189,11 +188,6 @@ struct sw_operation {
     /* The handler itself writes the CSV output, and for a list also the table output, to
      * call->text. Otherwise both are generated from the JSON result. */
     bool has_own_csv;
-
-    /* The command's names in version 0.2, which still work, separated by '|'. A name may end with
-     * '=' and an argument that it implies: "rules explain=--technical". */
-    const char *old_names;
-    const char *old_path; /* the operation's HTTP path on the control socket in version 0.2 */
 };
 #define SW_COLUMNS(array) .columns = (array), .n_columns = SW_COUNTOF(array)
 
@@ -233,9 +227,6 @@ enum sw_output {
     /* The CLI prints an operation's result as CSV (RFC 4180) with a byte order mark, for
      * spreadsheets. */
     SW_OUTPUT_CSV,
-    /* The CLI prints each row of a result as one line of JSON, as the option --json did in version
-     * 0.2. */
-    SW_OUTPUT_JSON_LINES
 };
 
 /* Prints the successful result of an operation. A result without columns becomes, in CSV, one row

@@ -19,7 +19,6 @@ struct sw_api_state;
  *   any  /in/…                  delivery reports and replies, as the gateways' profiles define them
  *   /api/v1/NOUN/VERB           the API operations; the monitoring port requires an API token
  * The control socket also answers:
- *   the `old_path` of an operation, which it had in version 0.2
  *   POST /-/reload              `rules reload`, with the result as plain text
  * Free the result with sw_api_free(). */
 struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *open,
