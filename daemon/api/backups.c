@@ -68,8 +68,6 @@ void sw_api_backups_print(const struct sw_json *backup, FILE *out)
     char local[32];
     char offsite[32];
 
-    if (backup == NULL) /* the daemon of an earlier version is still running */
-        return;
     fprintf(out, _("backup      last: %s; off site: %s\n"),
             time_or_never(sw_json_int(backup, "backup_us"), local),
             time_or_never(sw_json_int(backup, "offsite_us"), offsite));

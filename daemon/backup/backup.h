@@ -56,8 +56,7 @@ enum sw_code sw_backups_lock(const char *folder, int *lock, struct sw_err *err) 
 enum sw_code sw_backups_add(const char *path,
                             enum sw_code (*fill)(const void *ctx, int fd, struct sw_err *err),
                             const void *ctx, struct sw_err *err) SW_MUST_USE;
-/* Returns the path of the newest backup in `folder`, or NULL. It is an archive, or a folder as
- * version 0.2 wrote it. */
+/* Returns the path of the newest backup in `folder`, or NULL. */
 const char *sw_backups_newest(const char *folder, struct sw_arena *arena);
 /* Deletes all but the newest `keep` backups; 0 keeps all. The backup `spare` is never deleted, even
  * if a wrong clock gave the others later names. */

@@ -45,18 +45,6 @@ static bool is_unfinished(const char *path)
     return sw_str_ends(sw_str(path), SW_STR(SW_BACKUP_UNFINISHED));
 }
 
-/* Checks whether `path` is an archive, or a folder with a database as version 0.2 wrote it. */
-static bool is_backup(const char *path)
-{
-    struct sw_buf database = {0};
-    bool is;
-
-    sw_buf_printf(&database, "%s/" SW_BACKUP_DATABASE, path);
-    is = is_archive(path) || (!is_unfinished(path) && access(database.p, F_OK) == 0);
-    sw_buf_free(&database);
-    return is;
-}
-
 /* Lists the entries of `folder` that are named by a time and for which `is_wanted` is true. */
 static enum sw_code list(const char *folder, bool (*is_wanted)(const char *path),
                          struct path_list *out, struct sw_err *err)
@@ -74,18 +62,9 @@ static enum sw_code list(const char *folder, bool (*is_wanted)(const char *path)
     return rc;
 }
 
-/* Deletes a backup. It is first renamed as unfinished, so that an interrupted deletion of a folder
- * leaves nothing that looks like a valid backup. */
 static enum sw_code remove_backup(const char *path, struct sw_err *err)
 {
-    struct sw_buf name = {0};
-    enum sw_code rc = SW_OK;
-
-    sw_buf_printf(&name, "%s%s", path, is_unfinished(path) ? "" : SW_BACKUP_UNFINISHED);
-    if (rename(path, name.p) != 0 || !sw_file_remove_tree(name.p))
-        rc = sw_backup_fail_errno(path, err);
-    sw_buf_free(&name);
-    return rc;
+    return unlink(path) == 0 ? SW_OK : sw_backup_fail_errno(path, err);
 }
 
 enum sw_code sw_backups_lock(const char *folder, int *lock, struct sw_err *err)
@@ -139,7 +118,7 @@ const char *sw_backups_newest(const char *folder, struct sw_arena *arena)
     struct path_list all;
     const char *newest = NULL;
 
-    if (list(folder, is_backup, &all, NULL) == SW_OK && all.n > 0)
+    if (list(folder, is_archive, &all, NULL) == SW_OK && all.n > 0)
         newest = sw_arena_str(arena, sw_str(all.path[all.n - 1])).p;
     sw_file_list_free(all.path, all.n);
     return newest;
@@ -149,7 +128,7 @@ enum sw_code sw_backups_prune(const char *folder, int64_t keep, const char *spar
                               struct sw_err *err)
 {
     struct path_list all;
-    enum sw_code rc = list(folder, is_backup, &all, err);
+    enum sw_code rc = list(folder, is_archive, &all, err);
     int64_t surplus = keep == 0 ? 0 : (int64_t)all.n - keep;
 
     for (size_t i = 0; rc == SW_OK && surplus > 0 && i < all.n; i++) {

@@ -362,17 +362,12 @@ static enum sw_code open_inbox(struct inbox *in, struct sw_err *err)
     if (in->top < 0 && errno == EACCES)
         return sw_fail(err, SW_EIO,
                        _("%s: the inbox's account may not open this folder; set inbox: "
-                         "/var/lib/shouwang-inbox in the configuration, as NEWS.md describes"),
+                         "/var/lib/shouwang-inbox in the configuration"),
                        dir);
     if (in->top < 0)
         return sw_fail(err, SW_EIO, "%s: %s", dir, strerror(errno));
     if (flock(in->top, LOCK_EX | LOCK_NB) != 0)
         return sw_fail(err, SW_EIO, _("%s: another process is watching this folder"), dir);
-    if (faccessat(in->top, "done", F_OK, 0) == 0 || faccessat(in->top, "failed", F_OK, 0) == 0)
-        fprintf(stderr,
-                _("%s%s: done/ and failed/ hold unencrypted tables from an earlier version; make a "
-                  "backup of the database, then delete both folders\n"),
-                sw_log_priority(SW_LOG_WARN), dir);
     return SW_OK;
 }
 

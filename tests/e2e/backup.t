@@ -33,7 +33,7 @@ is $? 0 "which are all taken"
 first=$(newest)
 like "$output" "$first: the county until 20" "it says what it made"
 like "$output" "The recovery kit is $work/data-backup/recovery-kit.txt" "and that the recovery kit is to be taken away"
-plain_copy=$work/2026-01-01T0230 # unpacked, it is a backup as version 0.2 made them
+plain_copy=$work/unpacked
 unpack "$first" "$plain_copy"
 is "$(whole "$plain_copy")" "$good" "age and tar open it, and it is whole"
 is "$(ls "$plain_copy" | xargs)" "rules shouwang.db shouwang.yaml" "it has database and settings"
@@ -43,13 +43,13 @@ ok $(($(stat -c %s "$first") >= $(stat -c %s "$plain_copy/shouwang.db"))) "it is
 is "$(stat -c %a "$first" "$work/data-backup/recovery-kit.txt" | xargs)" "600 600" "backup and kit are for no other account"
 
 for old in 2025-01-01T0200 2025-01-02T0200 2099-01-01T0200; do
-    mkdir "$work/backups/$old"
-    touch "$work/backups/$old/shouwang.db"
+    touch "$work/backups/$old.tar.zst.age"
 done
 mkdir "$work/backups/photos" "$work/backups/2025-01-03T0200"
+touch "$work/backups/2025-01-03T0200/shouwang.db"
 shouwang db backup --keep 3 "$work/backups" >/dev/null
 is "$(backups | grep -c '^20')" 4 "the newest are kept"
-is "$(backups | grep -e 2025 -e 2099 -e photos | tr '\n' ' ')" "2025-01-03T0200 2099-01-01T0200 photos " \
+is "$(backups | grep -e 2025 -e 2099 -e photos | tr '\n' ' ')" "2025-01-03T0200 2099-01-01T0200.tar.zst.age photos " \
     "older ones go, and nothing that is no backup"
 rm -r "$work"/backups/{2099*,2025*,photos}
 mkdir "$work/often"
@@ -116,13 +116,14 @@ perl -0777 -pe 'substr($_, length() / 2, 1) ^= "\1"' "$first" >"$work/flipped"
 refused "$work/flipped is damaged" "nor of one with a changed bit" "$work/flipped"
 cp -r "$plain_copy" "$work/bad"
 sqlite3 "$work/bad/shouwang.db" "update step set text = 'nothing happened' where id = 1"
-refused "does not match its checksum" "none of a backup that was changed" "$work/bad"
+refused "does not match its checksum" "none of a backup that was changed" "$work/bad/shouwang.db"
 cp "$plain_copy/shouwang.db" "$work/bad"
 dd if=/dev/urandom of="$work/bad/shouwang.db" bs=8192 seek=20 count=30 conv=notrunc status=none
-refused "damaged" "nor of one whose disk was bad" "$work/bad"
+refused "damaged" "nor of one whose disk was bad" "$work/bad/shouwang.db"
 : >"$work/bad/shouwang.db"
-refused "is empty" "nor of an empty one" "$work/bad"
+refused "is empty" "nor of an empty one" "$work/bad/shouwang.db"
 refused "there is no backup in $work/none" "nor of none" "$work/none"
+refused "there is no backup in $plain_copy" "nor of a folder without an archive" "$plain_copy"
 mv "$data/shouwang.key" "$work/kept.key"
 echo 00112233445566778899aabbccddeeff >"$data/shouwang.key"
 chmod 600 "$data/shouwang.key"
@@ -162,6 +163,6 @@ like "$output" "from $(newest)" "of a folder of backups the newest is taken"
 is "$(cat "$data"/shouwang.db.20*-wal | tail -n 1) $(db 'select count(*) from cases')" "of another 1" \
     "also after one that was killed"
 rm "$data/shouwang.key"
-like "$(shouwang db restore "$plain_copy")" "THE KEY IS MISSING" "an unencrypted backup restores, and a missing key is reported"
+like "$(shouwang db restore "$plain_copy/shouwang.db")" "THE KEY IS MISSING" "a database file restores, and a missing key is reported"
 is "$(ls -A "$TMPDIR")" "" "no restore has left a decrypted copy"
 done_testing

@@ -33,12 +33,11 @@ has_report() { compgen -G "$inbox/${1%/*}/reports/${1#*/}.*txt"; }
 report() { wait_for has_report "$1" && cat "$(has_report "$1" | tail -1)"; } # report FOLDER/NAME
 upload() { shouwang upload list --format json | jq -r --arg name "$1" "[.items[] | select(.name == \$name)][0] | $2"; }
 
-mkdir -p "$inbox/done"
+mkdir -p "$inbox"
 bills OLD >"$inbox/医保局0.csv"
 watch
 wait_for test -d "$inbox/医保局/reports" -a -d "$inbox/银行/reports" -a -d "$inbox/county/reports"
 ok $? "there is a folder for each feed, and one for the county"
-like "$(cat "$work/inbox.log")" "delete both folders" "an earlier version's done/ is pointed out"
 wait_for grep -q "outside the feeds' folders" "$work/inbox.log"
 ok $? "and so is a file in no folder, which is not imported"
 rm "$inbox/医保局0.csv"

@@ -1,8 +1,8 @@
 /* db_restore.c - `db restore`.
  *
- * An archive is decrypted into a scratch folder, which then looks like a backup of version 0.2.
- * Nothing on the machine changes until the database and its key have been checked. Every file that
- * is replaced is only renamed, and an interrupted restore is completed by repeating it. */
+ * An archive is decrypted into a scratch folder. Nothing on the machine changes until the database
+ * and its key have been checked. Every file that is replaced is only renamed, and an interrupted
+ * restore is completed by repeating it. */
 #include "backup/backup.h"
 #include "db.h"
 #include <shouwang/base/clock.h>
@@ -18,7 +18,7 @@ enum { CONFIG_MAX = 16 << 20 };
 struct restoring {
     struct sw_call *call;
     struct sw_arena *arena;
-    const char *backup;   /* the archive, the folder of one backup, or a database file */
+    const char *backup;   /* the archive, or a database file */
     const char *contents; /* the folder with the backup's files; NULL for a database file */
     struct sw_scratch scratch;
     struct sw_buf identities; /* the backup keys of all kits */
@@ -43,8 +43,6 @@ static const char *find_backup(const struct restoring *s, const char *named)
 {
     if (!sw_file_is_folder(named))
         return access(named, F_OK) == 0 ? named : NULL;
-    if (access(join(s, named, SW_BACKUP_DATABASE), F_OK) == 0)
-        return named;
     return sw_backups_newest(named, s->arena);
 }
 
@@ -112,9 +110,7 @@ static enum sw_code open_backup(struct restoring *s, struct sw_err *err)
 
     if (rc == SW_OK)
         rc = read_kits(s, err);
-    if (sw_file_is_folder(s->backup))
-        s->contents = s->backup;
-    else if (rc == SW_OK && is_encrypted(s->backup))
+    if (rc == SW_OK && is_encrypted(s->backup))
         rc = decrypt(s, err);
     s->r.backup = s->contents == NULL ? s->backup : join(s, s->contents, SW_BACKUP_DATABASE);
     s->r.key = sw_arg(s->call, "key").p;
