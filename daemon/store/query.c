@@ -475,14 +475,6 @@ enum sw_code sw_query_log(struct sw_query *q, int64_t after,
     return sw_cursor_end(&u, err);
 }
 
-enum sw_code sw_query_pos(struct sw_query *q, int64_t *pos, struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_query_cursor(q, QUERY_END);
-
-    *pos = sw_cursor_next(&u) ? sw_get_int(&u) : 0;
-    return sw_cursor_end(&u, err);
-}
-
 enum sw_code sw_query_bundle(struct sw_query *q, struct sw_str digest, struct sw_buf *out,
                              struct sw_err *err)
 {

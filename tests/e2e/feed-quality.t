@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests the commands for monitoring departments' data: rejected, and feed show, tap and compare.
+# Tests the commands for monitoring departments' data: rejected, and feed show and compare.
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/departments.sh"
 clock $(($(date -d "$(county_date +%F) 10:00 +0800" +%s) - $(date +%s)))
@@ -133,28 +133,6 @@ cp -r "$work/rules" "$work/wrong"
 sed -i 's/fact: disabled/fact: labor/; s/Extreme: red/Extreme: black/' "$work/wrong/schema.yaml"
 is "$(shouwang rules check "$work/wrong" 2>&1 | grep -c 'must be the same enum\|has no value "black"')" 2 "mistakes in compare: and cap: are found at loading"
 
-# ---- tap -----------------------------------------------------------------------------------------
-fact person/P1 '{"household":"H100421","idno":"11010519491231002X"}' 0 | own
-run "$build/shouwang" feed tap 医保局 >"$work/tap" 2>"$work/tap.log" &
-tap=$!
-wait_for grep -q recording "$work/tap.log"
-{
-    bill JS77 inpatient ',"personname":"张三","remark":"秘密"' | sed s,person/P1,person-idno/11010519491231002X,
-    bill JS78 inpatient ',"reverses":"JS77"'
-    event k2 trip.made person/P3 '{"note":"秘密"}'
-    event v1 visit.done household/H100421 {}
-} | own
-kill -INT $tap
-wait $tap
-is "$(grep -v registry "$work/tap" | jq -r '"\(.id) \(.subject) \(.reverses)"' | xargs)" \
-    "E000001 household/H000001 null E000002 household/H000001 E000001 E000003 household/H000002 null" "a tap has that feed's events, and what belongs together"
-is "$(grep -c '张\|秘密\|002X\|~\|H1004\|area/610999\|石桥\|JS7' "$work/tap")" 0 "without names, numbers, places and free text"
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
-mkdir -p "$work/empty/data"
-sed 's,^rules:.*,rules: ../rules,' "$SHOUWANG_CONFIG" >"$work/empty/shouwang.yaml"
-SHOUWANG_CONFIG=$work/empty/shouwang.yaml
-start_daemon
-own <"$work/tap"
-is "$? $(status_of '.county | "\(.households) \(.pending)"')" "0 2 0" "an empty county takes all of it"
 done_testing

@@ -238,20 +238,6 @@ const struct sw_operation sw_feed_operations[] = {
         SW_COLUMNS(silent_area_columns),
     },
     {
-        .name = "feed tap",
-        .summary = N_("Record incoming events with made-up ids for people and places"),
-        .details = N_("The output has one event per line and no free text. It can be published to "
-                      "an empty county, to try rules on real traffic."),
-        .args = SW_ARGS(
-            {"feed", "FEED", N_("only inputs of this feed"), .kind = "feed", .is_positional = true},
-            {"seconds", "SECONDS", N_("how long to record; by default 60"), .type = SW_ARG_NUMBER}),
-        .example = "医保局 --seconds 1",
-        .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_LOCALLY,
-        .handler = sw_feed_tap,
-        .has_own_csv = true,
-    },
-    {
         .name = "feed keygen",
         .summary = N_("Create a secret key or token, and print its public half"),
         .details = N_("The secret is written to the file and never printed. If the file exists, it "

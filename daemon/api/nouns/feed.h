@@ -12,9 +12,6 @@ int32_t sw_feed_days_arg(struct sw_call *call);
 enum sw_status sw_feed_show(struct sw_call *call);
 /* Prints the result of `feed show` for people. */
 void sw_feed_show_print(const struct sw_json *result, FILE *out);
-/* Handles `feed tap`: records the events that arrive during the next seconds, and prints them with
- * their ids replaced by substitutes. */
-enum sw_status sw_feed_tap(struct sw_call *call);
 /* Handles `feed keygen`: creates a key pair for a secured ZeroMQ endpoint, or a token for HTTP. */
 enum sw_status sw_feed_keygen(struct sw_call *call);
 

@@ -167,8 +167,6 @@ enum sw_code sw_query_input(struct sw_query *q, int64_t seq,
 enum sw_code sw_query_log(struct sw_query *q, int64_t after,
                           void (*row)(void *ctx, const struct sw_input *in), void *ctx,
                           struct sw_err *err);
-/* Sets *pos to the position of the newest input in the log, or to 0 if the log is empty. */
-enum sw_code sw_query_pos(struct sw_query *q, int64_t *pos, struct sw_err *err);
 /* Reads the message with this id. Returns SW_ENOTFOUND if there is none. */
 enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,
                               void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
