@@ -1,5 +1,4 @@
 /* bundle.c - reads the files of a rule folder into a bundle and computes its digest. */
-#include <shouwang/base/charset.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
@@ -10,8 +9,6 @@
 #include <stdlib.h>
 
 enum { FILES_MAX = 200, FILE_BYTES_MAX = 4 << 20 };
-
-#define TABLE "params.csv"
 
 static void add_file(struct sw_bundle *b, struct sw_str name, struct sw_str text)
 {
@@ -48,32 +45,23 @@ static enum sw_code check_text(struct sw_str text, struct sw_err *err)
                    _("line %zu holds a NUL byte: this is no text file; save it as UTF-8"), line);
 }
 
-/* Adds one file to the bundle. params.csv is converted to UTF-8, since spreadsheets save it in
- * various encodings. */
 static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_err *err)
 {
     struct sw_str name = sw_str(sw_file_name(path));
-    struct sw_buf raw = {0};
     struct sw_buf text = {0};
     enum sw_code rc;
 
     if (!sw_file_is_regular(path))
         return sw_fail(err, SW_EINVALID, _("%s: no ordinary file, but a pipe, socket or device"),
                        path);
-    rc = sw_file_read(path, FILE_BYTES_MAX, &raw, err);
+    rc = sw_file_read(path, FILE_BYTES_MAX, &text, err);
     if (rc != SW_OK)
         return rc;
-    if (sw_str_is(name, TABLE))
-        rc = sw_charset_utf8(sw_buf_view(&raw), &text, err);
-    else
-        sw_buf_str(&text, sw_buf_view(&raw));
-    if (rc == SW_OK)
-        rc = check_text(sw_buf_view(&text), err);
+    rc = check_text(sw_buf_view(&text), err);
     if (rc == SW_OK)
         add_file(b, name, sw_buf_view(&text));
     else
         sw_fail_prefix(err, "%s", path);
-    sw_buf_free(&raw);
     sw_buf_free(&text);
     return rc;
 }
@@ -90,9 +78,7 @@ static enum sw_code load_files(struct sw_bundle *b, char **paths, size_t n, stru
 
 bool sw_bundle_reads(const char *path)
 {
-    struct sw_str name = sw_str(sw_file_name(path));
-
-    return sw_str_is(name, TABLE) || sw_str_ends(name, SW_STR(".yaml"));
+    return sw_str_ends(sw_str(path), SW_STR(".yaml"));
 }
 
 /* Removes and frees the paths that do not belong in a bundle, preserving the order. Returns the

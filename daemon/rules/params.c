@@ -1,4 +1,4 @@
-/* params.c - loads the county's parameters (params.yaml or params.csv) and their per-area overrides
+/* params.c - loads the county's parameters (params.yaml) and their per-area overrides
  * (areas.yaml). A rule file may bring parameters of its own, so that an upgrade can add one
  * although the county keeps its edited params.yaml.
  *
@@ -69,7 +69,7 @@ bool sw_param_in_range(const struct sw_param *p, struct sw_value v, const struct
     return false;
 }
 
-/* ---- params.yaml, and params.csv as a tree (params_table.c) ------------------------------- */
+/* ---- params.yaml -------------------------------------------------------------------------- */
 
 static bool is_fraction(const struct sw_yaml *y)
 {
@@ -95,8 +95,7 @@ static bool has_fraction(const struct sw_yaml *y)
 }
 
 /* Trims *text, a parameter's label, unit or source that was read from `key` of `map`. Reports an
- * error if it contains control characters, because those could not be exported to both YAML and
- * CSV. */
+ * error if it contains control characters. */
 static void tidy(struct sw_str *text, const struct sw_yaml *map, const char *key,
                  struct sw_diag *diag)
 {

@@ -1,8 +1,7 @@
-/* params_put.c - exports the parameters as CSV or YAML. The output loads back to the same values. A
+/* params_put.c - exports the parameters as YAML. The output loads back to the same values. A
  * double with a whole value is written with ".0", so that it is not loaded as an integer. */
 #include "rules.h"
 #include "rules/describe_internal.h"
-#include <shouwang/base/csv.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 
@@ -26,52 +25,6 @@ static bool is_dated(const struct sw_param *p)
 {
     return p->n > 1 || p->value[0].from != INT32_MIN;
 }
-
-/* ---- CSV ---------------------------------------------------------------------------------- */
-
-static void put_row(struct sw_buf *out, const struct sw_str *cells, size_t n)
-{
-    for (size_t i = 0; i < n; i++)
-        sw_csv_put_text(out, cells[i], i == 0);
-    sw_buf_cstr(out, "\r\n");
-}
-
-static void put_rows(const struct sw_param *p, struct sw_buf *out)
-{
-    for (size_t i = 0; i < p->n; i++) {
-        char value[NUMBER_SIZE];
-        char min[NUMBER_SIZE];
-        char max[NUMBER_SIZE];
-        char from[SW_DATE_SIZE];
-        const struct sw_str cells[] = {
-            p->name,
-            p->label,
-            p->unit,
-            number(p, p->value[i].value, value),
-            number(p, p->min, min),
-            number(p, p->max, max),
-            day_text(p->value[i].from, from),
-            p->value[i].source,
-        };
-
-        put_row(out, cells, SW_COUNTOF(cells));
-    }
-}
-
-/* Writes the ruleset's parameters to `out` as a CSV file. It starts with a byte order mark, which
- * makes Excel read it as UTF-8. */
-static void put_table(const struct sw_ruleset *rs, struct sw_buf *out)
-{
-    sw_buf_cstr(out, "\xef\xbb\xbf"
-                     "名称,含义,单位,数值,最小,最大,生效日期,依据\r\n");
-    if (rs->params_version > 0)
-        sw_buf_printf(out, "params,版本号（改一次加一）,,%lld,,,,\r\n",
-                      (long long)rs->params_version);
-    for (size_t i = 0; i < rs->n_params; i++)
-        put_rows(&rs->param[i], out);
-}
-
-/* ---- YAML --------------------------------------------------------------------------------- */
 
 /* Returns true if the text needs no YAML quotes in any context: letters, digits and Chinese
  * characters, and a few safe symbols after the first character. */
@@ -166,7 +119,7 @@ static void put_block(const struct sw_param *p, struct sw_buf *out)
     }
 }
 
-static void put_yaml(const struct sw_ruleset *rs, struct sw_buf *out)
+void sw_ruleset_params_put(const struct sw_ruleset *rs, struct sw_buf *out)
 {
     if (rs->params_version > 0)
         sw_buf_printf(out, "params: %lld\n\n", (long long)rs->params_version);
@@ -176,13 +129,4 @@ static void put_yaml(const struct sw_ruleset *rs, struct sw_buf *out)
         else
             put_line(&rs->param[i], out);
     }
-}
-
-void sw_ruleset_params_put(const struct sw_ruleset *rs, enum sw_params_form form,
-                           struct sw_buf *out)
-{
-    if (form == SW_PARAMS_TABLE)
-        put_table(rs, out);
-    else
-        put_yaml(rs, out);
 }

@@ -415,17 +415,13 @@ bool sw_param_in_range(const struct sw_param *p, struct sw_value v, const struct
                        struct sw_diag *diag);
 /* Returns the index of the named parameter, or -1 if it does not exist. */
 int64_t sw_param_find(const struct sw_ruleset *rs, struct sw_str name);
-/* Loads the parameters from the tree of params.yaml or params.csv. Errors go to `diag`. */
+/* Loads the parameters from the tree of params.yaml. Errors go to `diag`. */
 void sw_load_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Loads those of a rule file's `params:` that params.yaml or params.csv does not have. */
+/* Loads those of a rule file's `params:` that params.yaml does not have. */
 void sw_load_default_params(struct sw_ruleset *rs, const struct sw_yaml *root,
                             struct sw_diag *diag);
 /* Returns the county-wide value of a parameter on `day`, or its first if none has started yet. */
 const struct sw_dated *sw_param_on(const struct sw_param *p, sw_day day);
-/* Converts params.csv to the tree that an equivalent params.yaml would have, allocated in `arena`.
- * Errors go to `diag`; the result is never NULL. */
-struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, struct sw_str text,
-                                struct sw_diag *diag);
 /* Applies the parameter values that were changed in the workbench (tuned.json), and warns about
  * those that have since changed in the rule folder. `root` is NULL if there is no tuned.json. */
 void sw_tune_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);

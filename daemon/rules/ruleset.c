@@ -15,9 +15,9 @@
 #include <shouwang/rules/tuned.h>
 #include <stdlib.h>
 
-static const char *const special[] = {"schema.yaml", "params.yaml",   "params.csv",
-                                      "areas.yaml",  "messages.yaml", "calendar.yaml",
-                                      "cases.yaml",  "people.yaml",   SW_TUNED};
+static const char *const special[] = {"schema.yaml",   "params.yaml",   "areas.yaml",
+                                      "messages.yaml", "calendar.yaml", "cases.yaml",
+                                      "people.yaml",   SW_TUNED};
 
 static struct sw_str path_of(struct sw_ruleset *rs, struct sw_str name)
 {
@@ -85,23 +85,16 @@ static void each_rule_file(struct sw_ruleset *rs,
     }
 }
 
-/* Loads params.yaml or params.csv and applies the values that were changed in the workbench. Having
- * both files is an error, since neither would clearly take precedence. Returns false on any error,
- * so that the caller can avoid follow-up errors in areas.yaml. */
+/* Loads params.yaml and applies the values that were changed in the workbench. Returns false on any
+ * error, so that the caller can avoid follow-up errors in areas.yaml. */
 static bool load_params(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     const struct sw_bundle_file *yaml = file_named(rs, "params.yaml");
-    const struct sw_bundle_file *table = file_named(rs, "params.csv");
     const struct sw_yaml *root = NULL;
     size_t errors = diag->errors;
 
-    if (yaml != NULL && table != NULL)
-        sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = path_of(rs, table->name)},
-                    _("params.yaml is here too; keep one of the two and take the other away"));
-    else if (yaml != NULL)
+    if (yaml != NULL)
         root = sw_yaml_parse(&rs->arena, path_of(rs, yaml->name), yaml->text, diag);
-    else if (table != NULL)
-        root = sw_params_table(&rs->arena, path_of(rs, table->name), table->text, diag);
     rs->param = SW_ARENA_ARRAY(&rs->arena, struct sw_param, PARAMS_MAX);
     if (root != NULL)
         sw_load_params(rs, root, diag);

@@ -34,12 +34,10 @@ static void warn_unread(const char *dir, const char *within, struct sw_diag *dia
         for (size_t k = 0; k < SW_COUNTOF(folders) && within == NULL; k++)
             is_read |= strcmp(sw_file_name(paths[i]), folders[k]) == 0;
         if (!is_read)
-            sw_diag_add(
-                diag, SW_WARNING, (struct sw_place){.file = path}, "%s",
-                sw_file_is_folder(paths[i])
-                    ? _("this folder is not read")
-                    : _("this file is not read: names of rule files end in .yaml, the table "
-                        "of numbers is params.csv"));
+            sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = path}, "%s",
+                        sw_file_is_folder(paths[i])
+                            ? _("this folder is not read")
+                            : _("this file is not read: names of rule files end in .yaml"));
     }
     sw_file_list_free(paths, n);
     sw_buf_free(&folder);

@@ -154,21 +154,19 @@ ok $? "and is taken"
 wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.digest)\" != $before ]"
 ok $? "at once"
 
-# ---- parameters as CSV, as saved by a Chinese office program -------------------------------------
-shouwang rules export params.csv >"$work/params.csv"
-ok $? "the parameters as a table"
+# ---- exported and edited parameters --------------------------------------------------------------
 shouwang rules export params.yaml >"$work/params.yaml"
-cp "$work/params.csv" "$work/rules/params.csv"
-like "$(shouwang rules check)" "params.yaml is here too" "one of the two forms only"
-rm "$work/rules/params.yaml"
-is "$(shouwang rules export params.yaml | md5sum)" "$(md5sum <"$work/params.yaml")" "the table has the same values"
-sed -e '1s/^\xef\xbb\xbf//' -e 's/^params,\([^,]*\),,[0-9]*,/params,\1,,8,/' \
-    -e 's/^water_days,\([^,]*\),天,[0-9]*,/water_days,\1,天,７,/' "$work/params.csv" |
-    iconv -f UTF-8 -t GB18030 >"$work/rules/params.csv"
+ok $? "the parameters are exported"
+sed -e 's/^params: .*/params: 8/' -e '/^water_days:/s/value: [0-9]*/value: ７/' "$work/params.yaml" >"$work/rules/params.yaml"
+printf '名称,数值\nwater_days,9\n' >"$work/rules/params.csv"
+unread="params.csv: warning: this file is not read: names of rule files end in .yaml"
+like "$(shouwang rules check)" "$unread" "a table of parameters is not ignored silently"
 printf 'overrides:\n  - {area: 石桥村, set: {med_line_poor: 4000}, reason: 高寒, by: 专班}\n%s\n' \
     '  - {area: 石桥乡, set: {med_line_poor: 3000}, reason: 写错}' >"$work/rules/areas.yaml"
 out=$(shouwang rules reload 2>&1)
-ok $? "in GB18030, with full-width digits, it is taken"
+ok $? "the export is taken, with full-width digits"
+like "$out" "$unread" "the reload also warns of the table"
+rm "$work/rules/params.csv"
 like "$out" "areas.yaml:3:12: warning: no area is called 石桥乡, so this changes nothing; did you mean 石桥村?" \
     "a place nobody knows is reported"
 wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.params)\" = 8 ]"

@@ -87,7 +87,7 @@ static void describe(const struct sw_ruleset *rs)
         SW_ASSERT(out.n > before);
         sw_rule_explain(rs, i, TODAY, &out);
     }
-    sw_ruleset_params_put(rs, SW_PARAMS_YAML, &out);
+    sw_ruleset_params_put(rs, &out);
     sw_buf_free(&out);
 }
 

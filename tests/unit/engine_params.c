@@ -1,5 +1,5 @@
-/* Tests parameters in YAML and CSV: the message and position of each mistake, that both forms load
- * to the same values, and that params.csv can be read however a spreadsheet saves it. */
+/* Tests params.yaml: the message and position of each mistake, and that exported parameters load to
+ * the same values. */
 #include "../tap.h"
 #include "engine/cases/cases.h"
 #include "ruleset_help.h"
@@ -8,17 +8,17 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define HEAD "名称,含义,单位,数值,最小,最大,生效日期,依据\n"
 #define GOOD                                                                                       \
-    "days,多少天,天,90,30,365,,专班\n"                                                       \
-    "share,比例,比例,0.5,0.1,1,,\n"
-#define LINE "line,预警线,元,5000,1000,50000,,医保局\n"
+    "days: {label: 多少天, unit: 天, value: 90, min: 30, max: 365}\n"                          \
+    "share: {value: 0.5, min: 0.1, max: 1}\n"
+#define LINE "line: {unit: 元, value: 5000, min: 1000, max: 50000}\n"
 
-/* Builds a ruleset with these parameters. `name` is params.yaml or params.csv. */
-static struct sw_ruleset *with(const char *name, struct sw_str text, struct sw_diag *diag)
+/* Builds a ruleset with this text as params.yaml. */
+static struct sw_ruleset *with(struct sw_str text, struct sw_diag *diag)
 {
-    const struct rule_file files[] = {
-        {"schema.yaml", sw_str(small_schema)}, {name, text}, {"rules.yaml", sw_str(small_rules)}};
+    const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
+                                      {"params.yaml", text},
+                                      {"rules.yaml", sw_str(small_rules)}};
 
     return build_rules(files, SW_COUNTOF(files), diag);
 }
@@ -27,93 +27,27 @@ static struct sw_ruleset *with(const char *name, struct sw_str text, struct sw_d
 
 static const struct {
     const char *text, *finding; /* finding: first line of the diagnostics, or "" if it loads */
-} tables[] = {
-    {HEAD GOOD LINE, ""},
-    {"\xef\xbb\xbf" HEAD GOOD LINE, ""},
-    {"name,label,unit,value,min,max\ndays,d,天,90,30,365\nshare,s,,0.5,0.1,1\nline,l,元,5,1,9\n",
-     ""},
-    {"最大,最小,数值,单位,含义,名称,,\n365,30,90,天,多少天,days,,\n\n,,,,,,,\n1,0.1,0.5,,,share\n"
-     "9,1,5,元,,line\n",
-     ""},
-    {HEAD GOOD "line,预警线,元,２００００,１０００,５００００．５０,,\n", ""},
-    {HEAD GOOD "line,预警线, 元 , 20000 ,1000,50000,,\n", ""},
-    {HEAD "params,版本,,7\n" GOOD LINE, ""},
-    /* the header row */
-    {"",
-     "params.csv: error: this file is empty; take it away, or write it elsewhere with `shouwang "
-     "rules export params.csv` and move it here"},
-    {"\n\n", "params.csv: error: this file is empty; take it away, or write it elsewhere with "
-             "`shouwang rules export params.csv` and move it here"},
-    {HEAD, "rules.yaml:7:37: error: there is no parameter days"},
-    {"名称,含义,单位,数值,最小,生效日期,依据\n" GOOD,
-     "params.csv:1:1: error: the column 最大 is missing"},
-    {"名称,含义,数值,最小,最大\n" GOOD, "params.csv:1:1: error: the column 单位 is missing"},
-    {"名称,含义,单位,数值,最小,最大,备注\n",
-     "params.csv:1:19: error: unknown column 备注; the columns are 名称 含义 单位 数值 最小 最大 "
-     "生效日期 依据, separated by commas"},
-    {"name,label,unit,valu,value,min,max\n",
-     "params.csv:1:17: error: unknown column valu; did you mean value?"},
-    {"名称,含义,单位,数值,数值,最小,最大\n",
-     "params.csv:1:13: error: the column 数值 is here twice"},
-    {"名称;含义;单位;数值;最小;最大\n",
-     "params.csv:1:1: error: unknown column 名称;含义;单位;数值;最小;最大; the columns are 名称 "
-     "含义 单位 数值 最小 最大 生效日期 依据, separated by commas"},
-    /* numbers */
-    {HEAD GOOD "line,预警线,元,\"20,000\",1000,50000,,\n",
-     "params.csv:4:12: error: value: expected a number, got \"20,000\"; write it without "
-     "separators, 20000 for 20,000"},
-    {HEAD GOOD "line,预警线,元,20,000,1000,50000,,\n",
-     "params.csv:4:31: error: more cells than columns; write numbers without separators, 20000 "
-     "for 20,000"},
-    {HEAD "days,多少天,天,90天,30,365,,\n", "params.csv:2:12: error: value: expected a number, got "
-                                            "\"90天\"; write digits only, without the unit"},
-    {HEAD "share,比例,比例,40%,0.1,1,,\n", "params.csv:2:13: error: value: expected a number, got "
-                                           "\"40%\"; write a share as a fraction, 0.4 for 40%"},
-    {HEAD "line,预警线,元,5000.125,1000,50000,,\n",
-     "params.csv:2:12: error: line: \"5000.125\" is no amount in yuan; fen are the smallest: two "
-     "places behind the point at most"},
-    {HEAD "line,预警线,元,500,1000,50000,,\n",
-     "params.csv:2:12: error: line: 500 is outside the range 1000 to 50000元"},
-    {HEAD "days,多少天,天,15,90,7,,\n",
-     "params.csv:2:15: error: days: min is greater than max; exchange them"},
-    {HEAD "days,多少天,天,90,30,,,\n",
-     "params.csv:2:1: error: days: max is missing (the highest allowed value)"},
-    {HEAD "days,多少天,天,,30,365,,\n", "params.csv:2:12: error: days: the number is missing"},
-    {HEAD "days,多少天\n", "params.csv:2:6: error: days: the number is missing"},
-    {HEAD ",多少天,天,90,30,365,,\n", "params.csv:2:1: error: the name is missing"},
-    {HEAD "医疗线,多少天,天,90,30,365,,\n",
-     "params.csv:2:1: error: 医疗线: a name is made of lower-case letters, digits and _"},
-    {HEAD "params,版本,,七,,,,\n",
-     "params.csv:2:12: error: params: expected a whole number from 1 to 2147483647, got \"七\""},
-    {HEAD "params,版本,,,,,,\n", "params.csv:2:1: error: the row params has no version number"},
-    {HEAD "params,版本,,1,,,,\nparams,版本,,2,,,,\n",
-     "params.csv:3:1: error: the row params, the version number, is here twice"},
-    /* dates */
-    {HEAD GOOD LINE "line,预警线,元,6000,1000,50000,2024/3/1,\n", ""},
-    {HEAD GOOD "line,预警线,元,6000,1000,50000,2025年12月1日,\n" LINE, ""},
-    {HEAD GOOD LINE LINE, "params.csv:5:1: error: line: two values begin on the same day"},
-    {HEAD GOOD "line,预警线,元,6000,1000,50000,2024-03-01,\nline,,,7000,,,2024/3/1,\n",
-     "params.csv:5:15: error: line: two values begin on the same day"},
-    {HEAD GOOD LINE "line,预警线,元,6000,1000,50000,2024-02-30,\n",
-     "params.csv:5:28: error: from: expected a date such as 2024-03-14, got \"2024-02-30\""},
-    {HEAD GOOD LINE "line,预警线,元,6000,1000,50000,明年,\n",
-     "params.csv:5:28: error: from: expected a date such as 2024-03-14, got \"明年\""},
-    {HEAD GOOD LINE "line,预警线,万元,6000,1000,50000,2024-03-01,\n",
-     "params.csv:5:10: error: line: 单位 is 万元 here and 元 in line 4; it must be the same in all "
-     "its rows"},
-    {HEAD GOOD LINE "line,,,6000,2000,,2024-03-01,\n",
-     "params.csv:5:13: error: line: 最小 is 2000 here and 1000 in line 4; it must be the same in "
-     "all its rows"},
-    /* CSV syntax */
-    {HEAD "days,\"多少天,天,90,30,365,,\n",
-     "params.csv:2:1: error: a quote is opened and not closed"},
-    {HEAD "\"days\",\"多\n少\",天,9,30,365,,\n",
-     "params.csv:3:6: error: days: 9 is outside the range 30 to 365天"},
-};
-
-static const struct {
-    const char *text, *finding;
 } yamls[] = {
+    {GOOD LINE, ""},
+    {GOOD "line: {unit: 元, value: ２００００, min: １０００, max: ５００００．５０}\n", ""},
+    {"params: 7\n", "rules.yaml:7:37: error: there is no parameter days"},
+    {"days: {value: 90天, min: 30, max: 365}\n",
+     "params.yaml:1:15: error: value: expected a number, got \"90天\"; write digits only, without "
+     "the unit"},
+    {"share: {value: 40%, min: 0.1, max: 1}\n",
+     "params.yaml:1:16: error: value: expected a number, got \"40%\"; write a share as a fraction, "
+     "0.4 for 40%"},
+    {"line: {unit: 元, value: 5.125, min: 1, max: 9}\n",
+     "params.yaml:1:24: error: line: \"5.125\" is no amount in yuan; fen are the smallest: two "
+     "places behind the point at most"},
+    {"days: {value: 15, min: 90, max: 7}\n",
+     "params.yaml:1:24: error: days: min is greater than max; exchange them"},
+    {"days: {value: 90, min: 30}\n",
+     "params.yaml:1:1: error: days: max is missing (the highest allowed value)"},
+    {"params: 七\n",
+     "params.yaml:1:9: error: params: expected a whole number from 1 to 2147483647, got \"七\""},
+    {"line: {min: 1, max: 9, values: [{from: 2024-02-30, value: 2}]}\n",
+     "params.yaml:1:40: error: from: expected a date such as 2024-03-14, got \"2024-02-30\""},
     {"line: {unit: 元, value: \"20,000\", min: 1, max: 50000}\n",
      "params.yaml:1:24: error: value: expected a number, got \"20,000\"; write it without "
      "separators, 20000 for 20,000"},
@@ -132,10 +66,10 @@ static const struct {
      "params.yaml:1:1: error: Line: a name is made of lower-case letters, digits and _"},
 };
 
-static void expect(const char *name, const char *text, const char *finding)
+static void expect(const char *text, const char *finding)
 {
     struct sw_diag diag = {0};
-    struct sw_ruleset *rs = with(name, sw_str(text), &diag);
+    struct sw_ruleset *rs = with(sw_str(text), &diag);
     struct sw_buf out = {0};
     struct sw_str all;
     struct sw_str line = {NULL, 0};
@@ -151,17 +85,17 @@ static void expect(const char *name, const char *text, const char *finding)
     sw_buf_free(&out);
 }
 
-/* Checks the complete text of a diagnostic, including the caret under the faulty cell. */
+/* Checks the complete text of a diagnostic, including the caret under the faulty value. */
 static void test_caret(void)
 {
     struct sw_diag diag = {0};
     struct sw_buf out = {0};
 
-    sw_ruleset_free(with("params.csv", SW_STR(HEAD "line,线,元,9,10,90,,\r\n" GOOD), &diag));
+    sw_ruleset_free(with(SW_STR("line: {unit: 元, value: 9, min: 10, max: 90}\r\n" GOOD), &diag));
     sw_diag_format(&diag, &out);
-    is_str(sw_buf_view(&out), "params.csv:2:10: error: line: 9 is outside the range 10 to 90元\n"
-                              "    line,线,元,9,10,90,,\n"
-                              "               ^\n");
+    is_str(sw_buf_view(&out), "params.yaml:1:24: error: line: 9 is outside the range 10 to 90元\n"
+                              "    line: {unit: 元, value: 9, min: 10, max: 90}\n"
+                              "                            ^\n");
     sw_diag_free(&diag);
     sw_buf_free(&out);
 }
@@ -190,24 +124,7 @@ static void test_broken(void)
     }
 }
 
-static void test_both(void)
-{
-    const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                      {"params.csv", SW_STR(HEAD GOOD LINE)},
-                                      {"params.yaml", SW_STR("params: 1\n")},
-                                      {"areas.yaml", SW_STR(OVERRIDE)},
-                                      {"rules.yaml", sw_str(small_rules)}};
-    struct sw_diag diag = {0};
-
-    ok(build_rules(files, SW_COUNTOF(files), &diag) == NULL);
-    is_int_named(diag.errors, 1, "who uses a parameter is not to blame");
-    is_str(diag.first->at.file, "params.csv");
-    is_str(diag.first->message,
-           "params.yaml is here too; keep one of the two and take the other away");
-    sw_diag_free(&diag);
-}
-
-/* ---- both forms are the same -------------------------------------------------------------- */
+/* ---- the export --------------------------------------------------------------------------- */
 
 static bool same_value(struct sw_value a, struct sw_value b)
 {
@@ -236,34 +153,27 @@ static bool same_params(const struct sw_ruleset *a, const struct sw_ruleset *b)
     return same;
 }
 
-/* Prints parameters as CSV and as YAML and reloads each. The values must be equal, and printing
+/* Prints parameters and reloads them. The values must be equal, and printing
  * again must give the same bytes. */
-static void round_trip(struct sw_str text, const char *name, const char *what)
+static void round_trip(struct sw_str text, const char *what)
 {
     struct sw_diag diag = {0};
-    struct sw_ruleset *rs = with(name, text, &diag);
-    struct sw_buf table = {0};
+    struct sw_ruleset *rs = with(text, &diag);
     struct sw_buf yaml = {0};
     struct sw_buf again = {0};
-    struct sw_ruleset *from_table;
     struct sw_ruleset *from_yaml;
 
     SW_ASSERT(rs != NULL);
-    sw_ruleset_params_put(rs, SW_PARAMS_TABLE, &table);
-    sw_ruleset_params_put(rs, SW_PARAMS_YAML, &yaml);
-    from_table = with("params.csv", sw_buf_view(&table), &diag);
-    from_yaml = with("params.yaml", sw_buf_view(&yaml), &diag);
+    sw_ruleset_params_put(rs, &yaml);
+    from_yaml = with(sw_buf_view(&yaml), &diag);
     sw_diag_print(&diag, stdout);
-    if (ok_named(from_table != NULL && from_yaml != NULL, what)) {
-        ok_named(same_params(rs, from_table), "the table has the same values");
-        ok_named(same_params(rs, from_yaml), "so has the YAML");
-        sw_ruleset_params_put(from_yaml, SW_PARAMS_TABLE, &again);
-        ok_named(sw_str_eq(sw_buf_view(&again), sw_buf_view(&table)), "byte for byte");
+    if (ok_named(from_yaml != NULL, what)) {
+        ok_named(same_params(rs, from_yaml), "the export has the same values");
+        sw_ruleset_params_put(from_yaml, &again);
+        ok_named(sw_str_eq(sw_buf_view(&again), sw_buf_view(&yaml)), "byte for byte");
     }
     sw_ruleset_free(rs);
-    sw_ruleset_free(from_table);
     sw_ruleset_free(from_yaml);
-    sw_buf_free(&table);
     sw_buf_free(&yaml);
     sw_buf_free(&again);
     sw_diag_free(&diag);
@@ -298,18 +208,10 @@ static void write_file(const char *dir, const char *name, struct sw_str text)
     fclose(f);
 }
 
-/* "days,多少天,天,…" in the encoding that WPS uses by default. */
-static const char gb_table[] =
-    "\xc3\xfb\xb3\xc6,\xba\xac\xd2\xe5,\xb5\xa5\xce\xbb,\xca\xfd\xd6\xb5,\xd7\xee\xd0\xa1,"
-    "\xd7\xee\xb4\xf3\r\n"
-    "days,\xb6\xe0\xc9\xd9\xcc\xec,\xcc\xec,90,30,365\r\n"
-    "line,\xd4\xa4\xbe\xaf\xcf\xdf,\xd4\xaa,5000,1000,50000\r\n"
-    "share,\xb1\xc8\xc0\xfd,,0.5,0.1,1\r\n";
-
 static void test_folder(void)
 {
     char dir[] = "/tmp/params-XXXXXX";
-    static const char *const names[] = {"schema.yaml", "rules.yaml", "params.csv", "notes.csv"};
+    static const char *const names[] = {"schema.yaml", "rules.yaml", "params.yaml", "notes.csv"};
     struct sw_err err = {.code = SW_OK};
     struct sw_diag diag = {0};
     struct sw_ruleset *rs;
@@ -320,30 +222,25 @@ static void test_folder(void)
     SW_ASSERT(mkdtemp(dir) != NULL);
     write_file(dir, names[0], sw_str(small_schema));
     write_file(dir, names[1], sw_str(small_rules));
-    write_file(dir, names[2], sw_str(gb_table));
+    write_file(dir, names[2], SW_STR(GOOD LINE));
     write_file(dir, names[3], SW_STR("other,table\n"));
     b = sw_bundle_load(dir, &err);
     SW_ASSERT(b != NULL);
-    is_int_named(b->n, 3, "rule files and params.csv, no other table");
-    is_str_named(b->file[0].name, "params.csv", "by name");
-    ok_named(sw_str_starts(b->file[0].text, SW_STR("名称,含义")), "in UTF-8");
+    is_int_named(b->n, 3, "only the YAML files are read");
+    is_str_named(b->file[0].name, "params.yaml", "by name");
     memcpy(digest, b->digest, sizeof(digest));
     rs = sw_ruleset_build(b, dir, &diag);
     sw_diag_print(&diag, stdout);
-    if (ok_named(rs != NULL, "GB18030 loads"))
+    if (ok_named(rs != NULL, "the folder loads"))
         is_str(rs->param[0].label, "多少天");
     sw_ruleset_free(rs);
-    write_file(dir, names[2], SW_STR("\xef\xbb\xbf" HEAD GOOD LINE));
+    write_file(dir, names[2], SW_STR("params: 2\n" GOOD LINE));
     b = sw_bundle_load(dir, &err);
-    ok_named(strcmp(b->digest, digest) != 0, "the digest covers the table");
-    ok_named(sw_str_starts(b->file[0].text, SW_STR("名称")), "without a byte order mark");
+    ok_named(strcmp(b->digest, digest) != 0, "the digest covers the parameters");
     sw_bundle_free(b);
-    write_file(dir, names[2], SW_STR("a,b\n\xff\xff\xff\n"));
-    ok(sw_bundle_load(dir, &err) == NULL);
-    ok(strstr(err.text, "/params.csv: line 2 is neither UTF-8 nor GB18030") != NULL);
-    write_file(dir, names[2], (struct sw_str){HEAD "params,\0,,7\n", sizeof(HEAD) + 11});
+    write_file(dir, names[2], SW_STR("params: 7\n\0\n"));
     ok_named(sw_bundle_load(dir, &err) == NULL, "what the log could not give back is refused");
-    ok(strstr(err.text, "/params.csv: line 2 holds a NUL byte") != NULL);
+    ok(strstr(err.text, "/params.yaml: line 2 holds a NUL byte") != NULL);
     snprintf(pipe, sizeof(pipe), "%s/a.yaml", dir);
     SW_ASSERT(mkfifo(pipe, 0600) == 0);
     ok_named(sw_bundle_load(dir, &err) == NULL, "a pipe is refused, not waited for");
@@ -392,20 +289,15 @@ static void test_charset(void)
 
 int main(void)
 {
-    for (size_t i = 0; i < SW_COUNTOF(tables); i++)
-        expect("params.csv", tables[i].text, tables[i].finding);
     for (size_t i = 0; i < SW_COUNTOF(yamls); i++)
-        expect("params.yaml", yamls[i].text, yamls[i].finding);
+        expect(yamls[i].text, yamls[i].finding);
     test_caret();
-    test_both();
     test_broken();
-    round_trip(sw_str(odd_yaml), "params.yaml", "odd texts and numbers");
+    round_trip(sw_str(odd_yaml), "odd texts and numbers");
     round_trip(
         SW_STR("params: 3\nline: {unit: 元, value: 1, min: 0, max: 2}\ndays: {value: 1, min: "
                "0, max: 2}\nshare: {value: 1e-300, min: 0.0, max: 1e22}\n"),
-        "params.yaml", "numbers far out");
-    round_trip(SW_STR(HEAD GOOD "line,预警线,元,6000,1000,50000,2025年12月1日,\n" LINE),
-               "params.csv", "a table");
+        "numbers far out");
     test_folder();
     test_charset();
     return done_testing();

@@ -166,8 +166,7 @@ static enum sw_status rules_export(struct sw_call *call)
     else if (sw_str_is(document, "measures"))
         sw_ruleset_measures_put(rs, &text);
     else
-        sw_ruleset_params_put(
-            rs, sw_str_is(document, "params.csv") ? SW_PARAMS_TABLE : SW_PARAMS_YAML, &text);
+        sw_ruleset_params_put(rs, &text);
     return put_text(call, &text);
 }
 
@@ -521,14 +520,14 @@ const struct sw_operation sw_rules_operations[] = {
         .name = "rules export",
         .summary = N_("Print the parameters, workflow, message texts or measures"),
         .details = N_(
-            "params.csv is a table for WPS or Excel, and params.yaml has the same values as YAML. "
+            "params.yaml lists every parameter. "
             "workflow describes cases.yaml in words. texts shows every text message, filled in "
             "with the longest names. measures is a booklet of the help that a household can get."),
         .args = SW_ARGS({"document", "DOCUMENT", N_("the kind of document"),
-                         .choices = "params.csv|params.yaml|workflow|texts|measures",
-                         .is_required = true, .is_positional = true},
+                         .choices = "params.yaml|workflow|texts|measures", .is_required = true,
+                         .is_positional = true},
                         FOLDER),
-        .example = "params.csv",
+        .example = "params.yaml",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = rules_export,

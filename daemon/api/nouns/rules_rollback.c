@@ -56,8 +56,7 @@ static bool is_unchanged(const struct rollback *r, const char *name)
     const struct sw_bundle_file *now = file_of(r->present, sw_str(name));
 
     if (now == NULL || wanted == NULL)
-        return now == NULL && wanted == NULL && !sw_str_ends(sw_str(name), SW_STR(".yaml")) &&
-               strcmp(name, "params.csv") != 0;
+        return now == NULL && wanted == NULL && !sw_bundle_reads(name);
     return sw_str_eq(now->text, wanted->text);
 }
 

@@ -1,7 +1,7 @@
 /* ruleset.h - loads, checks and compiles a county's rule folder.
  * Layer: rules.
  *
- * A bundle is the text of the files in rules/: schema.yaml, params.yaml (or params.csv instead),
+ * A bundle is the text of the files in rules/: schema.yaml, params.yaml,
  * areas.yaml, messages.yaml, people.yaml, cases.yaml, calendar.yaml and the rule files. A ruleset
  * is a compiled bundle. It is immutable; a new bundle compiles to a new ruleset while the old one
  * stays valid. The log stores every bundle that was ever active, so that each case can be explained
@@ -24,7 +24,7 @@ struct sw_bundle_file {
     struct sw_str name; /* file name without folder, such as "params.yaml" */
     struct sw_str text;
     /* The file's parsed YAML, set when a ruleset is built and owned by that ruleset. It stays NULL
-     * for schema.yaml, params.yaml and params.csv, which are parsed separately. */
+     * for schema.yaml and params.yaml, which are parsed separately. */
     const struct sw_yaml *root;
 };
 
@@ -37,11 +37,11 @@ struct sw_bundle {
     char digest[65]; /* SHA-256 of the file names and contents, in hex */
 };
 
-/* Reads every *.yaml file directly in `dir`, and params.csv, which is converted to UTF-8. Returns
- * NULL and sets `err` if a file is unreadable, too large or not text, or if there are no files or
- * too many. The caller frees the bundle or passes it to sw_ruleset_build(). */
+/* Reads every *.yaml file directly in `dir`. Returns NULL and sets `err` if a file is unreadable,
+ * too large or not text, or if there are no files or too many. The caller frees the bundle or
+ * passes it to sw_ruleset_build(). */
 struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err);
-/* Returns true if sw_bundle_load() would read a file of this name. `path` must contain a slash. */
+/* Returns true if sw_bundle_load() would read a file of this name. */
 bool sw_bundle_reads(const char *path);
 /* Returns true if the file name has a fixed meaning (schema.yaml, params.yaml and so on), and false
  * for a rule file. */
@@ -162,11 +162,8 @@ void sw_ruleset_texts_put(const struct sw_ruleset *rs, struct sw_buf *out);
  * addresses and how to apply for it. */
 void sw_ruleset_measures_put(const struct sw_ruleset *rs, struct sw_buf *out);
 
-/* Output formats for parameters: CSV with the byte order mark that Excel needs, or params.yaml. */
-enum sw_params_form { SW_PARAMS_TABLE, SW_PARAMS_YAML };
-/* Appends the parameters to `out` in the given format. The text loads back to the same values. */
-void sw_ruleset_params_put(const struct sw_ruleset *rs, enum sw_params_form form,
-                           struct sw_buf *out);
+/* Appends the parameters to `out` as params.yaml. The text loads back to the same values. */
+void sw_ruleset_params_put(const struct sw_ruleset *rs, struct sw_buf *out);
 
 /* Identifies one rule test. The strings belong to the ruleset or to the test file. */
 struct sw_test_case {

@@ -1,8 +1,7 @@
-/* params_csv.c - fuzzes params.csv and params.yaml. Nothing may crash. Parameters that load must
- * print in both forms, reload to equal values, and print identically again.
+/* params_yaml.c - fuzzes params.yaml. Nothing may crash. Parameters that load must print, reload to
+ * equal values, and print identically again.
  *
- * Input: the file's bytes in any encoding. A first line "%yaml" makes the rest params.yaml. Build
- * with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
+ * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "../unit/ruleset_help.h"
 #include "engine/cases/cases.h"
 #include "replay.h"
@@ -18,7 +17,7 @@ static const char rules[] = "categories: {c: {label: 因病, cap: 30}}\n"
                             "score: 10, message: 乙}]\n";
 
 static char folder[] = "/tmp/shouwang-fuzz-XXXXXX";
-static const char *const names[] = {"schema.yaml", "rules.yaml", "params.csv", "params.yaml"};
+static const char *const names[] = {"schema.yaml", "rules.yaml", "params.yaml"};
 static bool begun;
 
 static const char *path_of(const char *name)
@@ -56,15 +55,14 @@ static void begin(void)
     write_file(names[1], sw_str(rules));
 }
 
-/* Loads a rule folder with this text as its only parameter file. */
-static struct sw_ruleset *load(const char *name, struct sw_str text, struct sw_diag *diag)
+/* Loads a rule folder with this text as its params.yaml. */
+static struct sw_ruleset *load(struct sw_str text, struct sw_diag *diag)
 {
     struct sw_err err = {.code = SW_OK};
     struct sw_bundle *b;
 
-    write_file(name, text);
+    write_file("params.yaml", text);
     b = sw_bundle_load(folder, &err);
-    unlink(path_of(name));
     if (b == NULL) {
         SW_ASSERT(err.code != SW_OK && err.text[0] != '\0');
         sw_diag_add(diag, SW_ERROR, (struct sw_place){0}, "%s", err.text);
@@ -96,18 +94,18 @@ static void must_be_same(const struct sw_ruleset *a, const struct sw_ruleset *b)
     }
 }
 
-static void go_round(const struct sw_ruleset *rs, enum sw_params_form form, const char *name)
+static void go_round(const struct sw_ruleset *rs)
 {
     struct sw_diag diag = {0};
     struct sw_buf text = {0};
     struct sw_buf again = {0};
     struct sw_ruleset *other;
 
-    sw_ruleset_params_put(rs, form, &text);
-    other = load(name, sw_buf_view(&text), &diag);
+    sw_ruleset_params_put(rs, &text);
+    other = load(sw_buf_view(&text), &diag);
     SW_ASSERT(other != NULL);
     must_be_same(rs, other);
-    sw_ruleset_params_put(other, form, &again);
+    sw_ruleset_params_put(other, &again);
     SW_ASSERT(sw_str_eq(sw_buf_view(&text), sw_buf_view(&again)));
     sw_ruleset_free(other);
     sw_diag_free(&diag);
@@ -130,9 +128,7 @@ static void keep(const struct sw_ruleset *rs)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    static const struct sw_str mark = {"%yaml\n", 6};
     struct sw_str text = {(const char *)data, size};
-    bool is_yaml = sw_str_starts(text, mark);
     struct sw_diag diag = {0};
     struct sw_buf out = {0};
     struct sw_ruleset *rs;
@@ -140,14 +136,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (size > SIZE_MAX_TRIED)
         return 0;
     begin();
-    rs = is_yaml ? load("params.yaml", sw_str_sub(text, mark.n, size), &diag)
-                 : load("params.csv", text, &diag);
+    rs = load(text, &diag);
     SW_ASSERT((rs == NULL) == (diag.errors > 0));
     sw_diag_format(&diag, &out);
     if (rs != NULL) {
         keep(rs);
-        go_round(rs, SW_PARAMS_TABLE, "params.csv");
-        go_round(rs, SW_PARAMS_YAML, "params.yaml");
+        go_round(rs);
     }
     sw_ruleset_free(rs);
     sw_diag_free(&diag);
