@@ -656,7 +656,7 @@ static bool open_endpoints(struct daemon *d)
     bool good = true;
 
     d->zmq = conf.zmq;
-    d->pub = c->n_pubs == 0 ? NULL : sw_pub_open(d->zmq, NULL, NULL);
+    d->pub = c->n_pubs == 0 ? NULL : sw_pub_open(d->zmq);
     d->router = c->n_routers == 0 ? NULL : sw_router_open(&conf);
     conf.credentials = &c->credentials;
     d->secure = c->n_secure == 0 ? NULL : sw_router_open(&conf);

@@ -12,6 +12,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/ranges.h>
 #include <shouwang/intake/endpoints.h>
 #include <shouwang/intake/publisher.h>
 #include <stdio.h>
@@ -43,7 +44,6 @@ struct sw_publisher {
     struct sw_publisher_conf conf;
     void *ctx, *socket, *monitor;
     struct zframes answer;
-    struct sw_ranges missing;
     struct batch *filling;
     struct batch *first, *last; /* the sent but unanswered batches, oldest first */
     uint64_t next_tag;
@@ -98,24 +98,16 @@ static void send_batch(struct sw_publisher *p, const struct batch *b)
     p->greeted &= sent;
 }
 
-/* Sends the HELLO message that starts or resumes a session. It gives the mode (live or backfill)
- * and, if there is a spool, the publisher's name and its oldest sequence number. */
-void sw_publisher_ask(struct sw_publisher *p)
+/* Sends the HELLO message that starts or resumes a session. It gives the mode, live or backfill. */
+static void send_hello(struct sw_publisher *p)
 {
-    struct sw_str hello[5] = {SW_STR("SW1"), SW_STR("HELLO"),
-                              sw_str(p->conf.backfill ? "backfill" : "live")};
-    size_t n = 3;
-    char oldest[24];
+    struct sw_str hello[] = {SW_STR("SW1"), SW_STR("HELLO"),
+                             sw_str(p->conf.backfill ? "backfill" : "live")};
 
-    if (p->conf.spool != NULL) {
-        snprintf(oldest, sizeof(oldest), "%lld", (long long)sw_spool_first(p->conf.spool));
-        hello[n++] = sw_str(sw_spool_name(p->conf.spool));
-        hello[n++] = sw_str(oldest);
-    }
     p->greeted = false;
     /* Send the handshake message HELLO to the daemon. Record the time of the attempt only if the
      * send succeeded, so that a failed one is soon repeated. */
-    if (zframe_send_all(p->socket, hello, n))
+    if (zframe_send_all(p->socket, hello, SW_COUNTOF(hello)))
         p->asked = sw_monotonic();
 }
 
@@ -215,9 +207,9 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
     free_batch(b);
 }
 
-/* Handles CREDIT, the daemon's response to HELLO. Stores how many events may be unanswered and
- * which sequence numbers the daemon lacks, reports any restore, and resends the unanswered batches.
- * The frames are: SW1 CREDIT n [restored from [missing]] */
+/* Handles CREDIT, the daemon's response to HELLO. Stores how many events may be unanswered,
+ * reports any restore, and resends the unanswered batches.
+ * The frames are: SW1 CREDIT n [restored from] */
 static void on_credit(struct sw_publisher *p, const struct zframes *f)
 {
     bool again = p->greeted;
@@ -226,9 +218,6 @@ static void on_credit(struct sw_publisher *p, const struct zframes *f)
 
     p->credit = (uint64_t)frame_number(f, 2);
     p->greeted = true;
-    if (!sw_ranges_read(&p->missing, zframes_at(f, 5)) ||
-        sw_ranges_find(&p->missing, SW_RANGE_OPEN) == NULL)
-        sw_ranges_read(&p->missing, SW_STR("1-"));
     if (sw_rfc3339_parse(zframes_at(f, 3), &at) && sw_rfc3339_parse(zframes_at(f, 4), &from) &&
         at != p->restored) {
         p->restored = at;
@@ -256,7 +245,7 @@ static void on_who(struct sw_publisher *p, const struct zframes *f)
 {
     (void)f;
     if (p->greeted)
-        sw_publisher_ask(p);
+        send_hello(p);
 }
 
 static void on_live(struct sw_publisher *p, const struct zframes *f)
@@ -318,15 +307,15 @@ static enum sw_code check_timeout(struct sw_publisher *p, sw_time now, struct sw
     return SW_OK;
 }
 
-/* Waits up to `wait` microseconds for responses from the daemon or for input on `fd`, and handles
- * the responses. Greets the daemon again with HELLO, which leads to a resend, if it has not
+/* Waits up to `wait` microseconds for responses from the daemon, and handles them.
+ * Greets the daemon again with HELLO, which leads to a resend, if it has not
  * responded for a while or has postponed a batch. */
-static enum sw_code turn(struct sw_publisher *p, int fd, sw_time wait, struct sw_err *err)
+static enum sw_code turn(struct sw_publisher *p, sw_time wait, struct sw_err *err)
 {
-    zmq_pollitem_t items[] = {{p->socket, 0, ZMQ_POLLIN, 0}, {NULL, fd, ZMQ_POLLIN, 0}};
+    zmq_pollitem_t item = {p->socket, 0, ZMQ_POLLIN, 0};
     sw_time now;
 
-    if (zmq_poll(items, fd < 0 ? 1 : 2, (long)(wait / 1000)) < 0 && errno != EINTR)
+    if (zmq_poll(&item, 1, (long)(wait / 1000)) < 0 && errno != EINTR)
         return sw_fail(err, SW_EIO, "%s", zmq_strerror(errno));
     read_answers(p);
     now = sw_monotonic();
@@ -336,13 +325,13 @@ static enum sw_code turn(struct sw_publisher *p, int fd, sw_time wait, struct sw
     }
     for (struct batch *b = p->first; b != NULL; b = b->next) {
         if (b->is_late && now - p->asked >= p->conf.silence) {
-            sw_publisher_ask(p);
+            send_hello(p);
             break;
         }
     }
     if ((!p->greeted || now - p->last_response >= p->conf.silence) &&
         now - p->asked >= p->conf.silence)
-        sw_publisher_ask(p);
+        send_hello(p);
     return check_timeout(p, now, err);
 }
 
@@ -421,11 +410,12 @@ enum sw_code sw_publisher_greet(struct sw_publisher *p, struct sw_err *err)
     enum sw_code rc = SW_OK;
 
     while (rc == SW_OK && !p->greeted)
-        rc = turn(p, -1, SW_SECOND / 50, err);
+        rc = turn(p, SW_SECOND / 50, err);
     return rc;
 }
 
-bool sw_publisher_has_credit(const struct sw_publisher *p)
+/* Checks whether the daemon's limit on unanswered events allows another batch. */
+static bool has_credit(const struct sw_publisher *p)
 {
     return p->greeted && p->outstanding_bytes < UNANSWERED_BYTES &&
            (p->outstanding == 0 || p->outstanding + p->conf.batch <= p->credit);
@@ -447,29 +437,12 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
               mark);
     if (p->filling->n < p->conf.batch && p->filling->bytes < BATCH_BYTES)
         return SW_OK;
-    while (rc == SW_OK && !sw_publisher_has_credit(p))
-        rc = turn(p, -1, SW_SECOND / 50, err);
+    while (rc == SW_OK && !has_credit(p))
+        rc = turn(p, SW_SECOND / 50, err);
     if (rc != SW_OK)
         return rc;
-    return sw_publisher_wait(p, -1, 0, err);
-}
-
-enum sw_code sw_publisher_wait(struct sw_publisher *p, int fd, sw_time most, struct sw_err *err)
-{
     send_filling(p);
-    return turn(p, fd, most, err);
-}
-
-uint64_t sw_publisher_oldest(const struct sw_publisher *p)
-{
-    const struct batch *b = p->first != NULL ? p->first : p->filling;
-
-    return b == NULL ? 0 : b->mark[0];
-}
-
-const struct sw_ranges *sw_publisher_missing(const struct sw_publisher *p)
-{
-    return p->greeted ? &p->missing : NULL;
+    return turn(p, 0, err);
 }
 
 enum sw_code sw_publisher_flush(struct sw_publisher *p, struct sw_err *err)
@@ -478,7 +451,7 @@ enum sw_code sw_publisher_flush(struct sw_publisher *p, struct sw_err *err)
 
     send_filling(p);
     while (rc == SW_OK && p->first != NULL)
-        rc = turn(p, -1, SW_SECOND / 50, err);
+        rc = turn(p, SW_SECOND / 50, err);
     return rc;
 }
 
@@ -493,7 +466,7 @@ enum sw_code sw_publisher_end_backfill(struct sw_publisher *p, struct sw_err *er
             if (zframe_send(p->socket, SW_STR("SW1"), true))
                 zframe_send(p->socket, SW_STR("END"), false);
         }
-        rc = turn(p, -1, SW_SECOND / 50, err);
+        rc = turn(p, SW_SECOND / 50, err);
     }
     return rc;
 }
@@ -512,7 +485,6 @@ void sw_publisher_close(struct sw_publisher *p)
     zmq_close(p->socket);
     zmq_ctx_term(p->ctx);
     zframes_free(&p->answer);
-    free(p->missing.at);
     free_batch(p->filling);
     while (p->first != NULL) {
         struct batch *b = p->first;

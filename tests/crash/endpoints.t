@@ -14,9 +14,21 @@ secure_config "      - {token_sha256: \"$(shouwang feed keygen --token "$work/to
 small_county
 more_households $((events / 50))
 
-through_router() { run "$build/shouwang" event publish --spool "$spool" --wait 600; }
-through_secure() { publisher yibao --spool "$spool" --wait 600; }
-through_sub() { publisher yibao --spool "$spool" --wait 600 --pub "$pub"; }
+tied() { run setpriv --pdeathsig KILL "$@"; } # execs a program that dies with the publisher
+to_router() { tied "$build/shouwang" event publish --wait 600 "$@" -; }
+to_secure() { to_router --endpoint "$secure" --key "$work/yibao.key" --server-key "$server_key"; }
+through_zeromq() { # sends one file after the other, and deletes each when it is acknowledged
+    shopt -s nullglob
+    for file in "$spool"/*; do
+        if [ "$via" = sub ]; then # what the subscription has missed goes to the ROUTER
+            missing=$(tied "$build/tests/e2e/rogue" offer "$secure" "$work/yibao.key" "$server_key" bills "$pub" <"$file") &&
+                among "$missing" <"$file" | to_secure
+        else
+            ("to_$via" <"$file")
+        fi || return
+        (tied rm "$file")
+    done
+}
 through_http() { # three parallel requests, one file each
     exec perl -MIO::Socket::INET -e '
         my ($port, $token, $folder) = @ARGV;
@@ -39,14 +51,16 @@ through_http() { # three parallel requests, one file each
         }' "$http_port" "$(cat "$work/token")" "$spool"
 }
 fill_spool() {
+    mkdir "$spool"
     case $via in
-    http) mkdir "$spool" && split -a 5 -l 500 - "$spool/" ;;
-    *) send yibao --spool "$spool" --wait 1 - >/dev/null ;;
+    http) split -a 5 -l 500 - "$spool/" ;;
+    # A file ends between any two kills, so that repeating one cannot hide a loss by the daemon.
+    *) numbered bills | split -a 5 -l $((events / (2 * kills + 4))) - "$spool/" ;;
     esac
 }
 
 begin() {
-    "through_$via" 2>>"$work/publisher.log" &
+    if [ "$via" = http ]; then through_http; else through_zeromq; fi 2>>"$work/publisher.log" &
     sender=$!
     pids="$pids $sender"
 }

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests sequence-numbered events. A spool survives its publisher and the daemon's downtime. Events
-# lost over PUB/SUB are detected, and either refetched or reported.
+# Tests sequence-numbered events. Events lost over PUB/SUB are detected, and either sent again or
+# reported.
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/keys.sh"
 
@@ -14,57 +14,34 @@ small_county
 more_households 200
 start_daemon
 shouwang event import "$work/county"
-stop_daemon
-spool=$work/spool
 gaps() { status_of '.gaps | "\(.open) \(.lost)"'; }
 gaps_are() { [ "$(gaps)" = "$1" ]; }
-subscribed() { metric_is 'endpoint_connections{endpoint="sub"}' -eq "$1"; }
+# missing PUBLISHER [OLDEST]: prints the numbers that the daemon asks that publisher for
+missing() { timeout "$patience" "$build/tests/e2e/rogue" ask "$secure" "$work/yibao.key" "$server_key" "$1" "${2:-1}"; }
 
-# ---- the spool -----------------------------------------------------------------------------------
-out=$(bills a 10 | send yibao --spool "$spool" --wait 1 -)
-is $? 75 "without a daemon"
-like "$out" "10 events stay in the spool" "events are kept"
-is "$(stat -c %a "$spool" "$spool"/*.jsonl | xargs)" "700 600" "for nobody else to read"
-cp -a "$spool" "$work/copy"
-printf '{"specversion":"1.0","id":"ha' >>"$(echo "$spool"/*.jsonl)"
-start_daemon
-out=$({ bills b 5; echo '{'; bills bad 1 | sed s/outpatient/x/; } | send yibao --spool "$spool" -)
-like "$out" "15 stored, 0 known already, 2 refused" "and go with the next, but for half a line that a crash left"
-like "$out" "stdin:6: " "what is no event is reported by its line"
-like "$out" "id bad-1: " "what the daemon refuses by its id"
-is "$(cat "$spool"/*.jsonl)" "" "nothing stays that was answered"
-is "$(items feed gaps | jq -r .missing)" 17- "a refused one has come, too"
-bills c 3 | send yibao --spool "$work/copy" --pub "$pub" - >/dev/null
-is "$(logged c)" "3 3" "an old copy of a spool, whose numbers came before, loses nothing"
+# ---- over the ROUTER -----------------------------------------------------------------------------
+out=$({ bills b 15; bills bad 1 | sed s/outpatient/x/; } | numbered direct | send yibao -)
+like "$out" "15 stored, 0 known already, 1 refused" "numbered events are answered like others"
+is "$(items feed gaps | jq -r .missing) $(missing direct)" "17- 17-" "a refused one has come, too"
+bills c 3 | numbered direct | send yibao - >/dev/null
+is "$(logged c)" "3 3" "new events whose numbers came before are not lost"
 
 # ---- over PUB ------------------------------------------------------------------------------------
-mkfifo "$work/pipe"
-send yibao --spool "$spool" --pub "$pub" "$work/pipe" >"$work/out" &
-exec 3>"$work/pipe"
-key stranger >/dev/null
-is "$("$build/tests/e2e/rogue" hear "$pub" "$work/stranger.key" "$(key yibao)")" "kept out" "only the county may listen"
-like "$(send yibao --spool "$spool")" "another publisher is using" "one publisher to a spool"
-was=$(status_of .endpoints.sub.events)
-is_heard() { bills "d$RANDOM" 1 >&3 && [ "$(status_of .endpoints.sub.events)" -gt "$was" ]; }
-wait_for is_heard
-ok $? "and does, with CURVE"
-bills foreign 1 | sed s,/yibao,/other, >&3
-exec 3>&-
-wait $!
-like "$(cat "$work/out")" "(foreign_source)" "what a subscription refuses is reported all the same"
+{ bills foreign 1 | sed s,/yibao,/other,; bills d 2; } | numbered secured >"$work/secured.jsonl"
+rogue say "$pub" "$work/yibao.key" medical.bill <"$work/secured.jsonl"
+becomes "2 2" "the county subscribes with CURVE" logged d
+is "$(status_of .endpoints.sub.events)" 3 "and counts what comes that way"
+becomes 1,4- "what a subscription refuses stays missing" missing secured
+like "$(among 1,4- <"$work/secured.jsonl" | send yibao -)" "(foreign_source)" "so that the publisher gets the reason"
 
-rogue lossy "ipc://$work/pub" "ipc://$work/lossy"
-wait_for subscribed 1
 was=$(metric 'feed_skipped_total{feed="医保局"}')
-are_seen() { metric_is 'feed_skipped_total{feed="医保局"}' -ge $((was + 25)); }
-for round in $(seq 20); do # on a busy machine, all may go via the router before the subscription
-    bills "e$round" 5000 | send yibao --spool "$spool" --pub "ipc://$work/pub" - | sed 's/^/# /'
-    are_seen && break
-done
-is "$(logged "e$round")" "5000 5000" "a hundredth is dropped on the way: all are there, once"
-are_seen
-ok $? "the gaps were seen"
-is "$(gaps)" "0 0" "and filled"
+bills e 5000 | numbered lossy >"$work/lossy.jsonl"
+rogue say "ipc://$work/lossy" < <(awk 'NR % 100' "$work/lossy.jsonl")
+becomes "$(seq -s, 100 100 5000)-" "a hundredth is dropped on the way, and asked for" missing lossy
+is "$(metric 'feed_skipped_total{feed="医保局"}')" $((was + 49)) "the gaps were seen"
+like "$(among "$(missing lossy)" <"$work/lossy.jsonl" | send yibao -)" "50 stored, 0 known already" "those events are sent again"
+is "$(logged e)" "5000 5000" "all are there, once"
+is "$(gaps)" "0 0" "and no gap is left"
 
 # ---- a publisher that does not fill gaps ---------------------------------------------------------
 bills f 1001 | awk 'NR % 100 { sub(/}$/, ",\"sequence\":\"" sprintf("%020d", NR) "\"}"); print }' >"$work/bus.jsonl"
@@ -88,9 +65,8 @@ rogue say "ipc://$work/early" <"$work/early.jsonl"
 wait_for metric_is 'rejected_total{reason="not_yet"}' -eq 1
 ok $? "what cannot be taken now, and nobody would send again, is kept"
 
-mv "$spool"/*.jsonl "$spool/$(printf %016d $((10#$(basename "$spool"/*.jsonl .jsonl) + 7))).jsonl"
-bills g 1 | send yibao --spool "$spool" - >/dev/null
-is "$(gaps)" "0 17" "what neither a spool nor we have, as after a restore, is reported as lost"
+missing direct 24 >/dev/null
+becomes "0 17" "what neither the publisher nor we have, as after a restore, is reported as lost" gaps
 stop_daemon
 is "$daemon_status" 0 "the daemon ends cleanly"
 done_testing

@@ -42,6 +42,16 @@ bills() { # bills PREFIX N: prints small bills for those households
     seq "$2" | awk -v id="$1" -v n="$households" '{ print "{\"specversion\":\"1.0\",\"id\":\"" id "-" $1 "\",\"source\":\"/yibao\"," \
         "\"type\":\"medical.bill\",\"subject\":\"person/Q" $1 % n "\",\"data\":{\"kind\":\"outpatient\",\"self_paid\":1}}" }'
 }
+numbered() { # numbered PUBLISHER [FIRST]: gives the events on stdin sequence numbers
+    awk -v name="$1" -v n="${2:-1}" '{ print "{\"sequence\":\"" n++ "\",\"publisher\":\"" name "\"," substr($0, 2) }'
+}
+among() { # among RANGES: prints the numbered events on stdin that are in ranges such as 3,17-19,501-
+    awk -F'"' -v list="$1" 'BEGIN { n = split(list, range, ",") }
+        { for (i = 1; i <= n; i++) {
+            last = split(range[i], end, "-")
+            if ($4 >= end[1] + 0 && (end[last] == "" || $4 <= end[last] + 0)) print
+        } }'
+}
 logged() { # logged PREFIX: prints the total and the distinct number of such events in the log
     db "select count(*) || ' ' || count(distinct body ->> 'id') from event where kind = 1 and body like '%\"id\":\"$1-%'"
 }

@@ -1,11 +1,13 @@
-/* rogue.c - misbehaving peers for the ZeroMQ endpoints.
+/* rogue.c - peers for the ZeroMQ endpoints that misbehave, or publish by PUB.
  *
  *   rogue endless ENDPOINT [KEY_FILE SERVER_KEY]  sends 1 GiB; prints whether it was cut off
  *   rogue deaf ENDPOINT KEY_FILE SERVER_KEY       sends rubbish and never reads, until killed
  *   rogue flood ENDPOINT KEY_FILE SERVER_KEY      likewise with large events, ignoring its credit
- *   rogue lossy FROM TO                           forwards a feed but drops every 100th message
- *   rogue say AT                                  publishes stdin once it has a subscriber
- *   rogue hear ENDPOINT KEY_FILE SERVER_KEY       prints whether it is allowed to subscribe */
+ *   rogue say AT [KEY_FILE TOPIC]                 publishes stdin once it has a subscriber
+ *   rogue ask ENDPOINT KEY_FILE SERVER_KEY PUBLISHER OLDEST
+ *                                                 prints the sequence numbers that the daemon lacks
+ *   rogue offer ENDPOINT KEY_FILE SERVER_KEY PUBLISHER AT
+ *                                                 does both, one after the other */
 #include "intake/curve.h"
 #include "intake/zframe.h"
 #include <shouwang/base/mem.h>
@@ -72,40 +74,70 @@ static void flood(char **argv)
         send_events(socket, 100, 400);
 }
 
-static void lossy(char **argv)
+/* Binds a PUB socket, waits for a subscriber, and publishes the lines of stdin. `key_file` and
+ * `topic` may be NULL. */
+static void broadcast(const char *at, const char *key_file, const char *topic)
 {
-    void *from = zframe_socket(context, ZMQ_SUB, ZFRAME_MAX);
-    void *to = zframe_socket(context, ZMQ_PUB, ZFRAME_MAX);
-    struct zframes m = {0};
+    void *socket = zframe_socket(context, ZMQ_XPUB, ZFRAME_MAX);
+    struct sw_curve own;
 
-    zframe_option(to, ZMQ_SNDHWM, 100000);
-    zframe_option(from, ZMQ_RECONNECT_IVL, 2);
-    zmq_setsockopt(from, ZMQ_SUBSCRIBE, "", 0);
-    SW_ASSERT(zmq_connect(from, argv[0]) == 0 && zmq_bind(to, argv[1]) == 0);
-    for (unsigned int n = 0; zmq_poll(&(zmq_pollitem_t){from, 0, ZMQ_POLLIN, 0}, 1, 10) >= 0;
-         zframe_events(to)) {
-        while (zframes_receive(from, &m, 2)) {
-            if (++n % 100 != 0)
-                zframe_send(to, zframes_at(&m, 1), false);
-        }
+    if (key_file != NULL) {
+        SW_ASSERT(sw_curve_load(&own, key_file, NULL) == SW_OK);
+        curve_server(socket, &own);
+    }
+    zframe_option(socket, ZMQ_SNDHWM, 0);
+    for (; zmq_bind(socket, at) != 0; usleep(10000))
+        SW_ASSERT(zmq_errno() == EADDRINUSE); /* a killed publisher may still have the port */
+    SW_ASSERT(zmq_recv(socket, bytes, 1, 0) == 1);
+    while (fgets(bytes, sizeof(bytes), stdin) != NULL) {
+        if (topic != NULL)
+            zmq_send(socket, topic, strlen(topic), ZMQ_SNDMORE);
+        zmq_send(socket, bytes, strlen(bytes), 0);
     }
 }
 
 static void say(char **argv)
 {
-    void *socket = zframe_socket(context, ZMQ_XPUB, ZFRAME_MAX);
-
-    zframe_option(socket, ZMQ_SNDHWM, 0);
-    SW_ASSERT(zmq_bind(socket, argv[0]) == 0 && zmq_recv(socket, bytes, 1, 0) == 1);
-    while (fgets(bytes, sizeof(bytes), stdin) != NULL)
-        zmq_send(socket, bytes, strlen(bytes), 0);
+    broadcast(argv[0], argv[1], argv[1] == NULL ? NULL : argv[2]);
     pause();
 }
 
-static void hear(char **argv)
+/* Greets the daemon until it answers. Returns the missing numbers, which point into *answer. */
+static struct sw_str read_missing(void *socket, const char *publisher, const char *oldest,
+                                  struct zframes *answer)
 {
-    call(ZMQ_SUB, ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_HANDSHAKE_FAILED_AUTH, argv);
-    puts(next_event() == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH ? "kept out" : "not kept out");
+    const struct sw_str hello[] = {SW_STR("SW1"), SW_STR("HELLO"), SW_STR("live"),
+                                   sw_str(publisher), sw_str(oldest)};
+
+    do {
+        zframe_send_all(socket, hello, SW_COUNTOF(hello));
+        zmq_poll(&(zmq_pollitem_t){socket, 0, ZMQ_POLLIN, 0}, 1, 1000);
+    } while (!zframes_receive(socket, answer, 6));
+    SW_ASSERT(sw_str_is(zframes_at(answer, 1), "CREDIT"));
+    return zframes_at(answer, 5);
+}
+
+static void ask(char **argv)
+{
+    struct zframes answer = {0};
+    struct sw_str missing = read_missing(call(ZMQ_DEALER, 0, argv), argv[3], argv[4], &answer);
+
+    printf("%.*s\n", SW_STR_ARG(missing));
+}
+
+static void offer(char **argv)
+{
+    void *socket = call(ZMQ_DEALER, 0, argv);
+    struct zframes answers[2] = {0};
+    struct sw_str missing[2] = {0};
+
+    broadcast(argv[4], argv[1], "medical.bill");
+    /* Ask until the answer stops changing. Events that are merely late get sent twice. */
+    for (size_t i = 0; i < 2 || !sw_str_eq(missing[0], missing[1]); i++) {
+        usleep(100000);
+        missing[i % 2] = read_missing(socket, argv[3], "1", &answers[i % 2]);
+    }
+    printf("%.*s\n", SW_STR_ARG(missing[0]));
 }
 
 int main(int argc, char **argv)
@@ -114,7 +146,7 @@ int main(int argc, char **argv)
         const char *name;
         void (*run)(char **argv);
     } kinds[] = {{"endless", endless}, {"deaf", deaf}, {"flood", flood},
-                 {"lossy", lossy},     {"say", say},   {"hear", hear}};
+                 {"ask", ask},         {"say", say},   {"offer", offer}};
 
     context = sw_endpoints_context();
     memset(bytes, 'x', sizeof(bytes));

@@ -10,12 +10,24 @@
 
 enum { READ_SIZE = 256 << 10, WAIT_SECONDS = 60 };
 
-bool sw_lines_are_ready(const struct sw_line_reader *in)
+/* Reads a file or a pipe line by line. */
+struct line_reader {
+    const char *name;
+    int fd;
+    bool has_ended;
+    struct sw_buf text;
+    size_t at;       /* the offset of the first unread byte in `text` */
+    uint64_t number; /* line number of the line that was returned last, from 1 */
+};
+
+/* Returns whether read_more() would return without blocking. */
+static bool is_ready(const struct line_reader *in)
 {
     return poll(&(struct pollfd){.fd = in->fd, .events = POLLIN}, 1, 0) != 0;
 }
 
-enum sw_code sw_lines_read(struct sw_line_reader *in, struct sw_err *err)
+/* Reads more input, and sets has_ended at its end. Returns SW_EIO on a read error. */
+static enum sw_code read_more(struct line_reader *in, struct sw_err *err)
 {
     ssize_t n;
 
@@ -33,7 +45,9 @@ enum sw_code sw_lines_read(struct sw_line_reader *in, struct sw_err *err)
     return SW_OK;
 }
 
-bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line)
+/* Points *line to the next complete line that the reader has buffered, trimmed and skipping blank
+ * lines. Returns false if there is none until more input is read. */
+static bool next_line(struct line_reader *in, struct sw_str *line)
 {
     while (in->at < in->text.n) {
         struct sw_str rest = sw_str_sub(sw_buf_view(&in->text), in->at, in->text.n);
@@ -67,7 +81,7 @@ static void begin_file(struct sw_upload *u, const char *path, bool backfill)
 /* Sends each line of `in` to the daemon as an event, and returns false on an error. Whenever no
  * more input is ready, it waits for the daemon's answers, because the program that writes to the
  * pipe may be waiting for its events to be stored. */
-static bool publish_lines(struct sw_upload *u, struct sw_line_reader *in, bool backfill)
+static bool publish_lines(struct sw_upload *u, struct line_reader *in, bool backfill)
 {
     struct sw_str line;
     struct sw_err err;
@@ -76,12 +90,12 @@ static bool publish_lines(struct sw_upload *u, struct sw_line_reader *in, bool b
     if (in->fd != STDIN_FILENO && sw_file_is_regular(in->name))
         begin_file(u, in->name, backfill);
     while (good && !in->has_ended) {
-        good = sw_lines_read(in, &err) == SW_OK;
+        good = read_more(in, &err) == SW_OK;
         if (!good)
             sw_call_error(u->call, &err);
-        while (good && sw_lines_next(in, &line))
+        while (good && next_line(in, &line))
             good = sw_upload_send(u, line, in->number);
-        if (good && (in->has_ended || !sw_lines_are_ready(in)))
+        if (good && (in->has_ended || !is_ready(in)))
             good = sw_upload_flush(u);
     }
     sw_upload_end_bar(u, good);
@@ -98,23 +112,15 @@ static const char *usage_error(const struct sw_call *call, int64_t wait)
     if (has_key != (sw_arg(call, "server_key").n > 0) ||
         (has_key && sw_arg(call, "endpoint").n == 0))
         return _("a secured connection needs --key, --server-key and --endpoint");
-    if (sw_arg(call, "spool").n > 0)
-        return sw_arg_flag(call, "backfill") ? _("a backfill cannot use --spool") : NULL;
-    if (sw_arg(call, "pub").n > 0)
-        return _("--pub needs --spool");
-    return sw_arg(call, "file").n == 0 ? _("name a file, or - for stdin") : NULL;
+    return NULL;
 }
 
-/* Opens the input file of `event publish`. If the arguments ask for them, it also loads the
- * client's key for an encrypted connection, and opens the spool (a queue on disk for events not yet
- * sent). */
-static enum sw_code open_files(struct sw_call *call, struct sw_line_reader *in,
+/* Opens the input file of `event publish`, and loads the client's key if one is named. */
+static enum sw_code open_files(struct sw_call *call, struct line_reader *in,
                                struct sw_publisher_conf *conf, struct sw_curve *key,
                                struct sw_err *err)
 {
-    const char *spool = sw_arg(call, "spool").p;
-
-    in->name = sw_arg(call, "file").n > 0 ? sw_arg(call, "file").p : "/dev/null";
+    in->name = sw_arg(call, "file").p;
     if (strcmp(in->name, "-") == 0)
         in->name = "stdin";
     else if ((in->fd = open(in->name, O_RDONLY | O_CLOEXEC)) < 0)
@@ -128,7 +134,7 @@ static enum sw_code open_files(struct sw_call *call, struct sw_line_reader *in,
             return err->code;
         conf->key = key;
     }
-    return spool == NULL ? SW_OK : sw_spool_open(&conf->spool, spool, err);
+    return SW_OK;
 }
 
 enum sw_status sw_event_publish(struct sw_call *call)
@@ -136,7 +142,7 @@ enum sw_status sw_event_publish(struct sw_call *call)
     int64_t wait = sw_arg_number(call, "wait", WAIT_SECONDS);
     struct sw_publisher_conf conf = {.server_key = sw_arg(call, "server_key").p,
                                      .backfill = sw_arg_flag(call, "backfill")};
-    struct sw_line_reader in = {.fd = STDIN_FILENO};
+    struct line_reader in = {.fd = STDIN_FILENO};
     struct sw_upload u;
     struct sw_curve key;
     struct sw_err err;
@@ -144,21 +150,18 @@ enum sw_status sw_event_publish(struct sw_call *call)
 
     if (usage_error(call, wait) != NULL)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s", usage_error(call, wait));
-    conf.patience = sw_arg(call, "spool").n > 0 ? SW_TIME_NEVER : wait * SW_SECOND;
+    conf.patience = wait * SW_SECOND;
     if (open_files(call, &in, &conf, &key, &err) != SW_OK) {
         sw_call_error(call, &err);
     } else if (sw_upload_open(&u, call, conf)) {
         u.file = in.name;
         u.is_quiet = sw_arg_flag(call, "quiet");
-        good = conf.spool != NULL
-                   ? sw_upload_spooled(&u, &conf, &in, sw_arg(call, "pub").p, wait * SW_SECOND)
-                   : publish_lines(&u, &in, conf.backfill);
+        good = publish_lines(&u, &in, conf.backfill);
         sw_upload_finish(&u);
     }
     if (in.fd > STDIN_FILENO)
         close(in.fd);
     sw_buf_free(&in.text);
-    sw_spool_close(conf.spool);
     return good ? SW_STATUS_OK : SW_STATUS_FAILED;
 }
 

@@ -78,9 +78,7 @@ static void on_refused(void *ctx, uint64_t mark, struct sw_str reason, struct sw
     struct sw_upload *u = ctx;
 
     u->refused++;
-    if (u->refuse != NULL)
-        u->refuse(u->refuse_ctx, mark, reason, text);
-    else if (u->is_quiet || u->refused > REFUSALS_PRINTED)
+    if (u->is_quiet || u->refused > REFUSALS_PRINTED)
         u->unprinted++;
     else
         print_warning(u, "%s:%llu: %.*s (%.*s)", u->file, (unsigned long long)mark,
@@ -211,13 +209,8 @@ void sw_upload_finish(struct sw_upload *u)
 
     sw_publisher_count(u->publisher, &counts);
     sw_publisher_close(u->publisher);
-    counts.refused = u->refused;
     if (!u->is_quiet && u->unprinted > 0)
         fprintf(stderr, _("… and %llu more refusals; see `shouwang event rejected`\n"),
                 (unsigned long long)u->unprinted);
-    if (u->subscribed > 0)
-        fprintf(stderr, _("%llu came by subscription; of the others:\n"),
-                (unsigned long long)u->subscribed);
     sw_upload_summarise(u->call, &counts);
-    sw_jw_member_int(&u->call->w, "subscribed", (int64_t)u->subscribed);
 }

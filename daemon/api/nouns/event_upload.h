@@ -21,14 +21,8 @@ struct sw_upload {
     /* events that the daemon has stored (including duplicates), and events that were refused */
     uint64_t stored, refused;
     uint64_t unprinted; /* refused events that were counted but not printed */
-    /* how many events did not have to be sent, because the daemon had already received them by
-     * subscribing to this sender's ZeroMQ PUB socket */
-    uint64_t subscribed;
     bool has_printed_waiting;
     bool is_quiet; /* do not print refused events, only count them */
-    /* Receives the daemon's refusals. If it is NULL, the first few are printed. */
-    void (*refuse)(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text);
-    void *refuse_ctx;
     struct {
         const char *title; /* title of the progress bar; NULL while no bar is shown */
         uint64_t total;    /* the number of events at which the progress bar is full */
@@ -62,31 +56,5 @@ void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *
 void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str text);
 /* Ends the progress bar, and shows it as full if `is_complete`. Returns whether there was one. */
 bool sw_upload_end_bar(struct sw_upload *u, bool is_complete);
-
-/* ---- event_publish.c and event_spool.c ---------------------------------------------------- */
-
-/* Reads a file or a pipe line by line. */
-struct sw_line_reader {
-    const char *name;
-    int fd;
-    bool has_ended;
-    struct sw_buf text;
-    size_t at;       /* the offset of the first unread byte in `text` */
-    uint64_t number; /* line number of the line that was returned last, from 1 */
-};
-
-/* Returns whether sw_lines_read() would return without blocking. */
-bool sw_lines_are_ready(const struct sw_line_reader *in);
-/* Reads more input, and sets has_ended at its end. Returns SW_EIO on a read error. */
-enum sw_code sw_lines_read(struct sw_line_reader *in, struct sw_err *err);
-/* Points *line to the next complete line that the reader has buffered, trimmed and skipping blank
- * lines. Returns false if there is none until more input is read. */
-bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line);
-/* Sends all lines of `in` to the daemon by way of conf->spool, a queue on disk. Unless `pub` is
- * NULL, they are first broadcast on a ZeroMQ PUB socket at that address. Gives up once the input
- * has ended and the daemon has not answered for `wait` microseconds. If events remain in the spool,
- * it sets the call's exit code to 75 (EX_TEMPFAIL). */
-bool sw_upload_spooled(struct sw_upload *u, const struct sw_publisher_conf *conf,
-                       struct sw_line_reader *in, const char *pub, sw_time wait);
 
 #endif

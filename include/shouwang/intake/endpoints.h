@@ -80,16 +80,13 @@ void sw_sub_count(const struct sw_sub *s, struct sw_endpoint_counts *sum);
 /* Closes the socket and frees the subscription. Accepts NULL. */
 void sw_sub_close(struct sw_sub *s);
 
-/* Creates a PUB socket, which publishes without any delivery guarantee. If `own` is not NULL, the
- * socket uses CURVE with that key pair and admits only the public key `subscriber` (borrowed); the
- * caller must then call sw_pub_admit() regularly. Free it with sw_pub_close(). */
-struct sw_pub *sw_pub_open(void *ctx, const struct sw_curve *own, const char *subscriber);
+/* Creates a PUB socket, which publishes without any delivery guarantee. Free it with
+ * sw_pub_close(). */
+struct sw_pub *sw_pub_open(void *ctx);
 /* Binds the socket to one more address. `bound` receives the address with a wildcard port resolved.
  * Returns SW_EIO if binding fails. */
 enum sw_code sw_pub_listen(struct sw_pub *p, const char *endpoint, char bound[SW_ENDPOINT_SIZE],
                            struct sw_err *err) SW_MUST_USE;
-/* Answers pending authentication requests and processes new subscriptions. Does not block. */
-void sw_pub_admit(struct sw_pub *p);
 /* Publishes two frames: the event type and the CloudEvent. Never blocks, so a slow subscriber
  * misses messages. Does nothing if `p` is NULL. */
 void sw_pub_send(struct sw_pub *p, struct sw_str type, struct sw_str body);

@@ -5,8 +5,8 @@
 #ifndef SHOUWANG_INTAKE_PUBLISHER_H
 #define SHOUWANG_INTAKE_PUBLISHER_H
 
-#include <shouwang/base/ranges.h>
-#include <shouwang/intake/spool.h>
+#include <shouwang/base/buf.h>
+#include <shouwang/base/err.h>
 
 struct sw_curve;
 struct sw_publisher;
@@ -21,10 +21,7 @@ struct sw_publisher_conf {
     /* the client's key pair for a secured endpoint, or NULL for no encryption */
     const struct sw_curve *key;
     const char *server_key; /* the endpoint's public key; required with `key` */
-    /* If not NULL, the on-disk queue that the numbered events come from. The daemon is then asked
-     * which of its sequence numbers are missing. */
-    struct sw_spool *spool;
-    bool backfill; /* send a backfill, in which each event counts at its own time */
+    bool backfill;          /* send a backfill, in which each event counts at its own time */
     /* the most events that are sent to the daemon in one ZeroMQ message; 0 selects 200 */
     uint32_t batch;
     /* microseconds to wait for any response from the daemon before giving up; 0 selects 60 s */
@@ -73,25 +70,5 @@ enum sw_code sw_publisher_end_backfill(struct sw_publisher *p, struct sw_err *er
 void sw_publisher_count(const struct sw_publisher *p, struct sw_publisher_counts *out);
 /* Closes the connection and frees the publisher, discarding unanswered events. Accepts NULL. */
 void sw_publisher_close(struct sw_publisher *p);
-
-/* ---- for callers that must not block on the daemon ---------------------------------------- */
-
-/* Checks whether the next sw_publish() can return without waiting, because the daemon's limit on
- * unanswered events allows another batch. */
-bool sw_publisher_has_credit(const struct sw_publisher *p);
-/* Sends the queued events, then waits at most `most` microseconds for a response or for input on
- * `fd` (-1 for none). Fails like sw_publish(). */
-enum sw_code sw_publisher_wait(struct sw_publisher *p, int fd, sw_time most,
-                               struct sw_err *err) SW_MUST_USE;
-/* Returns the `mark` that was passed to sw_publish() with the oldest unanswered event, or 0 if all
- * events are answered. */
-uint64_t sw_publisher_oldest(const struct sw_publisher *p);
-/* Returns the sequence numbers of this publisher's events that the daemon did not have when it last
- * answered a greeting (HELLO); the last range is open-ended. Returns NULL while such an answer is
- * awaited, as after sw_publisher_ask(). The result belongs to the publisher. */
-const struct sw_ranges *sw_publisher_missing(const struct sw_publisher *p);
-/* Sends the greeting HELLO to the daemon without waiting. When the response arrives, the result of
- * sw_publisher_missing() is updated and all unanswered batches are resent. */
-void sw_publisher_ask(struct sw_publisher *p);
 
 #endif
