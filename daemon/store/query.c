@@ -460,13 +460,12 @@ enum sw_code sw_query_input(struct sw_query *q, int64_t seq,
                : rc;
 }
 
-enum sw_code sw_query_log(struct sw_query *q, int64_t after,
-                          void (*row)(void *ctx, const struct sw_input *in), void *ctx,
-                          struct sw_err *err)
+enum sw_code sw_query_log(struct sw_query *q, void (*row)(void *ctx, const struct sw_input *in),
+                          void *ctx, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_query_scan(q, QUERY_LOG);
 
-    sw_put_int(&u, after);
+    sw_put_int(&u, 0);
     while (sw_cursor_next(&u)) {
         struct sw_input in = sw_get_input(&u);
 

@@ -521,7 +521,7 @@ static enum sw_status skip_corrected(struct sw_call *call, struct selection *s)
     size_t n = 0;
 
     s->last_accepted = SW_ARENA_ARRAY(&call->arena, sw_time, s->keys.count + 1);
-    if (sw_query_log(sw_call_database(call), 0, note_accepted, s, &err) != SW_OK)
+    if (sw_query_log(sw_call_database(call), note_accepted, s, &err) != SW_OK)
         return sw_call_error(call, &err);
     for (size_t i = 0; i < s->n; i++) {
         if (s->row[i].key == SW_NONE || s->last_accepted[s->row[i].key] < s->row[i].at)

@@ -121,7 +121,7 @@ static enum sw_status count(struct sw_call *call, struct feed_stats *stats)
 
     if (q == NULL)
         return SW_STATUS_FAILED;
-    if (sw_query_log(q, 0, on_input, stats, &err) != SW_OK ||
+    if (sw_query_log(q, on_input, stats, &err) != SW_OK ||
         sw_query_rejected(q, &f, on_refused, stats, &err) != SW_OK)
         return sw_call_error(call, &err);
     return SW_STATUS_OK;

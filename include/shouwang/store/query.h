@@ -162,11 +162,10 @@ enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like,
 enum sw_code sw_query_input(struct sw_query *q, int64_t seq,
                             void (*row)(void *ctx, const struct sw_input *in), void *ctx,
                             struct sw_err *err);
-/* Lists the inputs after log position `after`, in order. There is no time limit; a few million
+/* Lists all inputs of the log, in order. There is no time limit; a few million
  * inputs take about a second. */
-enum sw_code sw_query_log(struct sw_query *q, int64_t after,
-                          void (*row)(void *ctx, const struct sw_input *in), void *ctx,
-                          struct sw_err *err);
+enum sw_code sw_query_log(struct sw_query *q, void (*row)(void *ctx, const struct sw_input *in),
+                          void *ctx, struct sw_err *err);
 /* Reads the message with this id. Returns SW_ENOTFOUND if there is none. */
 enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,
                               void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
