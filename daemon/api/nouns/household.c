@@ -255,6 +255,9 @@ static enum sw_status erase(struct sw_call *call)
     struct sw_named_id named = sw_call_named(call, sw_arg(call, name).p);
     const char *kind = named.kind[0] == '\0' ? name : named.kind;
 
+    if (strcmp(kind, "household") == 0 && strcmp(name, "household") != 0)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("a household is erased with `household erase`"));
     /* Clear the argument that identifies whom to erase, so that the call's other arguments can
      * serve as the data of the erasure event. */
     sw_arg_set(call, name, SW_STR(""));
