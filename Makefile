@@ -422,7 +422,7 @@ lint:
 	tests/lint/pure $(B)
 	tests/lint/sizes
 	tests/lint/texts
-	tests/lint/words
+	tests/lint/words --cli $(B)/shouwang
 	tests/lint/scenarios
 	@clang-format --dry-run -Werror $(sources)
 
