@@ -43,9 +43,8 @@ static const char closed_cases[] =
 /* Deletes expired audit records of access. Other kinds, such as tokens, stay in force. */
 static const char drop_access_records[] =
     "DELETE FROM audit_record WHERE kind IN ('viewed', 'command', 'refused', 'login',"
-    " 'login_failed', 'login_limit', 'device', 'active', 'session_ended', 'totp_used', "
-    "'totp_failed') AND at < ?1"
-    " RETURNING 1";
+    " 'login_failed', 'login_limit', 'device', 'active', 'session_ended', 'totp_used',"
+    " 'totp_failed') AND at < ?1 RETURNING 1";
 /* Deletes the application that an event brought, if it has expired. Applications are numbered in
  * the order of the log, so the search passes only those that this purge has kept. */
 static const char drop_expired_application[] =
