@@ -999,7 +999,7 @@ static void disturb_procedure(struct generator *g, const char *state, struct sw_
 {
     if ((strcmp(state, "exit_decision") == 0 && !one_in(g, 3)) ||
         (strstr(state, "notice") != NULL && one_in(g, 12)))
-        emit(g, "event house.lost %.*s cause=flood damage=collapsed\n", SW_STR_ARG(household));
+        emit(g, "event disaster.loss %.*s kind=flood loss=900000\n", SW_STR_ARG(household));
     else if (sw_str_has(SW_STR("checking notice audit"), state) && one_in(g, 12))
         emit(g, "event registry.household %.*s into=H%u\n", SW_STR_ARG(household),
              household_with_case(g));
