@@ -997,9 +997,10 @@ static void fail_disk(struct generator *g)
 /* Sometimes emits a new alert or a merge while the household's case is in this state. */
 static void disturb_procedure(struct generator *g, const char *state, struct sw_str household)
 {
-    if ((strcmp(state, "exit_decision") == 0 && !one_in(g, 3)) ||
-        (strstr(state, "notice") != NULL && one_in(g, 12)))
-        emit(g, "event disaster.loss %.*s kind=flood loss=900000\n", SW_STR_ARG(household));
+    if (strcmp(state, "exit_decision") == 0 && !one_in(g, 4))
+        emit(g, "event house.inspect %.*s grade=D\n", SW_STR_ARG(household));
+    else if (strstr(state, "notice") != NULL && one_in(g, 16))
+        emit(g, "event disaster.loss %.*s kind=flood loss=45000\n", SW_STR_ARG(household));
     else if (sw_str_has(SW_STR("checking notice audit"), state) && one_in(g, 12))
         emit(g, "event registry.household %.*s into=H%u\n", SW_STR_ARG(household),
              household_with_case(g));
