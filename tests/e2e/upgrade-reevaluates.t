@@ -13,6 +13,7 @@ gateways="  sms: $gateway
   team: $gateway"
 write_config
 echo 'storm: {factor: 2, least: 3, days: 28, local: 0.8}' >>"$work/rules/messages.yaml"
+echo 'visit_budget: {per_township: 10, period: day, scope: held}' >>"$work/rules/messages.yaml"
 # The rules' own tests would fail with the newer program.
 rm -r "$work/rules/tests"
 perl -ni -e '$test = /^ *tests:/ if /^ {0,4}\S/; print unless $test' "$work/rules"/*.yaml
