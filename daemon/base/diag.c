@@ -5,7 +5,7 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-enum { STORED_MAX = 100, LINE_SHOWN = 160, CHOICES_SHOWN = 20 };
+enum { STORED_MAX = 100, LINE_SHOWN = 160, CHOICES_SHOWN = 32 };
 
 static struct sw_str line_of(struct sw_str text, uint32_t line)
 {

@@ -51,7 +51,7 @@ void sw_diag_print(const struct sw_diag *d, FILE *to);
 /* Frees all diagnostics and resets the counts. The list can be used again. */
 void sw_diag_free(struct sw_diag *d);
 /* Appends a hint for an error message about the unknown name `word`. The hint is "; did you mean
- * a?" if one of the `n` names is similar. Otherwise, if there are at most 20 names, it lists them
+ * a?" if one of the `n` names is similar. Otherwise, if there are at most 32 names, it lists them
  * with their labels: "; there is a (label of a), b (label of b)". `labels` may be NULL. out->p is
  * never NULL afterwards. */
 void sw_put_choices(struct sw_buf *out, struct sw_str word, const struct sw_str *names,
