@@ -762,18 +762,22 @@ static struct sw_str with_lines(struct sw_arena *arena, struct sw_str word)
 
 /* Returns the text of a rule file with one passage replaced. */
 static struct sw_str amended(struct play *p, struct sw_arena *arena, struct sw_str text,
-                             struct sw_str old, struct sw_str now)
+                             struct sw_str old, struct sw_str now, bool all)
 {
     const char *at = memmem(text.p, text.n, old.p, old.n);
     size_t before = at == NULL ? 0 : (size_t)(at - text.p);
+    struct sw_str rest;
 
     if (at == NULL)
         bail(p, "the file has no such passage");
+    rest = sw_str_sub(text, before + old.n, text.n);
+    if (all && memmem(rest.p, rest.n, old.p, old.n) != NULL)
+        rest = amended(p, arena, rest, old, now, true);
     return sw_arena_printf(arena, "%.*s%.*s%.*s", (int)before, text.p, SW_STR_ARG(now),
-                           SW_STR_ARG(sw_str_sub(text, before + old.n, text.n)));
+                           SW_STR_ARG(rest));
 }
 
-/* amend FILE "old" "new": replaces one passage of the active rules and activates the result. */
+/* amend FILE "old" "new" [all]: replaces a passage of the active rules and activates the result. */
 static void do_amend(struct play *p, struct sw_str *word, size_t n)
 {
     const struct sw_bundle *active = sw_ruleset_bundle(p->ruleset);
@@ -781,15 +785,15 @@ static void do_amend(struct play *p, struct sw_str *word, size_t n)
     struct sw_buf packed = {0};
     struct sw_jw w = {.out = &packed};
     struct sw_diag diag = {0};
+    bool all = n > 4 && sw_str_is(word[4], "all");
     bool found = false;
 
-    (void)n;
     sw_jw_object(&w);
     for (size_t i = 0; i < active->n; i++) {
         struct sw_bundle_file f = active->file[i];
 
         if (sw_str_eq(f.name, word[1])) {
-            f.text = amended(p, &arena, f.text, word[2], with_lines(&arena, word[3]));
+            f.text = amended(p, &arena, f.text, word[2], with_lines(&arena, word[3]), all);
             found = true;
         }
         sw_jw_key_str(&w, f.name);
