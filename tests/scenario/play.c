@@ -2016,6 +2016,7 @@ static void make_folder(struct play *p)
 void play_begin(struct play *p, bool with_snapshots)
 {
     struct sw_buf snapshot = {0};
+    struct sw_diag diag = {0};
 
     make_folder(p);
     snprintf(p->database, sizeof(p->database), "%s/s.db", p->folder);
@@ -2024,7 +2025,12 @@ void play_begin(struct play *p, bool with_snapshots)
     if (with_snapshots)
         sw_buf_printf(&snapshot, "%s/s.snap", p->folder);
     p->snapshot = snapshot.p;
-    load_rules(p, p->rules);
+    /* The rules' own tests would take a fifth of the time, and e2e/test-rules.t runs them. */
+    p->ruleset = sw_rules_compile(p->rules, &diag);
+    sw_diag_free(&diag);
+    if (p->ruleset == NULL)
+        bail(p, "the rules do not compile; run shouwang rules check");
+    p->zone = sw_ruleset_schema(p->ruleset)->zone;
 }
 
 static int remove_entry(const char *path, const struct stat *st, int kind, struct FTW *at)
