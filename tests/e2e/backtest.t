@@ -4,7 +4,6 @@
 . "$(dirname "$0")/lib.sh"
 
 write_config
-use_shipped_rules
 small_county
 sed -i 's/,team$/,/' "$work/county/teams.csv"
 for n in 3 4; do

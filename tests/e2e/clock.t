@@ -3,6 +3,7 @@
 # is corrected while it runs. No alert may expire, no event may be lost, and the daemon must report
 # the problem.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # messages must go out at once, at any hour
 
 now_at() { date -u -d "$1 days" +%Y-%m-%dT%H:%M:%SZ; } # prints the time N days from now
 start_sink

@@ -10,7 +10,6 @@ start_sink
 (umask 077 && echo pw >"$work/password")
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
 write_config
-use_shipped_rules
 clock_at "2026-12-21 10:00"
 start_daemon
 take() { shouwang event import "$@" 2>&1; }

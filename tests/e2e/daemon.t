@@ -1,6 +1,7 @@
 #!/bin/bash
 # Tests the daemon and the CLI as a user would use them: import, publish, list, reload and restart.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
 
 write_config
 small_county

@@ -2,6 +2,7 @@
 # Tests `explain` against the running daemon: which rules hold and by how much, missing facts, the
 # next change by time alone, other dates, and the error messages.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
 
 write_config
 small_county

@@ -3,7 +3,6 @@
 . "$(dirname "$0")/lib.sh"
 
 write_config
-use_shipped_rules
 printf '户编号,户主,人数\n{{household}},{{town}},{{members_n}}\n' >"$work/rules/roll.csv"
 start_daemon || exit 1
 cd "$work" || exit 1

@@ -2,6 +2,7 @@
 # Simulates daytime hail over a whole county. Every case must be notified, and the service must stay
 # responsive. HOUSEHOLDS=100000 tests a large county within 1 GiB of address space.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # hail must alert every household, not only its village
 households=${HOUSEHOLDS:-5000}
 
 big_county "$households"

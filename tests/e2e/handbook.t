@@ -26,9 +26,7 @@ start_sink
 echo pw >"$work/password"
 chmod 600 "$work/password"
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
-plain=$top/rules
 write_config
-cp "$top/rules/messages.yaml" "$work/rules/"
 small_county
 cat >"$work/county/households.csv" <<END
 id,area,name,kind,members_n,income_12m,cushion

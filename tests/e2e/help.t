@@ -61,7 +61,6 @@ start_sink
 (umask 077 && echo pw >"$work/password")
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
 write_config
-use_shipped_rules
 pages_port=$(free_ports 1)
 echo "pages: {listen: \"127.0.0.1:$pages_port\", address: \"http://127.0.0.1:$pages_port\"}" >>"$SHOUWANG_CONFIG"
 sed -i '/rule: line_medical/{n; s/enabled: false/enabled: true/}' "$work/rules/lines.yaml" # a yellow rule for the storm

@@ -6,7 +6,6 @@
 . "$top/tests/e2e/two_townships.sh"
 
 write_config
-use_shipped_rules
 start_daemon || exit 1
 two_townships
 town=610999101000

@@ -7,7 +7,6 @@
 . "$(dirname "$0")/lib.sh"
 
 write_config
-use_shipped_rules
 echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 small_county
 printf 'id,household,name,idno\nP1,H100421,张三,11010519491231002X\nP2,H100422,李四,440524188001010014\n' >"$work/county/persons.csv"

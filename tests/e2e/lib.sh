@@ -3,6 +3,7 @@
 set -u
 top=$(cd "$(dirname "$0")/../.." && pwd)
 plain=$top/tests/data/plain # rules that alert immediately
+rule_folder=$top/rules
 build=${SHOUWANG_BUILD:-$top/build}
 work=$(mktemp -d "${TMPDIR:-/tmp}/shouwang-e2e-XXXXXX")
 PATH=$PATH:/usr/sbin
@@ -102,9 +103,8 @@ write_config() {
     router_port=$1
     http_port=$2
     rm -rf "$work/rules"
-    cp -rL "$plain" "$work/rules"
-    # Remove quiet hours and budgets: tests also run at night, and exceed a person's monthly budget.
-    sed -i '/^# ---- 少打扰/,$d' "$work/rules/messages.yaml"
+    cp -rL "$rule_folder" "$work/rules"
+    [ "$rule_folder" != "$plain" ] || sed -i '/^# ---- 少打扰/,$d' "$work/rules/messages.yaml"
     mkdir -p "$work/data"
     cat >"$SHOUWANG_CONFIG" <<END
 data: data
@@ -117,8 +117,9 @@ END
     [ -z "${TEST_POSTGRES:-}" ] || { pg=$TEST_POSTGRES && use_postgres "c$http_port$RANDOM"; }
 }
 
-# Replaces the rules of write_config by rules/, unchanged: quiet hours, budgets and questions apply.
-use_shipped_rules() { rm -rf "$work/rules" && cp -rL "$top/rules" "$work/rules"; }
+# Makes write_config use rules that alert at once, without questions, quiet hours or budgets, in place
+# of the shipped ones. A comment after the call says why the test needs them.
+use_plain_rules() { rule_folder=$plain; }
 
 start_postgres() { # start_postgres [SETTING…]: starts a throw-away server, and sets $pg to its folder
     pg=$("$top/tests/postgres/server.sh" new "$@") || exit 1

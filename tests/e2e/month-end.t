@@ -3,6 +3,7 @@
 # Nothing may be lost and the service must stay responsive. The storm is then released.
 # HOUSEHOLDS=80000 BILLS=400000 tests a large county.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # hail must alert every household, not only its village
 households=${HOUSEHOLDS:-2000}
 bills=${BILLS:-20000}
 

@@ -3,7 +3,6 @@
 
 pages_config() { # pages_config [MORE KEYS]
     write_config
-    use_shipped_rules
     pages_port=$(free_ports 1)
     pages=http://127.0.0.1:$pages_port
     echo "pages: {listen: \"127.0.0.1:$pages_port\", address: \"$pages\"${1:+, $1}}" >>"$SHOUWANG_CONFIG"

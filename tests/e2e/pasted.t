@@ -2,6 +2,7 @@
 # pasted.t - any id that a list, page or message prints must be accepted wherever an id is expected,
 # even with its label, with surrounding punctuation, or in full-width characters.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # a bill over a fixed line must open a case at once
 
 write_config
 small_county

@@ -3,6 +3,7 @@
 # activating the change must have exactly that effect. A preview changes nothing and needs no
 # running service.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
 
 write_config
 small_county

@@ -2,6 +2,7 @@
 # Tests the record of a case: the self-verifying printed proof, the hash chain in the database, and
 # the `why` page.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"

@@ -15,7 +15,6 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
         whsec_SECRET8GKYqrTwjUPD8ILPZIo2LaLaSw
   spare: {profile: kannel, params: {sender: \"a: #'b\"}, secrets: {password_file: rules/spare.password}}"
 write_config
-use_shipped_rules
 (umask 077 && echo file-SECRET >"$work/rules/spare.password")
 echo "backup: {folder: backups, offsite: nas/shouwang}" >>"$SHOUWANG_CONFIG"
 mkdir -p "$work/backups" "$work/nas/shouwang" "$work/safe"

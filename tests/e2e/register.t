@@ -4,7 +4,6 @@
 . "$(dirname "$0")/lib.sh"
 
 write_config
-use_shipped_rules
 start_daemon
 table() { mkdir -p "$(dirname "$work/$1")" && printf '%s\n' "${@:2}" >"$work/$1"; }
 load() { shouwang event import "$work/$1" "${@:2}" 2>&1; }

@@ -2,6 +2,7 @@
 # Restores an older database. No case number or message id may be reused, no one may be notified
 # twice, and nothing is sent until the messages are released.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"

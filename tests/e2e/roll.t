@@ -3,7 +3,6 @@
 . "$(dirname "$0")/lib.sh"
 
 write_config
-use_shipped_rules
 start_daemon || exit 1
 cd "$work" || exit 1
 cat >national.csv <<END

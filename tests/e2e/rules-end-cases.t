@@ -1,10 +1,7 @@
 #!/bin/bash
-# A rule change closes orange or red cases only if it is confirmed with the code of their list. Uses
-# the shipped rules.
+# A rule change closes orange or red cases only if it is confirmed with the code of their list.
 . "$(dirname "$0")/lib.sh"
 write_config
-rm -r "$work/rules"
-cp -rL "$top/rules" "$work/rules"
 switch_fire_on() { sed -i -e '/^  - rule: house_fire/{n;/enabled:/d}' "$work/rules/serious.yaml"; }
 switch_fire_off() { sed -i '/^  - rule: house_fire/a\    enabled: false' "$work/rules/serious.yaml"; }
 small_county

@@ -2,6 +2,7 @@
 # Tests the commands that list rules, read them back in words and show their details, in both
 # languages and with the exit codes that scripts rely on.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
 write_config
 cd "$work" || exit 1
 

@@ -10,7 +10,6 @@ reply() { "$top/tests/e2e/kannel.sh" reply "$work/kannel" "$@"; }
 state_of() { shouwang case show "$1" --format json | jq -r .state; }
 
 write_config
-use_shipped_rules
 small_county
 cat >"$work/county/households.csv" <<END
 id,area,name,kind,members_n,income_12m,cushion

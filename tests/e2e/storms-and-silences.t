@@ -2,6 +2,7 @@
 # Tests storms and silences through the CLI. The alerts from a mistyped threshold are held, listed
 # and discarded. A silence is previewed, refused if too broad, added, listed and ended.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
 
 write_config
 small_county

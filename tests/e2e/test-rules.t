@@ -2,6 +2,7 @@
 # Tests `rules test` as technicians and CI use it: inline tests, separate test files, both
 # languages, exit codes, --run and JUnit XML. Also checks that a reload runs the same tests.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
 write_config
 cd "$work" || exit 1
 

@@ -9,7 +9,6 @@ chmod 600 "$work/password"
 start_sink
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
 write_config
-use_shipped_rules
 echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 clock_at "2026-11-23 09:00"
 small_county

@@ -7,7 +7,6 @@
 
 clock 0
 write_config # no pages
-use_shipped_rules
 start_daemon || exit 1
 two_townships
 api=http://127.0.0.1:$http_port/api/v1

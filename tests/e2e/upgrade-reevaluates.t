@@ -4,6 +4,7 @@
 # there are unusually many. The older program is refused from then on. The Makefile builds the newer
 # program by changing two lines of this one.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"

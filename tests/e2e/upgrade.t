@@ -10,7 +10,6 @@ gateway="{profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secr
 gateways="  sms: $gateway
   team: $gateway"
 write_config
-use_shipped_rules
 small_county
 clock_at "2026-11-23 10:00"
 database=$work/data/shouwang.db

@@ -4,7 +4,6 @@
 . "$(dirname "$0")/lib.sh"
 
 write_config
-use_shipped_rules
 small_county
 printf 'id,household,name,idno\nP1,H100421,张三,11010519491231002X\n' >"$work/county/persons.csv"
 clock_at "2026-11-23 09:00"

@@ -3,6 +3,7 @@
 # reports and a reply come back. Errors with HTTP status 200 count as failures, and no private data
 # may leak.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # messages must go out at once, at any hour
 
 "$top/tests/e2e/vendors" "$work" >"$work/port" 2>"$work/vendors.log" &
 pids="$pids $!"

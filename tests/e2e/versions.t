@@ -2,6 +2,7 @@
 # Tests rule versions: the recorded author, time and reason of each activation, and changes that are
 # held until a person releases them.
 . "$(dirname "$0")/lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
 write_config
 echo 'activation: {households: 10, cases: 10, tasks: 100}' >>"$work/rules/messages.yaml"
 small_county

@@ -4,7 +4,6 @@
 samples=$top/tests/data/workbooks
 
 write_config
-use_shipped_rules
 clock_at "2026-12-20 10:00"
 cd "$work" || exit 1
 mkdir county

@@ -2,6 +2,7 @@
 # Tests the HTTP endpoint with third-party clients: npm's cloudevents, and the example clients and
 # proxy of daemon/intake/http.md, taken verbatim.
 . "$(dirname "$0")/../e2e/lib.sh"
+use_plain_rules # a bill over a fixed line must open a case at once
 . "$top/tests/e2e/departments.sh"
 [ -d "$top/tests/peers/node_modules" ] || skip_all "run npm ci in tests/peers first"
 open_to_departments || exit 1

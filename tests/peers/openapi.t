@@ -7,7 +7,6 @@ command -v node >/dev/null || skip_all "no node"
 [ -d "$top/tests/peers/node_modules" ] || skip_all "run npm ci in tests/peers first"
 
 write_config
-use_shipped_rules
 start_daemon || exit 1
 pages_county
 token=$(shouwang token create peer --area 610999000000 --days 1 --allow 'case list' \

@@ -28,7 +28,6 @@ for way in whole shared inline; do
 done
 
 write_config
-use_shipped_rules
 printf '户编号,乡镇,证件号码,人数\n{{household}},{{town}},610999195001010014,{{members_n}}\n' >rules/roll.csv
 start_daemon || exit 1
 printf 'code,name,parent\n610999000000,平川县,\n610999101000,=1+1,610999000000\n610999101201,石桥村,610999101000\n' >areas.csv

@@ -8,7 +8,6 @@ set_up_pair() {
     (umask 077 && echo pw >"$work/password")
     gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
     write_config
-    use_shipped_rules
     use_postgres county "$@"
     cp "$SHOUWANG_CONFIG" "$work/a.yaml"
     sed 's/^data: .*/&-b/; s/^rules: .*/&-b/' "$work/a.yaml" >"$work/b.yaml"

@@ -2025,7 +2025,7 @@ void play_begin(struct play *p, bool with_snapshots)
     if (with_snapshots)
         sw_buf_printf(&snapshot, "%s/s.snap", p->folder);
     p->snapshot = snapshot.p;
-    /* The rules' own tests would take a fifth of the time, and e2e/test-rules.t runs them. */
+    /* The rules' own tests would take a fifth of the time, and every daemon of e2e/ runs them. */
     p->ruleset = sw_rules_compile(p->rules, &diag);
     sw_diag_free(&diag);
     if (p->ruleset == NULL)
