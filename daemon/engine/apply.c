@@ -299,6 +299,15 @@ static void read_event(struct sw_engine *e, const struct sw_envelope *env, struc
         sw_before_change(e, SW_NONE);
 }
 
+static enum sw_verdict refuse_as_too_old(struct sw_engine *e, const struct sw_envelope *env,
+                                         const struct sw_event *ev)
+{
+    return sw_refuse(e, SW_REFUSED_TOO_OLD,
+                     _("events of type %.*s are kept for %d days (retention: in schema.yaml); this "
+                       "one is older"),
+                     SW_STR_ARG(env->type), ev->stream->retention);
+}
+
 static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                                    const struct sw_envelope *env)
 {
@@ -311,11 +320,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
 
     read_event(e, env, &ev);
     if ((e->ctx.why == SW_ACCEPTED || ev.missing.n > 0) && is_too_old(e, &ev))
-        return sw_refuse(
-            e, SW_REFUSED_TOO_OLD,
-            _("events of type %.*s are kept for %d days (retention: in schema.yaml); this "
-              "one is older"),
-            SW_STR_ARG(env->type), ev.stream->retention);
+        return refuse_as_too_old(e, env, &ev);
     if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
         return sw_pending_add(e, body, env, &ev);
     if (e->ctx.why != SW_ACCEPTED)

@@ -454,6 +454,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     bool is_known = news == NEW_SUM && is_helped(e, &e->cases->at[index]);
     const char *quiet = is_new ? NULL : why_quiet(e, &e->cases->at[index], f, is_known);
     bool asks = sw_case_is_asking(e, &e->cases->at[index]) || (news == NEW_QUESTION && !is_new);
+    enum sw_step step = is_new ? STEP_RAISED : risen ? STEP_RISEN : STEP_CAUSE;
     uint32_t rule = SW_NONE;
     bool again;
 
@@ -471,11 +472,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         rule = hasten(e, index);
     if (risen)
         record_rise(e, index);
-    sw_step_by(e, index,
-               is_new  ? STEP_RAISED
-               : risen ? STEP_RISEN
-                       : STEP_CAUSE,
-               SW_STR("engine"), describe_term(e, rule, describe_with_versions(e, subject)));
+    sw_step_by(e, index, step, SW_STR("engine"),
+               describe_term(e, rule, describe_with_versions(e, subject)));
     if (is_first && e->cases->at[index].earlier != SW_NONE)
         link_earlier(e, index);
     if (asks) {
