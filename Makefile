@@ -383,7 +383,7 @@ soak: simulate
 .PHONY: simulate
 
 soak: soak-endpoints
-soak-endpoints: all $(sql)
+soak-endpoints: all $(sql) $(B)/tests/e2e/rogue
 	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/endpoints.t
 .PHONY: soak-endpoints
 

@@ -3,7 +3,6 @@
 . "$(dirname "$0")/lib.sh"
 
 at() { clock $(($(date -d "$1 10:00 +0800" +%s) - $(date +%s))); }
-plain=$top/rules
 write_config
 small_county
 sed -i '/^2026:/,$d' "$work/rules/calendar.yaml" # a county that has not kept its calendar up to date
