@@ -9,6 +9,7 @@ declare -A database # of each county that is not on SQLite
 feeds=(医保局 民政局 应急局 气象局 住建局)
 umask 077
 cd "$work" || exit 1
+cp -rL "$rule_folder" rules
 clock_at "2026-11-23 09:00"
 start_sink
 echo pw >password

@@ -111,8 +111,8 @@ printf 'overrides:\n  - {area: 石桥寸, from: 2026-06-01, until: 2027-12-31, s
 out=$(preview 2>&1)
 like "$out" "石桥寸" "a place that nobody knows is found before the rules are saved"
 out=$(preview --date tomorrow 2>&1)
-is "$? $(grep -c 'expected a date' <<<"$out")" "2 1" "--on tomorrow is refused"
-for wrong in "--on 2020-01-01" "--on 2099-01-01"; do
+is "$? $(grep -c 'expected a date' <<<"$out")" "2 1" "--date tomorrow is refused"
+for wrong in "--date 2020-01-01" "--date 2099-01-01"; do
     out=$(preview $wrong 2>&1)
     is "$? $(grep -c 'within a year' <<<"$out")" "1 1" "$wrong is refused"
 done
