@@ -304,9 +304,8 @@ asan:
 	            -fno-sanitize-recover=undefined'
 
 # A process that is killed, sandboxed or run as another user cannot save its counters, so the figures
-# are lower bounds. GCOV_ERROR_FILE keeps its complaints out of the output that tests compare.
+# are lower bounds.
 coverage: export RESTART_EVERY ?= 20
-coverage: export GCOV_ERROR_FILE = /dev/null
 coverage:
 	@.ci/packages coverage
 	@$(MAKE) -s --no-print-directory B=$(B)-coverage $(B)-coverage/tests/coverage/exit.o

@@ -1,11 +1,22 @@
-/* exit.c - saves the coverage counters of child processes, which end with _exit(). `make coverage`
- * has the linker put this function in front of the real one. */
+/* exit.c - controls how the programs of `make coverage` save their counters when they end. */
+#include <fcntl.h>
+#include <unistd.h>
+
 void __gcov_dump(void);
 _Noreturn void __real__exit(int status);
 _Noreturn void __wrap__exit(int status);
 
+/* Saves the counters without error messages. A program that runs as another user cannot write the
+ * files, and the messages would end up in the output that tests compare. */
+__attribute__((destructor)) static void save_counters(void)
+{
+    dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
+    __gcov_dump();
+}
+
+/* Saves the counters of a child process. The linker puts this function in front of _exit(). */
 _Noreturn void __wrap__exit(int status)
 {
-    __gcov_dump();
+    save_counters();
     __real__exit(status);
 }
