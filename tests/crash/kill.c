@@ -234,8 +234,8 @@ static void load_registry(struct trial *t, const char *county)
     if (!wait_ready(t))
         die("the daemon does not start");
     snprintf(command, sizeof(command),
-             "SHOUWANG_CONFIG=%s/shouwang.yaml %s/shouwang event import %s 2>>%s/import.log", t->folder,
-             t->build, county, t->folder);
+             "SHOUWANG_CONFIG=%s/shouwang.yaml %s/shouwang event import %s 2>>%s/import.log",
+             t->folder, t->build, county, t->folder);
     if (run(command) != 0)
         die("import");
     stop_daemon(t, SIGTERM);
