@@ -304,14 +304,14 @@ asan:
 	            -fno-sanitize-recover=undefined'
 
 # A process that is killed, sandboxed or run as another user cannot save its counters, so the figures
-# are lower bounds.
+# are lower bounds. In strict C11, gcc would not reset the counters at a fork().
 coverage: export RESTART_EVERY ?= 20
 coverage:
 	@.ci/packages coverage
 	@$(MAKE) -s --no-print-directory B=$(B)-coverage $(B)-coverage/tests/coverage/exit.o
 	@find $(B)-coverage -name '*.gcda' -delete
-	@$(MAKE) -s --no-print-directory test SUITE=$(or $(SUITE),all) B=$(B)-coverage \
-	    CFLAGS='-O0 -U_FORTIFY_SOURCE --coverage' \
+	@$(MAKE) -s --no-print-directory test B=$(B)-coverage \
+	    CFLAGS='-std=gnu11 -O0 -U_FORTIFY_SOURCE --coverage' \
 	    LDFLAGS='-Wl,--wrap=_exit $(B)-coverage/tests/coverage/exit.o'
 	@tests/coverage/report $(B)-coverage
 .PHONY: test-programs test-long test-restarts test-postgres check-all coverage

@@ -10,7 +10,10 @@ suite_core := $(simulation) $(unit_prog) tests/fuzz/corpus.t $(wildcard tests/si
 suite_all := $(scripts) $(suite_core)
 
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
-suite_long := tests/e2e/worth.t
+suite_long := $(patsubst %,tests/e2e/%.t,worth help versions roles feeds install installed vendors) \
+              $(patsubst %,tests/crash/%.t,kill disk endpoints) tests/scenario/clues.scn \
+              $(addprefix $(B)/tests/unit/,year store_faults engine_rule_pruning engine_arrival_order \
+                                           rule_rollback)
 suite_quick := $(filter-out $(suite_long),$(suite_all))
 
 # CI runs `core` and `input` under ASan, and `make check-all` adds `rest`. A test may be in `rest` only
