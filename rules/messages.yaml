@@ -155,7 +155,7 @@ storm: {factor: 10, least: 30, days: 28, local: 0.8}
 # 入户名额：一个乡镇一期最多派几户入户（per_township）；period 写 day（每天）或 week（每周，从周一算）。
 # 有名额就马上发；没有就排队，每个工作日早上按轻重放出，时限从放出时算起（shouwang backlog show）。一天的名额有三分之一只给红色。
 # 问信息员、催办、村里的预警不占名额；紧急的（规则里的 emergency：倒房、失火、转移）不占也不等。
-# scope: all 管所有的入户；held（不写就是它）只管没有人处理的激增和启用前的存量预警
+# scope: all（不写就是它）管所有的入户；held 只管没有人处理的激增和启用前的存量预警
 visit_budget: {per_township: 10, period: day, scope: all}
 # 农户申报（网页 /apply）：不写这一行就不开通。全县一天最多发 codes_per_day 条验证码（每条至多再跟一条回执）、
 # answers_per_day 条求助的答复；用完了照样收下，只是不发短信。一个网络地址一天能报 per_network 次。

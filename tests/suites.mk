@@ -1,5 +1,6 @@
 # suites.mk - which tests run when. `make test SUITE=name` and `make asan SUITE=name` run the list
-# suite_name. A new test needs no entry here: it runs in `make test`, and in CI also under ASan.
+# suite_name. A new test needs no entry here: it runs in `make test`, and in CI also under ASan
+# unless it is in crash/.
 
 scenarios := $(wildcard tests/scenario/*.scn)
 scripts := $(wildcard tests/crash/*.t tests/e2e/*.t) $(B)/tests/e2e/kannel

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests a real gammu-smsd with its dummy phone, configured by the output of `shouwang gateways
+# Tests a real gammu-smsd with its dummy phone, configured by the output of `shouwang gateway
 # setup`.
 . "$(dirname "$0")/../e2e/lib.sh"
 use_plain_rules # messages must go out at once, at any hour

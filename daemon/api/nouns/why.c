@@ -406,7 +406,7 @@ static struct sw_str registered(struct why *y, const char *id)
 }
 
 /* Guesses what an id given to the command `why` refers to, if it names no case, household or area.
- * Returns "rule", "pending" (a rejected input), "phone" or "cadre", or "" if none fits. */
+ * Returns "rule", "pending" (a pending event), "phone" or "cadre", or "" if none fits. */
 static const char *guess_kind(struct why *y, const char *id)
 {
     const struct sw_ruleset *rs = sw_call_rules(y->call);

@@ -32,8 +32,8 @@ enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
 /* The longest time before a deadline at which a reminder is sent, so that a person with months left
  * is not urged. */
 #define NEAR (45 * 86400 * SW_SECOND)
-/* The longest time that 100 per cent stand for after a deadline. An overdue case is then not left
- * alone for longer than a paused one. */
+/* Stages after a deadline are percentages of the time allowed, but of at most this time. An overdue
+ * case is thus not left alone for longer than a paused one. */
 #define OVERDUE_MAX (PAUSE_MAX * 86400 * SW_SECOND)
 
 /* ---- measuring time ----------------------------------------------------------------------- */
