@@ -57,7 +57,10 @@ enum sw_code sw_store_checkpoint(struct sw_sqlite *s, struct sw_err *err)
     return rc == SQLITE_OK || rc == SQLITE_BUSY ? SW_OK : sw_db_fail(&s->store.db, rc, err);
 }
 
-enum sw_code sw_store_truncate_wal(struct sw_sqlite *s, bool waits, struct sw_err *err)
+/* Checkpoints and truncates the WAL, so that no old data remains in it. If `waits` is true, waits
+ * up to two seconds for readers. A reader that is still in the way is not an error; after an
+ * erasure or purge, the backend tries again when idle. */
+static enum sw_code truncate_wal(struct sw_sqlite *s, bool waits, struct sw_err *err)
 {
     int rc;
 
@@ -74,7 +77,8 @@ enum sw_code sw_store_truncate_wal(struct sw_sqlite *s, bool waits, struct sw_er
     return sw_db_fail(&s->store.db, rc, err);
 }
 
-enum sw_code sw_store_stop_on_error(struct sw_sqlite *s, enum sw_code rc)
+/* Stops all further writes if the error `rc` leaves the disk in an unknown state. Returns `rc`. */
+static enum sw_code stop_on_error(struct sw_sqlite *s, enum sw_code rc)
 {
     int on = 1;
 
@@ -94,16 +98,16 @@ static enum sw_code idle(void *handle, struct sw_err *err)
 
     if (s->store.stopped)
         return SW_OK;
-    rc = s->wal_has_erased               ? sw_store_truncate_wal(s, false, err)
+    rc = s->wal_has_erased               ? truncate_wal(s, false, err)
          : s->wal - s->copied < WAL_IDLE ? sw_store_check_files(s, err)
                                          : sw_store_checkpoint(s, err);
     if (rc != SW_OK)
-        return sw_store_stop_on_error(s, rc);
+        return stop_on_error(s, rc);
     if (!s->store.rotation.is_running || s->scrub.found)
         return sw_store_scrub(s, err);
     rc = sw_store_continue_rotation(&s->store, err);
     if (rc != SW_EBAD)
-        return rc == SW_OK ? SW_EBUSY : sw_store_stop_on_error(s, rc);
+        return rc == SW_OK ? SW_EBUSY : stop_on_error(s, rc);
     /* An old row is damaged. That ends the rotation's slices, but new rows can still be written. */
     s->scrub.found = true;
     return err->code = SW_EUNKNOWN;
@@ -140,11 +144,11 @@ static enum sw_code commit(void *handle, const struct sw_commit *c, struct sw_er
     if (rc == SW_OK && (c->erasure != NULL || c->new_key != NULL || c->unused != NULL ||
                         (c->purge != NULL && c->purge->done))) {
         s->wal_has_erased = true;
-        rc = sw_store_truncate_wal(s, c->erasure != NULL || c->new_key != NULL, err);
+        rc = truncate_wal(s, c->erasure != NULL || c->new_key != NULL, err);
     } else if (rc == SW_OK) {
         rc = sw_store_check_files(s, err);
     }
-    return sw_store_stop_on_error(s, rc);
+    return stop_on_error(s, rc);
 }
 
 /* ---- the steps of opening, in order ------------------------------------------------------- */
@@ -252,7 +256,7 @@ static enum sw_code check(struct sw_sqlite *s, const char *where, struct sw_err 
 static enum sw_code flush_old_wal(struct sw_sqlite *s, const char *where, struct sw_err *err)
 {
     (void)where;
-    return sw_store_truncate_wal(s, true, err);
+    return truncate_wal(s, true, err);
 }
 
 /* The steps of opening a database. Each relies on the previous ones. */
@@ -276,7 +280,7 @@ static enum sw_code unlock(struct sw_sqlite *s, const char *key_file, struct sw_
     if (!has_rotated)
         rc = sw_sealer_add_key(s->store.db.sealer, err);
     s->wal_has_erased |= has_rotated;
-    return rc == SW_OK ? sw_store_truncate_wal(s, true, err) : rc;
+    return rc == SW_OK ? truncate_wal(s, true, err) : rc;
 }
 
 /* Deletes the pseudonym key from the table `meta` and stores its fingerprint there instead, in one
@@ -319,7 +323,7 @@ static enum sw_code move_key(void *handle, const char *file, struct sw_lease *le
         rc = replace_key_by_fingerprint(&s->store.db, fingerprint, err);
     lease->has_key = rc != SW_OK;
     if (rc == SW_OK)
-        rc = sw_store_truncate_wal(s, true, err);
+        rc = truncate_wal(s, true, err);
     return rc == SW_OK ? unlock(s, file, lease, err) : rc;
 }
 
@@ -341,9 +345,9 @@ static void close_store(void *handle)
     /* Closing checkpoints the WAL, which must not happen if the database's files were replaced
      * meanwhile. Check that first. */
     if (!s->store.stopped)
-        (void)sw_store_stop_on_error(s, sw_store_check_files(s, NULL));
+        (void)stop_on_error(s, sw_store_check_files(s, NULL));
     if (!s->store.stopped && s->has_started)
-        (void)sw_store_stop_on_error(s, merge_before_closing(s));
+        (void)stop_on_error(s, merge_before_closing(s));
     sw_store_close(&s->store);
     if (s->lock >= 0)
         close(s->lock);

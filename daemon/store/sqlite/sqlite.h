@@ -127,11 +127,5 @@ enum { SCRUB_ROWS = 1000 };
 enum sw_code sw_store_scrub(struct sw_sqlite *s, struct sw_err *err);
 /* Copies the WAL into the database as far as open readers allow, without waiting for them. */
 enum sw_code sw_store_checkpoint(struct sw_sqlite *s, struct sw_err *err);
-/* Checkpoints and truncates the WAL, so that no old data remains in it. If `waits` is true, waits
- * up to two seconds for readers. A reader that is still in the way is not an error; after an
- * erasure or purge, the backend tries again when idle. */
-enum sw_code sw_store_truncate_wal(struct sw_sqlite *s, bool waits, struct sw_err *err);
-/* Stops all further writes if the error `rc` leaves the disk in an unknown state. Returns `rc`. */
-enum sw_code sw_store_stop_on_error(struct sw_sqlite *s, enum sw_code rc);
 
 #endif
