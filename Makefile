@@ -114,8 +114,8 @@ $(B)/tests/e2e/%: $(B)/tests/e2e/%.o $(B)/libedge.a $(B)/libshouwang.a
 cells := $(B)/tests/e2e/cells
 $(cells): $(wipe)
 
-# An LD_PRELOAD library that shifts the system clock.
-$(B)/tests/e2e/clock.so $(B)/tests/bench/turns.so: $(B)/%.so: %.c
+# LD_PRELOAD libraries, such as the one that shifts the system clock.
+$(B)/tests/e2e/clock.so $(B)/tests/e2e/pause.so $(B)/tests/bench/turns.so: $(B)/%.so: %.c
 	@mkdir -p $(@D)
 	$(call q,LD,$@) $(CC) -std=c11 -D_GNU_SOURCE $(WARN) -O2 -fPIC -shared -o $@ $<
 
@@ -266,7 +266,8 @@ demo:
 fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
 test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
              $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd $(cells) $(sql) \
-             $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog) $(next)/shouwangd $(next)/shouwang
+             $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog) $(next)/shouwangd $(next)/shouwang \
+             $(B)/tests/e2e/pause.so
 
 include tests/suites.mk
 prove = SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures --exec tests/tap

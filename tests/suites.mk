@@ -21,7 +21,8 @@ suite_quick := $(filter-out $(suite_long),$(suite_all))
 # if it feeds no untrusted input: these test crashes, scale and administration with well-formed data.
 suite_rest := $(wildcard tests/crash/*.t) $(patsubst %,tests/e2e/%.t,worth hail golive month-end \
               backfill backtest check-all clock database-replaced handbook help install installed \
-              preview provisional report retention standby upgrade-reevaluates versions visit-budget)
+              preview provisional report retention rules-interrupted standby upgrade-reevaluates \
+              versions visit-budget)
 suite_input := $(filter-out $(suite_rest),$(scripts))
 
 # The tests that draw their inputs from $SEED. `make check-all` gives them a new one.
