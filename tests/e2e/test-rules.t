@@ -135,6 +135,16 @@ like "$(cat wrong.xml)" '<error message="apart/wrong.yaml:1:16: error: no rule b
 like "$(tail -1 wrong.txt)" "FAILED: 3 tests passed, 0 failed" "and the others run all the same"
 wrong "a rule file is no file of tests" "rules: this is a rule file; name its folder instead" <pack/health.yaml
 
+cp -r pack partial
+echo 'rules: [{rule: unfinished}]' | tee partial/draft.yaml >partial/draft.txt
+test_with() { # test_with FILES: runs the village's test against these files of that folder
+    sed "s|^rule_files: .*|rule_files: [../partial/$1]|" pack/tests/village.yaml >apart/some.yaml
+    shouwang rules test apart/some.yaml 2>&1
+}
+like "$(test_with health.yaml)" "SUCCESS: 1 tests passed" "one rule file is tested without its broken neighbour"
+like "$(test_with '*.yaml')" "draft.yaml:1:" "which a pattern includes"
+like "$(test_with draft.txt)" "draft.txt is no rule file" "a file of another kind is refused"
+
 printf 'rule_files: [nowhere]\ntests: []\n' >apart/nowhere.yaml
 like "$(shouwang rules test apart/nowhere.yaml)" "rule_files: there is no apart/nowhere" "rules that are not there"
 printf 'rule_files: [../pack, ../rules]\ntests: []\n' >apart/two.yaml
@@ -150,11 +160,17 @@ printf 'test_params: {jobless_days: 90}\ntests: [{rule: job_loss, expect: {2024-
 shouwang rules test apart/bare.yaml >bare.txt
 is $? 0 "without rule_files: the configuration's rules are meant"
 
+mkdir -p rules/tests
+printf 'tests: [{name: 不成立, rule: job_loss, expect: {2024-03-01: on}}]\n' >rules/tests/mine.yaml
+timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>start.txt
+is $? 1 "a new county does not start with rules whose test fails"
+like "$(cat start.txt)" "the rule should be on, not off" "and the log has the failure"
+mv rules/tests/mine.yaml apart/
+
 small_county
 start_daemon
 ok $? "the daemon runs"
-mkdir -p rules/tests
-printf 'tests: [{name: 不成立, rule: job_loss, expect: {2024-03-01: on}}]\n' >rules/tests/mine.yaml
+mv apart/mine.yaml rules/tests/
 sed -i 's/^params: .*/params: 99/' rules/params.yaml
 shouwang rules reload >reload.txt 2>&1
 is $? 1 "a test of the folder that fails keeps the daemon from new rules"
