@@ -200,7 +200,13 @@ rm "$work/data/shouwang.snapshot"
 start_daemon
 is "$(status_of .county.households)" 3 "without the snapshot it reads the log"
 like "$(items case list | jq -r .causes[].rule)" med_ytd_poor "with the same result"
+ln -s /dev/full "$work/data/shouwang.snapshot.tmp"
 stop_daemon TERM
+is $daemon_status 0 "a disk without space for the snapshot does not spoil the end"
+like "$(grep "snapshot not written" "$work/daemon.log")" "No space left" "it is logged"
+test ! -e "$work/data/shouwang.snapshot"
+ok $? "and the unfinished file is not put in place"
+rm "$work/data/shouwang.snapshot.tmp"
 
 # ---- configuration (a relative path, whose own paths are relative to the file) -------------------
 whole=$SHOUWANG_CONFIG

@@ -82,6 +82,10 @@ clock_at "2026-11-24 03:10"
 becomes "" "at night the tables are rewritten" query "SELECT to_rewrite FROM shouwang"
 ! is_in_files
 ok $? "and no file of a table, index or statistic has it"
+query "UPDATE shouwang SET to_rewrite = 'absent'"
+logs a "erased rows are still in the server's files"
+is "$? $(query "SELECT to_rewrite FROM shouwang")" "0 absent" "a rewrite that fails is logged, and stays due"
+like "$(collapse H20004)" "1 stored" "and the county goes on"
 
 # ---- a restore on the other machine --------------------------------------------------------------
 
@@ -89,6 +93,10 @@ clock_at "2026-11-24 10:00"
 on b
 like "$(restore "$work/backups")" "is in use" "a restore is refused while a daemon is active"
 halt a
+query "ALTER TABLE task RENAME unseen TO hidden"
+like "$(restore "$work/backups")" "the present county cannot be kept" "or if the present county cannot be copied"
+is "$(case_of H20001)" "$last" "which then stays in place"
+query "ALTER TABLE task RENAME hidden TO unseen"
 like "$(restore "$work/backups")" "is kept as $work/data-b/shouwang.db." "afterwards it keeps the present county as a file"
 launch b && is_active b
 is "$(case_of H200029)/$(status_of .store.restored.holds)" /true "the erasure is repeated, and messages are held"
