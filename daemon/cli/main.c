@@ -426,7 +426,9 @@ int main(int argc, char **argv)
         cli_print_overview(stderr);
         return EXIT_USAGE;
     }
-    if (strcmp(w.argv[0], "version") == 0 || take_flag(&w, "--version") || take_flag(&w, "-V"))
+    /* Only the first word counts, because some commands have their own option --version. */
+    if (strcmp(w.argv[0], "version") == 0 || strcmp(w.argv[0], "--version") == 0 ||
+        strcmp(w.argv[0], "-V") == 0)
         return printf("shouwang %s\n", sw_version) > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
     op = find_command(&w);
     if (op == NULL)
