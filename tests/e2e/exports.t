@@ -42,4 +42,17 @@ wait_for prints 200 eval "fetch 'silence/list?format=xlsx' | cut -c1-3"
 like "$(cells got.xlsx)" "\"$hostile\"" "a list of the engine is a workbook too, and XML in a text stays text"
 like "$(fetch 'case/show?case=999&format=xlsx')" "404 application/problem+json" "an error is no workbook"
 like "$(shouwang rules reload --format xlsx 2>&1)" "only the result of a query" "nor is the outcome of a command"
+
+# A long export is printed in batches of 64 KiB of JSON, and these rows fill several.
+{
+    echo id,area,name,address
+    seq -f 'L%g,610999101201,王五,' 1000 1998
+    echo L1999,610999101201,王五,槐树巷七号
+} >households.csv
+shouwang event import households.csv 2>>import.log
+wait_for prints 200 control -o long.csv -w '%{http_code}' 'http://localhost/api/v1/household/export?format=csv'
+is "$(grep -oP 'L\d+(?=,王五,)' long.csv)" "$(seq -f L%g 1000 1999)" "a long export has every row once, with its name"
+is "$(grep -n 户编号 long.csv | cut -d: -f1)" 1 "under one heading"
+is "$(sed -n '1p;$p' long.csv | tr -d '\r' | sed 's/.*,//' | xargs)" "家庭住址 槐树巷七号" "which has a column that only the last row fills"
+is "$(awk -F, '{ print NF }' long.csv | uniq | wc -l)" 1 "and all rows have the same columns"
 done_testing

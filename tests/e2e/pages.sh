@@ -28,3 +28,5 @@ log_in() { # log_in CADRE PHONE
 page() { # page CADRE PATH [FORM]: prints the answer as JSON, and status=NNN
     curl -s -H 'Accept: application/json' -w ' status=%{http_code}' -b "$work/$1.cookies" ${3:+-d "token=$(cat "$work/$1.token")&$3"} "$pages$2"
 }
+
+page_values() { page "$1" "$2" | sed 's/ status=[0-9]*$//' | jq -r "$3" | paste -sd' '; } # page_values CADRE PATH JQ_FILTER
