@@ -402,7 +402,7 @@ static bool is_for(struct call *c, struct sw_str path, struct sw_str asked)
                           c->gw->secrets[c->gw->profile->path_token->index]))
         return true;
     refuse(c, 403,
-           _("the secret at the end of the path is missing or wrong; `shouwang gateways "
+           _("the secret at the end of the path is missing or wrong; `shouwang gateway "
              "setup` shows it\n"));
     return false;
 }

@@ -34,7 +34,7 @@ static enum sw_code put_meta(struct sw_db *db, const char *name, struct sw_str v
 }
 
 /* Gives a new database its random id and pseudonym key, and creates the single row of the table
- * `part`, which holds the log position and the ownership counter (`epoch`). */
+ * `service`, which holds the log position and the ownership counter (`epoch`). */
 static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
 {
     unsigned char bytes[32];
