@@ -193,9 +193,12 @@ static const char *not_for_feeds(void)
  * second time. A HELLO that cannot be served is ignored, and the peer repeats it. */
 static const char *on_hello(struct sw_router *r, struct sw_str feed, const struct zframes *m)
 {
-    bool backfill = sw_str_is(zframes_at(m, AT_MODE), "backfill");
+    struct sw_str mode = zframes_at(m, AT_MODE);
+    bool backfill = sw_str_is(mode, "backfill");
     struct peer *peer;
 
+    if (!backfill && mode.n > 0 && !sw_str_is(mode, "live"))
+        return "the modes of HELLO are live and backfill";
     if (backfill && feed.n > 0)
         return not_for_feeds();
     if (backfill && is_live(r))

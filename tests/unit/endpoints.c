@@ -103,6 +103,11 @@ static void *publish(void *done)
     zmq_connect(socket, endpoint);
     zmq_send(socket, "SW1", 3, ZMQ_SNDMORE);
     zmq_send(socket, "HELLO", 5, ZMQ_SNDMORE);
+    zmq_send(socket, "history", 7, 0);
+    ok_named(receive(socket, part) == 3 && strcmp(part[1], "ERROR") == 0,
+             "an unknown mode is refused, and not taken for live");
+    zmq_send(socket, "SW1", 3, ZMQ_SNDMORE);
+    zmq_send(socket, "HELLO", 5, ZMQ_SNDMORE);
     zmq_send(socket, "live", 4, 0);
     receive(socket, part);
     for (unsigned int i = 0; i < MESSAGES; i++) {
