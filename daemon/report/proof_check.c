@@ -258,7 +258,7 @@ enum sw_code sw_proof_check(struct sw_proof_check *check, struct sw_str text,
         return fail_unreadable(text, json, page.p != NULL, syntax.text, err);
     if (!sw_str_is(sw_json_text(proof, "format"), PROOF_FORMAT))
         return sw_fail(err, SW_EINVALID,
-                       _("this is not a proof, or it was made by a newer version"));
+                       _("this is not a proof, or its format is that of another version"));
     check->proof = proof;
     check->is_page_skipped = page.n > 0 && !sw_str_is(sw_json_text(proof, "version"), sw_version);
     check_steps(check, proof, row);

@@ -65,6 +65,8 @@ is $? 0 "also the record alone"
 sed 's/$/\r/' "$work/proof.txt" >"$work/dos.txt"
 shouwang db verify "$work/dos.txt" >/dev/null
 is $? 0 "also with the line ends of another system"
+sed 's/shouwang proof [0-9]*/shouwang proof 2/' "$work/proof.txt" >"$work/old.txt"
+like "$(shouwang db verify "$work/old.txt" 2>&1)" "format is that of another version" "a proof of 0.3 is refused"
 
 tampered() { # tampered SED NAME: checks that a change to the proof is detected
     sed "$1" "$work/proof.txt" >"$work/changed.txt"

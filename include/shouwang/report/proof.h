@@ -13,7 +13,7 @@
 #include <shouwang/store/record.h>
 #include <stdio.h>
 
-#define PROOF_FORMAT "shouwang proof 2"
+#define PROOF_FORMAT "shouwang proof 3"
 /* The title with which a proof, the printed and verifiable record of a case, begins. It means "case
  * ledger of early warnings against a return to poverty". */
 #define PROOF_TITLE "防返贫预警个案台账"
