@@ -78,4 +78,9 @@ for version in 1 15 30; do
     like "$(shouwang db verify 2>&1)" "$advice" "so does a reader"
     is "$(files)" "$before" "and its files are untouched"
 done
+
+sed -i 's/retention:/keep:/' "$work/rules/schema.yaml"
+out=$(shouwang rules check 2>&1)
+is "$? $(grep -c ': error:' <<<"$out")" "1 1" "a rule folder of 0.3 gets one error"
+like "$out" "these rules are from Shouwang 0.3 or earlier" "which names the cause"
 done_testing
