@@ -20,7 +20,7 @@ suite_quick := $(filter-out $(suite_long),$(suite_all))
 # CI runs `core` and `input` under ASan, and `make check-all` adds `rest`. A test may be in `rest` only
 # if it feeds no untrusted input: these test crashes, scale and administration with well-formed data.
 suite_rest := $(wildcard tests/crash/*.t) $(patsubst %,tests/e2e/%.t,worth hail golive month-end \
-              backfill backtest check-all clock database-replaced handbook help install installed \
+              backtest check-all clock database-replaced handbook install installed \
               preview provisional report retention rules-interrupted standby upgrade-reevaluates \
               versions visit-budget)
 suite_input := $(filter-out $(suite_rest),$(scripts))
