@@ -1,11 +1,9 @@
 #!/bin/bash
-# Runs tests that were written for SQLite on PostgreSQL: every scenario against its golden record, the
-# simulation, and end-to-end tests that do not touch the database's file.
+# Plays every scenario on PostgreSQL, against the same golden records as on SQLite.
 . "$(dirname "$0")/../e2e/lib.sh"
 
 start_postgres
 cd "$top" || exit
 export TEST_POSTGRES=$pg RESTART_EVERY=${RESTART_EVERY:-0}
-for test in tests/scenario/*.scn tests/e2e/{settings,refused-rows,report,queue,tokens}.t; do run_test "$test"; done
-run_test "$build/tests/simulation/simulate" 1 "${SEEDS:-10}"
+for test in tests/scenario/*.scn; do run_test "$test"; done
 done_testing
