@@ -5,6 +5,7 @@
 
 root=$work/root
 etc=$root/etc/shouwang
+export DPKG_DEB_COMPRESSOR_LEVEL=0 # the size of the package does not matter here
 
 # A copy of the files that the installer reads, so that the test can change the defaults.
 mkdir -p "$work/tree/daemon"
