@@ -332,10 +332,13 @@ int main(void)
     ev_run(conf.loop, 0);
     pthread_join(thread, &deaf);
     /* the second client may finish long before the first is processed */
-    for (;; ev_run(conf.loop, EVRUN_NOWAIT)) {
+    for (time_t end = time(NULL) + TAP_PATIENCE;; ev_run(conf.loop, EVRUN_NOWAIT)) {
         sw_router_count(router, &counts);
-        if (counts.messages == 3 + 2 * MESSAGES + UNREAD && counts.bytes == 0)
+        /* Each of the two publishers greets twice, and the deaf client once. */
+        if (counts.messages == 2 * (2 + MESSAGES) + 1 + UNREAD && counts.bytes == 0)
             break;
+        if (time(NULL) > end)
+            bail_out(NULL, "not every message was processed");
     }
     zmq_close(deaf);
     note("%d answers dropped", (int)counts.unreachable);
