@@ -10,6 +10,8 @@ struct sw_ruleset *__real_sw_ruleset_build(struct sw_bundle *b, const char *dir,
                                            struct sw_diag *diag);
 struct sw_ruleset *__wrap_sw_ruleset_build(struct sw_bundle *b, const char *dir,
                                            struct sw_diag *diag);
+struct sw_bundle *__real_sw_bundle_unpack(struct sw_str packed, struct sw_err *err);
+struct sw_bundle *__wrap_sw_bundle_unpack(struct sw_str packed, struct sw_err *err);
 void __real_sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *print);
 void __wrap_sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *print);
 
@@ -21,24 +23,50 @@ struct compiled {
 
 static SW_ROWS(struct compiled) known;
 
+/* Copies the files of known rules instead of parsing them. Their texts are shared, since the cache
+ * is never freed. */
+struct sw_bundle *__wrap_sw_bundle_unpack(struct sw_str packed, struct sw_err *err)
+{
+    for (size_t i = 0; i < known.n; i++) {
+        if (sw_str_eq(sw_buf_view(&known.at[i].packed), packed)) {
+            const struct sw_bundle *original = known.at[i].rules->bundle;
+            struct sw_bundle *b = sw_calloc(1, sizeof(*b));
+
+            *b = *original;
+            b->arena = (struct sw_arena){0};
+            b->file = SW_ARENA_ARRAY(&b->arena, struct sw_bundle_file, b->n);
+            memcpy(b->file, original->file, b->n * sizeof(*b->file));
+            return b;
+        }
+    }
+    return __real_sw_bundle_unpack(packed, err);
+}
+
+static bool has_same_files(const struct sw_bundle *a, const struct sw_bundle *b)
+{
+    bool is_same = a->n == b->n;
+
+    for (size_t i = 0; is_same && i < a->n; i++)
+        is_same = sw_str_eq(a->file[i].name, b->file[i].name) &&
+                  sw_str_eq(a->file[i].text, b->file[i].text);
+    return is_same;
+}
+
 struct sw_ruleset *__wrap_sw_ruleset_build(struct sw_bundle *b, const char *dir,
                                            struct sw_diag *diag)
 {
     struct compiled made = {0};
 
-    sw_bundle_pack(b, &made.packed);
     for (size_t i = 0; i < known.n; i++) {
-        if (sw_str_eq(sw_buf_view(&known.at[i].packed), sw_buf_view(&made.packed))) {
-            sw_buf_free(&made.packed);
+        if (has_same_files(known.at[i].rules->bundle, b)) {
             sw_bundle_free(b);
             return sw_ruleset_ref(known.at[i].rules);
         }
     }
     made.rules = __real_sw_ruleset_build(b, dir, diag);
-    if (made.rules == NULL) {
-        sw_buf_free(&made.packed);
+    if (made.rules == NULL)
         return NULL;
-    }
+    sw_bundle_pack(made.rules->bundle, &made.packed);
     __real_sw_rules_fingerprint(made.rules, made.print);
     *SW_ADD(known) = made;
     return sw_ruleset_ref(made.rules);
