@@ -11,10 +11,11 @@ suite_core := $(simulation) $(unit_prog) tests/fuzz/corpus.t $(wildcard tests/si
 suite_all := $(scripts) $(suite_core)
 
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
-suite_long := $(patsubst %,tests/e2e/%.t,worth help versions roles feeds install installed vendors) \
+suite_long := $(patsubst %,tests/e2e/%.t,worth help versions roles feeds install installed vendors \
+                                         schema pasted recovery) \
               $(patsubst %,tests/crash/%.t,kill disk endpoints) tests/scenario/clues.scn \
               $(addprefix $(B)/tests/unit/,year store_faults engine_rule_pruning engine_arrival_order \
-                                           rule_rollback)
+                  rule_rollback engine_ruletests engine_explain engine_notices restart_from_store)
 suite_quick := $(filter-out $(suite_long),$(suite_all))
 
 # CI runs `core` and `input` under ASan, and `make check-all` adds `rest`. A test may be in `rest` only
