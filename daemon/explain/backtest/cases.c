@@ -17,7 +17,7 @@ static struct sw_case *newest_case(const struct sw_course *c)
     return sw_case_edit(c->e, c->state->newest_case);
 }
 
-static bool has_ended(uint8_t phase)
+static bool has_ended(enum sw_phase phase)
 {
     return phase == PHASE_CLOSED || phase == PHASE_CLEARED;
 }
