@@ -28,10 +28,11 @@ void sw_registry_erase(struct sw_registry *r, uint64_t key, sw_time at)
 bool sw_registry_erased_next(const struct sw_registry *r, uint32_t *at, uint64_t *key,
                              sw_time *when)
 {
-    const unsigned char *record = sw_records_of(&r->erased) + *at;
+    const unsigned char *record;
 
     if (*at >= sw_history_length(&r->erased))
         return false;
+    record = sw_records_of(&r->erased) + *at;
     *key = sw_key_of(record);
     *when = sw_note_of(record) * SW_SECOND;
     *at += sw_length_of(record);
