@@ -324,7 +324,7 @@ static enum sw_status case_sample(struct sw_call *call)
 {
     const char *month = sw_arg(call, "month").p;
     struct sw_err err;
-    sw_time from, until;
+    sw_time from = 0, until = 0;
 
     sw_filter_months(call, month, month, &from, &until);
     if (sw_call_database(call) == NULL)
