@@ -225,7 +225,7 @@ help:
 	@echo 'make test         run the quick tests of every kind (at most 6 minutes on two cores)'
 	@echo 'make test-long    run the tests that are too long for make test'
 	@echo 'make check-all    run every check that has not yet passed on these sources; PARTS="lint fuzz"'
-	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=core, input or rest'
+	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit, scenario, input or rest'
 	@echo 'make coverage     report the lines and branches that the tests run, by folder'
 	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java)'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'

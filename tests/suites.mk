@@ -5,10 +5,9 @@
 scenarios := $(wildcard tests/scenario/*.scn)
 scripts := $(wildcard tests/crash/*.t tests/e2e/*.t) $(B)/tests/e2e/kannel
 
-# The tests that need no daemon process.
-suite_core := $(simulation) $(unit_prog) tests/fuzz/corpus.t $(wildcard tests/simulation/found/*.sim) \
-              $(scenarios)
-suite_all := $(scripts) $(suite_core)
+suite_unit := $(unit_prog) tests/fuzz/corpus.t
+suite_scenario := $(simulation) $(wildcard tests/simulation/found/*.sim) $(scenarios)
+suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
 suite_long := $(patsubst %,tests/e2e/%.t,worth help versions roles feeds install installed vendors \
@@ -18,8 +17,9 @@ suite_long := $(patsubst %,tests/e2e/%.t,worth help versions roles feeds install
                   rule_rollback engine_ruletests engine_explain engine_notices restart_from_store)
 suite_quick := $(filter-out $(suite_long),$(suite_all))
 
-# CI runs `core` and `input` under ASan, and `make check-all` adds `rest`. A test may be in `rest` only
-# if it feeds no untrusted input: these test crashes, scale and administration with well-formed data.
+# CI runs `scenario`, `unit` and `input` under ASan, and `make check-all` adds `rest`. A test may be in
+# `rest` only if it feeds no untrusted input: these test crashes, scale and administration with
+# well-formed data.
 suite_rest := $(wildcard tests/crash/*.t) $(patsubst %,tests/e2e/%.t,worth hail golive month-end \
               backtest check-all clock database-replaced handbook install installed \
               preview provisional report retention rules-interrupted standby upgrade-reevaluates \
