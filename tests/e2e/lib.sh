@@ -86,8 +86,7 @@ wait_for() {
 
 prints() { [ "$("${@:2}")" = "$1" ]; } # prints WANT COMMAND…
 becomes() { # becomes WANT NAME COMMAND…: checks that the command eventually prints WANT
-    wait_for prints "$1" "${@:3}"
-    is "$("${@:3}")" "$1" "$2"
+    if wait_for prints "$1" "${@:3}"; then ok 0 "$2"; else is "$("${@:3}")" "$1" "$2"; fi
 }
 
 # Waits for the next second, so that timestamps with whole seconds are ordered.
