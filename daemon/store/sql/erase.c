@@ -308,7 +308,8 @@ static enum sw_code erase_household(struct eraser *g)
         "DELETE FROM own_event WHERE household IN " THEIR_IDS,
         "UPDATE silence SET reason = '' WHERE household IN " THEIR_IDS,
         ("UPDATE cases SET closed = (SELECT today FROM county), state = 'closed', wakes = NULL,"
-         " clock_runs = 0, due = 0 WHERE state <> 'closed' AND household IN " THEIR_IDS),
+         " clock_runs = 0, due = 0, new_alert = 0"
+         " WHERE state <> 'closed' AND household IN " THEIR_IDS),
         "UPDATE cases SET household = ?2 WHERE household IN " THEIR_IDS,
     };
     enum sw_code rc = SW_OK;
