@@ -11,6 +11,8 @@ static struct sw_zone *county_zone;
 
 void sw_local_time_configure(const char *config_path)
 {
+    sw_zone_free(county_zone);
+    county_zone = NULL;
     unread_config = config_path;
 }
 
