@@ -20,9 +20,9 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 
 # Source folders and the libraries they need. The pure folders form libshouwang.a and do no I/O of
 # their own; the edge folders form libedge.a.
-stages = state evaluate cases notify replies feeds lists
+stages = state evaluate cases notify replies feeds
 pure = base lang model rules $(stages:%=engine/%) engine explain explain/backtest
-edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report api api/forms api/uploads api/nouns web web/pages route
+edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report view api api/forms api/uploads api/nouns web web/pages route
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
 LIBS_tables = -lexpat -lzip -lxml2 -lxlsxwriter
@@ -55,7 +55,7 @@ ifeq ($(V),0)
 q = @printf '  %-4s %s\n' $(1) $(2);
 endif
 
-link = $(call q,LD,$@) $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $^
+link = $(call q,LD,$@) $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ -Wl,--start-group $^ -Wl,--end-group
 
 all: $(programs) $(mo) $(B)/libshouwang.a
 

@@ -1,6 +1,6 @@
 /* income_lines.c - the scenario lines that check the income list and the week's work from it. */
 #include "../tap.h"
-#include "engine/lists/income.h"
+#include "view/income.h"
 #include "play.h"
 
 /* Compares a result with the words of a line from the fourth on, and frees it. */

@@ -2,8 +2,8 @@
  * restart gives the same state. The checks depend only on the lines played, not on how they were
  * chosen, so a shortened sequence is checked in the same way as the original. */
 #include "../unit/service_help.h"
-#include "engine/lists/income.h"
-#include "engine/lists/viewer.h"
+#include "view/income.h"
+#include "view/viewer.h"
 #include "engine/notify/notify_internal.h"
 #include "simulation.h"
 #include <ctype.h>

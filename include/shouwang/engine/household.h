@@ -36,7 +36,7 @@ bool sw_viewer_is_cadre_of(const struct sw_engine *e, const struct sw_viewer *v,
 void sw_viewer_household_row(const struct sw_engine *e, const struct sw_viewer *v, struct sw_str id,
                              struct sw_jw *w);
 /* Writes the page of the household `id`, which must exist: its row, contact, income and costs,
- * "income" (see engine/lists/income.h), "revision", and the lists "members", "cases", "events",
+ * "income" (see view/income.h), "revision", and the lists "members", "cases", "events",
  * "help" and "corrections". The caller checks that the viewer has SW_ACCESS_STAFF. */
 void sw_viewer_household(const struct sw_engine *e, const struct sw_viewer *v, struct sw_str id,
                          struct sw_jw *w);

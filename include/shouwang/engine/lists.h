@@ -8,7 +8,7 @@
  *     static const struct sw_column columns[] = {ROW(SW_COLUMN)};
  *     … SW_PUT_ROW(w, columns, ROW);
  *
- * A column without titles, like "bound", appears only in JSON. daemon/engine/lists/README.md shows
+ * A column without titles, like "bound", appears only in JSON. daemon/view/README.md shows
  * how to add a list.
  * Layer: engine. */
 #ifndef SHOUWANG_ENGINE_LISTS_H
@@ -119,7 +119,7 @@ struct sw_county_list {
 };
 
 /* The lists that are computed from the engine's state. Each is defined in a file of
- * daemon/engine/lists/, whose first comment describes it. */
+ * daemon/view/, whose first comment describes it. */
 extern const struct sw_county_list sw_list_dead, sw_list_feeds, sw_list_imports, sw_list_mismatches,
     sw_list_owners, sw_list_pending, sw_list_phones, sw_list_reach, sw_list_replies,
     sw_list_silences, sw_list_storms, sw_list_warnings;

@@ -1,7 +1,7 @@
 /* applications.c - the rows of families' applications, and the villages that the form offers. */
 #include "engine/replies/applications.h"
-#include "engine/lists/cells.h"
-#include "engine/lists/viewer.h"
+#include "view/cells.h"
+#include "view/viewer.h"
 
 static struct sw_str kind_label(const struct sw_engine *e, const char *kind)
 {

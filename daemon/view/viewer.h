@@ -3,7 +3,7 @@
 #ifndef ENGINE_VIEWER_H
 #define ENGINE_VIEWER_H
 
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/engine/household.h>
 
 /* Returns whether the cadre with this index has the phone number of the web user `v`. */

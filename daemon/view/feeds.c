@@ -1,6 +1,6 @@
 /* feeds.c - lists the feeds with their latest input, their latest batch and their current
  * problems. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/base/i18n.h>
 
 /* Counts the subject's hits that are held back because a feed which could disprove them has gone

@@ -1,5 +1,5 @@
 /* warnings.c - hazard warnings that a person has to review, the newest first. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/base/i18n.h>
 
 static const struct {

@@ -4,7 +4,7 @@
  * A difference is identified by its household or person and by both values, but not by their dates.
  * A resolved difference therefore does not return with next month's list, unless a value
  * changes. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 
 /* The value that the department's list, or the register, has for a household or person. */
 struct side {

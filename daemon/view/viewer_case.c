@@ -1,8 +1,8 @@
 /* viewer_case.c - the page of one case for one user: its subject, the request to that user, and the
  * possible answers. */
 #include "engine/cases/procedure.h"
-#include "engine/lists/income.h"
-#include "engine/lists/viewer.h"
+#include "view/income.h"
+#include "view/viewer.h"
 #include <shouwang/engine/worklist.h>
 
 struct page {

@@ -1,6 +1,6 @@
 /* viewer_tasks.c - the open tasks in one user's areas, read from the engine's memory. */
 #include "engine/evaluate/tasks.h"
-#include "engine/lists/viewer.h"
+#include "view/viewer.h"
 #include <shouwang/engine/worklist.h>
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 /* storms.c - the list of storms, newest first: rules that raised far more alerts than usual. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 
 /* Returns a JSON cell that shows what discarding a storm would do: for each level, highest first,
  * how many cases the storm holds, how many would be discarded and how many would stay held. Levels

@@ -1,5 +1,5 @@
 /* replies.c - the list of unhandled replies, which a person has to read, newest first. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("reply", sw_cell_int(u->number), "短信号", "REPLY", SW_FORMAT_NUMBER)                   \

@@ -5,9 +5,9 @@
  * or has got worse since. A village gets a fixed number of suggestions a week, from the top of its
  * list. A household that was visited this week keeps its place until Monday, so that the work
  * shortens as it is done. */
-#include "engine/lists/income.h"
+#include "view/income.h"
 #include "engine/evaluate/tasks.h"
-#include "engine/lists/viewer.h"
+#include "view/viewer.h"
 #include "engine/notify/notify.h"
 #include <math.h>
 #include <stdlib.h>

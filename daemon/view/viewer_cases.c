@@ -1,6 +1,6 @@
 /* viewer_cases.c - the list of cases and the totals per area that the web pages show to a user.
  * Both are computed from the engine's memory, so no filter needs a database index. */
-#include "engine/lists/viewer.h"
+#include "view/viewer.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/worklist.h>
 #include <stdlib.h>

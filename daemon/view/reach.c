@@ -1,5 +1,5 @@
 /* reach.c - the list of all cadres, with the times of their last delivery and last reply. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 
 #define WHEN(at) SW_CELL_IF(p != NULL && (at) > 0, sw_cell_time(e, at))
 #define ROW(COLUMN)                                                                                \

@@ -1,5 +1,5 @@
 /* viewer.c - identifies a user from today's register, and finds that user's permissions. */
-#include "engine/lists/viewer.h"
+#include "view/viewer.h"
 #include "engine/replies/applications.h"
 
 /* Returns whether the web user `v` is this cadre or stands in for that cadre today. The first such

@@ -1,6 +1,6 @@
 /* households.c - describes households in words, for spreadsheet exports and for the search. */
-#include "engine/lists/cells.h"
-#include "engine/lists/viewer.h"
+#include "view/cells.h"
+#include "view/viewer.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/number.h>
 #include <shouwang/engine/household.h>

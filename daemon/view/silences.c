@@ -1,5 +1,5 @@
 /* silences.c - the list of silences, newest first, and the preview of a new silence. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/base/i18n.h>
 
 #define ROW(COLUMN)                                                                                \

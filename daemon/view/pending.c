@@ -1,6 +1,6 @@
 /* pending.c - lists the pending events in order of arrival. An event is pending while its household
  * or person is not registered, or while the county has not decided which person it is about. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/base/i18n.h>
 
 #define ROW(COLUMN)                                                                                \

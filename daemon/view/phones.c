@@ -1,5 +1,5 @@
 /* phones.c - the list of cadres whose phone is unreachable, with their open cases. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("cadre", sw_cell_name(&r->cadre_id, cadre), "责任人", "CADRE")                          \

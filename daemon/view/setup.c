@@ -1,5 +1,5 @@
 /* setup.c - describes a county that is being set up, and its backlog. */
-#include "engine/lists/viewer.h"
+#include "view/viewer.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/setup.h>
 #include <stdlib.h>

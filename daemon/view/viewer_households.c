@@ -1,6 +1,6 @@
 /* viewer_households.c - a user's access to households, and the lists of them: the roll, the user's
  * own households, and those whose savings an informant estimates. */
-#include "engine/lists/viewer.h"
+#include "view/viewer.h"
 #include "engine/replies/fact_corrections.h"
 #include <stdlib.h>
 

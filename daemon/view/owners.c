@@ -1,5 +1,5 @@
 /* owners.c - the list of households and areas that need a responsible cadre and have none. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/base/i18n.h>
 
 enum { ROWS_MAX = 10000 };

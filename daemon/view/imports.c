@@ -1,5 +1,5 @@
 /* imports.c - lists the recently imported files of events, newest first. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/engine/imports.h>
 #include <shouwang/model/staff.h>
 

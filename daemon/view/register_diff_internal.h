@@ -4,7 +4,7 @@
 #ifndef ENGINE_REGISTER_DIFF_INTERNAL_H
 #define ENGINE_REGISTER_DIFF_INTERNAL_H
 
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/engine/register_diff.h>
 #include <shouwang/model/register_rows.h>
 

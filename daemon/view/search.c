@@ -5,7 +5,7 @@
  * search index gives are examined. A household's index terms are its id, the last four bytes of its
  * id, the pseudonyms of its names and numbers, and each character and pair of characters of its
  * names. */
-#include "engine/lists/viewer.h"
+#include "view/viewer.h"
 #include "engine/state/search_index.h"
 #include <shouwang/base/utf8.h>
 

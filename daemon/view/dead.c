@@ -1,6 +1,6 @@
 /* dead.c - the list of dead letters, newest first: messages that no channel delivered and that
  * still matter. Their owner is the head of the county's team, who is reminded on Mondays. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("id", sw_cell_text(sw_sent_name(&e->arena, u->id)), "消息", "MESSAGE")                  \

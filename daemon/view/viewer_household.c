@@ -1,6 +1,6 @@
 /* viewer_household.c - the document of one household, which the phone and the workbench share. */
-#include "engine/lists/income.h"
-#include "engine/lists/viewer.h"
+#include "view/income.h"
+#include "view/viewer.h"
 #include "engine/replies/fact_corrections.h"
 #include <math.h>
 #include <shouwang/model/members.h>

@@ -4,7 +4,7 @@
  * The list is computed on each request from the pending events, the register and the county's
  * decisions, and is never stored. All events that describe a person in the same way form one entry.
  * Names are compared by their hashes. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>

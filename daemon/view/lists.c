@@ -1,6 +1,6 @@
 /* lists.c - the code shared by the engine's lists, such as those of silences and pending events. It
  * formats their cells and writes their rows as JSON. */
-#include "engine/lists/cells.h"
+#include "view/cells.h"
 
 void sw_members_put(struct sw_jw *w, const struct sw_column *column, const struct sw_cell *cell,
                     size_t n)
