@@ -252,6 +252,11 @@ static enum sw_status read_page(struct sw_call *call)
     if (limit < 1 || limit > most)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("limit must be from 1 to %lld"),
                             (long long)most);
+    if (sw_operation_item(call->op) != NULL && sw_arg(call, "cursor").n > 0 &&
+        !sw_paging_resume(&call->paging, sw_arg(call, "cursor"), &call->arena))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("cursor must be the next_cursor of an earlier page"));
+    call->paging.limit = (uint32_t)limit;
     call->limit = (uint32_t)limit;
     call->offset = offset < INT32_MAX ? (uint32_t)offset : INT32_MAX;
     /* Store the page size as the argument "limit", so that it stays the same if the call is passed

@@ -51,6 +51,8 @@ static void close_text(struct sw_call *call)
 void sw_call_free(struct sw_call *call)
 {
     close_text(call);
+    sw_result_close(&call->result);
+    sw_buf_free(&call->paging.cursor);
     free(call->captured);
     if (call->body_file >= 0)
         close(call->body_file);
@@ -295,6 +297,8 @@ static void put_result(struct sw_call *call)
     sw_jw_end(&call->rows);
     sw_jw_key(&call->w, "items");
     sw_jw_raw(&call->w, sw_buf_view(&call->row_text));
+    if (call->paging.has_more)
+        sw_jw_member(&call->w, "next_cursor", sw_buf_view(&call->paging.cursor));
     if (call->n_rows > call->offset && call->n_rows - call->offset > call->limit)
         sw_jw_member(&call->w, "next_cursor",
                      sw_arena_printf(&call->arena, "%u", call->offset + call->limit));
@@ -339,6 +343,7 @@ void sw_call_respond(struct sw_call *call)
 
 void sw_call_finish(struct sw_call *call, enum sw_status status)
 {
+    sw_result_close(&call->result);
     if (call->has_store_failed) {
         enum sw_language before = sw_language_use(call->language);
 
@@ -375,6 +380,8 @@ enum sw_status sw_call_handle(struct sw_call *call)
 
     if (call->continuation != NULL)
         return call->continuation(call);
+    if (call->op->place == SW_RUNS_ON_ENGINE && sw_call_engine(call) == NULL)
+        return SW_STATUS_FAILED;
     call->text = streams ? sw_call_open_console(call)
                          : open_memstream(&call->captured, &call->captured_size);
     SW_ASSERT(call->text != NULL);
@@ -382,6 +389,7 @@ enum sw_status sw_call_handle(struct sw_call *call)
     status = call->api == NULL && call->op->cli_handler != NULL ? call->op->cli_handler(call)
                                                                 : call->op->handler(call);
     sw_text_measure_use(before);
+    sw_result_close(&call->result);
     return status;
 }
 

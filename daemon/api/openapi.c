@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <shouwang/api/token.h>
 #include <shouwang/base/version.h>
+#include <shouwang/result/schema.h>
 #include <wordexp.h>
 
 /* Writes a JSON member with this key. Its value is the remaining macro arguments, taken literally
@@ -64,7 +65,7 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
                                         [SW_ARG_FLAG] = "boolean",
                                         [SW_ARG_DATE] = "string",
                                         [SW_ARG_MONTH] = "string"};
-    const char *type = strcmp(arg->name, "cursor") == 0 ? "string" : types[arg->type];
+    const char *type = types[arg->type];
     const struct sw_json *value = sw_json_get(&example->args, arg->name);
     struct sw_str choices = sw_str(arg->choices);
     uint32_t depth = w->depth;
@@ -155,47 +156,53 @@ static void put_request_body(struct sw_jw *w, const struct sw_call *example)
 
 /* ---- results ------------------------------------------------------------------------------ */
 
-/* Writes the operation's result columns as properties of a JSON Schema. A column gets a type only
- * if its format implies one; a text column gets none, because it may also hold an array. */
-static void put_columns(struct sw_jw *w, const struct sw_operation *op)
+/* Writes the schema of a successful result: its own members, and those that call.c adds. */
+static void put_result_schema(struct sw_result_schemas *schemas, const struct sw_operation *op)
 {
-    static const char *const types[] = {
-        [SW_FORMAT_NUMBER] = "number", [SW_FORMAT_DAY] = "string",    [SW_FORMAT_MINUTE] = "string",
-        [SW_FORMAT_COUNT] = "integer", [SW_FORMAT_CLOCK] = "integer", [SW_FORMAT_MS] = "integer"};
-    size_t n;
-    const struct sw_column *columns = sw_operation_columns(op, &n);
+    const struct sw_result_type *item =
+        sw_operation_item(op) == NULL ? &sw_text_type : sw_operation_item(op);
+    const struct sw_result_type document = {
+        .base = op->result,
+        SW_MEMBERS(SW_MEMBER_IF_ANY("notes", LIST(TEXT), .description = "Hints for people."),
+                   SW_MEMBER_IF_ANY("text", TEXT, .description = "A report for people."),
+                   SW_MEMBER_IF_ANY("exit_code", INTEGER,
+                                    .description = "Present if the operation found faults."))};
+    const struct sw_result_type command = {.base = &document,
+                                           SW_MEMBERS(SW_MEMBER("outcome", TEXT, NULL))};
+    const struct sw_result_type list = {
+        .base = &document,
+        SW_MEMBERS(SW_MEMBER("items", LIST(OBJECT(*item)), NULL),
+                   SW_MEMBER_IF_ANY("next_cursor", TEXT,
+                                    .description = "The cursor of the next page, if any."))};
+    const struct sw_result_type counted_list = {
+        .base = &list,
+        SW_MEMBERS(SW_MEMBER("total", INTEGER, .description = "The items on all pages."))};
 
-    for (const struct sw_column *c = columns; n > 0; c++, n--) {
-        sw_jw_map(w, c->key);
-        if (c->chinese != NULL)
-            sw_jw_member(w, "description", sw_str(sw_speaks_chinese() ? c->chinese : c->english));
-        if (types[c->format] != NULL && c->formatter == NULL)
-            sw_jw_member(w, "type", sw_str(types[c->format]));
-        sw_jw_end(w);
-    }
+    if (op->kind != SW_OP_LIST)
+        sw_result_schema_put(schemas, op->kind == SW_OP_COMMAND ? &command : &document);
+    else if (op->resource == NULL || op->resource->is_uncounted)
+        sw_result_schema_put(schemas, &list);
+    else
+        sw_result_schema_put(schemas, &counted_list);
 }
 
-static void put_responses(struct sw_jw *w, const struct sw_operation *op)
+static void put_responses(struct sw_result_schemas *schemas, const struct sw_operation *op)
 {
+    struct sw_jw *w = schemas->w;
+
     sw_jw_map(w, "responses");
     PUT_JSON(w, "default", {"$ref" : "#/components/responses/Problem"});
     if (op->kind != SW_OP_COMMAND)
         PUT_JSON(w, "202", {"$ref" : "#/components/responses/StillRunning"});
     sw_jw_map(w, "200");
     sw_jw_member(w, "description", SW_STR("OK"));
-    open_json_schema(w);
-    if (op->kind == SW_OP_COMMAND)
-        PUT_JSON(w, "outcome", {"$ref" : "#/components/schemas/Outcome"});
-    if (op->kind == SW_OP_LIST) {
-        PUT_JSON(w, "next_cursor", {"$ref" : "#/components/schemas/NextCursor"});
-        sw_jw_map(w, "items");
-        sw_jw_member(w, "type", SW_STR("array"));
-        sw_jw_map(w, "items");
-        if (op->list != NULL || op->columns != NULL)
-            sw_jw_member(w, "type", SW_STR("object"));
-        sw_jw_map(w, "properties");
-    }
-    put_columns(w, op);
+    sw_jw_map(w, "content");
+    sw_jw_map(w, "application/json");
+    sw_jw_map(w, "schema");
+    if (op->handler == sw_call_openapi)
+        sw_jw_member(w, "type", SW_STR("object"));
+    else
+        put_result_schema(schemas, op);
 }
 
 /* ---- the document ------------------------------------------------------------------------- */
@@ -210,9 +217,10 @@ static struct sw_str operation_id(struct sw_arena *arena, const char *name)
     return sw_buf_move(&id, arena);
 }
 
-static void put_operation(struct sw_jw *w, const struct sw_operation *op)
+static void put_operation(struct sw_result_schemas *schemas, const struct sw_operation *op)
 {
     static const char *const token_access[] = {"never", "named", "wildcard"};
+    struct sw_jw *w = schemas->w;
     struct sw_call *example = read_example(op);
     struct sw_buf path = {0};
     uint32_t depth = w->depth;
@@ -239,7 +247,7 @@ static void put_operation(struct sw_jw *w, const struct sw_operation *op)
     sw_jw_flag(w, "x-fresh-login", op->needs_fresh_login);
     sw_jw_member(w, "x-token", sw_str(token_access[sw_token_access(op)]));
     (op->kind == SW_OP_COMMAND ? put_request_body : put_query_parameters)(w, example);
-    put_responses(w, op);
+    put_responses(schemas, op);
     close_to_depth(w, depth);
     sw_call_free(example);
 }
@@ -247,35 +255,32 @@ static void put_operation(struct sw_jw *w, const struct sw_operation *op)
 /* clang-format off */
 static void put_components(struct sw_jw *w)
 {
-    PUT_JSON(w, "components", {
-        "securitySchemes": {"token": {"type": "http", "scheme": "bearer",
-            "description": "An API token from `shouwang token create`."}},
-        "parameters": {
+    PUT_JSON(w, "securitySchemes", {"token": {"type": "http", "scheme": "bearer",
+            "description": "An API token from `shouwang token create`."}});
+    PUT_JSON(w, "parameters", {
             "Format": {"name": "format", "in": "query",
                 "description": "csv answers with text/csv, xlsx with a workbook, and table with text/plain.",
                 "schema": {"type": "string", "enum": ["json", "csv", "xlsx", "table"]}},
             "IdempotencyKey": {"name": "Idempotency-Key", "in": "header",
                 "description": "A command repeated with the same key takes effect only once.",
-                "schema": {"type": "string"}}},
-        "responses": {
+                "schema": {"type": "string"}}});
+    PUT_JSON(w, "responses", {
             "StillRunning": {"description": "The query is still running. Repeat the request.",
                 "headers": {"Retry-After": {"schema": {"type": "integer"}}}},
             "Problem": {"description": "The request failed (RFC 9457).",
                 "content": {"application/problem+json": {
-                    "schema": {"$ref": "#/components/schemas/Problem"}}}}},
-        "schemas": {
-            "Outcome": {"type": "string", "enum": ["done", "running"]},
-            "NextCursor": {"type": "string",
-                "description": "The cursor of the next page. The last page has none."},
-            "Problem": {"type": "object", "required": ["type", "title", "status", "detail"],
+                    "schema": {"$ref": "#/components/schemas/Problem"}}}}});
+    sw_jw_map(w, "schemas");
+    PUT_JSON(w, "Problem", {"type": "object", "required": ["type", "title", "status", "detail"],
                 "properties": {"type": {"type": "string"}, "title": {"type": "string"},
-                    "status": {"type": "integer"}, "detail": {"type": "string"}}}}});
+                    "status": {"type": "integer"}, "detail": {"type": "string"}}});
 }
 /* clang-format on */
 
 enum sw_status sw_call_openapi(struct sw_call *call)
 {
     struct sw_jw *w = &call->w;
+    struct sw_result_schemas schemas = {.w = w};
     const struct sw_operation *op;
 
     sw_jw_member(w, "openapi", SW_STR("3.1.0"));
@@ -291,10 +296,13 @@ enum sw_status sw_call_openapi(struct sw_call *call)
     sw_jw_map(w, "paths");
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         if (op->place != SW_RUNS_LOCALLY)
-            put_operation(w, op);
+            put_operation(&schemas, op);
     }
     sw_jw_end(w);
+    sw_jw_map(w, "components");
     put_components(w);
+    sw_result_schemas_finish(&schemas);
+    close_to_depth(w, 1);
     return SW_STATUS_OK;
 }
 

@@ -2,7 +2,7 @@
 #include "api_internal.h"
 #include <shouwang/base/csv.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/report/result_table.h>
 #include <shouwang/report/xlsx.h>
 #include <stdlib.h>
 
@@ -59,7 +59,8 @@ static void add_scalars(struct sw_text_table *table, const struct sw_json *value
     }
 }
 
-static struct sw_text_table *table_of(const struct sw_operation *op, const struct sw_json *result)
+static struct sw_text_table *table_of(const struct sw_operation *op, const struct sw_json *result,
+                                      enum sw_output output)
 {
     static const struct sw_heading headings[] = {{N_("FIELD"), SW_ALIGN_LEFT},
                                                  {N_("VALUE"), SW_ALIGN_LEFT}};
@@ -68,6 +69,9 @@ static struct sw_text_table *table_of(const struct sw_operation *op, const struc
     size_t n;
     const struct sw_column *columns = sw_operation_columns(op, &n);
 
+    if (sw_operation_item(op) != NULL)
+        return sw_result_table(sw_operation_item(op), sw_json_get(result, "items"),
+                               output == SW_OUTPUT_CSV);
     if (op->kind == SW_OP_LIST && n > 0)
         return sw_text_table_of(columns, n, sw_json_get(result, "items"));
     table = sw_text_table_new(headings, SW_COUNTOF(headings));
@@ -112,13 +116,15 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
     } else if (output == SW_OUTPUT_CSV && op->has_own_csv) {
         fprintf(out, "%.*s", SW_STR_ARG(text));
     } else if (output == SW_OUTPUT_CSV) {
-        sw_text_table_print_csv(table_of(op, result), out);
+        sw_text_table_print_csv(table_of(op, result, output), out);
     } else if (op->render != NULL) {
         op->render(result, out);
     } else if (text.n > 0 || (op->kind == SW_OP_LIST && op->has_own_csv)) {
         fprintf(out, "%.*s", SW_STR_ARG(text));
+    } else if (op->kind != SW_OP_LIST && op->result != NULL) {
+        sw_result_print(op->result, result, out);
     } else if (op->kind == SW_OP_LIST || (op->kind == SW_OP_DOCUMENT && has_values)) {
-        sw_text_table_print(table_of(op, result), out);
+        sw_text_table_print(table_of(op, result, output), out);
     }
 }
 

@@ -82,7 +82,7 @@ const struct sw_directory *sw_call_directory(struct sw_call *call)
 static bool is_id(const struct sw_pseudonym *p)
 {
     static const char *const before[] = {"household/", "person/", "\"household\":\"",
-                                         "\"person\":\""};
+                                         "\"person\":\"", "{\"id\":\""};
 
     for (size_t i = 0; i < SW_COUNTOF(before); i++) {
         if (sw_str_ends(p->before, sw_str(before[i])))

@@ -54,7 +54,7 @@ static const struct sw_noun nouns[] = {NOUNS(ROW)};
 static const struct sw_arg paging[] = {
     {"limit", "N", N_("return at most this many rows"), .type = SW_ARG_NUMBER},
     {"cursor", "CURSOR", N_("continue after an earlier page, from its next_cursor"),
-     .type = SW_ARG_NUMBER},
+     .type = SW_ARG_TEXT},
 };
 
 const struct sw_noun *sw_noun_at(size_t i)
@@ -89,7 +89,17 @@ const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i)
         own++;
     if (i < own)
         return &op->args[i];
-    return op->kind == SW_OP_LIST && i - own < SW_COUNTOF(paging) ? &paging[i - own] : NULL;
+    i -= own;
+    for (size_t k = 0; op->resource != NULL && sw_resource_arg(op->resource, k) != NULL; k++) {
+        if (i-- == 0)
+            return sw_resource_arg(op->resource, k);
+    }
+    return op->kind == SW_OP_LIST && i < SW_COUNTOF(paging) ? &paging[i] : NULL;
+}
+
+const struct sw_result_type *sw_operation_item(const struct sw_operation *op)
+{
+    return op->resource != NULL ? op->resource->type : op->item;
 }
 
 const struct sw_column *sw_operation_columns(const struct sw_operation *op, size_t *n)

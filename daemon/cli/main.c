@@ -333,9 +333,8 @@ static void print_result(struct sw_call *call, const struct sw_json *result)
     for (; note != NULL; note = note->next)
         fprintf(stderr, "%.*s\n", SW_STR_ARG(note->text));
     if (sw_json_get(result, "next_cursor") != NULL)
-        fprintf(
-            stderr, _("these are the first %lld; --limit N shows more\n"),
-            strtoll(sw_arena_str(&call->arena, sw_json_text(result, "next_cursor")).p, NULL, 10));
+        fprintf(stderr, _("these are the first %lld; --limit N shows more\n"),
+                (long long)sw_json_get(result, "items")->count);
 }
 
 /* Prints the result of a finished call, or the error that the daemon returned in the JSON member

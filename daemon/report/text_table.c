@@ -61,7 +61,7 @@ struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t
 
     SW_ASSERT(n <= COLUMNS_MAX);
     t->columns = n;
-    for (size_t i = 0; i < n; i++) {
+    for (size_t i = 0; columns != NULL && i < n; i++) {
         t->align[i] = columns[i].align;
         sw_text_table_add(t, sw_str(columns[i].title[0] == '\0' ? "" : _(columns[i].title)));
     }

@@ -7,8 +7,8 @@
  * shortens as it is done. */
 #include "view/income.h"
 #include "engine/evaluate/tasks.h"
-#include "view/viewer.h"
 #include "engine/notify/notify.h"
+#include "view/viewer.h"
 #include <math.h>
 #include <stdlib.h>
 

@@ -5,8 +5,8 @@
  * search index gives are examined. A household's index terms are its id, the last four bytes of its
  * id, the pseudonyms of its names and numbers, and each character and pair of characters of its
  * names. */
-#include "view/viewer.h"
 #include "engine/state/search_index.h"
+#include "view/viewer.h"
 #include <shouwang/base/utf8.h>
 
 enum { TAIL_MIN = 4 /* bytes */, FORMS = 2 };

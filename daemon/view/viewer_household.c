@@ -1,7 +1,7 @@
 /* viewer_household.c - the document of one household, which the phone and the workbench share. */
+#include "engine/replies/fact_corrections.h"
 #include "view/income.h"
 #include "view/viewer.h"
-#include "engine/replies/fact_corrections.h"
 #include <math.h>
 #include <shouwang/model/members.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* viewer_households.c - a user's access to households, and the lists of them: the roll, the user's
  * own households, and those whose savings an informant estimates. */
-#include "view/viewer.h"
 #include "engine/replies/fact_corrections.h"
+#include "view/viewer.h"
 #include <stdlib.h>
 
 /* ---- access ------------------------------------------------------------------------------- */

@@ -96,7 +96,7 @@ event a9 registry.assignment assignment/A9 '{"household":"'$number'","cadre":"C1
 shouwang workbench assign L1 --household $number >/dev/null 2>&1
 is "$(items staff list | jq -r .households | xargs)" "2 1" "a new cadre replaces the former one"
 silence=(--household $number --until "$(county_date -d '3 days' +%F)" --format json)
-is "$(shouwang silence preview "${silence[@]}" | jq .households) $(shouwang silence add "${silence[@]}" --by 王芳 --reason 已核实 2>/dev/null | jq .silence)" \
+is "$(shouwang silence preview "${silence[@]}" | jq .household_count) $(shouwang silence add "${silence[@]}" --by 王芳 --reason 已核实 2>/dev/null | jq .silence)" \
     "1 1" "and a silence is previewed and added"
 
 # The national export is a whole list by itself, of its own villages only.

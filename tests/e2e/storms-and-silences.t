@@ -77,11 +77,11 @@ is $? 1 "and refused when made"
 like "$out" "too broad" "with the reason"
 shouwang silence add --household H100421 --until "$until" --by 王干部 --reason 昨天刚去过 2>/dev/null
 is $? 0 "one household, until a day, by somebody, for a reason"
-is "$(items silence list | jq -r '.state + " " + .household + " " + .until + " " + .by')" \
+is "$(items silence list | jq -r '.state.name + " " + .household.id + " " + .until + " " + .by')" \
     "active H100421 $until 王干部" "is on the list"
 shouwang silence expire 1 --by 王干部 --reason 情况有变 2>/dev/null
 is $? 0 "ended before its time"
-is "$(items silence list | jq -r '.state + " " + .ended_by')" "ended 王干部" "by name"
+is "$(items silence list | jq -r '.state.name + " " + .ended_by')" "ended 王干部" "by name"
 
 stop_daemon
 done_testing

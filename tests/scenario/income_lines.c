@@ -1,7 +1,7 @@
 /* income_lines.c - the scenario lines that check the income list and the week's work from it. */
 #include "../tap.h"
-#include "view/income.h"
 #include "play.h"
+#include "view/income.h"
 
 /* Compares a result with the words of a line from the fourth on, and frees it. */
 static bool is_listed(struct sw_buf *got, const struct sw_str *word, size_t n)

@@ -2,10 +2,10 @@
  * restart gives the same state. The checks depend only on the lines played, not on how they were
  * chosen, so a shortened sequence is checked in the same way as the original. */
 #include "../unit/service_help.h"
-#include "view/income.h"
-#include "view/viewer.h"
 #include "engine/notify/notify_internal.h"
 #include "simulation.h"
+#include "view/income.h"
+#include "view/viewer.h"
 #include <ctype.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/utf8.h>

@@ -1,7 +1,7 @@
 /* silence.c - operations on silences, which hold back the alerts of a rule, area or household. */
 #include "api/ids.h"
 #include <shouwang/engine/engine.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/view/silence.h>
 
 /* Prepares the arguments that say which alerts a new silence covers. It replaces a rule's label by
  * the rule's name, and fails the call if it names a household that the caller may not silence. A
@@ -26,47 +26,22 @@ static enum sw_status silence_preview(struct sw_call *call)
 {
     enum sw_status status = read_matchers(call);
 
-    if (status == SW_STATUS_OK && !sw_silence_preview(sw_call_engine(call), &call->args, &call->w))
+    if (status == SW_STATUS_OK && !sw_silence_preview(sw_call_result(call), &call->args))
         call->exit_code = 1;
     return status;
 }
 
-static void print_preview(const struct sw_json *preview, FILE *out)
-{
-    struct sw_str refusal = sw_json_text(preview, "refused");
+#define ADDED(FIELD, FIELD_IF) FIELD_IF(number > 0, "silence", INTEGER, number, NULL)
 
-    if (sw_json_get(preview, "list") != NULL) {
-        sw_rows_print(sw_silence_preview_columns, SW_SILENCE_PREVIEW_COLUMNS,
-                      sw_json_get(preview, "list"), out);
-        fprintf(out, _("%lld households of %lld; silenced up to level %s\n"),
-                (long long)sw_json_int(preview, "households"),
-                (long long)sw_json_int(preview, "of"), sw_label(sw_json_text(preview, "level")));
-    }
-    if (refusal.n > 0)
-        fprintf(out, _("this silence would be refused: %.*s\n"), SW_STR_ARG(refusal));
-}
-
-/* Adds the number of the silence that was just created to the result. The same commit may have
- * added other silences, so this looks for the newest one with the call's rule, area, household and
- * end date. */
+/* Adds the number of the new silence to the result. It need not be the newest, because the same
+ * commit may have added others. */
 static enum sw_status put_number(struct sw_call *call)
 {
-    static const char *const keys[] = {"rule", "area", "household", "until"};
+    uint32_t number = sw_silence_number(sw_call_engine(call), &call->args);
 
-    for (const struct sw_json *row =
-             sw_list_read(sw_call_engine(call), &sw_list_silences, &call->arena)->first;
-         row != NULL; row = row->next) {
-        size_t i = 0;
-
-        while (i < SW_COUNTOF(keys) &&
-               sw_str_eq(sw_json_text(row, keys[i]), sw_json_text(&call->args, keys[i])))
-            i++;
-        if (i < SW_COUNTOF(keys))
-            continue;
-        sw_jw_member_int(&call->w, "silence", sw_json_int(row, "silence"));
-        sw_call_note(call, _("added silence %lld"), (long long)sw_json_int(row, "silence"));
-        break;
-    }
+    SW_PUT_FIELDS(sw_call_result(call), ADDED);
+    if (number > 0)
+        sw_call_note(call, _("added silence %lld"), (long long)number);
     return SW_STATUS_OK;
 }
 
@@ -99,8 +74,8 @@ const struct sw_operation sw_silence_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
         .audit = "list/silences",
-        .handler = sw_call_county_list,
-        .list = &sw_list_silences,
+        .handler = sw_call_list,
+        .resource = &sw_silence_resource,
     },
     {
         .name = "silence preview",
@@ -114,7 +89,7 @@ const struct sw_operation sw_silence_operations[] = {
         .scope = "area",
         .audit = "list/silences",
         .handler = silence_preview,
-        .render = print_preview,
+        .result = &sw_silence_preview_type,
     },
     {
         .name = "silence add",
@@ -128,6 +103,7 @@ const struct sw_operation sw_silence_operations[] = {
         .scope = "area",
         .handler = silence_add,
         .event = "silence.add",
+        .result = SW_RESULT(ADDED),
     },
     {
         .name = "silence expire",

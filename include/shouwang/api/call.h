@@ -66,7 +66,8 @@ struct sw_call {
     /* The members from here to `out` hold the call's result. */
     /* writer for the members of the JSON result object, which is already open */
     struct sw_jw w;
-    struct sw_jw rows; /* writer for the JSON array of a list's rows, which is already open */
+    struct sw_jw rows;       /* writer for the JSON array of a list's rows, which is already open */
+    struct sw_paging paging; /* the requested page of a list */
     /* the stream to which a handler writes a plain-text result; it becomes the member "text" of the
      * JSON result */
     FILE *text;
@@ -100,6 +101,7 @@ struct sw_call {
     char *captured;
     size_t captured_size;
     uint32_t offset, limit, n_rows;
+    struct sw_result result; /* see sw_call_result() */
     struct sw_submission *submission;
     /* the values of pseudonyms, if they had to be loaded from the database for this call */
     struct sw_directory *directory;
@@ -220,6 +222,23 @@ struct sw_str sw_call_reveal(struct sw_call *call, struct sw_str text);
 /* Returns the values of all pseudonyms, for comparing them with an argument. Outside the daemon
  * they are loaded from the database. Returns NULL after recording the error. */
 const struct sw_directory *sw_call_directory(struct sw_call *call);
+/* Returns the writer of the result's members, for SW_PUT_FIELDS. It has the engine if the call has
+ * one, and is valid until the handler returns. */
+const struct sw_result *sw_call_result(struct sw_call *call);
+/* Returns such a writer for the array of a list's items. */
+struct sw_result sw_call_items(struct sw_call *call);
+/* Handles the list of any resource: applies the caller's areas, filters, sorting and paging. */
+enum sw_status sw_call_list(struct sw_call *call);
+/* Does the same for a resource that needs sw_listing.context. */
+enum sw_status sw_call_list_from(struct sw_call *call, void *context);
+/* Adds a row to a list that has no resource, such as a computed report, if it is on the requested
+ * page. The keys must ascend. Nested values in FIELDS write to `&items`. */
+#define SW_CALL_ITEM(call, key, FIELDS)                                                            \
+    do {                                                                                           \
+        const struct sw_result items = sw_call_items(call);                                        \
+        if (sw_paging_takes(&(call)->paging, key))                                                 \
+            SW_PUT_OBJECT(&items, FIELDS);                                                         \
+    } while (0)
 /* Counts one more row of the paginated list that the call returns. Returns true if the row is on
  * the requested page, and the handler is then to write it to call->rows. */
 bool sw_call_next_row(struct sw_call *call);

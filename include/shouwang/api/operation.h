@@ -9,6 +9,7 @@
 
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/lists.h>
+#include <shouwang/view/resource.h>
 #include <stdio.h>
 
 struct sw_call;
@@ -33,40 +34,6 @@ enum sw_status {
     SW_STATUS_FAILED = 500,
     /* The operation is unavailable for now, and the same call may succeed later. */
     SW_STATUS_UNAVAILABLE = 503
-};
-
-enum sw_arg_type {
-    SW_ARG_TEXT,
-    SW_ARG_NUMBER, /* The argument's value must be a whole number that is not negative. */
-    SW_ARG_FLAG,
-    SW_ARG_DATE, /* The argument's value must be a date, such as 2026-11-21. */
-    SW_ARG_MONTH /* The argument's value must be a month, such as 2026-11. */
-};
-
-/* Declares one argument of an operation, which is a query or command of the CLI and the HTTP
- * API. */
-struct sw_arg {
-    /* The argument's name in a query string or JSON body. On the command line, the name "if_state"
-     * becomes the option --if-state. */
-    const char *name;
-    /* The word that stands for the argument's value in help texts, such as "NUMBER"; NULL for a
-     * flag. */
-    const char *placeholder;
-    const char *help; /* the argument's help text, marked for translation with N_() */
-    enum sw_arg_type type;
-    /* If set, the argument's value identifies an object of this kind, such as "case" or "area".
-     * Users may paste the id as a list or message prints it; the operation's handler gets the bare
-     * id. */
-    const char *kind;
-    /* The values that the argument allows, separated as in "month|rule|town"; NULL allows any
-     * value. */
-    const char *choices;
-    bool is_required;
-    /* True if the argument is given without an option name on the command line. */
-    bool is_positional;
-    bool is_repeated; /* the argument takes several values */
-    /* The letter of the argument's short command-line option, or 0 if it has none. */
-    char short_name;
 };
 
 /* Defines the list of an operation's arguments, and adds the terminating entry. */
@@ -174,6 +141,13 @@ struct sw_operation {
     /* For an operation whose handler is the generic sw_call_event_command(): the type of the event
      * that the operation submits. */
     const char *event;
+
+    /* The resource of a list, for sw_call_list(). It supplies the filters and the items' type. */
+    const struct sw_resource *resource;
+    /* The type of a list's items, if the handler computes them and uses SW_CALL_ITEM. */
+    const struct sw_result_type *item;
+    /* The members of the result, apart from those that every list or command has. May be NULL. */
+    const struct sw_result_type *result;
     /* for the handler sw_call_county_list(): the list to return, such as the storms or silences */
     const struct sw_county_list *list;
 
@@ -189,6 +163,8 @@ struct sw_operation {
      * call->text. Otherwise both are generated from the JSON result. */
     bool has_own_csv;
 };
+/* Gives a type without a name, for the result of a single operation. */
+#define SW_RESULT(FIELDS) (&(const struct sw_result_type){SW_FIELDS(FIELDS)})
 #define SW_COLUMNS(array) .columns = (array), .n_columns = SW_COUNTOF(array)
 
 /* A group of operations that the help lists together, such as the commands that start with "case".
@@ -210,6 +186,8 @@ const struct sw_operation *sw_operation_find(struct sw_str name);
 /* Returns the operation's i-th argument, or NULL after the last. If the operation lists rows, the
  * paging arguments "limit" and "cursor" follow those that it declares. */
 const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i);
+/* Returns the type of a list's items, or NULL for another kind of operation. */
+const struct sw_result_type *sw_operation_item(const struct sw_operation *op);
 /* Returns the output columns and stores their number in *n, which is 0 if none are declared. */
 const struct sw_column *sw_operation_columns(const struct sw_operation *op, size_t *n);
 /* Appends the HTTP path, such as "/api/v1/storm/release", to `out`. */

@@ -121,17 +121,9 @@ struct sw_county_list {
 /* The lists that are computed from the engine's state. Each is defined in a file of
  * daemon/view/, whose first comment describes it. */
 extern const struct sw_county_list sw_list_dead, sw_list_feeds, sw_list_imports, sw_list_mismatches,
-    sw_list_owners, sw_list_pending, sw_list_phones, sw_list_reach, sw_list_replies,
-    sw_list_silences, sw_list_storms, sw_list_warnings;
+    sw_list_owners, sw_list_pending, sw_list_phones, sw_list_reach, sw_list_replies, sw_list_storms,
+    sw_list_warnings;
 
-enum { SW_SILENCE_PREVIEW_COLUMNS = 5 };
-extern const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLUMNS];
-/* Shows what a silence would cover, without adding it. `data` describes it as in a silence.add
- * event. Writes these members into the open JSON object: "level" (the highest level silenced),
- * "list" (the first 200 households covered, with sw_silence_preview_columns), "households" (how
- * many are covered), "of" (how many could be) and "refused" (the reason, or empty). If `data` is
- * invalid, it writes only "refused". Returns false if the silence would be refused. */
-bool sw_silence_preview(const struct sw_engine *e, const struct sw_json *data, struct sw_jw *w);
 /* Appends a person to `out` in the form "张* 1962 石桥村 …002X": masked name, year of birth,
  * village and the end of the identity number. `person` is a JSON object such as sw_engine_person()
  * writes. */

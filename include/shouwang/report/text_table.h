@@ -26,7 +26,8 @@ struct sw_text_measure {
 /* Makes all tables that are printed from now on use `next`. Returns the previous measure, which the
  * caller restores afterwards. Not thread-safe. */
 struct sw_text_measure sw_text_measure_use(struct sw_text_measure next);
-/* Creates an empty table with n columns, at most 64. Printing it frees it. */
+/* Creates an empty table with n columns, at most 64. If `columns` is NULL, it has no headings.
+ * Printing it frees it. */
 struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t n);
 /* Appends a copy of the next cell, row by row. Only a row's last cell may have several lines. */
 void sw_text_table_add(struct sw_text_table *t, struct sw_str text);

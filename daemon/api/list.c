@@ -1,0 +1,51 @@
+/* list.c - connects a call with the typed results and the resources of view/. */
+#include "api_internal.h"
+
+const struct sw_result *sw_call_result(struct sw_call *call)
+{
+    if (call->result.w != NULL)
+        return &call->result;
+    if (call->api != NULL || call->engine != NULL) {
+        call->result = sw_result_open(sw_call_engine(call), sw_call_viewer(call), &call->w);
+    } else {
+        /* A local command that has needed no configuration so far must work without one. */
+        call->result.rules = call->config == NULL ? NULL : sw_call_rules(call);
+        call->result.viewer = call->viewer;
+        call->result.w = &call->w;
+    }
+    return &call->result;
+}
+
+struct sw_result sw_call_items(struct sw_call *call)
+{
+    struct sw_result items = *sw_call_result(call);
+
+    items.w = &call->rows;
+    return items;
+}
+
+enum sw_status sw_call_list_from(struct sw_call *call, void *context)
+{
+    struct sw_listing l = {
+        .resource = call->op->resource,
+        .out = sw_call_items(call),
+        .args = &call->args,
+        .permission = call->caller == SW_CALLER_LOCAL ? SW_PERMISSION_ALL : call->op->permission,
+        .paging = &call->paging,
+        .query = call->query,
+        .context = context,
+    };
+
+    if (sw_listing_run(&l) != SW_OK)
+        return sw_call_error(call, &l.err);
+    if (!l.resource->is_uncounted)
+        sw_jw_member_int(&call->w, "total", l.total);
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_call_list(struct sw_call *call)
+{
+    if (call->op->place == SW_RUNS_ON_DATABASE && sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    return sw_call_list_from(call, NULL);
+}
