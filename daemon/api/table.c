@@ -1,55 +1,54 @@
 /* table.c - the list of nouns, and lookups in the operation table. */
 #include <shouwang/api/operation.h>
 
-/* All nouns (the first words of commands), each with its section in the help text. Each noun has a
- * file of its own that defines sw_NOUN_operations. */
+/* The files of nouns/ that define an array sw_NOUN_operations, which ends with an empty row. */
 #define NOUNS(NOUN)                                                                                \
-    NOUN(N_("Overview"), overview)                                                                 \
-    NOUN(N_("Overview"), report)                                                                   \
-    NOUN(N_("Overview"), income)                                                                   \
-    NOUN(N_("Casework"), case)                                                                     \
-    NOUN(N_("Casework"), reply)                                                                    \
-    NOUN(N_("Casework"), household_page)                                                           \
-    NOUN(N_("Casework"), household)                                                                \
-    NOUN(N_("Casework"), form)                                                                     \
-    NOUN(N_("Casework"), task)                                                                     \
-    NOUN(N_("Casework"), application)                                                              \
-    NOUN(N_("Casework"), cadre)                                                                    \
-    NOUN(N_("Casework"), staff)                                                                    \
-    NOUN(N_("Casework"), proposal)                                                                 \
-    NOUN(N_("Casework"), backlog)                                                                  \
-    NOUN(N_("Casework"), match)                                                                    \
-    NOUN(N_("Alerting"), silence)                                                                  \
-    NOUN(N_("Alerting"), storm)                                                                    \
-    NOUN(N_("Alerting"), warning)                                                                  \
-    NOUN(N_("Alerting"), message)                                                                  \
-    NOUN(N_("Alerting"), gateway)                                                                  \
-    NOUN(N_("Alerting"), holiday)                                                                  \
-    NOUN(N_("Data"), event)                                                                        \
-    NOUN(N_("Data"), route)                                                                        \
-    NOUN(N_("Data"), upload)                                                                       \
-    NOUN(N_("Data"), register)                                                                     \
-    NOUN(N_("Data"), feed)                                                                         \
-    NOUN(N_("Rules"), rules)                                                                       \
-    NOUN(N_("Rules"), tuning)                                                                      \
-    NOUN(N_("Rules"), wording)                                                                     \
-    NOUN(N_("Workbench"), workbench)                                                               \
-    NOUN(N_("Workbench"), screen)                                                                  \
-    NOUN(N_("Workbench"), audit)                                                                   \
-    NOUN(N_("Service"), setup)                                                                     \
-    NOUN(N_("Service"), config)                                                                    \
-    NOUN(N_("Service"), db)                                                                        \
-    NOUN(N_("Service"), key)                                                                       \
-    NOUN(N_("Service"), kit)                                                                       \
-    NOUN(N_("Service"), totp)                                                                      \
-    NOUN(N_("Service"), clock)                                                                     \
-    NOUN(N_("Service"), token)                                                                     \
-    NOUN(N_("Service"), schema)
+    NOUN(overview)                                                                                 \
+    NOUN(report)                                                                                   \
+    NOUN(income)                                                                                   \
+    NOUN(case)                                                                                     \
+    NOUN(reply)                                                                                    \
+    NOUN(household_page)                                                                           \
+    NOUN(household)                                                                                \
+    NOUN(form)                                                                                     \
+    NOUN(task)                                                                                     \
+    NOUN(application)                                                                              \
+    NOUN(cadre)                                                                                    \
+    NOUN(staff)                                                                                    \
+    NOUN(proposal)                                                                                 \
+    NOUN(backlog)                                                                                  \
+    NOUN(match)                                                                                    \
+    NOUN(silence)                                                                                  \
+    NOUN(storm)                                                                                    \
+    NOUN(warning)                                                                                  \
+    NOUN(message)                                                                                  \
+    NOUN(gateway)                                                                                  \
+    NOUN(holiday)                                                                                  \
+    NOUN(event)                                                                                    \
+    NOUN(route)                                                                                    \
+    NOUN(upload)                                                                                   \
+    NOUN(register)                                                                                 \
+    NOUN(feed)                                                                                     \
+    NOUN(rules)                                                                                    \
+    NOUN(tuning)                                                                                   \
+    NOUN(wording)                                                                                  \
+    NOUN(workbench)                                                                                \
+    NOUN(screen)                                                                                   \
+    NOUN(audit)                                                                                    \
+    NOUN(setup)                                                                                    \
+    NOUN(config)                                                                                   \
+    NOUN(db)                                                                                       \
+    NOUN(key)                                                                                      \
+    NOUN(kit)                                                                                      \
+    NOUN(totp)                                                                                     \
+    NOUN(clock)                                                                                    \
+    NOUN(token)                                                                                    \
+    NOUN(schema)
 
-#define DECLARE(section, noun) extern const struct sw_operation sw_##noun##_operations[];
-#define ROW(section, noun)     {section, sw_##noun##_operations},
+#define DECLARE(noun) extern const struct sw_operation sw_##noun##_operations[];
+#define ROW(noun)     sw_##noun##_operations,
 NOUNS(DECLARE)
-static const struct sw_noun nouns[] = {NOUNS(ROW)};
+static const struct sw_operation *const nouns[] = {NOUNS(ROW)};
 
 static const struct sw_arg paging[] = {
     {"limit", "N", N_("return at most this many rows"), .type = SW_ARG_NUMBER},
@@ -57,15 +56,10 @@ static const struct sw_arg paging[] = {
      .type = SW_ARG_TEXT},
 };
 
-const struct sw_noun *sw_noun_at(size_t i)
-{
-    return i < SW_COUNTOF(nouns) ? &nouns[i] : NULL;
-}
-
 const struct sw_operation *sw_operation_at(size_t i)
 {
     for (size_t k = 0; k < SW_COUNTOF(nouns); k++) {
-        for (const struct sw_operation *op = nouns[k].operations; op->name != NULL; op++) {
+        for (const struct sw_operation *op = nouns[k]; op->name != NULL; op++) {
             if (i-- == 0)
                 return op;
         }

@@ -2,20 +2,7 @@
 #include "help.h"
 #include <shouwang/base/utf8.h>
 
-enum { WIDTH = 80, SECTION_WIDTH = 11, OPTION_WIDTH = 26 };
-
-const struct sw_operation *cli_command_at(size_t i)
-{
-    const struct sw_operation *op;
-
-    for (size_t k = 0; (op = sw_operation_at(k)) != NULL && (op->needs_person || i-- > 0); k++) {}
-    return op;
-}
-
-struct sw_str cli_noun(const struct sw_operation *op)
-{
-    return (struct sw_str){op->name, strcspn(op->name, " ")};
-}
+enum { WIDTH = 80, OPTION_WIDTH = 26 };
 
 void cli_put_option(const struct sw_arg *arg, struct sw_buf *out)
 {
@@ -93,69 +80,20 @@ static void print_entry(struct sw_str label, size_t indent, struct sw_str text, 
     sw_buf_free(&line);
 }
 
-/* Appends the name of the command `op`, followed by the verbs of the next commands in its table
- * that have the same noun (first word), as in "storm list|release". Returns the table row after the
- * last of these commands. */
-static const struct sw_operation *put_verbs(const struct sw_operation *op, struct sw_buf *out)
-{
-    /* the command's first word and the space after it, such as "storm " */
-    struct sw_str prefix = {op->name, cli_noun(op).n + 1};
-
-    sw_buf_cstr(out, op->name);
-    for (op++; op->name != NULL && sw_str_starts(sw_str(op->name), prefix); op++) {
-        if (!op->needs_person)
-            sw_buf_printf(out, "|%s", op->name + prefix.n);
-    }
-    return op;
-}
-
-/* Returns the column at which the commands `text` end when print_entry() has wrapped them. */
-static size_t end_column(struct sw_str text)
-{
-    size_t column = SECTION_WIDTH;
-
-    for (size_t n; text.n > 0; text = sw_str_sub(text, n, text.n)) {
-        n = next_piece(text);
-        column = (column + n > WIDTH ? SECTION_WIDTH : column) + n;
-    }
-    return column;
-}
-
-/* Prints one section of the command overview: the commands of the i-th noun (sw_noun_at()) and of
- * the following nouns that have the same section heading. A noun starts a new line unless its first
- * verb fits on the current one. Returns the index of the next section's first noun. */
-static size_t print_section(size_t i, FILE *to)
-{
-    const char *section = sw_noun_at(i)->section;
-    struct sw_str label = sw_str(_(section));
-    struct sw_buf line = {0};
-    struct sw_buf verbs = {0};
-
-    for (; sw_noun_at(i) != NULL && strcmp(sw_noun_at(i)->section, section) == 0; i++) {
-        for (const struct sw_operation *op = sw_noun_at(i)->operations; op->name != NULL;) {
-            sw_buf_clear(&verbs);
-            op = put_verbs(op, &verbs);
-            if (line.n > 0 &&
-                end_column(sw_buf_view(&line)) + strlen(", |") + strcspn(verbs.p, "|") > WIDTH) {
-                print_entry(label, SECTION_WIDTH, sw_buf_view(&line), to);
-                sw_buf_clear(&line);
-                label = SW_STR("");
-            }
-            sw_buf_printf(&line, "%s%s", line.n > 0 ? ", " : "", verbs.p);
-        }
-    }
-    print_entry(label, SECTION_WIDTH, sw_buf_view(&line), to);
-    sw_buf_free(&line);
-    sw_buf_free(&verbs);
-    return i;
-}
-
 void cli_print_overview(FILE *to)
 {
     fprintf(to, "%s\n",
             _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv|xlsx] [--help]"));
-    for (size_t i = 0; sw_noun_at(i) != NULL;)
-        i = print_section(i, to);
+    for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
+        if (noun->section != NULL)
+            fprintf(to, "\n%s\n", _(noun->section));
+        fprintf(to, "  %-13s %s\n", noun->name, _(noun->description));
+    }
+    fputc('\n', to);
+    print_entry(SW_STR(""), 0,
+                sw_str(_("`shouwang NOUN` lists the commands of a noun, `shouwang NOUN VERB "
+                         "--help` explains one, and `man shouwang` begins with an introduction.")),
+                to);
 }
 
 void cli_print_summary(const struct sw_operation *op, FILE *to)

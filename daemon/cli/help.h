@@ -2,16 +2,11 @@
 #ifndef CLI_HELP_H
 #define CLI_HELP_H
 
-#include <shouwang/api/operation.h>
+#include "table.h"
 
 /* The options that every command accepts. The array ends with an entry whose name is NULL. */
 extern const struct sw_arg cli_common_options[];
 
-/* Returns the i-th operation that the command line offers, or NULL after the last. Operations that
- * need a logged-in person are skipped, because they can only be used in the workbench. */
-const struct sw_operation *cli_command_at(size_t i);
-/* Returns the first word of a command's name, such as "case" for "case list". */
-struct sw_str cli_noun(const struct sw_operation *op);
 /* Appends an option's name, such as "--if-state". */
 void cli_put_option(const struct sw_arg *arg, struct sw_buf *out);
 /* Appends an argument as help texts show it, such as "--until DATE" or "FILE…". */
@@ -19,7 +14,7 @@ void cli_put_arg(const struct sw_arg *arg, struct sw_buf *out);
 /* Appends a command with its positional and required arguments. */
 void cli_put_synopsis(const struct sw_operation *op, struct sw_buf *out);
 
-/* Prints all commands on one screen. */
+/* Prints the nouns with their descriptions. */
 void cli_print_overview(FILE *to);
 /* Prints a command's name and summary. */
 void cli_print_summary(const struct sw_operation *op, FILE *to);

@@ -101,7 +101,7 @@ static const struct sw_operation *find_command(const struct words *w)
     const struct sw_operation *best = NULL;
     const struct sw_operation *op;
 
-    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
+    for (size_t i = 0; (op = cli_operation_at(i)) != NULL; i++) {
         if (match(op, w) > (best == NULL ? 0 : match(best, w)))
             best = op;
     }
@@ -115,12 +115,8 @@ static bool print_noun(const char *noun, FILE *to)
     const struct sw_operation *op;
     bool any = false;
 
-    for (size_t i = 0; (op = cli_command_at(i)) != NULL; i++) {
-        if (sw_str_is(cli_noun(op), noun)) {
-            cli_print_summary(op, to);
-            any = true;
-        }
-    }
+    for (size_t at = 0; (op = cli_next_command(noun, &at)) != NULL; any = true)
+        cli_print_summary(op, to);
     return any;
 }
 
@@ -136,11 +132,9 @@ static void collect_candidates(struct candidates *c, const char *noun)
 {
     const struct sw_operation *op;
 
-    for (size_t i = 0; (op = cli_command_at(i)) != NULL; i++) {
-        if (noun == NULL || sw_str_is(cli_noun(op), noun)) {
-            SW_ASSERT(c->n < COMMANDS_MAX);
-            c->name[c->n++] = sw_str(op->name);
-        }
+    for (size_t at = 0; (op = cli_next_command(noun, &at)) != NULL;) {
+        SW_ASSERT(c->n < COMMANDS_MAX);
+        c->name[c->n++] = sw_str(op->name);
     }
 }
 

@@ -55,8 +55,10 @@ void cli_print_manual(FILE *to)
     for (const struct sw_arg *arg = cli_common_options; arg->name != NULL; arg++)
         print_manual_arg(arg, to);
     fprintf(to, ".SH %s\n", _("COMMANDS"));
-    for (size_t i = 0; (op = cli_command_at(i)) != NULL; i++)
-        print_manual_command(op, to);
+    for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
+        for (size_t at = 0; (op = cli_next_command(noun->name, &at)) != NULL;)
+            print_manual_command(op, to);
+    }
     fprintf(to, ".SH %s\n", _("EXIT STATUS"));
     print_roff("",
                _("0 on success, 1 if the input is invalid or the command failed, 2 on wrong usage, "
@@ -92,13 +94,13 @@ void cli_print_completions(const struct sw_operation *command, int argc, char **
     struct sw_buf words = {0};
     bool is_done = command == NULL;
 
-    for (size_t i = 0; argc <= 1 && (op = cli_command_at(i)) != NULL; i++) {
-        struct sw_str noun = cli_noun(op);
+    for (size_t at = 0; argc <= 1 && (op = cli_next_command(argv[0], &at)) != NULL;) {
+        size_t noun_length = strcspn(op->name, " ");
 
         if (argc == 0)
-            sw_buf_printf(&words, "%.*s|", SW_STR_ARG(noun));
-        else if (sw_str_is(noun, argv[0]) && op->name[noun.n] != '\0')
-            sw_buf_printf(&words, "%s|", op->name + noun.n + 1);
+            sw_buf_printf(&words, "%.*s|", (int)noun_length, op->name);
+        else if (op->name[noun_length] != '\0')
+            sw_buf_printf(&words, "%s|", op->name + noun_length + 1);
     }
     for (size_t i = 0; !is_done && (arg = sw_operation_arg(command, i)) != NULL; i++)
         is_done = complete_option(arg, argv[argc - 1], &words);

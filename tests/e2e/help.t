@@ -11,20 +11,14 @@
 
 for language in en zh_CN; do
     LANGUAGE=$language shouwang help >"$work/overview.$language"
-    read -r lines columns < <(wc -lL <"$work/overview.$language")
-    ok $((lines > 24 || columns > 80)) "the overview fits one screen: $language, $lines lines of $columns columns"
+    ok $(($(wc -L <"$work/overview.$language") > 80)) "the overview fits 80 columns: $language"
 done
 like "$(cat "$work/overview.zh_CN")" "用法" "the Chinese overview is in Chinese"
 
-# Expands the overview's "case list|show, why" to one command per line.
-mapfile -t commands < <(perl -0777 -ne '
-    for (map { split /, |\n/ } join("\n", /^(?:\w+ {2,}| +)(.*)/mg) =~ s/\|\n/|/gr) {
-        my ($noun, $verbs) = split / /;
-        print $verbs ? map("$noun $_\n", split /\|/, $verbs) : "$noun\n";
-    }' "$work/overview.en")
-ok $((${#commands[@]} < 100)) "the overview lists ${#commands[@]} commands"
-is "$(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')" "$(printf '%s\n' "${commands[@]}")" \
-    "the manual page has the same commands"
+mapfile -t commands < <(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')
+ok $((${#commands[@]} < 100)) "the manual page has ${#commands[@]} commands"
+is "$(sed -nE 's/^  ([a-z]+) +[A-Z].*/\1/p' "$work/overview.en" | sort)" "$(shouwang help --complete | sort -u)" \
+    "the overview describes exactly the nouns that have commands"
 
 completions() { # completions WORD…: prints what bash offers for the last word
     local COMP_WORDS=(shouwang "$@") COMP_CWORD=$# COMPREPLY=()

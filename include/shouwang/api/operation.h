@@ -167,19 +167,7 @@ struct sw_operation {
 #define SW_RESULT(FIELDS) (&(const struct sw_result_type){SW_FIELDS(FIELDS)})
 #define SW_COLUMNS(array) .columns = (array), .n_columns = SW_COUNTOF(array)
 
-/* A group of operations that the help lists together, such as the commands that start with "case".
- * Its array `operations` ends with a row whose name is NULL. */
-struct sw_noun {
-    /* heading under which the top-level help lists these commands, marked with N_() */
-    const char *section;
-    const struct sw_operation *operations;
-};
-
-/* Returns the i-th noun, that is, group of commands such as "case", in the order of the help text.
- * Returns NULL after the last. */
-const struct sw_noun *sw_noun_at(size_t i);
-/* Returns the i-th of all the program's operations (queries and commands), or NULL after the
- * last. */
+/* Returns the i-th operation that the daemon serves, or NULL after the last. */
 const struct sw_operation *sw_operation_at(size_t i);
 /* Returns the operation with exactly this name, or NULL. */
 const struct sw_operation *sw_operation_find(struct sw_str name);

@@ -1,0 +1,74 @@
+/* table.c - the nouns of the command line, and its commands in the order of the help. */
+#include "table.h"
+
+const struct cli_noun cli_nouns[] = {
+    {"status", N_("The state of the daemon and the county"), N_("Overview")},
+    {"explain", N_("Why a household or area has its level"), NULL},
+    {"why", N_("Every decision about a case or household"), NULL},
+    {"report", N_("Statistics, monthly reports and returns"), NULL},
+    {"income", N_("The incomes of households"), NULL},
+
+    {"case", N_("Alerts that cadres verify and act on"), N_("Casework")},
+    {"reply", N_("Text messages that came in"), NULL},
+    {"household", N_("Registered households and their members"), NULL},
+    {"form", N_("The paper forms of a case"), NULL},
+    {"task", N_("Visits and checks that are not cases"), NULL},
+    {"application", N_("Families' own requests for help"), NULL},
+    {"cadre", N_("Cadres and their workload"), NULL},
+    {"staff", N_("Cadres, their roles and their absences"), NULL},
+    {"proposal", N_("Changes of staff that wait for a second person"), NULL},
+    {"backlog", N_("Cases that wait for their turn after go-live"), NULL},
+    {"match", N_("Events whose person has to be identified"), NULL},
+
+    {"silence", N_("Periods in which chosen alerts are not sent"), N_("Alerting")},
+    {"storm", N_("Floods of alerts that are held for a decision"), NULL},
+    {"warning", N_("Hazard warnings for areas"), NULL},
+    {"message", N_("Outgoing text messages and webhooks"), NULL},
+    {"gateway", N_("The services that carry messages"), NULL},
+    {"holiday", N_("Holidays and worked weekends"), NULL},
+
+    {"event", N_("Sending data, and inputs that wait or were rejected"), N_("Data")},
+    {"route", N_("Share a province's data among its counties"), NULL},
+    {"upload", N_("Spreadsheets on their way into the log"), NULL},
+    {"register", N_("The register of areas, households and persons"), NULL},
+    {"feed", N_("The departments that send data, and their health"), NULL},
+
+    {"rules", N_("Checking, testing and activating rule files"), N_("Rules")},
+    {"tuning", N_("The thresholds that a county adjusts"), NULL},
+    {"wording", N_("The texts of messages"), NULL},
+    {"setting", N_("Texts, holidays and other settings"), NULL},
+
+    {"workbench", N_("The session and the map of the browser pages"), N_("Workbench")},
+    {"screen", N_("Wall screens"), NULL},
+    {"audit", N_("The record of who saw and changed what"), NULL},
+    {"opinion", N_("Feedback from users of the pages"), NULL},
+
+    {"setup", N_("Going live with a new county"), N_("Service")},
+    {"config", N_("The daemon's configuration file"), NULL},
+    {"db", N_("Backing up, restoring and verifying the database"), NULL},
+    {"key", N_("The key that encrypts the database"), NULL},
+    {"kit", N_("The recovery kit that opens the backups"), NULL},
+    {"totp", N_("Authenticator apps, the second factor"), NULL},
+    {"clock", N_("The machine's clock, after a jump"), NULL},
+    {"token", N_("Credentials for other systems"), NULL},
+    {"schema", N_("Descriptions of the files, events and HTTP API"), NULL},
+    {0},
+};
+
+const struct sw_operation *cli_operation_at(size_t i)
+{
+    return sw_operation_at(i);
+}
+
+const struct sw_operation *cli_next_command(const char *noun, size_t *position)
+{
+    const struct sw_operation *op;
+
+    while ((op = cli_operation_at((*position)++)) != NULL) {
+        struct sw_str first_word = {op->name, strcspn(op->name, " ")};
+
+        if (!op->needs_person && (noun == NULL || sw_str_is(first_word, noun)))
+            break;
+    }
+    return op;
+}
