@@ -97,9 +97,10 @@ struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_st
 /* Records a call that has its final status, if it was a refusal, a command or a local read. Does
  * nothing outside the daemon. */
 void sw_audit_finished(struct sw_call *call);
-/* Records that the caller ran `op` on `object`, which may be empty. An export is recorded every
- * time, and anything else once an hour. */
-void sw_audit_use(struct sw_call *call, const struct sw_operation *op, struct sw_str object);
+/* Records that the caller ran an operation. An export is recorded every time, and anything else
+ * once an hour. */
+void sw_audit_use(struct sw_call *call, const char *operation, const char *kind,
+                  struct sw_str subject);
 /* Records a call that the CLI runs in its own process, through the daemon if that answers. */
 void sw_audit_from_cli(struct sw_call *call);
 /* Appends a record that was made at the time `at` to `out`, as one line. */

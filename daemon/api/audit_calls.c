@@ -66,11 +66,10 @@ static struct sw_str object_of(struct sw_call *call)
     return SW_STR("");
 }
 
-/* Returns the subject of the record of a call of `op` that is about `object`, which may be empty.
- */
-static struct sw_str subject_of(struct sw_call *call, const struct sw_operation *op,
-                                struct sw_str object)
+/* Returns the subject of the record of a call that is about `object`, which may be empty. */
+static struct sw_str subject_of(struct sw_call *call, struct sw_str object)
 {
+    const struct sw_operation *op = call->op;
     struct sw_str declared = sw_str(op->audit);
 
     if (object.n > 0 && !sw_operation_is_export(op))
@@ -86,14 +85,18 @@ static const char *kind_of(const struct sw_operation *op)
     return op->kind == SW_OP_COMMAND ? "command" : "viewed";
 }
 
-void sw_audit_use(struct sw_call *call, const struct sw_operation *op, struct sw_str object)
+void sw_audit_use(struct sw_call *call, const char *operation, const char *kind,
+                  struct sw_str subject)
 {
-    struct sw_str subject = subject_of(call, op, object);
-
-    if (sw_operation_is_export(op) ||
-        sw_limit_take(call, sw_limit(call, 1, SW_HOUR, "use %s %.*s %.*s", op->name,
+    if (sw_str_starts(subject, SW_STR("export/")) ||
+        sw_limit_take(call, sw_limit(call, 1, SW_HOUR, "use %s %.*s %.*s", operation,
                                      SW_STR_ARG(call->account), SW_STR_ARG(subject))))
-        sw_audit_note(call, kind_of(op), subject, SW_OBJECT(call, {"operation", sw_str(op->name)}));
+        sw_audit_note(call, kind, subject, SW_OBJECT(call, {"operation", sw_str(operation)}));
+}
+
+static void note_use(struct sw_call *call)
+{
+    sw_audit_use(call, call->op->name, kind_of(call->op), subject_of(call, object_of(call)));
 }
 
 static void note_refusal(struct sw_call *call)
@@ -102,7 +105,7 @@ static void note_refusal(struct sw_call *call)
 
     call->api->access.refusals++;
     if (sw_audit_may_record_refusal(call))
-        sw_audit_note(call, "refused", subject_of(call, call->op, object),
+        sw_audit_note(call, "refused", subject_of(call, object),
                       SW_OBJECT(call, {"operation", sw_str(call->op->name)},
                                 {"status", sw_arena_printf(&call->arena, "%d", call->status)},
                                 {"address", call->address}));
@@ -117,7 +120,7 @@ static void note_command(struct sw_call *call)
 
     if (call->caller == SW_CALLER_LOCAL && sw_audit_queue_is_live(call->api, &now))
         remark = sw_utf8_prefix(sw_json_text(&call->args, "by"), REMARK_CHARACTERS);
-    sw_audit_note(call, "command", subject_of(call, call->op, object_of(call)),
+    sw_audit_note(call, "command", subject_of(call, object_of(call)),
                   SW_OBJECT(call, {"operation", sw_str(call->op->name)}, {"remark", remark}));
 }
 
@@ -148,7 +151,7 @@ void sw_audit_finished(struct sw_call *call)
     if (op->kind == SW_OP_COMMAND && (is_local || op->permission != 0))
         note_command(call);
     else if (is_local && (op->audit != NULL || op->place != SW_RUNS_IN_DAEMON))
-        sw_audit_use(call, op, object_of(call));
+        note_use(call);
 }
 
 /* ---- in the command-line tool ------------------------------------------------------------- */
@@ -162,7 +165,7 @@ static void record_without_daemon(struct sw_call *call, struct sw_str object)
 
     if (!sw_str_starts(object, SW_STR("case/")))
         object = SW_STR("");
-    sw_audit_line_put(&line, kind_of(call->op), subject_of(call, call->op, object),
+    sw_audit_line_put(&line, kind_of(call->op), subject_of(call, object),
                       SW_OBJECT(call, {"by", account}, {"operation", sw_str(call->op->name)}),
                       sw_realtime());
     if (!sw_audit_file_append(call->config, sw_buf_view(&line)))
@@ -186,7 +189,9 @@ void sw_audit_from_cli(struct sw_call *call)
     sw_diag_free(&diag);
     if (call->config != NULL &&
         sw_call_daemon(call, "audit record",
-                       SW_OBJECT(call, {"operation", sw_str(call->op->name)}, {"object", object}),
+                       SW_OBJECT(call, {"operation", sw_str(call->op->name)},
+                                 {"kind", sw_str(kind_of(call->op))},
+                                 {"subject", subject_of(call, object)}),
                        &result, &err) != SW_STATUS_OK)
         record_without_daemon(call, object);
 }
@@ -197,7 +202,7 @@ void sw_audit_reveal(struct sw_call *call)
         sw_audit_from_cli(call);
     else if (!call->is_audited && call->op != NULL && call->op->kind != SW_OP_COMMAND &&
              !call->api->calls->is_stopping) {
-        sw_audit_use(call, call->op, object_of(call));
+        note_use(call);
         call->is_audited = true;
     }
 }

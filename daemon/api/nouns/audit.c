@@ -104,12 +104,8 @@ static enum sw_status audit_export(struct sw_call *call)
 
 static enum sw_status audit_record(struct sw_call *call)
 {
-    const struct sw_operation *op = sw_operation_find(sw_arg(call, "operation"));
-
-    if (op == NULL)
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
-                            SW_STR_ARG(sw_arg(call, "operation")));
-    sw_audit_use(call, op, sw_arg(call, "object"));
+    sw_audit_use(call, sw_arg(call, "operation").p, sw_arg(call, "kind").p,
+                 sw_arg(call, "subject"));
     call->is_audited = true;
     return SW_STATUS_OK;
 }
@@ -171,9 +167,11 @@ const struct sw_operation sw_audit_operations[] = {
         .summary = N_("Record that this account runs a command; the tool does so by itself"),
         .args = SW_ARGS({"operation", "OPERATION", N_("the name of the command"),
                          .is_required = true, .is_positional = true},
-                        {"object", "SUBJECT", N_("the object of the command, such as case/107"),
-                         .type = SW_ARG_TEXT}),
-        .example = "'case show' --object case/100",
+                        {"kind", "KIND", N_("the kind of record"), .choices = "viewed|command",
+                         .is_required = true},
+                        {"subject", "SUBJECT", N_("the object of the command, such as case/107"),
+                         .is_required = true}),
+        .example = "'case show' --kind viewed --subject case/100",
         .kind = SW_OP_COMMAND,
         .handler = audit_record,
     },
