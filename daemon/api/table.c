@@ -25,7 +25,6 @@
     NOUN(gateway)                                                                                  \
     NOUN(holiday)                                                                                  \
     NOUN(event)                                                                                    \
-    NOUN(route)                                                                                    \
     NOUN(upload)                                                                                   \
     NOUN(register)                                                                                 \
     NOUN(feed)                                                                                     \
@@ -36,10 +35,8 @@
     NOUN(screen)                                                                                   \
     NOUN(audit)                                                                                    \
     NOUN(setup)                                                                                    \
-    NOUN(config)                                                                                   \
     NOUN(db)                                                                                       \
     NOUN(key)                                                                                      \
-    NOUN(kit)                                                                                      \
     NOUN(totp)                                                                                     \
     NOUN(clock)                                                                                    \
     NOUN(token)                                                                                    \

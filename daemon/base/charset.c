@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <iconv.h>
 #include <shouwang/base/charset.h>
+#include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
@@ -218,4 +219,16 @@ void sw_charset_preload(void)
         if (kept[i] == NULL)
             kept[i] = iconv_open("UTF-8", names[i]);
     }
+}
+
+struct sw_str sw_charset_file_name(const char *path, struct sw_arena *arena)
+{
+    struct sw_str name = sw_str(sw_file_name(path));
+    struct sw_buf text = {0};
+
+    if (sw_utf8_check(name) == name.n || sw_charset_utf8(name, &text, NULL) != SW_OK) {
+        sw_buf_str(&text, name);
+        sw_utf8_repair(text.p, text.n);
+    }
+    return sw_buf_move(&text, arena);
 }

@@ -1,6 +1,23 @@
 /* table.c - the nouns of the command line, and its commands in the order of the help. */
 #include "table.h"
 
+/* The files of commands/ that define an array cli_NOUN_commands, which ends with an empty row. */
+#define LOCAL(NOUN)                                                                                \
+    NOUN(config)                                                                                   \
+    NOUN(db)                                                                                       \
+    NOUN(event)                                                                                    \
+    NOUN(feed)                                                                                     \
+    NOUN(gateway)                                                                                  \
+    NOUN(kit)                                                                                      \
+    NOUN(message)                                                                                  \
+    NOUN(route)                                                                                    \
+    NOUN(schema)
+
+#define DECLARE(noun) extern const struct sw_operation cli_##noun##_commands[];
+#define ROW(noun)     cli_##noun##_commands,
+LOCAL(DECLARE)
+static const struct sw_operation *const local[] = {LOCAL(ROW)};
+
 const struct cli_noun cli_nouns[] = {
     {"status", N_("The state of the daemon and the county"), N_("Overview")},
     {"explain", N_("Why a household or area has its level"), NULL},
@@ -57,6 +74,12 @@ const struct cli_noun cli_nouns[] = {
 
 const struct sw_operation *cli_operation_at(size_t i)
 {
+    for (size_t k = 0; k < SW_COUNTOF(local); k++) {
+        for (const struct sw_operation *op = local[k]; op->name != NULL; op++) {
+            if (i-- == 0)
+                return op;
+        }
+    }
     return sw_operation_at(i);
 }
 

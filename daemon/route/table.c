@@ -2,9 +2,9 @@
  *
  * The whole file is read first, so a damaged one sends nothing. Its events are those that a county
  * would make of the same rows, so a row counts once however it arrives. */
-#include "api/nouns/event_import.h"
 #include "route.h"
 #include <errno.h>
+#include <shouwang/base/charset.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/csv.h>
 #include <shouwang/base/file.h>
@@ -42,7 +42,7 @@ static void put_request(const struct table *t, size_t size, struct sw_buf *out)
 
     sw_jw_object(&w);
     sw_jw_member(&w, "rules", t->router->rules);
-    sw_jw_member(&w, "name", sw_transfer_name(t->call, t->path));
+    sw_jw_member(&w, "name", sw_charset_file_name(t->path, &t->call->arena));
     sw_jw_member(&w, "feed", sw_arg(t->call, "feed"));
     sw_jw_member_int(&w, "size", (int64_t)size);
     sw_jw_member_int(&w, "received", sw_realtime());

@@ -11,9 +11,8 @@
 enum { SW_GATEWAY_COLUMNS = 9 };
 extern const struct sw_column sw_gateway_columns[SW_GATEWAY_COLUMNS];
 
-/* Loads the gateways from the configuration file and prints their diagnostics to stderr. Returns
- * NULL if they cannot be used. The caller frees them with sw_gateways_free(). Only in the CLI. */
-struct sw_gateways *sw_call_load_gateways(struct sw_call *call);
+/* Returns the gateway that the argument "gateway" names, or NULL after recording the error. */
+const struct sw_gateway *sw_call_gateway(struct sw_call *call, const struct sw_gateways *all);
 /* Writes one object per gateway queue, with its counts and state, into the open array. If `page`
  * is not NULL, only the rows on that call's page are written. */
 void sw_gateway_rows_put(const struct sw_api *api, struct sw_call *page, struct sw_jw *w);
@@ -23,17 +22,6 @@ enum sw_status sw_call_gateway_rows(struct sw_call *call);
 /* Appends a gateway's state in words: working, paused, down or not configured. `row` is an object
  * that sw_gateway_rows_put() wrote. */
 void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out);
-
-/* ---- message_render.c --------------------------------------------------------------------- */
-
-enum { SW_RENDERED_COLUMNS = 11 };
-extern const struct sw_column sw_rendered_columns[SW_RENDERED_COLUMNS];
-
-/* Handles `message render`: lists messages as their recipients would see them. The result also has
- * the total number of SMS segments ("segments") and their cost ("yuan"). */
-enum sw_status sw_call_render_messages(struct sw_call *call);
-/* Prints the result of `message render` as a table, followed by its totals. */
-void sw_rendered_print(const struct sw_json *result, FILE *out);
 
 /* ---- status_text.c ------------------------------------------------------------------------ */
 

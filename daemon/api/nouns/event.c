@@ -1,5 +1,4 @@
-/* event.c - operations on events: sending them, and handling those that are pending, were rejected
- * or were imported by mistake. */
+/* event.c - operations on events that are pending, were rejected or were imported by mistake. */
 #include "event.h"
 #include <shouwang/api/staff.h>
 #include <shouwang/base/file.h>
@@ -120,79 +119,9 @@ static enum sw_status retract(struct sw_call *call)
      .is_positional = true, .is_repeated = true},                                                  \
     REJECTED_FILTER,                                                                               \
     {"all", NULL, N_("all open rejected inputs"), .type = SW_ARG_FLAG}
-#define ENDPOINT                                                                                   \
-    {"endpoint", "ADDRESS", N_("the daemon's ZeroMQ address; by default from the configuration"),  \
-     .type = SW_ARG_TEXT}
-#define UPLOAD_OPTIONS                                                                             \
-    {"backfill", NULL, N_("load past data: each event counts at its own time, nothing is sent"),   \
-     .type = SW_ARG_FLAG},                                                                         \
-    {"quiet", NULL, N_("count refused events without printing them"), .type = SW_ARG_FLAG}
 /* clang-format on */
 
 const struct sw_operation sw_event_operations[] = {
-    {
-        .name = "event publish",
-        .summary = N_("Send CloudEvents from a file or a pipe, one per line"),
-        .details = N_("Sending an event twice stores it once. The exit code is 1 if an event was "
-                      "refused."),
-        .args = SW_ARGS(
-            {"file", "FILE", N_("the events, or - for stdin"), .is_required = true,
-             .is_positional = true},
-            UPLOAD_OPTIONS, ENDPOINT,
-            {"wait", "SECONDS", N_("how long to wait for an answer; by default 60"),
-             .type = SW_ARG_NUMBER},
-            {"key", "FILE", N_("the secret key for a secured --endpoint"), .type = SW_ARG_TEXT},
-            {"server_key", "KEY", N_("the public key of that endpoint"), .type = SW_ARG_TEXT}),
-        .example = "events.jsonl",
-        .kind = SW_OP_COMMAND,
-        .place = SW_RUNS_LOCALLY,
-        .handler = sw_event_publish,
-    },
-    {
-        .name = "event import",
-        .summary = N_("Import register tables and departments' spreadsheets"),
-        .details =
-            N_("Register tables are named areas, cadres, teams, households, persons, "
-               "assignments, absences and events, and a folder of them is imported in that "
-               "order. Any other file needs a layout in the rule folder's feeds/. Valid rows "
-               "are stored even if others are refused."),
-        .args = SW_ARGS(
-            {"paths", "PATH", N_("a CSV or XLSX file, or a folder"), .is_positional = true,
-             .is_repeated = true},
-            {"feed", "FEED", N_("the feed or layout, if the file name does not identify it"),
-             .kind = "feed"},
-            {"as_of", "DATE", N_("the date of register rows and full lists"), .type = SW_ARG_TEXT},
-            {"whole", "AREAS",
-             N_("the file is the whole register of these areas, with commas: what it omits ends"),
-             .type = SW_ARG_TEXT},
-            UPLOAD_OPTIONS,
-            {"dry_run", NULL, N_("only read the file and report; `upload confirm` then stores it"),
-             .type = SW_ARG_FLAG},
-            {"watch", NULL,
-             N_("keep importing what is put into the folder; by default the configured inbox"),
-             .type = SW_ARG_FLAG},
-            {"socket", "PATH",
-             N_("with --watch, the daemon's inbox socket; the configuration is then not read"),
-             .type = SW_ARG_TEXT},
-            {"wait", "SECONDS",
-             N_("with --watch, how long a file must be unchanged; by default 10"),
-             .type = SW_ARG_NUMBER}),
-        .example = "医保局10月.csv",
-        .kind = SW_OP_COMMAND,
-        .place = SW_RUNS_LOCALLY,
-        .handler = sw_event_import,
-    },
-    {
-        .name = "event end-backfill",
-        .summary = N_("End the backfill, and start sending alerts"),
-        .details = N_("A new county first loads its past data with --backfill, during which "
-                      "nothing is sent. Run this once when all past data is loaded."),
-        .args = SW_ARGS(ENDPOINT),
-        .example = "",
-        .kind = SW_OP_COMMAND,
-        .place = SW_RUNS_LOCALLY,
-        .handler = sw_event_end_backfill,
-    },
     {
         .name = "event imported",
         .summary = N_("List the recently imported files that can be retracted"),

@@ -6,14 +6,6 @@
 #include <shouwang/import/layout.h>
 #include <shouwang/store/query.h>
 
-/* Handles `event publish`: sends the events of a file or a pipe, one per line, to the daemon. */
-enum sw_status sw_event_publish(struct sw_call *call);
-/* Handles `event import`: sends the rows of spreadsheets to the daemon as events. With --watch it
- * runs until a signal arrives. */
-enum sw_status sw_event_import(struct sw_call *call);
-/* Handles `event end-backfill`: asks the daemon to end backfill and go live. */
-enum sw_status sw_event_end_backfill(struct sw_call *call);
-
 /* ---- event_rejected.c --------------------------------------------------------------------- */
 
 enum { SW_REJECTED_COLUMNS = 14 };

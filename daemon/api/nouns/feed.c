@@ -237,19 +237,5 @@ const struct sw_operation sw_feed_operations[] = {
         .handler = feed_silent_areas,
         SW_COLUMNS(silent_area_columns),
     },
-    {
-        .name = "feed keygen",
-        .summary = N_("Create a secret key or token, and print its public half"),
-        .details = N_("The secret is written to the file and never printed. If the file exists, it "
-                      "is left unchanged and its public half is printed again."),
-        .args = SW_ARGS({"file", "FILE", N_("the file for the secret"), .is_required = true,
-                         .is_positional = true},
-                        {"token", NULL, N_("create a token for HTTP instead of a key for ZeroMQ"),
-                         .type = SW_ARG_FLAG}),
-        .example = "county.key",
-        .kind = SW_OP_COMMAND,
-        .place = SW_RUNS_LOCALLY,
-        .handler = sw_feed_keygen,
-    },
     {0},
 };

@@ -12,7 +12,5 @@ int32_t sw_feed_days_arg(struct sw_call *call);
 enum sw_status sw_feed_show(struct sw_call *call);
 /* Prints the result of `feed show` for people. */
 void sw_feed_show_print(const struct sw_json *result, FILE *out);
-/* Handles `feed keygen`: creates a key pair for a secured ZeroMQ endpoint, or a token for HTTP. */
-enum sw_status sw_feed_keygen(struct sw_call *call);
 
 #endif

@@ -142,22 +142,6 @@ const struct sw_operation sw_message_operations[] = {
         SW_COLUMNS(summary_columns),
     },
     {
-        .name = "message render",
-        .summary = N_("Show messages as recipients see them, with template and cost"),
-        .details = N_("Uses the gateways as they are configured now, and sends nothing. Exits with "
-                      "1 if a message cannot be sent or would lose its link."),
-        .args = SW_ARGS({"case", "CASE",
-                         N_("a case's number, or - to read one text per line from stdin"),
-                         .is_required = true, .is_positional = true},
-                        {"gateway", "GATEWAY", N_("use this gateway instead of each message's own"),
-                         .kind = "gateway"}),
-        .example = "100",
-        .place = SW_RUNS_LOCALLY,
-        .handler = sw_call_render_messages,
-        SW_COLUMNS(sw_rendered_columns),
-        .render = sw_rendered_print,
-    },
-    {
         .name = "message retry",
         .summary = N_("Send a message or all dead letters again, from the first channel"),
         .args = decision_args,

@@ -24,5 +24,7 @@ const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err
 /* Loads the iconv converters that tables and old workbooks need, and keeps them until the process
  * ends. A process calls this before it gives up the right to open files. */
 void sw_charset_preload(void);
+/* Returns the last part of `path` in UTF-8. Files from Windows often have names in GB18030. */
+struct sw_str sw_charset_file_name(const char *path, struct sw_arena *arena);
 
 #endif

@@ -1,6 +1,6 @@
-/* db.h - the handlers and helpers that the files about backups share. Private to api/. */
-#ifndef API_NOUNS_DB_H
-#define API_NOUNS_DB_H
+/* db.h - the handlers and helpers that the files about backups share. Private to cli/commands/. */
+#ifndef CLI_COMMANDS_DB_H
+#define CLI_COMMANDS_DB_H
 
 #include <shouwang/api/call.h>
 

@@ -1,6 +1,5 @@
-/* command.c - the row of `shouwang route` in the operation table. It is here rather than in
- * api/nouns/, because the router uses the HTTP server of web/. */
-#include "route.h"
+/* route.c - the command `route`, which runs the router of route/. */
+#include "route/route.h"
 
 static enum sw_status route(struct sw_call *call)
 {
@@ -45,7 +44,7 @@ static void print_result(const struct sw_json *result, FILE *out)
             (long long)sw_json_int(result, "unclaimed"), (long long)sw_json_int(result, "shared"));
 }
 
-const struct sw_operation sw_route_operations[] = {
+const struct sw_operation cli_route_commands[] = {
     {
         .name = "route",
         .summary = N_("Give each county its share of a province's table or feed"),

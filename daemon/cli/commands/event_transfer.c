@@ -1,26 +1,12 @@
 /* event_transfer.c - sends one file to the daemon with `upload send`, and waits for the outcome. */
 #include "event_import.h"
 #include "event_upload.h"
-#include <shouwang/base/charset.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
-#include <shouwang/base/utf8.h>
 #include <unistd.h>
 
 enum { PIECE = 180000, RETRY_MICROSECONDS = 200000 };
-
-struct sw_str sw_transfer_name(struct sw_call *call, const char *path)
-{
-    struct sw_str name = sw_str(sw_file_name(path));
-    struct sw_buf text = {0};
-
-    if (sw_utf8_check(name) == name.n || sw_charset_utf8(name, &text, NULL) != SW_OK) {
-        sw_buf_str(&text, name);
-        sw_utf8_repair(text.p, text.n);
-    }
-    return sw_buf_move(&text, &call->arena);
-}
 
 static bool is_at_rest(const struct sw_json *record)
 {

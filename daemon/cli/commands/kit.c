@@ -51,7 +51,7 @@ static enum sw_status kit_confirm(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-const struct sw_operation sw_kit_operations[] = {
+const struct sw_operation cli_kit_commands[] = {
     {
         .name = "kit create",
         .summary = N_("Write the recovery kit, unless it is up to date"),

@@ -1,6 +1,6 @@
 /* config.c - operations on the daemon's configuration file. */
 #include "config/config.h"
-#include "rules.h"
+#include "api/nouns/rules.h"
 #include "service/rulecheck.h"
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/intake/endpoints.h>
@@ -102,7 +102,7 @@ static enum sw_status config_check(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-const struct sw_operation sw_config_operations[] = {
+const struct sw_operation cli_config_commands[] = {
     {
         .name = "config check",
         .summary = N_("Check that the daemon can start with a configuration"),

@@ -1,7 +1,7 @@
-/* message_render.c - shows messages as their recipients see them, and what they cost. Each request
+/* message.c - shows messages as their recipients see them, and what they cost. Each request
  * is built as for sending, with the gateways as they are configured now, but is not sent. */
-#include "alerting.h"
 #include "api/ids.h"
+#include "gateway.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/report/rows.h>
 #include <shouwang/report/text_table.h>
@@ -53,7 +53,7 @@ static void format_text(const struct sw_json *row, struct sw_buf *out)
     COLUMN("unfit", SOME(sw_str(err.text)), NULL)                                                  \
     COLUMN("text", sw_cell_text(shown.text), "内容", "TEXT", .formatter = format_text)
 
-const struct sw_column sw_rendered_columns[SW_RENDERED_COLUMNS] = {ROW(SW_COLUMN)};
+static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
 static void render(struct rendering *r, const struct sw_message_row *m)
 {
@@ -75,7 +75,7 @@ static void render(struct rendering *r, const struct sw_message_row *m)
     r->call->exit_code |= err.code != SW_OK || shown.is_link_dropped;
     r->segments += shown.segments;
     r->yuan += shown.yuan;
-    SW_CALL_ROW(r->call, sw_rendered_columns, ROW);
+    SW_CALL_ROW(r->call, columns, ROW);
 }
 
 /* Collects the id of the message that a step records. A case's messages are found through its
@@ -144,7 +144,7 @@ static enum sw_status render_lines(struct rendering *r)
                               _("expected one text per line, each beginning with its signature"));
 }
 
-enum sw_status sw_call_render_messages(struct sw_call *call)
+static enum sw_status message_render(struct sw_call *call)
 {
     struct sw_str gateway = sw_arg(call, "gateway");
     const char *typed = sw_arg(call, "case").p;
@@ -174,15 +174,35 @@ enum sw_status sw_call_render_messages(struct sw_call *call)
     return status;
 }
 
-void sw_rendered_print(const struct sw_json *result, FILE *out)
+static void print_rendered(const struct sw_json *result, FILE *out)
 {
     struct sw_str yuan = sw_json_word(result, "yuan");
     size_t segments = (size_t)sw_json_int(result, "segments");
 
-    sw_rows_print(sw_rendered_columns, SW_RENDERED_COLUMNS, sw_json_get(result, "items"), out);
+    sw_rows_print(columns, SW_COUNTOF(columns), sw_json_get(result, "items"), out);
     if (yuan.n > 0)
         fprintf(out, _("in all %zu short messages, %.*s yuan\n"), segments, SW_STR_ARG(yuan));
     else
         fprintf(out, _("in all %zu short messages; for their cost give the gateway a price\n"),
                 segments);
 }
+
+const struct sw_operation cli_message_commands[] = {
+    {
+        .name = "message render",
+        .summary = N_("Show messages as recipients see them, with template and cost"),
+        .details = N_("Uses the gateways as they are configured now, and sends nothing. Exits with "
+                      "1 if a message cannot be sent or would lose its link."),
+        .args = SW_ARGS({"case", "CASE",
+                         N_("a case's number, or - to read one text per line from stdin"),
+                         .is_required = true, .is_positional = true},
+                        {"gateway", "GATEWAY", N_("use this gateway instead of each message's own"),
+                         .kind = "gateway"}),
+        .example = "100",
+        .place = SW_RUNS_LOCALLY,
+        .handler = message_render,
+        SW_COLUMNS(columns),
+        .render = print_rendered,
+    },
+    {0},
+};

@@ -6,6 +6,7 @@
 #include "config/config.h"
 #include "event_import.h"
 #include <ctype.h>
+#include <shouwang/base/charset.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
@@ -92,7 +93,7 @@ static enum sw_inbox_outcome offer(void *ctx, struct sw_inbox_file *file)
     char key[65];
 
     call->arena = (struct sw_arena){0};
-    name = sw_transfer_name(call, file->name);
+    name = sw_charset_file_name(file->name, &call->arena);
     t.args = SW_OBJECT(call, {"key", key_of(call, file, key)}, {"name", name},
                        {"folder", sw_str(file->folder)}, {"confirm", SW_STR("true")});
     status = sw_transfer_run(call, &t);

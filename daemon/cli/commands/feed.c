@@ -1,8 +1,8 @@
-/* feed_keygen.c - creates a key pair for a secured ZeroMQ endpoint, or a token for HTTP. The secret
+/* feed.c - creates a key pair for a secured ZeroMQ endpoint, or a token for HTTP. The secret
  * is written to a file. Only the public key, or the token's SHA-256 digest, is printed. */
-#include "feed.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <shouwang/api/call.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/intake/credentials.h>
@@ -55,7 +55,7 @@ static enum sw_code print_digest(const char *path, bool is_new, FILE *out, struc
     return rc;
 }
 
-enum sw_status sw_feed_keygen(struct sw_call *call)
+static enum sw_status feed_keygen(struct sw_call *call)
 {
     const char *path = sw_arg(call, "file").p;
     bool is_token = sw_arg_flag(call, "token");
@@ -71,3 +71,21 @@ enum sw_status sw_feed_keygen(struct sw_call *call)
                  path, is_token ? "token_sha256:" : "key:, --server-key");
     return SW_STATUS_OK;
 }
+
+const struct sw_operation cli_feed_commands[] = {
+    {
+        .name = "feed keygen",
+        .summary = N_("Create a secret key or token, and print its public half"),
+        .details = N_("The secret is written to the file and never printed. If the file exists, it "
+                      "is left unchanged and its public half is printed again."),
+        .args = SW_ARGS({"file", "FILE", N_("the file for the secret"), .is_required = true,
+                         .is_positional = true},
+                        {"token", NULL, N_("create a token for HTTP instead of a key for ZeroMQ"),
+                         .type = SW_ARG_FLAG}),
+        .example = "county.key",
+        .kind = SW_OP_COMMAND,
+        .place = SW_RUNS_LOCALLY,
+        .handler = feed_keygen,
+    },
+    {0},
+};

@@ -1,7 +1,7 @@
 /* event_import.h - the client's side of an import, shared by `event import` and the inbox. Private
- * to api/nouns/. These functions run in the CLI only. */
-#ifndef API_NOUNS_EVENT_IMPORT_H
-#define API_NOUNS_EVENT_IMPORT_H
+ * to cli/commands/. These functions run in the CLI only. */
+#ifndef CLI_COMMANDS_EVENT_IMPORT_H
+#define CLI_COMMANDS_EVENT_IMPORT_H
 
 #include "event.h"
 #include <shouwang/import/inbox.h>
@@ -24,9 +24,6 @@ struct sw_transfer {
 /* Sends a file to the daemon and waits until the upload is finished or needs a confirmation.
  * Returns SW_STATUS_OK with t->record, or another status with the reason in t->err. */
 enum sw_status sw_transfer_run(struct sw_call *call, struct sw_transfer *t);
-/* Returns the name of a file in UTF-8, in the call's arena. Files from Windows often have names in
- * GB18030. */
-struct sw_str sw_transfer_name(struct sw_call *call, const char *path);
 /* Appends the line "NAME: 3 rows: 2 stored, …" for an upload's record. */
 void sw_transfer_put_counts(struct sw_buf *out, const char *name, const struct sw_json *record);
 

@@ -5,6 +5,7 @@
 #include "event_upload.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <shouwang/base/charset.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/import/parser.h>
@@ -147,7 +148,8 @@ static bool import_file(struct importer *im, const char *path)
 {
     struct sw_call *call = im->call;
     struct sw_transfer t = {
-        .args = SW_OBJECT(call, {"key", random_key(call)}, {"name", sw_transfer_name(call, path)},
+        .args = SW_OBJECT(call, {"key", random_key(call)},
+                          {"name", sw_charset_file_name(path, &call->arena)},
                           {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
                           {"backfill", sw_arg(call, "backfill")}, {"whole", sw_arg(call, "whole")},
                           {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),

@@ -1,10 +1,10 @@
 /* event_upload.h - sends many events to the daemon over ZeroMQ, with a progress bar and a summary.
- * `event import` shares the bar and the summary. Private to api/nouns/.
+ * `event import` shares the bar and the summary. Private to cli/commands/.
  *
  * These functions run in the CLI only. Those that return a bool return false after printing the
  * error. */
-#ifndef API_NOUNS_EVENT_UPLOAD_H
-#define API_NOUNS_EVENT_UPLOAD_H
+#ifndef CLI_COMMANDS_EVENT_UPLOAD_H
+#define CLI_COMMANDS_EVENT_UPLOAD_H
 
 #include "event.h"
 #include <shouwang/intake/publisher.h>
