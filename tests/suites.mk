@@ -5,7 +5,7 @@
 scenarios := $(wildcard tests/scenario/*.scn)
 scripts := $(wildcard tests/crash/*.t tests/e2e/*.t) $(B)/tests/e2e/kannel
 
-suite_unit := $(unit_prog) tests/fuzz/corpus.t
+suite_unit := $(unit_prog) tests/fuzz/corpus.t tests/contract/names.t
 suite_scenario := $(simulation) $(wildcard tests/simulation/found/*.sim) $(scenarios)
 suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 

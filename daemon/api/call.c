@@ -2,6 +2,7 @@
 #include "api_internal.h"
 #include "config/config.h"
 #include "service/rulecheck.h"
+#include "trace.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/api/totp.h>
 #include <shouwang/base/log.h>
@@ -287,7 +288,7 @@ static void put_problem(struct sw_call *call)
 static void put_result(struct sw_call *call)
 {
     if (call->op->kind == SW_OP_COMMAND)
-        sw_jw_member(&call->w, "outcome", sw_str(call->is_unfinished ? "running" : "done"));
+        sw_jw_member_bool(&call->w, "is_done", !call->is_unfinished);
     if ((call->api != NULL || call->is_in_child) && call->exit_code != 0)
         sw_jw_member_int(&call->w, "exit_code", call->exit_code);
     if (call->captured_size > 0)
@@ -329,6 +330,8 @@ void sw_call_seal(struct sw_call *call, enum sw_status status)
         sw_jw_end(&call->w);
     }
     sw_jw_end(&call->w);
+    if (status != SW_STATUS_OK || !call->op->keeps_pseudonyms)
+        sw_call_trace(call);
 }
 
 void sw_call_respond(struct sw_call *call)

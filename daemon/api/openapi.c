@@ -1,5 +1,6 @@
 /* openapi.c - describes the operation table as an OpenAPI 3.1 document. */
 #include "api_internal.h"
+#include "trace.h"
 #include <ctype.h>
 #include <shouwang/api/token.h>
 #include <shouwang/base/version.h>
@@ -167,8 +168,10 @@ static void put_result_schema(struct sw_result_schemas *schemas, const struct sw
                    SW_MEMBER_IF_ANY("text", TEXT, .description = "A report for people."),
                    SW_MEMBER_IF_ANY("exit_code", INTEGER,
                                     .description = "Present if the operation found faults."))};
-    const struct sw_result_type command = {.base = &document,
-                                           SW_MEMBERS(SW_MEMBER("outcome", TEXT, NULL))};
+    const struct sw_result_type command = {
+        .base = &document,
+        SW_MEMBERS(SW_MEMBER("is_done", BOOLEAN,
+                             .description = "False if a part of the work is unfinished."))};
     const struct sw_result_type list = {
         .base = &document,
         SW_MEMBERS(SW_MEMBER("items", LIST(OBJECT(*item)), NULL),
@@ -184,6 +187,19 @@ static void put_result_schema(struct sw_result_schemas *schemas, const struct sw
         sw_result_schema_put(schemas, &list);
     else
         sw_result_schema_put(schemas, &counted_list);
+}
+
+void sw_openapi_put_result(struct sw_jw *w, const struct sw_operation *op)
+{
+    struct sw_result_schemas schemas = {.w = w};
+    uint32_t depth = w->depth;
+
+    sw_jw_object(w);
+    put_result_schema(&schemas, op);
+    sw_jw_map(w, "components");
+    sw_jw_map(w, "schemas");
+    sw_result_schemas_finish(&schemas);
+    close_to_depth(w, depth);
 }
 
 static void put_responses(struct sw_result_schemas *schemas, const struct sw_operation *op)

@@ -4,6 +4,7 @@
  * may read it, and otherwise by its mask. Handlers keep results within the caller's areas, so it is
  * enough to decide this once for the whole result. */
 #include "api_internal.h"
+#include "trace.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/rules/steps.h>
@@ -203,6 +204,7 @@ static void add_glossary(struct sw_call *call)
     sw_jw_end(&w);
     call->out.n--; /* the closing brace */
     sw_buf_printf(&call->out, ",\"pseudonyms\":%s}", map.p);
+    sw_call_trace(call);
     sw_buf_free(&map);
     sw_intern_free(&seen);
 }

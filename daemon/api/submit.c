@@ -167,7 +167,6 @@ enum sw_status sw_call_event_command(struct sw_call *call)
     sw_arg_set(call, first->name, SW_STR(""));
     sw_call_submit(call, call->op->event, subject, &call->args);
     sw_arg_set(call, first->name, id);
-    sw_jw_member(&call->w, "subject", subject);
     return SW_STATUS_OK;
 }
 

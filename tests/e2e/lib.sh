@@ -16,6 +16,8 @@ pids=""
 servers=""
 store=$work/data/shouwang.db # what db() reads
 . "$top/tests/e2e/wait.sh"
+# In a test, but not in a benchmark, the programs copy their responses to a file for done_testing.
+[[ $0 != *.t ]] || { export SHOUWANG_TEST_RESPONSES=$work/responses && : >"$work/responses"; }
 
 finish() {
     status=$?
@@ -74,7 +76,14 @@ while [ $((($(date +%s) + 8 * 3600 + 120) % 86400)) -lt 120 ]; do sleep 1; done
 # Runs date in the county's time zone; the machine's date may differ.
 county_date() { TZ=Asia/Shanghai date "$@"; }
 
-done_testing() { echo "1..$count"; }
+check_responses() { SHOUWANG_BUILD=$build "$top/tests/contract/responses" "$@" 2>&1; }
+done_testing() {
+    if [ -s "$work/responses" ]; then
+        check_responses "$work/responses" | sed 's/^/# /'
+        ok "${PIPESTATUS[0]}" "every response matches the OpenAPI document"
+    fi
+    echo "1..$count"
+}
 skip_all() { echo "1..0 # SKIP $1"; exit 0; }
 
 free_ports() { "$top/tests/e2e/free-ports" "$1"; } # one per line

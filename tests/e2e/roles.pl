@@ -142,21 +142,6 @@ sub fault {
         && !(may_call($caller, $op) && ($status == 404 || $text =~ /is required/));
     return 'reveals the other township' if $caller->{permissions} ne $ALL && $caller->{permissions} ne 'audit'
         && grep { index($text, $_) >= 0 && index($asked, $_) < 0 } @secrets;
-    return $status == 200 ? wrong_type($op, $json->decode($text)) : ();
-}
-
-# Returns the first column of a list whose value lacks the type that the document promises.
-sub wrong_type {
-    my ($op, $result) = @_;
-    my $items = $op->{responses}{200}{content}{'application/json'}{schema}{properties}{items} or return;
-    my %form = (string => qr/^"/, integer => qr/^-?\d+$/, number => qr/^-?\d/);
-
-    for my $row (grep { ref eq 'HASH' } @{$result->{items}}) {
-        for my $key (sort keys %$row) {
-            my $type = $items->{items}{properties}{$key}{type} or next;
-            return encode_utf8("$key is no $type") if $json->encode($row->{$key}) !~ $form{$type};
-        }
-    }
     return;
 }
 

@@ -22,7 +22,7 @@ two_townships
 add_team_leader 7 冯专干 county
 
 get() { control -G "http://localhost/api/v1/$1" | jq -r "$2"; }            # get PATH FILTER
-post() { control -d "$2" "http://localhost/api/v1/$1" | jq -r '.detail // .outcome'; } # post PATH JSON
+post() { control -d "$2" "http://localhost/api/v1/$1" | jq -r '.detail // (select(.is_done) | "done")'; } # post PATH JSON
 wording() { get "wording/show?name=$1" "${2:-.wording}"; }
 word() { post wording/set "$(jq -n '{name: $ARGS.positional[0], text: $ARGS.positional[1], version: $ARGS.positional[2]}' --args "$@")"; }
 activations() { db "select count(*) from activation"; }

@@ -82,6 +82,9 @@ export class County {
     this.monitoring = `http://127.0.0.1:${gateways}`;
     this.address = `https://127.0.0.1:${proxy}`;
     this.write('clock', Buffer.alloc(8));
+    // In a test, but not in a benchmark, the programs copy their responses to a file for done().
+    this.write('responses', '');
+    if (process.argv[1].endsWith('.t.js')) this.env.SHOUWANG_TEST_RESPONSES = `${this.work}/responses`;
     this.write('secret', 'geheim\n');
     fs.mkdirSync(`${this.work}/data`);
     fs.cpSync(shipped.rules, `${this.work}/rules`, { recursive: true });

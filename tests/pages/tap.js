@@ -1,4 +1,7 @@
 // tap.js - runs tests in sequence and prints TAP.
+import { spawnSync } from 'node:child_process';
+import { top } from './county.js';
+
 let count = 0, failed = false;
 
 export const note = text => console.log(String(text).replace(/^/gm, '# '));
@@ -15,6 +18,10 @@ export async function test(name, run) {
 export async function done(county, expected = '') {
   await test('the daemon stops in good order, and has logged no error', async () => {
     if (await county.stop() !== 0 || /level=error|Sanitizer|runtime error/.test(county.read('log').replace(expected, ''))) throw new Error(county.read('log').slice(-4000));
+  });
+  await test('every response matches the OpenAPI document', async () => {
+    const check = spawnSync(`${top}/tests/contract/responses`, [`${county.work}/responses`]);
+    if (check.status !== 0) throw new Error(`${check.stdout}${check.stderr}`);
   });
   console.log(`1..${count}`);
   process.exit(Number(failed));

@@ -218,7 +218,7 @@ static enum sw_status activate(struct sw_call *call, int64_t number)
         return sw_call_fail(call, status, _("the daemon does not answer: %s"), err.text);
     if (status != SW_STATUS_OK)
         return sw_call_fail(call, status, "%.*s", SW_STR_ARG(sw_json_text(result, "detail")));
-    call->is_unfinished = sw_str_is(sw_json_text(result, "outcome"), "running");
+    call->is_unfinished = !sw_json_is_true(result, "is_done");
     fprintf(call->text, "%.*s", SW_STR_ARG(sw_json_text(result, "text")));
     return status;
 }
