@@ -69,9 +69,9 @@ enum sw_status sw_call_fail_unavailable(struct sw_call *call);
 void sw_submission_start(struct sw_submission *s);
 /* Runs the handler in a child process. The call is finished when the child ends. */
 enum sw_status sw_child_start(struct sw_call *call);
-/* Converts the final JSON in call->out to a workbook in a child process, then responds and frees
+/* Converts the final JSON in call->out to its format in a child process, then responds and frees
  * the call. Returns false, with an error as the call's result, if no child can be queued. */
-bool sw_child_write_workbook(struct sw_call *call);
+bool sw_child_format(struct sw_call *call);
 /* Kills all child processes that run queries, and fails their calls. */
 void sw_children_fail(struct sw_calls *calls);
 /* Cancels the queries that must not outlast an erasure or purge: exports, which contain names, and
@@ -121,14 +121,12 @@ void sw_audit_queue_stop(struct sw_api *api);
 
 /* ---- export.c ----------------------------------------------------------------------------- */
 
-/* Prepares to print the call's rows in batches, if they are wanted as CSV or a workbook. Call it in
- * a child process, before the handler. */
+/* Checks whether the call asks for a list as CSV or as a workbook, which has no pages. */
+bool sw_call_is_spreadsheet(const struct sw_call *call);
+/* Returns the subject of an export's audit record, such as "export/cases". */
+struct sw_str sw_export_subject(struct sw_call *call);
+/* Arranges for the rows of a spreadsheet to be taken from the handler in batches, with their
+ * pseudonyms replaced. The result is then complete only through sw_call_format(). */
 void sw_export_begin(struct sw_call *call);
-/* Takes the rows away that the handler has written so far, if they fill a batch. */
-void sw_export_take_rows(struct sw_call *call);
-/* Prints `result` like sw_operation_print(). If rows were taken away, runs the handler again
- * instead, and prints all rows as CSV with their pseudonyms replaced. */
-void sw_export_print(struct sw_call *call, const struct sw_json *result, enum sw_output output,
-                     FILE *out);
 
 #endif

@@ -242,13 +242,22 @@ static enum sw_status check_arg(struct sw_call *call, const struct sw_arg *arg)
     return status;
 }
 
+bool sw_call_needs_child(const struct sw_call *call)
+{
+    return call->api != NULL && !call->is_in_child && call->paging.limit > PAGE_MAX;
+}
+
 static enum sw_status read_page(struct sw_call *call)
 {
-    bool is_unlimited = call->caller == SW_CALLER_LOCAL || sw_operation_is_export(call->op);
+    bool is_unlimited =
+        call->caller == SW_CALLER_LOCAL || sw_call_is_export(call) || sw_call_is_spreadsheet(call);
     int64_t most = is_unlimited ? INT32_MAX : PAGE_MAX;
     int64_t limit = sw_arg_number(call, "limit", is_unlimited ? INT32_MAX : PAGE_DEFAULT);
     int64_t offset = sw_arg_number(call, "cursor", 0);
 
+    if (sw_call_is_spreadsheet(call) && (limit != most || sw_arg(call, "cursor").n > 0))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("CSV and workbooks hold the whole list; leave out limit and cursor"));
     if (limit < 1 || limit > most)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("limit must be from 1 to %lld"),
                             (long long)most);

@@ -72,7 +72,9 @@ static struct sw_str subject_of(struct sw_call *call, struct sw_str object)
     const struct sw_operation *op = call->op;
     struct sw_str declared = sw_str(op->audit);
 
-    if (object.n > 0 && !sw_operation_is_export(op))
+    if (sw_call_is_export(call))
+        return sw_export_subject(call);
+    if (object.n > 0)
         return object;
     if (sw_str_has(declared, "/"))
         return declared;

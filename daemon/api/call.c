@@ -8,7 +8,7 @@
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/setup.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/report/result_table.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
 #include <time.h>
@@ -54,6 +54,7 @@ void sw_call_free(struct sw_call *call)
     close_text(call);
     sw_result_close(&call->result);
     sw_buf_free(&call->paging.cursor);
+    sw_spreadsheet_free(call->spreadsheet);
     free(call->captured);
     if (call->body_file >= 0)
         close(call->body_file);
@@ -237,7 +238,6 @@ bool sw_call_next_row(struct sw_call *call)
 {
     uint32_t index = call->n_rows++;
 
-    sw_export_take_rows(call);
     return index >= call->offset && index - call->offset < call->limit;
 }
 
@@ -344,6 +344,14 @@ void sw_call_respond(struct sw_call *call)
     sw_language_use(before);
 }
 
+/* Checks whether a finished call's result has yet to be converted by a child process. */
+static bool needs_formatting(const struct sw_call *call)
+{
+    return call->status == SW_STATUS_OK && call->api != NULL && call->client != NULL &&
+           call->body_file < 0 && !call->client_formats &&
+           (call->is_workbook || sw_call_is_spreadsheet(call));
+}
+
 void sw_call_finish(struct sw_call *call, enum sw_status status)
 {
     sw_result_close(&call->result);
@@ -364,10 +372,11 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
     if (call->status == SW_STATUS_PENDING || call->status == SW_STATUS_STILL_RUNNING ||
         (call->status == SW_STATUS_OK && status != SW_STATUS_OK))
         sw_call_seal(call, status);
-    sw_call_reveal_result(call);
+    /* An export is audited whatever it contains, so its child may fill in the names. */
+    if (!needs_formatting(call) || !sw_call_is_export(call))
+        sw_call_reveal_result(call);
     sw_audit_finished(call);
-    if (call->is_workbook && call->body_file < 0 && call->api != NULL && call->client != NULL &&
-        call->status == SW_STATUS_OK && sw_child_write_workbook(call))
+    if (needs_formatting(call) && sw_child_format(call))
         return;
     sw_call_respond(call);
     sw_call_free(call);
@@ -402,8 +411,8 @@ static void audit(struct sw_call *call, struct sw_str object)
 {
     struct sw_str subject = sw_str(call->op->audit);
 
-    if (sw_operation_is_export(call->op))
-        sw_audit_add(call, "viewed", subject,
+    if (sw_call_is_export(call))
+        sw_audit_add(call, "viewed", sw_export_subject(call),
                      SW_OBJECT(call, {"area", sw_json_text(&call->args, "area")},
                                {"address", call->address}));
     else if (strchr(subject.p, '/') != NULL)
@@ -426,6 +435,11 @@ static void audit_token(struct sw_call *call, struct sw_str object)
         sw_audit_view(call, sw_arena_printf(&call->arena, "list/%s", call->op->name));
 }
 
+static bool is_permitted(const struct sw_call *call, unsigned int held)
+{
+    return (held & call->op->permission) != 0 && (held & sw_call_permission(call)) != 0;
+}
+
 /* Checks the permission of a person or token, and queues the audit record if there is one. An
  * object outside the caller's area is reported as not found, so that its existence is not revealed.
  */
@@ -444,8 +458,7 @@ static enum sw_status authorize(struct sw_call *call)
             subject = sw_arena_printf(&call->arena, "%s/%.*s", arg->kind, SW_STR_ARG(id));
     }
     if ((op->filters_by_area && subject.n == 0) ||
-        (sw_viewer_permissions(sw_call_engine(call), call->viewer, subject) & op->permission) !=
-            0) {
+        is_permitted(call, sw_viewer_permissions(sw_call_engine(call), call->viewer, subject))) {
         if (op->audit != NULL)
             audit(call, subject);
         else if (call->caller == SW_CALLER_TOKEN)
@@ -465,7 +478,7 @@ static bool requires_totp(struct sw_call *call)
     const struct sw_operation *op = call->op;
     unsigned int used = op->permission & SW_PERMISSION_EXPORT;
 
-    if (sw_operation_is_export(op))
+    if (sw_call_is_export(call))
         used |= SW_PERMISSION_EXPORT;
     if (op->kind == SW_OP_COMMAND)
         used |= op->permission & SW_PERMISSION_TUNE;
@@ -479,13 +492,14 @@ static enum sw_status run_in_daemon(struct sw_call *call)
 
     if (call->api->calls->is_stopping)
         return sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"));
-    if (call->caller != SW_CALLER_LOCAL && (call->viewer->permissions & call->op->permission) == 0)
+    if (call->caller != SW_CALLER_LOCAL && !is_permitted(call, call->viewer->permissions))
         return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
                             call->op->name);
     if (call->caller != SW_CALLER_PERSON && call->op->needs_person)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("only a person who is logged in to the workbench may do this"));
-    if (call->caller == SW_CALLER_PERSON && call->op->needs_fresh_login && !call->has_fresh_login)
+    if (call->caller == SW_CALLER_PERSON && sw_call_needs_fresh_login(call) &&
+        !call->has_fresh_login)
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("verify your phone again to do this"));
     status = requires_totp(call) ? sw_totp_require(call) : SW_STATUS_OK;
     if (status == SW_STATUS_OK)
@@ -518,6 +532,8 @@ enum sw_status sw_call_forward(struct sw_call *call)
 static enum sw_status handle_in_cli(struct sw_call *call)
 {
     sw_audit_from_cli(call);
+    if (call->op->place == SW_RUNS_ON_ENGINE)
+        sw_export_begin(call);
     return sw_call_handle(call);
 }
 

@@ -5,8 +5,7 @@
  * --worker`. Either way it writes a three-digit status and the result's JSON to a pipe. Before
  * that, a worker may write one dot for each percent of its progress.
  *
- * A result that is wanted as a workbook is converted by a second child, which writes the status and
- * the workbook's bytes.
+ * A spreadsheet of a result from the loop or from a worker is made by a second child.
  *
  * An export of the engine can be as large as the engine. Its child also fills in the names and
  * formats the result, and the daemon sends that from a file in memory without reading it.
@@ -42,8 +41,8 @@ struct sw_child {
     struct sw_call *call;
     /* JSON with the operation and its arguments, which `shouwangd --worker` reads */
     struct sw_str request;
-    /* The call has its result already, and the child converts that to a workbook. */
-    bool writes_workbook;
+    /* The call has its result already, and the child converts that to CSV or a workbook. */
+    bool only_formats;
     bool is_cancelled; /* it was started before an erasure or purge, so its result is not sent */
     pid_t pid;         /* the child's process id; 0 while the call is still queued */
     struct sw_buf output;
@@ -98,50 +97,51 @@ static int handle_and_write(struct sw_call *call, enum sw_status status, int fd)
     return write_result(call, fd);
 }
 
-static int write_workbook(struct sw_call *call, int fd)
+/* Writes the call's finished result in the format that the client gets. */
+static int format_and_write(struct sw_call *call, int fd)
 {
-    const struct sw_json *result = sw_call_parse(call, sw_buf_view(&call->out));
+    struct sw_buf body = {0};
+    struct sw_json *result;
     struct sw_err err;
 
-    if (result == NULL)
-        return 1;
-    sw_language_use(call->language);
-    sw_buf_clear(&call->out);
-    call->status = SW_STATUS_OK;
-    if (sw_call_workbook(call, result, &call->out, &err) != SW_OK)
+    sw_call_reveal_result(call);
+    if (call->output == SW_OUTPUT_JSON || call->client_formats)
+        return write_result(call, fd);
+    if (sw_json_parse(&call->arena, sw_buf_view(&call->out), &result, &err) == SW_OK &&
+        sw_call_format(call, result, &body, &err) == SW_OK) {
+        sw_buf_free(&call->out);
+        call->out = body;
+    } else {
         sw_call_seal(call, sw_call_error(call, &err));
+    }
     return write_result(call, fd);
 }
 
-/* Checks whether the call's child writes the finished body. It may replace pseudonyms, because the
- * daemon records an export in the audit log whatever it contains. */
-static bool writes_body(const struct sw_call *call)
+/* Checks whether a child writes the finished body. It may replace pseudonyms, because the daemon
+ * records these calls in the audit log whatever they contain. */
+static bool writes_body(const struct sw_child *c)
 {
-    return call->op->place == SW_RUNS_ON_ENGINE && sw_operation_is_export(call->op);
+    const struct sw_call *call = c->call;
+
+    if (c->only_formats || call->op->place == SW_RUNS_ON_DATABASE)
+        return c->only_formats;
+    return sw_call_is_export(call) ||
+           (call->caller == SW_CALLER_LOCAL && sw_call_needs_child(call) &&
+            (call->op->audit != NULL || call->op->place == SW_RUNS_ON_ENGINE));
 }
 
-static int write_body(struct sw_call *call, int fd)
+static int write_body(const struct sw_child *c, int fd)
 {
-    struct sw_json *result;
-    FILE *out;
+    struct sw_call *call = c->call;
 
     call->is_in_child = call->is_audited = true;
-    sw_export_begin(call);
-    sw_call_seal(call, sw_call_handle(call));
-    if (call->status != SW_STATUS_OK)
-        return write_result(call, fd);
-    sw_call_reveal_result(call);
-    if (call->is_workbook)
-        return write_workbook(call, fd);
-    if (call->output == SW_OUTPUT_JSON)
-        return write_result(call, fd);
-    if (sw_json_parse(&call->arena, sw_buf_view(&call->out), &result, NULL) != SW_OK ||
-        (out = fdopen(fd, "w")) == NULL)
-        return 1;
+    call->status = SW_STATUS_OK; /* the client may have been told to wait */
     sw_language_use(call->language);
-    fprintf(out, "%d", SW_STATUS_OK);
-    sw_export_print(call, result, call->output, out);
-    return fclose(out) != 0;
+    if (!call->client_formats)
+        sw_export_begin(call);
+    if (!c->only_formats)
+        sw_call_seal(call, sw_call_handle(call));
+    return call->status == SW_STATUS_OK ? format_and_write(call, fd) : write_result(call, fd);
 }
 
 int sw_worker_main(void)
@@ -185,10 +185,8 @@ static int run_child(struct sw_child *c, int fd)
     int input;
 
     alarm(RUN_SECONDS);
-    if (c->writes_workbook)
-        return write_workbook(c->call, fd);
-    if (writes_body(c->call))
-        return write_body(c->call, fd);
+    if (writes_body(c))
+        return write_body(c, fd);
     if (c->call->op->place != SW_RUNS_ON_DATABASE)
         return handle_and_write(c->call, SW_STATUS_OK, fd);
     input = memfd_create("request", MFD_CLOEXEC);
@@ -231,11 +229,11 @@ static void finish(struct sw_child *c, const char *error)
         sw_buf_clear(&call->out);
         sw_buf_str(&call->out, sw_str_sub(output, STATUS_DIGITS, output.n));
     }
-    if (c->writes_workbook && error != NULL)
+    if (c->only_formats && error != NULL)
         sw_call_seal(call, SW_STATUS_UNAVAILABLE);
     sw_language_use(before);
     sw_buf_free(&c->output);
-    if (c->writes_workbook) {
+    if (c->only_formats) {
         sw_call_respond(call);
         sw_call_free(call);
     } else {
@@ -307,7 +305,7 @@ static bool spawn(struct sw_child *c)
     pid_t parent = getpid();
     int ends[2];
 
-    if (writes_body(c->call) && (c->call->body_file = memfd_create("export", MFD_CLOEXEC)) < 0)
+    if (writes_body(c) && (c->call->body_file = memfd_create("export", MFD_CLOEXEC)) < 0)
         return false;
     if (pipe2(ends, O_CLOEXEC) != 0)
         return false;
@@ -396,6 +394,7 @@ static struct sw_str describe(struct sw_call *call)
         sw_jw_member_int(&w, "permissions",
                          sw_viewer_permissions(sw_call_engine(call), call->viewer, SW_STR("")));
     sw_jw_member_int(&w, "output", call->output);
+    sw_jw_member_int(&w, "client_formats", call->client_formats);
     sw_jw_member_int(&w, "is_workbook", call->is_workbook);
     sw_jw_member_int(&w, "language",
                      sw_speaks_chinese() ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH);
@@ -403,14 +402,14 @@ static struct sw_str describe(struct sw_call *call)
     return sw_buf_move(&text, &call->arena);
 }
 
-static enum sw_status start(struct sw_call *call, bool writes_workbook)
+static enum sw_status start(struct sw_call *call, bool only_formats)
 {
     struct sw_calls *calls = call->api->calls;
     struct sw_child *c = SW_ARENA_NEW(&call->arena, struct sw_child);
     struct sw_child **end = &calls->children;
 
     c->call = call;
-    c->writes_workbook = writes_workbook;
+    c->only_formats = only_formats;
     c->request = describe(call);
     for (int queued = 0, own = 0; *end != NULL; end = &(*end)->next) {
         struct sw_child *earlier = *end;
@@ -441,7 +440,7 @@ enum sw_status sw_child_start(struct sw_call *call)
     return start(call, false);
 }
 
-bool sw_child_write_workbook(struct sw_call *call)
+bool sw_child_format(struct sw_call *call)
 {
     enum sw_language before = sw_language_use(call->language);
     enum sw_status status =
@@ -465,7 +464,7 @@ void sw_children_cancel_outdated(struct sw_calls *calls)
 {
     for (struct sw_child *c = calls->children; c != NULL; c = c->next) {
         c->is_cancelled =
-            c->writes_workbook || (c->pid != 0 && (writes_body(c->call) || c->call->op->is_long));
+            c->only_formats || (c->pid != 0 && (writes_body(c) || c->call->op->is_long));
         if (c->is_cancelled && ev_is_active(&c->reaper) && !ev_is_pending(&c->reaper))
             kill(c->pid, SIGKILL);
     }

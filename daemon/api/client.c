@@ -98,12 +98,13 @@ enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const stru
 {
     const struct sw_operation *op = sw_operation_find(sw_str(name));
     const struct sw_config *config = sw_call_config(call);
+    const bool wants_body = op == call->op && sw_call_is_spreadsheet(call);
     /* Some handlers that can run in the CLI write their results according to its output format. */
-    const enum sw_output output =
-        op == call->op && (op->place == SW_RUNS_ON_DATABASE ||
-                           (op->place == SW_RUNS_ON_ENGINE && op->has_own_csv))
-            ? call->output
-            : SW_OUTPUT_JSON;
+    const enum sw_output output = op == call->op && !wants_body &&
+                                          (op->place == SW_RUNS_ON_DATABASE ||
+                                           (op->place == SW_RUNS_ON_ENGINE && op->has_own_csv))
+                                      ? call->output
+                                      : SW_OUTPUT_JSON;
     const struct sw_http_header headers[] = {
         {SW_STR("Accept-Language"), sw_speaks_chinese() ? SW_STR("zh-CN") : SW_STR("en")},
         {SW_STR("Content-Type"), SW_STR("application/json")},
@@ -128,9 +129,15 @@ enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const stru
     sw_operation_path(op, &text);
     if (op->kind != SW_OP_COMMAND)
         put_query(args, &text);
+    if (wants_body) /* after the argument "limit", which every list has */
+        sw_buf_cstr(&text, call->is_workbook ? "&format=xlsx" : "&format=csv");
     request.url = sw_buf_move(&text, &call->arena);
     request.socket = config->control;
     exchange(&request, &r);
+    if (wants_body && r.status == SW_STATUS_OK) {
+        call->body = r.body;
+        r.body = SW_STR("{}");
+    }
     if (r.status != 0 && sw_json_parse(&call->arena, r.body, result, NULL) != SW_OK) {
         *result = NULL;
         sw_fail(err, SW_EIO, "%d %.*s", r.status, SW_STR_ARG(sw_str_trim(r.body)));

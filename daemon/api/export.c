@@ -1,56 +1,69 @@
-/* export.c - prints a long list as CSV without holding all of its rows in memory.
+/* export.c - decides which calls are exports, and turns a result into its final bytes.
  *
- * The roll of a large county takes a gigabyte as parsed JSON. The handler therefore runs twice, and
- * its rows are taken away in batches. The first run finds out which of the rare columns occur, and
- * the second prints. Both see the same data, because they run in one child process. */
+ * The roll of a large county takes a gigabyte as parsed JSON. The rows of a spreadsheet are
+ * therefore taken from the handler in batches, and only their CSV is kept. Nothing is sent before
+ * the handler has succeeded, so a client never gets part of a list. */
 #include "api_internal.h"
-#include <shouwang/report/text_table.h>
+#include <shouwang/report/result_table.h>
+#include <shouwang/report/xlsx.h>
+#include <stdlib.h>
 
 enum { BATCH_BYTES = 64 * 1024 };
 
-struct sw_export {
-    /* A copy of the operation's columns, in which those that have occurred are no longer rare. */
-    struct sw_column *column;
-    size_t n_columns;
-    size_t n_batches; /* of the current run */
-    FILE *out;        /* NULL during the first run */
-};
+/* ---- the rule ----------------------------------------------------------------------------- */
 
-static void note_columns(struct sw_export *x, struct sw_str rows)
+bool sw_call_is_spreadsheet(const struct sw_call *call)
 {
-    for (struct sw_column *c = x->column; c < x->column + x->n_columns; c++) {
-        char member[64];
-
-        snprintf(member, sizeof(member), "\"%s\":", c->key);
-        c->is_rare = c->is_rare && !sw_str_has(rows, member);
-    }
+    return call->op->kind == SW_OP_LIST && call->output == SW_OUTPUT_CSV;
 }
 
-static void print_batch(struct sw_call *call)
+/* Checks whether a call is an export only because of its format. */
+static bool exports_list(const struct sw_call *call)
 {
-    const struct sw_export *x = call->batches;
+    return sw_call_is_spreadsheet(call) && call->op->audit != NULL &&
+           !sw_operation_is_export(call->op);
+}
+
+bool sw_call_is_export(const struct sw_call *call)
+{
+    return exports_list(call) || sw_operation_is_export(call->op);
+}
+
+unsigned int sw_call_permission(const struct sw_call *call)
+{
+    /* An auditor exports the audit records without any permission for the households. */
+    return exports_list(call) && call->op->permission != SW_PERMISSION_AUDIT ? SW_PERMISSION_EXPORT
+                                                                             : call->op->permission;
+}
+
+bool sw_call_needs_fresh_login(const struct sw_call *call)
+{
+    return call->op->needs_fresh_login || exports_list(call);
+}
+
+struct sw_str sw_export_subject(struct sw_call *call)
+{
+    const char *slash = strchr(call->op->audit, '/');
+
+    return sw_arena_printf(&call->arena, "export/%s", slash != NULL ? slash + 1 : call->op->name);
+}
+
+/* ---- the bytes ---------------------------------------------------------------------------- */
+
+static void take_full_batch(void *ctx)
+{
+    struct sw_call *call = ctx;
     struct sw_arena arena = {0};
-    struct sw_text_table *table;
     struct sw_json *rows;
 
+    if (call->row_text.n < BATCH_BYTES)
+        return;
     sw_jw_end(&call->rows);
     sw_call_reveal_json(call, &call->row_text);
-    SW_ASSERT(sw_json_parse(&arena, sw_buf_view(&call->row_text), &rows, NULL) == SW_OK);
-    table = sw_text_table_of(x->column, x->n_columns, rows);
-    if (x->n_batches == 0)
-        sw_text_table_print_csv(table, x->out);
-    else
-        sw_text_table_append_csv(table, x->out);
+    if (sw_json_parse(&arena, sw_buf_view(&call->row_text), &rows, NULL) != SW_OK)
+        rows = NULL;
+    sw_spreadsheet_add(call->spreadsheet, rows);
     sw_arena_free(&arena);
-}
-
-static void take_batch(struct sw_call *call)
-{
-    if (call->batches->out == NULL)
-        note_columns(call->batches, sw_buf_view(&call->row_text));
-    else
-        print_batch(call);
-    call->batches->n_batches++;
     sw_buf_clear(&call->row_text);
     call->rows = (struct sw_jw){.out = &call->row_text};
     sw_jw_array(&call->rows);
@@ -58,33 +71,39 @@ static void take_batch(struct sw_call *call)
 
 void sw_export_begin(struct sw_call *call)
 {
-    size_t n;
-    const struct sw_column *column = sw_operation_columns(call->op, &n);
+    const struct sw_result_type *item = sw_operation_item(call->op);
 
-    if (call->output != SW_OUTPUT_CSV || call->op->has_own_csv || n == 0)
+    if (call->spreadsheet != NULL || !sw_call_is_spreadsheet(call) || item == NULL ||
+        call->op->has_own_csv)
         return;
-    call->batches = SW_ARENA_NEW(&call->arena, struct sw_export);
-    call->batches->column = SW_ARENA_ARRAY(&call->arena, struct sw_column, n);
-    call->batches->n_columns = n;
-    memcpy(call->batches->column, column, n * sizeof(*column));
+    call->spreadsheet = sw_spreadsheet_new(item);
+    call->paging.before_row = take_full_batch;
+    call->paging.ctx = call;
 }
 
-void sw_export_take_rows(struct sw_call *call)
+enum sw_code sw_call_format(struct sw_call *call, const struct sw_json *result, struct sw_buf *out,
+                            struct sw_err *err)
 {
-    if (call->batches != NULL && call->row_text.n >= BATCH_BYTES)
-        take_batch(call);
-}
+    enum sw_code rc = SW_OK;
+    char *text = NULL;
+    size_t size = 0;
+    FILE *stream;
 
-void sw_export_print(struct sw_call *call, const struct sw_json *result, enum sw_output output,
-                     FILE *out)
-{
-    if (call->batches == NULL || call->batches->n_batches == 0) {
-        sw_operation_print(call->op, result, output, out);
-        return;
+    sw_export_begin(call);
+    if (call->spreadsheet != NULL) {
+        sw_spreadsheet_add(call->spreadsheet, sw_json_get(result, "items"));
+        if (call->op->omits_empty_columns)
+            sw_spreadsheet_drop_empty_columns(call->spreadsheet);
+        return sw_spreadsheet_finish(call->spreadsheet, call->is_workbook, out, err);
     }
-    take_batch(call);
-    call->batches->out = out;
-    call->batches->n_batches = call->n_rows = 0;
-    SW_ASSERT(sw_call_handle(call) == SW_STATUS_OK);
-    take_batch(call);
+    stream = open_memstream(&text, &size);
+    SW_ASSERT(stream != NULL);
+    sw_operation_print(call->op, result, call->output, stream);
+    fclose(stream);
+    if (call->is_workbook)
+        rc = sw_xlsx_from_csv((struct sw_str){text, size}, NULL, out, err);
+    else
+        sw_buf_put(out, text, size);
+    free(text);
+    return rc;
 }

@@ -30,7 +30,8 @@ enum sw_status sw_call_list_from(struct sw_call *call, void *context)
         .resource = call->op->resource,
         .out = sw_call_items(call),
         .args = &call->args,
-        .permission = call->caller == SW_CALLER_LOCAL ? SW_PERMISSION_ALL : call->op->permission,
+        .permission =
+            call->caller == SW_CALLER_LOCAL ? SW_PERMISSION_ALL : sw_call_permission(call),
         .paging = &call->paging,
         .query = call->query,
         .context = context,
@@ -45,6 +46,8 @@ enum sw_status sw_call_list_from(struct sw_call *call, void *context)
 
 enum sw_status sw_call_list(struct sw_call *call)
 {
+    if (sw_call_needs_child(call))
+        return sw_call_in_child(call, sw_call_list);
     if (call->op->place == SW_RUNS_ON_DATABASE && sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
     return sw_call_list_from(call, NULL);

@@ -3,8 +3,6 @@
 #include <shouwang/base/csv.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/report/result_table.h>
-#include <shouwang/report/xlsx.h>
-#include <stdlib.h>
 
 enum sw_status sw_call_set_format(struct sw_call *call, struct sw_str word)
 {
@@ -126,20 +124,4 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
     } else if (op->kind == SW_OP_LIST || (op->kind == SW_OP_DOCUMENT && has_values)) {
         sw_text_table_print(table_of(op, result, output), out);
     }
-}
-
-enum sw_code sw_call_workbook(struct sw_call *call, const struct sw_json *result,
-                              struct sw_buf *out, struct sw_err *err)
-{
-    char *csv = NULL;
-    size_t size = 0;
-    FILE *stream = open_memstream(&csv, &size);
-    enum sw_code rc;
-
-    SW_ASSERT(stream != NULL);
-    sw_export_print(call, result, SW_OUTPUT_CSV, stream);
-    fclose(stream);
-    rc = sw_xlsx_from_csv((struct sw_str){csv, size}, out, err);
-    free(csv);
-    return rc;
 }

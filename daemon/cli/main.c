@@ -296,12 +296,14 @@ static void add_defaults(struct sw_call *call)
 
 /* ---- printing the outcome ----------------------------------------------------------------- */
 
-static void print_workbook(struct sw_call *call, const struct sw_json *result)
+static void print_spreadsheet(struct sw_call *call, const struct sw_json *result)
 {
     struct sw_buf bytes = {0};
     struct sw_err err;
 
-    if (sw_call_workbook(call, result, &bytes, &err) == SW_OK) {
+    if (call->body.n > 0) {
+        fwrite(call->body.p, 1, call->body.n, stdout);
+    } else if (sw_call_format(call, result, &bytes, &err) == SW_OK) {
         fwrite(bytes.p, 1, bytes.n, stdout);
     } else {
         sw_call_error(call, &err);
@@ -314,8 +316,8 @@ static void print_result(struct sw_call *call, const struct sw_json *result)
 {
     const struct sw_json *note = sw_json_first(result, "notes");
 
-    if (call->is_workbook)
-        print_workbook(call, result);
+    if (call->is_workbook || (call->output == SW_OUTPUT_CSV && call->op->kind == SW_OP_LIST))
+        print_spreadsheet(call, result);
     else
         sw_operation_print(call->op, result, call->output, stdout);
     fflush(stdout);

@@ -1,7 +1,9 @@
 /* result_table.c - lays out typed results as cells, tables and documents. */
+#include <shouwang/base/csv.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/report/result_table.h>
+#include <shouwang/report/xlsx.h>
 #include <stdlib.h>
 
 /* ---- cells -------------------------------------------------------------------------------- */
@@ -156,6 +158,118 @@ struct sw_text_table *sw_result_table(const struct sw_result_type *type, const s
     free(l.columns.at);
     free(l.headings.at);
     return table;
+}
+
+/* ---- spreadsheets ------------------------------------------------------------------------- */
+
+#define BYTE_ORDER_MARK "\xef\xbb\xbf" /* makes Excel read UTF-8 */
+
+struct sw_spreadsheet {
+    struct layout layout;
+    enum sw_xlsx_cell kind[SW_CSV_FIELDS];
+    bool is_needed[SW_CSV_FIELDS]; /* the column is filled, or is not rare */
+    struct sw_buf csv;
+    bool has_lost_rows;
+};
+
+static enum sw_xlsx_cell cell_kind(const struct sw_result_type *type)
+{
+    if (type == &sw_date_type || type == &sw_instant_type)
+        return SW_XLSX_DATE;
+    return type->kind == SW_RESULT_INTEGER || type->kind == SW_RESULT_NUMBER ? SW_XLSX_NUMBER
+                                                                             : SW_XLSX_TEXT;
+}
+
+struct sw_spreadsheet *sw_spreadsheet_new(const struct sw_result_type *type)
+{
+    struct sw_spreadsheet *s = sw_calloc(1, sizeof(*s));
+    struct layout *l = &s->layout;
+    const struct sw_result_field *f;
+
+    l->is_spreadsheet = true;
+    for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++)
+        add_columns(l, f);
+    SW_ASSERT(l->columns.n <= SW_CSV_FIELDS);
+    sw_buf_cstr(&s->csv, BYTE_ORDER_MARK);
+    for (size_t i = 0; i < l->columns.n; i++) {
+        s->kind[i] = cell_kind(l->columns.at[i].field->type);
+        s->is_needed[i] = !l->columns.at[i].field->is_rare;
+        sw_csv_put_text(&s->csv, sw_str(l->headings.at[i].title), i == 0);
+    }
+    sw_buf_cstr(&s->csv, "\r\n");
+    return s;
+}
+
+void sw_spreadsheet_add(struct sw_spreadsheet *s, const struct sw_json *rows)
+{
+    struct sw_buf text = {0};
+
+    s->has_lost_rows |= rows == NULL;
+    for (const struct sw_json *row = rows == NULL ? NULL : rows->first; row != NULL;
+         row = row->next) {
+        for (size_t i = 0; i < s->layout.columns.n; i++) {
+            struct column c = s->layout.columns.at[i];
+
+            sw_buf_clear(&text);
+            sw_result_cell(c.field->type, value_in(row, c), &text);
+            /* CSV may be printed to a terminal, which would obey an escape sequence. */
+            for (size_t k = 0; k < text.n; k++) {
+                if (text.p[k] == '\033')
+                    text.p[k] = '?';
+            }
+            sw_csv_put_text(&s->csv, sw_buf_view(&text), i == 0);
+            s->is_needed[i] |= text.n > 0;
+        }
+        sw_buf_cstr(&s->csv, "\r\n");
+    }
+    sw_buf_free(&text);
+}
+
+void sw_spreadsheet_drop_empty_columns(struct sw_spreadsheet *s)
+{
+    struct sw_csv csv = {.rest = sw_buf_view(&s->csv), .guarded = true};
+    struct sw_arena arena = {0};
+    struct sw_buf kept = {0};
+    struct sw_csv_row row;
+
+    sw_buf_cstr(&kept, BYTE_ORDER_MARK);
+    while (sw_csv_next(&csv, &arena, &row)) {
+        for (size_t i = 0, n = 0; i < row.n; i++) {
+            if (s->is_needed[i])
+                sw_csv_put_text(&kept, sw_csv_text(row.field[i]), n++ == 0);
+        }
+        sw_buf_cstr(&kept, "\r\n");
+        sw_arena_reset(&arena);
+    }
+    for (size_t i = 0, n = 0; i < s->layout.columns.n; i++) {
+        if (s->is_needed[i])
+            s->kind[n++] = s->kind[i];
+    }
+    sw_arena_free(&arena);
+    sw_buf_free(&s->csv);
+    s->csv = kept;
+}
+
+enum sw_code sw_spreadsheet_finish(struct sw_spreadsheet *s, bool is_workbook, struct sw_buf *out,
+                                   struct sw_err *err)
+{
+    if (s->has_lost_rows)
+        return sw_fail(err, SW_EIO, _("some rows of the list cannot be read"));
+    if (is_workbook)
+        return sw_xlsx_from_csv(sw_buf_view(&s->csv), s->kind, out, err);
+    *out = s->csv;
+    s->csv = (struct sw_buf){0};
+    return SW_OK;
+}
+
+void sw_spreadsheet_free(struct sw_spreadsheet *s)
+{
+    if (s == NULL)
+        return;
+    free(s->layout.columns.at);
+    free(s->layout.headings.at);
+    sw_buf_free(&s->csv);
+    free(s);
 }
 
 /* ---- documents ---------------------------------------------------------------------------- */

@@ -97,11 +97,12 @@ static void print_cell(const struct sw_text_table *t, size_t i, FILE *to)
                 t->align[column] == SW_ALIGN_RIGHT ? 0 : pad, "");
 }
 
-static void print_csv_from(struct sw_text_table *t, size_t first_cell, FILE *to)
+void sw_text_table_print_csv(struct sw_text_table *t, FILE *to)
 {
     struct sw_buf out = {0};
 
-    for (size_t i = first_cell; i < t->n; i++) {
+    fputs("\xef\xbb\xbf", to); /* the byte order mark makes Excel read UTF-8 */
+    for (size_t i = 0; i < t->n; i++) {
         sw_csv_put_text(&out, t->cell[i], i % t->columns == 0);
         if ((i + 1) % t->columns == 0)
             sw_buf_cstr(&out, "\r\n");
@@ -110,17 +111,6 @@ static void print_csv_from(struct sw_text_table *t, size_t first_cell, FILE *to)
         fwrite(out.p, 1, out.n, to);
     sw_buf_free(&out);
     sw_text_table_print(t, NULL);
-}
-
-void sw_text_table_print_csv(struct sw_text_table *t, FILE *to)
-{
-    fputs("\xef\xbb\xbf", to); /* the byte order mark makes Excel read UTF-8 */
-    print_csv_from(t, 0, to);
-}
-
-void sw_text_table_append_csv(struct sw_text_table *t, FILE *to)
-{
-    print_csv_from(t, t->columns, to);
 }
 
 void sw_text_table_print(struct sw_text_table *t, FILE *to)

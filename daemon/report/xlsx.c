@@ -1,6 +1,7 @@
 /* xlsx.c - writes a table as a workbook, using libxlsxwriter. */
 #include <errno.h>
 #include <shouwang/base/csv.h>
+#include <shouwang/base/date.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
@@ -15,6 +16,8 @@ enum {
     WIDTH_MAX = 60,
     PAPER_A4 = 9,
     CHARACTERS_MAX = 32767, /* in one cell */
+    UNIX_EPOCH = 25569,     /* 1970-01-01 as a spreadsheet counts days */
+    FIRST_DAY = 61,         /* 1900-03-01; spreadsheets disagree about earlier days */
     NUMBER_DIGITS = 10      /* A phone number has 11. */
 };
 
@@ -23,7 +26,8 @@ struct writer {
     lxw_worksheet *sheet;
     lxw_row_t rows; /* written to `sheet` so far */
     bool has_named_sheets;
-    lxw_format *heading, *text;
+    const enum sw_xlsx_cell *kinds;
+    lxw_format *heading, *text, *percent, *date, *instant;
     struct sw_arena arena;
     size_t width[SW_CSV_FIELDS];
     size_t columns;
@@ -39,18 +43,50 @@ static bool is_number(struct sw_str field, double *number)
            !sw_str_has(field, "E") && sw_double_parse(field, number);
 }
 
+/* Reads a local date, with or without a time of day, as a spreadsheet's number of days. */
+static bool read_date(struct sw_str text, double *days)
+{
+    int64_t seconds = 0;
+    sw_day day;
+
+    if (!sw_date_parse(sw_str_sub(text, 0, 10), &day))
+        return false;
+    for (size_t at = 11; at + 1 < text.n && at < 19; at += 3)
+        seconds = seconds * 60 + ((text.p[at] - '0') * 10 + text.p[at + 1] - '0');
+    *days = UNIX_EPOCH + day + (double)seconds / (24 * 60 * 60);
+    return *days >= FIRST_DAY;
+}
+
+/* Returns true, and stores the number and its format, unless a cell is to be a text. */
+static bool read_number(const struct writer *w, lxw_col_t column, struct sw_str field,
+                        double *number, lxw_format **format)
+{
+    if (w->kinds == NULL)
+        return is_number(field, number);
+    if (w->kinds[column] == SW_XLSX_DATE) {
+        *format = sw_str_has(field, ":") ? w->instant : w->date;
+        return read_date(field, number);
+    }
+    *format = sw_str_drop_end(&field, "%") ? w->percent : NULL;
+    if (w->kinds[column] == SW_XLSX_TEXT || !sw_double_parse(field, number))
+        return false;
+    *number /= *format == NULL ? 1 : 100;
+    return true;
+}
+
 static lxw_error write_cell(struct writer *w, lxw_row_t row, lxw_col_t column, struct sw_str field)
 {
     struct sw_str text = sw_utf8_prefix(sw_csv_text(field), CHARACTERS_MAX);
     size_t width = sw_utf8_width(text) + (row == 0 ? 4 : 2);
+    lxw_format *format = NULL;
     double number;
 
     if (width > w->width[column])
         w->width[column] = width;
     if (text.n == 0)
         return LXW_NO_ERROR;
-    if (row > 0 && is_number(field, &number))
-        return worksheet_write_number(w->sheet, row, column, number, NULL);
+    if (row > 0 && read_number(w, column, field, &number, &format))
+        return worksheet_write_number(w->sheet, row, column, number, format);
     return worksheet_write_string(w->sheet, row, column, sw_arena_str(&w->arena, text).p,
                                   row == 0 ? w->heading : w->text);
 }
@@ -127,22 +163,31 @@ static lxw_error write_sheets(struct writer *w, struct sw_str text)
     return rc;
 }
 
-static lxw_error write_workbook(const char *path, struct sw_str csv)
+static lxw_format *add_format(lxw_workbook *book, const char *code)
+{
+    lxw_format *format = workbook_add_format(book);
+
+    format_set_num_format(format, code);
+    return format;
+}
+
+static lxw_error write_workbook(const char *path, struct sw_str csv, const enum sw_xlsx_cell *kinds)
 {
     /* The library keeps the rows in temporary files, which it unlinks as soon as they are open. */
     char in_memory[] = "/dev/shm";
     lxw_workbook_options options = {.constant_memory = LXW_TRUE, .tmpdir = in_memory};
     lxw_workbook *book = workbook_new_opt(path, &options);
-    struct writer w = {.book = book};
+    struct writer w = {.book = book, .kinds = kinds};
     lxw_error rc;
 
     if (book == NULL)
         return LXW_ERROR_CREATING_TMPFILE;
     /* The format "@" keeps a cell a text when it is edited. */
-    w.text = workbook_add_format(book);
-    format_set_num_format(w.text, "@");
-    w.heading = workbook_add_format(book);
-    format_set_num_format(w.heading, "@");
+    w.text = add_format(book, "@");
+    w.heading = add_format(book, "@");
+    w.percent = add_format(book, "0.0%");
+    w.date = add_format(book, "yyyy-mm-dd");
+    w.instant = add_format(book, "yyyy-mm-dd hh:mm:ss");
     format_set_bold(w.heading);
     format_set_bottom(w.heading, LXW_BORDER_THIN);
     rc = write_sheets(&w, csv);
@@ -153,7 +198,8 @@ static lxw_error write_workbook(const char *path, struct sw_str csv)
     return rc;
 }
 
-enum sw_code sw_xlsx_from_csv(struct sw_str csv, struct sw_buf *out, struct sw_err *err)
+enum sw_code sw_xlsx_from_csv(struct sw_str csv, const enum sw_xlsx_cell *kinds, struct sw_buf *out,
+                              struct sw_err *err)
 {
     int fd = memfd_create("workbook", MFD_CLOEXEC); /* The library only writes to a path. */
     char path[32];
@@ -163,7 +209,7 @@ enum sw_code sw_xlsx_from_csv(struct sw_str csv, struct sw_buf *out, struct sw_e
     if (fd < 0)
         return sw_fail(err, SW_EIO, "memfd_create: %s", strerror(errno));
     snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
-    written = write_workbook(path, csv);
+    written = write_workbook(path, csv, kinds);
     if (written == LXW_NO_ERROR)
         rc = sw_file_read(path, SIZE_MAX / 2, out, err);
     else if (written == LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE)

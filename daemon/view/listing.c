@@ -174,7 +174,8 @@ static bool is_in_area(const struct sw_listing *l, const void *item)
     if (*access == AREA_UNCHECKED)
         *access = (uint8_t)check_area(l, area);
     return *access == AREA_PERMITTED ||
-           (*access == AREA_FORBIDDEN && r->is_also_visible != NULL && r->is_also_visible(l, item));
+           (*access == AREA_FORBIDDEN && l->permission != SW_PERMISSION_EXPORT &&
+            r->is_also_visible != NULL && r->is_also_visible(l, item));
 }
 
 static bool is_selected(const struct sw_listing *l, const void *item)

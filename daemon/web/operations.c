@@ -26,21 +26,17 @@ static const struct sw_operation *find_operation(struct sw_str path)
     return op;
 }
 
-static const char *media_type(const struct sw_call *call)
+static bool is_json(const struct sw_call *call)
 {
-    return call->is_workbook                ? SW_XLSX_MEDIA_TYPE
-           : call->output == SW_OUTPUT_JSON ? "application/json"
-           : call->output == SW_OUTPUT_CSV  ? "text/csv; charset=utf-8"
-                                            : "text/plain; charset=utf-8";
+    return call->output == SW_OUTPUT_JSON || call->client_formats;
 }
 
-/* Sends a result that already has its final format. */
-static void send_body(struct sw_exchange *x, const struct sw_call *call)
+static const char *media_type(const struct sw_call *call)
 {
-    if (call->body_file >= 0)
-        sw_exchange_answer_file(x, media_type(call), call->body_file);
-    else
-        sw_exchange_answer(x, SW_STATUS_OK, media_type(call), sw_buf_view(&call->out));
+    return call->is_workbook               ? SW_XLSX_MEDIA_TYPE
+           : is_json(call)                 ? "application/json"
+           : call->output == SW_OUTPUT_CSV ? "text/csv; charset=utf-8"
+                                           : "text/plain; charset=utf-8";
 }
 
 static void send_formatted(struct sw_exchange *x, struct sw_call *call)
@@ -63,7 +59,7 @@ static void send_workbook(struct sw_exchange *x, struct sw_call *call)
     sw_exchange_set(
         x, "Content-Disposition",
         sw_arena_printf(&call->arena, "attachment; filename=\"%s.xlsx\"", call->op->name).p);
-    send_body(x, call);
+    sw_exchange_answer_file(x, media_type(call), call->body_file);
 }
 
 static void respond_with_json(void *exchange, struct sw_call *call)
@@ -85,8 +81,8 @@ void sw_http_call_respond(void *exchange, struct sw_call *call)
     if (call->status == SW_STATUS_OK && call->is_workbook)
         send_workbook(exchange, call);
     else if (call->status == SW_STATUS_OK && call->body_file >= 0)
-        send_body(exchange, call);
-    else if (call->status == SW_STATUS_OK && call->output != SW_OUTPUT_JSON)
+        sw_exchange_answer_file(exchange, media_type(call), call->body_file);
+    else if (call->status == SW_STATUS_OK && !is_json(call))
         send_formatted(exchange, call);
     else
         respond_with_json(exchange, call);
@@ -174,7 +170,7 @@ struct sw_call *sw_control_call_new(struct sw_api *api, struct sw_exchange *x,
     if (sw_str_int(sw_exchange_get(x, "X-Output"), &output) && output > SW_OUTPUT_JSON &&
         output <= SW_OUTPUT_CSV) {
         call->output = (enum sw_output)output;
-        call->respond = respond_with_json;
+        call->client_formats = true;
     }
     return call;
 }

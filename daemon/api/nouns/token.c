@@ -61,7 +61,8 @@ static bool allows_call(struct sw_call *call, struct sw_str patterns)
     struct sw_str pattern;
 
     while (!is_allowed && sw_str_split(&patterns, ',', &pattern))
-        is_allowed = pattern_allows(sw_arena_str(&call->arena, pattern).p, call->op);
+        is_allowed = pattern_allows(sw_arena_str(&call->arena, pattern).p, call->op) &&
+                     (!sw_call_needs_fresh_login(call) || sw_str_is(pattern, call->op->name));
     return is_allowed;
 }
 
@@ -122,7 +123,7 @@ static bool set_viewer(struct sw_call *call, const struct token *t)
 
     if (!sw_viewer_screen(sw_call_engine(call), t->area, sw_call_viewer(call)->now, &viewer))
         return false;
-    viewer.permissions = SW_PERMISSION_WORKBENCH | call->op->permission;
+    viewer.permissions = SW_PERMISSION_WORKBENCH | call->op->permission | sw_call_permission(call);
     if (sw_viewer_permissions(sw_call_engine(call), &viewer, SW_STR("")) == 0)
         viewer.permissions &= SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT;
     viewer.place[0].permissions = viewer.permissions;

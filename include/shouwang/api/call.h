@@ -47,6 +47,7 @@ struct sw_call {
     struct sw_str idempotency_key;
     enum sw_output output;     /* the format in which the client will show the result */
     bool is_workbook;          /* `output` is CSV, which the client gets as a workbook */
+    bool client_formats;       /* the client gets JSON, and converts it to `output` itself */
     enum sw_language language; /* the language of the call's error messages and other texts */
 
     /* The members from here to `child_input` are the call's environment. Handlers reach it through
@@ -109,7 +110,8 @@ struct sw_call {
     bool is_revealed; /* the pseudonyms in `out` have been replaced */
     /* a file in memory with the finished body of an export, which replaces `out`; otherwise -1 */
     int body_file;
-    struct sw_export *batches; /* set if a long list's rows are printed in batches (export.c) */
+    struct sw_str body; /* in the CLI, a spreadsheet that the daemon has formatted */
+    struct sw_spreadsheet *spreadsheet; /* the rows that export.c has taken from the handler */
     /* the function that sw_call_in_child() runs in the child process instead of the handler */
     enum sw_status (*continuation)(struct sw_call *call);
 };
@@ -181,6 +183,16 @@ const struct sw_viewer *sw_call_viewer(struct sw_call *call);
  * as kind "area" and its code. An empty or unknown id stands for the whole county. */
 bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind,
                  struct sw_str id);
+/* Checks whether the call is an export: see sw_operation.audit. */
+bool sw_call_is_export(const struct sw_call *call);
+/* Returns the permissions of which the caller needs one in every area of the result: those of the
+ * operation, or `export` if the format makes the call an export. */
+unsigned int sw_call_permission(const struct sw_call *call);
+/* Checks whether a person needs a fresh login for the call, and a token a grant by name. */
+bool sw_call_needs_fresh_login(const struct sw_call *call);
+/* Checks whether the call runs on the daemon's loop and asks for more rows than a page may have.
+ * Unless its list is always short, the handler must then use sw_call_in_child(). */
+bool sw_call_needs_child(const struct sw_call *call);
 /* Runs `work` in a forked child process, so that the slow part of a handler does not block the
  * daemon's event loop. The child has a copy of the engine and of the result so far, but must not
  * use the database. The handler must return the status that this function returns. */
@@ -312,9 +324,9 @@ int sw_worker_main(void);
 /* Sets the format of the call's result: "json", "table", "csv" or, for a query, "xlsx". Returns
  * SW_STATUS_BAD_ARGUMENTS, with the reason recorded, for any other word. */
 enum sw_status sw_call_set_format(struct sw_call *call, struct sw_str word);
-/* Appends the result of a finished call with `is_workbook` to `out`, as a workbook. Fails like
+/* Stores the result of a finished call in the empty buffer `out`, in the call's format. Fails like
  * sw_xlsx_from_csv(). The conversion is too slow for the daemon's event loop. */
-enum sw_code sw_call_workbook(struct sw_call *call, const struct sw_json *result,
-                              struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
+enum sw_code sw_call_format(struct sw_call *call, const struct sw_json *result, struct sw_buf *out,
+                            struct sw_err *err) SW_MUST_USE;
 
 #endif

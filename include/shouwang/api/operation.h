@@ -120,7 +120,7 @@ struct sw_operation {
      * result, or NULL for none. "list/NAME" is recorded once an hour per caller, and "export/NAME"
      * every time; an export is not paginated. "case" stands for the object that the call is about
      * (see `scope`), and is recorded once an hour. Local callers are recorded too, without
-     * waiting for the disk. */
+     * waiting for the disk. Any list that has a subject is an export as CSV or as a workbook. */
     const char *audit;
 
     /* The result is covered by hashes, so its pseudonyms are not replaced. Instead, the member
@@ -163,6 +163,9 @@ struct sw_operation {
     /* The handler itself writes the CSV output, and for a list also the table output, to
      * call->text. Otherwise both are generated from the JSON result. */
     bool has_own_csv;
+    /* A spreadsheet omits the rare columns that no row fills, because it can be imported again, and
+     * an empty column would then clear its field. */
+    bool omits_empty_columns;
 };
 /* Gives a type without a name, for the result of a single operation. */
 #define SW_RESULT(FIELDS) (&(const struct sw_result_type){SW_FIELDS(FIELDS)})

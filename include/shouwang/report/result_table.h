@@ -17,4 +17,19 @@ struct sw_text_table *sw_result_table(const struct sw_result_type *type, const s
  * list of objects as a table. */
 void sw_result_print(const struct sw_result_type *type, const struct sw_json *object, FILE *to);
 
+/* A list that is being turned into CSV or a workbook. It has every field with a title. */
+struct sw_spreadsheet;
+
+/* Creates a spreadsheet with only the headings. */
+struct sw_spreadsheet *sw_spreadsheet_new(const struct sw_result_type *type);
+/* Appends a JSON array of objects. NULL stands for rows that were lost, and fails the sheet. */
+void sw_spreadsheet_add(struct sw_spreadsheet *s, const struct sw_json *rows);
+/* Removes the rare columns that no row fills. */
+void sw_spreadsheet_drop_empty_columns(struct sw_spreadsheet *s);
+/* Stores the file in the empty buffer `out`, once. Fails like sw_xlsx_from_csv(). */
+enum sw_code sw_spreadsheet_finish(struct sw_spreadsheet *s, bool is_workbook, struct sw_buf *out,
+                                   struct sw_err *err) SW_MUST_USE;
+/* Frees a spreadsheet, which may be NULL. */
+void sw_spreadsheet_free(struct sw_spreadsheet *s);
+
 #endif

@@ -39,8 +39,6 @@ void sw_text_table_print(struct sw_text_table *t, FILE *to);
 /* Prints the table as CSV (RFC 4180) with a byte order mark, and frees it. Formulas and codes are
  * protected as by sw_csv_put_text(). */
 void sw_text_table_print_csv(struct sw_text_table *t, FILE *to);
-/* Does the same without the mark and the headings, to continue an earlier table. */
-void sw_text_table_append_csv(struct sw_text_table *t, FILE *to);
 /* Prints a JSON array of objects as a table. */
 void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_json *rows, FILE *to);
 
