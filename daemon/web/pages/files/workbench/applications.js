@@ -48,7 +48,7 @@ export function Applications({ at, go, map, places }) {
   return html`<${Card}>
     <${Chips} labels=${{ ...states, ...unconfirmed && { unconfirmed: `${states.unconfirmed}（${unconfirmed}）` } }} value=${state} set=${to => go({ state: to, number: '' })} />
     <form class="row" onSubmit=${e => { e.preventDefault(); go({ number: e.target.number.value }); }}>
-      <label>申报号 <input name="number" type="number" min="1" /></label><button>查找</button>
+      <label>申报号${' '}<input name="number" type="number" min="1" /></label><button>查找</button>
     </form>
     <p class="dim">${hints[state]}</p>
     <${Loaded} from=${list} show=${({ items, total, newest }) => html`
@@ -74,7 +74,7 @@ const Poster = ({ place, link, svg, replyTo }) => html`<article class="poster">
   <img alt="申报二维码" src="data:image/svg+xml,${encodeURIComponent(svg)}" />
   <small>${link}</small>
   <p><b>扫码填写 → 干部上门 → 告知结果</b></p>
-  <p>不会扫码，请找村干部或驻村工作队${replyTo && html`，<br />或发短信到 <b>${replyTo}</b>，写“求助”加村名、姓名`}。</p>
+  <p>不会扫码，请找村干部或驻村工作队${replyTo && html`，<br />或发短信到${' '}<b>${replyTo}</b>，写“求助”加村名、姓名`}。</p>
   <p>申报不收费，不要银行卡号和密码。</p>
 </article>`;
 

@@ -43,9 +43,9 @@ export const Audit = ({ at, go }) => html`
     title="审计记录" note="用来保护农户，不用来考核"
     columns=${{ '类别': t => kinds[t.kind] || t.kind, '对象…': objectOf, '来源地址': t => t.data.address || '' }}>
     <div class="row">
-      <label>类别 <select onChange=${e => go({ kind: e.target.value })}><option value="">全部</option>
+      <label>类别${' '}<select onChange=${e => go({ kind: e.target.value })}><option value="">全部</option>
         ${Object.entries(kinds).map(([name, label]) => html`<option value=${name} selected=${name === at.kind}>${label}</option>`)}</select></label>
-      <label>只看一个编号 <input type="number" defaultValue=${at.case} onChange=${e => go({ case: e.target.value })} /></label>
+      <label>只看一个编号${' '}<input type="number" defaultValue=${at.case} onChange=${e => go({ case: e.target.value })} /></label>
     </div>
   <//>
   <${Card} title="导出审计记录">

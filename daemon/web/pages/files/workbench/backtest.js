@@ -25,10 +25,7 @@ function Backtest({ args, show }) {
 }
 
 const Basis = ({ result: r }) => html`
-  <p class="dim">${r.from}至${r.until}，查实的困难户${r.confirmed}户（入户属实或新纳入监测）。${r.live_from && `先问和入户从${r.live_from}启用时算起。`}
-    ${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}
-    ${r.left_out > 0 && `另有${r.left_out}户因并户或删除个人信息无法回测。`}${r.may_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}
-    ${r.unreadable > 0 && `有${r.unreadable}条旧数据不符合现在的格式，没有算在内。`}</p>
+  <p class="dim">${r.from}至${r.until}，查实的困难户${r.confirmed}户（入户属实或新纳入监测）。${r.live_from && `先问和入户从${r.live_from}启用时算起。`}${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}${r.left_out > 0 && `另有${r.left_out}户因并户或删除个人信息无法回测。`}${r.may_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}${r.unreadable > 0 && `有${r.unreadable}条旧数据不符合现在的格式，没有算在内。`}</p>
   ${!r.has_enough_confirmed && html`<p class="bad">查实的户太少，还不能判断会漏掉多少；这里没有漏，不等于以后不漏。</p>`}
   ${!r.has_enough_votes && html`<p class="bad">信息员的答复太少（${r.votes}条），新预警要入户几次还估不准。</p>`}`;
 
@@ -52,9 +49,7 @@ function Comparison({ result: { totals: [active, tested], families } }) {
       <${Figure} n=${difference(tested.questions.expected - active.questions.expected, '人次')} label="先问" />
       <${Figure} calls n=${lost} label="多漏掉的困难户" /><${Figure} calls n=${worse.length - lost} label="晚发现的困难户" />
     </div>
-    <p>入户从${withRange(active.visits)}次变为${withRange(tested.visits)}次。${gained > 0 && `多找到${gained}户。`}
-      ${tested.missed > lost && `另有${tested.missed - lost}户，改不改都找不到。`}
-      ${tested.unknown > 0 && `有${tested.unknown}个新预警当时没人问过、看过，不知道是不是困难户。`}</p>
+    <p>入户从${withRange(active.visits)}次变为${withRange(tested.visits)}次。${gained > 0 && `多找到${gained}户。`}${tested.missed > lost && `另有${tested.missed - lost}户，改不改都找不到。`}${tested.unknown > 0 && `有${tested.unknown}个新预警当时没人问过、看过，不知道是不是困难户。`}</p>
     ${worse.length > 0 && html`<${Table} label="会漏掉或晚发现的困难户" rows=${worse.slice(skip, skip + ROWS)} id="household" columns=${{
       '地点、户主…': f => html`<a href="#household/${encodeURIComponent(f.household)}">${f.place} ${f.name}</a>`, '查实日期': 'confirmed',
       '现行标准…': f => findingText(f.active), '改了以后…': f => html`<b class=${isMissed(f.tested) && 'bad'}>${findingText(f.tested)}</b>`,

@@ -18,7 +18,7 @@ function Cause({ cause }) {
 }
 
 const Head = ({ c }) => html`
-  <${Card} title=${html`<${Level} ...${c} /> ${c.place} ${c.head || c.name}`} actions=${html`
+  <${Card} title=${html`<${Level} ...${c} />${' '}${c.place} ${c.head || c.name}`} actions=${html`
     ${c.household && html`<a href="#household/${encodeURIComponent(c.household)}">农户档案</a>`}<a href="/form/${c.number}/file">打印表格</a>`}>
     <dl class="facts">${Object.entries({
       '预警编号': c.number, '户尾号': c.tail, '责任人': c.owner || '没有', '办理状态': `${c.state_label}${c.outcome ? `：${c.outcome}` : ''}`,
@@ -30,7 +30,7 @@ const Head = ({ c }) => html`
 
 // Who proposes what and why, what others have decided since, and how the family lives.
 const Proposal = ({ c, means }) => html`<${Card} title="审批事项">
-  ${c.proposal.map(s => html`<p>${s.who} <b>${s.what}</b> ${s.text} <small class="dim">${s.at}</small></p>`)}
+  ${c.proposal.map(s => html`<p>${s.who}${' '}<b>${s.what}</b>${' '}${s.text}${' '}<small class="dim">${s.at}</small></p>`)}
   <dl class="facts">${[['户类型', means.kind], ['家庭人口', means.size], ['人均收入', means.income_per_head], ['人均花销、损失', means.costs_per_head],
     ...means.assets.map(a => [a.label, a.text])].map(([label, value]) => html`<div><dt>${label}</dt><dd>${value || '不详'}</dd></div>`)}</dl>
   <${Table} label="家庭成员" rows=${means.members} columns=${{ '姓名': m => html`<span class="wraps">${m.name}</span>`, '关系': 'relation', '年龄': 'age', '健康状况': 'health' }} none="名册里没有登记成员。" />
@@ -68,7 +68,7 @@ function Next({ c }) {
       <${form.measures ? MeasureFields : CategoryFields} ...${form} /><//>`
     : html`<div class="row">${c.ticks && html`<a class="main" href="/c/${c.number}">去勾选农户</a>`}${acts.map(button)}</div>`}
     ${!supervises && manage}
-    ${(c.contacts || []).map(p => html`<p class="dim">${p.role} ${p.name} <a href="tel:${p.phone}">${p.phone}</a></p>`)}
+    ${(c.contacts || []).map(p => html`<p class="dim">${p.role} ${p.name}${' '}<a href="tel:${p.phone}">${p.phone}</a></p>`)}
   <//>`;
 }
 
@@ -77,7 +77,7 @@ function Application({ a }) {
     <${Action} label=${label} run=${() => act('application/confirm', { application: a.application, owner })} />`;
   return html`<${Card} title="${a.application}号申报" note="${a.day}${a.proxy ? '，别人代报' : ''}">
     <p>${a.kind} ${a.text}</p>
-    ${a.phone ? html`<p><${Phone} number=${a.phone} /> ${a.phone_note || '入户时请问清是不是这户的手机。是的话，结果和填写的原因会发给它。'}</p>
+    ${a.phone ? html`<p><${Phone} number=${a.phone} />${' '}${a.phone_note || '入户时请问清是不是这户的手机。是的话，结果和填写的原因会发给它。'}</p>
       <div class="row">${button('是他家的', 'family')}${button('是别人的', 'other')}</div>` : html`<p class="dim">没有留手机，结果请当面告知。</p>`}
   <//>`;
 }
@@ -86,11 +86,11 @@ function Application({ a }) {
 const Printout = ({ path, args }) => html`<${Loaded} from=${useData(`${path}?${query({ ...args, format: 'table' })}`, { live: false })} show=${text => html`<pre>${text}</pre>`} />`;
 
 function Annexes({ number, at, go }) {
-  const tick = (key, label) => html`<label><input type="checkbox" checked=${!!at[key]} onChange=${e => go({ [key]: e.target.checked })} /> ${label}</label>`;
+  const tick = (key, label) => html`<label><input type="checkbox" checked=${!!at[key]} onChange=${e => go({ [key]: e.target.checked })} />${' '}${label}</label>`;
   return html`<div class=${!at.why && !at.proof && 'unprinted'}><${Card} title="附件" note="供审计和复核；勾选的才显示和打印">
     <div class="row">${tick('why', '研判依据')}${tick('proof', '完整台账和存证')}${(at.why || at.proof) && html`<button onClick=${() => print()}>打印附件</button>`}</div>
     ${at.why && html`
-      <label class="row">按哪一天看 <input type="date" value=${at.day || me.today} onChange=${e => go({ day: e.target.value })} /></label>
+      <label class="row">按哪一天看${' '}<input type="date" value=${at.day || me.today} onChange=${e => go({ day: e.target.value })} /></label>
       <${Printout} path="explain" args=${{ case: number, date: at.day }} />`}
     ${at.proof && html`<${Printout} path="case/proof" args=${{ case: number }} />`}
   <//></div>`;

@@ -37,7 +37,7 @@ export function CaseRows({ filter, go, ticks }) {
       <div class="row"><span class="dim">共${of}条${chosen.length > 0 && `，已选${chosen.length}条`}</span>
         ${ticks && of > 0 && html`
           <label><input type="checkbox" checked=${chosen.length === cases.length}
-            onChange=${e => tick(cases, e.target.checked)} /> 全选本页</label>
+            onChange=${e => tick(cases, e.target.checked)} />${' '}全选本页</label>
           <${ManageButtons} main cases=${chosen} />
           <${Action} main=${!can('manage')} label="签收" disabled=${fresh.length === 0} run=${() => actOn(fresh, { act: 'acknowledged' })} />`}
       </div>
@@ -69,7 +69,7 @@ export function Cases({ at, go, places }) {
       ${filters.map(([key, label, any, options]) => html`
         <${Choice} ...${{ label, any, options }} value=${at[key]} set=${value => go({ [key]: value })} />`)}
       <form onSubmit=${e => { e.preventDefault(); location.hash = `case/${e.target.number.value}`; }}>
-        <label>编号 <input name="number" type="number" required /></label> <button>打开</button></form>
+        <label>编号${' '}<input name="number" type="number" required /></label>${' '}<button>打开</button></form>
       ${can('export') && html`<${Action} label="导出" run=${() => save(at)} />`}
     </div>
     <${CaseRows} ticks filter=${at} go=${go} />

@@ -26,7 +26,7 @@ export const LogIn = ({ error }) => html`<a href="/${error.needs || 'login'}?to=
 
 // Shows the state `from` of useData(): a progress note, an error, or the data as drawn by `show`.
 export const Loaded = ({ from: { data, error, reload, isLoading }, show }) => html`
-  ${error && html`<p role="alert" class="bad">没有取到数据（${error.message}）${' '}
+  ${error && html`<p role="alert" class="bad">没有取到数据（${error.message}）
     ${error.needsLogin ? html`<${LogIn} error=${error} />` : html`<button onClick=${reload}>重试</button>`}</p>`}
   <div class=${error && 'stale'} aria-busy=${isLoading}>
     ${data === undefined ? !error && html`<p class="loading">正在加载……</p>` : show(data)}
@@ -50,7 +50,7 @@ export const Pager = ({ of, skip, go }) => (of > ROWS || skip > 0) && html`<p cl
 
 // A drop-down list of `options`, each {name, label}. `any` is the label of the empty choice, if there is one.
 export const Choice = ({ label, name, options, any, value, set }) => html`
-  <label>${label} <select name=${name} value=${set ? value || '' : undefined} onChange=${e => set && set(e.target.value)}>
+  <label>${label}${' '}<select name=${name} value=${set ? value || '' : undefined} onChange=${e => set && set(e.target.value)}>
     ${any && html`<option value="">${any}</option>`}
     ${options.map(o => html`<option value=${o.name}>${o.label}</option>`)}
   </select></label>`;
@@ -80,7 +80,7 @@ export function Action({ label, asks, choices = [], run, main, disabled }) {
   }
   return html`<form class="row action" onSubmit=${e => { e.preventDefault(); go(e.target.word.value); }}>
     ${choices.map(c => html`<button type="button" onClick=${() => go(c)}>${c}</button>`)}
-    <label>${asks} <input name="word" required maxlength="60" ref=${focus} /></label>
+    <label>${asks}${' '}<input name="word" required maxlength="60" ref=${focus} /></label>
     <button class="main">${label}</button><button type="button" onClick=${() => set('')}>取消</button>
   </form>`;
 }

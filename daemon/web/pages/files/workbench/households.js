@@ -31,7 +31,7 @@ export function Households({ at, go, places }) {
     .then(() => '导出了，已记下是你导出的。');
   return html`<${Card}>
     <form class="row" onSubmit=${e => { e.preventDefault(); setText(e.target.wanted.value.trim()); }}>
-      <label>姓名、电话、身份证号或户编号 <input name="wanted" type="search" maxlength="60" autocomplete="off" defaultValue=${text} /></label>
+      <label>姓名、电话、身份证号或户编号${' '}<input name="wanted" type="search" maxlength="60" autocomplete="off" defaultValue=${text} /></label>
       <button class="main">查找</button>${text && html`<button type="button" onClick=${e => { e.target.form.wanted.value = ''; setText(''); }}>看全部</button>`}
     </form>
     ${text ? html`<${Found} text=${text} />` : html`<div class="row filters">

@@ -47,7 +47,7 @@ function NewSilence({ places }) {
       <${Choice} label="地点" options=${places} value=${form.area} set=${set('area')} />
       <${Choice} label="原因" any="全部" options=${me.rules} value=${form.rule} set=${set('rule')} />
       <${Choice} label="到哪一级" any="各户现在的等级" options=${me.levels.slice(1)} value=${form.level} set=${set('level')} />
-      <label>到哪天 <input type="date" min=${me.today} value=${form.until} onInput=${e => set('until')(e.target.value)} /></label>
+      <label>到哪天${' '}<input type="date" min=${me.today} value=${form.until} onInput=${e => set('until')(e.target.value)} /></label>
       <${Action} main=${!can('resolve') && !preview} label="预览影响范围" run=${async () => setSeen({ form, preview: await request(`silence/preview?${query(form)}`) })} />
     </div>
     ${preview && (preview.refused ? html`<p role="alert" class="bad">${preview.refused}</p>` : html`
@@ -90,7 +90,7 @@ function Storms({ rows }) {
     '平常一天': s => `${s.usual}户`,
     '办理…': s => html`${s.by} ${s.reason} ${s.state === 'held' && html`
       ${withReason('放行', 'storm/release', { storm: s.storm }, true)}<button onClick=${() => choose(s.storm)}>作废</button>`}
-      ${' '}${s.discarded > 0 && withReason('撤回作废', 'storm/undo', { storm: s.storm })}`,
+      ${s.discarded > 0 && withReason('撤回作废', 'storm/undo', { storm: s.storm })}`,
   }} />
   ${previewed && html`<${DiscardPreview} storm=${previewed} close=${() => choose(0)} />`}`;
 }
@@ -171,7 +171,7 @@ function PlaceReply({ reply, close }) {
   return html`<div role="group" aria-label="记到一户">
     <h3>“${reply.text}”说的是哪一户</h3>
     <form class="row" onSubmit=${search}>
-      <label>户主全名或户号后四位 <input name="search" required maxlength="60" /></label>
+      <label>户主全名或户号后四位${' '}<input name="search" required maxlength="60" /></label>
       <button class="main">查找</button><button type="button" onClick=${close}>取消</button>
     </form>
     ${found && html`<${Table} label="找到的户" id="household" rows=${found.rows} none="名册里没有找到。请写户主的全名，或户号的后四位。" columns=${{
@@ -188,8 +188,8 @@ function Replies({ rows }) {
   const placing = rows.find(r => r.reply === chosen);
   return placing ? html`<${PlaceReply} reply=${placing} close=${() => choose(0)} />` : html`
     <${Table} label="待处理的来信" id="reply" rows=${rows} columns=${{
-      '时间': r => minute(r.at), '发信人': r => html`${r.name} <${Phone} number=${r.phone} />`, '类别': r => whys[r.why], '内容…': 'text',
-      '办理…': r => html`<button class="main" onClick=${() => choose(r.reply)}>记到一户</button> ${withReason('办完了', 'reply/close', { reply: r.reply })}`,
+      '时间': r => minute(r.at), '发信人': r => html`${r.name}${' '}<${Phone} number=${r.phone} />`, '类别': r => whys[r.why], '内容…': 'text',
+      '办理…': r => html`<button class="main" onClick=${() => choose(r.reply)}>记到一户</button>${' '}${withReason('办完了', 'reply/close', { reply: r.reply })}`,
     }} />`;
 }
 

@@ -20,7 +20,7 @@ export function Tiles({ areas, within, measure, chosen, choose, isFlat }) {
   const shade = shadesOf(blocks.flatMap(([, tiles]) => tiles.map(measure)));
   return html`<div class="blocks">${blocks.map(([block, tiles]) => html`<div>
     <button class="block" aria-pressed=${block.code === chosen} onClick=${() => choose(block.code)}>
-      ${block.name} <span>${measure(block)}</span></button>
+      ${block.name}${' '}<span>${measure(block)}</span></button>
     <div class="tiles">${tiles.map(a => html`
       <button class="s${shade(measure(a))}" aria-pressed=${a.code === chosen} onClick=${() => choose(a.code)}>
         <b>${measure(a)}</b>${a.name.replace(/(..)村$/, '$1')}</button>`)}</div>

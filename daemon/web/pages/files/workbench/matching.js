@@ -77,7 +77,7 @@ function Columns({ type, sheet, name, save }) {
   return html`<${Form} label="记住这种表，试读一遍" run=${run}>
     ${type.targets.filter(isUsual).map(question)}
     ${rare.length > 0 && html`<details class="wide"><summary>还可以对应${rare.length}项</summary><div class="fields">${rare.map(question)}</div></details>`}
-    ${isList && html`<div class="wide"><input type="checkbox" name="batch" aria-label="每份都是完整的名单" /> 每份都是完整的名单，不在表里的就算退出了</div>`}
+    ${isList && html`<div class="wide"><input type="checkbox" name="batch" aria-label="每份都是完整的名单" />${' '}每份都是完整的名单，不在表里的就算退出了</div>`}
     <${Field} label="给这种表起个名字" name="name" required maxlength="30" initial=${name} />
   <//>`;
 }

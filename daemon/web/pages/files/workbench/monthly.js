@@ -7,7 +7,7 @@ import { monthsAgo } from './reports.js';
 
 const CAUSES = 5; // the number of causes in the chart
 
-const Section = ({ title, note, children }) => html`<section><h3>${title} <small>${note}</small></h3>${children}</section>`;
+const Section = ({ title, note, children }) => html`<section><h3>${title}${' '}<small>${note}</small></h3>${children}</section>`;
 
 // Shows a table of the report without its columns of persons, which are in the workbook.
 function Counts({ table: { title, columns, rows }, figures, note }) {

@@ -19,7 +19,7 @@ function MapFile({ areas }) {
   }
   return html`<${Card} title="大屏地图" note="没有地图时，大屏上一村一格">
     <p>请向自然资源局要乡镇界或村界文件（.geojson，经纬度坐标），每块边界要带区划代码或名称。对外展示的地图须经审核。</p>
-    <div class="row"><label>边界文件 <input type="file" accept=".geojson,.json" onClick=${e => { e.target.value = ''; }} onChange=${read} /></label>
+    <div class="row"><label>边界文件${' '}<input type="file" accept=".geojson,.json" onClick=${e => { e.target.value = ''; }} onChange=${read} /></label>
       <${Action} label="撤下地图" run=${() => save({ remove: true }, '大屏改回一村一格。')} /></div>
     ${error && html`<p role="alert" class="bad">${error.message}</p>`}
     ${outlines && html`

@@ -32,7 +32,7 @@ function Row({ row, showsFile, remove }) {
   const person = row.cells.find(c => /姓名|申请人/.test(c.title));
   const drop = reason => post('event/drop', { numbers: [row.number], reason }).then(remove).then(() => '这一行不再导入。');
   return html`<li>
-    <p><b>${showsFile && `${file} `}第${line}行${person && ` ${person.value}`}</b> <span class="bad">${row.text}</span></p>
+    <p><b>${showsFile && `${file} `}第${line}行${person && ` ${person.value}`}</b>${' '}<span class="bad">${row.text}</span></p>
     ${isOpen ? html`<${Correction} row=${row} remove=${remove} close=${() => open(false)} />` : html`
       <div class="row"><button onClick=${() => open(true)}>改这一行</button><${Action} label="不要这一行" asks="原因" run=${drop} /></div>`}
   </li>`;

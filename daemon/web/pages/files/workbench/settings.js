@@ -50,7 +50,7 @@ const rename = (text, placeholders, from, to) =>
 const length = sample => `${sample.characters}个字，按${sample.segments}条短信收费`;
 
 const Preview = ({ shown, inChinese }) => html`
-  <h3>手机上的样子 <small>人名、地名是举例</small></h3>
+  <h3>手机上的样子${' '}<small>人名、地名是举例</small></h3>
   <p class="sms">${shown.sample.text}</p>
   <p class="dim">${length(shown.sample)}。地名、人名很长时${length(shown.longest)}。</p>
   ${shown.delivered && html`<p>短信服务商按报备过的落款和模板发送，实际收到的是：</p><p class="sms">${shown.delivered}</p>`}
@@ -71,7 +71,7 @@ function Editor({ name, text }) {
           hint=${name === 'signature' ? '写本县的名称，如“某某县防返贫”，要和在短信服务商报备的一样。' : text.placeholders.length > 0 && '双花括号里的由系统填写。点下面的词，插到光标处。'} />
         <div class="wide">
           <div class="row">${text.placeholders.map(p => html`<button type="button" class="chip" onClick=${e => change(insert(e, p.label))}>${p.label}</button>`)}</div>
-          ${isBehind && html`<p>别人刚改成：<mark>${inChinese(text.wording)}</mark> 再保存一次，就换成你写的。</p>`}
+          ${isBehind && html`<p>别人刚改成：<mark>${inChinese(text.wording)}</mark>${' '}再保存一次，就换成你写的。</p>`}
           <div aria-live="polite" aria-busy=${draft !== settled}><${Loaded} from=${preview} show=${shown => html`<${Preview} ...${{ shown, inChinese }} />`} /></div>
         </div>
       <//>
@@ -89,12 +89,12 @@ function Texts({ texts }) {
   const signature = texts.find(t => t.name === 'signature').wording, county = me.places[0].label;
   return html`
     <${Card} title="短信落款">
-      <p class="row"><span>每条短信都以 <b>【${signature}】</b> 开头。</span>
+      <p class="row"><span>每条短信都以${' '}<b>【${signature}】</b>${' '}开头。</span>
         <a href="#wording?name=signature">修改落款</a></p>
       ${!signature.includes(county.slice(0, 2)) && html`<p class="bad">落款里没有“${county}”，收信人可能当成诈骗短信。</p>`}
     <//>
     <${Card} title="各种短信" note="点用途修改；人名、地名是举例">
-      <label class="row">按短信里的字查找 <input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>
+      <label class="row">按短信里的字查找${' '}<input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>
       <${Table} label="各种短信" id="name" none="没有这样的短信。"
         rows=${texts.filter(t => t.name !== 'signature' && `${t.title} ${t.sample}`.includes(word.trim()))} columns=${{
           '用途…': t => html`<a href=${link('wording', { name: t.name })}>${t.title}</a>`, '内容…': t => t.sample || '不发', '字数': 'characters',
@@ -153,10 +153,10 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
   return html`
     <${Card} title="${year}年放假安排" note=${is_provisional ? '还没有录入' : '已录入'}>
       <p>${is_provisional && '下面是按法定节假日暂定的，没有调休。请照国务院办公厅的放假通知改好再保存。'}按工作日算的办理时限都照这张表数。</p>
-      ${isBehind && html`<p>别人刚改成：<mark>${summary(calendar)}</mark> 再保存一次，就换成你填的。</p>`}
+      ${isBehind && html`<p>别人刚改成：<mark>${summary(calendar)}</mark>${' '}再保存一次，就换成你填的。</p>`}
       <${Form} label="保存并启用" run=${submit}>
         <${Field} label="通知文号" maxlength="30" value=${value.notice} onInput=${e => change({ ...value, notice: e.target.value })} />
-        <h3 class="wide">放假 <small>连着的周末也算在内</small></h3>
+        <h3 class="wide">放假${' '}<small>连着的周末也算在内</small></h3>
         ${value.holidays.map((h, i) => html`<div class="wide dates" role="group" aria-label=${h.name || '新加的假期'}>
           <${Field} label="节日" required maxlength="30" value=${h.name} onInput=${e => put('holidays', i, [{ ...h, name: e.target.value }])} />
           ${day('第一天', h.from, from => put('holidays', i, [{ ...h, from }]))}
@@ -164,7 +164,7 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
           <button type="button" disabled=${value.holidays.length === 1} onClick=${() => put('holidays', i, [])}>删除</button>
         </div>`)}
         <p class="wide"><button type="button" onClick=${() => put('holidays', Infinity, [{ name: '', from: '', to: '' }])}>添加假期</button></p>
-        <h3 class="wide">调休上班 <small>要上班的星期六、星期日</small></h3>
+        <h3 class="wide">调休上班${' '}<small>要上班的星期六、星期日</small></h3>
         ${value.workdays.map((date, i) => html`<div class="dates">
           ${day('上班日', date, to => put('workdays', i, [to]))}<button type="button" onClick=${() => put('workdays', i, [])}>删除</button>
         </div>`)}

@@ -30,7 +30,7 @@ function Files({ step, prompt, loaded, isDone, next, more, children }) {
   const [isBusy, setBusy] = useState(false);
   return html`${children}
     <${Uploader} prompt=${prompt} onBusy=${setBusy}>${(uploads, openUpload, add) => more && more(add)}<//>
-    <p role="status">${loaded && html`<b>${loaded}</b> 传错了可以<a href="#upload">撤回</a>。`}</p>
+    <p role="status">${loaded && html`<b>${loaded}</b>${' '}传错了可以<a href="#upload">撤回</a>。`}</p>
     <${Next} step=${step} label=${next} disabled=${isBusy || !isDone} />`;
 }
 
@@ -98,7 +98,7 @@ function Lists({ step }) {
 }
 
 // Describes the areas that lack somebody, each with a link to its posts.
-const lacking = ({ count, first }, words) => count > 0 && html`${count}${words}${first.map(a => html` <a href="#posts?area=${a.code}">${a.name}</a>`)}${count > first.length && ' 等'}`;
+const lacking = ({ count, first }, words) => count > 0 && html`${count}${words}${first.map(a => html`${' '}<a href="#posts?area=${a.code}">${a.name}</a>`)}${count > first.length && ' 等'}`;
 
 // Returns the checks as [title, what is right, what is wrong or false].
 const checks = (s, map) => [
@@ -117,9 +117,9 @@ const checks = (s, map) => [
 const finish = () => post('setup/finish', {}).then(() => new Promise(() => location.assign('/setup')));
 
 const Finish = ({ s, map }) => html`
-  <h3>启用前的检查 <small>没通过的不妨碍启用，但现在补最省事</small></h3>
+  <h3>启用前的检查${' '}<small>没通过的不妨碍启用，但现在补最省事</small></h3>
   <ul class="checks">${checks(s, map).map(([title, right, wrong]) => html`
-    <li><b class=${wrong && 'bad'}>${wrong ? '▲' : '✓'} ${title}</b> ${wrong || right}</li>`)}</ul>
+    <li><b class=${wrong && 'bad'}>${wrong ? '▲' : '✓'} ${title}</b>${' '}${wrong || right}</li>`)}</ul>
   <h3>存量预警</h3>
   <${Loaded} from=${useData('backlog/show')} show=${backlog => html`
     <p>这些户在启用以前就有风险，数目多是正常的。为了不让干部一下子忙不过来，按乡镇的入户名额分批发，急的在前，时限从发出时算起。以后新出的预警也用这个名额；倒房、失火、转移不用等。</p>

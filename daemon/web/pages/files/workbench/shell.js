@@ -100,8 +100,8 @@ function Shell() {
       <h1>${title}</h1>
       ${isSettingUp() && name !== 'setup' && html`<p><a href="#setup">← 办完了，接着启用</a></p>`}
       ${can(right) ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />` : html`<p class="card">您没有查看这一页的权限。</p>`}
-      <div class="notice" role="status">${notice.words && html`<p class=${notice.error && 'failed'}>${notice.words}${' '}
-        ${notice.error && notice.error.needsLogin && html`<${LogIn} error=${notice.error} />`} <button onClick=${() => setNotice({})}>知道了</button></p>`}</div>
+      <div class="notice" role="status">${notice.words && html`<p class=${notice.error && 'failed'}>${notice.words}
+        ${notice.error && notice.error.needsLogin && html`<${LogIn} error=${notice.error} />`}${' '}<button onClick=${() => setNotice({})}>知道了</button></p>`}</div>
     </main>
     <footer class="row">
       <span>${map.data && `数据截至 ${map.data.at} · `}${me.name} 查看 · 请勿外传</span>

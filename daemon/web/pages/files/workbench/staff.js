@@ -8,7 +8,7 @@ const send = (path, args) => post(path, args).then(({ notes }) => notes.join(' '
 
 const Search = ({ label, text, go, main, children }) => html`
   <form class="row" role="search" onSubmit=${e => { e.preventDefault(); go({ text: e.target.text.value.trim() }); }}>
-    <label>${label} <input name="text" type="search" maxlength="60" defaultValue=${text} /></label>
+    <label>${label}${' '}<input name="text" type="search" maxlength="60" defaultValue=${text} /></label>
     <button class=${main && 'main'}>查找</button>${children}
   </form>`;
 

@@ -55,7 +55,7 @@ function today() {
 function Start({ queues, isLoading }) {
   const [[, label, href] = []] = isLoading ? [] : waiting(queues);
   return html`<div class="start">
-    <p><b>${me.name}，您好</b> ${today()}</p>
+    <p><b>${me.name}，您好</b>${' '}${today()}</p>
     ${label ? html`<a class="main" href=${href}>先办最急的：${label}</a>` : !isLoading && html`<p>今天没有等您办理的事。</p>`}
   </div>`;
 }

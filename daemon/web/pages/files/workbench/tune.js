@@ -69,7 +69,7 @@ function Preview({ preview, record }) {
       '等级': l => html`<${Level} level=${l.label} tone=${levels.indexOf(l)} />`,
       '现在': l => html`<${Bar} n=${l.before} of=${most} />`, '改了以后': l => html`<${Bar} n=${l.after} of=${most} />`,
     }} />
-    <h3>哪些户 <small>等级或原因有变的共${preview.households.changed}户，列出${preview.list.length}个</small></h3>
+    <h3>哪些户${' '}<small>等级或原因有变的共${preview.households.changed}户，列出${preview.list.length}个</small></h3>
     <p class="dim">${preview.towns.map(t => `${t.place} 升${t.up}降${t.down}`).join(' · ')}</p>
     <${Table} label="哪些户" rows=${preview.list.slice(skip, skip + ROWS)} none="今天没有哪一户因此变化。" columns=${{
       '地点、户主': h => `${h.place} ${h.name}`, '等级': h => `${level(h.before)} → ${level(h.after)}`,
@@ -100,7 +100,7 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
       <details><summary>规则说明</summary><pre>${rule.words}</pre></details>
       <label class="row"><input type="checkbox" checked=${valueOf('rules', rule.name, !!rule.is_on)}
         onChange=${e => change('rules', rule.name, e.target.checked, !!rule.is_on)} />使用这条规则</label>`
-      : html`<label class="row">查找 <input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>`}
+      : html`<label class="row">查找${' '}<input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>`}
     ${params.map(p => html`<${Param} key=${p.name} p=${p} value=${valueOf('params', p.name, p.value)}
       plot=${() => plot(p.name)} set=${value => change('params', p.name, value, p.value)} />`)}
     ${params.length === 0 && html`<p class="dim">没有可调的数字。</p>`}

@@ -199,14 +199,14 @@ function Retraction({ imported: f }) {
 function History({ uploads, open }) {
   const [skip, go] = useState(0);
   const imports = useData('event/imported?limit=200');
-  return html`<h3>导入过的文件 <small>导错了就撤回，90天内都可以</small></h3>
+  return html`<h3>导入过的文件${' '}<small>导错了就撤回，90天内都可以</small></h3>
     <${Loaded} from=${uploads} show=${({ items }) => html`<${Loaded} from=${imports} show=${imported => {
       const rows = history(items, imported.items);
       return html`<${Table} label="导入过的文件" rows=${rows.slice(skip, skip + ROWS)} none="还没有导入过。" columns=${{
         '时间': u => u.created.slice(0, 16), '文件…': 'name', '内容…': u => u.imported ? u.imported.label : u.layout, '谁传的': senderOf,
         '结果…': u => u.state !== 'done' ? stateOf(u) : `存入${u.stored}行${u.refused > 0 ? `，没收下${u.refused}行` : ''}`,
         '办理…': u => html`${u.upload && (u.state === 'failed' || u.refused > 0) && html`<button onClick=${() => open(u)}>查看</button>`}
-          ${' '}${u.imported && html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`}`,
+          ${u.imported && html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`}`,
       }} /><${Pager} of=${rows.length} skip=${skip} go=${go} />`;
     }} />`} />`;
 }

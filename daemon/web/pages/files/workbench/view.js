@@ -6,7 +6,8 @@
 // never parsed as HTML.
 //
 // In a template, `<${Card} title="…">…<//>` uses a component, `...${object}` spreads properties, and `key` identifies
-// an item of a list. Every element must be closed, `<input />` too. White space around a line break is dropped.
+// an item of a list. Every element must be closed, `<input />` too. White space beside a tag is dropped, so write
+// `${' '}` to keep it. Any other run of it is one space. Prettier therefore cannot change a page.
 
 // ---- templates ----
 
@@ -20,8 +21,7 @@ function parse(strings) {
   const source = strings.join(SLOT), open = [{ children: [] }];
   let slots = 0, at = 0;
   const pieces = text => text.split(/(\0)/).filter(Boolean).map(piece => piece === SLOT ? slots++ : piece);
-  const addText = text => open[0].children.push(...pieces(text.replace(/^\s*\n\s*|\s*\n\s*$/g, '')
-    .replace(/\s*\n\s*(?=\0)|(\0)\s*\n\s*/g, '$1')));
+  const addText = text => open[0].children.push(...pieces(text.replace(/[ \n]+/g, ' ').replace(/^ | $/g, '')));
 
   source.replace(TAG, (tag, closes, name, attributes, isEmpty, offset) => {
     addText(source.slice(at, offset));
