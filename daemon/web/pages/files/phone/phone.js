@@ -1,17 +1,56 @@
-// Adds undo, and stores answers until they are delivered. Forms also work without it. ES5, for old phones.
+// Adds undo, and stores answers until they are delivered. Forms also work without it. ES5, for old
+// phones.
 (function () {
-  var $ = function (id) { return document.getElementById(id); };
-  var data = function (e, name) { return e.getAttribute('data-' + name); };
-  var each = function (list, f) { [].forEach.call(list, f); };
-  var token = data(document.body, 'token'), bar = $('bar'), unsaved = [], tapped, timer, busy, answered = 0;
+  var $ = function (id) {
+    return document.getElementById(id);
+  };
+  var data = function (e, name) {
+    return e.getAttribute('data-' + name);
+  };
+  var each = function (list, f) {
+    [].forEach.call(list, f);
+  };
+  var token = data(document.body, 'token'),
+    bar = $('bar'),
+    unsaved = [],
+    tapped,
+    timer,
+    busy,
+    answered = 0;
 
-  function load(key) { try { return JSON.parse(localStorage[key]); } catch (e) { return null; } }
-  function save(key, v) { try { localStorage[key] = JSON.stringify(v); return true; } catch (e) { return false; } }
-  // Answers are stored under the user's token, so other users of the phone neither see nor send them.
-  function stored() { return (load(token) || []).concat(unsaved); }
-  function store(list) { unsaved = save(token, list) ? [] : list; }
-  function drop(a) { store(stored().filter(function (b) { return b.body != a.body || b.to != a.to; })); }
-  function offer(is) { if ($('acts')) $('acts').hidden = !is; }
+  function load(key) {
+    try {
+      return JSON.parse(localStorage[key]);
+    } catch (e) {
+      return null;
+    }
+  }
+  function save(key, v) {
+    try {
+      localStorage[key] = JSON.stringify(v);
+      return true;
+    } catch (e) {
+      return false;
+    }
+  }
+  // Answers are stored under the user's token, so other users of the phone neither see nor send
+  // them.
+  function stored() {
+    return (load(token) || []).concat(unsaved);
+  }
+  function store(list) {
+    unsaved = save(token, list) ? [] : list;
+  }
+  function drop(a) {
+    store(
+      stored().filter(function (b) {
+        return b.body != a.body || b.to != a.to;
+      })
+    );
+  }
+  function offer(is) {
+    if ($('acts')) $('acts').hidden = !is;
+  }
 
   function say(text, ways) {
     bar.innerHTML = '';
@@ -24,14 +63,31 @@
   }
 
   function wait(a, why) {
-    var ways = [['再试', send]], to = data(document.body, 'reply');
-    if (to && a.sms) ways.push(['改发短信', 'sms:' + to + (/iPhone|iPad/.test(navigator.userAgent) ? '&' : '?') + 'body=' + encodeURIComponent(a.sms)]);
-    say(why + (unsaved.length ? '先别关这一页' : '已记在手机里') + (stored().length > 1 ? stored().length + '条' : '') + '，通了会自动送出：' + a.says, ways);
+    var ways = [['再试', send]],
+      to = data(document.body, 'reply');
+    if (to && a.sms)
+      ways.push([
+        '改发短信',
+        'sms:' +
+          to +
+          (/iPhone|iPad/.test(navigator.userAgent) ? '&' : '?') +
+          'body=' +
+          encodeURIComponent(a.sms),
+      ]);
+    say(
+      why +
+        (unsaved.length ? '先别关这一页' : '已记在手机里') +
+        (stored().length > 1 ? stored().length + '条' : '') +
+        '，通了会自动送出：' +
+        a.says,
+      ways
+    );
     timer = setTimeout(send, 15000);
   }
 
   function send() {
-    var a = stored()[0], x = new XMLHttpRequest();
+    var a = stored()[0],
+      x = new XMLHttpRequest();
     if (!a || busy) return;
     busy = true;
     clearTimeout(timer);
@@ -44,38 +100,84 @@
       var reply = {};
       if (x.readyState < 4) return;
       busy = false;
-      try { reply = JSON.parse(x.responseText); } catch (e) { /* e.g. a proxy error page */ }
-      if (x.status == 403 && reply.says) return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.to]]);
-      if (!reply.says || x.status > 499 || x.status == 429) return wait(a, reply.says || (x.status ? '系统忙。' : '现在没有网络。'));
+      try {
+        reply = JSON.parse(x.responseText);
+      } catch (e) {
+        /* e.g. a proxy error page */
+      }
+      if (x.status == 403 && reply.says)
+        return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.to]]);
+      if (!reply.says || x.status > 499 || x.status == 429)
+        return wait(a, reply.says || (x.status ? '系统忙。' : '现在没有网络。'));
       drop(a);
       if (x.status == 422) offer(true);
       if (x.status == 200 && stored().length) return send();
-      say((a.to == location.pathname ? '' : a.plain ? '先前填的，' : '先前答的' + a.to.replace(/\D/g, '') + '，') + reply.says + (x.status == 200 ? '：' + [a.says].concat(reply.notes || []).join('。') : a.plain ? '' : '要是已经用短信答过，就不用再办。'), [['看最新情况', reply.back || a.to]]);
+      say(
+        (a.to == location.pathname
+          ? ''
+          : a.plain
+            ? '先前填的，'
+            : '先前答的' + a.to.replace(/\D/g, '') + '，') +
+          reply.says +
+          (x.status == 200
+            ? '：' + [a.says].concat(reply.notes || []).join('。')
+            : a.plain
+              ? ''
+              : '要是已经用短信答过，就不用再办。'),
+        [['看最新情况', reply.back || a.to]]
+      );
     };
     x.send(a.body);
   }
 
   function answer(form) {
-    var pairs = [], words = '', sms = data(form, 'sms'), plain = data(form, 'plain') !== null;
+    var pairs = [],
+      words = '',
+      sms = data(form, 'sms'),
+      plain = data(form, 'plain') !== null;
     each(form.elements, function (e) {
-      if (!e.name || (e.type == 'submit' && e != tapped) || (e.type == 'checkbox' && !e.checked)) return;
+      if (!e.name || (e.type == 'submit' && e != tapped) || (e.type == 'checkbox' && !e.checked))
+        return;
       pairs.push(e.name + '=' + encodeURIComponent(e.value));
       if (plain) return;
-      if (e.type == 'checkbox') sms = (sms || form.action.split('/').pop()) + ' 户号' + e.value.slice(-4);
+      if (e.type == 'checkbox')
+        sms = (sms || form.action.split('/').pop()) + ' 户号' + e.value.slice(-4);
       else if (e.type != 'hidden' && !words) words = ' ' + e.value;
     });
-    return { plain: plain, to: form.getAttribute('action'), body: pairs.join('&'), sms: sms && sms + words, says: (data(form, 'says') || form.querySelector('button').textContent) + words };
+    return {
+      plain: plain,
+      to: form.getAttribute('action'),
+      body: pairs.join('&'),
+      sms: sms && sms + words,
+      says: (data(form, 'says') || form.querySelector('button').textContent) + words,
+    };
   }
 
-  document.addEventListener('click', function (e) {
-    tapped = e.target;
-    // An answer moves the page, so the second half of a double tap would hit something else.
-    if (e.detail > 1 && new Date() - answered < 1000) { e.preventDefault(); e.stopPropagation(); }
-  }, true);
+  document.addEventListener(
+    'click',
+    function (e) {
+      tapped = e.target;
+      // An answer moves the page, so the second half of a double tap would hit something else.
+      if (e.detail > 1 && new Date() - answered < 1000) {
+        e.preventDefault();
+        e.stopPropagation();
+      }
+    },
+    true
+  );
   document.addEventListener('submit', function (e) {
     if (e.target.id == 'out' && stored().length) {
       e.preventDefault();
-      return say('还有答复没送出，退出就没了。', [['再试', send], ['不要了', function () { store([]); say('可以退出了。'); }]]);
+      return say('还有答复没送出，退出就没了。', [
+        ['再试', send],
+        [
+          '不要了',
+          function () {
+            store([]);
+            say('可以退出了。');
+          },
+        ],
+      ]);
     }
     if (data(e.target, 'says') === null) return;
     var a = answer(e.target);
@@ -87,22 +189,33 @@
     if (busy) return;
     busy = true;
     clearTimeout(timer);
-    timer = setTimeout(function () { busy = false; send(); }, 3000);
-    say('3秒后送出：' + a.says, [['点错了，撤回', function () {
-      clearTimeout(timer);
+    timer = setTimeout(function () {
       busy = false;
-      drop(a);
-      offer(true);
-      say('已撤回，没有送出。');
       send();
-    }]]);
+    }, 3000);
+    say('3秒后送出：' + a.says, [
+      [
+        '点错了，撤回',
+        function () {
+          clearTimeout(timer);
+          busy = false;
+          drop(a);
+          offer(true);
+          say('已撤回，没有送出。');
+          send();
+        },
+      ],
+    ]);
     bar.lastChild.focus();
   });
 
   function size(large) {
     document.documentElement.className = large ? 'large' : '';
     $('large').textContent = large ? '小字' : '大字';
-    $('large').onclick = function () { save('large', !large); size(!large); };
+    $('large').onclick = function () {
+      save('large', !large);
+      size(!large);
+    };
   }
   $('large').hidden = false;
   size(load('large'));
@@ -110,10 +223,14 @@
   if ($('find')) {
     $('find').parentNode.hidden = false;
     $('find').oninput = function () {
-      each(document.querySelectorAll('.tick'), function (e) { e.hidden = !e.firstChild.checked && e.textContent.indexOf($('find').value) < 0; });
+      each(document.querySelectorAll('.tick'), function (e) {
+        e.hidden = !e.firstChild.checked && e.textContent.indexOf($('find').value) < 0;
+      });
     };
   }
-  each(stored(), function (a) { if (a.to == location.pathname) offer(false); });
+  each(stored(), function (a) {
+    if (a.to == location.pathname) offer(false);
+  });
   addEventListener('online', send);
   send();
 })();

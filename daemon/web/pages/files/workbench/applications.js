@@ -4,7 +4,13 @@ import { act, can, me, post, query, useData } from './data.js';
 import { Action, Card, Chips, Choice, Loaded, Pager, Phone, ROWS, Table } from './components.js';
 import { FindHousehold } from './staff.js';
 
-const states = { waiting: '待受理', unconfirmed: '未验证手机', accepted: '已受理', closed: '直接办结', dismissed: '已搁置' };
+const states = {
+  waiting: '待受理',
+  unconfirmed: '未验证手机',
+  accepted: '已受理',
+  closed: '直接办结',
+  dismissed: '已搁置',
+};
 const hints = {
   waiting: '受理以后，责任人会收到短信去入户。名册里没有的户，先补进名册再受理。',
   unconfirmed: '没有手机，或者没有填验证码，谁都可能填。请先打电话或问村里。对得上名册的排在前面。',
@@ -13,76 +19,205 @@ const hints = {
   dismissed: '还可以受理。申报满90天的，下个月1日删除。',
 };
 
-const accept = (a, household) => act('application/accept', { application: a.application, household }).then(() => `${a.application}号申报已受理。`);
+const accept = (a, household) =>
+  act('application/accept', { application: a.application, household }).then(
+    () => `${a.application}号申报已受理。`
+  );
 
-const Buttons = ({ a, a: { state }, choose }) => html`<div class="row">
-  ${state !== 'accepted' && a.household && html`<${Action} main label="受理" run=${() => accept(a)} />`}
-  ${state !== 'accepted' && html`<button onClick=${() => choose(a)}>${a.household ? '换一户' : '查找是哪户'}</button>`}
-  ${!a.result && html`<${Action} label="直接办结" asks="原因" choices=${['重复申报', '已当面答复']}
-    run=${reason => act('application/close', { application: a.application, reason })} />`}
-  ${can('resolve') && !a.case && ['closed', 'dismissed'].includes(state) && html`<${Action} label="删除个人信息" asks="删了不能恢复。理由（不要写姓名）"
-    run=${reason => post('application/erase', { application: a.application, reason }).then(() => `${a.application}号申报已删除。备份里的要等备份到期才消失。`)} />`}
-</div>`;
+const Buttons = ({ a, a: { state }, choose }) => html`
+  <div class="row">
+    ${
+      state !== 'accepted' &&
+      a.household &&
+      html`<${Action} main label="受理" run=${() => accept(a)} />`
+    }
+    ${
+      state !== 'accepted' &&
+      html`<button onClick=${() => choose(a)}>${a.household ? '换一户' : '查找是哪户'}</button>`
+    }
+    ${
+      !a.result &&
+      html`
+        <${Action}
+          label="直接办结"
+          asks="原因"
+          choices=${['重复申报', '已当面答复']}
+          run=${reason => act('application/close', { application: a.application, reason })}
+        />
+      `
+    }
+    ${
+      can('resolve') &&
+      !a.case &&
+      ['closed', 'dismissed'].includes(state) &&
+      html`
+        <${Action}
+          label="删除个人信息"
+          asks="删了不能恢复。理由（不要写姓名）"
+          run=${reason => post('application/erase', { application: a.application, reason }).then(() => `${a.application}号申报已删除。备份里的要等备份到期才消失。`)}
+        />
+      `
+    }
+  </div>
+`;
 
 // `through` is the newest application when the list was loaded, so that later ones stay.
 function Dismiss({ through, places }) {
   const [area, set] = useState(me.places[0].name);
-  const button = (label, matched) => html`<${Action} label=${label} asks="原因"
-    run=${reason => act('application/dismiss', { area, through, reason, matched }).then(() => '已移到“已搁置”。')} />`;
-  return html`<details><summary>有人大量乱填？</summary>
-    <p class="dim">可以成批搁置，不发短信。里面可能夹着真有困难的户，请先翻一翻。</p>
-    <div class="row"><${Choice} label="地点" options=${places} value=${area} set=${set} />${button('搁置对不上名册的')}${button('全部搁置', true)}</div>
-  </details>`;
+  const button = (label, matched) => html`
+    <${Action}
+      label=${label}
+      asks="原因"
+      run=${reason => act('application/dismiss', { area, through, reason, matched }).then(() => '已移到“已搁置”。')}
+    />
+  `;
+  return html`
+    <details>
+      <summary>有人大量乱填？</summary>
+      <p class="dim">可以成批搁置，不发短信。里面可能夹着真有困难的户，请先翻一翻。</p>
+      <div class="row">
+        <${Choice} label="地点" options=${places} value=${area} set=${set} />
+        ${button('搁置对不上名册的')}${button('全部搁置', true)}
+      </div>
+    </details>
+  `;
 }
 
 export function Applications({ at, go, map, places }) {
-  const state = at.number ? '' : at.state || 'waiting', skip = Number(at.skip) || 0, { unconfirmed } = map.data || {};
+  const state = at.number ? '' : at.state || 'waiting',
+    skip = Number(at.skip) || 0,
+    { unconfirmed } = map.data || {};
   const [chosen, choose] = useState();
-  const list = useData(`application/list?${query({ state, number: at.number, limit: ROWS, cursor: skip })}`);
+  const list = useData(
+    `application/list?${query({ state, number: at.number, limit: ROWS, cursor: skip })}`
+  );
   if (chosen) {
-    return html`<${Card} title="${chosen.application}号申报是哪一户" note="${chosen.place} ${chosen.name} ${chosen.text}"
-      actions=${html`<button onClick=${() => choose()}>取消</button>`}>
-      <${FindHousehold} initial=${chosen.name} action=${h => html`<${Action} label="就是这户，受理" run=${() => accept(chosen, h.household).finally(choose)} />`} />
-    <//>`;
+    return html`
+      <${Card}
+        title="${chosen.application}号申报是哪一户"
+        note="${chosen.place} ${chosen.name} ${chosen.text}"
+        actions=${html`<button onClick=${() => choose()}>取消</button>`}
+      >
+        <${FindHousehold}
+          initial=${chosen.name}
+          action=${h => html`
+            <${Action}
+              label="就是这户，受理"
+              run=${() => accept(chosen, h.household).finally(choose)}
+            />
+          `}
+        />
+      <//>
+    `;
   }
-  return html`<${Card}>
-    <${Chips} labels=${{ ...states, ...unconfirmed && { unconfirmed: `${states.unconfirmed}（${unconfirmed}）` } }} value=${state} set=${to => go({ state: to, number: '' })} />
-    <form class="row" onSubmit=${e => { e.preventDefault(); go({ number: e.target.number.value }); }}>
-      <label>申报号${' '}<input name="number" type="number" min="1" /></label><button>查找</button>
-    </form>
-    <p class="dim">${hints[state]}</p>
-    <${Loaded} from=${list} show=${({ items, total, newest }) => html`
-      <${Table} label="农户申报" id="application" rows=${items} columns=${{
-        '申报号': 'application', '日期': 'day', '地点…': 'place', '户主': a => `${a.name}${a.proxy ? '（代报）' : ''}`,
-        '手机号': a => html`<${Phone} number=${a.phone} />`, '困难…': a => `${a.kind} ${a.text}`,
-        '名册里的户': a => a.household ? html`<a href="#household/${encodeURIComponent(a.household)}">${a.family}</a>` : a.name_known ? '有重名' : '没找到',
-        '状态': at.number && (a => states[a.state]),
-        '结果…': items.some(a => a.case || a.result) && (a => html`
-          ${a.case && html`<a href="#case/${a.case}">预警${a.case}</a>`} ${a.result ? `${a.result}：${a.reason}` : '在办'}
-          ${a.result && a.phone_owner !== 'family' && html`<small class="below">请当面告知</small>`}`),
-        '办理…': a => html`<${Buttons} ...${{ a, choose }} />`,
-      }} />
-      <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />
-      ${state === 'unconfirmed' && total > 0 && html`<${Dismiss} through=${newest} places=${places} />`}`} />
-  <//>`;
+  return html`
+    <${Card}>
+      <${Chips}
+        labels=${{ ...states, ...(unconfirmed && { unconfirmed: `${states.unconfirmed}（${unconfirmed}）` }) }}
+        value=${state}
+        set=${to => go({ state: to, number: '' })}
+      />
+      <form
+        class="row"
+        onSubmit=${e => {
+          e.preventDefault();
+          go({ number: e.target.number.value });
+        }}
+      >
+        <label>
+          申报号${' '}
+          <input name="number" type="number" min="1" />
+        </label>
+        <button>查找</button>
+      </form>
+      <p class="dim">${hints[state]}</p>
+      <${Loaded}
+        from=${list}
+        show=${({ items, total, newest }) => html`
+          <${Table}
+            label="农户申报"
+            id="application"
+            rows=${items}
+            columns=${{
+              '申报号': 'application',
+              '日期': 'day',
+              '地点…': 'place',
+              '户主': a => `${a.name}${a.proxy ? '（代报）' : ''}`,
+              '手机号': a => html`<${Phone} number=${a.phone} />`,
+              '困难…': a => `${a.kind} ${a.text}`,
+              '名册里的户': a =>
+                a.household
+                  ? html`<a href="#household/${encodeURIComponent(a.household)}">${a.family}</a>`
+                  : a.name_known
+                    ? '有重名'
+                    : '没找到',
+              '状态': at.number && (a => states[a.state]),
+              '结果…':
+                items.some(a => a.case || a.result) &&
+                (a => html`
+                  ${a.case && html`<a href="#case/${a.case}">预警${a.case}</a>`}
+                  ${a.result ? `${a.result}：${a.reason}` : '在办'}
+                  ${
+                    a.result &&
+                    a.phone_owner !== 'family' &&
+                    html`<small class="below">请当面告知</small>`
+                  }
+                `),
+              '办理…': a => html`<${Buttons} ...${{ a, choose }} />`,
+            }}
+          />
+          <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />
+          ${
+            state === 'unconfirmed' &&
+            total > 0 &&
+            html`<${Dismiss} through=${newest} places=${places} />`
+          }
+        `}
+      />
+    <//>
+  `;
 }
 
-const Poster = ({ place, link, svg, replyTo }) => html`<article class="poster">
-  <p>${place}</p>
-  <h2>家里有困难　扫码就能报</h2>
-  <p>因病、因学、因残、因灾、失业，生活有困难的，<br />都可以申报防止返贫帮扶。亲友邻居可以代报。</p>
-  <img alt="申报二维码" src="data:image/svg+xml,${encodeURIComponent(svg)}" />
-  <small>${link}</small>
-  <p><b>扫码填写 → 干部上门 → 告知结果</b></p>
-  <p>不会扫码，请找村干部或驻村工作队${replyTo && html`，<br />或发短信到${' '}<b>${replyTo}</b>，写“求助”加村名、姓名`}。</p>
-  <p>申报不收费，不要银行卡号和密码。</p>
-</article>`;
+const Poster = ({ place, link, svg, replyTo }) => html`
+  <article class="poster">
+    <p>${place}</p>
+    <h2>家里有困难　扫码就能报</h2>
+    <p>
+      因病、因学、因残、因灾、失业，生活有困难的，
+      <br />
+      都可以申报防止返贫帮扶。亲友邻居可以代报。
+    </p>
+    <img alt="申报二维码" src="data:image/svg+xml,${encodeURIComponent(svg)}" />
+    <small>${link}</small>
+    <p><b>扫码填写 → 干部上门 → 告知结果</b></p>
+    <p>
+      不会扫码，请找村干部或驻村工作队${
+        replyTo &&
+        html`
+          ，
+          <br />
+          或发短信到${' '}
+          <b>${replyTo}</b>
+          ，写“求助”加村名、姓名
+        `
+      }。
+    </p>
+    <p>申报不收费，不要银行卡号和密码。</p>
+  </article>
+`;
 
 export function Posters({ at, go, places }) {
   const area = at.area || me.places[0].name;
   return html`
-    <div class="row"><${Choice} label="地点" options=${places} value=${area} set=${to => go({ area: to })} />
-      <button class="main" onClick=${() => print()}>打印</button><span class="dim">一村一张A4纸。贴出去以前，请用手机流量扫一次试试。</span></div>
-    <${Loaded} from=${useData(`application/posters?${query({ area, limit: 1000 })}`, { live: false })}
-      show=${({ items, reply_to }) => items.map(poster => html`<${Poster} ...${poster} replyTo=${reply_to} />`)} />`;
+    <div class="row">
+      <${Choice} label="地点" options=${places} value=${area} set=${to => go({ area: to })} />
+      <button class="main" onClick=${() => print()}>打印</button>
+      <span class="dim">一村一张A4纸。贴出去以前，请用手机流量扫一次试试。</span>
+    </div>
+    <${Loaded}
+      from=${useData(`application/posters?${query({ area, limit: 1000 })}`, { live: false })}
+      show=${({ items, reply_to }) =>
+        items.map(poster => html`<${Poster} ...${poster} replyTo=${reply_to} />`)}
+    />
+  `;
 }

@@ -4,53 +4,140 @@ import { download, me, query, useData } from './data.js';
 import { Card, Field, Form, Loaded, ROWS, Table } from './components.js';
 
 const kinds = {
-  viewed: '查看、导出', command: '操作', refused: '被拒绝', login: '登录', login_failed: '登录失败', login_limit: '登录受限', device: '新设备', phone_tested: '收到测试短信',
-  session_ended: '登录结束', code: '管理员代取验证码', logout: '挂失手机', totp: '绑定动态口令', totp_used: '输入动态口令', totp_failed: '动态口令不对',
-  totp_reset: '解除动态口令', opinion: '意见', assigned: '转交', pass: '发大屏通行证', pass_ended: '收回通行证', proposed: '申请调整标准',
-  declined: '不同意调整标准', setting: '修改设置', token: '发令牌', token_revoked: '收回令牌', token_command: '令牌操作',
+  viewed: '查看、导出',
+  command: '操作',
+  refused: '被拒绝',
+  login: '登录',
+  login_failed: '登录失败',
+  login_limit: '登录受限',
+  device: '新设备',
+  phone_tested: '收到测试短信',
+  session_ended: '登录结束',
+  code: '管理员代取验证码',
+  logout: '挂失手机',
+  totp: '绑定动态口令',
+  totp_used: '输入动态口令',
+  totp_failed: '动态口令不对',
+  totp_reset: '解除动态口令',
+  opinion: '意见',
+  assigned: '转交',
+  pass: '发大屏通行证',
+  pass_ended: '收回通行证',
+  proposed: '申请调整标准',
+  declined: '不同意调整标准',
+  setting: '修改设置',
+  token: '发令牌',
+  token_revoked: '收回令牌',
+  token_command: '令牌操作',
 };
 
 const lists = {
-  tasks: '任务', cases: '预警', owners: '没有责任人的户', phones: '送不到的人', storms: '激增', silences: '静默', mismatches: '人员核对',
-  pending: '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', households: '查找农户', dead: '没送到的消息',
-  preview: '试算', backtest: '回测', rejected: '没收下的数据', audit: '审计记录', page: '手机页', staff: '人员和岗位', roll: '名册', incomes: '收入排队',
+  tasks: '任务',
+  cases: '预警',
+  owners: '没有责任人的户',
+  phones: '送不到的人',
+  storms: '激增',
+  silences: '静默',
+  mismatches: '人员核对',
+  pending: '等登记的事件',
+  feeds: '部门',
+  warnings: '预警信号',
+  imports: '导入的文件',
+  replies: '短信',
+  households: '查找农户',
+  dead: '没送到的消息',
+  preview: '试算',
+  backtest: '回测',
+  rejected: '没收下的数据',
+  audit: '审计记录',
+  page: '手机页',
+  staff: '人员和岗位',
+  roll: '名册',
+  incomes: '收入排队',
 };
 
 function objectOf({ subject, data }) {
   const [kind, id] = subject.split('/');
   if (kind === 'setting') return data.what;
   if (kind === 'case') return `预警 ${id}`;
-  if (kind === 'export' || kind === 'list') return `${kind === 'export' ? '导出' : '名单'}：${lists[id] || id}`;
+  if (kind === 'export' || kind === 'list')
+    return `${kind === 'export' ? '导出' : '名单'}：${lists[id] || id}`;
   return data.cadre || (kind === 'cadre' || kind === 'token' ? id : data.operation || '');
 }
 
 function Records({ path, filter, title, note, columns, children }) {
   const [cursor, setCursor] = useState(0);
-  return html`<${Card} title=${title} note=${note}>${children}
-    <${Loaded} from=${useData(`${path}?${query({ ...filter, limit: ROWS, cursor })}`)} show=${({ items, next_cursor }) => html`
-      <${Table} label=${title} rows=${items} columns=${{ '时间': 'at', '人员': t => ({ anonymous: '未登录', setup: '首位管理员' })[t.who] || t.who.replace(/^unix\//, '本机账号 '), ...columns }} />
-      <p class="row">${cursor > 0 && html`<button onClick=${() => setCursor(0)}>最新的</button>`}
-        ${next_cursor && html`<button onClick=${() => setCursor(next_cursor)}>更早的</button>`}</p>`} />
-  <//>`;
+  return html`
+    <${Card} title=${title} note=${note}>
+      ${children}
+      <${Loaded}
+        from=${useData(`${path}?${query({ ...filter, limit: ROWS, cursor })}`)}
+        show=${({ items, next_cursor }) => html`
+          <${Table}
+            label=${title}
+            rows=${items}
+            columns=${{ '时间': 'at', '人员': t => ({ anonymous: '未登录', setup: '首位管理员' })[t.who] || t.who.replace(/^unix\//, '本机账号 '), ...columns }}
+          />
+          <p class="row">
+            ${cursor > 0 && html`<button onClick=${() => setCursor(0)}>最新的</button>`}
+            ${next_cursor && html`<button onClick=${() => setCursor(next_cursor)}>更早的</button>`}
+          </p>
+        `}
+      />
+    <//>
+  `;
 }
 
-export const Opinions = () => html`<${Records} path="opinion/list" title="收到的意见" columns=${{ '意见…': t => t.data.text }} />`;
+export const Opinions = () =>
+  html`<${Records}
+    path="opinion/list"
+    title="收到的意见"
+    columns=${{ '意见…': t => t.data.text }}
+  />`;
 
-const save = ({ from, to }) => download(`审计记录-${me.today}`, 'audit/export', { from, to }).then(() => '已经导出。');
+const save = ({ from, to }) =>
+  download(`审计记录-${me.today}`, 'audit/export', { from, to }).then(() => '已经导出。');
 
 export const Audit = ({ at, go }) => html`
-  <${Records} key=${`${at.kind} ${at.case}`} path="audit/list" filter=${{ kind: at.kind, subject: at.case && `case/${at.case}` }}
-    title="审计记录" note="用来保护农户，不用来考核"
-    columns=${{ '类别': t => kinds[t.kind] || t.kind, '对象…': objectOf, '来源地址': t => t.data.address || '' }}>
+  <${Records}
+    key=${`${at.kind} ${at.case}`}
+    path="audit/list"
+    filter=${{ kind: at.kind, subject: at.case && `case/${at.case}` }}
+    title="审计记录"
+    note="用来保护农户，不用来考核"
+    columns=${{ '类别': t => kinds[t.kind] || t.kind, '对象…': objectOf, '来源地址': t => t.data.address || '' }}
+  >
     <div class="row">
-      <label>类别${' '}<select onChange=${e => go({ kind: e.target.value })}><option value="">全部</option>
-        ${Object.entries(kinds).map(([name, label]) => html`<option value=${name} selected=${name === at.kind}>${label}</option>`)}</select></label>
-      <label>只看一个编号${' '}<input type="number" defaultValue=${at.case} onChange=${e => go({ case: e.target.value })} /></label>
+      <label>
+        类别${' '}
+        <select onChange=${e => go({ kind: e.target.value })}>
+          <option value="">全部</option>
+          ${Object.entries(kinds).map(
+            ([name, label]) =>
+              html`<option value=${name} selected=${name === at.kind}>${label}</option>`
+          )}
+        </select>
+      </label>
+      <label>
+        只看一个编号${' '}
+        <input
+          type="number"
+          defaultValue=${at.case}
+          onChange=${e => go({ case: e.target.value })}
+        />
+      </label>
     </div>
   <//>
   <${Card} title="导出审计记录">
     <${Form} label="导出" run=${save}>
-      <${Field} label="从哪天" name="from" type="date" required initial=${`${me.today.slice(0, 8)}01`} />
+      <${Field}
+        label="从哪天"
+        name="from"
+        type="date"
+        required
+        initial=${`${me.today.slice(0, 8)}01`}
+      />
       <${Field} label="到哪天" name="to" type="date" />
     <//>
-  <//>`;
+  <//>
+`;

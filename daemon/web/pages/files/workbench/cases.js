@@ -4,46 +4,124 @@ import { act, can, download, me, query, useData } from './data.js';
 import { Card, Choice, Action, Level, Loaded, Pager, ROWS, Table, options } from './components.js';
 
 export const actOn = (cases, values) =>
-  act('case/act', ...cases.map(c => ({ case: c.number, once: `seen ${c.seen}`, if_state: c.state, ...values })));
+  act(
+    'case/act',
+    ...cases.map(c => ({ case: c.number, once: `seen ${c.seen}`, if_state: c.state, ...values }))
+  );
 
-export const ManageButtons = ({ cases, main }) => can('manage') && html`
-  <${Action} main=${main} label="催办" disabled=${cases.length === 0} run=${() => actOn(cases, { act: 'remind' })} />
-  <${Action} label="转交" disabled=${cases.length === 0} asks="新责任人的姓名或手机号"
-    run=${cadre => act('workbench/assign', ...cases.map(c => ({ case: c.number, cadre })))} />`;
+export const ManageButtons = ({ cases, main }) =>
+  can('manage') &&
+  html`
+    <${Action}
+      main=${main}
+      label="催办"
+      disabled=${cases.length === 0}
+      run=${() => actOn(cases, { act: 'remind' })}
+    />
+    <${Action}
+      label="转交"
+      disabled=${cases.length === 0}
+      asks="新责任人的姓名或手机号"
+      run=${cadre => act('workbench/assign', ...cases.map(c => ({ case: c.number, cadre })))}
+    />
+  `;
 
 // Picks the API's filters from the page's parameters.
-const filtersOf = ({ area, level, state, rule, role, only, storm, sort }) => ({ area, level, state, rule, role, only, storm, sort });
+const filtersOf = ({ area, level, state, rule, role, only, storm, sort }) => ({
+  area,
+  level,
+  state,
+  rule,
+  role,
+  only,
+  storm,
+  sort,
+});
 
 // `box` draws a row's check box, if the rows can be ticked.
-export const CaseTable = ({ box, ...table }) => html`<${Table} id="number" ...${table} columns=${{
-  '选': box,
-  '编号': c => html`<a href="#case/${c.number}">${c.number}</a>`,
-  '等级': c => html`<${Level} ...${c} />`,
-  '农户…': c => html`<a href="#case/${c.number}">${c.name || c.place}</a>${c.name && html`<small class="below">${c.place}</small>`}`,
-  '风险原因…': 'cause',
-  '责任人': c => c.owner || html`<b class="bad">没有</b>`,
-  '状态': c => html`<span class=${c.is_held && c.tone === 0 && 'bad'}>${c.rank ? `排队第${c.rank}` : c.is_held ? '暂缓发送' : c.outcome || c.state_label}</span>`,
-  '时限': c => c.late ? html`<span class="bad">${c.left}</span>` : c.provisional ? `${c.due}（暂定）` : c.due || c.waited,
-}} />`;
+export const CaseTable = ({ box, ...table }) => html`
+  <${Table}
+    id="number"
+    ...${table}
+    columns=${{
+      '选': box,
+      '编号': c => html`<a href="#case/${c.number}">${c.number}</a>`,
+      '等级': c => html`<${Level} ...${c} />`,
+      '农户…': c => html`
+        <a href="#case/${c.number}">${c.name || c.place}</a>
+        ${c.name && html`<small class="below">${c.place}</small>`}
+      `,
+      '风险原因…': 'cause',
+      '责任人': c => c.owner || html`<b class="bad">没有</b>`,
+      '状态': c => html`
+        <span class=${c.is_held && c.tone === 0 && 'bad'}>
+          ${c.rank ? `排队第${c.rank}` : c.is_held ? '暂缓发送' : c.outcome || c.state_label}
+        </span>
+      `,
+      '时限': c =>
+        c.late
+          ? html`<span class="bad">${c.left}</span>`
+          : c.provisional
+            ? `${c.due}（暂定）`
+            : c.due || c.waited,
+    }}
+  />
+`;
 
 export function CaseRows({ filter, go, ticks }) {
   const [ticked, setTicked] = useState({});
-  const tick = (cases, is) => setTicked({ ...ticked, ...Object.fromEntries(cases.map(c => [c.number, is])) });
-  const box = c => html`<input type="checkbox" aria-label="选${c.number}" checked=${!!ticked[c.number]} onChange=${e => tick([c], e.target.checked)} />`;
-  return html`<${Loaded} from=${useData(`workbench/cases?${query({ ...filtersOf(filter), limit: ROWS, cursor: filter.skip })}`)} show=${({ total: of, items: cases }) => {
-    const chosen = cases.filter(c => ticked[c.number]);
-    const fresh = chosen.filter(c => c.is_new); // as the answer to a question, "acknowledged" would mean "cannot say"
-    return html`
-      <div class="row"><span class="dim">共${of}条${chosen.length > 0 && `，已选${chosen.length}条`}</span>
-        ${ticks && of > 0 && html`
-          <label><input type="checkbox" checked=${chosen.length === cases.length}
-            onChange=${e => tick(cases, e.target.checked)} />${' '}全选本页</label>
-          <${ManageButtons} main cases=${chosen} />
-          <${Action} main=${!can('manage')} label="签收" disabled=${fresh.length === 0} run=${() => actOn(fresh, { act: 'acknowledged' })} />`}
-      </div>
-      <${CaseTable} label="预警" box=${ticks && box} rows=${cases} none="没有符合条件的预警。" />
-      <${Pager} of=${of} skip=${Number(filter.skip) || 0} go=${skip => go({ skip })} />`;
-  }} />`;
+  const tick = (cases, is) =>
+    setTicked({ ...ticked, ...Object.fromEntries(cases.map(c => [c.number, is])) });
+  const box = c => html`
+    <input
+      type="checkbox"
+      aria-label="选${c.number}"
+      checked=${!!ticked[c.number]}
+      onChange=${e => tick([c], e.target.checked)}
+    />
+  `;
+  return html`
+    <${Loaded}
+      from=${useData(`workbench/cases?${query({ ...filtersOf(filter), limit: ROWS, cursor: filter.skip })}`)}
+      show=${({ total: of, items: cases }) => {
+        const chosen = cases.filter(c => ticked[c.number]);
+        const fresh = chosen.filter(c => c.is_new); // as the answer to a question, "acknowledged" would mean "cannot say"
+        return html`
+          <div class="row">
+            <span class="dim">共${of}条${chosen.length > 0 && `，已选${chosen.length}条`}</span>
+            ${
+              ticks &&
+              of > 0 &&
+              html`
+                <label>
+                  <input
+                    type="checkbox"
+                    checked=${chosen.length === cases.length}
+                    onChange=${e => tick(cases, e.target.checked)}
+                  />
+                  ${' '}全选本页
+                </label>
+                <${ManageButtons} main cases=${chosen} />
+                <${Action}
+                  main=${!can('manage')}
+                  label="签收"
+                  disabled=${fresh.length === 0}
+                  run=${() => actOn(fresh, { act: 'acknowledged' })}
+                />
+              `
+            }
+          </div>
+          <${CaseTable}
+            label="预警"
+            box=${ticks && box}
+            rows=${cases}
+            none="没有符合条件的预警。"
+          />
+          <${Pager} of=${of} skip=${Number(filter.skip) || 0} go=${skip => go({ skip })} />
+        `;
+      }}
+    />
+  `;
 }
 
 async function save(filter) {
@@ -58,20 +136,60 @@ export function Cases({ at, go, places }) {
     ['state', '状态', '在办', me.states],
     ['rule', '原因', '全部', me.rules],
     ['role', '办理人', '全部', me.roles],
-    ['only', '范围', '不限', options({
-      approval: '待我审批', mine: '我负责的', unverified: '未核查', late: '已逾期', ownerless: '无人负责', held: '暂缓发送', waiting: '排队等名额', silenced: '静默中',
-    })],
+    [
+      'only',
+      '范围',
+      '不限',
+      options({
+        approval: '待我审批',
+        mine: '我负责的',
+        unverified: '未核查',
+        late: '已逾期',
+        ownerless: '无人负责',
+        held: '暂缓发送',
+        waiting: '排队等名额',
+        silenced: '静默中',
+      }),
+    ],
     ['sort', '顺序', '新的在前', options({ due: '最急的在前' })],
   ];
-  return html`<${Card}>
-    ${at.storm && html`<p>只列出这次激增中暂缓发送的。<a href="#cases">看全部</a></p>`}
-    <div class="row filters">
-      ${filters.map(([key, label, any, options]) => html`
-        <${Choice} ...${{ label, any, options }} value=${at[key]} set=${value => go({ [key]: value })} />`)}
-      <form onSubmit=${e => { e.preventDefault(); location.hash = `case/${e.target.number.value}`; }}>
-        <label>编号${' '}<input name="number" type="number" required /></label>${' '}<button>打开</button></form>
-      ${can('export') && html`<${Action} label="导出" run=${() => save(at)} />`}
-    </div>
-    <${CaseRows} ticks filter=${at} go=${go} />
-  <//>`;
+  return html`
+    <${Card}>
+      ${
+        at.storm &&
+        html`
+          <p>
+            只列出这次激增中暂缓发送的。
+            <a href="#cases">看全部</a>
+          </p>
+        `
+      }
+      <div class="row filters">
+        ${filters.map(
+          ([key, label, any, options]) => html`
+            <${Choice}
+              ...${{ label, any, options }}
+              value=${at[key]}
+              set=${value => go({ [key]: value })}
+            />
+          `
+        )}
+        <form
+          onSubmit=${e => {
+            e.preventDefault();
+            location.hash = `case/${e.target.number.value}`;
+          }}
+        >
+          <label>
+            编号${' '}
+            <input name="number" type="number" required />
+          </label>
+          ${' '}
+          <button>打开</button>
+        </form>
+        ${can('export') && html`<${Action} label="导出" run=${() => save(at)} />`}
+      </div>
+      <${CaseRows} ticks filter=${at} go=${go} />
+    <//>
+  `;
 }

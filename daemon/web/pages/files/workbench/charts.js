@@ -1,28 +1,86 @@
-// charts.js - the charts that the monthly report and the wall screen share. They are plain elements and not a canvas,
-// so they print sharply, grow with the wall, and can be read aloud. `figures` is the daemon's table of definitions.
+// charts.js - the charts that the monthly report and the wall screen share. They are plain elements
+// and not a canvas, so they print sharply, grow with the wall, and can be read aloud. `figures` is
+// the daemon's table of definitions.
 import { html } from './view.js';
 
 export const FUNNEL = ['found', 'checked', 'confirmed', 'assisted', 'resolved'];
 export const DAYS = ['up_to_7_days', 'up_to_15_days', 'up_to_30_days', 'over_30_days'];
 export const TRENDS = ['alerts', 'helped', 'monitored'];
 
-export const format = (figure, n) => n === null ? '—' : figure.scale ? n.toFixed(1) : n;
-const shareOf = (n, all) => `${100 * n / Math.max(1, ...all)}%`;
+export const format = (figure, n) => (n === null ? '—' : figure.scale ? n.toFixed(1) : n);
+const shareOf = (n, all) => `${(100 * n) / Math.max(1, ...all)}%`;
 
-export const Headline = ({ figure, n, when, calls }) => html`<div class="figure ${calls && n > 0 ? 'calls' : ''}" title=${figure.definition}>
-  <b>${format(figure, n)}<small>${n !== null && figure.unit}</small></b>${when}${figure.title}</div>`;
+export const Headline = ({ figure, n, when, calls }) => html`
+  <div class="figure ${calls && n > 0 ? 'calls' : ''}" title=${figure.definition}>
+    <b>
+      ${format(figure, n)}
+      <small>${n !== null && figure.unit}</small>
+    </b>
+    ${when}${figure.title}
+  </div>
+`;
 
 // Draws a bar for each of `rows`, which are [label, households, definition].
-export const Bars = ({ rows }) => rows.length === 0 ? html`<p class="dim">没有。</p>` : html`<ul class="bars">${rows.map(([label, n, definition]) => html`
-  <li title=${definition}><span>${label}</span><div><i style=${{ width: shareOf(n, rows.map(row => row[1])) }}></i></div><b>${n}</b></li>`)}</ul>`;
+export const Bars = ({ rows }) =>
+  rows.length === 0
+    ? html`<p class="dim">没有。</p>`
+    : html`
+        <ul class="bars">
+          ${rows.map(
+            ([label, n, definition]) => html`
+              <li title=${definition}>
+                <span>${label}</span>
+                <div>
+                  <i
+                    style=${{
+                      width: shareOf(
+                        n,
+                        rows.map(row => row[1])
+                      ),
+                    }}
+                  ></i>
+                </div>
+                <b>${n}</b>
+              </li>
+            `
+          )}
+        </ul>
+      `;
 
-export const FigureBars = ({ figures, keys, valueOf }) => html`
-  <${Bars} rows=${keys.map(key => [figures[key].title, valueOf(key), figures[key].definition])} />`;
+export const FigureBars = ({ figures, keys, valueOf }) =>
+  html`<${Bars}
+    rows=${keys.map(key => [figures[key].title, valueOf(key), figures[key].definition])}
+  />`;
 
 // Draws a column for each month, such as "2026-11".
-export const Trend = ({ months, counts }) => html`<ol class="trend ${Math.max(...counts) > 9999 ? 'dense' : ''}">${months.map((month, i) => html`
-  <li><div><i style=${{ height: shareOf(counts[i], counts) }}><b>${counts[i]}</b></i></div>${Number(month.slice(5))}月</li>`)}</ol>`;
+export const Trend = ({ months, counts }) => html`
+  <ol class="trend ${Math.max(...counts) > 9999 ? 'dense' : ''}">
+    ${months.map(
+      (month, i) => html`
+        <li>
+          <div>
+            <i style=${{ height: shareOf(counts[i], counts) }}><b>${counts[i]}</b></i>
+          </div>
+          ${Number(month.slice(5))}月
+        </li>
+      `
+    )}
+  </ol>
+`;
 
 // Lists `rows`, each {name, text}, when the user asks for them.
-export const Definitions = ({ rows }) => html`<details class="definitions"><summary>统计口径</summary>
-  <dl>${rows.map(row => html`<div><dt>${row.name}</dt><dd>${row.text}</dd></div>`)}</dl></details>`;
+export const Definitions = ({ rows }) => html`
+  <details class="definitions">
+    <summary>统计口径</summary>
+    <dl>
+      ${rows.map(
+        row => html`
+          <div>
+            <dt>${row.name}</dt>
+            <dd>${row.text}</dd>
+          </div>
+        `
+      )}
+    </dl>
+  </details>
+`;

@@ -1,28 +1,55 @@
-// map.js - a schematic map with a block for each area and a tile for each sub-area. It draws no borders, so it
-// needs no map approval number (审图号).
+// map.js - a schematic map with a block for each area and a tile for each sub-area. It draws no
+// borders, so it needs no map approval number (审图号).
 import { html } from './view.js';
 
 export const inside = (areas, area) => areas.filter(a => a.parent === area.code);
 export const outermost = areas => areas.filter(a => !areas.some(b => b.code === a.parent));
 export const sum = (areas, key) => areas.reduce((n, a) => n + (a[key] || 0), 0); // another county's older version may lack the key
 
-// Returns a function that gives a number's shade: 0 for zero, and otherwise its quintile among the non-zero `numbers`.
+// Returns a function that gives a number's shade: 0 for zero, and otherwise its quintile among the
+// non-zero `numbers`.
 export function shadesOf(numbers) {
   const sorted = numbers.filter(n => n > 0).sort((a, b) => a - b);
-  return n => n > 0 ? 1 + Math.floor(5 * sorted.indexOf(n) / sorted.length) : 0;
+  return n => (n > 0 ? 1 + Math.floor((5 * sorted.indexOf(n)) / sorted.length) : 0);
 }
 
 // Shades each tile by its `measure`. With `isFlat`, only one tier of areas is shown.
 export function Tiles({ areas, within, measure, chosen, choose, isFlat }) {
   const below = within.length === 1 ? inside(areas, within[0]) : [];
-  const blocks = (!isFlat && below.some(a => inside(areas, a).length > 0) ? below : within)
-    .map(a => [a, inside(areas, a).length > 0 ? inside(areas, a) : [a]]);
+  const blocks = (!isFlat && below.some(a => inside(areas, a).length > 0) ? below : within).map(
+    a => [a, inside(areas, a).length > 0 ? inside(areas, a) : [a]]
+  );
   const shade = shadesOf(blocks.flatMap(([, tiles]) => tiles.map(measure)));
-  return html`<div class="blocks">${blocks.map(([block, tiles]) => html`<div>
-    <button class="block" aria-pressed=${block.code === chosen} onClick=${() => choose(block.code)}>
-      ${block.name}${' '}<span>${measure(block)}</span></button>
-    <div class="tiles">${tiles.map(a => html`
-      <button class="s${shade(measure(a))}" aria-pressed=${a.code === chosen} onClick=${() => choose(a.code)}>
-        <b>${measure(a)}</b>${a.name.replace(/(..)村$/, '$1')}</button>`)}</div>
-  </div>`)}</div>`;
+  return html`
+    <div class="blocks">
+      ${blocks.map(
+        ([block, tiles]) => html`
+          <div>
+            <button
+              class="block"
+              aria-pressed=${block.code === chosen}
+              onClick=${() => choose(block.code)}
+            >
+              ${block.name}${' '}
+              <span>${measure(block)}</span>
+            </button>
+            <div class="tiles">
+              ${tiles.map(
+                a => html`
+                  <button
+                    class="s${shade(measure(a))}"
+                    aria-pressed=${a.code === chosen}
+                    onClick=${() => choose(a.code)}
+                  >
+                    <b>${measure(a)}</b>
+                    ${a.name.replace(/(..)村$/, '$1')}
+                  </button>
+                `
+              )}
+            </div>
+          </div>
+        `
+      )}
+    </div>
+  `;
 }

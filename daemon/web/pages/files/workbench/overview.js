@@ -7,17 +7,44 @@ import { Card, Chips, Loaded } from './components.js';
 
 export function Overview({ at, go, map, places }) {
   const by = at.by || 'open';
-  const measure = a => by === 'share' ? Math.round(100 * a.open / (a.households || 1)) : a[by];
-  const filter = { area: at.area, level: by === 'highest' && me.levels[0].name, only: by === 'late' && by, skip: at.skip };
-  const labels = { open: '在办预警', highest: me.levels[0].label, late: '逾期', share: '每百户预警', monitored: '监测对象' };
-  return html`<div class="beside">
-    <${Card} title="各村分布" note="颜色越深，数量越多；点击只看那里">
-      <${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
-      <${Loaded} from=${map} show=${({ areas }) => html`<${Tiles} areas=${areas} within=${outermost(areas)} measure=${measure}
-        chosen=${at.area} choose=${area => go({ area: area !== at.area && area })} />`} />
-    <//>
-    <${Card} title="在办预警" note=${labelOf(places, at.area)} actions=${html`<a class="main" href=${link('cases', filter)}>去筛选、催办</a>`}>
-      <${CaseRows} filter=${filter} go=${go} />
-    <//>
-  </div>`;
+  const measure = a => (by === 'share' ? Math.round((100 * a.open) / (a.households || 1)) : a[by]);
+  const filter = {
+    area: at.area,
+    level: by === 'highest' && me.levels[0].name,
+    only: by === 'late' && by,
+    skip: at.skip,
+  };
+  const labels = {
+    open: '在办预警',
+    highest: me.levels[0].label,
+    late: '逾期',
+    share: '每百户预警',
+    monitored: '监测对象',
+  };
+  return html`
+    <div class="beside">
+      <${Card} title="各村分布" note="颜色越深，数量越多；点击只看那里">
+        <${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
+        <${Loaded}
+          from=${map}
+          show=${({ areas }) => html`
+            <${Tiles}
+              areas=${areas}
+              within=${outermost(areas)}
+              measure=${measure}
+              chosen=${at.area}
+              choose=${area => go({ area: area !== at.area && area })}
+            />
+          `}
+        />
+      <//>
+      <${Card}
+        title="在办预警"
+        note=${labelOf(places, at.area)}
+        actions=${html`<a class="main" href=${link('cases', filter)}>去筛选、催办</a>`}
+      >
+        <${CaseRows} filter=${filter} go=${go} />
+      <//>
+    </div>
+  `;
 }

@@ -10,38 +10,118 @@ function MapFile({ areas }) {
   const [{ outlines, unmatched, error }, set] = useState({});
   async function read({ target }) {
     if (target.files.length === 0) return;
-    await new Response(target.files[0]).text().then(text => set(readGeoJson(text, areas))).catch(error => set({ error }));
+    await new Response(target.files[0])
+      .text()
+      .then(text => set(readGeoJson(text, areas)))
+      .catch(error => set({ error }));
   }
   async function save(args, words) {
     await post('screen/map', args);
     set({});
     return words;
   }
-  return html`<${Card} title="大屏地图" note="没有地图时，大屏上一村一格">
-    <p>请向自然资源局要乡镇界或村界文件（.geojson，经纬度坐标），每块边界要带区划代码或名称。对外展示的地图须经审核。</p>
-    <div class="row"><label>边界文件${' '}<input type="file" accept=".geojson,.json" onClick=${e => { e.target.value = ''; }} onChange=${read} /></label>
-      <${Action} label="撤下地图" run=${() => save({ remove: true }, '大屏改回一村一格。')} /></div>
-    ${error && html`<p role="alert" class="bad">${error.message}</p>`}
-    ${outlines && html`
-      ${unmatched.length > 0 && html`<p class="doubts">有${unmatched.length}块和名册对不上或者重名，没有画：${unmatched.slice(0, 10).join('、')}</p>`}
-      <div class="map"><${Outlines} ...${{ areas, outlines }} within=${outermost(areas)} measure=${a => a.households} /></div>
-      <div class="row"><${Action} main label="用这张地图" run=${() => save({ outline: outlines }, '地图已保存，大屏一分钟内更新。')} />
-        <small>图上的数字是农户数</small></div>`}
-  <//>`;
+  return html`
+    <${Card} title="大屏地图" note="没有地图时，大屏上一村一格">
+      <p>
+        请向自然资源局要乡镇界或村界文件（.geojson，经纬度坐标），每块边界要带区划代码或名称。对外展示的地图须经审核。
+      </p>
+      <div class="row">
+        <label>
+          边界文件${' '}
+          <input
+            type="file"
+            accept=".geojson,.json"
+            onClick=${e => {
+              e.target.value = '';
+            }}
+            onChange=${read}
+          />
+        </label>
+        <${Action} label="撤下地图" run=${() => save({ remove: true }, '大屏改回一村一格。')} />
+      </div>
+      ${error && html`<p role="alert" class="bad">${error.message}</p>`}
+      ${
+        outlines &&
+        html`
+          ${
+            unmatched.length > 0 &&
+            html`
+              <p class="doubts">
+                有${unmatched.length}块和名册对不上或者重名，没有画：${unmatched.slice(0, 10).join('、')}
+              </p>
+            `
+          }
+          <div class="map">
+            <${Outlines}
+              ...${{ areas, outlines }}
+              within=${outermost(areas)}
+              measure=${a => a.households}
+            />
+          </div>
+          <div class="row">
+            <${Action}
+              main
+              label="用这张地图"
+              run=${() => save({ outline: outlines }, '地图已保存，大屏一分钟内更新。')}
+            />
+            <small>图上的数字是农户数</small>
+          </div>
+        `
+      }
+    <//>
+  `;
 }
 
 export function Passes({ places, map }) {
   const [area, setArea] = useState(me.places[0].name);
   const [given, setGiven] = useState({});
-  return html`<${Card} title="大屏通行证" note="只能看一个地方的汇总数，看不到任何人；收回以前一直有效">
-    <div class="row"><${Choice} label="地点" options=${places} value=${area} set=${setArea} />
-      <${Action} main label="发一张" asks="屏放在哪里" run=${label => post('screen/add', { area, label }).then(setGiven)} /></div>
-    ${given.link && html`<div class="row"><label>在那块屏上打开这个链接（只显示这一次）${' '}
-      <input readonly size="70" value=${given.link} onFocus=${e => e.target.select()} /></label><a href=${given.link}>在这里打开</a></div>`}
-    <${Loaded} from=${useData('screen/list?limit=1000')} show=${({ items }) => html`
-      <${Table} label="通行证" id="seq" rows=${items} none="现在没有有效的通行证。" columns=${{
-        '安放位置': p => p.data.label, '地点': p => labelOf(places, p.data.area), '发放人': 'who', '时间': 'at',
-        '办理': p => html`<${Action} label="收回" run=${() => post('screen/revoke', { pass: p.subject }).then(() => '已经收回。')} />`,
-      }} />`} />
-  <//>${can('tune') && map.data && html`<${MapFile} areas=${map.data.areas} />`}`;
+  return html`
+    <${Card} title="大屏通行证" note="只能看一个地方的汇总数，看不到任何人；收回以前一直有效">
+      <div class="row">
+        <${Choice} label="地点" options=${places} value=${area} set=${setArea} />
+        <${Action}
+          main
+          label="发一张"
+          asks="屏放在哪里"
+          run=${label => post('screen/add', { area, label }).then(setGiven)}
+        />
+      </div>
+      ${
+        given.link &&
+        html`
+          <div class="row">
+            <label>
+              在那块屏上打开这个链接（只显示这一次）${' '}
+              <input readonly size="70" value=${given.link} onFocus=${e => e.target.select()} />
+            </label>
+            <a href=${given.link}>在这里打开</a>
+          </div>
+        `
+      }
+      <${Loaded}
+        from=${useData('screen/list?limit=1000')}
+        show=${({ items }) => html`
+          <${Table}
+            label="通行证"
+            id="seq"
+            rows=${items}
+            none="现在没有有效的通行证。"
+            columns=${{
+              '安放位置': p => p.data.label,
+              '地点': p => labelOf(places, p.data.area),
+              '发放人': 'who',
+              '时间': 'at',
+              '办理': p => html`
+                <${Action}
+                  label="收回"
+                  run=${() => post('screen/revoke', { pass: p.subject }).then(() => '已经收回。')}
+                />
+              `,
+            }}
+          />
+        `}
+      />
+    <//>
+    ${can('tune') && map.data && html`<${MapFile} areas=${map.data.areas} />`}
+  `;
 }

@@ -9,53 +9,109 @@ export function monthsAgo(n) {
 }
 
 export function useFigures(by, months, area) {
-  const state = useData(`report/stats?${query({ group_by: by, from: monthsAgo(months), area, limit: 1000 })}`, { live: false });
+  const state = useData(
+    `report/stats?${query({ group_by: by, from: monthsAgo(months), area, limit: 1000 })}`,
+    { live: false }
+  );
   return { ...state, data: state.data && state.data.items };
 }
 
-// Returns the visits needed to find one household in need, with the 90 % Wilson interval as in base/share.c.
+// Returns the visits needed to find one household in need, with the 90 % Wilson interval as in
+// base/share.c.
 export function visitsPerTrue({ visits: n, true: found }) {
   if (!n || !found) return n ? `入户${n}次，还没有查实的` : '还没有入户';
-  const z = 1.645, p = Math.min(1, found / n);
-  const middle = p + z * z / (2 * n), half = z * Math.sqrt(p * (1 - p) / n + z * z / (4 * n * n));
-  const visits = share => ((1 + z * z / n) / share).toFixed(1);
+  const z = 1.645,
+    p = Math.min(1, found / n);
+  const middle = p + (z * z) / (2 * n),
+    half = z * Math.sqrt((p * (1 - p)) / n + (z * z) / (4 * n * n));
+  const visits = share => ((1 + (z * z) / n) / share).toFixed(1);
   return `${(1 / p).toFixed(1)}次（${visits(middle + half)}～${visits(middle - half)}${n < 30 ? '，样本少' : ''}）`;
 }
 
 // Sorts rules by their fruitless visits, and then by the cases that they opened.
-export const noisierFirst = (a, b) => (b.visits - b.true) - (a.visits - a.true) || b.opened - a.opened;
+export const noisierFirst = (a, b) =>
+  b.visits - b.true - (a.visits - a.true) || b.opened - a.opened;
 
-// Says whether the informants are good enough for the stricter voting policy, and lists the villages, flagged ones first.
+// Says whether the informants are good enough for the stricter voting policy, and lists the
+// villages, flagged ones first.
 function Scorecard({ area }) {
-  const state = useData(`report/stats?${query({ group_by: 'village', worth: true, from: monthsAgo(11), area, limit: 1 })}`, { live: false });
-  return html`<${Card} title="信息员看得准不准" note="近12个月；每户只算第一个回答；不按人统计">
-    <${Loaded} from=${state} show=${({ scorecard: { advice, villages } }) => html`
-      <p>${advice}</p>
-      ${villages.some(v => v.flag) && html`<p>有提示的村，请抽几户说扛得住的入户看看。提示不等于答错了。</p>`}
-      <${Table} label="各村的回答" rows=${[...villages].sort((a, b) => !a.flag - !b.flag)} id="area" none="还没有人回答过。" columns=${{
-        '村…': 'label', '问到的户次': 'answers', '说扛得住': v => `${v.copes}（${Math.round(100 * v.copes / v.answers)}%）`,
-        '提示…': v => v.flag && html`<b>${v.remark}</b>`,
-      }} />`} />
-  <//>`;
+  const state = useData(
+    `report/stats?${query({ group_by: 'village', worth: true, from: monthsAgo(11), area, limit: 1 })}`,
+    { live: false }
+  );
+  return html`
+    <${Card} title="信息员看得准不准" note="近12个月；每户只算第一个回答；不按人统计">
+      <${Loaded}
+        from=${state}
+        show=${({ scorecard: { advice, villages } }) => html`
+          <p>${advice}</p>
+          ${
+            villages.some(v => v.flag) &&
+            html`<p>有提示的村，请抽几户说扛得住的入户看看。提示不等于答错了。</p>`
+          }
+          <${Table}
+            label="各村的回答"
+            rows=${[...villages].sort((a, b) => !a.flag - !b.flag)}
+            id="area"
+            none="还没有人回答过。"
+            columns=${{
+              '村…': 'label',
+              '问到的户次': 'answers',
+              '说扛得住': v => `${v.copes}（${Math.round((100 * v.copes) / v.answers)}%）`,
+              '提示…': v => v.flag && html`<b>${v.remark}</b>`,
+            }}
+          />
+        `}
+      />
+    <//>
+  `;
 }
 
 export function Statistics({ at, go, places }) {
-  const by = at.by || 'rule', area = at.area || me.places[0].name;
+  const by = at.by || 'rule',
+    area = at.area || me.places[0].name;
   const labels = { rule: '按规则', month: '按月', town: '按乡镇', village: '按村' };
   const place = f => f.key.padEnd(12, '0');
-  const title = f => by === 'town' ? labelOf(places, place(f)) : f.label || f.key || '其他';
+  const title = f => (by === 'town' ? labelOf(places, place(f)) : f.label || f.key || '其他');
   const cases = f => link('cases', by === 'rule' ? { rule: f.key, area } : { area: place(f) });
-  return html`<${Card} title="预警核查结果" note="近12个月；按件数算，记在预警发出的月份（月报按户数算）；不按人统计" actions=${html`<button class="main" onClick=${() => print()}>打印</button>`}>
-    <div class="row"><${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
-      <${Choice} label="地点" options=${places} value=${area} set=${area => go({ area })} /></div>
-    <${Loaded} from=${useFigures(by, 11, area)} show=${rows => html`
-      <${Table} label="核查成效" rows=${by === 'rule' ? rows.sort(noisierFirst) : rows} none="还没有预警。" columns=${{
-        [`${labels[by]}…`]: title,
-        '预警数': f => html`<${Bar} n=${f.opened} of=${Math.max(...rows.map(r => r.opened))} />`,
-        '在办': f => by === 'month' ? f.open : html`<a href=${cases(f)}>${f.open}</a>`,
-        '按时答复': f => `${f.in_time}/${f.timed}`, '先行了解': 'asked', '入户': 'visits', '属实': 'true', '不属实': 'not_true',
-        '漏报': by !== 'rule' && 'missed', '每查实一户入户': visitsPerTrue,
-        '调整': by === 'rule' && can('tune') && (f => html`<a href=${link('tune', { rule: f.key })}>调整标准</a>`),
-      }} />`} />
-  <//><${Scorecard} area=${area} />`;
+  return html`
+    <${Card}
+      title="预警核查结果"
+      note="近12个月；按件数算，记在预警发出的月份（月报按户数算）；不按人统计"
+      actions=${html`<button class="main" onClick=${() => print()}>打印</button>`}
+    >
+      <div class="row">
+        <${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
+        <${Choice} label="地点" options=${places} value=${area} set=${area => go({ area })} />
+      </div>
+      <${Loaded}
+        from=${useFigures(by, 11, area)}
+        show=${rows => html`
+          <${Table}
+            label="核查成效"
+            rows=${by === 'rule' ? rows.sort(noisierFirst) : rows}
+            none="还没有预警。"
+            columns=${{
+              [`${labels[by]}…`]: title,
+              '预警数': f =>
+                html`<${Bar} n=${f.opened} of=${Math.max(...rows.map(r => r.opened))} />`,
+              '在办': f => (by === 'month' ? f.open : html`<a href=${cases(f)}>${f.open}</a>`),
+              '按时答复': f => `${f.in_time}/${f.timed}`,
+              '先行了解': 'asked',
+              '入户': 'visits',
+              '属实': 'true',
+              '不属实': 'not_true',
+              '漏报': by !== 'rule' && 'missed',
+              '每查实一户入户': visitsPerTrue,
+              '调整':
+                by === 'rule' &&
+                can('tune') &&
+                (f => html`<a href=${link('tune', { rule: f.key })}>调整标准</a>`),
+            }}
+          />
+        `}
+      />
+    <//>
+    <${Scorecard} area=${area} />
+  `;
 }

@@ -1,9 +1,20 @@
-// screen.js - the wall screen: progress and backlog for each tier of areas, without any person. The pass follows the # of its URL.
+// screen.js - the wall screen: progress and backlog for each tier of areas, without any person. The
+// pass follows the # of its URL.
 import { html, render, useEffect, useState } from './view.js';
 import { refresh, useData } from './data.js';
 import { Tiles, inside, outermost, sum } from './map.js';
 import { Outlines, canOutline, partsOf } from './outlines.js';
-import { Bars, DAYS, Definitions, FUNNEL, FigureBars, Headline, TRENDS, Trend, format } from './charts.js';
+import {
+  Bars,
+  DAYS,
+  Definitions,
+  FUNNEL,
+  FigureBars,
+  Headline,
+  TRENDS,
+  Trend,
+  format,
+} from './charts.js';
 import { Card, Chips, Table } from './components.js';
 
 const RELOAD_AFTER = 6 * 3600e3; // in ms; only while the daemon responds, or the browser's error page would stay on the wall
@@ -12,101 +23,209 @@ const TURN_AFTER = 15e3; // in ms; how long each page of a longer table is shown
 
 // Today's backlog, as the workbench counts it. All other figures are those of the monthly report.
 const backlog = highest => ({
-  open: { title: '在办预警', unit: '件', definition: '现在还没有办结的预警，含帮扶中、回头看的和针对整村的。' },
+  open: {
+    title: '在办预警',
+    unit: '件',
+    definition: '现在还没有办结的预警，含帮扶中、回头看的和针对整村的。',
+  },
   highest: { title: `在办${highest}`, unit: '件', definition: `在办预警中等级为${highest}的。` },
   late: { title: '逾期', unit: '件', definition: '在办预警中当前环节超过时限的。' },
   ownerless: { title: '无责任人', unit: '户', definition: '应当有责任人而现在没有的户。' },
 });
 
-// Returns the areas of a summary with their backlog and figures. The backlog's `helped` is dropped, since a figure has that key.
-const areasOf = ({ areas, progress = {} }) => areas.map(({ helped, ...area }) => ({ ...area, ...progress[area.code], hasFigures: area.code in progress }));
+// Returns the areas of a summary with their backlog and figures. The backlog's `helped` is dropped,
+// since a figure has that key.
+const areasOf = ({ areas, progress = {} }) =>
+  areas.map(({ helped, ...area }) => ({
+    ...area,
+    ...progress[area.code],
+    hasFigures: area.code in progress,
+  }));
 
-// Parses the summary of another county, which may be malformed, of an older version, or from an earlier month.
+// Parses the summary of another county, which may be malformed, of an older version, or from an
+// earlier month.
 function read({ summary, is_silent }, months) {
   try {
-    const county = JSON.parse(summary), { name } = outermost(county.areas)[0], isCurrent = String(county.months) === String(months);
+    const county = JSON.parse(summary),
+      { name } = outermost(county.areas)[0],
+      isCurrent = String(county.months) === String(months);
     return {
       areas: areasOf(isCurrent ? county : { areas: county.areas }),
       outlines: (county.outlines || []).filter(outline => outline.match(/^\w+(,-?\d+){6,}$/)),
-      troubles: [is_silent && `${name}连不上，数字停在 ${county.at}`, !isCurrent && `进展和走势不含${name}`],
+      troubles: [
+        is_silent && `${name}连不上，数字停在 ${county.at}`,
+        !isCurrent && `进展和走势不含${name}`,
+      ],
     };
   } catch (e) {
     return { areas: [], outlines: [], troubles: ['有一个县的数字还没有取到'] };
   }
 }
 
-// Returns a figure over some areas. A quotient is computed from their summed counts, and rounded as the daemon does.
+// Returns a figure over some areas. A quotient is computed from their summed counts, and rounded as
+// the daemon does.
 function valueIn(areas, figures, key) {
   const { numerator, denominator, scale } = figures[key];
   if (!areas.some(a => a.hasFigures || key in a)) return null;
   if (!scale) return sum(areas, key);
-  return sum(areas, denominator) > 0 ? Math.round(10 * scale * sum(areas, numerator) / sum(areas, denominator)) / 10 : null;
+  return sum(areas, denominator) > 0
+    ? Math.round((10 * scale * sum(areas, numerator)) / sum(areas, denominator)) / 10
+    : null;
 }
 
 function categoriesIn(areas) {
   const each = areas.map(a => a.categories || {});
-  return [...new Set(each.flatMap(Object.keys))].map(label => [label, sum(each, label)]).sort((a, b) => b[1] - a[1]);
+  return [...new Set(each.flatMap(Object.keys))]
+    .map(label => [label, sum(each, label)])
+    .sort((a, b) => b[1] - a[1]);
 }
 
 function Distribution({ figures, ...map }) {
-  const [key, setKey] = useState('monitored'), [frame, setFrame] = useState();
+  const [key, setKey] = useState('monitored'),
+    [frame, setFrame] = useState();
   const [isFlat, setFlat] = useState(false); // two tiers of tiles do not fit, and a wall screen cannot scroll
   useEffect(() => {
     if (frame && frame.scrollHeight > frame.clientHeight) setFlat(true);
   });
-  const labels = Object.fromEntries(['monitored', 'assisted', 'open', 'late'].map(key => [key, figures[key].title]));
-  return html`<${Card} title="各地分布" note="越亮越多" actions=${html`<${Chips} labels=${labels} value=${key} set=${setKey} />`}>
-    <div class="map" ref=${setFrame}><${canOutline(map) ? Outlines : Tiles} ...${map} measure=${a => a[key] || 0} isFlat=${isFlat} /></div>
-  <//>`;
+  const labels = Object.fromEntries(
+    ['monitored', 'assisted', 'open', 'late'].map(key => [key, figures[key].title])
+  );
+  return html`
+    <${Card}
+      title="各地分布"
+      note="越亮越多"
+      actions=${html`<${Chips} labels=${labels} value=${key} set=${setKey} />`}
+    >
+      <div class="map" ref=${setFrame}>
+        <${canOutline(map) ? Outlines : Tiles}
+          ...${map}
+          measure=${a => a[key] || 0}
+          isFlat=${isFlat}
+        />
+      </div>
+    <//>
+  `;
 }
 
 // Lists areas in the register's order. If they do not fit, the pages take turns.
 function Places({ places, figures }) {
-  const [turn, setTurn] = useState(0), pages = Math.ceil(places.length / PLACES), page = turn % pages, rows = Math.ceil(places.length / pages);
+  const [turn, setTurn] = useState(0),
+    pages = Math.ceil(places.length / PLACES),
+    page = turn % pages,
+    rows = Math.ceil(places.length / pages);
   useEffect(() => {
     const timer = setInterval(() => setTurn(turn => turn + 1), TURN_AFTER);
     return () => clearInterval(timer);
   }, []);
-  const counts = ['monitored', 'assisted', 'waiting', 'mean_days', 'late'].map(key => [figures[key].title, a => format(figures[key], valueIn([a], figures, key))]);
-  return html`<${Card} title="各地进展" note="帮扶为近12个月，用时为天" actions=${pages > 1 && `${page + 1}/${pages}`}>
-    <${Table} label="各地进展" rows=${places.slice(page * rows, (page + 1) * rows)} columns=${{ '地区': 'name', ...Object.fromEntries(counts) }} />
-  <//>`;
+  const counts = ['monitored', 'assisted', 'waiting', 'mean_days', 'late'].map(key => [
+    figures[key].title,
+    a => format(figures[key], valueIn([a], figures, key)),
+  ]);
+  return html`
+    <${Card}
+      title="各地进展"
+      note="帮扶为近12个月，用时为天"
+      actions=${pages > 1 && `${page + 1}/${pages}`}
+    >
+      <${Table}
+        label="各地进展"
+        rows=${places.slice(page * rows, (page + 1) * rows)}
+        columns=${{ '地区': 'name', ...Object.fromEntries(counts) }}
+      />
+    <//>
+  `;
 }
 
 function Wall() {
-  const { data, error } = useData('summary', { headers: { Authorization: `Bearer ${location.hash.slice(1)}` }, seconds: 60 });
+  const { data, error } = useData('summary', {
+    headers: { Authorization: `Bearer ${location.hash.slice(1)}` },
+    seconds: 60,
+  });
   const [code, setCode] = useState();
-  if (!data || (error && error.status === 403)) return html`<main aria-busy=${!error}><h1>${error ? error.message : '正在加载……'}</h1></main>`;
+  if (!data || (error && error.status === 403))
+    return html`<main aria-busy=${!error}><h1>${error ? error.message : '正在加载……'}</h1></main>`;
   if (!error && performance.now() > RELOAD_AFTER) location.reload();
   const counties = (data.counties || []).map(county => read(county, data.months));
-  const areas = [...areasOf(data), ...counties.flatMap(c => c.areas)], outlines = [data, ...counties].flatMap(c => c.outlines);
+  const areas = [...areasOf(data), ...counties.flatMap(c => c.areas)],
+    outlines = [data, ...counties].flatMap(c => c.outlines);
   const figures = { ...data.figures, ...backlog(data.highest) };
-  const chosen = areas.find(a => a.code === code), within = chosen ? [chosen] : outermost(areas);
-  const choose = code => setCode(inside(areas, { code }).length > 0 ? code : areas.find(a => a.code === code).parent);
+  const chosen = areas.find(a => a.code === code),
+    within = chosen ? [chosen] : outermost(areas);
+  const choose = code =>
+    setCode(inside(areas, { code }).length > 0 ? code : areas.find(a => a.code === code).parent);
   const valueOf = key => valueIn(within, figures, key);
-  const trendOf = key => data.months.map((month, i) => sum(within.map(a => (a.trends || {})[key] || []), i));
-  const headlines = { monitored: '', alerts: '本月', helped: '本月', help_rate: '', mean_days: '帮扶', open: '', highest: '', late: '', ownerless: '' };
+  const trendOf = key =>
+    data.months.map((month, i) =>
+      sum(
+        within.map(a => (a.trends || {})[key] || []),
+        i
+      )
+    );
+  const headlines = {
+    monitored: '',
+    alerts: '本月',
+    helped: '本月',
+    help_rate: '',
+    mean_days: '帮扶',
+    open: '',
+    highest: '',
+    late: '',
+    ownerless: '',
+  };
   return html`
     <header>
       <h1>${within.length === 1 ? within[0].name : '全市'}防止返贫监测帮扶</h1>
       ${chosen && html`<button onClick=${() => setCode()}>看全部</button>`}
-      <span class="bad">${[...new Set(counties.flatMap(c => c.troubles))].filter(Boolean).join('；')}</span>
-      ${error ? html`<b role="alert" class="bad">连不上，画面停在 ${data.at}</b>` : html`<span>数据截至 ${data.at}</span>`}
-      <${Definitions} rows=${Object.values(figures).map(figure => ({ name: figure.title, text: figure.definition }))} />
+      <span class="bad">
+        ${[...new Set(counties.flatMap(c => c.troubles))].filter(Boolean).join('；')}
+      </span>
+      ${
+        error
+          ? html`<b role="alert" class="bad">连不上，画面停在 ${data.at}</b>`
+          : html`<span>数据截至 ${data.at}</span>`
+      }
+      <${Definitions}
+        rows=${Object.values(figures).map(figure => ({ name: figure.title, text: figure.definition }))}
+      />
     </header>
     <main>
-      <div class="figures">${Object.entries(headlines).map(([key, when]) => html`
-        <${Headline} figure=${figures[key]} n=${valueOf(key)} when=${when} calls=${['late', 'ownerless'].includes(key)} />`)}</div>
+      <div class="figures">
+        ${Object.entries(headlines).map(
+          ([key, when]) => html`
+            <${Headline}
+              figure=${figures[key]}
+              n=${valueOf(key)}
+              when=${when}
+              calls=${['late', 'ownerless'].includes(key)}
+            />
+          `
+        )}
+      </div>
       <div class="progress">
-        <${Card} title="从发现到消除" note="近12个月，户"><${FigureBars} ...${{ figures, valueOf }} keys=${FUNNEL} /><//>
-        <${Card} title="帮扶用时" note="近12个月，户"><${FigureBars} ...${{ figures, valueOf }} keys=${DAYS} /><//>
+        <${Card} title="从发现到消除" note="近12个月，户">
+          <${FigureBars} ...${{ figures, valueOf }} keys=${FUNNEL} />
+        <//>
+        <${Card} title="帮扶用时" note="近12个月，户">
+          <${FigureBars} ...${{ figures, valueOf }} keys=${DAYS} />
+        <//>
         <${Card} title="监测对象分类" note="户"><${Bars} rows=${categoriesIn(within)} /><//>
       </div>
-      <${Distribution} key=${within.map(a => a.code).join()} ...${{ areas, within, outlines, choose, figures }} />
+      <${Distribution}
+        key=${within.map(a => a.code).join()}
+        ...${{ areas, within, outlines, choose, figures }}
+      />
       <${Places} places=${partsOf(areas, within)} figures=${figures} />
-      <div class="trends">${TRENDS.map(key => html`
-        <${Card} title=${figures[key].title} note="逐月，户；本月算到今天"><${Trend} months=${data.months} counts=${trendOf(key)} /><//>`)}</div>
-    </main>`;
+      <div class="trends">
+        ${TRENDS.map(
+          key => html`
+            <${Card} title=${figures[key].title} note="逐月，户；本月算到今天">
+              <${Trend} months=${data.months} counts=${trendOf(key)} />
+            <//>
+          `
+        )}
+      </div>
+    </main>
+  `;
 }
 
 addEventListener('hashchange', () => location.reload());

@@ -6,9 +6,11 @@ const TRIES = 20; // together they wait longer than the minute of the rate limit
 
 export const isFinal = record => ['done', 'failed', 'cancelled'].includes(record.state);
 export const awaitsConfirmation = record => record.state === 'ready' && !record.confirmed;
-const isAtRest = record => record.state === 'receiving' || isFinal(record) || awaitsConfirmation(record);
+const isAtRest = record =>
+  record.state === 'receiving' || isFinal(record) || awaitsConfirmation(record);
 
-// Returns a function that runs tasks one after the other. Many files at once thus stay within the rate limit.
+// Returns a function that runs tasks one after the other. Many files at once thus stay within the
+// rate limit.
 function newQueue() {
   let last = Promise.resolve();
   return task => {
@@ -17,50 +19,69 @@ function newQueue() {
     return result;
   };
 }
-const sendInTurn = newQueue(), askInTurn = newQueue();
+const sendInTurn = newQueue(),
+  askInTurn = newQueue();
 
-// Repeats a request while the network or the daemon is down or busy, and reports each delay to `show`.
+// Repeats a request while the network or the daemon is down or busy, and reports each delay to
+// `show`.
 async function persist(ask, show) {
   for (let tries = 1; ; tries++) {
     try {
       return await ask();
     } catch (error) {
-      if (tries === TRIES || (error.status && error.status !== 429 && error.status < 502)) throw error;
+      if (tries === TRIES || (error.status && error.status !== 429 && error.status < 502))
+        throw error;
       show({ delay: error });
       await new Promise(go => setTimeout(go, 1000 * Math.min(tries, 5)));
     }
   }
 }
 
-const base64 = blob => new Promise((good, bad) => Object.assign(new FileReader(), {
-  onload: event => good(event.target.result.replace(/^.*,/, '')),
-  onerror: () => bad(new Error('文件读不出来，可能刚被改过或移走了。请重新选择')),
-}).readAsDataURL(blob));
+const base64 = blob =>
+  new Promise((good, bad) =>
+    Object.assign(new FileReader(), {
+      onload: event => good(event.target.result.replace(/^.*,/, '')),
+      onerror: () => bad(new Error('文件读不出来，可能刚被改过或移走了。请重新选择')),
+    }).readAsDataURL(blob)
+  );
 
 // Names a file by its size and time, so that choosing it again continues an interrupted upload.
 const keyOf = file => `${file.name} ${file.size} ${file.lastModified}`;
 
-// Sends a file and returns the upload's record. `args` are further arguments of `upload send`. `show` receives {record}
-// after each piece, and {delay} when a request has to be repeated.
-export const send = (file, args, show) => sendInTurn(async () => {
-  const ask = more => persist(() => post('upload/send', { ...args, key, name: file.name, size: file.size, ...more }), show);
-  let key, record;
-  if (file.size === 0) throw new Error('这个文件是空的，也可能是文件夹。请选表格文件');
-  for (let earlier = 0; !record || isFinal(record); earlier++) { // skip the finished uploads of the same file
-    key = `${keyOf(file)} ${earlier} ${JSON.stringify(args)}`;
-    record = await ask({});
-  }
-  while (record.state === 'receiving') {
-    show({ record });
-    record = await ask({ offset: record.received, data: await base64(file.slice(record.received, record.received + PIECE)) });
-  }
-  return record;
-});
+// Sends a file and returns the upload's record. `args` are further arguments of `upload send`.
+// `show` receives {record} after each piece, and {delay} when a request has to be repeated.
+export const send = (file, args, show) =>
+  sendInTurn(async () => {
+    const ask = more =>
+      persist(
+        () => post('upload/send', { ...args, key, name: file.name, size: file.size, ...more }),
+        show
+      );
+    let key, record;
+    if (file.size === 0) throw new Error('这个文件是空的，也可能是文件夹。请选表格文件');
+    for (let earlier = 0; !record || isFinal(record); earlier++) {
+      // skip the finished uploads of the same file
+      key = `${keyOf(file)} ${earlier} ${JSON.stringify(args)}`;
+      record = await ask({});
+    }
+    while (record.state === 'receiving') {
+      show({ record });
+      record = await ask({
+        offset: record.received,
+        data: await base64(file.slice(record.received, record.received + PIECE)),
+      });
+    }
+    return record;
+  });
 
-// Reports an upload's record to `show` for as long as the daemon works on it, and returns the last one.
+// Reports an upload's record to `show` for as long as the daemon works on it, and returns the last
+// one.
 export async function follow(record, show) {
   for (show({ record }); !isAtRest(record); show({ record })) {
-    record = await persist(() => askInTurn(() => request(`upload/show?upload=${record.upload}&wait=1`)), show);
+    record = await persist(
+      () => askInTurn(() => request(`upload/show?upload=${record.upload}&wait=1`)),
+      show
+    );
   }
   return record;
 }

@@ -1,26 +1,38 @@
-// settings.js - the wording of messages, with a preview, the templates of paper forms, and the holidays of a year.
+// settings.js - the wording of messages, with a preview, the templates of paper forms, and the
+// holidays of a year.
 import { html, useEffect, useState } from './view.js';
 import { link, me, post, query, refresh, request, useData } from './data.js';
 import { Action, Card, Chips, Field, Form, Loaded, Table } from './components.js';
 
-// Holds the user's changes to a setting that the server has as `saved` with `version`. The version is that of the
-// moment when editing began, so the server refuses to overwrite a colleague's change. After such a refusal the page shows
-// that change, the draft stays, and saving again replaces it.
+// Holds the user's changes to a setting that the server has as `saved` with `version`. The version
+// is that of the moment when editing began, so the server refuses to overwrite a colleague's
+// change. After such a refusal the page shows that change, the draft stays, and saving again
+// replaces it.
 function useDraft(saved, version) {
   const [edit, setEdit] = useState();
   async function save(path, args, done) {
-    const result = await post(path, { ...args, version: (edit && edit.version) || version }).catch(error => {
-      if (error.status === 409) {
-        setEdit(old => old && { value: old.value, isBehind: true });
-        refresh();
+    const result = await post(path, { ...args, version: (edit && edit.version) || version }).catch(
+      error => {
+        if (error.status === 409) {
+          setEdit(old => old && { value: old.value, isBehind: true });
+          refresh();
+        }
+        throw error;
       }
-      throw error;
-    });
+    );
     setEdit();
-    request('workbench/session').then(session => Object.assign(me, session), () => {}); // updates the reminder about holidays
+    request('workbench/session').then(
+      session => Object.assign(me, session),
+      () => {}
+    ); // updates the reminder about holidays
     return result.outcome === 'done' ? done : '还在保存，请过一会儿刷新看看。';
   }
-  return { value: edit ? edit.value : saved, isBehind: edit && edit.isBehind, save, change: value => setEdit(old => ({ version, ...old, value })) };
+  return {
+    value: edit ? edit.value : saved,
+    isBehind: edit && edit.isBehind,
+    save,
+    change: value => setEdit(old => ({ version, ...old, value })),
+  };
 }
 
 const when = { '时间': 'at', '修改人': h => h.who.replace(/^unix\//, '本机账号 ') };
@@ -46,66 +58,164 @@ function useSettled(value) {
 }
 
 const rename = (text, placeholders, from, to) =>
-  text.replace(/\{\{\s*(.*?)\s*\}\}/g, (all, word) => `{{${(placeholders.find(p => p[from] === word) || {})[to] || word}}}`);
+  text.replace(
+    /\{\{\s*(.*?)\s*\}\}/g,
+    (all, word) => `{{${(placeholders.find(p => p[from] === word) || {})[to] || word}}}`
+  );
 const length = sample => `${sample.characters}个字，按${sample.segments}条短信收费`;
 
 const Preview = ({ shown, inChinese }) => html`
-  <h3>手机上的样子${' '}<small>人名、地名是举例</small></h3>
+  <h3>
+    手机上的样子${' '}
+    <small>人名、地名是举例</small>
+  </h3>
   <p class="sms">${shown.sample.text}</p>
   <p class="dim">${length(shown.sample)}。地名、人名很长时${length(shown.longest)}。</p>
-  ${shown.delivered && html`<p>短信服务商按报备过的落款和模板发送，实际收到的是：</p><p class="sms">${shown.delivered}</p>`}
-  ${shown.problems.map(problem => html`<p class="bad">不能保存：${inChinese(problem)}</p>`)}`;
+  ${
+    shown.delivered &&
+    html`
+      <p>短信服务商按报备过的落款和模板发送，实际收到的是：</p>
+      <p class="sms">${shown.delivered}</p>
+    `
+  }
+  ${shown.problems.map(problem => html`<p class="bad">不能保存：${inChinese(problem)}</p>`)}
+`;
 
 function Editor({ name, text }) {
   const inChinese = words => rename(words, text.placeholders, 'name', 'label');
   const { value, isBehind, change, save } = useDraft(inChinese(text.wording), text.version);
-  const draft = rename(value, text.placeholders, 'label', 'name'), settled = useSettled(draft);
+  const draft = rename(value, text.placeholders, 'label', 'name'),
+    settled = useSettled(draft);
   const preview = useData(`wording/show?${query({ name, draft: settled })}`, { live: false });
-  const versions = [...text.history.map(h => ({ ...h, wording: h.data.value ? JSON.parse(h.data.value) : text.filed })),
-    { seq: 0, at: '最初', who: '', wording: text.filed }];
+  const versions = [
+    ...text.history.map(h => ({
+      ...h,
+      wording: h.data.value ? JSON.parse(h.data.value) : text.filed,
+    })),
+    { seq: 0, at: '最初', who: '', wording: text.filed },
+  ];
   return html`
     <p><a href="#wording">← 全部短信</a></p>
     <${Card} title=${text.title}>
-      <${Form} label="保存并启用" run=${({ once }) => save('wording/set', { name, text: draft, once }, '已保存，以后的短信按新写法发。')}>
-        <${Field} label="写法" name="text" rows=${name === 'signature' ? 1 : 4} required value=${value} onInput=${e => change(e.target.value.replace(/\n/g, ''))}
-          hint=${name === 'signature' ? '写本县的名称，如“某某县防返贫”，要和在短信服务商报备的一样。' : text.placeholders.length > 0 && '双花括号里的由系统填写。点下面的词，插到光标处。'} />
+      <${Form}
+        label="保存并启用"
+        run=${({ once }) => save('wording/set', { name, text: draft, once }, '已保存，以后的短信按新写法发。')}
+      >
+        <${Field}
+          label="写法"
+          name="text"
+          rows=${name === 'signature' ? 1 : 4}
+          required
+          value=${value}
+          onInput=${e => change(e.target.value.replace(/\n/g, ''))}
+          hint=${name === 'signature' ? '写本县的名称，如“某某县防返贫”，要和在短信服务商报备的一样。' : text.placeholders.length > 0 && '双花括号里的由系统填写。点下面的词，插到光标处。'}
+        />
         <div class="wide">
-          <div class="row">${text.placeholders.map(p => html`<button type="button" class="chip" onClick=${e => change(insert(e, p.label))}>${p.label}</button>`)}</div>
-          ${isBehind && html`<p>别人刚改成：<mark>${inChinese(text.wording)}</mark>${' '}再保存一次，就换成你写的。</p>`}
-          <div aria-live="polite" aria-busy=${draft !== settled}><${Loaded} from=${preview} show=${shown => html`<${Preview} ...${{ shown, inChinese }} />`} /></div>
+          <div class="row">
+            ${text.placeholders.map(
+              p => html`
+                <button type="button" class="chip" onClick=${e => change(insert(e, p.label))}>
+                  ${p.label}
+                </button>
+              `
+            )}
+          </div>
+          ${
+            isBehind &&
+            html`
+              <p>
+                别人刚改成：
+                <mark>${inChinese(text.wording)}</mark>
+                ${' '}再保存一次，就换成你写的。
+              </p>
+            `
+          }
+          <div aria-live="polite" aria-busy=${draft !== settled}>
+            <${Loaded}
+              from=${preview}
+              show=${shown => html`<${Preview} ...${{ shown, inChinese }} />`}
+            />
+          </div>
         </div>
       <//>
     <//>
-    ${text.history.length > 0 && html`<${Card} title="修改记录" note="填回上面，保存以后才生效">
-      <${Table} label="修改记录" rows=${versions} id="seq" columns=${{
-        ...when, '写法…': v => inChinese(v.wording),
-        '操作': v => v.wording === text.wording ? '正在用' : html`<button onClick=${() => change(inChinese(v.wording))}>填回这一版</button>`,
-      }} />
-    <//>`}`;
+    ${
+      text.history.length > 0 &&
+      html`
+        <${Card} title="修改记录" note="填回上面，保存以后才生效">
+          <${Table}
+            label="修改记录"
+            rows=${versions}
+            id="seq"
+            columns=${{
+              ...when,
+              '写法…': v => inChinese(v.wording),
+              '操作': v =>
+                v.wording === text.wording
+                  ? '正在用'
+                  : html`<button onClick=${() => change(inChinese(v.wording))}>填回这一版</button>`,
+            }}
+          />
+        <//>
+      `
+    }
+  `;
 }
 
 function Texts({ texts }) {
   const [word, setWord] = useState('');
-  const signature = texts.find(t => t.name === 'signature').wording, county = me.places[0].label;
+  const signature = texts.find(t => t.name === 'signature').wording,
+    county = me.places[0].label;
   return html`
     <${Card} title="短信落款">
-      <p class="row"><span>每条短信都以${' '}<b>【${signature}】</b>${' '}开头。</span>
-        <a href="#wording?name=signature">修改落款</a></p>
-      ${!signature.includes(county.slice(0, 2)) && html`<p class="bad">落款里没有“${county}”，收信人可能当成诈骗短信。</p>`}
+      <p class="row">
+        <span>
+          每条短信都以${' '}
+          <b>【${signature}】</b>
+          ${' '}开头。
+        </span>
+        <a href="#wording?name=signature">修改落款</a>
+      </p>
+      ${
+        !signature.includes(county.slice(0, 2)) &&
+        html`<p class="bad">落款里没有“${county}”，收信人可能当成诈骗短信。</p>`
+      }
     <//>
     <${Card} title="各种短信" note="点用途修改；人名、地名是举例">
-      <label class="row">按短信里的字查找${' '}<input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>
-      <${Table} label="各种短信" id="name" none="没有这样的短信。"
-        rows=${texts.filter(t => t.name !== 'signature' && `${t.title} ${t.sample}`.includes(word.trim()))} columns=${{
-          '用途…': t => html`<a href=${link('wording', { name: t.name })}>${t.title}</a>`, '内容…': t => t.sample || '不发', '字数': 'characters',
-        }} />
-    <//>`;
+      <label class="row">
+        按短信里的字查找${' '}
+        <input type="search" value=${word} onInput=${e => setWord(e.target.value)} />
+      </label>
+      <${Table}
+        label="各种短信"
+        id="name"
+        none="没有这样的短信。"
+        rows=${texts.filter(t => t.name !== 'signature' && `${t.title} ${t.sample}`.includes(word.trim()))}
+        columns=${{
+          '用途…': t => html`<a href=${link('wording', { name: t.name })}>${t.title}</a>`,
+          '内容…': t => t.sample || '不发',
+          '字数': 'characters',
+        }}
+      />
+    <//>
+  `;
 }
 
-const Text = ({ name }) => html`<${Loaded} from=${useData(`wording/show?${query({ name })}`)} show=${text => html`<${Editor} ...${{ name, text }} />`} />`;
-const AllTexts = () => html`<${Loaded} from=${useData('wording/list?limit=1000')} show=${({ items }) => html`<${Texts} texts=${items} />`} />`;
+const Text = ({ name }) => html`
+  <${Loaded}
+    from=${useData(`wording/show?${query({ name })}`)}
+    show=${text => html`<${Editor} ...${{ name, text }} />`}
+  />
+`;
+const AllTexts = () => html`
+  <${Loaded}
+    from=${useData('wording/list?limit=1000')}
+    show=${({ items }) => html`<${Texts} texts=${items} />`}
+  />
+`;
 
-export const Wording = ({ at }) => at.name ? html`<${Text} key=${at.name} name=${at.name} />` : html`<${AllTexts} />`;
+export const Wording = ({ at }) =>
+  at.name ? html`<${Text} key=${at.name} name=${at.name} />` : html`<${AllTexts} />`;
 
 // ---- paper forms ----
 
@@ -113,77 +223,238 @@ function Template({ shown: { name, label, template, version, placeholders, histo
   const { value, isBehind, change, save } = useDraft(template, version);
   return html`
     <${Card} title=${label} note="保存以后，打开任何一条预警，点“打印表格”看效果">
-      <${Form} label="保存并启用" run=${({ once }) => save('form/set', { name, text: value, once }, '已保存，以后按新模板打印。')}>
-        <${Field} label="模板" name="text" rows="16" required value=${value} onInput=${e => change(e.target.value)}
-          hint="一行就是纸上的一行，用 | 分格。行首写 # 是标题，写 + 留出签字的高度，写 > 靠右。双花括号里的由系统填写：点下面的词，插到光标处。" />
+      <${Form}
+        label="保存并启用"
+        run=${({ once }) => save('form/set', { name, text: value, once }, '已保存，以后按新模板打印。')}
+      >
+        <${Field}
+          label="模板"
+          name="text"
+          rows="16"
+          required
+          value=${value}
+          onInput=${e => change(e.target.value)}
+          hint="一行就是纸上的一行，用 | 分格。行首写 # 是标题，写 + 留出签字的高度，写 > 靠右。双花括号里的由系统填写：点下面的词，插到光标处。"
+        />
         <div class="wide">
-          <div class="row">${placeholders.map(word => html`<button type="button" class="chip" onClick=${e => change(insert(e, word))}>${word}</button>`)}</div>
+          <div class="row">
+            ${placeholders.map(
+              word => html`
+                <button type="button" class="chip" onClick=${e => change(insert(e, word))}>
+                  ${word}
+                </button>
+              `
+            )}
+          </div>
           ${isBehind && html`<p>别人刚改过这张表。再保存一次，就换成你写的。</p>`}
         </div>
       <//>
     <//>
-    ${history.length > 0 && html`<${Card} title="修改记录">
-      <${Table} label="修改记录" rows=${history} id="seq" columns=${when} />
-      ${is_edited && html`<div class="row"><${Action} label="恢复自带的模板" run=${() => save('form/set', { name, reset: true }, '已恢复自带的模板。')} /></div>`}
-    <//>`}`;
+    ${
+      history.length > 0 &&
+      html`
+        <${Card} title="修改记录">
+          <${Table} label="修改记录" rows=${history} id="seq" columns=${when} />
+          ${
+            is_edited &&
+            html`
+              <div class="row">
+                <${Action}
+                  label="恢复自带的模板"
+                  run=${() => save('form/set', { name, reset: true }, '已恢复自带的模板。')}
+                />
+              </div>
+            `
+          }
+        <//>
+      `
+    }
+  `;
 }
 
-export const Templates = ({ at, go }) => html`<${Loaded} from=${useData(`form/show?${query({ name: at.name || 'application' })}`)} show=${shown => html`
-  <${Chips} labels=${Object.fromEntries(shown.forms.map(f => [f.name, f.label]))} value=${shown.name} set=${name => go({ name })} />
-  <${Template} key=${shown.name} shown=${shown} />`} />`;
+export const Templates = ({ at, go }) => html`
+  <${Loaded}
+    from=${useData(`form/show?${query({ name: at.name || 'application' })}`)}
+    show=${shown => html`
+      <${Chips}
+        labels=${Object.fromEntries(shown.forms.map(f => [f.name, f.label]))}
+        value=${shown.name}
+        set=${name => go({ name })}
+      />
+      <${Template} key=${shown.name} shown=${shown} />
+    `}
+  />
+`;
 
 // ---- holidays ----
 
 const weekday = date => date && `星期${'日一二三四五六'[new Date(date).getUTCDay()]}`;
 const short = date => `${Number(date.slice(5, 7))}月${Number(date.slice(8))}日`;
-const summary = ({ holidays, workdays = [] }) => holidays.map(h => `${h.name}${short(h.from)}${h.to ? `至${short(h.to)}` : ''}`).join('，')
-  + (workdays.length > 0 ? `；${workdays.map(short).join('、')}上班` : '');
+const summary = ({ holidays, workdays = [] }) =>
+  holidays.map(h => `${h.name}${short(h.from)}${h.to ? `至${short(h.to)}` : ''}`).join('，') +
+  (workdays.length > 0 ? `；${workdays.map(short).join('、')}上班` : '');
 
 // Returns a year of the calendar with the members that the file may leave out.
-const complete = ({ notice = '', holidays, workdays = [] }) => ({ notice, workdays, holidays: holidays.map(h => ({ to: h.from, ...h })) });
+const complete = ({ notice = '', holidays, workdays = [] }) => ({
+  notice,
+  workdays,
+  holidays: holidays.map(h => ({ to: h.from, ...h })),
+});
 
 function Year({ shown: { year, calendar, version, history, is_provisional, is_edited } }) {
   const { value, isBehind, change, save } = useDraft(complete(calendar), version);
-  const put = (list, i, entry) => change({ ...value, [list]: [...value[list].slice(0, i), ...entry, ...value[list].slice(i + 1)] });
-  const day = (label, date, set) => html`<${Field} label=${label} type="date" required min="${year - 1}-12-25" max="${year}-12-31"
-    value=${date} hint=${weekday(date)} onInput=${e => set(e.target.value)} />`;
-  const submit = ({ once }) => save('holiday/set', {
-    year, once, notice: value.notice, workday: value.workdays, holiday: value.holidays.map(h => `${h.name},${h.from},${h.to}`),
-  }, `${year}年的节假日已保存，在办预警的时限已跟着调整。`);
+  const put = (list, i, entry) =>
+    change({
+      ...value,
+      [list]: [...value[list].slice(0, i), ...entry, ...value[list].slice(i + 1)],
+    });
+  const day = (label, date, set) => html`
+    <${Field}
+      label=${label}
+      type="date"
+      required
+      min="${year - 1}-12-25"
+      max="${year}-12-31"
+      value=${date}
+      hint=${weekday(date)}
+      onInput=${e => set(e.target.value)}
+    />
+  `;
+  const submit = ({ once }) =>
+    save(
+      'holiday/set',
+      {
+        year,
+        once,
+        notice: value.notice,
+        workday: value.workdays,
+        holiday: value.holidays.map(h => `${h.name},${h.from},${h.to}`),
+      },
+      `${year}年的节假日已保存，在办预警的时限已跟着调整。`
+    );
   return html`
     <${Card} title="${year}年放假安排" note=${is_provisional ? '还没有录入' : '已录入'}>
-      <p>${is_provisional && '下面是按法定节假日暂定的，没有调休。请照国务院办公厅的放假通知改好再保存。'}按工作日算的办理时限都照这张表数。</p>
-      ${isBehind && html`<p>别人刚改成：<mark>${summary(calendar)}</mark>${' '}再保存一次，就换成你填的。</p>`}
+      <p>
+        ${is_provisional && '下面是按法定节假日暂定的，没有调休。请照国务院办公厅的放假通知改好再保存。'}按工作日算的办理时限都照这张表数。
+      </p>
+      ${
+        isBehind &&
+        html`
+          <p>
+            别人刚改成：
+            <mark>${summary(calendar)}</mark>
+            ${' '}再保存一次，就换成你填的。
+          </p>
+        `
+      }
       <${Form} label="保存并启用" run=${submit}>
-        <${Field} label="通知文号" maxlength="30" value=${value.notice} onInput=${e => change({ ...value, notice: e.target.value })} />
-        <h3 class="wide">放假${' '}<small>连着的周末也算在内</small></h3>
-        ${value.holidays.map((h, i) => html`<div class="wide dates" role="group" aria-label=${h.name || '新加的假期'}>
-          <${Field} label="节日" required maxlength="30" value=${h.name} onInput=${e => put('holidays', i, [{ ...h, name: e.target.value }])} />
-          ${day('第一天', h.from, from => put('holidays', i, [{ ...h, from }]))}
-          ${day('最后一天', h.to, to => put('holidays', i, [{ ...h, to }]))}
-          <button type="button" disabled=${value.holidays.length === 1} onClick=${() => put('holidays', i, [])}>删除</button>
-        </div>`)}
-        <p class="wide"><button type="button" onClick=${() => put('holidays', Infinity, [{ name: '', from: '', to: '' }])}>添加假期</button></p>
-        <h3 class="wide">调休上班${' '}<small>要上班的星期六、星期日</small></h3>
-        ${value.workdays.map((date, i) => html`<div class="dates">
-          ${day('上班日', date, to => put('workdays', i, [to]))}<button type="button" onClick=${() => put('workdays', i, [])}>删除</button>
-        </div>`)}
-        <p class="wide"><button type="button" onClick=${() => put('workdays', Infinity, [''])}>添加上班日</button></p>
+        <${Field}
+          label="通知文号"
+          maxlength="30"
+          value=${value.notice}
+          onInput=${e => change({ ...value, notice: e.target.value })}
+        />
+        <h3 class="wide">
+          放假${' '}
+          <small>连着的周末也算在内</small>
+        </h3>
+        ${value.holidays.map(
+          (h, i) => html`
+            <div class="wide dates" role="group" aria-label=${h.name || '新加的假期'}>
+              <${Field}
+                label="节日"
+                required
+                maxlength="30"
+                value=${h.name}
+                onInput=${e => put('holidays', i, [{ ...h, name: e.target.value }])}
+              />
+              ${day('第一天', h.from, from => put('holidays', i, [{ ...h, from }]))}
+              ${day('最后一天', h.to, to => put('holidays', i, [{ ...h, to }]))}
+              <button
+                type="button"
+                disabled=${value.holidays.length === 1}
+                onClick=${() => put('holidays', i, [])}
+              >
+                删除
+              </button>
+            </div>
+          `
+        )}
+        <p class="wide">
+          <button
+            type="button"
+            onClick=${() => put('holidays', Infinity, [{ name: '', from: '', to: '' }])}
+          >
+            添加假期
+          </button>
+        </p>
+        <h3 class="wide">
+          调休上班${' '}
+          <small>要上班的星期六、星期日</small>
+        </h3>
+        ${value.workdays.map(
+          (date, i) => html`
+            <div class="dates">
+              ${day('上班日', date, to => put('workdays', i, [to]))}
+              <button type="button" onClick=${() => put('workdays', i, [])}>删除</button>
+            </div>
+          `
+        )}
+        <p class="wide">
+          <button type="button" onClick=${() => put('workdays', Infinity, [''])}>添加上班日</button>
+        </p>
       <//>
     <//>
-    ${history.length > 0 && html`<${Card} title="修改记录" note="填回上面，保存以后才生效">
-      <${Table} label="修改记录" rows=${history} id="seq" columns=${{
-        ...when, '安排…': h => h.data.value ? summary(JSON.parse(h.data.value)) : '撤回了录入',
-        '操作': h => h.data.value && html`<button onClick=${() => change(complete(JSON.parse(h.data.value)))}>填回这一版</button>`,
-      }} />
-      ${is_edited && html`<div class="row"><${Action} label="撤回录入，恢复最初的安排"
-        run=${() => save('holiday/set', { year, reset: true }, '已恢复最初的安排。')} /></div>`}
-    <//>`}`;
+    ${
+      history.length > 0 &&
+      html`
+        <${Card} title="修改记录" note="填回上面，保存以后才生效">
+          <${Table}
+            label="修改记录"
+            rows=${history}
+            id="seq"
+            columns=${{
+              ...when,
+              '安排…': h => (h.data.value ? summary(JSON.parse(h.data.value)) : '撤回了录入'),
+              '操作': h =>
+                h.data.value &&
+                html`
+                  <button onClick=${() => change(complete(JSON.parse(h.data.value)))}>
+                    填回这一版
+                  </button>
+                `,
+            }}
+          />
+          ${
+            is_edited &&
+            html`
+              <div class="row">
+                <${Action}
+                  label="撤回录入，恢复最初的安排"
+                  run=${() => save('holiday/set', { year, reset: true }, '已恢复最初的安排。')}
+                />
+              </div>
+            `
+          }
+        <//>
+      `
+    }
+  `;
 }
 
 export function Holidays({ at, go }) {
   const now = Number(me.today.slice(0, 4));
-  return html`<${Loaded} from=${useData(`holiday/show?${query({ year: at.year })}`)} show=${shown => html`
-    <${Chips} labels=${{ [now]: `${now}年`, [now + 1]: `${now + 1}年` }} value=${String(shown.year)} set=${year => go({ year })} />
-    <${Year} key=${shown.year} shown=${shown} />`} />`;
+  return html`
+    <${Loaded}
+      from=${useData(`holiday/show?${query({ year: at.year })}`)}
+      show=${shown => html`
+        <${Chips}
+          labels=${{ [now]: `${now}年`, [now + 1]: `${now + 1}年` }}
+          value=${String(shown.year)}
+          set=${year => go({ year })}
+        />
+        <${Year} key=${shown.year} shown=${shown} />
+      `}
+    />
+  `;
 }

@@ -1,5 +1,5 @@
-// setup.js - the guided go-live: six steps from an empty county to the first alerts. The step is in the address, and what
-// is done follows from `setup show`, so the user can leave and come back.
+// setup.js - the guided go-live: six steps from an empty county to the first alerts. The step is in
+// the address, and what is done follows from `setup show`, so the user can leave and come back.
 import { html, useState } from './view.js';
 import { me, post, useData } from './data.js';
 import { Action, Card, Choice, Field, Form, Loaded, Table } from './components.js';
@@ -7,125 +7,342 @@ import { Levels, RateForm } from './backlog.js';
 import { outermost, sum } from './map.js';
 import { Uploader } from './upload.js';
 
-const open = step => { location.hash = `#setup/${step}`; };
+const open = step => {
+  location.hash = `#setup/${step}`;
+};
 const isTested = s => s.supervisors.some(p => p.is_tested);
 const Next = ({ step, label = '下一步', disabled }) => html`
-  <p class="row"><button class=${!disabled && 'main'} disabled=${disabled} onClick=${() => open(step + 1)}>${label}</button></p>`;
+  <p class="row">
+    <button class=${!disabled && 'main'} disabled=${disabled} onClick=${() => open(step + 1)}>
+      ${label}
+    </button>
+  </p>
+`;
 
 function Name({ s, step }) {
   const save = async ({ county, signature }) => {
-    await post('wording/set', { name: 'signature', text: (signature || `${county.trim()}防返贫`).replace(/[【】\s]/g, '') });
+    await post('wording/set', {
+      name: 'signature',
+      text: (signature || `${county.trim()}防返贫`).replace(/[【】\s]/g, ''),
+    });
     open(step + 1);
   };
-  return html`<p>每条短信开头都有签名，干部凭它认出是县里发的。现在的签名是【${s.signature}】。</p>
+  return html`
+    <p>每条短信开头都有签名，干部凭它认出是县里发的。现在的签名是【${s.signature}】。</p>
     <${Form} label="保存，下一步" run=${save}>
-      <${Field} label="县名" name="county" required maxlength="12" initial=${s.county} hint="如：清岭县" />
-      <${Field} label="短信签名" name="signature" maxlength="14" hint="向运营商报备过的，照报备的写；不填就是县名加“防返贫”" />
-    <//>`;
+      <${Field}
+        label="县名"
+        name="county"
+        required
+        maxlength="12"
+        initial=${s.county}
+        hint="如：清岭县"
+      />
+      <${Field}
+        label="短信签名"
+        name="signature"
+        maxlength="14"
+        hint="向运营商报备过的，照报备的写；不填就是县名加“防返贫”"
+      />
+    <//>
+  `;
 }
 
-// A step that takes files. `loaded` describes what is there, and the step can be left once `isDone`. `more` may
-// draw something below the files, given a function that adds files.
+// A step that takes files. `loaded` describes what is there, and the step can be left once
+// `isDone`. `more` may draw something below the files, given a function that adds files.
 function Files({ step, prompt, loaded, isDone, next, more, children }) {
   const [isBusy, setBusy] = useState(false);
-  return html`${children}
-    <${Uploader} prompt=${prompt} onBusy=${setBusy}>${(uploads, openUpload, add) => more && more(add)}<//>
-    <p role="status">${loaded && html`<b>${loaded}</b>${' '}传错了可以<a href="#upload">撤回</a>。`}</p>
-    <${Next} step=${step} label=${next} disabled=${isBusy || !isDone} />`;
+  return html`
+    ${children}
+    <${Uploader} prompt=${prompt} onBusy=${setBusy}>
+      ${(uploads, openUpload, add) => more && more(add)}
+    <//>
+    <p role="status">
+      ${
+        loaded &&
+        html`
+          <b>${loaded}</b>
+          ${' '}传错了可以
+          <a href="#upload">撤回</a>
+          。
+        `
+      }
+    </p>
+    <${Next} step=${step} label=${next} disabled=${isBusy || !isDone} />
+  `;
 }
 
-// The national export names places but has no codes, so the county gets a provisional one. Weather warnings come by code.
+// The national export names places but has no codes, so the county gets a provisional one. Weather
+// warnings come by code.
 const hasProvisionalCode = s => !!s.county_code && s.county_code.startsWith('99');
 
 // Asks for the county's real code, and imports it as a table of areas with one row.
 function CountyCode({ s, add }) {
-  const save = ({ code }) => add([new File([`code,name,replaces\n${code}000000,${s.county},${s.county_code}\n`], 'areas.csv')]);
-  return html`<details><summary>填上本县的区划代码，才收得到气象预警</summary>
-    <${Form} label="保存代码" run=${save}>
-      <${Field} label="区划代码" name="code" required inputmode="numeric" pattern="[1-8][0-9]{5}" hint="6位数字，一般就是本县新办身份证的前6位" />
-    <//></details>`;
+  const save = ({ code }) =>
+    add([
+      new File([`code,name,replaces\n${code}000000,${s.county},${s.county_code}\n`], 'areas.csv'),
+    ]);
+  return html`
+    <details>
+      <summary>填上本县的区划代码，才收得到气象预警</summary>
+      <${Form} label="保存代码" run=${save}>
+        <${Field}
+          label="区划代码"
+          name="code"
+          required
+          inputmode="numeric"
+          pattern="[1-8][0-9]{5}"
+          hint="6位数字，一般就是本县新办身份证的前6位"
+        />
+      <//>
+    </details>
+  `;
 }
 
-const Register = ({ s, step }) => html`<${Files} step=${step} prompt="把导出的人员名单拖到这里" isDone=${s.households > 0}
-  more=${add => hasProvisionalCode(s) && html`<${CountyCode} s=${s} add=${add} />`}
-  loaded=${s.households > 0 && `名册里现有${s.county}的${s.townships}个乡镇、${s.villages}个村、${s.households}户。`}>
-  <p>从全国防返贫监测系统导出“监测对象信息”“脱贫人口名单”，一人一行，不用改，原样传上来。有几张就传几张；乡镇和村会照表里的自动建好。</p>
-<//>`;
+const Register = ({ s, step }) => html`
+  <${Files}
+    step=${step}
+    prompt="把导出的人员名单拖到这里"
+    isDone=${s.households > 0}
+    more=${add => hasProvisionalCode(s) && html`<${CountyCode} s=${s} add=${add} />`}
+    loaded=${s.households > 0 && `名册里现有${s.county}的${s.townships}个乡镇、${s.villages}个村、${s.households}户。`}
+  >
+    <p>
+      从全国防返贫监测系统导出“监测对象信息”“脱贫人口名单”，一人一行，不用改，原样传上来。有几张就传几张；乡镇和村会照表里的自动建好。
+    </p>
+  <//>
+`;
 
 const example = [
-  ['周正', '13800000001', '县专干', '', '', ''], ['苏慧', '13800000002', '乡镇专干', '大溪镇', '', ''],
-  ['赵明', '13800000003', '驻村第一书记', '大溪镇', '石桥村', ''], ['李芳', '13800000004', '村级信息员', '大溪镇', '石桥村', ''],
-  ['王建国', '13800000005', '帮扶责任人', '大溪镇', '石桥村', '张德福、刘桂兰']];
-const titles = Object.fromEntries(['姓名', '联系电话', '角色', '乡镇', '村', '结对户主'].map((title, i) => [title, row => row[i]]));
+  ['周正', '13800000001', '县专干', '', '', ''],
+  ['苏慧', '13800000002', '乡镇专干', '大溪镇', '', ''],
+  ['赵明', '13800000003', '驻村第一书记', '大溪镇', '石桥村', ''],
+  ['李芳', '13800000004', '村级信息员', '大溪镇', '石桥村', ''],
+  ['王建国', '13800000005', '帮扶责任人', '大溪镇', '石桥村', '张德福、刘桂兰'],
+];
+const titles = Object.fromEntries(
+  ['姓名', '联系电话', '角色', '乡镇', '村', '结对户主'].map((title, i) => [title, row => row[i]])
+);
 
 // Describes the households that the staff list gives to nobody, or returns false if there are none.
 function withoutCadre(map) {
   const n = map.data ? sum(outermost(map.data.areas), 'ownerless') : 0;
-  return n > 0 && `${n}户没有帮扶责任人，先由驻村工作队或上级代管。帮扶责任人只写村不算，要在名单里写上“结对户主”或“结对户编号”，再传一次。`;
+  return (
+    n > 0 &&
+    `${n}户没有帮扶责任人，先由驻村工作队或上级代管。帮扶责任人只写村不算，要在名单里写上“结对户主”或“结对户编号”，再传一次。`
+  );
 }
 
-const Staff = ({ s, step, map }) => html`<${Files} step=${step} prompt="把干部名单拖到这里" isDone=${s.supervisors.length > 0}
-  loaded=${s.cadres > 0 && html`现有${s.cadres}名干部，${s.supervisors.length > 0 ? `县专干是${s.supervisors.map(p => p.name).join('、')}。`
-    : html`还没有县专干，<a href="#posts?area=${s.county_code}">添上县专干</a>才能往下走。`}${withoutCadre(map)}`}>
-  <p>预警发给名单上的人，他们也凭这个手机号登录。<b>至少要有一位县专干</b>，最好两位：以后换人、改标准要两个人同意。
-    人少也可以<a href="#posts?area=${s.county_code}">在网页上填</a>。</p>
-  <details><summary>名单的样子</summary><${Table} label="干部名单的样子" id="1" rows=${example} columns=${titles} /></details>
-<//>`;
+const Staff = ({ s, step, map }) => html`
+  <${Files}
+    step=${step}
+    prompt="把干部名单拖到这里"
+    isDone=${s.supervisors.length > 0}
+    loaded=${
+      s.cadres > 0 &&
+      html`
+        现有${s.cadres}名干部，${
+          s.supervisors.length > 0
+            ? `县专干是${s.supervisors.map(p => p.name).join('、')}。`
+            : html`
+                还没有县专干，
+                <a href="#posts?area=${s.county_code}">添上县专干</a>
+                才能往下走。
+              `
+        }${withoutCadre(map)}
+      `
+    }
+  >
+    <p>
+      预警发给名单上的人，他们也凭这个手机号登录。
+      <b>至少要有一位县专干</b>
+      ，最好两位：以后换人、改标准要两个人同意。 人少也可以
+      <a href="#posts?area=${s.county_code}">在网页上填</a>
+      。
+    </p>
+    <details>
+      <summary>名单的样子</summary>
+      <${Table} label="干部名单的样子" id="1" rows=${example} columns=${titles} />
+    </details>
+  <//>
+`;
 
 function Test({ s, step }) {
   const [{ cadre, isSent }, set] = useState({ cadre: s.supervisors[0].cadre });
   const tested = s.supervisors.find(p => p.is_tested);
   const send = () => post('setup/test', { cadre }).then(() => set({ cadre, isSent: true }));
   const confirm = ({ code }) => post('setup/test', { cadre, code }).then(() => open(step + 1));
-  if (tested) return html`<p>${tested.name}已经收到测试短信，短信是通的。</p><${Next} step=${step} />`;
-  if (!s.has_gateway) return html`<p role="alert" class="bad">短信通道还没有接上。请管机器的人照安装说明第二节接好，再回到这一页。</p>`;
-  return html`<p>给一位县专干发一条带验证码的短信。收得到，就说明预警发得出去，启用以后也有人能登录。</p>
-    <div class="row"><${Choice} label="发给" value=${cadre} set=${other => set({ cadre: other })}
-      options=${s.supervisors.map(p => ({ name: p.cadre, label: `${p.name}（尾号${p.phone_ends_in}）` }))} />
-      <${Action} label=${isSent ? '再发一次' : '发测试短信'} main=${!isSent} run=${send} /></div>
-    ${isSent && html`<${Form} label="收到了，下一步" run=${confirm}>
-      <${Field} label="短信里的6位验证码" name="code" inputmode="numeric" autocomplete="off" required /><//>
-      <p class="dim">两分钟还没到：先看手机尾号对不对，不对就回上一步改名单；号码没错，请管机器的人查短信通道。</p>`}`;
+  if (tested)
+    return html`
+      <p>${tested.name}已经收到测试短信，短信是通的。</p>
+      <${Next} step=${step} />
+    `;
+  if (!s.has_gateway)
+    return html`
+      <p role="alert" class="bad">
+        短信通道还没有接上。请管机器的人照安装说明第二节接好，再回到这一页。
+      </p>
+    `;
+  return html`
+    <p>给一位县专干发一条带验证码的短信。收得到，就说明预警发得出去，启用以后也有人能登录。</p>
+    <div class="row">
+      <${Choice}
+        label="发给"
+        value=${cadre}
+        set=${other => set({ cadre: other })}
+        options=${s.supervisors.map(p => ({ name: p.cadre, label: `${p.name}（尾号${p.phone_ends_in}）` }))}
+      />
+      <${Action} label=${isSent ? '再发一次' : '发测试短信'} main=${!isSent} run=${send} />
+    </div>
+    ${
+      isSent &&
+      html`
+        <${Form} label="收到了，下一步" run=${confirm}>
+          <${Field}
+            label="短信里的6位验证码"
+            name="code"
+            inputmode="numeric"
+            autocomplete="off"
+            required
+          />
+        <//>
+        <p class="dim">
+          两分钟还没到：先看手机尾号对不对，不对就回上一步改名单；号码没错，请管机器的人查短信通道。
+        </p>
+      `
+    }
+  `;
 }
 
 function Lists({ step }) {
   const { data } = useData('backlog/show');
-  return html`<${Files} step=${step} prompt="把各部门的表拖到这里，可以一次几张" isDone next="传完了，下一步"
-    loaded=${data && `按现有的数据，有${data.held}户要核查。`}>
-    <p>把医保结算、低保、特困、残疾人、学籍、就业等近一年的表原样传上来，守望据此算出现在哪些户有风险。这时不给任何人发短信。
-      还没要到的表可以先不传，启用以后照样能导入。</p>
-  <//>`;
+  return html`
+    <${Files}
+      step=${step}
+      prompt="把各部门的表拖到这里，可以一次几张"
+      isDone
+      next="传完了，下一步"
+      loaded=${data && `按现有的数据，有${data.held}户要核查。`}
+    >
+      <p>
+        把医保结算、低保、特困、残疾人、学籍、就业等近一年的表原样传上来，守望据此算出现在哪些户有风险。这时不给任何人发短信。
+        还没要到的表可以先不传，启用以后照样能导入。
+      </p>
+    <//>
+  `;
 }
 
 // Describes the areas that lack somebody, each with a link to its posts.
-const lacking = ({ count, first }, words) => count > 0 && html`${count}${words}${first.map(a => html`${' '}<a href="#posts?area=${a.code}">${a.name}</a>`)}${count > first.length && ' 等'}`;
+const lacking = ({ count, first }, words) =>
+  count > 0 &&
+  html`
+    ${count}${words}${first.map(
+      a => html`
+        ${' '}
+        <a href="#posts?area=${a.code}">${a.name}</a>
+      `
+    )}${count > first.length && ' 等'}
+  `;
 
 // Returns the checks as [title, what is right, what is wrong or false].
 const checks = (s, map) => [
-  ['短信签名', `【${s.signature}】`, !s.names_county && html`【${s.signature}】里没有${s.county}的名字。<a href="#setup/1">去改</a>`],
-  ['区划代码', (s.county_code || '').slice(0, 6), hasProvisionalCode(s) && html`还没有填，按区划代码发来的气象预警会被拒收。<a href="#setup/2">去填</a>`],
-  ['县专干', s.supervisors.map(p => p.name).join('、'),
-    s.supervisors.length < 2 && html`只有一位。以后换人、改标准要两位同意，请趁现在再添一位，启用以后就只能请管机器的人添了。<a href="#posts?area=${s.county_code}">去添</a>`],
-  ['乡镇专干', '每个乡镇都有', lacking(s.without_officer, '个乡镇没有，超时的预警会直接报到县里。去添：')],
-  ['帮扶责任人', '每户都有', withoutCadre(map) && html`${withoutCadre(map)}<a href="#setup/3">去传名单</a>`],
-  ['村级信息员', '每个村都有', lacking(s.without_informant, '个村没有，入户前只能问工作队和责任人。去添：')],
-  ['节假日', '已录入', s.provisional_year > 0 && html`${s.provisional_year}年的放假安排还没有录入，时限暂按法定节假日算。<a href="#holidays">去录入</a>`],
-  ['手机页', `请把网址 ${location.origin} 发到干部的工作群`,
-    /^(127\.|localhost$|\[::1\])/.test(location.hostname) && '现在的网址只有这台机器打得开，干部只能回短信。请管机器的人对外开通网页，再把网址发到干部的工作群。'],
+  [
+    '短信签名',
+    `【${s.signature}】`,
+    !s.names_county &&
+      html`
+        【${s.signature}】里没有${s.county}的名字。
+        <a href="#setup/1">去改</a>
+      `,
+  ],
+  [
+    '区划代码',
+    (s.county_code || '').slice(0, 6),
+    hasProvisionalCode(s) &&
+      html`
+        还没有填，按区划代码发来的气象预警会被拒收。
+        <a href="#setup/2">去填</a>
+      `,
+  ],
+  [
+    '县专干',
+    s.supervisors.map(p => p.name).join('、'),
+    s.supervisors.length < 2 &&
+      html`
+        只有一位。以后换人、改标准要两位同意，请趁现在再添一位，启用以后就只能请管机器的人添了。
+        <a href="#posts?area=${s.county_code}">去添</a>
+      `,
+  ],
+  [
+    '乡镇专干',
+    '每个乡镇都有',
+    lacking(s.without_officer, '个乡镇没有，超时的预警会直接报到县里。去添：'),
+  ],
+  [
+    '帮扶责任人',
+    '每户都有',
+    withoutCadre(map) &&
+      html`
+        ${withoutCadre(map)}
+        <a href="#setup/3">去传名单</a>
+      `,
+  ],
+  [
+    '村级信息员',
+    '每个村都有',
+    lacking(s.without_informant, '个村没有，入户前只能问工作队和责任人。去添：'),
+  ],
+  [
+    '节假日',
+    '已录入',
+    s.provisional_year > 0 &&
+      html`
+        ${s.provisional_year}年的放假安排还没有录入，时限暂按法定节假日算。
+        <a href="#holidays">去录入</a>
+      `,
+  ],
+  [
+    '手机页',
+    `请把网址 ${location.origin} 发到干部的工作群`,
+    /^(127\.|localhost$|\[::1\])/.test(location.hostname) &&
+      '现在的网址只有这台机器打得开，干部只能回短信。请管机器的人对外开通网页，再把网址发到干部的工作群。',
+  ],
 ];
 
-const finish = () => post('setup/finish', {}).then(() => new Promise(() => location.assign('/setup')));
+const finish = () =>
+  post('setup/finish', {}).then(() => new Promise(() => location.assign('/setup')));
 
 const Finish = ({ s, map }) => html`
-  <h3>启用前的检查${' '}<small>没通过的不妨碍启用，但现在补最省事</small></h3>
-  <ul class="checks">${checks(s, map).map(([title, right, wrong]) => html`
-    <li><b class=${wrong && 'bad'}>${wrong ? '▲' : '✓'} ${title}</b>${' '}${wrong || right}</li>`)}</ul>
+  <h3>
+    启用前的检查${' '}
+    <small>没通过的不妨碍启用，但现在补最省事</small>
+  </h3>
+  <ul class="checks">
+    ${checks(s, map).map(
+      ([title, right, wrong]) => html`
+        <li>
+          <b class=${wrong && 'bad'}>${wrong ? '▲' : '✓'} ${title}</b>
+          ${' '}${wrong || right}
+        </li>
+      `
+    )}
+  </ul>
   <h3>存量预警</h3>
-  <${Loaded} from=${useData('backlog/show')} show=${backlog => html`
-    <p>这些户在启用以前就有风险，数目多是正常的。为了不让干部一下子忙不过来，按乡镇的入户名额分批发，急的在前，时限从发出时算起。以后新出的预警也用这个名额；倒房、失火、转移不用等。</p>
-    <${Levels} backlog=${backlog} />
-    <p><b>点“正式启用”，第一批短信马上发出（夜里就等到早上）。</b>安装时给的地址随即作废，以后每个人用自己的手机号登录。</p>
-    <${RateForm} backlog=${backlog} label="正式启用" then=${finish} />`} />`;
+  <${Loaded}
+    from=${useData('backlog/show')}
+    show=${backlog => html`
+      <p>
+        这些户在启用以前就有风险，数目多是正常的。为了不让干部一下子忙不过来，按乡镇的入户名额分批发，急的在前，时限从发出时算起。以后新出的预警也用这个名额；倒房、失火、转移不用等。
+      </p>
+      <${Levels} backlog=${backlog} />
+      <p>
+        <b>点“正式启用”，第一批短信马上发出（夜里就等到早上）。</b>
+        安装时给的地址随即作废，以后每个人用自己的手机号登录。
+      </p>
+      <${RateForm} backlog=${backlog} label="正式启用" then=${finish} />
+    `}
+  />
+`;
 
 // Each step has a title, its component, and a test of whether it can be opened.
 const steps = [
@@ -137,20 +354,49 @@ const steps = [
   ['检查和启用', Finish, isTested],
 ];
 
-// Returns the step to show: the one asked for if it can be opened, and otherwise the first that is still to do.
+// Returns the step to show: the one asked for if it can be opened, and otherwise the first that is
+// still to do.
 function stepOf(s, asked) {
   if (steps[asked - 1] && steps[asked - 1][2](s)) return asked;
   return s.households === 0 ? 1 : s.supervisors.length === 0 ? 3 : isTested(s) ? 5 : 4;
 }
 
-export const Setup = ({ id, map }) => html`<${Loaded} from=${useData('setup/show')} show=${s => {
-  if (!s.in_setup) return html`<p class="card">本县已经启用。<a href="#backlog">看存量预警</a></p>`;
-  if (s.county && me.places.length === 0) me.places = [{ name: s.county_code, label: s.county }];
-  const step = stepOf(s, Number(id));
-  const [title, Step] = steps[step - 1];
-  // Keep the step in the address, so that finishing it does not move the user on before the result has been read.
-  if (step !== Number(id)) location.replace(`#setup/${step}`);
-  return html`<ol class="setup">${steps.map(([label, , canOpen], i) => html`<li aria-current=${i + 1 === step ? 'step' : undefined}>
-      ${canOpen(s) ? html`<a href="#setup/${i + 1}">${i + 1} ${label}</a>` : `${i + 1} ${label}`}</li>`)}</ol>
-    <${Card} title=${`第${step}步　${title}`}><${Step} key=${step} s=${s} step=${step} map=${map} /><//>`;
-}} />`;
+export const Setup = ({ id, map }) => html`
+  <${Loaded}
+    from=${useData('setup/show')}
+    show=${s => {
+      if (!s.in_setup)
+        return html`
+          <p class="card">
+            本县已经启用。
+            <a href="#backlog">看存量预警</a>
+          </p>
+        `;
+      if (s.county && me.places.length === 0)
+        me.places = [{ name: s.county_code, label: s.county }];
+      const step = stepOf(s, Number(id));
+      const [title, Step] = steps[step - 1];
+      // Keep the step in the address, so that finishing it does not move the user on before the
+      // result has been read.
+      if (step !== Number(id)) location.replace(`#setup/${step}`);
+      return html`
+        <ol class="setup">
+          ${steps.map(
+            ([label, , canOpen], i) => html`
+              <li aria-current=${i + 1 === step ? 'step' : undefined}>
+                ${
+                  canOpen(s)
+                    ? html`<a href="#setup/${i + 1}">${i + 1} ${label}</a>`
+                    : `${i + 1} ${label}`
+                }
+              </li>
+            `
+          )}
+        </ol>
+        <${Card} title=${`第${step}步　${title}`}>
+          <${Step} key=${step} s=${s} step=${step} map=${map} />
+        <//>
+      `;
+    }}
+  />
+`;

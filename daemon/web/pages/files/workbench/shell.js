@@ -3,8 +3,8 @@ import { html, render, useEffect, useState } from './view.js';
 import { can, link, me, useData } from './data.js';
 import { Loaded, LogIn } from './components.js';
 
-// Each page has a title, the permission that it needs, its component as FILE.EXPORT, and its section of the menu. A page
-// without a section is reached only by links.
+// Each page has a title, the permission that it needs, its component as FILE.EXPORT, and its
+// section of the menu. A page without a section is reached only by links.
 const pages = {
   todo: ['我的待办', 'workbench', 'todo.Todo', '待办'],
   applications: ['农户申报', 'manage', 'applications.Applications', '待办'],
@@ -53,17 +53,29 @@ const parents = { approval: 'approvals', case: 'cases', household: 'households' 
 
 // Until go-live is finished, the menu of those who set the county up has only the guide.
 const isSettingUp = () => me.in_setup && can('resolve');
-const permitted = section => Object.keys(pages).filter(name => pages[name][3] === section && can(pages[name][1]) && (name === 'setup') === isSettingUp());
-const sections = () => [...new Set(Object.values(pages).map(page => page[3]))].filter(section => section && permitted(section).length > 0);
+const permitted = section =>
+  Object.keys(pages).filter(
+    name =>
+      pages[name][3] === section && can(pages[name][1]) && (name === 'setup') === isSettingUp()
+  );
+const sections = () =>
+  [...new Set(Object.values(pages).map(page => page[3]))].filter(
+    section => section && permitted(section).length > 0
+  );
 
 // Draws a page's component. Its file is fetched on first use, so that the first screen stays small.
 function Page({ component, ...props }) {
   const [file, name] = component.split('.');
   const [module, set] = useState({});
   useEffect(() => {
-    import(`./${file}.js`).then(data => set({ data }), () => set({ error: new Error('连不上'), reload: () => location.reload() }));
+    import(`./${file}.js`).then(
+      data => set({ data }),
+      () => set({ error: new Error('连不上'), reload: () => location.reload() })
+    );
   }, []);
-  return module.data ? html`<${module.data[name]} ...${props} />` : html`<${Loaded} from=${{ ...module, isLoading: !module.error }} />`;
+  return module.data
+    ? html`<${module.data[name]} ...${props} />`
+    : html`<${Loaded} from=${{ ...module, isLoading: !module.error }} />`;
 }
 
 function Shell() {
@@ -71,16 +83,27 @@ function Shell() {
   const [notice, setNotice] = useState({});
   const map = useData(can('workbench') && 'workbench/map');
   useEffect(() => {
-    addEventListener('hashchange', () => { setHash(location.hash); setNotice({}); });
+    addEventListener('hashchange', () => {
+      setHash(location.hash);
+      setNotice({});
+    });
     addEventListener('notice', e => setNotice(e.detail));
     setHash(location.hash);
   }, []);
   const [path, search] = hash.slice(1).split('?');
   const [first, id] = path.split('/');
-  const name = Object.keys(pages).includes(first) ? first : isSettingUp() ? 'setup' : can('workbench') ? 'todo' : 'audit';
+  const name = Object.keys(pages).includes(first)
+    ? first
+    : isSettingUp()
+      ? 'setup'
+      : can('workbench')
+        ? 'todo'
+        : 'audit';
   const [title, right, component, section] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
-  const go = changes => { location.hash = link(path || name, { ...at, skip: 0, ...changes }); };
+  const go = changes => {
+    location.hash = link(path || name, { ...at, skip: 0, ...changes });
+  };
   const areas = map.data ? map.data.areas : [];
   const places = areas.map(a => {
     const around = areas.find(b => b.code === a.parent && b.parent);
@@ -89,29 +112,84 @@ function Shell() {
   document.title = `守望 · ${title}`;
   return html`
     <header>
-      <b><i aria-hidden="true">守</i>${me.places.length > 0 && me.places[0].label}${me.places.length > 1 && '等'}防止返贫监测帮扶</b>
-      <nav aria-label="栏目">${sections().map(label => html`
-        <a href="#${permitted(label)[0]}" aria-current=${label === pages[parents[name] || name][3] ? 'true' : undefined}>${label}</a>`)}</nav>
+      <b>
+        <i aria-hidden="true">守</i>
+        ${me.places.length > 0 && me.places[0].label}${me.places.length > 1 && '等'}防止返贫监测帮扶
+      </b>
+      <nav aria-label="栏目">
+        ${sections().map(
+          label => html`
+            <a
+              href="#${permitted(label)[0]}"
+              aria-current=${label === pages[parents[name] || name][3] ? 'true' : undefined}
+            >
+              ${label}
+            </a>
+          `
+        )}
+      </nav>
       <span>${me.role} ${me.name}</span>
     </header>
-    ${section && !isSettingUp() && html`<nav class="pages" aria-label=${section}>${permitted(section).map(page => html`
-      <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>${pages[page][0]}</a>`)}</nav>`}
+    ${
+      section &&
+      !isSettingUp() &&
+      html`
+        <nav class="pages" aria-label=${section}>
+          ${permitted(section).map(
+            page => html`
+              <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>
+                ${pages[page][0]}
+              </a>
+            `
+          )}
+        </nav>
+      `
+    }
     <main data-page=${name}>
       <h1>${title}</h1>
       ${isSettingUp() && name !== 'setup' && html`<p><a href="#setup">← 办完了，接着启用</a></p>`}
-      ${can(right) ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />` : html`<p class="card">您没有查看这一页的权限。</p>`}
-      <div class="notice" role="status">${notice.words && html`<p class=${notice.error && 'failed'}>${notice.words}
-        ${notice.error && notice.error.needsLogin && html`<${LogIn} error=${notice.error} />`}${' '}<button onClick=${() => setNotice({})}>知道了</button></p>`}</div>
+      ${
+        can(right)
+          ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />`
+          : html`<p class="card">您没有查看这一页的权限。</p>`
+      }
+      <div class="notice" role="status">
+        ${
+          notice.words &&
+          html`
+            <p class=${notice.error && 'failed'}>
+              ${notice.words}
+              ${
+                notice.error && notice.error.needsLogin && html`<${LogIn} error=${notice.error} />`
+              }${' '}
+              <button onClick=${() => setNotice({})}>知道了</button>
+            </p>
+          `
+        }
+      </div>
     </main>
     <footer class="row">
       <span>${map.data && `数据截至 ${map.data.at} · `}${me.name} 查看 · 请勿外传</span>
-      ${!isSettingUp() && html`<a href="/my">手机版</a><a href="/opinion">提意见</a><a href="/totp">动态口令</a>`}
-      <form method="post" action="/logout"><button name="token" value=${me.token}>退出${isSettingUp() && !me.role && '（再进来要新的地址）'}</button></form>
+      ${
+        !isSettingUp() &&
+        html`
+          <a href="/my">手机版</a>
+          <a href="/opinion">提意见</a>
+          <a href="/totp">动态口令</a>
+        `
+      }
+      <form method="post" action="/logout">
+        <button name="token" value=${me.token}>
+          退出${isSettingUp() && !me.role && '（再进来要新的地址）'}
+        </button>
+      </form>
     </footer>
-    <div class="watermark" style=${{ backgroundImage: watermark() }}></div>`;
+    <div class="watermark" style=${{ backgroundImage: watermark() }}></div>
+  `;
 }
 
-// Returns a background image with the user's name, so that a photograph of the screen can be traced.
+// Returns a background image with the user's name, so that a photograph of the screen can be
+// traced.
 function watermark() {
   const words = `${me.name} ${me.today}`.replace(/[<&]/g, '');
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="420" height="260"><text y="180" opacity=".05" transform="rotate(-15)">${words}</text></svg>`;
@@ -119,6 +197,10 @@ function watermark() {
 }
 
 const Start = () => html`
-  <${Loaded} from=${useData('workbench/session', { live: false })} show=${data => Object.assign(me, data) && html`<${Shell} />`} />`;
+  <${Loaded}
+    from=${useData('workbench/session', { live: false })}
+    show=${data => Object.assign(me, data) && html`<${Shell} />`}
+  />
+`;
 
 render(html`<${Start} />`, document.body);

@@ -1,20 +1,55 @@
-// staff.js - the forms for staff and posts, the approval of their changes, and reports taken by telephone.
+// staff.js - the forms for staff and posts, the approval of their changes, and reports taken by
+// telephone.
 import { html, useState } from './view.js';
 import { link, me, post, query, useData, useSearchText } from './data.js';
-import { Action, Card, Chips, Choice, Field, Form, Loaded, Pager, ROWS, Table, notify } from './components.js';
+import {
+  Action,
+  Card,
+  Chips,
+  Choice,
+  Field,
+  Form,
+  Loaded,
+  Pager,
+  ROWS,
+  Table,
+  notify,
+} from './components.js';
 
 // Runs a command and returns the server's words about its outcome.
 const send = (path, args) => post(path, args).then(({ notes }) => notes.join(' '));
 
 const Search = ({ label, text, go, main, children }) => html`
-  <form class="row" role="search" onSubmit=${e => { e.preventDefault(); go({ text: e.target.text.value.trim() }); }}>
-    <label>${label}${' '}<input name="text" type="search" maxlength="60" defaultValue=${text} /></label>
-    <button class=${main && 'main'}>查找</button>${children}
-  </form>`;
+  <form
+    class="row"
+    role="search"
+    onSubmit=${e => {
+      e.preventDefault();
+      go({ text: e.target.text.value.trim() });
+    }}
+  >
+    <label>
+      ${label}${' '}
+      <input name="text" type="search" maxlength="60" defaultValue=${text} />
+    </label>
+    <button class=${main && 'main'}>查找</button>
+    ${children}
+  </form>
+`;
 
 function Waiting() {
   const { data } = useData('proposal/list?limit=1');
-  return data && data.total > 0 && html`<p>有${data.total}件变更还没有生效，<a href="#approvals">正在等待审批</a>。</p>`;
+  return (
+    data &&
+    data.total > 0 &&
+    html`
+      <p>
+        有${data.total}件变更还没有生效，
+        <a href="#approvals">正在等待审批</a>
+        。
+      </p>
+    `
+  );
 }
 
 // ---- people ----
@@ -24,77 +59,172 @@ const NEEDS_SECOND = '另一位县专干批准以后才生效。';
 
 const Contact = ({ person = {} }) => html`
   <${Field} label="姓名" name="name" required maxlength="20" initial=${person.name} />
-  <${Field} label="手机号" name="phone" required ...${PHONE} initial=${person.phone} />`;
+  <${Field} label="手机号" name="phone" required ...${PHONE} initial=${person.phone} />
+`;
 
 const Leave = () => html`
   <${Field} label="从哪天" name="from" type="date" required initial=${me.today} />
   <${Field} label="到哪天" name="until" type="date" required min=${me.today} />
-  <${Field} label="代办人" name="stand_in" hint="姓名或手机号；不填就由上一级代管" />`;
+  <${Field} label="代办人" name="stand_in" hint="姓名或手机号；不填就由上一级代管" />
+`;
 
-const Successor = () => html`<${Field} label="交给谁" name="to" required hint="姓名或手机号；新来的人请先新增" />`;
+const Successor = () =>
+  html`<${Field} label="交给谁" name="to" required hint="姓名或手机号；新来的人请先新增" />`;
 
 // Each form has a title, its operation, its fields and a note.
 const forms = {
   add: ['新增人员', 'staff/set', Contact, '新增以后，再给他安排岗位或转交帮扶户。'],
   edit: ['修改', 'staff/set', Contact, `换手机号，${NEEDS_SECOND}生效时会发短信告知旧号码。`],
-  leave: ['请假', 'staff/leave', Leave, `代办人接手他的预警和权限，所以填了代办人的，${NEEDS_SECOND}`],
-  handOver: ['转交帮扶户', 'staff/hand-over', Successor, `他的全部帮扶户和在办的预警都交给这个人。${NEEDS_SECOND}`],
+  leave: [
+    '请假',
+    'staff/leave',
+    Leave,
+    `代办人接手他的预警和权限，所以填了代办人的，${NEEDS_SECOND}`,
+  ],
+  handOver: [
+    '转交帮扶户',
+    'staff/hand-over',
+    Successor,
+    `他的全部帮扶户和在办的预警都交给这个人。${NEEDS_SECOND}`,
+  ],
 };
 
-// `person` is the row as it was when the form was opened, so that the server notices an edit by somebody else.
+// `person` is the row as it was when the form was opened, so that the server notices an edit by
+// somebody else.
 function PersonForm({ form, person, close }) {
   const [title, path, Fields, note] = forms[form];
-  const run = values => send(path, { ...values, ...person && { cadre: person.cadre, version: person.version } });
-  return html`<${Card} title=${person ? `${title}：${person.name}` : title}>
-    <p class="dim">${note}</p>
-    <${Form} label="提交" run=${run} close=${close}><${Fields} person=${person} /><//>
-  <//>`;
+  const run = values =>
+    send(path, { ...values, ...(person && { cadre: person.cadre, version: person.version }) });
+  return html`
+    <${Card} title=${person ? `${title}：${person.name}` : title}>
+      <p class="dim">${note}</p>
+      <${Form} label="提交" run=${run} close=${close}><${Fields} person=${person} /><//>
+    <//>
+  `;
 }
 
 export function Staff({ at, go }) {
   const [opened, setOpened] = useState();
   // The outcome of the last form must not be read as that of the next.
-  const open = form => { notify(''); setOpened(form); };
+  const open = form => {
+    notify('');
+    setOpened(form);
+  };
   const skip = Number(at.skip) || 0;
   const list = useData(`staff/list?${query({ text: at.text, limit: ROWS, cursor: skip })}`);
-  const button = (form, person) => html`<button onClick=${() => open({ form, person })}>${forms[form][0]}</button>${' '}`;
+  const button = (form, person) => html`
+    <button onClick=${() => open({ form, person })}>${forms[form][0]}</button>
+    ${' '}
+  `;
   if (opened) return html`<${PersonForm} ...${opened} close=${() => setOpened()} />`;
-  return html`<${Card} title="干部和信息员" note="整张名单可以直接导入">
-    <${Search} label="姓名、手机号或村名" text=${at.text} go=${go}>
-      <button type="button" class="main" onClick=${() => open({ form: 'add' })}>新增人员</button>
+  return html`
+    <${Card} title="干部和信息员" note="整张名单可以直接导入">
+      <${Search} label="姓名、手机号或村名" text=${at.text} go=${go}>
+        <button type="button" class="main" onClick=${() => open({ form: 'add' })}>新增人员</button>
+      <//>
+      <${Waiting} />
+      <${Loaded}
+        from=${list}
+        show=${({ items, total }) => html`
+          <${Table}
+            label="人员"
+            id="cadre"
+            rows=${items}
+            none="没有找到。"
+            columns=${{
+              '姓名': 'name',
+              '手机号': 'phone',
+              '岗位…': p => p.posts || (!p.households && '没有岗位，也没有帮扶户'),
+              '帮扶户': p => (p.households ? `${p.households}户` : ''),
+              '请假…': 'leave',
+              '办理…': p => html`
+                ${button('edit', p)}${button('leave', p)}${p.households > 0 && button('handOver', p)}
+                ${
+                  p.leave &&
+                  html`
+                    <${Action}
+                      label="销假"
+                      run=${() => send('staff/end-leave', { cadre: p.cadre, version: p.version })}
+                    />
+                  `
+                }
+              `,
+            }}
+          />
+          <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />
+        `}
+      />
     <//>
-    <${Waiting} />
-    <${Loaded} from=${list} show=${({ items, total }) => html`
-      <${Table} label="人员" id="cadre" rows=${items} none="没有找到。" columns=${{
-        '姓名': 'name', '手机号': 'phone', '岗位…': p => p.posts || (!p.households && '没有岗位，也没有帮扶户'), '帮扶户': p => p.households ? `${p.households}户` : '', '请假…': 'leave',
-        '办理…': p => html`${button('edit', p)}${button('leave', p)}${p.households > 0 && button('handOver', p)}
-          ${p.leave && html`<${Action} label="销假" run=${() => send('staff/end-leave', { cadre: p.cadre, version: p.version })} />`}`,
-      }} />
-      <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />`} />
-  <//>`;
+  `;
 }
 
 // ---- posts ----
 
 // Edits all posts of an area. `shown` is the result of `staff posts` from when the form was opened.
 function PostsEditor({ area, shown, close }) {
-  const [rows, setRows] = useState(() => (shown.items.length > 0 ? shown.items : [{}]).map((row, key) => ({ ...row, key })));
-  const roles = [...new Set([...shown.roles, ...shown.items.map(p => p.role)])].map(name => ({ name, label: name }));
-  const run = ({ once, ...values }) => send('staff/set-posts', {
-    area, once, version: shown.version,
-    posts: rows.map(({ key }) => ['role', 'name', 'phone'].map(field => (values[field + key] || '').replace(/,/g, ' ')).join()),
-  });
+  const [rows, setRows] = useState(() =>
+    (shown.items.length > 0 ? shown.items : [{}]).map((row, key) => ({ ...row, key }))
+  );
+  const roles = [...new Set([...shown.roles, ...shown.items.map(p => p.role)])].map(name => ({
+    name,
+    label: name,
+  }));
+  const run = ({ once, ...values }) =>
+    send('staff/set-posts', {
+      area,
+      once,
+      version: shown.version,
+      posts: rows.map(({ key }) =>
+        ['role', 'name', 'phone']
+          .map(field => (values[field + key] || '').replace(/,/g, ' '))
+          .join()
+      ),
+    });
   return html`
-    <p class="dim">换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${me.role && NEEDS_SECOND}</p>
+    <p class="dim">
+      换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${me.role && NEEDS_SECOND}
+    </p>
     <${Form} label="提交" run=${run} close=${close}>
-      ${rows.map((p, i) => html`<div class="fields wide post" role="group" aria-label="第${i + 1}个岗位" key=${p.key}>
-        <${Field} label="岗位" name="role${p.key}" required options=${roles} initial=${p.role} />
-        <${Field} label="姓名" name="name${p.key}" required=${!p.role || !!p.name} maxlength="20" initial=${p.name} />
-        <${Field} label="手机号" name="phone${p.key}" required=${!p.role || !!p.name} ...${PHONE} initial=${p.phone} />
-        <button type="button" onClick=${() => setRows(rows.filter(row => row !== p))}>撤销这个岗位</button>
-      </div>`)}
-      <p class="wide"><button type="button" onClick=${() => setRows([...rows, { key: Math.max(-1, ...rows.map(p => p.key)) + 1 }])}>再加一人</button></p>
-    <//>`;
+      ${rows.map(
+        (p, i) => html`
+          <div class="fields wide post" role="group" aria-label="第${i + 1}个岗位" key=${p.key}>
+            <${Field}
+              label="岗位"
+              name="role${p.key}"
+              required
+              options=${roles}
+              initial=${p.role}
+            />
+            <${Field}
+              label="姓名"
+              name="name${p.key}"
+              required=${!p.role || !!p.name}
+              maxlength="20"
+              initial=${p.name}
+            />
+            <${Field}
+              label="手机号"
+              name="phone${p.key}"
+              required=${!p.role || !!p.name}
+              ...${PHONE}
+              initial=${p.phone}
+            />
+            <button type="button" onClick=${() => setRows(rows.filter(row => row !== p))}>
+              撤销这个岗位
+            </button>
+          </div>
+        `
+      )}
+      <p class="wide">
+        <button
+          type="button"
+          onClick=${() => setRows([...rows, { key: Math.max(-1, ...rows.map(p => p.key)) + 1 }])}
+        >
+          再加一人
+        </button>
+      </p>
+    <//>
+  `;
 }
 
 // Shows who holds the posts of the area with this code, with a button to change them.
@@ -102,20 +232,43 @@ export function PostsForm({ area }) {
   const [shown, edit] = useState();
   const posts = useData(`staff/posts?${query({ area })}`);
   const term = p => `${p.from}${p.until ? `至${p.until}` : '起'}`;
-  return shown ? html`<${PostsEditor} area=${area} shown=${shown} close=${() => edit()} />` : html`
-    <${Waiting} />
-    <${Loaded} from=${posts} show=${data => html`
-      <${Table} label="岗位" rows=${data.items} none="这里还没有安排人。"
-        columns=${{ '岗位': 'role', '姓名': p => p.name || '空缺', '手机号': 'phone', '设岗时间': term }} />
-      <p><button class="main" onClick=${() => edit(data)}>${data.items.length > 0 ? '调整或轮换' : '添人'}</button></p>`} />`;
+  return shown
+    ? html`<${PostsEditor} area=${area} shown=${shown} close=${() => edit()} />`
+    : html`
+        <${Waiting} />
+        <${Loaded}
+          from=${posts}
+          show=${data => html`
+            <${Table}
+              label="岗位"
+              rows=${data.items}
+              none="这里还没有安排人。"
+              columns=${{ '岗位': 'role', '姓名': p => p.name || '空缺', '手机号': 'phone', '设岗时间': term }}
+            />
+            <p>
+              <button class="main" onClick=${() => edit(data)}>
+                ${data.items.length > 0 ? '调整或轮换' : '添人'}
+              </button>
+            </p>
+          `}
+        />
+      `;
 }
 
 export function Posts({ at, go, places }) {
   const area = at.area || (me.places[0] || {}).name;
-  return html`<${Card} title="各地的岗位" note="驻村工作队、信息员、乡镇和县的专干">
-    <div class="row"><${Choice} label="地点" options=${places} value=${area} set=${code => go({ area: code })} /></div>
-    ${area ? html`<${PostsForm} key=${area} area=${area} />` : html`<p class="dim">请先导入名册，这里才有乡镇和村。</p>`}
-  <//>`;
+  return html`
+    <${Card} title="各地的岗位" note="驻村工作队、信息员、乡镇和县的专干">
+      <div class="row">
+        <${Choice} label="地点" options=${places} value=${area} set=${code => go({ area: code })} />
+      </div>
+      ${
+        area
+          ? html`<${PostsForm} key=${area} area=${area} />`
+          : html`<p class="dim">请先导入名册，这里才有乡镇和村。</p>`
+      }
+    <//>
+  `;
 }
 
 // ---- approvals ----
@@ -124,55 +277,147 @@ const CHANGES_SHOWN = 1000;
 
 function stateOf(p) {
   if (p.state === 'declined') return `${p.deciders}退回：${p.reason}`;
-  if (p.state !== 'waiting') return `${p.state_label}（${p.deciders}，${p.decided || '刚才'}）${p.skipped ? `，其中${p.skipped}项已被别人改过，没有生效` : ''}`;
+  if (p.state !== 'waiting')
+    return `${p.state_label}（${p.deciders}，${p.decided || '刚才'}）${p.skipped ? `，其中${p.skipped}项已被别人改过，没有生效` : ''}`;
   return `${p.deciders ? `${p.deciders}已批准，` : ''}${p.lacks === 2 ? '要两位县专干批准' : p.may_approve ? '等你批准' : '等另一位县专干批准'}`;
 }
 
-// Shows all changes of one proposal. It is not reloaded while open, so that the approval covers only what was read.
+// Shows all changes of one proposal. It is not reloaded while open, so that the approval covers
+// only what was read.
 export function Approval({ id, at, go }) {
   const skip = Number(at.skip) || 0;
-  const decide = (verb, args) => send(`proposal/${verb}`, { proposal: id, ...args }).then(words => {
-    location.hash = 'approvals';
-    return new Promise(resolve => addEventListener('hashchange', () => resolve(words), { once: true }));
-  });
-  return html`<${Loaded} from=${useData(`proposal/show?${query({ proposal: id, limit: CHANGES_SHOWN, cursor: skip })}`, { live: false })} show=${p => html`
-    <${Card} title="${p.by}提出的变更" note=${p.at}>
-      <p>${p.rows > 1 && `共${p.rows}项：${p.summary}。`}<b>${stateOf(p)}</b></p>
-      <${Table} label="变更" rows=${p.items} columns=${{ '类别': 'label', '内容…': 'text', '结果': p.skipped > 0 && 'skipped' }} />
-      <p class="row">${skip > 0 && html`<button onClick=${() => go({ skip: Math.max(0, skip - CHANGES_SHOWN) })}>前一页</button>`}
-        ${p.next_cursor && html`<button onClick=${() => go({ skip: p.next_cursor })}>后一页，还有${p.rows - p.next_cursor}项</button>`}</p>
-      ${p.may_approve && html`<p class="dim">手机号就是登录的凭证。拿不准的，请先打电话向本人核实。</p>`}
-      <div class="row stays">
-        ${p.may_approve && html`<${Action} main label=${p.rows > 1 ? `批准全部${p.rows}项` : '批准'} run=${() => decide('approve', { rows: p.rows, version: p.version })} />`}
-        ${p.state === 'waiting' && html`<${Action} label="退回" asks="原因" run=${reason => decide('decline', { reason })} />`}
-        <a href="#approvals">返回列表</a>
-      </div>
-    <//>`} />`;
+  const decide = (verb, args) =>
+    send(`proposal/${verb}`, { proposal: id, ...args }).then(words => {
+      location.hash = 'approvals';
+      return new Promise(resolve =>
+        addEventListener('hashchange', () => resolve(words), { once: true })
+      );
+    });
+  return html`
+    <${Loaded}
+      from=${useData(`proposal/show?${query({ proposal: id, limit: CHANGES_SHOWN, cursor: skip })}`, { live: false })}
+      show=${p => html`
+        <${Card} title="${p.by}提出的变更" note=${p.at}>
+          <p>
+            ${p.rows > 1 && `共${p.rows}项：${p.summary}。`}
+            <b>${stateOf(p)}</b>
+          </p>
+          <${Table}
+            label="变更"
+            rows=${p.items}
+            columns=${{ '类别': 'label', '内容…': 'text', '结果': p.skipped > 0 && 'skipped' }}
+          />
+          <p class="row">
+            ${
+              skip > 0 &&
+              html`
+                <button onClick=${() => go({ skip: Math.max(0, skip - CHANGES_SHOWN) })}>
+                  前一页
+                </button>
+              `
+            }
+            ${
+              p.next_cursor &&
+              html`
+                <button onClick=${() => go({ skip: p.next_cursor })}>
+                  后一页，还有${p.rows - p.next_cursor}项
+                </button>
+              `
+            }
+          </p>
+          ${
+            p.may_approve &&
+            html`<p class="dim">手机号就是登录的凭证。拿不准的，请先打电话向本人核实。</p>`
+          }
+          <div class="row stays">
+            ${
+              p.may_approve &&
+              html`
+                <${Action}
+                  main
+                  label=${p.rows > 1 ? `批准全部${p.rows}项` : '批准'}
+                  run=${() => decide('approve', { rows: p.rows, version: p.version })}
+                />
+              `
+            }
+            ${
+              p.state === 'waiting' &&
+              html`
+                <${Action}
+                  label="退回"
+                  asks="原因"
+                  run=${reason => decide('decline', { reason })}
+                />
+              `
+            }
+            <a href="#approvals">返回列表</a>
+          </div>
+        <//>
+      `}
+    />
+  `;
 }
 
 export function Approvals({ at, go }) {
   const skip = Number(at.skip) || 0;
-  return html`<${Card} title="人员和岗位变更" note="换手机号、安排岗位、代办和结对，要两个人同意">
-    <${Chips} labels=${{ '': '等待审批', true: '变更记录' }} value=${at.ended || ''} set=${ended => go({ ended })} />
-    <${Loaded} from=${useData(`proposal/list?${query({ ended: at.ended, limit: ROWS, cursor: skip })}`)} show=${({ items, total }) => html`
-      <${Table} label="变更" rows=${items} none=${at.ended ? '还没有记录。' : '没有等待审批的变更。'} columns=${{
-        '时间': 'at', '谁提出': 'by', '内容…': 'summary', '状态…': stateOf,
-        '办理': p => html`<a href="#approval/${p.proposal}">${p.may_approve ? '去审批' : '查看'}</a>`,
-      }} />
-      <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />`} />
-  <//>`;
+  return html`
+    <${Card} title="人员和岗位变更" note="换手机号、安排岗位、代办和结对，要两个人同意">
+      <${Chips}
+        labels=${{ '': '等待审批', true: '变更记录' }}
+        value=${at.ended || ''}
+        set=${ended => go({ ended })}
+      />
+      <${Loaded}
+        from=${useData(`proposal/list?${query({ ended: at.ended, limit: ROWS, cursor: skip })}`)}
+        show=${({ items, total }) => html`
+          <${Table}
+            label="变更"
+            rows=${items}
+            none=${at.ended ? '还没有记录。' : '没有等待审批的变更。'}
+            columns=${{
+              '时间': 'at',
+              '谁提出': 'by',
+              '内容…': 'summary',
+              '状态…': stateOf,
+              '办理': p =>
+                html`<a href="#approval/${p.proposal}">${p.may_approve ? '去审批' : '查看'}</a>`,
+            }}
+          />
+          <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />
+        `}
+      />
+    <//>
+  `;
 }
 
 // ---- a report by telephone ----
 
-const ReportForm = ({ family, close }) => html`<${Card} title="登记申报：${family.place}${family.name}">
-  <p class="dim">登记以后，系统按规则问村里或派人入户。有生命危险的，请马上打电话给村里。</p>
-  <${Loaded} from=${useData('reply/kinds', { live: false })} show=${({ items }) => html`
-    <${Form} label="登记申报" close=${close} run=${values => send('reply/record', { ...values, household: family.household })}>
-      <${Field} label="困难类型" name="kind" required any="请选择" options=${items} />
-      <${Field} label="谁打来的" name="proxy" required options=${[{ name: 'false', label: '这户自己' }, { name: 'true', label: '别人代报' }]} />
-    <//>`} />
-<//>`;
+const ReportForm = ({ family, close }) => html`
+  <${Card} title="登记申报：${family.place}${family.name}">
+    <p class="dim">登记以后，系统按规则问村里或派人入户。有生命危险的，请马上打电话给村里。</p>
+    <${Loaded}
+      from=${useData('reply/kinds', { live: false })}
+      show=${({ items }) => html`
+        <${Form}
+          label="登记申报"
+          close=${close}
+          run=${values => send('reply/record', { ...values, household: family.household })}
+        >
+          <${Field} label="困难类型" name="kind" required any="请选择" options=${items} />
+          <${Field}
+            label="谁打来的"
+            name="proxy"
+            required
+            options=${[
+              { name: 'false', label: '这户自己' },
+              { name: 'true', label: '别人代报' },
+            ]}
+          />
+        <//>
+      `}
+    />
+  <//>
+`;
 
 // Searches the register. `action` draws the button beside each household that is found.
 export function FindHousehold({ initial, action }) {
@@ -180,19 +425,46 @@ export function FindHousehold({ initial, action }) {
   const found = useData(text && `workbench/search?${query({ text })}`);
   return html`
     <${Search} main label="姓名、电话或身份证号" text=${text} go=${to => setText(to.text)} />
-    ${text && html`<${Loaded} from=${found} show=${({ rows, of }) => html`
-      <${Table} label="找到的户" id="household" rows=${rows} none="名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。" columns=${{
-        '地点…': h => `${h.place}${h.group || ''}`, '户主': 'name', '户尾号': h => h.household.slice(-4), '人口': 'persons', '责任人': 'owner',
-        '预警编号': h => h.case && html`<a href=${link(`case/${h.case}`)}>${h.case}</a>`,
-        '办理': action,
-      }} />
-      ${of > rows.length && html`<p>共${of}户，只列出前${rows.length}户。请写全名或电话。</p>`}`} />`}`;
+    ${
+      text &&
+      html`
+        <${Loaded}
+          from=${found}
+          show=${({ rows, of }) => html`
+            <${Table}
+              label="找到的户"
+              id="household"
+              rows=${rows}
+              none="名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。"
+              columns=${{
+                '地点…': h => `${h.place}${h.group || ''}`,
+                '户主': 'name',
+                '户尾号': h => h.household.slice(-4),
+                '人口': 'persons',
+                '责任人': 'owner',
+                '预警编号': h => h.case && html`<a href=${link(`case/${h.case}`)}>${h.case}</a>`,
+                '办理': action,
+              }}
+            />
+            ${
+              of > rows.length && html`<p>共${of}户，只列出前${rows.length}户。请写全名或电话。</p>`
+            }
+          `}
+        />
+      `
+    }
+  `;
 }
 
 export function SelfReport({ at }) {
   const [family, choose] = useState();
   if (family) return html`<${ReportForm} family=${family} close=${() => choose()} />`;
-  return html`<${Card} title="农户来电申报困难" note="先找到是哪一户">
-    <${FindHousehold} initial=${at.household} action=${h => html`<button onClick=${() => choose(h)}>就是这户</button>`} />
-  <//>`;
+  return html`
+    <${Card} title="农户来电申报困难" note="先找到是哪一户">
+      <${FindHousehold}
+        initial=${at.household}
+        action=${h => html`<button onClick=${() => choose(h)}>就是这户</button>`}
+      />
+    <//>
+  `;
 }

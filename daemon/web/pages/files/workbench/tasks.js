@@ -4,27 +4,73 @@ import { act, query, useData } from './data.js';
 import { Action, Card, Choice, Loaded, Pager, ROWS, Table } from './components.js';
 
 function Finish({ task: { household, rule, can_close, case: number } }) {
-  if (can_close) return html`<${Action} main label="办结" asks="办理情况" run=${reason => act('task/close', { household, rule, reason })} />`;
+  if (can_close)
+    return html`
+      <${Action}
+        main
+        label="办结"
+        asks="办理情况"
+        run=${reason => act('task/close', { household, rule, reason })}
+      />
+    `;
   return number ? html`<a href="#case/${number}">到预警里办理</a>` : '名册更正后自动办结';
 }
 
 export function Tasks({ at, go, places }) {
-  const tasks = useData(`workbench/tasks?${query({ area: at.area, rule: at.rule, limit: ROWS, cursor: at.skip })}`);
-  const kinds = tasks.data ? tasks.data.kinds.map(({ name, label, n }) => ({ name, label: `${label}（${n}）` })) : [];
-  if (at.rule && !kinds.some(kind => kind.name === at.rule)) kinds.push({ name: at.rule, label: '所选的任务（0）' });
-  return html`<${Card}>
-    <div class="row filters">
-      <${Choice} label="地点" any="全部" options=${places} value=${at.area} set=${area => go({ area })} />
-      <${Choice} label="任务" any="全部" options=${kinds} value=${at.rule} set=${rule => go({ rule })} />
-    </div>
-    <${Loaded} from=${tasks} show=${({ total, items }) => html`
-      <p class="dim">共${total}项，等得久的在前。记了走访、部门报来新数据的，任务自动办结；手工办结以后情况没有变的，过些天会再列出来。</p>
-      <${Table} label="任务" id="key" rows=${items.map(task => ({ ...task, key: `${task.household} ${task.rule}` }))} none="没有待办的任务。" columns=${{
-        '农户…': t => html`<a href="#household/${encodeURIComponent(t.household)}">${t.name || '户主不详'}</a><small class="below">${t.place}</small>`,
-        '任务…': t => html`${t.label}<small class="below">${t.text}</small>`,
-        '责任人': 'owner', '从哪天起': 'since',
-        '办理…': task => html`<${Finish} task=${task} />`,
-      }} />
-      <${Pager} of=${total} skip=${Number(at.skip) || 0} go=${skip => go({ skip })} />`} />
-  <//>`;
+  const tasks = useData(
+    `workbench/tasks?${query({ area: at.area, rule: at.rule, limit: ROWS, cursor: at.skip })}`
+  );
+  const kinds = tasks.data
+    ? tasks.data.kinds.map(({ name, label, n }) => ({ name, label: `${label}（${n}）` }))
+    : [];
+  if (at.rule && !kinds.some(kind => kind.name === at.rule))
+    kinds.push({ name: at.rule, label: '所选的任务（0）' });
+  return html`
+    <${Card}>
+      <div class="row filters">
+        <${Choice}
+          label="地点"
+          any="全部"
+          options=${places}
+          value=${at.area}
+          set=${area => go({ area })}
+        />
+        <${Choice}
+          label="任务"
+          any="全部"
+          options=${kinds}
+          value=${at.rule}
+          set=${rule => go({ rule })}
+        />
+      </div>
+      <${Loaded}
+        from=${tasks}
+        show=${({ total, items }) => html`
+          <p class="dim">
+            共${total}项，等得久的在前。记了走访、部门报来新数据的，任务自动办结；手工办结以后情况没有变的，过些天会再列出来。
+          </p>
+          <${Table}
+            label="任务"
+            id="key"
+            rows=${items.map(task => ({ ...task, key: `${task.household} ${task.rule}` }))}
+            none="没有待办的任务。"
+            columns=${{
+              '农户…': t => html`
+                <a href="#household/${encodeURIComponent(t.household)}">${t.name || '户主不详'}</a>
+                <small class="below">${t.place}</small>
+              `,
+              '任务…': t => html`
+                ${t.label}
+                <small class="below">${t.text}</small>
+              `,
+              '责任人': 'owner',
+              '从哪天起': 'since',
+              '办理…': task => html`<${Finish} task=${task} />`,
+            }}
+          />
+          <${Pager} of=${total} skip=${Number(at.skip) || 0} go=${skip => go({ skip })} />
+        `}
+      />
+    <//>
+  `;
 }

@@ -7,13 +7,19 @@ import { Card, Figure, Loaded } from './components.js';
 
 const ROWS_SHOWN = 5;
 
-// Loads the most urgent cases of a filter. `n` is the number of all, and `href` the page that lists them.
+// Loads the most urgent cases of a filter. `n` is the number of all, and `href` the page that lists
+// them.
 function useCases(filter) {
   const state = useData(`workbench/cases?${query({ ...filter, sort: 'due', limit: ROWS_SHOWN })}`);
-  return { state, n: state.data ? state.data.total : 0, href: link('cases', { ...filter, sort: 'due' }) };
+  return {
+    state,
+    n: state.data ? state.data.total : 0,
+    href: link('cases', { ...filter, sort: 'due' }),
+  };
 }
 
-// Each queue is [number, label, link]. The server leaves out the numbers that are not for this user.
+// Each queue is [number, label, link]. The server leaves out the numbers that are not for this
+// user.
 const approvalsOf = totals => [
   [totals.staff_proposals, '人员和岗位变更', '#approvals'],
   [totals.corrections, '走访更正复核', '#corrections'],
@@ -21,7 +27,11 @@ const approvalsOf = totals => [
 ];
 
 const othersOf = (totals, own) => [
-  [sum(own, 'highest_held'), `${me.levels[0].label}预警暂缓发送`, link('cases', { only: 'held', level: me.levels[0].name })],
+  [
+    sum(own, 'highest_held'),
+    `${me.levels[0].label}预警暂缓发送`,
+    link('cases', { only: 'held', level: me.levels[0].name }),
+  ],
   [totals.warnings, '灾害预警信号待核对', '#feeds'],
   [totals.unconfirmed, '未验证手机的申报', link('applications', { state: 'unconfirmed' })],
   [totals.storms, '预警激增待放行', '#quiet'],
@@ -37,14 +47,33 @@ const othersOf = (totals, own) => [
 
 const waiting = queues => queues.filter(([n]) => n > 0);
 
-const Queues = ({ queues }) => queues.length > 0 && html`<ul class="queues">${queues.map(([n, label, href]) => html`
-  <li><a href=${href}><span>${label}</span><b>${n}</b></a></li>`)}</ul>`;
+const Queues = ({ queues }) =>
+  queues.length > 0 &&
+  html`
+    <ul class="queues">
+      ${queues.map(
+        ([n, label, href]) => html`
+          <li>
+            <a href=${href}>
+              <span>${label}</span>
+              <b>${n}</b>
+            </a>
+          </li>
+        `
+      )}
+    </ul>
+  `;
 
 const Cases = ({ title, cases: { state, n, href }, none, children }) => html`
   <${Card} title=${title} actions=${n > ROWS_SHOWN && html`<a href=${href}>全部${n}条</a>`}>
     ${children}
-    <${Loaded} from=${state} show=${({ items }) => (n > 0 || none) && html`<${CaseTable} label=${title} rows=${items} none=${none} />`} />
-  <//>`;
+    <${Loaded}
+      from=${state}
+      show=${({ items }) =>
+        (n > 0 || none) && html`<${CaseTable} label=${title} rows=${items} none=${none} />`}
+    />
+  <//>
+`;
 
 function today() {
   const [, month, day] = me.today.split('-').map(Number);
@@ -54,28 +83,62 @@ function today() {
 // The greeting, with a button that leads to the first queue that is not empty.
 function Start({ queues, isLoading }) {
   const [[, label, href] = []] = isLoading ? [] : waiting(queues);
-  return html`<div class="start">
-    <p><b>${me.name}，您好</b>${' '}${today()}</p>
-    ${label ? html`<a class="main" href=${href}>先办最急的：${label}</a>` : !isLoading && html`<p>今天没有等您办理的事。</p>`}
-  </div>`;
+  return html`
+    <div class="start">
+      <p>
+        <b>${me.name}，您好</b>
+        ${' '}${today()}
+      </p>
+      ${
+        label
+          ? html`<a class="main" href=${href}>先办最急的：${label}</a>`
+          : !isLoading && html`<p>今天没有等您办理的事。</p>`
+      }
+    </div>
+  `;
 }
 
-const Area = ({ own }) => html`<${Card} title="辖区概况" actions=${html`<a href="#overview">看分布</a>`}>
-  <dl class="totals">${Object.entries({ households: '农户', monitored: '监测对象', open: '在办预警', helped: '帮扶中' }).map(([key, label]) => html`
-    <div><dt>${label}</dt><dd>${sum(own, key)}</dd></div>`)}</dl>
-<//>`;
+const Area = ({ own }) => html`
+  <${Card} title="辖区概况" actions=${html`<a href="#overview">看分布</a>`}>
+    <dl class="totals">
+      ${Object.entries({
+        households: '农户',
+        monitored: '监测对象',
+        open: '在办预警',
+        helped: '帮扶中',
+      }).map(
+        ([key, label]) => html`
+          <div>
+            <dt>${label}</dt>
+            <dd>${sum(own, key)}</dd>
+          </div>
+        `
+      )}
+    </dl>
+  <//>
+`;
 
 export function Todo({ map }) {
-  const highest = me.levels[0], totals = map.data || { areas: [] }, own = outermost(totals.areas);
-  const steps = useCases({ only: 'approval' }), red = useCases({ only: 'unverified', level: highest.name });
-  const late = useCases({ only: 'late' }), mine = useCases({ only: 'mine' });
-  const tasks = useData('workbench/tasks?limit=1'), { total: nTasks = 0, kinds = [] } = tasks.data || {};
+  const highest = me.levels[0],
+    totals = map.data || { areas: [] },
+    own = outermost(totals.areas);
+  const steps = useCases({ only: 'approval' }),
+    red = useCases({ only: 'unverified', level: highest.name });
+  const late = useCases({ only: 'late' }),
+    mine = useCases({ only: 'mine' });
+  const tasks = useData('workbench/tasks?limit=1'),
+    { total: nTasks = 0, kinds = [] } = tasks.data || {};
   const approvals = waiting(approvalsOf(totals));
   const others = waiting(othersOf(totals, own));
   const allApprovals = waiting([[steps.n, '', steps.href], ...approvals]);
   const figures = [
     [red.n, `${highest.label}预警待核查`, red.href, true],
-    [allApprovals.reduce((n, [more]) => n + more, 0), '待我审批', (allApprovals[0] || [])[2] || steps.href, true],
+    [
+      allApprovals.reduce((n, [more]) => n + more, 0),
+      '待我审批',
+      (allApprovals[0] || [])[2] || steps.href,
+      true,
+    ],
     totals.applications > 0 && [totals.applications, '农户申报待受理', '#applications', true],
     [late.n, '逾期未办', late.href, true],
     can('resolve') && [totals.replies || 0, '来信待处理', '#messages', true],
@@ -86,21 +149,58 @@ export function Todo({ map }) {
   const isKnown = sources.every(source => source.data); // a number that has not arrived must not read as "nothing waits"
   return html`
     <${Start} queues=${[...figures, ...others]} isLoading=${!isKnown} />
-    <${Loaded} from=${{ ...sources.find(source => source.error), data: isKnown || undefined, isLoading: sources.some(source => source.isLoading) }} show=${() => html`
-      <div class="figures">${figures.map(([n, label, href, calls]) => html`<${Figure} ...${{ n, label, href, calls }} />`)}</div>
-      <div class="beside wide-first">
-        <div>
-          <${Cases} title="${highest.label}预警待核查" cases=${red} none="${highest.label}预警都已核查。" />
-          <${Cases} title="待我审批" cases=${steps} none=${approvals.length === 0 && '没有等您审批的事。'}><${Queues} queues=${approvals} /><//>
-          <${Cases} title="逾期未办" cases=${late} none="没有逾期的预警。" />
+    <${Loaded}
+      from=${{ ...sources.find(source => source.error), data: isKnown || undefined, isLoading: sources.some(source => source.isLoading) }}
+      show=${() => html`
+        <div class="figures">
+          ${figures.map(
+            ([n, label, href, calls]) => html`<${Figure} ...${{ n, label, href, calls }} />`
+          )}
         </div>
-        <div>
-          ${others.length > 0 && html`<${Card} title="其他待办"><${Queues} queues=${others} /><//>`}
-          ${kinds.length > 0 && html`<${Card} title="走访和其他任务">
-            <${Queues} queues=${kinds.map(kind => [kind.n, kind.label, link('tasks', { rule: kind.name })])} /><//>`}
-          <${Area} own=${own} />
-          ${me.provisional_year > 0 && html`<p class="card dim">${me.provisional_year}年的放假安排还没有录入，办理时限暂按法定节假日计算。
-            ${can('tune') && html`<a href="#holidays">去录入</a>`}</p>`}
+        <div class="beside wide-first">
+          <div>
+            <${Cases}
+              title="${highest.label}预警待核查"
+              cases=${red}
+              none="${highest.label}预警都已核查。"
+            />
+            <${Cases}
+              title="待我审批"
+              cases=${steps}
+              none=${approvals.length === 0 && '没有等您审批的事。'}
+            >
+              <${Queues} queues=${approvals} />
+            <//>
+            <${Cases} title="逾期未办" cases=${late} none="没有逾期的预警。" />
+          </div>
+          <div>
+            ${
+              others.length > 0 &&
+              html`<${Card} title="其他待办"><${Queues} queues=${others} /><//>`
+            }
+            ${
+              kinds.length > 0 &&
+              html`
+                <${Card} title="走访和其他任务">
+                  <${Queues}
+                    queues=${kinds.map(kind => [kind.n, kind.label, link('tasks', { rule: kind.name })])}
+                  />
+                <//>
+              `
+            }
+            <${Area} own=${own} />
+            ${
+              me.provisional_year > 0 &&
+              html`
+                <p class="card dim">
+                  ${me.provisional_year}年的放假安排还没有录入，办理时限暂按法定节假日计算。
+                  ${can('tune') && html`<a href="#holidays">去录入</a>`}
+                </p>
+              `
+            }
+          </div>
         </div>
-      </div>`} />`;
+      `}
+    />
+  `;
 }

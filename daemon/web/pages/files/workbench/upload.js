@@ -1,4 +1,5 @@
-// upload.js - importing tables: the drop area, each file's dry run and outcome, and the list of earlier files.
+// upload.js - importing tables: the drop area, each file's dry run and outcome, and the list of
+// earlier files.
 import { html, useEffect, useState } from './view.js';
 import { post, refresh, request, useData } from './data.js';
 import { Action, Card, Figure, Loaded, LogIn, Pager, ROWS, Table } from './components.js';
@@ -7,76 +8,184 @@ import { RefusedRows } from './refused.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
 
 const REFUSALS_SHOWN = 10;
-const stateOf = record => awaitsConfirmation(record) ? '等确认'
-  : { receiving: '没传完', queued: '排队中', reading: '试读中', done: '已导入', failed: '没有导入', cancelled: '已取消' }[record.state] || '导入中';
-const senderOf = record => (record.by || '').replace(/^operator$/, '本机管理员').replace(/^inbox\/(county$)?/, '收件目录 ').replace(/^token\//, '对接系统 ');
+const stateOf = record =>
+  awaitsConfirmation(record)
+    ? '等确认'
+    : {
+        receiving: '没传完',
+        queued: '排队中',
+        reading: '试读中',
+        done: '已导入',
+        failed: '没有导入',
+        cancelled: '已取消',
+      }[record.state] || '导入中';
+const senderOf = record =>
+  (record.by || '')
+    .replace(/^operator$/, '本机管理员')
+    .replace(/^inbox\/(county$)?/, '收件目录 ')
+    .replace(/^token\//, '对接系统 ');
 
 // ---- one file ----
 
 function Progress({ record }) {
   const counted = record.stored + record.repeated + record.refused;
-  const [words, value, max] = record.state === 'receiving' ? [`正在上传，已传${Math.floor(100 * record.received / record.size)}%。请不要关掉这一页`, record.received, record.size]
-    : record.state === 'applying' ? [`正在导入，${record.rows}行里已办${counted}行。关掉这一页也会办完`, counted, record.rows]
-    : record.state === 'reading' ? [`正在试读，已读${record.rows}行`]
-    : [record.waiting || '正在排队，前面还有别的文件'];
-  return html`<p role="status">${words}……</p><progress aria-label="进度" ...${max && { max, value }}></progress>`;
+  const [words, value, max] =
+    record.state === 'receiving'
+      ? [
+          `正在上传，已传${Math.floor((100 * record.received) / record.size)}%。请不要关掉这一页`,
+          record.received,
+          record.size,
+        ]
+      : record.state === 'applying'
+        ? [`正在导入，${record.rows}行里已办${counted}行。关掉这一页也会办完`, counted, record.rows]
+        : record.state === 'reading'
+          ? [`正在试读，已读${record.rows}行`]
+          : [record.waiting || '正在排队，前面还有别的文件'];
+  return html`
+    <p role="status">${words}……</p>
+    <progress aria-label="进度" ...${max && { max, value }}></progress>
+  `;
 }
 
 function DryRun({ record, command }) {
   const doubts = record.register ? record.register.doubts : [];
   const examples = record.examples || [];
   return html`
-    <p>认出是<b>${record.layout || '名册'}</b>的表。下面是试读的结果，<b>还没有存入</b>。</p>
+    <p>
+      认出是
+      <b>${record.layout || '名册'}</b>
+      的表。下面是试读的结果，
+      <b>还没有存入</b>
+      。
+    </p>
     <div class="figures">
-      <${Figure} n=${record.rows} label="总行数" /><${Figure} n=${record.rows - record.refused} label="读得懂" />
+      <${Figure} n=${record.rows} label="总行数" />
+      <${Figure} n=${record.rows - record.refused} label="读得懂" />
       <${Figure} n=${record.refused} label="有问题" calls />
     </div>
-    <ul>${record.remarks.filter(line => !doubts.includes(line)).map(line => html`<li>${line}</li>`)}</ul>
-    ${examples.length > 0 && html`<details><summary>看看变了哪些</summary><ul>${examples.map(line => html`<li>${line}</li>`)}</ul></details>`}
-    ${record.refused > 0 && html`
-      <${Table} label="有问题的行" rows=${record.refusals.slice(0, REFUSALS_SHOWN)} columns=${{
-        '位置': r => `${r.sheet || ''}第${r.line}行`, '问题…': r => r.reason || '你没有查看的权限',
-      }} />
-      <p class="dim">${record.refused > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。</p>`}
-    ${doubts.length > 0 && html`<div role="alert" class="doubts"><b>请先核对：</b>${doubts.map(line => html`<p>${line}</p>`)}</div>`}
+    <ul>
+      ${record.remarks.filter(line => !doubts.includes(line)).map(line => html`<li>${line}</li>`)}
+    </ul>
+    ${
+      examples.length > 0 &&
+      html`
+        <details>
+          <summary>看看变了哪些</summary>
+          <ul>
+            ${examples.map(line => html`<li>${line}</li>`)}
+          </ul>
+        </details>
+      `
+    }
+    ${
+      record.refused > 0 &&
+      html`
+        <${Table}
+          label="有问题的行"
+          rows=${record.refusals.slice(0, REFUSALS_SHOWN)}
+          columns=${{
+            '位置': r => `${r.sheet || ''}第${r.line}行`,
+            '问题…': r => r.reason || '你没有查看的权限',
+          }}
+        />
+        <p class="dim">
+          ${record.refused > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。
+        </p>
+      `
+    }
+    ${
+      doubts.length > 0 &&
+      html`
+        <div role="alert" class="doubts">
+          <b>请先核对：</b>
+          ${doubts.map(line => html`<p>${line}</p>`)}
+        </div>
+      `
+    }
     <div class="row">
-      <button class="main" onClick=${() => command('confirm', { version: record.version })}>确认导入</button>
-      ${record.has_saved_layout && html`<${Action} label="对应错了，重新对应" run=${() => forget(record.layout).then(() => command('retry')).then(() => '')} />`}
+      <button class="main" onClick=${() => command('confirm', { version: record.version })}>
+        确认导入
+      </button>
+      ${
+        record.has_saved_layout &&
+        html`
+          <${Action}
+            label="对应错了，重新对应"
+            run=${() =>
+              forget(record.layout)
+                .then(() => command('retry'))
+                .then(() => '')}
+          />
+        `
+      }
       <button onClick=${() => command('cancel')}>不导入了</button>
-    </div>`;
+    </div>
+  `;
 }
 
 const Outcome = ({ record }) => html`
-  <p role="status"><b class="good">已导入</b>，共${record.rows}行。${record.rows > 0 && record.repeated === record.rows && '这些行以前都导入过，没有重复计算。'}</p>
+  <p role="status">
+    <b class="good">已导入</b>
+    ，共${record.rows}行。${record.rows > 0 && record.repeated === record.rows && '这些行以前都导入过，没有重复计算。'}
+  </p>
   <div class="figures">
-    <${Figure} n=${record.stored} label="新存入" /><${Figure} n=${record.repeated} label="已经有" />
+    <${Figure} n=${record.stored} label="新存入" />
+    <${Figure} n=${record.repeated} label="已经有" />
     <${Figure} n=${record.refused} label="没收下" calls />
   </div>
-  ${record.held > 0 && html`<p>其中${record.held}行涉及人员和权限，要另一个人同意才生效：<a href="#approvals">等待审批</a></p>`}
-  ${record.pending > 0 && html`<p>其中${record.pending}行的人或户在名册里没有对上，先存着，对上以后自动记账：<a href="#mismatches">去核对</a></p>`}
-  ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}`;
+  ${
+    record.held > 0 &&
+    html`
+      <p>
+        其中${record.held}行涉及人员和权限，要另一个人同意才生效：
+        <a href="#approvals">等待审批</a>
+      </p>
+    `
+  }
+  ${
+    record.pending > 0 &&
+    html`
+      <p>
+        其中${record.pending}行的人或户在名册里没有对上，先存着，对上以后自动记账：
+        <a href="#mismatches">去核对</a>
+      </p>
+    `
+  }
+  ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}
+`;
 
 const Failure = ({ record, command }) => html`
   <p role="alert" class="bad">没有导入：${record.error}</p>
-  <div class="row"><button onClick=${() => command('retry')}>再读一次</button></div>`;
+  <div class="row"><button onClick=${() => command('retry')}>再读一次</button></div>
+`;
 
 function Stage({ record, command, isSending }) {
   if (awaitsConfirmation(record)) return html`<${DryRun} ...${{ record, command }} />`;
   if (record.state === 'done') return html`<${Outcome} record=${record} />`;
-  if (record.is_unknown_table) return html`<${Matching} record=${record} retry=${() => command('retry')} />`;
+  if (record.is_unknown_table)
+    return html`<${Matching} record=${record} retry=${() => command('retry')} />`;
   if (record.state === 'failed') return html`<${Failure} ...${{ record, command }} />`;
-  if (record.state === 'cancelled') return html`<p role="status">已取消，这份文件的内容没有存入。</p>`;
+  if (record.state === 'cancelled')
+    return html`<p role="status">已取消，这份文件的内容没有存入。</p>`;
   if (record.state !== 'receiving' || isSending) return html`<${Progress} record=${record} />`;
-  return html`<p>这份文件只传了${Math.floor(100 * record.received / record.size)}%，什么都没有存入。上传的人再选一次同一个文件，就会接着传。</p>
-    <div class="row"><button onClick=${() => command('cancel')}>不导入了</button></div>`;
+  return html`
+    <p>
+      这份文件只传了${Math.floor((100 * record.received) / record.size)}%，什么都没有存入。上传的人再选一次同一个文件，就会接着传。
+    </p>
+    <div class="row"><button onClick=${() => command('cancel')}>不导入了</button></div>
+  `;
 }
 
 // Explains why a command had no effect, given the record that the upload has now.
-const overtaken = record => record.state === 'cancelled' ? '这份文件刚刚已经被别人取消了。'
-  : awaitsConfirmation(record) ? '名册刚刚被别的文件改过，所以重新试读了一遍。请看过新的结果再确认。'
-  : '这份文件刚刚已经有人办了，下面是现在的情况。';
+const overtaken = record =>
+  record.state === 'cancelled'
+    ? '这份文件刚刚已经被别人取消了。'
+    : awaitsConfirmation(record)
+      ? '名册刚刚被别的文件改过，所以重新试读了一遍。请看过新的结果再确认。'
+      : '这份文件刚刚已经有人办了，下面是现在的情况。';
 
-// Takes one file from its first byte to its outcome. It is given the `file` to send, or the number of an `upload`.
+// Takes one file from its first byte to its outcome. It is given the `file` to send, or the number
+// of an `upload`.
 function Upload({ name, file, upload, args, report, close }) {
   const [{ record, delay, error, note, isBusy }, set] = useState({ isBusy: true });
   const show = news => set(old => ({ ...old, delay: undefined, ...news }));
@@ -84,7 +193,8 @@ function Upload({ name, file, upload, args, report, close }) {
   async function run(start) {
     show({ isBusy: true, error: undefined, note: undefined });
     try {
-      const first = await start(), last = await follow(first, show);
+      const first = await start(),
+        last = await follow(first, show);
       if (first.confirmed && awaitsConfirmation(last) && record) show({ note: overtaken(last) });
     } catch (error) {
       show({ error });
@@ -92,127 +202,290 @@ function Upload({ name, file, upload, args, report, close }) {
     show({ isBusy: false });
     refresh();
   }
-  const begin = () => run(() => record && (record.state !== 'receiving' || !file) ? load(record.upload) : file ? send(file, args, show) : load(upload));
-  const command = (verb, more) => isBusy || run(() => post(`upload/${verb}`, { upload: record.upload, ...more }).then(now => {
-    if (verb === 'confirm' && awaitsConfirmation(now)) show({ note: overtaken(now) });
-    if (verb === 'retry' && now.is_unknown_table && record.is_unknown_table) show({ note: '这种表已经记住了，但这份文件还是对不上。请检查表头是不是只有一行、有没有重名的列。' });
-    return now;
-  }, async error => {
-    if (error.status !== 409) throw error;
-    const now = await load(record.upload);
-    show({ note: now.state === 'failed' && verb === 'retry' ? '文件已经不在服务器上了，请重新选择。' : overtaken(now) });
-    return now;
-  }));
-  useEffect(() => { begin(); }, []);
-  useEffect(() => { report(record); }, [record && record.upload, record && record.state]);
-  return html`<section class="upload" role="group" aria-label=${name} aria-busy=${isBusy}>
-    <div class="row"><h3>${name}</h3>${!isBusy && html`<button onClick=${close}>收起</button>`}</div>
-    ${note && html`<p role="alert" class="doubts">${note}</p>`}
-    ${delay && html`<p role="alert" class="bad">暂时没有成功（${delay.message}），正在自动重试。已经传上去的不会丢。</p>`}
-    ${error && html`<p role="alert" class="bad">没有办完：${error.message} ${error.needsLogin ? html`<${LogIn} error=${error} />`
-      : html`<button onClick=${begin}>再试</button>`}</p>`}
-    <fieldset disabled=${isBusy && !!record && (awaitsConfirmation(record) || isFinal(record))}>
-      ${record ? html`<${Stage} ...${{ record, command }} isSending=${isBusy && !!file} />` : isBusy && html`<p role="status">正在准备……</p>`}
-    </fieldset>
-  </section>`;
+  const begin = () =>
+    run(() =>
+      record && (record.state !== 'receiving' || !file)
+        ? load(record.upload)
+        : file
+          ? send(file, args, show)
+          : load(upload)
+    );
+  const command = (verb, more) =>
+    isBusy ||
+    run(() =>
+      post(`upload/${verb}`, { upload: record.upload, ...more }).then(
+        now => {
+          if (verb === 'confirm' && awaitsConfirmation(now)) show({ note: overtaken(now) });
+          if (verb === 'retry' && now.is_unknown_table && record.is_unknown_table)
+            show({
+              note: '这种表已经记住了，但这份文件还是对不上。请检查表头是不是只有一行、有没有重名的列。',
+            });
+          return now;
+        },
+        async error => {
+          if (error.status !== 409) throw error;
+          const now = await load(record.upload);
+          show({
+            note:
+              now.state === 'failed' && verb === 'retry'
+                ? '文件已经不在服务器上了，请重新选择。'
+                : overtaken(now),
+          });
+          return now;
+        }
+      )
+    );
+  useEffect(() => {
+    begin();
+  }, []);
+  useEffect(() => {
+    report(record);
+  }, [record && record.upload, record && record.state]);
+  return html`
+    <section class="upload" role="group" aria-label=${name} aria-busy=${isBusy}>
+      <div class="row">
+        <h3>${name}</h3>
+        ${!isBusy && html`<button onClick=${close}>收起</button>`}
+      </div>
+      ${note && html`<p role="alert" class="doubts">${note}</p>`}
+      ${
+        delay &&
+        html`
+          <p role="alert" class="bad">
+            暂时没有成功（${delay.message}），正在自动重试。已经传上去的不会丢。
+          </p>
+        `
+      }
+      ${
+        error &&
+        html`
+          <p role="alert" class="bad">
+            没有办完：${error.message}
+            ${
+              error.needsLogin
+                ? html`<${LogIn} error=${error} />`
+                : html`<button onClick=${begin}>再试</button>`
+            }
+          </p>
+        `
+      }
+      <fieldset disabled=${isBusy && !!record && (awaitsConfirmation(record) || isFinal(record))}>
+        ${
+          record
+            ? html`<${Stage} ...${{ record, command }} isSending=${isBusy && !!file} />`
+            : isBusy && html`<p role="status">正在准备……</p>`
+        }
+      </fieldset>
+    </section>
+  `;
 }
 
 // ---- the drop area ----
 
-// Takes files that are dropped anywhere on the page, because the browser would otherwise leave the page to open them.
+// Takes files that are dropped anywhere on the page, because the browser would otherwise leave the
+// page to open them.
 function DropArea({ prompt, isMain, add }) {
   const [isOver, setOver] = useState(false);
   useEffect(() => {
     const listeners = {
-      dragover: e => { e.preventDefault(); setOver(true); },
+      dragover: e => {
+        e.preventDefault();
+        setOver(true);
+      },
       dragleave: () => setOver(false),
-      drop: e => { e.preventDefault(); setOver(false); add([...e.dataTransfer.files]); },
+      drop: e => {
+        e.preventDefault();
+        setOver(false);
+        add([...e.dataTransfer.files]);
+      },
     };
     Object.entries(listeners).forEach(([type, listener]) => addEventListener(type, listener));
-    return () => Object.entries(listeners).forEach(([type, listener]) => removeEventListener(type, listener));
+    return () =>
+      Object.entries(listeners).forEach(([type, listener]) => removeEventListener(type, listener));
   }, []);
   const choose = e => {
     add([...e.target.files]);
     e.target.value = '';
   };
-  return html`<div class="drop ${isOver ? 'over' : ''}">
-    <p>${prompt}</p>
-    <label class=${isMain ? 'main' : ''}>选择文件<input class="unseen" type="file" multiple onChange=${choose} /></label>
-    <p class="dim">原样上传就行，不用改文件名和表头。先试读，你确认以后才存入。</p>
-  </div>`;
+  return html`
+    <div class="drop ${isOver ? 'over' : ''}">
+      <p>${prompt}</p>
+      <label class=${isMain ? 'main' : ''}>
+        选择文件
+        <input class="unseen" type="file" multiple onChange=${choose} />
+      </label>
+      <p class="dim">原样上传就行，不用改文件名和表头。先试读，你确认以后才存入。</p>
+    </div>
+  `;
 }
 
 let lastKey = 0;
 
-// The drop area with one section for each file, and the uploads that anybody has left unfinished. `args` are further
-// arguments of `upload send`. `onDone` receives the record of each imported file, and `onBusy` whether a file is still
-// on its way. `children` may be a function that draws more, given the list of uploads, a function that opens
-// an upload's record, and one that adds files.
-export function Uploader({ prompt = '把表格拖到这里，可以一次拖几份', args = {}, onDone, onBusy, children }) {
+// The drop area with one section for each file, and the uploads that anybody has left unfinished.
+// `args` are further arguments of `upload send`. `onDone` receives the record of each imported
+// file, and `onBusy` whether a file is still on its way. `children` may be a function that draws
+// more, given the list of uploads, a function that opens an upload's record, and one that adds
+// files.
+export function Uploader({
+  prompt = '把表格拖到这里，可以一次拖几份',
+  args = {},
+  onDone,
+  onBusy,
+  children,
+}) {
   const [files, setFiles] = useState([]); // the newest first: {key, name, file or upload, record}
   const uploads = useData('upload/list?limit=200');
-  const add = chosen => setFiles(old => [...chosen.map(file => ({ key: ++lastKey, name: file.name, file })), ...old]);
+  const add = chosen =>
+    setFiles(old => [...chosen.map(file => ({ key: ++lastKey, name: file.name, file })), ...old]);
   const open = ({ upload, name }) => {
-    setFiles(old => [{ key: ++lastKey, name, upload }, ...old.filter(f => !f.record || f.record.upload !== upload)]);
+    setFiles(old => [
+      { key: ++lastKey, name, upload },
+      ...old.filter(f => !f.record || f.record.upload !== upload),
+    ]);
     scrollTo(0, 0);
   };
   const report = f => record => {
     if (!record) return;
     // A file that is chosen again continues its upload, and replaces the section that showed it.
-    setFiles(old => old.filter(g => g.key >= f.key || !g.record || g.record.upload !== record.upload).map(g => g.key === f.key ? { ...g, record } : g));
+    setFiles(old =>
+      old
+        .filter(g => g.key >= f.key || !g.record || g.record.upload !== record.upload)
+        .map(g => (g.key === f.key ? { ...g, record } : g))
+    );
     if (record.state === 'done' && onDone) onDone(record);
   };
   const isBusy = files.some(f => f.record && !isFinal(f.record));
-  const left = (uploads.data ? uploads.data.items : []).filter(u => !isFinal(u) && !files.some(f => f.record && f.record.upload === u.upload));
-  useEffect(() => { if (onBusy) onBusy(isBusy); }, [isBusy]);
+  const left = (uploads.data ? uploads.data.items : []).filter(
+    u => !isFinal(u) && !files.some(f => f.record && f.record.upload === u.upload)
+  );
+  useEffect(() => {
+    if (onBusy) onBusy(isBusy);
+  }, [isBusy]);
   return html`
     <${DropArea} prompt=${prompt} isMain=${files.length === 0} add=${add} />
-    ${files.map(f => html`<${Upload} ...${f} args=${args} report=${report(f)} close=${() => setFiles(old => old.filter(g => g.key !== f.key))} />`)}
-    ${left.length > 0 && html`<h3>还没办完的文件</h3>
-      <${Table} label="还没办完的文件" id="upload" rows=${left} columns=${{
-        '时间': u => u.created.slice(0, 16), '文件…': 'name', '谁传的': senderOf, '情况': stateOf, '办理': u => html`<button onClick=${() => open(u)}>接着办</button>`,
-      }} />`}
-    ${children && children[0](uploads, open, add)}`;
+    ${files.map(
+      f => html`
+        <${Upload}
+          ...${f}
+          args=${args}
+          report=${report(f)}
+          close=${() => setFiles(old => old.filter(g => g.key !== f.key))}
+        />
+      `
+    )}
+    ${
+      left.length > 0 &&
+      html`
+        <h3>还没办完的文件</h3>
+        <${Table}
+          label="还没办完的文件"
+          id="upload"
+          rows=${left}
+          columns=${{
+            '时间': u => u.created.slice(0, 16),
+            '文件…': 'name',
+            '谁传的': senderOf,
+            '情况': stateOf,
+            '办理': u => html`<button onClick=${() => open(u)}>接着办</button>`,
+          }}
+        />
+      `
+    }
+    ${children && children[0](uploads, open, add)}
+  `;
 }
 
 // ---- the page ----
 
-// Pairs the finished uploads with the imports that they brought. Both lists have the newest first. An import without an
-// upload is older than the uploads that are kept, or was published as events.
+// Pairs the finished uploads with the imports that they brought. Both lists have the newest first.
+// An import without an upload is older than the uploads that are kept, or was published as events.
 function history(uploads, imports) {
   const unpaired = [...imports];
   const rows = uploads.filter(isFinal).map(upload => {
     const i = upload.stored > 0 ? unpaired.findIndex(f => f.import === upload.import) : -1;
     return { ...upload, imported: i < 0 ? undefined : unpaired.splice(i, 1)[0] };
   });
-  return [...rows, ...unpaired.map(f => ({ created: f.at.replace('T', ' '), state: 'done', stored: f.events, imported: f }))]
-    .sort((a, b) => b.created.slice(0, 16).localeCompare(a.created.slice(0, 16)));
+  return [
+    ...rows,
+    ...unpaired.map(f => ({
+      created: f.at.replace('T', ' '),
+      state: 'done',
+      stored: f.events,
+      imported: f,
+    })),
+  ].sort((a, b) => b.created.slice(0, 16).localeCompare(a.created.slice(0, 16)));
 }
 
 function Retraction({ imported: f }) {
-  const run = reason => post('event/retract', { import: f.import, reason })
-    .then(() => '已撤回，由它引起的预警也一并撤销。请导入改好的文件；后来的文件里有相同行的，也请再导一次。');
-  return f.retracted ? `${f.retracted.slice(0, 16).replace('T', ' ')} 已撤回：${f.by} ${f.reason}`
-    : f.staff ? '干部名单不能在这里撤回，请导入改好的名单' : html`<${Action} label="撤回这份文件" asks="原因" run=${run} />`;
+  const run = reason =>
+    post('event/retract', { import: f.import, reason }).then(
+      () =>
+        '已撤回，由它引起的预警也一并撤销。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
+    );
+  return f.retracted
+    ? `${f.retracted.slice(0, 16).replace('T', ' ')} 已撤回：${f.by} ${f.reason}`
+    : f.staff
+      ? '干部名单不能在这里撤回，请导入改好的名单'
+      : html`<${Action} label="撤回这份文件" asks="原因" run=${run} />`;
 }
 
 function History({ uploads, open }) {
   const [skip, go] = useState(0);
   const imports = useData('event/imported?limit=200');
-  return html`<h3>导入过的文件${' '}<small>导错了就撤回，90天内都可以</small></h3>
-    <${Loaded} from=${uploads} show=${({ items }) => html`<${Loaded} from=${imports} show=${imported => {
-      const rows = history(items, imported.items);
-      return html`<${Table} label="导入过的文件" rows=${rows.slice(skip, skip + ROWS)} none="还没有导入过。" columns=${{
-        '时间': u => u.created.slice(0, 16), '文件…': 'name', '内容…': u => u.imported ? u.imported.label : u.layout, '谁传的': senderOf,
-        '结果…': u => u.state !== 'done' ? stateOf(u) : `存入${u.stored}行${u.refused > 0 ? `，没收下${u.refused}行` : ''}`,
-        '办理…': u => html`${u.upload && (u.state === 'failed' || u.refused > 0) && html`<button onClick=${() => open(u)}>查看</button>`}
-          ${u.imported && html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`}`,
-      }} /><${Pager} of=${rows.length} skip=${skip} go=${go} />`;
-    }} />`} />`;
+  return html`
+    <h3>
+      导入过的文件${' '}
+      <small>导错了就撤回，90天内都可以</small>
+    </h3>
+    <${Loaded}
+      from=${uploads}
+      show=${({ items }) => html`
+        <${Loaded}
+          from=${imports}
+          show=${imported => {
+            const rows = history(items, imported.items);
+            return html`
+              <${Table}
+                label="导入过的文件"
+                rows=${rows.slice(skip, skip + ROWS)}
+                none="还没有导入过。"
+                columns=${{
+                  '时间': u => u.created.slice(0, 16),
+                  '文件…': 'name',
+                  '内容…': u => (u.imported ? u.imported.label : u.layout),
+                  '谁传的': senderOf,
+                  '结果…': u =>
+                    u.state !== 'done'
+                      ? stateOf(u)
+                      : `存入${u.stored}行${u.refused > 0 ? `，没收下${u.refused}行` : ''}`,
+                  '办理…': u => html`
+                    ${
+                      u.upload &&
+                      (u.state === 'failed' || u.refused > 0) &&
+                      html`<button onClick=${() => open(u)}>查看</button>`
+                    }
+                    ${
+                      u.imported &&
+                      html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`
+                    }
+                  `,
+                }}
+              />
+              <${Pager} of=${rows.length} skip=${skip} go=${go} />
+            `;
+          }}
+        />
+      `}
+    />
+  `;
 }
 
 export const Import = () => html`
-  <${Card} title="导入表格" note="国家系统导出的名册、干部名单，医保、民政、残联、教育、人社等部门的表">
-    <${Uploader}>${(uploads, open) => html`<${History} uploads=${uploads} open=${open} />`}<//>
+  <${Card}
+    title="导入表格"
+    note="国家系统导出的名册、干部名单，医保、民政、残联、教育、人社等部门的表"
+  >
+    <${Uploader}> ${(uploads, open) => html`<${History} uploads=${uploads} open=${open} />`} <//>
   <//>
-  <${SavedLayouts} />`;
+  <${SavedLayouts} />
+`;
