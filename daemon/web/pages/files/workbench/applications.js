@@ -1,7 +1,17 @@
 // applications.js - families' own applications: the office's lists, and the villages' posters.
 import { html, useState } from './view.js';
-import { act, can, me, post, query, useData } from './data.js';
-import { Action, Card, Chips, Choice, Loaded, Pager, Phone, ROWS, Table } from './components.js';
+import { act, can, me, post, useData } from './data.js';
+import {
+  Action,
+  Card,
+  Chips,
+  Choice,
+  Pager,
+  Phone,
+  loaded,
+  pageArgs,
+  table,
+} from './components.js';
 import { FindHousehold } from './staff.js';
 
 const states = {
@@ -85,12 +95,10 @@ function Dismiss({ through, places }) {
 
 export function Applications({ at, go, map, places }) {
   const state = at.number ? '' : at.state || 'waiting',
-    skip = Number(at.skip) || 0,
+    trail = at.trail,
     { unconfirmed } = map.data || {};
   const [chosen, choose] = useState();
-  const list = useData(
-    `application/list?${query({ state, number: at.number, limit: ROWS, cursor: skip })}`
-  );
+  const list = useData('application/list', { state, number: at.number, ...pageArgs(trail) });
   if (chosen) {
     return html`
       <${Card}
@@ -131,14 +139,14 @@ export function Applications({ at, go, map, places }) {
         <button>查找</button>
       </form>
       <p class="dim">${hints[state]}</p>
-      <${Loaded}
-        from=${list}
-        show=${({ items, total, newest }) => html`
-          <${Table}
-            label="农户申报"
-            id="application"
-            rows=${items}
-            columns=${{
+      ${loaded(
+        list,
+        ({ items, total, newest, next_cursor }) => html`
+          ${table({
+            label: '农户申报',
+            id: 'application',
+            rows: items,
+            columns: {
               '申报号': 'application',
               '日期': 'day',
               '地点…': 'place',
@@ -164,16 +172,16 @@ export function Applications({ at, go, map, places }) {
                   }
                 `),
               '办理…': a => html`<${Buttons} ...${{ a, choose }} />`,
-            }}
-          />
-          <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />
+            },
+          })}
+          <${Pager} page=${{ total, next_cursor }} trail=${trail} go=${to => go({ trail: to })} />
           ${
             state === 'unconfirmed' &&
             total > 0 &&
             html`<${Dismiss} through=${newest} places=${places} />`
           }
-        `}
-      />
+        `
+      )}
     <//>
   `;
 }
@@ -214,10 +222,10 @@ export function Posters({ at, go, places }) {
       <button class="main" onClick=${() => print()}>打印</button>
       <span class="dim">一村一张A4纸。贴出去以前，请用手机流量扫一次试试。</span>
     </div>
-    <${Loaded}
-      from=${useData(`application/posters?${query({ area, limit: 1000 })}`, { live: false })}
-      show=${({ items, reply_to }) =>
-        items.map(poster => html`<${Poster} ...${poster} replyTo=${reply_to} />`)}
-    />
+    ${loaded(
+      useData('application/posters', { area, limit: 1000 }, { live: false }),
+      ({ items, reply_to }) =>
+        items.map(poster => html`<${Poster} ...${poster} replyTo=${reply_to} />`)
+    )}
   `;
 }

@@ -1,7 +1,7 @@
 // audit.js - the auditor's list and export of the audit records, and the users' feedback.
 import { html, useState } from './view.js';
-import { download, me, query, useData } from './data.js';
-import { Card, Field, Form, Loaded, ROWS, Table } from './components.js';
+import { download, me, useData } from './data.js';
+import { Card, Field, Form, ROWS, loaded, table } from './components.js';
 
 const kinds = {
   viewed: '查看、导出',
@@ -66,24 +66,20 @@ function objectOf({ subject, data }) {
 }
 
 function Records({ path, filter, title, note, columns, children }) {
-  const [cursor, setCursor] = useState(0);
+  const [cursor, setCursor] = useState('');
   return html`
     <${Card} title=${title} note=${note}>
       ${children}
-      <${Loaded}
-        from=${useData(`${path}?${query({ ...filter, limit: ROWS, cursor })}`)}
-        show=${({ items, next_cursor }) => html`
-          <${Table}
-            label=${title}
-            rows=${items}
-            columns=${{ '时间': 'at', '人员': t => ({ anonymous: '未登录', setup: '首位管理员' })[t.who] || t.who.replace(/^unix\//, '本机账号 '), ...columns }}
-          />
+      ${loaded(
+        useData(path, { ...filter, limit: ROWS, cursor }),
+        ({ items, next_cursor }) => html`
+          ${table({ label: title, rows: items, columns: { '时间': 'at', '人员': t => ({ anonymous: '未登录', setup: '首位管理员' })[t.who] || t.who.replace(/^unix\//, '本机账号 '), ...columns } })}
           <p class="row">
-            ${cursor > 0 && html`<button onClick=${() => setCursor(0)}>最新的</button>`}
+            ${cursor && html`<button onClick=${() => setCursor('')}>最新的</button>`}
             ${next_cursor && html`<button onClick=${() => setCursor(next_cursor)}>更早的</button>`}
           </p>
-        `}
-      />
+        `
+      )}
     <//>
   `;
 }

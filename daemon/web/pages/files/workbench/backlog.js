@@ -2,7 +2,7 @@
 // budget.
 import { html, useState } from './view.js';
 import { can, post, useData } from './data.js';
-import { Action, Card, Field, Figure, Form, Loaded, Table, options } from './components.js';
+import { Action, Card, Field, Figure, Form, loaded, options, table } from './components.js';
 
 const WORKDAYS = 5;
 
@@ -64,10 +64,10 @@ export function RateForm({ backlog, label, then }) {
 
 const release = reason => post('backlog/release', { reason }).then(() => '正在全部发出。');
 
-export const Backlog = () => html`
-  <${Loaded}
-    from=${useData('backlog/show')}
-    show=${backlog => html`
+export const Backlog = () =>
+  loaded(
+    useData('backlog/show'),
+    backlog => html`
       ${
         backlog.held === 0
           ? html`<p class="card">没有排队等入户名额的预警。</p>`
@@ -92,12 +92,7 @@ export const Backlog = () => html`
         backlog.held > 0 &&
         html`
           <${Card} title="各乡镇">
-            <${Table}
-              label="各乡镇排队的预警"
-              id="name"
-              rows=${backlog.townships}
-              columns=${{ '乡镇': 'name', '排队待发': 'held', [`其中${backlog.levels[0].label}`]: 'red', '最久等了（工作日）': 'longest' }}
-            />
+            ${table({ label: '各乡镇排队的预警', id: 'name', rows: backlog.townships, columns: { '乡镇': 'name', '排队待发': 'held', [`其中${backlog.levels[0].label}`]: 'red', '最久等了（工作日）': 'longest' } })}
             <div class="row">
               <a href="#cases?only=waiting">看是哪些户，各排第几</a>
               ${
@@ -114,6 +109,5 @@ export const Backlog = () => html`
           <//>
         `
       }
-    `}
-  />
-`;
+    `
+  );

@@ -1,8 +1,8 @@
 // backtest.js - shows what other values would have meant in the past year: the visits, and the
 // families found or missed.
 import { html, useEffect, useState } from './view.js';
-import { query, request } from './data.js';
-import { Card, Figure, Loaded, Pager, ROWS, Table } from './components.js';
+import { get, query } from './data.js';
+import { Card, Figure, Pager, loaded, pageOf, table } from './components.js';
 
 const BLUE = '#1456a8',
   PALE = '#a9c3e6',
@@ -24,7 +24,7 @@ function Backtest({ args, show }) {
       return isWanted;
     };
     update({});
-    request(path, { onProgress: percent => update({ percent }) }).then(
+    get('tuning/backtest', args, { onProgress: percent => update({ percent }) }).then(
       data => update({ data }),
       error => update({ error, reload: () => setAttempt(attempt + 1) })
     );
@@ -33,15 +33,13 @@ function Backtest({ args, show }) {
     };
   }, [path, attempt]);
   return state.data || state.error
-    ? html`
-        <${Loaded}
-          from=${state}
-          show=${result => html`
-            <${Basis} result=${result} />
-            ${show(result)}
-          `}
-        />
-      `
+    ? loaded(
+        state,
+        result => html`
+          <${Basis} result=${result} />
+          ${show(result)}
+        `
+      )
     : html`
         <p class="row" aria-busy="true">
           <progress aria-label="回测进度" max="100" value=${state.percent || 0}></progress>
@@ -84,7 +82,7 @@ function Comparison({
     families,
   },
 }) {
-  const [skip, go] = useState(0);
+  const [trail, go] = useState('');
   const worse = families.filter(f => f.is_worse),
     lost = worse.filter(f => isMissed(f.tested)).length;
   const gained = families.filter(f => isMissed(f.active) && !isMissed(f.tested)).length;
@@ -107,11 +105,11 @@ function Comparison({
     ${
       worse.length > 0 &&
       html`
-        <${Table}
-          label="会漏掉或晚发现的困难户"
-          rows=${worse.slice(skip, skip + ROWS)}
-          id="household"
-          columns=${{
+        ${table({
+          label: '会漏掉或晚发现的困难户',
+          rows: pageOf(worse, trail).items,
+          id: 'household',
+          columns: {
             '地点、户主…': f =>
               html`<a href="#household/${encodeURIComponent(f.household)}"
                 >${f.place} ${f.name}</a
@@ -120,9 +118,9 @@ function Comparison({
             '现行标准…': f => findingText(f.active),
             '改了以后…': f =>
               html`<b class=${isMissed(f.tested) && 'bad'}>${findingText(f.tested)}</b>`,
-          }}
-        />
-        <${Pager} of=${worse.length} skip=${skip} go=${go} />
+          },
+        })}
+        <${Pager} page=${pageOf(worse, trail)} trail=${trail} go=${go} />
       `
     }
   `;
@@ -261,11 +259,11 @@ function Points({ points, choose }) {
   }
   return html`
     <${Plot} points=${points} />
-    <${Table}
-      label="各个取值的回测"
-      rows=${points}
-      id="value"
-      columns=${{
+    ${table({
+      label: '各个取值的回测',
+      rows: points,
+      id: 'value',
+      columns: {
         '取值': p =>
           p.is_current
             ? html`<mark>${p.label}</mark>`
@@ -276,8 +274,8 @@ function Points({ points, choose }) {
         '其中晚了': 'late',
         '漏掉': 'missed',
         '结果未知的预警…': 'unknown',
-      }}
-    />
+      },
+    })}
   `;
 }
 

@@ -1,8 +1,8 @@
 // case.js - one case: its stage, what to do next and its timeline.
 import { html, useState } from './view.js';
 import { ManageButtons, actOn } from './cases.js';
-import { act, can, me, query, useData } from './data.js';
-import { Card, Action, Field, Form, Income, Level, Loaded, Phone, Table } from './components.js';
+import { act, can, me, useData } from './data.js';
+import { Action, Card, Field, Form, Income, Level, Phone, loaded, table } from './components.js';
 
 const Stages = ({ stages }) => html`
   <ol class="stages" aria-label="办理阶段">
@@ -45,7 +45,7 @@ function Cause({ cause }) {
 const Head = ({ c }) => html`
   <${Card}
     title=${html`
-      <${Level} ...${c} />
+      <${Level} level=${c.level} />
       ${' '}${c.place} ${c.head || c.name}
     `}
     actions=${html`
@@ -113,17 +113,17 @@ const Proposal = ({ c, means }) => html`
         `
       )}
     </dl>
-    <${Table}
-      label="家庭成员"
-      rows=${means.members}
-      columns=${{
+    ${table({
+      label: '家庭成员',
+      rows: means.members,
+      columns: {
         '姓名': m => html`<span class="wraps">${m.name}</span>`,
         '关系': 'relation',
         '年龄': 'age',
         '健康状况': 'health',
-      }}
-      none="名册里没有登记成员。"
-    />
+      },
+      none: '名册里没有登记成员。',
+    })}
   <//>
 `;
 
@@ -258,12 +258,11 @@ function Application({ a }) {
 }
 
 // Shows the printable text of a query unchanged.
-const Printout = ({ path, args }) => html`
-  <${Loaded}
-    from=${useData(`${path}?${query({ ...args, format: 'table' })}`, { live: false })}
-    show=${text => html`<pre>${text}</pre>`}
-  />
-`;
+const Printout = ({ path, args }) =>
+  loaded(
+    useData(path, { ...args, format: 'table' }, { live: false }),
+    text => html`<pre>${text}</pre>`
+  );
 
 function Annexes({ number, at, go }) {
   const tick = (key, label) => html`
@@ -304,10 +303,10 @@ function Annexes({ number, at, go }) {
   `;
 }
 
-export const Case = ({ id, at, go }) => html`
-  <${Loaded}
-    from=${useData(`workbench/timeline?case=${Number(id)}`)}
-    show=${c => html`
+export const Case = ({ id, at, go }) =>
+  loaded(
+    useData('workbench/timeline', { case: Number(id) }),
+    c => html`
       <${Head} c=${c} />
       <div class="beside unprinted">
         <div>
@@ -327,12 +326,7 @@ export const Case = ({ id, at, go }) => html`
           ${c.applications.map(a => html`<${Application} a=${a} />`)}
           <details class="card">
             <summary>查阅记录</summary>
-            <${Table}
-              label="查阅记录"
-              rows=${c.looks}
-              columns=${{ '时间': 'at', '查阅人': 'who' }}
-              none="还没有别人查阅过。"
-            />
+            ${table({ label: '查阅记录', rows: c.looks, columns: { '时间': 'at', '查阅人': 'who' }, none: '还没有别人查阅过。' })}
           </details>
         </div>
         <div>
@@ -341,6 +335,5 @@ export const Case = ({ id, at, go }) => html`
         </div>
       </div>
       <${Annexes} number=${c.number} ...${{ at, go }} />
-    `}
-  />
-`;
+    `
+  );

@@ -1,7 +1,17 @@
 // cases.js - the filtered case list, with commands for all ticked cases.
 import { html, useState } from './view.js';
-import { act, can, download, me, query, useData } from './data.js';
-import { Card, Choice, Action, Level, Loaded, Pager, ROWS, Table, options } from './components.js';
+import { act, can, download, me, useData } from './data.js';
+import {
+  Action,
+  Card,
+  Choice,
+  Level,
+  Pager,
+  loaded,
+  options,
+  pageArgs,
+  table,
+} from './components.js';
 
 export const actOn = (cases, values) =>
   act(
@@ -39,14 +49,14 @@ const filtersOf = ({ area, level, state, rule, role, only, storm, sort }) => ({
 });
 
 // `box` draws a row's check box, if the rows can be ticked.
-export const CaseTable = ({ box, ...table }) => html`
-  <${Table}
-    id="number"
-    ...${table}
-    columns=${{
+export const CaseTable = ({ box, ...rest }) =>
+  table({
+    id: 'number',
+    ...rest,
+    columns: {
       '选': box,
       '编号': c => html`<a href="#case/${c.number}">${c.number}</a>`,
-      '等级': c => html`<${Level} ...${c} />`,
+      '等级': c => html`<${Level} level=${c.level} />`,
       '农户…': c => html`
         <a href="#case/${c.number}">${c.name || c.place}</a>
         ${c.name && html`<small class="below">${c.place}</small>`}
@@ -64,9 +74,8 @@ export const CaseTable = ({ box, ...table }) => html`
           : c.provisional
             ? `${c.due}（暂定）`
             : c.due || c.waited,
-    }}
-  />
-`;
+    },
+  });
 
 export function CaseRows({ filter, go, ticks }) {
   const [ticked, setTicked] = useState({});
@@ -80,48 +89,45 @@ export function CaseRows({ filter, go, ticks }) {
       onChange=${e => tick([c], e.target.checked)}
     />
   `;
-  return html`
-    <${Loaded}
-      from=${useData(`workbench/cases?${query({ ...filtersOf(filter), limit: ROWS, cursor: filter.skip })}`)}
-      show=${({ total: of, items: cases }) => {
-        const chosen = cases.filter(c => ticked[c.number]);
-        const fresh = chosen.filter(c => c.is_new); // as the answer to a question, "acknowledged" would mean "cannot say"
-        return html`
-          <div class="row">
-            <span class="dim">共${of}条${chosen.length > 0 && `，已选${chosen.length}条`}</span>
-            ${
-              ticks &&
-              of > 0 &&
-              html`
-                <label>
-                  <input
-                    type="checkbox"
-                    checked=${chosen.length === cases.length}
-                    onChange=${e => tick(cases, e.target.checked)}
-                  />
-                  ${' '}全选本页
-                </label>
-                <${ManageButtons} main cases=${chosen} />
-                <${Action}
-                  main=${!can('manage')}
-                  label="签收"
-                  disabled=${fresh.length === 0}
-                  run=${() => actOn(fresh, { act: 'acknowledged' })}
+  return loaded(
+    useData('workbench/cases', { ...filtersOf(filter), ...pageArgs(filter.trail) }),
+    ({ total: of, items: cases, next_cursor }) => {
+      const chosen = cases.filter(c => ticked[c.number]);
+      const fresh = chosen.filter(c => c.is_new); // as the answer to a question, "acknowledged" would mean "cannot say"
+      return html`
+        <div class="row">
+          <span class="dim">共${of}条${chosen.length > 0 && `，已选${chosen.length}条`}</span>
+          ${
+            ticks &&
+            of > 0 &&
+            html`
+              <label>
+                <input
+                  type="checkbox"
+                  checked=${chosen.length === cases.length}
+                  onChange=${e => tick(cases, e.target.checked)}
                 />
-              `
-            }
-          </div>
-          <${CaseTable}
-            label="预警"
-            box=${ticks && box}
-            rows=${cases}
-            none="没有符合条件的预警。"
-          />
-          <${Pager} of=${of} skip=${Number(filter.skip) || 0} go=${skip => go({ skip })} />
-        `;
-      }}
-    />
-  `;
+                ${' '}全选本页
+              </label>
+              <${ManageButtons} main cases=${chosen} />
+              <${Action}
+                main=${!can('manage')}
+                label="签收"
+                disabled=${fresh.length === 0}
+                run=${() => actOn(fresh, { act: 'acknowledged' })}
+              />
+            `
+          }
+        </div>
+        <${CaseTable} label="预警" box=${ticks && box} rows=${cases} none="没有符合条件的预警。" />
+        <${Pager}
+          page=${{ total: of, next_cursor }}
+          trail=${filter.trail}
+          go=${trail => go({ trail })}
+        />
+      `;
+    }
+  );
 }
 
 async function save(filter) {

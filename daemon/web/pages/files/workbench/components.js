@@ -1,8 +1,11 @@
 // components.js - the components that all workbench pages share.
 import { html, useState } from './view.js';
-import { refresh } from './data.js';
+import { me, refresh } from './data.js';
 
-// `actions` are links or buttons beside the title. A card that fills its page needs no title.
+/**
+ * `actions` are links or buttons beside the title. A card that fills its page needs no title.
+ * @param {{title?: Content, note?: Content, actions?: Content, children?: Content}} props
+ */
 export const Card = ({ title, note, actions, children }) => html`
   <section class="card">
     ${
@@ -18,16 +21,26 @@ export const Card = ({ title, note, actions, children }) => html`
   </section>
 `;
 
-export const Level = ({ level, tone }) =>
-  html`<b class="level t${tone}">${'■▲'[tone] || '●'} ${level}</b>`;
+/**
+ * Returns a level's place counted from the top, which decides its colour.
+ * @param {Labelled} level
+ */
+export const toneOf = level => me.levels.findIndex(l => l.name === level.name);
+
+/** @param {{level?: Labelled}} props */
+export const Level = ({ level }) =>
+  level &&
+  html`<b class="level t${toneOf(level)}">${'■▲'[toneOf(level)] || '●'} ${level.label}</b>`;
 
 // What is left of a household's income per head today, beside the income line.
 export const Income = ({ income }) =>
   income && html`<p class=${income.below && 'bad'}>现在${income.text}</p>`;
 
-export const Phone = ({ number }) =>
+/** @param {{number?: string}} props */
+export const Phone = ({ number = '' }) =>
   /^\d+$/.test(number) ? html`<a href="tel:${number}">${number}</a>` : number;
 
+/** @param {{n: number, of: number}} props */
 export const Bar = ({ n, of }) => html`
   <span class="bar">
     <span style=${{ width: `${of && (6 * n) / of}rem` }}></span>
@@ -35,23 +48,32 @@ export const Bar = ({ n, of }) => html`
   </span>
 `;
 
+/**
+ * @param {{n?: number | string, label: Content, href?: string | Nothing, calls?: boolean}} props
+ */
 export function Figure({ n, label, href, calls }) {
   return html`
-    <${href ? 'a' : 'div'} class="figure ${calls && n > 0 ? 'calls' : ''}" href=${href}>
+    <${href ? 'a' : 'div'} class="figure ${calls && Number(n) > 0 ? 'calls' : ''}" href=${href}>
       <b>${n}</b>
       ${label}
     <//>
   `;
 }
 
+/** @param {{error: Failure}} props */
 export const LogIn = ({ error }) => html`
   <a href="/${error.needs || 'login'}?to=${encodeURIComponent(`/workbench${location.hash}`)}">
     去验证
   </a>
 `;
 
-// Shows the state `from` of useData(): a progress note, an error, or the data as drawn by `show`.
-export const Loaded = ({ from: { data, error, reload, isLoading }, show }) => html`
+/**
+ * Shows the state of useData(): a progress note, an error, or the data as drawn by `show`.
+ * @template T
+ * @param {Loading<T>} state
+ * @param {(data: T) => Content} show
+ */
+export const loaded = ({ data, error, reload, isLoading }, show) => html`
   ${
     error &&
     html`
@@ -70,10 +92,17 @@ export const Loaded = ({ from: { data, error, reload, isLoading }, show }) => ht
   </div>
 `;
 
-// `columns` maps each title to a key of the row or to a function of the row. A column whose title
-// ends in … may wrap.
-export function Table({ label, columns, rows, id, none = '没有。' }) {
+/**
+ * Draws a table. Give an `id` if the rows hold state, such as an open Action.
+ * @template Row
+ * @param {{label: string, rows: Row[], columns: Columns<NoInfer<Row>>, id?: RowId<NoInfer<Row>>,
+ *   none?: string}} props
+ */
+export function table({ label, columns, rows, id, none = '没有。' }) {
   const all = Object.entries(columns).filter(([, cell]) => cell);
+  /** @type {(row: Row, cell: Columns<Row>[string]) => Content} */
+  const read = (row, cell) =>
+    typeof cell === 'function' ? cell(row) : cell && /** @type {Scalar} */ (row[cell]);
   return rows.length === 0
     ? html`<p class="dim">${none}</p>`
     : html`
@@ -87,14 +116,14 @@ export function Table({ label, columns, rows, id, none = '没有。' }) {
             <tbody>
               ${rows.map(
                 row => html`
-                  <tr key=${row[id]}>
+                  <tr key=${read(row, id)}>
                     ${all.map(
                       ([title, cell]) => html`
                         <td
                           data-title=${title.replace('…', '')}
                           class=${title.endsWith('…') ? 'words' : ''}
                         >
-                          ${cell.call ? cell(row) : row[cell]}
+                          ${read(row, cell)}
                         </td>
                       `
                     )}
@@ -107,21 +136,57 @@ export function Table({ label, columns, rows, id, none = '没有。' }) {
       `;
 }
 
-export const ROWS = 50;
-export const Pager = ({ of, skip, go }) =>
-  (of > ROWS || skip > 0) &&
-  html`
-    <p class="row">
-      ${skip > 0 && html`<button onClick=${() => go(Math.max(0, skip - ROWS))}>上一页</button>`}
-      ${
-        of > skip + ROWS &&
-        html`<button onClick=${() => go(skip + ROWS)}>下一页（还有${of - skip - ROWS}条）</button>`
-      }
-    </p>
-  `;
+const ROWS = 50;
 
-// A drop-down list of `options`, each {name, label}. `any` is the label of the empty choice, if
-// there is one.
+// A cursor only leads forward. A "trail" therefore holds the cursors of all pages up to the present
+// one, as a string that fits into a link. It is empty on the first page.
+const cursorsOf = (trail = '') => trail.split(' ').filter(Boolean);
+
+/** Returns the arguments that ask a list operation for the page at the end of the trail. */
+export const pageArgs = (trail = '', limit = ROWS) => ({ limit, cursor: cursorsOf(trail).pop() });
+
+/**
+ * Returns one page of rows that are already loaded, as a list operation would.
+ * @template Row
+ * @param {Row[]} rows
+ * @param {string} trail
+ */
+export function pageOf(rows, trail) {
+  const end = (cursorsOf(trail).length + 1) * ROWS;
+  return {
+    items: rows.slice(end - ROWS, end),
+    total: rows.length,
+    next_cursor: end < rows.length ? String(end) : undefined,
+  };
+}
+
+/**
+ * @param {{page: {total?: number, next_cursor?: string}, trail?: string, size?: number,
+ *   go: (trail: string) => void}} props
+ */
+export function Pager({ page: { total = 0, next_cursor }, trail, size = ROWS, go }) {
+  const cursors = cursorsOf(trail);
+  const left = total - (cursors.length + 1) * size;
+  const back = () => go(cursors.slice(0, -1).join(' '));
+  // Until the next page arrives, a second click offers the same cursor again.
+  const forward = () => go([...new Set([...cursors, next_cursor])].join(' '));
+  return (
+    (trail || next_cursor) &&
+    html`
+      <p class="row">
+        ${trail && html`<button onClick=${back}>上一页</button>`}
+        ${next_cursor && html`<button onClick=${forward}>下一页${left > 0 && `（还有${left}条）`}</button>`}
+      </p>
+    `
+  );
+}
+
+/**
+ * A drop-down list of `options`, each {name, label}. `any` is the label of the empty choice, if
+ * there is one.
+ * @param {{label: string, name?: string, options: Labelled[], any?: string | Nothing, value?:
+ *   string, set?: (name: string) => void}} props
+ */
 export const Choice = ({ label, name, options, any, value, set }) => html`
   <label>
     ${label}${' '}
@@ -136,8 +201,10 @@ export const Choice = ({ label, name, options, any, value, set }) => html`
   </label>
 `;
 
+/** @param {Record<string, string>} labels */
 export const options = labels => Object.entries(labels).map(([name, label]) => ({ name, label }));
 
+/** @param {{labels: Record<string, string>, value: string, set: (name: string) => void}} props */
 export const Chips = ({ labels, value, set }) => html`
   <p class="row">
     ${options(labels).map(
@@ -150,15 +217,23 @@ export const Chips = ({ labels, value, set }) => html`
   </p>
 `;
 
-// Shows a message at the foot of the page, because the row that it concerns may have disappeared.
+/**
+ * Shows a message at the foot of the page, because the row that it concerns may have disappeared.
+ * @param {string | void} words
+ * @param {Failure} [error]
+ */
 export const notify = (words, error) =>
   dispatchEvent(new CustomEvent('notice', { detail: { words, error } }));
 
-// A button that runs a command. If `asks` is set, it first opens a text field with that label.
-// `run` receives the text, and returns the message to show or throws an error.
+/**
+ * A button that runs a command. If `asks` is set, it first opens a text field with that label.
+ * `run` receives the text, and returns the message to show or throws an error.
+ * @param {{label: string, asks?: string | Nothing, choices?: string[], main?: boolean, disabled?:
+ *   boolean, run: (text: string) => Promise<string | void>}} props
+ */
 export function Action({ label, asks, choices = [], run, main, disabled }) {
   const [state, set] = useState('');
-  async function go(word) {
+  async function go(word = '') {
     set('busy');
     notify('');
     await run(word).then(notify, error => notify(error.message, error));
@@ -196,12 +271,17 @@ export function Action({ label, asks, choices = [], run, main, disabled }) {
   `;
 }
 
+/** @param {HTMLElement} input */
 function focus(input) {
   if (input) requestAnimationFrame(() => input.focus());
 }
 
-// A labelled field of a Form. With `options`, each {name, label}, it is a drop-down list, and with
-// `rows` a text area. The other properties go to the input element.
+/**
+ * A labelled field of a Form. With `options`, each {name, label}, it is a drop-down list, and with
+ * `rows` a text area. The other properties go to the input element.
+ * @param {{label: string, hint?: Content, options?: Labelled[] | Nothing, any?: string | Nothing,
+ *   initial?: Scalar, required?: boolean, rows?: number, [attribute: string]: unknown}} props
+ */
 export const Field = ({ label, hint, options, any, initial, ...input }) => html`
   <label class=${input.rows && 'wide'}>
     ${label}${input.required || '（选填）'}
@@ -222,14 +302,20 @@ export const Field = ({ label, hint, options, any, initial, ...input }) => html`
   </label>
 `;
 
-const newKey = () => crypto.getRandomValues(new Uint32Array(3)).join('-');
+/** @returns {{once: string, isBusy?: boolean, error?: Failure}} */
+const newAttempt = () => ({ once: crypto.getRandomValues(new Uint32Array(3)).join('-') });
 
-// A form with one primary button. `run` receives the values of the fields that are not empty, and
-// `once`, which makes a double click or a repeat after a lost response count as one request. It
-// returns the message to show. If it throws, the error is shown in the form and the user's input
-// stays.
+/**
+ * A form with one primary button. `run` receives the values of the fields that are not empty, and
+ * `once`, which makes a double click or a repeat after a lost response count as one request. It
+ * returns the message to show. If it throws, the error is shown in the form and the user's input
+ * stays.
+ * @param {{label: string, run: (values: FormValues) => Promise<string | void>, close?: () => void,
+ *   children?: Content}} props
+ */
 export function Form({ label, run, close, children }) {
-  const [{ once, isBusy, error }, set] = useState(() => ({ once: newKey() }));
+  const [{ once, isBusy, error }, set] = useState(newAttempt);
+  /** @param {Event & {target: HTMLFormElement}} event */
   async function submit(event) {
     const form = event.target;
     event.preventDefault();
@@ -243,10 +329,10 @@ export function Form({ label, run, close, children }) {
         })
       );
     } catch (error) {
-      set({ once, error });
+      set({ once, error: /** @type {Failure} */ (error) });
       return;
     }
-    set({ once: newKey() });
+    set(newAttempt());
     form.reset();
     refresh();
     if (close) close();

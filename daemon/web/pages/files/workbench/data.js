@@ -1,17 +1,42 @@
 // data.js - the client of the daemon's API, and links to the workbench's own pages.
 import { useEffect, useState } from './view.js';
 
-export const me = {}; // the result of `workbench session`, loaded before any page is drawn
+/** The user and the county's vocabulary. They are loaded before any page is drawn. */
+export const me = /** @type {Result<'workbench/session'>} */ ({});
+
+/** @param {string} permission */
 export const can = permission => me.permissions.includes(permission);
+
+/** @type {(list: Labelled[], name: string) => string} */
 export const labelOf = (list, name) => (list.find(e => e.name === name) || { label: name }).label;
 
-export const query = values =>
-  String(new URLSearchParams(Object.entries(values).filter(([, v]) => v)));
+/**
+ * Writes a query string. Empty values are left out, and a list repeats its key.
+ * @param {object} values
+ */
+export function query(values) {
+  const pairs = Object.entries(values).flatMap(([key, value]) => [value].flat().map(v => [key, v]));
+  return String(new URLSearchParams(pairs.filter(([, value]) => value)));
+}
+
+/** @type {(page: string, values?: Record<string, Scalar>) => string} */
 export const link = (page, values = {}) => `#${page}?${query(values)}`.replace(/\?$/, '');
 
-// Sends a request and returns the response as JSON, text or a Blob. Throws an Error whose message
-// is meant for the user.
-export async function request(path, options = {}) {
+/**
+ * @typedef {object} RequestOptions
+ * @property {string} [method]
+ * @property {string} [body]
+ * @property {Record<string, string>} [headers]
+ * @property {(percent: number) => unknown} [onProgress] follows a slow query; false gives it up
+ */
+
+/**
+ * Sends a request and returns the response as JSON, text or a Blob. Throws a Failure.
+ * @param {string} path
+ * @param {RequestOptions} options
+ * @returns {Promise<any>}
+ */
+async function request(path, options = {}) {
   const timeout = new AbortController();
   let response, body;
   setTimeout(() => timeout.abort(), 40000); // the daemon always responds within 30 s
@@ -21,21 +46,16 @@ export async function request(path, options = {}) {
       headers: { 'Accept-Language': 'zh-CN', ...options.headers },
       signal: timeout.signal,
     });
-    const type = response.headers.get('Content-Type');
-    body = await (/json$/.test(type)
-      ? response.json()
-      : /sheet$/.test(type)
-        ? response.blob()
-        : response.text());
-  } catch (e) {
+    const type = response.headers.get('Content-Type') || '';
+    if (type.endsWith('json')) body = await response.json();
+    else body = await (type.endsWith('sheet') ? response.blob() : response.text());
+  } catch {
     throw new Error('连不上');
   }
-  // A slow query is still running. `onProgress` receives its percentage, and may return false to
-  // give it up.
-  if (response.status === 202)
-    return options.onProgress && options.onProgress(body.percent) === false
-      ? undefined
-      : request(path, options);
+  if (response.status === 202) {
+    const isGivenUp = options.onProgress && options.onProgress(body.percent) === false;
+    return isGivenUp ? undefined : request(path, options);
+  }
   if (response.ok) return body;
   throw Object.assign(new Error(body.detail || '系统没有答复，请刷新看看办成了没有'), {
     needsLogin: response.status === 401,
@@ -44,9 +64,26 @@ export async function request(path, options = {}) {
   });
 }
 
-// Runs a command. Two requests with the same arguments and `once` count as one.
-export const post = (path, { once, ...args }) =>
-  request(path, {
+/**
+ * Runs a query.
+ * @template {Query} O
+ * @param {O} operation
+ * @param {Args<O>} [args]
+ * @param {RequestOptions} [options]
+ * @returns {Promise<Result<O>>}
+ */
+export const get = (operation, args, options) =>
+  request(`${operation}?${query(args || {})}`.replace(/\?$/, ''), options);
+
+/**
+ * Runs a command. Two requests with the same arguments and `once` count as one.
+ * @template {Command} O
+ * @param {O} operation
+ * @param {Args<O> & {once?: string}} args
+ * @returns {Promise<Result<O>>}
+ */
+export const post = (operation, { once, ...args }) =>
+  request(operation, {
     method: 'POST',
     body: JSON.stringify(args),
     headers: {
@@ -56,23 +93,31 @@ export const post = (path, { once, ...args }) =>
     },
   });
 
+/** Reloads all live data on the page. */
 export const refresh = () => dispatchEvent(new Event('changed'));
 
-// Runs a command once for each set of arguments and returns a confirmation. Throws if any was
-// refused.
-export async function act(path, ...calls) {
+/**
+ * Runs a command once for each set of arguments and returns a confirmation. Throws if any was
+ * refused.
+ * @template {Command} O
+ * @param {O} operation
+ * @param {(Args<O> & {once?: string})[]} calls
+ */
+export async function act(operation, ...calls) {
+  /** @type {any[]} */
   const results = await Promise.all(
-    calls.map(args => post(path, args).catch(error => Object.assign(error, { args })))
+    calls.map(args => post(operation, args).catch(error => Object.assign(error, { args })))
   );
-  const errors = results.filter(r => r instanceof Error),
-    waiting = results.filter(r => r.proposal && r.state === 'waiting').length;
+  /** @type {(Failure & {args?: {case?: number}})[]} */
+  const errors = results.filter(r => r instanceof Error);
+  const waiting = results.filter(r => r.proposal && r.state === 'waiting').length;
   if (errors.length === 0)
     return waiting > 0
       ? `已提交，${waiting}件要等县专干在“人员审批”里批准才生效。`
       : `办好了${calls.length}件。`;
   const reasons = errors
     .slice(0, 5)
-    .map(e => `${e.args.case ? `编号${e.args.case}：` : ''}${e.message}`);
+    .map(({ args = {}, message }) => (args.case ? `编号${args.case}：${message}` : message));
   throw (
     errors.find(e => e.needsLogin) ||
     new Error(
@@ -81,23 +126,30 @@ export async function act(path, ...calls) {
   );
 }
 
-// Loads a query. A `live` one is reloaded after every command, and at intervals of `seconds` while
-// the tab is visible. After an error, the previous data stays available. Without a path, nothing is
-// loaded.
-export function useData(path, { live = true, headers, seconds = 30 } = {}) {
-  const [state, set] = useState({});
+/**
+ * Loads a query. A `live` one is reloaded after every command, and at intervals of `seconds` while
+ * the tab is visible. After an error, the previous data stays available.
+ * @template {Query} O
+ * @param {O | Nothing} operation without one, nothing is loaded
+ * @param {Args<O>} [args]
+ * @param {{live?: boolean, headers?: Record<string, string>, seconds?: number}} [options]
+ * @returns {Loading<Result<O>>}
+ */
+export function useData(operation, args, { live = true, headers, seconds = 30 } = {}) {
+  const path = `${operation}?${query(args || {})}`;
+  const [state, set] = useState(/** @type {Loading<Result<O>> & {path?: string}} */ ({}));
   useEffect(() => {
-    if (!path) return;
-    let newest = 0,
-      answered = 0;
-    const load = more => {
+    if (!operation) return;
+    let newest = 0;
+    let answered = 0;
+    const load = (more = {}) => {
       const turn = ++newest;
-      request(path, { headers: { ...headers, ...more } })
+      get(operation, args, { headers: { ...headers, ...more } })
         .finally(() => answered++)
         .then(
-          data => turn === newest && set({ path, data, from: path }),
+          data => turn === newest && set({ path, data }),
           error =>
-            turn === newest && set(old => ({ ...(old.from === path && old), path, error, reload }))
+            turn === newest && set(old => ({ ...(old.path === path && old), path, error, reload }))
         );
     };
     const reload = () => load();
@@ -117,10 +169,14 @@ export function useData(path, { live = true, headers, seconds = 30 } = {}) {
   return { ...state, isLoading: state.path !== path };
 }
 
+/** @type {Map<number, string>} */
 const searches = new Map();
 
-// Holds a search text that returns with the browser's Back button. The history gets only a key,
-// because the text may be a name or an identity number.
+/**
+ * Holds a search text that returns with the browser's Back button. The history gets only a key,
+ * because the text may be a name or an identity number.
+ * @returns {[string, (text: string) => void]}
+ */
 export function useSearchText(initial = '') {
   const [text, set] = useState(searches.get(history.state) || initial);
   return [
@@ -133,9 +189,16 @@ export function useSearchText(initial = '') {
   ];
 }
 
-// Saves a query's result as a workbook.
-export async function download(name, path, args) {
-  const href = URL.createObjectURL(await request(`${path}?${query({ ...args, format: 'xlsx' })}`));
+/**
+ * Saves a query's result as a workbook.
+ * @template {Query} O
+ * @param {string} name
+ * @param {O} operation
+ * @param {Args<O>} args
+ */
+export async function download(name, operation, args) {
+  const workbook = await request(`${operation}?${query({ ...args, format: 'xlsx' })}`);
+  const href = URL.createObjectURL(workbook);
   Object.assign(document.createElement('a'), { href, download: `${name}.xlsx` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
 }

@@ -1,7 +1,7 @@
 // households.js - the roll with its search, one household, and the corrections that wait for
 // approval.
 import { html, useState } from './view.js';
-import { act, can, download, me, post, query, useData, useSearchText } from './data.js';
+import { act, can, download, me, post, useData, useSearchText } from './data.js';
 import {
   Action,
   Card,
@@ -11,32 +11,32 @@ import {
   Form,
   Income,
   Level,
-  Loaded,
   Pager,
-  ROWS,
-  Table,
+  loaded,
   options,
+  pageArgs,
+  table,
 } from './components.js';
 
 const toHousehold = h =>
   html`<a href="#household/${encodeURIComponent(h.household)}">${h.family}</a>`;
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>`;
-const level = h => h.level && html`<${Level} ...${h} />`;
+const level = h => h.level && html`<${Level} level=${h.level} />`;
 const tel = phone => phone && html`<a href="tel:${phone}">${phone}</a>`;
 
-const Found = ({ text }) => html`
-  <${Loaded}
-    from=${useData(`workbench/search?${query({ text })}`, { live: false })}
-    show=${({ rows, of }) => html`
+const Found = ({ text }) =>
+  loaded(
+    useData('workbench/search', { text }, { live: false }),
+    ({ rows, of }) => html`
       <p class="dim">
         ${of > rows.length ? `找到的户很多，只列出前${rows.length}户，请写得再具体些` : `找到${of}户`}
       </p>
-      <${Table}
-        label="找到的户"
-        id="household"
-        rows=${rows}
-        none="你负责的地方没有这样的户。"
-        columns=${{
+      ${table({
+        label: '找到的户',
+        id: 'household',
+        rows,
+        none: '你负责的地方没有这样的户。',
+        columns: {
           '户主': toHousehold,
           '地点…': 'place',
           '户尾号': h => h.household.slice(-4),
@@ -44,22 +44,21 @@ const Found = ({ text }) => html`
           '责任人': 'owner',
           '情况': h => h.ended || h.level,
           '预警编号': h => toCase(h.case),
-        }}
-      />
-    `}
-  />
-`;
+        },
+      })}
+    `
+  );
 
-const Roll = ({ filter, skip, go }) => html`
-  <${Loaded}
-    from=${useData(`household/roll?${query({ ...filter, limit: ROWS, cursor: skip })}`)}
-    show=${({ total, items }) => html`
+const Roll = ({ filter, trail, go }) =>
+  loaded(
+    useData('household/roll', { ...filter, ...pageArgs(trail) }),
+    ({ total, items, next_cursor }) => html`
       <p class="dim">共${total}户，等级高的在前</p>
-      <${Table}
-        label="名册"
-        id="household"
-        rows=${items}
-        columns=${{
+      ${table({
+        label: '名册',
+        id: 'household',
+        rows: items,
+        columns: {
           '户主': toHousehold,
           '地点…': 'place',
           '户尾号': 'tail',
@@ -68,12 +67,11 @@ const Roll = ({ filter, skip, go }) => html`
           '责任人': 'owner',
           '等级': level,
           '预警编号': h => toCase(h.case),
-        }}
-      />
-      <${Pager} of=${total} skip=${skip} go=${skip => go({ skip })} />
-    `}
-  />
-`;
+        },
+      })}
+      <${Pager} page=${{ total, next_cursor }} trail=${trail} go=${trail => go({ trail })} />
+    `
+  );
 
 export function Households({ at, go, places }) {
   const [text, setText] = useSearchText();
@@ -139,20 +137,20 @@ export function Households({ at, go, places }) {
                 />
                 ${can('export') && html`<${Action} label="导出名册" run=${save} />`}
               </div>
-              <${Roll} filter=${filter} skip=${Number(at.skip) || 0} go=${go} />
+              <${Roll} filter=${filter} trail=${at.trail} go=${go} />
             `
       }
     <//>
   `;
 }
 
-const CorrectionRows = ({ rows }) => html`
-  <${Table}
-    label="待复核的更正"
-    id="correction"
-    rows=${rows}
-    none="没有等复核的更正。"
-    columns=${{
+const CorrectionRows = ({ rows }) =>
+  table({
+    label: '待复核的更正',
+    id: 'correction',
+    rows,
+    none: '没有等复核的更正。',
+    columns: {
       '户主': toHousehold,
       '地点…': 'place',
       '现在的等级': level,
@@ -178,17 +176,13 @@ const CorrectionRows = ({ rows }) => html`
           run=${reason => act('household/decline', { correction: c.correction, reason })}
         />
       `,
-    }}
-  />
-`;
+    },
+  });
 
 export const Corrections = () => html`
   <${Card}>
     <p class="dim">这些更正是走访时填的，会让橙色、红色的户降级，另一个人同意才生效。</p>
-    <${Loaded}
-      from=${useData('household/corrections')}
-      show=${({ rows }) => html`<${CorrectionRows} rows=${rows} />`}
-    />
+    ${loaded(useData('household/corrections'), ({ rows }) => html`<${CorrectionRows} rows=${rows} />`)}
   <//>
 `;
 
@@ -225,19 +219,14 @@ function Visit({ h }) {
 
 const Events = ({ title, rows, older }) => html`
   <${Card} title=${title} note=${older > 0 && `更早的还有${older}条`}>
-    <${Table}
-      label=${title}
-      rows=${rows}
-      none="没有记录。"
-      columns=${{ '日期': 'day', '事项': 'label', '内容…': 'text' }}
-    />
+    ${table({ label: title, rows, none: '没有记录。', columns: { '日期': 'day', '事项': 'label', '内容…': 'text' } })}
   <//>
 `;
 
-export const Household = ({ id }) => html`
-  <${Loaded}
-    from=${useData(`household/show?household=${id}`)}
-    show=${h => html`
+export const Household = ({ id }) =>
+  loaded(
+    useData('household/show', { household: id }),
+    h => html`
       <${Card}
         title=${html`${level(h)} ${h.place} ${h.family}`}
         note="户尾号${h.tail}${h.has_ended ? ' · 已不在名册里' : ''}"
@@ -266,45 +255,40 @@ export const Household = ({ id }) => html`
       <div class="beside">
         <div>
           <${Card} title="待办">
-            <${Table}
-              label="待办"
-              rows=${h.tasks}
-              columns=${{ '开始日期': 'day', '事项…': 'text' }}
-            />
+            ${table({ label: '待办', rows: h.tasks, columns: { '开始日期': 'day', '事项…': 'text' } })}
           <//>
           <${Card} title="预警">
-            <${Table}
-              label="预警"
-              rows=${h.cases}
-              columns=${{
+            ${table({
+              label: '预警',
+              rows: h.cases,
+              columns: {
                 '编号': c => toCase(c.number),
                 '等级': level,
                 '原因…': 'cause',
                 '状态': c => c.outcome || c.state_label,
-              }}
-            />
+              },
+            })}
           <//>
           <${Events} title="得到的帮扶" rows=${h.help} older=${h.older_help} />
         </div>
         <div>
           <${Card} title="家庭成员">
-            <${Table}
-              label="家庭成员"
-              rows=${h.members}
-              none="名册里没有登记。"
-              columns=${{
+            ${table({
+              label: '家庭成员',
+              rows: h.members,
+              none: '名册里没有登记。',
+              columns: {
                 '姓名': 'name',
                 '与户主关系': 'relation',
                 '性别': 'sex',
                 '年龄': 'age',
                 '情况…': p => [p.health, p.student, p.job].filter(Boolean).join('，'),
                 '电话': p => tel(p.phone),
-              }}
-            />
+              },
+            })}
           <//>
           <${Events} title="发生过的事" rows=${h.events} older=${h.older_events} />
         </div>
       </div>
-    `}
-  />
-`;
+    `
+  );

@@ -1,15 +1,19 @@
 // income.js - each village's households, ranked by their income per head minus rigid costs.
 import { html } from './view.js';
-import { can, download, me, query, useData } from './data.js';
-import { Action, Card, Choice, Loaded, Pager, ROWS, Table, options } from './components.js';
+import { can, download, me, useData } from './data.js';
+import { Action, Card, Choice, Pager, loaded, options, pageArgs, table } from './components.js';
 
 const yuan = n => (n === undefined ? '不详' : `${n}元`);
 
 export function Incomes({ at, go, places }) {
   const filter = { area: at.area, below: at.below };
-  const list = useData(`income/list?${query({ ...filter, limit: ROWS, cursor: at.skip })}`, {
-    live: false,
-  });
+  const list = useData(
+    'income/list',
+    { ...filter, ...pageArgs(at.trail) },
+    {
+      live: false,
+    }
+  );
   const save = () =>
     download(`收入排队-${me.name}-${me.today}`, 'income/export', {
       ...filter,
@@ -34,18 +38,18 @@ export function Incomes({ at, go, places }) {
         />
         ${can('export') && html`<${Action} label="导出排队表" run=${save} />`}
       </div>
-      <${Loaded}
-        from=${list}
-        show=${({ total, items }) => html`
+      ${loaded(
+        list,
+        ({ total, items, next_cursor }) => html`
           <p class="dim">
             共${total}户。各村先排没有帮扶的，再排监测户、低保户，都是剩得少的在前；收入不详的在最后。金额是每人每年的。
           </p>
-          <${Table}
-            label="收入排队"
-            id="household"
-            rows=${items}
-            none="没有这样的户。"
-            columns=${{
+          ${table({
+            label: '收入排队',
+            id: 'household',
+            rows: items,
+            none: '没有这样的户。',
+            columns: {
               '村里排第': h => `${h.rank}/${h.of}`,
               '农户…': h => html`
                 <a href="#household/${encodeURIComponent(h.household)}">
@@ -69,11 +73,11 @@ export function Incomes({ at, go, places }) {
                   : h.due
                     ? '本周走访'
                     : h.group === 'wanted' && '要问清收入',
-            }}
-          />
-          <${Pager} of=${total} skip=${Number(at.skip) || 0} go=${skip => go({ skip })} />
-        `}
-      />
+            },
+          })}
+          <${Pager} page=${{ total, next_cursor }} trail=${at.trail} go=${trail => go({ trail })} />
+        `
+      )}
     <//>
   `;
 }

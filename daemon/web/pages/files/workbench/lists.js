@@ -1,9 +1,19 @@
 // lists.js - the pages that show the county's lists, each with the commands for its rows.
 import { html, useState } from './view.js';
-import { act, can, download, labelOf, link, me, query, request, useData } from './data.js';
-import { Card, Choice, Action, Loaded, Pager, Phone, ROWS, Table, notify } from './components.js';
+import { act, can, download, get, labelOf, link, me, useData } from './data.js';
+import {
+  Action,
+  Card,
+  Choice,
+  Pager,
+  Phone,
+  loaded,
+  notify,
+  pageArgs,
+  table,
+} from './components.js';
+import { minute } from './format.js';
 
-const minute = time => time.slice(0, 16).replace('T', ' ');
 const toCase = n =>
   n &&
   html`
@@ -21,29 +31,49 @@ const withReason = (label, path, args, main) => html`
   ${' '}
 `;
 
-// One page of a list operation, as a table or as drawn by `show`.
-function List({ path, args, title, note, show, children, ...table }) {
-  const [skip, go] = useState(0);
+/**
+ * Shows a list operation page by page, as a table or as drawn by `show`.
+ * @template {ListOperation} O
+ * @param {ListProps<O>} props
+ */
+const listCard = props => html`<${List} ...${props} />`;
+
+/**
+ * @template {ListOperation} O
+ * @typedef {object} ListProps
+ * @property {O} path
+ * @property {Args<O>} [args]
+ * @property {string} title
+ * @property {string} [note]
+ * @property {RowId<Item<O>>} [id]
+ * @property {Columns<Item<O>>} [columns]
+ * @property {(rows: Item<O>[]) => Content} [show]
+ * @property {Content} [children]
+ */
+
+/** @param {ListProps<any>} props */
+function List({ path, args, title, note, show, children, ...rest }) {
+  const [trail, go] = useState('');
   return html`
     <${Card} title=${title} note=${note}>
-      <${Loaded}
-        from=${useData(`${path}?${query({ ...args, limit: ROWS, cursor: skip })}`)}
-        show=${({ total: of, items: rows }) => html`
-          ${show ? show(rows) : html`<${Table} label=${title} rows=${rows} ...${table} />`}
-          <${Pager} ...${{ of, skip, go }} />
-        `}
-      />
+      ${loaded(
+        useData(path, { ...args, ...pageArgs(trail) }),
+        ({ total: of, items: rows, next_cursor }) => html`
+          ${show ? show(rows) : table({ label: title, rows, ...rest })}
+          <${Pager} page=${{ total: of, next_cursor }} trail=${trail} go=${go} />
+        `
+      )}
       ${children}
     <//>
   `;
 }
 
 export const Unowned = () => html`
-  <${List}
-    path="household/unowned"
-    id="household"
-    title="没有责任人的户"
-    columns=${{
+  ${listCard({
+    path: 'household/unowned',
+    id: 'household',
+    title: '没有责任人的户',
+    columns: {
       '地点': 'place',
       '户主': 'name',
       '户尾号': h => h.household.slice(-4),
@@ -62,25 +92,26 @@ export const Unowned = () => html`
               run=${cadre => act('workbench/assign', { household: h.household, cadre })}
             />
           `),
-    }}
-  >
-    ${
-      can('resolve') &&
-      html`
-        <p>
-          户数多，就在干部名单里写上“结对户主”或“结对户编号”，
-          <a href="#upload">整张导入</a>
-          。
-        </p>
-      `
-    }
-    <p><a href=${link('cases', { only: 'ownerless' })}>查看无人负责的预警</a></p>
-  <//>
-  <${List}
-    path="cadre/unreachable"
-    title="手机号失效的人员"
-    note="短信连续送不到，请更正手机号"
-    columns=${{
+    },
+    children: html`
+      ${
+        can('resolve') &&
+        html`
+          <p>
+            户数多，就在干部名单里写上“结对户主”或“结对户编号”，
+            <a href="#upload">整张导入</a>
+            。
+          </p>
+        `
+      }
+      <p><a href=${link('cases', { only: 'ownerless' })}>查看无人负责的预警</a></p>
+    `,
+  })}
+  ${listCard({
+    path: 'cadre/unreachable',
+    title: '手机号失效的人员',
+    note: '短信连续送不到，请更正手机号',
+    columns: {
       '姓名': 'name',
       '手机号': 'phone',
       '从哪天起': p => p.since.slice(0, 10),
@@ -88,8 +119,8 @@ export const Unowned = () => html`
       '在办的预警…': p => p.cases.map(toCase),
       '办理':
         can('resolve') && (p => html`<a href=${link('staff', { text: p.name })}>更正手机号</a>`),
-    }}
-  />
+    },
+  })}
 `;
 
 // ---- storms and silences ----
@@ -131,7 +162,7 @@ function NewSilence({ places }) {
         <${Action}
           main=${!can('resolve') && !preview}
           label="预览影响范围"
-          run=${async () => setSeen({ form, preview: await request(`silence/preview?${query(form)}`) })}
+          run=${async () => setSeen({ form, preview: await get('silence/preview', form) })}
         />
       </div>
       ${
@@ -143,16 +174,16 @@ function NewSilence({ places }) {
                 涉及${preview.households}户，静默到${level(preview.level)}。
                 <${Action} main label="确认静默" asks="原因" run=${add} />
               </div>
-              <${Table}
-                label="涉及的户"
-                rows=${preview.list.slice(0, 20)}
-                columns=${{
+              ${table({
+                label: '涉及的户',
+                rows: preview.list.slice(0, 20),
+                columns: {
                   '地点': 'place',
                   '户尾号': h => h.household.slice(-4),
                   '等级': h => level(h.level),
                   '会不会静默': h => (h.silenced ? '会' : '不会，等级更高'),
-                }}
-              />
+                },
+              })}
             `)
       }
     <//>
@@ -178,17 +209,17 @@ function DiscardPreview({ storm, close }) {
   return html`
     <div role="group" aria-label="作废预览">
       <h3>作废“${storm.label}”会怎样</h3>
-      <${Table}
-        label="按等级"
-        rows=${storm.levels}
-        none="暂缓的是任务，不是预警。"
-        columns=${{
+      ${table({
+        label: '按等级',
+        rows: storm.levels,
+        none: '暂缓的是任务，不是预警。',
+        columns: {
           '等级': l => level(l.level) || '已无等级',
           '暂缓': 'held',
           '作废': 'discard',
           '不作废，继续暂缓': 'stay',
-        }}
-      />
+        },
+      })}
       ${
         total('stay') > 0 &&
         html`<p>等级高、原因还在的${total('stay')}户不能作废。情况属实，请放行。</p>`
@@ -218,11 +249,11 @@ function Storms({ rows }) {
   const previewed = rows.find(s => s.storm === chosen && s.state === 'held');
   const highest = me.levels[0];
   return html`
-    <${Table}
-      label="激增"
-      id="storm"
-      rows=${rows}
-      columns=${{
+    ${table({
+      label: '激增',
+      id: 'storm',
+      rows,
+      columns: {
         '始于': s => minute(s.at),
         '规则…': 'label',
         '状态…': s => `${states[s.state]}${s.discarded > 0 ? `，作废了${s.discarded}户` : ''}`,
@@ -251,8 +282,8 @@ function Storms({ rows }) {
           }
           ${s.discarded > 0 && withReason('撤回作废', 'storm/undo', { storm: s.storm })}
         `,
-      }}
-    />
+      },
+    })}
     ${previewed && html`<${DiscardPreview} storm=${previewed} close=${() => choose(0)} />`}
   `;
 }
@@ -260,20 +291,18 @@ function Storms({ rows }) {
 export const Quiet = ({ places }) => html`
   ${
     can('resolve') &&
-    html`
-      <${List}
-        path="storm/list"
-        title="预警激增"
-        note="数量远超平常的预警暂缓发送，核对属实后放行"
-        show=${rows => html`<${Storms} rows=${rows} />`}
-      />
-    `
+    listCard({
+      path: 'storm/list',
+      title: '预警激增',
+      note: '数量远超平常的预警暂缓发送，核对属实后放行',
+      show: rows => html`<${Storms} rows=${rows} />`,
+    })
   }
-  <${List}
-    path="silence/list"
-    id="silence"
-    title="静默"
-    columns=${{
+  ${listCard({
+    path: 'silence/list',
+    id: 'silence',
+    title: '静默',
+    columns: {
       '地点': s => s.place || (s.household ? `户尾号${s.household.slice(-4)}` : '全县'),
       '规则': s => labelOf(me.rules, s.rule) || '全部',
       '到哪天': s => html` ${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`} `,
@@ -284,8 +313,8 @@ export const Quiet = ({ places }) => html`
         s.state === 'active'
           ? withReason('提前结束', 'silence/expire', { silence: s.silence })
           : states[s.state],
-    }}
-  />
+    },
+  })}
   <${NewSilence} places=${places} />
 `;
 
@@ -320,10 +349,10 @@ function Mismatch({ rows }) {
             `
           }。
         </p>
-        <${Table}
-          label="报来的和登记的"
-          rows=${[m, ...m.candidates]}
-          columns=${{
+        ${table({
+          label: '报来的和登记的',
+          rows: [m, ...m.candidates],
+          columns: {
             '来自': p => (p === m ? '部门报送' : '名册登记'),
             '姓名': marked('name', 'name'),
             '出生年': marked('birth_year', 'birth'),
@@ -340,8 +369,8 @@ function Mismatch({ rows }) {
                   />
                 </span>
               `,
-          }}
-        />
+          },
+        })}
         <div class="row">
           <div data-key="2">${withReason('都不是', 'match/decline', { match: m.id })}</div>
           <span data-key="3"><button onClick=${() => setTurn(turn + 1)}>过后再看</button></span>
@@ -352,18 +381,13 @@ function Mismatch({ rows }) {
 }
 
 export const Mismatches = () => html`
-  <${List}
-    path="match/list"
-    title="身份待核对"
-    note="点一下表格，就能按键：1 就是他，2 都不是，3 过后再看"
-    show=${rows => html`<${Mismatch} rows=${rows} />`}
-  />
-  <${List}
-    path="event/pending"
-    id="handle"
-    title="名册里查不到的数据"
-    note="名册补登这户、这个人以后自动入库"
-    columns=${{
+  ${listCard({ path: 'match/list', title: '身份待核对', note: '点一下表格，就能按键：1 就是他，2 都不是，3 过后再看', show: rows => html`<${Mismatch} rows=${rows} />` })}
+  ${listCard({
+    path: 'event/pending',
+    id: 'handle',
+    title: '名册里查不到的数据',
+    note: '名册补登这户、这个人以后自动入库',
+    columns: {
       '事项': p => p.display.label,
       '已等待': p => `${p.days}天`,
       '对象…': p =>
@@ -375,8 +399,8 @@ export const Mismatches = () => html`
               .replace(/^person-idno.*~/, '证件尾号 '),
       '情况…': p => p.refused || (p.red && html`<b class="bad">可能是${me.levels[0].label}</b>`),
       '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.handle] }),
-    }}
-  />
+    },
+  })}
 `;
 
 // ---- feeds and messages ----
@@ -385,24 +409,24 @@ const saveRefused = feed => () =>
   download(`${feed}没收下的-${me.today}`, 'event/rejected', { feed, limit: 5000 }).then(() => '');
 
 export const Feeds = () => html`
-  <${List}
-    path="warning/list"
-    id="warning"
-    title="待核对的预警信号"
-    note="系统认不出灾种，或者找不到它要更新、解除的那条预警，所以没有照它办。请人工核对"
-    columns=${{
+  ${listCard({
+    path: 'warning/list',
+    id: 'warning',
+    title: '待核对的预警信号',
+    note: '系统认不出灾种，或者找不到它要更新、解除的那条预警，所以没有照它办。请人工核对',
+    columns: {
       '时间': w => minute(w.at),
       '发自': 'feed',
       '地点': 'place',
       '内容…': 'text',
       '情况…': w => w.display.why,
       '办理…': w => withReason('核对过了', 'warning/close', { warning: w.warning }, true),
-    }}
-  />
-  <${List}
-    path="feed/list"
-    title="各部门报送情况"
-    columns=${{
+    },
+  })}
+  ${listCard({
+    path: 'feed/list',
+    title: '各部门报送情况',
+    columns: {
       '部门': 'name',
       '报送周期（天）': 'period_days',
       '最近报送': f => f.heard || '还没有',
@@ -413,13 +437,14 @@ export const Feeds = () => html`
           >${f.display.troubles}</span
         >`,
       '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.name)} />`,
-    }}
-  >
-    <div class="row">
-      <a class="main" href="#upload">导入部门的表格</a>
-      <${Action} label="导出全部没收下的" run=${saveRefused('')} />
-    </div>
-  <//>
+    },
+    children: html`
+      <div class="row">
+        <a class="main" href="#upload">导入部门的表格</a>
+        <${Action} label="导出全部没收下的" run=${saveRefused('')} />
+      </div>
+    `,
+  })}
 `;
 
 const whys = {
@@ -436,7 +461,7 @@ function PlaceReply({ reply, close }) {
   const [found, setFound] = useState();
   const search = e => {
     e.preventDefault();
-    request(`workbench/search?${query({ text: e.target.search.value })}`).then(setFound, error =>
+    get('workbench/search', { text: e.target.search.value }).then(setFound, error =>
       notify(error.message, error)
     );
   };
@@ -455,24 +480,22 @@ function PlaceReply({ reply, close }) {
       </form>
       ${
         found &&
-        html`
-          <${Table}
-            label="找到的户"
-            id="household"
-            rows=${found.rows}
-            none="名册里没有找到。请写户主的全名，或户号的后四位。"
-            columns=${{
-              '地点': 'place',
-              '户主': 'name',
-              '户尾号': h => h.household.slice(-4),
-              '人口': 'persons',
-              '责任人': 'owner',
-              '预警编号': h => toCase(h.case),
-              '办理…': h =>
-                html`<${Action} label="就是这户" asks="怎么查明的" run=${place(h.household)} />`,
-            }}
-          />
-        `
+        table({
+          label: '找到的户',
+          id: 'household',
+          rows: found.rows,
+          none: '名册里没有找到。请写户主的全名，或户号的后四位。',
+          columns: {
+            '地点': 'place',
+            '户主': 'name',
+            '户尾号': h => h.household.slice(-4),
+            '人口': 'persons',
+            '责任人': 'owner',
+            '预警编号': h => toCase(h.case),
+            '办理…': h =>
+              html`<${Action} label="就是这户" asks="怎么查明的" run=${place(h.household)} />`,
+          },
+        })
       }
       ${
         found &&
@@ -491,41 +514,34 @@ function Replies({ rows }) {
   const placing = rows.find(r => r.reply === chosen);
   return placing
     ? html`<${PlaceReply} reply=${placing} close=${() => choose(0)} />`
-    : html`
-        <${Table}
-          label="待处理的来信"
-          id="reply"
-          rows=${rows}
-          columns=${{
-            '时间': r => minute(r.at),
-            '发信人': r => html`
-              ${r.name}${' '}
-              <${Phone} number=${r.phone} />
-            `,
-            '类别': r => whys[r.why],
-            '内容…': 'text',
-            '办理…': r => html`
-              <button class="main" onClick=${() => choose(r.reply)}>记到一户</button>
-              ${' '}${withReason('办完了', 'reply/close', { reply: r.reply })}
-            `,
-          }}
-        />
-      `;
+    : table({
+        label: '待处理的来信',
+        id: 'reply',
+        rows,
+        columns: {
+          '时间': r => minute(r.at),
+          '发信人': r => html`
+            ${r.name}${' '}
+            <${Phone} number=${r.phone} />
+          `,
+          '类别': r => whys[r.why],
+          '内容…': 'text',
+          '办理…': r => html`
+            <button class="main" onClick=${() => choose(r.reply)}>记到一户</button>
+            ${' '}${withReason('办完了', 'reply/close', { reply: r.reply })}
+          `,
+        },
+      });
 }
 
 export const Messages = () => html`
-  <${List}
-    path="reply/list"
-    title="待处理的来信"
-    note="说某一户有困难的，点“记到一户”；“办完了”只是移出列表，不会发出预警"
-    show=${rows => html`<${Replies} rows=${rows} />`}
-  />
-  <${List}
-    path="message/dead"
-    id="id"
-    title="未送达的短信"
-    note="哪个渠道都试过了；急事请先打电话，完整的号码在“人员”一页"
-    columns=${{
+  ${listCard({ path: 'reply/list', title: '待处理的来信', note: '说某一户有困难的，点“记到一户”；“办完了”只是移出列表，不会发出预警', show: rows => html`<${Replies} rows=${rows} />` })}
+  ${listCard({
+    path: 'message/dead',
+    id: 'id',
+    title: '未送达的短信',
+    note: '哪个渠道都试过了；急事请先打电话，完整的号码在“人员”一页',
+    columns: {
       '时间': m => minute(m.made),
       '收信人': m => (m.phone ? `${m.name} ${m.phone}` : '工作群'),
       '预警…': m => m.cases.map(toCase),
@@ -534,6 +550,6 @@ export const Messages = () => html`
         withReason('重发', 'message/retry', { message: m.id }),
         withReason('不发了', 'message/drop', { message: m.id }),
       ],
-    }}
-  />
+    },
+  })}
 `;

@@ -1,8 +1,8 @@
 // matching.js - lets a clerk say once what the columns of an unknown table mean, and saves that as
 // a layout.
 import { html, useState } from './view.js';
-import { post, request, useData } from './data.js';
-import { Action, Card, Choice, Field, Form, Loaded, Table, options } from './components.js';
+import { get, post, useData } from './data.js';
+import { Action, Card, Choice, Field, Form, loaded, options, table } from './components.js';
 
 const TODAY = 'today'; // the choice for a list without a date
 const RECOGNISED_BY = 6; // unmatched columns that a later table must have too, so that no other table is taken for it
@@ -178,10 +178,10 @@ function Columns({ type, sheet, name, save }) {
 // Changes the saved layouts. In a large county the new rules take a while, so this waits until they
 // are in force.
 async function change(verb, args, isSaved) {
-  let isDone = (await post(`upload/${verb}`, args)).outcome === 'done';
+  let isDone = (await post(`upload/${verb}`, args)).is_done;
   for (let tries = 0; !isDone && tries < 60; tries++) {
     await new Promise(go => setTimeout(go, 2000));
-    isDone = (await request('upload/targets')).saved.includes(args.name) === isSaved;
+    isDone = (await get('upload/targets')).saved.includes(args.name) === isSaved;
   }
 }
 
@@ -192,8 +192,8 @@ export const forget = name => change('forget-layout', { name }, false);
 export function Matching({ record, retry }) {
   const [sheetNumber, setSheet] = useState('0');
   const [event, setEvent] = useState('');
-  const sample = useData(`upload/columns?upload=${record.upload}`, { live: false });
-  const kinds = useData('upload/targets', { live: false });
+  const sample = useData('upload/columns', { upload: record.upload }, { live: false });
+  const kinds = useData('upload/targets', {}, { live: false });
   const save = (name, matching) =>
     change('save-layout', { name, matching }, true)
       .then(retry)
@@ -203,67 +203,57 @@ export function Matching({ record, retry }) {
       <b>还不认得这种表，所以没有导入。</b>
       说一次每一列是什么，以后同样的表就自动认得了。
     </p>
-    <${Loaded}
-      from=${sample}
-      show=${({ sheets }) => html`
-        <${Loaded}
-          from=${kinds}
-          show=${({ types }) => {
-            const sheet = sheets[sheetNumber],
-              type = types.find(t => t.event === event);
-            const preview = sheet.titles
-              .map((title, i) => ({
-                title,
-                cells: sheet.rows
-                  .slice(0, 3)
-                  .map(row => row[i] || '（空）')
-                  .join('、'),
-              }))
-              .filter(c => c.title);
-            return html`
-              ${
-                sheets.length > 1 &&
-                html`
-                  <${Choice}
-                    label="哪张工作表"
-                    value=${sheetNumber}
-                    set=${setSheet}
-                    options=${sheets.map((s, i) => ({ name: String(i), label: s.sheet }))}
-                  />
-                `
-              }
-              <details open=${!type}>
-                <summary>表里有${preview.length}列，表头在第${sheet.line}行</summary>
-                <${Table}
-                  label="表里的列"
-                  rows=${preview}
-                  columns=${{ '表头…': 'title', '前几行…': 'cells' }}
-                />
-              </details>
-              <p>
-                <${Choice}
-                  label="这张表记的是"
-                  any="请选择"
-                  value=${event}
-                  set=${setEvent}
-                  options=${types.map(t => ({ name: t.event, label: t.feed ? `${t.feed}：${t.label}` : t.label })).sort((a, b) => a.label.localeCompare(b.label, 'zh'))}
-                />
-              </p>
-              ${
-                type &&
-                html`
-                  <${Columns}
-                    key="${event} ${sheetNumber}"
-                    ...${{ type, sheet, save }}
-                    name=${record.name.replace(/\.\w+$|\d+[年月日]?|[^\u4e00-\u9fff]/g, '')}
-                  />
-                `
-              }
-            `;
-          }}
-        />
-      `}
-    />
+    ${loaded(sample, ({ sheets }) =>
+      loaded(kinds, ({ types }) => {
+        const sheet = sheets[sheetNumber],
+          type = types.find(t => t.event === event);
+        const preview = sheet.titles
+          .map((title, i) => ({
+            title,
+            cells: sheet.rows
+              .slice(0, 3)
+              .map(row => row[i] || '（空）')
+              .join('、'),
+          }))
+          .filter(c => c.title);
+        return html`
+          ${
+            sheets.length > 1 &&
+            html`
+              <${Choice}
+                label="哪张工作表"
+                value=${sheetNumber}
+                set=${setSheet}
+                options=${sheets.map((s, i) => ({ name: String(i), label: s.sheet }))}
+              />
+            `
+          }
+          <details open=${!type}>
+            <summary>表里有${preview.length}列，表头在第${sheet.line}行</summary>
+            ${table({ label: '表里的列', rows: preview, columns: { '表头…': 'title', '前几行…': 'cells' } })}
+          </details>
+          <p>
+            <${Choice}
+              label="这张表记的是"
+              any="请选择"
+              value=${event}
+              set=${setEvent}
+              options=${types.map(t => ({ name: t.event, label: t.feed ? `${t.feed}：${t.label}` : t.label })).sort((a, b) => a.label.localeCompare(b.label, 'zh'))}
+            />
+          </p>
+          ${
+            type &&
+            html`
+              <${Columns}
+                key="${event} ${sheetNumber}"
+                ...${{ type, sheet, save }}
+                name=${record.name.replace(/\.\w+$|\d+[年月日]?|[^\u4e00-\u9fff]/g, '')}
+              />
+            `
+          }
+        `;
+      })
+    )}
   `;
 }
 
@@ -274,19 +264,19 @@ export function SavedLayouts() {
     data.saved.length > 0 &&
     html`
       <${Card} title="县里自己对应的表" note="删除以后，再导入这种表要重新对应；已经导入的不受影响">
-        <${Table}
-          label="县里自己对应的表"
-          id="name"
-          rows=${data.saved.map(name => ({ name }))}
-          columns=${{
+        ${table({
+          label: '县里自己对应的表',
+          id: 'name',
+          rows: data.saved.map(name => ({ name })),
+          columns: {
             '名字…': 'name',
             '办理': ({ name }) =>
               html`<${Action}
                 label="删除"
                 run=${() => forget(name).then(() => `已删除“${name}”。`)}
               />`,
-          }}
-        />
+          },
+        })}
       <//>
     `
   );

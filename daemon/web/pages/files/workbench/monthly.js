@@ -1,7 +1,7 @@
 // monthly.js - lays out the monthly report. All its numbers and sentences come from `report month`.
 import { html } from './view.js';
-import { download, me, query, useData } from './data.js';
-import { Action, Card, Choice, Loaded, Table } from './components.js';
+import { download, me, useData } from './data.js';
+import { Action, Card, Choice, loaded, table } from './components.js';
 import {
   Bars,
   DAYS,
@@ -36,11 +36,7 @@ function Counts({ table: { title, columns, rows }, figures, note }) {
     .map(key => [figures[key].title, cell(key)]);
   return html`
     <${Section} title=${title} note=${note}>
-      <${Table}
-        label=${title}
-        rows=${rows}
-        columns=${{ [`${columns.name}…`]: 'name', ...Object.fromEntries(counts) }}
-      />
+      ${table({ label: title, rows, columns: { [`${columns.name}…`]: 'name', ...Object.fromEntries(counts) } })}
     <//>
   `;
 }
@@ -120,7 +116,7 @@ export function Report({ at, go, places }) {
   const months = [...Array(24).keys()]
     .map(monthsAgo)
     .map(name => ({ name, label: `${name.replace('-', '年')}月` }));
-  const report = useData(`report/month?${query({ month, area })}`, { live: false });
+  const report = useData('report/month', { month, area }, { live: false });
   return html`
     <${Card}>
       <div class="row filters">
@@ -133,7 +129,7 @@ export function Report({ at, go, places }) {
           run=${() => download(`${report.data.title} ${month}`, 'report/month', { month, area }).then(() => '')}
         />
       </div>
-      <${Loaded} from=${report} show=${Paper} />
+      ${loaded(report, Paper)}
     <//>
   `;
 }

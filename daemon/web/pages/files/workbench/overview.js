@@ -3,7 +3,7 @@ import { html } from './view.js';
 import { CaseRows } from './cases.js';
 import { labelOf, link, me } from './data.js';
 import { Tiles, outermost } from './map.js';
-import { Card, Chips, Loaded } from './components.js';
+import { Card, Chips, loaded } from './components.js';
 
 export function Overview({ at, go, map, places }) {
   const by = at.by || 'open';
@@ -12,7 +12,7 @@ export function Overview({ at, go, map, places }) {
     area: at.area,
     level: by === 'highest' && me.levels[0].name,
     only: by === 'late' && by,
-    skip: at.skip,
+    trail: at.trail,
   };
   const labels = {
     open: '在办预警',
@@ -25,9 +25,9 @@ export function Overview({ at, go, map, places }) {
     <div class="beside">
       <${Card} title="各村分布" note="颜色越深，数量越多；点击只看那里">
         <${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
-        <${Loaded}
-          from=${map}
-          show=${({ areas }) => html`
+        ${loaded(
+          map,
+          ({ areas }) => html`
             <${Tiles}
               areas=${areas}
               within=${outermost(areas)}
@@ -35,8 +35,8 @@ export function Overview({ at, go, map, places }) {
               chosen=${at.area}
               choose=${area => go({ area: area !== at.area && area })}
             />
-          `}
-        />
+          `
+        )}
       <//>
       <${Card}
         title="在办预警"

@@ -1,7 +1,7 @@
 // passes.js - issues, lists and revokes the passes of wall screens, and replaces their map.
 import { html, useState } from './view.js';
 import { can, labelOf, me, post, useData } from './data.js';
-import { Card, Choice, Action, Loaded, Table } from './components.js';
+import { Action, Card, Choice, loaded, table } from './components.js';
 import { readGeoJson } from './geojson.js';
 import { outermost } from './map.js';
 import { Outlines } from './outlines.js';
@@ -98,29 +98,26 @@ export function Passes({ places, map }) {
           </div>
         `
       }
-      <${Loaded}
-        from=${useData('screen/list?limit=1000')}
-        show=${({ items }) => html`
-          <${Table}
-            label="通行证"
-            id="seq"
-            rows=${items}
-            none="现在没有有效的通行证。"
-            columns=${{
-              '安放位置': p => p.data.label,
-              '地点': p => labelOf(places, p.data.area),
-              '发放人': 'who',
-              '时间': 'at',
-              '办理': p => html`
-                <${Action}
-                  label="收回"
-                  run=${() => post('screen/revoke', { pass: p.subject }).then(() => '已经收回。')}
-                />
-              `,
-            }}
-          />
-        `}
-      />
+      ${loaded(useData('screen/list', { limit: 1000 }), ({ items }) =>
+        table({
+          label: '通行证',
+          id: 'seq',
+          rows: items,
+          none: '现在没有有效的通行证。',
+          columns: {
+            '安放位置': p => p.data.label,
+            '地点': p => labelOf(places, p.data.area),
+            '发放人': 'who',
+            '时间': 'at',
+            '办理': p => html`
+              <${Action}
+                label="收回"
+                run=${() => post('screen/revoke', { pass: p.subject }).then(() => '已经收回。')}
+              />
+            `,
+          },
+        })
+      )}
     <//>
     ${can('tune') && map.data && html`<${MapFile} areas=${map.data.areas} />`}
   `;

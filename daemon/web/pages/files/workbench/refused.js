@@ -1,7 +1,7 @@
 // refused.js - the refused rows of tables, which a clerk corrects in place or exports.
 import { html, useState } from './view.js';
-import { can, download, me, post, query, useData } from './data.js';
-import { Action, Card, Form, Loaded } from './components.js';
+import { can, download, me, post, useData } from './data.js';
+import { Action, Card, Form, loaded } from './components.js';
 
 const SHOWN = 20;
 
@@ -81,48 +81,47 @@ function Row({ row, showsFile, remove }) {
 // correction.
 function Rows({ of, more }) {
   const [removed, setRemoved] = useState([]);
-  const list = useData(`event/rejected?${query({ rows: true, import: of, limit: SHOWN })}`, {
-    live: false,
+  const list = useData(
+    'event/rejected',
+    { rows: true, import: of, limit: SHOWN },
+    {
+      live: false,
+    }
+  );
+  return loaded(list, ({ items, total }) => {
+    const rows = items.filter(row => !removed.includes(row.number)).reverse(),
+      left = total - removed.length;
+    const save = () =>
+      download(`没收下的行-${me.today}`, 'event/refused-rows', { number: rows[0].number }).then(
+        () => ''
+      );
+    return left === 0
+      ? html`<p>没有等着处理的行了。</p>`
+      : html`
+          <div class="row">
+            <span>
+              还有${left}行要核对${left > rows.length && `，先列出${rows.length}行`}。可以在这里改，也可以导出来改好再导入。
+            </span>
+            ${
+              rows.length > 0
+                ? html`<${Action} label="导出没收下的行" run=${save} />`
+                : html`<button onClick=${more}>接着看</button>`
+            }
+          </div>
+          <ul class="entries">
+            ${rows.map(
+              row => html`
+                <${Row}
+                  key=${row.number}
+                  row=${row}
+                  showsFile=${!of}
+                  remove=${() => setRemoved(old => [...old, row.number])}
+                />
+              `
+            )}
+          </ul>
+        `;
   });
-  return html`
-    <${Loaded}
-      from=${list}
-      show=${({ items, total }) => {
-        const rows = items.filter(row => !removed.includes(row.number)).reverse(),
-          left = total - removed.length;
-        const save = () =>
-          download(`没收下的行-${me.today}`, 'event/refused-rows', { number: rows[0].number }).then(
-            () => ''
-          );
-        return left === 0
-          ? html`<p>没有等着处理的行了。</p>`
-          : html`
-              <div class="row">
-                <span>
-                  还有${left}行要核对${left > rows.length && `，先列出${rows.length}行`}。可以在这里改，也可以导出来改好再导入。
-                </span>
-                ${
-                  rows.length > 0
-                    ? html`<${Action} label="导出没收下的行" run=${save} />`
-                    : html`<button onClick=${more}>接着看</button>`
-                }
-              </div>
-              <ul class="entries">
-                ${rows.map(
-                  row => html`
-                    <${Row}
-                      key=${row.number}
-                      row=${row}
-                      showsFile=${!of}
-                      remove=${() => setRemoved(old => [...old, row.number])}
-                    />
-                  `
-                )}
-              </ul>
-            `;
-      }}
-    />
-  `;
 }
 
 // Lists the open refused rows of the import `of`, or of all tables.

@@ -1,7 +1,7 @@
 // reports.js - statistics on the outcomes of alerts. They are never broken down by person.
 import { html } from './view.js';
-import { can, labelOf, link, me, query, useData } from './data.js';
-import { Bar, Card, Chips, Choice, Loaded, Table } from './components.js';
+import { can, labelOf, link, me, useData } from './data.js';
+import { Bar, Card, Chips, Choice, loaded, table } from './components.js';
 
 export function monthsAgo(n) {
   const [year, month] = me.today.split('-');
@@ -10,7 +10,8 @@ export function monthsAgo(n) {
 
 export function useFigures(by, months, area) {
   const state = useData(
-    `report/stats?${query({ group_by: by, from: monthsAgo(months), area, limit: 1000 })}`,
+    'report/stats',
+    { group_by: by, from: monthsAgo(months), area, limit: 1000 },
     { live: false }
   );
   return { ...state, data: state.data && state.data.items };
@@ -36,33 +37,34 @@ export const noisierFirst = (a, b) =>
 // villages, flagged ones first.
 function Scorecard({ area }) {
   const state = useData(
-    `report/stats?${query({ group_by: 'village', worth: true, from: monthsAgo(11), area, limit: 1 })}`,
+    'report/stats',
+    { group_by: 'village', worth: true, from: monthsAgo(11), area, limit: 1 },
     { live: false }
   );
   return html`
     <${Card} title="信息员看得准不准" note="近12个月；每户只算第一个回答；不按人统计">
-      <${Loaded}
-        from=${state}
-        show=${({ scorecard: { advice, villages } }) => html`
+      ${loaded(
+        state,
+        ({ scorecard: { advice, villages } }) => html`
           <p>${advice}</p>
           ${
             villages.some(v => v.flag) &&
             html`<p>有提示的村，请抽几户说扛得住的入户看看。提示不等于答错了。</p>`
           }
-          <${Table}
-            label="各村的回答"
-            rows=${[...villages].sort((a, b) => !a.flag - !b.flag)}
-            id="area"
-            none="还没有人回答过。"
-            columns=${{
+          ${table({
+            label: '各村的回答',
+            rows: [...villages].sort((a, b) => !a.flag - !b.flag),
+            id: 'area',
+            none: '还没有人回答过。',
+            columns: {
               '村…': 'label',
               '问到的户次': 'answers',
               '说扛得住': v => `${v.copes}（${Math.round((100 * v.copes) / v.answers)}%）`,
               '提示…': v => v.flag && html`<b>${v.remark}</b>`,
-            }}
-          />
-        `}
-      />
+            },
+          })}
+        `
+      )}
     <//>
   `;
 }
@@ -84,33 +86,30 @@ export function Statistics({ at, go, places }) {
         <${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
         <${Choice} label="地点" options=${places} value=${area} set=${area => go({ area })} />
       </div>
-      <${Loaded}
-        from=${useFigures(by, 11, area)}
-        show=${rows => html`
-          <${Table}
-            label="核查成效"
-            rows=${by === 'rule' ? rows.sort(noisierFirst) : rows}
-            none="还没有预警。"
-            columns=${{
-              [`${labels[by]}…`]: title,
-              '预警数': f =>
-                html`<${Bar} n=${f.opened} of=${Math.max(...rows.map(r => r.opened))} />`,
-              '在办': f => (by === 'month' ? f.open : html`<a href=${cases(f)}>${f.open}</a>`),
-              '按时答复': f => `${f.in_time}/${f.timed}`,
-              '先行了解': 'asked',
-              '入户': 'visits',
-              '属实': 'true',
-              '不属实': 'not_true',
-              '漏报': by !== 'rule' && 'missed',
-              '每查实一户入户': visitsPerTrue,
-              '调整':
-                by === 'rule' &&
-                can('tune') &&
-                (f => html`<a href=${link('tune', { rule: f.key })}>调整标准</a>`),
-            }}
-          />
-        `}
-      />
+      ${loaded(useFigures(by, 11, area), rows =>
+        table({
+          label: '核查成效',
+          rows: by === 'rule' ? rows.sort(noisierFirst) : rows,
+          none: '还没有预警。',
+          columns: {
+            [`${labels[by]}…`]: title,
+            '预警数': f =>
+              html`<${Bar} n=${f.opened} of=${Math.max(...rows.map(r => r.opened))} />`,
+            '在办': f => (by === 'month' ? f.open : html`<a href=${cases(f)}>${f.open}</a>`),
+            '按时答复': f => `${f.in_time}/${f.timed}`,
+            '先行了解': 'asked',
+            '入户': 'visits',
+            '属实': 'true',
+            '不属实': 'not_true',
+            '漏报': by !== 'rule' && 'missed',
+            '每查实一户入户': visitsPerTrue,
+            '调整':
+              by === 'rule' &&
+              can('tune') &&
+              (f => html`<a href=${link('tune', { rule: f.key })}>调整标准</a>`),
+          },
+        })
+      )}
     <//>
     <${Scorecard} area=${area} />
   `;

@@ -15,7 +15,7 @@ import {
   Trend,
   format,
 } from './charts.js';
-import { Card, Chips, Table } from './components.js';
+import { Card, Chips, table } from './components.js';
 
 const RELOAD_AFTER = 6 * 3600e3; // in ms; only while the daemon responds, or the browser's error page would stay on the wall
 const PLACES = 14; // the number of rows that fit on a screen
@@ -127,20 +127,20 @@ function Places({ places, figures }) {
       note="帮扶为近12个月，用时为天"
       actions=${pages > 1 && `${page + 1}/${pages}`}
     >
-      <${Table}
-        label="各地进展"
-        rows=${places.slice(page * rows, (page + 1) * rows)}
-        columns=${{ '地区': 'name', ...Object.fromEntries(counts) }}
-      />
+      ${table({ label: '各地进展', rows: places.slice(page * rows, (page + 1) * rows), columns: { '地区': 'name', ...Object.fromEntries(counts) } })}
     <//>
   `;
 }
 
 function Wall() {
-  const { data, error } = useData('summary', {
-    headers: { Authorization: `Bearer ${location.hash.slice(1)}` },
-    seconds: 60,
-  });
+  const { data, error } = useData(
+    'summary',
+    {},
+    {
+      headers: { Authorization: `Bearer ${location.hash.slice(1)}` },
+      seconds: 60,
+    }
+  );
   const [code, setCode] = useState();
   if (!data || (error && error.status === 403))
     return html`<main aria-busy=${!error}><h1>${error ? error.message : '正在加载……'}</h1></main>`;

@@ -1,5 +1,5 @@
 // sending.js - sends a file to the daemon in pieces, and follows the upload until it comes to rest.
-import { post, request } from './data.js';
+import { get, post } from './data.js';
 
 const PIECE = 180000; // bytes; in base64, a piece stays below the 256 KiB that nginx and the daemon accept
 const TRIES = 20; // together they wait longer than the minute of the rate limit
@@ -79,7 +79,7 @@ export const send = (file, args, show) =>
 export async function follow(record, show) {
   for (show({ record }); !isAtRest(record); show({ record })) {
     record = await persist(
-      () => askInTurn(() => request(`upload/show?upload=${record.upload}&wait=1`)),
+      () => askInTurn(() => get('upload/show', { upload: record.upload, wait: 1 })),
       show
     );
   }

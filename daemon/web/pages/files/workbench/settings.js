@@ -1,8 +1,8 @@
 // settings.js - the wording of messages, with a preview, the templates of paper forms, and the
 // holidays of a year.
 import { html, useEffect, useState } from './view.js';
-import { link, me, post, query, refresh, request, useData } from './data.js';
-import { Action, Card, Chips, Field, Form, Loaded, Table } from './components.js';
+import { get, link, me, post, refresh, useData } from './data.js';
+import { Action, Card, Chips, Field, Form, loaded, table } from './components.js';
 
 // Holds the user's changes to a setting that the server has as `saved` with `version`. The version
 // is that of the moment when editing began, so the server refuses to overwrite a colleague's
@@ -21,11 +21,11 @@ function useDraft(saved, version) {
       }
     );
     setEdit();
-    request('workbench/session').then(
+    get('workbench/session').then(
       session => Object.assign(me, session),
       () => {}
     ); // updates the reminder about holidays
-    return result.outcome === 'done' ? done : '还在保存，请过一会儿刷新看看。';
+    return result.is_done ? done : '还在保存，请过一会儿刷新看看。';
   }
   return {
     value: edit ? edit.value : saved,
@@ -86,7 +86,7 @@ function Editor({ name, text }) {
   const { value, isBehind, change, save } = useDraft(inChinese(text.wording), text.version);
   const draft = rename(value, text.placeholders, 'label', 'name'),
     settled = useSettled(draft);
-  const preview = useData(`wording/show?${query({ name, draft: settled })}`, { live: false });
+  const preview = useData('wording/show', { name, draft: settled }, { live: false });
   const versions = [
     ...text.history.map(h => ({
       ...h,
@@ -131,10 +131,7 @@ function Editor({ name, text }) {
             `
           }
           <div aria-live="polite" aria-busy=${draft !== settled}>
-            <${Loaded}
-              from=${preview}
-              show=${shown => html`<${Preview} ...${{ shown, inChinese }} />`}
-            />
+            ${loaded(preview, shown => html`<${Preview} ...${{ shown, inChinese }} />`)}
           </div>
         </div>
       <//>
@@ -143,19 +140,19 @@ function Editor({ name, text }) {
       text.history.length > 0 &&
       html`
         <${Card} title="修改记录" note="填回上面，保存以后才生效">
-          <${Table}
-            label="修改记录"
-            rows=${versions}
-            id="seq"
-            columns=${{
+          ${table({
+            label: '修改记录',
+            rows: versions,
+            id: 'seq',
+            columns: {
               ...when,
               '写法…': v => inChinese(v.wording),
               '操作': v =>
                 v.wording === text.wording
                   ? '正在用'
                   : html`<button onClick=${() => change(inChinese(v.wording))}>填回这一版</button>`,
-            }}
-          />
+            },
+          })}
         <//>
       `
     }
@@ -186,33 +183,30 @@ function Texts({ texts }) {
         按短信里的字查找${' '}
         <input type="search" value=${word} onInput=${e => setWord(e.target.value)} />
       </label>
-      <${Table}
-        label="各种短信"
-        id="name"
-        none="没有这样的短信。"
-        rows=${texts.filter(t => t.name !== 'signature' && `${t.title} ${t.sample}`.includes(word.trim()))}
-        columns=${{
+      ${table({
+        label: '各种短信',
+        id: 'name',
+        none: '没有这样的短信。',
+        rows: texts.filter(
+          t => t.name !== 'signature' && `${t.title} ${t.sample}`.includes(word.trim())
+        ),
+        columns: {
           '用途…': t => html`<a href=${link('wording', { name: t.name })}>${t.title}</a>`,
           '内容…': t => t.sample || '不发',
           '字数': 'characters',
-        }}
-      />
+        },
+      })}
     <//>
   `;
 }
 
-const Text = ({ name }) => html`
-  <${Loaded}
-    from=${useData(`wording/show?${query({ name })}`)}
-    show=${text => html`<${Editor} ...${{ name, text }} />`}
-  />
-`;
-const AllTexts = () => html`
-  <${Loaded}
-    from=${useData('wording/list?limit=1000')}
-    show=${({ items }) => html`<${Texts} texts=${items} />`}
-  />
-`;
+const Text = ({ name }) =>
+  loaded(useData('wording/show', { name }), text => html`<${Editor} ...${{ name, text }} />`);
+const AllTexts = () =>
+  loaded(
+    useData('wording/list', { limit: 1000 }),
+    ({ items }) => html`<${Texts} texts=${items} />`
+  );
 
 export const Wording = ({ at }) =>
   at.name ? html`<${Text} key=${at.name} name=${at.name} />` : html`<${AllTexts} />`;
@@ -254,7 +248,7 @@ function Template({ shown: { name, label, template, version, placeholders, histo
       history.length > 0 &&
       html`
         <${Card} title="修改记录">
-          <${Table} label="修改记录" rows=${history} id="seq" columns=${when} />
+          ${table({ label: '修改记录', rows: history, id: 'seq', columns: when })}
           ${
             is_edited &&
             html`
@@ -272,19 +266,18 @@ function Template({ shown: { name, label, template, version, placeholders, histo
   `;
 }
 
-export const Templates = ({ at, go }) => html`
-  <${Loaded}
-    from=${useData(`form/show?${query({ name: at.name || 'application' })}`)}
-    show=${shown => html`
+export const Templates = ({ at, go }) =>
+  loaded(
+    useData('form/show', { name: at.name || 'application' }),
+    shown => html`
       <${Chips}
         labels=${Object.fromEntries(shown.forms.map(f => [f.name, f.label]))}
         value=${shown.name}
         set=${name => go({ name })}
       />
       <${Template} key=${shown.name} shown=${shown} />
-    `}
-  />
-`;
+    `
+  );
 
 // ---- holidays ----
 
@@ -409,11 +402,11 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
       history.length > 0 &&
       html`
         <${Card} title="修改记录" note="填回上面，保存以后才生效">
-          <${Table}
-            label="修改记录"
-            rows=${history}
-            id="seq"
-            columns=${{
+          ${table({
+            label: '修改记录',
+            rows: history,
+            id: 'seq',
+            columns: {
               ...when,
               '安排…': h => (h.data.value ? summary(JSON.parse(h.data.value)) : '撤回了录入'),
               '操作': h =>
@@ -423,8 +416,8 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
                     填回这一版
                   </button>
                 `,
-            }}
-          />
+            },
+          })}
           ${
             is_edited &&
             html`
@@ -444,17 +437,15 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
 
 export function Holidays({ at, go }) {
   const now = Number(me.today.slice(0, 4));
-  return html`
-    <${Loaded}
-      from=${useData(`holiday/show?${query({ year: at.year })}`)}
-      show=${shown => html`
-        <${Chips}
-          labels=${{ [now]: `${now}年`, [now + 1]: `${now + 1}年` }}
-          value=${String(shown.year)}
-          set=${year => go({ year })}
-        />
-        <${Year} key=${shown.year} shown=${shown} />
-      `}
-    />
-  `;
+  return loaded(
+    useData('holiday/show', { year: at.year }),
+    shown => html`
+      <${Chips}
+        labels=${{ [now]: `${now}年`, [now + 1]: `${now + 1}年` }}
+        value=${String(shown.year)}
+        set=${year => go({ year })}
+      />
+      <${Year} key=${shown.year} shown=${shown} />
+    `
+  );
 }

@@ -2,7 +2,7 @@
 // the address, and what is done follows from `setup show`, so the user can leave and come back.
 import { html, useState } from './view.js';
 import { me, post, useData } from './data.js';
-import { Action, Card, Choice, Field, Form, Loaded, Table } from './components.js';
+import { Action, Card, Choice, Field, Form, loaded, table } from './components.js';
 import { Levels, RateForm } from './backlog.js';
 import { outermost, sum } from './map.js';
 import { Uploader } from './upload.js';
@@ -162,7 +162,7 @@ const Staff = ({ s, step, map }) => html`
     </p>
     <details>
       <summary>名单的样子</summary>
-      <${Table} label="干部名单的样子" id="1" rows=${example} columns=${titles} />
+      ${table({ label: '干部名单的样子', id: '1', rows: example, columns: titles })}
     </details>
   <//>
 `;
@@ -328,9 +328,9 @@ const Finish = ({ s, map }) => html`
     )}
   </ul>
   <h3>存量预警</h3>
-  <${Loaded}
-    from=${useData('backlog/show')}
-    show=${backlog => html`
+  ${loaded(
+    useData('backlog/show'),
+    backlog => html`
       <p>
         这些户在启用以前就有风险，数目多是正常的。为了不让干部一下子忙不过来，按乡镇的入户名额分批发，急的在前，时限从发出时算起。以后新出的预警也用这个名额；倒房、失火、转移不用等。
       </p>
@@ -340,8 +340,8 @@ const Finish = ({ s, map }) => html`
         安装时给的地址随即作废，以后每个人用自己的手机号登录。
       </p>
       <${RateForm} backlog=${backlog} label="正式启用" then=${finish} />
-    `}
-  />
+    `
+  )}
 `;
 
 // Each step has a title, its component, and a test of whether it can be opened.
@@ -361,42 +361,37 @@ function stepOf(s, asked) {
   return s.households === 0 ? 1 : s.supervisors.length === 0 ? 3 : isTested(s) ? 5 : 4;
 }
 
-export const Setup = ({ id, map }) => html`
-  <${Loaded}
-    from=${useData('setup/show')}
-    show=${s => {
-      if (!s.in_setup)
-        return html`
-          <p class="card">
-            本县已经启用。
-            <a href="#backlog">看存量预警</a>
-          </p>
-        `;
-      if (s.county && me.places.length === 0)
-        me.places = [{ name: s.county_code, label: s.county }];
-      const step = stepOf(s, Number(id));
-      const [title, Step] = steps[step - 1];
-      // Keep the step in the address, so that finishing it does not move the user on before the
-      // result has been read.
-      if (step !== Number(id)) location.replace(`#setup/${step}`);
+export const Setup = ({ id, map }) =>
+  loaded(useData('setup/show'), s => {
+    if (!s.in_setup)
       return html`
-        <ol class="setup">
-          ${steps.map(
-            ([label, , canOpen], i) => html`
-              <li aria-current=${i + 1 === step ? 'step' : undefined}>
-                ${
-                  canOpen(s)
-                    ? html`<a href="#setup/${i + 1}">${i + 1} ${label}</a>`
-                    : `${i + 1} ${label}`
-                }
-              </li>
-            `
-          )}
-        </ol>
-        <${Card} title=${`第${step}步　${title}`}>
-          <${Step} key=${step} s=${s} step=${step} map=${map} />
-        <//>
+        <p class="card">
+          本县已经启用。
+          <a href="#backlog">看存量预警</a>
+        </p>
       `;
-    }}
-  />
-`;
+    if (s.county && me.places.length === 0) me.places = [{ name: s.county_code, label: s.county }];
+    const step = stepOf(s, Number(id));
+    const [title, Step] = steps[step - 1];
+    // Keep the step in the address, so that finishing it does not move the user on before the
+    // result has been read.
+    if (step !== Number(id)) location.replace(`#setup/${step}`);
+    return html`
+      <ol class="setup">
+        ${steps.map(
+          ([label, , canOpen], i) => html`
+            <li aria-current=${i + 1 === step ? 'step' : undefined}>
+              ${
+                canOpen(s)
+                  ? html`<a href="#setup/${i + 1}">${i + 1} ${label}</a>`
+                  : `${i + 1} ${label}`
+              }
+            </li>
+          `
+        )}
+      </ol>
+      <${Card} title=${`第${step}步　${title}`}>
+        <${Step} key=${step} s=${s} step=${step} map=${map} />
+      <//>
+    `;
+  });

@@ -1,7 +1,7 @@
 // shell.js - the workbench's frame: its pages, the permission that each needs, and the navigation.
 import { html, render, useEffect, useState } from './view.js';
 import { can, link, me, useData } from './data.js';
-import { Loaded, LogIn } from './components.js';
+import { LogIn, loaded } from './components.js';
 
 // Each page has a title, the permission that it needs, its component as FILE.EXPORT, and its
 // section of the menu. A page without a section is reached only by links.
@@ -75,7 +75,7 @@ function Page({ component, ...props }) {
   }, []);
   return module.data
     ? html`<${module.data[name]} ...${props} />`
-    : html`<${Loaded} from=${{ ...module, isLoading: !module.error }} />`;
+    : loaded({ ...module, isLoading: !module.error }, () => null);
 }
 
 function Shell() {
@@ -102,7 +102,7 @@ function Shell() {
   const [title, right, component, section] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
   const go = changes => {
-    location.hash = link(path || name, { ...at, skip: 0, ...changes });
+    location.hash = link(path || name, { ...at, trail: '', ...changes });
   };
   const areas = map.data ? map.data.areas : [];
   const places = areas.map(a => {
@@ -196,11 +196,10 @@ function watermark() {
   return `url("data:image/svg+xml,${encodeURIComponent(svg)}")`;
 }
 
-const Start = () => html`
-  <${Loaded}
-    from=${useData('workbench/session', { live: false })}
-    show=${data => Object.assign(me, data) && html`<${Shell} />`}
-  />
-`;
+const Start = () =>
+  loaded(
+    useData('workbench/session', {}, { live: false }),
+    data => Object.assign(me, data) && html`<${Shell} />`
+  );
 
 render(html`<${Start} />`, document.body);

@@ -1,7 +1,7 @@
 // staff.js - the forms for staff and posts, the approval of their changes, and reports taken by
 // telephone.
 import { html, useState } from './view.js';
-import { link, me, post, query, useData, useSearchText } from './data.js';
+import { link, me, post, useData, useSearchText } from './data.js';
 import {
   Action,
   Card,
@@ -9,11 +9,11 @@ import {
   Choice,
   Field,
   Form,
-  Loaded,
   Pager,
-  ROWS,
-  Table,
+  loaded,
   notify,
+  pageArgs,
+  table,
 } from './components.js';
 
 // Runs a command and returns the server's words about its outcome.
@@ -38,7 +38,7 @@ const Search = ({ label, text, go, main, children }) => html`
 `;
 
 function Waiting() {
-  const { data } = useData('proposal/list?limit=1');
+  const { data } = useData('proposal/list', { limit: 1 });
   return (
     data &&
     data.total > 0 &&
@@ -110,8 +110,8 @@ export function Staff({ at, go }) {
     notify('');
     setOpened(form);
   };
-  const skip = Number(at.skip) || 0;
-  const list = useData(`staff/list?${query({ text: at.text, limit: ROWS, cursor: skip })}`);
+  const trail = at.trail;
+  const list = useData('staff/list', { text: at.text, ...pageArgs(trail) });
   const button = (form, person) => html`
     <button onClick=${() => open({ form, person })}>${forms[form][0]}</button>
     ${' '}
@@ -123,15 +123,15 @@ export function Staff({ at, go }) {
         <button type="button" class="main" onClick=${() => open({ form: 'add' })}>新增人员</button>
       <//>
       <${Waiting} />
-      <${Loaded}
-        from=${list}
-        show=${({ items, total }) => html`
-          <${Table}
-            label="人员"
-            id="cadre"
-            rows=${items}
-            none="没有找到。"
-            columns=${{
+      ${loaded(
+        list,
+        ({ items, total, next_cursor }) => html`
+          ${table({
+            label: '人员',
+            id: 'cadre',
+            rows: items,
+            none: '没有找到。',
+            columns: {
               '姓名': 'name',
               '手机号': 'phone',
               '岗位…': p => p.posts || (!p.households && '没有岗位，也没有帮扶户'),
@@ -149,11 +149,11 @@ export function Staff({ at, go }) {
                   `
                 }
               `,
-            }}
-          />
-          <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />
-        `}
-      />
+            },
+          })}
+          <${Pager} page=${{ total, next_cursor }} trail=${trail} go=${to => go({ trail: to })} />
+        `
+      )}
     <//>
   `;
 }
@@ -230,28 +230,23 @@ function PostsEditor({ area, shown, close }) {
 // Shows who holds the posts of the area with this code, with a button to change them.
 export function PostsForm({ area }) {
   const [shown, edit] = useState();
-  const posts = useData(`staff/posts?${query({ area })}`);
+  const posts = useData('staff/posts', { area });
   const term = p => `${p.from}${p.until ? `至${p.until}` : '起'}`;
   return shown
     ? html`<${PostsEditor} area=${area} shown=${shown} close=${() => edit()} />`
     : html`
         <${Waiting} />
-        <${Loaded}
-          from=${posts}
-          show=${data => html`
-            <${Table}
-              label="岗位"
-              rows=${data.items}
-              none="这里还没有安排人。"
-              columns=${{ '岗位': 'role', '姓名': p => p.name || '空缺', '手机号': 'phone', '设岗时间': term }}
-            />
+        ${loaded(
+          posts,
+          data => html`
+            ${table({ label: '岗位', rows: data.items, none: '这里还没有安排人。', columns: { '岗位': 'role', '姓名': p => p.name || '空缺', '手机号': 'phone', '设岗时间': term } })}
             <p>
               <button class="main" onClick=${() => edit(data)}>
                 ${data.items.length > 0 ? '调整或轮换' : '添人'}
               </button>
             </p>
-          `}
-        />
+          `
+        )}
       `;
 }
 
@@ -285,7 +280,7 @@ function stateOf(p) {
 // Shows all changes of one proposal. It is not reloaded while open, so that the approval covers
 // only what was read.
 export function Approval({ id, at, go }) {
-  const skip = Number(at.skip) || 0;
+  const trail = at.trail;
   const decide = (verb, args) =>
     send(`proposal/${verb}`, { proposal: id, ...args }).then(words => {
       location.hash = 'approvals';
@@ -293,73 +288,51 @@ export function Approval({ id, at, go }) {
         addEventListener('hashchange', () => resolve(words), { once: true })
       );
     });
-  return html`
-    <${Loaded}
-      from=${useData(`proposal/show?${query({ proposal: id, limit: CHANGES_SHOWN, cursor: skip })}`, { live: false })}
-      show=${p => html`
-        <${Card} title="${p.by}提出的变更" note=${p.at}>
-          <p>
-            ${p.rows > 1 && `共${p.rows}项：${p.summary}。`}
-            <b>${stateOf(p)}</b>
-          </p>
-          <${Table}
-            label="变更"
-            rows=${p.items}
-            columns=${{ '类别': 'label', '内容…': 'text', '结果': p.skipped > 0 && 'skipped' }}
-          />
-          <p class="row">
-            ${
-              skip > 0 &&
-              html`
-                <button onClick=${() => go({ skip: Math.max(0, skip - CHANGES_SHOWN) })}>
-                  前一页
-                </button>
-              `
-            }
-            ${
-              p.next_cursor &&
-              html`
-                <button onClick=${() => go({ skip: p.next_cursor })}>
-                  后一页，还有${p.rows - p.next_cursor}项
-                </button>
-              `
-            }
-          </p>
+  return loaded(
+    useData('proposal/show', { proposal: id, ...pageArgs(trail, CHANGES_SHOWN) }, { live: false }),
+    p => html`
+      <${Card} title="${p.by}提出的变更" note=${p.at}>
+        <p>
+          ${p.rows > 1 && `共${p.rows}项：${p.summary}。`}
+          <b>${stateOf(p)}</b>
+        </p>
+        ${table({ label: '变更', rows: p.items, columns: { '类别': 'label', '内容…': 'text', '结果': p.skipped > 0 && 'skipped' } })}
+        <${Pager}
+          page=${{ total: p.rows, next_cursor: p.next_cursor }}
+          size=${CHANGES_SHOWN}
+          trail=${trail}
+          go=${trail => go({ trail })}
+        />
+        ${
+          p.may_approve &&
+          html`<p class="dim">手机号就是登录的凭证。拿不准的，请先打电话向本人核实。</p>`
+        }
+        <div class="row stays">
           ${
             p.may_approve &&
-            html`<p class="dim">手机号就是登录的凭证。拿不准的，请先打电话向本人核实。</p>`
+            html`
+              <${Action}
+                main
+                label=${p.rows > 1 ? `批准全部${p.rows}项` : '批准'}
+                run=${() => decide('approve', { rows: p.rows, version: p.version })}
+              />
+            `
           }
-          <div class="row stays">
-            ${
-              p.may_approve &&
-              html`
-                <${Action}
-                  main
-                  label=${p.rows > 1 ? `批准全部${p.rows}项` : '批准'}
-                  run=${() => decide('approve', { rows: p.rows, version: p.version })}
-                />
-              `
-            }
-            ${
-              p.state === 'waiting' &&
-              html`
-                <${Action}
-                  label="退回"
-                  asks="原因"
-                  run=${reason => decide('decline', { reason })}
-                />
-              `
-            }
-            <a href="#approvals">返回列表</a>
-          </div>
-        <//>
-      `}
-    />
-  `;
+          ${
+            p.state === 'waiting' &&
+            html`
+              <${Action} label="退回" asks="原因" run=${reason => decide('decline', { reason })} />
+            `
+          }
+          <a href="#approvals">返回列表</a>
+        </div>
+      <//>
+    `
+  );
 }
 
 export function Approvals({ at, go }) {
-  const skip = Number(at.skip) || 0;
+  const trail = at.trail;
   return html`
     <${Card} title="人员和岗位变更" note="换手机号、安排岗位、代办和结对，要两个人同意">
       <${Chips}
@@ -367,25 +340,25 @@ export function Approvals({ at, go }) {
         value=${at.ended || ''}
         set=${ended => go({ ended })}
       />
-      <${Loaded}
-        from=${useData(`proposal/list?${query({ ended: at.ended, limit: ROWS, cursor: skip })}`)}
-        show=${({ items, total }) => html`
-          <${Table}
-            label="变更"
-            rows=${items}
-            none=${at.ended ? '还没有记录。' : '没有等待审批的变更。'}
-            columns=${{
+      ${loaded(
+        useData('proposal/list', { ended: at.ended, ...pageArgs(trail) }),
+        ({ items, total, next_cursor }) => html`
+          ${table({
+            label: '变更',
+            rows: items,
+            none: at.ended ? '还没有记录。' : '没有等待审批的变更。',
+            columns: {
               '时间': 'at',
               '谁提出': 'by',
               '内容…': 'summary',
               '状态…': stateOf,
               '办理': p =>
                 html`<a href="#approval/${p.proposal}">${p.may_approve ? '去审批' : '查看'}</a>`,
-            }}
-          />
-          <${Pager} of=${total} skip=${skip} go=${to => go({ skip: to })} />
-        `}
-      />
+            },
+          })}
+          <${Pager} page=${{ total, next_cursor }} trail=${trail} go=${to => go({ trail: to })} />
+        `
+      )}
     <//>
   `;
 }
@@ -395,9 +368,9 @@ export function Approvals({ at, go }) {
 const ReportForm = ({ family, close }) => html`
   <${Card} title="登记申报：${family.place}${family.name}">
     <p class="dim">登记以后，系统按规则问村里或派人入户。有生命危险的，请马上打电话给村里。</p>
-    <${Loaded}
-      from=${useData('reply/kinds', { live: false })}
-      show=${({ items }) => html`
+    ${loaded(
+      useData('reply/kinds', {}, { live: false }),
+      ({ items }) => html`
         <${Form}
           label="登记申报"
           close=${close}
@@ -414,44 +387,40 @@ const ReportForm = ({ family, close }) => html`
             ]}
           />
         <//>
-      `}
-    />
+      `
+    )}
   <//>
 `;
 
 // Searches the register. `action` draws the button beside each household that is found.
 export function FindHousehold({ initial, action }) {
   const [text, setText] = useSearchText(initial);
-  const found = useData(text && `workbench/search?${query({ text })}`);
+  const found = useData(text && 'workbench/search', { text });
   return html`
     <${Search} main label="姓名、电话或身份证号" text=${text} go=${to => setText(to.text)} />
     ${
       text &&
-      html`
-        <${Loaded}
-          from=${found}
-          show=${({ rows, of }) => html`
-            <${Table}
-              label="找到的户"
-              id="household"
-              rows=${rows}
-              none="名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。"
-              columns=${{
-                '地点…': h => `${h.place}${h.group || ''}`,
-                '户主': 'name',
-                '户尾号': h => h.household.slice(-4),
-                '人口': 'persons',
-                '责任人': 'owner',
-                '预警编号': h => h.case && html`<a href=${link(`case/${h.case}`)}>${h.case}</a>`,
-                '办理': action,
-              }}
-            />
-            ${
-              of > rows.length && html`<p>共${of}户，只列出前${rows.length}户。请写全名或电话。</p>`
-            }
-          `}
-        />
-      `
+      loaded(
+        found,
+        ({ rows, of }) => html`
+          ${table({
+            label: '找到的户',
+            id: 'household',
+            rows,
+            none: '名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。',
+            columns: {
+              '地点…': h => `${h.place}${h.group || ''}`,
+              '户主': 'name',
+              '户尾号': h => h.household.slice(-4),
+              '人口': 'persons',
+              '责任人': 'owner',
+              '预警编号': h => h.case && html`<a href=${link(`case/${h.case}`)}>${h.case}</a>`,
+              '办理': action,
+            },
+          })}
+          ${of > rows.length && html`<p>共${of}户，只列出前${rows.length}户。请写全名或电话。</p>`}
+        `
+      )
     }
   `;
 }

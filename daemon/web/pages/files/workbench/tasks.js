@@ -1,7 +1,7 @@
 // tasks.js - the open tasks: visits that are due, and other work that raises no alert.
 import { html } from './view.js';
-import { act, query, useData } from './data.js';
-import { Action, Card, Choice, Loaded, Pager, ROWS, Table } from './components.js';
+import { act, useData } from './data.js';
+import { Action, Card, Choice, Pager, loaded, pageArgs, table } from './components.js';
 
 function Finish({ task: { household, rule, can_close, case: number } }) {
   if (can_close)
@@ -17,9 +17,7 @@ function Finish({ task: { household, rule, can_close, case: number } }) {
 }
 
 export function Tasks({ at, go, places }) {
-  const tasks = useData(
-    `workbench/tasks?${query({ area: at.area, rule: at.rule, limit: ROWS, cursor: at.skip })}`
-  );
+  const tasks = useData('workbench/tasks', { area: at.area, rule: at.rule, ...pageArgs(at.trail) });
   const kinds = tasks.data
     ? tasks.data.kinds.map(({ name, label, n }) => ({ name, label: `${label}（${n}）` }))
     : [];
@@ -43,18 +41,18 @@ export function Tasks({ at, go, places }) {
           set=${rule => go({ rule })}
         />
       </div>
-      <${Loaded}
-        from=${tasks}
-        show=${({ total, items }) => html`
+      ${loaded(
+        tasks,
+        ({ total, items, next_cursor }) => html`
           <p class="dim">
             共${total}项，等得久的在前。记了走访、部门报来新数据的，任务自动办结；手工办结以后情况没有变的，过些天会再列出来。
           </p>
-          <${Table}
-            label="任务"
-            id="key"
-            rows=${items.map(task => ({ ...task, key: `${task.household} ${task.rule}` }))}
-            none="没有待办的任务。"
-            columns=${{
+          ${table({
+            label: '任务',
+            id: 'key',
+            rows: items.map(task => ({ ...task, key: `${task.household} ${task.rule}` })),
+            none: '没有待办的任务。',
+            columns: {
               '农户…': t => html`
                 <a href="#household/${encodeURIComponent(t.household)}">${t.name || '户主不详'}</a>
                 <small class="below">${t.place}</small>
@@ -66,11 +64,11 @@ export function Tasks({ at, go, places }) {
               '责任人': 'owner',
               '从哪天起': 'since',
               '办理…': task => html`<${Finish} task=${task} />`,
-            }}
-          />
-          <${Pager} of=${total} skip=${Number(at.skip) || 0} go=${skip => go({ skip })} />
-        `}
-      />
+            },
+          })}
+          <${Pager} page=${{ total, next_cursor }} trail=${at.trail} go=${trail => go({ trail })} />
+        `
+      )}
     <//>
   `;
 }

@@ -1,16 +1,16 @@
 // todo.js - the first screen: what waits for this user, most urgent first.
 import { html } from './view.js';
 import { CaseTable } from './cases.js';
-import { can, link, me, query, useData } from './data.js';
+import { can, link, me, useData } from './data.js';
 import { outermost, sum } from './map.js';
-import { Card, Figure, Loaded } from './components.js';
+import { Card, Figure, loaded } from './components.js';
 
 const ROWS_SHOWN = 5;
 
 // Loads the most urgent cases of a filter. `n` is the number of all, and `href` the page that lists
 // them.
 function useCases(filter) {
-  const state = useData(`workbench/cases?${query({ ...filter, sort: 'due', limit: ROWS_SHOWN })}`);
+  const state = useData('workbench/cases', { ...filter, sort: 'due', limit: ROWS_SHOWN });
   return {
     state,
     n: state.data ? state.data.total : 0,
@@ -67,11 +67,11 @@ const Queues = ({ queues }) =>
 const Cases = ({ title, cases: { state, n, href }, none, children }) => html`
   <${Card} title=${title} actions=${n > ROWS_SHOWN && html`<a href=${href}>全部${n}条</a>`}>
     ${children}
-    <${Loaded}
-      from=${state}
-      show=${({ items }) =>
-        (n > 0 || none) && html`<${CaseTable} label=${title} rows=${items} none=${none} />`}
-    />
+    ${loaded(
+      state,
+      ({ items }) =>
+        (n > 0 || none) && html`<${CaseTable} label=${title} rows=${items} none=${none} />`
+    )}
   <//>
 `;
 
@@ -126,7 +126,7 @@ export function Todo({ map }) {
     red = useCases({ only: 'unverified', level: highest.name });
   const late = useCases({ only: 'late' }),
     mine = useCases({ only: 'mine' });
-  const tasks = useData('workbench/tasks?limit=1'),
+  const tasks = useData('workbench/tasks', { limit: 1 }),
     { total: nTasks = 0, kinds = [] } = tasks.data || {};
   const approvals = waiting(approvalsOf(totals));
   const others = waiting(othersOf(totals, own));
@@ -149,9 +149,13 @@ export function Todo({ map }) {
   const isKnown = sources.every(source => source.data); // a number that has not arrived must not read as "nothing waits"
   return html`
     <${Start} queues=${[...figures, ...others]} isLoading=${!isKnown} />
-    <${Loaded}
-      from=${{ ...sources.find(source => source.error), data: isKnown || undefined, isLoading: sources.some(source => source.isLoading) }}
-      show=${() => html`
+    ${loaded(
+      {
+        ...sources.find(source => source.error),
+        data: isKnown || undefined,
+        isLoading: sources.some(source => source.isLoading),
+      },
+      () => html`
         <div class="figures">
           ${figures.map(
             ([n, label, href, calls]) => html`<${Figure} ...${{ n, label, href, calls }} />`
@@ -200,7 +204,7 @@ export function Todo({ map }) {
             }
           </div>
         </div>
-      `}
-    />
+      `
+    )}
   `;
 }

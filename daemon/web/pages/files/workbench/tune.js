@@ -1,15 +1,15 @@
 // tune.js - changes parameters: preview the effect and cost, propose, have a second person approve,
 // or revert.
 import { html, useState } from './view.js';
-import { labelOf, me, post, query, request, useData } from './data.js';
+import { get, labelOf, me, post, useData } from './data.js';
 import { Curve, Missed } from './backtest.js';
 import { noisierFirst, useFigures, visitsPerTrue } from './reports.js';
-import { Bar, Card, Action, Figure, Level, Loaded, Pager, ROWS, Table } from './components.js';
+import { Action, Bar, Card, Figure, Level, Pager, loaded, pageOf, table } from './components.js';
 
 const VISITS_A_DAY = 4; // that one person can make in hill country
 const signed = n => (n > 0 ? `+${n}` : String(n));
 const moreOrFewer = n => (n === 0 ? '不变' : `${n > 0 ? '多' : '少'}${Math.abs(n)}户`);
-const preview = args => request(`tuning/preview?${query(args)}`);
+const preview = args => get('tuning/preview', args);
 const tryOut = async changes => ({ changes, ...(await preview({ changes })) });
 
 const shown = (p, value) => (p.choices ? p.choices[value - 1] : value);
@@ -85,22 +85,22 @@ const Ending = ({ ending }) =>
   ending.n > 0 &&
   html`
     <p class="bad">这${ending.n}个橙色、红色预警会被撤销，不再有人入户。请逐户看过：</p>
-    <${Table}
-      label="会被撤销的预警"
-      rows=${ending.list}
-      id="case"
-      columns=${{
+    ${table({
+      label: '会被撤销的预警',
+      rows: ending.list,
+      id: 'case',
+      columns: {
         '编号': 'case',
         '等级': 'level',
         '地点、户主…': c => `${c.place} ${c.name} ${c.household}`,
         '原因…': 'cause',
-      }}
-    />
+      },
+    })}
   `;
 const seenIn = ({ seen, preview }) => ({ seen, ending: preview.ending.code });
 
 function Preview({ preview, record }) {
-  const [skip, go] = useState(0);
+  const [trail, go] = useState('');
   const levels = preview.households.levels.slice(0, -1);
   const most = Math.max(...levels.flatMap(l => [l.before, l.after]));
   const level = name => (name === 'none' ? '无' : labelOf(me.levels, name));
@@ -113,32 +113,32 @@ function Preview({ preview, record }) {
         </p>
       `
     )}
-    <${Table}
-      label="各等级户数"
-      rows=${levels}
-      columns=${{
-        '等级': l => html`<${Level} level=${l.label} tone=${levels.indexOf(l)} />`,
+    ${table({
+      label: '各等级户数',
+      rows: levels,
+      columns: {
+        '等级': l => html`<${Level} level=${me.levels[levels.indexOf(l)]} />`,
         '现在': l => html`<${Bar} n=${l.before} of=${most} />`,
         '改了以后': l => html`<${Bar} n=${l.after} of=${most} />`,
-      }}
-    />
+      },
+    })}
     <h3>
       哪些户${' '}
       <small>等级或原因有变的共${preview.households.changed}户，列出${preview.list.length}个</small>
     </h3>
     <p class="dim">${preview.towns.map(t => `${t.place} 升${t.up}降${t.down}`).join(' · ')}</p>
-    <${Table}
-      label="哪些户"
-      rows=${preview.list.slice(skip, skip + ROWS)}
-      none="今天没有哪一户因此变化。"
-      columns=${{
+    ${table({
+      label: '哪些户',
+      rows: pageOf(preview.list, trail).items,
+      none: '今天没有哪一户因此变化。',
+      columns: {
         '地点、户主': h => `${h.place} ${h.name}`,
         '等级': h => `${level(h.before)} → ${level(h.after)}`,
         '原因…': h =>
           [...h.begins.map(r => `＋${r.label}`), ...h.ends.map(r => `－${r.label}`)].join(' '),
-      }}
-    />
-    <${Pager} of=${preview.list.length} skip=${skip} go=${go} />
+      },
+    })}
+    <${Pager} page=${pageOf(preview.list, trail)} trail=${trail} go=${go} />
   `;
 }
 
@@ -251,32 +251,28 @@ function Record({ all, figures, chosen }) {
       title=${chosen ? '这条规则的核查结果' : '各条规则的核查结果'}
       note="近12个月；入户落空多的在前"
     >
-      <${Loaded}
-        from=${figures}
-        show=${rows => html`
-          <${Table}
-            label="规则的核查结果"
-            rows=${(chosen ? [chosen] : all.rules).map(r => of(rows, r)).sort(noisierFirst)}
-            columns=${{
-              '规则…': r => html`
-                <a href="#tune?rule=${r.name}">${r.label}</a>
-                ${!r.is_on && '（已停用）'}
-              `,
-              '预警数': 'opened',
-              '入户': 'visits',
-              '属实': 'true',
-              '每查实一户入户': visitsPerTrue,
-            }}
-          />
-        `}
-      />
+      ${loaded(figures, rows =>
+        table({
+          label: '规则的核查结果',
+          rows: (chosen ? [chosen] : all.rules).map(r => of(rows, r)).sort(noisierFirst),
+          columns: {
+            '规则…': r => html`
+              <a href="#tune?rule=${r.name}">${r.label}</a>
+              ${!r.is_on && '（已停用）'}
+            `,
+            '预警数': 'opened',
+            '入户': 'visits',
+            '属实': 'true',
+            '每查实一户入户': visitsPerTrue,
+          },
+        })
+      )}
     <//>
   `;
 }
 
 // In a large county the daemon may still be trying the change when the request ends.
-const confirmation = done => result =>
-  result.outcome === 'done' ? done : '还在核算，请过一会儿刷新看看。';
+const confirmation = done => result => (result.is_done ? done : '还在核算，请过一会儿刷新看看。');
 const agree = (p, seen = '') =>
   post('tuning/approve', { proposal: p.seq, seen }).then(confirmation('已经生效。'));
 
@@ -354,16 +350,16 @@ const Proposal = ({ p, all, setTried }) => html`
 
 const Past = ({ all }) => html`
   <${Card} title="调整记录">
-    <${Table}
-      label="调整记录"
-      rows=${all.past}
-      columns=${{
+    ${table({
+      label: '调整记录',
+      rows: all.past,
+      columns: {
         '时间': 'at',
         '方式': a => ({ pages: '工作台', rollback: '撤回' })[a.origin] || '规则文件',
         '经办人…': 'by',
         '原因…': 'reason',
-      }}
-    />
+      },
+    })}
     ${all.can_revert && html`<${TakeBack} active=${all.active} />`}
   <//>
 `;
@@ -452,10 +448,8 @@ function reveal(card) {
 export function Tune({ at }) {
   const byRule = useFigures('rule', 11),
     [record] = useFigures('all', 3).data || [];
-  return html`
-    <${Loaded}
-      from=${useData('tuning/show')}
-      show=${all => html`<${Tuning} key=${all.active} name=${at.rule} ...${{ all, byRule, record }} />`}
-    />
-  `;
+  return loaded(
+    useData('tuning/show'),
+    all => html`<${Tuning} key=${all.active} name=${at.rule} ...${{ all, byRule, record }} />`
+  );
 }

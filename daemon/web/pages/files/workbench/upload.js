@@ -1,8 +1,8 @@
 // upload.js - importing tables: the drop area, each file's dry run and outcome, and the list of
 // earlier files.
 import { html, useEffect, useState } from './view.js';
-import { post, refresh, request, useData } from './data.js';
-import { Action, Card, Figure, Loaded, LogIn, Pager, ROWS, Table } from './components.js';
+import { get, post, refresh, useData } from './data.js';
+import { Action, Card, Figure, LogIn, Pager, loaded, pageOf, table } from './components.js';
 import { Matching, SavedLayouts, forget } from './matching.js';
 import { RefusedRows } from './refused.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
@@ -80,14 +80,14 @@ function DryRun({ record, command }) {
     ${
       record.refused > 0 &&
       html`
-        <${Table}
-          label="有问题的行"
-          rows=${record.refusals.slice(0, REFUSALS_SHOWN)}
-          columns=${{
+        ${table({
+          label: '有问题的行',
+          rows: record.refusals.slice(0, REFUSALS_SHOWN),
+          columns: {
             '位置': r => `${r.sheet || ''}第${r.line}行`,
             '问题…': r => r.reason || '你没有查看的权限',
-          }}
-        />
+          },
+        })}
         <p class="dim">
           ${record.refused > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。
         </p>
@@ -189,7 +189,7 @@ const overtaken = record =>
 function Upload({ name, file, upload, args, report, close }) {
   const [{ record, delay, error, note, isBusy }, set] = useState({ isBusy: true });
   const show = news => set(old => ({ ...old, delay: undefined, ...news }));
-  const load = number => request(`upload/show?upload=${number}`);
+  const load = number => get('upload/show', { upload: number });
   async function run(start) {
     show({ isBusy: true, error: undefined, note: undefined });
     try {
@@ -334,7 +334,7 @@ export function Uploader({
   children,
 }) {
   const [files, setFiles] = useState([]); // the newest first: {key, name, file or upload, record}
-  const uploads = useData('upload/list?limit=200');
+  const uploads = useData('upload/list', { limit: 200 });
   const add = chosen =>
     setFiles(old => [...chosen.map(file => ({ key: ++lastKey, name: file.name, file })), ...old]);
   const open = ({ upload, name }) => {
@@ -377,18 +377,18 @@ export function Uploader({
       left.length > 0 &&
       html`
         <h3>还没办完的文件</h3>
-        <${Table}
-          label="还没办完的文件"
-          id="upload"
-          rows=${left}
-          columns=${{
+        ${table({
+          label: '还没办完的文件',
+          id: 'upload',
+          rows: left,
+          columns: {
             '时间': u => u.created.slice(0, 16),
             '文件…': 'name',
             '谁传的': senderOf,
             '情况': stateOf,
             '办理': u => html`<button onClick=${() => open(u)}>接着办</button>`,
-          }}
-        />
+          },
+        })}
       `
     }
     ${children && children[0](uploads, open, add)}
@@ -430,53 +430,47 @@ function Retraction({ imported: f }) {
 }
 
 function History({ uploads, open }) {
-  const [skip, go] = useState(0);
-  const imports = useData('event/imported?limit=200');
+  const [trail, go] = useState('');
+  const imports = useData('event/imported', { limit: 200 });
   return html`
     <h3>
       导入过的文件${' '}
       <small>导错了就撤回，90天内都可以</small>
     </h3>
-    <${Loaded}
-      from=${uploads}
-      show=${({ items }) => html`
-        <${Loaded}
-          from=${imports}
-          show=${imported => {
-            const rows = history(items, imported.items);
-            return html`
-              <${Table}
-                label="导入过的文件"
-                rows=${rows.slice(skip, skip + ROWS)}
-                none="还没有导入过。"
-                columns=${{
-                  '时间': u => u.created.slice(0, 16),
-                  '文件…': 'name',
-                  '内容…': u => (u.imported ? u.imported.label : u.layout),
-                  '谁传的': senderOf,
-                  '结果…': u =>
-                    u.state !== 'done'
-                      ? stateOf(u)
-                      : `存入${u.stored}行${u.refused > 0 ? `，没收下${u.refused}行` : ''}`,
-                  '办理…': u => html`
-                    ${
-                      u.upload &&
-                      (u.state === 'failed' || u.refused > 0) &&
-                      html`<button onClick=${() => open(u)}>查看</button>`
-                    }
-                    ${
-                      u.imported &&
-                      html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`
-                    }
-                  `,
-                }}
-              />
-              <${Pager} of=${rows.length} skip=${skip} go=${go} />
-            `;
-          }}
-        />
-      `}
-    />
+    ${loaded(uploads, ({ items }) =>
+      loaded(imports, imported => {
+        const rows = history(items, imported.items);
+        return html`
+          ${table({
+            label: '导入过的文件',
+            rows: pageOf(rows, trail).items,
+            none: '还没有导入过。',
+            columns: {
+              '时间': u => u.created.slice(0, 16),
+              '文件…': 'name',
+              '内容…': u => (u.imported ? u.imported.label : u.layout),
+              '谁传的': senderOf,
+              '结果…': u =>
+                u.state !== 'done'
+                  ? stateOf(u)
+                  : `存入${u.stored}行${u.refused > 0 ? `，没收下${u.refused}行` : ''}`,
+              '办理…': u => html`
+                ${
+                  u.upload &&
+                  (u.state === 'failed' || u.refused > 0) &&
+                  html`<button onClick=${() => open(u)}>查看</button>`
+                }
+                ${
+                  u.imported &&
+                  html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`
+                }
+              `,
+            },
+          })}
+          <${Pager} page=${pageOf(rows, trail)} trail=${trail} go=${go} />
+        `;
+      })
+    )}
   `;
 }
 

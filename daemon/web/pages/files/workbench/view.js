@@ -10,49 +10,81 @@
 // space beside a tag is dropped, so write `${' '}` to keep it. Any other run of it is one space.
 // Prettier therefore cannot change a page.
 
+/**
+ * @typedef {Record<string, any>} Props
+ * @typedef {string | number | true | Tag} Parsed
+ * @typedef {{type: Parsed, attributes: [string | null, Parsed[]][], children: Parsed[]}} Tag
+ * @typedef {{value?: any, set?: (next: any) => void, inputs?: unknown[], stop?: unknown}} Hook
+ */
+
+/**
+ * @typedef {object} Instance what was drawn for one description
+ * @property {string | Function | symbol} type
+ * @property {unknown} key
+ * @property {Props} props
+ * @property {Hook[]} hooks
+ * @property {Instance[]} children
+ * @property {any} [node] the element or text in the document; lists and components have none
+ */
+
 // ---- templates ----
 
 const SLOT = '\0'; // stands for an inserted value while a template is parsed
 const TAG = /<(\/?)([^\s/>]*)((?:"[^"]*"|[^">])*?)(\/?)>/g;
 const ATTRIBUTE = /([^\s=]+)(?:=(?:"([^"]*)"|(\S+)))?/g;
+/** @type {WeakMap<TemplateStringsArray, Parsed[]>} */
 const templates = new WeakMap();
 
-// Parses a template into a tree in which each inserted value is represented by its index.
+/**
+ * Parses a template into a tree in which each inserted value is represented by its index.
+ * @param {TemplateStringsArray} strings
+ */
 function parse(strings) {
-  const source = strings.join(SLOT),
-    open = [{ children: [] }];
-  let slots = 0,
-    at = 0;
+  const source = strings.join(SLOT);
+  /** @type {{children: Parsed[]}[]} */
+  const open = [{ children: [] }];
+  let slots = 0;
+  let at = 0;
+  /** @param {string} text */
   const pieces = text =>
     text
       .split(/(\0)/)
       .filter(Boolean)
       .map(piece => (piece === SLOT ? slots++ : piece));
+  /** @param {string} text */
   const addText = text =>
     open[0].children.push(...pieces(text.replace(/[ \n]+/g, ' ').replace(/^ | $/g, '')));
 
-  source.replace(TAG, (tag, closes, name, attributes, isEmpty, offset) => {
-    addText(source.slice(at, offset));
-    at = offset + tag.length;
-    if (closes) return open.shift();
-    const node = { type: pieces(name)[0], attributes: [], children: [] };
-    attributes.replace(ATTRIBUTE, (all, key, quoted, bare) =>
-      node.attributes.push(
-        key === `...${SLOT}`
-          ? [null, [slots++]]
-          : [key, all === key ? [true] : pieces(quoted || bare || '')]
-      )
-    );
-    open[0].children.push(node);
-    return isEmpty || open.unshift(node);
-  });
+  for (let match; (match = TAG.exec(source)); at = TAG.lastIndex) {
+    const [, closes, name, attributes, isEmpty] = match;
+    addText(source.slice(at, match.index));
+    if (closes) {
+      open.shift();
+      continue;
+    }
+    /** @type {Tag} */
+    const tag = { type: pieces(name)[0], attributes: [], children: [] };
+    while ((match = ATTRIBUTE.exec(attributes))) {
+      const [all, key, quoted, bare] = match;
+      if (key === `...${SLOT}`) tag.attributes.push([null, [slots++]]);
+      else tag.attributes.push([key, all === key ? [true] : pieces(quoted || bare || '')]);
+    }
+    open[0].children.push(tag);
+    if (!isEmpty) open.unshift(tag);
+  }
   addText(source.slice(at));
   return open[0].children;
 }
 
-// Returns the description that a parsed node stands for, given the template's values.
+/**
+ * Returns the description that a parsed node stands for, given the template's values.
+ * @param {Parsed} node
+ * @param {unknown[]} values
+ * @returns {any}
+ */
 function describe(node, values) {
   if (typeof node !== 'object') return typeof node === 'number' ? values[node] : node;
+  /** @type {Props} */
   const props = {};
   for (const [key, pieces] of node.attributes) {
     const parts = pieces.map(piece => describe(piece, values));
@@ -67,37 +99,59 @@ function describe(node, values) {
 }
 
 // Describes one element or component. Being a class, it cannot be imitated by data from the server.
-class Element {
+export class Element {
+  /**
+   * @param {string | Function} type
+   * @param {Props} props
+   */
   constructor(type, props) {
-    Object.assign(this, { type, props });
+    this.type = type;
+    this.props = props;
   }
 }
 
+/**
+ * @param {TemplateStringsArray} strings
+ * @param {(Scalar | object | ((...args: any[]) => unknown))[]} values
+ * @returns {Content}
+ */
 export function html(strings, ...values) {
-  if (!templates.has(strings)) templates.set(strings, parse(strings));
-  const roots = templates.get(strings).map(node => describe(node, values));
+  const parsed = templates.get(strings) || parse(strings);
+  templates.set(strings, parsed);
+  const roots = parsed.map(node => describe(node, values));
   return roots.length === 1 ? roots[0] : roots;
 }
 
 // ---- the state of components ----
 
-let root; // {description, container, instance}
-let current; // the instance whose component is being called
+/** @type {{description: Content, container: Node, instance: Instance}} */
+let root;
+/** @type {{hooks: Hook[], used: number}} the state of the component that is being called */
+let current;
 let isDue = false;
+/** @type {(() => void)[]} */
 const afterDrawing = [];
 
-// Returns the current component's next piece of state. A component must ask for them in the same
-// order every time.
+/**
+ * Returns the current component's next piece of state. A component must ask for them in the same
+ * order every time.
+ * @param {() => Hook} create
+ */
 function nextHook(create) {
   const index = current.used++;
   return current.hooks[index] || (current.hooks[index] = create());
 }
 
-// Returns a value that lasts as long as the component is shown, and a function that replaces it and
-// redraws the page. That function takes the new value, or a function from the old value to the new
-// one.
+/**
+ * Returns a value that lasts as long as the component is shown, and a function that replaces it and
+ * redraws the page. That function takes the new value, or a function from the old value to the new
+ * one.
+ * @template [T=undefined]
+ * @param {T | (() => T)} [initial]
+ * @returns {[T, (next: T | ((old: T) => T)) => void]}
+ */
 export function useState(initial) {
-  const hook = nextHook(() => ({ value: typeof initial === 'function' ? initial() : initial }));
+  const hook = nextHook(() => ({ value: initial instanceof Function ? initial() : initial }));
   hook.set =
     hook.set ||
     (next => {
@@ -110,12 +164,16 @@ export function useState(initial) {
   return [hook.value, hook.set];
 }
 
-// Runs `start` after the component is first drawn, and again when one of `inputs` has changed;
-// without `inputs`, after every drawing. If `start` returns a function, that is called before the
-// next run and when the component is removed.
+/**
+ * Runs `start` after the component is first drawn, and again when one of `inputs` has changed;
+ * without `inputs`, after every drawing. If `start` returns a function, that is called before the
+ * next run and when the component is removed.
+ * @param {() => unknown} start
+ * @param {unknown[]} [inputs]
+ */
 export function useEffect(start, inputs) {
   const hook = nextHook(() => ({}));
-  if (hook.inputs && inputs.every((input, i) => input === hook.inputs[i])) return;
+  if (inputs && hook.inputs && hook.inputs.every((old, i) => old === inputs[i])) return;
   hook.inputs = inputs;
   afterDrawing.push(() => {
     stop(hook);
@@ -123,6 +181,7 @@ export function useEffect(start, inputs) {
   });
 }
 
+/** @param {Hook} hook */
 function stop(hook) {
   if (typeof hook.stop === 'function') hook.stop();
 }
@@ -132,20 +191,32 @@ function stop(hook) {
 const TEXT = Symbol('text'),
   LIST = Symbol('list');
 const SVG = 'http://www.w3.org/2000/svg';
+/** @param {unknown} value */
 const isAbsent = value => value === undefined || value === null;
+/** @param {Content} description */
 const typeOf = description =>
   description instanceof Element ? description.type : Array.isArray(description) ? LIST : TEXT;
+/** @param {Content} description */
 const keyOf = description => (description instanceof Element ? description.props.key : undefined);
+/** @type {(instance: Instance) => Node[]} */
 const nodesOf = instance => (instance.node ? [instance.node] : instance.children.flatMap(nodesOf));
+/** @type {(type: Instance['type'], key?: unknown) => Instance} */
+const newInstance = (type, key) => ({ type, key, props: {}, hooks: [], children: [] });
 
+/** @param {Instance} instance */
 function remove(instance) {
   instance.hooks.forEach(stop);
   instance.children.forEach(remove);
 }
 
-// Matches descriptions with the instances drawn last time: by key if they have one, and otherwise
-// by position.
+/**
+ * Matches descriptions with the instances drawn last time: by key if they have one, and otherwise
+ * by position.
+ * @param {Instance} parent
+ * @param {Content[]} descriptions
+ */
 function patchChildren(parent, descriptions) {
+  /** @type {(key: unknown, position: number) => unknown} */
   const identity = (key, position) => (isAbsent(key) ? position : `key ${key}`);
   const unused = new Set(parent.children);
   const previous = new Map(parent.children.map((child, i) => [identity(child.key, i), child]));
@@ -153,16 +224,17 @@ function patchChildren(parent, descriptions) {
     const key = keyOf(description),
       type = typeOf(description),
       old = previous.get(identity(key, i));
-    const instance =
-      old && old.type === type && unused.delete(old)
-        ? old
-        : { type, key, props: {}, hooks: [], children: [] };
+    const instance = old && old.type === type && unused.delete(old) ? old : newInstance(type, key);
     patch(instance, description);
     return instance;
   });
   unused.forEach(remove);
 }
 
+/**
+ * @param {Instance} instance
+ * @param {any} description of the instance's type
+ */
 function patch(instance, description) {
   if (instance.type === LIST) {
     patchChildren(instance, description);
@@ -173,21 +245,25 @@ function patch(instance, description) {
     else if (!instance.node) instance.node = document.createTextNode(text);
     else if (instance.node.data !== text) instance.node.data = text;
   } else if (typeof instance.type === 'function') {
-    current = Object.assign(instance, { used: 0 });
+    current = { hooks: instance.hooks, used: 0 };
     patchChildren(instance, [instance.type(description.props)]);
   } else {
-    patchElement(instance, description.props);
+    patchElement(instance, description);
   }
 }
 
-// Children come before properties, because a <select> can only take the value of an option that it
-// has.
-function patchElement(instance, props) {
+/**
+ * Children come before properties, because a <select> can only take the value of an option that it
+ * has.
+ * @param {Instance} instance
+ * @param {{type: string, props: Props}} description
+ */
+function patchElement(instance, { type, props }) {
   const old = instance.props;
   if (!instance.node) {
-    instance.node = ['svg', 'path'].includes(instance.type)
-      ? document.createElementNS(SVG, instance.type)
-      : document.createElement(instance.type);
+    instance.node = ['svg', 'path'].includes(type)
+      ? document.createElementNS(SVG, type)
+      : document.createElement(type);
     if (props.ref) afterDrawing.push(() => props.ref(instance.node));
   }
   patchChildren(instance, [props.children]);
@@ -199,6 +275,12 @@ function patchElement(instance, props) {
   }
 }
 
+/**
+ * @param {HTMLElement & Props} node
+ * @param {string} name
+ * @param {any} value
+ * @param {unknown} old
+ */
 function setProperty(node, name, value, old) {
   if (name === 'value' || name === 'checked') {
     // the user changes these, so they are compared with the document
@@ -219,8 +301,12 @@ function setProperty(node, name, value, old) {
   }
 }
 
-// Makes `nodes` the children of `parent`. Nodes that are in place are not moved, so that they keep
-// the focus.
+/**
+ * Makes `nodes` the children of `parent`. Nodes that are in place are not moved, so that they keep
+ * the focus.
+ * @param {Node} parent
+ * @param {Node[]} nodes
+ */
 function arrange(parent, nodes) {
   const wanted = new Set(nodes);
   [...parent.childNodes].filter(node => !wanted.has(node)).forEach(node => node.remove());
@@ -240,9 +326,13 @@ function draw() {
   afterDrawing.splice(0).forEach(task => task());
 }
 
-// Replaces the contents of `container` by the page that `description` describes, and keeps it up to
-// date.
+/**
+ * Replaces the contents of `container` by the page that `description` describes, and keeps it up to
+ * date.
+ * @param {Content} description
+ * @param {Node} container
+ */
 export function render(description, container) {
-  root = { description, container, instance: { children: [] } };
+  root = { description, container, instance: newInstance(LIST) };
   draw();
 }

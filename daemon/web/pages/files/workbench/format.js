@@ -1,0 +1,47 @@
+// format.js - words the API's values in Chinese. A value that is absent becomes an empty text.
+//
+// An instant arrives in the county's time zone, which the browser's need not be. It is therefore
+// read as text, and never converted.
+
+/** Returns "2026-11-21" for an instant or a date. */
+export const date = (at = '') => at.slice(0, 10);
+
+/** Returns "2026-11-21 09:05" for an instant. */
+export const minute = (at = '') => at.slice(0, 16).replace('T', ' ');
+
+/** Returns "2026-11-21 09:05:30" for an instant. */
+export const second = (at = '') => at.slice(0, 19).replace('T', ' ');
+
+/** Returns "11月21日" for an instant or a date. */
+export const monthDay = (at = '') =>
+  at && `${Number(at.slice(5, 7))}月${Number(at.slice(8, 10))}日`;
+
+/** Returns "2026年11月21日" for an instant or a date. */
+export const longDate = (at = '') => at && `${at.slice(0, 4)}年${monthDay(at)}`;
+
+/** Returns "周六" for an instant or a date. */
+export const weekday = (at = '') => at && `周${'日一二三四五六'[new Date(date(at)).getUTCDay()]}`;
+
+/**
+ * Returns "9500元" or "9500.50元".
+ * @param {number} [yuan]
+ */
+export const amount = yuan =>
+  yuan === undefined ? '' : `${yuan.toFixed(Number.isInteger(yuan) ? 0 : 2)}元`;
+
+/**
+ * Returns "25%" for 0.25, or "25.0%" with one decimal.
+ * @param {number} [value]
+ */
+export const share = (value, decimals = 0) =>
+  value === undefined ? '' : `${(100 * value).toFixed(decimals)}%`;
+
+/**
+ * Returns "还剩2个工作日" or "已超时限3小时". The daemon does the counting, as it has the calendar.
+ * @param {{count: number, unit: Labelled}} [left] the distance from the deadline
+ */
+export function timeLeft(left, isLate = false) {
+  if (!left) return '';
+  if (left.count === 0) return isLate ? '已超时限' : '今天到期';
+  return `${isLate ? '已超时限' : '还剩'}${left.count}${left.unit.label.replace(/^工作/, '个工作')}`;
+}

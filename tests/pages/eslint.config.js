@@ -1,0 +1,38 @@
+// eslint.config.js - ESLint's rules for the browser code. Paths start at the top of the repository.
+import js from '@eslint/js';
+
+export default [
+  js.configs.recommended,
+  {
+    linterOptions: { reportUnusedDisableDirectives: 'error' },
+    rules: {
+      'no-undef': 'off', // tsc checks this, and knows the browser's globals
+      'no-unused-vars': ['error', { ignoreRestSiblings: true, caughtErrors: 'none' }],
+      'no-irregular-whitespace': ['error', { skipTemplates: true }],
+      'array-callback-return': 'error',
+      'eqeqeq': 'error',
+      'no-eval': 'error',
+      'prefer-const': 'error',
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector: 'ChainExpression, LogicalExpression[operator="??"]',
+          message: 'Older browsers in county offices cannot parse ?. and ??.',
+        },
+        {
+          selector: 'Identifier[name=/^(innerHTML|outerHTML|insertAdjacentHTML)$/]',
+          message: 'Never parse a value as HTML.',
+        },
+        {
+          selector: ':matches(IfStatement, ConditionalExpression) CallExpression[callee.name=/^use[A-Z]/]',
+          message: 'A component must call its hooks in the same order every time.',
+        },
+      ],
+    },
+    languageOptions: { ecmaVersion: 2020 },
+  },
+  {
+    files: ['**/phone.js', '**/paper.js'],
+    languageOptions: { ecmaVersion: 5, sourceType: 'script' },
+  },
+];
