@@ -18,6 +18,11 @@ int main(void)
         {"{{#n}}{{#n}}{{.}}{{/n}}{{/n}}", "7"},
         {"{{#zero}}a{{^none}}b{{/none}}{{/zero}}{{#empty}}c{{/empty}}{{none}}", ""},
         {"{{^zero}}a{{/zero}}{{^empty}}b{{/empty}}{{^none}}c{{/none}}{{^n}}d{{/n}}", "abc"},
+        {"{{level.name}} {{level|tone}}{{level.n}}{{none.n}}", "red 0"},
+        {"{{#level.name=red}}{{n}}{{/level.name=red}}{{#n=8}}b{{/n=8}}{{^x=1}}c{{/x=1}}", "7c"},
+        {"{{at|date}}/{{at|minute}}", "2026-11-21/2026-11-21 10:05"},
+        {"{{at|day}}{{at|weekday}}{{n|day}}{{at|other}}", "11月21日六"},
+        {"{{#zero|yuan}}{{.}}{{/zero|yuan}}{{none|yuan}}{{list|count}}{{empty|count}}", "0元2"},
         {"{{n", "wrong"},
         {"{{}}", "wrong"},
         {"{{#n}}", "wrong"},
@@ -27,7 +32,8 @@ int main(void)
         {"{{>self}}", "wrong"},
     };
     const struct sw_str values = SW_STR(
-        "{\"evil\":\"<户>\\\"'&{{n}}\",\"n\":7,\"zero\":0,\"empty\":[],\"list\":[{\"n\":1},{}]}");
+        "{\"evil\":\"<户>\\\"'&{{n}}\",\"n\":7,\"zero\":0,\"empty\":[],\"list\":[{\"n\":1},{}],"
+        "\"level\":{\"name\":\"red\"},\"tones\":{\"red\":0},\"at\":\"2026-11-21T10:05:00+08:00\"}");
     struct sw_arena arena = {0};
     struct sw_json *root;
 

@@ -102,8 +102,29 @@ static void put_failure(struct sw_request *r, struct sw_call *call)
     r->type = NULL;
 }
 
+/* Returns an object whose member "tones" numbers the alert levels from the highest, which is 0. */
+static const struct sw_json *tones_of(struct sw_call *call)
+{
+    const struct sw_ruleset *rules = sw_call_rules(call);
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_str name, label;
+    size_t n = 0;
+
+    while (sw_result_choice_at(&sw_level_type, rules, n, &name, &label))
+        n++;
+    sw_jw_object(&w);
+    sw_jw_map(&w, "tones");
+    for (size_t i = 0; sw_result_choice_at(&sw_level_type, rules, i, &name, &label); i++)
+        sw_jw_member_int(&w, sw_arena_str(&call->arena, name).p, (int64_t)(n - 1 - i));
+    sw_jw_end(&w);
+    sw_jw_end(&w);
+    return sw_call_parse(call, sw_buf_move(&text, &call->arena));
+}
+
 static void fill_template(struct sw_request *r, struct sw_call *call)
 {
+    const struct sw_section tones = {tones_of(call), NULL};
     const struct sw_section common = {
         SW_OBJECT(
             call, {"me", sw_directory_value(sw_call_directory(call), r->viewer.name)},
@@ -111,7 +132,7 @@ static void fill_template(struct sw_request *r, struct sw_call *call)
             {"workbench",
              sw_str((r->viewer.permissions & SW_PERMISSION_WORKBENCH) != 0 ? "/workbench" : "")},
             {"reply_to", r->pages->conf.reply_to}),
-        NULL};
+        &tones};
     const struct sw_section own = {sw_call_parse(call, sw_buf_view(&call->out)), &common};
     struct sw_buf html = {0};
 

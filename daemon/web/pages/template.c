@@ -1,26 +1,96 @@
 /* template.c - fills the {{…}} tags of a web page's template with JSON values, in one pass. A
  * section ({{#name}}…{{/name}}) that is not shown is still parsed, but writes nothing. */
 #include "template.h"
+#include <shouwang/base/date.h>
 
 enum { DEPTH_MAX = 12 };
 
 struct filling {
     struct sw_str (*file)(struct sw_str name);
     struct sw_buf *out;
+    struct sw_arena *arena; /* for formatted values */
     int depth;
 };
 
-static const struct sw_json *look_up(const struct sw_section *s, struct sw_str name)
+/* ---- values ------------------------------------------------------------------------------- */
+
+static const struct sw_json *member(const struct sw_json *object, struct sw_str name)
 {
-    for (; s != NULL; s = s->outer) {
-        if (sw_str_is(name, "."))
-            return s->value;
-        for (const struct sw_json *m = s->value->first; m != NULL; m = m->next) {
-            if (sw_str_eq(m->key, name))
-                return m;
-        }
-    }
-    return NULL;
+    const struct sw_json *m = object == NULL ? NULL : object->first;
+
+    while (m != NULL && !sw_str_eq(m->key, name))
+        m = m->next;
+    return m;
+}
+
+/* Finds a dotted name. Only its first word is looked for in the enclosing sections. */
+static const struct sw_json *look_up(const struct sw_section *s, struct sw_str path)
+{
+    const struct sw_json *v = NULL;
+    struct sw_str name = path;
+
+    if (s != NULL && sw_str_is(path, "."))
+        return s->value;
+    sw_str_split(&path, '.', &name);
+    for (; s != NULL && v == NULL; s = s->outer)
+        v = member(s->value, name);
+    while (sw_str_split(&path, '.', &name))
+        v = member(v, name);
+    return v;
+}
+
+/* Returns a date or instant in one of the formats for them, or else an empty string. */
+static struct sw_str format_time(struct sw_arena *arena, struct sw_str time, struct sw_str format)
+{
+    struct sw_str date = sw_str_sub(time, 0, strlen("2026-11-21"));
+    sw_day day;
+
+    if (!sw_date_parse(date, &day))
+        return SW_STR("");
+    if (sw_str_is(format, "day"))
+        return sw_arena_printf(arena, "%d月%d日", sw_civil_of(day).month, sw_civil_of(day).day);
+    if (sw_str_is(format, "weekday"))
+        return sw_str_sub(SW_STR("日一二三四五六"), 3 * (size_t)sw_weekday(day), 3);
+    if (sw_str_is(format, "minute"))
+        return sw_arena_printf(arena, "%.*s %.*s", SW_STR_ARG(date),
+                               SW_STR_ARG(sw_str_sub(time, date.n + 1, strlen("10:00"))));
+    return sw_str_is(format, "date") ? date : SW_STR("");
+}
+
+static struct sw_str formatted(struct filling f, const struct sw_section *s,
+                               const struct sw_json *v, struct sw_str format)
+{
+    const struct sw_json *entry;
+
+    if (sw_str_is(format, "count"))
+        return v->count == 0 ? SW_STR("") : sw_arena_printf(f.arena, "%zu", (size_t)v->count);
+    if (sw_str_is(format, "yuan"))
+        return sw_arena_printf(f.arena, "%.*s元", SW_STR_ARG(v->text));
+    if (!sw_str_is(format, "tone"))
+        return format_time(f.arena, v->text, format);
+    entry = member(look_up(s, SW_STR("tones")), sw_json_text(v, "name"));
+    return entry == NULL ? SW_STR("") : entry->text;
+}
+
+/* Returns the value of NAME, NAME|FORMAT or NAME=TEXT, or NULL if there is none. */
+static const struct sw_json *evaluate(struct filling f, const struct sw_section *s,
+                                      struct sw_str tag)
+{
+    bool compares = sw_str_has(tag, "=");
+    struct sw_str name = tag;
+    const struct sw_json *v;
+    struct sw_json *result;
+
+    sw_str_split(&tag, compares ? '=' : '|', &name);
+    v = look_up(s, name);
+    if (v == NULL || tag.n == 0)
+        return v;
+    result = SW_ARENA_NEW(f.arena, struct sw_json);
+    if (compares)
+        result->kind = sw_str_eq(v->text, tag) ? SW_JTRUE : SW_JFALSE;
+    else
+        *result = (struct sw_json){.kind = SW_JSTRING, .text = formatted(f, s, v, tag)};
+    return result;
 }
 
 static bool is_truthy(const struct sw_json *v)
@@ -40,6 +110,8 @@ static void put_escaped(const struct sw_json *v, struct sw_buf *out)
     }
 }
 
+/* ---- tags --------------------------------------------------------------------------------- */
+
 /* Moves the text before the two-character `mark` from *rest to *before, and skips the mark. Returns
  * false if there is no mark, and *before is then all of the text. */
 static bool cut_at(struct sw_str *rest, const char *mark, struct sw_str *before)
@@ -57,7 +129,7 @@ static bool fill(struct filling f, struct sw_str *rest, const struct sw_section 
 static bool fill_section(struct filling f, struct sw_str *rest, const struct sw_section *s,
                          struct sw_str name)
 {
-    const struct sw_json *v = look_up(s, name);
+    const struct sw_json *v = evaluate(f, s, name);
     const struct sw_str begin = *rest;
     bool good = true;
 
@@ -95,12 +167,12 @@ static bool fill(struct filling f, struct sw_str *rest, const struct sw_section 
         switch (text.p[0]) {
         case '/': return until.n > 0 && sw_str_eq(name, until);
         case '#': good = fill_section(f, rest, s, name); break;
-        case '^': good = fill(f, rest, is_truthy(look_up(s, name)) ? NULL : s, name); break;
+        case '^': good = fill(f, rest, is_truthy(evaluate(f, s, name)) ? NULL : s, name); break;
         case '>':
             text = f.file(name);
             good = text.p != NULL && fill(f, &text, s, SW_STR(""));
             break;
-        default: put_escaped(look_up(s, text), f.out);
+        default: put_escaped(evaluate(f, s, text), f.out);
         }
     }
     return false;
@@ -109,5 +181,9 @@ static bool fill(struct filling f, struct sw_str *rest, const struct sw_section 
 bool sw_template_put(struct sw_str text, const struct sw_section *scope,
                      struct sw_str (*file)(struct sw_str name), struct sw_buf *out)
 {
-    return fill((struct filling){file, out, 0}, &text, scope, SW_STR(""));
+    struct sw_arena arena = {0};
+    bool good = fill((struct filling){file, out, &arena, 0}, &text, scope, SW_STR(""));
+
+    sw_arena_free(&arena);
+    return good;
 }

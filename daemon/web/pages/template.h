@@ -5,6 +5,16 @@
  *     {{#name}}…{{/name}}  repeated for each element of an array, or shown once for any other value
  *     {{^name}}…{{/name}}  shown if the value is absent, null, false, 0, "" or []
  *     {{>file}}            includes another template
+ *
+ * Wherever a name stands, these may stand too:
+ *
+ *     level.label      a member of an object
+ *     kind.name=visit  whether the value is this text
+ *     due|date         a date or instant as 2026-11-21; |minute gives 2026-11-21 10:00, |day gives
+ *                      11月21日, and |weekday gives 六
+ *     income|yuan      an amount as 9500.5元, so that a section is shown for 0 too
+ *     causes|count     the length of a list, or nothing if it is empty
+ *     level|tone       the entry for a level's name in the object "tones", which selects a colour
  */
 #ifndef WEB_TEMPLATE_H
 #define WEB_TEMPLATE_H
