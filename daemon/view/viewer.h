@@ -1,29 +1,12 @@
 /* viewer.h - helpers shared by the files that implement shouwang/engine/viewer.h. Private to
  * engine/. */
-#ifndef ENGINE_VIEWER_H
-#define ENGINE_VIEWER_H
+#ifndef VIEW_VIEWER_H
+#define VIEW_VIEWER_H
 
+#include "engine/viewer.h"
 #include "view/cells.h"
 #include <shouwang/engine/household.h>
 
-/* Returns whether the cadre with this index has the phone number of the web user `v`. */
-static inline bool sw_viewer_is(const struct sw_engine *e, const struct sw_viewer *v,
-                                uint32_t cadre)
-{
-    return cadre < e->registry.cadre_id.count && e->registry.cadre[cadre].phone == v->number;
-}
-
-/* Returns the permissions (enum sw_permission) of the web user `v` in an area, or in the whole
- * county if `area` is SW_NONE. */
-unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw_viewer *v,
-                                      uint32_t area);
-/* Returns the index of the cadre record under which the web user `v` was asked to vote on the case,
- * or SW_NONE if the user was not asked. */
-uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
-                         const struct sw_case *c);
-/* Returns the case's first notice that is addressed to the web user `v`, or NULL. */
-const struct sw_notice *sw_viewer_notice(const struct sw_engine *e, const struct sw_viewer *v,
-                                         const struct sw_case *c);
 /* Opens a read-only view of the engine at the time of the web user's request. Close it with
  * sw_view_close(). */
 struct sw_engine *sw_viewer_view(const struct sw_engine *e, const struct sw_viewer *v);
