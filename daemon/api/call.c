@@ -486,6 +486,15 @@ static bool requires_totp(struct sw_call *call)
            !sw_is_first_administrator(sw_call_engine(call), call->account);
 }
 
+static bool runs_on_loop(const struct sw_call *call)
+{
+    enum { QUICK_ROWS_MAX = 100 };
+    const struct sw_operation *op = call->op;
+    bool is_short = call->output != SW_OUTPUT_CSV && call->paging.limit <= QUICK_ROWS_MAX;
+
+    return op->place == SW_RUNS_IN_DAEMON || (op->is_quick && (op->kind != SW_OP_LIST || is_short));
+}
+
 static enum sw_status run_in_daemon(struct sw_call *call)
 {
     enum sw_status status;
@@ -508,7 +517,7 @@ static enum sw_status run_in_daemon(struct sw_call *call)
         status = authorize(call);
     if (status != SW_STATUS_OK)
         return status;
-    return call->op->place == SW_RUNS_IN_DAEMON ? sw_call_handle(call) : sw_child_start(call);
+    return runs_on_loop(call) ? sw_call_handle(call) : sw_child_start(call);
 }
 
 enum sw_status sw_call_forward(struct sw_call *call)

@@ -99,6 +99,9 @@ struct sw_operation {
     enum sw_operation_place place;
     /* The query can take minutes. The daemon runs one such query at a time, beside the others. */
     bool is_long;
+    /* With SW_RUNS_ON_ENGINE: a document, or a page of at most 100 rows, is written on the daemon's
+     * loop, which saves the fork. Such a document may also use the database. */
+    bool is_quick;
 
     /* The permission (a bit of enum sw_permission) that a logged-in person or an API token needs to
      * call the operation. With 0, only local users of the CLI or the control socket may call it. */
