@@ -37,6 +37,13 @@ struct sw_clock {
     uint8_t pace;
 };
 
+/* The time until a deadline or, if that is over, since it, in the unit in which it was set. */
+struct sw_time_left {
+    int64_t count;
+    enum { LEFT_HOURS, LEFT_DAYS, LEFT_WORKING_HOURS, LEFT_WORKING_DAYS } unit;
+    bool is_over;
+};
+
 /* The finding of a visit: whether the alert was true. */
 enum sw_visit_finding { VERDICT_NONE, VERDICT_TRUE, VERDICT_FALSE };
 
@@ -517,6 +524,8 @@ void sw_clock_bound(struct sw_engine *e, uint32_t index);
 /* Returns the case's deadline; for a paused clock, the deadline it would have if it resumed now.
  * Returns 0 if there is none. */
 sw_time sw_clock_end(const struct sw_engine *e, const struct sw_case *c);
+/* Measures the time until or since the case's deadline. */
+struct sw_time_left sw_clock_time_left(const struct sw_engine *e, const struct sw_case *c);
 /* Returns the time until or since the case's deadline as text for a message, such as
  * "还剩3个工作日" (3 working days left) or "已超时限2小时" (2 hours overdue). The text is static or
  * in the engine's arena. */

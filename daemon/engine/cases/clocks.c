@@ -765,40 +765,44 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
-static struct sw_str left_words(struct sw_engine *e, bool late, int64_t n, const char *unit)
+struct sw_time_left sw_clock_time_left(const struct sw_engine *e, const struct sw_case *c)
 {
-    if (n == 0)
-        return late ? SW_STR("已超时限") : SW_STR("今天到期");
-    return sw_arena_printf(&e->arena, "%s%lld%s", late ? "已超时限" : "还剩", (long long)n, unit);
+    const sw_time hour = HOURS * SW_SECOND;
+    bool is_over = c->due <= e->now;
+    sw_time from = is_over ? c->due : e->now;
+    sw_time to = is_over ? e->now : c->due;
+    sw_day day = sw_zone_day(e->rules->schema->zone, c->due);
+    sw_day first = is_over ? day : e->today;
+    sw_day last = is_over ? e->today : day;
+
+    if (c->clock.pace == PACE_WORK)
+        return (struct sw_time_left){passed(e, &c->clock, from, to) / hour, LEFT_WORKING_HOURS,
+                                     is_over};
+    if (c->clock.pace != PACE_WALL)
+        return (struct sw_time_left){sw_calendar_between(e->rules->calendar, first, last),
+                                     LEFT_WORKING_DAYS, is_over};
+    if (!c->has_new_alert && (day == c->entry_due || day == c->notice_ends))
+        return (struct sw_time_left){last - first, LEFT_DAYS, is_over};
+    return (struct sw_time_left){(to - from) / hour, LEFT_HOURS, is_over};
 }
 
 struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index)
 {
+    static const char *const units[] = {[LEFT_HOURS] = "小时",
+                                        [LEFT_DAYS] = "天",
+                                        [LEFT_WORKING_HOURS] = "个工作小时",
+                                        [LEFT_WORKING_DAYS] = "个工作日"};
     const struct sw_case *c = &e->cases->at[index];
-    const struct sw_calendar *calendar = e->rules->calendar;
-    sw_day day = sw_zone_day(e->rules->schema->zone, c->due);
-    bool late = c->due <= e->now;
-    const sw_time hour = HOURS * SW_SECOND;
+    struct sw_time_left left;
 
     if (sw_clock_is_held(c))
         return sw_arena_printf(
             &e->arena, "已等%d个工作日",
-            sw_calendar_between(calendar, sw_zone_day(e->rules->schema->zone, c->clock.paused),
-                                e->today));
-    if (c->clock.pace == PACE_WORK)
-        return left_words(
-            e, late,
-            (late ? passed(e, &c->clock, c->due, e->now) : passed(e, &c->clock, e->now, c->due)) /
-                hour,
-            "个工作小时");
-    if (c->clock.pace == PACE_WALL && !c->has_new_alert &&
-        (day == c->entry_due || day == c->notice_ends))
-        return left_words(e, late, late ? e->today - day : day - e->today, "天");
-    if (c->clock.pace == PACE_WALL)
-        return left_words(e, late, late ? (e->now - c->due) / hour : (c->due - e->now) / hour,
-                          "小时");
-    return left_words(e, late,
-                      late ? sw_calendar_between(calendar, day, e->today)
-                           : sw_calendar_between(calendar, e->today, day),
-                      "个工作日");
+            sw_calendar_between(e->rules->calendar,
+                                sw_zone_day(e->rules->schema->zone, c->clock.paused), e->today));
+    left = sw_clock_time_left(e, c);
+    if (left.count == 0)
+        return left.is_over ? SW_STR("已超时限") : SW_STR("今天到期");
+    return sw_arena_printf(&e->arena, "%s%lld%s", left.is_over ? "已超时限" : "还剩",
+                           (long long)left.count, units[left.unit]);
 }

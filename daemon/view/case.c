@@ -1,0 +1,454 @@
+/* case.c - cases. An item is the index of a case; the engine keeps closed ones for ever. */
+#include "view/viewer.h"
+#include <shouwang/base/utf8.h>
+#include <shouwang/view/case.h>
+
+/* ---- fields ------------------------------------------------------------------------------- */
+
+/* Returns whether a notice of the case is held by the storm or silence with this number. Number 0
+ * matches any. */
+static bool waits_for(const struct sw_engine *e, const struct sw_case *c, enum sw_wait what,
+                      uint32_t number)
+{
+    uint32_t i = c->notices;
+
+    while (i != SW_NONE && (sw_notice_get(e, i)->waits != what ||
+                            (number != 0 && sw_notice_get(e, i)->holder + 1 != number)))
+        i = sw_notice_get(e, i)->next;
+    return i != SW_NONE;
+}
+
+/* Checks whether the viewer knows of a household's case only as an informant. */
+static bool is_only_asked(const struct sw_engine *e, const struct sw_viewer *v,
+                          const struct sw_case *c)
+{
+    struct sw_str as;
+
+    return !sw_is_area(c->subject) && sw_viewer_asked(e, v, c) != SW_NONE &&
+           sw_viewer_visibility(e, v, c->number, &as) != SW_SEES_ALL;
+}
+
+static sw_day day_of(const struct sw_engine *e, sw_time at)
+{
+    return sw_zone_day(e->rules->schema->zone, at);
+}
+
+/* Checks whether a hit is a cause of an open case, or was in effect during a closed one. */
+static bool is_cause_of(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h)
+{
+    if (c->closed == SW_DAY_NEVER)
+        return sw_is_cause(e, h);
+    return !e->rules->rule[h->rule].task && h->since <= c->closed &&
+           sw_hit_counted(h, day_of(e, c->opened));
+}
+
+static void put_cause_rules(const struct sw_result *out, const struct sw_case *c)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(out->engine, c->subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (is_cause_of(out->engine, c, &hits[i]))
+            SW_PUT(out, RULE, out->rules->rule[hits[i].rule].name);
+    }
+}
+
+/* Checks whether the case is about a household, and that was not erased. */
+static bool has_household(const struct sw_engine *e, const struct sw_case *c)
+{
+    return !sw_is_area(c->subject) && e->registry.household[c->subject].merged_into != c->subject;
+}
+
+#define CASE(FIELD, FIELD_IF)                                                                      \
+    FIELD("case", INTEGER, c->number, "编号", "CASE")                                              \
+    FIELD("level", LEVEL, e->rules->level[sw_case_level(c)].name, "等级", "LEVEL",                 \
+          "Once the risk is gone, the level of the last alert.")                                   \
+    FIELD("is_at_risk", BOOLEAN, c->level > 0, NULL)                                               \
+    FIELD("score", NUMBER, c->score, "分数", "SCORE")                                              \
+    FIELD("state", CASE_STATE, e->rules->workflow->state[c->state].name, "状态", "STATE")          \
+    FIELD_IF(outcome.n > 0, "outcome", OUTCOME, outcome, "结果", "OUTCOME",                        \
+             "The finding so far, which is final once the case is closed.", .is_rare = true)       \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
+    FIELD_IF(has_household(e, c), "household", HOUSEHOLD, c->subject, "户编号", "HOUSEHOLD",       \
+             "Absent if the case is about an area, or its household was erased.")                  \
+    FIELD_IF(is_informant || rule != SW_NONE, "cause", TEXT,                                       \
+             is_informant ? SW_CAUSE_FOR_INFORMANTS : sw_rule_cause(e, rule), "原因", "CAUSE",     \
+             "The main cause as messages word it, without illnesses or amounts.", .is_wide = true) \
+    FIELD_IF(!is_informant, "cause_rules", LIST(RULE), put_cause_rules(out, c), NULL)              \
+    FIELD_IF(c->owner != SW_NONE, "owner", CADRE, c->owner, "责任人", "OWNER")                     \
+    FIELD_IF(c->acting != SW_NONE && c->acting != c->owner, "stand_in", CADRE, c->acting,          \
+             "代办人", "STAND-IN", .is_rare = true)                                                \
+    FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && waits_for(e, c, WAIT_STORM, 0), "暂缓发送",   \
+          "HELD", "A storm or the visit budget holds back the alert.", .is_rare = true)            \
+    FIELD("opened_at", INSTANT, c->opened, "建立时间", "OPENED")                                   \
+    FIELD_IF(sw_clock_due(c) != 0, "due", INSTANT, c->due, "办理时限", "DUE")                      \
+    FIELD("is_late", BOOLEAN, sw_clock_is_late(c), NULL)                                           \
+    FIELD_IF(c->closed != SW_DAY_NEVER, "closed_on", DATE, c->closed, "办结日期", "CLOSED",        \
+             .is_wide = true)
+
+const struct sw_result_type sw_case_type = {"Case", SW_FIELDS(CASE)};
+
+void sw_case_put(const struct sw_result *out, uint32_t index)
+{
+    struct sw_engine *e = out->engine;
+    const struct sw_case *c = sw_case_at(e, index);
+    struct sw_str outcome = e->rules->workflow->outcome[c->outcome].name;
+    uint32_t area = sw_place_of(e, c->subject);
+    uint32_t rule = sw_leading_cause(e, index);
+    bool is_informant = out->viewer != NULL && is_only_asked(e, out->viewer, c);
+
+    SW_PUT_FIELDS(out, CASE);
+}
+
+/* ---- fields that change with time --------------------------------------------------------- */
+
+static const struct sw_result_type time_unit = {
+    "DeadlineUnit",
+    SW_CHOICES([LEFT_HOURS] = SW_CHOICE("hours", "小时"), [LEFT_DAYS] = SW_CHOICE("days", "天"),
+               [LEFT_WORKING_HOURS] = SW_CHOICE("working_hours", "个工作小时"),
+               [LEFT_WORKING_DAYS] = SW_CHOICE("working_days", "个工作日"))};
+
+#define TIME_LEFT(FIELD, FIELD_IF)                                                                 \
+    FIELD("count", INTEGER, left.count, NULL)                                                      \
+    FIELD("time_unit", ENUM(time_unit), sw_str(time_unit.choices[left.unit].name), NULL)           \
+    FIELD("is_over", BOOLEAN, left.is_over, .description = "The time counts since the deadline.")  \
+    FIELD("is_provisional", BOOLEAN, is_provisional,                                               \
+          .description = "The deadline may move, because its year's holidays are not known yet.")
+
+static const struct sw_result_type time_left_type = {"TimeLeft", SW_FIELDS(TIME_LEFT)};
+
+static void put_time_left(const struct sw_result *out, const struct sw_case *c)
+{
+    const struct sw_engine *e = out->engine;
+    struct sw_time_left left = sw_clock_time_left(e, c);
+    bool is_provisional = c->clock.pace != PACE_WALL &&
+                          sw_calendar_is_provisional(e->rules->calendar, day_of(e, c->due));
+
+    SW_PUT_FIELDS(out, TIME_LEFT);
+}
+
+/* A case's place in line for the visit budget. The rank is 0 if it does not wait. */
+struct turn {
+    uint32_t rank;
+    int32_t days;
+};
+
+/* The turns of all cases, by index. Ranking is slow, so it is done when a held case first needs it.
+ */
+struct backlog {
+    bool is_ranked;
+    struct turn *turn;
+};
+
+static struct backlog *new_backlog(struct sw_engine *e)
+{
+    struct backlog *b = SW_ARENA_NEW(&e->arena, struct backlog);
+
+    b->turn = SW_ARENA_ARRAY(&e->arena, struct turn, sw_case_count(e) + 1);
+    return b;
+}
+
+static struct turn turn_of(struct sw_engine *e, struct backlog *b, uint32_t index)
+{
+    if (!b->is_ranked && sw_is_held(e, index)) {
+        const struct sw_ranking r = sw_waiting_ranked(e);
+
+        for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++)
+            b->turn[w->index] = (struct turn){w->rank, w->days};
+        b->is_ranked = true;
+    }
+    return b->turn[index];
+}
+
+#define LISTED_CASE(FIELD, FIELD_IF)                                                               \
+    FIELD("step_count", INTEGER, c->steps, NULL)                                                   \
+    FIELD("is_new", BOOLEAN, c->state == e->rules->workflow->start, NULL)                          \
+    FIELD_IF(sw_clock_due(c) != 0, "time_left", OBJECT(time_left_type), put_time_left(out, c),     \
+             NULL)                                                                                 \
+    FIELD("is_in_backlog", BOOLEAN, sw_case_waits(e, c) && sw_is_in_backlog(e, index), NULL)       \
+    FIELD_IF(turn.rank > 0, "rank", INTEGER, turn.rank,                                            \
+             .description = "The place in the township's line for the visit budget.")              \
+    FIELD_IF(turn.rank > 0, "waited_days", INTEGER, turn.days, .description = "In working days.")
+
+const struct sw_result_type sw_listed_case_type = {"ListedCase", .base = &sw_case_type,
+                                                   SW_FIELDS(LISTED_CASE)};
+
+static void put_listed(const struct sw_result *out, uint32_t index, struct turn turn)
+{
+    const struct sw_engine *e = out->engine;
+    const struct sw_case *c = sw_case_at(e, index);
+
+    sw_case_put(out, index);
+    SW_PUT_FIELDS(out, LISTED_CASE);
+}
+
+void sw_listed_case_put(const struct sw_result *out, uint32_t index)
+{
+    struct sw_engine *e = out->engine;
+
+    put_listed(out, index,
+               sw_is_held(e, index) ? turn_of(e, new_backlog(e), index) : (struct turn){0});
+}
+
+/* ---- filters ------------------------------------------------------------------------------ */
+
+static const struct sw_case *case_of(const struct sw_listing *l, const void *item)
+{
+    return sw_case_at(l->out.engine, sw_item_index(item));
+}
+
+static bool has_state(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    return case_of(l, item)->state == wanted.number;
+}
+
+static bool has_outcome(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    return case_of(l, item)->outcome == wanted.number;
+}
+
+static bool has_level(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    const struct sw_case *c = case_of(l, item);
+
+    return sw_case_level(c) == wanted.number || c->level == wanted.number;
+}
+
+static bool has_owner(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    uint32_t owner = case_of(l, item)->owner;
+
+    return owner != SW_NONE &&
+           sw_str_eq(sw_intern_text(&l->out.engine->registry.cadre_id, owner), wanted.text);
+}
+
+static bool has_role(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    return case_of(l, item)->owner != SW_NONE && case_of(l, item)->role == wanted.number;
+}
+
+static bool is_of_month(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    sw_day opened = day_of(l->out.engine, case_of(l, item)->opened);
+
+    return opened - sw_civil_of(opened).day + 1 == wanted.number;
+}
+
+/* Compares only the mask in the head's pseudonym, so that the filter cannot reveal a name. */
+static bool has_surname(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    struct sw_str head = sw_head_pseudonym(l->out.engine, case_of(l, item)->subject);
+    struct sw_pseudonym p;
+
+    return sw_pseudonym_next(&head, &p) && sw_str_starts(p.hint, sw_utf8_prefix(wanted.text, 1));
+}
+
+/* Enumerates the categories of causes, and then the rules. */
+static bool cause_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
+                     struct sw_str *label)
+{
+    if (i >= rules->n_categories)
+        return sw_result_choice_at(&sw_rule_type, rules, i - rules->n_categories, name, label);
+    *name = *label = rules->category[i].label;
+    return true;
+}
+
+static const struct sw_result_type rule_or_category = {.kind = SW_RESULT_ENUM,
+                                                       .choice_at = cause_at};
+
+static bool has_cause(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    const struct sw_ruleset *rules = l->out.rules;
+    const struct sw_case *c = case_of(l, item);
+    size_t n;
+    const struct sw_hit *hits = sw_hits(l->out.engine, c->subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if ((rules->rule[hits[i].rule].category == wanted.number ||
+             (int64_t)rules->n_categories + hits[i].rule == wanted.number) &&
+            is_cause_of(l->out.engine, c, &hits[i]))
+            return true;
+    }
+    return false;
+}
+
+static bool is_in_storm(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    return waits_for(l->out.engine, case_of(l, item), WAIT_STORM, (uint32_t)wanted.number);
+}
+
+/* Returns whether the case belongs on the to-do list of the web user `v`. A case whose alert is
+ * held by a storm or silence is left out, so that the page causes no visit that the SMS would not.
+ * It appears again once the need has been confirmed. */
+static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
+{
+    const struct sw_asked *vote = sw_vote_of(c, sw_viewer_asked(e, v, c));
+    const struct sw_notice *notice = sw_viewer_notice(e, v, c);
+
+    if (notice != NULL && notice->sent == 0 && sw_case_waits(e, c) &&
+        (notice->waits == WAIT_STORM || notice->waits == WAIT_SILENCE))
+        return false;
+    if (sw_case_is_asking(e, c))
+        return vote != NULL && vote->answer <= VOTE_LATE && sw_has_charge(e, c, vote->cadre);
+    return sw_viewer_is(e, v, c->acting) ||
+           (notice != NULL && notice->answers && notice->kind != NOTICE_QUESTION &&
+            (sw_case_waits(e, c) || c->has_new_alert) && sw_has_charge(e, c, notice->to));
+}
+
+enum group { LATE, UNVERIFIED, OWNERLESS, HELD, WAITING, SILENCED, MINE, APPROVAL };
+
+static const struct sw_result_type group_type = {SW_CHOICES(
+    [LATE] = SW_CHOICE("late", "已逾期"), [UNVERIFIED] = SW_CHOICE("unverified", "未核查"),
+    [OWNERLESS] = SW_CHOICE("ownerless", "无人负责"), [HELD] = SW_CHOICE("held", "暂缓发送"),
+    [WAITING] = SW_CHOICE("waiting", "排队等名额"), [SILENCED] = SW_CHOICE("silenced", "静默中"),
+    [MINE] = SW_CHOICE("mine", "我负责的"), [APPROVAL] = SW_CHOICE("approval", "待我审批"))};
+
+static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    struct sw_engine *e = l->out.engine;
+    const struct sw_case *c = case_of(l, item);
+
+    switch ((enum group)wanted.number) {
+    /* While the daemon is down, deadlines pass without the cases being marked. */
+    case LATE: return sw_clock_is_late(c) || (sw_clock_due(c) != 0 && c->due < e->now);
+    case UNVERIFIED: return sw_case_waits(e, c);
+    case OWNERLESS: return c->owner == SW_NONE;
+    case HELD: return waits_for(e, c, WAIT_STORM, 0);
+    case WAITING: return sw_is_in_backlog(e, sw_item_index(item));
+    case SILENCED: return waits_for(e, c, WAIT_SILENCE, 0);
+    case MINE: return is_mine(e, l->out.viewer, c);
+    case APPROVAL: return sw_viewer_approves(e, l->out.viewer, sw_item_index(item));
+    }
+    return false;
+}
+
+/* ---- the resource ------------------------------------------------------------------------- */
+
+static struct sw_sort_key newest_first(const struct sw_listing *l, const void *item)
+{
+    return SW_SORT_KEY(-(int64_t)case_of(l, item)->number);
+}
+
+static struct sw_sort_key by_deadline(const struct sw_listing *l, const void *item)
+{
+    const struct sw_case *c = case_of(l, item);
+
+    return SW_SORT_KEY(sw_clock_due(c) == 0 ? SW_TIME_NEVER : c->due, c->number);
+}
+
+static struct sw_sort_key by_rank(const struct sw_listing *l, const void *item)
+{
+    uint32_t rank = turn_of(l->out.engine, l->shared, sw_item_index(item)).rank;
+
+    return SW_SORT_KEY(rank == 0 ? UINT32_MAX : rank, case_of(l, item)->number);
+}
+
+static void put_case(struct sw_listing *l, const void *item)
+{
+    put_listed(&l->out, sw_item_index(item),
+               turn_of(l->out.engine, l->shared, sw_item_index(item)));
+}
+
+static bool includes_closed(const struct sw_listing *l)
+{
+    struct sw_filter_value state = sw_listing_filter(l, "state");
+
+    if (state.text.n > 0)
+        return l->out.rules->workflow->state[state.number].end;
+    return sw_listing_filter(l, "all").text.n > 0 || sw_listing_filter(l, "month").text.n > 0 ||
+           sw_listing_filter(l, "outcome").text.n > 0;
+}
+
+static void each_case(struct sw_listing *l)
+{
+    struct sw_engine *e = l->out.engine;
+    bool with_closed = includes_closed(l);
+    uint32_t n = with_closed ? sw_case_count(e) : sw_open_count(e);
+
+    l->shared = new_backlog(e);
+    /* The other orders favour old cases, and need less sorting if those are offered first. */
+    for (uint32_t i = 0; i < n; i++) {
+        uint32_t at = l->order->is_natural ? n - 1 - i : i;
+
+        sw_listing_offer(l, &(uint32_t){with_closed ? at : sw_open_index(e, at)});
+    }
+}
+
+static uint32_t area_of(const struct sw_listing *l, const void *item)
+{
+    return sw_place_of(l->out.engine, case_of(l, item)->subject);
+}
+
+const struct sw_resource sw_case_resource = {
+    .type = &sw_listed_case_type,
+    .put = put_case,
+    .each = each_case,
+    .item_size = sizeof(uint32_t),
+    .area_of = area_of,
+    SW_FILTERS(
+        {{"state", "STATE", .help = N_("only cases in this state")},
+         .matches = has_state,
+         .values = &sw_case_state_type},
+        {{"outcome", "OUTCOME", .help = N_("only cases with this outcome")},
+         .matches = has_outcome,
+         .values = &sw_outcome_type},
+        {{"level", "LEVEL", .help = N_("only cases of this level")},
+         .matches = has_level,
+         .values = &sw_level_type},
+        {{"owner", "CADRE", N_("only cases of this cadre"), .kind = "cadre"}, .matches = has_owner},
+        {{"role", "ROLE", .help = N_("only cases whose owner has this role")},
+         .matches = has_role,
+         .values = &sw_role_type},
+        {{"month", "MONTH", N_("only cases opened in this month"), .type = SW_ARG_MONTH},
+         .matches = is_of_month},
+        {{"name", "NAME", .help = N_("only households whose head has this surname")},
+         .matches = has_surname},
+        {{"cause", "CAUSE", .help = N_("only cases with this rule or category as a cause")},
+         .matches = has_cause,
+         .values = &rule_or_category},
+        {{"storm", "STORM", N_("only cases that this storm holds"), .type = SW_ARG_NUMBER},
+         .matches = is_in_storm},
+        {{"only", "KIND",
+          .help = N_("only cases of this kind; mine and approval wait for the caller")},
+         .matches = is_in_group,
+         .values = &group_type},
+        {.arg = {"all", NULL, N_("include closed cases"), .type = SW_ARG_FLAG}}),
+    SW_ORDERS({"new", .key = newest_first, .is_natural = true}, {"due", .key = by_deadline},
+              {"rank", .key = by_rank}),
+};
+
+/* ---- the viewer's own cases --------------------------------------------------------------- */
+
+static void each_own_case(struct sw_listing *l)
+{
+    const enum sw_own_cases *which = l->context;
+    const struct sw_viewer *v = l->out.viewer;
+    struct sw_engine *e = l->out.engine;
+
+    l->shared = new_backlog(e);
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        uint32_t index = sw_open_index(e, i);
+        const struct sw_case *c = sw_case_at(e, index);
+
+        if (*which == SW_CASES_TO_ANSWER
+                ? is_mine(e, v, c)
+                : sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) &&
+                      sw_is_in_backlog(e, index))
+            sw_listing_offer(l, &index);
+    }
+}
+
+uint32_t sw_own_cases_put(const struct sw_result *out, enum sw_own_cases which,
+                          struct sw_paging *paging)
+{
+    const struct sw_resource own = {
+        .put = put_case,
+        .each = each_own_case,
+        .item_size = sizeof(uint32_t),
+        SW_ORDERS({"urgency", .key = which == SW_CASES_TO_ANSWER ? by_deadline : by_rank}),
+    };
+    struct sw_listing l = {.resource = &own, .out = *out, .paging = paging, .context = &which};
+
+    SW_ASSERT(sw_listing_run(&l) == SW_OK);
+    return l.total;
+}

@@ -1,0 +1,28 @@
+/* case.h - cases, open and closed, as the engine has them today.
+ * Layer: view. A case is named by its index, and the results need the engine. */
+#ifndef SHOUWANG_VIEW_CASE_H
+#define SHOUWANG_VIEW_CASE_H
+
+#include <shouwang/view/resource.h>
+
+/* Its lists need a viewer. */
+extern const struct sw_resource sw_case_resource;
+
+extern const struct sw_result_type sw_case_type, sw_listed_case_type;
+/* Writes the fields of sw_case_type, none of which changes with the mere passing of time. A viewer
+ * who was only asked about the household is not given the causes. */
+void sw_case_put(const struct sw_result *out, uint32_t index);
+/* Writes the fields of sw_listed_case_type, which adds the time left and the rank in the backlog.
+ * Takes O(open cases) if the case's alert is held. */
+void sw_listed_case_put(const struct sw_result *out, uint32_t index);
+
+enum sw_own_cases {
+    SW_CASES_TO_ANSWER, /* most urgent first */
+    SW_CASES_IN_BACKLOG /* those in the viewer's charge that wait for the visit budget, by rank */
+};
+/* Writes one page of the viewer's own cases to the open array, and returns the number of all. The
+ * viewer needs no permission for these. */
+uint32_t sw_own_cases_put(const struct sw_result *out, enum sw_own_cases which,
+                          struct sw_paging *paging);
+
+#endif
