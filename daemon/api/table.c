@@ -13,6 +13,7 @@
     NOUN(form)                                                                                     \
     NOUN(task)                                                                                     \
     NOUN(application)                                                                              \
+    NOUN(erasure)                                                                                  \
     NOUN(cadre)                                                                                    \
     NOUN(staff)                                                                                    \
     NOUN(proposal)                                                                                 \

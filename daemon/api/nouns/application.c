@@ -1,7 +1,6 @@
 /* application.c - operations on families' own applications for help, and the checks of the public
  * form. */
 #include "config/config.h"
-#include "erasure.h"
 #include <shouwang/api/application.h>
 #include <shouwang/api/limit.h>
 #include <shouwang/base/utf8.h>
@@ -147,24 +146,6 @@ static enum sw_status application_dismiss(struct sw_call *call)
     return sw_call_event_command(call);
 }
 
-static enum sw_status confirm_erasure(struct sw_call *call)
-{
-    sw_call_note(call, _("the application is erased; backups hold it until they expire"));
-    sw_erasure_warn_of_copies(call);
-    return SW_STATUS_OK;
-}
-
-static enum sw_status application_erase(struct sw_call *call)
-{
-    const struct sw_application_filter filter = {.number = sw_arg_number(call, "application", 0)};
-
-    if (sw_viewer_applications(sw_call_engine(call), sw_call_viewer(call), &filter, NULL) == 0)
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no such application"));
-    sw_call_event_command(call);
-    sw_call_then(call, confirm_erasure);
-    return SW_STATUS_OK;
-}
-
 /* ---- posters ------------------------------------------------------------------------------ */
 
 static struct sw_cell qr_cell(struct sw_call *call, struct sw_str link)
@@ -296,22 +277,6 @@ const struct sw_operation sw_application_operations[] = {
         .scope = "area",
         .handler = application_dismiss,
         .event = SW_APPLICATION_DISMISS,
-    },
-    {
-        .name = "application erase",
-        .summary = N_("Erase a closed or dismissed application on request"),
-        .details = N_("This cannot be undone. Applications with the same village, name and phone "
-                      "are erased too."),
-        .args = SW_ARGS(APPLICATION, SW_ARGS_SIGNED),
-        .example = "2 --by 王芳 --reason 本人要求",
-        .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
-        .scope = "application",
-        .needs_fresh_login = true,
-        .refuses_tokens = true,
-        .handler = application_erase,
-        .cli_handler = sw_erase_from_cli,
-        .event = SW_PERSON_ERASE,
     },
     {
         .name = "application posters",
