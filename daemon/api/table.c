@@ -89,6 +89,28 @@ const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i)
     return op->kind == SW_OP_LIST && i < SW_COUNTOF(paging) ? &paging[i] : NULL;
 }
 
+bool sw_operation_choices(const struct sw_operation *op, const struct sw_arg *arg,
+                          struct sw_buf *out)
+{
+    const struct sw_resource *r = op->resource;
+    const size_t start = out->n;
+    struct sw_str name, label;
+
+    if (arg->choices != NULL)
+        sw_buf_cstr(out, arg->choices);
+    if (arg->choices != NULL || r == NULL)
+        return out->n > start;
+    for (size_t i = 0; strcmp(arg->name, "sort") == 0 && r->orders[i].name != NULL; i++)
+        sw_buf_printf(out, "%s%s", i > 0 ? "|" : "", r->orders[i].name);
+    for (const struct sw_filter *f = r->filters; f != NULL && f->arg.name != NULL; f++) {
+        if (&f->arg != arg || f->values == NULL)
+            continue;
+        for (size_t i = 0; sw_result_choice_at(f->values, NULL, i, &name, &label); i++)
+            sw_buf_printf(out, "%s%.*s", i > 0 ? "|" : "", SW_STR_ARG(name));
+    }
+    return out->n > start;
+}
+
 const struct sw_result_type *sw_operation_item(const struct sw_operation *op)
 {
     return op->resource != NULL ? op->resource->type : op->item;

@@ -21,6 +21,16 @@ void cli_put_arg(const struct sw_arg *arg, struct sw_buf *out)
         sw_buf_cstr(out, "…");
 }
 
+void cli_put_arg_help(const struct sw_operation *op, const struct sw_arg *arg, struct sw_buf *out)
+{
+    struct sw_buf choices = {0};
+
+    sw_buf_cstr(out, _(arg->help));
+    if (sw_operation_choices(op, arg, &choices))
+        sw_buf_printf(out, " (%s)", choices.p);
+    sw_buf_free(&choices);
+}
+
 void cli_put_synopsis(const struct sw_operation *op, struct sw_buf *out)
 {
     const struct sw_arg *arg;
@@ -114,7 +124,7 @@ void cli_print_usage(const struct sw_operation *op, FILE *to)
     sw_buf_free(&synopsis);
 }
 
-static void print_arg(const struct sw_arg *arg, FILE *to)
+static void print_arg(const struct sw_operation *op, const struct sw_arg *arg, FILE *to)
 {
     struct sw_buf label = {0};
     struct sw_buf text = {0};
@@ -123,9 +133,7 @@ static void print_arg(const struct sw_arg *arg, FILE *to)
     if (arg->short_name != 0)
         sw_buf_printf(&label, "-%c, ", arg->short_name);
     cli_put_arg(arg, &label);
-    sw_buf_cstr(&text, _(arg->help));
-    if (arg->choices != NULL)
-        sw_buf_printf(&text, " (%s)", arg->choices);
+    cli_put_arg_help(op, arg, &text);
     print_entry(sw_buf_view(&label), OPTION_WIDTH, sw_buf_view(&text), to);
     sw_buf_free(&label);
     sw_buf_free(&text);
@@ -144,9 +152,9 @@ void cli_print_help(const struct sw_operation *op, FILE *to)
     }
     fprintf(to, "\n%s\n", _("Arguments and options:"));
     for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++)
-        print_arg(arg, to);
+        print_arg(op, arg, to);
     for (arg = cli_common_options; arg->name != NULL; arg++)
-        print_arg(arg, to);
+        print_arg(op, arg, to);
     if (op->needs_person)
         fprintf(to, "\n%s\n", _("This is done in the workbench, not on the command line."));
     else

@@ -11,6 +11,8 @@ extern const struct sw_arg cli_common_options[];
 void cli_put_option(const struct sw_arg *arg, struct sw_buf *out);
 /* Appends an argument as help texts show it, such as "--until DATE" or "FILE…". */
 void cli_put_arg(const struct sw_arg *arg, struct sw_buf *out);
+/* Appends the description of an argument of `op`, followed by its fixed values. */
+void cli_put_arg_help(const struct sw_operation *op, const struct sw_arg *arg, struct sw_buf *out);
 /* Appends a command with its positional and required arguments. */
 void cli_put_synopsis(const struct sw_operation *op, struct sw_buf *out);
 

@@ -14,16 +14,16 @@ static void print_roff(const char *prefix, const char *text, FILE *to)
     fputc('\n', to);
 }
 
-static void print_manual_arg(const struct sw_arg *arg, FILE *to)
+static void print_manual_arg(const struct sw_operation *op, const struct sw_arg *arg, FILE *to)
 {
-    struct sw_buf label = {0};
+    struct sw_buf text = {0};
 
-    cli_put_arg(arg, &label);
-    print_roff(".TP\n.B ", label.p, to);
-    print_roff("\\&", _(arg->help), to);
-    if (arg->choices != NULL)
-        fprintf(to, "(%s)\n", arg->choices);
-    sw_buf_free(&label);
+    cli_put_arg(arg, &text);
+    print_roff(".TP\n.B ", text.p, to);
+    sw_buf_clear(&text);
+    cli_put_arg_help(op, arg, &text);
+    print_roff("\\&", text.p, to);
+    sw_buf_free(&text);
 }
 
 static void print_manual_command(const struct sw_operation *op, FILE *to)
@@ -38,7 +38,7 @@ static void print_manual_command(const struct sw_operation *op, FILE *to)
     if (op->details != NULL)
         print_roff(".PP\n\\&", _(op->details), to);
     for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++)
-        print_manual_arg(arg, to);
+        print_manual_arg(op, arg, to);
     sw_buf_clear(&line);
     sw_buf_printf(&line, "%s shouwang %s %s", _("Example:"), op->name, op->example);
     print_roff(".PP\n", line.p, to);
@@ -53,7 +53,7 @@ void cli_print_manual(FILE *to)
     print_roff("shouwang \\- ", _("query and control a county's early-warning daemon"), to);
     fprintf(to, ".SH %s\n", _("COMMON OPTIONS"));
     for (const struct sw_arg *arg = cli_common_options; arg->name != NULL; arg++)
-        print_manual_arg(arg, to);
+        print_manual_arg(&(struct sw_operation){0}, arg, to);
     fprintf(to, ".SH %s\n", _("COMMANDS"));
     for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
         for (size_t at = 0; (op = cli_next_command(noun->name, &at)) != NULL;)
@@ -70,7 +70,8 @@ void cli_print_manual(FILE *to)
 /* Appends the shell completions for `arg` to `out`, each followed by '|': an option's name, or a
  * positional argument's allowed values. If `last`, the word just typed, is this option and it needs
  * a value, replaces the contents of `out` with the allowed values and returns true. */
-static bool complete_option(const struct sw_arg *arg, const char *last, struct sw_buf *out)
+static bool complete_option(const struct sw_operation *op, const struct sw_arg *arg,
+                            const char *last, struct sw_buf *out)
 {
     struct sw_buf option = {0};
     bool wants_value;
@@ -79,8 +80,8 @@ static bool complete_option(const struct sw_arg *arg, const char *last, struct s
     wants_value = !arg->is_positional && arg->type != SW_ARG_FLAG && strcmp(option.p, last) == 0;
     if (wants_value)
         sw_buf_clear(out);
-    if (arg->choices != NULL && (wants_value || arg->is_positional))
-        sw_buf_printf(out, "%s|", arg->choices);
+    if ((wants_value || arg->is_positional) && sw_operation_choices(op, arg, out))
+        sw_buf_char(out, '|');
     else if (!wants_value && !arg->is_positional)
         sw_buf_printf(out, "%s|", option.p);
     sw_buf_free(&option);
@@ -103,9 +104,9 @@ void cli_print_completions(const struct sw_operation *command, int argc, char **
             sw_buf_printf(&words, "%s|", op->name + noun_length + 1);
     }
     for (size_t i = 0; !is_done && (arg = sw_operation_arg(command, i)) != NULL; i++)
-        is_done = complete_option(arg, argv[argc - 1], &words);
+        is_done = complete_option(command, arg, argv[argc - 1], &words);
     for (arg = cli_common_options; !is_done && arg->name != NULL; arg++)
-        is_done = complete_option(arg, argv[argc - 1], &words);
+        is_done = complete_option(command, arg, argv[argc - 1], &words);
     for (size_t i = 0; i < words.n; i++)
         fputc(words.p[i] == '|' ? '\n' : words.p[i], to);
     sw_buf_free(&words);

@@ -181,6 +181,10 @@ const struct sw_operation *sw_operation_find(struct sw_str name);
 /* Returns the operation's i-th argument, or NULL after the last. If the operation lists rows, the
  * paging arguments "limit" and "cursor" follow those that it declares. */
 const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i);
+/* Appends the fixed values of one of the operation's arguments to `out`, as in "month|rule", and
+ * returns whether it has any. These include the orders and enumerations of its resource. */
+bool sw_operation_choices(const struct sw_operation *op, const struct sw_arg *arg,
+                          struct sw_buf *out);
 /* Returns the type of a list's items, or NULL for another kind of operation. */
 const struct sw_result_type *sw_operation_item(const struct sw_operation *op);
 /* Returns the output columns and stores their number in *n, which is 0 if none are declared. */
