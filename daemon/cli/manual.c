@@ -45,12 +45,60 @@ static void print_manual_command(const struct sw_operation *op, FILE *to)
     sw_buf_free(&line);
 }
 
+static void print_introduction(FILE *to)
+{
+    static const char *const paragraphs[] = {
+        N_("Shouwang warns a county when a rural household is at risk of falling back into "
+           "poverty. Departments report events, such as a hospital bill or a collapsed house. The "
+           "daemon, shouwangd, evaluates the county's rules on them and gives each household a "
+           "level. At an alert level it opens a case, sends a text message to the responsible "
+           "cadre, and follows the case until the family has been visited and helped."),
+        N_("This tool is for the operator of the county's machine; cadres use their phones and the "
+           "workbench in the browser. It reaches the daemon through a control socket, so run it as "
+           "root or as a member of the group shouwang. Many queries also work while the daemon is "
+           "stopped."),
+        N_("A command is a noun and a verb. Results go to standard output, as a table unless "
+           "--format asks for something else. A change is recorded with its author and reason, "
+           "which --by and --reason give."),
+        N_("A command that cannot be undone says what it will do and asks first. Without a "
+           "terminal it needs --yes. With --dry-run it only checks the request and describes the "
+           "effect."),
+    };
+    static const struct {
+        const char *command, *purpose;
+    } first_steps[] = {
+        {"status", N_("Check that all is well.")},
+        {"case list --overdue", N_("List the cases whose deadline has passed.")},
+        {"explain H100421", N_("Show why a household has its level.")},
+        {"event import 医保局10月.csv", N_("Import a department's spreadsheet.")},
+        {"rules preview",
+         N_("Show what edited rule files would change, before `rules reload` activates them.")},
+    };
+
+    fprintf(to, ".SH %s\n", _("SYNOPSIS"));
+    print_roff(".B shouwang\n", _("NOUN VERB [ARGUMENT…] [OPTION…]"), to);
+    fprintf(to, ".SH %s\n", _("INTRODUCTION"));
+    for (size_t i = 0; i < SW_COUNTOF(paragraphs); i++)
+        print_roff(i == 0 ? "" : ".PP\n", _(paragraphs[i]), to);
+    fprintf(to, ".SH %s\n", _("FIRST STEPS"));
+    for (size_t i = 0; i < SW_COUNTOF(first_steps); i++) {
+        print_roff(".TP\n.B shouwang ", first_steps[i].command, to);
+        print_roff("", _(first_steps[i].purpose), to);
+    }
+    fprintf(to, ".SH %s\n", _("NOUNS"));
+    for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
+        print_roff(".TP 14\n.B ", noun->name, to);
+        print_roff("", _(noun->description), to);
+    }
+}
+
 void cli_print_manual(FILE *to)
 {
     const struct sw_operation *op;
 
     fprintf(to, ".TH SHOUWANG 1 \"\" \"shouwang %s\"\n.SH %s\n", sw_version, _("NAME"));
     print_roff("shouwang \\- ", _("query and control a county's early-warning daemon"), to);
+    print_introduction(to);
     fprintf(to, ".SH %s\n", _("COMMON OPTIONS"));
     for (const struct sw_arg *arg = cli_common_options; arg->name != NULL; arg++)
         print_manual_arg(&(struct sw_operation){0}, arg, to);

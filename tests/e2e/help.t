@@ -19,6 +19,8 @@ mapfile -t commands < <(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')
 ok $((${#commands[@]} < 100)) "the manual page has ${#commands[@]} commands"
 is "$(sed -nE 's/^  ([a-z]+) +[A-Z].*/\1/p' "$work/overview.en" | sort)" "$(shouwang help --complete | sort -u)" \
     "the overview describes exactly the nouns that have commands"
+is "$(shouwang help --man | sed -n 's/^\.SH //p' | sed -n 1,3p | xargs)" "NAME SYNOPSIS INTRODUCTION" \
+    "the manual page begins with an introduction"
 
 completions() { # completions WORD…: prints what bash offers for the last word
     local COMP_WORDS=(shouwang "$@") COMP_CWORD=$# COMPREPLY=()
