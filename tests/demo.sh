@@ -198,7 +198,7 @@ load_county() { # load_county EVENTS [STAFF]: loads the register, more staff, an
     done
     # This fails on purpose: the invented county contains bad events.
     logged shouwang event publish --backfill --quiet "$1"
-    shouwang event end-backfill 2>>"$work/load.log" || die "the backfill did not end" "补录没有结束"
+    shouwang event end-backfill --yes 2>>"$work/load.log" || die "the backfill did not end" "补录没有结束"
 }
 
 # Loads the county as it was some months ago, and lets it work until today. The text messages of

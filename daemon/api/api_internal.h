@@ -67,6 +67,13 @@ enum sw_status sw_call_fail_unavailable(struct sw_call *call);
 /* Passes to the service the events that a command's handler queued with sw_call_submit(). The
  * command's call is finished after they are committed. */
 void sw_submission_start(struct sw_submission *s);
+/* Runs a command's handler for a dry run. The events that it queues are not submitted, but stored
+ * in *events, one per line. */
+enum sw_status sw_call_collect_events(struct sw_call *call, struct sw_str *events);
+/* Records that the engine would refuse an event, and returns the status that the command would
+ * have. */
+enum sw_status sw_call_fail_refused(struct sw_call *call, enum sw_refusal why,
+                                    const struct sw_err *err);
 /* Runs the handler in a child process. The call is finished when the child ends. */
 enum sw_status sw_child_start(struct sw_call *call);
 /* Converts the final JSON in call->out to its format in a child process, then responds and frees

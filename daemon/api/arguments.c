@@ -123,6 +123,11 @@ bool sw_arg_flag(const struct sw_call *call, const char *name)
     return sw_str_is(sw_arg(call, name), "true") || sw_str_is(sw_arg(call, name), "1");
 }
 
+bool sw_call_is_dry_run(const struct sw_call *call)
+{
+    return call->op->dry_run != NULL && sw_arg_flag(call, "dry_run");
+}
+
 void sw_arg_set(struct sw_call *call, const char *name, struct sw_str value)
 {
     for (struct sw_json **m = &call->args.first; *m != NULL; m = &(*m)->next) {
@@ -291,5 +296,8 @@ enum sw_status sw_call_check_args(struct sw_call *call)
         else
             status = check_arg(call, arg);
     }
+    /* Remove a false "dry_run", because a command's arguments may become its event's data. */
+    if (call->op->dry_run != NULL && !sw_call_is_dry_run(call))
+        sw_arg_set(call, "dry_run", SW_STR(""));
     return status == SW_STATUS_OK && call->op->kind == SW_OP_LIST ? read_page(call) : status;
 }

@@ -82,23 +82,23 @@ static struct sw_str subject_of(struct sw_call *call, struct sw_str object)
                            op->name);
 }
 
-static const char *kind_of(const struct sw_operation *op)
+static const char *kind_of(const struct sw_call *call)
 {
-    return op->kind == SW_OP_COMMAND ? "command" : "viewed";
+    return call->op->kind == SW_OP_COMMAND && !sw_call_is_dry_run(call) ? "command" : "viewed";
 }
 
 void sw_audit_use(struct sw_call *call, const char *operation, const char *kind,
                   struct sw_str subject)
 {
     if (sw_str_starts(subject, SW_STR("export/")) ||
-        sw_limit_take(call, sw_limit(call, 1, SW_HOUR, "use %s %.*s %.*s", operation,
+        sw_limit_take(call, sw_limit(call, 1, SW_HOUR, "use %s %s %.*s %.*s", kind, operation,
                                      SW_STR_ARG(call->account), SW_STR_ARG(subject))))
         sw_audit_note(call, kind, subject, SW_OBJECT(call, {"operation", sw_str(operation)}));
 }
 
 static void note_use(struct sw_call *call)
 {
-    sw_audit_use(call, call->op->name, kind_of(call->op), subject_of(call, object_of(call)));
+    sw_audit_use(call, call->op->name, kind_of(call), subject_of(call, object_of(call)));
 }
 
 static void note_refusal(struct sw_call *call)
@@ -150,7 +150,9 @@ void sw_audit_finished(struct sw_call *call)
         note_refusal(call);
     if (call->status != SW_STATUS_OK || call->is_audited)
         return;
-    if (op->kind == SW_OP_COMMAND && (is_local || op->permission != 0))
+    if (sw_call_is_dry_run(call))
+        note_use(call);
+    else if (op->kind == SW_OP_COMMAND && (is_local || op->permission != 0))
         note_command(call);
     else if (is_local && (op->audit != NULL || op->place != SW_RUNS_IN_DAEMON))
         note_use(call);
@@ -167,7 +169,7 @@ static void record_without_daemon(struct sw_call *call, struct sw_str object)
 
     if (!sw_str_starts(object, SW_STR("case/")))
         object = SW_STR("");
-    sw_audit_line_put(&line, kind_of(call->op), subject_of(call, object),
+    sw_audit_line_put(&line, kind_of(call), subject_of(call, object),
                       SW_OBJECT(call, {"by", account}, {"operation", sw_str(call->op->name)}),
                       sw_realtime());
     if (!sw_audit_file_append(call->config, sw_buf_view(&line)))
@@ -192,7 +194,7 @@ void sw_audit_from_cli(struct sw_call *call)
     if (call->config != NULL &&
         sw_call_daemon(call, "audit record",
                        SW_OBJECT(call, {"operation", sw_str(call->op->name)},
-                                 {"kind", sw_str(kind_of(call->op))},
+                                 {"kind", sw_str(kind_of(call))},
                                  {"subject", subject_of(call, object)}),
                        &result, &err) != SW_STATUS_OK)
         record_without_daemon(call, object);

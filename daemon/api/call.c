@@ -384,6 +384,17 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
 
 /* ---- running ------------------------------------------------------------------------------ */
 
+static enum sw_status run_handler(struct sw_call *call)
+{
+    if (sw_call_is_dry_run(call)) {
+        call->is_unfinished = true;
+        sw_call_note(call, _("dry run: nothing was changed"));
+    }
+    if (call->api == NULL && call->op->cli_handler != NULL)
+        return call->op->cli_handler(call);
+    return sw_call_is_dry_run(call) ? call->op->dry_run(call) : call->op->handler(call);
+}
+
 enum sw_status sw_call_handle(struct sw_call *call)
 {
     bool streams = call->has_console && call->output == SW_OUTPUT_TABLE;
@@ -398,8 +409,7 @@ enum sw_status sw_call_handle(struct sw_call *call)
                          : open_memstream(&call->captured, &call->captured_size);
     SW_ASSERT(call->text != NULL);
     before = sw_text_measure_use((struct sw_text_measure){sw_call_revealed_width, call});
-    status = call->api == NULL && call->op->cli_handler != NULL ? call->op->cli_handler(call)
-                                                                : call->op->handler(call);
+    status = run_handler(call);
     sw_text_measure_use(before);
     sw_result_close(&call->result);
     return status;
@@ -426,7 +436,7 @@ static void audit(struct sw_call *call, struct sw_str object)
  * case. */
 static void audit_token(struct sw_call *call, struct sw_str object)
 {
-    if (call->op->kind == SW_OP_COMMAND)
+    if (call->op->kind == SW_OP_COMMAND && !sw_call_is_dry_run(call))
         sw_audit_add(call, "token_command", call->viewer->id,
                      SW_OBJECT(call, {"operation", sw_str(call->op->name)}));
     else if (sw_str_starts(object, SW_STR("case/")))

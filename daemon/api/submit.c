@@ -170,6 +170,25 @@ enum sw_status sw_call_event_command(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+enum sw_status sw_call_collect_events(struct sw_call *call, struct sw_str *events)
+{
+    struct sw_submission *audit_records = call->submission;
+    const size_t notes = call->notes.n;
+    struct sw_buf lines = {0};
+    enum sw_status status;
+
+    call->submission = NULL;
+    sw_arg_set(call, "dry_run", SW_STR(""));
+    status = call->op->handler(call);
+    sw_arg_set(call, "dry_run", SW_STR("true"));
+    for (const struct queued_event *e = submission_of(call)->unsent; e != NULL; e = e->next)
+        sw_buf_printf(&lines, "%s\n", e->body.p);
+    *events = sw_str_trim(sw_buf_move(&lines, &call->arena));
+    call->submission = audit_records;
+    call->notes.n = notes; /* the handler's notes would claim that it is done */
+    return status;
+}
+
 /* ---- waiting for the commit --------------------------------------------------------------- */
 
 enum sw_status sw_call_fail_unavailable(struct sw_call *call)
@@ -219,6 +238,14 @@ static enum sw_status status_of_refusal(const struct sw_ack *ack)
     return strcmp(ack->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_SUBJECT)) == 0
                ? SW_STATUS_NOT_FOUND
                : SW_STATUS_INVALID;
+}
+
+enum sw_status sw_call_fail_refused(struct sw_call *call, enum sw_refusal why,
+                                    const struct sw_err *err)
+{
+    const struct sw_ack ack = {.kind = SW_ACK_REFUSED, .reason = sw_refusal_name(why)};
+
+    return sw_call_fail(call, status_of_refusal(&ack), "%s", err->text);
 }
 
 static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)

@@ -48,6 +48,8 @@
 NOUNS(DECLARE)
 static const struct sw_operation *const nouns[] = {NOUNS(ROW)};
 
+static const struct sw_arg dry_run = {
+    "dry_run", NULL, N_("only check the command and describe its effect"), .type = SW_ARG_FLAG};
 static const struct sw_arg paging[] = {
     {"limit", "N", N_("return at most this many rows"), .type = SW_ARG_NUMBER},
     {"cursor", "CURSOR", N_("continue after an earlier page, from its next_cursor"),
@@ -82,6 +84,8 @@ const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i)
     if (i < own)
         return &op->args[i];
     i -= own;
+    if (op->dry_run != NULL)
+        return i == 0 ? &dry_run : NULL;
     for (size_t k = 0; op->resource != NULL && sw_resource_arg(op->resource, k) != NULL; k++) {
         if (i-- == 0)
             return sw_resource_arg(op->resource, k);

@@ -153,6 +153,8 @@ void cli_print_help(const struct sw_operation *op, FILE *to)
     fprintf(to, "\n%s\n", _("Arguments and options:"));
     for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++)
         print_arg(op, arg, to);
+    if (op->dry_run != NULL)
+        print_arg(op, &cli_yes_option, to);
     for (arg = cli_common_options; arg->name != NULL; arg++)
         print_arg(op, arg, to);
     if (op->needs_person)

@@ -6,6 +6,8 @@
 
 /* The options that every command accepts. The array ends with an entry whose name is NULL. */
 extern const struct sw_arg cli_common_options[];
+/* The option of the commands that cannot be undone. */
+extern const struct sw_arg cli_yes_option;
 
 /* Appends an option's name, such as "--if-state". */
 void cli_put_option(const struct sw_arg *arg, struct sw_buf *out);

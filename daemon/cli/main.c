@@ -20,6 +20,7 @@ enum {
     /* Values that getopt_long() returns. An operation's i-th argument is OPTION_OWN + i. */
     OPTION_POSITIONAL = 1,
     OPTION_FORMAT = 256,
+    OPTION_YES,
     OPTION_OWN
 };
 
@@ -30,6 +31,10 @@ const struct sw_arg cli_common_options[] = {
      .type = SW_ARG_TEXT},
     {0},
 };
+
+const struct sw_arg cli_yes_option = {
+    "yes", NULL, N_("do not ask, although this cannot be undone; required without a terminal"),
+    .type = SW_ARG_FLAG};
 
 /* The command line without the program's name. argv[argc] is NULL. */
 struct words {
@@ -195,13 +200,15 @@ static void declare_options(struct sw_call *call, struct option *options, struct
 
         if (arg->is_positional)
             continue;
-        SW_ASSERT(i + 2 < OPTIONS_MAX);
+        SW_ASSERT(i + 3 < OPTIONS_MAX);
         cli_put_option(arg, &name);
         *options++ =
             (struct option){sw_buf_move(&name, &call->arena).p + 2, takes, NULL, OPTION_OWN + i};
         if (arg->short_name != 0)
             sw_buf_printf(letters, "%c%s", arg->short_name, takes == no_argument ? "" : ":");
     }
+    if (call->op->dry_run != NULL)
+        *options++ = (struct option){cli_yes_option.name, no_argument, NULL, OPTION_YES};
     *options++ = (struct option){"format", required_argument, NULL, OPTION_FORMAT};
     *options = (struct option){NULL, 0, NULL, 0};
 }
@@ -253,7 +260,8 @@ static enum sw_status take_option(struct sw_call *call, int option, const char *
     return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("unknown option %s"), typed);
 }
 
-static enum sw_status parse_arguments(struct sw_call *call, const struct words *w)
+/* Adds the words to the call as arguments, and sets *has_yes if --yes is among them. */
+static enum sw_status parse_arguments(struct sw_call *call, const struct words *w, bool *has_yes)
 {
     struct option options[OPTIONS_MAX];
     struct sw_buf letters = {0};
@@ -268,7 +276,10 @@ static enum sw_status parse_arguments(struct sw_call *call, const struct words *
 
         if (option == -1)
             break;
-        status = take_option(call, option, typed);
+        if (option == OPTION_YES)
+            *has_yes = true;
+        else
+            status = take_option(call, option, typed);
     }
     /* Take the words after "--", which getopt_long() leaves unparsed, as positional arguments. */
     while (status == SW_STATUS_OK && optind <= w->argc)
@@ -357,23 +368,82 @@ static void on_finished(void *exit_code, struct sw_call *call)
     }
 }
 
+/* ---- asking before a command that cannot be undone ---------------------------------------- */
+
+/* Prints the effect that a dry run has found to stderr, since stdout may be a file for the real
+ * result. Stores the dry run's status in *status. */
+static void on_described(void *status, struct sw_call *call)
+{
+    const struct sw_json *result = sw_call_parse(call, sw_buf_view(&call->out));
+
+    *(enum sw_status *)status = result == NULL ? SW_STATUS_FAILED : call->status;
+    if (result != NULL && call->status == SW_STATUS_OK)
+        sw_operation_print(call->op, result, SW_OUTPUT_TABLE, stderr);
+    else if (sw_json_text(result, "detail").n > 0)
+        sw_call_fail(call, call->status, "%.*s", SW_STR_ARG(sw_json_text(result, "detail")));
+}
+
+static enum sw_status describe_effect(const struct sw_call *real)
+{
+    struct sw_call *call = sw_call_new(real->op, NULL, real->config_path);
+    enum sw_status status = SW_STATUS_FAILED;
+
+    for (const struct sw_json *arg = real->args.first; arg != NULL; arg = arg->next) {
+        if (arg->kind != SW_JARRAY)
+            sw_call_add_arg(call, arg->key, arg->text);
+        for (const struct sw_json *v = arg->first; v != NULL; v = v->next)
+            sw_call_add_arg(call, arg->key, v->text);
+    }
+    sw_arg_set(call, "dry_run", SW_STR("true"));
+    call->has_console = true;
+    call->client = &status;
+    call->respond = on_described;
+    sw_call_run(call);
+    return status;
+}
+
+/* Shows the command's effect and asks the user. Returns SW_STATUS_OK if the answer is yes. */
+static enum sw_status confirm(struct sw_call *call)
+{
+    enum sw_status status;
+    char answer[64];
+
+    if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
+        return sw_call_fail(
+            call, SW_STATUS_BAD_ARGUMENTS,
+            _("this cannot be undone: add --yes to do it, or --dry-run to see its effect"));
+    status = describe_effect(call);
+    if (status != SW_STATUS_OK)
+        return status;
+    fputs(_("This cannot be undone. Continue? [y/N] "), stderr);
+    if (fgets(answer, sizeof(answer), stdin) != NULL &&
+        (strcasecmp(answer, "y\n") == 0 || strcasecmp(answer, "yes\n") == 0 ||
+         strcmp(answer, "是\n") == 0))
+        return SW_STATUS_OK;
+    return sw_call_fail(call, SW_STATUS_FAILED, _("cancelled; nothing was changed"));
+}
+
+/* ---- running ------------------------------------------------------------------------------ */
+
 static int run_command(const struct sw_operation *op, const struct words *w, const char *config)
 {
     struct sw_call *call = sw_call_new(op, NULL, config);
     enum sw_status status;
     int code = EXIT_FAILURE;
+    bool has_yes = false;
 
     call->has_console = true;
     call->output = SW_OUTPUT_TABLE;
     call->client = &code;
     call->respond = on_finished;
-    status = parse_arguments(call, w);
-    if (status == SW_STATUS_OK) {
-        add_defaults(call);
+    status = parse_arguments(call, w, &has_yes);
+    add_defaults(call);
+    if (status == SW_STATUS_OK && op->dry_run != NULL && !has_yes && !sw_call_is_dry_run(call))
+        status = confirm(call);
+    if (status == SW_STATUS_OK)
         sw_call_run(call);
-    } else {
+    else
         sw_call_finish(call, status);
-    }
     return code;
 }
 

@@ -39,6 +39,8 @@ static void print_manual_command(const struct sw_operation *op, FILE *to)
         print_roff(".PP\n\\&", _(op->details), to);
     for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++)
         print_manual_arg(op, arg, to);
+    if (op->dry_run != NULL)
+        print_manual_arg(op, &cli_yes_option, to);
     sw_buf_clear(&line);
     sw_buf_printf(&line, "%s shouwang %s %s", _("Example:"), op->name, op->example);
     print_roff(".PP\n", line.p, to);
@@ -153,6 +155,8 @@ void cli_print_completions(const struct sw_operation *command, int argc, char **
     }
     for (size_t i = 0; !is_done && (arg = sw_operation_arg(command, i)) != NULL; i++)
         is_done = complete_option(command, arg, argv[argc - 1], &words);
+    if (!is_done && command->dry_run != NULL)
+        complete_option(command, &cli_yes_option, "", &words);
     for (arg = cli_common_options; !is_done && arg->name != NULL; arg++)
         is_done = complete_option(command, arg, argv[argc - 1], &words);
     for (size_t i = 0; i < words.n; i++)

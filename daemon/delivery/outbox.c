@@ -309,6 +309,18 @@ static void count_age(struct sw_gateway_counts *c, sw_time created, sw_time now)
         c->oldest = now - created;
 }
 
+size_t sw_outbox_count_until(const struct sw_outbox *o, sw_time until)
+{
+    size_t n = 0;
+
+    for (uint32_t i = 0; i < o->items.slot.n; i++) {
+        const struct sw_item *it = o->items.slot.at[i];
+
+        n += it != NULL && it->state != ITEM_TAKEN && it->m.created <= until;
+    }
+    return n;
+}
+
 struct sw_gateway_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n)
 {
     struct sw_gateway_counts *out = sw_calloc((size_t)o->queues.n + 1, sizeof(*out));

@@ -440,6 +440,30 @@ struct sw_erasure *sw_erasure_again(const struct sw_engine *e, int64_t seq, uint
     return x;
 }
 
+struct sw_erasure_extent sw_erasure_extent(const struct sw_erasure *x)
+{
+    const struct sw_registry *r = &x->e->registry;
+    struct sw_erasure_extent n = {
+        .household = x->household, .members = x->persons.n, .applications = x->applications.n};
+
+    if (x->applicant != NULL) {
+        n.name = sw_str(x->applicant->name);
+        return n;
+    }
+    if (x->person != SW_NONE)
+        n.name = sw_registry_text(r, r->person[x->person].shown);
+    n.events =
+        sw_history_count(&r->household[x->household].history, x->e->rules->schema, x->person);
+    for (uint32_t i = 0; i < sw_case_count(x->e); i++) {
+        uint32_t subject = sw_case_at(x->e, i)->subject;
+
+        if (!sw_is_area(subject) && r->household[subject].merged_into != SW_NONE)
+            subject = sw_registry_household(r, sw_intern_text(&r->household_id, subject));
+        n.cases += subject == x->household;
+    }
+    return n;
+}
+
 void sw_erasure_set_tokens(struct sw_erasure *x, sw_name_token *token_of, void *ctx)
 {
     x->token_of = token_of;

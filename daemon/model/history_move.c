@@ -44,6 +44,19 @@ static bool is_moved(const unsigned char *record, const struct sw_schema *s, uin
            is_about(record, s, person);
 }
 
+uint32_t sw_history_count(const struct sw_history *h, const struct sw_schema *s, uint32_t person)
+{
+    const unsigned char *p = sw_history_records(h);
+    uint32_t n = 0;
+
+    for (uint32_t at = 0; at < sw_history_length(h); at += sw_length_of(p + at)) {
+        unsigned int stream = p[at + AT_STREAM];
+
+        n += stream != NO_STREAM && !s->streams[stream].facts && is_moved(p + at, s, person);
+    }
+    return n;
+}
+
 /* Leaves a forwarding record in the household history `from`, in place of an event `record` that
  * moves to another household together with `person`. A later reversal that still names the old
  * household can then find the event. Nothing is left if the history is full. */

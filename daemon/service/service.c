@@ -596,6 +596,17 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
     return true;
 }
 
+struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event,
+                                    struct sw_arena *arena)
+{
+    struct sw_offer o = {.kind = SW_IN_EVENT, .body = event};
+
+    sw_service_pseudonymise_offer(p, &o, arena);
+    return (struct sw_input){
+        p->applied_pos + 1, sw_engine_now(p->engine), o.kind,
+        sw_with_keyed_ids(sw_engine_registry(p->engine), o.kind, o.body, arena)};
+}
+
 static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_feed_counts *feed = sw_service_feed(p, o->feed);

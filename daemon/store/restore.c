@@ -114,6 +114,30 @@ static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_
                        : sw_fail(err, rc, _("%s; name the backup's own with --key FILE"), why.text);
 }
 
+/* Opens the backup, and checks it and its key. The caller closes *q even after a failure. */
+static enum sw_code open_checked(struct restoring *s, struct sw_query **q, struct sw_err *err)
+{
+    enum sw_code rc = sw_query_open_any(q, s->r->backup, err);
+
+    if (rc == SW_OK)
+        rc = find_key(s, *q, err);
+    return rc == SW_OK ? check(*q, !s->out->no_key, &s->out->until, err) : rc;
+}
+
+enum sw_code sw_restore_check(const struct sw_restore *r, struct sw_restore_done *out,
+                              struct sw_err *err)
+{
+    struct restoring s = {.r = r, .out = out};
+    struct sw_query *q = NULL;
+    enum sw_code rc;
+
+    *out = (struct sw_restore_done){0};
+    rc = open_checked(&s, &q, err);
+    sw_query_close(q);
+    sw_key_file_free(&s.keys);
+    return rc;
+}
+
 /* ---- replacing the files ------------------------------------------------------------------ */
 
 static enum sw_code put_key(struct restoring *s, struct sw_err *err)
@@ -142,12 +166,8 @@ static enum sw_code make(void *ctx, const char *copy, struct sw_err *err)
 {
     struct restoring *s = ctx;
     struct sw_query *q = NULL;
-    enum sw_code rc = sw_query_open_any(&q, s->r->backup, err);
+    enum sw_code rc = open_checked(s, &q, err);
 
-    if (rc == SW_OK)
-        rc = find_key(s, q, err);
-    if (rc == SW_OK)
-        rc = check(q, !s->out->no_key, &s->out->until, err);
     if (rc == SW_OK)
         rc = q->backend->copy(q->reader, copy, s->r->now, err);
     sw_query_close(q);

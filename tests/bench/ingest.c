@@ -240,7 +240,7 @@ static void load_backfill(struct ingest *in)
     registered = bench_now();
     run_tool(&in->s, "event publish --backfill county/history.jsonl");
     bench_must(service_stored(&in->s) - in->register_bytes > in->backfill_bytes, "the backfill");
-    run_tool(&in->s, "event end-backfill");
+    run_tool(&in->s, "event end-backfill --yes");
     wait_until_done(&in->s);
     service_stop(&in->s);
     bench_note(3, "the register takes %.0f MB and loads in %.0f s, the backfill in %.0f s",

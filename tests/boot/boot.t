@@ -288,7 +288,7 @@ is_registered() { inside 'shouwang household list --format json' | grep -q LEAVE
 event r1 registry.household household/LEAVES1 '{"area":"610999100201","name":"钱七"}' >"$machine/srv/event"
 output=$(inside 'shouwang event publish /srv/event && systemctl start shouwang-backup') && is_registered
 passes $? "the last backup has one more family" "$output"
-output=$(as zhang "shouwang household erase LEAVES1 --by 王芳 --reason 户主书面申请")
+output=$(as zhang "shouwang household erase --yes LEAVES1 --by 王芳 --reason 户主书面申请")
 passes $? "which is then erased" "$output"
 has_marks() { cat "$machine"/mnt/nas/shouwang/*.erasures | grep -q .; }
 wait_for has_marks

@@ -85,7 +85,7 @@ dismiss
 is "$(listed unconfirmed .total)" 2001 "one command sets aside those that match no household"
 dismiss --matched
 is "$(listed unconfirmed .total) $(listed waiting .total)" "0 1" "and another the rest, but no confirmed one"
-erase() { shouwang application erase "$1" --by 周专干 --reason 本人要求 2>&1; }
+erase() { shouwang application erase --yes "$1" --by 周专干 --reason 本人要求 2>&1; }
 like "$(erase 2)" "is erased" "an applicant is erased by number"
 like "$(erase 2)" "no such application" "and is gone"
 pass 86400

@@ -39,7 +39,7 @@ live_pid=$!
 wait_for grep -q "waiting: backfill is in progress" "$work/live.out"
 ok $? "a live publisher waits and is given the reason"
 is "$(db 'select count(*) from message')" 0 "nobody is messaged about the past"
-shouwang event end-backfill
+shouwang event end-backfill --yes
 ok $? "the history ends"
 wait "$live_pid"
 ok $? "the live event goes in"
@@ -61,7 +61,7 @@ ok $? "the live one is alerted"
 out=$(shouwang event publish --backfill "$work/history.jsonl" 2>&1)
 is $? 1 "a past that comes too late is an error"
 like "$out" "this county is live already" "and said so"
-shouwang event end-backfill
+shouwang event end-backfill --yes
 ok $? "ending it again changes nothing"
 stop_daemon TERM
 is $daemon_status 0 "a clean end"

@@ -101,7 +101,7 @@ refused() { # refused SUBSTRING NAME ARGUMENT…
     part=$1 name=$2
     shift 2
     was=$(cd "$data" && ls -A -i -I shouwang.audit)
-    output=$(shouwang db restore "$@" 2>&1)
+    output=$(shouwang db restore --yes "$@" 2>&1)
     is $? 1 "$name"
     like "$output" "$part" "which is reported"
     is "$(cd "$data" && ls -A -i -I shouwang.audit)" "$was" "and nothing was touched"
@@ -141,7 +141,7 @@ refused "is that of another database; name the backup's own with --key" "nor wit
 chmod 750 "$data"
 rm -f "$data/shouwang.db.lock"
 began=$(date +%s)
-output=$(shouwang db restore --key "$work/kept.key" "$first")
+output=$(shouwang db restore --yes --key "$work/kept.key" "$first")
 is $? 0 "with its own key it takes the database's place"
 like "$output" "shouwang message release" "it says what is to be done now"
 like "$output" "to send again what they sent after 20" "and by the departments"
@@ -165,11 +165,11 @@ stop_daemon
 # A restore that is killed between two renames leaves no database, and possibly the old one's WAL.
 mv "$data/shouwang.db" "$work/away.db"
 echo "of another" >"$data/shouwang.db-wal"
-output=$(shouwang db restore "$work/backups/")
+output=$(shouwang db restore --yes "$work/backups/")
 like "$output" "from $(newest)" "of a folder of backups the newest is taken"
 is "$(cat "$data"/shouwang.db.20*-wal | tail -n 1) $(db 'select count(*) from cases')" "of another 1" \
     "also after one that was killed"
 rm "$data/shouwang.key"
-like "$(shouwang db restore "$plain_copy/shouwang.db")" "THE KEY IS MISSING" "a database file restores, and a missing key is reported"
+like "$(shouwang db restore --yes "$plain_copy/shouwang.db")" "THE KEY IS MISSING" "a database file restores, and a missing key is reported"
 is "$(ls -A "$TMPDIR")" "" "no restore has left a decrypted copy"
 done_testing

@@ -58,7 +58,7 @@ hurt a2 H100422 >/dev/null
 is "$(items case list | jq -s length)" 3 "an event without a time is taken"
 # A message that may be sent gets its first attempt in the commit that stores the event.
 is "$(db "select sum(attempts) from message")" "$n" "nothing is sent meanwhile"
-like "$(shouwang clock confirm)" "$(county_date -d "10 days" +%Y-%m-%d)" "somebody looks at the clock"
+like "$(shouwang clock confirm --yes)" "$(county_date -d "10 days" +%Y-%m-%d)" "somebody looks at the clock"
 wait_for sent $((n + 2))
 ok $? "the alert that waited goes out"
 is "$(db "select count(*) from message where status = 'expired' and gateway = 'sms'")" 0 "nothing has expired"

@@ -90,7 +90,7 @@ is "$(grep -c 司马远山 <<<"$shown")" 0 "and never becomes the name"
 # ---- erasure -------------------------------------------------------------------------------------
 values() { db "select value from identity" | grep -xE '欧阳..|桃花组|槐树巷七号|13912345678|11010519491231002X' | sort | xargs; }
 is "$(values | wc -w)" 6 "each value is stored once"
-shouwang household erase H7 --by 孙主任 --reason 本人书面申请 >/dev/null 2>&1
+shouwang household erase --yes H7 --by 孙主任 --reason 本人书面申请 >/dev/null 2>&1
 is "$(values)" 欧阳雪梅 "an erasure leaves only the name that another family shares"
 event r5 registry.person person/P7 '{"household":"H7","name":"欧阳小雪"}' ',"time":"2026-11-01T00:00:00Z"' | shouwang event publish - 2>/dev/null
 is "$(values)" 欧阳雪梅 "a late event about them brings nothing back"

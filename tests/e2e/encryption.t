@@ -32,7 +32,7 @@ is "$? $(readable "$secrets")" "0 " "nor in the snapshot"
 start_daemon
 cp "$key" "$work/old.key"
 sqlite3 "$data/shouwang.db" ".backup $work/before.db"
-shouwang key rotate >/dev/null
+shouwang key rotate --yes >/dev/null
 is "$? $(wc -l <"$key") $(head -n 1 "$key")" "0 2 $(cat "$work/old.key")" "a rotation adds a line to the key file"
 is "$(db "select count(*) from audit_record where kind = 'key_rotated'")" 1 "and is audited"
 is "$(households)" "H100421 " "the county goes on"
@@ -44,7 +44,7 @@ cp "$key" "$work/new.key" && cp "$work/old.key" "$key"
 like "$(timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)" "put back the newest one" "nor does the daemon start with it"
 cp "$work/new.key" "$key"
 cp -a "$data" "$work/rotated"
-shouwang db restore "$work/before.db" --key "$work/old.key" >/dev/null && start_daemon
+shouwang db restore --yes "$work/before.db" --key "$work/old.key" >/dev/null && start_daemon
 is "$? $(households)" "0 H100421 " "a backup from before the rotation is restored"
 shouwang db verify --key-file "$work/old.key" >/dev/null 2>&1
 is "$? $(wc -l <"$key")" "1 2" "which does not undo the rotation"

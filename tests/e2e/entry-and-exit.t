@@ -28,7 +28,7 @@ act C2 disagreed --reason 在县城买了房
 act C3 agreed --reason 房子是租的
 
 clock_at "2026-03-18 10:00"
-wait_for shouwang clock confirm
+wait_for shouwang clock confirm --yes
 log_in C4 13800138004
 becomes audit "after the notice the township reviews the case" page_values C4 /c/102 .if_state
 act C3 agreed --reason 材料齐全

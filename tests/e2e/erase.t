@@ -26,7 +26,7 @@ token=欧阳雪梅
 traces() { # lists the files that contain a trace, including the marks and the lock file
     files_with "欧阳雪梅|H100421|P770001|31415|$token" | sort | tr '\n' ' '
 }
-erase() { shouwang household erase "$@" --by 孙主任 --reason 本人书面申请; }
+erase() { shouwang household erase --yes "$@" --by 孙主任 --reason 本人书面申请; }
 
 start_daemon
 shouwang event import "$work/county"
@@ -34,7 +34,7 @@ token=$(db "select body from event where body like '%P770001%'" | grep -o 'id~[a
 bill b-31415 H100421 P770001 31415.92 >/dev/null
 bill b-2 H100422 P2 27182.81 >/dev/null
 wait_for settled
-like "$(shouwang household erase-member household/H100421 --by 孙主任 --reason 本人书面申请 2>&1)" \
+like "$(shouwang household erase-member --yes household/H100421 --by 孙主任 --reason 本人书面申请 2>&1)" \
     'a household is erased with `household erase`' "the command for one member does not take a whole household"
 like "$(erase household/H100421 2>&1)" "100" "while their case is open, they are not erased"
 call_in mo "id=r1&from=13800138001&text=100%203%20%E6%AC%A7%E9%98%B3%E9%9B%AA%E6%A2%85%E5%AE%B6"

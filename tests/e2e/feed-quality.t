@@ -22,7 +22,7 @@ like "$(shouwang event rejected --feed 医保 2>&1)" "there is: 医保局" "a mi
 like "$(shouwang event rejected --feed 医保局 --format csv)" "medical.bill,'=cmd|x,bad_field" "the table to send back has the department's ids, and no formula"
 like "$(shouwang event show 1)" '"kind":"dental"' "one with what was sent"
 is "$(shouwang event show 2 | grep -c $'\e')" 0 "and nothing that a terminal would obey"
-shouwang event drop --reason all 2>/dev/null
+shouwang event drop --yes --reason all 2>/dev/null
 is $? 2 "nothing means all by being left out"
 
 sed -i 's/bill_kind: {\(.*\)}/bill_kind: {\1, dental: 牙科}/' "$work/rules/schema.yaml"
@@ -35,7 +35,7 @@ is "$(ids) $(db 'select sum(n) from refusal')" "c1 e1 t1 =cmd|x 6" "no feed gain
 is "$(bill d1 dental | post yibao) $(answer .repeated)" "202 1" "what was taken counts once"
 is "$(db "select count(*) from event, rejected r where r.id = 1 and kind = 1 and event.body ->> 'id' = 'd1'
     and unixepoch(substr(event.body ->> 'time', 1, 19)) = r.at / 1000000")" 1 "at the time when it first came"
-is "$(shouwang event drop 2 3 --by 小李 --reason 已退回) $(ids)" "2 dropped c1 e1" "dropped"
+is "$(shouwang event drop --yes 2 3 --by 小李 --reason 已退回) $(ids)" "2 dropped c1 e1" "dropped"
 like "$(shouwang event rejected --all)" "小李: 已退回" "by whom and why is kept"
 like "$(shouwang event retry 2 2>&1)" "has no number 2" "and it is not tried again"
 {

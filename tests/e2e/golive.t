@@ -9,7 +9,7 @@ start_daemon
 first=$(jq -r .history.first_day "$work/county/expected.json")
 shouwang event import --backfill --as-of "$first" "$work/county"
 shouwang event publish --backfill --quiet "$work/county/history.jsonl"
-shouwang event end-backfill >/dev/null 2>&1
+shouwang event end-backfill --yes >/dev/null 2>&1
 ok $? "the backfill was loaded"
 open=$(status_of .county.open_cases)
 echo "# ""$open cases are open"

@@ -204,7 +204,7 @@ before_backlog_release() { # needs a county that has just gone live
     enter_new_county
     for n in $(seq 2 20); do event "loss$n" disaster.loss "household/H$((100420 + n))" '{"kind":"flood","loss":300000}'; done | publish
     shouwang backlog rate 1 >>setup.log 2>&1
-    shouwang setup finish >>setup.log 2>&1
+    shouwang setup finish --yes >>setup.log 2>&1
 }
 after_backlog_release() { leave_new_county; }
 before_setup_link() { enter_new_county; }
@@ -215,7 +215,7 @@ before_route() {
     digest=$(shouwang feed keygen --token tokens/医保局)
     sed -i "s/^intake: {/&feeds: {医保局: [{token_sha256: \"$digest\", until: 2027-12-31}]}, /" "$SHOUWANG_CONFIG"
     echo "counties: {\"610999\": {url: \"http://127.0.0.1:$http_port\", tokens: tokens}}" >route.yaml
-    shouwang message release # after the example of `db restore`
+    shouwang message release --yes # after the example of `db restore`
     stop_daemon && start_daemon
 } >>setup.log 2>&1
 before_db_backup() { mkdir backups; }
@@ -240,11 +240,30 @@ succeeds() { # succeeds WORDS: runs shouwang with the words as a shell would spl
     tail -n 5 output errors | sed 's/^/#   /'
     return 1
 }
+state() { # prints everything that a command which cannot be undone would change on disk
+    db "select count(*) from event where kind = 1 and body not like '%\"page.%'"
+    db "select count(*) from event where body in ('release', 'end')"
+    db "select count(*) from rejected where coalesce(ended, 0) = 0"
+    cksum data/shouwang.key && stat -c %i data/shouwang.db
+}
+try_dry_run() { # try_dry_run WORDS
+    local before=$(state)
+
+    eval "shouwang $1" >output 2>errors </dev/null
+    is "$? $(grep -c 'add --yes' errors)" "2 1" "without a terminal or --yes, this is refused: $1"
+    succeeds "$1 --dry-run" && [ -s output ]
+    is "$? $(state)" "0 $before" "  its dry run describes the effect, and changes nothing"
+    sed 's/^/#   /' output
+}
 try_example() { # try_example COMMAND
     local hook=${1//[ -]/_} example=${help[$1]##*$'Example:\n'"  shouwang $1"}
 
     example=${example# }
     call_hook "before_$hook"
+    if [[ ${help[$1]} == *" --yes "* ]]; then
+        try_dry_run "$1 $example"
+        example+=" --yes"
+    fi
     succeeds "$1 $example"
     ok $? "shouwang $1 $example"
     if ! grep -qxF "$1" <<<"$changes"; then

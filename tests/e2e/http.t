@@ -130,7 +130,7 @@ bill lost | post yibao >/dev/null
 answered=$(date +%s)
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
-shouwang db restore "$work/backups" >>"$work/backup.log" 2>&1
+shouwang db restore --yes "$work/backups" >>"$work/backup.log" 2>&1
 start_daemon
 [ "$(date -d "$(last yibao .send_again_from)" +%s)" -le "$answered" ]
 ok $? "after a restore it is given a time before what was lost"

@@ -57,13 +57,13 @@ like "$(shouwang match list)" 孙 "the list shows what is open"
 ok $(($(shouwang match list | grep -c 章) != 0)) "and not what was declined"
 like "$(shouwang match list --all)" 外县同名 "but for --all"
 
-out=$(shouwang event drop-pending "$(id_of '孙七妹')" 2>&1)
+out=$(shouwang event drop-pending --yes "$(id_of '孙七妹')" 2>&1)
 is $? 2 "dropping needs a reason"
 handle=$(items event pending | jq -r 'select(.id == "a3") | .handle')
-shouwang event drop-pending "$handle" "$(id_of '章三丰')" --reason 不是我县的人 --by 专干刘 2>/dev/null
+shouwang event drop-pending --yes "$handle" "$(id_of '章三丰')" --reason 不是我县的人 --by 专干刘 2>/dev/null
 ok $? "one event and all of a person are dropped"
 is "$(status_of .county.pending) $(shouwang match list --all | grep -c 章)" "0 0" "nothing waits"
-out=$(shouwang event drop-pending "$handle" --reason 再来一次 2>&1)
+out=$(shouwang event drop-pending --yes "$handle" --reason 再来一次 2>&1)
 is $? 1 "what waits no longer cannot be dropped"
 like "$out" "no such event waits" "which is reported"
 is "$(db "select count(*) from event where body like '%pending.drop%' and body like '%专干刘%'")" 2 "the log has who dropped"
@@ -74,7 +74,7 @@ is "$(db "select count(*) from event where body like '%pending.drop%' and body l
 } | shouwang event publish -
 is "$(items event pending | jq -r 'select(.withdrawn) | .id')" b1 "what is taken back while it waits is marked"
 is "$(shouwang event pending | grep -c withdrawn)" 1 "and people see it"
-shouwang event drop-pending $(items event pending | jq -r .handle) --reason 测试 --by 专干刘 2>/dev/null
+shouwang event drop-pending --yes $(items event pending | jq -r .handle) --reason 测试 --by 专干刘 2>/dev/null
 is "$(status_of .county.pending)" 0 "it can be dropped like the others"
 is "$(control -o /dev/null -w '%{http_code}' "http://localhost/api/v1/match/person?person=P77")" 404 "nobody"
 

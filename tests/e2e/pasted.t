@@ -96,7 +96,7 @@ same "message list --to ID" 13800138001 C1 王干部 "138****8001" "王干部（
 out=$(shouwang message list --to 张三 2>&1 >/dev/null)
 is "$out" "no such message to 张三" "a name that nothing was sent to"
 
-shouwang event drop-pending aaaaaaaaaaaa --reason x >"$work/page" 2>&1
+shouwang event drop-pending --yes aaaaaaaaaaaa --reason x >"$work/page" 2>&1
 is "$?$(items event pending | wc -l)" 11 "an id that nothing has drops nothing"
 
 # ---- naming a rule by its label ------------------------------------------------------------------

@@ -68,20 +68,20 @@ like "$(say message retry "$dead")" "already" "it is sent again once"
 say gateway resume sms
 comes_to "spare:failed sms:accepted" "from the first channel, by the gateways that were good"
 is "$(requests username=sms)" 1 "what was superseded has not gone"
-like "$(say message drop "$(newest)")" "cannot be called back" "what has gone cannot be dropped"
+like "$(say message drop --yes "$(newest)")" "cannot be called back" "what has gone cannot be dropped"
 call_in dlr "id=$(newest)&type=1"
 is "$(items cadre list | jq -sc 'map(has("delivered"))')" "[true,false]" "which phone was reached"
 is "$(metric 'message_attempts_total{gateway="sms",class="accepted"}')" 1 "attempts by class"
 
 say gateway pause sms
 call_in mo "from=13800138001&text=100%201&id=m1"
-say message drop "$(newest)"
+say message drop --yes "$(newest)"
 comes_to "sms:dropped" "a text that waits is given up"
 like "$(shouwang case show 100)" "不再发送：检修" "and its case says why"
 alert 2 27182
 call_in mo "from=13800138001&text=101%2031&id=m2"
 is "$(status_of '.gateways[0].waiting')" 2 "others wait"
-shouwang household erase H100422 --by 李主任 --reason 本人申请 >/dev/null
+shouwang household erase --yes H100422 --by 李主任 --reason 本人申请 >/dev/null
 is "$(status_of '.gateways[0].waiting')" 0 "until their household is erased"
 shouwang db verify >/dev/null
 ok $? "the record is whole"

@@ -87,7 +87,7 @@ is "$(ls "$work/nas/shouwang") $(status_of .backup.trouble)" "$(ls "$work/backup
 
 # ---- a change of keys ----------------------------------------------------------------------------
 
-shouwang key rotate >/dev/null
+shouwang key rotate --yes >/dev/null
 like "$(shouwang status)" "THE RECOVERY KIT LACKS THE PRESENT KEY" "after a rotation, status warns again"
 like "$(shouwang kit confirm "$(code "$work/safe/kit1")" 2>&1)" "run shouwang kit create" "the stale kit cannot be confirmed"
 shouwang kit create >/dev/null
@@ -101,7 +101,7 @@ is "$(ls "$work"/nas/shouwang/*.age | wc -l)" 3 "old backups expire off site too
 
 event e1 house.lost household/H100422 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - 2>>"$work/setup.log"
 lost_case=$(db "select max(number) from cases")
-shouwang household erase H100421 --by 王芳 --reason 户主书面申请 >/dev/null
+shouwang household erase --yes H100421 --by 王芳 --reason 户主书面申请 >/dev/null
 grep -q . "$work"/backups/*.erasures && cmp -s "$work"/backups/*.erasures "$work"/nas/shouwang/*.erasures
 ok $? "an erasure's marks are with the backups at once, and off site"
 stop_daemon KILL
@@ -109,7 +109,7 @@ mv "$work/nas/shouwang" "$work/rescued"
 lose_machine() { rm -rf "$work"/{data,data-backup,backups,rules} "$SHOUWANG_CONFIG" && mkdir "$work/data"; }
 lose_machine
 
-restore() { shouwang db restore --settings "$@" 2>&1; }
+restore() { shouwang db restore --yes --settings "$@" 2>&1; }
 like "$(restore --kit "$work/safe/kit1" "$work/rescued")" "encrypted for another recovery kit" "a wrong kit is explained"
 like "$(restore --kit "$work/county/areas.csv" "$work/rescued")" "is no recovery kit" "so is a file that is no kit"
 is "$(ls -A -I shouwang.audit "$work/data")" "" "and nothing is restored"

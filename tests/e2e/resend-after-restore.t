@@ -61,7 +61,7 @@ is "$(missing)$(grep -h restored "$work/pipe.log" "$work/inbox.log")" "" "no sen
 is "$(shouwang feed list | grep -c "SEND AGAIN")" 0 "nor is there a column for it"
 
 stop_daemon
-shouwang db restore "$work/backups" >/dev/null
+shouwang db restore --yes "$work/backups" >/dev/null
 ok $? "the backup is restored"
 bills 医保局3.csv C
 start_daemon
@@ -89,7 +89,7 @@ shouwang db backup "$work/later" >/dev/null
 wait_for_next_second
 between=$(date -u +%FT%TZ)
 stop_daemon
-shouwang db restore "$work/later" >/dev/null
+shouwang db restore --yes "$work/later" >/dev/null
 start_daemon
 is "$(from)" "$first" "nor does another restore forget it"
 like "$(lost_job w1 "$late")" "0 stored, 1 known already" "what the backup has is known"

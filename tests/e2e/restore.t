@@ -52,7 +52,7 @@ call_in mo "id=r1&from=13800138001&text=101%203%20%E5%A4%96%E5%87%BA"
 is "$(cases)" "100|H100421|open| $number|H100422|open| " "an answer to a case of the lost time changes nobody's"
 hurt a2 H100422
 is "$(cases)" "100|H100421|open| $number|H100422|open| " "what departments send again finds its case"
-like "$(shouwang message release)" "go out again" "somebody releases"
+like "$(shouwang message release --yes)" "go out again" "somebody releases"
 wait_for sent 3
 ok $? "and what waited goes out"
 wait_for settled
@@ -63,7 +63,7 @@ put_back
 hurt a4 H100422
 [ "$(db "select max(number) from cases")" -gt "$number" ]
 ok $? "restored once more: the numbers go on behind those given since"
-like "$(shouwang message release --drop-until "$(date +%FT%TZ -d '1 minute')")" "go out again" "what waits is old news"
+like "$(shouwang message release --yes --drop-until "$(date +%FT%TZ -d '1 minute')")" "go out again" "what waits is old news"
 wait_for settled
 is "$(db "select distinct status from message where number > 100")" dropped "it is not sent, and says so"
 before=$(wc -l <"$work/sink.jsonl")

@@ -18,7 +18,7 @@ for i in $(seq 1 40); do refund_event "old-$i" "31415.$((10 + i))"; done | shouw
 like "$(files_with 31415)" shouwang.db "refunds are in the log"
 old() { db "select count(*) from event where body like '%31415%'"; }
 clock $((430 * 86400))
-wait_for shouwang clock confirm
+wait_for shouwang clock confirm --yes
 gone() { [ "$(old)" = 0 ]; }
 wait_for gone
 ok $? "more than a year later they leave it, while the service runs"

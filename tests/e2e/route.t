@@ -116,9 +116,9 @@ on $c db backup >>setup.log 2>&1
 stop $c
 outage() { for code in $a $c; do bill outage "person-idno/$(idno $code 5)"; done | from yibao | post 医保局; }
 is "$(outage) $(holders outage)" "503 $a" "a county that is down makes it 503, but delays no other"
-on $c db restore $c/backups/*.age >>setup.log 2>&1
+on $c db restore --yes $c/backups/*.age >>setup.log 2>&1
 start_node $c
-wait_for on $c message release
+wait_for on $c message release --yes
 is "$(outage) $(holders outage) $(jq .repeated response)" "202 $a $c 1" "sending again completes it"
 last() { curl -s -H "Authorization: Bearer $(<"tokens/$1/医保局")" "$(url_of "$1")/events/last" | jq -r '.restored + .send_again_from // "none at '"$1"'"'; }
 is "$(last router)" "$(last $c)" "departments hear of the county's restore"

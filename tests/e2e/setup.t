@@ -43,7 +43,7 @@ like "$(shouwang status)" UNFINISHED "status says that nothing is sent"
 small_county
 shouwang event import "$work/county" >/dev/null 2>&1
 house_lost H100421
-is "$(command_of second setup/finish '{}') $(shouwang setup finish 2>&1 | grep -c 'no county supervisor')" "409 1" \
+is "$(command_of second setup/finish '{}') $(shouwang setup finish --yes 2>&1 | grep -c 'no county supervisor')" "409 1" \
     "go-live cannot be finished without a supervisor"
 {
     register cadre C4 '{"name":"周正","phone":"13800138004"}'
@@ -78,7 +78,7 @@ restore() { stop_daemon; rm -f "$work"/data/shouwang.db*; cp "$work/backup.db" "
 restore
 is "$(status_of .county.in_setup) $(session kept) $(session officer)" "true 401 401" "a backup from before the finish revives no session"
 key=$(new_key)
-shouwang setup finish >/dev/null
+shouwang setup finish --yes >/dev/null
 restore
 is "$(open_link late "$key") $(open_link third "$(new_key)") $(session third)" "403 303 200" "nor an unused link; a new one works"
 

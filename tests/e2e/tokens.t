@@ -81,7 +81,7 @@ publish page.token token/old "$(record old)"
 is "$(works "$old") $(refused old 平川县 1)" "401 1" "and neither its record nor its name can be used again"
 
 # ---- restarts, restores and time -----------------------------------------------------------------
-shouwang household erase H200421 --by 测试 --reason 申请 >/dev/null 2>&1
+shouwang household erase --yes H200421 --by 测试 --reason 申请 >/dev/null 2>&1
 late=$(create late 平川县 30)
 mkdir "$work/backups" && shouwang db backup "$work/backups" >/dev/null 2>&1
 shouwang token revoke late 2>/dev/null
@@ -89,11 +89,11 @@ stop_daemon KILL
 start_daemon
 is "$(works "$county") $(works "$old") $(works "$late")" "200 401 401" "tokens and revocations survive an erasure and a crash"
 stop_daemon
-shouwang db restore "$work/backups" >/dev/null 2>&1
+shouwang db restore --yes "$work/backups" >/dev/null 2>&1
 start_daemon
 is "$(works "$county") $(works "$late")" "503 503" "after a restore, tokens wait for the administrator"
 shouwang token revoke late 2>/dev/null
-shouwang message release >/dev/null 2>&1
+shouwang message release --yes >/dev/null 2>&1
 is "$(works "$county") $(works "$old") $(works "$late")" "200 401 401" "so that newer revocations can be repeated first"
 
 reports=$(create reports 610999101000 1 --allow 'report month')
@@ -107,7 +107,7 @@ shouwang event import "$work/areas.csv" >/dev/null 2>&1
 is "$(reported)" 0 "but no longer once that has moved to another township"
 
 clock $((3 * 86400))
-shouwang clock confirm >/dev/null 2>&1
+shouwang clock confirm --yes >/dev/null 2>&1
 becomes 401 "a token expires" works "$town"
 is "$(works "$county")" 200 "and a longer one stays"
 stop_daemon

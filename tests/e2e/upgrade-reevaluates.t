@@ -51,7 +51,7 @@ start_daemon
 {
     shouwang event import --backfill --as-of "$(date -d "$today -301 days" +%F)" "$work/county"
     shouwang event publish --backfill "$work/county/history.jsonl"
-    shouwang event end-backfill
+    shouwang event end-backfill --yes
     shouwang backlog release --by 县里 --reason 上线
     shouwang event publish "$work/county/live.jsonl"
 } >"$work/publish.log" 2>&1

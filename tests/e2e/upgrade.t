@@ -41,13 +41,13 @@ ok $? "and so is the record"
 call_in mo "id=r1&from=13800138001&text=100%202"
 becomes helped "a reply moves its case" db "select outcome from cases"
 is "$(sqlite3 "$database.v1" "pragma user_version")" 1 "the old database is kept"
-next household erase H100422 --by 孙主任 --reason 本人书面申请 >"$work/erase.log"
+next household erase --yes H100422 --by 孙主任 --reason 本人书面申请 >"$work/erase.log"
 [ ! -e "$database.v1" ]
 ok $? "until an erasure"
 stop_daemon
 like "$(refusal)" "has version 2, this program knows up to 1" "the earlier program refuses the new database"
 
-next db restore "$work/backups" >"$work/restore.log"
+next db restore --yes "$work/backups" >"$work/restore.log"
 is "$? $(db "pragma user_version")" "0 1" "a backup of the earlier version is restored"
 start_daemon
 is "$(db "select sample, outcome from cases")" "100|" "and migrated at the next start"
@@ -68,7 +68,7 @@ make_old "$work/old/shouwang.db" 1
 tar -c --format ustar -I zstd -C "$work/old" shouwang.db |
     age -e -i "$work/data-backup/recovery-kit.txt" >"$work/old.tar.zst.age"
 before=$(files)
-like "$(shouwang db restore "$work/old.tar.zst.age" 2>&1)" "$advice" "a backup with such a database is refused"
+like "$(shouwang db restore --yes "$work/old.tar.zst.age" 2>&1)" "$advice" "a backup with such a database is refused"
 is "$(files)" "$before" "and replaces nothing"
 
 for version in 1 15 30; do

@@ -74,7 +74,7 @@ async function reload() { // on a slow machine the command returns before the pr
 
 async function goTo(time) {
   county.setClock(time);
-  await county.tool('clock', 'confirm');
+  await county.tool('clock', 'confirm', '--yes');
   await sendBill();
 }
 
@@ -103,7 +103,7 @@ if (SAVED && fs.existsSync(SAVED)) {
   await measure('backfill of a year', () => county.backfillEvents());
   if (SAVED) await restartAround(() => copy(`${county.work}/data`, SAVED));
 }
-await measure('end of the backfill', () => county.tool('event', 'end-backfill'));
+await measure('end of the backfill', () => county.tool('event', 'end-backfill', '--yes'));
 await measure('midnight', () => goTo('2026-09-29T00:01'));
 await measure('morning', () => goTo('2026-09-29T10:00'));
 await measure('a day of downtime, and a snapshot', async () => {
@@ -125,7 +125,7 @@ await measure('second reload, with a shadow ruleset', reload);
 await measure('verify', () => county.tool('db', 'verify'));
 fs.mkdirSync(`${county.work}/backups`);
 await measure('backup', () => county.tool('db', 'backup', `${county.work}/backups`));
-await measure('erasure', () => county.tool('household', 'erase-member', 'P1003', '--by', '周正', '--reason', '本人申请'));
+await measure('erasure', () => county.tool('household', 'erase-member', '--yes', 'P1003', '--by', '周正', '--reason', '本人申请'));
 await measure('midnight with a retention purge', async () => {
   await goTo('2026-10-01T00:01');
   await until(() => county.read('log').includes('expired data was purged'));

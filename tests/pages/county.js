@@ -135,7 +135,7 @@ gateways:
     if (days === 0) return this.tool('event', 'import', `${this.work}/county`);
     await this.backfillRegister();
     await this.backfillEvents();
-    await this.tool('event', 'end-backfill');
+    await this.tool('event', 'end-backfill', '--yes');
   }
 
   async start(seconds) {

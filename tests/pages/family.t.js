@@ -22,7 +22,7 @@ const reaches = state => until(state, () => county.stateOf(N) === state);
 
 async function passDays(days) {
   county.pass(days * 86400);
-  await county.tool('clock', 'confirm').catch(() => 'only a long jump needs it');
+  await county.tool('clock', 'confirm', '--yes').catch(() => 'only a long jump needs it');
   await county.publish(county.bill(1001, 10)); // acknowledged once the daemon has caught up
 }
 

@@ -31,7 +31,7 @@ const act = (word, who, ...more) => county.tool('case', 'act', N, word, '--by', 
 async function moveTo(day, state) {
   county.setClock(`${day}T10:00`);
   sessions = {};
-  await county.tool('clock', 'confirm').catch(() => 'only a long jump needs it');
+  await county.tool('clock', 'confirm', '--yes').catch(() => 'only a long jump needs it');
   await county.publish(county.bill(1001, 10));
   await until(state, () => county.stateOf(N) === state);
 }

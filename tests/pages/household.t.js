@@ -247,7 +247,7 @@ await test('a search follows changes of the register, and a household number may
 
 await test('an erased household leaves no note or correction', async () => {
   await county.ask(as.cadre, '/h/H1005', { income: 23456, note: '只此一句' });
-  await county.tool('household', 'erase', 'H1005', '--by', '管理员', '--reason', '本人要求');
+  await county.tool('household', 'erase', '--yes', 'H1005', '--by', '管理员', '--reason', '本人要求');
   assert.equal((await county.ask(as.cadre, '/h/H1005')).status, 404);
   assert.equal(county.sql("select count(*) from identity where value = '只此一句'"), '0');
   assert.equal(county.sql("select count(*) from identity where value = '电话问过'"), '1');

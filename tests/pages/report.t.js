@@ -46,7 +46,7 @@ const plan = [...Array(56).keys()].flatMap(week => [[`H${1000 + week}`, week % 1
   [[0, 'collapse'], ...stories[story]].map(([days, action]) => ({ week: week + days / 7, action, household }))));
 for (let week = 0; week < 56; week++) {
   county.setClock(`${new Date(Date.parse(county.today) + 7 * week * DAY).toISOString().slice(0, 10)}T11:00`);
-  await county.tool('clock', 'confirm').catch(() => 'the clock has not jumped yet');
+  await county.tool('clock', 'confirm', '--yes').catch(() => 'the clock has not jumped yet');
   for (const isFirst of [true, false]) {
     const due = plan.filter(step => step.week === week && (step.action === 'collapse') === isFirst);
     if (due.length > 0) await county.publish(...due.map(step => eventOf(step.action, step.household)));
@@ -249,7 +249,7 @@ await test('a family that informants say can cope counts as checked, but not as 
 
 await test("an erasure leaves the county's funnel as it was", async () => {
   const before = await tablesOf(MONTH, COUNTY);
-  await county.tool('household', 'erase', 'H1015', '--by', '周正', '--reason', '本人申请');
+  await county.tool('household', 'erase', '--yes', 'H1015', '--by', '周正', '--reason', '本人申请');
   const after = await tablesOf(MONTH, COUNTY);
   assert.deepEqual([after.funnel, after.days], [before.funnel, before.days]);
   assert.equal(after.areas.rows.find(row => row.name === '其他').resolved, 1);

@@ -283,7 +283,7 @@ await test('a household is erased, and the service stopped, while pages are aske
     const request = () => i > 2 ? [`/c/${N}`, { act: 'papers', seen: ++n }] : [i ? api('workbench/map') : `/c/${number}`];
     while (asks) await county.ask(as.county, ...request()).catch(() => 'it is down');
   });
-  await county.tool('household', 'erase', 'H1020', '--by', '管理员', '--reason', '本人要求');
+  await county.tool('household', 'erase', '--yes', 'H1020', '--by', '管理员', '--reason', '本人要求');
   const story = await county.ask(as.county, `/story/${number}`), exit = await county.stop();
   asks = false;
   await Promise.all(askers);
@@ -305,7 +305,7 @@ await test('people rotate at midnight, and so do their pages; logins grow old', 
   assert.match((await county.ask(as.cadre, `/c/${N}`)).text, /<h1>这件事已由程敬堂负责。/);
   assert.deepEqual([await status(as.town, '/my'), await status(as.county, '/workbench'), await status(as.county, '/my')], [403, 403, 200]);
   county.pass(30 * 86400);
-  await county.tool('clock', 'confirm');
+  await county.tool('clock', 'confirm', '--yes');
   assert.equal(await status(as.county, '/my'), 403);
 });
 

@@ -127,7 +127,7 @@ await test('a proposal holds for a week', async () => {
   const proposal = await propose(line('21'));
   for (const days of [4, 4]) {
     county.pass(days * 86400);
-    await county.tool('clock', 'confirm');
+    await county.tool('clock', 'confirm', '--yes');
   }
   assert.equal(await agree(proposal, await county.login('deputy')), 409);
 });

@@ -9,7 +9,7 @@ const WIDTHS = [360, 1440], TITLES = '姓名,证件号码,医疗类别,结算日
 const LUO = '罗长贵,610999195804120110'; // in the sample of the national export
 const county = await new County().open({ households: 200 });
 county.setClock('2026-12-03T10:30'); // after the dates in the samples
-await county.tool('clock', 'confirm');
+await county.tool('clock', 'confirm', '--yes');
 const page = await visit(county, 'county', '/workbench#upload', { width: 1440 });
 const other = await visit(county, 'deputy', '/workbench#upload', { width: 1440 });
 

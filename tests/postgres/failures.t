@@ -56,7 +56,7 @@ wait_for is_alerted H20001
 
 stand_by a
 block step
-shouwang household erase H200030 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1 &
+shouwang household erase --yes H200030 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1 &
 eraser=$!
 wait_for is_blocked writer $((silence + 2))
 unblock

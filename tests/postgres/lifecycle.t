@@ -5,7 +5,7 @@
 . "$top/tests/postgres/pair.sh"
 
 record() { shouwang db verify | grep "its end" || echo "damaged $RANDOM"; }
-restore() { shouwang db restore "$1" --kit "$work/data-backup/recovery-kit.txt" 2>&1; }
+restore() { shouwang db restore --yes "$1" --kit "$work/data-backup/recovery-kit.txt" 2>&1; }
 bill() { # bill ID YUAN [MORE]: of the household that will be erased
     event "$1" medical.bill person/Q29 "{\"kind\":\"inpatient\",\"self_paid\":$2}" "${3:-}" |
         shouwang event publish - 2>>"$work/bills.log"
@@ -55,7 +55,7 @@ is "$(query "SELECT min(sample), to_regclass('cases_sample') FROM cases") $(reco
 
 for i in $(seq 1500); do event "b$i" medical.bill person/P2 '{"kind":"outpatient","self_paid":1}'; done |
     shouwang event publish - 2>>"$work/texts.log"
-like "$(shouwang key rotate)" "every standby" "a rotation asks for the key to be copied"
+like "$(shouwang key rotate --yes)" "every standby" "a rotation asks for the key to be copied"
 becomes 2 "the old data key is deleted" query "SELECT id FROM data_key"
 like "$(record)" "its end" "and every value still opens"
 launch b
@@ -72,7 +72,7 @@ collapse H20001 >/dev/null
 last=$(case_of H20001)
 bill fix 30 ',"reverses":"typo"'
 becomes closed "a case is closed" query "SELECT state FROM cases WHERE number = 101"
-shouwang household erase H200029 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1
+shouwang household erase --yes H200029 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1
 ok $? "and its household is erased"
 is_in_files() { query CHECKPOINT && grep -rqa H200029 "$pg/data/base"; }
 is_in_files
@@ -100,7 +100,7 @@ query "ALTER TABLE task RENAME hidden TO unseen"
 like "$(restore "$work/backups")" "is kept as $work/data-b/shouwang.db." "afterwards it keeps the present county as a file"
 launch b && is_active b
 is "$(case_of H200029)/$(status_of .store.restored.holds)" /true "the erasure is repeated, and messages are held"
-shouwang message release >/dev/null
+shouwang message release --yes >/dev/null
 collapse H20002 >/dev/null
 ok $(($(case_of H20002) <= last)) "no case number is used again"
 halt b

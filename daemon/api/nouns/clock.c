@@ -1,23 +1,48 @@
 /* clock.c - confirms the machine's clock after the daemon has stopped trusting it. */
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
+#include <shouwang/report/local_time.h>
+
+#define CLOCK(FIELD, FIELD_IF) FIELD("at", INSTANT, now, NULL, .description = "The county's time")
+
+static enum sw_status fail_behind(struct sw_call *call, sw_time now)
+{
+    char text[32];
+
+    return sw_call_fail(call, SW_STATUS_CONFLICT,
+                        _("the county's time is %s, and cannot go back to the machine's"),
+                        sw_local_time(now, text));
+}
+
+static enum sw_status describe_jump(struct sw_call *call)
+{
+    sw_time offset;
+    sw_time now = sw_service_clock(call->api->service, &offset);
+    char text[32];
+
+    /* Only a county without any input can accept an earlier time. */
+    if (offset < 0 && sw_engine_day(sw_call_engine(call)) != SW_DAY_NEVER)
+        return fail_behind(call, now);
+    SW_PUT_FIELDS(sw_call_result(call), CLOCK);
+    fprintf(call->text,
+            _("The county's time would advance by %lld days, to %s. Deadlines and retention "
+              "periods would pass accordingly.\n"),
+            (long long)(offset / (86400 * SW_SECOND)), sw_local_time(now + offset, text));
+    return SW_STATUS_OK;
+}
 
 static enum sw_status clock_confirm(struct sw_call *call)
 {
-    const struct sw_zone *zone = sw_ruleset_schema(sw_call_rules(call))->zone;
-    char text[SW_RFC3339_SIZE];
+    char text[32];
     sw_time offset;
     sw_time now;
 
     sw_service_confirm_clock(call->api->service);
     now = sw_service_clock(call->api->service, &offset);
-    sw_rfc3339_format(now, sw_zone_offset(zone, now), text);
     if (offset != 0)
-        return sw_call_fail(call, SW_STATUS_CONFLICT,
-                            _("the county's time is %s, and cannot go back to the machine's"),
-                            text);
-    sw_jw_member(&call->w, "time", sw_str(text));
-    fprintf(call->text, _("the county's time is %s\n"), text);
+        return fail_behind(call, now);
+    SW_PUT_FIELDS(sw_call_result(call), CLOCK);
+    fprintf(call->text, _("the county's time is %s\n"), sw_local_time(now, text));
     return SW_STATUS_OK;
 }
 
@@ -30,6 +55,8 @@ const struct sw_operation sw_clock_operations[] = {
         .example = "",
         .kind = SW_OP_COMMAND,
         .handler = clock_confirm,
+        .dry_run = describe_jump,
+        .result = SW_RESULT(CLOCK),
     },
     {0},
 };

@@ -5,8 +5,71 @@
 #include <glob.h>
 #include <shouwang/api/application.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/model/registry.h>
+#include <shouwang/report/result_table.h>
 #include <shouwang/store/record.h>
 #include <unistd.h>
+
+#define EXTENT(FIELD, FIELD_IF)                                                                    \
+    FIELD_IF(n.name.n > 0, "name", TEXT, n.name, "姓名", "Person")                                 \
+    FIELD_IF(n.household != SW_NONE, "household", HOUSEHOLD, n.household, "农户", "Household")     \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, "所在地", "Area")                                \
+    FIELD("member_count", INTEGER, n.members, "成员", "Members")                                   \
+    FIELD("event_count", INTEGER, n.events, "事件", "Events")                                      \
+    FIELD("case_count", INTEGER, n.cases, "个案", "Cases")                                         \
+    FIELD("application_count", INTEGER, n.applications, "申报", "Applications")
+static const struct sw_result_type extent_type = {"ErasureExtent", SW_FIELDS(EXTENT)};
+
+#define DESCRIBED(FIELD, FIELD_IF)                                                                 \
+    FIELD_IF(true, "extent", OBJECT(extent_type), put_extent(call, x), NULL,                       \
+             .description = "What would be erased; only in a dry run")
+#define ERASED(FIELD, FIELD_IF)                                                                    \
+    FIELD_IF(true, "erasure", INTEGER, done.seq, NULL,                                             \
+             .description = "The number in the written answer")
+#define RESULT(FIELD, FIELD_IF) DESCRIBED(FIELD, FIELD_IF) ERASED(FIELD, FIELD_IF)
+static const struct sw_result_type erasure_type = {SW_FIELDS(RESULT)};
+
+/* ---- the dry run -------------------------------------------------------------------------- */
+
+static void put_extent(struct sw_call *call, const struct sw_erasure *x)
+{
+    const struct sw_erasure_extent n = sw_erasure_extent(x);
+    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const uint32_t area = n.household == SW_NONE ? SW_NONE : r->household[n.household].area;
+
+    SW_PUT_FIELDS(sw_call_result(call), EXTENT);
+}
+
+static enum sw_status describe_erasure(struct sw_call *call)
+{
+    struct sw_erasure *x;
+    struct sw_str event;
+    struct sw_input in;
+    enum sw_refusal why;
+    struct sw_err err;
+    enum sw_status status = sw_call_collect_events(call, &event);
+
+    if (status != SW_STATUS_OK)
+        return status;
+    in = sw_service_input_of(call->api->service, event, &call->arena);
+    x = sw_erasure_new(sw_call_engine(call), &in, &why, &err);
+    if (x == NULL)
+        return sw_call_fail_refused(call, why, &err);
+    SW_PUT_FIELDS(sw_call_result(call), DESCRIBED);
+    sw_erasure_free(x);
+    return SW_STATUS_OK;
+}
+
+static void print_erasure(const struct sw_json *result, FILE *out)
+{
+    fprintf(out, "%.*s", SW_STR_ARG(sw_json_word(result, "text")));
+    if (sw_json_get(result, "extent") == NULL)
+        return;
+    fprintf(out, _("This would be erased for good:\n"));
+    sw_result_print(&extent_type, sw_json_get(result, "extent"), out);
+}
+
+/* ---- erasing ------------------------------------------------------------------------------ */
 
 /* The written answer to a person who asked for their data to be erased. It is always in Chinese and
  * contains no erased detail. */
@@ -80,7 +143,7 @@ static enum sw_status put_answer(struct sw_call *call)
     if (sw_query_erased(call->query, counts.erasure_pos - 1, note_erasure, &done, &err) != SW_OK)
         return sw_call_error(call, &err);
     day = sw_civil_of(sw_zone_day(sw_ruleset_schema(sw_call_rules(call))->zone, done.at));
-    sw_jw_member_int(&call->w, "number", done.seq);
+    SW_PUT_FIELDS(sw_call_result(call), ERASED);
     fprintf(call->text, answer, done.household ? "全家" : "本人", day.year, day.month, day.day,
             (long long)done.seq, sw_arg(call, "by").p);
     warn_of_copies(call);
@@ -115,7 +178,8 @@ static enum sw_status erase_from_cli(struct sw_call *call)
     enum sw_status status = sw_call_forward(call);
     struct sw_err err;
 
-    if (status == SW_STATUS_OK && access(call->config->backup.state, W_OK) == 0 &&
+    if (status == SW_STATUS_OK && !sw_call_is_dry_run(call) &&
+        access(call->config->backup.state, W_OK) == 0 &&
         sw_marks_copy(call->config, NULL, &call->arena, &err) != SW_OK)
         sw_call_note(call, _("the erasure marks are not in every backup folder: %s"), err.text);
     return status;
@@ -154,6 +218,9 @@ const struct sw_operation sw_erasure_operations[] = {
         .example = "P9 --by 王芳 --reason 本人书面申请",
         .kind = SW_OP_COMMAND,
         .handler = erase,
+        .dry_run = describe_erasure,
+        .result = &erasure_type,
+        .render = print_erasure,
         .cli_handler = erase_from_cli,
     },
     {
@@ -166,6 +233,9 @@ const struct sw_operation sw_erasure_operations[] = {
         .example = "H100429 --by 王芳 --reason 户主书面申请",
         .kind = SW_OP_COMMAND,
         .handler = erase,
+        .dry_run = describe_erasure,
+        .result = &erasure_type,
+        .render = print_erasure,
         .cli_handler = erase_from_cli,
     },
     {
@@ -181,6 +251,9 @@ const struct sw_operation sw_erasure_operations[] = {
         .needs_fresh_login = true,
         .refuses_tokens = true,
         .handler = application_erase,
+        .dry_run = describe_erasure,
+        .result = &erasure_type,
+        .render = print_erasure,
         .cli_handler = erase_from_cli,
         .event = SW_PERSON_ERASE,
     },

@@ -173,6 +173,7 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = drop_pending,
+        .dry_run = sw_call_rehearse,
     },
     {
         .name = "event rejected",
@@ -258,6 +259,7 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = sw_event_submit_rejected,
+        .dry_run = sw_event_describe_drop,
         .cli_handler = sw_event_select_rejected,
     },
     {0},

@@ -21,6 +21,8 @@ enum sw_status sw_event_submit_rejected(struct sw_call *call);
 /* Handles `event retry` and `event drop` in the CLI: selects the rejected inputs and sends their
  * numbers to the daemon in batches. */
 enum sw_status sw_event_select_rejected(struct sw_call *call);
+/* Handles the dry run of `event drop` in the daemon. */
+enum sw_status sw_event_describe_drop(struct sw_call *call);
 /* Calls `row` for each rejected input that passes the filter, the newest first. */
 enum sw_status sw_event_query_rejected(struct sw_call *call,
                                        const struct sw_rejected_filter *filter,

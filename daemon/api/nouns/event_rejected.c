@@ -416,15 +416,50 @@ static void offer_row(void *ctx, const struct sw_rejected_row *r)
     sw_arena_free(&arena);
 }
 
+static enum sw_status check_numbers_only(struct sw_call *call)
+{
+    if (sw_arg_values(call, "numbers") == NULL ||
+        sw_arg(call, "feed").n + sw_arg(call, "for").n > 0)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("the HTTP API selects rejected inputs by their numbers only"));
+    return SW_STATUS_OK;
+}
+
+static void print_drop(struct sw_call *call, size_t n)
+{
+    fprintf(call->text, _("Rejected inputs that would be closed for good: %zu\n"), n);
+    put_totals(call, &(struct totals){0});
+}
+
+static void count_row(void *n, const struct sw_rejected_row *r)
+{
+    (void)r;
+    ++*(size_t *)n;
+}
+
+enum sw_status sw_event_describe_drop(struct sw_call *call)
+{
+    const struct sw_json *v = sw_arg_values(call, "numbers");
+    struct sw_rejected_filter filter = {.open_only = true};
+    enum sw_status status = check_numbers_only(call);
+    size_t n = 0;
+
+    for (int i = 0; status == SW_STATUS_OK && v != NULL && i < BATCH_MAX; v = v->next, i++) {
+        if (sw_str_int(v->text, &filter.id) && filter.id > 0)
+            status = sw_event_query_rejected(call, &filter, count_row, &n);
+    }
+    print_drop(call, n);
+    return status;
+}
+
 enum sw_status sw_event_submit_rejected(struct sw_call *call)
 {
     const struct sw_json *number = sw_arg_values(call, "numbers");
     struct batch *b = SW_ARENA_NEW(&call->arena, struct batch);
     struct sw_rejected_filter filter = {.open_only = true};
 
-    if (number == NULL || sw_arg(call, "feed").n + sw_arg(call, "for").n > 0)
-        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
-                            _("the HTTP API selects rejected inputs by their numbers only"));
+    if (check_numbers_only(call) != SW_STATUS_OK)
+        return SW_STATUS_BAD_ARGUMENTS;
     *b = (struct batch){.call = call,
                         .rows = {.call = call, .done = on_row_done},
                         .awaited = 1,
@@ -613,7 +648,7 @@ enum sw_status sw_event_select_rejected(struct sw_call *call)
     status = select_inputs(call, &s);
     sw_arg_set(call, "feed", SW_STR(""));
     sw_arg_set(call, "for", SW_STR(""));
-    for (int pauses = 0; status == SW_STATUS_OK && s.n > 0;) {
+    for (int pauses = 0; status == SW_STATUS_OK && s.n > 0 && !sw_call_is_dry_run(call);) {
         size_t left = s.n;
 
         if (pauses > 0)
@@ -625,7 +660,9 @@ enum sw_status sw_event_select_rejected(struct sw_call *call)
     }
     free(s.row);
     sw_intern_free(&s.keys);
-    if (status != SW_STATUS_OK)
+    if (status == SW_STATUS_OK && sw_call_is_dry_run(call))
+        print_drop(call, s.n);
+    if (status != SW_STATUS_OK || sw_call_is_dry_run(call))
         return status;
     put_totals(call, &t);
     if (is_drop(call))

@@ -1,7 +1,23 @@
 /* key.c - rotates the key that encrypts the database and the kept uploads. */
 #include "api/uploads/uploads.h"
+#include "config/config.h"
+#include <errno.h>
 #include <shouwang/api/audit.h>
 #include <shouwang/api/daemon.h>
+#include <unistd.h>
+
+static enum sw_status describe_rotation(struct sw_call *call)
+{
+    const char *path = call->api->config->key_file;
+
+    if (access(path, R_OK) != 0)
+        return sw_call_fail(call, SW_STATUS_FAILED, "%s: %s", path, strerror(errno));
+    fprintf(call->text,
+            _("A new key would be added to %s. Older copies of that file would no longer open the "
+              "database, so the recovery kit and every standby would need the new one.\n"),
+            path);
+    return SW_STATUS_OK;
+}
 
 static enum sw_status key_rotate(struct sw_call *call)
 {
@@ -11,7 +27,6 @@ static enum sw_status key_rotate(struct sw_call *call)
         sw_file_keys_renew(sw_call_uploads(call)->keys, &err) != SW_OK)
         return sw_call_error(call, &err);
     sw_audit_add(call, "key_rotated", SW_STR("key/database"), NULL);
-    sw_jw_member_bool(&call->w, "rotated", true);
     fprintf(call->text, _("the key was rotated, and older copies of the key file no longer open "
                           "the database\nrun `shouwang kit create` now: later backups need the new "
                           "key\n"));
@@ -30,6 +45,7 @@ const struct sw_operation sw_key_operations[] = {
         .example = "",
         .kind = SW_OP_COMMAND,
         .handler = key_rotate,
+        .dry_run = describe_rotation,
     },
     {0},
 };

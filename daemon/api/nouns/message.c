@@ -70,14 +70,37 @@ static enum sw_status retry_or_drop(struct sw_call *call)
     return sw_call_event_command(call);
 }
 
+/* Reads the argument "drop_until", which is 0 if it is missing. Returns false after recording an
+ * error. */
+static bool read_drop_until(struct sw_call *call, sw_time *at)
+{
+    *at = 0;
+    if (sw_arg(call, "drop_until").n == 0 || sw_rfc3339_parse(sw_arg(call, "drop_until"), at))
+        return true;
+    sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                 _("expected a time such as 2026-12-18T20:15:00+08:00"));
+    return false;
+}
+
+static enum sw_status describe_release(struct sw_call *call)
+{
+    size_t dropped;
+    sw_time at;
+
+    if (!read_drop_until(call, &at))
+        return SW_STATUS_BAD_ARGUMENTS;
+    dropped = sw_outbox_count_until(call->api->outbox, at);
+    fprintf(call->text, _("Of the waiting messages, %zu would be dropped and %zu released.\n"),
+            dropped, sw_outbox_count_until(call->api->outbox, SW_TIME_NEVER) - dropped);
+    return SW_STATUS_OK;
+}
+
 static enum sw_status message_release(struct sw_call *call)
 {
-    struct sw_str until = sw_arg(call, "drop_until");
-    sw_time at = 0;
+    sw_time at;
 
-    if (until.n > 0 && !sw_rfc3339_parse(until, &at))
-        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
-                            _("expected a time such as 2026-12-18T20:15:00+08:00"));
+    if (!read_drop_until(call, &at))
+        return SW_STATUS_BAD_ARGUMENTS;
     sw_outbox_drop(call->api->outbox, at);
     sw_service_release(call->api->service);
     fprintf(call->text, _("messages go out again\n"));
@@ -159,6 +182,7 @@ const struct sw_operation sw_message_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = retry_or_drop,
+        .dry_run = sw_call_rehearse,
         .event = "message.drop",
     },
     {
@@ -173,6 +197,7 @@ const struct sw_operation sw_message_operations[] = {
         .example = "",
         .kind = SW_OP_COMMAND,
         .handler = message_release,
+        .dry_run = describe_release,
     },
     {0},
 };

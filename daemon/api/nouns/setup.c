@@ -261,6 +261,17 @@ static enum sw_status setup_finish(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+static enum sw_status describe_finish(struct sw_call *call)
+{
+    struct sw_engine_counts counts;
+
+    sw_engine_count(sw_call_engine(call), &counts);
+    fprintf(call->text,
+            _("The county would go live. Open cases whose alerts would then be sent: %lld\n"),
+            (long long)counts.open_cases);
+    return sw_call_rehearse(call);
+}
+
 const struct sw_operation sw_setup_operations[] = {
     {
         .name = "setup link",
@@ -302,6 +313,7 @@ const struct sw_operation sw_setup_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = setup_finish,
+        .dry_run = describe_finish,
     },
     {0},
 };

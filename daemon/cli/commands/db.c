@@ -287,6 +287,7 @@ const struct sw_operation cli_db_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_restore_command,
+        .dry_run = sw_db_restore_command,
     },
     {
         .name = "db check",

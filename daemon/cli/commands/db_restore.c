@@ -3,6 +3,7 @@
  * An archive is decrypted into a scratch folder. Nothing on the machine changes until the database
  * and its key have been checked. Every file that is replaced is only renamed, and an interrupted
  * restore is completed by repeating it. */
+#include "api/api_internal.h"
 #include "backup/backup.h"
 #include "db.h"
 #include <shouwang/base/clock.h>
@@ -175,7 +176,7 @@ static enum sw_code restore_database(struct restoring *s, struct sw_err *err)
     s->r.suffix = s->suffix;
     s->r.now = sw_realtime();
     choose_suffix(s);
-    return sw_restore(&s->r, &s->done, err);
+    return (sw_call_is_dry_run(s->call) ? sw_restore_check : sw_restore)(&s->r, &s->done, err);
 }
 
 static enum sw_code install_settings(struct restoring *s, struct sw_err *err)
@@ -271,6 +272,23 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
             until);
 }
 
+static enum sw_status describe_restore(const struct restoring *s, FILE *out)
+{
+    char until[SW_DB_STAMP_SIZE];
+
+    fprintf(out,
+            _("%s is intact. It would replace the database, and the county would lose everything "
+              "after %s.\n"),
+            s->backup, s->done.until == 0 ? "-" : sw_local_time(s->done.until, until));
+    if (s->restored != NULL)
+        fprintf(out, _("The configuration and the rules would be replaced too.\n"));
+    if (s->done.no_key)
+        fprintf(out, _("The backup's key is missing, so the service could not start.\n"));
+    if (sw_daemon_is_up(s->config, NULL))
+        return sw_call_fail(s->call, SW_STATUS_CONFLICT, _("stop the daemon before a restore"));
+    return SW_STATUS_OK;
+}
+
 static enum sw_status run_restore(struct restoring *s)
 {
     bool lacks_marks = false;
@@ -283,6 +301,8 @@ static enum sw_status run_restore(struct restoring *s)
         rc = restore_database(s, &err);
     if (rc != SW_OK)
         return sw_call_fail(s->call, SW_STATUS_FAILED, _("nothing was restored: %s"), err.text);
+    if (sw_call_is_dry_run(s->call))
+        return describe_restore(s, s->call->text);
     if (restore_rest(s, &lacks_marks, &err) != SW_OK)
         return sw_call_fail(s->call, SW_STATUS_FAILED,
                             _("the restore is incomplete; repeat it before the service starts: %s"),

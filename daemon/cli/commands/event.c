@@ -1,6 +1,29 @@
 /* event.c - the commands that send local files of events to the daemon. */
 #include "event.h"
 
+static enum sw_status describe_end_of_backfill(struct sw_call *call)
+{
+    const struct sw_json *county;
+    struct sw_json *status;
+    struct sw_err err;
+
+    if (sw_arg(call, "endpoint").n > 0)
+        return sw_call_fail(
+            call, SW_STATUS_BAD_ARGUMENTS,
+            _("the effect on another --endpoint cannot be checked from here; use --yes"));
+    if (sw_call_daemon(call, "status", NULL, &status, &err) != SW_STATUS_OK)
+        return sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon does not answer: %s"),
+                            err.text);
+    county = sw_json_get(status, "county");
+    if (sw_json_is_true(county, "in_backfill") && !sw_json_is_true(county, "in_setup"))
+        fprintf(call->text,
+                _("The county would go live. Open cases whose alerts would then be sent: %lld\n"),
+                (long long)sw_json_int(county, "open_cases"));
+    else
+        fprintf(call->text, _("There is no backfill that this command would end.\n"));
+    return SW_STATUS_OK;
+}
+
 /* clang-format off */
 #define ENDPOINT                                                                                   \
     {"endpoint", "ADDRESS", N_("the daemon's ZeroMQ address; by default from the configuration"),  \
@@ -74,6 +97,7 @@ const struct sw_operation cli_event_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_event_end_backfill,
+        .dry_run = describe_end_of_backfill,
     },
     {0},
 };

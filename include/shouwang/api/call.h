@@ -156,6 +156,8 @@ const struct sw_json *sw_arg_values(const struct sw_call *call, const char *name
 int64_t sw_arg_number(const struct sw_call *call, const char *name, int64_t fallback);
 /* Returns whether the call's boolean argument `name` was set. */
 bool sw_arg_flag(const struct sw_call *call, const char *name);
+/* Returns whether the call is the dry run of a command that cannot be undone. */
+bool sw_call_is_dry_run(const struct sw_call *call);
 /* Replaces an argument's value by a copy of `value`, or removes it if `value` is empty. */
 void sw_arg_set(struct sw_call *call, const char *name, struct sw_str value);
 
@@ -295,6 +297,9 @@ void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *c
  * an HTTP client may wait, the call succeeds with the outcome "running". Only in the daemon. */
 enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request);
 
+/* Handles the dry run of a command whose handler has no effect but to submit events. Applies them
+ * to a copy of the engine in a child process, and describes what has changed there. */
+enum sw_status sw_call_rehearse(struct sw_call *call);
 /* Handles a command that only submits one event, of the type op->event. The command's first
  * argument identifies the event's subject, such as a case or household, and all other arguments
  * become the event's data. */

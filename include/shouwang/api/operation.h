@@ -139,6 +139,10 @@ struct sw_operation {
     /* Carries out the operation: reads the arguments from `call`, writes the result to it and
      * returns the outcome. See call.h. */
     enum sw_status (*handler)(struct sw_call *call);
+    /* Marks a command that cannot be undone. It gets the argument "dry_run", with which this
+     * function runs instead of the handler. It makes the same checks, describes the effect in
+     * its result and changes nothing. The CLI shows that description and asks, or needs --yes. */
+    enum sw_status (*dry_run)(struct sw_call *call);
     /* If set, the CLI runs this function instead of sending the call to the daemon. It does the
      * local share of the work, and then uses sw_call_forward() or sw_call_daemon(). */
     enum sw_status (*cli_handler)(struct sw_call *call);

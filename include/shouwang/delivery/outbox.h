@@ -81,6 +81,8 @@ void sw_outbox_committed(struct sw_outbox *o, uint64_t token);
 /* Ends all messages created at or before `until` with the status "dropped" instead of sending them.
  * Used after a restore, when they may have been sent already. */
 void sw_outbox_drop(struct sw_outbox *o, sw_time until);
+/* Counts the waiting messages that were created at or before `until`. */
+size_t sw_outbox_count_until(const struct sw_outbox *o, sw_time until);
 /* Prepares for shutdown: starts no more attempts or polls. Attempts that have already begun may
  * finish. */
 void sw_outbox_drain(struct sw_outbox *o);

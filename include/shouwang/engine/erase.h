@@ -34,6 +34,15 @@ struct sw_erasure *sw_erasure_again(const struct sw_engine *e, int64_t seq, uint
 /* Frees an erasure. `x` may be NULL. */
 void sw_erasure_free(struct sw_erasure *x);
 
+/* How much an erasure covers. */
+struct sw_erasure_extent {
+    uint32_t household; /* the index in the register, or SW_NONE for an applicant */
+    struct sw_str name; /* the pseudonym of the member or applicant; empty for a whole household */
+    uint32_t members, events, cases, applications;
+};
+/* Counts what would be erased. The events are those that the household's history still holds. */
+struct sw_erasure_extent sw_erasure_extent(const struct sw_erasure *x);
+
 /* Returns the pseudonym under which the register would hold a person's name. */
 typedef struct sw_str sw_name_token(void *ctx, struct sw_str name, struct sw_arena *arena);
 /* Gives the erasure a function that computes the pseudonym of a name, so that it can recognise the

@@ -158,6 +158,8 @@ bool sw_history_move(struct sw_history *from, struct sw_history *to, const struc
 /* If the record with this key moved to another household with a person, returns that person.
  * Otherwise returns SW_NONE. */
 uint32_t sw_history_moved_with(const struct sw_history *h, uint64_t key);
+/* Counts the events about `person`, or all events if that is SW_NONE. Facts are not counted. */
+uint32_t sw_history_count(const struct sw_history *h, const struct sw_schema *s, uint32_t person);
 
 /* Rewrites a history for a new schema. Streams and fields are matched by name. Values that the new
  * schema cannot hold are dropped, and events of a removed stream are reduced to their keys. */

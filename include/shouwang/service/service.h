@@ -307,4 +307,8 @@ struct sw_str sw_service_missing(const struct sw_service *p, struct sw_str feed,
 void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str publisher,
                         int64_t before);
 
+/* Returns the input that the engine would get if `event` were pushed now, for a dry run. */
+struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event,
+                                    struct sw_arena *arena);
+
 #endif

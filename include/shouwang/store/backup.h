@@ -49,5 +49,8 @@ struct sw_restore_done {
  * belongs to another database. Nothing has changed after either error. */
 enum sw_code sw_restore(const struct sw_restore *r, struct sw_restore_done *out,
                         struct sw_err *err) SW_MUST_USE;
+/* Checks the backup and its key as sw_restore() does, and changes nothing. */
+enum sw_code sw_restore_check(const struct sw_restore *r, struct sw_restore_done *out,
+                              struct sw_err *err) SW_MUST_USE;
 
 #endif
