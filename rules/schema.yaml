@@ -8,6 +8,7 @@
 #   personal: name 姓名  phone 电话  text 住址等：文字字段是个人信息，加密保存，只给有权限的人看；规则里读到的是假名
 #   scope:    area 表示按地区发生（一条覆盖整个村或乡镇），不写则按户
 #   leaves:   true 表示从这天起这个人不再算家庭成员（撤销后恢复）
+#   help:     true 表示这是得到的帮扶，在一户的页面上单列
 #   end:      哪个日期字段是最后一天，规则里才能用 open()、ends_within()
 #   end_hour: 按地区发生的事件：哪个小数字段是最后一天的几点结束（9.5 是九点半）；没有这个字段就到当天结束
 #   review:   按地区发生的事件：这些字段的值都在所列之中的，列入“待核对的预警信号”，并通知县专班
@@ -164,6 +165,7 @@ events:
   medical.refund:
     label: 事后报销
     feed: 医保局
+    help: true
     retention: 3y
     fields:
       person: {type: person}
@@ -197,6 +199,7 @@ events:
   care.arranged:
     label: 落实照护
     feed: 民政局
+    help: true
     fields: {person: {type: person}}
   disability.granted:
     label: 残疾评定
@@ -236,6 +239,7 @@ events:
   work.post:
     label: 安排岗位
     feed: 人社局
+    help: true
     fields: {person: {type: person}, kind: {type: enum(post_kind), label: 岗位种类}, until: {type: date, label: 岗位到期日}}
     end: until
   work.renewed:
@@ -300,6 +304,7 @@ events:
   edu.aid:
     label: 教育资助
     feed: 教育局
+    help: true
     retention: 3y
     fields: {person: {type: person}, amount: {type: money, min: 0, max: 1000000, label: 资助金额}}
 
@@ -311,6 +316,7 @@ events:
   house.repaired:
     label: 危房改造完成
     feed: 住建局
+    help: true
   house.lost:
     label: 住房损毁
     feed: 应急局
@@ -490,6 +496,7 @@ events:
   aid.granted:
     label: 待遇批准
     feed: 民政局
+    help: true
     fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, label: 每月金额}}
   aid.stopped:
     label: 待遇停发(渐退期满)
@@ -498,6 +505,7 @@ events:
   aid.paid:
     label: 救助发放
     feed: 民政局
+    help: true
     retention: 3y
     fields: {amount: {type: money, label: 发放金额}}
   aid.unpaid: # 批了没有发到
@@ -508,6 +516,7 @@ events:
   insurance.paid:
     label: 保险赔付
     feed: 保险公司
+    help: true
     retention: 3y
     fields: {amount: {type: money, min: 0, max: 5000000, label: 赔付金额}}
   self.report:
@@ -533,6 +542,7 @@ events:
   measure.logged:
     label: 帮扶措施落实
     feed: 乡镇
+    help: true
     retention: 3y
     fields: {kind: {type: enum(measure), label: 措施}, amount: {type: money, optional: true, min: 0, max: 5000000, label: 金额}}
   measure.ended:

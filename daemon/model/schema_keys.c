@@ -80,6 +80,8 @@ static const struct sw_key stream[] = {
     {"fields", N_("what an event of this type says"), SW_MAP(fields)},
     {"leaves", N_("true: the person is no member of the household any more from that day on"),
      SW_BOOL, SW_INTO(sw_stream, leaves)},
+    {"help", N_("true: the household's page lists it as help received"), SW_BOOL,
+     SW_INTO(sw_stream, is_help)},
     {"replaces",
      N_("each row replaces the older one about the same household, person or area, instead "
         "of adding to it: within the same year, month or day, the same period of periods:, "

@@ -10,10 +10,6 @@ enum { EVENTS_SHOWN = 50, CASES_SHOWN = 10 };
 
 /* The meanings of the fact `cushion`, by value. */
 static const char *const savings[] = {"几千元", "约一万", "约两万", "约五万", "十万以上"};
-/* The event types that are help which a household has received. */
-static const char *const help_types[] = {"measure.logged", "aid.granted",    "aid.paid",
-                                         "edu.aid",        "medical.refund", "insurance.paid",
-                                         "house.repaired", "care.arranged",  "work.post"};
 
 /* ---- values in words ---------------------------------------------------------------------- */
 
@@ -317,15 +313,6 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_stream *st,
     return sw_buf_move(&out, &e->arena);
 }
 
-static bool is_help(const struct sw_stream *st)
-{
-    for (size_t i = 0; i < SW_COUNTOF(help_types); i++) {
-        if (sw_str_is(st->name, help_types[i]))
-            return true;
-    }
-    return false;
-}
-
 /* Appends the change of one fact to `out`, such as "家庭人口：4改为3". */
 static void describe_change(struct sw_engine *e, const struct sw_field *f, struct sw_value before,
                             struct sw_value after, struct sw_buf *out)
@@ -365,7 +352,7 @@ static void list_changes(struct sw_engine *e, uint32_t household, struct events 
     }
 }
 
-/* Writes the newest events that offices and visitors reported: with `of_help` those of help_types
+/* Writes the newest events that offices and visitors reported: with `of_help` those that are help
  * as the list "help", and otherwise all others as the list "events". */
 static void put_events(struct sw_engine *e, uint32_t household, bool of_help, struct sw_jw *w)
 {
@@ -376,7 +363,7 @@ static void put_events(struct sw_engine *e, uint32_t household, bool of_help, st
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
         struct sw_cursor c = {.stream = st->id, .buffer = value, .need = UINT64_MAX};
 
-        if (st->facts || st->of_engine || is_help(st) != of_help)
+        if (st->facts || st->of_engine || st->is_help != of_help)
             continue;
         sw_history_open(&e->registry.household[household].history, &c);
         while (sw_history_next(st, &c))

@@ -110,6 +110,7 @@ struct sw_stream {
     bool facts;
     /* an event of this type means that the person it names leaves the household on that day */
     bool leaves;
+    bool is_help; /* an event of this type is help that the household has received */
     /* True if only the engine itself produces events of this type (`feed: engine` in
      * schema.yaml). */
     bool of_engine;
