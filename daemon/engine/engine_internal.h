@@ -114,7 +114,8 @@ struct sw_engine {
     /* The state that is carried from one input to the next, such as evaluations that were put
      * off. */
     struct sw_pipeline *pipeline;
-    struct sw_search_index *search; /* a cache for finding households; not part of the state */
+    struct sw_search_index *search;   /* a cache for finding households; not part of the state */
+    struct sw_lookalikes *lookalikes; /* a view's cache for naming families; NULL in the engine */
 };
 
 /* Checks whether only facts are being restored, so that no subject is scheduled or evaluated. */
