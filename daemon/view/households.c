@@ -248,17 +248,6 @@ void sw_engine_residents(const struct sw_engine *e,
     each_household(e, MEMBERS, each, ctx);
 }
 
-uint32_t sw_engine_count_owned(const struct sw_engine *e, const uint32_t *households, uint32_t n)
-{
-    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
-    uint32_t owned = 0;
-
-    for (uint32_t i = 0; i < n; i++)
-        owned += owner_name(view, households[i]).n > 0;
-    sw_view_close(view);
-    return owned;
-}
-
 /* ---- search ------------------------------------------------------------------------------- */
 
 static void put_found(struct description *s, struct sw_found found, struct sw_jw *w)

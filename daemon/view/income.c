@@ -16,50 +16,6 @@ enum { WEEK_HOUSEHOLDS_MAX = 2000 };
 
 /* ---- one household ------------------------------------------------------------------------ */
 
-bool sw_engine_has_income_line(const struct sw_engine *e)
-{
-    return e->rules->figure[FIGURE_LEFT] != NULL && e->rules->figure[FIGURE_LINE] != NULL;
-}
-
-/* Rounds a figure down. Returns 0 for an unknown one, and for one that is absurdly large. */
-static int64_t whole(double figure)
-{
-    return fabs(figure) < 1e15 ? (int64_t)floor(figure) : 0;
-}
-
-/* Computes the members of the income that ranking needs, and leaves the household's frame in *f. */
-static struct sw_income read_left(struct sw_engine *view, uint32_t household, struct sw_frame *f)
-{
-    double left, line;
-
-    sw_frame_for(view, household, f);
-    left = sw_figure(view, FIGURE_LEFT, f);
-    line = sw_figure(view, FIGURE_LINE, f);
-    return (struct sw_income){.is_known = !isnan(left),
-                              .is_below = left < line,
-                              .is_near = left < sw_figure(view, FIGURE_NEAR, f),
-                              .left = whole(left),
-                              .line = whole(line)};
-}
-
-static struct sw_income read_income(struct sw_engine *view, uint32_t household)
-{
-    const struct sw_prog *remark = view->rules->figure[FIGURE_TRANSFERS_IS];
-    struct sw_frame f;
-    struct sw_income income = read_left(view, household, &f);
-    double heads = sw_figure(view, FIGURE_HEADS, &f);
-    double own = sw_figure(view, FIGURE_LEFT_OWN, &f);
-    struct sw_value text;
-
-    income.heads = whole(heads);
-    income.per_head = whole(sw_figure(view, FIGURE_INCOME, &f) / heads);
-    income.has_left_own = !isnan(own);
-    income.left_own = whole(own);
-    text = remark != NULL && income.has_left_own ? sw_eval(remark, &f) : sw_value_unknown(0);
-    income.own_remark = text.kind == SW_KSTRING ? sw_value_text(text) : SW_STR("");
-    return income;
-}
-
 static struct sw_str describe(struct sw_engine *view, const struct sw_income *income)
 {
     struct sw_buf out = {0};
@@ -87,7 +43,7 @@ void sw_income_put(struct sw_engine *view, uint32_t subject, struct sw_jw *w)
     if (!sw_engine_has_income_line(view) || sw_is_area(subject) ||
         view->registry.household[subject].merged_into != SW_NONE)
         return;
-    income = read_income(view, subject);
+    income = sw_income_of(view, subject);
     sw_jw_map(w, "income");
     sw_jw_member(w, "text", describe(view, &income));
     if (income.is_known)
@@ -134,25 +90,16 @@ static bool needs_visit(struct sw_engine *view, uint32_t household, sw_day visit
 {
     const sw_day today = view->today;
     struct sw_frame f;
-    struct sw_income now = read_left(view, household, &f);
+    struct sw_income now = sw_income_left(view, household, &f);
     double worse = sw_figure(view, FIGURE_WORSE, &f);
     struct sw_income then;
 
     if (!is_recent(view, visited, &f))
         return true;
     view->today = visited;
-    then = read_left(view, household, &f);
+    then = sw_income_left(view, household, &f);
     view->today = today;
     return !then.is_known || (double)(then.left - now.left) >= worse;
-}
-
-/* Returns how many visits of each kind the income list suggests per week in a household's area. */
-static int64_t weekly_visits(struct sw_engine *view, uint32_t household)
-{
-    struct sw_frame f;
-
-    sw_frame_for(view, household, &f);
-    return whole(sw_figure(view, FIGURE_WEEK, &f));
 }
 
 /* ---- one village -------------------------------------------------------------------------- */
@@ -181,7 +128,7 @@ static int in_list_order(const void *a, const void *b)
 
 static void mark_due(struct sw_engine *view, struct ranking *r)
 {
-    int64_t places = weekly_visits(view, r->all.at[0].household);
+    int64_t places = sw_income_weekly_visits(view, r->all.at[0].household);
 
     for (struct entry *x = r->all.at; x < r->all.at + r->all.n && places > 0; x++) {
         sw_day visited;
@@ -221,7 +168,7 @@ static void rank_village(struct sw_engine *view, uint32_t area, struct ranking *
         if (!sw_household_is_current(&reg->household[h]))
             continue;
         sw_arena_reset(&view->arena);
-        income = read_left(view, h, &f);
+        income = sw_income_left(view, h, &f);
         x.left = income.left;
         x.is_near = income.is_near;
         if (!income.is_known)
@@ -278,7 +225,7 @@ static struct sw_income_row row_of(struct sw_engine *view, const struct village 
         .group = r->all.at[i].group,
         .rank = i + 1,
         .of = r->all.n,
-        .income = read_income(view, h),
+        .income = sw_income_of(view, h),
         .is_monitored = sw_is_monitored(view, h),
         .is_due = r->all.at[i].is_due,
         .open_case = open == SW_NONE ? 0 : sw_case_number(view, open),
@@ -345,7 +292,7 @@ static uint32_t put_unknown(struct sw_engine *view, uint32_t area, const uint8_t
     const struct sw_registry *r = &view->registry;
     const uint32_t rule = sw_rule_find(view->rules, SW_STR(SW_INCOME_UNKNOWN_RULE));
     uint32_t h = r->area[area].first_household;
-    int64_t wanted = weekly_visits(view, h);
+    int64_t wanted = sw_income_weekly_visits(view, h);
     uint32_t n = 0;
 
     for (; h != SW_NONE; h = r->household[h].next_in_area) {

@@ -268,7 +268,7 @@ uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer 
             for (size_t i = 0; i < n_wanted; i++)
                 candidates |= sw_search_index_candidates(e->search, block, &wanted[i]);
             for (uint32_t h; n < most && (h = take_household(e, block, &candidates)) != SW_NONE;) {
-                found[n] = (struct sw_found){h, SW_NONE};
+                found[n] = (struct sw_found){h, SW_NONE, kind == MATCH_PART};
                 n += examine(&s, &found[n]) == kind;
             }
         }

@@ -5,7 +5,7 @@
 
 #include "engine/viewer.h"
 #include "view/cells.h"
-#include <shouwang/engine/household.h>
+#include <shouwang/view/household.h>
 
 /* Opens a read-only view of the engine at the time of the web user's request. Close it with
  * sw_view_close(). */
@@ -40,15 +40,5 @@ uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v)
 /* Returns the number of a household's members as the register states it, or else the number of its
  * registered persons. */
 uint32_t sw_household_size(const struct sw_engine *e, uint32_t household);
-
-/* A household that a search has found. */
-struct sw_found {
-    uint32_t household;
-    uint32_t person; /* the member who matched, or SW_NONE if the household itself did */
-};
-/* Searches as sw_engine_find_households() describes. Stores the first `most` results in `found`,
- * and returns their number. */
-uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer *v,
-                              struct sw_str text, struct sw_found *found, uint32_t most);
 
 #endif

@@ -7,6 +7,7 @@
  * (reassign.c). At every moment a case has one owner, or is on the county's list of cases without
  * one. */
 #include "engine/cases/cases_internal.h"
+#include <shouwang/engine/household.h>
 #include <shouwang/rules/permission.h>
 
 /* The most cadres to try when an absent cadre's stand-in is absent too, and so on. */
@@ -156,6 +157,26 @@ struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c)
     }
     charge = charge_but(e, c, but);
     return is_others && charge.owner == SW_NONE ? charge_but(e, c, SW_NONE) : charge;
+}
+
+struct sw_case sw_household_charge(const struct sw_engine *e, uint32_t household)
+{
+    struct sw_case c = {.subject = household, .level = sw_subject_of(e, household)->level};
+    uint32_t open = sw_open_case(e, household);
+
+    if (open != SW_NONE)
+        return *sw_case_at(e, open);
+    c.route = sw_route_for(e, &c);
+    return sw_charge_of(e, &c);
+}
+
+uint32_t sw_engine_count_owned(const struct sw_engine *e, const uint32_t *households, uint32_t n)
+{
+    uint32_t owned = 0;
+
+    for (uint32_t i = 0; i < n; i++)
+        owned += sw_household_charge(e, households[i]).owner != SW_NONE;
+    return owned;
 }
 
 bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint32_t cadre)

@@ -38,6 +38,9 @@ bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b);
 /* Returns a copy of the case in which `owner`, `role` and `acting` are what people.yaml and today's
  * register call for. Changes nothing. */
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c);
+/* Returns a copy of the household's open case or, if it has none, of one that would be opened now.
+ * That has the number 0, and only its level, route and the people in charge are set. */
+struct sw_case sw_household_charge(const struct sw_engine *e, uint32_t household);
 /* Starts an iteration over the people who hold a role of people.yaml for the subject today. */
 struct sw_search sw_search_for(const struct sw_engine *e, uint32_t subject, uint8_t role);
 /* Advances a search that sw_search_for() started to the next person who holds its role, and returns

@@ -97,8 +97,8 @@ static void persist_row(struct sw_engine *e, uint64_t number)
         sw_put_row(e, &sw_application_table, a, 0, false);
 }
 
-static const char *const results[] = {"none",      "not_true", "declined", "helped",
-                                      "monitored", "cleared",  "closed",   NULL};
+const char *const sw_application_results[] = {"none",      "not_true", "declined", "helped",
+                                              "monitored", "cleared",  "closed",   NULL};
 
 #define APPLICATION(name, m, is_) COLUMN(name, struct sw_application, m, is_)
 static const struct sw_member columns[] = {
@@ -118,7 +118,7 @@ static const struct sw_member columns[] = {
     APPLICATION("household", household, IS_HOUSEHOLD),
     APPLICATION("case_number", index, IS_CASE),
     WORDS("phone_owner", struct sw_application, phone_owner, sw_phone_owners),
-    WORDS("result", struct sw_application, result, results),
+    WORDS("result", struct sw_application, result, sw_application_results),
     APPLICATION("reason", reason, IS_CHARS | SEALED),
     APPLICATION("result_due", is_result_due, IS_INT),
     APPLICATION("answered", was_answered, IS_INT),

@@ -29,9 +29,10 @@ enum sw_application_result {
     RESULT_CLOSED
 };
 
-/* The stored names of the first two enums, ending with NULL, and the results in Chinese. */
+/* The stored names of these enums, ending with NULL, and the results in Chinese. */
 extern const char *const sw_application_states[];
 extern const char *const sw_phone_owners[];
+extern const char *const sw_application_results[];
 extern const char *const sw_application_result_labels[];
 
 struct sw_application {

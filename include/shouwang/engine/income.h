@@ -9,6 +9,8 @@
 
 #include <shouwang/engine/viewer.h>
 
+struct sw_frame;
+
 /* The task rule that lists the households whose income has to be found out. */
 #define SW_INCOME_UNKNOWN_RULE "income_unknown"
 
@@ -51,6 +53,15 @@ struct sw_income_row {
 
 /* Checks whether the rule folder defines the macro `left` and the parameter `income_line`. */
 bool sw_engine_has_income_line(const struct sw_engine *e);
+/* Checks whether the rules have an income line, and the subject is a household that was neither
+ * merged nor erased. */
+bool sw_has_income(const struct sw_engine *e, uint32_t subject);
+/* Computes a household's income. Invalidates the frame from the last sw_frame_for() call. */
+struct sw_income sw_income_of(struct sw_engine *view, uint32_t household);
+/* Computes only the members that ranking needs, and leaves the household's frame in *f. */
+struct sw_income sw_income_left(struct sw_engine *view, uint32_t household, struct sw_frame *f);
+/* Returns how many visits of each kind the income list suggests per week in a household's area. */
+int64_t sw_income_weekly_visits(struct sw_engine *view, uint32_t household);
 /* Calls `each` for every current household, in the order of village code and
  * rank. Only villages within `area` (an index of the register, or SW_NONE for all) in which the
  * viewer has the workbench are listed. The row is valid only during the callback. This takes

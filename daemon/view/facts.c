@@ -1,0 +1,50 @@
+/* facts.c - reads today's facts of a household or person by name. */
+#include "view/facts.h"
+#include <shouwang/model/members.h>
+#include <shouwang/view/household.h>
+
+void sw_facts_of_household(const struct sw_engine *e, uint32_t household, struct sw_facts *out)
+{
+    sw_day until[SW_FIELDS_MAX];
+
+    out->stream = &e->rules->schema->streams[SW_FACTS];
+    sw_household_facts(&e->registry, e->rules->schema, household, e->today, out->value, until);
+}
+
+void sw_facts_of_person(const struct sw_engine *e, uint32_t person, struct sw_facts *out)
+{
+    const struct sw_registry *r = &e->registry;
+    struct sw_fact_filter filter = {.person = person, .last = sw_stamp(e->today, UINT16_MAX)};
+
+    out->stream = e->rules->schema->persons;
+    if (out->stream != NULL)
+        sw_history_stated(&r->household[r->person[person].household].history, out->stream, filter,
+                          out->value);
+}
+
+struct sw_named_fact sw_fact_named(const struct sw_facts *all, const char *name)
+{
+    uint32_t i = 0;
+    const struct sw_field *f =
+        all->stream == NULL ? NULL : sw_stream_field(all->stream, sw_str(name), &i);
+
+    return (struct sw_named_fact){f, f == NULL ? sw_value_unknown(0) : all->value[i]};
+}
+
+int64_t sw_member_count(const struct sw_engine *e, uint32_t household, const struct sw_facts *all)
+{
+    struct sw_value stated = sw_fact_named(all, "members_n").value;
+
+    return stated.kind == SW_KINT ? stated.i : sw_members_count(&e->registry, household);
+}
+
+const struct sw_choice *sw_savings_of(struct sw_named_fact fact)
+{
+    if (fact.value.kind != SW_KINT || !sw_str_is(fact.field->name, "cushion"))
+        return NULL;
+    for (int64_t i = 0; sw_savings_type.choices[i].name != NULL; i++) {
+        if (i == fact.value.i)
+            return &sw_savings_type.choices[i];
+    }
+    return NULL;
+}

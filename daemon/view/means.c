@@ -1,0 +1,120 @@
+/* means.c - what a household lives on, for its own page and for those who decide on its case. */
+#include "view/facts.h"
+#include <math.h>
+#include <shouwang/model/members.h>
+#include <shouwang/result/income.h>
+#include <shouwang/view/household.h>
+
+const struct sw_result_type sw_savings_type = {
+    "Savings",
+    SW_CHOICES(SW_CHOICE("0", "几千元"), SW_CHOICE("1", "约一万"), SW_CHOICE("2", "约两万"),
+               SW_CHOICE("3", "约五万"), SW_CHOICE("4", "十万以上"))};
+
+static int age_on(sw_day day, sw_day birth)
+{
+    struct sw_civil now = sw_civil_of(day);
+    struct sw_civil born = sw_civil_of(birth);
+
+    return now.year - born.year - (now.month * 32 + now.day < born.month * 32 + born.day);
+}
+
+static void put_member_facts(const struct sw_result *out, uint32_t person)
+{
+    static const char *const shown[] = {"relation", "sex", "health", "student", "job", "phone"};
+    struct sw_facts all;
+
+    sw_facts_of_person(out->engine, person, &all);
+    for (size_t i = 0; i < SW_COUNTOF(shown); i++) {
+        struct sw_named_fact fact = sw_fact_named(&all, shown[i]);
+
+        sw_fact_member_put(out, fact.field, fact.value);
+    }
+}
+
+#define MEMBER(FIELD, FIELD_IF)                                                                    \
+    FIELD("name", TEXT, sw_registry_text(r, p->shown), "姓名", "NAME")                             \
+    FIELD_IF(with_idno && p->idno != SW_NONE, "idno", IDNO, sw_intern_text(&r->idno, p->idno),     \
+             NULL)                                                                                 \
+    FIELD_IF(p->birth != SW_DAY_NEVER, "age_years", INTEGER, age_on(out->engine->today, p->birth), \
+             "年龄", "AGE")                                                                        \
+    FIELD("facts", MAP(OBJECT(sw_fact_value_type)), put_member_facts(out, i), "情况", "FACTS",     \
+          "The person's relation, sex, health, student, job and phone, as far as known.")
+
+static const struct sw_result_type member_type = {"FamilyMember", SW_FIELDS(MEMBER)};
+
+static void put_members(const struct sw_result *out, uint32_t household, bool with_idno)
+{
+    const struct sw_registry *r = &out->engine->registry;
+
+    for (uint32_t i = r->household[household].first_person; i != SW_NONE;
+         i = r->person[i].next_in_household) {
+        const struct sw_person *p = &r->person[i];
+
+        if (sw_person_is_member(p))
+            SW_PUT_OBJECT(out, MEMBER);
+    }
+}
+
+static void put_assets(const struct sw_result *out, const struct sw_facts *all)
+{
+    static const char *const assets[] = {"car", "town_house", "business", "public_salary"};
+
+    for (size_t i = 0; i < SW_COUNTOF(assets); i++) {
+        struct sw_named_fact fact = sw_fact_named(all, assets[i]);
+
+        if (fact.field != NULL)
+            sw_fact_put(out, fact.field, fact.value);
+    }
+}
+
+/* Checks that a figure in yuan is known, and not absurdly large. */
+static bool is_known(double yuan)
+{
+    return fabs(yuan) < 1e15;
+}
+
+/* Rounds a figure to whole yuan, and returns it in fen. */
+static int64_t rounded(double yuan)
+{
+    return llround(yuan) * 100;
+}
+
+#define MEANS(FIELD, FIELD_IF)                                                                     \
+    FIELD_IF(kind.value.kind == SW_KENUM, "kind", OBJECT(sw_labelled_type),                        \
+             sw_enum_item_put(out, kind.field->of, kind.value.i), NULL)                            \
+    FIELD("member_count", INTEGER, heads, NULL)                                                    \
+    FIELD_IF(is_known(income), "yearly_income", AMOUNT, rounded(income), "年收入",                 \
+             "YEARLY INCOME")                                                                      \
+    FIELD_IF(is_known(income) && heads > 0, "income_per_head", AMOUNT, rounded(income / heads),    \
+             NULL)                                                                                 \
+    FIELD_IF(is_known(costs), "yearly_costs", AMOUNT, rounded(costs), "一年花销、损失",            \
+             "YEARLY COSTS")                                                                       \
+    FIELD_IF(is_known(costs) && heads > 0, "costs_per_head", AMOUNT, rounded(costs / heads), NULL) \
+    FIELD_IF(savings != NULL, "savings", ENUM(sw_savings_type), sw_str(savings->name), "积蓄",     \
+             "SAVINGS")                                                                            \
+    FIELD_IF(sw_has_income(e, household), "income", OBJECT(sw_income_type),                        \
+             sw_result_income(out, household), "收入", "INCOME")                                   \
+    FIELD("family_members", LIST(OBJECT(member_type)), put_members(out, household, with_idno),     \
+          "家庭成员", "MEMBERS")                                                                   \
+    FIELD("assets", LIST(OBJECT(sw_fact_type)), put_assets(out, &all), NULL)
+
+const struct sw_result_type sw_means_type = {"HouseholdMeans", SW_FIELDS(MEANS)};
+
+void sw_means_put(const struct sw_result *out, uint32_t household, bool with_idno)
+{
+    struct sw_engine *e = out->engine;
+    const struct sw_choice *savings;
+    struct sw_named_fact kind;
+    double heads, income, costs;
+    struct sw_frame frame;
+    struct sw_facts all;
+
+    sw_facts_of_household(e, household, &all);
+    kind = sw_fact_named(&all, "kind");
+    savings = sw_savings_of(sw_fact_named(&all, "cushion"));
+    heads = (double)sw_member_count(e, household, &all);
+    sw_frame_for(e, household, &frame);
+    costs = sw_figure(e, FIGURE_COSTS, &frame);
+    income = sw_figure(e, FIGURE_INCOME, &frame);
+    SW_PUT_FIELDS(out, MEANS);
+}
