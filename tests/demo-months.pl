@@ -147,7 +147,7 @@ sub live {
         publish(@reported);
         set_clock($day + 14 * $HOUR + int rand 3 * $HOUR);
         output_of(qw(storm release), $_, qw(--by 周正 --reason 已向部门核实))
-            for map { /"storm":(\d+),"state":"held"/ } items_of(qw(storm list));
+            for map { /"storm":(\d+),"state":\{"name":"held"/ } items_of(qw(storm list));
         publish(map { my @act = answer($_); @act ? act_event($date, @act) : () } items_of(qw(case list --limit 1000000)));
     }
     set_clock($until + 8 * $HOUR);

@@ -3,7 +3,6 @@
  * list for a true answer. */
 #include "ids.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/engine/delivery_status.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/report/local_time.h>
@@ -79,18 +78,6 @@ bool sw_filter_level(struct sw_call *c, struct sw_str *word)
         n++;
     }
     return is_one_of(c, "--level", word, names, labels, n);
-}
-
-bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word)
-{
-    struct sw_str names[SW_DELIVERY_OTHER];
-    struct sw_str labels[SW_DELIVERY_OTHER];
-
-    for (size_t i = 0; i < SW_DELIVERY_OTHER; i++) {
-        names[i] = sw_str(sw_delivery_status_names[i]);
-        labels[i] = sw_str(sw_label(names[i]));
-    }
-    return is_one_of(c, "--status", word, names, labels, SW_DELIVERY_OTHER);
 }
 
 /* Checks that `code` is a 12-digit area code or the beginning of one. */

@@ -41,8 +41,6 @@ bool sw_filter_outcome(struct sw_call *c, struct sw_str *word);
 /* Checks that *word is empty or a level, and replaces a label by the stored name. Returns false
  * after recording an error. */
 bool sw_filter_level(struct sw_call *c, struct sw_str *word);
-/* Checks that *word is empty or a delivery status. Returns false after recording an error. */
-bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word);
 /* Checks that *word is empty or a reason for rejecting an event. Returns false after recording an
  * error. */
 bool sw_filter_refusal(struct sw_call *c, struct sw_str *word);

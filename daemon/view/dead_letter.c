@@ -1,53 +1,63 @@
-/* dead.c - the list of dead letters, newest first: messages that no channel delivered and that
- * still matter. Their owner is the head of the county's team, who is reminded on Mondays. */
-#include "view/cells.h"
+/* dead_letter.c - messages that no channel delivered and that still matter. Their owner is the head
+ * of the county's team, who is reminded on Mondays. An item is the index of an unconfirmed message.
+ */
+#include "engine/notify/notify.h"
+#include <shouwang/view/message.h>
 
-#define ROW(COLUMN)                                                                                \
-    COLUMN("id", sw_cell_text(sw_sent_name(&e->arena, u->id)), "消息", "MESSAGE")                  \
-    COLUMN("made", sw_cell_time(e, u->made), "生成时间", "MADE", SW_FORMAT_MINUTE)                 \
-    COLUMN("kind", sw_cell_name(sw_message_names(e), u->kind), "类型", "KIND", SW_FORMAT_WORD)     \
-    COLUMN("gateway", sw_cell_name(sw_message_names(e), u->gateway), "网关", "GATEWAY")            \
-    COLUMN("status", sw_cell_text(sw_str(sw_delivery_status_names[u->status])), "结果", "STATUS",  \
-           SW_FORMAT_WORD)                                                                         \
-    COLUMN("name", name_of(r, sw_number_cadre(e, s->phone)), "收件人", "TO")                       \
-    COLUMN("phone", sw_cell_text(sw_masked_phone(e, sw_registry_text(r, s->phone))), "手机号",     \
-           "PHONE")                                                                                \
-    COLUMN("owner", sw_cell_name(&r->cadre_id, owner), NULL)                                       \
-    COLUMN("owner_name", name_of(r, owner), "由谁处理", "OWNER")                                   \
-    COLUMN("cases", cases_of(e, u->id), "个案", "CASES")
-
-static const struct sw_column columns[] = {ROW(SW_COLUMN)};
-
-static struct sw_cell name_of(const struct sw_registry *r, uint32_t cadre)
+static void put_cases(const struct sw_result *out, int64_t id)
 {
-    return sw_cell_name(&r->texts, cadre == SW_NONE ? SW_NONE : r->cadre[cadre].name);
-}
-
-static struct sw_cell cases_of(struct sw_engine *e, int64_t id)
-{
-    struct sw_buf out = {0};
-    struct sw_jw w = {.out = &out};
     const struct sw_sent *s;
 
-    sw_jw_array(&w);
-    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL && s->index != SW_NONE; i++)
-        sw_jw_int(&w, sw_case_number(e, s->index));
-    sw_jw_end(&w);
-    return sw_cell_made(e, &out);
+    for (uint32_t i = 0; (s = sw_sent_at(out->engine, id, i)) != NULL && s->index != SW_NONE; i++)
+        SW_PUT(out, INTEGER, sw_case_number(out->engine, s->index));
 }
 
-static void put(struct sw_engine *e, struct sw_jw *w)
+#define DEAD_LETTER(FIELD, FIELD_IF)                                                               \
+    FIELD("id", TEXT, sw_sent_name(&e->arena, u->id), "消息", "MESSAGE")                           \
+    FIELD("at", INSTANT, u->made, "生成时间", "MADE")                                              \
+    FIELD("kind", ENUM(sw_message_kind_type), sw_intern_text(names, u->kind), "类型", "KIND")      \
+    FIELD("gateway", TEXT, sw_intern_text(names, u->gateway), "网关", "GATEWAY")                   \
+    FIELD_IF(u->status < SW_DELIVERY_OTHER, "status", ENUM(sw_delivery_status_type),               \
+             sw_str(sw_delivery_status_names[u->status]), "结果", "STATUS")                        \
+    FIELD_IF(cadre != SW_NONE, "cadre", CADRE, cadre, "收件人", "TO")                              \
+    FIELD_IF(phone.n > 0, "phone", PHONE, phone, "手机号", "PHONE")                                \
+    FIELD_IF(owner != SW_NONE, "owner", CADRE, owner, "由谁处理", "OWNER")                         \
+    FIELD("case_numbers", LIST(INTEGER), put_cases(&l->out, u->id), "个案", "CASES")
+
+static void put_dead_letter(struct sw_listing *l, const void *item)
 {
-    const struct sw_registry *r = &e->registry;
+    struct sw_engine *e = l->out.engine;
+    const struct sw_intern *names = sw_message_names(e);
+    const struct sw_unconfirmed *u = sw_unconfirmed_get(e, sw_item_index(item));
+    const struct sw_sent *s = sw_sent_at(e, u->id, 0);
+    struct sw_str phone = sw_registry_text(&e->registry, s->phone);
+    uint32_t cadre = sw_number_cadre(e, s->phone);
+    uint32_t owner = sw_county_cadre(e, s->index);
 
-    for (uint32_t i = sw_n_unconfirmed(e); i-- > 0;) {
+    SW_PUT_FIELDS(&l->out, DEAD_LETTER);
+}
+
+static void each_dead_letter(struct sw_listing *l)
+{
+    const struct sw_engine *e = l->out.engine;
+
+    for (uint32_t i = 0; i < sw_n_unconfirmed(e); i++) {
         const struct sw_unconfirmed *u = sw_unconfirmed_get(e, i);
-        const struct sw_sent *s = sw_is_dead_letter(e, u) ? sw_sent_at(e, u->id, 0) : NULL;
-        uint32_t owner = s == NULL ? SW_NONE : sw_county_cadre(e, s->index);
 
-        if (s != NULL)
-            SW_PUT_ROW(w, columns, ROW);
+        if (sw_is_dead_letter(e, u) && sw_sent_at(e, u->id, 0) != NULL)
+            sw_listing_offer(l, &i);
     }
 }
 
-const struct sw_county_list sw_list_dead = {columns, SW_COUNTOF(columns), .put = put};
+static struct sw_sort_key newest_first(const struct sw_listing *l, const void *item)
+{
+    return SW_SORT_KEY(-sw_unconfirmed_get(l->out.engine, sw_item_index(item))->id);
+}
+
+const struct sw_resource sw_dead_letter_resource = {
+    .type = &(const struct sw_result_type){"DeadLetter", SW_FIELDS(DEAD_LETTER)},
+    .put = put_dead_letter,
+    .each = each_dead_letter,
+    .item_size = sizeof(uint32_t),
+    SW_ORDERS({"new", .key = newest_first}),
+};

@@ -1,66 +1,98 @@
-/* storms.c - the list of storms, newest first: rules that raised far more alerts than usual. */
-#include "view/cells.h"
+/* storm.c - rules that raised far more alerts than usual. An item is the index of a storm. */
+#include "engine/notify/notify.h"
+#include <shouwang/view/storm.h>
 
-/* Returns a JSON cell that shows what discarding a storm would do: for each level, highest first,
- * how many cases the storm holds, how many would be discarded and how many would stay held. Levels
- * without cases are left out. */
-static struct sw_cell levels(struct sw_engine *e, const struct sw_storm_counts *counts)
+static const struct sw_result_type storm_state = {
+    "StormState", SW_CHOICES(SW_CHOICE("held", "暂缓发送"), SW_CHOICE("released", "已放行"),
+                             SW_CHOICE("discarded", "已作废"), SW_CHOICE("over", "已过去"))};
+
+#define HELD_LEVEL(FIELD, FIELD_IF)                                                                \
+    FIELD("level", LEVEL, out->rules->level[i].name, "等级", "LEVEL")                              \
+    FIELD("held_count", INTEGER, counts->held[i], "扣住", "HELD")                                  \
+    FIELD("discardable_count", INTEGER, counts->held[i] - counts->spared[i], "作废", "DISCARD")    \
+    FIELD("spared_count", INTEGER, counts->spared[i], "继续扣住", "STAY HELD")
+
+static const struct sw_result_type held_level = {
+    "HeldLevel", SW_FIELDS(HELD_LEVEL),
+    .description = "What a discard would do to a storm's cases of one level."};
+
+static void put_levels(const struct sw_result *out, const struct sw_storm_counts *counts)
 {
-    struct sw_buf json = {0};
-    struct sw_jw w = {.out = &json};
-
-    sw_jw_array(&w);
-    for (size_t l = e->rules->n_levels + 1; l-- > 0;) {
-        if (counts->held[l] == 0)
-            continue;
-        sw_jw_object(&w);
-        sw_jw_member(&w, "level", e->rules->level[l].name);
-        sw_jw_member_int(&w, "held", counts->held[l]);
-        sw_jw_member_int(&w, "discard", counts->held[l] - counts->spared[l]);
-        sw_jw_member_int(&w, "stay", counts->spared[l]);
-        sw_jw_end(&w);
-    }
-    sw_jw_end(&w);
-    return sw_cell_made(e, &json);
-}
-
-#define ROW(COLUMN)                                                                                \
-    COLUMN("storm", sw_cell_int(i + 1), "激增号", "STORM", SW_FORMAT_NUMBER)                       \
-    COLUMN("state", sw_cell_text(sw_str(sw_storm_states[s->state])), "状态", "STATE",              \
-           SW_FORMAT_WORD)                                                                         \
-    COLUMN("rule", sw_cell_name(texts, s->rule), NULL)                                             \
-    COLUMN("label", sw_cell_text(sw_storm_label(e, s)), "规则", "RULE")                            \
-    COLUMN("held", sw_cell_int(is_held ? s->left : s->held), "扣住", "HELD", SW_FORMAT_NUMBER)     \
-    COLUMN("red", sw_cell_int(is_held ? counts.held[e->rules->n_levels] : s->red), "红色", "RED",  \
-           SW_FORMAT_NUMBER)                                                                       \
-    COLUMN("discarded", sw_cell_int(s->discarded), "已作废", "DISCARDED", SW_FORMAT_COUNT)         \
-    COLUMN("levels", SW_CELL_IF(is_held, levels(e, &counts)), NULL)                                \
-    COLUMN("usual", sw_cell_int(s->usual), "平常", "USUAL", SW_FORMAT_NUMBER)                      \
-    COLUMN("bound", sw_cell_int(s->bound), NULL)                                                   \
-    COLUMN("at", sw_cell_time(e, s->at), "始于", "SINCE", SW_FORMAT_MINUTE)                        \
-    COLUMN("review", SW_CELL_IF(is_held, sw_cell_time(e, sw_storm_next_review(e, s))),             \
-           "下次提醒、放出红色", "NEXT REVIEW", SW_FORMAT_MINUTE, .is_rare = true)                 \
-    COLUMN("ended", SW_CELL_IF(s->ended != 0, sw_cell_time(e, s->ended)), NULL)                    \
-    COLUMN("by", sw_cell_name(texts, s->by), "操作人", "BY")                                       \
-    COLUMN("reason", sw_cell_name(texts, s->reason), "原因", "REASON")
-
-static const struct sw_column columns[] = {ROW(SW_COLUMN)};
-
-static void put(struct sw_engine *e, struct sw_jw *w)
-{
-    const struct sw_intern *texts = &e->registry.texts;
-
-    for (uint32_t i = sw_n_storms(e); i-- > 0;) {
-        const struct sw_storm *s = sw_storm_get(e, i);
-        bool is_held = s->state == STORM_HELD;
-        struct sw_storm_counts counts = {.held = {0}};
-
-        if (sw_is_backlog(e, s))
-            continue;
-        if (is_held)
-            counts = sw_storm_count(e, i);
-        SW_PUT_ROW(w, columns, ROW);
+    for (size_t i = out->rules->n_levels + 1; i-- > 0;) {
+        if (counts->held[i] > 0)
+            SW_PUT_OBJECT(out, HELD_LEVEL);
     }
 }
 
-const struct sw_county_list sw_list_storms = {columns, SW_COUNTOF(columns), .put = put};
+#define STORM(FIELD, FIELD_IF)                                                                     \
+    FIELD("storm", INTEGER, sw_item_index(item) + 1, "激增号", "STORM")                            \
+    FIELD("state", ENUM(storm_state), sw_str(sw_storm_states[s->state]), "状态", "STATE")          \
+    FIELD_IF(s->rule != SW_NONE, "rule", RULE, sw_registry_text(r, s->rule), NULL)                 \
+    FIELD("label", TEXT, sw_storm_label(e, s), "规则", "RULE", "The storm's name in messages.")    \
+    FIELD("held_count", INTEGER, is_held ? s->left : s->held, "扣住", "HELD")                      \
+    FIELD("red_count", INTEGER, is_held ? counts.held[e->rules->n_levels] : s->red, "红色", "RED") \
+    FIELD("discarded_count", INTEGER, s->discarded, "已作废", "DISCARDED")                         \
+    FIELD("held_levels", LIST(OBJECT(held_level)), put_levels(&l->out, &counts), NULL)             \
+    FIELD("usual_count", INTEGER, s->usual, "平常", "USUAL")                                       \
+    FIELD("threshold_count", INTEGER, s->bound, NULL)                                              \
+    FIELD("at", INSTANT, s->at, "始于", "SINCE")                                                   \
+    FIELD_IF(review != SW_TIME_NEVER, "review_at", INSTANT, review, "下次提醒、放出红色",          \
+             "NEXT REVIEW", .is_rare = true)                                                       \
+    FIELD_IF(s->ended != 0, "ended_at", INSTANT, s->ended, NULL)                                   \
+    FIELD_IF(s->by != SW_NONE, "by", TEXT, sw_registry_text(r, s->by), "操作人", "BY")             \
+    FIELD_IF(s->reason != SW_NONE, "reason", TEXT, sw_registry_text(r, s->reason), "原因", "REASON")
+
+static void put_storm(struct sw_listing *l, const void *item)
+{
+    struct sw_engine *e = l->out.engine;
+    const struct sw_registry *r = &e->registry;
+    const struct sw_storm *s = sw_storm_get(e, sw_item_index(item));
+    bool is_held = s->state == STORM_HELD;
+    sw_time review = is_held ? sw_storm_next_review(e, s) : SW_TIME_NEVER;
+    struct sw_storm_counts counts = {.held = {0}};
+
+    if (is_held)
+        counts = sw_storm_count(e, sw_item_index(item));
+    SW_PUT_FIELDS(&l->out, STORM);
+}
+
+static void each_storm(struct sw_listing *l)
+{
+    const struct sw_engine *e = l->out.engine;
+
+    for (uint32_t i = 0; i < sw_n_storms(e); i++) {
+        if (!sw_is_backlog(e, sw_storm_get(e, i)))
+            sw_listing_offer(l, &i);
+    }
+}
+
+const struct sw_resource sw_storm_resource = {
+    .type = &(const struct sw_result_type){"Storm", SW_FIELDS(STORM)},
+    .put = put_storm,
+    .each = each_storm,
+    .item_size = sizeof(uint32_t),
+    SW_ORDERS({"new", .key = sw_highest_index_first}),
+};
+
+#define PREVIEW(FIELD, FIELD_IF)                                                                   \
+    FIELD("held_count", INTEGER, s->left, "扣住的个案或待办", "HELD CASES OR TASKS")               \
+    FIELD("held_levels", LIST(OBJECT(held_level)), put_levels(out, &counts), "各等级的个案",       \
+          "CASES BY LEVEL")
+
+const struct sw_result_type sw_storm_preview_type = {SW_FIELDS(PREVIEW)};
+
+enum sw_code sw_storm_preview(const struct sw_result *out, int64_t number)
+{
+    struct sw_engine *e = out->engine;
+    const struct sw_storm *s =
+        number < 1 || number > sw_n_storms(e) ? NULL : sw_storm_get(e, (uint32_t)number - 1);
+    struct sw_storm_counts counts;
+
+    if (s == NULL || sw_is_backlog(e, s))
+        return SW_ENOTFOUND;
+    if (s->state != STORM_HELD)
+        return SW_EINVALID;
+    counts = sw_storm_count(e, (uint32_t)number - 1);
+    SW_PUT_FIELDS(out, PREVIEW);
+    return SW_OK;
+}

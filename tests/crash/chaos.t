@@ -52,7 +52,7 @@ for _ in $(seq 12); do
     clock $((ten += 601))
     wait_for no_timer
 done
-items message dead | jq -r '[.id, .owner] | @csv' >"$work/dead.csv"
+items message dead | jq -r '[.id, .owner.id] | @csv' >"$work/dead.csv"
 stop_daemon
 is $daemon_status 0 "a clean end after $kills kills"
 

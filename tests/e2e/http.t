@@ -112,7 +112,7 @@ echo "<a xmlns:p='$(printf %0100000d 0)' $(seq -f "p:a%g=''" 3000)/>" | cap >/de
 ok $(($(peak) - before > 100)) "a long namespace is not copied for each attribute"
 like "$(cap <<<"${first//Extreme/Unknown}")" '400 CAP: <severity> must be Extreme|Severe|Moderate|Minor, not "Unknown"' "a word that means nothing"
 is "$(alert 08 Update "" "$(info Minor 610999)" | cap)" "202 2" "an Update of nothing counts"
-to_review() { items warning list | jq -r '[.warning, .why] | join(":")' | xargs; }
+to_review() { items warning list | jq -r '[.warning, .kind.name] | join(":")' | xargs; }
 is "$(to_review)" "2:unmatched 1:unmatched" "and is listed, like the Cancel that came too early"
 shouwang warning close 1 --by 李主任 --reason 问过气象台 2>>"$work/publish.log"
 is "$(to_review)" 2:unmatched "until somebody has reviewed it"

@@ -43,7 +43,7 @@ refused "an outcome" "--outcome: there is no foo; there is needs_help (需帮扶
 refused "a level" "--level: there is no purple; there is none, yellow, orange, red" case list --level purple
 refused "nearly a level" "did you mean orange?" case list --level oragne
 refused "an area" '"12x" is no area' case list --area 12x
-refused "a delivery status" "--status: there is no foo; there is accepted" message list --status foo
+refused "a delivery status" "status: there is no foo; there is accepted" message list --status foo
 refused "an area of figures" '"石桥村" is no area' report stats --area 石桥村
 out=$(shouwang report stats --from 2026-05 --until 2026-04 2>&1)
 is $? 2 "a period that ends before it begins"

@@ -90,7 +90,7 @@ cadre|C1|message list --to ID
 END
 
 # ---- identifying a cadre by phone, id or name ----------------------------------------------------
-want=$(items message list --to 13800138001 | jq -r .to | sort | uniq -c | xargs)
+want=$(items message list --to 13800138001 | jq -r .phone | sort | uniq -c | xargs)
 is "$want" "2 13800138001" "messages to a phone"
 same "message list --to ID" 13800138001 C1 王干部 "138****8001" "王干部（138****8001）" "+86 138-0013-8001" "１３８００１３８００１"
 out=$(shouwang message list --to 张三 2>&1 >/dev/null)

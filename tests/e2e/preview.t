@@ -69,7 +69,7 @@ wait_for is_held
 is "$(status_of .county.open_cases)" "$(shown .cases.opened)" "saved, it opens as many cases as were shown"
 is "$(status_of '.county.by_level | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
     "$(shown '[.households.levels[].after | tostring] | join(" ")')" "on the same levels"
-is "$(items storm list | jq -r '"\(.rule) \(.held)"')" "$(shown '.storms[] | "\(.rule) \(.held)"')" \
+is "$(items storm list | jq -r '"\(.rule.name) \(.held_count)"')" "$(shown '.storms[] | "\(.rule) \(.held)"')" \
     "held as was shown"
 is "$(db 'SELECT count(*) FROM message')" "$(shown .messages.more)" "with as many messages"
 

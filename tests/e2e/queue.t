@@ -59,7 +59,7 @@ like "$out" "none.yaml" "with the reason"
 sed -i '$d' "$SHOUWANG_CONFIG"
 
 fail_newest spare
-is "$(items message dead | jq -c '[.name, .phone, .status, .cases]')" '["王干部","138****8001","failed",[100]]' "a dead letter"
+is "$(items message dead | jq -c '[.cadre.name, .phone, .status.name, .case_numbers]')" '["王干部","13800138001","failed",[100]]' "a dead letter"
 like "$(shouwang status)" "1 REACHED NOBODY" "status reports it"
 is "$(metric dead_letters)" 1 "and a metric"
 dead=$(newest)

@@ -32,7 +32,7 @@ is "$(items message list | wc -l)" 0 "and not one message has left"
 like "$(shouwang status)" "shouwang storm list" "status says so"
 text=$(shouwang storm list)
 like "$text" "held" "it is on the list"
-is "$(items storm list | jq -r .state)" held "also for programs"
+is "$(items storm list | jq -r .state.name)" held "also for programs"
 out=$(shouwang storm discard 1 --by 李主任 2>&1)
 is $? 2 "without a reason nothing is done"
 like "$out" "--reason is required" "and it is said why"
@@ -41,14 +41,14 @@ is $? 1 "a storm that is none"
 like "$out" "there is no storm/7" "is said to be none"
 is "$(items case list | jq -r .storm | uniq)" held "the list of cases says that they are held"
 like "$(shouwang storm preview 1 | tr -s ' ')" "yellow 2 2 0" "a discard is previewed by level"
-like "$(shouwang storm preview 1)" "shouwang event retract FILE" "the preview names the remedy for a wrong file"
+like "$(shouwang storm preview 1 2>&1)" "shouwang event retract FILE" "the preview names the remedy for a wrong file"
 is "$(status_of .county.open_cases)" 2 "and changes nothing"
 shouwang storm discard 1 --by 李主任 --reason 点错了 >/dev/null 2>&1
 shouwang storm undo 1 --by 李主任 --reason 点错了 2>/dev/null
-is "$(items storm list | jq -r '"\(.state) \(.held)"')" "held 2" "a discard can be undone"
+is "$(items storm list | jq -r '"\(.state.name) \(.held_count)"')" "held 2" "a discard can be undone"
 shouwang storm discard 1 --by 李主任 --reason 少写一个零 >/dev/null 2>&1
 is $? 0 "discarded"
-is "$(items storm list | jq -r '.state + " " + .by + " " + .reason')" \
+is "$(items storm list | jq -r '.state.name + " " + .by + " " + .reason')" \
     "discarded 李主任 少写一个零" "with name and reason"
 is "$(status_of .county.notices)" 0 "nothing waits any more"
 

@@ -53,7 +53,7 @@ start_daemon && shouwang event import "$work/county"
 ok $? "a county"
 [ $failed = 0 ] || exit 1 # everything below would only time out
 
-statuses() { items message list --case "$case" | jq -rs 'map(select(.kind == "alert")) | sort_by(.to) | map(.status) | join(" ")'; }
+statuses() { items message list --case "$case" | jq -rs 'map(select(.kind.name == "alert")) | sort_by(.phone) | map(.status.name) | join(" ")'; }
 state() { db "select state from cases where number = $case"; }
 waiting() { items message list --waiting; }
 n=0
@@ -92,10 +92,10 @@ failures team wecom-robot
 is "$(grep '^cloudmas' "$work/got" | grep -c 【)" 0 "the signature is left to the provider"
 
 alert aliyun "$templates" dingtalk-robot "accepted delivered failed"
-is "$(items message render $case | jq -c 'select(.to == "139****8001") | [.template, .segments, .yuan, .text]')" \
+is "$(items message render $case | jq -c 'select(.phone == "****8001") | [.template_id, .segment_count, .price, .text]')" \
     '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三丰医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3不实 4未遇"]' \
     "render: as the phone shows it"
-like "$(shouwang message render $case)" "2 short messages, 0.090 yuan" "and what it costs"
+like "$(shouwang message render $case 2>&1)" "2 short messages, 0.090 yuan" "and what it costs"
 shouwang rules export texts | shouwang message render - >"$work/render.log"
 ok $? "two templates carry every text there is"
 linked=$(echo '【平川县】红色预警:大溪镇第2村,请今天入户。编号7 https://sw.example/c/7' | shouwang message render - 2>&1)

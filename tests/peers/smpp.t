@@ -26,7 +26,7 @@ for n in $numbers; do
     event "b$n" medical.bill "household/H$n" "{\"person\":\"P$n\",\"kind\":\"inpatient\",\"self_paid\":6000}"
 done | shouwang event publish -
 
-alert() { items message list --to "1390000$1" | jq -r "select(.kind == \"alert\") | .$2"; }
+alert() { items message list --to "1390000$1" | jq -r "select(.kind.name == \"alert\") | .$2"; }
 becomes delivered "delivered" alert 8001 status
 like "$(grep ^13900008001 "$work/smsc.log")" "橙色预警:大溪镇石桥村张三(户号8001)" "in Chinese"
 becomes visited "and answered in Chinese" db "select state from cases where number = 100"

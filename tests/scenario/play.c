@@ -22,6 +22,10 @@
 #include <shouwang/report/statistics.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
+#include <shouwang/view/message.h>
+#include <shouwang/view/reply.h>
+#include <shouwang/view/storm.h>
+#include <shouwang/view/warning.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -1239,13 +1243,13 @@ static bool expect_row(struct play *p, struct sw_str *word, size_t n)
     return found;
 }
 
-/* expect storm NUMBER state=… held=… orange.stay=…: uses the keys of `storm list`. LEVEL.KEY
- * refers to the discard preview for that level. A missing key counts as 0. */
+/* expect storm NUMBER state=… held_count=… orange.spared_count=…: uses the keys of `storm list`.
+ * LEVEL.KEY refers to the discard preview for that level. A missing key counts as 0. */
 static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
     const struct sw_json *row =
-        sw_list_read(sw_service_engine(p->service), &sw_list_storms, &arena)->first;
+        sw_resource_read(&sw_storm_resource, sw_service_engine(p->service), &arena)->first;
     bool good;
 
     while (row != NULL && !sw_str_eq(sw_json_word(row, "storm"), word[2]))
@@ -1258,11 +1262,12 @@ static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
 
         sw_str_split(&value, '=', &key);
         if (memchr(key.p, '.', key.n) != NULL && sw_str_split(&key, '.', &level)) {
-            in = sw_json_first(row, "levels");
-            while (in != NULL && !sw_str_eq(sw_json_text(in, "level"), level))
+            in = sw_json_first(row, "held_levels");
+            while (in != NULL && !sw_str_eq(sw_json_text(sw_json_get(in, "level"), "name"), level))
                 in = in->next;
         }
-        is = sw_json_word(in, sw_arena_printf(&arena, "%.*s", SW_STR_ARG(key)).p);
+        is = sw_str_is(key, "state") ? sw_json_text(sw_json_get(in, "state"), "name")
+                                     : sw_json_word(in, sw_arena_str(&arena, key).p);
         good = sw_str_eq(is.n > 0 ? is : SW_STR("0"), value);
         if (!good)
             note("%.*s is %.*s", SW_STR_ARG(key), SW_STR_ARG(is));
@@ -1271,57 +1276,52 @@ static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* expect dead N [TEXT]: there are N dead letters, and their list contains the text */
-/* expect warnings N [TEXT]: N warnings wait for review, and their list contains the text */
-static bool expect_warnings(struct play *p, struct sw_str *word, size_t n)
+/* Checks a line "expect LIST N [TEXT]": the resource has N items, as does the engine's `count`, and
+ * their JSON without quotes contains the text. */
+static bool has_items(struct play *p, const struct sw_resource *r, uint64_t count,
+                      struct sw_str *word, size_t n)
 {
+    const struct sw_engine *e = sw_service_engine(p->service);
     struct sw_arena arena = {0};
+    const struct sw_json *items = sw_resource_read(r, e, &arena);
+    struct sw_buf json = {0};
     struct sw_buf text = {0};
+    struct sw_str rest, piece;
     int64_t want;
     bool good;
 
-    put_list(p, &sw_list_warnings, &text);
-    good = sw_str_int(word[2], &want) &&
-           sw_list_read(sw_service_engine(p->service), &sw_list_warnings, &arena)->count == want &&
+    sw_jw_value(&(struct sw_jw){.out = &json}, items);
+    for (rest = sw_buf_move(&json, &arena); sw_str_split(&rest, '"', &piece);)
+        sw_buf_str(&text, sw_directory_reveal(sw_engine_directory(e), SW_SHOWN_ALL, piece, &arena));
+    good = sw_str_int(word[2], &want) && items->count == want && items->count == count &&
            (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
     if (!good)
-        note("%s", text.p);
+        note("%.2000s", text.p);
     sw_buf_free(&text);
     sw_arena_free(&arena);
     return good;
 }
 
+/* expect warnings N [TEXT]: N warnings wait for review, and their list contains the text */
+static bool expect_warnings(struct play *p, struct sw_str *word, size_t n)
+{
+    return has_items(p, &sw_warning_resource,
+                     sw_resource_count(&sw_warning_resource, sw_service_engine(p->service)), word,
+                     n);
+}
+
+/* expect dead N [TEXT]: there are N dead letters, and their list contains the text */
 static bool expect_dead(struct play *p, struct sw_str *word, size_t n)
 {
-    struct sw_buf text = {0};
-    int64_t want;
-    bool good;
-
-    put_list(p, &sw_list_dead, &text);
-    good = sw_str_int(word[2], &want) &&
-           sw_engine_dead_letters(sw_service_engine(p->service)) == (size_t)want &&
-           (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
-    if (!good)
-        note("%s", text.p);
-    sw_buf_free(&text);
-    return good;
+    return has_items(p, &sw_dead_letter_resource,
+                     sw_engine_dead_letters(sw_service_engine(p->service)), word, n);
 }
 
 /* expect listed N [TEXT]: there are N unhandled replies, and their list contains the text */
 static bool expect_listed(struct play *p, struct sw_str *word, size_t n)
 {
-    struct sw_buf text = {0};
-    int64_t want;
-    bool good;
-
-    put_list(p, &sw_list_replies, &text);
-    good = sw_str_int(word[2], &want) &&
-           sw_engine_replies(sw_service_engine(p->service)).listed == (uint64_t)want &&
-           (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
-    if (!good)
-        note("%.2000s", text.p);
-    sw_buf_free(&text);
-    return good;
+    return has_items(p, &sw_reply_resource, sw_engine_replies(sw_service_engine(p->service)).listed,
+                     word, n);
 }
 
 /* expect phones C1 C2 | expect phones none: exactly these cadres are unreachable by phone */

@@ -2,14 +2,7 @@
 #include "alerting.h"
 #include "api/ids.h"
 #include <shouwang/report/rows.h>
-
-static void put_message(void *ctx, const struct sw_queue_row *message)
-{
-    struct sw_call *call = ctx;
-
-    if (sw_call_next_row(call))
-        sw_message_put_row(&call->rows, message);
-}
+#include <shouwang/view/message.h>
 
 /* Returns the pseudonym of the staff member's name or of the phone that `typed` gives, which may be
  * masked as in 138****8000 or 王芳（138****8000）. Returns `typed` if there is none, since it may
@@ -38,28 +31,17 @@ static struct sw_str stored_receiver(struct sw_call *call, struct sw_str typed)
 static enum sw_status message_list(struct sw_call *call)
 {
     struct sw_str to = sw_str(sw_call_phone(call, sw_arg(call, "to").p));
-    struct sw_queue_filter filter = {.gateway = sw_arg(call, "gateway"),
-                                     .status = sw_arg(call, "status"),
-                                     .number = sw_arg_number(call, "case", 0),
-                                     .waiting_only = sw_arg_flag(call, "waiting"),
-                                     .limit = sw_call_rows_needed(call)};
-    struct sw_err err;
+    struct sw_str stored;
+    enum sw_status status;
 
-    if (!sw_filter_delivery_status(call, &filter.status))
-        return SW_STATUS_INVALID;
-    /* There is no case 0, so return an empty list. The query's filter would read 0 as "every
-     * case". */
-    if (sw_arg_number(call, "case", 1) == 0)
-        return SW_STATUS_OK;
     if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
-    filter.to = stored_receiver(call, to);
-    if (sw_query_queue(call->query, &filter, put_message, call, &err) != SW_OK)
-        return sw_call_error(call, &err);
+    stored = stored_receiver(call, to);
+    status = sw_call_list_from(call, &stored);
     /* Explain an empty list: either nothing was sent to this recipient, or the name is unknown. */
-    if (call->n_rows == 0 && filter.to.n > 0)
+    if (call->paging.taken == 0 && to.n > 0)
         sw_call_note(call, _("no such message to %.*s"), SW_STR_ARG(to));
-    return SW_STATUS_OK;
+    return status;
 }
 
 static enum sw_status retry_or_drop(struct sw_call *call)
@@ -132,17 +114,10 @@ const struct sw_operation sw_message_operations[] = {
     {
         .name = "message list",
         .summary = N_("List messages and their delivery status, newest first"),
-        .args = SW_ARGS(
-            {"to", "CADRE", .help = N_("only to this phone number, or this cadre's id or name")},
-            {"gateway", "GATEWAY", N_("only through this gateway"), .kind = "gateway"},
-            {"case", "CASE", N_("only about this case"), SW_ARG_NUMBER, .kind = "case"},
-            {"status", "STATUS", N_("only with this delivery status, such as delivered or failed"),
-             .type = SW_ARG_TEXT},
-            {"waiting", NULL, N_("only messages that are not sent yet"), .type = SW_ARG_FLAG}),
         .example = "--case 100",
         .place = SW_RUNS_ON_DATABASE,
         .handler = message_list,
-        SW_COLUMNS(sw_message_columns),
+        .resource = &sw_message_resource,
         .default_limit = 50,
     },
     {
@@ -154,8 +129,8 @@ const struct sw_operation sw_message_operations[] = {
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/dead",
-        .handler = sw_call_county_list,
-        .list = &sw_list_dead,
+        .handler = sw_call_list,
+        .resource = &sw_dead_letter_resource,
     },
     {
         .name = "message summary",

@@ -3,6 +3,7 @@
 #include <shouwang/api/daemon.h>
 #include <shouwang/engine/applications.h>
 #include <shouwang/model/registry.h>
+#include <shouwang/view/reply.h>
 
 static enum sw_status reply_assign(struct sw_call *call)
 {
@@ -23,17 +24,16 @@ static const struct sw_field *report_field(struct sw_call *call, const char *nam
     return f != NULL && f->type == SW_FENUM ? f : NULL;
 }
 
-#define KIND(COLUMN)                                                                               \
-    COLUMN("name", sw_cell_text(kinds->items[i].name), "代码", "KIND")                             \
-    COLUMN("label", sw_cell_text(kinds->items[i].label), "困难类型", "LABEL")
-static const struct sw_column kind_columns[] = {KIND(SW_COLUMN)};
+#define KIND(FIELD, FIELD_IF)                                                                      \
+    FIELD("name", TEXT, kinds->items[i].name, "代码", "KIND")                                      \
+    FIELD("label", TEXT, kinds->items[i].label, "困难类型", "LABEL")
 
 static enum sw_status reply_kinds(struct sw_call *call)
 {
     const struct sw_enum *kinds = sw_hardship_kinds(sw_call_engine(call));
 
     for (size_t i = 0; kinds != NULL && i < kinds->n; i++)
-        SW_CALL_ROW(call, kind_columns, KIND);
+        SW_CALL_ITEM(call, SW_SORT_KEY((int64_t)i), KIND);
     return SW_STATUS_OK;
 }
 
@@ -70,8 +70,8 @@ const struct sw_operation sw_reply_operations[] = {
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/replies",
-        .handler = sw_call_county_list,
-        .list = &sw_list_replies,
+        .handler = sw_call_list,
+        .resource = &sw_reply_resource,
     },
     {
         .name = "reply close",
@@ -105,7 +105,7 @@ const struct sw_operation sw_reply_operations[] = {
         .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .handler = reply_kinds,
-        SW_COLUMNS(kind_columns),
+        .item = SW_RESULT(KIND),
     },
     {
         .name = "reply record",

@@ -1,43 +1,21 @@
 /* storm.c - operations on storms: rules that suddenly raise far more alerts than usual. */
 #include <shouwang/api/call.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/view/storm.h>
 
-static const struct sw_column level_columns[] = {
-    {.key = "level", "等级", "LEVEL", SW_FORMAT_WORD},
-    {.key = "held", "扣住", "HELD", SW_FORMAT_NUMBER},
-    {.key = "discard", "作废", "DISCARD", SW_FORMAT_NUMBER},
-    {.key = "stay", "继续扣住", "STAY HELD", SW_FORMAT_NUMBER},
-};
-
-/* Writes the named storm's row of `storm list` as the result, to show what discarding its held
- * alerts would affect at each level. Fails if the storm is unknown or holds nothing. */
 static enum sw_status storm_preview(struct sw_call *call)
 {
-    const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_storms, &call->arena);
     struct sw_str number = sw_arg(call, "storm");
-    const struct sw_json *row = sw_json_find(rows->first, "storm", number);
+    enum sw_code rc = sw_storm_preview(sw_call_result(call), sw_arg_number(call, "storm", 0));
 
-    if (row == NULL)
+    if (rc == SW_ENOTFOUND)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
                             SW_STR_ARG(sw_arena_printf(&call->arena, "storm/%s", number.p)));
-    if (!sw_str_is(sw_json_text(row, "state"), "held"))
+    if (rc != SW_OK)
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("storm %.*s holds nothing"),
                             SW_STR_ARG(number));
-    sw_jw_members(&call->w, row);
+    sw_call_note(call, _("Cases above the lowest level stay held while their cause holds. If a "
+                         "wrong file caused them: shouwang event retract FILE"));
     return SW_STATUS_OK;
-}
-
-static void print_preview(const struct sw_json *storm, FILE *out)
-{
-    if (sw_json_first(storm, "levels") == NULL) {
-        fprintf(out, _("the storm holds %.*s tasks and no cases\n"),
-                SW_STR_ARG(sw_json_word(storm, "held")));
-        return;
-    }
-    sw_rows_print(level_columns, SW_COUNTOF(level_columns), sw_json_get(storm, "levels"), out);
-    fprintf(out, _("Cases above the lowest level stay held while their cause holds.\n"
-                   "If a wrong file caused them, retract it: shouwang event retract FILE --by NAME "
-                   "--reason TEXT\n"));
 }
 
 static enum sw_status storm_discard(struct sw_call *call)
@@ -61,8 +39,8 @@ const struct sw_operation sw_storm_operations[] = {
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/storms",
-        .handler = sw_call_county_list,
-        .list = &sw_list_storms,
+        .handler = sw_call_list,
+        .resource = &sw_storm_resource,
     },
     {
         .name = "storm preview",
@@ -72,7 +50,7 @@ const struct sw_operation sw_storm_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = storm_preview,
-        .render = print_preview,
+        .result = &sw_storm_preview_type,
     },
     {
         .name = "storm release",
@@ -96,7 +74,7 @@ const struct sw_operation sw_storm_operations[] = {
         .needs_fresh_login = true,
         .handler = storm_discard,
         .event = "storm.discard",
-        .render = print_preview,
+        .result = &sw_storm_preview_type,
     },
     {
         .name = "storm undo",

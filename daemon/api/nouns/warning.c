@@ -1,5 +1,6 @@
 /* warning.c - operations on hazard warnings that the engine could not handle without a person. */
 #include <shouwang/api/call.h>
+#include <shouwang/view/warning.h>
 
 const struct sw_operation sw_warning_operations[] = {
     {
@@ -11,8 +12,8 @@ const struct sw_operation sw_warning_operations[] = {
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/warnings",
-        .handler = sw_call_county_list,
-        .list = &sw_list_warnings,
+        .handler = sw_call_list,
+        .resource = &sw_warning_resource,
     },
     {
         .name = "warning close",

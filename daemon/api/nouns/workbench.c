@@ -8,6 +8,9 @@
 #include <shouwang/engine/staff.h>
 #include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/message.h>
+#include <shouwang/view/reply.h>
+#include <shouwang/view/warning.h>
 
 /* The most rows per page of `workbench cases`. It is small because that query runs on the daemon's
  * event loop. */
@@ -77,9 +80,9 @@ static void put_decisions(struct sw_call *call)
     sw_jw_member_int(&call->w, "pending", (int64_t)counts.pending);
     sw_jw_member_int(&call->w, "mismatches", count_unfinished(call, &sw_list_mismatches));
     sw_jw_member_int(&call->w, "feeds", troubled);
-    sw_jw_member_int(&call->w, "warnings", count_unfinished(call, &sw_list_warnings));
-    sw_jw_member_int(&call->w, "dead", count_unfinished(call, &sw_list_dead));
-    sw_jw_member_int(&call->w, "replies", count_unfinished(call, &sw_list_replies));
+    sw_jw_member_int(&call->w, "warnings", sw_resource_count(&sw_warning_resource, e));
+    sw_jw_member_int(&call->w, "dead", sw_resource_count(&sw_dead_letter_resource, e));
+    sw_jw_member_int(&call->w, "replies", sw_resource_count(&sw_reply_resource, e));
 }
 
 static uint32_t count_applications(struct sw_call *call, const char *state)

@@ -2,9 +2,9 @@
  * is built as for sending, with the gateways as they are configured now, but is not sent. */
 #include "api/ids.h"
 #include "gateway.h"
+#include <math.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/report/rows.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/store/query.h>
 #include <stdlib.h>
 
 struct rendering {
@@ -16,44 +16,26 @@ struct rendering {
     SW_ROWS(struct sw_str) ids;
     size_t segments;
     double yuan;
+    uint32_t count;
+    bool has_dropped_link;
 };
 
-static void format_text(const struct sw_json *row, struct sw_buf *out)
-{
-    struct sw_str link = sw_json_text(row, "link");
-
-    sw_buf_str(out, sw_json_text(row, "text"));
-    if (link.n > 0)
-        sw_buf_printf(out, "\n%.*s", SW_STR_ARG(link));
-    if (sw_json_is_true(row, "shortened"))
-        sw_buf_printf(out, "\n%s", _("(shortened for the template)"));
-    if (sw_json_is_true(row, "link_dropped"))
-        sw_buf_printf(
-            out, "\n%s",
-            _("the link is left out: this gateway takes no web address in a template variable; "
-              "have a template approved with the address among its fixed words"));
-    if (sw_json_get(row, "unfit") != NULL)
-        sw_buf_printf(out, _("\ncannot be sent: %.*s"), SW_STR_ARG(sw_json_text(row, "unfit")));
-}
-
-#define SOME(s) SW_CELL_IF((s).n > 0, sw_cell_text(s))
-#define ROW(COLUMN)                                                                                \
-    COLUMN("id", sw_cell_text(m->id), "消息", "MESSAGE")                                           \
-    COLUMN("gateway", sw_cell_text(gw == NULL ? m->gateway : sw_gateway_name(gw)), "网关",         \
-           "GATEWAY")                                                                              \
-    COLUMN("to", SOME(sw_str(phone)), "收件人", "TO", .is_rare = true)                             \
-    COLUMN("template", SOME(shown.template_id), "模板", "TEMPLATE", .is_rare = true)               \
-    COLUMN("segments", sw_cell_int((int64_t)shown.segments), "条数", "SEGMENTS", SW_FORMAT_COUNT)  \
-    COLUMN("yuan",                                                                                 \
-           SW_CELL_IF(shown.yuan > 0, sw_cell_json(sw_arena_printf(arena, "%.3f", shown.yuan))),   \
-           "元", "YUAN", SW_FORMAT_NUMBER, .is_rare = true)                                        \
-    COLUMN("link", SOME(shown.link), NULL)                                                         \
-    COLUMN("shortened", sw_cell_bool(shown.is_shortened), NULL)                                    \
-    COLUMN("link_dropped", sw_cell_bool(shown.is_link_dropped), NULL)                              \
-    COLUMN("unfit", SOME(sw_str(err.text)), NULL)                                                  \
-    COLUMN("text", sw_cell_text(shown.text), "内容", "TEXT", .formatter = format_text)
-
-static const struct sw_column columns[] = {ROW(SW_COLUMN)};
+#define RENDERED(FIELD, FIELD_IF)                                                                  \
+    FIELD("id", TEXT, m->id, "消息", "MESSAGE")                                                    \
+    FIELD("gateway", TEXT, gw == NULL ? m->gateway : sw_gateway_name(gw), "网关", "GATEWAY")       \
+    FIELD_IF(m->number > 0 && m->to.n > 0, "phone", PHONE, m->to, "收件人", "TO", .is_rare = true) \
+    FIELD_IF(shown.template_id.n > 0, "template_id", TEXT, shown.template_id, "模板", "TEMPLATE",  \
+             .is_rare = true)                                                                      \
+    FIELD("segment_count", INTEGER, shown.segments, "条数", "SEGMENTS")                            \
+    FIELD_IF(shown.yuan > 0, "price", NUMBER, round(shown.yuan * 1000) / 1000, "元", "YUAN",       \
+             "In yuan, to a tenth of a fen.", .is_rare = true)                                     \
+    FIELD("is_shortened", BOOLEAN, shown.is_shortened, "为模板缩短", "SHORTENED", .is_rare = true) \
+    FIELD("is_link_dropped", BOOLEAN, shown.is_link_dropped, "略去链接", "LINK DROPPED",           \
+          .is_rare = true)                                                                         \
+    FIELD_IF(err.code != SW_OK, "refusal", TEXT, sw_str(err.text), "发不了", "CANNOT BE SENT",     \
+             .is_rare = true)                                                                      \
+    FIELD_IF(shown.link.n > 0, "link", TEXT, shown.link, "链接", "LINK", .is_rare = true)          \
+    FIELD("text", TEXT, shown.text, "内容", "TEXT")
 
 static void render(struct rendering *r, const struct sw_message_row *m)
 {
@@ -62,7 +44,6 @@ static void render(struct rendering *r, const struct sw_message_row *m)
     struct sw_rendered shown = {.text = m->body};
     struct sw_http_request request;
     struct sw_err err = {0};
-    char phone[16] = "";
 
     if (r->substitute != NULL && sw_gateway_is_sms(r->substitute) == (m->to.n > 0))
         gw = r->substitute;
@@ -70,12 +51,12 @@ static void render(struct rendering *r, const struct sw_message_row *m)
         sw_fail(&err, SW_ENOTFOUND, _("no gateway %.*s is configured"), SW_STR_ARG(m->gateway));
     else
         sw_gateway_request(gw, &(struct sw_attempt){&m, .n = 1}, arena, &request, &shown, &err);
-    if (m->number > 0)
-        sw_mask_phone(m->to, phone);
     r->call->exit_code |= err.code != SW_OK || shown.is_link_dropped;
     r->segments += shown.segments;
     r->yuan += shown.yuan;
-    SW_CALL_ROW(r->call, columns, ROW);
+    r->has_dropped_link |= shown.is_link_dropped;
+    r->count++;
+    SW_CALL_ITEM(r->call, SW_SORT_KEY(r->count), RENDERED);
 }
 
 /* Collects the id of the message that a step records. A case's messages are found through its
@@ -116,7 +97,7 @@ static enum sw_status render_case(struct rendering *r, int64_t number)
     /* A message that is not found is skipped, because old messages are purged. */
     if (rc != SW_OK && rc != SW_ENOTFOUND)
         return sw_call_error(r->call, &err);
-    if (r->call->n_rows == 0)
+    if (r->count == 0)
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND,
                             _("there is no message of case %lld; `shouwang why` shows the reason"),
                             (long long)number);
@@ -132,13 +113,13 @@ static enum sw_status render_lines(struct rendering *r)
     size_t capacity = 0;
 
     while (getline(&line, &capacity, stdin) > 0) {
-        m.id = sw_arena_printf(&r->call->arena, "%u", r->call->n_rows + 1);
+        m.id = sw_arena_printf(&r->call->arena, "%u", r->count + 1);
         m.body = sw_str_trim(sw_str(line));
         if (sw_str_starts(m.body, SW_STR("【")) && sw_utf8_check(m.body) == m.body.n)
             render(r, &m);
     }
     free(line);
-    return r->call->n_rows > 0
+    return r->count > 0
                ? SW_STATUS_OK
                : sw_call_fail(r->call, SW_STATUS_INVALID,
                               _("expected one text per line, each beginning with its signature"));
@@ -165,26 +146,17 @@ static enum sw_status message_render(struct sw_call *call)
                               SW_STR_ARG(gateway));
     else
         status = number == 0 ? render_lines(&r) : render_case(&r, number);
-    sw_jw_member_int(&call->w, "segments", (int64_t)r.segments);
-    if (r.yuan > 0) {
-        sw_jw_key(&call->w, "yuan");
-        sw_jw_raw(&call->w, sw_arena_printf(&call->arena, "%.3f", r.yuan));
-    }
+    if (r.has_dropped_link)
+        sw_call_note(
+            call, _("the link is left out: this gateway takes no web address in a template "
+                    "variable; have a template approved with the address among its fixed words"));
+    if (r.yuan > 0)
+        sw_call_note(call, _("in all %zu short messages, %.3f yuan"), r.segments, r.yuan);
+    else
+        sw_call_note(call, _("in all %zu short messages; for their cost give the gateway a price"),
+                     r.segments);
     sw_gateways_free(r.gateways);
     return status;
-}
-
-static void print_rendered(const struct sw_json *result, FILE *out)
-{
-    struct sw_str yuan = sw_json_word(result, "yuan");
-    size_t segments = (size_t)sw_json_int(result, "segments");
-
-    sw_rows_print(columns, SW_COUNTOF(columns), sw_json_get(result, "items"), out);
-    if (yuan.n > 0)
-        fprintf(out, _("in all %zu short messages, %.*s yuan\n"), segments, SW_STR_ARG(yuan));
-    else
-        fprintf(out, _("in all %zu short messages; for their cost give the gateway a price\n"),
-                segments);
 }
 
 const struct sw_operation cli_message_commands[] = {
@@ -201,8 +173,7 @@ const struct sw_operation cli_message_commands[] = {
         .example = "100",
         .place = SW_RUNS_LOCALLY,
         .handler = message_render,
-        SW_COLUMNS(columns),
-        .render = print_rendered,
+        .item = SW_RESULT(RENDERED),
     },
     {0},
 };

@@ -1,0 +1,14 @@
+/* storm.h - storms, and the preview of a discard. Layer: view. */
+#ifndef SHOUWANG_VIEW_STORM_H
+#define SHOUWANG_VIEW_STORM_H
+
+#include <shouwang/view/resource.h>
+
+extern const struct sw_resource sw_storm_resource;
+extern const struct sw_result_type sw_storm_preview_type;
+
+/* Writes what discarding the storm with this number would do. Returns SW_ENOTFOUND if there is no
+ * such storm, and SW_EINVALID if it is not held. */
+enum sw_code sw_storm_preview(const struct sw_result *out, int64_t number) SW_MUST_USE;
+
+#endif
