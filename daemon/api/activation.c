@@ -12,8 +12,8 @@
 enum { WAIT_SECONDS = 25 };
 
 struct waiting {
-    /* the command that waits for the rules; NULL once it has timed out and was answered with
-     * "running" */
+    /* the command that waits for the rules; NULL once it has timed out and was answered as
+     * unfinished */
     struct sw_call *call;
     ev_timer timeout;
 };

@@ -51,6 +51,14 @@ enum sw_status sw_call_handle(struct sw_call *call);
 /* Sets the call's status and builds its final JSON in call->out: the handler's output, or the
  * recorded errors if `status` is a failure. */
 void sw_call_seal(struct sw_call *call, enum sw_status status);
+/* Replaces the call's result by an open problem document with its status and recorded errors. */
+void sw_call_put_problem(struct sw_call *call);
+/* Returns `text` with the operation's options, such as "--if-state", spelt as HTTP arguments, such
+ * as "if_state". A command line in backquotes stays as it is. */
+struct sw_str sw_call_name_arguments(struct sw_call *call, struct sw_str text);
+/* Binds a command's exclusive idempotency key to its request. Fails the call if the caller has
+ * used that key for another request. */
+enum sw_status sw_call_claim_key(struct sw_call *call);
 /* Passes a finished call, with the JSON result that sw_call_seal() has built, to the client that
  * made the request, if that client is still waiting. */
 void sw_call_respond(struct sw_call *call);

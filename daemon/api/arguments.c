@@ -3,6 +3,7 @@
 #include "api_internal.h"
 #include "ids.h"
 #include <shouwang/base/diag.h>
+#include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 
 enum {
@@ -179,6 +180,8 @@ static const char *expected_form(struct sw_call *call, enum sw_arg_type type, st
 
     if (type == SW_ARG_NUMBER && !(sw_str_int(value, &n) && n >= 0))
         return _("a whole number");
+    if (type == SW_ARG_AMOUNT && !sw_fen_parse(value, &n))
+        return _("an amount in yuan such as 9500.5");
     if (type == SW_ARG_FLAG && !sw_str_is(value, "true") && !sw_str_is(value, "false") &&
         !sw_str_is(value, "1") && !sw_str_is(value, "0"))
         return _("true or false");
@@ -196,6 +199,7 @@ static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg
      * encoding. */
     bool is_sent = call->op->place != SW_RUNS_LOCALLY;
     struct sw_buf disarmed = {0};
+    char digits[SW_NUMBER_SIZE];
     const char *expected;
     int64_t n;
 
@@ -217,6 +221,8 @@ static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg
      * must be recorded as "case/107". */
     if (arg->kind != NULL && strcmp(arg->kind, "case") == 0 && sw_str_int(v->text, &n))
         v->text = sw_arena_printf(&call->arena, "%lld", (long long)n);
+    if (arg->type == SW_ARG_AMOUNT)
+        v->text = sw_arena_str(&call->arena, sw_number_normalise(v->text, digits));
     expected = expected_form(call, arg->type, v->text);
     if (expected != NULL)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s: expected %s, not \"%s\""),

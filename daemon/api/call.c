@@ -2,9 +2,9 @@
 #include "api_internal.h"
 #include "config/config.h"
 #include "service/rulecheck.h"
-#include "trace.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/api/totp.h>
+#include <shouwang/api/trace.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/setup.h>
@@ -249,42 +249,6 @@ uint32_t sw_call_rows_needed(const struct sw_call *call)
     return n < INT32_MAX ? (uint32_t)n : INT32_MAX;
 }
 
-static const char *title_of(enum sw_status status)
-{
-    switch (status) {
-    case SW_STATUS_BAD_ARGUMENTS: return "Bad Request";
-    case SW_STATUS_UNAUTHORIZED: return "Unauthorized";
-    case SW_STATUS_FORBIDDEN: return "Forbidden";
-    case SW_STATUS_NOT_FOUND: return "Not Found";
-    case SW_STATUS_WRONG_METHOD: return "Method Not Allowed";
-    case SW_STATUS_CONFLICT: return "Conflict";
-    case SW_STATUS_INVALID: return "Unprocessable Content";
-    case SW_STATUS_TOO_MANY_REQUESTS: return "Too Many Requests";
-    case SW_STATUS_UNAVAILABLE: return "Service Unavailable";
-    case SW_STATUS_PENDING:
-    case SW_STATUS_OK:
-    case SW_STATUS_STILL_RUNNING:
-    case SW_STATUS_FAILED: break;
-    }
-    return "Internal Server Error";
-}
-
-/* Replaces the call's result by an error document ("problem details", RFC 9457) with its status and
- * recorded errors. Section 4.2.1 requires the title to be the HTTP status phrase for the type
- * "about:blank". */
-static void put_problem(struct sw_call *call)
-{
-    sw_buf_clear(&call->out);
-    call->w = (struct sw_jw){.out = &call->out};
-    sw_jw_object(&call->w);
-    sw_jw_member(&call->w, "type", SW_STR("about:blank"));
-    sw_jw_member(&call->w, "title", sw_str(title_of(call->status)));
-    sw_jw_member_int(&call->w, "status", call->status);
-    sw_jw_member(&call->w, "detail", sw_str_trim(sw_buf_view(&call->detail)));
-    if (call->needs_totp)
-        sw_jw_member(&call->w, "needs", SW_STR("totp"));
-}
-
 static void put_result(struct sw_call *call)
 {
     if (call->op->kind == SW_OP_COMMAND)
@@ -322,7 +286,7 @@ void sw_call_seal(struct sw_call *call, enum sw_status status)
     if (status == SW_STATUS_OK)
         put_result(call);
     else
-        put_problem(call);
+        sw_call_put_problem(call);
     if (rest.n > 0 && status == SW_STATUS_OK) {
         sw_jw_list(&call->w, "notes");
         while (sw_str_split(&rest, '\n', &line))
@@ -478,8 +442,7 @@ static enum sw_status authorize(struct sw_call *call)
     if (subject.n > 0)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s does not exist in your area"),
                             subject.p);
-    return sw_call_fail(call, SW_STATUS_FORBIDDEN,
-                        _("this needs a permission for the whole county"));
+    return sw_call_refuse(call, "county_only", _("this needs a permission for the whole county"));
 }
 
 /* Returns whether the configuration requires a code from an authenticator app for this call. */
@@ -519,12 +482,15 @@ static enum sw_status run_in_daemon(struct sw_call *call)
                             _("only a person who is logged in to the workbench may do this"));
     if (call->caller == SW_CALLER_PERSON && sw_call_needs_fresh_login(call) &&
         !call->has_fresh_login)
-        return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("verify your phone again to do this"));
+        return sw_call_refuse(call, "fresh_login_required",
+                              _("verify your phone again to do this"));
     status = requires_totp(call) ? sw_totp_require(call) : SW_STATUS_OK;
     if (status == SW_STATUS_OK)
         status = sw_call_check_args(call);
     if (status == SW_STATUS_OK)
         status = authorize(call);
+    if (status == SW_STATUS_OK)
+        status = sw_call_claim_key(call);
     if (status != SW_STATUS_OK)
         return status;
     return runs_on_loop(call) ? sw_call_handle(call) : sw_child_start(call);

@@ -1,15 +1,11 @@
 /* openapi.c - describes the operation table as an OpenAPI 3.1 document. */
+#include "openapi.h"
 #include "api_internal.h"
-#include "trace.h"
 #include <ctype.h>
 #include <shouwang/api/token.h>
 #include <shouwang/base/version.h>
 #include <shouwang/result/schema.h>
 #include <wordexp.h>
-
-/* Writes a JSON member with this key. Its value is the remaining macro arguments, taken literally
- * as JSON text. */
-#define PUT_JSON(w, key, ...) (sw_jw_key(w, key), sw_jw_raw(w, SW_STR(#__VA_ARGS__)))
 
 static void close_to_depth(struct sw_jw *w, uint32_t depth)
 {
@@ -61,11 +57,9 @@ static struct sw_call *read_example(const struct sw_operation *op)
 static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
                                 const struct sw_call *example)
 {
-    static const char *const types[] = {[SW_ARG_TEXT] = "string",
-                                        [SW_ARG_NUMBER] = "integer",
-                                        [SW_ARG_FLAG] = "boolean",
-                                        [SW_ARG_DATE] = "string",
-                                        [SW_ARG_MONTH] = "string"};
+    static const char *const types[] = {
+        [SW_ARG_TEXT] = "string",  [SW_ARG_NUMBER] = "integer", [SW_ARG_AMOUNT] = "number",
+        [SW_ARG_FLAG] = "boolean", [SW_ARG_DATE] = "string",    [SW_ARG_MONTH] = "string"};
     const char *type = types[arg->type];
     const struct sw_json *value = sw_json_get(&example->args, arg->name);
     struct sw_str choices = sw_str(arg->choices);
@@ -81,6 +75,8 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
         sw_jw_map(w, "items");
     }
     sw_jw_member(w, "type", sw_str(type));
+    if (arg->type == SW_ARG_AMOUNT)
+        sw_jw_member(w, "format", SW_STR("yuan"));
     if (arg->type == SW_ARG_DATE)
         sw_jw_member(w, "format", SW_STR("date"));
     if (arg->type == SW_ARG_MONTH)
@@ -207,7 +203,8 @@ static void put_responses(struct sw_result_schemas *schemas, const struct sw_ope
     struct sw_jw *w = schemas->w;
 
     sw_jw_map(w, "responses");
-    PUT_JSON(w, "default", {"$ref" : "#/components/responses/Problem"});
+    PUT_JSON(w, "4XX", {"$ref" : "#/components/responses/Problem"});
+    PUT_JSON(w, "5XX", {"$ref" : "#/components/responses/Problem"});
     if (op->kind != SW_OP_COMMAND)
         PUT_JSON(w, "202", {"$ref" : "#/components/responses/StillRunning"});
     sw_jw_map(w, "200");
@@ -247,7 +244,7 @@ static void put_operation(struct sw_result_schemas *schemas, const struct sw_ope
     sw_jw_member(w, "operationId", operation_id(&example->arena, op->name));
     sw_jw_member(w, "summary", sw_str(_(op->summary)));
     if (op->details != NULL)
-        sw_jw_member(w, "description", sw_str(_(op->details)));
+        sw_jw_member(w, "description", sw_call_name_arguments(example, sw_str(_(op->details))));
     sw_jw_list(w, "tags");
     sw_jw_str(w, (struct sw_str){op->name, strcspn(op->name, " ")});
     sw_jw_end(w);
@@ -268,31 +265,6 @@ static void put_operation(struct sw_result_schemas *schemas, const struct sw_ope
     sw_call_free(example);
 }
 
-/* clang-format off */
-static void put_components(struct sw_jw *w)
-{
-    PUT_JSON(w, "securitySchemes", {"token": {"type": "http", "scheme": "bearer",
-            "description": "An API token from `shouwang token create`."}});
-    PUT_JSON(w, "parameters", {
-            "Format": {"name": "format", "in": "query",
-                "description": "csv answers with text/csv, xlsx with a workbook, and table with text/plain.",
-                "schema": {"type": "string", "enum": ["json", "csv", "xlsx", "table"]}},
-            "IdempotencyKey": {"name": "Idempotency-Key", "in": "header",
-                "description": "A command repeated with the same key takes effect only once.",
-                "schema": {"type": "string"}}});
-    PUT_JSON(w, "responses", {
-            "StillRunning": {"description": "The query is still running. Repeat the request.",
-                "headers": {"Retry-After": {"schema": {"type": "integer"}}}},
-            "Problem": {"description": "The request failed (RFC 9457).",
-                "content": {"application/problem+json": {
-                    "schema": {"$ref": "#/components/schemas/Problem"}}}}});
-    sw_jw_map(w, "schemas");
-    PUT_JSON(w, "Problem", {"type": "object", "required": ["type", "title", "status", "detail"],
-                "properties": {"type": {"type": "string"}, "title": {"type": "string"},
-                    "status": {"type": "integer"}, "detail": {"type": "string"}}});
-}
-/* clang-format on */
-
 enum sw_status sw_call_openapi(struct sw_call *call)
 {
     struct sw_jw *w = &call->w;
@@ -302,21 +274,26 @@ enum sw_status sw_call_openapi(struct sw_call *call)
     sw_jw_member(w, "openapi", SW_STR("3.1.0"));
     sw_jw_map(w, "info");
     sw_jw_member(w, "title", SW_STR("Shouwang"));
+    PUT_JSON(w, "license", {"name" : "Apache-2.0", "identifier" : "Apache-2.0"});
     sw_jw_member(w, "version", sw_str(sw_version));
     sw_jw_member(w, "description",
                  SW_STR("See daemon/api/http.md. An operation with an empty x-permission is served "
                         "only on the control socket. x-token says whether a token can be allowed "
                         "an operation by a wildcard, only by its name, or never."));
     sw_jw_end(w);
+    PUT_JSON(w, "servers", [ {"url" : "/"} ]);
     PUT_JSON(w, "security", [ {"token" : []} ]);
     sw_jw_map(w, "paths");
+    sw_openapi_put_intake(w);
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         if (op->place != SW_RUNS_LOCALLY)
             put_operation(&schemas, op);
     }
     sw_jw_end(w);
     sw_jw_map(w, "components");
-    put_components(w);
+    sw_openapi_put_components(w);
+    sw_jw_map(w, "schemas");
+    sw_openapi_put_schemas(w);
     sw_result_schemas_finish(&schemas);
     close_to_depth(w, 1);
     return SW_STATUS_OK;

@@ -4,8 +4,8 @@
  * may read it, and otherwise by its mask. Handlers keep results within the caller's areas, so it is
  * enough to decide this once for the whole result. */
 #include "api_internal.h"
-#include "trace.h"
 #include <shouwang/api/audit.h>
+#include <shouwang/api/trace.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>

@@ -3,6 +3,7 @@
 #include "api/uploads/uploads.h"
 #include "api_internal.h"
 #include <shouwang/api/audit.h>
+#include <shouwang/api/problem.h>
 #include <shouwang/api/staff.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
@@ -27,6 +28,7 @@ struct sw_submission {
     struct sw_call *call;
     struct queued_event *unsent, **end;
     size_t unacknowledged;
+    struct sw_str key, request; /* the hashes of sw_call_claim_key(), or empty */
     enum sw_status status;
     enum sw_status (*then)(struct sw_call *call);
     struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject, struct sw_str id);
@@ -53,6 +55,51 @@ static struct sw_str event_id(struct sw_call *call, struct sw_str content)
                             sw_arena_str(&call->arena, content).p, call->idempotency_key.p);
     sw_random(dice, sizeof(dice));
     return sw_call_sign(call, "dice %llu %llu", dice[0], dice[1]);
+}
+
+/* Returns the name of the call's operation, followed by its arguments. */
+static struct sw_str request_text(struct sw_call *call)
+{
+    struct sw_buf text = {0};
+
+    sw_buf_cstr(&text, call->op->name);
+    sw_jw_value(&(struct sw_jw){.out = &text}, &call->args);
+    return sw_buf_move(&text, &call->arena);
+}
+
+/* Returns the hash of the request that first used a key, or an empty string. That request is either
+ * waiting for its commit, or has left an audit record. */
+static struct sw_str first_request(struct sw_call *call, struct sw_str key)
+{
+    for (const struct sw_submission *s = call->api->calls->submissions; s != NULL; s = s->next) {
+        if (sw_str_eq(s->key, key))
+            return s->request;
+    }
+    return sw_json_text(sw_call_parse(call, sw_audit_find(call, "request_key", key, 0, 1)->data),
+                        "hash");
+}
+
+enum sw_status sw_call_claim_key(struct sw_call *call)
+{
+    struct sw_submission *s;
+    struct sw_str key, first;
+
+    if (!call->is_key_exclusive || call->op->kind != SW_OP_COMMAND)
+        return SW_STATUS_OK;
+    key = sw_call_sign(call, "key %s %s", sw_call_viewer(call)->id.p, call->idempotency_key.p);
+    s = submission_of(call);
+    s->key = sw_arena_printf(&call->arena, "key/%s", key.p);
+    s->request = sw_call_sign(call, "request %s %s", key.p, request_text(call).p);
+    first = first_request(call, s->key);
+    if (call->has_store_failed)
+        return SW_STATUS_UNAVAILABLE;
+    if (first.n == 0)
+        sw_call_submit(call, SW_PAGE "request_key", s->key,
+                       SW_OBJECT(call, {"by", sw_audit_author(call)}, {"hash", s->request}));
+    else if (!sw_str_eq(first, s->request))
+        return sw_call_refuse(call, "key_reused",
+                              _("this Idempotency-Key was already used for another request"));
+    return SW_STATUS_OK;
 }
 
 struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text *members, size_t n)
@@ -121,13 +168,9 @@ struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_s
  * key and the arguments, so a call without such a key is given a random one. */
 static struct sw_str proposal_key(struct sw_call *call)
 {
-    struct sw_buf args = {0};
-
     if (call->idempotency_key.n == 0)
         call->idempotency_key = event_id(call, SW_STR(""));
-    sw_buf_cstr(&args, call->op->name);
-    sw_jw_value(&(struct sw_jw){.out = &args}, &call->args);
-    return event_id(call, sw_buf_move(&args, &call->arena));
+    return event_id(call, request_text(call));
 }
 
 uint64_t sw_call_proposal(struct sw_call *call)
@@ -197,9 +240,11 @@ enum sw_status sw_call_fail_unavailable(struct sw_call *call)
 
     if (!call->api->calls->is_stopping)
         sw_service_count(call->api->service, &counts);
-    return sw_call_fail(call, SW_STATUS_UNAVAILABLE, "%s",
-                        counts.store_full ? _("the disk is full; try again when there is space")
-                                          : _("the daemon is busy; try again in a moment"));
+    if (counts.store_full)
+        return sw_call_refuse(call, "disk_full",
+                              _("the disk is full; try again when there is space"));
+    return sw_call_fail(call, SW_STATUS_UNAVAILABLE,
+                        _("the daemon is busy; try again in a moment"));
 }
 
 /* Completes an API call that has submitted events, provided that all of them have been passed to
@@ -228,16 +273,15 @@ static void finish_if_done(struct sw_submission *s)
         sw_call_finish(call, status);
 }
 
-/* Returns the call's status for an event that was refused: conflict, not found or invalid. An event
- * that was stored, but that its case did not accept, also counts as a conflict. */
-static enum sw_status status_of_refusal(const struct sw_ack *ack)
+/* Returns the error code for an event that was refused, or that was stored but that its case did
+ * not accept. */
+static const char *code_of_refusal(const struct sw_ack *ack)
 {
-    if (ack->kind != SW_ACK_REFUSED ||
-        strcmp(ack->reason, sw_refusal_name(SW_REFUSED_CONFLICT)) == 0)
-        return SW_STATUS_CONFLICT;
-    return strcmp(ack->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_SUBJECT)) == 0
-               ? SW_STATUS_NOT_FOUND
-               : SW_STATUS_INVALID;
+    if (ack->kind != SW_ACK_REFUSED)
+        return "case_refused";
+    if (strcmp(ack->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_SUBJECT)) == 0)
+        return "not_found";
+    return sw_problem_find(ack->reason) != NULL ? ack->reason : "invalid";
 }
 
 enum sw_status sw_call_fail_refused(struct sw_call *call, enum sw_refusal why,
@@ -262,7 +306,8 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
                         ? SW_STATUS_UNAVAILABLE
                         : sw_call_fail(s->call, SW_STATUS_UNAVAILABLE, "%.*s", SW_STR_ARG(reason));
     else if (ack->kind == SW_ACK_REFUSED || reason.n > 0)
-        s->status = sw_call_fail(s->call, status_of_refusal(ack), "%.*s", SW_STR_ARG(reason));
+        s->status =
+            sw_call_refuse(s->call, code_of_refusal(ack), sw_arena_str(&s->call->arena, reason).p);
     s->unacknowledged--;
     finish_if_done(s);
 }
@@ -354,9 +399,9 @@ static void on_full_disk_timer(struct ev_loop *loop, ev_timer *w, int revents)
         if (!counts.store_full || s->call->client == NULL)
             continue;
         before = sw_language_use(s->call->language);
-        sw_call_seal(s->call, sw_call_fail(s->call, SW_STATUS_UNAVAILABLE,
-                                           _("the disk is full; the request is queued and takes "
-                                             "effect when there is space")));
+        sw_call_seal(s->call, sw_call_refuse(s->call, "queued",
+                                             _("the disk is full; the request is queued and takes "
+                                               "effect when there is space")));
         sw_language_use(before);
         sw_call_respond(s->call);
     }

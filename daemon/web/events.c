@@ -6,6 +6,8 @@
  * therefore never waits behind a month-end batch. Resending is always safe, so a request that
  * cannot be completed gets "try again later", even if some of its events were stored. */
 #include <ev.h>
+#include <shouwang/api/problem.h>
+#include <shouwang/api/trace.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -60,39 +62,21 @@ struct sw_events {
 
 /* ---- responses and RFC 9457 problems ------------------------------------------------------ */
 
-/* The title and the extra response header for each HTTP error status. The title is the standard
- * status phrase, as RFC 9457 requires for an error document without a `type`. */
-static const struct {
-    int status;
-    const char *title, *header, *value;
-} problems[] = {
-    {400, "Bad Request", NULL, NULL},
-    {401, "Unauthorized", "WWW-Authenticate", "Bearer realm=\"shouwang\""},
-    {403, "Forbidden", NULL, NULL},
-    {405, "Method Not Allowed", NULL, NULL},
-    {413, "Content Too Large", NULL, NULL},
-    {415, "Unsupported Media Type", NULL, NULL},
-    {422, "Unprocessable Content", NULL, NULL},
-    {429, "Too Many Requests", "Retry-After", "1"},
-    {503, "Service Unavailable", "Retry-After", "10"},
-};
-
 void sw_events_put_problem(struct sw_jw *w, struct sw_exchange *x, int status, struct sw_str detail)
 {
-    size_t i = 0;
-
-    while (i + 1 < SW_COUNTOF(problems) && problems[i].status != status)
-        i++;
-    if (problems[i].header != NULL)
-        sw_exchange_set(x, problems[i].header, problems[i].value);
-    sw_jw_member(w, "title", sw_str(problems[i].title));
-    sw_jw_member_int(w, "status", status);
-    sw_jw_member(w, "detail", detail);
+    if (status == 401)
+        sw_exchange_set(x, "WWW-Authenticate", "Bearer realm=\"shouwang\"");
+    if (status == 429 || status == 503)
+        sw_exchange_set(x, "Retry-After", status == 429 ? "1" : "10");
+    sw_problem_put(w, status, NULL, detail);
 }
 
 void sw_events_send_object(struct sw_exchange *x, int status, struct sw_jw *w)
 {
+    const char *success = status == 202 ? "IntakeReceipt" : "IntakePosition";
+
     sw_jw_end(w);
+    sw_trace_response(status < 300 ? success : "IntakeProblem", status, sw_buf_view(w->out));
     sw_buf_char(w->out, '\n');
     sw_exchange_answer(x, status, status < 300 ? "application/json" : "application/problem+json",
                        sw_buf_view(w->out));

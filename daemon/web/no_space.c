@@ -26,9 +26,10 @@ static void on_page(void *ctx, struct sw_exchange *x, const struct sw_http_incom
     sw_exchange_set(x, "Retry-After", "60");
     if (sw_str_is(sw_exchange_get(x, "Accept"), "application/json") ||
         sw_str_starts(in->path, SW_STR("/api/")))
-        sw_exchange_answer(x, 503, "application/json",
-                           SW_STR("{\"status\":503,\"detail\":\"" SW_NO_SPACE_SAYS
-                                  "\",\"says\":\"" SW_NO_SPACE_SAYS "\"}"));
+        sw_exchange_answer(
+            x, 503, "application/json",
+            SW_STR("{\"status\":503,\"code\":\"disk_full\",\"detail\":\"" SW_NO_SPACE_SAYS
+                   "\",\"says\":\"" SW_NO_SPACE_SAYS "\"}"));
     else
         sw_exchange_answer(x, 503, "text/html; charset=utf-8",
                            SW_STR("<!doctype html><html lang=\"zh-CN\"><meta charset=\"utf-8\">"

@@ -6,6 +6,7 @@
 #include "api_internal.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/api/token.h>
+#include <shouwang/api/trace.h>
 #include <shouwang/base/url.h>
 #include <shouwang/report/xlsx.h>
 #include <stdlib.h>
@@ -65,10 +66,14 @@ static void send_workbook(struct sw_exchange *x, struct sw_call *call)
 static void respond_with_json(void *exchange, struct sw_call *call)
 {
     if (call->status == SW_STATUS_STILL_RUNNING) {
+        struct sw_str body = sw_arena_printf(&call->arena, "{\"percent\":%u}", call->percent);
+
+        sw_trace_response("StillRunning", (int)call->status, body);
         sw_exchange_set(exchange, "Retry-After", "0");
-        sw_exchange_answer(exchange, (int)call->status, "application/json",
-                           sw_arena_printf(&call->arena, "{\"percent\":%u}", call->percent));
+        sw_exchange_answer(exchange, (int)call->status, "application/json", body);
     } else {
+        if (call->status == SW_STATUS_TOO_MANY_REQUESTS && call->caller == SW_CALLER_TOKEN)
+            sw_exchange_set(exchange, "Retry-After", "60");
         sw_exchange_answer(exchange, (int)call->status,
                            call->status == SW_STATUS_OK ? "application/json"
                                                         : "application/problem+json",
@@ -88,6 +93,17 @@ void sw_http_call_respond(void *exchange, struct sw_call *call)
         respond_with_json(exchange, call);
 }
 
+static bool is_confidential(const struct sw_operation *op, struct sw_str name)
+{
+    const struct sw_arg *arg;
+
+    for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++) {
+        if (sw_str_is(name, arg->name))
+            return arg->is_confidential;
+    }
+    return false;
+}
+
 static enum sw_status read_query(struct sw_call *call, struct sw_str rest)
 {
     struct sw_str pair;
@@ -100,6 +116,10 @@ static enum sw_status read_query(struct sw_call *call, struct sw_str rest)
 
         if (!sw_str_split(&encoded, '=', &name) || name.n == 0)
             continue;
+        if (is_confidential(call->op, name))
+            return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                                _("%.*s must be sent in the body, and not in the URL"),
+                                SW_STR_ARG(name));
         if (!sw_query_get(pair, sw_arena_str(&call->arena, name).p, &decoded))
             return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
                                 _("the query string must consist of percent-encoded name=value "
@@ -119,8 +139,9 @@ static enum sw_status read_request(struct sw_call *call, struct sw_exchange *x,
     const char *method;
 
     if (call->op == NULL)
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
-                            _("there is no such operation; `shouwang schema openapi` lists them"));
+        return sw_call_refuse(
+            call, "unknown_operation",
+            _("there is no such operation; `shouwang schema openapi` lists them"));
     method = sw_operation_method(call->op);
     if (!sw_str_is(in->method, method) && !(method[0] == 'G' && sw_str_is(in->method, "HEAD"))) {
         sw_exchange_set(x, "Allow", method);
@@ -143,6 +164,7 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
     call->client = x;
     call->respond = sw_http_call_respond;
     call->idempotency_key = sw_arena_str(&call->arena, sw_exchange_get(x, "Idempotency-Key"));
+    call->is_key_exclusive = call->idempotency_key.n > 0;
     if (language.n > 0)
         call->language =
             sw_str_starts(language, SW_STR("zh")) ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH;
@@ -212,8 +234,6 @@ enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x)
     /* A 401 response must name the authentication scheme (RFC 6750, section 3). */
     if (status == SW_STATUS_UNAUTHORIZED)
         sw_exchange_set(x, "WWW-Authenticate", "Bearer");
-    if (status == SW_STATUS_TOO_MANY_REQUESTS)
-        sw_exchange_set(x, "Retry-After", "60");
     return status;
 }
 

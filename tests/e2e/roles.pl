@@ -64,7 +64,7 @@ sub operations {
                          : map { $_->{name} ? ($_->{name} => $_->{schema}) : () } @{$op->{parameters}};
         +{%$op, name => s{^/api/v1/}{}r, method => uc $method, args => \%args,
           permission => join('|', @{$op->{'x-permission'}})};
-    } sort keys %$paths;
+    } sort grep { m{^/api/v1/} } keys %$paths;
 }
 
 sub may_call {

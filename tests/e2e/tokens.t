@@ -61,7 +61,7 @@ is "$(for _ in 1 2; do ask "$town" silence/add -H 'Idempotency-Key: 7' -d "$sile
     "an allowed command can be repeated with its key"
 is "$(items silence list | jq -r .by)" token/daxi "it took effect once, under the token's own name"
 ask "$town" case/proof?case=100 >/dev/null
-is "$(db "select distinct kind, subject from audit_record where person = 'token/daxi' and kind <> 'refused' and subject not like '%openapi' order by seq" | xargs)" \
+is "$(db "select distinct kind, subject from audit_record where person = 'token/daxi' and kind not in ('refused', 'request_key') and subject not like '%openapi' order by seq" | xargs)" \
     "viewed|list/cases token_command|token/daxi viewed|case/100" "reads and commands are audited"
 
 hasty=$(create hasty 平川县 1)

@@ -13,8 +13,8 @@ verify() { command_of "$1" totp/verify '{"code":"'"$2"'","ticket":"'"${3:-}"'"}'
 
 # ---- enrolment on the page -----------------------------------------------------------------------
 sign_in chief 4
-is "$(exports chief) $(jq -r .needs "$work/body")" "401 totp" "an export needs the second factor"
-is "$(command_of chief tuning/propose '{}') $(jq -r .needs "$work/body")" "401 totp" "and so does tuning"
+is "$(exports chief) $(jq -r .code "$work/body")" "401 totp_required" "an export needs the second factor"
+is "$(command_of chief tuning/propose '{}') $(jq -r .code "$work/body")" "401 totp_required" "and so does tuning"
 is "$(visit chief /api/v1/event/rejected) $(visit chief /api/v1/tuning/show)" "401 200" "other exports too, but not a look at the parameters"
 visit chief /totp >/dev/null
 secret=$(grep -oP 'id="secret">\K[A-Z2-7]{32}' "$work/body")
@@ -43,7 +43,7 @@ is "$(verify thief "$(app "$secret" -95)") $(verify thief "$(app "$secret" 95)")
 pass 660
 sign_in chief 4
 pass 300
-is "$(command_of thief tuning/decline '{}') $(jq -r .needs "$work/body")" "401 totp" "a code counts for 15 minutes"
+is "$(command_of thief tuning/decline '{}') $(jq -r .code "$work/body")" "401 totp_required" "a code counts for 15 minutes"
 for _ in $(seq 8); do verify chief 1 >/dev/null; done
 stop_daemon KILL && start_daemon
 is "$(verify chief "$(app "$secret")")" 429 "after ten wrong codes even the right one is refused, also after a crash"

@@ -125,16 +125,15 @@ enum sw_status sw_totp_require(struct sw_call *call)
                               proof_of(call, member_of(call, use, "step"))))
             return SW_STATUS_OK;
     }
-    call->needs_totp = true;
-    return sw_call_fail(call, SW_STATUS_UNAUTHORIZED,
-                        _("enter the code of your authenticator app to do this"));
+    return sw_call_refuse(call, "totp_required",
+                          _("enter the code of your authenticator app to do this"));
 }
 
 /* ---- enrolling and checking --------------------------------------------------------------- */
 
 static enum sw_status ask_for_login(struct sw_call *call)
 {
-    return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("verify your phone again to do this"));
+    return sw_call_refuse(call, "fresh_login_required", _("verify your phone again to do this"));
 }
 
 static enum sw_status check_may_enrol(struct sw_call *call)

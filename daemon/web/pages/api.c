@@ -12,7 +12,8 @@ static enum sw_status authenticate(struct sw_request *r, struct sw_call *call)
     if (r->viewer.id.n == 0)
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("log in first"));
     if (r->login_age > WORKBENCH_SESSION)
-        return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("verify your phone again to do this"));
+        return sw_call_refuse(call, "fresh_login_required",
+                              _("verify your phone again to do this"));
     if (call->op->kind == SW_OP_COMMAND &&
         !sw_is_same_secret(sw_exchange_get(r->x, "X-CSRF-Token"), sw_call_csrf_token(call)))
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,

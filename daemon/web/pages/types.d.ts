@@ -4,17 +4,27 @@ import type { Element } from './files/workbench/view.js';
 
 type Json<T> = { content: { 'application/json': T } };
 type Having<Method> = {
-  [P in keyof paths as P extends `/api/v1/${infer Name}`
-    ? paths[P] extends Method ? Name : never
-    : never]: paths[P][keyof Method & keyof paths[P]];
+  [
+    P in keyof paths as P extends `/api/v1/${infer Name}`
+      ? paths[P] extends Method
+        ? Name
+        : never
+      : never
+  ]: paths[P][keyof Method & keyof paths[P]];
 };
 type Queries = Having<{ get: object }>;
 type Commands = Having<{ post: object }>;
 type Operations = Queries & Commands;
 type Declared<O> = O extends Query
   ? NonNullable<Queries[O]['parameters']['query']>
-  : O extends Command ? (Commands[O] extends { requestBody?: Json<infer T> } ? T : never) : never;
-type ScalarKey<Row> = { [K in keyof Row]-?: Row[K] extends string | number | undefined ? K : never }[keyof Row];
+  : O extends Command
+    ? Commands[O] extends { requestBody?: Json<infer T> }
+      ? T
+      : never
+    : never;
+type ScalarKey<Row> = {
+  [K in keyof Row]-?: Row[K] extends string | number | undefined ? K : never;
+}[keyof Row];
 
 declare global {
   // ---- the API ----
@@ -25,7 +35,11 @@ declare global {
   /** The arguments of an operation. Many come from forms and links, so any may be a string. */
   type Args<O> = { [K in keyof Declared<O>]?: Scalar | Scalar[] };
   /** What an operation returns, such as Result<'case/show'>. */
-  type Result<O extends keyof Operations> = Operations[O] extends { responses: { 200: Json<infer T> } } ? T : never;
+  type Result<O extends keyof Operations> = Operations[O] extends {
+    responses: { 200: Json<infer T> };
+  }
+    ? T
+    : never;
   /** One row of a list, such as Item<'case/list'>. */
   type Item<O extends Query> = Result<O> extends { items: (infer T)[] } ? T : never;
   /** A named type, such as Schema<'Level'>. */
@@ -33,7 +47,7 @@ declare global {
   /** A value of any enumeration. */
   type Labelled = { name: string; label: string };
   /** A failed request. Its message is meant for the user. */
-  type Failure = Error & { status?: number; needsLogin?: boolean; needs?: string };
+  type Failure = Error & { status?: number; needsLogin?: boolean; code?: Schema<'ProblemCode'> };
   /** What useData() returns. */
   type Loading<T> = { data?: T; error?: Failure; reload?: () => void; isLoading?: boolean };
 

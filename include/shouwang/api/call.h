@@ -45,6 +45,7 @@ struct sw_call {
     bool has_fresh_login;
     /* optional key from the client; repeating a command with the same key changes nothing */
     struct sw_str idempotency_key;
+    bool is_key_exclusive;     /* another request with the same key is refused */
     enum sw_output output;     /* the format in which the client will show the result */
     bool is_workbook;          /* `output` is CSV, which the client gets as a workbook */
     bool client_formats;       /* the client gets JSON, and converts it to `output` itself */
@@ -75,13 +76,13 @@ struct sw_call {
     int exit_code; /* exit code for the CLI; nonzero if the call succeeded but found faults */
     /* a database query failed, so the call ends with status 503 whatever its handler returns */
     bool has_store_failed;
-    /* the command is still in progress, so its outcome is "running" instead of "done" */
+    /* the command is still in progress, so its result has "is_done": false */
     bool is_unfinished;
-    bool needs_totp; /* the call was refused for lack of a code from an authenticator app */
     bool is_audited; /* the call has left its audit record, or needs none */
     /* Set by a handler whose result is only about families that the caller is responsible for, or
      * was asked about. The caller then gets their names, phones and addresses. */
     bool is_responsible;
+    const struct sw_problem *problem; /* the code of a failure, if finer than its status */
     enum sw_status status;
     unsigned int percent; /* how much of a slow query is done; see sw_call_progress() */
     /* the final JSON of the call, either its result or an error document; set by
@@ -217,6 +218,8 @@ enum sw_status sw_call_forward(struct sw_call *call);
  * `status`. */
 enum sw_status sw_call_fail(struct sw_call *call, enum sw_status status, const char *fmt, ...)
     SW_PRINTF(3, 4);
+/* Fails the call like sw_call_fail(), with a code that problem.c lists. Returns its status. */
+enum sw_status sw_call_refuse(struct sw_call *call, const char *code, const char *detail);
 /* Adds the text of `err` to the call's error messages, and returns the status that matches its
  * code. */
 enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
@@ -294,7 +297,7 @@ void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *c
 
 /* Requests a change of rules (service/activate.h) and returns SW_STATUS_PENDING. The activator's
  * report becomes the result's text, or the detail of the problem. If the decision takes longer than
- * an HTTP client may wait, the call succeeds with the outcome "running". Only in the daemon. */
+ * an HTTP client may wait, the call succeeds with "is_done": false. Only in the daemon. */
 enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request);
 
 /* Handles the dry run of a command whose handler has no effect but to submit events. Applies them

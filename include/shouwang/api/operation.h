@@ -63,7 +63,7 @@ enum sw_operation_kind {
     SW_OP_LIST,
     /* The operation is a query that returns one JSON object. It uses HTTP GET. */
     SW_OP_DOCUMENT,
-    /* The operation changes something. It uses HTTP POST, and either returns {"outcome": "done", …}
+    /* The operation changes something. It uses HTTP POST, and either returns {"is_done": true, …}
      * or fails and changes nothing. */
     SW_OP_COMMAND
 };

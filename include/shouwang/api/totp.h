@@ -11,7 +11,8 @@
 /* Returns whether the caller has set up an authenticator app. */
 bool sw_totp_is_enrolled(struct sw_call *call);
 /* Returns SW_STATUS_OK if the caller has entered a code in this session within the last 15 minutes.
- * Otherwise fails the call with SW_STATUS_UNAUTHORIZED, and its problem has "needs": "totp". */
+ * Otherwise fails the call with SW_STATUS_UNAUTHORIZED, and its problem has the code
+ * "totp_required". */
 enum sw_status sw_totp_require(struct sw_call *call);
 /* Writes the members "secret" (base32), "uri" (otpauth://) and "ticket" for setting up an app. The
  * secret is that of an earlier `ticket`, or new if that is empty or invalid. Nothing is stored.

@@ -8,6 +8,7 @@
 enum sw_arg_type {
     SW_ARG_TEXT,
     SW_ARG_NUMBER, /* The argument's value must be a whole number that is not negative. */
+    SW_ARG_AMOUNT, /* The argument's value must be a number of yuan, such as 9500.5. */
     SW_ARG_FLAG,
     SW_ARG_DATE, /* The argument's value must be a date, such as 2026-11-21. */
     SW_ARG_MONTH /* The argument's value must be a month, such as 2026-11. */
@@ -34,7 +35,8 @@ struct sw_arg {
     bool is_required;
     /* True if the argument is given without an option name on the command line. */
     bool is_positional;
-    bool is_repeated; /* the argument takes several values */
+    bool is_confidential; /* the argument is refused in a URL, which proxies log */
+    bool is_repeated;     /* the argument takes several values */
     /* The letter of the argument's short command-line option, or 0 if it has none. */
     char short_name;
 };

@@ -62,7 +62,9 @@ export function Figure({ n, label, href, calls }) {
 
 /** @param {{error: Failure}} props */
 export const LogIn = ({ error }) => html`
-  <a href="/${error.needs || 'login'}?to=${encodeURIComponent(`/workbench${location.hash}`)}">
+  <a
+    href="/${error.code === 'totp_required' ? 'totp' : 'login'}?to=${encodeURIComponent(`/workbench${location.hash}`)}"
+  >
     去验证
   </a>
 `;

@@ -59,7 +59,7 @@ async function request(path, options = {}) {
   if (response.ok) return body;
   throw Object.assign(new Error(body.detail || '系统没有答复，请刷新看看办成了没有'), {
     needsLogin: response.status === 401,
-    needs: body.needs,
+    code: body.code,
     status: response.status,
   });
 }
@@ -76,6 +76,13 @@ export const get = (operation, args, options) =>
   request(`${operation}?${query(args || {})}`.replace(/\?$/, ''), options);
 
 /**
+ * Hashes a request (FNV-1a), because the daemon refuses an idempotency key for a second request.
+ * @param {string} text
+ */
+const checksum = text =>
+  text.split('').reduce((hash, c) => Math.imul(hash ^ c.charCodeAt(0), 16777619), 2166136261);
+
+/**
  * Runs a command. Two requests with the same arguments and `once` count as one.
  * @template {Command} O
  * @param {O} operation
@@ -89,7 +96,7 @@ export const post = (operation, { once, ...args }) =>
     headers: {
       'Content-Type': 'application/json',
       'X-CSRF-Token': me.token,
-      ...(once && { 'Idempotency-Key': once }),
+      ...(once && { 'Idempotency-Key': `${once} ${checksum(operation + JSON.stringify(args))}` }),
     },
   });
 
