@@ -313,9 +313,6 @@ void sw_cases_continue_at(struct sw_engine *e, uint32_t number);
 uint32_t sw_case_count(const struct sw_engine *e);
 /* Returns a case for reading. The pointer is valid until the next case is opened. */
 const struct sw_case *sw_case_at(const struct sw_engine *e, uint32_t index);
-/* Returns a case for changing, and marks it to be saved when the current input ends. The pointer is
- * valid until the next case is opened. */
-struct sw_case *sw_case_edit(struct sw_engine *e, uint32_t index);
 /* Returns a pointer to the head of the case's linked list of notices, so that notify/ can change
  * the list. The head is not stored in the database, so the case is not marked for saving. */
 uint32_t *sw_case_notice_list(struct sw_engine *e, uint32_t index);
@@ -329,6 +326,22 @@ uint32_t sw_case_find(const struct sw_engine *e, int64_t number);
 uint32_t sw_open_count(const struct sw_engine *e);
 /* Returns the index of the i-th open case, oldest first. `i` must be below sw_open_count(). */
 uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
+
+/* ---- updates.c ---------------------------------------------------------------------------- */
+
+/* Chooses the route anew, by the present level and causes of the case. */
+void sw_case_choose_route(struct sw_engine *e, uint32_t index);
+/* Records which cadre knows of being in charge. With SW_NONE, a handover message is due again. */
+void sw_case_note_informed(struct sw_engine *e, uint32_t index, uint32_t cadre);
+/* Records the last alert that people got. Level and time are 0 if they got none. */
+void sw_case_note_alert(struct sw_engine *e, uint32_t index, uint8_t level, sw_time at);
+/* Records that a cadre was asked to confirm or complete an answer, an enum sw_case_event. */
+void sw_case_note_incomplete_answer(struct sw_engine *e, uint32_t index, uint32_t cadre,
+                                    uint8_t event);
+/* Records that the case needs a visit from now on, which is not ordered yet. */
+void sw_case_begin_visit_wait(struct sw_engine *e, uint32_t index);
+/* Records that the visit was ordered, or is no longer needed. */
+void sw_case_end_visit_wait(struct sw_engine *e, uint32_t index);
 
 /* ---- review.c ----------------------------------------------------------------------------- */
 

@@ -1,4 +1,5 @@
-/* cases_internal.h - the table of cases, which only the files of this folder may index. */
+/* cases_internal.h - the table of cases, which only the files of this folder may index or change.
+ */
 #ifndef ENGINE_CASES_INTERNAL_H
 #define ENGINE_CASES_INTERNAL_H
 
@@ -35,6 +36,9 @@ struct sw_cases {
     } legends;
 };
 
+/* Returns a case for changing, and marks it to be saved when the current input ends. The pointer is
+ * valid until the next case is opened. */
+struct sw_case *sw_case_edit(struct sw_engine *e, uint32_t index);
 /* Sets the case's score to that of its subject, and persists it without a step. */
 void sw_case_update_score(struct sw_engine *e, uint32_t index);
 /* Opens a task for the case's household. The task's text is the Chinese for "case NUMBER's",

@@ -42,4 +42,15 @@ bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, con
  * case that ended because no informant answered, which is weaker evidence than a vote. */
 void sw_coping_shorten(struct sw_engine *e, uint32_t subject);
 
+/* ---- for backtests only: assumptions that bypass the workflow ----------------------------- */
+
+/* Gives the case a level. */
+void sw_case_assume_level(struct sw_engine *e, uint32_t index, uint8_t level);
+/* Gives the case the finding of a visit. */
+void sw_case_assume_finding(struct sw_engine *e, uint32_t index, enum sw_visit_finding finding);
+/* Stores an informant and a vote in one of the ASKED_MAX slots. */
+void sw_case_assume_vote(struct sw_engine *e, uint32_t index, size_t slot, struct sw_asked vote);
+/* Sets the days on which the case was cleared and closed. Either may be SW_DAY_NEVER. */
+void sw_case_assume_ending(struct sw_engine *e, uint32_t index, sw_day cleared, sw_day closed);
+
 #endif

@@ -1,5 +1,5 @@
 /* procedure.c - the conditions, categories and dates of entry into monitoring and exit from it. */
-#include "engine/cases/procedure.h"
+#include "engine/cases/cases_internal.h"
 #include <math.h>
 #include <shouwang/base/utf8.h>
 

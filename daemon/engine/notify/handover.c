@@ -47,7 +47,7 @@ static void queue_handover(struct sw_engine *e, struct sw_due *t, size_t n)
     n = choose(e, t, n);
     for (size_t i = 0; i < n; i++) {
         sw_notice_allow_answer(e, cadre, (uint32_t)t[i].who);
-        sw_case_edit(e, (uint32_t)t[i].who)->notified = cadre;
+        sw_case_note_informed(e, (uint32_t)t[i].who, cadre);
         if (sw_phone_is_bad(e, cadre))
             sw_pass_on(e, (uint32_t)t[i].who, NOTICE_HANDOVER, cadre);
     }

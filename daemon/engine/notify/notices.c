@@ -220,22 +220,19 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
  * is called when an alert is dropped, so that the same risk is alerted if it comes back. */
 static void recompute_last_alert(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_case *c = sw_case_at(e, index);
     const struct sw_notice *at = e->notify->notices.at;
 
-    c->alerted_level = 0;
-    c->alerted_at = 0;
+    sw_case_note_alert(e, index, 0, 0);
     for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].kind != NOTICE_WITHDRAWN && at[i].sent > c->alerted_at) {
-            c->alerted_at = at[i].sent;
-            c->alerted_level = at[i].level;
-        }
+        if (at[i].kind != NOTICE_WITHDRAWN && at[i].sent > c->alerted_at)
+            sw_case_note_alert(e, index, at[i].level, at[i].sent);
     }
 }
 
 static void note_sent(struct sw_engine *e, struct sw_notice *n)
 {
-    struct sw_case *c = sw_case_edit(e, n->index);
+    const struct sw_case *c = sw_case_at(e, n->index);
     struct sw_hit *named = n->rule == SW_NONE ? NULL : sw_hit_find(e, c->subject, n->rule);
 
     if (named != NULL && !named->is_named) {
@@ -248,10 +245,8 @@ static void note_sent(struct sw_engine *e, struct sw_notice *n)
         return;
     n->sent = e->now;
     n->level = c->level;
-    if (c->alerted_level < c->level) {
-        c->alerted_level = c->level;
-        c->alerted_at = e->now;
-    }
+    if (c->alerted_level < c->level)
+        sw_case_note_alert(e, n->index, c->level, e->now);
 }
 
 void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step step,

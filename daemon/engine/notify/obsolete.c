@@ -74,7 +74,7 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
         return false;
     if (sw_case_at(e, n->index)->notified == n->to && n->waits != WAIT_OVERDUE)
         /* The case records this cadre as notified. Undo that, since the notice is dropped. */
-        sw_case_edit(e, n->index)->notified = SW_NONE;
+        sw_case_note_informed(e, n->index, SW_NONE);
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
     sw_case_pass_over(e, n->index, n->to);
     return true;

@@ -202,16 +202,16 @@ static void notify_route(struct fanout *t)
 {
     struct sw_engine *e = t->e;
     uint32_t index = t->is.index;
-    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_case *c = sw_case_at(e, index);
     const struct sw_route *r;
 
-    c->route = sw_route_for(e, c);
+    sw_case_choose_route(e, index);
     r = sw_route_of(e, c);
     sw_assign_owner(e, index);
     if (e->ctx.backfill && c->owner != SW_NONE)
         sw_step(e, index, STEP_NOT_SENT, "补录历史数据，未发送");
     notify_cadre(t, c->acting);
-    c->notified = c->acting;
+    sw_case_note_informed(e, index, c->acting);
     if (c->owner != SW_NONE && is_for_owner_alone(e, c->subject)) {
         notify_role(t, c->role);
         return;

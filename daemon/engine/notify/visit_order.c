@@ -39,14 +39,14 @@ void sw_visit_want(struct sw_engine *e, uint32_t index)
     while (i != SW_NONE && (at[i].kind != NOTICE_ALERT || at[i].waits == WAIT_FINISHED))
         i = at[i].next;
     if (i != SW_NONE && c->visit_wanted == 0 && !sw_is_area(c->subject))
-        sw_case_edit(e, index)->visit_wanted = e->now;
+        sw_case_begin_visit_wait(e, index);
 }
 
 void sw_visit_order(struct sw_engine *e, uint32_t index)
 {
     if (sw_case_at(e, index)->visit_wanted == 0)
         return;
-    sw_case_edit(e, index)->visit_wanted = 0;
+    sw_case_end_visit_wait(e, index);
     /* The level may have risen during the wait, so the time that was left before it is no guide. */
     if (sw_budget_limits_all(e) && sw_clock_is_held(sw_case_at(e, index))) {
         sw_clock_restart(e, index);
@@ -350,10 +350,10 @@ void sw_visit_release(struct sw_engine *e, uint32_t index, uint32_t number)
 /* Ends the wait of a case that has closed, or on which a cadre has reported without an order. */
 static void end_wait(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_case *c = sw_case_at(e, index);
     struct sw_notice *at = e->notify->notices.at;
 
-    c->visit_wanted = 0;
+    sw_case_end_visit_wait(e, index);
     if (!sw_is_in_backlog(e, index))
         return;
     sw_step(e, index, STEP_NOT_SENT, "%s",
@@ -365,7 +365,7 @@ static void end_wait(struct sw_engine *e, uint32_t index)
         sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR(""));
         /* If another person made the visit, the cadre in charge still has to hear of the case. */
         if (at[i].to == c->notified && at[i].to != c->verdict_by && c->closed == SW_DAY_NEVER) {
-            c->notified = SW_NONE;
+            sw_case_note_informed(e, index, SW_NONE);
             sw_handover_at(e, e->now);
         }
     }

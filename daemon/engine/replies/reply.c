@@ -120,16 +120,6 @@ static void ask_back(const struct dialogue *t, const struct sw_answerable *found
     note_stage(t, stage >= DIALOGUE_ASKED ? DIALOGUE_PASSED_ON : DIALOGUE_ASKED);
 }
 
-/* Records on the case that the cadre `by` has been asked to confirm or complete the answer
- * `event`. */
-static void note_asked(struct sw_engine *e, uint32_t index, uint32_t by, uint8_t event)
-{
-    struct sw_case *c = sw_case_edit(e, index);
-
-    c->asked_of = by;
-    c->asked = event;
-}
-
 /* Asks for the reason or measure that must follow an answer digit. The sender is asked only once
  * per answer. */
 static void ask_words(const struct dialogue *t, uint32_t index,
@@ -145,7 +135,7 @@ static void ask_words(const struct dialogue *t, uint32_t index,
     /* The case remembers that a reason is owed only if the answer was unambiguous. Otherwise the
      * sender's next text could be taken as the reason for an answer that was never meant. */
     if (answer->sure)
-        note_asked(e, index, a->by, (uint8_t)a->event);
+        sw_case_note_incomplete_answer(e, index, a->by, (uint8_t)a->event);
     if (asked)
         return;
     if (a->event == ON_NOT_TRUE)
@@ -227,7 +217,7 @@ static bool offer(const struct dialogue *t, uint32_t index, const struct sw_repl
         ask_words(t, index, &(struct sw_reply_answer){.sure = false}, &bare);
     } else {
         sw_step_by(e, index, STEP_UNCLEAR, sw_intern_text(&e->registry.cadre_id, by), answer->text);
-        note_asked(e, index, by, answer->means);
+        sw_case_note_incomplete_answer(e, index, by, answer->means);
         text_about(t, TEXT_OFFER, index, "answer",
                    sw_arena_printf(&e->arena, "%s吗?是请回%u",
                                    sw_case_event_label((enum sw_case_event)answer->means), digit));

@@ -12,9 +12,9 @@
 /* The assumed days of help for a family whose need has no recorded end, and of the follow-up. */
 enum { HELP_DAYS = 365, FOLLOW_UP_DAYS = 180 };
 
-static struct sw_case *newest_case(const struct sw_course *c)
+static const struct sw_case *newest_case(const struct sw_course *c)
 {
-    return sw_case_edit(c->e, c->state->newest_case);
+    return sw_case_at(c->e, c->state->newest_case);
 }
 
 static bool has_ended(enum sw_phase phase)
@@ -95,14 +95,14 @@ static void mark_alerted(const struct sw_course *c, sw_day day)
         if (sw_hit_counts(&c->state->hits[i]))
             c->state->hits[i].noted = day;
     }
-    newest_case(c)->alerted_level = newest_case(c)->level;
-    newest_case(c)->alerted_at = sw_zone_midnight(c->e->rules->schema->zone, day);
+    sw_case_note_alert(c->e, c->state->newest_case, newest_case(c)->level,
+                       sw_zone_midnight(c->e->rules->schema->zone, day));
 }
 
 /* Moves the case to a phase. `ending` matters only if this closes or clears the case. */
 static void enter(const struct sw_course *c, enum sw_phase phase, sw_day day, enum sw_ending ending)
 {
-    struct sw_case *open = newest_case(c);
+    sw_day cleared = newest_case(c)->cleared;
     uint8_t before = c->branch->phase;
     bool ends = has_ended(phase) && !has_ended(before);
 
@@ -111,7 +111,7 @@ static void enter(const struct sw_course *c, enum sw_phase phase, sw_day day, en
     if (ends && ending == ENDING_WITHDRAWN)
         sw_case_forget_notified(c->e, c->state->newest_case);
     else if (ends)
-        open->cleared = day;
+        cleared = day;
     if (ends && (ending == ENDING_ANSWERED || ending == ENDING_SILENT)) {
         c->state->coping_since = day;
         c->state->spent = 0;
@@ -119,12 +119,13 @@ static void enter(const struct sw_course *c, enum sw_phase phase, sw_day day, en
     if (ends && ending == ENDING_SILENT)
         sw_coping_shorten(c->e, c->subject);
     if (before == PHASE_CLOSED) {
-        c->state->coping_since = open->cleared = SW_DAY_NEVER;
+        c->state->coping_since = cleared = SW_DAY_NEVER;
         c->state->spent = 0;
     }
     if (phase == PHASE_VISITING && (before == PHASE_ASKING || before == PHASE_BACKFILL))
         mark_alerted(c, day);
-    open->closed = phase == PHASE_CLOSED ? day : SW_DAY_NEVER;
+    sw_case_assume_ending(c->e, c->state->newest_case, cleared,
+                          phase == PHASE_CLOSED ? day : SW_DAY_NEVER);
     c->state->has_open_case = phase != PHASE_CLOSED;
     c->branch->phase = (uint8_t)phase;
 }
@@ -177,7 +178,7 @@ static void estimate_visit(const struct sw_course *c, sw_day day)
 
     count_new_visits(c, day, sw_mean_or(c->b->outcomes->visits[is_highest], 1));
     if (need != NULL || is_monitored) {
-        newest_case(c)->verdict = VERDICT_TRUE;
+        sw_case_assume_finding(c->e, c->state->newest_case, VERDICT_TRUE);
         note_detection(c, day, true);
         enter_for(c, PHASE_HELPING, day, need != NULL ? need->until - day : HELP_DAYS);
         return;
@@ -186,7 +187,7 @@ static void estimate_visit(const struct sw_course *c, sw_day day)
         c->branch->visited = day;
         c->branch->visit_alerted = c->branch->alerted;
     }
-    newest_case(c)->verdict = VERDICT_FALSE;
+    sw_case_assume_finding(c->e, c->state->newest_case, VERDICT_FALSE);
     enter(c, PHASE_CLOSED, day, ENDING_ANSWERED);
 }
 
@@ -219,11 +220,12 @@ static void apply_vote(const struct sw_course *c, const struct sw_entry *x)
 {
     uint32_t cadre =
         sw_intern_find(&c->e->registry.cadre_id, sw_intern_text(&c->b->outcomes->voters, x->voter));
-    struct sw_asked *vote = newest_case(c)->vote;
+    const struct sw_asked *vote = newest_case(c)->vote;
 
     for (size_t i = 0; i < ASKED_MAX; i++) {
         if (vote[i].cadre == cadre || vote[i].cadre == SW_NONE) {
-            vote[i] = (struct sw_asked){.cadre = cadre, .answer = x->value};
+            sw_case_assume_vote(c->e, c->state->newest_case, i,
+                                (struct sw_asked){.cadre = cadre, .answer = x->value});
             return;
         }
     }
@@ -246,7 +248,7 @@ static void apply_entry(const struct sw_course *c, const struct sw_entry *x)
     } else if (x->kind == ENTRY_VISIT) {
         sw_course_count(c, SW_TALLY_VISITS, x->day, 1);
         if (x->value != VERDICT_NONE)
-            newest_case(c)->verdict = x->value;
+            sw_case_assume_finding(c->e, c->state->newest_case, (enum sw_visit_finding)x->value);
         if (x->value == VERDICT_TRUE)
             note_detection(c, x->day, true);
     } else if (outlasts_record(c, x)) {
@@ -429,7 +431,7 @@ bool sw_course_follow(const struct sw_course *c, const struct sw_evaluation *f)
                          (br->phase == PHASE_VISITING && !c->e->ctx.by_time);
 
     if (c->state->has_open_case && c->state->level != f->level_before)
-        newest_case(c)->level = c->state->level;
+        sw_case_assume_level(c->e, c->state->newest_case, c->state->level);
     if (sw_calls_for_alert(c->e, c->subject, f)) {
         follow_alert(c, f);
         return true;

@@ -94,12 +94,15 @@ static enum sw_vote vote_of(const struct sw_course *c, const struct sw_asked *as
 /* Lets all informants answer whose vote is `awaited`. Returns false if there are none. */
 static bool collect(const struct sw_course *c, enum sw_vote awaited, sw_day day)
 {
-    struct sw_case *open = sw_case_edit(c->e, c->state->newest_case);
+    const struct sw_case *open = sw_case_at(c->e, c->state->newest_case);
     bool any = false;
 
-    for (struct sw_asked *v = open->vote; v < open->vote + ASKED_MAX; v++) {
-        if (v->cadre != SW_NONE && v->answer == awaited) {
-            v->answer = (uint8_t)vote_of(c, v, day);
+    for (size_t i = 0; i < ASKED_MAX; i++) {
+        struct sw_asked vote = open->vote[i];
+
+        if (vote.cadre != SW_NONE && vote.answer == awaited) {
+            vote.answer = (uint8_t)vote_of(c, &vote, day);
+            sw_case_assume_vote(c->e, c->state->newest_case, i, vote);
             any = true;
         }
     }
