@@ -15,7 +15,7 @@ enum {
     WIDTH_MIN = 6, /* in characters */
     WIDTH_MAX = 60,
     PAPER_A4 = 9,
-    CHARACTERS_MAX = 32767, /* in one cell */
+    CHARACTERS_MAX = 32767, /* in one cell, counted in UTF-16 */
     UNIX_EPOCH = 25569,     /* 1970-01-01 as a spreadsheet counts days */
     FIRST_DAY = 61,         /* 1900-03-01; spreadsheets disagree about earlier days */
     NUMBER_DIGITS = 10      /* A phone number has 11. */
@@ -74,11 +74,37 @@ static bool read_number(const struct writer *w, lxw_col_t column, struct sw_str 
     return true;
 }
 
+/* Returns a text in the form that a cell stores, or NULL if it is too long. Characters that XML
+ * forbids are replaced, except for the control characters, which the library escapes as _x0001_. A
+ * text that looks like such an escape is escaped itself (ECMA-376, part 1, 22.9.2.19). */
+static const char *stored_text(struct writer *w, struct sw_str text)
+{
+    struct sw_buf out = {0};
+    size_t length = 0;
+
+    text = sw_arena_str(&w->arena, text);
+    for (size_t at = 0, from = 0; at < text.n; from = at) {
+        int32_t c = sw_utf8_next(text, &at);
+
+        length += c > 0xffff ? 2 : 1;
+        if (c <= 0 || c == 0xfffe || c == 0xffff)
+            sw_buf_cstr(&out, "\ufffd");
+        else if (c == '_' && text.p[at] == 'x' &&
+                 strspn(text.p + at + 1, "0123456789abcdefABCDEF") == 4)
+            sw_buf_cstr(&out, "_x005F_");
+        else
+            sw_buf_put(&out, text.p + from, at - from);
+    }
+    text = sw_buf_move(&out, &w->arena);
+    return length > CHARACTERS_MAX ? NULL : text.p;
+}
+
 static lxw_error write_cell(struct writer *w, lxw_row_t row, lxw_col_t column, struct sw_str field)
 {
-    struct sw_str text = sw_utf8_prefix(sw_csv_text(field), CHARACTERS_MAX);
+    struct sw_str text = sw_csv_text(field);
     size_t width = sw_utf8_width(text) + (row == 0 ? 4 : 2);
     lxw_format *format = NULL;
+    const char *stored;
     double number;
 
     if (width > w->width[column])
@@ -87,8 +113,10 @@ static lxw_error write_cell(struct writer *w, lxw_row_t row, lxw_col_t column, s
         return LXW_NO_ERROR;
     if (row > 0 && read_number(w, column, field, &number, &format))
         return worksheet_write_number(w->sheet, row, column, number, format);
-    return worksheet_write_string(w->sheet, row, column, sw_arena_str(&w->arena, text).p,
-                                  row == 0 ? w->heading : w->text);
+    stored = stored_text(w, text);
+    if (stored == NULL)
+        return LXW_ERROR_MAX_STRING_LENGTH_EXCEEDED;
+    return worksheet_write_string(w->sheet, row, column, stored, row == 0 ? w->heading : w->text);
 }
 
 /* Returns the name of the sheet that a record starts, or NULL. */
@@ -215,6 +243,9 @@ enum sw_code sw_xlsx_from_csv(struct sw_str csv, const enum sw_xlsx_cell *kinds,
     else if (written == LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE)
         rc = sw_fail(err, SW_EINVALID,
                      _("there are more rows than a workbook can hold; export one area at a time"));
+    else if (written == LXW_ERROR_MAX_STRING_LENGTH_EXCEEDED)
+        rc = sw_fail(err, SW_EINVALID,
+                     _("a text is longer than a cell of a workbook; export CSV instead"));
     else
         rc = sw_fail(err, SW_EIO, "libxlsxwriter: %s", lxw_strerror(written));
     close(fd);

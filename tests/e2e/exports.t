@@ -43,6 +43,23 @@ like "$(cells got.xlsx)" "\"$hostile\"" "a list of the engine is a workbook too,
 like "$(fetch 'case/show?case=999&format=xlsx')" "404 application/problem+json" "an error is no workbook"
 like "$(shouwang rules reload --format xlsx 2>&1)" "only the result of a query" "nor is the outcome of a command"
 
+# Adds a silence whose reason is the JSON string REASON, and fetches the list as a workbook.
+silence_for() {
+    event "s$RANDOM" silence.add silence/new \
+        "{\"household\":\"3-12\",\"until\":\"$until\",\"by\":\"007\",\"reason\":\"$1\"}" |
+        shouwang event publish - 2>>import.log
+    shouwang silence list --format xlsx >got.xlsx
+}
+is_xml() { python3 -c 'import sys, xml.dom.minidom as x; x.parse(sys.stdin.buffer)' 2>>import.log; }
+until=$(county_date -d '3 days' +%F)
+silence_for '病\uffff\ufffe\u0001_x0041_了'
+part got.xlsx xl/worksheets/sheet1.xml | is_xml
+ok $? "characters that XML forbids leave the sheet well-formed"
+like "$(part got.xlsx xl/worksheets/sheet1.xml)" "_x005F_x0041_了" "and a text that looks like an escape stays as it is"
+silence_for 12345
+like "$(cells got.xlsx)" '0,"007","12345"]' "the field's type decides between number and text"
+like "$(part got.xlsx xl/worksheets/sheet1.xml)" "<v>$(($(date -ud "$until" +%s) / 86400 + 25569))</v>" "and a date is a date"
+
 # A long export is printed in batches of 64 KiB of JSON, and these rows fill several.
 {
     echo id,area,name,address
@@ -55,4 +72,22 @@ is "$(grep -oP 'L\d+(?=,王五,)' long.csv)" "$(seq -f L%g 1000 1999)" "a long e
 is "$(grep -n 户编号 long.csv | cut -d: -f1)" 1 "under one heading"
 is "$(sed -n '1p;$p' long.csv | tr -d '\r' | sed 's/.*,//' | xargs)" "家庭住址 槐树巷七号" "which has a column that only the last row fills"
 is "$(awk -F, '{ print NF }' long.csv | uniq | wc -l)" 1 "and all rows have the same columns"
+
+# ---- a list as a spreadsheet is an export --------------------------------------------------------
+
+seq 130 | sed "s|.*|$(event 'w&' visit.done 'household/W&' '{}')|" | shouwang event publish - 2>>import.log
+token_for() { shouwang token create "$1" --area 610999000000 --days 1 --allow "$2" 2>>import.log | grep -o 'sw[a-z]*_[^ ]*' | head -1; }
+ask() { curl -s -o got.xlsx -w '%{http_code}' -H "Authorization: Bearer $1" "http://127.0.0.1:$http_port/api/v1/$2"; }
+named=$(token_for named 'event pending')
+matched=$(token_for matched 'silence *')
+is "$(ask "$named" event/pending) $(jq '.items | length' got.xlsx)" "200 100" "JSON comes in pages"
+is "$(ask "$named" 'event/pending?format=csv') $(grep -c household/W got.xlsx)" "200 130" "CSV has every row"
+is "$(ask "$named" 'event/pending?format=xlsx') $("$build/tests/e2e/cells" got.xlsx | wc -l)" "200 131" "and so has a workbook"
+is "$(ask "$named" 'event/pending?format=csv&limit=5')" 400 "neither can be cut"
+shouwang event pending --format csv >running.csv
+recorded() { items audit list viewed --subject export/pending | wc -l; }
+becomes 3 "every export is recorded, also the operator's" recorded
+is "$(ask "$matched" silence/list) $(ask "$matched" 'silence/list?format=csv')" "200 403" "a pattern does not let a token export"
+stop_daemon
+is "$(shouwang event pending --format csv)" "$(cat running.csv)" "the same CSV can be had while the daemon is down"
 done_testing
