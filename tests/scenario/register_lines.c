@@ -1,7 +1,7 @@
 /* register_lines.c - the scenario line `register`, which imports a table of the register in the
  * steps that an upload takes, and `expect register`, which checks its dry run. */
 #include "play.h"
-#include <shouwang/engine/register_diff.h>
+#include <shouwang/api/register_diff.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>

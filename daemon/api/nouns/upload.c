@@ -6,11 +6,11 @@
 #include "event.h"
 #include "setting.h"
 #include <fcntl.h>
+#include <shouwang/api/register_diff.h>
 #include <shouwang/base/cell.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/engine/register_diff.h>
 #include <shouwang/import/inbox.h>
 #include <shouwang/import/matching.h>
 #include <shouwang/import/table.h>

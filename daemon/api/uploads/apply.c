@@ -3,9 +3,9 @@
  * never in the parser. */
 #include "uploads.h"
 #include <fcntl.h>
+#include <shouwang/api/register_diff.h>
 #include <shouwang/api/staff.h>
 #include <shouwang/base/clock.h>
-#include <shouwang/engine/register_diff.h>
 #include <shouwang/import/inbox.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/event.h>

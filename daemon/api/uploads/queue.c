@@ -3,11 +3,11 @@
 #include "api/api_internal.h"
 #include "config/config.h"
 #include "uploads.h"
+#include <shouwang/api/register_diff.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/log.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/engine/imports.h>
-#include <shouwang/engine/register_diff.h>
 #include <stdlib.h>
 
 /* An upload is deleted this long after its last change, so it cannot be imported again after the

@@ -3,7 +3,7 @@
  * suspicious change wait for a person's confirmation. */
 #include "uploads.h"
 #include <fcntl.h>
-#include <shouwang/engine/register_diff.h>
+#include <shouwang/api/register_diff.h>
 #include <shouwang/import/inbox.h>
 #include <shouwang/import/table.h>
 #include <shouwang/model/references.h>

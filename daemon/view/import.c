@@ -1,4 +1,4 @@
-/* imports.c - lists the recently imported files of events, newest first. */
+/* import.c - lists the recently imported files of events, newest first. */
 #include "view/cells.h"
 #include <shouwang/engine/imports.h>
 #include <shouwang/model/staff.h>

@@ -2,7 +2,7 @@
  *
  * Omitted staff are only reported, and keep their posts. A table of one unit's cadres looks like a
  * full list, and ending a post by mistake would leave families without anybody to notify. */
-#include "view/register_diff_internal.h"
+#include "register_diff_internal.h"
 
 enum { SEARCH_SLICE = 20000 /* assignments that one call of sw_diff_search_staff() looks at */ };
 

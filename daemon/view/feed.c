@@ -1,4 +1,4 @@
-/* feeds.c - lists the feeds with their latest input, their latest batch and their current
+/* feed.c - lists the feeds with their latest input, their latest batch and their current
  * problems. */
 #include "view/cells.h"
 #include <shouwang/base/i18n.h>

@@ -1,4 +1,4 @@
-/* differences.c - lists where a department's newest full list contradicts the register. The result
+/* difference.c - lists where a department's newest full list contradicts the register. The result
  * is work for the county office; no rule reads it and it sends no messages.
  *
  * A difference is identified by its household or person and by both values, but not by their dates.

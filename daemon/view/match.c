@@ -1,4 +1,4 @@
-/* mismatches.c - lists the persons that offices have reported and that the county must match with
+/* match.c - lists the persons that offices have reported and that the county must match with
  * the register by hand.
  *
  * The list is computed on each request from the pending events, the register and the county's

@@ -1,5 +1,6 @@
-/* pending.c - lists the pending events in order of arrival. An event is pending while its household
- * or person is not registered, or while the county has not decided which person it is about. */
+/* pending_event.c - lists the pending events in order of arrival. An event is pending while its
+ * household or person is not registered, or while the county has not decided which person it is
+ * about. */
 #include "view/cells.h"
 #include <shouwang/base/i18n.h>
 

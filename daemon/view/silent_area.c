@@ -1,4 +1,4 @@
-/* silent_areas.c - finds the villages about which an otherwise active feed has sent nothing for a
+/* silent_area.c - finds the villages about which an otherwise active feed has sent nothing for a
  * long time. Households there get no alerts from that department's data. */
 #include "engine/replies/replies.h"
 #include <shouwang/base/mem.h>

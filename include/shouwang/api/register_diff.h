@@ -1,7 +1,7 @@
 /* register_diff.h - compares an imported table with the register before anything is stored: what
  * it adds, changes and no longer lists, which numbers it has twice, and whether a person should
  * look at it first.
- * Layer: engine. The engine is only read. It may apply other inputs between two calls, and no call
+ * Layer: api. The engine is only read. It may apply other inputs between two calls, and no call
  * takes longer than a few milliseconds, so a large table can be compared on the event loop.
  *
  *     call order: new, [cover…], add per row, finish until false, put or describe, is_suspicious
@@ -39,7 +39,7 @@ bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine 
 
 /* Checks whether the change is so large, or so risky, that a person has to confirm it. */
 bool sw_register_diff_is_suspicious(const struct sw_register_diff *d);
-/* Writes the result as one JSON object, which daemon/view/README.md describes. */
+/* Writes the result as one JSON object, which daemon/api/uploads/README.md describes. */
 void sw_register_diff_put(const struct sw_register_diff *d, struct sw_jw *w);
 /* Appends a report to `out` in the current language. If `examples` is false, the report has the
  * counts and warnings, without personal data. Otherwise it has sample rows, which contain personal

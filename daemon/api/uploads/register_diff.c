@@ -1,7 +1,7 @@
 /* register_diff.c - compares the rows of a table with the register, and finds the households and
- * persons that a whole list omits. See <shouwang/engine/register_diff.h>. */
+ * persons that a whole list omits. See <shouwang/api/register_diff.h>. */
 #include "engine/feeds/retraction.h"
-#include "view/register_diff_internal.h"
+#include "register_diff_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/cloudevent.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* register_diff_report.c - decides whether a table changes the register suspiciously much, and
  * writes the comparison as JSON and as text. */
-#include "view/register_diff_internal.h"
+#include "register_diff_internal.h"
 #include <shouwang/base/i18n.h>
 
 enum {

@@ -5,7 +5,7 @@
 #define ENGINE_REGISTER_DIFF_INTERNAL_H
 
 #include "view/cells.h"
-#include <shouwang/engine/register_diff.h>
+#include <shouwang/api/register_diff.h>
 #include <shouwang/model/register_rows.h>
 
 /* The kinds of finding. The first are those of enum sw_row_effect. */
