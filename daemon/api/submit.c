@@ -289,7 +289,7 @@ enum sw_status sw_call_fail_refused(struct sw_call *call, enum sw_refusal why,
 {
     const struct sw_ack ack = {.kind = SW_ACK_REFUSED, .reason = sw_refusal_name(why)};
 
-    return sw_call_fail(call, status_of_refusal(&ack), "%s", err->text);
+    return sw_call_refuse(call, code_of_refusal(&ack), err->text);
 }
 
 static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)

@@ -11,7 +11,8 @@ two_townships
 create() { shouwang token create "$1" --area 610999101000 --days 1 --allow 'silence *' 2>>"$work/create.log"; }
 code() { # code PATH [CURL OPTION…]: prints the code of the problem, or "ok"
     curl -s -H "Authorization: Bearer $token" "${@:2}" "http://127.0.0.1:$http_port/api/v1/$1" |
-        tee "$work/answer" | jq -r '.code // "ok"'
+        tee "$work/answer" | jq -r 'select(.percent == null) | .code // "ok"' | grep . ||
+        { grep -q percent "$work/answer" && code "$@"; }
 }
 silence() { # silence KEY REASON
     code silence/add -H "Idempotency-Key: $1" \
@@ -26,9 +27,9 @@ is "$(code silence/expire -d '{"silence":9,"reason":"x"}')" not_found "a missing
 act() { control -d '{"case":100,"by":"C1",'"$1"'}' http://localhost/api/v1/case/act | jq -r .code; }
 is "$(act '"act":"acknowledged","if_state":"closed"') $(act '"act":"fly"')" "case_refused bad_field" \
     "the engine's refusals keep their reason"
-clerk=$(shouwang token create clerk --area 平川县 --days 1 --allow 'event drop' 2>>"$work/create.log")
-is "$(token=$clerk code event/drop -d '{"reason":"x"}') $(jq -r .detail "$work/answer")" \
-    "bad_request give either numbers, or feed, for or all" "an error names arguments, not options"
+clerk=$(shouwang token create clerk --area 平川县 --days 1 --allow 'report stats' 2>>"$work/create.log")
+is "$(token=$clerk code 'report/stats?from=2026-05&until=2026-01') $(jq -r .detail "$work/answer")" \
+    "bad_request from 2026-05 is after until 2026-01" "an error names arguments, not options"
 is "$(shouwang schema openapi | jq -r '.components.schemas.ProblemCode.enum[]' |
     while read -r name; do grep -qF "\`$name\`" "$top/daemon/api/http.md" || echo "$name"; done)" "" \
     "the guide has every code"
