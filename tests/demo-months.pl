@@ -55,14 +55,14 @@ my %needy_share = (red => .7, orange => .4, yellow => .12);
 my %pace = (asking => .85, open => .5, acknowledged => .5, unreached => .6, confirming => .8, visited => .5,
     consent => .8, checking => .7, review => .7, audit => .7, decision => .5, admitted => .5, monitoring => .008,
     exit_review => .4, exit_audit => .4, exit_decision => .4, helping => .008, clearance => .4, recheck => .4);
-my @measures = ([qr/health_cost/, '医疗救助'], [qr/house_/, '住房改造'], [qr/"rule":"(school|dropout)/, '教育资助']);
+my @measures = ([qr/health_cost/, '医疗救助'], [qr/house_/, '住房改造'], [qr/"name":"(school|dropout)/, '教育资助']);
 my %people;    # by case number: what is true of the household, and what people have done so far
 
 # Returns the members of the next "case.act" event for a row of `case list`, or nothing.
 sub answer {
     my ($row) = @_;
-    my %c = map { $_ => ($row =~ /"$_":"?([^",]*)/)[0] // '' } qw(case state level area owner household storm);
-    return if $c{storm} eq 'held' || !$c{owner};
+    my %c = map { $_ => ($row =~ /"$_":(?:\{"\w+":)?"?([^",]*)/)[0] // '' } qw(case state level code owner household is_held);
+    return if $c{is_held} eq 'true' || !$c{owner};
     my $p = $people{$c{case}} //= {is_needy => rand() < ($needy_share{$c{level}} // 0), is_neglected => rand() < .02};
     my $is_urgent = $c{level} eq 'red' && $c{state} =~ /^(open|confirming|visited)$/;
     # A question may take until the next morning to reach the informants.
@@ -71,8 +71,8 @@ sub answer {
 
     my @who = (case => $c{case}, by => $c{owner});
     if ($c{state} eq 'asking') {
-        return if $c{area} =~ /000$/;    # a township has no informants
-        $who[-1] = 'I' . (1 + $p->{votes}++ % 2) . "-$c{area}";
+        return if $c{code} =~ /000$/;    # a township has no informants
+        $who[-1] = 'I' . (1 + $p->{votes}++ % 2) . "-$c{code}";
         return @who, act => $p->{is_needy} && $c{household} ? 'needs_help' : 'not_true';
     }
     # The list does not say which category suits the household. After a refusal, take the one that suits all.

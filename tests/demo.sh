@@ -126,7 +126,7 @@ await() { # await PHONE WORD: waits for a text message that contains the word, a
     has_text "$2" | tail -n 1 | print_text
 }
 
-state_of() { shouwang case show "$1" | sed -n '2s/^.*[;；] *//p'; } # prints the state of a case
+state_of() { shouwang case show "$1" | sed -En 's/^(STATE|状态) +//p'; } # prints the state of a case
 
 # Kannel logs a reply once the daemon has answered it, which is after the commit.
 replies_logged() { grep -a -c 'SMS HTTP-request' "$work/kannel/smsbox-access.log"; }
@@ -278,7 +278,7 @@ show_pages() {
     say "Login codes for two supervisors, a township officer, and a cadre who has a case:" \
         "两位县专干、一位乡镇专干和一位手里有事的干部的验证码："
     cadre=$(shouwang case list --limit 100000 --format json |
-        jq -r '.items | map(select(.state != "closed" and .owner != "")) | min_by(.state != "open").owner // empty')
+        jq -r '.items | map(select(.owner)) | min_by(.state.name != "open").owner.id // empty')
     for who in X1 X2 Z-610999100000 $cadre; do
         shouwang cadre login-code "$who" || die "no code for $who" "没有 $who 的验证码"
     done

@@ -56,30 +56,6 @@ bool sw_filter_state(struct sw_call *c, struct sw_str *word)
     return is_of_rules(c, "--state", word, sw_ruleset_states, sw_ruleset_state);
 }
 
-bool sw_filter_outcome(struct sw_call *c, struct sw_str *word)
-{
-    return is_of_rules(c, "--outcome", word, sw_ruleset_outcomes, sw_ruleset_outcome);
-}
-
-bool sw_filter_level(struct sw_call *c, struct sw_str *word)
-{
-    const struct sw_ruleset *rs = word->n == 0 ? NULL : sw_call_rules(c);
-    struct sw_str names[WORDS_MAX];
-    struct sw_str labels[WORDS_MAX];
-    size_t n = 0;
-
-    while (rs != NULL && n < WORDS_MAX && n <= sw_ruleset_levels(rs)) {
-        names[n] = sw_ruleset_level(rs, n);
-        labels[n] = sw_str(sw_label(names[n]));
-        /* Drop a translated label that is the same as the level's name, as happens when the user's
-         * language is English. */
-        if (sw_str_eq(labels[n], names[n]))
-            labels[n].n = 0;
-        n++;
-    }
-    return is_one_of(c, "--level", word, names, labels, n);
-}
-
 /* Checks that `code` is a 12-digit area code or the beginning of one. */
 static bool is_area_code(struct sw_call *c, struct sw_str code)
 {
@@ -118,29 +94,6 @@ const char *sw_filter_case_action(struct sw_call *c, const char *typed)
         sw_call_fail(c, SW_STATUS_INVALID, _("%s may be any of %s"), typed, like.p);
     sw_buf_free(&like);
     return n > 1 ? NULL : found;
-}
-
-bool sw_filter_causes(struct sw_call *c, const char *typed, struct sw_buf *out)
-{
-    const struct sw_ruleset *rs = sw_call_rules(c);
-    struct sw_jw w = {.out = out};
-    size_t found = 0;
-
-    sw_jw_array(&w);
-    for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
-        struct sw_rule_summary line;
-
-        sw_rule_summary(rs, i, &line);
-        if (!sw_str_is(line.name, typed) && !sw_str_is(line.label, typed) &&
-            !sw_str_is(sw_ruleset_category(rs, line.name), typed))
-            continue;
-        sw_jw_str(&w, line.name);
-        found++;
-    }
-    sw_jw_end(&w);
-    return found > 0 || sw_call_fail(c, SW_STATUS_INVALID,
-                                     _("--cause: no rule and no kind of cause is called %s"),
-                                     typed) == SW_STATUS_OK;
 }
 
 bool sw_filter_refusal(struct sw_call *c, struct sw_str *word)

@@ -35,12 +35,6 @@ const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const c
 /* Checks that *word is empty or a case state, and replaces a label by the stored name. Returns
  * false after recording an error. */
 bool sw_filter_state(struct sw_call *c, struct sw_str *word);
-/* Checks that *word is empty or a case outcome, and replaces a label by the stored name. Returns
- * false after recording an error. */
-bool sw_filter_outcome(struct sw_call *c, struct sw_str *word);
-/* Checks that *word is empty or a level, and replaces a label by the stored name. Returns false
- * after recording an error. */
-bool sw_filter_level(struct sw_call *c, struct sw_str *word);
 /* Checks that *word is empty or a reason for rejecting an event. Returns false after recording an
  * error. */
 bool sw_filter_refusal(struct sw_call *c, struct sw_str *word);
@@ -59,10 +53,6 @@ bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str 
  * are values of SW_ARG_MONTH arguments. If one is NULL, its output is left unchanged. */
 void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw_time *from,
                       sw_time *until);
-/* Appends to `out` a JSON array with the names of the rules whose name, label or category is
- * `typed`. An example of a category is 因病 (illness). Returns false after recording an error if no
- * rule matches. */
-bool sw_filter_causes(struct sw_call *c, const char *typed, struct sw_buf *out);
 /* Returns the number of the feed with this name, or SW_NONE after recording the error. */
 uint32_t sw_filter_feed(struct sw_call *c, const struct sw_ruleset *rs, const char *name);
 /* Returns the internal name of an action on a case, which the user typed either as that name or as

@@ -5,8 +5,8 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/version.h>
 #include <shouwang/report/local_time.h>
+#include <shouwang/report/phone_mask.h>
 #include <shouwang/report/proof.h>
-#include <shouwang/report/rows.h>
 #include <shouwang/rules/ruleset.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
@@ -33,17 +33,30 @@ struct proof_writer {
 
 /* ---- the case ----------------------------------------------------------------------------- */
 
+/* The causes are a string, because the digest of the case's row covers their exact bytes. */
+#define RECORDED_CASE(FIELD, FIELD_IF)                                                             \
+    FIELD("number", INTEGER, r->number, NULL)                                                      \
+    FIELD("household", TEXT, r->household, NULL)                                                   \
+    FIELD("area", TEXT, r->area, NULL)                                                             \
+    FIELD("place", TEXT, r->place, NULL)                                                           \
+    FIELD("name", TEXT, r->name, NULL)                                                             \
+    FIELD("state", TEXT, r->state, NULL)                                                           \
+    FIELD("level", TEXT, r->level, NULL)                                                           \
+    FIELD("outcome", TEXT, r->outcome, NULL)                                                       \
+    FIELD("owner", TEXT, r->owner, NULL)                                                           \
+    FIELD("score", NUMBER, r->score, NULL)                                                         \
+    FIELD("rules", TEXT, r->rules, NULL)                                                           \
+    FIELD("opened_us", INTEGER, r->opened, NULL)                                                   \
+    FIELD("updated_us", INTEGER, r->updated, NULL)                                                 \
+    FIELD("due_us", INTEGER, r->due, NULL)                                                         \
+    FIELD("causes", TEXT, r->causes, NULL)
+
 static void on_case(void *ctx, const struct sw_case_row *r)
 {
-    struct sw_jw *w = ((struct proof_writer *)ctx)->w;
+    const struct sw_result out = {.w = ((struct proof_writer *)ctx)->w};
 
-    sw_jw_map(w, "case");
-    sw_jw_member_int(w, "number", r->number);
-    sw_case_put_members(w, r, true);
-    /* The causes are written as a string, not as nested JSON, because the digest of the case's row
-     * covers their exact bytes. */
-    sw_jw_member(w, "causes", r->causes);
-    sw_jw_end(w);
+    sw_jw_key(out.w, "case");
+    SW_PUT_OBJECT(&out, RECORDED_CASE);
 }
 
 /* ---- its steps ---------------------------------------------------------------------------- */
@@ -251,6 +264,37 @@ static enum sw_code put_rules(struct proof_writer *m, struct sw_err *err)
 }
 
 /* ---- the document ------------------------------------------------------------------------- */
+
+static const struct sw_result_type case_type = {SW_FIELDS(RECORDED_CASE)};
+static const struct sw_result_type step_type = {SW_MEMBERS(
+    SW_MEMBER("position", INTEGER, NULL), SW_MEMBER("case", INTEGER, NULL),
+    SW_MEMBER("at_us", INTEGER, NULL), SW_MEMBER("seq", INTEGER, NULL),
+    SW_MEMBER("kind", TEXT, NULL), SW_MEMBER("actor", TEXT, NULL), SW_MEMBER("text", TEXT, NULL),
+    SW_MEMBER("data", TEXT, NULL), SW_MEMBER_IF_ANY("legends", LIST(TEXT), NULL),
+    SW_MEMBER_IF_ANY("content", TEXT, NULL), SW_MEMBER("hash", TEXT, NULL),
+    SW_MEMBER("link", TEXT, NULL))};
+static const struct sw_result_type message_type = {
+    SW_MEMBERS(SW_MEMBER("id", TEXT, NULL), SW_MEMBER("kind", TEXT, NULL),
+               SW_MEMBER("gateway", TEXT, NULL), SW_MEMBER("to", TEXT, NULL),
+               SW_MEMBER("body", TEXT, NULL), SW_MEMBER("created_us", INTEGER, NULL),
+               SW_MEMBER("status", TEXT, NULL), SW_MEMBER("status_at_us", INTEGER, NULL))};
+static const struct sw_result_type rule_type = {SW_MEMBERS(
+    SW_MEMBER("digest", TEXT, NULL), SW_MEMBER("rule", TEXT, NULL), SW_MEMBER("file", TEXT, NULL),
+    SW_MEMBER("text", TEXT, NULL), SW_MEMBER("sha256", TEXT, NULL))};
+static const struct sw_result_type record_type = {
+    SW_MEMBERS(SW_MEMBER("steps", INTEGER, NULL), SW_MEMBER("link", TEXT, NULL))};
+
+const struct sw_result_type sw_proof_type = {
+    "Proof", .description = "A fixed format that hashes cover. Times are microseconds since 1970.",
+    SW_MEMBERS(
+        SW_MEMBER("format", TEXT, NULL), SW_MEMBER("version", TEXT, NULL),
+        SW_MEMBER("printed_us", INTEGER, NULL), SW_MEMBER("utc_offset_s", INTEGER, NULL),
+        SW_MEMBER("case", OBJECT(case_type), NULL),
+        SW_MEMBER("steps", LIST(OBJECT(step_type)), NULL), SW_MEMBER("salt", TEXT, NULL),
+        SW_MEMBER("messages", LIST(OBJECT(message_type)), NULL),
+        SW_MEMBER("rules", LIST(OBJECT(rule_type)), NULL),
+        SW_MEMBER("record", OBJECT(record_type), NULL),
+        SW_MEMBER("pseudonyms", MAP(TEXT), .description = "The value or mask of each pseudonym."))};
 
 static enum sw_code put_record(struct proof_writer *m, struct sw_err *err)
 {

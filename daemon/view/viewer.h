@@ -16,13 +16,6 @@ struct sw_engine *sw_viewer_view(const struct sw_engine *e, const struct sw_view
 bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint32_t index);
 /* Returns the last four characters of a household id, as a slice of `id`. */
 struct sw_str sw_viewer_tail(struct sw_str id);
-/* Writes the members "rank" (within the township) and "waited" (a Chinese text) if the case waits
- * for the visit budget. Takes O(open cases). */
-void sw_viewer_rank(struct sw_engine *view, uint32_t index, struct sw_jw *w);
-/* Writes the JSON members that describe a case, both in lists and on its own page, to the object
- * that is open in `w`. A viewer who was only asked about the household is not given the cause. */
-void sw_viewer_row(struct sw_engine *view, const struct sw_viewer *v, uint32_t index,
-                   struct sw_jw *w);
 
 /* Writes the members of sw_viewer_household_row() for the household with this index. */
 void sw_household_row(struct sw_engine *view, uint32_t household, struct sw_jw *w);

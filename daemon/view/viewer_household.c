@@ -4,6 +4,7 @@
 #include "view/viewer.h"
 #include <math.h>
 #include <shouwang/model/members.h>
+#include <shouwang/view/case.h>
 #include <stdlib.h>
 
 enum { EVENTS_SHOWN = 50, CASES_SHOWN = 10 };
@@ -255,7 +256,7 @@ static void put_cases(struct sw_engine *e, const struct sw_viewer *v, uint32_t h
         if (sw_case_at(e, i)->subject != household)
             continue;
         sw_jw_object(w);
-        sw_viewer_row(e, v, i, w);
+        sw_case_put(&(struct sw_result){w, e->rules, e, v}, i);
         sw_jw_end(w);
         n++;
     }

@@ -111,7 +111,7 @@ follow 三
 status_is .county.households 300
 passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
-red_case_of() { inside 'shouwang case list --level red --format json' | jq -r ".items[] | select(.household == \"$1\") | .case" | grep -m1 .; }
+red_case_of() { inside 'shouwang case list --level red --format json' | jq -r ".items[] | select(.household.id == \"$1\") | .case" | grep -m1 .; }
 is_alerted() { has_text 1 "红色预警.*编号$(red_case_of "$1"),"; } # is_alerted HOUSEHOLD
 wait_for is_alerted 610999100201-0001
 number=$(red_case_of 610999100201-0001)
@@ -188,7 +188,7 @@ drop_in() { # drop_in LINE…: adds lines to the [Service] section of the unit
 }
 main_pid() { inside 'systemctl show -P MainPID shouwangd'; }
 is_new() { [ "$(main_pid)" != "$before" ] && inside 'shouwang status' >/dev/null; }
-cases() { inside 'shouwang case list --all --limit 100000 --format json' | jq -c '.items[] | [.case, .household]'; }
+cases() { inside 'shouwang case list --all --limit 100000 --format json' | jq -c '.items[] | [.case, .household.id]'; }
 
 drop_in WatchdogSec=2 || passes 1 "a drop-in"
 before=$(main_pid)

@@ -25,14 +25,15 @@ ok $? "it gets another code, in another town"
 event b3 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":500}' |
     shouwang event publish -
 
-cases() { items case list --all --area "$1" | jq -r .household | sort | xargs; }
+cases() { items case list --all --area "$1" | jq -r .household.id | sort | xargs; }
 is "$(cases 610999102501)" "H100421 H100422" "the new code shows its cases"
 is "$(cases 610999101201)" "H100421 H100422" "and so does the old one"
 is "$(cases 610999102000)" "H100421 H100422" "and the town it is in now"
-is "$(cases 610999101)" "H100421 H100422" "and the beginning of the old code"
+is "$(cases 610999101)" "" "but not the town that it has left"
 is "$(items report stats --area 610999101201 | jq -s 'map(.opened) | add')" 2 "figures count by either code too"
-is "$(cases 610999103)" "" "and no other"
+like "$(cases 610999103 2>&1)" "there is no 610999103" "an unknown area is an error"
 stop_daemon
 is "$(cases 610999102501)" "H100421 H100422" "the new code also when the daemon is down"
-like "$(shouwang case list --area 610999101201 2>&1)" "other codes of 610999101201" "when others are left out, and that is said"
+is "$(cases 610999101201)" "H100421 H100422" "and the old one"
+like "$(shouwang report stats --area 610999101201 2>&1)" "other codes of 610999101201" "when others are left out, and that is said"
 done_testing

@@ -24,7 +24,7 @@ is "$(visit auditor /api/v1/audit/list) $(visit auditor "$export_path") $(grep -
     "the auditor lists and exports them"
 is "$(grep -c proof "$work/body") $(items audit export --from 2026-01-01 --to 2026-01-02 | wc -l)" "0 0" \
     "without credentials, and for the given days"
-is "$(visit auditor /api/v1/workbench/cases) $(visit auditor /c/100) $(submit auditor /c/100 act=helped)" "403 404 404" \
+is "$(visit auditor /api/v1/case/list) $(visit auditor /c/100) $(submit auditor /c/100 act=helped)" "403 404 404" \
     "but neither sees nor answers cases"
 shouwang token create logs --area 平川县 --days 1 --allow 'audit list' >/dev/null 2>&1
 is $? 1 "no token can be given the records"
@@ -32,8 +32,8 @@ is $? 1 "no token can be given the records"
 # ---- reads, exports and refusals -----------------------------------------------------------------
 visit cadre /c/100 >/dev/null
 visit cadre /c/101 >/dev/null
-visit chief /api/v1/workbench/export >/dev/null
-visit chief /api/v1/workbench/export >/dev/null
+visit chief /api/v1/case/list?format=csv >/dev/null
+visit chief /api/v1/case/list?format=csv >/dev/null
 is "$(records viewed "select(.data.by | startswith(\"C\")) | select(.subject != \"list/page\") | $line")" \
     "C6:list/audit C6:export/audit C1:case/100 C4:export/cases C4:export/cases" "reads and every export are recorded"
 becomes "C4:list/audit C4:export/audit C6:list/cases C6:case/100 C6:case/100 C1:case/101" \
@@ -53,8 +53,7 @@ shouwang silence add --household H100422 --until "$(county_date -d '3 days' +%F)
 unset SUDO_USER
 becomes "unix/wang as $(id -un): silence add, 县长" "a command has the account under sudo; --by is a remark" \
     by_wang command '.data.by + ": " + .data.operation + ", " + .data.remark'
-# `case show` asks the daemon for the income figures, through `workbench timeline`.
-is "$(by_wang viewed .data.operation)" "case show workbench timeline household list cadre list explain" \
+is "$(by_wang viewed .data.operation)" "case show household list cadre list explain" \
     "reads by the CLI are recorded, once an hour"
 is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.items[] | .subject[:15] + " " + .data.operation')" \
     "household-hash/ explain" "a household's records can be found, but do not name it"

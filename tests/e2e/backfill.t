@@ -44,9 +44,9 @@ ok $? "the history ends"
 wait "$live_pid"
 ok $? "the live event goes in"
 is "$(status_of .county.in_backfill)" false "the county is live"
-is "$(items case list --all | jq -r 'select(.household == "H100422") | .state')" open \
+is "$(items case list --all | jq -r 'select(.household.id == "H100422") | .state.name')" open \
     "what is still so is an open case"
-is "$(items case list --all | jq -r 'select(.household == "H100421") | .state' | sort | xargs)" \
+is "$(items case list --all | jq -r 'select(.household.id == "H100421") | .state.name' | sort | xargs)" \
     "closed open" "a risk that ended in the past is a closed one"
 is_alerted() { [ "$(db "select count(*) from message where kind = 'alert' and body like '%橙色%'")" -gt 0 ]; }
 wait_for is_alerted

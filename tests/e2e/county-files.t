@@ -33,7 +33,7 @@ echo "K13,,罗长贵,$luo,2026-12-18 09:00:00,23,150000,90000" >>"$work/导出12
 is "$(counts "$work"/导出*.csv)" "13 stored, 0 known already, 0 refused" "and a year of settlement lists"
 wait_for grep -q 13900000201 "$work/sink.jsonl"
 ok $? "the first alert reaches the cadre whom the staff list assigns by village and head"
-is "$(items case list | jq -r 'select(.level == "red") | .household')" 5700000101 "about the family with the large bill"
+is "$(items case list | jq -r 'select(.level.name == "red") | .household.id')" 5700000101 "about the family with the large bill"
 
 # ---- refused rows --------------------------------------------------------------------------------
 cat >"$work/补报.csv" <<END

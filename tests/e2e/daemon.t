@@ -62,9 +62,9 @@ like "$(shouwang event rejected)" unknown_type "with their reason"
 
 # ---- listing -------------------------------------------------------------------------------------
 case=$(items case list)
-is "$(echo "$case" | jq -r '.level + " " + .state + " " + .name + " " + .owner')" "orange open 张三 C1" \
+is "$(echo "$case" | jq -r '.level.name + " " + .state.name + " " + .household.name + " " + .owner.id')" "orange open 张三 C1" \
     "the case"
-like "$(echo "$case" | jq -r '.causes[].rule')" med_ytd_poor "and its cause"
+like "$(echo "$case" | jq -r '.cause_rules[].name')" med_ytd_poor "and its cause"
 like "$(shouwang case show 100)" "近12个月自付医疗费6000元" "the case in words"
 like "$(LANGUAGE=zh_CN shouwang case list)" 橙色 "in Chinese by LANGUAGE"
 shouwang case show 999 >/dev/null 2>&1
@@ -97,8 +97,8 @@ done)" "" "and there is every metric that the shipped alert rules ask for"
 # ---- acting --------------------------------------------------------------------------------------
 out=$(shouwang case act 100 needs_help --by C1 2>&1)
 ok $? "a notified cadre acts on a case"
-like "$out" "case 100: verified, to be helped" "and hears where it led"
-is "$(items case list | jq -r 'select(.case == 100) | .state')" visited "and it moves"
+like "$(xargs <<<"$out")" "CASE 100 STATE visited" "and hears where it led"
+is "$(items case list | jq -r 'select(.case == 100) | .state.name')" visited "and it moves"
 out=$(LANGUAGE=C shouwang case act 100 papers --by C1 2>&1)
 is $? 1 "what its state does not allow"
 like "$out" "“补齐手续”未受理：现在是“属实待帮扶”，不能这样办" "is refused with the reason"
@@ -121,7 +121,7 @@ printf 'id,household,name\nP9,H100422,王五\n' >"$work/more.csv"
 cp "$work/more.csv" "$work/persons-more.csv"
 shouwang event import "$work/persons-more.csv"
 is "$(status_of .county.pending) $(items event pending | wc -l)" "0 0" "until the person comes"
-is "$(items case list | jq -r 'select(.household == "H100422") | .level')" red "and it takes effect"
+is "$(items case list | jq -r 'select(.household.id == "H100422") | .level.name')" red "and it takes effect"
 
 # ---- rules ---------------------------------------------------------------------------------------
 cp "$work/rules/health.yaml" "$work/health.good"
@@ -199,7 +199,7 @@ stop_daemon KILL
 rm "$work/data/shouwang.snapshot"
 start_daemon
 is "$(status_of .county.households)" 3 "without the snapshot it reads the log"
-like "$(items case list | jq -r .causes[].rule)" med_ytd_poor "with the same result"
+like "$(items case list | jq -r .cause_rules[].name)" med_ytd_poor "with the same result"
 ln -s /dev/full "$work/data/shouwang.snapshot.tmp"
 stop_daemon TERM
 is $daemon_status 0 "a disk without space for the snapshot does not spoil the end"

@@ -37,12 +37,12 @@ like "$(shouwang household list --format csv)" "H7,欧阳雪梅" "the roll has f
 is "$(shouwang household list --format json | jq -r '.items[] | select(.household == "H7") | [.group, .address, .phone] | join(" ")')" \
     "桃花组 槐树巷七号 13912345678" "and the other details"
 like "$(page C1 /my)" '"name":"张三"' "a cadre sees the names of the own families"
-like "$(page C2 /api/v1/workbench/cases)" '"name":"张三"' "so does a role with the permission"
-like "$(page C3 /api/v1/workbench/cases)" '"name":"张*"' "a role without it gets masks"
-like "$(page C3 /api/v1/workbench/cases)" '"owner":"王干部"' "but the names of colleagues"
+like "$(page C2 /api/v1/case/list)" '"name":"张三"' "so does a role with the permission"
+like "$(page C3 /api/v1/case/list)" '"name":"张*"' "a role without it gets masks"
+like "$(page C3 /api/v1/case/list)" '"owner":{"id":"C1","name":"王干部"}' "but the names of colleagues"
 like "$(page C3 '/api/v1/case/proof?case=100')" '~张*":"张*"' "also in a proof"
 token=$(shouwang token create other-system --area 610999000000 --days 1 2>/dev/null | grep -o 'sw[a-z]*_[^ ]*' | head -1)
-is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/case/list" | jq -r '.items[0] | .name + .owner_name')" \
+is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/case/list" | jq -r '.items[0] | .household.name + .owner.name')" \
     "张*王*" "an API token gets only masks"
 like "$(shouwang audit list viewed)" 赵队长 "a read is audited"
 wait_for grep -q /as/team "$work/sink.jsonl"
@@ -60,10 +60,13 @@ for h in 1 2; do event l$h house.lost household/N$h '{"cause":"flood","damage":"
 curl -s -o /dev/null -G "$(in_url mo)" -d id=m3 -d from=13800138001 --data-urlencode "text=101 4，102 4"
 lists_both() { items message list --case 101 | grep -q '诸葛青山.*诸葛绿水'; }
 wait_for lists_both
-for path in '/api/v1/case/proof?case=101' '/api/v1/workbench/timeline?case=101'; do
+for path in '/api/v1/case/proof?case=101' '/api/v1/case/show?case=101'; do
     is "$(page C2 "$path" | grep -oE '诸葛(青山|绿水)' | sort -u)" 诸葛青山 "$path names only the case's own family"
 done
-like "$(page C3 /api/v1/workbench/cases)" '"name":"诸*"' "a masked name has no masked group"
+for_server='[has("timeline", "steps", "messages")] | join(" ")'
+is "$(page C2 '/api/v1/case/show?case=101' | jq -r "$for_server"), $(shouwang case show 101 --format json | jq -r "$for_server")" \
+    "true false false, true true true" "only a caller on the server gets a case's steps and messages"
+like "$(page C3 /api/v1/case/list)" '"name":"诸*"' "a masked name has no masked group"
 
 # ---- search --------------------------------------------------------------------------------------
 found() { page "$1" "/api/v1/workbench/search?text=$(jq -rn --arg t "$2" '$t | @uri')" | sed 's/ status=.*//' | jq -r '[.rows[].household] | join(" ")'; }

@@ -12,7 +12,7 @@ small_county
 data=$work/data
 key=$data/shouwang.key
 readable() { grep -rlaE "$1" "$data" | tr '\n' ' '; } # lists the files that a thief finds it in
-households() { items case list | jq -r .household | sort | tr '\n' ' '; }
+households() { items case list | jq -r .household.id | sort | tr '\n' ' '; }
 
 start_daemon
 shouwang event import "$work/county" >/dev/null

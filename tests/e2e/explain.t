@@ -41,7 +41,7 @@ is "$(echo "$page" | rule med_oop_12m '.params[] | select(.name == "med_line_poo
 is "$(echo "$page" | rule med_oop_12m '.when_changes | .day + " " + .to')" "$(day '+365 days') false" \
     "the day on which the bill leaves the window"
 is "$(echo "$page" | jq -r .household.case.number)" \
-    "$(items case list | jq -r 'select(.household == "H100421") | .case')" "its case"
+    "$(items case list | jq -r 'select(.household.id == "H100421") | .case')" "its case"
 inputs() { db "select count(*) from event where kind = 1 and body not like '%\"page.viewed\"%'"; }
 before=$(inputs)
 text=$(shouwang explain H100421)

@@ -115,7 +115,7 @@ year_list() { # year_list DAY ROW…: writes the totals paid up to that day
     for row in "${@:2}"; do echo "${row%,*},$last-$1,${row#*,}" >>"$work/page/累计$1.csv"; done
     shouwang event import --feed 累计 "$work/page/累计$1.csv" 2>"$work/import.txt"
 }
-stored_case() { items case list --all | jq "select(.household == \"$1\") | .$2"; }
+stored_case() { items case list --all | jq "select(.household.id == \"$1\") | .$2"; }
 case_of() { db "select round($(stored_case "$1" score), 2)"; }
 cat >"$work/rules/feeds/累计.yaml" <<'END'
 feed: 医保局

@@ -33,7 +33,7 @@ is "$(for noun in $(completions ""); do
 done | grep -cxFf <(printf '%s\n' "${commands[@]}"))" "$(printf '%s\n' "${commands[@]}" | grep -c ' ')" \
     "completion offers every verb of every noun"
 is "$(completions sto)" storm "it completes a noun"
-is "$(completions case list --ov)" --overdue "an option"
+is "$(completions case list --ow)" --owner "an option"
 is "$(completions case list --format "")" "table json csv xlsx" "and an option's values"
 
 is "$(completions tuning "")" "show preview backtest" "operations that need a logged-in person are not offered"

@@ -19,12 +19,12 @@ ask() { # ask PATH [CURL OPTION…]: prints the answer
 }
 
 ask 'case/proof?case=0100' >/dev/null
-ask 'workbench/timeline?case=00100' >/dev/null
+ask 'case/show?case=00100' >/dev/null
 is "$(db "select subject from audit_record where kind = 'viewed' and person = 'token/daxi'")" case/100 "leading zeros do not hide a view of a case"
 
-is "$(ask "case/list?area=$town" | jq -c '.items[].causes[] | keys')" '["label","rule"]' \
+is "$(ask "case/list?area=$town" | jq -c '.items[] | [has("causes"), (.cause_rules[] | keys)]')" '[false,["label","name"]]' \
     "a list of cases has no details of their causes"
-is "$(items case list --area $town | jq '.causes[] | has("text")')" true "except on the server"
+is "$(ask 'case/show?case=100' | jq '.causes[] | has("text")')" true "unlike a single case"
 
 is "$({
     ask 'case/list?area=cadre/13800138005'
@@ -39,7 +39,7 @@ is "$(ask silences | jq -r '"\(.status) \(.detail)"')" '404 there is no such ope
 
 cp "$SHOUWANG_CONFIG" "$work/good.yaml"
 echo 'oops: {password: hunter2' >>"$SHOUWANG_CONFIG"
-is "$({ ask "case/list?area=$town" && ask "case/list?area=$town&cause=x"; } | jq -r '"\(.status) \(.detail | test("hunter2"))"' | xargs)" \
+is "$({ ask "case/proof?case=100" && ask "report/stats?area=$town"; } | jq -r '"\(.status) \(.detail | test("hunter2"))"' | xargs)" \
     "500 false 500 false" "a mistake in the configuration is not quoted to a token"
 like "$(cat "$work/daemon.log")" "shouwang.yaml:" "but is logged"
 cp "$work/good.yaml" "$SHOUWANG_CONFIG"

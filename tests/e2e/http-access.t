@@ -17,7 +17,7 @@ start_daemon
 shouwang event import "$work/county"
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
     shouwang event publish -
-case_is() { [ "$(shouwang case show 100 --format json | jq -r .state)" = "$1" ]; }
+case_is() { [ "$(shouwang case show 100 --format json | jq -r .state.name)" = "$1" ]; }
 wait_for case_is open
 ok $? "a case is open"
 base="http://127.0.0.1:$http_port"

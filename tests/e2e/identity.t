@@ -42,7 +42,7 @@ like "$out" "no mismatch abcdefghijkl" "an id that is not in the list"
 out=$(shouwang match accept "$(id_of '欧阳修远')" --person P2 --by 专干刘 2>&1)
 ok $? "the county says who it is"
 like "$out" "P2: 欧阳修远 1980 大溪镇石桥村, household H100422" "and sees whom it means"
-is "$(items case list | jq -r .household)" H100422 "the bill takes effect"
+is "$(items case list | jq -r .household.id)" H100422 "the bill takes effect"
 like "$(shouwang case show 100 2>&1)" 专干刘 "the case says who decided"
 event a4 medical.bill person-idno/440524188001010014 "$bill" | shouwang event publish -
 is "$(status_of .county.pending)" 2 "the number is theirs from now on"

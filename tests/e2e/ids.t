@@ -26,7 +26,7 @@ ok $? "households with such ids"
     event b4 registry.household household/13012300004 '{"area":"130123101201","from":"13012300001"}'
 } | shouwang event publish - >>"$work/output.txt" 2>&1
 ok $? "are found by them"
-is "$(items case list | jq -r .household | sort | xargs)" "13012300001 13012300002" "and shown by them"
+is "$(items case list | jq -r .household.id | sort | xargs)" "13012300001 13012300002" "and shown by them"
 like "$(shouwang explain 13012300001)" "13012300001" "and asked for by them"
 { db "select body from event"; db "select * from cases"; } >>"$work/output.txt"
 # The operator may read the head's name, whatever it contains.

@@ -15,7 +15,7 @@ ok $? "the daemon runs"
 shouwang event import "$work/county"
 bill='{"kind":"inpatient","self_paid":90000}'
 event a1 medical.bill person-idno/11010519491231002X "$bill" | shouwang event publish -
-is "$(items case list | jq -r .household)" H100421 "somebody is found by number"
+is "$(items case list | jq -r .household.id)" H100421 "somebody is found by number"
 
 is "$(stat -c '%a %s' "$key")" "600 33" "the first start makes the key's file, for nobody else to read"
 meta() { db "select group_concat(name, ' ') from (select name from meta order by name)"; }

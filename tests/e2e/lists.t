@@ -25,8 +25,8 @@ stop_daemon
 
 # ---- persons by id and name, without the daemon --------------------------------------------------
 out=$(shouwang case show 100)
-like "$out" "owner C1 王干部; opened" "whose the case is"
-like "$out" "C2 赵队长" "who acted"
+like "$(grep ^OWNER <<<"$out")" 王干部 "whose the case is"
+like "$(tr -s " " <<<"$out")" "C2 赵队长" "who acted"
 like "$(shouwang case proof 100)" "（C2 赵队长）" "and on the paper"
 like "$(shouwang case proof 100)" "，责任人 C1 王干部" "whose it was then"
 
@@ -38,11 +38,11 @@ refused() { # refused NAME WANT WORD…: expects exit code 1 and a list of the v
     is $? 1 "$name"
     like "$out" "$want" "$name: and says what there is"
 }
-refused "a state" "--state: there is no foo; there is asking (先问), open (待核实), acknowledged" case list --state foo
-refused "an outcome" "--outcome: there is no foo; there is needs_help (需帮扶), helped" case list --outcome foo
-refused "a level" "--level: there is no purple; there is none, yellow, orange, red" case list --level purple
+refused "a state" "state: there is no foo; there is asking (先问), open (待核实), acknowledged" case list --state foo
+refused "an outcome" "outcome: there is no foo; there is needs_help (需帮扶), helped" case list --outcome foo
+refused "a level" "level: there is no purple; there is none (无), yellow (黄色), orange (橙色), red" case list --level purple
 refused "nearly a level" "did you mean orange?" case list --level oragne
-refused "an area" '"12x" is no area' case list --area 12x
+refused "an area" "there is no 12x" case list --area 12x
 refused "a delivery status" "status: there is no foo; there is accepted" message list --status foo
 refused "an area of figures" '"石桥村" is no area' report stats --area 石桥村
 out=$(shouwang report stats --from 2026-05 --until 2026-04 2>&1)
@@ -56,7 +56,7 @@ is "$(shouwang report stats --group-by rule --format csv | head -c 8 | od -An -t
 is "$(items case list --state visited --level orange --area 610999 2>/dev/null | jq .case)" 100 "right words"
 is "$(items case list --outcome 需帮扶 | jq .case)" 100 "by its outcome, as the list shows it"
 is "$(items case list --outcome not_true 2>&1)" "" "and not by another"
-like "$(shouwang case list --area 123 2>&1)" "no such case in an area whose code begins with 123" \
+like "$(shouwang case list --area 123 2>&1)" "there is no 123" \
     "a code nobody lives under"
 like "$(shouwang case list --owner G99999 2>&1)" "no such case of an owner G99999" "a cadre nobody knows"
 mv "$work/rules" "$work/away"
@@ -86,7 +86,7 @@ is "$(shouwang task summary --rule visit_former --format csv | tail -1 | tr -d '
     "大溪镇,石桥村,已脱贫户该走访了,1" "how many by village"
 
 # ---- times ---------------------------------------------------------------------------------------
-opened=$(items case list | jq '.opened_us / 1000000 | floor')
+opened=$(date +%s -d "$(items case list | jq -r .opened_at)")
 for zone in UTC America/New_York; do
     like "$(TZ=$zone shouwang case list)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
         "the county's time on a machine in $zone"
@@ -94,9 +94,11 @@ for zone in UTC America/New_York; do
         "and on the paper"
 done
 sed -i 's|^timezone:.*|timezone: "-03:30"|' "$work/rules/schema.yaml"
-like "$(shouwang case show 100)" "$(TZ=UTC+03:30 date -d "@$opened" '+%F %T')" "of another county"
+like "$(shouwang case proof 100)" "$(TZ=UTC+03:30 date -d "@$opened" '+%F %T')" "of another county"
 mv "$work/rules" "$work/away"
-like "$(TZ=America/New_York shouwang case list)" "$(TZ=America/New_York date -d "@$opened" '+%F %T')" \
+like "$(TZ=America/New_York shouwang case list)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
+    "a list has the zone of the active rules"
+like "$(TZ=America/New_York shouwang case proof 100)" "$(TZ=America/New_York date -d "@$opened" '+%F %T')" \
     "the machine's without rules"
 mv "$work/away" "$work/rules"
 

@@ -13,8 +13,8 @@ ok $? "a registry loads"
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":7000}' |
     shouwang event publish -
 ok $? "an event opens a case"
-case_of() { items case list | jq -r "select(.household == \"$1\") | $2"; }
-is "$(case_of H100421 .owner)" C1 "it is the cadre's"
+case_of() { items case list | jq -r "select(.household.id == \"$1\") | $2"; }
+is "$(case_of H100421 .owner.id)" C1 "it is the cadre's"
 is "$(items household unowned | jq -r .household)" "" "nobody is without one"
 
 # ---- the cadre leaves ----------------------------------------------------------------------------
@@ -24,7 +24,7 @@ mkdir "$work/rotation"
 printf 'id,household,cadre,from,until\nA1,H100421,C1,2020-01-01,%s\n' "$yesterday" >"$work/rotation/assignments.csv"
 shouwang event import "$work/rotation/assignments.csv"
 ok $? "an assignment ends"
-is "$(case_of H100421 .owner)" C2 "the case is the team's at once"
+is "$(case_of H100421 .owner.id)" C2 "the case is the team's at once"
 like "$(shouwang case show 100)" "没有帮扶责任人，由驻村工作队负责" "and says why"
 is "$(items household unowned | jq -r '.household + " " + .acting + " " + .role + " " + (.case | tostring)')" \
     "H100421 C2 驻村工作队 100" "the household is listed"
@@ -44,7 +44,7 @@ out=$(shouwang event import "$work/rotation/absences.csv" 2>&1)
 is $? 1 "a table of leave, two rows of it wrong"
 like "$out" 'absences.csv:3: ' "the line of a cadre nobody knows"
 like "$out" 'absences.csv:4: ' "and of one who stands in for himself"
-is "$(case_of H100421 .owner)" C2 "the owner stays"
+is "$(case_of H100421 .owner.id)" C2 "the owner stays"
 like "$(shouwang case show 100)" "由王干部代办" "the case says who stands in"
 is "$(items household unowned | jq -r .acting)" C1 "and so does the list"
 

@@ -93,7 +93,7 @@ is "$(shouwang why $number --format json | jq '.cases | length')" 1 "yet its cas
 shouwang reply record $number --kind ill >/dev/null 2>&1
 ok $? "a report by telephone is recorded under it"
 event a9 registry.assignment assignment/A9 '{"household":"'$number'","cadre":"C1"}' | shouwang event publish - 2>/dev/null
-shouwang workbench assign L1 --household $number >/dev/null 2>&1
+shouwang household assign L1 --household $number >/dev/null 2>&1
 is "$(items staff list | jq -r .households | xargs)" "2 1" "a new cadre replaces the former one"
 silence=(--household $number --until "$(county_date -d '3 days' +%F)" --format json)
 is "$(shouwang silence preview "${silence[@]}" | jq .household_count) $(shouwang silence add "${silence[@]}" --by 王芳 --reason 已核实 2>/dev/null | jq .silence)" \

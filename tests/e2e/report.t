@@ -18,7 +18,7 @@ month=$(county_date +%Y-%m)
 three_cases() { [ "$(items case list | wc -l)" = 3 ]; }
 wait_for three_cases
 ok $? "three cases"
-case_of() { items case list | jq "select(.household == \"$1\").case"; }
+case_of() { items case list | jq "select(.household.id == \"$1\").case"; }
 first=$(case_of H100421) second=$(case_of H100422)
 shouwang case act "$first" needs_help --by C2 >/dev/null 2>&1
 shouwang case act "$first" measure --measure 医疗救助 --by C2 >/dev/null 2>&1
@@ -59,15 +59,15 @@ is $? 2 "no month"
 is "$(items case list --month "$month" --cause 因病 | jq -s length)" 2 "closed ones, too, of a month and a cause"
 is "$(items case list --month 2020-01 | jq -s length)" 0 "none of another month"
 is "$(items case list --all --name 李四 | jq .case)" "$second" "by the name of the family's head"
-is "$(shouwang case list --all --name 李 --format csv | tail -1 | tr -d '\r' | cut -d, -f1,6,7,8)" \
+is "$(shouwang case list --all --name 李 --format csv | tail -1 | tr -d '\r' | cut -d, -f1,6,9,11)" \
     "$second,大溪镇石桥村,李四,王干部" "for spreadsheets, with the owner's name"
-like "$(shouwang case list --cause 因并 2>&1)" "no rule and no kind of cause is called 因并" "a slip"
+like "$(shouwang case list --cause 因并 2>&1)" "there is no 因并" "a slip"
 like "$(shouwang report stats --group-by town --format csv)" "610999101,大溪镇," "a town by its name"
 like "$(shouwang report stats --group-by village --format csv)" '="610999101201",' "a village's code stays text in a spreadsheet"
 like "$(shouwang report stats --worth --group-by town)" "too few to say" "two visits prove nothing"
 like "$(shouwang report stats --worth)" "It takes 16 more such families" "nor do they rate the informants"
-is "$(shouwang case sample "$month" --format csv 2>/dev/null | tail -1 | cut -d, -f1-5)" \
-    "telephone,大溪镇石桥村,李四,H100422,$second" "whom the county office rings up"
+is "$(shouwang case sample "$month" --format csv 2>/dev/null | tail -1 | cut -d, -f1,2,4-6)" \
+    "telephone,大溪镇石桥村,H100422,李四,$second" "whom the county office rings up"
 like "$(shouwang case sample "$month" 2>&1 >/dev/null)" "$month is not over" "there may be others yet"
 is "$(shouwang feed silent-areas --days 30 --format csv | wc -l)" 1 "no feed skips only this village"
 

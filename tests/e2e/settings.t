@@ -110,7 +110,7 @@ ok $? "and the parameter is back"
 
 # ---- a second person for permissions -------------------------------------------------------------
 
-assign() { command_of first workbench/assign '{"household":"H100422","cadre":"'"$1"'"}' >/dev/null; }
+assign() { command_of first household/assign '{"household":"H100422","cadre":"'"$1"'"}' >/dev/null; }
 owner() { get 'household/show?household=H100422' .owner; }
 command_of first staff/set '{"name":"假人","phone":"13800138009"}' >/dev/null
 assign 13800138009

@@ -7,7 +7,7 @@
 
 cadre=13800138001 informant=13800138002
 reply() { "$top/tests/e2e/kannel.sh" reply "$work/kannel" "$@"; }
-state_of() { shouwang case show "$1" --format json | jq -r .state; }
+state_of() { shouwang case show "$1" --format json | jq -r .state.name; }
 
 write_config
 small_county

@@ -16,7 +16,7 @@ ok $? "a corner of a county"
 "$build/tests/e2e/listen" "ipc://$work/said" "$work/heard" 2>>"$work/listen.log" &
 pids="$pids $!"
 
-case_is() { [ "$(shouwang case show "$1" --format json | jq -r .state)" = "$2" ]; }
+case_is() { [ "$(shouwang case show "$1" --format json | jq -r .state.name)" = "$2" ]; }
 
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
     shouwang event publish -
@@ -38,7 +38,7 @@ ok $? "an unclear answer gets one question"
 "$kannel" reply "$work/kannel" 13800138001 " １ "
 wait_for case_is 100 visited
 ok $? "one full-width digit moves the case"
-is "$(shouwang case show 100 --format json | jq -r '[.steps[] | select(.kind == "needs_help")][-1] | .actor + " " + .kind')" "C1 needs_help" \
+is "$(shouwang case show 100 --format json | jq -r '[.steps[] | select(.kind.name == "needs_help")][-1] | .by + " " + .kind.name')" "C1 needs_help" \
     "by the cadre who answered"
 heard() { grep -q "^visit.result" "$work/heard"; }
 wait_for heard

@@ -39,7 +39,7 @@ like "$out" "--reason is required" "and it is said why"
 out=$(shouwang storm discard 7 --by 李主任 --reason 少写一个零 2>&1)
 is $? 1 "a storm that is none"
 like "$out" "there is no storm/7" "is said to be none"
-is "$(items case list | jq -r .storm | uniq)" held "the list of cases says that they are held"
+is "$(items case list | jq -r .is_held | uniq)" true "the list of cases says that they are held"
 like "$(shouwang storm preview 1 | tr -s ' ')" "yellow 2 2 0" "a discard is previewed by level"
 like "$(shouwang storm preview 1 2>&1)" "shouwang event retract FILE" "the preview names the remedy for a wrong file"
 is "$(status_of .county.open_cases)" 2 "and changes nothing"

@@ -83,7 +83,7 @@ ok $(($(sum_of "$work/import.txt") > rows || $(sum_of "$work/import.txt") < rows
 event after medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
     shouwang event publish -
 ok $? "events go in as before"
-is "$(items case list | jq -r .household)" H100421 "and are evaluated"
+is "$(items case list | jq -r .household.id)" H100421 "and are evaluated"
 
 # ---- missing or damaged identity numbers ---------------------------------------------------------
 cat >"$work/rules/feeds/县医院.yaml" <<END
@@ -117,10 +117,10 @@ list=$(items match list --all)
 is "$(echo "$list" | jq -r '[.kind, .number, .name, .birth_year, .area, (.candidates | map(.person) | join(","))] | join(" ")')" \
     "candidate none 欧阳修远 1980 大溪镇石桥村 P2
 nobody none 孙七妹 1990  " "for the county, with whom they could be"
-is "$(items case list | jq -r 'select(.household == "H100422") | .id')" "" "no household is evaluated on a name alone"
+is "$(items case list | jq -r 'select(.household.id == "H100422") | .case')" "" "no household is evaluated on a name alone"
 shouwang match accept "$(echo "$list" | jq -r 'select(.name == "欧阳修远") | .id')" --person P2 --by 专干刘 2>/dev/null
 ok $? "the county says who it is"
-is "$(items case list | jq -r 'select(.household == "H100422") | .level')" orange "the household is evaluated"
+is "$(items case list | jq -r 'select(.household.id == "H100422") | .level.name')" orange "the household is evaluated"
 shouwang event import "$work/县医院.csv" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "0 stored, 2 known already, 2 refused" "the same list again is nothing new"
 printf '欧阳修远\n欧阳·修远\n孙七妹\n钱八斤\n' >"$work/names.txt"

@@ -50,7 +50,7 @@ is "$(works '') $(works "${county}0") $(works "swt_daxi_${county##*_}") $(works 
 is "$(grep -ciE '^(www-authenticate: Bearer|content-type: application/problem\+json)' "$work/headers")" 2 \
     "as a problem, with a challenge"
 is "$(ask "$town" case/list?area=610999101000) $(answer '[.items[].case]')" "200 [100]" "a township's token sees its cases"
-is "$(ask "$town" case/list) $(ask "$town" case/list?area=610999) $(ask "$town" case/proof?case=101)" "403 404 404" \
+is "$(ask "$town" case/list) $(answer '[.items[].case]') $(ask "$town" case/list?area=610999) $(ask "$town" case/proof?case=101)" "200 [100] 404 404" \
     "but not the county's"
 is "$(ask "$town" report/month?area=610999101000) $(ask "$town" db/backup -d '{}') $(ask "$town" schema/openapi)" \
     "403 404 200" "it has only its own operations, and the API's description"

@@ -8,7 +8,7 @@
 login_county "totp: [export, tune]" || exit 1
 add_team_leader 7 冯专干 county
 app() { oathtool --totp -b -N "@$(($(now) + ${2:-0}))" "$1"; } # app SECRET [SECONDS AHEAD]
-exports() { visit "$1" /api/v1/workbench/export; }
+exports() { visit "$1" /api/v1/case/list?format=csv; }
 verify() { command_of "$1" totp/verify '{"code":"'"$2"'","ticket":"'"${3:-}"'"}'; }
 
 # ---- enrolment on the page -----------------------------------------------------------------------

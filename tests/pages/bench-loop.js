@@ -114,7 +114,7 @@ await measure('a day of downtime, and a snapshot', async () => {
 const chief = await county.login('county');
 await measure('monthly report, CLI', () => county.tool('report', 'month', '2026-08'), REPORT_SECONDS);
 await measure('monthly report, workbench', () => get(chief, 'report/month?month=2026-08'), REPORT_SECONDS);
-await measure('export of the open cases', () => get(chief, 'workbench/export?format=xlsx'));
+await measure('export of the open cases', () => get(chief, 'case/list?format=xlsx'));
 await measure('export of the roll', () => get(chief, 'household/export?format=csv'));
 county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )12/m, '13');
 county.edit('rules/cases.yaml', 'retention: 10y', 'retention: 1y'); // gives the purge something to delete

@@ -15,7 +15,7 @@ await until('quiet', async () => !JSON.parse(await county.tool('status', '--form
 const chief = await county.login('county'), cadre = await county.login('cadre');
 const loop = () => fs.readFileSync(`/proc/${county.daemon.pid}/schedstat`, 'utf8').split(' ')[0] / 1e6;
 const children = () => fs.readFileSync(`/proc/${county.daemon.pid}/stat`, 'utf8').split(' ').slice(15, 17).reduce((ms, n) => ms + 10 * n, 0);
-const { total, items } = (await county.ask(chief, '/api/v1/workbench/cases')).json;
+const { total, items } = (await county.ask(chief, '/api/v1/case/list')).json;
 
 // The exit status is 1 if one of these takes longer in all. The target holds for HOUSEHOLDS=200000.
 const WITHIN_100_MS = ['household/show?household=H1000', ...['张德福', '张', '张王', '没有此人', '15900001234', '610999195001010014', 'H1000', '0001']
@@ -33,10 +33,10 @@ for (const [who, url, form] of [
   [cadre, '/h/H1000'], [cadre, '/households'], [cadre, '/week'], [cadre, '/report'], [cadre, '/h/H1002', { income: 30000 }],
   [cadre, '/h/H1001', { income: 900000 }], // would lower a red level
   [chief, '/api/v1/household/roll?limit=50'], ...WITHIN_100_MS.map(url => [chief, url]),
-  ...['', '&sort=due&cursor=9000', `&area=${OTHER_TOWN}&level=orange`, '&rule=house_broken&only=held'].map(filter => [chief, `/api/v1/workbench/cases?limit=50${filter}`]),
-  ...['tuning/show', 'workbench/map', 'workbench/tasks', 'household/unowned', 'match/list', 'feed/list', 'workbench/export', 'report/stats?group_by=rule&from=2026-01',
+  ...['', '&sort=due', `&area=${OTHER_TOWN}&level=orange`, '&cause=house_broken&only=held'].map(filter => [chief, `/api/v1/case/list?limit=50${filter}`]),
+  ...['tuning/show', 'workbench/map', 'workbench/tasks', 'household/unowned', 'match/list', 'feed/list', 'case/list?format=csv', 'report/stats?group_by=rule&from=2026-01',
     'report/month?month=2026-11', 'tuning/preview?changes={"params":{"ask_line":"9"}}'].map(path => [chief, encodeURI(`/api/v1/${path}`)]),
-  [chief, '/api/v1/case/act', { case: items[0].number, act: 'acknowledged' }],
+  [chief, '/api/v1/case/act', { case: items[0].case, act: 'acknowledged' }],
 ]) {
   const times = [[], [], []];
   let status;

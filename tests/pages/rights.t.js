@@ -44,20 +44,20 @@ const table = [
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/export?from=2026-01-01'],
-    [WORKBENCH]: ['household/roll', 'income/list', 'household/corrections', 'workbench/map', 'workbench/tasks', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
-    [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `workbench/timeline?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
+    [WORKBENCH]: ['household/roll', 'income/list', 'household/corrections', 'workbench/map', 'workbench/tasks', 'case/list', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
+    [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `case/show?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
     [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`, 'proposal/list',
-      'wording/list', 'wording/show?name=alert', 'form/show?name=notice', 'holiday/show', 'opinion/list', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
-    '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/timeline?case=99999'],
+      'wording/list', 'wording/show?name=alert', 'form/show?name=notice', 'holiday/show', 'opinion/list', 'tuning/show', 'tuning/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
+    '': ['why?id=H1000', 'household/list', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   ['county', api('setup/show')], ['county', api('backlog/show')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
   command(HERE, 'task/close', { household: 'H1000', rule: 'loan', reason: '试' }),
   command(MANAGE, 'case/act', { case: N, act: 'remind' }),
-  command(MANAGE, 'workbench/assign', { household: 'H1059', cadre: '程敬堂' }),
+  command(MANAGE, 'household/assign', { household: 'H1059', cadre: '程敬堂' }),
   command(MANAGE, 'silence/add', { area: VILLAGE, rule: 'absence', until: '2026-11-20', reason: '试' }),
   command('county', 'silence/add', { rule: 'absence', until: '2026-11-20', reason: '试' }),
   command(MANAGE, 'silence/expire', { silence: 1, reason: '试' }),
@@ -104,7 +104,7 @@ await test('no path of routes.c is missing above', async () => {
 
 await test("lists and figures have nothing of another's town", async () => {
   await county.publish(['registry.household', 'household/H2000', { area: VILLAGE, name: '孙新来', kind: 'out' }]);
-  for (const path of ['workbench/map', 'workbench/cases', 'household/roll', 'income/list', 'household/unowned', 'silence/list', 'screen/list',
+  for (const path of ['workbench/map', 'case/list', 'household/roll', 'income/list', 'household/unowned', 'silence/list', 'screen/list',
     'report/stats?group_by=village&from=2026-01&area=OWN', 'report/month?month=2026-11&area=OWN']) {
     assert.match((await county.ask(as.town, `/api/v1/${path.replace('OWN', TOWN)}`)).text, /大溪|石桥|610999900/, path);
     assert.doesNotMatch((await county.ask(as.stranger, `/api/v1/${path.replace('OWN', OTHER_TOWN)}`)).text, /大溪|石桥|610999900/, path);
@@ -179,17 +179,17 @@ await test('an informant only votes, and nobody is offered what would be refused
 
 await test('who has handed over a household, or a duty phone, has it no more', async () => {
   const number = await county.collapse('H1005'), before = await county.login('stranger');
-  await county.ask(...command(as.town, 'workbench/assign', { case: number, cadre: '程敬堂' }));
+  await county.ask(...command(as.town, 'household/assign', { case: number, cadre: '程敬堂' }));
   assert.deepEqual([await status(as.cadre, `/story/${number}`), await status(as.colleague, `/story/${number}`)], [403, 200]);
   await county.publish(['registry.cadre', 'cadre/next', { name: '新来的', phone: phoneOf('stranger') }], ['registry.team', 'team/T-stranger', { name: '组', leader: 'next' }]);
   assert.deepEqual([await status(before, '/my'), (await county.ask(await county.login('stranger'), api('workbench/session'))).json.name], [403, '新来的']);
 });
 
 await test('garbage in any field of any path harms nothing', async () => {
-  const fields = 'skip case act household phone code to text number seen name income members savings note once revision village'.split(' ');
-  const operations = [['workbench/cases', 'area level state rule role only storm cursor'], ['workbench/timeline', 'case'], ['workbench/search', 'text'],
+  const fields = 'skip cursor case act household phone code to text number seen name income members savings note once revision village'.split(' ');
+  const operations = [['case/list', 'area level state outcome cause role owner name month only storm sort cursor'], ['case/show', 'case'], ['workbench/search', 'text'],
     ['audit/list?kind=viewed', 'subject cursor limit'], ['tuning/preview', 'changes revert'],
-    ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['workbench/assign', 'case cadre', { case: N, cadre: '没有此人' }],
+    ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['household/assign', 'case cadre', { case: N, cadre: '没有此人' }],
     ['screen/add', 'area', {}], ['screen/revoke', 'pass', {}], ['tuning/approve', 'proposal', {}], ['tuning/revert', 'active', { reason: '试' }],
     ['tuning/propose', 'changes seal concerned', { changes: '{}', seal: 'x', reason: '试' }]];
   for (const value of ['', '\0', '--help', '-1', '4294967296', '[{},1,{"subject":"case"}]', '{"params":{"ask_line":[]},"rules":1}', '户'.repeat(60)]) {
@@ -246,7 +246,7 @@ await test('a platform says who it is, with a signature that is new and its own'
   assert.equal((await county.ask(signed(phoneOf('town')), api('workbench/session'))).json.name, '苏慧梦');
   for (const bad of [signed('town', county.now - 300), signed('town', county.now, ''), signed('idle')]) assert.equal(await status(bad, '/my'), 403);
   assert.equal(await status(signed('town'), '/my', null, { 'x-tif-uid': 'county' }), 403);
-  assert.equal(await status(signed('county'), api('workbench/export')), 401);
+  assert.equal(await status(signed('county'), api('case/list?format=csv')), 401);
   await county.tool('cadre', 'logout', 'deputy');
   assert.equal(await status(signed('deputy'), '/my'), 403, 'the phone is lost');
 });
@@ -259,8 +259,8 @@ await test('people.yaml gives and takes rights', async () => {
   assert.equal(await status(as.town, api('screen/list')), 401, 'a lost permission ends the login');
   as.town = await county.login('town');
   assert.equal(await status(as.town, api('screen/list')), 403);
-  assert.deepEqual([(await county.ask(await county.login('town'), api('workbench/export'))).json.total > 0,
-    (await county.ask(await county.login('stranger'), api('workbench/export'))).text.includes('石桥')], [true, false]);
+  assert.deepEqual([(await county.ask(await county.login('town'), api('case/list?format=csv'))).text.includes('石桥'),
+    (await county.ask(await county.login('stranger'), api('case/list?format=csv'))).text.includes('石桥')], [true, false]);
 });
 
 await test('a lost phone and a new number end sessions; a restart from the log does not', async () => {
@@ -277,7 +277,7 @@ await test('a lost phone and a new number end sessions; a restart from the log d
 await test('a household is erased, and the service stopped, while pages are asked for', async () => {
   const number = await county.collapse('H1020');
   let asks = true, n = 0;
-  await county.ask(...command(as.county, 'workbench/assign', { case: number, cadre: '程敬堂' }));
+  await county.ask(...command(as.county, 'household/assign', { case: number, cadre: '程敬堂' }));
   for (const who of [as.town, as.county]) await county.ask(who, `/c/${number}`, { act: 'not_true', reason: '重复' });
   const askers = [...Array(16).keys()].map(async i => {
     const request = () => i > 2 ? [`/c/${N}`, { act: 'papers', seen: ++n }] : [i ? api('workbench/map') : `/c/${number}`];
@@ -298,7 +298,7 @@ await test('people rotate at midnight, and so do their pages; logins grow old', 
     ['registry.assignment', 'assignment/new', { household: 'H1000', cadre: 'colleague', from: '2026-11-19' }],
     ['registry.assignment', 'assignment/A-town', { area: TOWN, team: 'T-town', from: '2025-01-01', until: '2026-11-18' }]);
   county.pass(600);
-  assert.deepEqual([await status(as.colleague, `/c/${N}`), await status(as.county, '/workbench'), await status(as.county, api('workbench/export'))], [404, 200, 401]);
+  assert.deepEqual([await status(as.colleague, `/c/${N}`), await status(as.county, '/workbench'), await status(as.county, api('case/list?format=csv'))], [404, 200, 401]);
   assert.equal(await status(...command(as.county, 'storm/discard', {})), 401);
   county.setClock('2026-11-19T00:01');
   await until('midnight', async () => await status(as.colleague, `/c/${N}`) === 200);

@@ -80,7 +80,7 @@ await test('rotate a village\'s team, with its informants', async () => {
   assert.equal(await holders(VILLAGE), '管护员冯长河,驻村工作队孙晓梅');
   const again = await post(first, 'staff/set-posts', { area: VILLAGE, posts: ['管护员,冯长河,13900139005', '驻村工作队,孙晓梅,13900139004'] });
   assert.equal(again.json.proposal, undefined, 'the same people again are no change');
-  assert.match((await get(`workbench/cases?area=${VILLAGE}`)).items.find(c => c.number === Number(number)).owner, /孙晓梅/);
+  assert.match((await get(`case/list?area=${VILLAGE}`)).items.find(c => c.case === Number(number)).owner.name, /孙晓梅/);
 });
 
 await test('enter leave, end it, and hand all households over', async () => {

@@ -7,7 +7,7 @@ import { done, test } from './tap.js';
 const county = await new County().open({ households: 200 });
 const sessions = {};
 const ask = async (who, path, args) => county.ask(sessions[who] ||= await county.login(who), `/api/v1/${path}`, args);
-const listed = async (who, only) => (await ask(who, `workbench/cases?only=${only}`)).json.items.map(c => String(c.number));
+const listed = async (who, only) => (await ask(who, `case/list?only=${only}`)).json.items.map(c => String(c.case));
 const act = (number, word, who, ...more) => county.tool('case', 'act', number, word, '--by', who, ...more);
 const tile = (page, n, label) => page.getByRole('link', { name: RegExp(`^${n} ?${label}`) });
 const waitsFor = async number => { // returns the people whose approval the case waits for
@@ -59,7 +59,7 @@ await test('township, 评议 审核 审定: from the first screen to the approva
 });
 
 await test('a timeline has what people did, joins reminders, and has no codes', async () => {
-  const lines = async number => (await ask('town', `workbench/timeline?case=${number}`)).json.steps.map(s => `${s.what}|${s.who}|${s.text}|${s.times || ''}`);
+  const lines = async number => (await ask('town', `case/show?case=${number}`)).json.timeline.map(s => `${s.label}|${s.by || ''}|${s.text}|${s.reminder_count || ''}`);
   const [first, second] = [await lines(applied), await lines(ignored)];
   assert.ok(Number(county.sql(`select count(*) from step where number = ${applied}`)) > 35 && first.length <= 26, first.join('\n'));
   assert.ok(first.includes('核查属实，需要帮扶|王建国||'), first.join('\n'));
@@ -108,7 +108,7 @@ await test("the county also sees unhandled replies and imports; another township
   await sees(office, '共1条');
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);
   assert.equal((await ask('stranger', `workbench/tasks?area=${TOWN}`)).status, 404);
-  await office.route('**/workbench/cases*', route => route.abort());
+  await office.route('**/case/list*', route => route.abort());
   await office.goto('/workbench#todo');
   await sees(office, '没有取到数据');
   await settled(office);

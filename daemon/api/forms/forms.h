@@ -31,8 +31,8 @@ struct sw_str sw_form_default(struct sw_call *call, const struct sw_form *form);
 struct sw_str sw_form_template(struct sw_call *call, const struct sw_form *form);
 /* Checks a template for the form. Returns false after recording an error with the line's number. */
 bool sw_form_check(struct sw_call *call, const struct sw_form *form, struct sw_str text);
-/* Writes the filled form to the call's result as the list "lines". Each has a "style" and "cells",
- * and each cell a "text" and "is_heading". */
+extern const struct sw_result_type sw_form_line_type;
+/* Writes the lines of the filled form to the array that is open in the call's result. */
 void sw_form_fill(struct sw_call *call, const struct sw_form *form, const struct sw_json *values);
 
 /* Checks whether a case has come far enough for the form. `page` has the members of

@@ -116,16 +116,21 @@ struct filling {
     const struct sw_form *form;
     const struct sw_json *values;
     const struct sw_json *item; /* the member or step of a repeated line, or NULL */
-    struct sw_jw *w;
+    const struct sw_result *out;
 };
+
+#define CELL(FIELD, FIELD_IF)                                                                      \
+    FIELD("is_heading", BOOLEAN, is_heading, NULL)                                                 \
+    FIELD("text", TEXT, sw_buf_view(&out), NULL)
+
+static const struct sw_result_type cell_type = {"FormCell", SW_FIELDS(CELL)};
 
 static void put_cell(const struct filling *f, struct sw_str cell)
 {
+    bool is_heading = cell.n > 0 && !sw_str_has(cell, "{{");
     struct sw_buf out = {0};
     struct sw_str before, label;
 
-    sw_jw_object(f->w);
-    sw_jw_flag(f->w, "is_heading", cell.n > 0 && !sw_str_has(cell, "{{"));
     while (next_placeholder(&cell, &before, &label)) {
         const struct sw_placeholder *p = find_placeholder(f->form, label);
         const struct sw_json *value =
@@ -136,10 +141,28 @@ static void put_cell(const struct filling *f, struct sw_str cell)
             sw_buf_str(&out, value->text);
     }
     sw_buf_str(&out, cell);
-    sw_jw_member(f->w, "text", sw_buf_view(&out));
-    sw_jw_end(f->w);
+    SW_PUT_OBJECT(f->out, CELL);
     sw_buf_free(&out);
 }
+
+static void put_cells(const struct filling *f, struct sw_str line)
+{
+    struct sw_str cell;
+
+    while (sw_str_split(&line, '|', &cell))
+        put_cell(f, sw_str_trim(cell));
+}
+
+static const struct sw_result_type style_type = {
+    "FormLineStyle", SW_CHOICES(SW_CHOICE("title", "标题"), SW_CHOICE("right", "靠右"),
+                                SW_CHOICE("tall", "加高的表格行"), SW_CHOICE("row", "表格行"),
+                                SW_CHOICE("item", "条目"), SW_CHOICE("text", "正文"))};
+
+#define LINE(FIELD, FIELD_IF)                                                                      \
+    FIELD("style", ENUM(style_type), sw_str(style), NULL)                                          \
+    FIELD("form_cells", LIST(OBJECT(cell_type)), put_cells(f, line), NULL)
+
+const struct sw_result_type sw_form_line_type = {"FormLine", SW_FIELDS(LINE)};
 
 static void put_line(const struct filling *f, struct sw_str line)
 {
@@ -149,15 +172,8 @@ static void put_line(const struct filling *f, struct sw_str line)
                         : sw_str_has(line, "|")         ? "row"
                         : f->item != NULL               ? "item"
                                                         : "text";
-    struct sw_str cell;
 
-    sw_jw_object(f->w);
-    sw_jw_member(f->w, "style", sw_str(style));
-    sw_jw_list(f->w, "cells");
-    while (sw_str_split(&line, '|', &cell))
-        put_cell(f, sw_str_trim(cell));
-    sw_jw_end(f->w);
-    sw_jw_end(f->w);
+    SW_PUT_OBJECT(f->out, LINE);
 }
 
 /* Returns the first item of the list over which a line repeats, or NULL. */
@@ -176,11 +192,10 @@ static const struct sw_json *first_item(const struct filling *f, struct sw_str l
 
 void sw_form_fill(struct sw_call *call, const struct sw_form *form, const struct sw_json *values)
 {
-    struct filling f = {form, values, NULL, &call->w};
+    struct filling f = {form, values, NULL, sw_call_result(call)};
     struct sw_str rest = sw_form_template(call, form);
     struct sw_str line;
 
-    sw_jw_list(f.w, "lines");
     while (sw_str_split(&rest, '\n', &line)) {
         line = sw_str_trim(line);
         if (line.n == 0)
@@ -190,5 +205,4 @@ void sw_form_fill(struct sw_call *call, const struct sw_form *form, const struct
             put_line(&f, line);
         while (f.item != NULL && (f.item = f.item->next) != NULL);
     }
-    sw_jw_end(f.w);
 }

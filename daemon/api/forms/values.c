@@ -1,6 +1,8 @@
 /* values.c - the placeholders of the paper forms, and their values for one case. */
 #include "forms.h"
-#include <shouwang/engine/worklist.h>
+#include <shouwang/result/fact.h>
+#include <shouwang/result/income.h>
+#include <shouwang/view/case.h>
 
 /* The most steps and measures that a form lists, so that a case of many years fits its pages. */
 enum { STEPS_MAX = 50, MEASURES_MAX = 8 };
@@ -19,9 +21,9 @@ const struct sw_placeholder sw_placeholders[] = {
     {"联系电话", .key = "contact"},
     {"户类型", .key = "kind"},
     {"纳入时间", .key = "monitored_since"},
-    {"家庭收入", .key = "income_12m"},
+    {"家庭收入", .key = "yearly_income"},
     {"人均收入", .key = "income_per_head"},
-    {"家庭花销", .key = "costs"},
+    {"家庭花销", .key = "yearly_costs"},
     {"人均花销", .key = "costs_per_head"},
     {"收入情况", .key = "income_text"},
     {"家庭资产", .key = "assets_text"},
@@ -54,16 +56,26 @@ struct values {
     struct sw_jw w;
 };
 
+static struct sw_str name_of(const struct sw_json *object, const char *key)
+{
+    return sw_json_text(sw_json_get(object, key), "name");
+}
+
+static struct sw_str label_of(const struct sw_json *object, const char *key)
+{
+    return sw_json_text(sw_json_get(object, key), "label");
+}
+
 static bool is(const struct sw_json *step, const char *kind)
 {
-    return sw_str_is(sw_json_text(step, "kind"), kind);
+    return sw_str_is(name_of(step, "kind"), kind);
 }
 
 /* Checks whether the step's member `key` names `state`, or its counterpart in the exit procedure.
  */
 static bool has_state(const struct sw_json *step, const char *key, const char *state)
 {
-    struct sw_str name = sw_json_text(step, key);
+    struct sw_str name = name_of(step, key);
 
     sw_str_drop_front(&name, "exit_");
     return sw_str_is(name, state);
@@ -78,7 +90,7 @@ static bool starts_entry(const struct sw_json *step)
 
 static bool starts_exit(const struct sw_json *step)
 {
-    return sw_str_is(sw_json_text(step, "next"), "exit_review") &&
+    return sw_str_is(name_of(step, "next_state"), "exit_review") &&
            (is(step, "proposed") || is(step, "agreed"));
 }
 
@@ -87,7 +99,7 @@ static const struct sw_json *proposal_of(const struct sw_form *form, const struc
 {
     const struct sw_json *newest = NULL;
 
-    for (const struct sw_json *s = sw_json_first(page, "steps"); s != NULL; s = s->next)
+    for (const struct sw_json *s = sw_json_first(page, "timeline"); s != NULL; s = s->next)
         newest = (form->is_exit ? starts_exit : starts_entry)(s) ? s : newest;
     return newest;
 }
@@ -101,7 +113,7 @@ static const struct sw_json *next_step(const struct sw_json *step)
 /* Returns the step with which the public notice about a proposal began, or NULL. */
 static const struct sw_json *posting_of(const struct sw_json *step)
 {
-    while (step != NULL && !has_state(step, "next", "notice"))
+    while (step != NULL && !has_state(step, "next_state", "notice"))
         step = next_step(step);
     return step;
 }
@@ -114,8 +126,8 @@ static bool decides(const struct sw_json *step, const char *state)
 /* Checks whether the case went back to monitoring after this proposal of exit. */
 static bool is_abandoned(const struct sw_json *step)
 {
-    while (step != NULL && !has_state(step, "next", "monitoring") &&
-           !has_state(step, "next", "admitted"))
+    while (step != NULL && !has_state(step, "next_state", "monitoring") &&
+           !has_state(step, "next_state", "admitted"))
         step = next_step(step);
     return step != NULL;
 }
@@ -145,11 +157,17 @@ static struct sw_str day_of(struct values *v, const struct sw_json *step, const 
     return sw_arena_printf(v->arena, "%d年%d月%d日", date.year, date.month, date.day);
 }
 
+/* Returns an instant as "2026-03-09 10:00". */
+static struct sw_str minute_of(struct values *v, struct sw_str at)
+{
+    return sw_arena_printf(v->arena, "%.10s %.5s", at.p, at.p + strlen("2026-03-09T"));
+}
+
 /* Returns what a step did, why, and who took it when. Returns an empty string for NULL. */
 static struct sw_str signed_text(struct values *v, const struct sw_json *step)
 {
     struct sw_str text = sw_json_text(step, "text");
-    struct sw_str what = sw_json_text(step, "what");
+    struct sw_str what = sw_json_text(step, "label");
     const char *colon = what.n == 0 ? NULL : memmem(what.p, what.n, "：", strlen("："));
 
     if (step == NULL)
@@ -157,9 +175,9 @@ static struct sw_str signed_text(struct values *v, const struct sw_json *step)
     /* A decision begins with the label of its state, which the form has as a heading. */
     if (colon != NULL)
         what = sw_str_sub(what, (size_t)(colon - what.p) + strlen("："), what.n);
-    return sw_arena_printf(
-        v->arena, "%.*s%s%.*s（%.*s，%.*s）", SW_STR_ARG(what), text.n > 0 ? "。" : "",
-        SW_STR_ARG(text), SW_STR_ARG(sw_json_text(step, "who")), SW_STR_ARG(day_of(v, step, "at")));
+    return sw_arena_printf(v->arena, "%.*s%s%.*s（%.*s，%.*s）", SW_STR_ARG(what),
+                           text.n > 0 ? "。" : "", SW_STR_ARG(text),
+                           SW_STR_ARG(sw_json_text(step, "by")), SW_STR_ARG(day_of(v, step, "at")));
 }
 
 static void add_part(struct sw_buf *out, struct sw_str text)
@@ -177,19 +195,75 @@ static void add_cause(struct sw_buf *out, const struct sw_json *cause)
     add_part(out, sw_str_sub(text, 0, stop == NULL ? text.n : (size_t)(stop - text.p)));
 }
 
+static void add_causes(struct sw_buf *out, const struct sw_json *page, const char *flag)
+{
+    for (const struct sw_json *c = sw_json_first(page, "causes"); c != NULL; c = c->next) {
+        if (sw_json_is_true(c, flag))
+            add_cause(out, c);
+    }
+}
+
 /* ---- the values --------------------------------------------------------------------------- */
 
-static void put_family(struct values *v, const struct sw_json *family)
+/* Returns a number with its unit, or an empty string for NULL. */
+static struct sw_str with_unit(struct values *v, const struct sw_json *number, const char *unit)
 {
-    struct sw_buf assets = {0};
+    return number == NULL ? SW_STR("")
+                          : sw_arena_printf(v->arena, "%.*s%s", SW_STR_ARG(number->text), unit);
+}
 
-    sw_jw_members(&v->w, family);
-    sw_jw_member(&v->w, "income_text", sw_json_text(sw_json_get(family, "income"), "text"));
-    for (const struct sw_json *a = sw_json_first(family, "assets"); a != NULL; a = a->next) {
+/* Returns a fact's value in Chinese, whatever the caller's language, or an empty string. */
+static struct sw_str fact_text(struct values *v, const struct sw_json *value)
+{
+    struct sw_buf text = {0};
+
+    if (sw_json_get(value, "is_true") != NULL)
+        return sw_str(sw_json_is_true(value, "is_true") ? "是" : "否");
+    if (value == NULL || sw_json_get(value, "amount") != NULL)
+        return with_unit(v, sw_json_get(value, "amount"), "元");
+    sw_fact_value_type.cell(value, &text);
+    return sw_buf_move(&text, v->arena);
+}
+
+static void put_members(struct values *v, const struct sw_json *first)
+{
+    sw_jw_list(&v->w, "members");
+    for (const struct sw_json *m = first; m != NULL; m = m->next) {
+        const struct sw_json *facts = sw_json_get(m, "facts");
+
+        sw_jw_object(&v->w);
+        sw_jw_members(&v->w, m);
+        sw_jw_member(&v->w, "age", with_unit(v, sw_json_get(m, "age_years"), "岁"));
+        sw_jw_member(&v->w, "relation", fact_text(v, sw_json_get(facts, "relation")));
+        sw_jw_member(&v->w, "health", fact_text(v, sw_json_get(facts, "health")));
+        sw_jw_end(&v->w);
+    }
+    sw_jw_end(&v->w);
+}
+
+static void put_means(struct values *v, const struct sw_json *means)
+{
+    static const char *const amounts[] = {"yearly_income", "income_per_head", "yearly_costs",
+                                          "costs_per_head"};
+    struct sw_buf assets = {0};
+    struct sw_buf income = {0};
+
+    sw_jw_member(&v->w, "kind", label_of(means, "kind"));
+    sw_jw_member(&v->w, "size", sw_json_word(means, "member_count"));
+    for (size_t i = 0; i < SW_COUNTOF(amounts); i++)
+        sw_jw_member(&v->w, amounts[i], with_unit(v, sw_json_get(means, amounts[i]), "元"));
+    if (sw_json_get(means, "income") != NULL)
+        sw_income_type.cell(sw_json_get(means, "income"), &income);
+    sw_jw_member(&v->w, "income_text", sw_buf_move(&income, v->arena));
+    for (const struct sw_json *a = sw_json_first(means, "assets"); a != NULL; a = a->next) {
+        struct sw_str text = fact_text(v, sw_json_get(a, "stated"));
+
         add_part(&assets, sw_json_text(a, "label"));
-        sw_buf_printf(&assets, "：%.*s", SW_STR_ARG(sw_json_text(a, "text")));
+        sw_buf_cstr(&assets, "：");
+        sw_buf_str(&assets, text.n > 0 ? text : SW_STR("不详"));
     }
     sw_jw_member(&v->w, "assets_text", sw_buf_move(&assets, v->arena));
+    put_members(v, sw_json_first(means, "family_members"));
 }
 
 /* Writes the words, the kind of hardship and the phone from the family's newest applications. A
@@ -205,13 +279,13 @@ static void put_application(struct values *v, const struct sw_json *page,
     for (const struct sw_json *a = sw_json_first(page, "applications"); a != NULL; a = a->next) {
         if (sw_json_text(a, "text").n > 0)
             plea = sw_json_text(a, "text");
-        if (sw_json_text(a, "kind").n > 0)
-            hardship = sw_json_text(a, "kind");
-        if (sw_str_is(sw_json_text(a, "phone_owner"), "family"))
+        if (label_of(a, "kind").n > 0)
+            hardship = label_of(a, "kind");
+        if (sw_str_is(name_of(a, "phone_owner"), "family"))
             phone = sw_json_text(a, "phone");
     }
     sw_jw_member(&v->w, "plea", plea);
-    sw_jw_member(&v->w, "hardship", hardship);
+    sw_jw_member(&v->w, "hardship", hardship.n > 0 ? hardship : SW_STR("原因已消除"));
     sw_jw_member(&v->w, "contact", phone);
 }
 
@@ -220,11 +294,10 @@ static void put_causes(struct values *v, const struct sw_json *page)
 {
     struct sw_buf out = {0};
 
-    add_cause(&out, sw_json_get(page, "why"));
-    for (const struct sw_json *c = sw_json_first(page, "others"); c != NULL; c = c->next)
-        add_cause(&out, c);
+    add_causes(&out, page, "is_leading");
+    add_causes(&out, page, "is_further");
     if (out.n == 0)
-        add_cause(&out, sw_json_first(page, "steps"));
+        add_cause(&out, sw_json_first(page, "timeline"));
     sw_jw_member(&v->w, "causes", sw_buf_move(&out, v->arena));
 }
 
@@ -319,9 +392,9 @@ static void put_steps(struct values *v, const struct sw_json *steps)
             continue;
         n++;
         if (n <= STEPS_MAX / 2 || n > total - STEPS_MAX / 2)
-            put_step(v, sw_json_text(s, "at"),
-                     sw_arena_printf(v->arena, "%.*s %.*s %.*s", SW_STR_ARG(sw_json_text(s, "who")),
-                                     SW_STR_ARG(sw_json_text(s, "what")),
+            put_step(v, minute_of(v, sw_json_text(s, "at")),
+                     sw_arena_printf(v->arena, "%.*s %.*s %.*s", SW_STR_ARG(sw_json_text(s, "by")),
+                                     SW_STR_ARG(sw_json_text(s, "label")),
                                      SW_STR_ARG(sw_json_text(s, "text"))));
         else if (n == STEPS_MAX / 2 + 1)
             put_step(v, SW_STR("……"),
@@ -335,9 +408,11 @@ static const struct sw_json *read_family(struct sw_call *call, int64_t number)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
+    struct sw_result out = *sw_call_result(call);
 
+    out.w = &w;
     sw_jw_object(&w);
-    sw_viewer_case_family(sw_call_engine(call), sw_call_viewer(call), number, &w);
+    sw_case_family_put(&out, number);
     sw_jw_end(&w);
     return sw_call_parse(call, sw_buf_move(&text, &call->arena));
 }
@@ -345,7 +420,7 @@ static const struct sw_json *read_family(struct sw_call *call, int64_t number)
 const struct sw_json *sw_form_values(struct sw_call *call, const struct sw_form *form,
                                      const struct sw_json *page)
 {
-    const int64_t number = sw_json_int(page, "number");
+    const int64_t number = sw_json_int(page, "case");
     const struct sw_json *family = read_family(call, number);
     const struct sw_json *proposal = proposal_of(form, page);
     struct sw_buf text = {0};
@@ -353,15 +428,17 @@ const struct sw_json *sw_form_values(struct sw_call *call, const struct sw_form 
 
     sw_jw_object(&v.w);
     sw_jw_member_int(&v.w, "number", number);
-    sw_jw_member(&v.w, "state", sw_json_text(page, "state_label"));
-    sw_jw_member(&v.w, "outcome", sw_json_text(page, "outcome"));
+    sw_jw_member(&v.w, "state", label_of(page, "state"));
+    if (sw_json_get(page, "closed_on") != NULL)
+        sw_jw_member(&v.w, "outcome", label_of(page, "outcome"));
     put_application(&v, page, family, proposal);
-    put_family(&v, family);
+    sw_jw_members(&v.w, family);
+    put_means(&v, sw_json_get(family, "means"));
     put_causes(&v, page);
     put_decisions(&v, proposal);
     put_notice(&v, posting_of(proposal));
-    put_help(&v, sw_json_first(page, "steps"));
-    put_steps(&v, sw_json_first(page, "steps"));
+    put_help(&v, sw_json_first(page, "timeline"));
+    put_steps(&v, sw_json_first(page, "timeline"));
     sw_jw_end(&v.w);
     return sw_call_parse(call, sw_buf_move(&text, &call->arena));
 }

@@ -125,11 +125,11 @@ static bool is_established(struct sw_call *call, struct sw_str cadre, struct sw_
             sw_viewer_households(e, &v, &own, &call->w) > 0);
 }
 
-/* Handles `workbench assign`: assigns a household to another cadre by changing its current
+/* Handles `household assign`: assigns a household to another cadre by changing its current
  * assignment, so the previous cadre loses it. Unless that cadre is established, the change is only
  * proposed. The register does not record who made a direct change, so an audit record names the
  * event and its author. */
-enum sw_status sw_workbench_assign(struct sw_call *call)
+enum sw_status sw_household_assign(struct sw_call *call)
 {
     struct sw_str cadre = sw_arg(call, "cadre");
     struct sw_case_row row = {.household = sw_arg(call, "household")};

@@ -3,18 +3,21 @@
 #include "case_timeline.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/engine/applications.h>
 #include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
+#include <shouwang/view/case.h>
+#include <shouwang/view/message.h>
 #include <stdlib.h>
 
-enum { VIEWS_SHOWN = 30 };
+enum { VIEWS_SHOWN = 30, MESSAGES_SHOWN = 1000 };
 
 struct reader {
     struct sw_call *call;
     SW_ROWS(struct sw_step_row) steps;
-    const struct sw_json *causes;
+    const struct sw_json *causes;  /* the first of them, or NULL */
+    const struct sw_json *leading; /* the cause that set the level; it need not have most points */
+    struct sw_str rules;
 };
 
 static void copy_step(void *ctx, const struct sw_step_row *step)
@@ -50,73 +53,123 @@ static void copy_causes(void *ctx, const struct sw_case_row *row)
 {
     struct reader *reader = ctx;
     struct sw_call *call = reader->call;
-
-    reader->causes =
+    const struct sw_json *all =
         sw_call_parse(call, sw_engine_case_causes(sw_call_engine(call), row, &call->arena));
+
+    reader->causes = all == NULL ? NULL : all->first;
+    reader->rules = sw_arena_str(&call->arena, row->rules);
 }
 
-/* Returns whether one of a case's causes (a rule that fired) can be left off the page. That is so
- * if it has no points, and its text is a prefix of the text of `leading`, the cause that set the
- * level, or of a longer text in `all`. */
-static bool is_redundant(const struct sw_json *cause, const struct sw_json *leading,
-                         const struct sw_json *all)
+/* Checks whether a cause says more than the leading one. It does not if it has no points, and its
+ * text only begins that of the leading cause, or a longer one. */
+static bool is_further(const struct reader *r, const struct sw_json *cause)
 {
     struct sw_str text = sw_json_text(cause, "text");
 
     if (text.n == 0 || !sw_str_is(sw_json_word(cause, "points"), "0"))
-        return false;
-    for (const struct sw_json *o = all->first; o != NULL; o = o->next) {
+        return cause != r->leading;
+    for (const struct sw_json *o = r->causes; o != NULL; o = o->next) {
         struct sw_str other = sw_json_text(o, "text");
 
-        if (sw_str_starts(other, text) && (o == leading || other.n > text.n))
-            return true;
+        if (sw_str_starts(other, text) && (o == r->leading || other.n > text.n))
+            return false;
     }
-    return false;
+    return true;
 }
 
-/* Writes a case's causes to the result. The member "why" is the cause that set the level, which
- * need not have the most points. "others" lists the remaining causes, and "more" is their
- * number. */
-static void put_causes(struct sw_call *call, int64_t number, struct sw_str leading_rule)
+static void put_texts(const struct sw_result *out, const struct sw_json *first)
 {
-    struct sw_query *q = sw_call_database(call);
-    struct reader reader = {.call = call};
-    const struct sw_json *leading;
-    int64_t more = 0;
+    for (const struct sw_json *v = first; v != NULL; v = v->next)
+        SW_PUT(out, TEXT, v->text);
+}
+
+#define CAUSE(FIELD, FIELD_IF)                                                                     \
+    FIELD("rule", RULE, sw_json_text(c, "rule"), "规则", "RULE")                                   \
+    FIELD("points", NUMBER, strtod(sw_json_word(c, "points").p, NULL), "分数", "POINTS")           \
+    FIELD("text", TEXT, text.n > 0 ? text : sw_json_text(c, "label"), "内容", "TEXT")              \
+    FIELD("is_leading", BOOLEAN, c == r->leading, .description = "This cause set the level.")      \
+    FIELD("is_further", BOOLEAN, is_further(r, c),                                                 \
+          .description = "It is not the leading cause, and does not merely repeat another.")       \
+    FIELD_IF(listed != NULL, "household_ids", LIST(TEXT), put_texts(out, listed),                  \
+             .description = "The households that a rule about an area names.")
+
+static const struct sw_result_type cause_type = {"CaseCause", SW_FIELDS(CAUSE)};
+
+static void put_causes(const struct reader *r, int64_t *n_further)
+{
+    const struct sw_result *out = sw_call_result(r->call);
+
+    for (const struct sw_json *c = r->causes; c != NULL; c = c->next) {
+        const struct sw_json *listed = sw_json_first(c, "households");
+        struct sw_str text = sw_json_text(c, "text");
+
+        SW_PUT_OBJECT(out, CAUSE);
+        *n_further += is_further(r, c);
+    }
+}
+
+#define VIEW(FIELD, FIELD_IF)                                                                      \
+    FIELD("at", INSTANT, t->at, NULL)                                                              \
+    FIELD("by", TEXT, name.n > 0 ? name : t->by, NULL)
+
+static const struct sw_result_type view_type = {"CaseView", SW_FIELDS(VIEW)};
+
+static void put_views(struct sw_call *call, int64_t number)
+{
+    struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
+
+    for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SHOWN);
+         t->seq != 0; t++) {
+        struct sw_str name = sw_cadre_name(sw_call_engine(call), t->by);
+
+        SW_PUT_OBJECT(sw_call_result(call), VIEW);
+    }
+}
+
+static void put_message(void *ctx, const struct sw_queue_row *m)
+{
+    const struct sw_result *out = sw_call_result(ctx);
+
+    SW_PUT(out, OBJECT(sw_message_type), sw_message_put(out, m));
+}
+
+static void put_messages(struct sw_call *call, int64_t number)
+{
+    const struct sw_queue_filter f = {.number = number, .limit = MESSAGES_SHOWN};
     struct sw_err err;
 
-    call->has_store_failed |=
-        q == NULL || sw_query_recorded_case(q, number, copy_causes, &reader, &err) != SW_OK;
-    if (reader.causes == NULL || reader.causes->first == NULL)
-        return;
-    if (call->caller == SW_CALLER_LOCAL) { /* `case show` prints them all */
-        sw_jw_key(&call->w, "causes");
-        sw_jw_value(&call->w, reader.causes);
-    }
-    leading = reader.causes->first;
-    for (const struct sw_json *c = leading; c != NULL; c = c->next)
-        leading = sw_str_eq(sw_json_text(c, "rule"), leading_rule) ? c : leading;
-    sw_jw_key(&call->w, "why");
-    sw_jw_value(&call->w, leading);
-    sw_jw_list(&call->w, "others");
-    for (const struct sw_json *c = reader.causes->first; c != NULL; c = c->next) {
-        if (c == leading || is_redundant(c, leading, reader.causes))
-            continue;
-        sw_jw_value(&call->w, c);
-        more++;
-    }
-    sw_jw_end(&call->w);
-    sw_jw_member_int(&call->w, "more", more);
+    call->has_store_failed |= sw_query_queue(call->query, &f, put_message, call, &err) != SW_OK;
 }
 
-static void put_timeline(struct sw_call *call, int64_t number, struct sw_str subject)
+#define RECORD(FIELD, FIELD_IF)                                                                    \
+    FIELD("rules_digest", TEXT, r.rules, "规则版本", "RULES", "The rules of the last step.")       \
+    FIELD("causes", LIST(OBJECT(cause_type)), put_causes(&r, &n_further), "风险原因", "CAUSES")    \
+    FIELD("further_cause_count", INTEGER, n_further, NULL)                                         \
+    FIELD_IF(with_views, "views", LIST(OBJECT(view_type)), put_views(call, number),                \
+             .description = "Who has viewed the case lately.")                                     \
+    FIELD_IF(call->caller == SW_CALLER_LOCAL, "messages", LIST(OBJECT(sw_message_type)),           \
+             put_messages(call, number), "消息", "MESSAGES",                                       \
+             "Only for callers on the server, because a digest also names other families.")
+
+const struct sw_result_type sw_case_page_type = {"CaseDetails", .base = &sw_case_timeline_type,
+                                                 SW_FIELDS(RECORD)};
+
+static void put_record(struct sw_call *call, int64_t number, struct sw_str leading_rule,
+                       bool with_views)
 {
-    sw_case_timeline_put(call, number);
-    sw_jw_list(&call->w, "looks");
-    for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SHOWN);
-         t->seq != 0; t++)
-        sw_audit_put(call, t, &call->w);
-    sw_jw_end(&call->w);
+    struct sw_query *q = sw_call_database(call);
+    struct reader r = {.call = call};
+    int64_t n_further = 0;
+    struct sw_err err;
+
+    if (q == NULL || sw_query_recorded_case(q, number, copy_causes, &r, &err) != SW_OK) {
+        call->has_store_failed = true;
+        return;
+    }
+    r.leading = sw_json_find(r.causes, "rule", leading_rule);
+    if (r.leading == NULL)
+        r.leading = r.causes;
+    SW_PUT_FIELDS(sw_call_result(call), RECORD);
 }
 
 /* Checks whether the case is at a stage in which people decide on a proposal. */
@@ -149,15 +202,12 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
      * is then already queued. */
     if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
         sw_audit_view(call, subject);
-    leading_rule = sw_viewer_case(engine, call->viewer, number, &call->w);
+    leading_rule = sw_case_work_put(sw_call_result(call), number);
     call->is_responsible = sw_viewer_is_responsible(engine, call->viewer, number);
-    sw_jw_flag(&call->w, "has_story", visibility == SW_SEES_ALL);
-    if (visibility == SW_SEES_ALL) {
-        put_causes(call, number, leading_rule);
-        sw_case_applications_put(engine, number, &call->w);
-    }
+    if (visibility == SW_SEES_ALL)
+        put_record(call, number, leading_rule, with_timeline);
     if (with_timeline) {
-        put_timeline(call, number, subject);
+        sw_case_timeline_put(call, number);
     } else if (visibility == SW_SEES_ALL && has_proposal(engine, number)) {
         /* An approver needs the members' names even if a colleague owns the case. */
         call->is_responsible |=

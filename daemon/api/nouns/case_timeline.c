@@ -9,6 +9,7 @@
 #include <shouwang/engine/worklist.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/case.h>
 #include <stdlib.h>
 
 enum treatment {
@@ -55,8 +56,18 @@ static const struct {
     [STEP_NOBODY_TO_REMIND] = {.treatment = LEFT_OUT},
 };
 
-static const char *const stage_labels[SW_STAGES] = {"发现预警", "入户核查", "评议审批",
-                                                    "落实帮扶", "风险解除", "办结"};
+static const struct sw_result_type stage_type = {
+    "CaseStage", SW_CHOICES([SW_STAGE_ALERT] = SW_CHOICE("alert", "发现预警"),
+                            [SW_STAGE_VISIT] = SW_CHOICE("visit", "入户核查"),
+                            [SW_STAGE_REVIEW] = SW_CHOICE("review", "评议审批"),
+                            [SW_STAGE_HELP] = SW_CHOICE("help", "落实帮扶"),
+                            [SW_STAGE_CLEARANCE] = SW_CHOICE("clearance", "风险解除"),
+                            [SW_STAGE_CLOSED] = SW_CHOICE("closed", "办结"))};
+
+#define STEP_CHOICE(id, name, chinese, english, response) {name, chinese, english},
+static const struct sw_result_type step_kind = {
+    "CaseStepKind", SW_RESULT_ENUM,
+    .choices = (const struct sw_choice[]){SW_STEPS(STEP_CHOICE){0}}};
 
 struct entry {
     sw_time at;
@@ -234,33 +245,35 @@ static void add_step(struct timeline *t, const struct sw_step_row *step)
 
 /* ---- the result --------------------------------------------------------------------------- */
 
-static void put_entry(const struct timeline *t, const struct entry *e, struct sw_jw *w)
+#define ENTRY(FIELD, FIELD_IF)                                                                     \
+    FIELD("at", INSTANT, e->at, NULL)                                                              \
+    FIELD_IF(e->kind != SW_STEP_KINDS, "kind", ENUM(step_kind),                                    \
+             sw_str(sw_step_kinds[e->kind].word), NULL)                                            \
+    FIELD("label", TEXT, e->what, .description = "What happened, in the words of the workflow.")   \
+    FIELD_IF(e->who.n > 0, "by", TEXT, e->who, NULL)                                               \
+    FIELD("text", TEXT, e->text, NULL)                                                             \
+    FIELD_IF(e->state.n > 0, "state", CASE_STATE, e->state, .description = "Before the step.")     \
+    FIELD_IF(next.n > 0, "next_state", CASE_STATE, next, NULL)                                     \
+    FIELD_IF(due > 0, "due", INSTANT, due, NULL)                                                   \
+    FIELD_IF(e->times > 1, "reminder_count", INTEGER, e->times, NULL)
+
+static const struct sw_result_type entry_type = {"TimelineEntry", SW_FIELDS(ENTRY)};
+
+static void put_entry(const struct timeline *t, const struct entry *e)
 {
-    sw_jw_object(w);
-    sw_jw_member(w, "at", sw_call_local_minute(t->call, e->at));
-    sw_jw_member(w, "what", e->what);
-    sw_jw_member(w, "who", e->who);
-    sw_jw_member(w, "text", e->text);
-    if (e->kind != SW_STEP_KINDS)
-        sw_jw_member(w, "kind", sw_str(sw_step_kinds[e->kind].word));
-    sw_jw_member(w, "state", e->state);
-    sw_jw_member(w, "next", sw_json_text(e->data, "state"));
-    if (sw_json_int(e->data, "due_us") > 0)
-        sw_jw_member(w, "due", sw_call_local_date(t->call, sw_json_int(e->data, "due_us")));
-    if (e->times > 1)
-        sw_jw_member_int(w, "times", e->times);
-    sw_jw_end(w);
+    struct sw_str next = sw_json_text(e->data, "state");
+    sw_time due = sw_json_int(e->data, "due_us");
+
+    SW_PUT_OBJECT(sw_call_result(t->call), ENTRY);
 }
 
-static void put_entries(const struct timeline *t, struct sw_jw *w)
+static void put_entries(const struct timeline *t)
 {
-    sw_jw_list(w, "steps");
     for (uint32_t i = 0; i < t->entries.n; i++)
-        put_entry(t, &t->entries.at[i], w);
-    sw_jw_end(w);
+        put_entry(t, &t->entries.at[i]);
 }
 
-static void put_proposal(const struct timeline *t, struct sw_jw *w)
+static void put_proposal(const struct timeline *t)
 {
     const struct entry *all = t->entries.at;
     uint32_t first = t->entries.n;
@@ -270,39 +283,67 @@ static void put_proposal(const struct timeline *t, struct sw_jw *w)
             all[i].kind == STEP_PROPOSED)
             first = i;
     }
-    sw_jw_list(w, "proposal");
     for (uint32_t i = first; i < t->entries.n; i++) {
         if (i == first || all[i].kind == STEP_AGREED || all[i].kind == STEP_DISAGREED)
-            put_entry(t, &all[i], w);
+            put_entry(t, &all[i]);
     }
-    sw_jw_end(w);
 }
 
-static void put_stages(const struct timeline *t, enum sw_case_stage current, struct sw_jw *w)
+/* If the case has returned to an earlier stage, its later stages have no date. */
+#define MILESTONE(FIELD, FIELD_IF)                                                                 \
+    FIELD("stage", ENUM(stage_type), sw_str(stage_type.choices[s].name), NULL)                     \
+    FIELD_IF(s <= current && t->reached[s] != 0, "reached_at", INSTANT, t->reached[s], NULL)       \
+    FIELD("is_current", BOOLEAN, s == current, NULL)
+
+static const struct sw_result_type milestone_type = {"CaseMilestone", SW_FIELDS(MILESTONE)};
+
+static void put_milestones(const struct timeline *t, struct sw_str state)
 {
-    sw_jw_list(w, "stages");
-    for (enum sw_case_stage s = 0; s < SW_STAGES; s++) {
-        sw_jw_object(w);
-        sw_jw_member(w, "label", sw_str(stage_labels[s]));
-        /* If the case has returned to an earlier stage, its later stages show no date. */
-        if (s <= current && t->reached[s] != 0)
-            sw_jw_member(w, "day", sw_call_local_date(t->call, t->reached[s]));
-        sw_jw_flag(w, "is_current", s == current);
-        sw_jw_end(w);
-    }
-    sw_jw_end(w);
+    enum sw_case_stage current = sw_case_stage_of(sw_call_engine(t->call), state);
+
+    for (enum sw_case_stage s = 0; s < SW_STAGES; s++)
+        SW_PUT_OBJECT(sw_call_result(t->call), MILESTONE);
 }
+
+#define STEP(FIELD, FIELD_IF)                                                                      \
+    FIELD("at", INSTANT, s->at, "时间", "TIME")                                                    \
+    FIELD("kind", ENUM(step_kind), s->kind, "步骤", "STEP")                                        \
+    FIELD_IF(!sw_str_is(s->actor, "engine"), "by", TEXT, s->actor, "操作人", "BY")                 \
+    FIELD_IF(name.n > 0, "name", TEXT, name, "姓名", "NAME", .is_rare = true)                      \
+    FIELD("text", TEXT, s->text, "内容", "TEXT")
+
+static const struct sw_result_type step_type = {"CaseStep", SW_FIELDS(STEP)};
+
+static void put_steps(struct sw_call *call, const struct sw_step_row *steps)
+{
+    for (const struct sw_step_row *s = steps; s->number != 0; s++) {
+        struct sw_str name = sw_json_text(sw_call_parse(call, s->data), "actor_name");
+
+        SW_PUT_OBJECT(sw_call_result(call), STEP);
+    }
+}
+
+#define TIMELINE(FIELD, FIELD_IF)                                                                  \
+    FIELD("timeline", LIST(OBJECT(entry_type)), put_entries(&t), .description = "Oldest first.")   \
+    FIELD("proposal_timeline", LIST(OBJECT(entry_type)), put_proposal(&t),                         \
+          .description = "The newest proposal to start or end help, and the decisions on it.")     \
+    FIELD("milestones", LIST(OBJECT(milestone_type)), put_milestones(&t, now.state), NULL)         \
+    FIELD_IF(call->caller == SW_CALLER_LOCAL, "steps", LIST(OBJECT(step_type)),                    \
+             put_steps(call, steps), "经过", "STEPS",                                              \
+             "Every recorded step. Only for callers on the server.")
+
+const struct sw_result_type sw_case_timeline_type = {.base = &sw_case_work_type,
+                                                     SW_FIELDS(TIMELINE)};
 
 void sw_case_timeline_put(struct sw_call *call, int64_t number)
 {
+    const struct sw_step_row *steps = sw_case_steps(call, number, 0);
     struct timeline t = {.call = call};
     struct sw_case_row now;
 
-    for (const struct sw_step_row *s = sw_case_steps(call, number, 0); s->number != 0; s++)
+    for (const struct sw_step_row *s = steps; s->number != 0; s++)
         add_step(&t, s);
     sw_engine_case(sw_call_engine(call), number, &now);
-    put_entries(&t, &call->w);
-    put_proposal(&t, &call->w);
-    put_stages(&t, sw_case_stage_of(sw_call_engine(call), now.state), &call->w);
+    SW_PUT_FIELDS(sw_call_result(call), TIMELINE);
     free(t.entries.at);
 }

@@ -3,6 +3,7 @@
 #include "setting.h"
 #include "workbench.h"
 #include <shouwang/engine/household.h>
+#include <shouwang/result/fact.h>
 
 /* Returns the form with this name or label, or records an error and returns NULL. */
 static const struct sw_form *find_form(struct sw_call *call, struct sw_str name)
@@ -15,17 +16,26 @@ static const struct sw_form *find_form(struct sw_call *call, struct sw_str name)
     return NULL;
 }
 
-/* Writes the member "forms": those that are ready for the case of `page`, or all if it is NULL. */
-static void put_forms(struct sw_call *call, const struct sw_json *page)
+/* Writes the forms that are ready for the case of `page`. */
+static void put_forms(const struct sw_result *out, const struct sw_json *page)
 {
-    sw_jw_list(&call->w, "forms");
     for (const struct sw_form *form = sw_forms; form->label != NULL; form++) {
-        if (page == NULL || sw_form_is_ready(form, page))
-            sw_jw_value(&call->w, SW_OBJECT(call, {"name", sw_str(form->name)},
-                                            {"label", sw_str(form->label)}));
+        if (sw_form_is_ready(form, page))
+            SW_PUT(out, OBJECT(sw_labelled_type),
+                   sw_labelled_put(out, sw_str(form->name), sw_str(form->label)));
     }
-    sw_jw_end(&call->w);
 }
+
+#define FILLED_FORM(FIELD, FIELD_IF)                                                               \
+    FIELD("case", INTEGER, number, NULL)                                                           \
+    FIELD("name", TEXT, sw_str(form->name), NULL)                                                  \
+    FIELD("label", TEXT, sw_str(form->label), NULL)                                                \
+    FIELD("page_count", INTEGER, form->pages,                                                      \
+          .description = "The most A4 pages that it may take.")                                    \
+    FIELD("is_public", BOOLEAN, form->is_public, NULL)                                             \
+    FIELD("forms", LIST(OBJECT(sw_labelled_type)), put_forms(sw_call_result(call), page), NULL)    \
+    FIELD("form_lines", LIST(OBJECT(sw_form_line_type)),                                           \
+          sw_form_fill(call, form, sw_form_values(call, form, page)), NULL)
 
 /* Sets *page to the document of sw_case_page_put(), and returns that function's status. A form thus
  * has the same permissions and audit record as the case's page. */
@@ -56,17 +66,11 @@ enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_
     if (!sw_form_is_ready(form, page))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the case has not reached the step of this form"));
-    household = sw_json_text(page, "household");
+    household = sw_json_text(sw_json_get(page, "household"), "id");
     call->is_responsible |=
         household.n > 0 && (sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, household) ||
                             sw_call_may(call, SW_PERMISSION_DETAILS, "household", household));
-    sw_jw_member_int(&call->w, "case", number);
-    sw_jw_member(&call->w, "name", sw_str(form->name));
-    sw_jw_member(&call->w, "label", sw_str(form->label));
-    sw_jw_member_int(&call->w, "pages", form->pages);
-    sw_jw_flag(&call->w, "is_public", form->is_public);
-    put_forms(call, page);
-    sw_form_fill(call, form, sw_form_values(call, form, page));
+    SW_PUT_FIELDS(sw_call_result(call), FILLED_FORM);
     return SW_STATUS_OK;
 }
 
@@ -77,9 +81,9 @@ static enum sw_status form_fill(struct sw_call *call)
 
 static void print_form(const struct sw_json *result, FILE *out)
 {
-    for (const struct sw_json *line = sw_json_first(result, "lines"); line != NULL;
+    for (const struct sw_json *line = sw_json_first(result, "form_lines"); line != NULL;
          line = line->next) {
-        for (const struct sw_json *c = sw_json_first(line, "cells"); c != NULL; c = c->next)
+        for (const struct sw_json *c = sw_json_first(line, "form_cells"); c != NULL; c = c->next)
             fprintf(out, "%.*s%s", SW_STR_ARG(sw_json_text(c, "text")),
                     c->next != NULL ? " | " : "\n");
     }
@@ -100,7 +104,11 @@ static enum sw_status form_show(struct sw_call *call)
             sw_jw_cstr(&call->w, p->label);
     }
     sw_jw_end(&call->w);
-    put_forms(call, NULL);
+    sw_jw_list(&call->w, "forms");
+    for (const struct sw_form *f = sw_forms; f->label != NULL; f++)
+        sw_jw_value(&call->w,
+                    SW_OBJECT(call, {"name", sw_str(f->name)}, {"label", sw_str(f->label)}));
+    sw_jw_end(&call->w);
     sw_call_put_setting(call, SW_FORM_SETTINGS, sw_str(form->name));
     return SW_STATUS_OK;
 }
@@ -149,6 +157,7 @@ const struct sw_operation sw_form_operations[] = {
         .scope = "case",
         .audit = "case",
         .handler = form_fill,
+        .result = SW_RESULT(FILLED_FORM),
         .render = print_form,
     },
     {

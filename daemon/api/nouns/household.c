@@ -2,6 +2,7 @@
 #include "api/ids.h"
 #include "config/config.h"
 #include "household_export.h"
+#include "workbench.h"
 #include <shouwang/api/daemon.h>
 #include <shouwang/base/charset.h>
 #include <shouwang/base/csv.h>
@@ -227,6 +228,19 @@ const struct sw_operation sw_household_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = household_restore,
+    },
+    {
+        .name = "household assign",
+        .summary = N_("Make a cadre responsible for a household"),
+        .args =
+            SW_ARGS(SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number")),
+                    {"household", "HOUSEHOLD", N_("the household to assign"), .kind = "household"},
+                    {"case", "CASE", N_("assign the household of this case"), .kind = "case"}),
+        .example = "C1 --household H100421",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_MANAGE,
+        .filters_by_area = true,
+        .handler = sw_household_assign,
     },
     {0},
 };

@@ -1,7 +1,7 @@
 /* message.c - operations on outgoing messages and dead letters. */
 #include "alerting.h"
 #include "api/ids.h"
-#include <shouwang/report/rows.h>
+#include <shouwang/report/phone_mask.h>
 #include <shouwang/view/message.h>
 
 /* Returns the pseudonym of the staff member's name or of the phone that `typed` gives, which may be

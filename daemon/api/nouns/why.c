@@ -11,8 +11,8 @@
 #include <shouwang/explain/explain.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/report/local_time.h>
+#include <shouwang/report/phone_mask.h>
 #include <shouwang/report/proof.h>
-#include <shouwang/report/rows.h>
 #include <shouwang/report/text_table.h>
 #include <stdlib.h>
 

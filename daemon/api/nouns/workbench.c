@@ -12,10 +12,6 @@
 #include <shouwang/view/reply.h>
 #include <shouwang/view/warning.h>
 
-/* The most rows per page of `workbench cases`. It is small because that query runs on the daemon's
- * event loop. */
-enum { CASES_PER_PAGE_MAX = 100 };
-
 struct sw_str sw_call_local_minute(struct sw_call *call, sw_time at)
 {
     const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(sw_call_engine(call)))->zone;
@@ -136,49 +132,6 @@ static enum sw_status workbench_map(struct sw_call *call)
 
 /* ---- cases and households ----------------------------------------------------------------- */
 
-static enum sw_status list_cases(struct sw_call *call, const struct sw_viewer *viewer)
-{
-    const struct sw_viewer_filter filter = {
-        .area = sw_arg(call, "area"),
-        .level = sw_arg(call, "level"),
-        .rule = sw_arg(call, "rule"),
-        .role = sw_arg(call, "role"),
-        .state = sw_arg(call, "state"),
-        .only = sw_arg(call, "only"),
-        .by_urgency = sw_str_is(sw_arg(call, "sort"), "due"),
-        .storm = (uint32_t)sw_arg_number(call, "storm", 0),
-        .skip = call->offset,
-        .most = call->limit,
-    };
-
-    call->n_rows = sw_viewer_cases(sw_call_engine(call), viewer, &filter, &call->rows);
-    sw_jw_member_int(&call->w, "total", call->n_rows);
-    return SW_STATUS_OK;
-}
-
-static enum sw_status workbench_cases(struct sw_call *call)
-{
-    if (call->limit > CASES_PER_PAGE_MAX)
-        call->limit = CASES_PER_PAGE_MAX;
-    return list_cases(call, sw_call_viewer(call));
-}
-
-/* Handles `workbench export`: lists the caller's cases, leaving out the areas in which the caller
- * may view cases but not export them. */
-static enum sw_status workbench_export(struct sw_call *call)
-{
-    struct sw_viewer viewer;
-
-    if (sw_call_engine(call) == NULL)
-        return SW_STATUS_FAILED;
-    viewer = *sw_call_viewer(call);
-    for (size_t i = 0; i < viewer.n_places; i++) {
-        if ((viewer.place[i].permissions & SW_PERMISSION_EXPORT) == 0)
-            viewer.place[i].permissions = 0;
-    }
-    return list_cases(call, &viewer);
-}
-
 static enum sw_status workbench_tasks(struct sw_call *call)
 {
     const struct sw_viewer_filter filter = {
@@ -194,11 +147,6 @@ static enum sw_status workbench_tasks(struct sw_call *call)
         sw_viewer_tasks(sw_call_engine(call), sw_call_viewer(call), &filter, &call->rows, &call->w);
     sw_jw_member_int(&call->w, "total", call->n_rows);
     return SW_STATUS_OK;
-}
-
-static enum sw_status workbench_timeline(struct sw_call *call)
-{
-    return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
 }
 
 static enum sw_status put_found(struct sw_call *call)
@@ -219,38 +167,10 @@ static enum sw_status workbench_search(struct sw_call *call)
                : put_found(call);
 }
 
-static const struct sw_column case_columns[] = {
-    {.key = "number", "编号", "CASE", SW_FORMAT_NUMBER},
-    {.key = "level", "等级", "LEVEL"},
-    {.key = "place", "地点", "PLACE"},
-    {.key = "name", "户主", "HEAD"},
-    {.key = "tail", "户尾号", "ID ENDS IN"},
-    {.key = "cause", "原因", "CAUSE"},
-    {.key = "owner", "责任人", "OWNER"},
-    {.key = "state_label", "状态", "STATE"},
-    {.key = "outcome", "结果", "OUTCOME"},
-    {.key = "due", "最晚", "DUE"},
-};
-
 static const struct sw_column task_columns[] = {
     {.key = "since", "从哪天起", "SINCE"}, {.key = "place", "地点", "PLACE"},
     {.key = "name", "户主", "HEAD"},       {.key = "household", "户", "HOUSEHOLD"},
     {.key = "owner", "责任人", "OWNER"},   {.key = "text", "内容", "TEXT"},
-};
-
-static const struct sw_arg case_filters[] = {
-    {"area", "AREA", N_("only cases in this area, given by its full code"), .kind = "area"},
-    {"level", "LEVEL", N_("only cases at this level"), .type = SW_ARG_TEXT},
-    {"state", "STATE", N_("only cases in this state; by default all open cases"),
-     .type = SW_ARG_TEXT},
-    {"rule", "RULE", N_("only cases that this rule is a cause of"), .type = SW_ARG_TEXT},
-    {"role", "ROLE", N_("only cases whose owner has this role"), .type = SW_ARG_TEXT},
-    {"only", "KIND", N_("only cases of this kind; mine and approval wait for the caller"),
-     .choices = "late|unverified|ownerless|held|waiting|silenced|mine|approval"},
-    {"storm", "STORM", N_("only cases that this storm holds"), .type = SW_ARG_NUMBER},
-    {"sort", "ORDER", N_("newest first, which is the default, or by deadline"),
-     .choices = "new|due"},
-    {0},
 };
 
 const struct sw_operation sw_workbench_operations[] = {
@@ -275,31 +195,6 @@ const struct sw_operation sw_workbench_operations[] = {
         .handler = workbench_map,
     },
     {
-        .name = "workbench cases",
-        .summary = N_("List cases with their owners and deadlines, at most 100 at a time"),
-        .args = case_filters,
-        .example = "--only late --sort due",
-        .permission = SW_PERMISSION_WORKBENCH,
-        .scope = "area",
-        .filters_by_area = true,
-        .audit = "list/cases",
-        .handler = workbench_cases,
-        SW_COLUMNS(case_columns),
-    },
-    {
-        .name = "workbench export",
-        .summary = N_("Export all rows of `workbench cases` at once"),
-        .args = case_filters,
-        .example = "--level red --format csv",
-        .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_PERMISSION_EXPORT,
-        .filters_by_area = true,
-        .needs_fresh_login = true,
-        .audit = "export/cases",
-        .handler = workbench_export,
-        SW_COLUMNS(case_columns),
-    },
-    {
         .name = "workbench tasks",
         .summary = N_("List the open tasks in the caller's areas, oldest first"),
         .args = SW_ARGS(
@@ -315,17 +210,6 @@ const struct sw_operation sw_workbench_operations[] = {
         SW_COLUMNS(task_columns),
     },
     {
-        .name = "workbench timeline",
-        .summary = N_("Show a case with the possible answers, its timeline and its viewers"),
-        .args = SW_ARGS(SW_ARG_ID("case", "CASE", N_("the number of the case"))),
-        .example = "100",
-        .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .scope = "case",
-        .audit = "case",
-        .handler = workbench_timeline,
-    },
-    {
         .name = "workbench search",
         .summary = N_("Find up to 50 households by name, phone, identity number or id"),
         .args = SW_ARGS({"text", "TEXT",
@@ -338,19 +222,6 @@ const struct sw_operation sw_workbench_operations[] = {
         .filters_by_area = true,
         .audit = "list/households",
         .handler = workbench_search,
-    },
-    {
-        .name = "workbench assign",
-        .summary = N_("Make a cadre responsible for a household"),
-        .args =
-            SW_ARGS(SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number")),
-                    {"household", "HOUSEHOLD", N_("the household to assign"), .kind = "household"},
-                    {"case", "CASE", N_("assign the household of this case"), .kind = "case"}),
-        .example = "C1 --household H100421",
-        .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_MANAGE,
-        .filters_by_area = true,
-        .handler = sw_workbench_assign,
     },
     {0},
 };

@@ -17,7 +17,7 @@ const struct sw_step_row *sw_case_steps(struct sw_call *call, int64_t number, ui
 /* Returns the number of proposed parameter changes that are waiting for the caller's approval. */
 int64_t sw_tuning_awaiting_approval(struct sw_call *call);
 
-/* Handles `workbench assign`: makes another cadre responsible for a household. */
-enum sw_status sw_workbench_assign(struct sw_call *call);
+/* Handles `household assign`: makes another cadre responsible for a household. */
+enum sw_status sw_household_assign(struct sw_call *call);
 
 #endif

@@ -95,14 +95,9 @@ enum sw_status sw_post_savings(struct sw_request *r)
 
 enum sw_status sw_get_week(struct sw_request *r)
 {
-    const struct sw_viewer_filter cases = {.mine = true, .by_urgency = true, .most = PER_PAGE};
     struct sw_call *call = r->call;
-    uint32_t total;
 
-    sw_jw_list(&call->w, "cases");
-    total = sw_viewer_cases(sw_call_engine(call), &r->viewer, &cases, &call->w);
-    sw_jw_end(&call->w);
-    sw_jw_member_int(&call->w, "next", total > PER_PAGE ? PER_PAGE : 0);
+    sw_put_own_cases(r, "cases", SW_CASES_TO_ANSWER, SW_STR(""));
     sw_own_tasks_put(call, PER_PAGE);
     sw_audit_view(call, SW_STR("list/households"));
     call->is_responsible = true;

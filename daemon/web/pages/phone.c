@@ -23,45 +23,46 @@ enum sw_status sw_get_home(struct sw_request *r)
     return sw_redirect(r, starts_in_workbench(r) ? "/workbench" : "/my");
 }
 
-/* Writes the member "waiting", the first of the viewer's cases that wait for the visit budget, and
- * "n_waiting". Returns the number of all of them. */
-static uint32_t put_waiting(struct sw_request *r)
+uint32_t sw_put_own_cases(struct sw_request *r, const char *key, enum sw_own_cases which,
+                          struct sw_str cursor)
 {
-    const struct sw_viewer_filter filter = {
-        .mine = true, .only = SW_STR("waiting"), .most = CASES_PER_PAGE};
-    struct sw_jw *w = &r->call->w;
+    struct sw_paging paging = {.limit = CASES_PER_PAGE};
+    struct sw_call *call = r->call;
+    struct sw_result out = *sw_call_result(call);
+    struct sw_buf text = {0};
+    const struct sw_json *cases;
+    int64_t n_new = 0;
     uint32_t total;
 
-    sw_jw_list(w, "waiting");
-    total = sw_viewer_cases(sw_call_engine(r->call), &r->viewer, &filter, w);
-    sw_jw_end(w);
-    sw_jw_member_int(w, "n_waiting", total);
+    sw_paging_resume(&paging, cursor, &call->arena); /* a bad cursor gives the first page */
+    out.w = &(struct sw_jw){.out = &text};
+    sw_jw_array(out.w);
+    total = sw_own_cases_put(&out, which, &paging);
+    sw_jw_end(out.w);
+    cases = sw_call_parse(call, sw_buf_view(&text));
+    for (const struct sw_json *c = cases->first; c != NULL; c = c->next)
+        n_new += sw_json_is_true(c, "is_new");
+    sw_jw_map(&call->w, key);
+    sw_jw_key(&call->w, "items");
+    sw_jw_value(&call->w, cases);
+    sw_jw_member_int(&call->w, "total", total);
+    sw_jw_member_int(&call->w, "new_count", n_new);
+    if (paging.has_more)
+        sw_jw_member(&call->w, "next_cursor", sw_buf_view(&paging.cursor));
+    sw_jw_end(&call->w);
+    sw_buf_free(&paging.cursor);
+    sw_buf_free(&text);
     return total;
 }
 
 enum sw_status sw_get_my(struct sw_request *r)
 {
-    const struct sw_viewer_filter filter = {.mine = true,
-                                            .by_urgency = true,
-                                            .skip = (uint32_t)sw_number(sw_field(r, "skip")),
-                                            .most = CASES_PER_PAGE};
-    struct sw_call *call = r->call;
-    uint32_t total = sw_viewer_cases(sw_call_engine(call), &r->viewer, &filter, &call->rows);
-    uint32_t next = filter.skip + filter.most;
-    int64_t n_new = 0;
+    uint32_t total = sw_put_own_cases(r, "cases", SW_CASES_TO_ANSWER, sw_field(r, "cursor"));
 
-    if (put_waiting(r) + total > 0)
-        sw_audit_reveal(call);
-    call->is_responsible = true;
-    sw_jw_end(&call->rows);
-    for (const struct sw_json *c = sw_call_parse(call, sw_buf_view(call->rows.out))->first;
-         c != NULL; c = c->next)
-        n_new += sw_json_is_true(c, "is_new");
-    sw_jw_key(&call->w, "cases");
-    sw_jw_raw(&call->w, sw_buf_view(call->rows.out));
-    sw_jw_member_int(&call->w, "of", total);
-    sw_jw_member_int(&call->w, "new", n_new);
-    sw_jw_member_int(&call->w, "next", next < total ? next : 0);
+    total += sw_put_own_cases(r, "backlog", SW_CASES_IN_BACKLOG, SW_STR(""));
+    if (total > 0)
+        sw_audit_reveal(r->call);
+    r->call->is_responsible = true;
     r->page = "phone/my.html";
     r->is_cacheable = true;
     return SW_STATUS_OK;

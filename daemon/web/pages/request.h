@@ -9,6 +9,7 @@
 #include <shouwang/api/pages.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/view/case.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/pages.h>
 
@@ -204,6 +205,10 @@ sw_page_handler sw_get_home, sw_get_my, sw_get_case, sw_get_story, sw_get_form, 
 /* These handle the forms that cadres post from their phones: /my (acknowledging cases), /c/NUMBER
  * (answering one case) and /opinion (feedback). */
 sw_page_handler sw_post_my, sw_post_case, sw_post_opinion;
+/* Writes one page of the user's own cases as the object `key`, with the members of any list and
+ * "new_count". Returns the number of cases on all pages. */
+uint32_t sw_put_own_cases(struct sw_request *r, const char *key, enum sw_own_cases which,
+                          struct sw_str cursor);
 
 /* ---- households.c ------------------------------------------------------------------------- */
 

@@ -22,15 +22,14 @@ struct sw_str sw_call_local_date(struct sw_call *call, sw_time at);
 struct sw_str sw_call_csrf_token(struct sw_call *call);
 
 /* Writes as much of a case as the caller may see, and queues the audit record of that view. With
- * `with_timeline` it adds the case's steps ("steps") and who viewed it recently ("looks"); the
+ * `with_timeline` it adds the case's timeline and who viewed it recently; the
  * caller must then be allowed to see the whole case. Returns SW_STATUS_NOT_FOUND if the case does
  * not exist or is hidden from the caller, and SW_STATUS_FORBIDDEN if the caller has handed the case
  * over. */
 enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_timeline);
-/* Writes the paper form `name`, filled in for a case: "case", "name", "label", "pages",
- * "is_public", "lines", and the case's other "forms". Fails as sw_case_page_put() does, with
- * SW_STATUS_NOT_FOUND for an unknown form, and with SW_STATUS_CONFLICT if the case has not reached
- * the form's step. */
+/* Writes the paper form `name`, filled in for a case, as `form fill` does. Fails as
+ * sw_case_page_put() does, with SW_STATUS_NOT_FOUND for an unknown form, and with
+ * SW_STATUS_CONFLICT if the case has not reached the form's step. */
 enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_str name);
 /* Queues a logged-in person's answer to a case. `data` holds the fields of a case.act event except
  * "by". Two answers with the same content and call->idempotency_key count once and get the same

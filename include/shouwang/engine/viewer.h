@@ -74,11 +74,6 @@ enum sw_visibility {
  * the viewer acts on it or, for SW_SEES_OWNER, the name of its owner. */
 enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct sw_viewer *v,
                                         int64_t number, struct sw_str *as);
-/* Writes a case that the viewer may see at least in brief: its list row, the request to the viewer
- * ("asks"), the possible answers ("acts"), the "households" to choose from, suggested measures
- * ("helps") and "contacts". Returns the name of the rule that set the level, or an empty string. */
-struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,
-                             struct sw_jw *w);
 
 /* ---- many cases --------------------------------------------------------------------------- */
 
@@ -100,11 +95,6 @@ struct sw_viewer_filter {
     uint32_t storm;  /* selects the cases that this storm holds; 0 matches any case */
     uint32_t skip, most;
 };
-/* Writes one page of the matching cases to the open array, and returns the number of all matches.
- * An unknown name in the filter matches nothing. Takes O(open cases), or O(all cases) if the filter
- * names a closed state. */
-uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
-                         const struct sw_viewer_filter *filter, struct sw_jw *w);
 /* Writes "areas", the viewer's areas with their totals including sub-areas, and "highest", the
  * label of the highest level. No personal data is included. This evaluates every household that has
  * no cadre, so it is too slow for the event loop. */

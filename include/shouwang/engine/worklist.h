@@ -25,13 +25,6 @@ struct sw_str sw_move_label(const struct sw_engine *e, struct sw_str state, stru
 /* Returns the borrowed label of the measure of help with this name, or `name` if there is none. */
 struct sw_str sw_measure_label(const struct sw_engine *e, struct sw_str name);
 
-/* Writes what paper forms say of an existing case's subject to the open object `w`: "county",
- * "township" and "village", and for a household "head", "group", "address", "phone", "kind",
- * "size", "members" with their "idno", "assets", and its income and costs. Personal data are
- * pseudonyms. The caller must have checked that the viewer may see the whole case. */
-void sw_viewer_case_family(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,
-                           struct sw_jw *w);
-
 /* Event type: a person has done a task of household/ID. The data has `rule`, the name of the rule
  * that raised the task, `by` and `reason`. */
 #define SW_TASK_DONE "task.done"

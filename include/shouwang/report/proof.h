@@ -9,7 +9,7 @@
 #ifndef SHOUWANG_REPORT_PROOF_H
 #define SHOUWANG_REPORT_PROOF_H
 
-#include <shouwang/base/json.h>
+#include <shouwang/result/result.h>
 #include <shouwang/store/record.h>
 #include <stdio.h>
 
@@ -20,6 +20,8 @@
 /* The line that separates the readable page from the JSON in a proof, the printed and verifiable
  * record of a case. It means "machine-readable record below, do not alter". */
 #define PROOF_MARK "-----以下为机读记录，请勿改动-----"
+
+extern const struct sw_result_type sw_proof_type;
 
 /* Writes the proof of the case `number`, a verifiable record of its steps, messages and rules, as
  * members of the JSON object that is open in `w`. Returns SW_ENOTFOUND if there is no such case,

@@ -16,6 +16,16 @@ void sw_case_put(const struct sw_result *out, uint32_t index);
  * Takes O(open cases) if the case's alert is held. */
 void sw_listed_case_put(const struct sw_result *out, uint32_t index);
 
+/* A listed case, with what it asks of the viewer, the possible answers, and advice. */
+extern const struct sw_result_type sw_case_work_type;
+/* Writes its fields for the case with this number, which the viewer may see at least in brief.
+ * Returns the name of the rule that set the level, or an empty string. */
+struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number);
+/* Writes what paper forms say of a case's subject: "county", "township" and "village", and for a
+ * household "head", "group", "address", "phone", "monitored_since" and "means" with identity
+ * numbers. The caller has checked that the viewer may see the whole case. */
+void sw_case_family_put(const struct sw_result *out, int64_t number);
+
 enum sw_own_cases {
     SW_CASES_TO_ANSWER, /* most urgent first */
     SW_CASES_IN_BACKLOG /* those in the viewer's charge that wait for the visit budget, by rank */

@@ -1,32 +1,37 @@
 // case.js - one case: its stage, what to do next and its timeline.
 import { html, useState } from './view.js';
-import { ManageButtons, actOn } from './cases.js';
+import { ManageButtons, actOn, finalOutcome, handlerOf, waited } from './cases.js';
 import { act, can, me, useData } from './data.js';
 import { Action, Card, Field, Form, Income, Level, Phone, loaded, table } from './components.js';
+import { amount, date, factValue, minute, monthDay, timeLeft, weekday } from './format.js';
 
+/** @typedef {Result<'case/show'>} CaseDetails */
+
+/** @param {{stages: Schema<'CaseMilestone'>[]}} props */
 const Stages = ({ stages }) => html`
   <ol class="stages" aria-label="办理阶段">
     ${stages.map(
       s => html`
-        <li class=${s.day && 'reached'} aria-current=${s.is_current ? 'step' : undefined}>
-          ${s.label}
-          <small>${s.day}</small>
+        <li class=${s.reached_at && 'reached'} aria-current=${s.is_current ? 'step' : undefined}>
+          ${s.stage.label}
+          <small>${date(s.reached_at)}</small>
         </li>
       `
     )}
   </ol>
 `;
 
+/** @param {{steps: Schema<'TimelineEntry'>[]}} props */
 const Timeline = ({ steps }) => html`
   <ol class="timeline" aria-label="办理经过">
     ${steps.map(
       s => html`
-        <li class=${s.who && 'by-person'}>
-          <time>${s.at}</time>
+        <li class=${s.by && 'by-person'}>
+          <time>${minute(s.at)}</time>
           <p>
-            <b>${s.what}</b>
-            ${s.times && `（${s.times}次）`} ${s.who && html`<span class="who">${s.who}</span>`}
-            ${s.text}
+            <b>${s.label}</b>
+            ${s.reminder_count && `（${s.reminder_count}次）`}
+            ${s.by && html`<span class="who">${s.by}</span>`} ${s.text}
           </p>
         </li>
       `
@@ -34,41 +39,51 @@ const Timeline = ({ steps }) => html`
   </ol>
 `;
 
-// A cause's first sentence says what happened, and the others how that was calculated.
+/**
+ * A cause's first sentence says what happened, and the others how that was calculated.
+ * @param {{cause: Schema<'CaseCause'>}} props
+ */
 function Cause({ cause }) {
-  const [what, ...how] = (cause.text || cause.label).split('。');
+  const [what, ...how] = cause.text.split('。');
   return html`
     <li>${what}${how.length > 0 && html`<small class="below">${how.join('。')}</small>`}</li>
   `;
 }
 
+/** @param {CaseDetails} c */
+const shownCauses = c => [
+  ...c.causes.filter(x => x.is_leading),
+  ...c.causes.filter(x => x.is_further),
+];
+
+/** @param {{c: CaseDetails}} props */
 const Head = ({ c }) => html`
   <${Card}
     title=${html`
       <${Level} level=${c.level} />
-      ${' '}${c.place} ${c.head || c.name}
+      ${' '}${c.area && c.area.full_name} ${c.household && c.household.name}
     `}
     actions=${html`
-      ${c.household && html`<a href="#household/${encodeURIComponent(c.household)}">农户档案</a>`}
-      <a href="/form/${c.number}/file">打印表格</a>
+      ${c.household && html`<a href="#household/${encodeURIComponent(c.household.id)}">农户档案</a>`}
+      <a href="/form/${c.case}/file">打印表格</a>
     `}
   >
     <dl class="facts">
       ${Object.entries({
-        '预警编号': c.number,
-        '户尾号': c.tail,
-        '责任人': c.owner || '没有',
-        '办理状态': `${c.state_label}${c.outcome ? `：${c.outcome}` : ''}`,
+        '预警编号': c.case,
+        '户尾号': c.household && c.household.tail,
+        '责任人': handlerOf(c) || '没有',
+        '办理状态': `${c.state.label}${finalOutcome(c) ? `：${finalOutcome(c)}` : ''}`,
         '办理时限':
-          c.due &&
+          c.time_left &&
           html`
-            ${c.due} 周${c.weekday}
-            <span class=${c.late && 'bad'}>（${c.left}）</span>
-            ${c.provisional && '暂定'}
+            ${monthDay(c.due)} ${weekday(c.due)}
+            <span class=${c.is_late && 'bad'}>（${timeLeft(c.time_left)}）</span>
+            ${c.time_left.is_provisional && '暂定'}
           `,
         '纳入总时限':
-          c.entry_due &&
-          html` ${c.entry_due}${c.is_entry_late && html`<span class="bad">（已超期）</span>`} `,
+          c.entry_due_on &&
+          html` ${c.entry_due_on}${c.is_entry_late && html`<span class="bad">（已超期）</span>`} `,
       }).map(
         ([label, value]) =>
           value &&
@@ -80,30 +95,33 @@ const Head = ({ c }) => html`
           `
       )}
     </dl>
-    <${Stages} stages=${c.stages} />
+    <${Stages} stages=${c.milestones} />
   <//>
 `;
 
-// Who proposes what and why, what others have decided since, and how the family lives.
+/**
+ * Who proposes what and why, what others have decided since, and how the family lives.
+ * @param {{c: CaseDetails, means: Schema<'HouseholdMeans'>}} props
+ */
 const Proposal = ({ c, means }) => html`
   <${Card} title="审批事项">
-    ${c.proposal.map(
+    ${c.proposal_timeline.map(
       s => html`
         <p>
-          ${s.who}${' '}
-          <b>${s.what}</b>
+          ${s.by}${' '}
+          <b>${s.label}</b>
           ${' '}${s.text}${' '}
-          <small class="dim">${s.at}</small>
+          <small class="dim">${minute(s.at)}</small>
         </p>
       `
     )}
     <dl class="facts">
       ${[
-        ['户类型', means.kind],
-        ['家庭人口', means.size],
-        ['人均收入', means.income_per_head],
-        ['人均花销、损失', means.costs_per_head],
-        ...means.assets.map(a => [a.label, a.text]),
+        ['户类型', means.kind && means.kind.label],
+        ['家庭人口', means.member_count],
+        ['人均收入', amount(means.income_per_head)],
+        ['人均花销、损失', amount(means.costs_per_head)],
+        ...means.assets.map(a => [a.label, factValue(a.stated)]),
       ].map(
         ([label, value]) => html`
           <div>
@@ -115,19 +133,20 @@ const Proposal = ({ c, means }) => html`
     </dl>
     ${table({
       label: '家庭成员',
-      rows: means.members,
+      rows: means.family_members,
       columns: {
         '姓名': m => html`<span class="wraps">${m.name}</span>`,
-        '关系': 'relation',
-        '年龄': 'age',
-        '健康状况': 'health',
+        '关系': m => factValue(m.facts.relation),
+        '年龄': m => m.age_years !== undefined && `${m.age_years}岁`,
+        '健康状况': m => factValue(m.facts.health),
       },
       none: '名册里没有登记成员。',
     })}
   <//>
 `;
 
-const MeasureFields = ({ measures }) => html`
+/** @param {Schema<'OfferedAct'>} props */
+const MeasureFields = ({ measure_choices: measures = [] }) => html`
   <${Field}
     label="帮扶措施"
     name="measure"
@@ -141,7 +160,8 @@ const MeasureFields = ({ measures }) => html`
   <${Field} label="理由或说明" name="reason" maxlength="60" />
 `;
 
-const CategoryFields = ({ categories }) => html`
+/** @param {Schema<'OfferedAct'>} props */
+const CategoryFields = ({ category_choices: categories = [] }) => html`
   <${Field}
     label="监测对象类别"
     name="category"
@@ -152,19 +172,23 @@ const CategoryFields = ({ categories }) => html`
   <${Field} label="意见" name="reason" maxlength="60" />
 `;
 
-// The primary action is the approval if there is one. Else it is the reminder for a supervisor, and
-// the first answer for others.
+/**
+ * The primary action is the approval if there is one. Else it is the reminder for a supervisor, and
+ * the first answer for others.
+ * @param {{c: CaseDetails}} props
+ */
 function Next({ c }) {
-  const acts = c.acts || [],
-    last = c.steps.filter(s => s.who).pop();
-  const supervises = can('manage') && c.owner !== me.name && !c.is_approval;
+  const acts = c.acts,
+    last = c.timeline.filter(s => s.by).pop();
+  const supervises = can('manage') && handlerOf(c) !== me.name && !c.can_approve;
   const primary = !supervises && (acts.find(a => a.act === 'agreed') || acts[0]);
   const [opened, open] = useState(''),
-    form = acts.find(a => a.field === opened);
+    form = acts.find(a => a.act === opened);
+  /** @param {Schema<'OfferedAct'>} a */
   const button = a =>
-    a.measures || a.categories
+    a.measure_choices || a.category_choices
       ? html`
-          <button key=${a.field} class=${a === primary && 'main'} onClick=${() => open(a.field)}>
+          <button key=${a.argument} class=${a === primary && 'main'} onClick=${() => open(a.act)}>
             ${a.label}
           </button>
         `
@@ -173,46 +197,50 @@ function Next({ c }) {
             key=${a.act}
             main=${a === primary}
             label=${a.label}
-            choices=${a.choices}
-            asks=${a.field && (a.field === 'measure' ? '其他措施' : '原因')}
-            run=${word => actOn([c], { act: a.act, [a.field]: word })}
+            choices=${a.reason_choices}
+            asks=${a.argument && (a.argument === 'measure' ? '其他措施' : '原因')}
+            run=${word => actOn([c], { act: a.act, [a.argument || 'reason']: word })}
           />
         `;
   const manage =
-    !c.outcome &&
+    !c.closed_on &&
     can('manage') &&
     html`<div class="row"><${ManageButtons} main=${supervises} cases=${[c]} /></div>`;
   return html`
     <${Card} title="下一步">
-      <p><b>${supervises && !c.outcome && c.owner && `等${c.owner}办理：`}${c.asks}</b></p>
+      <p>
+        <b
+          >${supervises && !c.closed_on && handlerOf(c) && `等${handlerOf(c)}办理：`}${c.instruction || c.request.label}</b
+        >
+      </p>
       ${
         c.is_held &&
         html`
           <p class="bad">
-            这条预警暂缓发送，责任人还没有收到短信。${c.rank && `排队等入户名额，本乡镇排第${c.rank}，${c.waited}。`}
+            这条预警暂缓发送，责任人还没有收到短信。${c.rank && `排队等入户名额，本乡镇排第${c.rank}，${waited(c)}。`}
           </p>
         `
       }
-      ${last && html`<p class="dim">最新进展：${last.who} ${last.what} ${last.text}</p>`}
+      ${last && html`<p class="dim">最新进展：${last.by} ${last.label} ${last.text}</p>`}
       ${supervises && manage}
-      ${(c.conditions || []).map(
+      ${(c.requirements || []).map(
         x => html`<p class="dim">${x.is_met ? '已满足' : '未满足'}：${x.text}</p>`
       )}
       ${
         form
           ? html`
               <${Form}
-                label=${form.measures ? '记下这项帮扶' : '纳入监测'}
+                label=${form.measure_choices ? '记下这项帮扶' : '纳入监测'}
                 close=${() => open('')}
                 run=${values => actOn([c], { act: form.act, ...values })}
               >
-                <${form.measures ? MeasureFields : CategoryFields} ...${form} />
+                <${form.measure_choices ? MeasureFields : CategoryFields} ...${form} />
               <//>
             `
           : html`
               <div class="row">
                 ${
-                  c.ticks && html`<a class="main" href="/c/${c.number}">去勾选农户</a>`
+                  c.household_choices && html`<a class="main" href="/c/${c.case}">去勾选农户</a>`
                 }${acts.map(button)}
               </div>
             `
@@ -221,7 +249,7 @@ function Next({ c }) {
       ${(c.contacts || []).map(
         p => html`
           <p class="dim">
-            ${p.role} ${p.name}${' '}
+            ${p.role.label} ${p.cadre.name}${' '}
             <a href="tel:${p.phone}">${p.phone}</a>
           </p>
         `
@@ -230,9 +258,18 @@ function Next({ c }) {
   `;
 }
 
+const PHONE_NOTES = {
+  unchecked: '入户时请问清是不是这户的手机。是的话，结果和填写的原因会发给它。',
+  family: '是这户的手机，结果用短信告知',
+  other: '不是这户的手机，结果请当面告知',
+};
+
+/** @param {{a: Schema<'Application'>}} props */
 function Application({ a }) {
+  const confirmed = a.phone_owner ? a.phone_owner.name : 'unchecked';
+  /** @type {(label: string, owner: string) => Content} */
   const button = (label, owner) =>
-    a.phone_owner !== owner &&
+    confirmed !== owner &&
     html`
       <${Action}
         label=${label}
@@ -240,14 +277,14 @@ function Application({ a }) {
       />
     `;
   return html`
-    <${Card} title="${a.application}号申报" note="${a.day}${a.proxy ? '，别人代报' : ''}">
-      <p>${a.kind} ${a.text}</p>
+    <${Card} title="${a.application}号申报" note="${a.day}${a.is_proxy ? '，别人代报' : ''}">
+      <p>${a.kind.label} ${a.text}</p>
       ${
         a.phone
           ? html`
               <p>
                 <${Phone} number=${a.phone} />
-                ${' '}${a.phone_note || '入户时请问清是不是这户的手机。是的话，结果和填写的原因会发给它。'}
+                ${' '}${PHONE_NOTES[confirmed]}
               </p>
               <div class="row">${button('是他家的', 'family')}${button('是别人的', 'other')}</div>
             `
@@ -257,14 +294,19 @@ function Application({ a }) {
   `;
 }
 
-// Shows the printable text of a query unchanged.
+/**
+ * Shows the printable text of a query unchanged.
+ * @param {{path: 'explain' | 'case/proof', args: Args<'explain'>}} props
+ */
 const Printout = ({ path, args }) =>
   loaded(
     useData(path, { ...args, format: 'table' }, { live: false }),
     text => html`<pre>${text}</pre>`
   );
 
+/** @param {{number: number} & Pick<PageProps, 'at' | 'go'>} props */
 function Annexes({ number, at, go }) {
+  /** @type {(key: string, label: string) => Content} */
   const tick = (key, label) => html`
     <label>
       <input
@@ -303,9 +345,10 @@ function Annexes({ number, at, go }) {
   `;
 }
 
+/** @param {PageProps} props */
 export const Case = ({ id, at, go }) =>
   loaded(
-    useData('workbench/timeline', { case: Number(id) }),
+    useData('case/show', { case: Number(id) }),
     c => html`
       <${Head} c=${c} />
       <div class="beside unprinted">
@@ -313,27 +356,27 @@ export const Case = ({ id, at, go }) =>
           <${Next} c=${c} />
           <${Card} title="风险原因">
             ${
-              c.why
+              c.causes.length > 0
                 ? html`
                     <ul class="causes">
-                      ${[c.why, ...c.others].map(cause => html`<${Cause} cause=${cause} />`)}
+                      ${shownCauses(c).map(cause => html`<${Cause} cause=${cause} />`)}
                     </ul>
                   `
                 : html`<p class="dim">原因已经消除。</p>`
             }
             <${Income} ...${c} />
           <//>
-          ${c.applications.map(a => html`<${Application} a=${a} />`)}
+          ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
           <details class="card">
             <summary>查阅记录</summary>
-            ${table({ label: '查阅记录', rows: c.looks, columns: { '时间': 'at', '查阅人': 'who' }, none: '还没有别人查阅过。' })}
+            ${table({ label: '查阅记录', rows: c.views || [], columns: { '时间': v => minute(v.at), '查阅人': 'by' }, none: '还没有别人查阅过。' })}
           </details>
         </div>
         <div>
           ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
-          <${Card} title="办理经过"><${Timeline} steps=${c.steps} /><//>
+          <${Card} title="办理经过"><${Timeline} steps=${c.timeline} /><//>
         </div>
       </div>
-      <${Annexes} number=${c.number} ...${{ at, go }} />
+      <${Annexes} number=${c.case} ...${{ at, go }} />
     `
   );

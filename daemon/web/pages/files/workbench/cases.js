@@ -11,14 +11,41 @@ import {
   options,
   pageArgs,
   table,
+  toneOf,
 } from './components.js';
+import { monthDay, timeLeft } from './format.js';
 
+/** @typedef {Schema<'ListedCase'>} ListedCase */
+
+/**
+ * Returns the name of the cadre who handles a case today.
+ * @param {ListedCase} c
+ */
+export const handlerOf = c => (c.stand_in || c.owner || { name: '' }).name;
+
+/** @param {ListedCase} c */
+export const finalOutcome = c => c.closed_on && c.outcome && c.outcome.label;
+
+/** @param {ListedCase} c */
+export const waited = c =>
+  c.rank && (c.waited_days ? `已等${c.waited_days}个工作日` : '等了不到1个工作日');
+
+/**
+ * @param {ListedCase[]} cases
+ * @param {Args<'case/act'>} values
+ */
 export const actOn = (cases, values) =>
   act(
     'case/act',
-    ...cases.map(c => ({ case: c.number, once: `seen ${c.seen}`, if_state: c.state, ...values }))
+    ...cases.map(c => ({
+      case: c.case,
+      once: `seen ${c.step_count}`,
+      if_state: c.state.name,
+      ...values,
+    }))
   );
 
+/** @param {{cases: ListedCase[], main?: boolean}} props */
 export const ManageButtons = ({ cases, main }) =>
   can('manage') &&
   html`
@@ -32,67 +59,76 @@ export const ManageButtons = ({ cases, main }) =>
       label="转交"
       disabled=${cases.length === 0}
       asks="新责任人的姓名或手机号"
-      run=${cadre => act('workbench/assign', ...cases.map(c => ({ case: c.number, cadre })))}
+      run=${cadre => act('household/assign', ...cases.map(c => ({ case: c.case, cadre })))}
     />
   `;
 
-// Picks the API's filters from the page's parameters.
+/**
+ * Picks the API's filters from the page's parameters.
+ * @param {PageProps['at']} at
+ */
 const filtersOf = ({ area, level, state, rule, role, only, storm, sort }) => ({
   area,
   level,
   state,
-  rule,
+  cause: rule,
   role,
   only,
   storm,
-  sort,
+  sort: only === 'waiting' ? 'rank' : sort,
 });
 
-// `box` draws a row's check box, if the rows can be ticked.
+/**
+ * `box` draws a row's check box, if the rows can be ticked.
+ * @param {{box?: (c: ListedCase) => Content, rows: ListedCase[], label: string, none: string}} props
+ */
 export const CaseTable = ({ box, ...rest }) =>
   table({
-    id: 'number',
+    id: 'case',
     ...rest,
     columns: {
       '选': box,
-      '编号': c => html`<a href="#case/${c.number}">${c.number}</a>`,
+      '编号': c => html`<a href="#case/${c.case}">${c.case}</a>`,
       '等级': c => html`<${Level} level=${c.level} />`,
       '农户…': c => html`
-        <a href="#case/${c.number}">${c.name || c.place}</a>
-        ${c.name && html`<small class="below">${c.place}</small>`}
+        <a href="#case/${c.case}">${c.household ? c.household.name : c.area && c.area.full_name}</a>
+        ${c.household && c.area && html`<small class="below">${c.area.full_name}</small>`}
       `,
-      '风险原因…': 'cause',
-      '责任人': c => c.owner || html`<b class="bad">没有</b>`,
+      '风险原因…': c => c.cause || '原因已消除',
+      '责任人': c => handlerOf(c) || html`<b class="bad">没有</b>`,
       '状态': c => html`
-        <span class=${c.is_held && c.tone === 0 && 'bad'}>
-          ${c.rank ? `排队第${c.rank}` : c.is_held ? '暂缓发送' : c.outcome || c.state_label}
+        <span class=${c.is_held && toneOf(c.level) === 0 && 'bad'}>
+          ${c.rank ? `排队第${c.rank}` : c.is_held ? '暂缓发送' : finalOutcome(c) || c.state.label}
         </span>
       `,
       '时限': c =>
-        c.late
-          ? html`<span class="bad">${c.left}</span>`
-          : c.provisional
-            ? `${c.due}（暂定）`
-            : c.due || c.waited,
+        c.is_late
+          ? html`<span class="bad">${timeLeft(c.time_left)}</span>`
+          : c.time_left && c.time_left.is_provisional
+            ? `${monthDay(c.due)}（暂定）`
+            : monthDay(c.due) || waited(c),
     },
   });
 
+/** @param {{filter: PageProps['at'], go: PageProps['go'], ticks?: boolean}} props */
 export function CaseRows({ filter, go, ticks }) {
-  const [ticked, setTicked] = useState({});
+  const [ticked, setTicked] = useState(/** @type {Record<number, boolean>} */ ({}));
+  /** @type {(cases: ListedCase[], is: boolean) => void} */
   const tick = (cases, is) =>
-    setTicked({ ...ticked, ...Object.fromEntries(cases.map(c => [c.number, is])) });
+    setTicked({ ...ticked, ...Object.fromEntries(cases.map(c => [c.case, is])) });
+  /** @param {ListedCase} c */
   const box = c => html`
     <input
       type="checkbox"
-      aria-label="选${c.number}"
-      checked=${!!ticked[c.number]}
+      aria-label="选${c.case}"
+      checked=${!!ticked[c.case]}
       onChange=${e => tick([c], e.target.checked)}
     />
   `;
   return loaded(
-    useData('workbench/cases', { ...filtersOf(filter), ...pageArgs(filter.trail) }),
+    useData('case/list', { ...filtersOf(filter), ...pageArgs(filter.trail) }),
     ({ total: of, items: cases, next_cursor }) => {
-      const chosen = cases.filter(c => ticked[c.number]);
+      const chosen = cases.filter(c => ticked[c.case]);
       const fresh = chosen.filter(c => c.is_new); // as the answer to a question, "acknowledged" would mean "cannot say"
       return html`
         <div class="row">
@@ -130,11 +166,13 @@ export function CaseRows({ filter, go, ticks }) {
   );
 }
 
+/** @param {PageProps['at']} filter */
 async function save(filter) {
-  await download(`预警-${me.name}-${me.today}`, 'workbench/export', filtersOf(filter));
+  await download(`预警-${me.name}-${me.today}`, 'case/list', filtersOf(filter));
   return '已导出，并记入审计记录。';
 }
 
+/** @param {PageProps} props */
 export function Cases({ at, go, places }) {
   const filters = [
     ['area', '地点', '全部', places],

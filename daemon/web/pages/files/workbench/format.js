@@ -38,10 +38,21 @@ export const share = (value, decimals = 0) =>
 
 /**
  * Returns "还剩2个工作日" or "已超时限3小时". The daemon does the counting, as it has the calendar.
- * @param {{count: number, unit: Labelled}} [left] the distance from the deadline
+ * @param {Schema<'TimeLeft'>} [left] the distance from the deadline
  */
-export function timeLeft(left, isLate = false) {
+export function timeLeft(left) {
   if (!left) return '';
-  if (left.count === 0) return isLate ? '已超时限' : '今天到期';
-  return `${isLate ? '已超时限' : '还剩'}${left.count}${left.unit.label.replace(/^工作/, '个工作')}`;
+  if (left.count === 0) return left.is_over ? '已超时限' : '今天到期';
+  return `${left.is_over ? '已超时限' : '还剩'}${left.count}${left.time_unit.label}`;
+}
+
+/**
+ * Words the value of a fact, or of an event's field.
+ * @param {Schema<'FactValue'>} [value]
+ */
+export function factValue(value = {}) {
+  if (value.choice) return value.choice.label;
+  if (value.area) return value.area.name;
+  if (value.is_true !== undefined) return value.is_true ? '是' : '否';
+  return amount(value.amount) || Object.values(value).join('');
 }

@@ -41,11 +41,11 @@
     var request = new XMLHttpRequest();
     request.open('GET', source);
     request.onloadend = function () {
-      var lines = request.status === 200 ? JSON.parse(request.responseText).lines : [],
+      var lines = request.status === 200 ? JSON.parse(request.responseText).form_lines : [],
         rows = form.querySelectorAll('div');
       if (lines.length === rows.length)
         lines.forEach(function (line, i) {
-          line.cells.forEach(function (cell, k) {
+          line.form_cells.forEach(function (cell, k) {
             rows[i].children[k].textContent = cell.text;
           });
         });

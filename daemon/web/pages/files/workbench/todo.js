@@ -10,7 +10,7 @@ const ROWS_SHOWN = 5;
 // Loads the most urgent cases of a filter. `n` is the number of all, and `href` the page that lists
 // them.
 function useCases(filter) {
-  const state = useData('workbench/cases', { ...filter, sort: 'due', limit: ROWS_SHOWN });
+  const state = useData('case/list', { ...filter, sort: 'due', limit: ROWS_SHOWN });
   return {
     state,
     n: state.data ? state.data.total : 0,
