@@ -64,6 +64,10 @@ static struct sw_str formatted(struct filling f, const struct sw_section *s,
 
     if (sw_str_is(format, "count"))
         return v->count == 0 ? SW_STR("") : sw_arena_printf(f.arena, "%zu", (size_t)v->count);
+    if (sw_str_is(format, "more"))
+        return v->next == NULL ? SW_STR("") : format;
+    if (sw_str_is(format, "yes"))
+        return v->kind == SW_JTRUE ? SW_STR("是") : SW_STR("否");
     if (sw_str_is(format, "yuan"))
         return sw_arena_printf(f.arena, "%.*s元", SW_STR_ARG(v->text));
     if (!sw_str_is(format, "tone"))

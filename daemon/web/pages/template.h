@@ -14,6 +14,8 @@
  *                      11月21日, and |weekday gives 六
  *     income|yuan      an amount as 9500.5元, so that a section is shown for 0 too
  *     causes|count     the length of a list, or nothing if it is empty
+ *     .|more           whether another element follows this one
+ *     is_true|yes      a boolean as 是 or 否
  *     level|tone       the entry for a level's name in the object "tones", which selects a colour
  */
 #ifndef WEB_TEMPLATE_H
