@@ -34,6 +34,7 @@
     NOUN(wording)                                                                                  \
     NOUN(workbench)                                                                                \
     NOUN(screen)                                                                                   \
+    NOUN(wall)                                                                                     \
     NOUN(audit)                                                                                    \
     NOUN(setup)                                                                                    \
     NOUN(db)                                                                                       \

@@ -103,22 +103,30 @@ struct sw_str sw_figure_text(const struct sw_tally *t, enum sw_figure figure,
     return sw_arena_printf(arena, "%llu.%llu", tenths / 10, tenths % 10);
 }
 
-void sw_figures_put(struct sw_jw *w)
+#define QUOTIENT(FIELD, FIELD_IF)                                                                  \
+    FIELD("numerator", TEXT, sw_str(sw_figures[d->numerator].key), NULL)                           \
+    FIELD("denominator", TEXT, sw_str(sw_figures[d->denominator].key), NULL)                       \
+    FIELD("scale", INTEGER, d->scale, .description = "100 for a percentage, and otherwise 1.")
+static const struct sw_result_type quotient_type = {SW_FIELDS(QUOTIENT)};
+
+static void put_quotient(const struct sw_result *out, const struct sw_figure_definition *d)
 {
-    sw_jw_map(w, "figures");
+    SW_PUT_FIELDS(out, QUOTIENT);
+}
+
+#define FIGURE(FIELD, FIELD_IF)                                                                    \
+    FIELD("title", TEXT, sw_str(d->title), NULL)                                                   \
+    FIELD("unit", TEXT, sw_str(d->unit), NULL)                                                     \
+    FIELD("definition", TEXT, sw_str(d->text), NULL)                                               \
+    FIELD_IF(d->scale != 0, "quotient", OBJECT(quotient_type), put_quotient(out, d), NULL)
+const struct sw_result_type sw_figure_type = {"Figure", SW_FIELDS(FIGURE)};
+
+void sw_figures_put(const struct sw_result *out)
+{
     for (const struct sw_figure_definition *d = sw_figures; d < sw_figures + SW_FIGURES; d++) {
         if (d->title == NULL)
             continue;
-        sw_jw_map(w, d->key);
-        sw_jw_member(w, "title", sw_str(d->title));
-        sw_jw_member(w, "unit", sw_str(d->unit));
-        sw_jw_member(w, "definition", sw_str(d->text));
-        if (d->scale != 0) {
-            sw_jw_member(w, "numerator", sw_str(sw_figures[d->numerator].key));
-            sw_jw_member(w, "denominator", sw_str(sw_figures[d->denominator].key));
-            sw_jw_member_int(w, "scale", d->scale);
-        }
-        sw_jw_end(w);
+        sw_jw_key(out->w, d->key);
+        SW_PUT_OBJECT(out, FIGURE);
     }
-    sw_jw_end(w);
 }

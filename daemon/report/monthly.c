@@ -13,81 +13,110 @@ enum { COLUMNS_MAX = 32 };
  * column is one figure. */
 struct table {
     const char *key, *title, *first_heading;
-    const enum sw_figure *figures; /* ends with SW_FIGURES */
+    const enum sw_figure *figures; /* ends with SW_FIGURES; NULL for a table of texts */
     bool has_persons;              /* each figure has a second column, KEY_persons */
+};
+
+struct row {
+    struct sw_str name, text;
+    const struct sw_tally *tally; /* NULL in a table of texts */
 };
 
 struct writer {
     const struct sw_progress *p;
     const struct sw_tally *total; /* of the reported month */
-    struct sw_jw *w;
+    const struct sw_result *out;
     struct sw_arena arena;
-    struct table table; /* the one that is being written */
+    struct table table; /* the one whose rows are being collected */
+    SW_ROWS(struct row) rows;
 };
 
 /* ---- tables ------------------------------------------------------------------------------- */
-
-static void begin_columns(struct writer *r, const char *key, const char *title,
-                          const char *first_heading)
-{
-    sw_jw_map(r->w, key);
-    sw_jw_member(r->w, "title", sw_str(title));
-    sw_jw_map(r->w, "columns");
-    sw_jw_member(r->w, "name", sw_str(first_heading));
-}
-
-static void begin_rows(struct writer *r)
-{
-    sw_jw_end(r->w);
-    sw_jw_list(r->w, "rows");
-}
-
-static void end_table(struct writer *r)
-{
-    sw_jw_end(r->w);
-    sw_jw_end(r->w);
-}
 
 static const char *persons_key(struct writer *r, enum sw_figure figure)
 {
     return sw_arena_printf(&r->arena, "%s_persons", sw_figures[figure].key).p;
 }
 
+static void put_headings(struct writer *r)
+{
+    struct sw_jw *w = r->out->w;
+
+    sw_jw_member(w, "name", sw_str(r->table.first_heading));
+    if (r->table.figures == NULL) {
+        sw_jw_member(w, "text", SW_STR("内容"));
+        return;
+    }
+    for (const enum sw_figure *f = r->table.figures; *f != SW_FIGURES; f++) {
+        const struct sw_figure_definition *d = &sw_figures[*f];
+
+        sw_jw_member(w, d->key, sw_arena_printf(&r->arena, "%s(%s)", d->title, d->unit));
+        if (r->table.has_persons)
+            sw_jw_member(w, persons_key(r, *f), sw_arena_printf(&r->arena, "%s(人)", d->title));
+    }
+}
+
+static void put_figures(struct writer *r, const struct sw_tally *t)
+{
+    for (const enum sw_figure *f = r->table.figures; f != NULL && *f != SW_FIGURES; f++) {
+        struct sw_str value = sw_figure_text(t, *f, &r->arena);
+
+        if (value.n == 0)
+            continue;
+        sw_jw_key(r->out->w, sw_figures[*f].key);
+        sw_jw_raw(r->out->w, value);
+        if (r->table.has_persons)
+            sw_jw_member_int(r->out->w, persons_key(r, *f), t->persons[*f]);
+    }
+}
+
+#define ROW(FIELD, FIELD_IF)                                                                       \
+    FIELD("name", TEXT, row->name, NULL)                                                           \
+    FIELD_IF(row->text.n > 0, "text", TEXT, row->text, NULL)                                       \
+    FIELD("by_figure", MAP(NUMBER), put_figures(r, row->tally),                                    \
+          .description = "In each figure's unit. A quotient without a denominator is left out.")
+static const struct sw_result_type row_type = {"ReportRow", SW_FIELDS(ROW)};
+
+static void put_rows(struct writer *r)
+{
+    for (size_t i = 0; i < r->rows.n; i++) {
+        const struct row *row = &r->rows.at[i];
+
+        SW_PUT_OBJECT(r->out, ROW);
+    }
+}
+
+#define TABLE(FIELD, FIELD_IF)                                                                     \
+    FIELD("title", TEXT, sw_str(r->table.title), NULL)                                             \
+    FIELD("headings", MAP(TEXT), put_headings(r),                                                  \
+          .description = "In order, by key: name, text, a figure, or FIGURE_persons.")             \
+    FIELD("report_rows", LIST(OBJECT(row_type)), put_rows(r), NULL)
+static const struct sw_result_type table_type = {"ReportTable", SW_FIELDS(TABLE)};
+
 static void begin_table(struct writer *r, struct table t)
 {
     r->table = t;
-    begin_columns(r, t.key, t.title, t.first_heading);
-    for (const enum sw_figure *f = t.figures; *f != SW_FIGURES; f++) {
-        const struct sw_figure_definition *d = &sw_figures[*f];
-
-        sw_jw_member(r->w, d->key, sw_arena_printf(&r->arena, "%s(%s)", d->title, d->unit));
-        if (t.has_persons)
-            sw_jw_member(r->w, persons_key(r, *f), sw_arena_printf(&r->arena, "%s(人)", d->title));
-    }
-    begin_rows(r);
+    r->rows.n = 0;
 }
 
-static void put_row(struct writer *r, struct sw_str name, const struct sw_tally *t)
+static void end_table(struct writer *r)
 {
-    sw_jw_object(r->w);
-    sw_jw_member(r->w, "name", name);
-    for (const enum sw_figure *f = r->table.figures; *f != SW_FIGURES; f++) {
-        struct sw_str value = sw_figure_text(t, *f, &r->arena);
-
-        sw_jw_key(r->w, sw_figures[*f].key);
-        sw_jw_raw(r->w, value.n > 0 ? value : SW_STR("null"));
-        if (r->table.has_persons)
-            sw_jw_member_int(r->w, persons_key(r, *f), t->persons[*f]);
-    }
-    sw_jw_end(r->w);
+    sw_jw_key(r->out->w, r->table.key);
+    SW_PUT_OBJECT(r->out, TABLE);
 }
 
-/* Writes a row unless all its counts are 0. */
-static void put_row_if_any(struct writer *r, struct sw_str name, const struct sw_tally *t)
+/* Adds a row, which borrows the tally until the table ends. */
+static void add_row(struct writer *r, struct sw_str name, const struct sw_tally *t)
+{
+    *SW_ADD(r->rows) = (struct row){name, .tally = t};
+}
+
+/* Adds a row unless all its counts are 0. */
+static void add_row_if_any(struct writer *r, struct sw_str name, const struct sw_tally *t)
 {
     for (const enum sw_figure *f = r->table.figures; *f != SW_FIGURES; f++) {
         if (*f < SW_COUNTS && t->count[*f] > 0) {
-            put_row(r, name, t);
+            add_row(r, name, t);
             return;
         }
     }
@@ -95,17 +124,12 @@ static void put_row_if_any(struct writer *r, struct sw_str name, const struct sw
 
 static void begin_texts(struct writer *r, const char *key, const char *title)
 {
-    begin_columns(r, key, title, "项目");
-    sw_jw_member(r->w, "text", SW_STR("内容"));
-    begin_rows(r);
+    begin_table(r, (struct table){key, title, "项目", NULL, false});
 }
 
-static void put_text(struct writer *r, const char *name, struct sw_str text)
+static void add_text(struct writer *r, const char *name, struct sw_str text)
 {
-    sw_jw_object(r->w);
-    sw_jw_member(r->w, "name", sw_str(name));
-    sw_jw_member(r->w, "text", text);
-    sw_jw_end(r->w);
+    *SW_ADD(r->rows) = (struct row){sw_str(name), text, NULL};
 }
 
 /* Returns the groups in descending order of a count. */
@@ -261,15 +285,15 @@ static void put_areas(struct writer *r, struct table t, const struct sw_breakdow
     for (uint32_t i = 0; i < areas->groups.n; i++) {
         const struct sw_labelled_tally *area = &areas->groups.at[i];
 
-        put_row(r, area->label, &area->tally);
+        add_row(r, area->label, &area->tally);
         for (int f = 0; f < SW_COUNTS; f++) {
             rest.count[f] -= area->tally.count[f];
             rest.persons[f] -= area->tally.persons[f];
         }
     }
     if (areas->groups.n > 0)
-        put_row_if_any(r, SW_STR("其他"), &rest);
-    put_row(r, SW_STR("合计"), r->total);
+        add_row_if_any(r, SW_STR("其他"), &rest);
+    add_row(r, SW_STR("合计"), r->total);
     end_table(r);
 }
 
@@ -280,8 +304,8 @@ static void put_groups(struct writer *r, struct table t, const struct sw_breakdo
 
     begin_table(r, t);
     for (uint32_t i = 0; i < b->groups.n; i++)
-        put_row_if_any(r, order[i]->label, &order[i]->tally);
-    put_row(r, SW_STR("合计"), r->total);
+        add_row_if_any(r, order[i]->label, &order[i]->tally);
+    add_row(r, SW_STR("合计"), r->total);
     end_table(r);
 }
 
@@ -289,7 +313,7 @@ static void put_total(struct writer *r, const char *key, const char *title,
                       const enum sw_figure *figures)
 {
     begin_table(r, (struct table){key, title, "时段", figures, false});
-    put_row(r, SW_STR("近12个月"), r->total);
+    add_row(r, SW_STR("近12个月"), r->total);
     end_table(r);
 }
 
@@ -299,12 +323,12 @@ static void put_periods(struct writer *r)
 
     begin_table(r, (struct table){"months", "逐月走势", "月份", trend_figures, false});
     for (int m = 0; m < SW_MONTHS; m++)
-        put_row(r, sw_month_text(r->p->month - SW_THIS_MONTH + m, &r->arena), &period[m]);
+        add_row(r, sw_month_text(r->p->month - SW_THIS_MONTH + m, &r->arena), &period[m]);
     end_table(r);
     begin_table(r, (struct table){"periods", "本月和累计", "时段", period_figures, true});
-    put_row(r, SW_STR("本月"), &period[SW_THIS_MONTH]);
-    put_row(r, SW_STR("上月"), &period[SW_THIS_MONTH - 1]);
-    put_row(r, SW_STR("今年以来"), &period[SW_THIS_YEAR]);
+    add_row(r, SW_STR("本月"), &period[SW_THIS_MONTH]);
+    add_row(r, SW_STR("上月"), &period[SW_THIS_MONTH - 1]);
+    add_row(r, SW_STR("今年以来"), &period[SW_THIS_YEAR]);
     end_table(r);
 }
 
@@ -313,68 +337,79 @@ static void put_definitions(struct writer *r)
     begin_texts(r, "definitions", "统计口径");
     for (int i = 0; i < SW_FIGURES; i++) {
         if (sw_figures[i].title != NULL)
-            put_text(r, sw_figures[i].title, sw_str(sw_figures[i].text));
+            add_text(r, sw_figures[i].title, sw_str(sw_figures[i].text));
     }
-    put_text(r, "缺数据的指标",
+    add_text(r, "缺数据的指标",
              SW_STR("识别精准率、退出精准率要有上级抽查的结果；"
                     "收入增幅、群众满意度没有登记；贫困发生率2021年起不再统计。"));
     end_table(r);
 }
 
-static void put_heading(struct writer *r)
+static void put_tables(struct writer *r)
+{
+    const struct sw_progress *p = r->p;
+    struct sw_breakdown areas = subareas_of(p);
+
+    begin_texts(r, "summary", "概述");
+    add_text(r, "监测对象", describe_monitoring(r));
+    add_text(r, "本月工作", describe_month(r));
+    add_text(r, "帮扶进展", describe_funnel(r));
+    add_text(r, "需要关注", describe_concerns(r, &areas));
+    end_table(r);
+    put_groups(r, (struct table){"categories", "监测对象分类", "户类型", category_figures, true},
+               &p->total->kinds);
+    put_total(r, "funnel", "从发现到消除", funnel_figures);
+    put_total(r, "days", "帮扶用时", days_figures);
+    put_areas(r, (struct table){"areas", "各地对比", "地区", area_figures, false}, &areas);
+    put_periods(r);
+    put_areas(r, (struct table){"month_by_area", "本月按地区", "地区", period_figures, true},
+              &areas);
+    put_groups(r, (struct table){"causes", "本月按原因", "原因", period_figures, true}, &p->causes);
+    put_groups(r, (struct table){"kinds", "本月按户类型", "户类型", period_figures, true},
+               &p->total->kinds);
+    put_total(r, "indicators", "其他指标", indicator_figures);
+    put_definitions(r);
+    free(areas.groups.at);
+}
+
+static struct sw_str describe_period(struct writer *r)
 {
     const struct sw_progress *p = r->p;
     char today[SW_DATE_SIZE];
 
-    sw_jw_member(r->w, "month", sw_month_text(p->month, &r->arena));
-    sw_jw_member(r->w, "title",
-                 sw_arena_printf(&r->arena, "%.*s防止返贫监测帮扶月报",
-                                 SW_STR_ARG(sw_area_name(p->registry, p->area))));
-    sw_jw_member(r->w, "period",
-                 sw_arena_printf(&r->arena, "%d年%d月%s，%s制表", p->month / SW_MONTHS,
-                                 p->month % SW_MONTHS + 1,
-                                 p->month >= sw_month_of(p->today) ? "（截至制表日）" : "",
-                                 sw_date_format(p->today, today)));
+    return sw_arena_printf(
+        &r->arena, "%d年%d月%s，%s制表", p->month / SW_MONTHS, p->month % SW_MONTHS + 1,
+        p->month >= sw_month_of(p->today) ? "（截至制表日）" : "", sw_date_format(p->today, today));
 }
 
-void sw_monthly_put(const struct sw_progress *p, struct sw_jw *w)
-{
-    struct writer r = {.p = p, .total = &p->total->period[SW_THIS_MONTH], .w = w};
-    struct sw_breakdown areas = subareas_of(p);
+#define REPORT(FIELD, FIELD_IF)                                                                    \
+    FIELD("month", TEXT, sw_month_text(p->month, &r.arena), NULL)                                  \
+    FIELD("title", TEXT, title, NULL)                                                              \
+    FIELD("subtitle", TEXT, describe_period(&r), NULL)                                             \
+    FIELD("figures", MAP(OBJECT(sw_figure_type)), sw_figures_put(out), NULL)                       \
+    FIELD("tables", MAP(OBJECT(table_type)), put_tables(&r), NULL)
+const struct sw_result_type sw_monthly_type = {SW_FIELDS(REPORT)};
 
-    put_heading(&r);
-    sw_figures_put(w);
-    sw_jw_map(w, "tables");
-    begin_texts(&r, "summary", "概述");
-    put_text(&r, "监测对象", describe_monitoring(&r));
-    put_text(&r, "本月工作", describe_month(&r));
-    put_text(&r, "帮扶进展", describe_funnel(&r));
-    put_text(&r, "需要关注", describe_concerns(&r, &areas));
-    end_table(&r);
-    put_groups(&r, (struct table){"categories", "监测对象分类", "户类型", category_figures, true},
-               &p->total->kinds);
-    put_total(&r, "funnel", "从发现到消除", funnel_figures);
-    put_total(&r, "days", "帮扶用时", days_figures);
-    put_areas(&r, (struct table){"areas", "各地对比", "地区", area_figures, false}, &areas);
-    put_periods(&r);
-    put_areas(&r, (struct table){"month_by_area", "本月按地区", "地区", period_figures, true},
-              &areas);
-    put_groups(&r, (struct table){"causes", "本月按原因", "原因", period_figures, true},
-               &p->causes);
-    put_groups(&r, (struct table){"kinds", "本月按户类型", "户类型", period_figures, true},
-               &p->total->kinds);
-    put_total(&r, "indicators", "其他指标", indicator_figures);
-    put_definitions(&r);
-    sw_jw_end(w);
-    free(areas.groups.at);
+void sw_monthly_put(const struct sw_result *out, const struct sw_progress *p)
+{
+    struct writer r = {.p = p, .total = &p->total->period[SW_THIS_MONTH], .out = out};
+    struct sw_str title = sw_arena_printf(&r.arena, "%.*s防止返贫监测帮扶月报",
+                                          SW_STR_ARG(sw_area_name(p->registry, p->area)));
+
+    SW_PUT_FIELDS(out, REPORT);
+    free(r.rows.at);
     sw_arena_free(&r.arena);
 }
 
 /* ---- text and CSV ------------------------------------------------------------------------- */
 
-static struct sw_str cell_text(const struct sw_json *cell)
+static struct sw_str cell_text(const struct sw_json *row, const struct sw_json *heading)
 {
-    return cell->kind == SW_JNULL ? SW_STR("—") : cell->text;
+    const struct sw_json *cell = sw_json_get(row, heading->key.p);
+
+    if (cell == NULL)
+        cell = sw_json_get(sw_json_get(row, "by_figure"), heading->key.p);
+    return cell == NULL ? SW_STR("—") : cell->text;
 }
 
 static void print_table(const struct sw_json *table, struct sw_arena *arena, FILE *out)
@@ -383,16 +418,17 @@ static void print_table(const struct sw_json *table, struct sw_arena *arena, FIL
     struct sw_text_table *t;
     size_t n = 0;
 
-    for (const struct sw_json *c = sw_json_first(table, "columns"); c != NULL && n < COLUMNS_MAX;
+    for (const struct sw_json *c = sw_json_first(table, "headings"); c != NULL && n < COLUMNS_MAX;
          c = c->next, n++) {
         /* Shorten the headings of persons, so that the table fits a terminal. */
         headings[n].title = sw_str_has(c->key, "_persons") ? "人" : sw_arena_str(arena, c->text).p;
         headings[n].align = n == 0 || sw_str_is(c->key, "text") ? SW_ALIGN_LEFT : SW_ALIGN_RIGHT;
     }
     t = sw_text_table_new(headings, n);
-    for (const struct sw_json *row = sw_json_first(table, "rows"); row != NULL; row = row->next) {
-        for (const struct sw_json *cell = row->first; cell != NULL; cell = cell->next)
-            sw_text_table_add(t, cell_text(cell));
+    for (const struct sw_json *row = sw_json_first(table, "report_rows"); row != NULL;
+         row = row->next) {
+        for (const struct sw_json *c = sw_json_first(table, "headings"); c != NULL; c = c->next)
+            sw_text_table_add(t, cell_text(row, c));
     }
     fprintf(out, "\n【%.*s】\n", SW_STR_ARG(sw_json_text(table, "title")));
     sw_text_table_print(t, out);
@@ -403,16 +439,16 @@ void sw_monthly_print(const struct sw_json *report, FILE *out)
     struct sw_arena arena = {0};
 
     fprintf(out, "%.*s\n%.*s\n", SW_STR_ARG(sw_json_text(report, "title")),
-            SW_STR_ARG(sw_json_text(report, "period")));
+            SW_STR_ARG(sw_json_text(report, "subtitle")));
     for (const struct sw_json *t = sw_json_first(report, "tables"); t != NULL; t = t->next)
         print_table(t, &arena, out);
     sw_arena_free(&arena);
 }
 
-static void put_csv_row(const struct sw_json *row, struct sw_buf *csv)
+static void put_csv_row(const struct sw_json *table, const struct sw_json *row, struct sw_buf *csv)
 {
-    for (const struct sw_json *cell = row->first; cell != NULL; cell = cell->next)
-        sw_csv_put_text(csv, cell_text(cell), cell == row->first);
+    for (const struct sw_json *c = sw_json_first(table, "headings"); c != NULL; c = c->next)
+        sw_csv_put_text(csv, cell_text(row, c), sw_str_is(c->key, "name"));
     sw_buf_cstr(csv, "\r\n");
 }
 
@@ -424,14 +460,15 @@ void sw_monthly_print_csv(const struct sw_json *report, FILE *out)
     for (const struct sw_json *t = sw_json_first(report, "tables"); t != NULL; t = t->next) {
         sw_buf_printf(&csv, SW_SHEET_OPEN "%.*s" SW_SHEET_CLOSE "\r\n",
                       SW_STR_ARG(sw_json_text(t, "title")));
-        put_csv_row(sw_json_get(t, "columns"), &csv);
+        put_csv_row(t, sw_json_get(t, "headings"), &csv);
         if (sw_str_is(t->key, "summary")) {
             sw_csv_put_text(&csv, sw_json_text(report, "title"), true);
-            sw_csv_put_text(&csv, sw_json_text(report, "period"), false);
+            sw_csv_put_text(&csv, sw_json_text(report, "subtitle"), false);
             sw_buf_cstr(&csv, "\r\n");
         }
-        for (const struct sw_json *row = sw_json_first(t, "rows"); row != NULL; row = row->next)
-            put_csv_row(row, &csv);
+        for (const struct sw_json *row = sw_json_first(t, "report_rows"); row != NULL;
+             row = row->next)
+            put_csv_row(t, row, &csv);
         sw_buf_cstr(&csv, "\r\n");
     }
     fwrite(csv.p, 1, csv.n, out);

@@ -267,20 +267,21 @@ void sw_progress_count(struct sw_progress *p)
 
 /* ---- the wall screen ---------------------------------------------------------------------- */
 
-static void put_charts(const struct sw_area_progress *a, struct sw_jw *w)
+static void put_trends(const struct sw_area_progress *a, struct sw_jw *w)
 {
     static const enum sw_figure trends[] = {SW_FIGURE_ALERTS, SW_FIGURE_HELPED,
                                             SW_FIGURE_MONITORED};
 
-    sw_jw_map(w, "trends");
     for (size_t i = 0; i < SW_COUNTOF(trends); i++) {
         sw_jw_list(w, sw_figures[trends[i]].key);
         for (int m = 0; m < SW_MONTHS; m++)
             sw_jw_int(w, a->period[m].count[trends[i]]);
         sw_jw_end(w);
     }
-    sw_jw_end(w);
-    sw_jw_map(w, "categories");
+}
+
+static void put_categories(const struct sw_area_progress *a, struct sw_jw *w)
+{
     for (uint32_t i = 0; i < a->kinds.groups.n; i++) {
         const struct sw_labelled_tally *kind = &a->kinds.groups.at[i];
 
@@ -289,35 +290,56 @@ static void put_charts(const struct sw_area_progress *a, struct sw_jw *w)
         sw_jw_key_str(w, kind->label);
         sw_jw_int(w, kind->tally.count[SW_FIGURE_MONITORED]);
     }
-    sw_jw_end(w);
 }
 
-void sw_progress_put(const struct sw_progress *p, struct sw_jw *w)
+static void put_counts(const struct sw_tally *t, struct sw_jw *w)
+{
+    for (int i = 0; i < SW_COUNTS; i++) {
+        if (t->count[i] > 0)
+            sw_jw_member_int(w, sw_figures[i].key, t->count[i]);
+    }
+}
+
+#define AREA_PROGRESS(FIELD, FIELD_IF)                                                             \
+    FIELD("code", TEXT, sw_area_code(r, i), NULL)                                                  \
+    FIELD("by_figure", MAP(NUMBER), put_counts(&a->period[SW_THIS_MONTH], out->w),                 \
+          .description = "The counts that are not 0.")                                             \
+    FIELD_IF(has_charts, "trends", MAP(LIST(INTEGER)), put_trends(a, out->w),                      \
+             .description = "The counts of some figures in each of the months.")                   \
+    FIELD_IF(has_charts, "by_category", MAP(INTEGER), put_categories(a, out->w),                   \
+             .description = "The monitored households.")
+static const struct sw_result_type area_type = {"AreaProgress", SW_FIELDS(AREA_PROGRESS)};
+
+static void put_areas(const struct sw_result *out, const struct sw_progress *p)
 {
     const struct sw_registry *r = p->registry;
+
+    for (uint32_t i = 0; i < r->area_code.count; i++) {
+        const struct sw_area_progress *a = &p->areas[i];
+        bool has_charts = i == p->area || r->area[i].first_child != SW_NONE;
+
+        if (!sw_area_is_listed(r, i) || !(p->is_whole || sw_area_within(r, i, p->area)))
+            continue;
+        SW_PUT_OBJECT(out, AREA_PROGRESS);
+    }
+}
+
+static void put_months(const struct sw_result *out, int32_t last)
+{
     struct sw_arena arena = {0};
 
-    sw_figures_put(w);
-    sw_jw_list(w, "months");
     for (int m = 0; m < SW_MONTHS; m++)
-        sw_jw_str(w, sw_month_text(p->month - SW_THIS_MONTH + m, &arena));
-    sw_jw_end(w);
-    sw_jw_map(w, "progress");
-    for (uint32_t a = 0; a < r->area_code.count; a++) {
-        const uint32_t *count = p->areas[a].period[SW_THIS_MONTH].count;
-
-        if (!sw_area_is_listed(r, a) || !(p->is_whole || sw_area_within(r, a, p->area)))
-            continue;
-        sw_jw_key_str(w, sw_area_code(r, a));
-        sw_jw_object(w);
-        for (int i = 0; i < SW_COUNTS; i++) {
-            if (count[i] > 0)
-                sw_jw_member_int(w, sw_figures[i].key, count[i]);
-        }
-        if (a == p->area || r->area[a].first_child != SW_NONE)
-            put_charts(&p->areas[a], w);
-        sw_jw_end(w);
-    }
-    sw_jw_end(w);
+        SW_PUT(out, TEXT, sw_month_text(last - SW_THIS_MONTH + m, &arena));
     sw_arena_free(&arena);
+}
+
+#define PROGRESS(FIELD, FIELD_IF)                                                                  \
+    FIELD("figures", MAP(OBJECT(sw_figure_type)), sw_figures_put(out), NULL)                       \
+    FIELD("months", LIST(TEXT), put_months(out, p->month), NULL)                                   \
+    FIELD("area_progress", LIST(OBJECT(area_type)), put_areas(out, p), NULL)
+const struct sw_result_type sw_progress_type = {SW_FIELDS(PROGRESS)};
+
+void sw_progress_put(const struct sw_result *out, const struct sw_progress *p)
+{
+    SW_PUT_FIELDS(out, PROGRESS);
 }

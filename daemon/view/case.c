@@ -5,10 +5,8 @@
 
 /* ---- fields ------------------------------------------------------------------------------- */
 
-/* Returns whether a notice of the case is held by the storm or silence with this number. Number 0
- * matches any. */
-static bool waits_for(const struct sw_engine *e, const struct sw_case *c, enum sw_wait what,
-                      uint32_t number)
+bool sw_case_waits_for(const struct sw_engine *e, const struct sw_case *c, enum sw_wait what,
+                       uint32_t number)
 {
     uint32_t i = c->notices;
 
@@ -78,8 +76,9 @@ static bool has_household(const struct sw_engine *e, const struct sw_case *c)
     FIELD_IF(c->owner != SW_NONE, "owner", CADRE, c->owner, "责任人", "OWNER")                     \
     FIELD_IF(c->acting != SW_NONE && c->acting != c->owner, "stand_in", CADRE, c->acting,          \
              "代办人", "STAND-IN", .is_rare = true)                                                \
-    FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && waits_for(e, c, WAIT_STORM, 0), "暂缓发送",   \
-          "HELD", "A storm or the visit budget holds back the alert.", .is_rare = true)            \
+    FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && sw_case_waits_for(e, c, WAIT_STORM, 0),       \
+          "暂缓发送", "HELD", "A storm or the visit budget holds back the alert.",                 \
+          .is_rare = true)                                                                         \
     FIELD("opened_at", INSTANT, c->opened, "建立时间", "OPENED")                                   \
     FIELD_IF(sw_clock_due(c) != 0, "due", INSTANT, c->due, "办理时限", "DUE")                      \
     FIELD("is_late", BOOLEAN, sw_clock_is_late(c), NULL)                                           \
@@ -274,7 +273,7 @@ static bool has_cause(const struct sw_listing *l, const void *item, struct sw_fi
 
 static bool is_in_storm(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
-    return waits_for(l->out.engine, case_of(l, item), WAIT_STORM, (uint32_t)wanted.number);
+    return sw_case_waits_for(l->out.engine, case_of(l, item), WAIT_STORM, (uint32_t)wanted.number);
 }
 
 /* Returns whether the case belongs on the to-do list of the web user `v`. A case whose alert is
@@ -313,9 +312,9 @@ static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_
     case LATE: return sw_clock_is_late(c) || (sw_clock_due(c) != 0 && c->due < e->now);
     case UNVERIFIED: return sw_case_waits(e, c);
     case OWNERLESS: return c->owner == SW_NONE;
-    case HELD: return waits_for(e, c, WAIT_STORM, 0);
+    case HELD: return sw_case_waits_for(e, c, WAIT_STORM, 0);
     case WAITING: return sw_is_in_backlog(e, sw_item_index(item));
-    case SILENCED: return waits_for(e, c, WAIT_SILENCE, 0);
+    case SILENCED: return sw_case_waits_for(e, c, WAIT_SILENCE, 0);
     case MINE: return is_mine(e, l->out.viewer, c);
     case APPROVAL: return sw_viewer_approves(e, l->out.viewer, sw_item_index(item));
     }

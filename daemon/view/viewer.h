@@ -34,4 +34,9 @@ uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v)
  * registered persons. */
 uint32_t sw_household_size(const struct sw_engine *e, uint32_t household);
 
+/* Checks whether a notice of the case is held by the storm or silence with this number. Number 0
+ * matches any. */
+bool sw_case_waits_for(const struct sw_engine *e, const struct sw_case *c, enum sw_wait what,
+                       uint32_t number);
+
 #endif

@@ -30,7 +30,7 @@ is "$(cases 610999102501)" "H100421 H100422" "the new code shows its cases"
 is "$(cases 610999101201)" "H100421 H100422" "and so does the old one"
 is "$(cases 610999102000)" "H100421 H100422" "and the town it is in now"
 is "$(cases 610999101)" "" "but not the town that it has left"
-is "$(items report stats --area 610999101201 | jq -s 'map(.opened) | add')" 2 "figures count by either code too"
+is "$(items report stats --area 610999101201 | jq -s 'map(.opened_count) | add')" 2 "figures count by either code too"
 like "$(cases 610999103 2>&1)" "there is no 610999103" "an unknown area is an error"
 stop_daemon
 is "$(cases 610999102501)" "H100421 H100422" "the new code also when the daemon is down"

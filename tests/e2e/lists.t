@@ -51,7 +51,7 @@ like "$out" "--from 2026-05 is after --until 2026-04" "and says so"
 out=$(shouwang report stats --from 2026-13 2>&1)
 is $? 2 "no month"
 like "$out" 'expected a month such as 2026-11, not "2026-13"' "and says so"
-is "$(shouwang report stats --group-by rule --format csv | head -c 8 | od -An -tx1 | tr -d ' \n')" "efbbbf72756c652c" \
+is "$(shouwang report stats --group-by rule --format csv | head -c 8 | od -An -tx1 | tr -d ' \n')" "efbbbf4f462c4c41" \
     "CSV figures are marked as UTF-8"
 is "$(items case list --state visited --level orange --area 610999 2>/dev/null | jq .case)" 100 "right words"
 is "$(items case list --outcome 需帮扶 | jq .case)" 100 "by its outcome, as the list shows it"

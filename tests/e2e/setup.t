@@ -9,7 +9,7 @@ two_townships() { :; } # this county begins empty
 new_key() { shouwang setup link | grep -oP "^ +$pages/setup\?key=\K\w{32}$"; }
 open_link() { visit "$1" "/setup?key=$2" >/dev/null && visit "$1" /setup -d "key=$2"; } # open_link BROWSER KEY
 session() { visit "$1" /api/v1/workbench/session; }
-enter() { open_link "$1" "$2" >/dev/null && session "$1" >/dev/null && jq -r .token "$work/body" >"$work/$1.token"; }
+enter() { open_link "$1" "$2" >/dev/null && session "$1" >/dev/null && jq -r .csrf_token "$work/body" >"$work/$1.token"; }
 register() { event "$2" "registry.$1" "$1/$2" "$3"; } # register KIND ID DATA
 
 login_county "totp: [export, tune]"

@@ -101,7 +101,12 @@ function recount(month) {
 // ---- the four views ----
 
 const cli = (month, area, format) => county.tool('report', 'month', month, '--area', area, '--format', format);
-const tablesOf = async (month, area) => JSON.parse(await cli(month, area, 'json')).tables;
+// Returns the report's tables, with each row as one object that has a value under every heading.
+async function tablesOf(month, area) {
+  const { tables } = JSON.parse(await cli(month, area, 'json'));
+  const rowsOf = table => table.report_rows.map(row => Object.fromEntries(Object.keys(table.headings).map(key => [key, row[key] ?? row.by_figure[key] ?? null])));
+  return Object.fromEntries(Object.entries(tables).map(([key, table]) => [key, { rows: rowsOf(table) }]));
+}
 const numbers = async (page, selector) => (await page.locator(selector).allInnerTexts()).map(text => parseFloat(text));
 const expected = recount(MONTH), pick = keys => keys.split(' ').map(key => expected[key]);
 const page = await visit(county, 'county', `/workbench#report?month=${MONTH}&area=${TOWN}`, { width: 1440 });
@@ -171,10 +176,10 @@ await test('the wall shows the same figures', async () => {
 
 // ---- the map and the city ----
 
-const summary = async (pass = link) => county.ask({ headers: { authorization: `Bearer ${pass.split('#')[1]}` } }, '/api/v1/summary');
+const summary = async (pass = link) => county.ask({ headers: { authorization: `Bearer ${pass.split('#')[1]}` } }, '/api/v1/screen/show');
 
 await test('a supervisor loads a GeoJSON file, and a bad one is explained', async () => {
-  const borders = bordersOf((await summary()).json.areas), [feature] = borders.features, stranger = { ...feature, properties: { name: '国有林场' } };
+  const borders = bordersOf((await summary()).json.area_totals), [feature] = borders.features, stranger = { ...feature, properties: { name: '国有林场' } };
   const choose = file => page.getByLabel('边界文件').setInputFiles({ name: '村界.geojson', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(file)) });
   await page.goto('/workbench#passes');
   for (const [file, words] of [
@@ -204,10 +209,10 @@ await test("a township's pass gets nothing of other places or of persons", async
 });
 
 await test("a city's screen adds up its counties and joins their maps, and names a county that sends no progress", async () => {
-  const { text, json: { progress, areas, at } } = await summary();
+  const { text, json: { area_progress, area_totals: areas, at } } = await summary();
   const others = { // a copy of this county further east, and one with an older version of the program
     east: text.replace(/(?<="\d{12},)\d+/g, x => Number(x) + 3200).replaceAll('610999', '610998').replace(areas[0].name, '东川县'),
-    old: JSON.stringify({ at, areas: [{ code: '610997000000', name: '南山县', monitored: 5, helped: 9 }] }),
+    old: JSON.stringify({ at, area_totals: [{ code: '610997000000', name: '南山县', monitored_count: 5, helped_count: 9 }] }),
   };
   const server = http.createServer((request, response) => response.end(others[request.headers.authorization.slice(7)])).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -215,10 +220,10 @@ await test("a city's screen adds up its counties and joins their maps, and names
   county.edit('shouwang.yaml', 'platform_file', 'county_files: [east, old], platform_file');
   await county.stop();
   await county.start();
-  await until('the other counties', async () => (await summary()).json.counties.every(c => c.summary));
+  await until('the other counties', async () => (await summary()).json.counties.every(c => c.text));
   await wall.reload();
   await inspectWall('screen-city');
-  const own = progress[COUNTY], { help_rate, mean_days } = (await tablesOf(MONTH, COUNTY)).areas.rows.at(-1);
+  const own = area_progress.find(a => a.code === COUNTY).by_figure, { help_rate, mean_days } = (await tablesOf(MONTH, COUNTY)).areas.rows.at(-1);
   assert.deepEqual((await numbers(wall, '.figure b')).slice(0, 5), [2 * own.monitored + 5, 2 * own.alerts, 2 * own.helped, help_rate, mean_days]);
   assert.equal(await wall.locator('.outlines button').count(), 2);
   await sees(wall, '进展和走势不含南山县');

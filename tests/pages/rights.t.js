@@ -30,7 +30,7 @@ const table = [
   [ALL, '/apply'], [ALL, '/apply', application], [ALL, receipt], [ALL, receipt, { code: '1' }], ['', '/apply/1'],
   [`cadre ${HERE}`, '/applicant', { application: 1, owner: 'family' }],
   ['', '/setup', { key: 'guess' }],
-  ['screen', '/api/v1/summary'],
+  [`${WORKBENCH} screen`, '/api/v1/screen/show'],
   ...['/', '/my', '/opinion', '/week', '/households', '/savings', '/report'].map(url => [PEOPLE, url]),
   [PEOPLE, '/opinion', { text: '好' }], [PEOPLE, '/logout', {}],
   [`cadre ${HERE}`, `/c/${N}`], [`cadre ${HERE}`, `/story/${N}`], [`cadre ${HERE}`, `/form/${N}/check`],
@@ -85,13 +85,13 @@ await test('each role by each path: what is not allowed is refused, and reveals 
 });
 
 await test('a pass shows one place and no person, until somebody of that place ends it', async () => {
-  const summary = (await county.ask(as.screen, '/api/v1/summary')).json;
-  assert.deepEqual([Object.keys(summary), summary.areas.map(a => a.code)], [['at', 'highest', 'areas', 'outlines', 'figures', 'months', 'progress'], [TOWN, VILLAGE]]);
-  assert.equal(await status({}, '/api/v1/summary', null, { authorization: `Bearer ${pass.slice(0, -1)}z` }), 403);
+  const summary = (await county.ask(as.screen, '/api/v1/screen/show')).json;
+  assert.deepEqual([Object.keys(summary), summary.area_totals.map(a => a.code)], [['at', 'highest_level', 'area_totals', 'outlines', 'figures', 'months', 'area_progress'], [TOWN, VILLAGE]]);
+  assert.equal(await status({}, '/api/v1/screen/show', null, { authorization: `Bearer ${pass.slice(0, -1)}z` }), 403);
   table.push(['', '/api/v1/screen/revoke', { pass: pass.split('.')[0] }]);
   for (const who of ALL.split(' ').filter(who => !MANAGE.includes(who))) assert.ok(isRefusal(await status(as[who], ...table.at(-1).slice(1))));
   assert.equal(await status(as.town, ...table.at(-1).slice(1)), 200);
-  assert.equal(await status(as.screen, '/api/v1/summary'), 403);
+  assert.equal(await status(as.screen, '/api/v1/screen/show'), 403);
 });
 
 await test('no path of routes.c is missing above', async () => {

@@ -29,7 +29,7 @@ await test('change a cadre\'s phone: a second person approves, and the old phone
   await look(clerk, 'list');
   assert.equal((await person('王建国')).phone, phoneOf('cadre'));
   assert.equal((await approve(first)).status, 409);
-  assert.deepEqual([(await get('proposal/list')).waiting, (await get('workbench/map', second)).staff_proposals], [0, 1]);
+  assert.deepEqual([(await get('proposal/list')).waiting, (await get('workbench/map', second)).staff_proposal_count], [0, 1]);
   await deputy.goto('/workbench#approvals');
   await sees(deputy, '等你批准');
   await look(deputy, 'approvals');

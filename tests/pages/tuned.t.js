@@ -116,11 +116,11 @@ await test("a municipality's screen has another county's numbers, and keeps them
   await county.stop();
   await county.start();
   const screen = { headers: { authorization: `Bearer ${await passOf(county)}` } };
-  const theirs = async () => (await county.ask(screen, '/api/v1/summary')).json.counties[0];
-  await until('its numbers', async () => (await theirs()).summary);
+  const theirs = async () => (await county.ask(screen, '/api/v1/screen/show')).json.counties[0];
+  await until('its numbers', async () => (await theirs()).text);
   await other.stop();
   await until('its silence', async () => (await theirs()).is_silent);
-  assert.equal(JSON.parse((await theirs()).summary).areas[0].highest, 1);
+  assert.equal(JSON.parse((await theirs()).text).area_totals[0].highest_count, 1);
 });
 
 await test('a proposal holds for a week', async () => {

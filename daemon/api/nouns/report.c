@@ -1,362 +1,304 @@
-/* report.c - operations that produce reports, and the output formats of `report stats`. */
+/* report.c - operations that produce reports, and the fields of `report stats`. */
 #include "report.h"
 #include "api/ids.h"
 #include <shouwang/base/clock.h>
-#include <shouwang/base/csv.h>
-#include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/share.h>
-#include <shouwang/base/utf8.h>
+#include <shouwang/model/registry.h>
+#include <shouwang/report/result_table.h>
 #include <shouwang/report/scorecard.h>
-#include <shouwang/report/text_table.h>
 #include <stdlib.h>
 
-/* The percentages in `report stats`. Each is the count `of` divided by the count `in`. */
-static const struct {
-    const char *name;
-    enum sw_stat of, in;
-    uint64_t least; /* the smallest denominator for which the percentage is shown */
-} shares[] = {
-    {"in_time_percent", SW_STAT_IN_TIME, SW_STAT_TIMED, 1},
-    {"precision_percent", SW_STAT_TRUE, SW_STAT_VERIFIED, SW_SHARE_LEAST},
-    {"agreed_percent", SW_STAT_AGREED, SW_STAT_COMPARED, SW_SHARE_LEAST},
-};
-
-enum { SHARES = SW_COUNTOF(shares), TOWN_DIGITS = 9 };
-
-/* Ids of the computed table columns, numbered after enum sw_stat: the three percentages in
- * shares[], and the visits per confirmed case. */
-enum { IN_TIME = SW_STATS, PRECISION, AGREED, VISITS_EACH };
-
-struct stats_column {
-    const char *title;
-    /* What this column of `report stats` shows: a count (enum sw_stat), a percentage (IN_TIME,
-     * PRECISION or AGREED), or the visits per confirmed case (VISITS_EACH). */
-    int cell;
-};
-
-static const struct stats_column stats_columns[] = {
-    {N_("CASES"), SW_STAT_OPENED},
-    {N_("OPEN"), SW_STAT_OPEN},
-    {N_("ANSWERED"), SW_STAT_ANSWERED},
-    {N_("IN TIME %"), IN_TIME},
-    {N_("OVERDUE"), SW_STAT_OVERDUE},
-    {N_("VISITS"), SW_STAT_VISITS},
-    {N_("TRUE"), SW_STAT_TRUE},
-    {N_("NOT TRUE"), SW_STAT_NOT_TRUE},
-    {N_("VISITS EACH (90 %)"), VISITS_EACH},
-    {N_("PASSED UP"), SW_STAT_PASSED_UP},
-    {N_("UNOWNED"), SW_STAT_UNOWNED},
-    {N_("TEXTS"), SW_STAT_TEXTS},
-    {N_("UNDELIVERED"), SW_STAT_UNDELIVERED},
-    {N_("MISSED"), SW_STAT_MISSED},
-    {0},
-};
-
-static const struct stats_column worth_columns[] = {
-    {N_("VISITED"), SW_STAT_VERIFIED},
-    {N_("TRUE"), SW_STAT_TRUE},
-    {N_("VISITS EACH (90 %)"), VISITS_EACH},
-    {N_("QUESTIONS"), SW_STAT_ASKED},
-    {N_("ANSWERED"), SW_STAT_VOTES},
-    {N_("AGREED %"), AGREED},
-    {0},
-};
-
-struct stats_output {
+/* The counted rows of one grouping. Their strings lie in the call's arena. */
+struct groups {
     struct sw_call *call;
     enum sw_grouping by;
-    /* Township names by nine-digit code. They come from the engine, since cases store only the
-     * village's name. */
-    struct sw_intern town_codes;
-    SW_ROWS(struct sw_str) town_names;
-    const struct stats_column *columns;
-    struct sw_text_table *table; /* the table being built; NULL if the output is CSV or JSON */
-    struct sw_buf text;          /* buffer for the whole CSV output, or for one cell of the table */
-    /* For the table of visits per confirmed case (`report stats --worth`): the summed counts of all
-     * areas that have too few visits for a row of their own. */
-    uint64_t others[SW_STATS];
-    unsigned int n_others;
-    SW_ROWS(struct sw_stats_row) villages; /* those with votes, for the scorecard */
+    SW_ROWS(struct sw_stats_row) rows;
+    uint64_t all[SW_STATS];
 };
 
-/* Appends one percentage of `report stats`, computed from the counts `n`. `share` selects which
- * one. Appends nothing if its denominator is too small. */
-static void put_share(struct sw_buf *out, const uint64_t n[SW_STATS], int share)
+static double ratio(uint64_t a, uint64_t b)
 {
-    if (n[shares[share].in] >= shares[share].least)
-        sw_buf_printf(out, "%.1f", 100 * (double)n[shares[share].of] / (double)n[shares[share].in]);
+    return (double)a / (double)b;
 }
 
-/* Appends the visits needed per confirmed case and their 90 % confidence interval. */
-static void put_visits_each(struct sw_buf *out, const uint64_t n[SW_STATS], bool csv)
-{
-    struct sw_share_span s = sw_share_span(n[SW_STAT_TRUE], n[SW_STAT_VERIFIED]);
-    double visited = (double)n[SW_STAT_VERIFIED];
+/* ---- a group's counts --------------------------------------------------------------------- */
 
-    if (n[SW_STAT_VERIFIED] < SW_SHARE_LEAST)
-        sw_buf_cstr(out, csv ? ",," : _("too few to say"));
-    else if (n[SW_STAT_TRUE] == 0)
-        sw_buf_printf(out, csv ? ",%.1f," : _("more than %.0f"), 1 / s.high);
+static double number_in(const struct sw_json *object, const char *key)
+{
+    return strtod(sw_json_word(object, key).p, NULL);
+}
+
+static void visits_each_cell(const struct sw_json *value, struct sw_buf *out)
+{
+    if (value->count == 0)
+        sw_buf_cstr(out, _("too few to say"));
+    else if (sw_json_get(value, "mean") == NULL)
+        sw_buf_printf(out, _("more than %.0f"), number_in(value, "lower_bound"));
     else
-        sw_buf_printf(out, csv ? "%.1f,%.1f,%.1f" : "%.1f (%.1f–%.1f)",
-                      visited / (double)n[SW_STAT_TRUE], 1 / s.high, 1 / s.low);
+        sw_buf_printf(out, "%.1f (%.1f–%.1f)", number_in(value, "mean"),
+                      number_in(value, "lower_bound"), number_in(value, "upper_bound"));
 }
 
-/* ---- tables ------------------------------------------------------------------------------- */
+#define VISITS_EACH(FIELD, FIELD_IF)                                                               \
+    FIELD_IF(has_mean, "mean", NUMBER, ratio(n[SW_STAT_VERIFIED], n[SW_STAT_TRUE]), NULL)          \
+    FIELD_IF(has_enough, "lower_bound", NUMBER, 1 / span.high, NULL)                               \
+    FIELD_IF(has_mean, "upper_bound", NUMBER, 1 / span.low, NULL)
+static const struct sw_result_type visits_each_type = {
+    "VisitsEach", SW_FIELDS(VISITS_EACH), .cell = visits_each_cell,
+    .description = "The visits per confirmed case with their 90 % interval, if there were enough."};
 
-static void start_table(struct stats_output *o)
+static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STATS])
 {
-    struct sw_heading headings[SW_COUNTOF(stats_columns) + 1] = {{N_("OF"), SW_ALIGN_LEFT}};
-    /* Leave the first heading in place only for the ordinary statistics table. Its first column is
-     * the group's key, such as a month or area code; the table of `report stats --worth` has no
-     * such column. */
-    size_t n = o->columns == stats_columns;
+    struct sw_share_span span = sw_share_span(n[SW_STAT_TRUE], n[SW_STAT_VERIFIED]);
+    bool has_enough = n[SW_STAT_VERIFIED] >= SW_SHARE_LEAST;
+    bool has_mean = has_enough && n[SW_STAT_TRUE] > 0;
 
-    headings[n++] = (struct sw_heading){N_("LABEL"), SW_ALIGN_LEFT};
-    for (const struct stats_column *c = o->columns; c->title != NULL; c++)
-        headings[n++] = (struct sw_heading){c->title, SW_ALIGN_RIGHT};
-    o->table = sw_text_table_new(headings, n);
+    SW_PUT_FIELDS(out, VISITS_EACH);
 }
 
-static void add_cells(struct stats_output *o, struct sw_str label, const uint64_t n[SW_STATS])
+#define STATISTICS(FIELD, FIELD_IF)                                                                \
+    FIELD("key", TEXT, row->key, "分组", "OF")                                                     \
+    FIELD("label", TEXT, row->label, "名称", "LABEL", .is_rare = true)                             \
+    FIELD("opened_count", INTEGER, n[SW_STAT_OPENED], "个案", "CASES")                             \
+    FIELD("open_count", INTEGER, n[SW_STAT_OPEN], "未结", "OPEN")                                  \
+    FIELD("answered_count", INTEGER, n[SW_STAT_ANSWERED], "已答复", "ANSWERED")                    \
+    FIELD("timed_count", INTEGER, n[SW_STAT_TIMED], "有时限", "TIMED", .is_wide = true)            \
+    FIELD("in_time_count", INTEGER, n[SW_STAT_IN_TIME], "按时答复", "ANSWERED IN TIME",            \
+          .is_wide = true)                                                                         \
+    FIELD_IF(n[SW_STAT_TIMED] > 0, "in_time_share", SHARE,                                         \
+             ratio(n[SW_STAT_IN_TIME], n[SW_STAT_TIMED]), "按时", "IN TIME")                       \
+    FIELD("overdue_count", INTEGER, n[SW_STAT_OVERDUE], "逾期", "OVERDUE")                         \
+    FIELD("visit_count", INTEGER, n[SW_STAT_VISITS], "入户", "VISITS")                             \
+    FIELD("verified_count", INTEGER, n[SW_STAT_VERIFIED], "入户户数", "VISITED", .is_wide = true)  \
+    FIELD("true_count", INTEGER, n[SW_STAT_TRUE], "属实", "TRUE")                                  \
+    FIELD("not_true_count", INTEGER, n[SW_STAT_NOT_TRUE], "不属实", "NOT TRUE")                    \
+    FIELD_IF(n[SW_STAT_VERIFIED] >= SW_SHARE_LEAST, "true_share", SHARE,                           \
+             ratio(n[SW_STAT_TRUE], n[SW_STAT_VERIFIED]), "属实比例", "PRECISION",                 \
+             .is_wide = true)                                                                      \
+    FIELD("visits_each", OBJECT(visits_each_type), put_visits_each(&items, n), "每实入户",         \
+          "VISITS EACH (90 %)")                                                                    \
+    FIELD("passed_up_count", INTEGER, n[SW_STAT_PASSED_UP], "上交", "PASSED UP")                   \
+    FIELD("unowned_count", INTEGER, n[SW_STAT_UNOWNED], "无人负责", "UNOWNED")                     \
+    FIELD("message_count", INTEGER, n[SW_STAT_TEXTS], "短信", "TEXTS")                             \
+    FIELD("undelivered_count", INTEGER, n[SW_STAT_UNDELIVERED], "未送达", "UNDELIVERED")           \
+    FIELD("missed_count", INTEGER, n[SW_STAT_MISSED], "漏报", "MISSED")                            \
+    FIELD("question_count", INTEGER, n[SW_STAT_ASKED], "问了", "QUESTIONS", .is_wide = true)       \
+    FIELD("vote_count", INTEGER, n[SW_STAT_VOTES], "回答", "VOTES", .is_wide = true)               \
+    FIELD("compared_count", INTEGER, n[SW_STAT_COMPARED], "可核对的回答", "COMPARED",              \
+          .is_wide = true)                                                                         \
+    FIELD("agreed_count", INTEGER, n[SW_STAT_AGREED], "相符的回答", "VOTES AGREED",                \
+          .is_wide = true)                                                                         \
+    FIELD_IF(n[SW_STAT_COMPARED] >= SW_SHARE_LEAST, "agreed_share", SHARE,                         \
+             ratio(n[SW_STAT_AGREED], n[SW_STAT_COMPARED]), "与入户相符", "AGREED",                \
+             .is_wide = true)                                                                      \
+    FIELD("first_vote_count", INTEGER, n[SW_STAT_FIRST_VOTES], "问到的户次", "FIRST VOTES",        \
+          .is_wide = true)                                                                         \
+    FIELD("copes_count", INTEGER, n[SW_STAT_FIRST_COPES], "说扛得住", "FIRST VOTE COPES",          \
+          .is_wide = true)                                                                         \
+    FIELD("needy_count", INTEGER, n[SW_STAT_NEEDY], "核对为困难", "IN NEED", .is_wide = true)      \
+    FIELD("needy_seen_count", INTEGER, n[SW_STAT_NEEDY_SEEN], "看出困难", "NEED SEEN",             \
+          .is_wide = true)                                                                         \
+    FIELD("coping_count", INTEGER, n[SW_STAT_COPING], "核对为扛得住", "COPING", .is_wide = true)   \
+    FIELD("coping_seen_count", INTEGER, n[SW_STAT_COPING_SEEN], "看出扛得住", "COPING SEEN",       \
+          .is_wide = true)                                                                         \
+    FIELD("sampled_count", INTEGER, n[SW_STAT_SAMPLED], "事后抽查", "SAMPLED", .is_wide = true)    \
+    FIELD("overlooked_count", INTEGER, n[SW_STAT_OVERLOOKED], "抽查出困难", "OVERLOOKED",          \
+          .is_wide = true)
+static const struct sw_result_type statistics_type = {"Statistics", SW_FIELDS(STATISTICS)};
+
+static void put_statistics(struct sw_call *call, const struct sw_stats_row *row)
 {
-    sw_text_table_add(o->table, label);
-    for (const struct stats_column *c = o->columns; c->title != NULL; c++) {
-        sw_buf_clear(&o->text);
-        if (c->cell < SW_STATS)
-            sw_buf_printf(&o->text, "%llu", (unsigned long long)n[c->cell]);
-        else if (c->cell == VISITS_EACH)
-            put_visits_each(&o->text, n, false);
-        else
-            put_share(&o->text, n, c->cell - SW_STATS);
-        sw_text_table_add(o->table, sw_buf_view(&o->text));
+    const struct sw_sort_key key = {.text = row->key};
+    const uint64_t *n = row->n;
+
+    SW_CALL_ITEM(call, key, STATISTICS);
+}
+
+/* ---- the scorecard ------------------------------------------------------------------------ */
+
+static struct sw_str label_of(const struct sw_stats_row *row)
+{
+    return row->label.n > 0 ? row->label : row->key;
+}
+
+#define YIELD(FIELD, FIELD_IF)                                                                     \
+    FIELD("label", TEXT, label, "名称", "LABEL")                                                   \
+    FIELD("verified_count", INTEGER, n[SW_STAT_VERIFIED], "入户户数", "VISITED")                   \
+    FIELD("true_count", INTEGER, n[SW_STAT_TRUE], "属实", "TRUE")                                  \
+    FIELD("visits_each", OBJECT(visits_each_type), put_visits_each(out, n),                        \
+          "入户几次找到一户（九成在此范围）", "VISITS EACH (90 %)")                                \
+    FIELD("question_count", INTEGER, n[SW_STAT_ASKED], "问了", "QUESTIONS")                        \
+    FIELD("vote_count", INTEGER, n[SW_STAT_VOTES], "已答复", "ANSWERED")                           \
+    FIELD_IF(n[SW_STAT_COMPARED] >= SW_SHARE_LEAST, "agreed_share", SHARE,                         \
+             ratio(n[SW_STAT_AGREED], n[SW_STAT_COMPARED]), "与入户相符", "AGREED")
+static const struct sw_result_type yield_type = {SW_FIELDS(YIELD)};
+
+static void put_yield(const struct sw_result *out, struct sw_str label, const uint64_t n[SW_STATS])
+{
+    SW_PUT_OBJECT(out, YIELD);
+}
+
+/* Writes what the visits found in each group, and in all. Areas with too few visits share a row. */
+static void put_yields(const struct sw_result *out, const struct groups *g)
+{
+    bool is_area = g->by == SW_GROUP_BY_TOWN || g->by == SW_GROUP_BY_VILLAGE;
+    uint64_t others[SW_STATS] = {0};
+    unsigned int n_others = 0;
+
+    for (size_t i = 0; i < g->rows.n; i++) {
+        const struct sw_stats_row *row = &g->rows.at[i];
+
+        if (is_area && row->n[SW_STAT_VERIFIED] < SW_SHARE_LEAST) {
+            for (int k = 0; k < SW_STATS; k++)
+                others[k] += row->n[k];
+            n_others++;
+        } else if (g->by != SW_GROUP_ALL) {
+            put_yield(out, label_of(row), row->n);
+        }
     }
+    if (n_others > 0 && others[SW_STAT_OPENED] < g->all[SW_STAT_OPENED])
+        put_yield(out, sw_arena_printf(&g->call->arena, _("%u others"), n_others), others);
+    put_yield(out, sw_str(_("all")), g->all);
 }
 
-/* Adds a group to the table of `report stats --worth`, which shows how many visits each confirmed
- * case took. Areas with too few visits for a result are summed up for one common row instead. */
-static void add_worth_row(struct stats_output *o, const struct sw_stats_row *r)
+static void accuracy_cell(const struct sw_json *value, struct sw_buf *out)
 {
-    bool is_area = o->by == SW_GROUP_BY_TOWN || o->by == SW_GROUP_BY_VILLAGE;
-
-    if (is_area && r->n[SW_STAT_VERIFIED] < SW_SHARE_LEAST) {
-        for (int i = 0; i < SW_STATS; i++)
-            o->others[i] += r->n[i];
-        o->n_others++;
-    } else if (o->by != SW_GROUP_ALL) {
-        add_cells(o, r->label.n > 0 ? r->label : r->key, r->n);
-    }
-}
-
-static void print_accuracy(FILE *out, const char *title, uint64_t right, uint64_t n)
-{
-    struct sw_share_span s = sw_share_span(right, n);
+    unsigned long long n = (unsigned long long)sw_json_int(value, "vote_count");
+    uint64_t right = (uint64_t)sw_json_int(value, "agreed_count");
+    struct sw_share_span span = sw_share_span(right, n);
 
     if (n < SW_SCORECARD_LEAST)
-        fprintf(out, _("  %s: too few to say (%llu answers)\n"), title, (unsigned long long)n);
+        sw_buf_printf(out, _("too few to say (%llu answers)"), n);
     else
-        fprintf(out, _("  %s: %.0f %% (%.0f–%.0f %%, %llu answers)\n"), title,
-                100 * (double)right / (double)n, 100 * s.low, 100 * s.high, (unsigned long long)n);
+        sw_buf_printf(out, _("%.0f %% (%.0f–%.0f %%, %llu answers)"), 100 * ratio(right, n),
+                      100 * span.low, 100 * span.high, n);
 }
 
-static void print_worth(struct stats_output *o, const uint64_t all[SW_STATS])
-{
-    FILE *out = o->call->text;
+#define ACCURACY(FIELD, FIELD_IF)                                                                  \
+    FIELD("vote_count", INTEGER, votes, NULL)                                                      \
+    FIELD("agreed_count", INTEGER, right, NULL)
+static const struct sw_result_type accuracy_type = {
+    "Accuracy", SW_FIELDS(ACCURACY), .cell = accuracy_cell,
+    .description = "First votes in cases that were visited regardless of them."};
 
-    if (o->n_others > 0 && o->others[SW_STAT_OPENED] < all[SW_STAT_OPENED])
-        add_cells(o, sw_arena_printf(&o->call->arena, _("%u others"), o->n_others), o->others);
-    add_cells(o, sw_str(_("all")), all);
-    sw_text_table_print(o->table, out);
-    if (all[SW_STAT_ASKED] == 0)
-        return;
-    fprintf(out, _("\nAccuracy of the votes, in cases that were visited regardless of them:\n"));
-    print_accuracy(out, _("of a household in need they say so"), all[SW_STAT_NEEDY_SEEN],
-                   all[SW_STAT_NEEDY]);
-    print_accuracy(out, _("of one that copes they say so"), all[SW_STAT_COPING_SEEN],
-                   all[SW_STAT_COPING]);
-    fprintf(out, _("Visited later though people had said that they cope: %llu; in need: %llu\n"),
-            (unsigned long long)all[SW_STAT_SAMPLED], (unsigned long long)all[SW_STAT_OVERLOOKED]);
+static void put_accuracy(const struct sw_result *out, uint64_t right, uint64_t votes)
+{
+    SW_PUT_FIELDS(out, ACCURACY);
 }
 
-/* ---- the scorecard of the informants ------------------------------------------------------ */
+static const struct sw_result_type bias_type = {SW_CHOICES(
+    SW_CHOICE("often", "说扛得住的比别的村多得多", "says \"copes\" far more often than the others"),
+    SW_CHOICE("always", "总说扛得住", "always says \"copes\""))};
 
-static void add_village(void *ctx, const struct sw_stats_row *row)
+#define VILLAGE(FIELD, FIELD_IF)                                                                   \
+    FIELD("code", TEXT, row->key, NULL)                                                            \
+    FIELD("label", TEXT, label_of(row), "名称", "LABEL")                                           \
+    FIELD("first_vote_count", INTEGER, votes, "问到的户次", "FAMILIES ASKED ABOUT")                \
+    FIELD("copes_count", INTEGER, row->n[SW_STAT_FIRST_COPES], NULL)                               \
+    FIELD("copes_share", SHARE, ratio(row->n[SW_STAT_FIRST_COPES], votes), "第一个回答是扛得住",   \
+          "FIRST ANSWER COPES")                                                                    \
+    FIELD_IF(flag != SW_COPES_PLAUSIBLE, "bias", ENUM(bias_type),                                  \
+             sw_str(flag == SW_COPES_ALWAYS ? "always" : "often"), "提示", "REMARK")
+static const struct sw_result_type village_type = {SW_FIELDS(VILLAGE)};
+
+/* Writes the villages that say "copes" too often or, with `wants_all`, all that have votes. */
+static void put_villages(const struct sw_result *out, const struct groups *g, bool wants_all)
 {
-    struct stats_output *o = ctx;
-    struct sw_stats_row r = *row;
+    size_t n_voting = 0;
 
-    if (r.n[SW_STAT_FIRST_VOTES] == 0)
-        return;
-    r.key = sw_arena_str(&o->call->arena, row->key);
-    r.label = row->label.n > 0 ? sw_arena_str(&o->call->arena, row->label) : r.key;
-    *SW_ADD(o->villages) = r;
-}
+    for (size_t i = 0; i < g->rows.n; i++)
+        n_voting += g->rows.at[i].n[SW_STAT_FIRST_VOTES] > 0;
+    for (size_t i = 0; i < g->rows.n; i++) {
+        const struct sw_stats_row *row = &g->rows.at[i];
+        uint64_t votes = row->n[SW_STAT_FIRST_VOTES];
+        enum sw_copes_flag flag;
 
-/* Returns the remark on a village's share of "copes" in the user's language, or an empty text. */
-static const char *remark_on(enum sw_copes_flag flag)
-{
-    return flag == SW_COPES_ALWAYS  ? _("always says \"copes\"")
-           : flag == SW_COPES_OFTEN ? _("says \"copes\" far more often than the others")
-                                    : "";
-}
-
-/* Prints the share of "copes" in the flagged villages, or in all if the report is by village. */
-static void print_villages(struct stats_output *o, const uint64_t all[SW_STATS])
-{
-    static const struct sw_heading headings[] = {{N_("LABEL"), SW_ALIGN_LEFT},
-                                                 {N_("FAMILIES ASKED ABOUT"), SW_ALIGN_RIGHT},
-                                                 {N_("FIRST ANSWER COPES %"), SW_ALIGN_RIGHT},
-                                                 {N_("REMARK"), SW_ALIGN_LEFT}};
-    struct sw_text_table *t = sw_text_table_new(headings, SW_COUNTOF(headings));
-    struct sw_arena *arena = &o->call->arena;
-
-    for (size_t i = 0; i <= o->villages.n; i++) {
-        const bool is_total = i == o->villages.n;
-        const uint64_t *n = is_total ? all : o->villages.at[i].n;
-        enum sw_copes_flag flag =
-            is_total ? SW_COPES_PLAUSIBLE : sw_scorecard_flag(n, all, o->villages.n);
-
-        if (!is_total && flag == SW_COPES_PLAUSIBLE && o->by != SW_GROUP_BY_VILLAGE)
+        if (votes == 0)
             continue;
-        sw_text_table_add(t, is_total ? sw_str(_("all")) : o->villages.at[i].label);
-        sw_text_table_add(
-            t, sw_arena_printf(arena, "%llu", (unsigned long long)n[SW_STAT_FIRST_VOTES]));
-        sw_text_table_add(t, sw_arena_printf(arena, "%.0f",
-                                             100 * (double)n[SW_STAT_FIRST_COPES] /
-                                                 (double)n[SW_STAT_FIRST_VOTES]));
-        sw_text_table_add(t, sw_str(remark_on(flag)));
+        flag = sw_scorecard_flag(row->n, g->all, n_voting);
+        if (wants_all || flag != SW_COPES_PLAUSIBLE)
+            SW_PUT_OBJECT(out, VILLAGE);
     }
-    fputc('\n', o->call->text);
-    sw_text_table_print(t, o->call->text);
 }
 
-static void put_villages(struct stats_output *o, const uint64_t all[SW_STATS])
+/* The choices are in the order of enum sw_rating. */
+static const struct sw_result_type rating_type = {SW_CHOICES(
+    SW_CHOICE("too_few", "还说不准"), SW_CHOICE("good", "够准"), SW_CHOICE("poor", "不够准"))};
+
+#define SCORECARD(FIELD, FIELD_IF)                                                                 \
+    FIELD("needy_accuracy", OBJECT(accuracy_type),                                                 \
+          put_accuracy(out, n[SW_STAT_NEEDY_SEEN], n[SW_STAT_NEEDY]),                              \
+          "核对期里真困难的，说扛不住", "RIGHT ABOUT A FAMILY IN NEED")                            \
+    FIELD("coping_accuracy", OBJECT(accuracy_type),                                                \
+          put_accuracy(out, n[SW_STAT_COPING_SEEN], n[SW_STAT_COPING]),                            \
+          "核对期里扛得住的，说扛得住", "RIGHT ABOUT A FAMILY THAT COPES")                         \
+    FIELD("sampled_count", INTEGER, n[SW_STAT_SAMPLED], "都说扛得住、后来抽查入户的",              \
+          "SAID TO COPE, VISITED LATER")                                                           \
+    FIELD("overlooked_count", INTEGER, n[SW_STAT_OVERLOOKED], "其中真困难的", "OF THOSE IN NEED")  \
+    FIELD_IF(n[SW_STAT_FIRST_VOTES] > 0, "copes_share", SHARE,                                     \
+             ratio(n[SW_STAT_FIRST_COPES], n[SW_STAT_FIRST_VOTES]), "第一个回答是扛得住",          \
+             "FIRST ANSWER COPES")                                                                 \
+    FIELD("rating", ENUM(rating_type), sw_str(rating_type.choices[card.rating].name), NULL)        \
+    FIELD("advice", TEXT, sw_buf_view(&advice), NULL)                                              \
+    FIELD("yields", LIST(OBJECT(yield_type)), put_yields(out, g), "入户成效", "VISITS")            \
+    FIELD("village_votes", LIST(OBJECT(village_type)), put_villages(out, villages, g == villages), \
+          "各村的回答", "VILLAGES")
+static const struct sw_result_type scorecard_type = {"Scorecard", SW_FIELDS(SCORECARD)};
+
+static void put_scorecard(const struct groups *g, const struct groups *villages)
 {
-    static const char *const flags[] = {
-        [SW_COPES_PLAUSIBLE] = "", [SW_COPES_OFTEN] = "often", [SW_COPES_ALWAYS] = "always"};
-    struct sw_jw *w = &o->call->w;
+    const struct sw_result *out = sw_call_result(g->call);
+    const uint64_t *n = g->all;
+    struct sw_scorecard card = sw_scorecard_rate(n);
+    struct sw_buf advice = {0};
 
-    sw_jw_list(w, "villages");
-    for (size_t i = 0; i < o->villages.n; i++) {
-        const struct sw_stats_row *r = &o->villages.at[i];
-        enum sw_copes_flag flag = sw_scorecard_flag(r->n, all, o->villages.n);
-
-        sw_jw_object(w);
-        sw_jw_member(w, "area", r->key);
-        sw_jw_member(w, "label", r->label);
-        sw_jw_member_int(w, "answers", (int64_t)r->n[SW_STAT_FIRST_VOTES]);
-        sw_jw_member_int(w, "copes", (int64_t)r->n[SW_STAT_FIRST_COPES]);
-        sw_jw_member(w, "flag", sw_str(flags[flag]));
-        sw_jw_member(w, "remark", sw_str(remark_on(flag)));
-        sw_jw_end(w);
-    }
-    sw_jw_end(w);
-}
-
-/* Prints the scorecard, or writes it as the member "scorecard" of a JSON result. `f` is the filter
- * with which the report was counted. */
-static enum sw_status put_scorecard(struct stats_output *o, struct sw_stats_filter f)
-{
-    static const char *const ratings[] = {
-        [SW_RATING_TOO_FEW] = "too_few", [SW_RATING_GOOD] = "good", [SW_RATING_POOR] = "poor"};
-    struct sw_jw *w = &o->call->w;
-    struct sw_scorecard card;
-    struct sw_err err;
-
-    f.by = SW_GROUP_BY_VILLAGE;
-    if (o->by != f.by && sw_query_stats(o->call->query, &f, add_village, o, &err) != SW_OK)
-        return sw_call_error(o->call, &err);
-    card = sw_scorecard_rate(f.all);
-    sw_buf_clear(&o->text);
-    sw_scorecard_describe(&card, &o->text);
-    if (o->call->output == SW_OUTPUT_TABLE) {
-        fprintf(o->call->text, "\n%s\n", o->text.p);
-        if (o->villages.n > 0)
-            print_villages(o, f.all);
-        return SW_STATUS_OK;
-    }
-    sw_jw_key(w, "scorecard");
-    sw_jw_object(w);
-    sw_jw_member(w, "rating", sw_str(ratings[card.rating]));
-    sw_jw_member(w, "advice", sw_buf_view(&o->text));
-    put_villages(o, f.all);
-    sw_jw_end(w);
-    return SW_STATUS_OK;
-}
-
-/* ---- CSV and JSON, which always have every count ------------------------------------------ */
-
-static void put_csv_titles(struct sw_buf *out, const char *by)
-{
-    sw_buf_printf(out, "\xef\xbb\xbf%s,label", by); /* Excel needs the byte order mark */
-    for (int i = 0; i < SW_STATS; i++)
-        sw_buf_printf(out, ",%s", sw_stat_name((enum sw_stat)i));
-    for (int i = 0; i < SHARES; i++)
-        sw_buf_printf(out, ",%s", shares[i].name);
-    sw_buf_cstr(out, ",visits_per_true,visits_per_true_low,visits_per_true_high\r\n");
-}
-
-static void put_csv(struct sw_buf *out, const struct sw_stats_row *r)
-{
-    sw_csv_put_text(out, r->key, true);
-    sw_csv_put_text(out, r->label, false);
-    for (int i = 0; i < SW_STATS; i++)
-        sw_buf_printf(out, ",%llu", (unsigned long long)r->n[i]);
-    for (int i = 0; i < SHARES; i++) {
-        sw_buf_char(out, ',');
-        put_share(out, r->n, i);
-    }
-    sw_buf_char(out, ',');
-    put_visits_each(out, r->n, true);
-    sw_buf_cstr(out, "\r\n");
-}
-
-static void put_json(struct sw_jw *w, const struct sw_stats_row *r)
-{
-    sw_jw_object(w);
-    sw_jw_member(w, "key", r->key);
-    sw_jw_member(w, "label", r->label);
-    for (int i = 0; i < SW_STATS; i++)
-        sw_jw_member_int(w, sw_stat_name((enum sw_stat)i), (int64_t)r->n[i]);
-    sw_jw_end(w);
+    sw_scorecard_describe(&card, &advice);
+    SW_PUT_FIELDS(out, SCORECARD);
+    sw_buf_free(&advice);
 }
 
 /* ---- the operations ----------------------------------------------------------------------- */
 
-static void add_town(void *ctx, const struct sw_named_text *text, size_t n)
+/* Returns the name of the township whose villages' codes begin with `prefix`, or an empty text. A
+ * stored case has only the name of its village. */
+static struct sw_str town_name(const struct sw_registry *r, struct sw_str prefix)
 {
-    struct stats_output *o = ctx;
-    struct sw_str code = sw_utf8_prefix(sw_text_named(text, n, SW_STR("area"))->value, TOWN_DIGITS);
+    for (uint32_t h = 0; prefix.n > 0 && h < r->household_id.count; h++) {
+        uint32_t a = r->household[h].area;
 
-    if (sw_intern_add(&o->town_codes, code) == o->town_names.n)
-        *SW_ADD(o->town_names) =
-            sw_arena_str(&o->call->arena, sw_text_named(text, n, SW_STR("town"))->value);
+        if (a != SW_NONE && sw_str_starts(sw_area_code(r, a), prefix))
+            return sw_area_name(r, r->area[a].parent);
+    }
+    return SW_STR("");
 }
 
 static void add_row(void *ctx, const struct sw_stats_row *row)
 {
-    struct stats_output *o = ctx;
-    struct sw_stats_row r = *row;
-    uint32_t town = sw_intern_find(&o->town_codes, r.key);
+    struct groups *g = ctx;
+    struct sw_stats_row *copy = SW_ADD(g->rows);
 
-    if (r.label.n == 0 && town != SW_NONE)
-        r.label = o->town_names.at[town];
-    if (o->by == SW_GROUP_BY_VILLAGE)
-        add_village(o, &r);
-    if (!sw_call_next_row(o->call))
-        return;
-    if (o->call->output == SW_OUTPUT_CSV) {
-        put_csv(&o->text, &r);
-    } else if (o->table == NULL) {
-        put_json(&o->call->rows, &r);
-    } else if (o->columns == worth_columns) {
-        add_worth_row(o, &r);
-    } else {
-        sw_text_table_add(o->table,
-                          r.key.n > 0 ? r.key : sw_str(o->by == SW_GROUP_ALL ? _("all") : "-"));
-        add_cells(o, r.label, r.n);
-    }
+    *copy = *row;
+    copy->key = sw_arena_str(&g->call->arena, row->key);
+    copy->label = sw_arena_str(&g->call->arena, row->label);
+    if (g->by == SW_GROUP_BY_TOWN && row->label.n == 0)
+        copy->label = town_name(sw_engine_registry(g->call->engine), row->key);
+}
+
+static enum sw_status count_groups(struct groups *g, struct sw_stats_filter f)
+{
+    struct sw_call *call = g->call;
+    struct sw_err err;
+
+    f.by = g->by;
+    f.all = g->all;
+    if (sw_call_database(call) == NULL ||
+        (f.by == SW_GROUP_BY_TOWN && sw_call_engine(call) == NULL))
+        return SW_STATUS_FAILED;
+    if (sw_query_stats(call->query, &f, add_row, g, &err) != SW_OK)
+        return sw_call_error(call, &err);
+
+    return SW_STATUS_OK;
 }
 
 static enum sw_status read_filter(struct sw_call *call, struct sw_stats_filter *f)
@@ -382,43 +324,43 @@ static enum sw_status read_filter(struct sw_call *call, struct sw_stats_filter *
     return SW_STATUS_OK;
 }
 
+#define WORTH(FIELD, FIELD_IF)                                                                     \
+    FIELD_IF(wants_worth, "scorecard", OBJECT(scorecard_type),                                     \
+             put_scorecard(&groups, f.by == villages.by ? &groups : &villages), NULL)
+
 static enum sw_status report_stats(struct sw_call *call)
 {
-    uint64_t all[SW_STATS];
-    struct sw_stats_filter f = {.until = INT64_MAX, .now = sw_realtime(), .all = all};
+    struct sw_stats_filter f = {.until = INT64_MAX, .now = sw_realtime()};
     enum sw_status status = read_filter(call, &f);
-    struct stats_output o = {.call = call,
-                             .by = f.by,
-                             .columns = sw_arg_flag(call, "worth") ? worth_columns : stats_columns};
-    struct sw_err err;
+    struct groups groups = {.call = call, .by = f.by};
+    struct groups villages = {.call = call, .by = SW_GROUP_BY_VILLAGE};
+    bool wants_worth = sw_arg_flag(call, "worth");
 
-    if (status != SW_STATUS_OK)
-        return status;
-    if (sw_call_database(call) == NULL ||
-        (f.by == SW_GROUP_BY_TOWN && sw_call_engine(call) == NULL))
-        return SW_STATUS_FAILED;
-    sw_intern_init(&o.town_codes, (struct sw_hash_key){0, 0});
-    if (f.by == SW_GROUP_BY_TOWN)
-        sw_engine_households(call->engine, add_town, &o);
-    if (call->output == SW_OUTPUT_CSV)
-        put_csv_titles(&o.text, sw_grouping_name(f.by));
-    else if (call->output == SW_OUTPUT_TABLE)
-        start_table(&o);
-    if (sw_query_stats(call->query, &f, add_row, &o, &err) != SW_OK)
-        status = sw_call_error(call, &err);
-    if (call->output == SW_OUTPUT_CSV)
-        fwrite(o.text.p, 1, o.text.n, call->text);
-    else if (o.table != NULL && o.columns == worth_columns && status == SW_STATUS_OK)
-        print_worth(&o, all);
-    else if (o.table != NULL)
-        sw_text_table_print(o.table, status == SW_STATUS_OK ? call->text : NULL);
-    if (status == SW_STATUS_OK && o.columns == worth_columns && call->output != SW_OUTPUT_CSV)
-        status = put_scorecard(&o, f);
-    free(o.villages.at);
-    sw_buf_free(&o.text);
-    sw_intern_free(&o.town_codes);
-    free(o.town_names.at);
+    if (status == SW_STATUS_OK)
+        status = count_groups(&groups, f);
+    if (status == SW_STATUS_OK && wants_worth && f.by != villages.by)
+        status = count_groups(&villages, f);
+    if (status == SW_STATUS_OK) {
+        for (size_t i = 0; i < groups.rows.n; i++)
+            put_statistics(call, &groups.rows.at[i]);
+        SW_PUT_FIELDS(sw_call_result(call), WORTH);
+    }
+    free(groups.rows.at);
+    free(villages.rows.at);
     return status;
+}
+
+static void print_stats(const struct sw_json *result, FILE *out)
+{
+    const struct sw_json *scorecard = sw_json_get(result, "scorecard");
+
+    if (scorecard == NULL) {
+        sw_text_table_print(sw_result_table(&statistics_type, sw_json_get(result, "items"), false),
+                            out);
+        return;
+    }
+    sw_result_print(&scorecard_type, scorecard, out);
+    fprintf(out, "\n%.*s\n", SW_STR_ARG(sw_json_text(scorecard, "advice")));
 }
 
 const struct sw_operation sw_report_operations[] = {
@@ -434,6 +376,7 @@ const struct sw_operation sw_report_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
         .handler = sw_report_month,
+        .result = &sw_monthly_type,
         .render = sw_monthly_print,
         .has_own_csv = true,
     },
@@ -453,7 +396,9 @@ const struct sw_operation sw_report_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
         .handler = report_stats,
-        .has_own_csv = true,
+        .item = &statistics_type,
+        .result = SW_RESULT(WORTH),
+        .render = print_stats,
     },
     {0},
 };

@@ -13,7 +13,8 @@ int32_t sw_call_current_month(struct sw_call *call);
 /* Counts the figures of an area and month (sw_progress_new()), and writes them to `w` with `put`.
  * Records an error if the database fails. Only in the CLI or in a child of the daemon. */
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, int32_t month,
-                                    void (*put)(const struct sw_progress *p, struct sw_jw *w),
+                                    void (*put)(const struct sw_result *out,
+                                                const struct sw_progress *p),
                                     struct sw_jw *w);
 
 #endif

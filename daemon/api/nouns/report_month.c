@@ -22,7 +22,8 @@ int32_t sw_call_current_month(struct sw_call *call)
 }
 
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, int32_t month,
-                                    void (*put)(const struct sw_progress *p, struct sw_jw *w),
+                                    void (*put)(const struct sw_result *out,
+                                                const struct sw_progress *p),
                                     struct sw_jw *w)
 {
     struct sw_progress *p = sw_progress_new(sw_call_engine(call), area, month, today_of(call));
@@ -37,7 +38,7 @@ enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, int32_t
         rc = sw_query_milestones(call->query, zone_of(call), month, sw_progress_add, p, &err);
     if (rc == SW_OK) {
         sw_progress_count(p);
-        put(p, w);
+        put(&(struct sw_result){.w = w}, p);
     }
     sw_progress_free(p);
     return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);

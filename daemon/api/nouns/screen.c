@@ -18,32 +18,6 @@ enum { PASSES_PER_DAY = 50, LABEL_CHARACTERS = 30 };
 
 /* ---- contents and map --------------------------------------------------------------------- */
 
-static enum sw_status put_contents(struct sw_call *call)
-{
-    const struct sw_yaml *settings = sw_settings_of(sw_call_rules(call), SCREEN_SETTINGS);
-    const struct sw_yaml *map = sw_yaml_get(settings, MAP_SETTING);
-
-    sw_jw_member(&call->w, "at", sw_call_local_minute(call, call->viewer->now));
-    sw_viewer_map(sw_call_engine(call), call->viewer, &call->w);
-    sw_jw_list(&call->w, "outlines");
-    for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
-        struct sw_str rest = y->text;
-        struct sw_str code;
-
-        if (sw_str_split(&rest, ',', &code) &&
-            sw_call_may(call, SW_PERMISSION_WORKBENCH, "area", code))
-            sw_jw_str(&call->w, y->text);
-    }
-    sw_jw_end(&call->w);
-    return sw_call_put_progress(call, call->viewer->place[0].area, sw_call_current_month(call),
-                                sw_progress_put, &call->w);
-}
-
-enum sw_status sw_screen_put(struct sw_call *call)
-{
-    return sw_call_in_child(call, put_contents);
-}
-
 /* Checks that `outline` is the code of a registered area, followed by three or more pairs of whole
  * numbers. */
 static bool is_outline(struct sw_call *call, struct sw_str outline)

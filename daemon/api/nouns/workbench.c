@@ -8,8 +8,10 @@
 #include <shouwang/engine/staff.h>
 #include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/area_totals.h>
 #include <shouwang/view/message.h>
 #include <shouwang/view/reply.h>
+#include <shouwang/view/session.h>
 #include <shouwang/view/warning.h>
 
 struct sw_str sw_call_local_minute(struct sw_call *call, sw_time at)
@@ -35,14 +37,7 @@ struct sw_str sw_call_csrf_token(struct sw_call *call)
 
 static enum sw_status workbench_session(struct sw_call *call)
 {
-    const struct sw_viewer *viewer = sw_call_viewer(call);
-
-    sw_jw_member(&call->w, "name", viewer->name);
-    sw_jw_member(&call->w, "role", viewer->role);
-    sw_jw_member(&call->w, "token", sw_call_csrf_token(call));
-    sw_jw_member(&call->w, "today", sw_call_local_date(call, viewer->now));
-    sw_jw_member_bool(&call->w, "in_setup", sw_engine_in_setup(sw_call_engine(call)));
-    sw_viewer_put(sw_call_engine(call), viewer, &call->w);
+    sw_session_put(sw_call_result(call), sw_call_csrf_token(call));
     return SW_STATUS_OK;
 }
 
@@ -59,26 +54,15 @@ static int64_t count_unfinished(struct sw_call *call, const struct sw_county_lis
     return n;
 }
 
-/* Writes how many items of each kind wait for a decision of the county office. */
-static void put_decisions(struct sw_call *call)
+static int64_t count_troubled_feeds(struct sw_call *call)
 {
     const struct sw_engine *e = sw_call_engine(call);
-    struct sw_engine_counts counts;
     int64_t troubled = 0;
 
-    sw_engine_count(e, &counts);
     for (const struct sw_json *f = sw_list_read(e, &sw_list_feeds, &call->arena)->first; f != NULL;
          f = f->next)
         troubled += sw_json_is_true(f, "stale") || sw_json_first(f, "troubles") != NULL;
-    sw_jw_member_int(&call->w, "staff_proposals", sw_proposals_waiting(e, call->viewer));
-    sw_jw_member_int(&call->w, "storms", (int64_t)counts.storms);
-    sw_jw_member_int(&call->w, "backlog", sw_backlog_size(e));
-    sw_jw_member_int(&call->w, "pending", (int64_t)counts.pending);
-    sw_jw_member_int(&call->w, "mismatches", count_unfinished(call, &sw_list_mismatches));
-    sw_jw_member_int(&call->w, "feeds", troubled);
-    sw_jw_member_int(&call->w, "warnings", sw_resource_count(&sw_warning_resource, e));
-    sw_jw_member_int(&call->w, "dead", sw_resource_count(&sw_dead_letter_resource, e));
-    sw_jw_member_int(&call->w, "replies", sw_resource_count(&sw_reply_resource, e));
+    return troubled;
 }
 
 static uint32_t count_applications(struct sw_call *call, const char *state)
@@ -87,46 +71,81 @@ static uint32_t count_applications(struct sw_call *call, const char *state)
                                   &(struct sw_application_filter){.state = sw_str(state)}, NULL);
 }
 
-static enum sw_status put_totals(struct sw_call *call)
+static int64_t count_unconfirmed_uploads(struct sw_call *call)
 {
-    sw_jw_member(&call->w, "at", sw_call_local_minute(call, call->viewer->now));
-    sw_viewer_map(sw_call_engine(call), call->viewer, &call->w);
-    if ((call->viewer->permissions & SW_PERMISSION_WORKBENCH) != 0)
-        sw_jw_member_int(&call->w, "corrections",
-                         sw_viewer_corrections(sw_call_engine(call), call->viewer, 0, &call->w));
-    if ((call->viewer->permissions & SW_PERMISSION_MANAGE) != 0) {
-        sw_jw_member_int(&call->w, "applications", count_applications(call, "waiting"));
-        sw_jw_member_int(&call->w, "unconfirmed", count_applications(call, "unconfirmed"));
-    }
-    if (sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
-        put_decisions(call);
-    return SW_STATUS_OK;
-}
-
-/* Writes the number of files that wait for confirmation, and of rows that wait for correction. */
-static void put_imports(struct sw_call *call)
-{
-    struct sw_query *q = sw_call_database(call);
-    int64_t files = 0;
-    int64_t rows = 0;
-    struct sw_err err;
+    int64_t n = 0;
 
     for (const struct sw_upload_job *job = sw_call_uploads(call)->first; job != NULL;
          job = job->next)
-        files += job->state == SW_UPLOAD_READY && !job->is_confirmed;
-    call->has_store_failed |= q == NULL || sw_query_refused_rows(q, &rows, &err) != SW_OK;
-    sw_jw_member_int(&call->w, "uploads", files);
-    sw_jw_member_int(&call->w, "refused_rows", rows);
+        n += job->state == SW_UPLOAD_READY && !job->is_confirmed;
+    return n;
+}
+
+static int64_t count_refused_rows(struct sw_call *call)
+{
+    struct sw_query *q = sw_call_database(call);
+    struct sw_err err;
+    int64_t n = 0;
+
+    call->has_store_failed |= q == NULL || sw_query_refused_rows(q, &n, &err) != SW_OK;
+    return n;
+}
+
+/* These are counted on the loop, because the child process cannot read the database. */
+#define STORED_TOTALS(FIELD, FIELD_IF)                                                             \
+    FIELD_IF(can_tune, "tuning_proposal_count", INTEGER, sw_tuning_awaiting_approval(call),        \
+             "预警标准调整", "TUNING PROPOSALS")                                                   \
+    FIELD_IF(can_resolve, "upload_count", INTEGER, count_unconfirmed_uploads(call),                \
+             "表格等待确认", "UPLOADS")                                                            \
+    FIELD_IF(can_resolve, "refused_row_count", INTEGER, count_refused_rows(call), "没收下的行",    \
+             "REFUSED ROWS")
+
+#define TOTALS(FIELD, FIELD_IF)                                                                    \
+    FIELD("at", INSTANT, call->viewer->now, "数据截至", "TIME")                                    \
+    FIELD("area_totals", LIST(OBJECT(sw_area_totals_type)), sw_area_totals_put(out), "各地",       \
+          "AREAS")                                                                                 \
+    FIELD("correction_count", INTEGER, sw_viewer_corrections(e, call->viewer, 0, NULL),            \
+          "更正复核", "CORRECTIONS")                                                               \
+    FIELD_IF(can_manage, "application_count", INTEGER, count_applications(call, "waiting"),        \
+             "农户申报", "APPLICATIONS")                                                           \
+    FIELD_IF(can_manage, "unconfirmed_count", INTEGER, count_applications(call, "unconfirmed"),    \
+             "未验证的申报", "UNCONFIRMED APPLICATIONS")                                           \
+    FIELD_IF(can_resolve, "staff_proposal_count", INTEGER, sw_proposals_waiting(e, call->viewer),  \
+             "人员变更", "STAFF PROPOSALS")                                                        \
+    FIELD_IF(can_resolve, "storm_count", INTEGER, counts.storms, "预警激增", "STORMS")             \
+    FIELD_IF(can_resolve, "backlog_count", INTEGER, sw_backlog_size(e), "入户排队", "BACKLOG")     \
+    FIELD_IF(can_resolve, "pending_count", INTEGER, counts.pending, "查无此户", "PENDING EVENTS")  \
+    FIELD_IF(can_resolve, "mismatch_count", INTEGER, count_unfinished(call, &sw_list_mismatches),  \
+             "身份待核对", "MISMATCHES")                                                           \
+    FIELD_IF(can_resolve, "troubled_feed_count", INTEGER, count_troubled_feeds(call), "报送异常",  \
+             "TROUBLED FEEDS")                                                                     \
+    FIELD_IF(can_resolve, "warning_count", INTEGER, sw_resource_count(&sw_warning_resource, e),    \
+             "预警信号", "HAZARD WARNINGS")                                                        \
+    FIELD_IF(can_resolve, "dead_count", INTEGER, sw_resource_count(&sw_dead_letter_resource, e),   \
+             "短信未送达", "DEAD LETTERS")                                                         \
+    FIELD_IF(can_resolve, "reply_count", INTEGER, sw_resource_count(&sw_reply_resource, e),        \
+             "来信", "REPLIES")
+static const struct sw_result_type map_type = {SW_FIELDS(STORED_TOTALS), .base = SW_RESULT(TOTALS)};
+
+static enum sw_status put_totals(struct sw_call *call)
+{
+    const struct sw_result *out = sw_call_result(call);
+    const struct sw_engine *e = sw_call_engine(call);
+    bool can_manage = (call->viewer->permissions & SW_PERMISSION_MANAGE) != 0;
+    bool can_resolve = sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR(""));
+    struct sw_engine_counts counts;
+
+    sw_engine_count(e, &counts);
+    SW_PUT_FIELDS(out, TOTALS);
+    return SW_STATUS_OK;
 }
 
 static enum sw_status workbench_map(struct sw_call *call)
 {
-    /* Count these here, because the child process that writes the other totals cannot read the
-     * database. */
-    if ((sw_call_viewer(call)->permissions & SW_PERMISSION_TUNE) != 0)
-        sw_jw_member_int(&call->w, "proposals", sw_tuning_awaiting_approval(call));
-    if (sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
-        put_imports(call);
+    bool can_tune = (sw_call_viewer(call)->permissions & SW_PERMISSION_TUNE) != 0;
+    bool can_resolve = sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR(""));
+
+    SW_PUT_FIELDS(sw_call_result(call), STORED_TOTALS);
     return sw_call_in_child(call, put_totals);
 }
 
@@ -177,13 +196,14 @@ const struct sw_operation sw_workbench_operations[] = {
     {
         .name = "workbench session",
         .summary = N_("Show the caller's name, permissions and areas, and the county's labels"),
-        .details = N_("A logged-in person must repeat the member \"token\" in the header "
+        .details = N_("A logged-in person must repeat the member \"csrf_token\" in the header "
                       "X-CSRF-Token of every command."),
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_WORKBENCH | SW_PERMISSION_AUDIT,
         .filters_by_area = true,
         .handler = workbench_session,
+        .result = &sw_session_type,
     },
     {
         .name = "workbench map",
@@ -193,6 +213,7 @@ const struct sw_operation sw_workbench_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
         .handler = workbench_map,
+        .result = &map_type,
     },
     {
         .name = "workbench tasks",

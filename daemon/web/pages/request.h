@@ -222,9 +222,8 @@ sw_page_handler sw_post_household, sw_post_savings, sw_post_report;
 
 /* ---- screen.c ----------------------------------------------------------------------------- */
 
-/* Handles GET /api/v1/summary, which returns an area's totals to a wall screen or another county
- * that presents an access token. */
-sw_page_handler sw_get_summary;
+/* Implements sw_api.poll_county. */
+bool sw_county_poll(struct sw_pages *p, size_t i, struct sw_str *totals, bool *is_silent);
 /* Prepares for fetching other counties' totals. Each configured file holds the link to one county's
  * wall display, which gives that county's address and an access token. Returns the error of reading
  * a file, or SW_EINVALID if a file holds no such link. */

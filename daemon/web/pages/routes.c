@@ -62,7 +62,6 @@ static const struct route {
     {"GET", "/workbench/*", PUBLIC, 0, get_file},
     {"GET", "/screen", PUBLIC, 0, get_screen},
     /* This route needs no login, because its handler checks the access token of a wall screen. */
-    {"GET", "/api/v1/summary", PUBLIC, 0, sw_get_summary},
 
     {"GET", "/", ANY_LOGIN, 0, sw_get_home},
     {"GET", "/my", ANY_LOGIN, 0, sw_get_my},
@@ -231,6 +230,7 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, stru
     sw_httpd_names(own, p->conf.host);
     sw_httpd_route(own, "/", on_request, p);
     api->pages = p;
+    api->poll_county = sw_county_poll;
     api->issue_login_code = sw_login_code_issue;
     api->revoke_login_code = sw_login_code_revoke;
     api->test_login_code = sw_login_code_test;

@@ -51,7 +51,10 @@ declare global {
   /** What useData() returns. */
   type Loading<T> = { data?: T; error?: Failure; reload?: () => void; isLoading?: boolean };
 
-  // ---- drawing ----
+  /** What a map needs to know of an area. */
+type MapArea = Pick<Schema<'AreaTotals'>, 'code' | 'name' | 'parent'>;
+
+// ---- drawing ----
 
   type Nothing = false | '' | null | undefined;
   type Scalar = string | number | boolean | null | undefined;

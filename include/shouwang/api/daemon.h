@@ -51,6 +51,9 @@ struct sw_api {
 
     /* the web pages, which hold the login codes; NULL if they are not configured */
     struct sw_pages *pages;
+    /* Stores the last totals received from the i-th other county, and requests fresh ones in the
+     * background. Returns false after the last county. */
+    bool (*poll_county)(struct sw_pages *pages, size_t i, struct sw_str *totals, bool *is_silent);
     /* Returns a phone's six-digit login code, valid for 10 minutes from `now`. `pages` owns it. */
     const char *(*issue_login_code)(struct sw_pages *pages, struct sw_str phone, sw_time now);
     /* Invalidates a phone's login code, if it has one. */

@@ -41,9 +41,5 @@ enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct
  * and restricts the call to that screen's area. Returns false if the pass is forged or revoked, or
  * if its area no longer exists. */
 bool sw_screen_authenticate(struct sw_call *call, struct sw_str pass);
-/* Writes all that an authenticated wall screen shows, in a child process: today's backlog
- * ("areas"), the figures of the current month (sw_progress_put()) and the map's "outlines". Returns
- * SW_STATUS_PENDING, or SW_STATUS_UNAVAILABLE if too many queries are waiting. */
-enum sw_status sw_screen_put(struct sw_call *call);
 
 #endif

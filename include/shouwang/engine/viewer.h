@@ -49,10 +49,6 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
  * whole county. */
 unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_viewer *v,
                                    struct sw_str subject);
-/* Writes, as JSON members for the web pages, the user's permissions ("permissions") and areas
- * ("places"), the names and labels of all levels, states, roles and rules, and the year for which
- * the holiday calendar is missing ("provisional_year"). */
-void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
 /* Returns the borrowed name of the cadre with this id, or an empty string if there is none. */
 struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id);
 /* Appends the text of the SMS that carries a login code to `out`. */
@@ -95,10 +91,6 @@ struct sw_viewer_filter {
     uint32_t storm;  /* selects the cases that this storm holds; 0 matches any case */
     uint32_t skip, most;
 };
-/* Writes "areas", the viewer's areas with their totals including sub-areas, and "highest", the
- * label of the highest level. No personal data is included. This evaluates every household that has
- * no cadre, so it is too slow for the event loop. */
-void sw_viewer_map(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
 /* Checks whether the viewer is or acts for the owner of the open case `number`, or was asked about
  * that case, or is the household's cadre while a new alert awaits a visit. */
 bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number);

@@ -3,7 +3,7 @@
 #ifndef SHOUWANG_REPORT_FIGURES_H
 #define SHOUWANG_REPORT_FIGURES_H
 
-#include <shouwang/base/json.h>
+#include <shouwang/result/result.h>
 
 /* A count is a number of households, unless its comment says otherwise. */
 enum sw_figure {
@@ -77,8 +77,9 @@ struct sw_tally {
  * place, and is empty if its denominator is 0. */
 struct sw_str sw_figure_text(const struct sw_tally *t, enum sw_figure figure,
                              struct sw_arena *arena);
-/* Writes the JSON member "figures", which maps the key of each figure that has a title to its
- * "title", "unit" and "definition". A quotient also has "numerator", "denominator" and "scale". */
-void sw_figures_put(struct sw_jw *w);
+
+extern const struct sw_result_type sw_figure_type;
+/* Writes the contents of a map from the key of each figure that has a title to its definition. */
+void sw_figures_put(const struct sw_result *out);
 
 #endif

@@ -5,7 +5,7 @@
  *     p = sw_progress_new(engine, area, month, today);
  *     sw_query_milestones(q, zone, month, sw_progress_add, p, err);
  *     sw_progress_count(p);
- *     sw_monthly_put(p, w);
+ *     sw_monthly_put(out, p);
  *     sw_progress_free(p);
  */
 #ifndef SHOUWANG_REPORT_PROGRESS_H
@@ -28,16 +28,12 @@ void sw_progress_count(struct sw_progress *p);
 /* Frees a count. */
 void sw_progress_free(struct sw_progress *p);
 
-/* Writes the JSON members of a wall screen: "figures" (sw_figures_put()), the twelve "months", and
- * "progress", which maps the code of the area and of each one inside it to its counts by key.
- * Counts of 0 are left out. The area itself, and each that has subareas, also has "trends" (a key
- * and twelve counts) and "categories" (a label and the monitored households). */
-void sw_progress_put(const struct sw_progress *p, struct sw_jw *w);
+extern const struct sw_result_type sw_progress_type, sw_monthly_type;
 
-/* Writes the JSON members of the monthly report: "month", "title", "period", "figures" and
- * "tables". Each table has a "title", "columns" that map keys to headings, and "rows" of values by
- * key. A quotient without a denominator is null. All texts are in Chinese. */
-void sw_monthly_put(const struct sw_progress *p, struct sw_jw *w);
+/* Writes the members of sw_progress_type, which a wall screen shows. */
+void sw_progress_put(const struct sw_result *out, const struct sw_progress *p);
+/* Writes the members of the monthly report. All its texts are in Chinese. */
+void sw_monthly_put(const struct sw_result *out, const struct sw_progress *p);
 /* Prints that JSON as text. */
 void sw_monthly_print(const struct sw_json *report, FILE *out);
 /* Prints that JSON as CSV, in which each table starts a sheet for sw_xlsx_from_csv(). */

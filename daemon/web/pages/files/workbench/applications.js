@@ -96,7 +96,7 @@ function Dismiss({ through, places }) {
 export function Applications({ at, go, map, places }) {
   const state = at.number ? '' : at.state || 'waiting',
     trail = at.trail,
-    { unconfirmed } = map.data || {};
+    { unconfirmed_count: unconfirmed = 0 } = map.data || {};
   const [chosen, choose] = useState();
   const list = useData('application/list', { state, number: at.number, ...pageArgs(trail) });
   if (chosen) {

@@ -7,20 +7,26 @@ export const FUNNEL = ['found', 'checked', 'confirmed', 'assisted', 'resolved'];
 export const DAYS = ['up_to_7_days', 'up_to_15_days', 'up_to_30_days', 'over_30_days'];
 export const TRENDS = ['alerts', 'helped', 'monitored'];
 
-export const format = (figure, n) => (n === null ? '—' : figure.scale ? n.toFixed(1) : n);
+/** @type {(figure: Schema<'Figure'>, n?: number) => string | number} */
+export const format = (figure, n) => (n === undefined ? '—' : figure.quotient ? n.toFixed(1) : n);
+/** @type {(n: number, all: number[]) => string} */
 const shareOf = (n, all) => `${(100 * n) / Math.max(1, ...all)}%`;
 
+/** @param {{figure: Schema<'Figure'>, n?: number, when: string, calls?: boolean}} props */
 export const Headline = ({ figure, n, when, calls }) => html`
-  <div class="figure ${calls && n > 0 ? 'calls' : ''}" title=${figure.definition}>
+  <div class="figure ${calls && n ? 'calls' : ''}" title=${figure.definition}>
     <b>
       ${format(figure, n)}
-      <small>${n !== null && figure.unit}</small>
+      <small>${n !== undefined && figure.unit}</small>
     </b>
     ${when}${figure.title}
   </div>
 `;
 
-// Draws a bar for each of `rows`, which are [label, households, definition].
+/**
+ * Draws a bar for each of `rows`, which are [label, households, definition].
+ * @param {{rows: [string, number?, string?][]}} props
+ */
 export const Bars = ({ rows }) =>
   rows.length === 0
     ? html`<p class="dim">没有。</p>`
@@ -34,8 +40,7 @@ export const Bars = ({ rows }) =>
                   <i
                     style=${{
                       width: shareOf(
-                        n,
-                        rows.map(row => row[1])
+                        n || 0, rows.map(row => row[1] || 0)
                       ),
                     }}
                   ></i>
@@ -47,12 +52,19 @@ export const Bars = ({ rows }) =>
         </ul>
       `;
 
+/**
+ * @param {{figures: Record<string, Schema<'Figure'>>, keys: string[], valueOf: (key: string) =>
+ *   number | undefined}} props
+ */
 export const FigureBars = ({ figures, keys, valueOf }) =>
   html`<${Bars}
     rows=${keys.map(key => [figures[key].title, valueOf(key), figures[key].definition])}
   />`;
 
-// Draws a column for each month, such as "2026-11".
+/**
+ * Draws a column for each month, such as "2026-11".
+ * @param {{months: string[], counts: number[]}} props
+ */
 export const Trend = ({ months, counts }) => html`
   <ol class="trend ${Math.max(...counts) > 9999 ? 'dense' : ''}">
     ${months.map(
@@ -68,7 +80,10 @@ export const Trend = ({ months, counts }) => html`
   </ol>
 `;
 
-// Lists `rows`, each {name, text}, when the user asks for them.
+/**
+ * Lists the definitions when the user asks for them.
+ * @param {{rows: {name: string, text?: string}[]}} props
+ */
 export const Definitions = ({ rows }) => html`
   <details class="definitions">
     <summary>统计口径</summary>

@@ -95,7 +95,7 @@ export const post = (operation, { once, ...args }) =>
     body: JSON.stringify(args),
     headers: {
       'Content-Type': 'application/json',
-      'X-CSRF-Token': me.token,
+      'X-CSRF-Token': me.csrf_token,
       ...(once && { 'Idempotency-Key': `${once} ${checksum(operation + JSON.stringify(args))}` }),
     },
   });

@@ -17,6 +17,7 @@ import { monthsAgo } from './reports.js';
 
 const CAUSES = 5; // the number of causes in the chart
 
+/** @param {{title: string, note?: string, children: Content}} props */
 const Section = ({ title, note, children }) => html`
   <section>
     <h3>
@@ -27,39 +28,47 @@ const Section = ({ title, note, children }) => html`
   </section>
 `;
 
-// Shows a table of the report without its columns of persons, which are in the workbook.
-function Counts({ table: { title, columns, rows }, figures, note }) {
+/**
+ * Shows a table of the report without its columns of persons, which are in the workbook.
+ * @param {{table: Schema<'ReportTable'>, figures: Record<string, Schema<'Figure'>>, note?: string}}
+ *   props
+ */
+function Counts({ table: { title, headings, report_rows: rows }, figures, note }) {
+  /** @type {(key: string) => (row: Schema<'ReportRow'>) => string} */
   const cell = key => row =>
-    `${format(figures[key], row[key])}${figures[key].scale && row[key] !== null ? figures[key].unit : ''}`;
-  const counts = Object.keys(columns)
+    `${format(figures[key], row.by_figure[key])}${figures[key].quotient && key in row.by_figure ? figures[key].unit : ''}`;
+  const counts = Object.keys(headings)
     .filter(key => figures[key])
     .map(key => [figures[key].title, cell(key)]);
   return html`
     <${Section} title=${title} note=${note}>
-      ${table({ label: title, rows, columns: { [`${columns.name}…`]: 'name', ...Object.fromEntries(counts) } })}
+      ${table({ label: title, rows, columns: { [`${headings.name}…`]: 'name', ...Object.fromEntries(counts) } })}
     <//>
   `;
 }
 
-function Paper({ title, period, figures, tables }) {
-  const months = tables.months.rows;
+/** @param {Result<'report/month'>} report */
+function Paper({ title, subtitle, figures, tables }) {
+  const months = tables.months.report_rows;
   const total = {
-    ...tables.funnel.rows[0],
-    ...tables.days.rows[0],
-    ...tables.areas.rows.slice(-1)[0],
-    ...tables.periods.rows[0],
+    ...tables.funnel.report_rows[0].by_figure,
+    ...tables.days.report_rows[0].by_figure,
+    ...tables.areas.report_rows.slice(-1)[0].by_figure,
+    ...tables.periods.report_rows[0].by_figure,
   };
+  /** @type {(table: Schema<'ReportTable'>, key: string) => [string, number][]} */
   const groups = (table, key) =>
-    table.rows
+    table.report_rows
       .slice(0, -1)
-      .filter(row => row[key] > 0)
-      .map(row => [row.name, row[key]]);
+      .filter(row => row.by_figure[key] > 0)
+      .map(row => [row.name, row.by_figure[key]]);
+  /** @param {string[]} keys */
   const bars = keys => html`<${FigureBars} ...${{ figures, keys }} valueOf=${key => total[key]} />`;
   return html`
     <article class="monthly">
       <h2>${title}</h2>
-      <p class="period">${period}</p>
-      ${tables.summary.rows.map(
+      <p class="period">${subtitle}</p>
+      ${tables.summary.report_rows.map(
         row => html`
           <p>
             <b>${row.name}：</b>
@@ -94,7 +103,7 @@ function Paper({ title, period, figures, tables }) {
             <${Section} title=${figures[key].title} note="逐月，户">
               <${Trend}
                 months=${months.map(row => row.name)}
-                counts=${months.map(row => row[key])}
+                counts=${months.map(row => row.by_figure[key])}
               />
             <//>
           </div>
@@ -105,11 +114,12 @@ function Paper({ title, period, figures, tables }) {
         <${Counts} table=${tables.periods} figures=${figures} note="户" />
         <${Counts} table=${tables.indicators} figures=${figures} />
       </div>
-      <${Definitions} rows=${tables.definitions.rows} />
+      <${Definitions} rows=${tables.definitions.report_rows} />
     </article>
   `;
 }
 
+/** @param {PageProps} props */
 export function Report({ at, go, places }) {
   const month = at.month || monthsAgo(1),
     area = at.area || me.places[0].name;
@@ -117,6 +127,7 @@ export function Report({ at, go, places }) {
     .map(monthsAgo)
     .map(name => ({ name, label: `${name.replace('-', '年')}月` }));
   const report = useData('report/month', { month, area }, { live: false });
+const title = report.data && report.data.title;
   return html`
     <${Card}>
       <div class="row filters">
@@ -126,7 +137,7 @@ export function Report({ at, go, places }) {
         <${Action}
           label="导出表格"
           disabled=${!report.data || report.isLoading}
-          run=${() => download(`${report.data.title} ${month}`, 'report/month', { month, area }).then(() => '')}
+          run=${() => download(`${title} ${month}`, 'report/month', { month, area }).then(() => '')}
         />
       </div>
       ${loaded(report, Paper)}

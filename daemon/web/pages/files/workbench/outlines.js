@@ -4,9 +4,22 @@
 import { html, useEffect, useState } from './view.js';
 import { inside, shadesOf } from './map.js';
 
+/**
+ * @typedef {number[][]} Ring a list of points [x, y]
+ * @typedef {ReturnType<typeof boundsOf>} Box
+ */
+
+/**
+ * @template A
+ * @typedef {{areas: A[], within: A[], outlines: string[]}} Region
+ */
+
 export const PER_DEGREE = 10000;
 
-// Returns the rings of each area's code, as lists of [x, y] with y growing southwards.
+/**
+ * Returns the rings of each area's code, as lists of [x, y] with y growing southwards.
+ * @param {string[]} outlines
+ */
 function decode(outlines) {
   const rings = new Map();
   for (const outline of outlines) {
@@ -19,13 +32,21 @@ function decode(outlines) {
   return rings;
 }
 
-// Returns the areas that a map or table of `within` compares.
+/**
+ * Returns the areas that a map or table of `within` compares.
+ * @type {<A extends MapArea>(areas: A[], within: A[]) => A[]}
+ */
 export const partsOf = (areas, within) =>
   within.length === 1 && inside(areas, within[0]).length > 0 ? inside(areas, within[0]) : within;
 
-// Returns each of those areas with its `pieces`, which are lists of rings.
+/**
+ * Returns each of those areas with its `pieces`, which are lists of rings.
+ * @template {MapArea} A
+ * @param {Region<A>} region
+ */
 function shapesOf({ areas, within, outlines }) {
   const rings = decode(outlines);
+  /** @type {(area: A) => Ring[][]} */
   const piecesOf = area => [
     ...(rings.has(area.code) ? [rings.get(area.code)] : []),
     ...inside(areas, area).flatMap(piecesOf),
@@ -33,7 +54,10 @@ function shapesOf({ areas, within, outlines }) {
   return partsOf(areas, within).map(area => ({ area, pieces: piecesOf(area) }));
 }
 
-// Checks whether at least half of the areas can be drawn.
+/**
+ * Checks whether at least half of the areas can be drawn.
+ * @param {Region<MapArea>} map
+ */
 export function canOutline(map) {
   const shapes = shapesOf(map);
   return (
@@ -41,7 +65,9 @@ export function canOutline(map) {
   );
 }
 
+/** @param {Ring} points */
 function boundsOf(points) {
+  /** @type {(pick: typeof Math.min, axis: number) => number} */
   const extreme = (pick, axis) =>
     points.reduce((most, point) => pick(most, point[axis]), points[0][axis]);
   const left = extreme(Math.min, 0),
@@ -54,18 +80,27 @@ function boundsOf(points) {
   };
 }
 
-// Returns the centre of the rings' bounding boxes, weighted by size, so that an exclave hardly
-// moves a label.
+/**
+ * Returns the centre of the rings' bounding boxes, weighted by size, so that an exclave hardly
+ * moves a label.
+ * @param {Ring[]} rings
+ */
 function centreOf(rings) {
-  const boxes = rings.map(boundsOf),
-    weighted = value => boxes.reduce((sum, box) => sum + value(box) * box.width * box.height, 0);
+  const boxes = rings.map(boundsOf);
+/** @param {(box: Box) => number} value */
+const weighted = value => boxes.reduce((sum, box) => sum + value(box) * box.width * box.height, 0);
   return [weighted(box => box.left + box.width / 2), weighted(box => box.top + box.height / 2)].map(
     sum => sum / weighted(() => 1)
   );
 }
 
-// Returns a function from a point to pixels, such that all `points` fit into `frame` without
-// distortion.
+/**
+ * Returns a function from a point to pixels, such that all `points` fit into `frame` without
+ * distortion.
+ * @param {Ring} points
+ * @param {HTMLElement} frame
+ * @returns {(point: number[]) => string[]}
+ */
 function projection(points, frame) {
   const { left, top, width, height } = boundsOf(points),
     narrowing = Math.cos((((top + height / 2) / PER_DEGREE) * Math.PI) / 180);
@@ -78,9 +113,13 @@ function projection(points, frame) {
     ].map(n => n.toFixed(1));
 }
 
+/**
+ * @template {MapArea} A
+ * @param {Region<A> & {measure: (area: A) => number, choose?: (code: string) => void}} props
+ */
 export function Outlines({ measure, choose = () => {}, ...map }) {
-  const [frame, setFrame] = useState(),
-    [, resized] = useState();
+  const [frame, setFrame] = useState(/** @type {HTMLElement | undefined} */ (undefined)),
+    [, resized] = useState({});
   useEffect(() => {
     const observer = new ResizeObserver(resized);
     if (frame) observer.observe(frame);
@@ -90,12 +129,9 @@ export function Outlines({ measure, choose = () => {}, ...map }) {
     shade = shadesOf(shapes.map(shape => measure(shape.area)));
   const drawn = shapes.filter(shape => frame && shape.pieces.length > 0),
     missing = shapes.filter(shape => shape.pieces.length === 0);
-  const project =
-    drawn.length > 0 &&
-    projection(
-      drawn.flatMap(shape => shape.pieces.flat(2)),
-      frame
-    );
+  const points = drawn.flatMap(shape => shape.pieces.flat(2));
+  const project = frame && drawn.length > 0 ? projection(points, frame) : () => [];
+  /** @param {Ring[]} rings */
   const path = rings => rings.map(ring => `M${ring.map(project).join(' ')}Z`).join('');
   // An area's pieces cover the inner half of its thick border, and all of the borders between them.
   return html`

@@ -5,9 +5,11 @@ import { labelOf, link, me } from './data.js';
 import { Tiles, outermost } from './map.js';
 import { Card, Chips, loaded } from './components.js';
 
+/** @param {PageProps} props */
 export function Overview({ at, go, map, places }) {
   const by = at.by || 'open';
-  const measure = a => (by === 'share' ? Math.round((100 * a.open) / (a.households || 1)) : a[by]);
+  /** @param {Schema<'AreaTotals'>} a */
+  const measure = a => ({open: a.open_count, highest: a.highest_count, late: a.late_count, share: Math.round((100 * a.open_count) / (a.household_count || 1)), monitored: a.monitored_count})[by] || 0;
   const filter = {
     area: at.area,
     level: by === 'highest' && me.levels[0].name,
@@ -27,7 +29,7 @@ export function Overview({ at, go, map, places }) {
         <${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
         ${loaded(
           map,
-          ({ areas }) => html`
+          ({ area_totals: areas }) => html`
             <${Tiles}
               areas=${areas}
               within=${outermost(areas)}

@@ -55,7 +55,7 @@ function MapFile({ areas }) {
             <${Outlines}
               ...${{ areas, outlines }}
               within=${outermost(areas)}
-              measure=${a => a.households}
+              measure=${a => a.household_count}
             />
           </div>
           <div class="row">
@@ -119,6 +119,6 @@ export function Passes({ places, map }) {
         })
       )}
     <//>
-    ${can('tune') && map.data && html`<${MapFile} areas=${map.data.areas} />`}
+    ${can('tune') && map.data && html`<${MapFile} areas=${map.data.area_totals} />`}
   `;
 }

@@ -2,12 +2,21 @@
 import { html } from './view.js';
 import { can, labelOf, link, me, useData } from './data.js';
 import { Bar, Card, Chips, Choice, loaded, table } from './components.js';
+import { share } from './format.js';
 
+/** @typedef {Pick<Schema<'Statistics'>, 'opened_count' | 'visit_count' | 'true_count'>} Yield */
+
+/** @param {number} n */
 export function monthsAgo(n) {
-  const [year, month] = me.today.split('-');
+  const [year, month] = me.today.split('-').map(Number);
   return new Date(Date.UTC(year, month - 1 - n)).toISOString().slice(0, 7);
 }
 
+/**
+ * @param {string} by
+ * @param {number} months
+ * @param {string} [area]
+ */
 export function useFigures(by, months, area) {
   const state = useData(
     'report/stats',
@@ -17,24 +26,34 @@ export function useFigures(by, months, area) {
   return { ...state, data: state.data && state.data.items };
 }
 
-// Returns the visits needed to find one household in need, with the 90 % Wilson interval as in
-// base/share.c.
-export function visitsPerTrue({ visits: n, true: found }) {
+/**
+ * Returns the visits needed to find one household in need, with the 90 % Wilson interval as in
+ * base/share.c.
+ * @param {Yield} counts
+ */
+export function visitsPerTrue({ visit_count: n, true_count: found }) {
   if (!n || !found) return n ? `入户${n}次，还没有查实的` : '还没有入户';
   const z = 1.645,
     p = Math.min(1, found / n);
   const middle = p + (z * z) / (2 * n),
     half = z * Math.sqrt((p * (1 - p)) / n + (z * z) / (4 * n * n));
-  const visits = share => ((1 + (z * z) / n) / share).toFixed(1);
+  /** @param {number} part */
+  const visits = part => ((1 + (z * z) / n) / part).toFixed(1);
   return `${(1 / p).toFixed(1)}次（${visits(middle + half)}～${visits(middle - half)}${n < 30 ? '，样本少' : ''}）`;
 }
 
-// Sorts rules by their fruitless visits, and then by the cases that they opened.
+/**
+ * Sorts rules by their fruitless visits, and then by the cases that they opened.
+ * @type {(a: Yield, b: Yield) => number}
+ */
 export const noisierFirst = (a, b) =>
-  b.visits - b.true - (a.visits - a.true) || b.opened - a.opened;
+  b.visit_count - b.true_count - (a.visit_count - a.true_count) || b.opened_count - a.opened_count;
 
-// Says whether the informants are good enough for the stricter voting policy, and lists the
-// villages, flagged ones first.
+/**
+ * Says whether the informants are good enough for the stricter voting policy, and lists the
+ * villages, flagged ones first.
+ * @param {{area: string}} props
+ */
 function Scorecard({ area }) {
   const state = useData(
     'report/stats',
@@ -44,23 +63,22 @@ function Scorecard({ area }) {
   return html`
     <${Card} title="信息员看得准不准" note="近12个月；每户只算第一个回答；不按人统计">
       ${loaded(
-        state,
-        ({ scorecard: { advice, villages } }) => html`
+        { ...state, data: state.data && state.data.scorecard }, ({ advice, village_votes: villages }) => html`
           <p>${advice}</p>
           ${
-            villages.some(v => v.flag) &&
+            villages.some(v => v.bias) &&
             html`<p>有提示的村，请抽几户说扛得住的入户看看。提示不等于答错了。</p>`
           }
           ${table({
             label: '各村的回答',
-            rows: [...villages].sort((a, b) => !a.flag - !b.flag),
-            id: 'area',
+            rows: [...villages].sort((a, b) => Number(!a.bias) - Number(!b.bias)),
+            id: 'code',
             none: '还没有人回答过。',
             columns: {
               '村…': 'label',
-              '问到的户次': 'answers',
-              '说扛得住': v => `${v.copes}（${Math.round((100 * v.copes) / v.answers)}%）`,
-              '提示…': v => v.flag && html`<b>${v.remark}</b>`,
+              '问到的户次': 'first_vote_count',
+              '说扛得住': v => `${v.copes_count}（${share(v.copes_share)}）`,
+              '提示…': v => v.bias && html`<b>${v.bias.label}</b>`,
             },
           })}
         `
@@ -69,12 +87,17 @@ function Scorecard({ area }) {
   `;
 }
 
+/** @param {PageProps} props */
 export function Statistics({ at, go, places }) {
   const by = at.by || 'rule',
     area = at.area || me.places[0].name;
+  /** @type {Record<string, string>} */
   const labels = { rule: '按规则', month: '按月', town: '按乡镇', village: '按村' };
+  /** @param {Schema<'Statistics'>} f */
   const place = f => f.key.padEnd(12, '0');
+  /** @param {Schema<'Statistics'>} f */
   const title = f => (by === 'town' ? labelOf(places, place(f)) : f.label || f.key || '其他');
+  /** @param {Schema<'Statistics'>} f */
   const cases = f => link('cases', by === 'rule' ? { rule: f.key, area } : { area: place(f) });
   return html`
     <${Card}
@@ -94,14 +117,14 @@ export function Statistics({ at, go, places }) {
           columns: {
             [`${labels[by]}…`]: title,
             '预警数': f =>
-              html`<${Bar} n=${f.opened} of=${Math.max(...rows.map(r => r.opened))} />`,
-            '在办': f => (by === 'month' ? f.open : html`<a href=${cases(f)}>${f.open}</a>`),
-            '按时答复': f => `${f.in_time}/${f.timed}`,
-            '先行了解': 'asked',
-            '入户': 'visits',
-            '属实': 'true',
-            '不属实': 'not_true',
-            '漏报': by !== 'rule' && 'missed',
+              html`<${Bar} n=${f.opened_count} of=${Math.max(...rows.map(r => r.opened_count))} />`,
+            '在办': f => (by === 'month' ? f.open_count : html`<a href=${cases(f)}>${f.open_count}</a>`),
+            '按时答复': f => `${f.in_time_count}/${f.timed_count}`,
+            '先行了解': 'question_count',
+            '入户': 'visit_count',
+            '属实': 'true_count',
+            '不属实': 'not_true_count',
+            '漏报': by !== 'rule' && 'missed_count',
             '每查实一户入户': visitsPerTrue,
             '调整':
               by === 'rule' &&

@@ -16,12 +16,21 @@ import {
   format,
 } from './charts.js';
 import { Card, Chips, table } from './components.js';
+import { minute } from './format.js';
+
+/**
+ * @typedef {ReturnType<typeof areasOf>[number]} Area
+ * @typedef {Record<string, Schema<'Figure'>>} Figures
+ */
 
 const RELOAD_AFTER = 6 * 3600e3; // in ms; only while the daemon responds, or the browser's error page would stay on the wall
 const PLACES = 14; // the number of rows that fit on a screen
 const TURN_AFTER = 15e3; // in ms; how long each page of a longer table is shown
 
-// Today's backlog, as the workbench counts it. All other figures are those of the monthly report.
+/**
+ * Today's backlog, as the workbench counts it. All other figures are those of the monthly report.
+ * @type {(highest: string) => Figures}
+ */
 const backlog = highest => ({
   open: {
     title: '在办预警',
@@ -33,27 +42,39 @@ const backlog = highest => ({
   ownerless: { title: '无责任人', unit: '户', definition: '应当有责任人而现在没有的户。' },
 });
 
-// Returns the areas of a summary with their backlog and figures. The backlog's `helped` is dropped,
-// since a figure has that key.
-const areasOf = ({ areas, progress = {} }) =>
-  areas.map(({ helped, ...area }) => ({
-    ...area,
-    ...progress[area.code],
-    hasFigures: area.code in progress,
-  }));
+/**
+ * Joins each area's backlog and figures.
+ * @param {Schema<'AreaTotals'>[]} totals
+ * @param {Schema<'AreaProgress'>[]} progress
+ */
+function areasOf(totals, progress) {
+  const byCode = new Map(progress.map(p => [p.code, p]));
+  return totals.map(area => {
+    const { by_figure, trends = {}, by_category = {} } = byCode.get(area.code) || {};
+    /** @type {Record<string, number>} */
+    const counts = { households: area.household_count, monitored: area.monitored_count, open: area.open_count, highest: area.highest_count, late: area.late_count, ownerless: area.ownerless_count, ...by_figure };
+    return { ...area, counts, trends, by_category, hasFigures: byCode.has(area.code) };
+  });
+}
 
-// Parses the summary of another county, which may be malformed, of an older version, or from an
-// earlier month.
-function read({ summary, is_silent }, months) {
+/**
+ * Parses the summary of another county, which may be malformed, of an older version, or from an
+ * earlier month.
+ * @param {Schema<'OtherCounty'>} other
+ * @param {string[]} months
+ */
+function read({ text, is_silent }, months) {
   try {
-    const county = JSON.parse(summary),
-      { name } = outermost(county.areas)[0],
+    /** @type {Result<'screen/show'>} */
+const county = JSON.parse(text);
+const
+      { name } = outermost(county.area_totals)[0],
       isCurrent = String(county.months) === String(months);
     return {
-      areas: areasOf(isCurrent ? county : { areas: county.areas }),
+      areas: areasOf(county.area_totals, isCurrent ? county.area_progress : []),
       outlines: (county.outlines || []).filter(outline => outline.match(/^\w+(,-?\d+){6,}$/)),
       troubles: [
-        is_silent && `${name}连不上，数字停在 ${county.at}`,
+        is_silent && `${name}连不上，数字停在 ${minute(county.at)}`,
         !isCurrent && `进展和走势不含${name}`,
       ],
     };
@@ -62,32 +83,44 @@ function read({ summary, is_silent }, months) {
   }
 }
 
-// Returns a figure over some areas. A quotient is computed from their summed counts, and rounded as
-// the daemon does.
+/**
+ * Returns a figure over some areas. A quotient is computed from their summed counts, and rounded as
+ * the daemon does.
+ * @param {Area[]} areas
+ * @param {Figures} figures
+ * @param {string} key
+ */
 function valueIn(areas, figures, key) {
-  const { numerator, denominator, scale } = figures[key];
-  if (!areas.some(a => a.hasFigures || key in a)) return null;
-  if (!scale) return sum(areas, key);
-  return sum(areas, denominator) > 0
-    ? Math.round((10 * scale * sum(areas, numerator)) / sum(areas, denominator)) / 10
-    : null;
+  const { quotient } = figures[key];
+  const counts = areas.map(a => a.counts);
+  if (!areas.some(a => a.hasFigures || a.counts[key] !== undefined)) return undefined;
+  if (!quotient) return sum(counts, key);
+  const denominator = sum(counts, quotient.denominator);
+  if (denominator === 0) return undefined;
+  return Math.round((10 * quotient.scale * sum(counts, quotient.numerator)) / denominator) / 10;
 }
 
+/** @type {(areas: Area[]) => [string, number][]} */
 function categoriesIn(areas) {
-  const each = areas.map(a => a.categories || {});
+  const each = areas.map(a => a.by_category);
   return [...new Set(each.flatMap(Object.keys))]
-    .map(label => [label, sum(each, label)])
-    .sort((a, b) => b[1] - a[1]);
+    .sort((a, b) => sum(each, b) - sum(each, a)).map(label => [label, sum(each, label)]);
 }
 
+/**
+ * @param {{areas: Area[], within: Area[], outlines: string[], figures: Figures, choose: (code:
+ *   string) => void}} props
+ */
 function Distribution({ figures, ...map }) {
   const [key, setKey] = useState('monitored'),
-    [frame, setFrame] = useState();
+    [frame, setFrame] = useState(/** @type {HTMLElement | undefined} */ (undefined));
   const [isFlat, setFlat] = useState(false); // two tiers of tiles do not fit, and a wall screen cannot scroll
   useEffect(() => {
     if (frame && frame.scrollHeight > frame.clientHeight) setFlat(true);
   });
-  const labels = Object.fromEntries(
+  /** @param {Area} a */
+const measure = a => a.counts[key] || 0;
+const labels = Object.fromEntries(
     ['monitored', 'assisted', 'open', 'late'].map(key => [key, figures[key].title])
   );
   return html`
@@ -99,7 +132,7 @@ function Distribution({ figures, ...map }) {
       <div class="map" ref=${setFrame}>
         <${canOutline(map) ? Outlines : Tiles}
           ...${map}
-          measure=${a => a[key] || 0}
+          measure=${measure}
           isFlat=${isFlat}
         />
       </div>
@@ -107,7 +140,10 @@ function Distribution({ figures, ...map }) {
   `;
 }
 
-// Lists areas in the register's order. If they do not fit, the pages take turns.
+/**
+ * Lists areas in the register's order. If they do not fit, the pages take turns.
+ * @param {{places: Area[], figures: Figures}} props
+ */
 function Places({ places, figures }) {
   const [turn, setTurn] = useState(0),
     pages = Math.ceil(places.length / PLACES),
@@ -117,7 +153,8 @@ function Places({ places, figures }) {
     const timer = setInterval(() => setTurn(turn => turn + 1), TURN_AFTER);
     return () => clearInterval(timer);
   }, []);
-  const counts = ['monitored', 'assisted', 'waiting', 'mean_days', 'late'].map(key => [
+  /** @type {[string, (area: Area) => Content][]} */
+const counts = ['monitored', 'assisted', 'waiting', 'mean_days', 'late'].map(key => [
     figures[key].title,
     a => format(figures[key], valueIn([a], figures, key)),
   ]);
@@ -134,30 +171,34 @@ function Places({ places, figures }) {
 
 function Wall() {
   const { data, error } = useData(
-    'summary',
+    'screen/show',
     {},
     {
       headers: { Authorization: `Bearer ${location.hash.slice(1)}` },
       seconds: 60,
     }
   );
-  const [code, setCode] = useState();
-  if (!data || (error && error.status === 403))
+  const [code, setCode] = useState('');
+  if (error && (error.status === 401 || error.status === 403)) return html`<main><h1>这块屏的通行证不对，或者已经收回。请在工作台的“大屏”里再发一张。</h1></main>`;
+if (!data)
     return html`<main aria-busy=${!error}><h1>${error ? error.message : '正在加载……'}</h1></main>`;
   if (!error && performance.now() > RELOAD_AFTER) location.reload();
   const counties = (data.counties || []).map(county => read(county, data.months));
-  const areas = [...areasOf(data), ...counties.flatMap(c => c.areas)],
+  const areas = [...areasOf(data.area_totals, data.area_progress), ...counties.flatMap(c => c.areas)],
     outlines = [data, ...counties].flatMap(c => c.outlines);
-  const figures = { ...data.figures, ...backlog(data.highest) };
+  const figures = { ...data.figures, ...backlog(data.highest_level.label) };
   const chosen = areas.find(a => a.code === code),
     within = chosen ? [chosen] : outermost(areas);
+  /** @param {string} code */
   const choose = code =>
-    setCode(inside(areas, { code }).length > 0 ? code : areas.find(a => a.code === code).parent);
+    setCode(inside(areas, { code }).length > 0 ? code : (areas.find(a => a.code === code) || {}).parent || '');
+  /** @param {string} key */
   const valueOf = key => valueIn(within, figures, key);
+  /** @param {string} key */
   const trendOf = key =>
     data.months.map((month, i) =>
       sum(
-        within.map(a => (a.trends || {})[key] || []),
+        within.map(a => a.trends[key] || []),
         i
       )
     );
@@ -175,14 +216,14 @@ function Wall() {
   return html`
     <header>
       <h1>${within.length === 1 ? within[0].name : '全市'}防止返贫监测帮扶</h1>
-      ${chosen && html`<button onClick=${() => setCode()}>看全部</button>`}
+      ${chosen && html`<button onClick=${() => setCode('')}>看全部</button>`}
       <span class="bad">
         ${[...new Set(counties.flatMap(c => c.troubles))].filter(Boolean).join('；')}
       </span>
       ${
         error
-          ? html`<b role="alert" class="bad">连不上，画面停在 ${data.at}</b>`
-          : html`<span>数据截至 ${data.at}</span>`
+          ? html`<b role="alert" class="bad">连不上，画面停在 ${minute(data.at)}</b>`
+          : html`<span>数据截至 ${minute(data.at)}</span>`
       }
       <${Definitions}
         rows=${Object.values(figures).map(figure => ({ name: figure.title, text: figure.definition }))}

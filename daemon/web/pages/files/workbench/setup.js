@@ -126,7 +126,7 @@ const titles = Object.fromEntries(
 
 // Describes the households that the staff list gives to nobody, or returns false if there are none.
 function withoutCadre(map) {
-  const n = map.data ? sum(outermost(map.data.areas), 'ownerless') : 0;
+  const n = map.data ? sum(outermost(map.data.area_totals), 'ownerless_count') : 0;
   return (
     n > 0 &&
     `${n}户没有帮扶责任人，先由驻村工作队或上级代管。帮扶责任人只写村不算，要在名单里写上“结对户主”或“结对户编号”，再传一次。`

@@ -2,9 +2,13 @@
 import { html, render, useEffect, useState } from './view.js';
 import { can, link, me, useData } from './data.js';
 import { LogIn, loaded } from './components.js';
+import { minute } from './format.js';
 
-// Each page has a title, the permission that it needs, its component as FILE.EXPORT, and its
-// section of the menu. A page without a section is reached only by links.
+/**
+ * Each page has a title, the permission that it needs, its component as FILE.EXPORT, and its
+ * section of the menu. A page without a section is reached only by links.
+ * @type {Record<string, string[]>}
+ */
 const pages = {
   todo: ['我的待办', 'workbench', 'todo.Todo', '待办'],
   applications: ['农户申报', 'manage', 'applications.Applications', '待办'],
@@ -48,11 +52,15 @@ const pages = {
   setup: ['启用守望', 'resolve', 'setup.Setup', '启用向导'],
 };
 
-// The page whose section of the menu is marked while a page without a section is open.
+/**
+ * The page whose section of the menu is marked while a page without a section is open.
+ * @type {Record<string, string>}
+ */
 const parents = { approval: 'approvals', case: 'cases', household: 'households' };
 
 // Until go-live is finished, the menu of those who set the county up has only the guide.
-const isSettingUp = () => me.in_setup && can('resolve');
+const isSettingUp = () => me.is_in_setup && can('resolve');
+/** @param {string} section */
 const permitted = section =>
   Object.keys(pages).filter(
     name =>
@@ -63,10 +71,13 @@ const sections = () =>
     section => section && permitted(section).length > 0
   );
 
-// Draws a page's component. Its file is fetched on first use, so that the first screen stays small.
+/**
+ * Draws a page's component. Its file is fetched on first use, so that the first screen stays small.
+ * @param {PageProps & {component: string}} props
+ */
 function Page({ component, ...props }) {
   const [file, name] = component.split('.');
-  const [module, set] = useState({});
+  const [module, set] = useState(/** @type {Loading<Record<string, Function>>} */ ({}));
   useEffect(() => {
     import(`./${file}.js`).then(
       data => set({ data }),
@@ -80,14 +91,14 @@ function Page({ component, ...props }) {
 
 function Shell() {
   const [hash, setHash] = useState(location.hash);
-  const [notice, setNotice] = useState({});
+  const [notice, setNotice] = useState(/** @type {{words?: string, error?: Failure}} */ ({}));
   const map = useData(can('workbench') && 'workbench/map');
   useEffect(() => {
     addEventListener('hashchange', () => {
       setHash(location.hash);
       setNotice({});
     });
-    addEventListener('notice', e => setNotice(e.detail));
+    addEventListener('notice', e => setNotice(/** @type {CustomEvent} */ (e).detail));
     setHash(location.hash);
   }, []);
   const [path, search] = hash.slice(1).split('?');
@@ -101,10 +112,11 @@ function Shell() {
         : 'audit';
   const [title, right, component, section] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
+  /** @type {PageProps['go']} */
   const go = changes => {
     location.hash = link(path || name, { ...at, trail: '', ...changes });
   };
-  const areas = map.data ? map.data.areas : [];
+  const areas = map.data ? map.data.area_totals : [];
   const places = areas.map(a => {
     const around = areas.find(b => b.code === a.parent && b.parent);
     return { name: a.code, label: (around ? around.name : '') + a.name };
@@ -128,7 +140,7 @@ function Shell() {
           `
         )}
       </nav>
-      <span>${me.role} ${me.name}</span>
+      <span>${me.title} ${me.name}</span>
     </header>
     ${
       section &&
@@ -169,7 +181,7 @@ function Shell() {
       </div>
     </main>
     <footer class="row">
-      <span>${map.data && `数据截至 ${map.data.at} · `}${me.name} 查看 · 请勿外传</span>
+      <span>${map.data && `数据截至 ${minute(map.data.at)} · `}${me.name} 查看 · 请勿外传</span>
       ${
         !isSettingUp() &&
         html`
@@ -179,8 +191,8 @@ function Shell() {
         `
       }
       <form method="post" action="/logout">
-        <button name="token" value=${me.token}>
-          退出${isSettingUp() && !me.role && '（再进来要新的地址）'}
+        <button name="token" value=${me.csrf_token}>
+          退出${isSettingUp() && !me.title && '（再进来要新的地址）'}
         </button>
       </form>
     </footer>

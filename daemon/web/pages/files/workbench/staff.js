@@ -182,7 +182,7 @@ function PostsEditor({ area, shown, close }) {
     });
   return html`
     <p class="dim">
-      换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${me.role && NEEDS_SECOND}
+      换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${me.title && NEEDS_SECOND}
     </p>
     <${Form} label="提交" run=${run} close=${close}>
       ${rows.map(

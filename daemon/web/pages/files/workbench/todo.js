@@ -21,28 +21,28 @@ function useCases(filter) {
 // Each queue is [number, label, link]. The server leaves out the numbers that are not for this
 // user.
 const approvalsOf = totals => [
-  [totals.staff_proposals, '人员和岗位变更', '#approvals'],
-  [totals.corrections, '走访更正复核', '#corrections'],
-  [totals.proposals, '预警标准调整', '#tune'],
+  [totals.staff_proposal_count, '人员和岗位变更', '#approvals'],
+  [totals.correction_count, '走访更正复核', '#corrections'],
+  [totals.tuning_proposal_count, '预警标准调整', '#tune'],
 ];
 
 const othersOf = (totals, own) => [
   [
-    sum(own, 'highest_held'),
+    sum(own, 'highest_held_count'),
     `${me.levels[0].label}预警暂缓发送`,
     link('cases', { only: 'held', level: me.levels[0].name }),
   ],
-  [totals.warnings, '灾害预警信号待核对', '#feeds'],
-  [totals.unconfirmed, '未验证手机的申报', link('applications', { state: 'unconfirmed' })],
-  [totals.storms, '预警激增待放行', '#quiet'],
-  [totals.dead, '短信未送达', '#messages'],
-  [sum(own, 'ownerless'), '农户没有责任人', '#unowned'],
-  [totals.uploads, '表格等待确认导入', '#upload'],
-  [totals.refused_rows, '没收下的行待更正', '#refused'],
-  [totals.mismatches, '人员身份待核对', '#mismatches'],
-  [totals.pending, '部门数据查无此户', '#mismatches'],
-  [totals.feeds, '部门未报送或数据异常', '#feeds'],
-  [totals.backlog, '排队等入户名额', '#backlog'],
+  [totals.warning_count, '灾害预警信号待核对', '#feeds'],
+  [totals.unconfirmed_count, '未验证手机的申报', link('applications', { state: 'unconfirmed' })],
+  [totals.storm_count, '预警激增待放行', '#quiet'],
+  [totals.dead_count, '短信未送达', '#messages'],
+  [sum(own, 'ownerless_count'), '农户没有责任人', '#unowned'],
+  [totals.upload_count, '表格等待确认导入', '#upload'],
+  [totals.refused_row_count, '没收下的行待更正', '#refused'],
+  [totals.mismatch_count, '人员身份待核对', '#mismatches'],
+  [totals.pending_count, '部门数据查无此户', '#mismatches'],
+  [totals.troubled_feed_count, '部门未报送或数据异常', '#feeds'],
+  [totals.backlog_count, '排队等入户名额', '#backlog'],
 ];
 
 const waiting = queues => queues.filter(([n]) => n > 0);
@@ -102,10 +102,10 @@ const Area = ({ own }) => html`
   <${Card} title="辖区概况" actions=${html`<a href="#overview">看分布</a>`}>
     <dl class="totals">
       ${Object.entries({
-        households: '农户',
-        monitored: '监测对象',
-        open: '在办预警',
-        helped: '帮扶中',
+        household_count: '农户',
+        monitored_count: '监测对象',
+        open_count: '在办预警',
+        helped_count: '帮扶中',
       }).map(
         ([key, label]) => html`
           <div>
@@ -120,8 +120,8 @@ const Area = ({ own }) => html`
 
 export function Todo({ map }) {
   const highest = me.levels[0],
-    totals = map.data || { areas: [] },
-    own = outermost(totals.areas);
+    totals = map.data || { area_totals: [] },
+    own = outermost(totals.area_totals);
   const steps = useCases({ only: 'approval' }),
     red = useCases({ only: 'unverified', level: highest.name });
   const late = useCases({ only: 'late' }),
@@ -139,9 +139,9 @@ export function Todo({ map }) {
       (allApprovals[0] || [])[2] || steps.href,
       true,
     ],
-    totals.applications > 0 && [totals.applications, '农户申报待受理', '#applications', true],
+    totals.application_count > 0 && [totals.application_count, '农户申报待受理', '#applications', true],
     [late.n, '逾期未办', late.href, true],
-    can('resolve') && [totals.replies || 0, '来信待处理', '#messages', true],
+    can('resolve') && [totals.reply_count || 0, '来信待处理', '#messages', true],
     [mine.n, '我负责的预警', mine.href],
     [nTasks, '走访和其他任务', '#tasks'],
   ].filter(Boolean);
@@ -194,7 +194,7 @@ export function Todo({ map }) {
             }
             <${Area} own=${own} />
             ${
-              me.provisional_year > 0 &&
+              me.provisional_year &&
               html`
                 <p class="card dim">
                   ${me.provisional_year}年的放假安排还没有录入，办理时限暂按法定节假日计算。

@@ -54,13 +54,13 @@ function Uncounted({ changes }) {
 function Cost({ preview: { ways_now: now, ways_then: then, households, messages }, record }) {
   const [go, one, more] = ['go', 'one', 'more'].map(way => then[way] - now[way]);
   const asked = one + more,
-    isKnown = record && record.verified >= 30;
+    isKnown = record && record.verified_count >= 30;
   const visits = !isKnown
     ? [...new Set([go, go + asked])].sort((a, b) => a - b)
     : [
         Math.round(
-          record.visits *
-            (go / record.verified + asked / (record.opened - record.open + record.true))
+          record.visit_count *
+            (go / record.verified_count + asked / (record.opened_count - record.open_count + record.true_count))
         ),
       ];
   const days = Math.ceil(Math.max(...visits.map(Math.abs)) / VISITS_A_DAY);
@@ -240,9 +240,7 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
 
 function Record({ all, figures, chosen }) {
   const of = (rows, r) => ({
-    opened: 0,
-    visits: 0,
-    true: 0,
+    opened_count: 0, visit_count: 0, true_count: 0,
     ...rows.find(f => f.key === r.name),
     ...r,
   });
@@ -260,9 +258,9 @@ function Record({ all, figures, chosen }) {
               <a href="#tune?rule=${r.name}">${r.label}</a>
               ${!r.is_on && '（已停用）'}
             `,
-            '预警数': 'opened',
-            '入户': 'visits',
-            '属实': 'true',
+            '预警数': 'opened_count',
+            '入户': 'visit_count',
+            '属实': 'true_count',
             '每查实一户入户': visitsPerTrue,
           },
         })
