@@ -18,7 +18,7 @@ says() { call_in mo "id=r$1&from=$1&text=$(jq -rn --arg t "$2" '$t | @uri')"; }
 are_sent() { # are_sent KIND N: N texts exist, and the gateway has received them all
     items message list |
         jq -se --arg kind "$1" --argjson n "$2" \
-            'all(.status == "accepted") and (map(select(.kind == $kind)) | length >= $n)'
+            'all(.status.name == "accepted") and (map(select(.kind.name == $kind)) | length >= $n)'
 }
 are_asking() { [ "$(db "select count(*) from cases where state = 'asking'")" = "$1" ]; }
 

@@ -27,13 +27,13 @@ for n in $numbers; do
 done | shouwang event publish -
 
 alert() { items message list --to "1390000$1" | jq -r "select(.kind.name == \"alert\") | .$2"; }
-becomes delivered "delivered" alert 8001 status
+becomes delivered "delivered" alert 8001 status.name
 like "$(grep ^13900008001 "$work/smsc.log")" "橙色预警:大溪镇石桥村张三(户号8001)" "in Chinese"
 becomes visited "and answered in Chinese" db "select state from cases where number = 100"
-becomes failed "not reached" alert 9999 status
-becomes failed "refused by the carrier" alert 1111 status
+becomes failed "not reached" alert 9999 status.name
+becomes failed "refused by the carrier" alert 1111 status.name
 like "$(alert 1111 detail)" "Invalid Destination" "which says why"
-becomes delivered "throttled, then delivered" alert 2222 status
+becomes delivered "throttled, then delivered" alert 2222 status.name
 becomes 1 "the silent one went out once" grep -c ^13900003333 "$work/smsc.log"
-is "$(alert 3333 status)" accepted "and is no more than accepted"
+is "$(alert 3333 status.name)" accepted "and is no more than accepted"
 done_testing
