@@ -4,6 +4,7 @@
  * is asked and no deadline runs. Unlike a backfill it happens at the present time, so the service
  * takes logins, audit records and changes of rules as usual. */
 #include "engine/pipeline.h"
+#include "engine/viewer.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/setup.h>
 
@@ -23,6 +24,56 @@ bool sw_engine_may_set_up(const struct sw_engine *e)
 bool sw_is_first_administrator(const struct sw_engine *e, struct sw_str account)
 {
     return e->ctx.setup && sw_str_is(account, SW_FIRST_ADMINISTRATOR);
+}
+
+bool sw_viewer_first_administrator(const struct sw_engine *e, sw_time now, struct sw_viewer *out)
+{
+    sw_viewer_administrator(e, now, out);
+    out->id = SW_STR(SW_FIRST_ADMINISTRATOR);
+    out->name = SW_STR("首位管理员");
+    out->permissions &= ~(unsigned int)(SW_PERMISSION_EXPORT | SW_PERMISSION_AUDIT);
+    for (size_t i = 0; i < out->n_places; i++)
+        out->place[i].permissions = out->permissions;
+    return e->ctx.setup;
+}
+
+/* Checks whether a team's leader can log in and decide for the whole county. If so, stores the id
+ * under which that person logs in in *id. */
+static bool supervises(const struct sw_engine *e, uint32_t leader, struct sw_str *id)
+{
+    const struct sw_intern *ids = &e->registry.cadre_id;
+    struct sw_arena arena = {0};
+    struct sw_viewer v;
+    bool is = leader != SW_NONE &&
+              sw_viewer_find(e, sw_intern_text(ids, leader), e->now, &arena, &v) &&
+              (sw_viewer_permissions_in(e, &v, SW_NONE) & SW_PERMISSION_RESOLVE) != 0;
+
+    if (is)
+        *id = sw_intern_text(ids, sw_intern_find(ids, v.id));
+    sw_arena_free(&arena);
+    return is;
+}
+
+size_t sw_setup_supervisors(const struct sw_engine *e, struct sw_str ids[SW_SUPERVISORS_MAX])
+{
+    const struct sw_registry *r = &e->registry;
+    size_t n = 0;
+
+    for (uint32_t a = 0; a < sw_area_count(e); a++) {
+        uint32_t at = r->area[a].parent == SW_NONE ? r->area[a].assignment : SW_NONE;
+        uint32_t team;
+
+        while (n < SW_SUPERVISORS_MAX && (team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
+            size_t first = 0;
+
+            if (!supervises(e, r->team[team].leader, &ids[n]))
+                continue;
+            while (!sw_str_eq(ids[first], ids[n]))
+                first++;
+            n += first == n;
+        }
+    }
+    return n;
 }
 
 void sw_backfill_set(struct sw_engine *e, bool begins)

@@ -1,4 +1,4 @@
-/* cadre.c - operations on cadres: whether messages reach them, and their access to the pages. */
+/* staff_access.c - operations on a cadre's access to the pages. */
 #include "config/config.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/api/daemon.h>
