@@ -2,6 +2,7 @@
 #include "engine/notify/notify.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/setup.h>
+#include <shouwang/view/setup.h>
 
 enum { AREAS_NAMED = 30 };
 
@@ -33,75 +34,75 @@ static bool has_informant(const struct sw_engine *e, uint32_t area)
     return false;
 }
 
-/* Returns an area's name, preceded by that of its township if it lies in one. */
-static struct sw_str full_name(struct sw_engine *view, uint32_t area)
+/* The areas of one kind, and those among them that fail `is_staffed`. */
+struct staffing {
+    enum sw_subject_kind kind;
+    bool (*is_staffed)(const struct sw_engine *e, uint32_t area);
+    uint32_t all, lacking;
+};
+
+static void put_first_areas(const struct sw_result *out, struct staffing *s)
 {
-    const struct sw_registry *r = &view->registry;
-    uint32_t township = sw_township_of(view, AREA_BIT | area);
-
-    return sw_arena_printf(&view->arena, "%.*s%.*s",
-                           SW_STR_ARG(township == area ? SW_STR("") : sw_area_name(r, township)),
-                           SW_STR_ARG(sw_area_name(r, area)));
-}
-
-/* Writes the member `key` with the areas of one kind that fail `is_staffed`. Returns the number of
- * all areas of that kind. */
-static uint32_t put_unstaffed(struct sw_engine *view, const char *key, enum sw_subject_kind kind,
-                              bool (*is_staffed)(const struct sw_engine *e, uint32_t area),
-                              struct sw_jw *w)
-{
-    uint32_t all = 0;
-    uint32_t lacking = 0;
-
-    sw_jw_map(w, key);
-    sw_jw_list(w, "first");
-    for (uint32_t a = 0; a < sw_area_count(view); a++) {
-        if (sw_subject_kind(view, AREA_BIT | a) != kind)
+    for (uint32_t a = 0; a < sw_area_count(out->engine); a++) {
+        if (sw_subject_kind(out->engine, AREA_BIT | a) != s->kind)
             continue;
-        all++;
-        if (is_staffed(view, a) || lacking++ >= AREAS_NAMED)
-            continue;
-        sw_jw_object(w);
-        sw_jw_member(w, "code", sw_area_code(&view->registry, a));
-        sw_jw_member(w, "name", full_name(view, a));
-        sw_jw_end(w);
+        s->all++;
+        if (!s->is_staffed(out->engine, a) && s->lacking++ < AREAS_NAMED)
+            SW_PUT(out, AREA, a);
     }
-    sw_jw_end(w);
-    sw_jw_member_int(w, "count", lacking);
-    sw_jw_end(w);
-    return all;
 }
 
-/* Writes the county and the signature. A signature names the county if it contains the first two
- * characters of its name, as 清岭乡村振兴 does for 清岭县. */
-static void put_county(struct sw_engine *view, struct sw_jw *w)
-{
-    const struct sw_registry *r = &view->registry;
-    struct sw_str signature = view->rules->wording.text[TEXT_SIGNATURE];
-    uint32_t a = 0;
+#define UNSTAFFED(FIELD, FIELD_IF)                                                                 \
+    FIELD("first_areas", LIST(AREA), put_first_areas(out, s), NULL)                                \
+    FIELD("count", INTEGER, s->lacking, "个数", "COUNT")
 
-    sw_jw_member(w, "signature", signature);
-    while (a < sw_area_count(view) && r->area[a].parent != SW_NONE)
-        a++;
-    if (a == sw_area_count(view))
-        return;
-    sw_jw_member(w, "county", sw_area_name(r, a));
-    sw_jw_member(w, "county_code", sw_area_code(r, a));
-    sw_jw_member_bool(
-        w, "names_county",
-        sw_str_has(signature, sw_arena_str(&view->arena, sw_utf8_prefix(sw_area_name(r, a), 2)).p));
+static const struct sw_result_type unstaffed_type = {"UnstaffedAreas", SW_FIELDS(UNSTAFFED)};
+
+static void put_unstaffed(const struct sw_result *out, struct staffing *s)
+{
+    SW_PUT_FIELDS(out, UNSTAFFED);
 }
 
-void sw_setup_put(const struct sw_engine *e, struct sw_jw *w)
+/* Checks whether a signature contains the first two characters of the county's name, as
+ * 清岭乡村振兴 does for 清岭县. */
+static bool names_county(struct sw_engine *e, struct sw_str signature, uint32_t county)
 {
-    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
-    uint32_t townships = put_unstaffed(view, "without_officer", OF_TOWNSHIP, has_officer, w);
-    uint32_t villages = put_unstaffed(view, "without_informant", OF_VILLAGE, has_informant, w);
+    struct sw_str name = sw_area_name(&e->registry, county);
 
-    put_county(view, w);
-    sw_jw_member_int(w, "townships", townships);
-    sw_jw_member_int(w, "villages", villages);
-    sw_jw_member_int(w, "provisional_year",
-                     e->today == SW_DAY_NEVER ? 0 : sw_ruleset_missing_year(e->rules, e->today));
-    sw_view_close(view);
+    return sw_str_has(signature, sw_arena_str(&e->arena, sw_utf8_prefix(name, 2)).p);
+}
+
+#define CHECKS(FIELD, FIELD_IF)                                                                    \
+    FIELD("is_in_setup", BOOLEAN, sw_engine_in_setup(e), "尚未启用", "GO-LIVE IS UNFINISHED")      \
+    FIELD_IF(county < sw_area_count(e), "area", AREA, county, "县", "COUNTY")                      \
+    FIELD("signature", TEXT, signature, "短信签名", "SIGNATURE")                                   \
+    FIELD("is_county_named", BOOLEAN,                                                              \
+          county < sw_area_count(e) && names_county(e, signature, county), "签名里有县名",         \
+          "IT NAMES THE COUNTY")                                                                   \
+    FIELD("without_officer", OBJECT(unstaffed_type), put_unstaffed(out, &townships),               \
+          "没有专干的乡镇", "TOWNSHIPS WITHOUT AN OFFICER")                                        \
+    FIELD("without_informant", OBJECT(unstaffed_type), put_unstaffed(out, &villages),              \
+          "没有信息员的村", "VILLAGES WITHOUT AN INFORMANT")                                       \
+    FIELD("township_count", INTEGER, townships.all, NULL)                                          \
+    FIELD("village_count", INTEGER, villages.all, NULL)                                            \
+    FIELD("household_count", INTEGER, counts.households, NULL)                                     \
+    FIELD("cadre_count", INTEGER, counts.cadres, NULL)                                             \
+    FIELD_IF(year != 0, "provisional_year", INTEGER, year, "节假日未录入", "PROVISIONAL HOLIDAYS")
+
+const struct sw_result_type sw_setup_type = {SW_FIELDS(CHECKS)};
+
+void sw_setup_put(const struct sw_result *out)
+{
+    struct sw_engine *e = out->engine;
+    struct staffing townships = {OF_TOWNSHIP, .is_staffed = has_officer};
+    struct staffing villages = {OF_VILLAGE, .is_staffed = has_informant};
+    struct sw_str signature = e->rules->wording.text[TEXT_SIGNATURE];
+    int year = e->today == SW_DAY_NEVER ? 0 : sw_ruleset_missing_year(e->rules, e->today);
+    struct sw_engine_counts counts;
+    uint32_t county = 0;
+
+    while (county < sw_area_count(e) && e->registry.area[county].parent != SW_NONE)
+        county++;
+    sw_engine_count(e, &counts);
+    SW_PUT_FIELDS(out, CHECKS);
 }

@@ -7,6 +7,7 @@
 #include <shouwang/base/version.h>
 #include <shouwang/engine/lists.h>
 #include <shouwang/engine/setup.h>
+#include <shouwang/view/backlog.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>

@@ -20,14 +20,14 @@ small_county
 clock_at "2026-11-23 10:00"
 start_daemon && shouwang event import "$work/county" >/dev/null 2>&1
 shouwang backlog rate 1 --period day >/dev/null 2>&1
-is "$(shouwang backlog show --format json | jq -r '"\(.per_township) \(.period) \(.scope)"')" "1 day all" "a new rate keeps the scope"
+is "$(shouwang backlog show --format json | jq -r '"\(.per_township) \(.budget_period.name) \(.budget_scope.name)"')" "1 day all" "a new rate keeps the scope"
 loss H100421 50000 && loss H100422 51000 && loss H100423 60000
-is "$(shouwang backlog show --cases --format json | jq -c '[.cases[] | [.rank, .case]]')" "[[1,102],[2,101]]" "two wait, the heavier first"
+is "$(shouwang backlog show --cases --format json | jq -c '[.waiting_cases[] | [.rank, .case]]')" "[[1,102],[2,101]]" "two wait, the heavier first"
 like "$(shouwang backlog show --cases)" "RANK" "the table has their ranks"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_backlog 2" "the metric counts them"
 log_in C1 13800138001
 like "$(html /my)" "排队等入户名额的（2件）" "the cadre's list has them apart"
 like "$(html /c/101)" "本乡镇排第2，等了不到1个工作日" "and a case's page has its rank and wait"
 house_lost H100422
-is "$(shouwang backlog show --cases --format json | jq -c '[.cases[].case]')" "[102]" "an emergency leaves the line"
+is "$(shouwang backlog show --cases --format json | jq -c '[.waiting_cases[].case]')" "[102]" "an emergency leaves the line"
 done_testing

@@ -2,54 +2,12 @@
 #include "setting.h"
 #include <shouwang/api/pages.h>
 #include <shouwang/engine/setup.h>
-#include <shouwang/report/text_table.h>
-
-static const struct sw_column township_columns[] = {
-    {.key = "name", "乡镇", "TOWNSHIP"},
-    {.key = "held", "待发", "WAITING", SW_FORMAT_NUMBER},
-    {.key = "red", "红色", "RED", SW_FORMAT_NUMBER},
-    {.key = "longest", "最久（工作日）", "LONGEST (WORKING DAYS)", SW_FORMAT_NUMBER},
-};
-
-static const struct sw_column case_columns[] = {
-    {.key = "township", "乡镇", "TOWNSHIP"},
-    {.key = "rank", "排第几", "RANK", SW_FORMAT_NUMBER},
-    {.key = "case", "编号", "CASE", SW_FORMAT_NUMBER},
-    {.key = "level", "等级", "LEVEL", SW_FORMAT_WORD},
-    {.key = "waited", "已等（工作日）", "WAITED (WORKING DAYS)", SW_FORMAT_NUMBER},
-};
+#include <shouwang/view/backlog.h>
 
 static enum sw_status backlog_show(struct sw_call *call)
 {
-    sw_time next;
-
-    if (sw_call_engine(call) == NULL)
-        return SW_STATUS_FAILED;
-    next = sw_backlog_put(sw_call_engine(call), sw_arg_flag(call, "cases"), &call->w);
-    if (next != SW_TIME_NEVER)
-        sw_jw_member(&call->w, "next", sw_call_local_minute(call, next));
+    sw_backlog_put(sw_call_result(call), sw_arg_flag(call, "cases"));
     return SW_STATUS_OK;
-}
-
-static void print_backlog(const struct sw_json *r, FILE *out)
-{
-    if (sw_json_int(r, "held") == 0) {
-        fprintf(out, "%s\n", _("there is no backlog"));
-        return;
-    }
-    if (sw_json_get(r, "cases") != NULL)
-        sw_rows_print(case_columns, SW_COUNTOF(case_columns), sw_json_get(r, "cases"), out);
-    else
-        sw_rows_print(township_columns, SW_COUNTOF(township_columns), sw_json_get(r, "townships"),
-                      out);
-    fprintf(out,
-            sw_str_is(sw_json_text(r, "period"), "week")
-                ? _("%lld cases wait; each township gets %lld a week, the most urgent first\n")
-                : _("%lld cases wait; each township gets %lld a working day, the most urgent "
-                    "first\n"),
-            (long long)sw_json_int(r, "held"), (long long)sw_json_int(r, "per_township"));
-    if (sw_json_text(r, "next").n > 0)
-        fprintf(out, _("next release: %.*s\n"), SW_STR_ARG(sw_json_text(r, "next")));
 }
 
 static enum sw_status backlog_rate(struct sw_call *call)
@@ -91,7 +49,7 @@ const struct sw_operation sw_backlog_operations[] = {
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = backlog_show,
-        .render = print_backlog,
+        .result = &sw_backlog_type,
     },
     {
         .name = "backlog rate",

@@ -8,6 +8,7 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/engine/setup.h>
+#include <shouwang/view/setup.h>
 
 #define LINK_LIFETIME SW_DAY
 #define SUBJECT       SW_STR("setup/county")
@@ -90,6 +91,8 @@ enum sw_status sw_setup_link_use(struct sw_call *call, struct sw_str key, struct
                         : SW_STATUS_OK;
 }
 
+#define LINK(FIELD, FIELD_IF) FIELD("link", TEXT, link, NULL)
+
 static enum sw_status setup_link(struct sw_call *call)
 {
     char bytes[KEY_BYTES];
@@ -114,7 +117,7 @@ static enum sw_status setup_link(struct sw_call *call)
                      SW_OBJECT(call, {"cadre", SW_STR(SW_FIRST_ADMINISTRATOR)}));
     link = sw_arena_printf(&call->arena, "%.*s/setup?key=%s",
                            SW_STR_ARG(call->api->config->pages.address), key.p);
-    sw_jw_member(&call->w, "link", link);
+    SW_PUT_FIELDS(sw_call_result(call), LINK);
     fprintf(call->text,
             _("To set the county up, open this address in a browser:\n\n    %s\n\n"
               "It works once, within 24 hours. For a new one: shouwang setup link\n"),
@@ -156,51 +159,33 @@ static bool has_gateway(struct sw_call *call)
                            sw_ruleset_channel(sw_call_rules(call), 0)->gateway) != NULL;
 }
 
-static enum sw_status setup_show(struct sw_call *call)
+#define SUPERVISOR(FIELD, FIELD_IF)                                                                \
+    FIELD("id", TEXT, v->id, "编号", "CADRE")                                                      \
+    FIELD("name", TEXT, v->name, "姓名", "NAME")                                                   \
+    FIELD("phone", PHONE, v->phone, "手机号", "PHONE")                                             \
+    FIELD("is_tested", BOOLEAN, is_tested(call, v), "收到测试短信", "TESTED")
+
+static const struct sw_result_type supervisor_type = {"Supervisor", SW_FIELDS(SUPERVISOR)};
+
+static void put_supervisors(struct sw_call *call)
 {
-    struct sw_engine_counts counts;
     struct sw_viewer *all;
     size_t n = find_supervisors(call, &all);
 
-    sw_engine_count(sw_call_engine(call), &counts);
-    sw_jw_member_bool(&call->w, "in_setup", sw_engine_in_setup(sw_call_engine(call)));
-    sw_jw_member_bool(&call->w, "has_gateway", has_gateway(call));
-    sw_setup_put(sw_call_engine(call), &call->w);
-    sw_jw_member_int(&call->w, "households", (int64_t)counts.households);
-    sw_jw_member_int(&call->w, "cadres", (int64_t)counts.cadres);
-    sw_jw_list(&call->w, "supervisors");
-    for (const struct sw_viewer *v = all; v < all + n; v++) {
-        sw_jw_object(&call->w);
-        sw_jw_member(&call->w, "cadre", v->id);
-        sw_jw_member(&call->w, "name", v->name);
-        sw_jw_member(&call->w, "phone_ends_in", sw_str_sub(v->phone, v->phone.n - 4, 4));
-        sw_jw_member_bool(&call->w, "is_tested", is_tested(call, v));
-        sw_jw_end(&call->w);
-    }
-    sw_jw_end(&call->w);
-    return SW_STATUS_OK;
+    for (const struct sw_viewer *v = all; v < all + n; v++)
+        SW_PUT_OBJECT(sw_call_result(call), SUPERVISOR);
 }
 
-static void print_checks(const struct sw_json *r, FILE *out)
-{
-    const struct sw_json *supervisors = sw_json_get(r, "supervisors");
+#define ACCESS(FIELD, FIELD_IF)                                                                    \
+    FIELD("has_gateway", BOOLEAN, has_gateway(call), "接好短信网关", "HAS AN SMS GATEWAY")         \
+    FIELD("supervisors", LIST(OBJECT(supervisor_type)), put_supervisors(call), "县专干",           \
+          "COUNTY SUPERVISORS")
 
-    if (sw_json_is_true(r, "in_setup"))
-        fprintf(out, _("go-live is unfinished, and nothing is sent\n"));
-    if (!sw_json_is_true(r, "has_gateway"))
-        fprintf(out, _("no gateway for text messages is configured\n"));
-    if (!sw_json_is_true(r, "names_county"))
-        fprintf(out, _("the signature %.*s does not name the county\n"),
-                SW_STR_ARG(sw_json_text(r, "signature")));
-    if (sw_json_int(r, "provisional_year") != 0)
-        fprintf(out, _("the holidays of %.*s are provisional\n"),
-                SW_STR_ARG(sw_json_word(r, "provisional_year")));
-    fprintf(out,
-            _("%u county supervisors, %lld townships without an officer, %lld villages without an "
-              "informant\n"),
-            (unsigned int)supervisors->count,
-            (long long)sw_json_int(sw_json_get(r, "without_officer"), "count"),
-            (long long)sw_json_int(sw_json_get(r, "without_informant"), "count"));
+static enum sw_status setup_show(struct sw_call *call)
+{
+    sw_setup_put(sw_call_result(call));
+    SW_PUT_FIELDS(sw_call_result(call), ACCESS);
+    return SW_STATUS_OK;
 }
 
 static enum sw_status send_test(struct sw_call *call, const struct sw_viewer *to)
@@ -281,6 +266,7 @@ const struct sw_operation sw_setup_operations[] = {
         .example = "",
         .kind = SW_OP_COMMAND,
         .handler = setup_link,
+        .result = SW_RESULT(LINK),
     },
     {
         .name = "setup show",
@@ -290,7 +276,7 @@ const struct sw_operation sw_setup_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = setup_show,
-        .render = print_checks,
+        .result = &(const struct sw_result_type){.base = &sw_setup_type, SW_FIELDS(ACCESS)},
     },
     {
         .name = "setup test",

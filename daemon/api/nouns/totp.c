@@ -145,6 +145,11 @@ static enum sw_status check_may_enrol(struct sw_call *call)
     return call->has_fresh_login ? SW_STATUS_OK : ask_for_login(call);
 }
 
+#define OFFER(FIELD, FIELD_IF)                                                                     \
+    FIELD("secret", TEXT, base32(call, secret), .description = "In base32, to type into the app.") \
+    FIELD("uri", TEXT, sw_buf_move(&uri, &call->arena), .description = "For a QR code.")           \
+    FIELD("ticket", TEXT, convert(call, secret, call->session, false), NULL)
+
 enum sw_status sw_totp_offer(struct sw_call *call, struct sw_str ticket)
 {
     struct sw_str secret = convert(call, ticket, call->session, true);
@@ -161,9 +166,7 @@ enum sw_status sw_totp_offer(struct sw_call *call, struct sw_str ticket)
     sw_buf_cstr(&uri, "otpauth://totp/Shouwang:");
     sw_url_encode(&uri, call->viewer->id);
     sw_buf_printf(&uri, "?secret=%s&issuer=Shouwang", base32(call, secret).p);
-    sw_jw_member(&call->w, "secret", base32(call, secret));
-    sw_jw_member(&call->w, "uri", sw_buf_move(&uri, &call->arena));
-    sw_jw_member(&call->w, "ticket", convert(call, secret, call->session, false));
+    SW_PUT_FIELDS(sw_call_result(call), OFFER);
     return SW_STATUS_OK;
 }
 
@@ -298,6 +301,7 @@ const struct sw_operation sw_totp_operations[] = {
         .needs_fresh_login = true,
         .needs_person = true,
         .handler = totp_enrol,
+        .result = SW_RESULT(OFFER),
     },
     {
         .name = "totp verify",

@@ -3,8 +3,7 @@
  * Go-live lasts from the event "setup.begin" to "setup.finish". Meanwhile the county runs on the
  * real clock and opens cases, but sends no message and counts no deadline. The unanswered cases at
  * its end, or at the end of a backfill, form the backlog. Later alerts join it if their township's
- * visit budget is used up. Functions that take a JSON writer add members to the object that is
- * open. */
+ * visit budget is used up. */
 #ifndef SHOUWANG_ENGINE_SETUP_H
 #define SHOUWANG_ENGINE_SETUP_H
 
@@ -34,23 +33,10 @@ enum { SW_SUPERVISORS_MAX = 20 };
 /* Stores in `ids` the borrowed cadre ids of the people who can log in today and decide for the
  * whole county, one for each phone. Returns their number. */
 size_t sw_setup_supervisors(const struct sw_engine *e, struct sw_str ids[SW_SUPERVISORS_MAX]);
-/* Writes what has been loaded ("county", "townships", "villages"), the "signature" and whether it
- * "names_county", the "provisional_year" of the calendar, and the areas "without_officer" and
- * "without_informant", each as {"count", "first": [{"code", "name"}]}. */
-void sw_setup_put(const struct sw_engine *e, struct sw_jw *w);
 
 /* Returns the number of cases that the backlog still holds. */
 uint32_t sw_backlog_size(const struct sw_engine *e);
 /* Checks whether the visit budget limits every visit (`scope: all`), and not only held cases. */
 bool sw_budget_limits_all(const struct sw_engine *e);
-/* Writes the backlog or, during go-live, the cases that would form it now: "held", "levels" as
- * [{"label", "held"}], "townships" as [{"name", "held", "red", "longest"}] with the fullest first,
- * and the budget ("per_township", "period", "scope"). "longest" is a wait in working days. With
- * `lists_cases`, also writes "cases" as [{"township", "rank", "case", "level", "waited"}]. Returns
- * the time of the next release, or SW_TIME_NEVER. Takes O(open cases). */
-sw_time sw_backlog_put(const struct sw_engine *e, bool lists_cases, struct sw_jw *w);
-/* Returns the longest wait of a red case for the visit budget, in working days; 0 if none waits.
- * Takes O(open cases). */
-int32_t sw_backlog_longest_red(const struct sw_engine *e);
 
 #endif
