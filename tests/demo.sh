@@ -280,11 +280,11 @@ show_pages() {
     cadre=$(shouwang case list --limit 100000 --format json |
         jq -r '.items | map(select(.owner)) | min_by(.state.name != "open").owner.id // empty')
     for who in X1 X2 Z-610999100000 $cadre; do
-        shouwang cadre login-code "$who" || die "no code for $who" "没有 $who 的验证码"
+        shouwang staff login-code "$who" || die "no code for $who" "没有 $who 的验证码"
     done
     say "A family applies at /apply, without a login. The workbench lists it under 农户申报." \
         "农户在 /apply 申报，不用登录；报了就出现在工作台的“农户申报”里。"
-    again="$build/shouwang --config $SHOUWANG_CONFIG cadre login-code X1"
+    again="$build/shouwang --config $SHOUWANG_CONFIG staff login-code X1"
     say "It runs until Ctrl-C. Another code: $again" "按 Ctrl-C 停下。再要一个验证码：$again"
     wait "$daemon"
 }

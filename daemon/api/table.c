@@ -14,8 +14,8 @@
     NOUN(task)                                                                                     \
     NOUN(application)                                                                              \
     NOUN(erasure)                                                                                  \
-    NOUN(cadre)                                                                                    \
     NOUN(staff)                                                                                    \
+    NOUN(staff_access)                                                                             \
     NOUN(proposal)                                                                                 \
     NOUN(backlog)                                                                                  \
     NOUN(match)                                                                                    \

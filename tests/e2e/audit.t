@@ -47,13 +47,13 @@ export SUDO_USER=wang
 shouwang case show 101 >/dev/null
 shouwang case show 101 >/dev/null
 shouwang household list >/dev/null
-shouwang cadre list >/dev/null
+shouwang staff list >/dev/null
 shouwang explain H100421 >/dev/null
 shouwang silence add --household H100422 --until "$(county_date -d '3 days' +%F)" --by 县长 --reason 测试 >/dev/null 2>&1
 unset SUDO_USER
 becomes "unix/wang as $(id -un): silence add, 县长" "a command has the account under sudo; --by is a remark" \
     by_wang command '.data.by + ": " + .data.operation + ", " + .data.remark'
-is "$(by_wang viewed .data.operation)" "case show household list cadre list explain" \
+is "$(by_wang viewed .data.operation)" "case show household list staff list explain" \
     "reads by the CLI are recorded, once an hour"
 is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.items[] | .subject[:15] + " " + .data.operation')" \
     "household-hash/ explain" "a household's records can be found, but do not name it"

@@ -106,8 +106,8 @@ take "$work/结对.csv" "$work/护路.csv" >/dev/null
 for row in 结对.csv:3=402 结对.csv:4=403 护路.csv:3=405 护路.csv:4=406; do
     shouwang event correct "$(open_rows "select(.id == \"${row%=*}\") | .number" | xargs)" "手机号=13900000${row#*=}" 2>/dev/null
 done
-is "$(duties 卯辰巳 '.posts != null')" "true true true" "corrected rows of a staff list take vacant posts"
-is "$(duties 子丑寅 .households)" "1 1 1" "and leave a household its other cadre"
+is "$(duties 卯辰巳 '.posts != []')" "true true true" "corrected rows of a staff list take vacant posts"
+is "$(duties 子丑寅 .household_count)" "1 1 1" "and leave a household its other cadre"
 
 printf '号码,日期,花费\n%s,2026-12-01,5\n' $tang >"$work/卫生院.csv"
 take "$work/卫生院.csv" >/dev/null

@@ -46,7 +46,7 @@ like "$(staff set-posts 石桥村 驻村工作队,郑队长,13800138001)" "belon
 version=$(shouwang staff posts 石桥村 --format json | jq -r .version)
 staff set-posts 石桥村 驻村工作队,郑队长,13800138006 村级信息员,刘会计,13800138007 --version "$version" >>"$work/staff.log"
 like "$(staff set-posts 石桥村 驻村工作队 --version "$version")" "somebody else has changed" "a stale form is refused"
-is "$(items staff posts 石桥村 | jq -r '.role, .name' | xargs)" "驻村工作队 郑队长 村级信息员 刘会计" "the village has its new staff"
+is "$(items staff posts 石桥村 | jq -r '.title, .cadre.name' | xargs)" "驻村工作队 郑队长 村级信息员 刘会计" "the village has its new staff"
 log_in 刘会计 13800138007
 page 刘会计 /savings 'household=H100421&savings=0' >/dev/null
 is "$(page_values 刘会计 /savings '[.households[] | "\(.household):\(.is_estimated == true)"] | sort[]')" "H100421:true H100422:false" \
@@ -59,7 +59,7 @@ like "$(page 刘会计 /report 'village=610999102201&name=钱五&text=病了')" 
 staff hand-over C1 --to C5 >>"$work/staff.log"
 is "$(loans C3)" "李四 孙干部 2026-03-03" "tasks follow a hand-over"
 staff leave C5 --until 2026-03-06 --stand-in C1 >>"$work/staff.log"
-is "$(items staff list 孙干部 | jq -r '.households, .leave' | xargs)" "3 2026-03-03至2026-03-06，王干部代办" \
+is "$(items staff list 孙干部 | jq -r '.household_count, (.absences[] | .since, .until, .stand_in.name)' | xargs)" "3 2026-03-03 2026-03-06 王干部" \
     "the staff list shows the successor's households and leave"
 is "$(loans C3)" "李四 王干部 2026-03-03" "during the leave the stand-in has the tasks"
 done_testing

@@ -79,7 +79,7 @@ start_daemon
 from=192.0.2.1 guess liar 9 12 >/dev/null
 is "$(from=192.0.2.2 guess liar 9 1)" 429 "X-Forwarded-For from anywhere else is ignored"
 is "$(enter_code own 1 "$(ask_code own 1)")" 303 "a device stays known after a restart"
-shouwang cadre logout C1 >/dev/null
+shouwang staff logout C1 >/dev/null
 is "$(guess own 1 1)" 429 "but not after its phone was reported lost"
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"

@@ -41,7 +41,7 @@ ask_code() { # ask_code BROWSER CADRE_NUMBER: prints the code that the phone the
     wait_for has_new_code "$2" && codes_to "$2" | tail -1
 }
 enter_code() { visit "$1" /login -d "phone=1380013800$2&code=$3"; } # enter_code BROWSER CADRE_NUMBER CODE
-issued_code() { control -d '{"cadre":"C'"$1"'"}' http://localhost/api/v1/cadre/login-code | grep -oP '"code":"\K\d+'; }
+issued_code() { control -d '{"cadre":"C'"$1"'"}' http://localhost/api/v1/staff/login-code | grep -oP '"code":"\K\d+'; }
 sign_in() { # sign_in BROWSER CADRE_NUMBER: logs in with an administrator's code
     enter_code "$1" "$2" "$(issued_code "$2")" >/dev/null
     visit "$1" /my >/dev/null

@@ -32,19 +32,19 @@ alert b1 H100421 P1 1 6000
 failed_receipt
 wait_for receipts 1
 ok $? "the first does not arrive"
-is "$(items cadre unreachable)" "" "which is no reason to worry"
+is "$(items staff list --unreachable)" "" "which is no reason to worry"
 is "$(grep -c '"path":"/as/team"' "$work/sink.jsonl")" 0 "and the team's group is not notified"
 alert b2 H100422 P2 2 50000
 failed_receipt
 wait_for receipts 2
 ok $? "nor does the second"
-is "$(items cadre unreachable | jq -r '.cadre + " " + .name + " " + .phone + " " + (.failures | tostring) + " " + (.cases | tostring)')" \
-    "C1 王干部 138****8001 2 [100,101]" "the number is listed with its cases"
-like "$(items cadre unreachable | jq -r .since)" "$(county_date +%Y)-" "since when"
-is "$(items cadre unreachable | jq -r '.detail | length > 0')" true "and the operator's word"
-like "$(shouwang cadre unreachable)" "138****8001" "for people, too"
-like "$(LANGUAGE=zh_CN shouwang cadre unreachable)" "失败次数" "in Chinese by LANGUAGE"
-is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/cadre/unreachable)" 200 "and over HTTP"
+is "$(items staff list --unreachable | jq -r '.id + " " + .name + " " + .phone + " " + (.failure_count | tostring) + " " + (.case_numbers | tostring)')" \
+    "C1 王干部 13800138001 2 [100,101]" "the number is listed with its cases"
+like "$(items staff list --unreachable | jq -r .unreachable_at)" "$(county_date +%Y)-" "since when"
+is "$(items staff list --unreachable | jq -r '.detail | length > 0')" true "and the operator's word"
+like "$(shouwang staff list --unreachable)" 13800138001 "for people, too"
+like "$(LANGUAGE=zh_CN shouwang staff list --unreachable)" "失败次数" "in Chinese by LANGUAGE"
+is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/staff/list?unreachable=true)" 200 "and over HTTP"
 like "$(shouwang case show 100)" "王干部的手机号连续2次送不到，同时通知石桥村工作队" "the case says who else is notified"
 group_notified() { grep -q '"path":"/as/team"' "$work/sink.jsonl"; }
 wait_for group_notified
@@ -53,9 +53,9 @@ ok $? "and the team's group is"
 # ---- a restart, an answer ------------------------------------------------------------------------
 stop_daemon
 start_daemon
-is "$(items cadre unreachable | jq -r .cadre)" C1 "a restart forgets nothing"
+is "$(items staff list --unreachable | jq -r .id)" C1 "a restart forgets nothing"
 call_in mo "from=13800138001&text=100%200&id=m1"
-none() { [ -z "$(items cadre unreachable)" ]; }
+none() { [ -z "$(items staff list --unreachable)" ]; }
 wait_for none
 ok $? "an answer makes it good again"
 shouwang db verify >/dev/null

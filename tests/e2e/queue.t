@@ -70,7 +70,7 @@ comes_to "spare:failed sms:accepted" "from the first channel, by the gateways th
 is "$(requests username=sms)" 1 "what was superseded has not gone"
 like "$(say message drop --yes "$(newest)")" "cannot be called back" "what has gone cannot be dropped"
 call_in dlr "id=$(newest)&type=1"
-is "$(items cadre list | jq -sc 'map(has("delivered"))')" "[true,false]" "which phone was reached"
+is "$(items staff list | jq -sc 'map(has("delivered_at"))')" "[true,false]" "which phone was reached"
 is "$(metric 'message_attempts_total{gateway="sms",class="accepted"}')" 1 "attempts by class"
 
 say gateway pause sms

@@ -22,7 +22,7 @@ sub login {
 }
 
 # These need the control socket, whatever their rows say.
-my $LOCAL = qr{^(token|config|clock)/|^db/(?!status)|^cadre/(login-code|logout)|^household/erase|^gateway/setup
+my $LOCAL = qr{^(token|config|clock)/|^db/(?!status)|^staff/(login-code|logout)|^household/erase|^gateway/setup
     |^rules/(reload|rollback)|^event/publish|^audit/record|^setup/link}x;
 # These speak for a person, hand out a credential or are the auditor's, or show a table's cells,
 # so no token may call them.

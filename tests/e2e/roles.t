@@ -21,7 +21,7 @@ done
 shouwang application accept 1 --by 测试 >/dev/null 2>&1
 is "$(db 'select count(*) from cases') $(items silence list | wc -l)" "2 2" \
     "each township has a case and a silence"
-is "$(for c in C1 C2 C3 C4; do shouwang cadre areas $c --format json | jq -c '[.items[].area]'; done | xargs)" \
+is "$(for c in C1 C2 C3 C4; do shouwang staff areas $c --format json | jq -c '[.items[].area.code]'; done | xargs)" \
     "[] [610999101201] [610999101000] [610999000000]" "the four people have no area, a village, a township and the county"
 shouwang schema openapi >"$work/openapi.json"
 

@@ -58,7 +58,7 @@ is "$(command_of second setup/test '{"cadre":"C4","code":"1"}') $(enter_code sec
     "a wrong code is refused, and the right one is no login"
 typed=$(printf '{"cadre":"C4","code":"%s"}' "$(codes_to 4 | tail -1)")
 is "$(command_of second setup/test "$typed")" 200 "the right one confirms the phone"
-shouwang cadre logout C4 >/dev/null
+shouwang staff logout C4 >/dev/null
 is "$(command_of second setup/finish '{}')" 409 "a phone that was reported lost does not count"
 sign_in officer 4
 is "$(db 'select count(*) from message')" 0 "no alert has been sent so far"

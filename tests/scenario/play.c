@@ -24,6 +24,7 @@
 #include <shouwang/store/record.h>
 #include <shouwang/view/message.h>
 #include <shouwang/view/reply.h>
+#include <shouwang/view/staff.h>
 #include <shouwang/view/storm.h>
 #include <shouwang/view/warning.h>
 #include <sys/statvfs.h>
@@ -1328,26 +1329,22 @@ static bool expect_listed(struct play *p, struct sw_str *word, size_t n)
 static bool expect_phones(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
-    struct sw_buf text = {0};
-    struct sw_json *list;
-    struct sw_err err;
+    const struct sw_json *staff =
+        sw_resource_read(&sw_staff_resource, sw_service_engine(p->service), &arena);
     size_t want = n == 3 && sw_str_is(word[2], "none") ? 0 : n - 2;
-    size_t found = 0;
-    bool good;
+    size_t listed = 0, found = 0;
 
-    put_list(p, &sw_list_phones, &text);
-    if (sw_json_parse(&arena, sw_buf_view(&text), &list, &err) != SW_OK)
-        bail(p, err.text);
-    for (const struct sw_json *v = list->first; v != NULL; v = v->next) {
+    for (const struct sw_json *v = staff->first; v != NULL; v = v->next) {
+        if (sw_json_get(v, "unreachable_at") == NULL)
+            continue;
+        listed++;
         for (size_t i = 2; i < n; i++)
-            found += sw_str_eq(sw_json_text(v, "cadre"), word[i]);
+            found += sw_str_eq(sw_json_text(v, "id"), word[i]);
     }
-    good = list->count == want && found == want;
-    if (!good)
-        note("%.*s", SW_STR_ARG(sw_buf_view(&text)));
-    sw_buf_free(&text);
+    if (listed != want || found != want)
+        note("%zu are unreachable, of whom %zu were expected", listed, found);
     sw_arena_free(&arena);
-    return good;
+    return listed == want && found == want;
 }
 
 /* expect mismatch WHO none | expect mismatch WHO kind=… number=… state=… candidates=P1,P2 */

@@ -103,7 +103,7 @@ static enum sw_status setup_link(struct sw_call *call)
     if (!sw_engine_may_set_up(sw_call_engine(call)))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("this county has a register, so people log in with their own phones; "
-                              "if no code arrives: shouwang cadre login-code NAME"));
+                              "if no code arrives: shouwang staff login-code NAME"));
     if (call->api->pages == NULL)
         return fail_without_pages(call);
     sw_random(bytes, sizeof(bytes));

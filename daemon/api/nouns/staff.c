@@ -7,6 +7,7 @@
 #include <shouwang/base/directory.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/view/staff.h>
 
 enum { NAME_CHARACTERS = 20, POSTS_MAX = 100 };
 
@@ -61,96 +62,14 @@ static struct sw_str role_of(struct sw_call *call, const struct sw_assignment *a
                          sw_registry_text(r, r->team[a->who].role));
 }
 
-/* ---- people ------------------------------------------------------------------------------- */
-
-/* What one cadre is responsible for. */
-struct duties {
-    struct sw_str posts;
-    uint32_t households;
-    uint64_t version; /* the sum of the indexes of the cadre's assignments, counted from 1 */
-};
-
-/* Returns the duties of all cadres, by index. */
-static const struct duties *read_duties(struct sw_call *call)
-{
-    const struct sw_registry *r = registry_of(call);
-    struct duties *all = SW_ARENA_ARRAY(&call->arena, struct duties, r->cadre_id.count + 1);
-    sw_day day = today(call);
-
-    for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
-        uint32_t cadre = a->of_area ? r->team[a->who].leader : a->who;
-        struct duties *d;
-
-        if (a->ended || a->until < day || cadre == SW_NONE)
-            continue;
-        d = &all[cadre];
-        d->version += (uint64_t)(a - r->assignment) + 1;
-        d->households += !a->of_area;
-        if (a->of_area)
-            d->posts = sw_arena_printf(
-                &call->arena, "%s%s%.*s%.*s", d->posts.n == 0 ? "" : d->posts.p,
-                d->posts.n == 0 ? "" : "、",
-                SW_STR_ARG(r->area[a->subject].parent == SW_NONE ? SW_STR("")
-                                                                 : sw_area_name(r, a->subject)),
-                SW_STR_ARG(role_of(call, a)));
-    }
-    return all;
-}
-
-static struct sw_str person_version(struct sw_call *call, uint32_t cadre, const struct duties *d)
-{
-    const struct sw_registry *r = registry_of(call);
-
-    return sw_call_sign(call, "version %llu %llu %u",
-                        (unsigned long long)sw_staff_version(r, SW_ECADRE, cadre),
-                        (unsigned long long)d->version, r->cadre[cadre].absence);
-}
-
-/* Returns the cadre's present and future leave in Chinese, or an empty text. */
-static struct sw_str leave_of(struct sw_call *call, uint32_t cadre)
-{
-    const struct sw_registry *r = registry_of(call);
-    struct sw_buf out = {0};
-
-    for (uint32_t i = r->cadre[cadre].absence; i != SW_NONE; i = r->absence[i].older) {
-        const struct sw_absence *a = &r->absence[i];
-
-        if (a->ended != 0 || a->until < today(call))
-            continue;
-        sw_buf_printf(&out, "%s%s%s%s", out.n == 0 ? "" : "；", date_of(call, a->from).p,
-                      a->until == SW_DAY_NEVER ? "起" : "至", date_of(call, a->until).p);
-        if (a->stand_in != SW_NONE)
-            sw_buf_printf(&out, "，%.*s代办",
-                          SW_STR_ARG(sw_registry_text(r, r->cadre[a->stand_in].name)));
-    }
-    return sw_buf_move(&out, &call->arena);
-}
-
-#define PERSON(COLUMN)                                                                             \
-    COLUMN("cadre", sw_cell_text(sw_intern_text(&r->cadre_id, i)), "编号", "CADRE")                \
-    COLUMN("name", sw_cell_text(sw_registry_text(r, r->cadre[i].name)), "姓名", "NAME")            \
-    COLUMN("phone", sw_cell_text(sw_registry_text(r, r->cadre[i].phone)), "手机号", "PHONE")       \
-    COLUMN("households", sw_cell_int(all[i].households), "帮扶户数", "HOUSEHOLDS",                 \
-           SW_FORMAT_COUNT)                                                                        \
-    COLUMN("posts", SW_CELL_IF(all[i].posts.n > 0, sw_cell_text(all[i].posts)), "岗位", "POSTS")   \
-    COLUMN("leave", sw_cell_text(leave_of(call, i)), "请假", "LEAVE")                              \
-    COLUMN("version", sw_cell_text(person_version(call, i, &all[i])), NULL)
-static const struct sw_column person_columns[] = {PERSON(SW_COLUMN)};
-
 static enum sw_status staff_list(struct sw_call *call)
 {
-    const struct sw_registry *r = registry_of(call);
-    const struct duties *all = read_duties(call);
-    const char *text = sw_arena_str(&call->arena, sw_str_trim(sw_arg(call, "text"))).p;
-
-    for (uint32_t i = 0; i < r->cadre_id.count; i++) {
-        if (!r->cadre[i].is_retracted &&
-            (text[0] == '\0' || sw_str_has(value_of(call, r->cadre[i].name), text) ||
-             sw_str_has(value_of(call, r->cadre[i].phone), text) || sw_str_has(all[i].posts, text)))
-            SW_CALL_ROW(call, person_columns, PERSON);
-    }
-    sw_jw_member_int(&call->w, "total", call->n_rows);
-    return SW_STATUS_OK;
+    sw_arg_set(call, "text", sw_str_trim(sw_arg(call, "text")));
+    if (!sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")) &&
+        (!sw_arg_flag(call, "unreachable") || sw_arg(call, "text").n > 0))
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("this needs a permission for the whole county"));
+    return sw_call_list(call);
 }
 
 /* ---- proposing ---------------------------------------------------------------------------- */
@@ -235,7 +154,7 @@ static uint32_t open_cadre(struct form *f)
     uint32_t cadre = find_cadre(f, "cadre");
 
     if (cadre != SW_NONE)
-        check_version(f, person_version(f->call, cadre, &read_duties(f->call)[cadre]));
+        check_version(f, sw_staff_entry_version(sw_call_result(f->call)->engine, cadre));
     return cadre;
 }
 
@@ -443,34 +362,39 @@ static struct posts *read_posts(struct sw_call *call)
     return all;
 }
 
-#define HOLDER(member)                                                                             \
-    SW_CELL_IF(cadre != SW_NONE, sw_cell_text(sw_registry_text(r, r->cadre[cadre].member)))
-#define POST(COLUMN)                                                                               \
-    COLUMN("role", sw_cell_text(p->role), "岗位", "ROLE")                                          \
-    COLUMN("name", HOLDER(name), "姓名", "NAME")                                                   \
-    COLUMN("phone", HOLDER(phone), "手机号", "PHONE")                                              \
-    COLUMN("from", sw_cell_text(date_of(call, p->a->from)), "从", "FROM")                          \
-    COLUMN("until", sw_cell_text(date_of(call, p->a->until)), "到", "UNTIL")
-static const struct sw_column post_columns[] = {POST(SW_COLUMN)};
+static void put_titles(const struct sw_result *out, uint32_t area)
+{
+    struct sw_str title;
+
+    for (size_t i = 0; (title = sw_area_role(out->engine, area, i)).n > 0; i++)
+        SW_PUT(out, TEXT, title);
+}
+
+#define POST(FIELD, FIELD_IF)                                                                      \
+    FIELD("title", TEXT, p->role, "岗位", "ROLE")                                                  \
+    FIELD_IF(cadre != SW_NONE, "cadre", CADRE, cadre, "姓名", "NAME")                              \
+    FIELD_IF(cadre != SW_NONE, "phone", PHONE, sw_registry_text(r, r->cadre[cadre].phone),         \
+             "手机号", "PHONE")                                                                    \
+    FIELD("since", DATE, p->a->from, "从", "FROM")                                                 \
+    FIELD_IF(p->a->until != SW_DAY_NEVER, "until", DATE, p->a->until, "到", "UNTIL")
+#define POSTS(FIELD, FIELD_IF)                                                                     \
+    FIELD("version", TEXT, all->version, NULL)                                                     \
+    FIELD("titles", LIST(TEXT), put_titles(sw_call_result(call), all->area),                       \
+          .description = "The labels of the roles that the area can have.")
 
 static enum sw_status staff_posts(struct sw_call *call)
 {
     const struct sw_registry *r = registry_of(call);
     const struct posts *all = read_posts(call);
-    struct sw_str role;
 
     if (all == NULL)
         return SW_STATUS_NOT_FOUND;
     for (const struct post *p = all->at; p < all->at + all->n; p++) {
         uint32_t cadre = r->team[p->a->who].leader;
 
-        SW_CALL_ROW(call, post_columns, POST);
+        SW_CALL_ITEM(call, SW_SORT_KEY(sw_intern_find(&r->assignment_id, p->id)), POST);
     }
-    sw_jw_member(&call->w, "version", all->version);
-    sw_jw_list(&call->w, "roles");
-    for (size_t i = 0; (role = sw_area_role(sw_call_engine(call), all->area, i)).n > 0; i++)
-        sw_jw_str(&call->w, role);
-    sw_jw_end(&call->w);
+    SW_PUT_FIELDS(sw_call_result(call), POSTS);
     return SW_STATUS_OK;
 }
 
@@ -636,13 +560,16 @@ const struct sw_operation sw_staff_operations[] = {
     {
         .name = "staff list",
         .summary = N_("List the staff with their phones, posts, households and leave"),
-        .args = SW_ARGS({"text", "TEXT", N_("only those with this in their name, phone or posts"),
-                         .is_positional = true}),
+        .details = N_("Without the permission `resolve`, only --unreachable is allowed. It then "
+                      "lists those who have an open case in your area."),
         .example = "",
-        .permission = SW_PERMISSION_RESOLVE,
+        .place = SW_RUNS_ON_ENGINE,
+        .is_quick = true,
+        .permission = SW_PERMISSION_WORKBENCH | SW_PERMISSION_RESOLVE,
+        .filters_by_area = true,
         .audit = "list/staff",
         .handler = staff_list,
-        SW_COLUMNS(person_columns),
+        .resource = &sw_staff_resource,
     },
     {
         .name = "staff posts",
@@ -652,7 +579,8 @@ const struct sw_operation sw_staff_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/staff",
         .handler = staff_posts,
-        SW_COLUMNS(post_columns),
+        .item = SW_RESULT(POST),
+        .result = SW_RESULT(POSTS),
     },
     {
         .name = "staff set",
@@ -667,6 +595,7 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_set,
+        .result = &sw_proposed_type,
     },
     {
         .name = "staff set-posts",
@@ -681,6 +610,7 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_set_posts,
+        .result = &sw_proposed_type,
     },
     {
         .name = "staff leave",
@@ -693,6 +623,7 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_leave,
+        .result = &sw_proposed_type,
     },
     {
         .name = "staff end-leave",
@@ -702,6 +633,7 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_end_leave,
+        .result = &sw_proposed_type,
     },
     {
         .name = "staff hand-over",
@@ -713,6 +645,7 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_hand_over,
+        .result = &sw_proposed_type,
     },
     {0},
 };

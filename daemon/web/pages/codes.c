@@ -101,7 +101,7 @@ static void on_sent(void *ctx, const struct sw_outcome *outcome)
     /* Log only the class of the failure, because the gateway's error text might quote the login
      * code. */
     if (outcome->answer != SW_ANSWER_ACCEPTED)
-        sw_log(SW_LOG_WARN, "pages", "a code was not sent; `shouwang cadre login-code` prints one",
+        sw_log(SW_LOG_WARN, "pages", "a code was not sent; `shouwang staff login-code` prints one",
                "class=%s", outcome->class);
     sw_buf_free(&c->text);
 }

@@ -4,7 +4,7 @@
 #define SHOUWANG_API_STAFF_H
 
 #include <shouwang/api/call.h>
-#include <shouwang/engine/staff.h>
+#include <shouwang/view/proposal.h>
 
 /* Returns the caller's name as a proposer or approver: "account/ID" or "operator". */
 struct sw_str sw_call_party(struct sw_call *call);
@@ -20,7 +20,7 @@ void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subje
  * idempotency key has the same id. */
 uint64_t sw_call_proposal(struct sw_call *call);
 /* Writes the call's proposal as its result, after approving it if the caller's approval counts.
- * Pass it to sw_call_then(). */
+ * Pass it to sw_call_then(). The result has the type sw_proposed_type. */
 enum sw_status sw_call_conclude_proposal(struct sw_call *call);
 
 #endif

@@ -108,7 +108,7 @@ export const Unowned = () => html`
     `,
   })}
   ${listCard({
-    path: 'cadre/unreachable',
+    path: 'staff/list?unreachable=true',
     title: '手机号失效的人员',
     note: '短信连续送不到，请更正手机号',
     columns: {
