@@ -230,7 +230,7 @@ describe_county() {
         "已装入 $1 户、$2 名干部和一年的事件，共收下 $3 条记录。"
     say "$4 bad events were planted. Each was rejected and kept with its reason, for example:" \
         "其中故意埋了 $4 条坏数据，都已拒收并留下原因，例如："
-    shouwang event rejected --limit 1000 --format json | jq -r '.items | map(select(.reason == "unknown_subject"))[0] | "       " + .text'
+    shouwang event rejected --limit 1000 --format json | jq -r '.items | map(select(.kind.name == "unknown_subject"))[0] | "       " + .detail'
 }
 
 publish_live() { # publishes the live day's events, spread evenly over $live_seconds

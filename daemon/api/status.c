@@ -6,6 +6,7 @@
 #include <shouwang/base/version.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/store/lock.h>
+#include <shouwang/view/feed.h>
 #include <time.h>
 
 /* If a backup was restored, writes when that happened, from which time departments must resend
@@ -217,7 +218,13 @@ void sw_status_put(const struct sw_api *api, struct sw_jw *w)
     put_rules(w, api);
     put_calendar(w, api);
     sw_jw_key(w, "feeds");
-    sw_list_put(sw_service_engine(api->service), &sw_list_feeds, w);
+    {
+        struct sw_arena arena = {0};
+
+        sw_jw_value(w,
+                    sw_resource_read(&sw_feed_resource, sw_service_engine(api->service), &arena));
+        sw_arena_free(&arena);
+    }
     put_service(w, api);
     sw_jw_map(w, "backup");
     sw_api_backups_put(api, w);

@@ -32,28 +32,37 @@ static size_t guess_header(const struct table_sheet *t)
     return i;
 }
 
-static void put_row(struct sw_jw *w, const struct table_row *row, size_t width, size_t bytes)
+static void put_cells(struct sw_jw *w, const struct table_row *row, size_t width, size_t bytes)
 {
-    sw_jw_array(w);
     for (size_t i = 0; i < width && i < SAMPLE_COLUMNS; i++)
         sw_jw_str(w, sw_utf8_cut(table_at(row, i), bytes));
-    sw_jw_end(w);
 }
+
+static const struct sw_result_type row_type = {.kind = SW_RESULT_LIST, .element = SW_TYPE_TEXT};
+
+static void put_rows(struct sw_jw *w, const struct table_sheet *t, size_t head)
+{
+    for (size_t i = head + 1; i < t->n_top && i <= head + SAMPLE_ROWS; i++) {
+        sw_jw_array(w);
+        put_cells(w, &t->top[i], t->top[head].n, SAMPLE_CELL_BYTES);
+        sw_jw_end(w);
+    }
+}
+
+#define SHEET(FIELD, FIELD_IF)                                                                     \
+    FIELD("sheet", TEXT, t->name, NULL)                                                            \
+    FIELD("line", INTEGER, t->top[head].line, .description = "The line of the likely header.")     \
+    FIELD("titles", LIST(TEXT),                                                                    \
+          put_cells(w, &t->top[head], t->top[head].n, 3 * SAMPLE_CELL_BYTES), NULL)                \
+    FIELD("first_rows", LIST(OBJECT(row_type)), put_rows(w, t, head), NULL)
+
+const struct sw_result_type sw_sheet_sample_type = {"SheetSample", SW_FIELDS(SHEET)};
 
 static void put_sheet(struct sw_jw *w, const struct table_sheet *t)
 {
     size_t head = guess_header(t);
 
-    sw_jw_object(w);
-    sw_jw_member(w, "sheet", t->name);
-    sw_jw_member_int(w, "line", t->top[head].line);
-    sw_jw_key(w, "titles");
-    put_row(w, &t->top[head], t->top[head].n, 3 * SAMPLE_CELL_BYTES);
-    sw_jw_list(w, "rows");
-    for (size_t i = head + 1; i < t->n_top && i <= head + SAMPLE_ROWS; i++)
-        put_row(w, &t->top[i], t->top[head].n, SAMPLE_CELL_BYTES);
-    sw_jw_end(w);
-    sw_jw_end(w);
+    SW_PUT_OBJECT(&(struct sw_result){.w = w}, SHEET);
 }
 
 void sw_table_sample(struct sw_str bytes, struct sw_jw *w)
@@ -80,22 +89,47 @@ void sw_table_sample(struct sw_str bytes, struct sw_jw *w)
 
 /* ---- targets ------------------------------------------------------------------------------ */
 
-static void begin_target(struct sw_jw *w, struct sw_str target, struct sw_str label,
-                         const char *type, bool is_required)
+static const struct sw_result_type target_kind = {
+    "LayoutTargetKind",
+    SW_CHOICES(SW_CHOICE("money", "金额"), SW_CHOICE("int", "整数"), SW_CHOICE("number", "数"),
+               SW_CHOICE("bool", "是否"), SW_CHOICE("date", "日期"), SW_CHOICE("string", "文字"),
+               SW_CHOICE("person", "人员"), SW_CHOICE("area", "地区"), SW_CHOICE("enum", "选项"))};
+
+struct target {
+    struct sw_str name, label;
+    const char *kind;
+    bool is_required;
+    const struct sw_enum *values; /* NULL unless it is an enum */
+};
+
+static void put_values(struct sw_jw *w, const struct sw_enum *values)
 {
-    sw_jw_object(w);
-    sw_jw_member(w, "target", target);
-    sw_jw_member(w, "label", label);
-    sw_jw_member(w, "type", sw_str(type));
-    sw_jw_member_bool(w, "required", is_required);
+    for (size_t i = 0; values != NULL && i < values->n; i++) {
+        sw_jw_key_str(w, values->items[i].name);
+        sw_jw_str(w, values->items[i].label);
+    }
 }
 
-static void put_target(struct sw_jw *w, const char *target, const char *label, bool is_required)
+#define TARGET(FIELD, FIELD_IF)                                                                    \
+    FIELD("name", TEXT, t.name, NULL)                                                              \
+    FIELD("label", TEXT, t.label, NULL)                                                            \
+    FIELD("kind", ENUM(target_kind), sw_str(t.kind), NULL)                                         \
+    FIELD("is_required", BOOLEAN, t.is_required, NULL)                                             \
+    FIELD("is_subject", BOOLEAN, sw_str_starts(t.name, SW_STR("subject.")), NULL)                  \
+    FIELD("value_labels", MAP(TEXT), put_values(w, t.values), NULL)
+
+const struct sw_result_type sw_layout_target_type = {"LayoutTarget", SW_FIELDS(TARGET)};
+
+static void write_target(struct sw_jw *w, struct target t)
 {
-    begin_target(w, sw_str(target), sw_str(label), strcmp(target, "time") == 0 ? "date" : "string",
-                 is_required);
-    sw_jw_flag(w, "is_subject", sw_str_starts(sw_str(target), SW_STR("subject.")));
-    sw_jw_end(w);
+    SW_PUT_OBJECT(&(struct sw_result){.w = w}, TARGET);
+}
+
+static void put_target(struct sw_jw *w, const char *name, const char *label, bool is_required)
+{
+    const char *kind = strcmp(name, "time") == 0 ? "date" : "string";
+
+    write_target(w, (struct target){sw_str(name), sw_str(label), kind, is_required, NULL});
 }
 
 /* Returns a field's label. The fields that the register has built in have none of their own. */
@@ -122,17 +156,14 @@ static void put_fields(struct sw_jw *w, const char *section, const struct sw_fie
     for (; n > 0; n--, f++) {
         if (strstr(implied, sw_arena_printf(&arena, " %.*s ", SW_STR_ARG(f->name)).p) != NULL)
             continue;
-        begin_target(w, sw_arena_printf(&arena, "%s.%.*s", section, SW_STR_ARG(f->name)),
-                     label_of(f), types[f->type], may_be_required && !f->optional);
-        if (f->type == SW_FENUM) {
-            sw_jw_map(w, "values");
-            for (size_t i = 0; i < f->of->n; i++) {
-                sw_jw_key_str(w, f->of->items[i].name);
-                sw_jw_str(w, f->of->items[i].label);
-            }
-            sw_jw_end(w);
-        }
-        sw_jw_end(w);
+        write_target(w,
+                     (struct target){
+                         .name = sw_arena_printf(&arena, "%s.%.*s", section, SW_STR_ARG(f->name)),
+                         .label = label_of(f),
+                         .kind = types[f->type],
+                         .is_required = may_be_required && !f->optional,
+                         .values = f->type == SW_FENUM ? f->of : NULL,
+                     });
     }
     sw_arena_free(&arena);
 }
@@ -173,12 +204,10 @@ bool sw_layout_targets(const struct sw_schema *schema, struct sw_str event, stru
 
     if (!is_residents && (st == NULL || st->of_engine || st->facts))
         return false;
-    sw_jw_array(w);
     if (is_residents)
         put_resident_targets(w, schema);
     else
         put_event_targets(w, st);
-    sw_jw_end(w);
     return true;
 }
 

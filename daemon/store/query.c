@@ -546,7 +546,7 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
 
     sw_put_int(&u, rows_of(f->limit));
     sw_put_int(&u, f->id);
-    sw_put_int(&u, f->id == 0 ? INT64_MAX : f->id);
+    sw_put_int(&u, f->id != 0 ? f->id : f->before > 0 ? f->before - 1 : INT64_MAX);
     sw_put_str(&u, f->feed);
     sw_put_str(&u, f->reason);
     sw_put_int(&u, f->since);

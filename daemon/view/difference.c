@@ -5,6 +5,8 @@
  * A resolved difference therefore does not return with next month's list, unless a value
  * changes. */
 #include "view/cells.h"
+#include <shouwang/view/event.h>
+#include <shouwang/view/feed.h>
 
 /* The value that the department's list, or the register, has for a household or person. */
 struct side {
@@ -21,31 +23,10 @@ struct comparison {
     /* The household and person being compared. `person` is SW_NONE if the value belongs to the
      * whole household. */
     uint32_t household, person;
-    struct sw_jw *w;
+    struct side theirs, ours;
+    char id[SW_MATCH_SIZE];
+    struct comparison *next; /* the next difference that was found */
 };
-
-#define ROW(COLUMN)                                                                                \
-    COLUMN("id", sw_cell_text(sw_str(letters)), "编号", "ID")                                      \
-    COLUMN("town", area_name(r, area == SW_NONE ? SW_NONE : r->area[area].parent), "乡镇", "TOWN") \
-    COLUMN("village", area_name(r, area), "村", "VILLAGE")                                         \
-    COLUMN("household", sw_cell_name(&r->household_id, c->household), "户号", "HOUSEHOLD")         \
-    COLUMN("person", sw_cell_name(&r->person_id, c->person), "人员编号", "PERSON")                 \
-    COLUMN("name", name_of(c), "姓名", "NAME")                                                     \
-    COLUMN("type", sw_cell_text(c->st->name), NULL)                                                \
-    COLUMN("fact", sw_cell_text(f->name), NULL)                                                    \
-    COLUMN("label", sw_cell_text(f->label.n > 0 ? f->label : f->name), "项目", "FACT")             \
-    COLUMN(                                                                                        \
-        "listed",                                                                                  \
-        sw_cell_text(theirs.day == 0 ? SW_STR("不在名单上") : sw_fact_text(e, f, theirs.value)),   \
-        "部门名单", "LIST")                                                                        \
-    COLUMN("listed_on", sw_cell_day(e, theirs.day == 0 ? drawn_up : theirs.day), "名单日期", "OF") \
-    COLUMN("registered",                                                                           \
-           sw_cell_text(ours.day == 0 ? SW_STR("未登记") : sw_fact_text(e, f, ours.value)),        \
-           "台账", "REGISTER")                                                                     \
-    COLUMN("registered_on", SW_CELL_IF(ours.day != 0, sw_cell_day(e, ours.day)), "登记日期",       \
-           "SINCE")
-
-const struct sw_column sw_difference_columns[] = {ROW(SW_COLUMN)};
 
 /* ---- reading and comparing the values ----------------------------------------------------- */
 
@@ -109,7 +90,7 @@ static bool contradict(const struct comparison *c, struct side theirs, struct si
                          : number_of(theirs.value) != number_of(ours.value);
 }
 
-/* ---- rows --------------------------------------------------------------------------------- */
+/* ---- finding them ------------------------------------------------------------------------- */
 
 /* Returns a field's value as text, with an enum value as the name that events use for it. That name
  * stays the same when the enum's labels or order change. */
@@ -135,46 +116,30 @@ static uint64_t key_of(const struct comparison *c, const struct sw_field *f, str
                         person);
 }
 
-static struct sw_cell area_name(const struct sw_registry *r, uint32_t area)
+static const struct sw_field *fact_of(const struct comparison *c)
 {
-    return sw_cell_text(area == SW_NONE ? SW_STR("") : sw_area_name(r, area));
+    return &c->st->compare.facts->fields[c->st->compare.fact];
 }
 
-static struct sw_cell name_of(const struct comparison *c)
-{
-    const struct sw_registry *r = &c->view->registry;
-
-    return sw_cell_text(c->person == SW_NONE ? sw_head_pseudonym(c->view, c->household)
-                                             : sw_registry_text(r, r->person[c->person].shown));
-}
-
-static void put_unresolved(const struct comparison *c, struct side theirs, struct side ours)
-{
-    struct sw_engine *e = c->view;
-    const struct sw_registry *r = &e->registry;
-    const struct sw_field *f = &c->st->compare.facts->fields[c->st->compare.fact];
-    sw_day drawn_up = sw_zone_day(e->rules->schema->zone, c->list->stated * SW_SECOND);
-    uint32_t area = sw_place_of(e, c->household);
-    uint64_t key = key_of(c, f, theirs, ours);
-    char letters[SW_MATCH_SIZE];
-
-    sw_match_id_format(key, letters);
-    if (!sw_difference_is_resolved(e, key))
-        SW_PUT_ROW(c->w, sw_difference_columns, ROW);
-    sw_arena_reset(&e->arena);
-}
-
+/* Compares one household or person, and links a copy of `c` behind it if they differ. */
 static void compare(struct comparison *c, uint32_t household, uint32_t person)
 {
-    struct side theirs;
-    struct side ours;
+    struct comparison *found;
+    uint64_t key;
 
     c->household = household;
     c->person = person;
-    theirs = newest(c, c->st, c->st->compare.field);
-    ours = newest(c, c->st->compare.facts, c->st->compare.fact);
-    if (contradict(c, theirs, ours))
-        put_unresolved(c, theirs, ours);
+    c->theirs = newest(c, c->st, c->st->compare.field);
+    c->ours = newest(c, c->st->compare.facts, c->st->compare.fact);
+    if (!contradict(c, c->theirs, c->ours))
+        return;
+    key = key_of(c, fact_of(c), c->theirs, c->ours);
+    if (sw_difference_is_resolved(c->view, key))
+        return;
+    sw_match_id_format(key, c->id);
+    found = SW_ARENA_NEW(&c->view->arena, struct comparison);
+    *found = *c;
+    c->next = found;
 }
 
 static void compare_all(struct comparison *c)
@@ -194,29 +159,120 @@ static void compare_all(struct comparison *c)
     }
 }
 
-static const struct sw_full_list *newest_list(const struct sw_registry *r, uint16_t stream)
+/* Returns the newest whole list of a type, if that is the feed's and is compared; otherwise NULL.
+ */
+static const struct sw_full_list *newest_list(const struct sw_registry *r,
+                                              const struct sw_stream *st, uint32_t feed)
 {
+    if (st->feed_number != feed || st->compare.facts == NULL)
+        return NULL;
     for (uint32_t i = r->full_lists; i-- > 0;) {
-        if (r->full_list[i].stream == stream && r->full_list[i].whole)
+        if (r->full_list[i].stream == st->id && r->full_list[i].whole)
             return &r->full_list[i];
     }
     return NULL;
 }
 
-size_t sw_engine_differences(const struct sw_engine *e, uint32_t feed, struct sw_jw *w)
+bool sw_feed_can_be_compared(const struct sw_engine *e, uint32_t feed)
 {
-    const struct sw_schema *s = e->rules->schema;
-    struct comparison c = {.view = sw_view_open(e, e->rules, e->today), .w = w};
-    size_t lists = 0;
-
-    for (size_t i = 1; i < s->n_streams; i++) {
-        c.st = &s->streams[i];
-        c.list = newest_list(&e->registry, c.st->id);
-        if (c.st->feed_number != feed || c.st->compare.facts == NULL || c.list == NULL)
-            continue;
-        compare_all(&c);
-        lists++;
+    for (size_t i = 1; i < e->rules->schema->n_streams; i++) {
+        if (newest_list(&e->registry, &e->rules->schema->streams[i], feed) != NULL)
+            return true;
     }
-    sw_view_close(c.view);
-    return lists;
+    return false;
 }
+
+/* Returns the first of a feed's unresolved differences, which lie in the view, or NULL. */
+static const struct comparison *find_all(struct sw_engine *view, uint32_t feed)
+{
+    struct comparison c = {.view = view};
+
+    for (size_t i = 1; i < view->rules->schema->n_streams; i++) {
+        c.st = &view->rules->schema->streams[i];
+        c.list = newest_list(&view->registry, c.st, feed);
+        if (c.list != NULL)
+            compare_all(&c);
+    }
+    return c.next;
+}
+
+const struct sw_json *sw_first_unknown_difference(struct sw_engine *view, uint32_t feed,
+                                                  const struct sw_json *id)
+{
+    const struct comparison *all = find_all(view, feed);
+
+    for (; id != NULL; id = id->next) {
+        const struct comparison *c = all;
+
+        while (c != NULL && !sw_str_is(id->text, c->id))
+            c = c->next;
+        if (c == NULL)
+            break;
+    }
+    return id;
+}
+
+/* ---- the resource ------------------------------------------------------------------------- */
+
+static const struct sw_result_type difference_kind = {
+    "DifferenceKind",
+    SW_CHOICES(SW_CHOICE("differs", "不一致"), SW_CHOICE("unlisted", "不在名单上"),
+               SW_CHOICE("unregistered", "未登记"))};
+
+#define DIFFERENCE(FIELD, FIELD_IF)                                                                \
+    FIELD("id", TEXT, sw_str(c->id), "编号", "ID")                                                 \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
+    FIELD("household", HOUSEHOLD, c->household, "户编号", "HOUSEHOLD")                             \
+    FIELD_IF(c->person != SW_NONE, "person", TEXT, sw_intern_text(&r->person_id, c->person),       \
+             "人员编号", "PERSON", .is_wide = true)                                                \
+    FIELD_IF(c->person != SW_NONE, "name", TEXT, sw_registry_text(r, r->person[c->person].shown),  \
+             "姓名", "MEMBER", .is_rare = true)                                                    \
+    FIELD("event_type", ENUM(sw_event_type_type), c->st->name, NULL)                               \
+    FIELD("fact_name", TEXT, f->name, NULL)                                                        \
+    FIELD("label", TEXT, f->label.n > 0 ? f->label : f->name, "项目", "FACT")                      \
+    FIELD("kind", ENUM(difference_kind), sw_str(kind), "情况", "KIND")                             \
+    FIELD_IF(c->theirs.day != 0, "listed_value", TEXT, sw_fact_text(c->view, f, c->theirs.value),  \
+             "部门名单", "LIST")                                                                   \
+    FIELD("listed_on", DATE, c->theirs.day == 0 ? drawn_up : c->theirs.day, "名单日期", "OF")      \
+    FIELD_IF(c->ours.day != 0, "registered_value", TEXT, sw_fact_text(c->view, f, c->ours.value),  \
+             "台账", "REGISTER")                                                                   \
+    FIELD_IF(c->ours.day != 0, "registered_on", DATE, c->ours.day, "登记日期", "SINCE")
+
+static void put_difference(struct sw_listing *l, const void *item)
+{
+    const struct comparison *c = item;
+    const struct sw_registry *r = &c->view->registry;
+    const struct sw_field *f = fact_of(c);
+    const char *kind = c->theirs.day == 0 ? "unlisted"
+                       : c->ours.day == 0 ? "unregistered"
+                                          : "differs";
+    sw_day drawn_up = sw_zone_day(l->out.rules->schema->zone, c->list->stated * SW_SECOND);
+    uint32_t area = sw_place_of(c->view, c->household);
+
+    SW_PUT_FIELDS(&l->out, DIFFERENCE);
+}
+
+static void each_difference(struct sw_listing *l)
+{
+    const uint32_t *feed = l->context;
+
+    for (const struct comparison *c = find_all(l->out.engine, *feed); c != NULL; c = c->next)
+        sw_listing_offer(l, c);
+}
+
+static struct sw_sort_key by_household(const struct sw_listing *l, const void *item)
+{
+    const struct comparison *c = item;
+    struct sw_str id = sw_intern_text(&c->view->registry.household_id, c->household);
+
+    return SW_SORT_KEY(c->st->id, 0,
+                       sw_arena_printf(&l->out.engine->arena, "%.*s %s", SW_STR_ARG(id), c->id));
+}
+
+const struct sw_resource sw_difference_resource = {
+    .type = &(const struct sw_result_type){"Difference", SW_FIELDS(DIFFERENCE)},
+    .put = put_difference,
+    .each = each_difference,
+    .item_size = sizeof(struct comparison),
+    SW_ORDERS({"household", .key = by_household}),
+};

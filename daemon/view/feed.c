@@ -1,7 +1,8 @@
 /* feed.c - lists the feeds with their latest input, their latest batch and their current
  * problems. */
-#include "view/cells.h"
-#include <shouwang/base/i18n.h>
+#include "engine/evaluate/evaluate.h"
+#include "engine/feeds/feeds.h"
+#include <shouwang/view/feed.h>
 
 /* Counts the subject's hits that are held back because a feed which could disprove them has gone
  * silent. Each is added to `held` at the index of that feed. */
@@ -21,92 +22,91 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
     }
 }
 
-#define ROW(COLUMN)                                                                                \
-    COLUMN("name", sw_cell_text(f->name), "部门", "FEED")                                          \
-    COLUMN("period_days", sw_cell_int(f->period), "周期(天)", "PERIOD", SW_FORMAT_NUMBER)          \
-    COLUMN("heard",                                                                                \
-           SW_CELL_IF(sw_feed_last_heard(e, i) > 0, sw_cell_day(e, sw_feed_last_heard(e, i))),     \
-           "最近消息", "HEARD", .none = "-")                                                       \
-    COLUMN("stale", sw_cell_bool(sw_feed_is_stale(e, i)), NULL)                                    \
-    COLUMN("held", sw_cell_int((int64_t)held[i]), "扣住", "HELD", SW_FORMAT_NUMBER, .order = 1)    \
-    COLUMN("batch", sw_cell_bool(f->batch), NULL)                                                  \
-    COLUMN("closed", SW_CELL_IF(b->day > 0, sw_cell_day(e, b->day)), "最近一批", "LAST BATCH",     \
-           .none = "-")                                                                            \
-    COLUMN("rows_declared", SW_CELL_IF(b->day > 0, sw_cell_int(b->declared)), NULL)                \
-    COLUMN("rows_arrived", SW_CELL_IF(b->day > 0, sw_cell_int(b->rows)), "到/应到", "ROWS",        \
-           SW_FORMAT_NUMBER, .formatter = format_rows)                                             \
-    COLUMN("rows_since", sw_cell_int(watch->rows), "其后", "SINCE", SW_FORMAT_NUMBER)              \
-    COLUMN("send_again_from_us", SW_CELL_IF(again != 0, sw_cell_int(again)), "补报起点",           \
-           "SEND AGAIN FROM", SW_FORMAT_CLOCK, .order = 2, .is_rare = true, .none = "-")           \
-    COLUMN("troubles", troubles(e, i), "状态", "STATE", .order = 1, .formatter = format_state)
+static const struct sw_result_type trouble_kind = {
+    "FeedTroubleKind",
+    SW_CHOICES(SW_CHOICE("silent", "没有消息"), SW_CHOICE("late", "迟报"),
+               SW_CHOICE("short", "缺行"), SW_CHOICE("long", "多行"), SW_CHOICE("sum", "合计不符"),
+               SW_CHOICE("many", "条数太多"), SW_CHOICE("few", "条数太少"),
+               SW_CHOICE("amounts", "金额异常"), SW_CHOICE("refused", "拒收太多"))};
 
-/* Formats the latest batch as "990/1000": the rows that arrived and the rows that it declared. */
-static void format_rows(const struct sw_json *row, struct sw_buf *out)
+#define TROUBLE(FIELD, FIELD_IF)                                                                   \
+    FIELD("kind", ENUM(trouble_kind), sw_str(sw_feed_trouble_name(t)), NULL)                       \
+    FIELD("since", DATE, since[t], NULL)                                                           \
+    FIELD("text", TEXT, sw_feed_trouble_text(e, feed, t, &e->arena), "问题", "PROBLEM")
+
+const struct sw_result_type sw_feed_trouble_type = {"FeedTrouble", SW_FIELDS(TROUBLE)};
+
+static void put_troubles(const struct sw_result *out, uint32_t feed)
 {
-    if (sw_json_get(row, "rows_declared") != NULL)
-        sw_buf_printf(out, "%.*s/%.*s", SW_STR_ARG(sw_json_word(row, "rows_arrived")),
-                      SW_STR_ARG(sw_json_word(row, "rows_declared")));
-    else
-        sw_buf_char(out, '-');
-}
-
-static void format_state(const struct sw_json *row, struct sw_buf *out)
-{
-    const struct sw_json *trouble = sw_json_first(row, "troubles");
-
-    if (trouble == NULL)
-        sw_buf_cstr(out, sw_json_is_true(row, "stale") ? _("stale") : _("good"));
-    for (; trouble != NULL; trouble = trouble->next)
-        sw_buf_printf(out, "%s%.*s", out->n == 0 ? "" : "；",
-                      SW_STR_ARG(sw_json_text(trouble, "text")));
-}
-
-static const struct sw_column columns[] = {ROW(SW_COLUMN)};
-
-/* Returns a feed's problems as a JSON array of
- * {"trouble":"short","since":"2026-03-05","text":"…"}. */
-static struct sw_cell troubles(struct sw_engine *e, uint32_t feed)
-{
+    struct sw_engine *e = out->engine;
     const sw_day *since = sw_feed_get(e, feed)->trouble;
-    struct sw_buf out = {0};
-    struct sw_jw w = {.out = &out};
-    char day[SW_DATE_SIZE];
 
-    sw_jw_array(&w);
     for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
-        if (since[t] == 0)
-            continue;
-        sw_jw_object(&w);
-        sw_jw_member(&w, "trouble", sw_str(sw_feed_trouble_name(t)));
-        sw_jw_member(&w, "since", sw_str(sw_date_format(since[t], day)));
-        sw_jw_member(&w, "text", sw_feed_trouble_text(e, feed, t, &e->arena));
-        sw_jw_end(&w);
+        if (since[t] != 0)
+            SW_PUT_OBJECT(out, TROUBLE);
     }
-    sw_jw_end(&w);
-    return sw_cell_made(e, &out);
 }
 
-/* Writes a row for each feed that declares a reporting period, has closed a batch, must resend
- * events after a restore, or has too many rejected events. */
-static void put(struct sw_engine *e, struct sw_jw *w)
+static bool must_resend(const struct sw_engine *e, const struct sw_feed_watch *watch)
 {
+    return watch->again != 0 && sw_restore_is_recent(e, e->now);
+}
+
+#define FEED(FIELD, FIELD_IF)                                                                      \
+    FIELD("feed", TEXT, f->name, "部门", "FEED")                                                   \
+    FIELD("period_days", INTEGER, f->period, "周期(天)", "PERIOD")                                 \
+    FIELD_IF(heard > 0, "heard_on", DATE, heard, "最近消息", "HEARD")                              \
+    FIELD("is_stale", BOOLEAN, sw_feed_is_stale(e, i), "过期未报", "STALE")                        \
+    FIELD("has_batches", BOOLEAN, f->batch, NULL)                                                  \
+    FIELD_IF(b->day > 0, "closed_on", DATE, b->day, "最近一批", "LAST BATCH")                      \
+    FIELD_IF(b->day > 0, "arrived_count", INTEGER, b->rows, "已到", "ARRIVED")                     \
+    FIELD_IF(b->day > 0, "declared_count", INTEGER, b->declared, "应到", "DECLARED")               \
+    FIELD("later_count", INTEGER, watch->rows, "其后", "SINCE", "The rows since the last batch.")  \
+    FIELD("held_count", INTEGER, held[i], "扣住", "HELD", "The alerts that wait for this feed.")   \
+    FIELD_IF(must_resend(e, watch), "lost_at", INSTANT, watch->again, "补报起点",                  \
+             "SEND AGAIN FROM", "A restore lost what was sent after this time.", .is_rare = true)  \
+    FIELD("troubles", LIST(OBJECT(sw_feed_trouble_type)), put_troubles(&l->out, i), "问题",        \
+          "PROBLEMS")
+
+const struct sw_result_type sw_feed_type = {"Feed", SW_FIELDS(FEED)};
+
+static void put_feed(struct sw_listing *l, const void *item)
+{
+    const struct sw_engine *e = l->out.engine;
+    uint32_t i = sw_item_index(item);
+    const struct sw_feed *f = &e->rules->schema->feeds[i];
+    const struct sw_feed_watch *watch = sw_feed_get(e, i);
+    const struct sw_batch *b = &watch->batch[(watch->n + BATCH_RING_SIZE - 1) % BATCH_RING_SIZE];
+    const uint64_t *held = l->shared;
+    sw_day heard = sw_feed_last_heard(e, i);
+
+    SW_PUT_FIELDS(&l->out, FEED);
+}
+
+/* Offers each feed that declares a reporting period, has closed a batch, must resend events after a
+ * restore, or has too many rejected events. */
+static void each_feed(struct sw_listing *l)
+{
+    struct sw_engine *e = l->out.engine;
     const struct sw_schema *s = e->rules->schema;
-    uint64_t *held = SW_ARENA_ARRAY(&e->arena, uint64_t, s->n_feeds + 1);
 
+    l->shared = SW_ARENA_ARRAY(&e->arena, uint64_t, s->n_feeds + 1);
     for (uint32_t h = 0; h < sw_household_count(e); h++)
-        count_held(e, h, held);
+        count_held(e, h, l->shared);
     for (uint32_t a = 0; a < sw_area_count(e); a++)
-        count_held(e, AREA_BIT | a, held);
+        count_held(e, AREA_BIT | a, l->shared);
     for (uint32_t i = 0; i < s->n_feeds; i++) {
-        const struct sw_feed *f = &s->feeds[i];
         const struct sw_feed_watch *watch = sw_feed_get(e, i);
-        const struct sw_batch *b =
-            &watch->batch[(watch->n + BATCH_RING_SIZE - 1) % BATCH_RING_SIZE];
-        sw_time again = sw_restore_is_recent(e, e->now) ? watch->again : 0;
 
-        if (f->period > 0 || watch->n > 0 || again != 0 || watch->trouble[SW_FEED_REFUSED] != 0)
-            SW_PUT_ROW(w, columns, ROW);
+        if (s->feeds[i].period > 0 || watch->n > 0 || must_resend(e, watch) ||
+            watch->trouble[SW_FEED_REFUSED] != 0)
+            sw_listing_offer(l, &i);
     }
 }
 
-const struct sw_county_list sw_list_feeds = {columns, SW_COUNTOF(columns), .put = put};
+const struct sw_resource sw_feed_resource = {
+    .type = &sw_feed_type,
+    .put = put_feed,
+    .each = each_feed,
+    SW_ORDERS({"schema", sw_lowest_index_first, .is_natural = true}),
+};

@@ -4,10 +4,10 @@
  * The list is computed on each request from the pending events, the register and the county's
  * decisions, and is never stored. All events that describe a person in the same way form one entry.
  * Names are compared by their hashes. */
-#include "view/cells.h"
-#include <shouwang/base/i18n.h>
+#include "engine/feeds/feeds.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
+#include <shouwang/view/match.h>
 #include <stdlib.h>
 
 enum { CANDIDATES_SHOWN = 5 };
@@ -53,14 +53,6 @@ static int by_identity(const void *a, const void *b)
         return (*x)->identity < (*y)->identity ? -1 : 1;
     /* The pending events are stored in order of arrival, so their addresses give that order. */
     return *x < *y ? -1 : *x > *y;
-}
-
-static int by_arrival(const void *a, const void *b)
-{
-    const struct entry *x = a;
-    const struct entry *y = b;
-
-    return x->event[0] < y->event[0] ? -1 : x->event[0] > y->event[0];
 }
 
 /* Fills in a reported person's subject, name and identity number from the first pending event about
@@ -120,7 +112,6 @@ static void gather(struct list *l)
         l->at[l->n - 1].events++;
         l->at[l->n - 1].red += p[i]->task != 0;
     }
-    qsort(l->at, l->n, sizeof(*l->at), by_arrival);
     for (size_t i = 0; i < l->n; i++)
         read_entry(l, &l->at[i]);
 }
@@ -242,45 +233,75 @@ static void find_candidates(struct list *l)
     }
 }
 
-/* ---- cell values -------------------------------------------------------------------------- */
+/* ---- registered persons ------------------------------------------------------------------- */
 
-static void put_year(struct sw_jw *w, sw_day day)
-{
-    if (day != SW_DAY_NEVER)
-        sw_jw_member_int(w, "birth_year", sw_civil_of(day).year);
-}
+#define PERSON(FIELD, FIELD_IF)                                                                    \
+    FIELD("person", TEXT, sw_intern_text(&r->person_id, person), "人员编号", "PERSON")             \
+    FIELD("name", TEXT, sw_registry_text(r, p->shown), "姓名", "NAME")                             \
+    FIELD_IF(p->birth != SW_DAY_NEVER, "birth_year", INTEGER, sw_civil_of(p->birth).year,          \
+             "出生年", "BORN")                                                                     \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
+    FIELD_IF(p->idno != SW_NONE, "last_four", TEXT,                                                \
+             sw_pseudonym_last_digits(sw_intern_text(&r->idno, p->idno)), "证件尾号", "ENDS IN")   \
+    FIELD("household", HOUSEHOLD, p->household, "户编号", "HOUSEHOLD", .is_wide = true)
 
-static void put_person(struct sw_engine *e, struct sw_jw *w, uint32_t person)
+const struct sw_result_type sw_registered_person_type = {"RegisteredPerson", SW_FIELDS(PERSON)};
+
+void sw_registered_person_put(const struct sw_result *out, uint32_t person)
 {
-    const struct sw_registry *r = &e->registry;
+    const struct sw_registry *r = &out->engine->registry;
     const struct sw_person *p = &r->person[person];
+    uint32_t area = sw_place_of(out->engine, p->household);
 
-    sw_jw_member(w, "person", sw_intern_text(&r->person_id, person));
-    sw_jw_member(w, "household", sw_intern_text(&r->household_id, p->household));
-    sw_jw_member(w, "name", sw_registry_text(r, p->shown));
-    put_year(w, p->birth);
-    sw_jw_member(w, "area", sw_place_name(e, p->household, true));
-    if (p->idno != SW_NONE)
-        sw_jw_member(w, "last_four", sw_pseudonym_last_digits(sw_intern_text(&r->idno, p->idno)));
+    SW_PUT_FIELDS(out, PERSON);
 }
 
-static void put_fits(struct list *l, struct sw_jw *w, const struct entry *t, uint32_t person)
+static bool is_compared(enum sw_fit fit)
 {
-    static const char *const keys[] = {[SW_FITS] = "agrees", [SW_FIT_NOT] = "differs"};
-    static const char *const aspects[] = {"name", "birth", "area"};
-    const struct sw_registry *r = &l->e->registry;
-    const enum sw_fit fits[] = {sw_name_fits(r, person, &t->who), sw_birth_fits(r, person, &t->who),
-                                sw_area_fits(r, person, &t->who)};
+    return fit == SW_FITS || fit == SW_FIT_NOT;
+}
 
-    for (size_t k = SW_FITS; k <= SW_FIT_NOT; k++) {
-        sw_jw_list(w, keys[k]);
-        for (size_t i = 0; i < SW_COUNTOF(fits); i++) {
-            if (fits[i] == (enum sw_fit)k)
-                sw_jw_cstr(w, aspects[i]);
-        }
-        sw_jw_end(w);
+#define CANDIDATE(FIELD, FIELD_IF)                                                                 \
+    FIELD_IF(is_compared(name), "has_same_name", BOOLEAN, name == SW_FITS, NULL)                   \
+    FIELD_IF(is_compared(birth), "has_same_birth", BOOLEAN, birth == SW_FITS, NULL)                \
+    FIELD_IF(is_compared(area), "has_same_area", BOOLEAN, area == SW_FITS, NULL)
+
+static const struct sw_result_type candidate_type = {
+    "MatchCandidate", .base = &sw_registered_person_type, SW_FIELDS(CANDIDATE)};
+
+static void put_candidates(const struct sw_result *out, const struct entry *t)
+{
+    const struct sw_registry *r = &out->engine->registry;
+
+    for (uint32_t i = 0; i < t->candidates && i < CANDIDATES_SHOWN; i++) {
+        enum sw_fit name = sw_name_fits(r, t->candidate[i], &t->who);
+        enum sw_fit birth = sw_birth_fits(r, t->candidate[i], &t->who);
+        enum sw_fit area = sw_area_fits(r, t->candidate[i], &t->who);
+
+        sw_jw_object(out->w);
+        sw_registered_person_put(out, t->candidate[i]);
+        SW_PUT_FIELDS(out, CANDIDATE);
+        sw_jw_end(out->w);
     }
 }
+
+/* ---- the resource ------------------------------------------------------------------------- */
+
+static const struct sw_result_type match_state = {
+    "MatchState", SW_CHOICES(SW_CHOICE("open", "待核对"), SW_CHOICE("accepted", "已认定"),
+                             SW_CHOICE("declined", "都不是"))};
+
+static const struct sw_result_type match_kind = {
+    "MatchKind",
+    SW_CHOICES(SW_CHOICE("differs", "姓名或出生日期不一致", "name or birth differs"),
+               SW_CHOICE("nobody", "没有相像的人"), SW_CHOICE("candidate", "有一人相像"),
+               SW_CHOICE("several", "有几人相像"))};
+
+static const struct sw_result_type idno_status = {
+    "IdentityNumberStatus",
+    SW_CHOICES(SW_CHOICE("none", "没有号码"), SW_CHOICE("wrong", "号码有错"),
+               SW_CHOICE("unknown", "号码没有登记"), SW_CHOICE("known", "已登记"),
+               SW_CHOICE("shared", "几个人登记了这个号码"))};
 
 static const char *kind_of(const struct entry *t)
 {
@@ -289,16 +310,13 @@ static const char *kind_of(const struct entry *t)
     return t->candidates == 0 ? "nobody" : t->candidates == 1 ? "candidate" : "several";
 }
 
-/* Returns up to eight distinct pairs of source and event type among the pending events about the
- * reported person `t`, as a JSON array. */
-static struct sw_cell sources(struct sw_engine *e, const struct entry *t)
+/* Writes up to eight distinct pairs of source and event type among an entry's pending events. */
+static void put_reports(const struct sw_result *out, const struct entry *t)
 {
-    struct sw_buf out = {0};
-    struct sw_jw w = {.out = &out};
+    struct sw_engine *e = out->engine;
     struct sw_str seen[8];
     size_t n = 0;
 
-    sw_jw_array(&w);
     for (uint32_t i = 0; i < t->events && n < SW_COUNTOF(seen); i++) {
         const struct sw_stream *st;
         struct sw_envelope env;
@@ -313,32 +331,14 @@ static struct sw_cell sources(struct sw_engine *e, const struct entry *t)
         for (size_t k = 0; k < n; k++)
             is_new &= !sw_str_eq(seen[k], text);
         if (is_new)
-            sw_jw_str(&w, seen[n++] = text);
+            SW_PUT(out, TEXT, seen[n++] = text);
     }
-    sw_jw_end(&w);
-    return sw_cell_made(e, &out);
-}
-
-static struct sw_cell candidates(struct list *l, const struct entry *t)
-{
-    struct sw_buf out = {0};
-    struct sw_jw w = {.out = &out};
-
-    sw_jw_array(&w);
-    for (uint32_t i = 0; i < t->candidates && i < CANDIDATES_SHOWN; i++) {
-        sw_jw_object(&w);
-        put_person(l->e, &w, t->candidate[i]);
-        put_fits(l, &w, t, t->candidate[i]);
-        sw_jw_end(&w);
-    }
-    sw_jw_end(&w);
-    return sw_cell_made(l->e, &out);
 }
 
 /* Returns how the reported identity number relates to the register: "none", "wrong" (invalid),
  * "unknown", "known" or "shared" (by several persons). Returns "" if the event names its person by
  * a register id instead. */
-static const char *number_of(const struct list *l, const struct entry *t)
+static const char *number_of(const struct sw_registry *r, const struct entry *t)
 {
     uint32_t n;
 
@@ -346,121 +346,59 @@ static const char *number_of(const struct list *l, const struct entry *t)
         return sw_str_starts(t->subject, SW_STR(SW_NAME_SUBJECT "/"))   ? "none"
                : sw_str_starts(t->subject, SW_STR(SW_IDNO_SUBJECT "/")) ? "wrong"
                                                                         : "";
-    sw_registry_idno(&l->e->registry, t->number, &n);
+    sw_registry_idno(r, t->number, &n);
     return n == 0 ? "unknown" : n == 1 ? "known" : "shared";
 }
 
-/* ---- formatting for people ---------------------------------------------------------------- */
-
-static void format_state(const struct sw_json *row, struct sw_buf *out)
+static bool is_declined(const struct sw_listing *l, const void *item)
 {
-    struct sw_str state = sw_json_text(row, "state");
+    const struct entry *t = item;
+    const struct sw_match *m = sw_match_find(&l->out.engine->registry, t->identity);
 
-    if (sw_str_is(state, "declined"))
-        sw_buf_cstr(out, _("declined"));
-    else if (sw_str_is(state, "accepted"))
-        sw_buf_cstr(out, _("decided"));
-    else if (sw_json_int(row, "red") > 0)
-        sw_buf_cstr(out, _("serious"));
+    return m != NULL && m->person == SW_NONE;
 }
 
-static void format_problem(const struct sw_json *row, struct sw_buf *out)
+#define MATCH(FIELD, FIELD_IF)                                                                     \
+    FIELD("id", TEXT, sw_str(id), "编号", "ID")                                                    \
+    FIELD_IF(t->events > 0, "at", INSTANT, t->event[0]->arrived, NULL)                             \
+    FIELD_IF(t->events > 0, "waiting_days", INTEGER,                                               \
+             e->today - sw_zone_day(e->rules->schema->zone, t->event[0]->arrived), "天数", "DAYS") \
+    FIELD("event_count", INTEGER, t->events, "事件", "EVENTS")                                     \
+    FIELD("is_serious", BOOLEAN, t->red > 0, "严重", "SERIOUS", .is_rare = true)                   \
+    FIELD("serious_count", INTEGER, t->red, NULL)                                                  \
+    FIELD("state", ENUM(match_state), sw_str(state), "状态", "STATE")                              \
+    FIELD("kind", ENUM(match_kind), sw_str(kind_of(t)), "情况", "MATTER")                          \
+    FIELD_IF(number.n > 0, "idno_status", ENUM(idno_status), number, "证件号", "NUMBER")           \
+    FIELD("name", TEXT, t->who.name, "姓名", "NAME")                                               \
+    FIELD_IF(t->who.has_birth, "birth_year", INTEGER, sw_civil_of(t->who.birth).year, "出生年",    \
+             "BORN", .is_rare = true)                                                              \
+    FIELD_IF(t->who.area.n > 0, "reported_area", TEXT, t->who.area, "地点", "PLACE",               \
+             .is_rare = true)                                                                      \
+    FIELD_IF(t->number.n > 0, "last_four", TEXT, sw_pseudonym_last_digits(t->number), "证件尾号",  \
+             "ENDS IN", .is_rare = true)                                                           \
+    FIELD_IF(t->number.n > 0, "idno", IDNO, t->number, NULL)                                       \
+    FIELD("reported_in", LIST(TEXT), put_reports(&l->out, t), "来源", "FROM", .is_wide = true)     \
+    FIELD_IF(m != NULL && m->person != SW_NONE, "person", TEXT, sw_registry_text(r, m->person),    \
+             NULL)                                                                                 \
+    FIELD_IF(m != NULL, "by", TEXT, sw_registry_text(r, m->by), "操作人", "BY", .is_rare = true)   \
+    FIELD_IF(m != NULL, "reason", TEXT, sw_registry_text(r, m->reason), "原因", "REASON",          \
+             .is_rare = true)                                                                      \
+    FIELD("candidate_count", INTEGER, t->candidates, NULL)                                         \
+    FIELD("candidates", LIST(OBJECT(candidate_type)), put_candidates(&l->out, t), "可能是谁",      \
+          "COULD BE")
+
+static void put_entry(struct sw_listing *l, const void *item)
 {
-    static const char *const problems[][3] = {
-        {"kind", "differs", N_("name or birth differs")},
-        {"number", "shared", N_("several have this number")},
-        {"number", "wrong", N_("wrong number")},
-        {"number", "none", N_("no number")},
-        {"number", "unknown", N_("unknown number")},
-    };
-
-    for (size_t i = 0; i < SW_COUNTOF(problems) && out->n == 0; i++) {
-        if (sw_str_is(sw_json_text(row, problems[i][0]), problems[i][1]))
-            sw_buf_cstr(out, _(problems[i][2]));
-    }
-}
-
-void sw_person_format(const struct sw_json *person, struct sw_buf *out)
-{
-    static const char *const keys[] = {"name", "birth_year", "area", "last_four"};
-    const char *between = "";
-
-    for (size_t i = 0; i < SW_COUNTOF(keys); i++) {
-        struct sw_str word = sw_json_word(person, keys[i]);
-
-        if (word.n == 0)
-            continue;
-        sw_buf_printf(out, "%s%s%.*s", between, i == 3 ? "…" : "", SW_STR_ARG(word));
-        between = " ";
-    }
-}
-
-/* Formats one row of the list of reported persons that the county must match with the register. It
- * appends the person's details, the sources of the reports and the county's decision, followed by
- * one line for each registered person who may be meant. */
-static void format_person(const struct sw_json *row, struct sw_buf *out)
-{
-    const struct sw_json *first = sw_json_first(row, "sources");
-
-    sw_person_format(row, out);
-    for (const struct sw_json *v = first; v != NULL; v = v->next)
-        sw_buf_printf(out, "%s%.*s", v == first ? " ← " : "；", SW_STR_ARG(v->text));
-    if (sw_json_word(row, "reason").n > 0)
-        sw_buf_printf(out, " (%.*s: %.*s)", SW_STR_ARG(sw_json_word(row, "by")),
-                      SW_STR_ARG(sw_json_word(row, "reason")));
-    for (const struct sw_json *p = sw_json_first(row, "candidates"); p != NULL; p = p->next) {
-        sw_buf_printf(out, "\n→ %.*s  ", SW_STR_ARG(sw_json_word(p, "person")));
-        sw_person_format(p, out);
-    }
-}
-
-/* ---- the list ----------------------------------------------------------------------------- */
-
-#define ROW(COLUMN)                                                                                \
-    COLUMN("id", sw_cell_text(sw_str(id)), "编号", "ID")                                           \
-    COLUMN("kind", sw_cell_text(sw_str(kind_of(t))), "问题", "MATTER", .order = 3,                 \
-           .formatter = format_problem)                                                            \
-    COLUMN("number", sw_cell_text(sw_str(number_of(l, t))), NULL)                                  \
-    COLUMN("state", sw_cell_text(state), "状态", "STATE", .order = 2, .formatter = format_state)   \
-    COLUMN("as",                                                                                   \
-           SW_CELL_IF(m != NULL && m->person != SW_NONE, sw_cell_name(&r->texts, m->person)),      \
-           NULL)                                                                                   \
-    COLUMN("by", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->by)), NULL)                      \
-    COLUMN("reason", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->reason)), NULL)              \
-    COLUMN("name", sw_cell_text(t->who.name), "报来的人，可能是谁", "WHO, AND WHO IT COULD BE",    \
-           .order = 4, .formatter = format_person)                                                 \
-    COLUMN("last_four",                                                                            \
-           SW_CELL_IF(t->number.n > 0, sw_cell_text(sw_pseudonym_last_digits(t->number))), NULL)   \
-    COLUMN("idno", SW_CELL_IF(t->number.n > 0, sw_cell_text(t->number)), NULL)                     \
-    COLUMN("birth_year", SW_CELL_IF(birth != SW_DAY_NEVER, sw_cell_int(sw_civil_of(birth).year)),  \
-           NULL)                                                                                   \
-    COLUMN("area", sw_cell_text(t->who.area), NULL)                                                \
-    COLUMN("events", sw_cell_int(t->events), "事件", "EVENTS", SW_FORMAT_NUMBER, .order = 1)       \
-    COLUMN("red", sw_cell_int(t->red), NULL)                                                       \
-    COLUMN("since", SW_CELL_IF(t->events > 0, sw_cell_utc(e, since)), NULL)                        \
-    COLUMN("days", SW_CELL_IF(t->events > 0, sw_cell_int(e->today - sw_zone_day(zone, since))),    \
-           "天数", "DAYS", SW_FORMAT_NUMBER)                                                       \
-    COLUMN("sources", sources(e, t), NULL)                                                         \
-    COLUMN("candidates_n", sw_cell_int(t->candidates), NULL)                                       \
-    COLUMN("candidates", candidates(l, t), NULL)
-
-static const struct sw_column columns[] = {ROW(SW_COLUMN)};
-
-static void put_entry(struct list *l, struct sw_jw *w, const struct entry *t)
-{
-    struct sw_engine *e = l->e;
+    const struct entry *t = item;
+    const struct sw_engine *e = l->out.engine;
     const struct sw_registry *r = &e->registry;
-    const struct sw_zone *zone = e->rules->schema->zone;
     const struct sw_match *m = sw_match_find(r, t->identity);
-    sw_day birth = t->who.has_birth ? t->who.birth : SW_DAY_NEVER;
-    sw_time since = t->events > 0 ? t->event[0]->arrived : 0;
-    struct sw_str state = m == NULL              ? SW_STR("open")
-                          : m->person == SW_NONE ? SW_STR("declined")
-                                                 : SW_STR("accepted");
+    const char *state = m == NULL ? "open" : m->person == SW_NONE ? "declined" : "accepted";
+    struct sw_str number = sw_str(number_of(r, t));
     char id[SW_MATCH_SIZE];
 
     sw_match_id_format(t->identity, id);
-    SW_PUT_ROW(w, columns, ROW);
+    SW_PUT_FIELDS(&l->out, MATCH);
 }
 
 /* Returns whether a reported person belongs on the list for the county to decide on. One with an
@@ -473,35 +411,56 @@ static bool needs_decision(const struct list *l, const struct entry *t)
            sw_match_find(&l->e->registry, t->identity) != NULL;
 }
 
-static void put(struct sw_engine *e, struct sw_jw *w)
+static struct list find_all(struct sw_engine *view)
 {
-    struct list l = {.e = e};
+    struct list l = {.e = view};
 
     gather(&l);
     gather_shared(&l);
     index_names(&l);
     find_candidates(&l);
-    for (size_t i = 0; i < l.n; i++) {
-        if (needs_decision(&l, &l.at[i]))
-            put_entry(&l, w, &l.at[i]);
+    return l;
+}
+
+static void each_entry(struct sw_listing *l)
+{
+    struct list all = find_all(l->out.engine);
+
+    for (size_t i = 0; i < all.n; i++) {
+        if (needs_decision(&all, &all.at[i]))
+            sw_listing_offer(l, &all.at[i]);
     }
 }
 
-const struct sw_county_list sw_list_mismatches = {columns, SW_COUNTOF(columns), .put = put,
-                                                  .finished_state = "declined"};
-
-bool sw_engine_person(const struct sw_engine *e, struct sw_str id, struct sw_buf *out)
+static struct sw_sort_key by_arrival(const struct sw_listing *l, const void *item)
 {
-    struct sw_engine view = *e;
-    uint32_t person = sw_registry_person(&e->registry, id);
-    struct sw_jw w = {.out = out};
+    const struct entry *t = item;
 
-    if (person == SW_NONE)
+    (void)l;
+    return SW_SORT_KEY(t->events > 0 ? t->event[0]->arrived : INT64_MAX, (int64_t)t->identity);
+}
+
+const struct sw_resource sw_match_resource = {
+    .type = &(const struct sw_result_type){"Match", SW_FIELDS(MATCH)},
+    .put = put_entry,
+    .each = each_entry,
+    .item_size = sizeof(struct entry),
+    .is_finished = is_declined,
+    SW_ORDERS({"old", .key = by_arrival}),
+};
+
+bool sw_match_is_listed(struct sw_engine *view, struct sw_str id, struct sw_str *idno)
+{
+    struct list all = find_all(view);
+    uint64_t identity;
+
+    if (!sw_match_id_parse(id, &identity))
         return false;
-    view.arena = (struct sw_arena){0};
-    sw_jw_object(&w);
-    put_person(&view, &w, person);
-    sw_jw_end(&w);
-    sw_arena_free(&view.arena);
-    return true;
+    for (const struct entry *t = all.at; t < all.at + all.n; t++) {
+        if (t->identity == identity && needs_decision(&all, t)) {
+            *idno = strcmp(number_of(&view->registry, t), "known") == 0 ? SW_STR("") : t->number;
+            return true;
+        }
+    }
+    return false;
 }

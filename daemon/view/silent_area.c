@@ -2,7 +2,7 @@
  * long time. Households there get no alerts from that department's data. */
 #include "engine/replies/replies.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/engine/lists.h>
+#include <shouwang/view/feed.h>
 #include <stdlib.h>
 
 /* The day of the newest event for each area and feed, or 0 if there is none. */
@@ -49,13 +49,39 @@ static uint32_t households_in(const struct sw_engine *e, uint32_t area)
     return n;
 }
 
-void sw_engine_silent_areas(const struct sw_engine *e, int32_t days,
-                            void (*each)(void *ctx, const struct sw_silent_area *s), void *ctx)
+struct silent_area {
+    uint32_t feed, area, households;
+    sw_day last; /* 0 if no report is known */
+};
+
+#define SILENT_AREA(FIELD, FIELD_IF)                                                               \
+    FIELD("area", AREA, s->area, "地点", "PLACE")                                                  \
+    FIELD("household_count", INTEGER, s->households, "户数", "HOUSEHOLDS")                         \
+    FIELD("feed", TEXT, l->out.rules->schema->feeds[s->feed].name, "部门", "FEED")                 \
+    FIELD_IF(s->last != 0, "heard_on", DATE, s->last, "最近一次", "LAST HEARD")
+
+static void put_area(struct sw_listing *l, const void *item)
 {
+    const struct silent_area *s = item;
+
+    SW_PUT_FIELDS(&l->out, SILENT_AREA);
+}
+
+static struct sw_sort_key by_feed(const struct sw_listing *l, const void *item)
+{
+    const struct silent_area *s = item;
+
+    (void)l;
+    return SW_SORT_KEY(s->feed, s->area);
+}
+
+static void each_area(struct sw_listing *l)
+{
+    const struct sw_engine *e = l->out.engine;
     const struct sw_registry *r = &e->registry;
     const struct sw_schema *schema = e->rules->schema;
     struct heard h = {.feeds = schema->n_feeds};
-    sw_day since = e->today - days;
+    sw_day since = e->today - *(const int32_t *)l->context;
 
     h.day = sw_calloc(r->area_code.count * h.feeds + 1, sizeof(*h.day));
     for (uint32_t i = 1; i < schema->n_streams; i++) {
@@ -71,17 +97,16 @@ void sw_engine_silent_areas(const struct sw_engine *e, int32_t days,
             sw_day last = h.day[a * h.feeds + feed];
             uint32_t n = households_in(e, a);
 
-            if (n == 0 || last >= since)
-                continue;
-            each(ctx, &(struct sw_silent_area){.area = sw_area_code(r, a),
-                                               .town = r->area[a].parent == SW_NONE
-                                                           ? SW_STR("")
-                                                           : sw_area_name(r, r->area[a].parent),
-                                               .village = sw_area_name(r, a),
-                                               .feed = schema->feeds[feed].name,
-                                               .households = n,
-                                               .last = last == 0 ? SW_DAY_NEVER : last});
+            if (n > 0 && last < since)
+                sw_listing_offer(l, &(struct silent_area){feed, a, n, last});
         }
     }
     free(h.day);
 }
+
+const struct sw_resource sw_silent_area_resource = {
+    .type = &(const struct sw_result_type){"SilentArea", SW_FIELDS(SILENT_AREA)},
+    .put = put_area,
+    .each = each_area,
+    SW_ORDERS({"feed", by_feed, .is_natural = true}),
+};

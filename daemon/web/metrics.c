@@ -8,6 +8,7 @@
 #include <shouwang/engine/lists.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/view/backlog.h>
+#include <shouwang/view/feed.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -245,26 +246,29 @@ static bool has_trouble(const struct sw_json *feed, enum sw_feed_trouble which)
 {
     const struct sw_json *t = sw_json_first(feed, "troubles");
 
-    return sw_json_find(t, "trouble", sw_str(sw_feed_trouble_name(which))) != NULL;
+    while (t != NULL &&
+           !sw_str_is(sw_json_text(sw_json_get(t, "kind"), "name"), sw_feed_trouble_name(which)))
+        t = t->next;
+    return t != NULL;
 }
 
 static void put_feeds(struct page *p, const struct sw_engine *e)
 {
     struct sw_arena arena = {0};
-    const struct sw_json *feeds = sw_list_read(e, &sw_list_feeds, &arena)->first;
+    const struct sw_json *feeds = sw_resource_read(&sw_feed_resource, e, &arena)->first;
 
     family(p, "shouwang_feed_stale", GAUGE, "1 while a feed is silent beyond its period.");
     for (const struct sw_json *f = feeds; f != NULL; f = f->next)
-        sample(p, "feed", sw_json_text(f, "name"), sw_json_is_true(f, "stale"));
+        sample(p, "feed", sw_json_text(f, "feed"), sw_json_is_true(f, "is_stale"));
     family(p, "shouwang_feed_trouble", GAUGE, "1 while a feed has this problem.");
     for (const struct sw_json *f = feeds; f != NULL; f = f->next) {
         for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++)
-            sample2(p, "feed", sw_json_text(f, "name"), "trouble", sw_feed_trouble_name(t),
+            sample2(p, "feed", sw_json_text(f, "feed"), "trouble", sw_feed_trouble_name(t),
                     has_trouble(f, t));
     }
     family(p, "shouwang_held", GAUGE, "Rules held because a feed is silent.");
     for (const struct sw_json *f = feeds; f != NULL; f = f->next)
-        sample(p, "feed", sw_json_text(f, "name"), (uint64_t)sw_json_int(f, "held"));
+        sample(p, "feed", sw_json_text(f, "feed"), (uint64_t)sw_json_int(f, "held_count"));
     sw_arena_free(&arena);
 }
 

@@ -49,14 +49,14 @@ END
 out=$(LANGUAGE=zh_CN take "$work/补报.csv")
 like "$out" "共 6 行：存入 2 条，重复 1 条，被拒绝 3 条" "every row is accounted for"
 like "$out" "跳过 1 行" "and so is the total"
-is "$(open_rows .id)" "补报.csv:2 补报.csv:3 补报.csv:4 补报.csv:5 " "refused rows and the reversal without a bill are listed"
+is "$(open_rows .event_id)" "补报.csv:2 补报.csv:3 补报.csv:4 补报.csv:5 " "refused rows and the reversal without a bill are listed"
 is "$(LANGUAGE=zh_CN shouwang event rejected --format csv | sed 1d | grep -c '[a-z]_[a-z]\|idno\|upload\|medical')" 0 "without internal codes"
-like "$(open_rows .text)" 9107 "an unknown kind of care is named"
+like "$(open_rows .detail)" 9107 "an unknown kind of care is named"
 take "$work/补报.csv" >/dev/null
-is "$(open_rows .id | wc -w)" 4 "the same file again adds no entries"
+is "$(open_rows .event_id | wc -w)" 4 "the same file again adds no entries"
 is "$(cat "$work"/data/shouwang.db* | grep -a -c "${tang%4}5")" 0 "the database holds no cell in the clear" 
 
-number() { items event rejected | jq -r "select(.id == \"补报.csv:$1\") | .number"; }
+number() { items event rejected | jq -r "select(.event_id == \"补报.csv:$1\") | .number"; }
 like "$(shouwang event correct "$(number 4)" 个人支付金额=十 2>&1)" "column 个人支付金额: an amount is expected" "a wrong correction is refused"
 like "$(shouwang event correct "$(number 3)" 医疗费总额=31 2>&1)" "check digit" "also by the daemon"
 shouwang event correct "$(number 4)" 个人支付金额=10 2>/dev/null
@@ -68,7 +68,7 @@ like "$(cat "$work/退回.csv")" "$titles,原行号,拒收原因" "the rest is e
 like "$(cat "$work/退回.csv")" "R2,,唐有福,=\"${tang%4}5\",2026-12-02,11,30,10,3," "with its cells"
 sed -i "s/${tang%4}5/$tang/; s/K99/R3/" "$work/退回.csv"
 is "$(counts "$work/退回.csv")" "2 stored, 0 known already, 0 refused" "corrected, it is imported"
-is "$(open_rows .id)" "" "which closes its entries"
+is "$(open_rows .event_id)" "" "which closes its entries"
 sed -i "s/${tang%4}5/$tang/; s/,1O/,10/; s/K99/R3/" "$work/补报.csv"
 is "$(counts "$work/补报.csv")" "0 stored, 6 known already, 0 refused" "all are the rows of the corrected original"
 
@@ -104,7 +104,7 @@ printf '%s,5700000103\n' 子,13900000401 丑,402 寅,403 >>"$work/结对.csv"
 keepers 卯,13900000404 辰,405 巳,406 >"$work/护路.csv"
 take "$work/结对.csv" "$work/护路.csv" >/dev/null
 for row in 结对.csv:3=402 结对.csv:4=403 护路.csv:3=405 护路.csv:4=406; do
-    shouwang event correct "$(open_rows "select(.id == \"${row%=*}\") | .number" | xargs)" "手机号=13900000${row#*=}" 2>/dev/null
+    shouwang event correct "$(open_rows "select(.event_id == \"${row%=*}\") | .number" | xargs)" "手机号=13900000${row#*=}" 2>/dev/null
 done
 is "$(duties 卯辰巳 '.posts != []')" "true true true" "corrected rows of a staff list take vacant posts"
 is "$(duties 子丑寅 .household_count)" "1 1 1" "and leave a household its other cadre"
@@ -115,7 +115,7 @@ upload=$(items upload list | jq -r 'select(.name == "卫生院.csv") | .upload')
 is "$(shouwang upload columns "$upload")" "号码、日期、花费" "an unknown table shows its columns"
 shouwang upload layout '{"event":"medical.bill","columns":{"subject.idno":"号码","time":"日期",
     "fields.self_paid":"花费","fields.kind":{"value":"门诊"}}}' >"$work/rules/feeds/卫生院.yaml"
-is "$(shouwang upload retry "$upload" --format json >/dev/null; shouwang upload show "$upload" --wait --format json | jq .stored)" 1 "and loads once they are matched"
+is "$(shouwang upload retry "$upload" --format json >/dev/null; shouwang upload show "$upload" --wait --format json | jq .stored_count)" 1 "and loads once they are matched"
 
 # ---- a county that has its register already ------------------------------------------------------
 small_county

@@ -111,9 +111,9 @@ is $? 1 "not true needs a reason"
 # ---- events about unregistered people ------------------------------------------------------------
 event u1 accident.report person/P9 '{"outcome":"death"}' | shouwang event publish -
 ok $? "an event about a person who is not registered is taken"
-is "$(items event pending | jq -r '.subject + " " + .waits_for + " " + (.red | tostring)')" \
+is "$(items event pending | jq -r '.subject + " " + .waits_for + " " + (.is_serious | tostring)')" \
     "person/P9 person/P9 true" "and waits in a list"
-like "$(shouwang event pending)" 意外 "in words"
+like "$(LANGUAGE=zh_CN shouwang event pending)" 意外 "in words"
 like "$(shouwang status)" "1 SERIOUS events about people who are not registered" "status says so at once"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_serious_events 1" "and metrics"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_serious_events 1" "under the new name too"

@@ -48,7 +48,7 @@ shouwang db restore --yes "$work/before.db" --key "$work/old.key" >/dev/null && 
 is "$? $(households)" "0 H100421 " "a backup from before the rotation is restored"
 shouwang db verify --key-file "$work/old.key" >/dev/null 2>&1
 is "$? $(wc -l <"$key")" "1 2" "which does not undo the rotation"
-uploads() { items upload list | jq -r "select(.state == \"${1:-done}\") | .upload" | wc -l; }
+uploads() { items upload list | jq -r "select(.state.name == \"${1:-done}\") | .upload // empty" | wc -l; }
 is "$(uploads)" 6 "the files that were kept before the rotation can still be read"
 stop_daemon
 

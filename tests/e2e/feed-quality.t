@@ -8,7 +8,7 @@ open_to_departments || exit 1
 today=$(county_date +%F)
 ago() { date -d "$today -$1 days" +%F; }
 at() { echo ",\"time\":\"$(ago "$1")T09:30:00+08:00\""; }
-ids() { items event rejected "$@" | jq -r .id | xargs; }
+ids() { items event rejected "$@" | jq -r .event_id | xargs; }
 
 # ---- rejected ------------------------------------------------------------------------------------
 { bill d1 dental; bill '=cmd|x' '\u001b[2J'; event t1 visit.done household/H100421 {} | from yibao; } | batch | post yibao >/dev/null
@@ -20,6 +20,8 @@ ids() { items event rejected "$@" | jq -r .id | xargs; }
 is "$(ids --feed 医保局 --for bad_field), $(ids --feed 水利局)" "=cmd|x d1, a1" "by feed and reason; at the county's local endpoint the type identifies the feed"
 like "$(shouwang event rejected --feed 医保 2>&1)" "there is: 医保局" "a mistyped feed is no empty list"
 like "$(shouwang event rejected --feed 医保局 --format csv)" "medical.bill,'=cmd|x,bad_field" "the table to send back has the department's ids, and no formula"
+cursor=$(shouwang event rejected --limit 2 --format json | jq -r .next_cursor)
+is "$(ids --limit 2 --cursor "$cursor")" "a1 t1" "the second page continues the first"
 like "$(shouwang event show 1)" '"kind":"dental"' "one with what was sent"
 is "$(shouwang event show 2 | grep -c $'\e')" 0 "and nothing that a terminal would obey"
 shouwang event drop --yes --reason all 2>/dev/null
@@ -48,7 +50,7 @@ like "$(shouwang event retry 2 2>&1)" "has no number 2" "and it is not tried aga
 } | own
 is "$(shouwang event retry --all | grep -c 'is left out\|^0 taken')" 3 "what was corrected since neither counts twice nor undoes the correction"
 
-troubles() { items feed list | jq -r 'select(.name == "医保局") | .troubles[].trouble'; }
+troubles() { items feed list | jq -r 'select(.feed == "医保局") | .troubles[].kind.name'; }
 has() { [ "$(troubles)" = "$1" ]; }
 many() { seq "$2" | sed "s,.*,$(bill "$1&" "${3:-}" "$(at 2)" | sed 's/,/\\,/g')," | batch | post yibao >/dev/null; }
 alerts() { db "select count(*) from message where body like '%feed.alert%refused%'"; }
@@ -75,10 +77,10 @@ sed -i '/^events:/a\  trip.made: {feed: 医保局, fields: {person: {type: perso
 shouwang rules reload --by 县 --reason 转诊 --release >"$work/reload.log" 2>&1
 event k1 trip.made person/P1 '{"note":"x"}' "$(at 29),\"sequence\":\"3\"" | from yibao | post yibao >/dev/null
 show() { shouwang feed show 医保局 --format json | jq -c "$1"; }
-is "$(show '[.events, .late_hours_p50, .late_hours_max]')" "[72,48,720]" "how much came, how late"
-is "$(show '.refused[0]')" '{"reason":"bad_field","events":452,"open":450}' "what was refused"
-is "$(show '.types[0] | [.rules, .never_sent, .never_read]')" '[1,["km"],["note"]]' "fields that rules wait for in vain, and those that nobody reads"
-like "$(shouwang feed show 医保局)" "numbered by yibao: 2 are missing" "gaps, for people"
+is "$(show '[.event_count, .late_hours_p50, .late_hours_max]')" "[72,48,720]" "how much came, how late"
+is "$(show '.rejections[0] | [.kind.name, .count, .open_count]')" '["bad_field",452,450]' "what was refused"
+is "$(show '.usages[0] | [.rule_count, .never_sent, .never_read]')" '[1,["km"],["note"]]' "fields that rules wait for in vain, and those that nobody reads"
+like "$(shouwang feed show 医保局 | tr -s ' ')" "医保局 yibao 2 0" "gaps, for people"
 change_db "insert into rejected (id, at, endpoint, reason, text, body) values (200000, 0, '', '', '', x'')"
 many worse 600 unheard # the high id above simulates the end of a flood
 is "$(ids --feed 水利局) $(db "select count(*) from rejected where feed = '医保局'")" "w1 600" "a feed's flood pushes out its own rows, not another's last"
@@ -91,7 +93,7 @@ list() { # list FEED TYPE DAYS-AGO ROWS [SUBJECT DATA]…
     for (( ; $# > 0; )); do event "$type$days$1" "$type" "$1" "$2" "$(at "$days")"; shift 2; done
     event "$type$days" feed.batch.closed "feed/$feed" "{\"rows\":$rows,\"list\":\"$type\"}" "$(at "$days")"
 }
-differ() { items feed compare "$1" | jq -r '"\(.household[-1:])\(.person):\(.listed)/\(.registered)"' | xargs; }
+differ() { items feed compare "$1" | jq -r '"\(.household.id[-1:])\(.person // ""):\(.listed_value // .kind.label)/\(.registered_value // .kind.label)"' | xargs; }
 {
     fact household/H100421 '{"dibao":true,"house_grade":"B"}'
     fact household/H100422 '{"dibao":false,"house_grade":"A"}'
@@ -118,7 +120,7 @@ is "$(db 'select count(*) from cases')" "$cases" "lists alert nobody"
 is "$(differ 民政局)" "1:不在名单上/是 2:是/否" "低保, both ways"
 is "$(differ 残联)" "1P1:3/2 2P2:1/未登记" "残疾, but for who has left"
 is "$(differ 医保局), $(differ 教育局), $(differ 住建局)" "1P1:暂停参保/已参保, 2P2:不在名单上/义务教育, 1:D级危房/B级" "参保, 在学, 危房"
-like "$(shouwang feed compare 残联 --format csv)" "大溪镇,石桥村,H100421,P1,张三,残疾等级,3,$(ago 9),2,$(ago 20)" "a table with both values and dates"
+like "$(shouwang feed compare 残联 --format csv)" "P1,张三,残疾等级,differs,3,$(ago 9),2,$(ago 20)" "a table with both values and dates"
 shouwang feed resolve 残联 "$(items feed compare 残联 | jq -rs '.[0].id')" --reason 换证中 2>/dev/null
 { fact person/P2 '{"household":"H100422","disabled":1}' 1; list 残联 disability.listed 5 2 person/P1 '{"grade":3}' person/P2 '{"grade":1}'; } | own
 is "$(differ 残联)" "" "what was settled or corrected does not come back with the next list"

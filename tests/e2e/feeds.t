@@ -100,7 +100,7 @@ is "$(db "select json_extract(body, '$.subject'), json_extract(body, '$.data.row
 { sed '6,$d' "$work/page/医保局3月.csv"; sed -n '5{s/BS002/BS009/;p;p}' "$work/page/医保局3月.csv"; } >"$work/page/医保局4月.csv"
 shouwang event import "$work/page/医保局4月.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "1 stored, 3 known already, 0 refused" "a list with rows of the one before"
-is "$(status_of '.feeds[] | select(.name == "医保局") | .troubles | length')" 0 "is whole"
+is "$(status_of '.feeds[] | select(.feed == "医保局") | .troubles | length')" 0 "is whole"
 
 sed -i 's/self_paid:/self_payed:/' "$work/rules/feeds/医保局.yaml"
 shouwang rules check "$work/rules" >"$work/check.txt"
@@ -163,7 +163,7 @@ year_list 01-31 Q301,50000
 is "$(sums "$work/import.txt") $(case_of H9301)" "1 stored, 0 known already, 0 refused 28.0" "January, late, changes nothing"
 year_list 04-30 Q301,24000 Q302,1x
 is "$(case_of H9301) $(case_of H9302)" "32.0 0.0" "a list with a bad row is not whole yet"
-like "$(status_of '.feeds[] | select(.name == "医保局") | .troubles | tostring')" "short" "which is shown as the feed's trouble"
+like "$(status_of '.feeds[] | select(.feed == "医保局") | .troubles | tostring')" "short" "which is shown as the feed's trouble"
 
 # ---- killed in the middle ------------------------------------------------------------------------
 

@@ -22,7 +22,7 @@ missing() { timeout "$patience" "$build/tests/e2e/rogue" ask "$secure" "$work/yi
 # ---- over the ROUTER -----------------------------------------------------------------------------
 out=$({ bills b 15; bills bad 1 | sed s/outpatient/x/; } | numbered direct | send yibao -)
 like "$out" "15 stored, 0 known already, 1 refused" "numbered events are answered like others"
-is "$(items feed gaps | jq -r .missing) $(missing direct)" "17- 17-" "a refused one has come, too"
+is "$(items feed gaps | jq -r .missing_ranges) $(missing direct)" "17- 17-" "a refused one has come, too"
 bills c 3 | numbered direct | send yibao - >/dev/null
 is "$(logged c)" "3 3" "new events whose numbers came before are not lost"
 

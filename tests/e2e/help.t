@@ -79,7 +79,7 @@ rows() { shouwang "$@" --format json | jq '.items | length'; }
 has_rows() { [ "$(rows "${@:2}")" -ge "$1" ]; } # has_rows N COMMAND…
 is_sent() { ! has_rows 1 message list --waiting; }
 # Puts the first id that COMMAND lists in place of the example's made-up one.
-use_id_from() { example=${example/kfhcbdnemoap/$(shouwang "$@" --format json | jq -r '.items[0] | .handle // .id')}; }
+use_id_from() { example=${example/kfhcbdnemoap/$(shouwang "$@" --format json | jq -r '.items[0].id')}; }
 
 enter_new_county() { # puts the county aside, for one that is being set up
     stop_daemon && mv data data.live && mkdir data && start_daemon

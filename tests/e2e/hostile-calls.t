@@ -52,7 +52,7 @@ is "$(ask silence/add -d "@$work/brackets" | jq .status) $(($(ticks) - before < 
     "an id of many brackets does not stall the loop"
 
 event early house.lost household/H9 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - >/dev/null 2>&1
-id=$(items event pending | jq -r .handle)
+id=$(items event pending | jq -r .id)
 shouwang event drop-pending --yes "$id" "$id" --reason 重复 2>/dev/null
 is "$? $(items event pending | wc -l)" "0 0" "an id that is given twice is dropped once"
 

@@ -23,12 +23,12 @@ ok $? "three events about people who do not fit are taken"
 is "$(status_of .county.pending) $(status_of .county.doubtful)" "3 2" "they wait"
 like "$(shouwang status)" "2 of them are about somebody to be decided on" "status says so"
 list=$(items match list --all)
-is "$(echo "$list" | jq -r '[.kind, .number, .name, (.candidates | map(.person) | join(","))] | join(" ")')" \
-    "differs known 章三丰 P1
-candidate unknown 欧阳修远 P2
+is "$(echo "$list" | jq -r '[.kind.name, .idno_status.name, .name, (.candidates | map(.person) | join(","))] | join(" ")' | sort)" \
+    "candidate unknown 欧阳修远 P2
+differs known 章三丰 P1
 nobody none 孙七妹 " "the county's list"
-is "$(echo "$list" | jq -r 'select(.name == "欧阳修远") | [.last_four, .birth_year, .area, .candidates[0].agrees[]] | map(tostring) | join(" ")')" \
-    "0014 1980 石桥村 name birth area" "with what is known of them"
+is "$(echo "$list" | jq -r 'select(.name == "欧阳修远") | [.last_four, .birth_year, .reported_area, (.candidates[0] | .has_same_name, .has_same_birth, .has_same_area)] | map(tostring) | join(" ")')" \
+    "0014 1980 石桥村 true true true" "with what is known of them"
 like "$(LANGUAGE=zh_CN shouwang match list)" "姓名或出生日期不一致" "in Chinese by LANGUAGE"
 id_of() { items match list --all | jq -r --arg n "$1" 'select(.name == $n) | .id'; }
 
@@ -41,7 +41,7 @@ out=$(shouwang match accept abcdefghijkl --person P2 2>&1)
 like "$out" "no mismatch abcdefghijkl" "an id that is not in the list"
 out=$(shouwang match accept "$(id_of '欧阳修远')" --person P2 --by 专干刘 2>&1)
 ok $? "the county says who it is"
-like "$out" "P2: 欧阳修远 1980 大溪镇石桥村, household H100422" "and sees whom it means"
+like "$(xargs <<<"$out")" "P2 NAME 欧阳修远 BORN 1980 PLACE 大溪镇石桥村 HOUSEHOLD H100422" "and sees whom it means"
 is "$(items case list | jq -r .household.id)" H100422 "the bill takes effect"
 like "$(shouwang case show 100 2>&1)" 专干刘 "the case says who decided"
 event a4 medical.bill person-idno/440524188001010014 "$bill" | shouwang event publish -
@@ -51,7 +51,7 @@ shouwang match decline "$(id_of '章三丰')" 2>/dev/null
 is $? 2 "declining needs a reason"
 shouwang match decline "$(id_of '章三丰')" --reason 外县同名 --by 专干刘 2>/dev/null
 ok $? "the county says that it is nobody here"
-is "$(items match list --all | jq -r 'select(.name == "章三丰") | .state + " " + .by + " " + .reason')" \
+is "$(items match list --all | jq -r 'select(.name == "章三丰") | .state.name + " " + .by + " " + .reason')" \
     "declined 专干刘 外县同名" "which stays to be seen"
 like "$(shouwang match list)" 孙 "the list shows what is open"
 ok $(($(shouwang match list | grep -c 章) != 0)) "and not what was declined"
@@ -59,7 +59,7 @@ like "$(shouwang match list --all)" 外县同名 "but for --all"
 
 out=$(shouwang event drop-pending --yes "$(id_of '孙七妹')" 2>&1)
 is $? 2 "dropping needs a reason"
-handle=$(items event pending | jq -r 'select(.id == "a3") | .handle')
+handle=$(items event pending | jq -r 'select(.event_id == "a3") | .id')
 shouwang event drop-pending --yes "$handle" "$(id_of '章三丰')" --reason 不是我县的人 --by 专干刘 2>/dev/null
 ok $? "one event and all of a person are dropped"
 is "$(status_of .county.pending) $(shouwang match list --all | grep -c 章)" "0 0" "nothing waits"
@@ -72,9 +72,9 @@ is "$(db "select count(*) from event where body like '%pending.drop%' and body l
     event b2 medical.bill household/H100999 "${bill/{/{\"person\":\"P98\",}"
     event b3 medical.bill household/H100999 '{}' ',"reverses":"b1"' | sed 's/"data":{},//'
 } | shouwang event publish -
-is "$(items event pending | jq -r 'select(.withdrawn) | .id')" b1 "what is taken back while it waits is marked"
+is "$(items event pending | jq -r 'select(.is_withdrawn) | .event_id')" b1 "what is taken back while it waits is marked"
 is "$(shouwang event pending | grep -c withdrawn)" 1 "and people see it"
-shouwang event drop-pending --yes $(items event pending | jq -r .handle) --reason 测试 --by 专干刘 2>/dev/null
+shouwang event drop-pending --yes $(items event pending | jq -r .id) --reason 测试 --by 专干刘 2>/dev/null
 is "$(status_of .county.pending)" 0 "it can be dropped like the others"
 is "$(control -o /dev/null -w '%{http_code}' "http://localhost/api/v1/match/person?person=P77")" 404 "nobody"
 

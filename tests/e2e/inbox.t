@@ -83,7 +83,7 @@ becomes '[{"line":4}]' "and gives no reasons, which quote cells" send
 # The daemon does not rely on the choice of layout: this one of the bank's makes medical bills.
 sed 's/^feed: .*/feed: 银行/' "$work/rules/feeds/医保局.yaml" >"$work/rules/feeds/冒充.yaml"
 shouwang upload retry "$(upload 医保局11月.csv .upload)" >/dev/null
-becomes "done 0 3" "a failed file can be retried, with its folder's permissions" upload 医保局11月.csv '"\(.state) \(.stored) \(.refused)"'
+becomes "done 0 3" "a failed file can be retried, with its folder's permissions" upload 医保局11月.csv '"\(.state.name) \(.stored_count) \(.refused_count)"'
 rm "$work/rules/feeds/冒充.yaml"
 
 # ---- links and special files ---------------------------------------------------------------------
@@ -153,7 +153,7 @@ kept() { find "$work/data/uploads" -name "$1" | wc -l; }
 ok $(($(kept '*.file') < 10)) "the daemon keeps encrypted copies"
 shouwang household erase --yes H100422 --by 王芳 --reason 本人申请 >/dev/null 2>>"$work/setup.log"
 becomes 0 "an erasure deletes them" kept '*.[fr][ie][lf]*'
-is "$(shouwang upload show "$(upload 十一月.csv .upload)" --format json | jq -c '[.stored, .refusals]')" "[2,[]]" \
+is "$(shouwang upload show "$(upload 十一月.csv .upload)" --format json | jq -c '[.stored_count, .refusals]')" "[2,[]]" \
     "and the reasons that quote cells, but not the counts"
 bills H >"$work/医保局2.csv"
 shouwang event import "$work/医保局2.csv" 2>/dev/null

@@ -54,7 +54,7 @@ cat >"$work/医保局3月.csv" <<'END'
 END
 like "$(shouwang event import "$work/医保局3月.csv" 2>&1)" "2 stored (2 of them pending until registration), 0 known already, 0 refused" \
     "days of birth as Excel counts them, before 1950, too"
-like "$(shouwang match list)" "李四 1948" "and the county sees them"
+like "$(shouwang match list | tr -s ' ')" "李四 1948" "and the county sees them"
 
 # ---- rule files copied from a page or chat -------------------------------------------------------
 cp -rL "$plain" "$work/copied"

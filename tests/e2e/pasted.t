@@ -19,7 +19,7 @@ shouwang event import "$work/county"
 } | shouwang event publish -
 shouwang silence add --area 610999101201 --until "$(county_date -d '5 days' +%F)" --reason x --by C1
 message=$(items message list --case 100 | jq -r .id | tail -1)
-pending=$(items event pending | jq -r .handle)
+pending=$(items event pending | jq -r .id)
 
 # The way an id is pasted must not change a command's output.
 same() { # same COMMAND ID PASTED…: the word ID in the command is replaced by each form

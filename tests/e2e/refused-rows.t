@@ -19,7 +19,7 @@ list() { printf '%s\n' 证件号码,医疗类别,结算日期,个人负担,结�
 send() { # send CADRE NAME: uploads stdin, and sets $upload and $import
     command_of "$1" upload/send "$(jq -Rsc --arg name "$2" '{key: $name, $name, size: utf8bytelength, data: @base64, confirm: true}')" >/dev/null
     upload=$(jq .upload "$work/body")
-    is_done() { [ "$(shouwang upload show "$upload" --wait --format json 2>/dev/null | jq -r .state)" = done ]; }
+    is_done() { [ "$(shouwang upload show "$upload" --wait --format json 2>/dev/null | jq -r .state.name)" = done ]; }
     wait_for is_done
     import=$(shouwang upload list --format json | jq -r '.items[0].import')
 }
@@ -38,7 +38,7 @@ token=$(shouwang token create other --area 610999000000 --days 1 --allow 'event 
 curl -s -o "$work/body" -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/event/rejected"
 is "$(jq '.items | length' "$work/body") $(secrets)" "1 0" "a token gets none either"
 
-rows_of() { shouwang event rejected --import "$1" --format json | jq -r '[.items[].id] | sort | join(" ")'; }
+rows_of() { shouwang event rejected --import "$1" --format json | jq -r '[.items[].event_id] | sort | join(" ")'; }
 first=$import
 send C4 二.csv < <(list 普通住院,2026-11-02,很多,A2,)
 is "$(rows_of "$first"), $(rows_of "$import")" "一.csv:2, 二.csv:2" "each file lists its own rows"
@@ -46,7 +46,7 @@ send C4 三.csv < <(list 普通住院,2026-11-03,30,A3, 普通住院,2026-11-02,
 is "$(rows_of "$import")" "三.csv:3" "a row that is refused again belongs to the newer file"
 send C4 四.csv < <(list 普通住院,2026-11-04,40,A4, 普通住院,2026-11-02,很多,A2, 普通住院,2026-11-05,不少,A5,)
 shouwang event retract "$import" --by 王芳 --reason 导错了 >/dev/null 2>&1
-is "$(rows_of "$import") $(shouwang event rejected --all --format json | jq -r '.items[0].dropped')" "四.csv:3 王芳: 导错了" \
+is "$(rows_of "$import") $(shouwang event rejected --all --format json | jq -r '.items[0].reason')" "四.csv:3 王芳: 导错了" \
     "a retraction closes the rows that no other file has brought"
 
 # Each request would give the row another key, so only the daemon can keep it from counting twice.

@@ -62,7 +62,7 @@ stop_daemon
 start_daemon
 waiting=$(newest_upload)
 shouwang upload show "$waiting" --wait >/dev/null 2>&1
-becomes ready "the upload still waits after a restart" eval "shouwang upload show $waiting --format json 2>/dev/null | jq -r .state"
+becomes ready "the upload still waits after a restart" eval "shouwang upload show $waiting --format json 2>/dev/null | jq -r .state.name"
 shouwang upload confirm "$waiting" >/dev/null 2>&1
 becomes "H1 H2" "once confirmed it leaves the roll" roll .household
 is "$(status_of .county.households) $(roll .household --ended)" "2 H3 H7" "and the figures, and is listed as ended"
@@ -122,7 +122,7 @@ busy=$(shouwang upload send --key busy --name areas.csv --size 3 --data aWQK --f
 for id in "$moved" "$rest"; do shouwang upload confirm "$id" >/dev/null 2>&1; done
 mv "$work/schema.yaml" "$work/rules"
 shouwang upload cancel "$busy" >/dev/null 2>&1
-becomes done "both are imported" eval "shouwang upload show $rest --format json 2>/dev/null | jq -r .state"
+becomes done "both are imported" eval "shouwang upload show $rest --format json 2>/dev/null | jq -r .state.name"
 is "$(fact H9 .area)" 610999101201 "and the household, which the first has moved away, does not end"
 
 stop_daemon

@@ -17,11 +17,11 @@ bills() { # bills NAME MARK: puts a list of old bills into the inbox atomically
     mv "$inbox/.$1" "$inbox/$1"
 }
 taken() { wait_for test ! -e "$inbox/$1"; }
-counts() { shouwang upload list --format json | jq -r '[.items[] | select(.by != "operator") | "\(.stored)+\(.repeated)"] | reverse | join(" ")'; }
+counts() { shouwang upload list --format json | jq -r '[.items[] | select(.upload and .by != "operator") | "\(.stored_count)+\(.repeated_count)"] | reverse | join(" ")'; }
 lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang event publish - 2>&1; }
 events() { db "select count(*) from event where body like '%$1%'"; }
 has_event() { [ "$(events "$1")" = 1 ]; }
-missing() { status_of '[.feeds[] | select(.send_again_from_us) | .name] | join(" ")'; }
+missing() { status_of '[.feeds[] | select(.lost_at) | .feed] | join(" ")'; }
 
 start_daemon
 shouwang event import "$work/county"
@@ -82,7 +82,7 @@ like "$(cat "$work/pipe.log")" "what was sent after $(county_date +%F) " "a prog
 exec 9>&-
 lost_job w3 "$(date -u +%FT%TZ)" >/dev/null
 is "$(missing)" 人社局 "news is not what was lost"
-from() { status_of '.feeds[] | select(.name == "人社局") | .send_again_from_us'; }
+from() { status_of '.feeds[] | select(.feed == "人社局") | .lost_at'; }
 first=$(from)
 mkdir "$work/later"
 shouwang db backup "$work/later" >/dev/null

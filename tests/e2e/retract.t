@@ -15,7 +15,7 @@ write_bills() {
 }
 event p2 registry.person person/P2 '{"household":"H100422","idno":"11010519491231002X"}' |
     shouwang event publish - >/dev/null 2>&1
-is "$(items event imported | jq -r .type | sort -u)" registry "register tables are listed as imports, and pipes are not"
+is "$(items upload list | jq -r '.imported.event_type.name // empty' | sort -u)" registry "register tables are listed as imports, and pipes are not"
 
 write_bills 90000
 shouwang event import "$bills" >/dev/null 2>&1
@@ -29,7 +29,7 @@ wait_for has_open 0
 ok $? "its case is withdrawn"
 stop_daemon
 start_daemon
-is "$(items event imported | jq -r 'select(.retracted) | .by + " " + .reason')" "李主任 多了两个零" \
+is "$(items upload list | jq -r '.imported | select(.retracted_at) | .by + " " + .reason')" "李主任 多了两个零" \
     "who retracted it, and why, survives a restart"
 write_bills 900
 like "$(shouwang event import "$bills" 2>&1)" "1 stored" "the corrected table has the same key and is accepted"
@@ -41,8 +41,8 @@ ok $? "a published file opens a case"
 echo >>"$work/more.jsonl"
 out=$(shouwang event retract "$work/more.jsonl" --by 李主任 --reason 报错了 2>&1)
 is $? 1 "a file that was edited since is not found"
-like "$out" "shouwang event imported" "and the error says where its id is"
-shouwang event retract "$(items event imported | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
+like "$out" "shouwang upload list" "and the error says where its id is"
+shouwang event retract "$(items upload list | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
 wait_for has_open 0
 ok $? "it is retracted by its id"
 

@@ -100,7 +100,7 @@ event arrives registry.person person/P99 "{\"household\":\"H$b-1\",\"idno\":\"${
 bill moving "$mover" | send >/dev/null
 is "$(holders moving) $(jq .shared response)" "$a $b 1" "a person in two registers is reported to both"
 for person in P1 P3; do event "left-$person" person.left person/$person '{"why":"married"}'; done | publish $a
-on $c match accept "$(on $c match list --format json | jq -r '.items[0] | .handle // .id')" --person P50 --by 王芳 >>setup.log 2>&1
+on $c match accept "$(on $c match list --format json | jq -r '.items[0] | .id')" --person P50 --by 王芳 >>setup.log 2>&1
 {
     bill has-moved "$mover"
     event undo medical.bill "$mover" null ',"reverses":"resident"'

@@ -114,7 +114,7 @@ is "$(sed -n 's/.*县医院.csv:\([0-9]*\): .*nor is there a name.*/\1/p' "$work
     "by their lines, with the reason"
 is "$(status_of .county.pending) $(status_of .county.doubtful)" "2 2" "the others wait"
 list=$(items match list --all)
-is "$(echo "$list" | jq -r '[.kind, .number, .name, .birth_year, .area, (.candidates | map(.person) | join(","))] | join(" ")')" \
+is "$(echo "$list" | jq -r '[.kind.name, .idno_status.name, .name, .birth_year, .reported_area, (.candidates | map(.person) | join(","))] | join(" ")' | sort)" \
     "candidate none 欧阳修远 1980 大溪镇石桥村 P2
 nobody none 孙七妹 1990  " "for the county, with whom they could be"
 is "$(items case list | jq -r 'select(.household.id == "H100422") | .case')" "" "no household is evaluated on a name alone"

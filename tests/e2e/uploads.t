@@ -16,7 +16,7 @@ send() { # send KEY FILE OFFSET LENGTH
         --arg name "${2##*/}" --arg size "$(wc -c <"$2")" --arg offset "$3" '{$key, $name, $size, $offset, data: .}')"
 }
 show() { control "http://localhost/api/v1/upload/show?upload=$id&wait=1" | jq -r "$1"; }
-counts='"\(.state) \(.rows) = \(.stored) + \(.repeated) + \(.refused)"'
+counts='"\(.state.name) \(.row_count) = \(.stored_count) + \(.repeated_count) + \(.refused_count)"'
 newest() { control http://localhost/api/v1/upload/list | jq '.items[0].upload'; }
 bills() { db "select count(*) from event where body like '%medical.bill%'"; }
 
@@ -31,8 +31,8 @@ END
 
 # ---- pieces --------------------------------------------------------------------------------------
 
-is "$(send k "$list" 0 100 | jq .received)" 100 "a first piece"
-is "$(send k "$list" 0 100 | jq .received) $(send k "$list" 200 10 | jq .received)" "100 100" \
+is "$(send k "$list" 0 100 | jq .received_bytes)" 100 "a first piece"
+is "$(send k "$list" 0 100 | jq .received_bytes) $(send k "$list" 200 10 | jq .received_bytes)" "100 100" \
     "one that is repeated or out of order changes nothing"
 is "$(post send '{"key": "k", "name": "x.csv", "size": 5}' | jq .status)" 409 "a key serves one file"
 is "$(post send '{"key": "l", "name": "x.csv", "size": 1, "data": "aWQK"}' | jq .status)" 422 "data must fit the size"
@@ -70,7 +70,7 @@ stop_daemon
 printf x | dd of="$work/data/uploads/$id.file" bs=1 seek=40 conv=notrunc status=none
 printf yz | dd of="$work/data/uploads/$id.file" bs=1 seek=50 conv=notrunc status=none
 start_daemon
-becomes failed "a stored copy that was changed is not read" show .state
+becomes failed "a stored copy that was changed is not read" show .state.name
 
 # ---- a person or token ---------------------------------------------------------------------------
 
@@ -80,7 +80,7 @@ as_token() { # as_token NAME [MORE]: sends and confirms stdin
         -d "$(jq -Rsc --arg name "$1" "{key: \$name, \$name, size: utf8bytelength, data: @base64, confirm: true${2:-}}")"
 }
 id=$(printf 'id,name,phone\nC1,冒名者,13900000000\n' | as_token cadres.csv | jq .upload)
-held='"\(.state) \(.held)"'
+held='"\(.state.name) \(.held_count)"'
 becomes "done 1" "a token's change of staff waits for approval" show "$held"
 id=$(printf 'id,cadre,stand_in,from\nA1,C1,C2,2026-01-01\n' | as_token absences.csv | jq .upload)
 becomes "done 1" "so does a stand-in, who would inherit permissions" show "$held"
@@ -97,7 +97,7 @@ id=$(shouwang upload list --format json | jq '.items[0].upload')
 call upload/confirm -d "{\"upload\": $id}" >/dev/null
 becomes "done 1" "confirming the operator's staff list does not borrow the operator's rights" show "$held"
 shouwang event import "$work/cadres.csv" 2>/dev/null
-staff=$(shouwang event imported --format json | jq '.items[0].import')
+staff=$(shouwang upload list --format json | jq '.items[0].import')
 is "$(call event/retract -d "{\"import\": $staff, \"reason\": \"试试\"}" | jq .status)" 403 "nor can it retract one"
 
 # ---- the parser ----------------------------------------------------------------------------------

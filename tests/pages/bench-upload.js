@@ -32,24 +32,24 @@ async function measure(name, work) {
 }
 
 async function follow(record) {
-  while (!['done', 'failed'].includes(record.state) && (record.state !== 'ready' || record.confirmed)) record = await call(`upload/show?upload=${record.upload}&wait=1`);
-  if (record.state === 'failed') throw new Error(record.error);
+  while (!['done', 'failed'].includes(record.state.name) && (record.state.name !== 'ready' || record.is_confirmed)) record = await call(`upload/show?upload=${record.upload}&wait=1`);
+  if (record.state.name === 'failed') throw new Error(record.error);
   return record;
 }
 
 async function importAndRetract(name, lines) {
   const bytes = Buffer.from(lines.join('\n'));
   const { upload } = await measure(`${name}: sending ${lines.length - 1} rows, and the dry run`, async () => {
-    let record = { state: 'receiving', received: 0 };
-    while (record.state === 'receiving') {
-      const data = bytes.subarray(record.received, record.received + PIECE).toString('base64');
-      record = await call('upload/send', { key: name, name, size: bytes.length, offset: record.received, data });
+    let record = { state: { name: 'receiving' }, received_bytes: 0 };
+    while (record.state.name === 'receiving') {
+      const data = bytes.subarray(record.received_bytes, record.received_bytes + PIECE).toString('base64');
+      record = await call('upload/send', { key: name, name, size: bytes.length, offset: record.received_bytes, data });
     }
     return follow(record);
   });
   const record = await measure(`${name}: importing`, async () => follow(await call('upload/confirm', { upload })));
-  console.log(`${''.padStart(31)}${record.stored} stored, ${record.repeated} repeated, ${record.refused} refused`);
-  if (record.stored < 0.98 * (lines.length - 1)) throw new Error(JSON.stringify(record.refusals[0]));
+  console.log(`${''.padStart(31)}${record.stored_count} stored, ${record.repeated_count} repeated, ${record.refused_count} refused`);
+  if (record.stored_count < 0.98 * (lines.length - 1)) throw new Error(JSON.stringify(record.refusals[0]));
   await until('quiet', isQuiet);
   await retract(name, record.import);
 }

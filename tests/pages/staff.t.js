@@ -117,8 +117,8 @@ await test('an uploaded list of 300 staff waits, survives a crash, and is approv
   const rows = [...Array(300).keys()].map(i => `干部${i},${13500135000 + i},${i === 0 ? '县专干' : '信息员'},大溪镇,石桥村\n`);
   const file = Buffer.from(`姓名,手机号,角色,乡镇,村\n${rows.join('')}`);
   const { upload } = (await post(first, 'upload/send', { key: 'k', name: '名单.csv', size: file.length, data: file.toString('base64'), confirm: true })).json;
-  const record = await until('the upload', () => get(`upload/show?upload=${upload}&wait=1`).then(r => /done|failed/.test(r.state) && r));
-  assert.deepEqual([record.stored, record.held, await holders(COUNTY)], [300, 300, '县专干吴晓岚,县专干周正,审计员郑审计']);
+  const record = await until('the upload', () => get(`upload/show?upload=${upload}&wait=1`).then(r => /done|failed/.test(r.state.name) && r));
+  assert.deepEqual([record.stored_count, record.held_count, await holders(COUNTY)], [300, 300, '县专干吴晓岚,县专干周正,审计员郑审计']);
   await county.stop('SIGKILL');
   await county.start();
   assert.match((await get(`proposal/show?proposal=${(await get('proposal/list')).items[0].proposal}`)).items[0].text, /县专干：由干部0（13500135000）担任/);

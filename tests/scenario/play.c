@@ -22,6 +22,9 @@
 #include <shouwang/report/statistics.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
+#include <shouwang/view/event.h>
+#include <shouwang/view/feed.h>
+#include <shouwang/view/match.h>
 #include <shouwang/view/message.h>
 #include <shouwang/view/reply.h>
 #include <shouwang/view/staff.h>
@@ -344,6 +347,19 @@ static void put_list(const struct play *p, const struct sw_county_list *l, struc
     sw_arena_free(&arena);
 }
 
+/* Appends all items of a resource as JSON, with values in place of pseudonyms. */
+static void put_items(const struct play *p, const struct sw_resource *r, struct sw_buf *out)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    struct sw_arena arena = {0};
+    struct sw_buf list = {0};
+
+    sw_jw_value(&(struct sw_jw){.out = &list}, sw_resource_read(r, e, &arena));
+    sw_buf_str(out, sw_directory_reveal(sw_engine_directory(e), SW_SHOWN_ALL,
+                                        sw_buf_move(&list, &arena), &arena));
+    sw_arena_free(&arena);
+}
+
 /* Returns the mismatch entry for a masked name or for the last four digits of an identity
  * number. */
 static struct sw_json *find_mismatch(struct play *p, struct sw_arena *arena, struct sw_str who)
@@ -353,7 +369,7 @@ static struct sw_json *find_mismatch(struct play *p, struct sw_arena *arena, str
     struct sw_json *found = NULL;
     struct sw_err err;
 
-    put_list(p, &sw_list_mismatches, &text);
+    put_items(p, &sw_match_resource, &text);
     if (sw_json_parse(arena, sw_arena_str(arena, sw_buf_view(&text)), &list, &err) != SW_OK)
         bail(p, err.text);
     for (struct sw_json *m = list->first; m != NULL && found == NULL; m = m->next) {
@@ -385,8 +401,9 @@ static void do_decide(struct play *p, struct sw_str *word, size_t n)
         out[k++] = i == 2 && sw_str_is(word[0], "accept")
                        ? sw_arena_printf(&arena, "person=%.*s", SW_STR_ARG(word[2]))
                        : word[i];
-    if (sw_str_is(word[0], "accept") && (sw_str_is(sw_json_text(m, "number"), "unknown") ||
-                                         sw_str_is(sw_json_text(m, "number"), "shared")))
+    if (sw_str_is(word[0], "accept") &&
+        (sw_str_is(sw_json_text(sw_json_get(m, "idno_status"), "name"), "unknown") ||
+         sw_str_is(sw_json_text(sw_json_get(m, "idno_status"), "name"), "shared")))
         out[k++] = sw_arena_printf(&arena, "idno=%.*s", SW_STR_ARG(sw_json_text(m, "idno")));
     send_event(p, "registry.match", subject, out, k);
     sw_arena_free(&arena);
@@ -1130,7 +1147,7 @@ static bool expect_pending(struct play *p, struct sw_str *word, size_t n)
     sw_engine_count(sw_service_engine(p->service), &c);
     good = (int64_t)c.pending == want && (n <= 3 || (int64_t)c.pending_red == red);
     if (!good) {
-        put_list(p, &sw_list_pending, &list);
+        put_items(p, &sw_pending_event_resource, &list);
         note("%.*s", SW_STR_ARG(sw_buf_view(&list)));
     }
     sw_buf_free(&list);
@@ -1347,7 +1364,7 @@ static bool expect_phones(struct play *p, struct sw_str *word, size_t n)
     return listed == want && found == want;
 }
 
-/* expect mismatch WHO none | expect mismatch WHO kind=… number=… state=… candidates=P1,P2 */
+/* expect mismatch WHO none | expect mismatch WHO kind=… idno_status=… state=… candidates=P1,P2 */
 static bool expect_mismatch(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -1371,6 +1388,8 @@ static bool expect_mismatch(struct play *p, struct sw_str *word, size_t n)
         sw_str_split(&value, '=', &key);
         key = sw_arena_printf(&arena, "%.*s", SW_STR_ARG(key));
         v = sw_json_get(m, key.p);
+        if (v != NULL && v->kind == SW_JOBJECT)
+            v = sw_json_get(v, "name");
         good &= sw_str_is(key, "candidates") ? sw_str_eq(value, sw_buf_view(&people))
                                              : v != NULL && sw_str_eq(v->text, value);
     }
@@ -1504,19 +1523,19 @@ static bool expect_feed(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
     const struct sw_json *f =
-        sw_list_read(sw_service_engine(p->service), &sw_list_feeds, &arena)->first;
+        sw_resource_read(&sw_feed_resource, sw_service_engine(p->service), &arena)->first;
     bool known;
     size_t wanted = 0;
     size_t found = 0;
 
-    while (f != NULL && !sw_str_eq(sw_json_text(f, "name"), word[2]))
+    while (f != NULL && !sw_str_eq(sw_json_text(f, "feed"), word[2]))
         f = f->next;
     known = f != NULL;
     for (const struct sw_json *t = sw_json_first(f, "troubles"); t != NULL; t = t->next) {
         found++;
         for (size_t k = 3; k < n; k++)
-            wanted += sw_str_eq(word[k], sw_json_text(t, "trouble"));
-        note("%.*s: %.*s", SW_STR_ARG(sw_json_text(t, "trouble")),
+            wanted += sw_str_eq(word[k], sw_json_text(sw_json_get(t, "kind"), "name"));
+        note("%.*s: %.*s", SW_STR_ARG(sw_json_text(sw_json_get(t, "kind"), "name")),
              SW_STR_ARG(sw_json_text(t, "text")));
     }
     sw_arena_free(&arena);

@@ -155,6 +155,8 @@ static bool diff_has(const struct play *p, const struct sw_json *diff, struct sw
     if (!sw_str_has(want, "="))
         return sw_str_has(sw_buf_view(&p->register_diff), sw_arena_str(arena, want).p);
     sw_str_split(&want, '=', &key);
+    if (sw_str_has(key, "."))
+        diff = sw_json_get(diff, "finding_counts");
     while (diff != NULL && sw_str_split(&key, '.', &part))
         diff = sw_json_get(diff, sw_arena_str(arena, part).p);
     return diff != NULL && sw_str_int(want, &number) &&

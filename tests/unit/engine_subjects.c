@@ -4,7 +4,8 @@
 #include "../tap.h"
 #include "engine/cases/cases.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/engine/lists.h>
+#include <shouwang/view/event.h>
+#include <shouwang/view/feed.h>
 #include <stdlib.h>
 
 static const char schema_text[] =
@@ -362,22 +363,17 @@ static void test_facts_taken_back(void)
 static void withdrawn_are(const struct county *c, const char *want)
 {
     struct sw_arena arena = {0};
-    struct sw_buf list = {0};
     struct sw_buf got = {0};
-    struct sw_json *all;
-    struct sw_err err;
+    const struct sw_json *all = sw_resource_read(&sw_pending_event_resource, c->e, &arena);
 
-    sw_list_put(c->e, &sw_list_pending, &(struct sw_jw){.out = &list});
-    SW_ASSERT(sw_json_parse(&arena, sw_buf_view(&list), &all, &err) == SW_OK);
     for (const struct sw_json *p = all->first; p != NULL; p = p->next) {
-        struct sw_str id = sw_json_text(p, "id");
+        struct sw_str id = sw_json_text(p, "event_id");
 
-        if (sw_json_is_true(p, "withdrawn"))
+        if (sw_json_is_true(p, "is_withdrawn"))
             sw_buf_printf(&got, "%s%.*s", got.n > 0 ? " " : "", SW_STR_ARG(id));
     }
     is_str(sw_buf_view(&got), want);
     sw_buf_free(&got);
-    sw_buf_free(&list);
     sw_arena_free(&arena);
 }
 
@@ -568,9 +564,9 @@ static void test_silence(void)
     pass_to_date(&c, "2024-01-21");
     is_int_named(state_of(&c, "jobless", 0), HIT_HELD, "the bureau was last heard of 20 days ago");
     is_int_named((int64_t)c.seen.texts, 0, "no one is notified");
-    feed = sw_list_read(c.e, &sw_list_feeds, &arena)->first;
-    ok_named(sw_json_is_true(feed, "stale") &&
-                 sw_json_int(feed, "held") + sw_json_int(feed->next, "held") == 1 &&
+    feed = sw_resource_read(&sw_feed_resource, c.e, &arena)->first;
+    ok_named(sw_json_is_true(feed, "is_stale") &&
+                 sw_json_int(feed, "held_count") + sw_json_int(feed->next, "held_count") == 1 &&
                  feed->next->next == NULL,
              "the feed and what it holds are reported");
     is_int(send_event(&c, "feed.heartbeat", "feed/人社厅", ""), SW_VERDICT_REJECTED);

@@ -320,13 +320,16 @@ static void test_matching(void)
     struct sw_json *matching = NULL;
     struct sw_layout *l;
     struct sw_err err;
+    struct sw_jw w = {.out = &text};
 
     sw_table_sample(table, &(struct sw_jw){.out = &text});
+    has(sw_buf_move(&text, &arena), "\"line\":2,\"titles\":[\"号码\",\"日: "
+                                    "#期\",\"现金\",\"账户\",\"单号\"],\"first_rows\":[[\"" A);
+    sw_jw_array(&w);
+    ok(sw_layout_targets(schema, SW_STR("medical.bill"), &w));
     has(sw_buf_move(&text, &arena),
-        "\"line\":2,\"titles\":[\"号码\",\"日: #期\",\"现金\",\"账户\",\"单号\"],\"rows\":[[\"" A);
-    ok(sw_layout_targets(schema, SW_STR("medical.bill"), &(struct sw_jw){.out = &text}));
-    has(sw_buf_move(&text, &arena), "{\"target\":\"fields.self_paid\",\"label\":\"自付费用\","
-                                    "\"type\":\"money\",\"required\":true}");
+        "{\"name\":\"fields.self_paid\",\"label\":\"自付费用\","
+        "\"kind\":{\"name\":\"money\",\"label\":\"金额\"},\"is_required\":true,");
     is_int(sw_json_parse(&arena,
                          SW_STR("{\"event\":\"medical.bill\",\"columns\":{\"subject.idno\":"
                                 "\"号码\",\"time\":\"日: #期\","

@@ -1,11 +1,12 @@
 /* event.c - operations on events that are pending, were rejected or were imported by mistake. */
 #include "event.h"
+#include "engine/feeds/feeds.h"
 #include <shouwang/api/staff.h>
 #include <shouwang/base/file.h>
 #include <shouwang/engine/engine.h>
-#include <shouwang/engine/imports.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
+#include <shouwang/view/event.h>
 
 /* Discards the pending events with the given ids. If any id is unknown, the call fails and nothing
  * is discarded. An id that is given twice is used once, because the engine would refuse the second
@@ -20,7 +21,7 @@ static enum sw_status drop_pending(struct sw_call *call)
             first = first->next;
         if (first != id)
             continue;
-        if (!sw_engine_has_pending(sw_call_engine(call), id->text))
+        if (!sw_is_pending(sw_call_engine(call), id->text))
             return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%.*s: no such event waits"),
                                 SW_STR_ARG(id->text));
         sw_call_submit(
@@ -50,38 +51,49 @@ static enum sw_status retract_file(struct sw_call *call)
     if (!is_file && !sw_match_id_parse(typed, &number))
         return sw_call_fail(
             call, SW_STATUS_NOT_FOUND,
-            _("%s; name the file as it was imported, or its id in `shouwang event imported`"),
+            _("%s; name the file as it was imported, or its id in `shouwang upload list`"),
             err.text);
     return sw_call_forward(call);
 }
 
-/* Writes the result of `event retract`: the details of the retracted import, and a note on each
- * later import of the same type, which may have to be imported again. */
+#define RETRACTED(FIELD, FIELD_IF)                                                                 \
+    FIELD_IF(file != NULL, "imported", OBJECT(sw_import_type),                                     \
+             sw_import_put(sw_call_result(call), file), "已撤回", "RETRACTED")
+
+/* Says what `event retract` has done, with a note on each later import of the same type, which may
+ * have to be imported again. */
 static enum sw_status report_retraction(struct sw_call *call)
 {
-    const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_imports, &call->arena);
-    struct sw_str id = sw_arg(call, "import");
-    const struct sw_json *file = sw_json_find(rows->first, "import", id);
+    const struct sw_engine *e = sw_call_engine(call);
+    const struct sw_import *file = NULL;
+    uint32_t i = sw_n_imports(e);
+    char id[SW_MATCH_SIZE];
 
+    while (file == NULL && i > 0) {
+        sw_match_id_format(sw_import_get(e, --i)->id, id);
+        if (sw_str_is(sw_arg(call, "import"), id))
+            file = sw_import_get(e, i);
+    }
+    SW_PUT_FIELDS(sw_call_result(call), RETRACTED);
     if (file == NULL)
         return SW_STATUS_OK;
-    sw_jw_members(&call->w, file);
     sw_call_note(call,
-                 _("import %s is retracted: %.*s events (%.*s) no longer count\n"
+                 _("import %s is retracted: %u events no longer count\n"
                    "Alerts that depended on them are withdrawn. The corrected file can be imported "
                    "now."),
-                 id.p, SW_STR_ARG(sw_json_word(file, "events")),
-                 SW_STR_ARG(sw_json_text(file, "label")));
-    if (sw_json_get(file, "permanent") != NULL)
-        sw_call_note(call, _("%.*s rows merged households or gave areas new codes; that stays"),
-                     SW_STR_ARG(sw_json_word(file, "permanent")));
-    for (const struct sw_json *later = rows->first; later != file; later = later->next) {
-        if (sw_json_get(later, "retracted") == NULL &&
-            sw_str_eq(sw_json_text(later, "type"), sw_json_text(file, "type")))
+                 id, file->events);
+    if (file->permanent > 0)
+        sw_call_note(call, _("%u rows merged households or gave areas new codes; that stays"),
+                     file->permanent);
+    while (++i < sw_n_imports(e)) {
+        const struct sw_import *later = sw_import_get(e, i);
+
+        sw_match_id_format(later->id, id);
+        if (later->retracted == 0 && later->type == file->type)
             sw_call_note(call,
                          _("import %.*s came later: if it repeats rows of the retracted file, "
                            "import it again"),
-                         SW_STR_ARG(sw_json_text(later, "import")));
+                         SW_STR_ARG(sw_str(id)));
     }
     return SW_STATUS_OK;
 }
@@ -123,29 +135,19 @@ static enum sw_status retract(struct sw_call *call)
 
 const struct sw_operation sw_event_operations[] = {
     {
-        .name = "event imported",
-        .summary = N_("List the recently imported files that can be retracted"),
-        .example = "",
-        .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_PERMISSION_RESOLVE,
-        .audit = "list/imports",
-        .handler = sw_call_county_list,
-        .list = &sw_list_imports,
-    },
-    {
         .name = "event retract",
         .summary = N_("Retract a file that was imported by mistake, and its alerts"),
-        .args =
-            SW_ARGS({"import", "FILE|IMPORT",
-                     N_("the id in `event imported` or, on the command line, the unchanged file"),
-                     .is_required = true, .is_positional = true},
-                    SW_ARGS_SIGNED),
+        .args = SW_ARGS({"import", "FILE|IMPORT",
+                         N_("the id in `upload list` or, on the command line, the unchanged file"),
+                         .is_required = true, .is_positional = true},
+                        SW_ARGS_SIGNED),
         .example = "医保局10月.csv --by 王芳 --reason 金额单位是分",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
         .handler = retract,
         .cli_handler = retract_file,
+        .result = SW_RESULT(RETRACTED),
     },
     {
         .name = "event pending",
@@ -156,15 +158,14 @@ const struct sw_operation sw_event_operations[] = {
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/pending",
-        .handler = sw_call_county_list,
-        .list = &sw_list_pending,
+        .handler = sw_call_list,
+        .resource = &sw_pending_event_resource,
     },
     {
         .name = "event drop-pending",
         .summary = N_("Discard pending events"),
         .args = SW_ARGS({"ids", "ID",
-                         N_("an id in `event pending` (\"handle\" in JSON), or one in `match list` "
-                            "for all events about "
+                         N_("an id in `event pending`, or one in `match list` for all events about "
                             "that person"),
                          .kind = "pending", .is_required = true, .is_positional = true,
                          .is_repeated = true},
@@ -178,19 +179,14 @@ const struct sw_operation sw_event_operations[] = {
     {
         .name = "event rejected",
         .summary = N_("List the rejected inputs and the reasons, newest first"),
-        .args =
-            SW_ARGS(REJECTED_FILTER, {"rows", NULL, N_("only rows of tables"), .type = SW_ARG_FLAG},
-                    {"import", "IMPORT", N_("only rows of the file with this id in `upload list`"),
-                     .type = SW_ARG_TEXT},
-                    {"all", NULL, N_("include inputs that were dropped or accepted on retry"),
-                     .type = SW_ARG_FLAG}),
         .example = "--feed 医保局 --format csv",
         .place = SW_RUNS_ON_DATABASE,
         .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
         .audit = "export/rejected",
         .handler = sw_event_list_rejected,
-        SW_COLUMNS(sw_rejected_columns),
+        .resource = &sw_rejected_input_resource,
+        .result = &sw_rejected_list_type,
         .default_limit = 50,
     },
     {
@@ -202,7 +198,7 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_DATABASE,
         .handler = sw_event_show_rejected,
-        SW_COLUMNS(sw_rejected_columns),
+        .result = &sw_rejected_document_type,
     },
     {
         .name = "event refused-rows",
@@ -250,6 +246,7 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .handler = sw_event_submit_rejected,
         .cli_handler = sw_event_select_rejected,
+        .result = &sw_retry_totals_type,
     },
     {
         .name = "event drop",
@@ -261,6 +258,7 @@ const struct sw_operation sw_event_operations[] = {
         .handler = sw_event_submit_rejected,
         .dry_run = sw_event_describe_drop,
         .cli_handler = sw_event_select_rejected,
+        .result = &sw_retry_totals_type,
     },
     {0},
 };

@@ -8,8 +8,9 @@
 
 /* ---- event_rejected.c --------------------------------------------------------------------- */
 
-enum { SW_REJECTED_COLUMNS = 14 };
-extern const struct sw_column sw_rejected_columns[SW_REJECTED_COLUMNS];
+/* The results of `event rejected`, of `event show`, and of `event retry` and `event drop`. */
+extern const struct sw_result_type sw_rejected_list_type, sw_rejected_document_type,
+    sw_retry_totals_type;
 
 /* Handles `event rejected`: lists the inputs that the daemon has rejected. */
 enum sw_status sw_event_list_rejected(struct sw_call *call);

@@ -14,9 +14,8 @@
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/registry.h>
-#include <shouwang/report/local_time.h>
-#include <shouwang/report/text_table.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/event.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -29,175 +28,6 @@ enum {
 };
 
 /* ---- listing ------------------------------------------------------------------------------ */
-
-static void format_end(const struct sw_json *row, struct sw_buf *out)
-{
-    struct sw_str dropped = sw_json_text(row, "dropped");
-    char when[32];
-
-    if (sw_json_get(row, "ended_us") == NULL)
-        return;
-    sw_buf_printf(out, "%s ", sw_local_time(sw_json_int(row, "ended_us"), when));
-    sw_buf_str(out, dropped.n > 0 ? dropped : sw_str(_("accepted on retry")));
-}
-
-/* Chinese labels of the reasons for refusal, indexed by enum sw_refusal. */
-static const char *const chinese_reasons[SW_REFUSALS] = {
-    [SW_REFUSED_TOO_LARGE] = "太长",
-    [SW_REFUSED_NOT_JSON] = "格式不对",
-    [SW_REFUSED_ENVELOPE] = "缺基本项",
-    [SW_REFUSED_UNKNOWN_TYPE] = "没有这种事件",
-    [SW_REFUSED_MISSING_FIELD] = "缺项",
-    [SW_REFUSED_UNKNOWN_FIELD] = "多了一项",
-    [SW_REFUSED_BAD_FIELD] = "填写有误",
-    [SW_REFUSED_BAD_DATE] = "日期不对",
-    [SW_REFUSED_UNKNOWN_SUBJECT] = "名册里没有",
-    [SW_REFUSED_CONFLICT] = "同已有的对不上",
-    [SW_REFUSED_TOO_MANY] = "存不下",
-    [SW_REFUSED_NOT_YET] = "日期还没到",
-    [SW_REFUSED_REUSED_ID] = "单号重复",
-    [SW_REFUSED_ERASED] = "已依申请删除",
-    [SW_REFUSED_TOO_OLD] = "超过保存期限",
-    [SW_REFUSED_FOREIGN_SOURCE] = "不是本部门的",
-    [SW_REFUSED_FOREIGN_TYPE] = "无权报这种事件",
-    [SW_REFUSED_FOREIGN_AREA] = "不在本部门的地区"};
-
-/* Returns the label of a refusal code if the language is Chinese. In English it returns the code
- * itself, which is also the value that --for accepts. */
-static struct sw_str reason_label(struct sw_str code)
-{
-    for (enum sw_refusal r = SW_ACCEPTED; r < SW_REFUSALS && sw_speaks_chinese(); r++) {
-        if (chinese_reasons[r] != NULL && sw_str_is(code, sw_refusal_name(r)))
-            return sw_str(chinese_reasons[r]);
-    }
-    return code;
-}
-
-static struct sw_str endpoint_label(struct sw_str endpoint)
-{
-    if (!sw_speaks_chinese() || endpoint.n == 0)
-        return endpoint;
-    return sw_str_is(endpoint, "upload") ? SW_STR("表格") : SW_STR("系统对接");
-}
-
-/* Returns the name of a refused row's layout or, in Chinese, the label of an event's type. */
-static struct sw_str type_label(struct sw_call *call, const struct sw_json *event)
-{
-    struct sw_str type = sw_json_text(event, "type");
-    const struct sw_stream *st;
-
-    if (sw_json_get(event, SW_ROW_REFUSED_KEY) != NULL && type.n == 0)
-        return sw_json_text(event, sw_json_get(event, "layout") != NULL ? "layout" : "register");
-    if (!sw_speaks_chinese() || sw_call_rules(call) == NULL)
-        return type;
-    st = sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), type);
-    return st != NULL && st->label.n > 0              ? st->label
-           : sw_str_starts(type, SW_STR("registry.")) ? SW_STR("名册")
-                                                      : type;
-}
-
-/* Returns the id by which the sender finds an input: the event's own, or the row's file and line.
- */
-static struct sw_str id_of(struct sw_arena *arena, const struct sw_json *event)
-{
-    struct sw_str sheet = sw_json_text(event, "sheet");
-
-    if (sw_json_get(event, SW_ROW_REFUSED_KEY) == NULL)
-        return sw_json_text(event, "id");
-    return sw_arena_printf(arena, "%.*s:%.*s%s%lld", SW_STR_ARG(sw_json_text(event, "file")),
-                           SW_STR_ARG(sheet), sheet.n > 0 ? ":" : "",
-                           (long long)sw_json_int(event, "line"));
-}
-
-/* The columns of a rejected input. "number" is its row number, and "id" is the event's own id, by
- * which the department finds it in its system. */
-#define REJECTED(COLUMN)                                                                           \
-    COLUMN("number", sw_cell_int(r->id), "序号", "NUMBER", SW_FORMAT_NUMBER)                       \
-    COLUMN("at_us", sw_cell_int(r->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
-    COLUMN("feed", sw_cell_text(r->feed), "部门", "FEED")                                          \
-    COLUMN("endpoint", sw_cell_text(r->endpoint), NULL)                                            \
-    COLUMN("endpoint_label", sw_cell_text(endpoint_label(r->endpoint)), "入口", "ENDPOINT")        \
-    COLUMN("type", sw_cell_text(sw_json_text(event, "type")), NULL)                                \
-    COLUMN("type_label", sw_cell_text(type_label(call, event)), "事件", "EVENT")                   \
-    COLUMN("id", sw_cell_text(id_of(&arena, event)), "部门的编号", "ITS ID")                       \
-    COLUMN("reason", sw_cell_text(r->reason), NULL)                                                \
-    COLUMN("reason_label", sw_cell_text(reason_label(r->reason)), "原因", "REASON")                \
-    COLUMN("ended_us", SW_CELL_IF(r->ended != 0, sw_cell_int(r->ended)), "了结", "ENDED",          \
-           .is_rare = true, .formatter = format_end)                                               \
-    COLUMN("dropped", SW_CELL_IF(r->note.n > 0, sw_cell_text(r->note)), NULL)                      \
-    COLUMN("text", SW_CELL_IF(has_cells, sw_cell_text(r->text)), "内容", "TEXT")                   \
-    COLUMN("body", SW_CELL_IF(has_body, sw_cell_text(r->body)), NULL)
-
-const struct sw_column sw_rejected_columns[] = {REJECTED(SW_COLUMN)};
-
-/* Writes the member "cells" for the record of a refused row: each column's `title` and `value`. */
-static void put_cells(struct sw_jw *w, const struct sw_json *record)
-{
-    const struct sw_json *title = sw_json_first(record, "titles");
-
-    if (record == NULL)
-        return;
-    sw_jw_list(w, "cells");
-    for (struct sw_json *cell = sw_json_get(record, "cells")->first; cell != NULL;
-         cell = cell->next) {
-        sw_jw_object(w);
-        sw_jw_member(w, "title", title->text);
-        sw_jw_member(w, "value", sw_refused_cell(cell)->text);
-        sw_jw_end(w);
-        title = title->next;
-    }
-    sw_jw_end(w);
-}
-
-/* Writes a rejected input's columns as members of the open JSON object. The input's text is
- * included only if `with_body` is set and it is valid UTF-8. Cells, and the explanation that quotes
- * them, need the permission `details`. */
-static void put_members(struct sw_call *call, struct sw_jw *w, const struct sw_rejected_row *r,
-                        bool with_body)
-{
-    struct sw_arena arena = {0};
-    bool has_cells = sw_call_may_read_rows(call);
-    bool has_body = has_cells && with_body && sw_utf8_check(r->body) == r->body.n;
-    struct sw_json *event;
-
-    if (sw_json_parse(&arena, r->body, &event, NULL) != SW_OK)
-        event = NULL;
-    sw_members_put(w, sw_rejected_columns, (const struct sw_cell[]){REJECTED(SW_VALUE)},
-                   SW_REJECTED_COLUMNS);
-    put_cells(w, has_cells ? sw_refused_parse(&arena, r->body) : NULL);
-    sw_arena_free(&arena);
-}
-
-/* Checks whether a rejected input is a row of a table, and came in the file with the id `import`
- * unless that is empty. */
-static bool is_row_of(const struct sw_rejected_row *r, struct sw_str import)
-{
-    struct sw_arena arena = {0};
-    const struct sw_json *record = sw_refused_parse(&arena, r->body);
-    bool is =
-        record != NULL && (import.n == 0 || sw_str_eq(sw_json_text(record, SW_IMPORT_ID), import));
-
-    sw_arena_free(&arena);
-    return is;
-}
-
-static bool lists_only_rows(const struct sw_call *call)
-{
-    return sw_arg_flag(call, "rows") || sw_arg(call, "import").n > 0;
-}
-
-/* Adds a rejected input to the list. Its text may contain personal data, so only `event show`
- * includes it. */
-static void list_row(void *ctx, const struct sw_rejected_row *r)
-{
-    struct sw_call *call = ctx;
-
-    if ((lists_only_rows(call) && !is_row_of(r, sw_arg(call, "import"))) || !sw_call_next_row(call))
-        return;
-    sw_jw_object(&call->rows);
-    put_members(call, &call->rows, r, false);
-    sw_jw_end(&call->rows);
-}
 
 enum sw_status sw_event_query_rejected(struct sw_call *call,
                                        const struct sw_rejected_filter *filter,
@@ -224,55 +54,64 @@ static bool read_filter(struct sw_call *call, struct sw_rejected_filter *filter)
             sw_filter_feed(call, sw_call_rules(call), filter->feed.p) != SW_NONE);
 }
 
+#define ROW_COUNT(FIELD, FIELD_IF)                                                                 \
+    FIELD_IF(context.is_counted, "row_count", INTEGER, context.total,                              \
+             .description = "With `rows` or `import`, the number of rows on all pages.")
+
+const struct sw_result_type sw_rejected_list_type = {SW_FIELDS(ROW_COUNT)};
+
 enum sw_status sw_event_list_rejected(struct sw_call *call)
 {
-    struct sw_rejected_filter filter = {.open_only = !sw_arg_flag(call, "all"),
-                                        .limit = lists_only_rows(call) ? INT32_MAX
-                                                                       : sw_call_rows_needed(call)};
-    enum sw_status status = read_filter(call, &filter)
-                                ? sw_event_query_rejected(call, &filter, list_row, call)
-                                : SW_STATUS_INVALID;
+    struct sw_rejected_context context = {.has_cells = sw_call_may_read_rows(call)};
+    struct sw_rejected_filter checked;
+    enum sw_status status;
 
-    if (lists_only_rows(call))
-        sw_jw_member_int(&call->w, "total", call->n_rows);
+    if (!read_filter(call, &checked))
+        return SW_STATUS_INVALID;
+    if (sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    status = sw_call_list_from(call, &context);
+    SW_PUT_FIELDS(sw_call_result(call), ROW_COUNT);
     return status;
 }
 
-/* Prints untrusted bytes with control characters escaped, so that no terminal interprets them. */
-static void print_escaped(struct sw_str text, FILE *out)
+/* Returns untrusted bytes with control characters and invalid UTF-8 escaped, so that no terminal
+ * interprets them. */
+static struct sw_str escaped(struct sw_str text, struct sw_arena *arena)
 {
+    struct sw_buf out = {0};
+
     for (size_t at = 0, from = 0; at < text.n; from = at) {
         int32_t c = sw_utf8_next(text, &at);
 
-        if ((c < ' ' && c != '\n') || (c >= 0x7f && c < 0xa0))
-            fprintf(out, "\\x%02x", (unsigned char)text.p[at - 1]);
+        if ((c < ' ' && c != '\n' && c != '\t') || (c >= 0x7f && c < 0xa0))
+            sw_buf_printf(&out, "\\x%02x", (unsigned char)text.p[at - 1]);
         else
-            fwrite(text.p + from, 1, at - from, out);
+            sw_buf_put(&out, text.p + from, at - from);
     }
+    return sw_buf_move(&out, arena);
 }
+
+#define BODY(FIELD, FIELD_IF)                                                                      \
+    FIELD("body", TEXT, is_plain ? r->body : escaped(r->body, &call->arena), "原文", "SENT")
+
+const struct sw_result_type sw_rejected_document_type = {.base = &sw_rejected_input_type,
+                                                         SW_FIELDS(BODY)};
+
+struct showing {
+    struct sw_call *call;
+    bool is_found;
+};
 
 static void show_row(void *ctx, const struct sw_rejected_row *r)
 {
-    struct sw_call *call = ctx;
-    struct sw_buf text = {0};
-    struct sw_jw w = {.out = &text};
-    struct sw_json *rows;
+    struct showing *s = ctx;
+    struct sw_call *call = s->call;
+    bool is_plain = call->output == SW_OUTPUT_JSON && sw_utf8_check(r->body) == r->body.n;
 
-    call->n_rows++;
-    if (call->output != SW_OUTPUT_TABLE) {
-        put_members(call, &call->w, r, true);
-        return;
-    }
-    sw_jw_array(&w);
-    sw_jw_object(&w);
-    put_members(call, &w, r, false);
-    sw_jw_end(&w);
-    sw_jw_end(&w);
-    if (sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &rows, NULL) == SW_OK)
-        sw_rows_print(sw_rejected_columns, SW_REJECTED_COLUMNS, rows, call->text);
-    fputc('\n', call->text);
-    print_escaped(r->body, call->text);
-    fputc('\n', call->text);
+    s->is_found = true;
+    sw_rejected_input_put(sw_call_result(call), r, true);
+    SW_PUT_FIELDS(sw_call_result(call), BODY);
 }
 
 static enum sw_status fail_no_number(struct sw_call *call, int64_t number)
@@ -284,10 +123,11 @@ static enum sw_status fail_no_number(struct sw_call *call, int64_t number)
 enum sw_status sw_event_show_rejected(struct sw_call *call)
 {
     struct sw_rejected_filter filter = {.id = sw_arg_number(call, "number", 0), .limit = 1};
+    struct showing s = {.call = call};
     enum sw_status status =
-        filter.id > 0 ? sw_event_query_rejected(call, &filter, show_row, call) : SW_STATUS_OK;
+        filter.id > 0 ? sw_event_query_rejected(call, &filter, show_row, &s) : SW_STATUS_OK;
 
-    return status == SW_STATUS_OK && call->n_rows == 0 ? fail_no_number(call, filter.id) : status;
+    return status == SW_STATUS_OK && !s.is_found ? fail_no_number(call, filter.id) : status;
 }
 
 /* ---- one batch, in the daemon ------------------------------------------------------------- */
@@ -319,12 +159,17 @@ static bool is_drop(const struct sw_call *call)
     return strcmp(call->op->name, "event drop") == 0;
 }
 
+#define TOTALS(FIELD, FIELD_IF)                                                                    \
+    FIELD("done_count", INTEGER, t->done, .description = "Send the remaining numbers again.")      \
+    FIELD("ended_count", INTEGER, t->ended, .description = "Those accepted or dropped.")           \
+    FIELD("refused_count", INTEGER, t->refused, NULL)                                              \
+    FIELD("unfit_count", INTEGER, t->unfit, .description = "Only their sender can repeat them.")
+
+const struct sw_result_type sw_retry_totals_type = {"RetryTotals", SW_FIELDS(TOTALS)};
+
 static void put_totals(struct sw_call *call, const struct totals *t)
 {
-    sw_jw_member_int(&call->w, "done", t->done);
-    sw_jw_member_int(&call->w, "ended", t->ended);
-    sw_jw_member_int(&call->w, "refused", t->refused);
-    sw_jw_member_int(&call->w, "unfit", t->unfit);
+    SW_PUT_FIELDS(&(struct sw_result){.w = &call->w}, TOTALS);
 }
 
 static void finish_if_done(struct batch *b)
@@ -626,11 +471,11 @@ static enum sw_status send_batch(struct sw_call *call, struct selection *s, stru
         return sw_call_fail(call, status, _("the daemon does not answer: %s"), err.text);
     if (status != SW_STATUS_OK)
         return sw_call_fail(call, status, "%.*s", SW_STR_ARG(sw_json_text(result, "detail")));
-    s->n -= (size_t)sw_json_int(result, "done");
-    t->done += sw_json_int(result, "done");
-    t->ended += sw_json_int(result, "ended");
-    t->refused += sw_json_int(result, "refused");
-    t->unfit += sw_json_int(result, "unfit");
+    s->n -= (size_t)sw_json_int(result, "done_count");
+    t->done += sw_json_int(result, "done_count");
+    t->ended += sw_json_int(result, "ended_count");
+    t->refused += sw_json_int(result, "refused_count");
+    t->unfit += sw_json_int(result, "unfit_count");
     return SW_STATUS_OK;
 }
 

@@ -300,6 +300,7 @@ struct correction {
     /* reference count: one for the running handler, and one while the row is being imported */
     uint32_t awaited;
     enum sw_status status;
+    bool is_found;
 };
 
 static void finish_correction(struct correction *c)
@@ -334,7 +335,7 @@ static void correct_row(void *ctx, const struct sw_rejected_row *r)
 {
     struct correction *c = ctx;
 
-    c->batch.call->n_rows++;
+    c->is_found = true;
     c->awaited++;
     sw_event_resubmit(&c->batch, r, sw_arg_values(c->batch.call, "cells"));
 }
@@ -355,15 +356,14 @@ enum sw_status sw_event_correct_row(struct sw_call *call)
                                 _("this row is being corrected by another request"));
     }
     *SW_ADD(all->correcting) = filter.id;
-    *c = (struct correction){{.call = call, .done = on_corrected}, 1, SW_STATUS_OK};
+    *c = (struct correction){{.call = call, .done = on_corrected}, 1, SW_STATUS_OK, false};
     if (filter.id > 0)
         status = sw_event_query_rejected(call, &filter, correct_row, c);
     if (status != SW_STATUS_OK)
         c->status = status;
-    else if (call->n_rows == 0)
+    else if (!c->is_found)
         c->status =
             sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no such refused row of a table"));
-    call->n_rows = 0;
     finish_correction(c);
     return SW_STATUS_PENDING;
 }

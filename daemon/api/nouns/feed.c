@@ -1,10 +1,12 @@
 /* feed.c - operations on feeds: the departments that send events, and the quality of their data. */
 #include "feed.h"
 #include "api/ids.h"
+#include "engine/state/state.h"
 #include <shouwang/api/daemon.h>
 #include <shouwang/base/ranges.h>
 #include <shouwang/engine/engine.h>
 #include <shouwang/model/event.h>
+#include <shouwang/view/feed.h>
 #include <stdlib.h>
 
 enum { DAYS_DEFAULT = 90, DAYS_MAX = 36500 };
@@ -21,59 +23,45 @@ int32_t sw_feed_days_arg(struct sw_call *call)
 
 /* ---- differences between a feed's lists and the register ---------------------------------- */
 
-/* Compares the register with the complete lists sent by the feed that the argument "feed" names.
- * Sets *first to the first unresolved difference, or to NULL if there is none. Fails if the feed is
- * unknown or has sent no such list. */
-static enum sw_status read_differences(struct sw_call *call, const struct sw_json **first)
+/* Stores the index of the feed that the call names. Fails unless it has sent a complete list. */
+static enum sw_status find_compared_feed(struct sw_call *call, uint32_t *feed)
 {
     const struct sw_engine *engine = sw_call_engine(call);
     const char *name = sw_arg(call, "feed").p;
-    uint32_t feed = engine == NULL ? SW_NONE : sw_filter_feed(call, sw_engine_rules(engine), name);
-    struct sw_buf text = {0};
-    struct sw_jw w = {.out = &text};
-    struct sw_json *rows;
-    struct sw_err err;
-    size_t lists;
 
-    *first = NULL;
-    if (feed == SW_NONE)
+    *feed = engine == NULL ? SW_NONE : sw_filter_feed(call, sw_engine_rules(engine), name);
+    if (*feed == SW_NONE)
         return engine == NULL ? SW_STATUS_FAILED : SW_STATUS_NOT_FOUND;
-    sw_jw_array(&w);
-    lists = sw_engine_differences(engine, feed, &w);
-    sw_jw_end(&w);
-    if (sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &rows, &err) != SW_OK)
-        return sw_call_error(call, &err);
-    if (lists == 0)
+    if (!sw_feed_can_be_compared(engine, *feed))
         return sw_call_fail(
             call, SW_STATUS_CONFLICT,
             _("no whole list of %s has arrived, of a type that has compare: in schema.yaml"), name);
-    *first = rows->first;
     return SW_STATUS_OK;
 }
 
 static enum sw_status feed_compare(struct sw_call *call)
 {
-    const struct sw_json *row;
-    enum sw_status status = read_differences(call, &row);
+    uint32_t feed;
+    enum sw_status status = find_compared_feed(call, &feed);
 
-    for (; row != NULL; row = row->next) {
-        if (sw_call_next_row(call))
-            sw_jw_value(&call->rows, row);
-    }
-    return status;
+    return status == SW_STATUS_OK ? sw_call_list_from(call, &feed) : status;
 }
 
 static enum sw_status feed_resolve(struct sw_call *call)
 {
-    const struct sw_json *first;
-    enum sw_status status = read_differences(call, &first);
+    const struct sw_json *id = sw_arg_values(call, "ids");
+    const struct sw_json *unknown;
+    uint32_t feed;
+    enum sw_status status = find_compared_feed(call, &feed);
 
-    for (const struct sw_json *id = sw_arg_values(call, "ids");
-         id != NULL && status == SW_STATUS_OK; id = id->next) {
-        if (sw_json_find(first, "id", id->text) == NULL)
-            return sw_call_fail(call, SW_STATUS_NOT_FOUND,
-                                _("no difference %s is open; see `shouwang feed compare %s`"),
-                                id->text.p, sw_arg(call, "feed").p);
+    if (status != SW_STATUS_OK)
+        return status;
+    unknown = sw_first_unknown_difference(sw_call_result(call)->engine, feed, id);
+    if (unknown != NULL)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("no difference %s is open; see `shouwang feed compare %s`"),
+                            unknown->text.p, sw_arg(call, "feed").p);
+    for (; id != NULL; id = id->next) {
         sw_call_submit(
             call, SW_DIFFERENCE_RESOLVE, sw_arena_printf(&call->arena, "difference/%s", id->text.p),
             SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
@@ -84,22 +72,51 @@ static enum sw_status feed_resolve(struct sw_call *call)
 
 /* ---- gaps in sequence numbers ------------------------------------------------------------- */
 
-#define GAP(COLUMN)                                                                                \
-    COLUMN("feed", sw_cell_text(g->feed), "部门", "FEED", .none = "-")                             \
-    COLUMN("publisher", sw_cell_text(g->publisher), "发布方", "PUBLISHER")                         \
-    COLUMN("open", sw_cell_int(g->open), "未到", "OPEN", SW_FORMAT_NUMBER)                         \
-    COLUMN("lost", sw_cell_int(g->lost), "已丢失", "LOST", SW_FORMAT_NUMBER)                       \
-    COLUMN("missing", sw_cell_text(g->missing), "未到的序号", "MISSING")
-static const struct sw_column gap_columns[] = {GAP(SW_COLUMN)};
+#define GAPS(FIELD, FIELD_IF)                                                                      \
+    FIELD_IF(g->feed.n > 0, "feed", TEXT, g->feed, "部门", "FEED")                                 \
+    FIELD("publisher", TEXT, g->publisher, "发布方", "PUBLISHER")                                  \
+    FIELD("open_count", INTEGER, g->open, "未到", "OPEN")                                          \
+    FIELD("lost_count", INTEGER, g->lost, "已丢失", "LOST")                                        \
+    FIELD("missing_ranges", TEXT, g->missing, "未到的序号", "MISSING", "Such as 3,7-9,17-.")
+
+const struct sw_result_type sw_publisher_gaps_type = {"PublisherGaps", SW_FIELDS(GAPS)};
+
+static void put_gaps(struct sw_listing *l, const void *item)
+{
+    const struct sw_gaps_row *g = sw_service_gaps(l->context, sw_item_index(item));
+
+    SW_PUT_FIELDS(&l->out, GAPS);
+}
+
+static void each_publisher(struct sw_listing *l)
+{
+    for (uint32_t i = 0; sw_service_gaps(l->context, i) != NULL; i++)
+        sw_listing_offer(l, &i);
+}
+
+static struct sw_sort_key by_publisher(const struct sw_listing *l, const void *item)
+{
+    const struct sw_gaps_row *g = sw_service_gaps(l->context, sw_item_index(item));
+
+    return SW_SORT_KEY(0, 0,
+                       sw_arena_printf(&l->out.engine->arena, "%.*s %.*s", SW_STR_ARG(g->feed),
+                                       SW_STR_ARG(g->publisher)));
+}
+
+static const struct sw_resource gaps_resource = {
+    .type = &sw_publisher_gaps_type,
+    .put = put_gaps,
+    .each = each_publisher,
+    .item_size = sizeof(uint32_t),
+    SW_ORDERS({"publisher", .key = by_publisher}),
+};
 
 static enum sw_status feed_gaps(struct sw_call *call)
 {
-    const struct sw_gaps_row *g;
-
-    for (size_t i = 0; (g = sw_service_gaps(call->api->service, i)) != NULL; i++)
-        SW_CALL_ROW(call, gap_columns, GAP);
-    return SW_STATUS_OK;
+    return sw_call_list_from(call, call->api->service);
 }
+
+#define GIVEN_UP(FIELD, FIELD_IF) FIELD("lost_count", INTEGER, lost, NULL)
 
 static enum sw_status feed_drop_gaps(struct sw_call *call)
 {
@@ -119,40 +136,13 @@ static enum sw_status feed_drop_gaps(struct sw_call *call)
     if (lost == 0)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("no publisher of that name has gaps; see `shouwang feed gaps`"));
-    sw_jw_member_int(&call->w, "lost", lost);
+    SW_PUT_FIELDS(sw_call_result(call), GIVEN_UP);
     fprintf(call->text, _("%lld events count as lost; they are still accepted if they arrive\n"),
             (long long)lost);
     return SW_STATUS_OK;
 }
 
 /* ---- villages without data ---------------------------------------------------------------- */
-
-static void format_last_heard(const struct sw_json *row, struct sw_buf *out)
-{
-    struct sw_str day = sw_json_text(row, "last_heard");
-
-    sw_buf_str(out, day.n > 0 ? day : sw_str(_("never")));
-}
-
-#define SILENT_AREA(COLUMN)                                                                        \
-    COLUMN("area", sw_cell_text(s->area), NULL)                                                    \
-    COLUMN("town", sw_cell_text(s->town), "乡镇", "TOWN")                                          \
-    COLUMN("village", sw_cell_text(s->village), "村", "VILLAGE")                                   \
-    COLUMN("households", sw_cell_int(s->households), "户数", "HOUSEHOLDS", SW_FORMAT_NUMBER)       \
-    COLUMN("feed", sw_cell_text(s->feed), "部门", "DEPARTMENT")                                    \
-    COLUMN(                                                                                        \
-        "last_heard",                                                                              \
-        SW_CELL_IF(s->last != SW_DAY_NEVER, sw_cell_text(sw_str(sw_date_format(s->last, day)))),   \
-        "最近一次", "LAST HEARD", .formatter = format_last_heard)
-static const struct sw_column silent_area_columns[] = {SILENT_AREA(SW_COLUMN)};
-
-static void put_silent_area(void *ctx, const struct sw_silent_area *s)
-{
-    struct sw_call *call = ctx;
-    char day[SW_DATE_SIZE];
-
-    SW_CALL_ROW(call, silent_area_columns, SILENT_AREA);
-}
 
 static enum sw_status feed_silent_areas(struct sw_call *call)
 {
@@ -162,8 +152,7 @@ static enum sw_status feed_silent_areas(struct sw_call *call)
         return SW_STATUS_BAD_ARGUMENTS;
     if (sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
-    sw_engine_silent_areas(sw_call_engine(call), days, put_silent_area, call);
-    return SW_STATUS_OK;
+    return sw_call_list_from(call, &days);
 }
 
 #define FEED SW_ARG_ID("feed", "FEED", N_("the feed's name in schema.yaml"))
@@ -179,8 +168,8 @@ const struct sw_operation sw_feed_operations[] = {
         .example = "",
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/feeds",
-        .handler = sw_call_county_list,
-        .list = &sw_list_feeds,
+        .handler = sw_call_list,
+        .resource = &sw_feed_resource,
     },
     {
         .name = "feed show",
@@ -190,7 +179,7 @@ const struct sw_operation sw_feed_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_DATABASE,
         .handler = sw_feed_show,
-        .render = sw_feed_show_print,
+        .result = &sw_feed_statistics_type,
     },
     {
         .name = "feed compare",
@@ -199,7 +188,8 @@ const struct sw_operation sw_feed_operations[] = {
         .example = "残联 --format csv",
         .place = SW_RUNS_ON_DATABASE,
         .handler = feed_compare,
-        SW_COLUMNS(sw_difference_columns),
+        .audit = "list/differences",
+        .resource = &sw_difference_resource,
     },
     {
         .name = "feed resolve",
@@ -217,7 +207,7 @@ const struct sw_operation sw_feed_operations[] = {
         .summary = N_("List the missing sequence numbers of each publisher"),
         .example = "",
         .handler = feed_gaps,
-        SW_COLUMNS(gap_columns),
+        .resource = &gaps_resource,
     },
     {
         .name = "feed drop-gaps",
@@ -227,6 +217,7 @@ const struct sw_operation sw_feed_operations[] = {
         .example = "/yibao",
         .kind = SW_OP_COMMAND,
         .handler = feed_drop_gaps,
+        .result = SW_RESULT(GIVEN_UP),
     },
     {
         .name = "feed silent-areas",
@@ -235,7 +226,7 @@ const struct sw_operation sw_feed_operations[] = {
         .example = "--days 30",
         .place = SW_RUNS_ON_DATABASE,
         .handler = feed_silent_areas,
-        SW_COLUMNS(silent_area_columns),
+        .resource = &sw_silent_area_resource,
     },
     {0},
 };

@@ -10,7 +10,8 @@
 int32_t sw_feed_days_arg(struct sw_call *call);
 /* Handles `feed show`: compares what a feed really sends with what the rules read. */
 enum sw_status sw_feed_show(struct sw_call *call);
-/* Prints the result of `feed show` for people. */
-void sw_feed_show_print(const struct sw_json *result, FILE *out);
+
+/* The result of `feed show`, and a row of `feed gaps`. */
+extern const struct sw_result_type sw_feed_statistics_type, sw_publisher_gaps_type;
 
 #endif

@@ -8,10 +8,10 @@
 #include <shouwang/base/clock.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/rights.h>
-#include <shouwang/report/local_time.h>
-#include <shouwang/report/text_table.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/event.h>
+#include <shouwang/view/feed.h>
 #include <stdlib.h>
 
 #define HOUR (3600 * SW_SECOND)
@@ -139,34 +139,29 @@ static int64_t lateness(const struct feed_stats *stats, int64_t percent)
 
 /* ---- the document ------------------------------------------------------------------------- */
 
-#define TYPE(COLUMN)                                                                               \
-    COLUMN("type", sw_cell_text(st->name), "事件", "EVENT")                                        \
-    COLUMN("label", sw_cell_text(st->label), "名称", "LABEL")                                      \
-    COLUMN("events", sw_cell_int(stats->type[st->id].events), "条数", "CAME", SW_FORMAT_NUMBER)    \
-    COLUMN("rules", sw_cell_int(rules), "几条规则读", "RULES", SW_FORMAT_NUMBER)                   \
-    COLUMN("never_sent", names_of(stats, st, read & ~sent), "规则要读却从未报",                    \
-           "READ, NEVER SENT")                                                                     \
-    COLUMN("never_read", names_of(stats, st, sent & ~read), "报了却没有规则读", "SENT, NEVER READ")
-static const struct sw_column type_columns[] = {TYPE(SW_COLUMN)};
-
-/* Returns, as a JSON array, the names of the event type's fields whose bits are set in `fields`.
- * The field that identifies a person is omitted, because an event's subject can take its place. */
-static struct sw_cell names_of(struct feed_stats *stats, const struct sw_stream *st,
-                               uint64_t fields)
+/* Writes the names of the event type's fields whose bits are set in `fields`. The field that
+ * identifies a person is omitted, because an event's subject can take its place. */
+static void put_names(const struct sw_result *out, const struct sw_stream *st, uint64_t fields)
 {
-    struct sw_buf out = {0};
-    struct sw_jw w = {.out = &out};
-
-    sw_jw_array(&w);
     for (uint32_t i = 0; i < st->n_fields; i++) {
         if ((fields >> i & 1) != 0 && i != sw_stream_person(st))
-            sw_jw_str(&w, st->fields[i].name);
+            SW_PUT(out, TEXT, st->fields[i].name);
     }
-    sw_jw_end(&w);
-    return sw_cell_json(sw_buf_move(&out, &stats->arena));
 }
 
-static void put_type(struct feed_stats *stats, const struct sw_stream *st, struct sw_jw *w)
+#define USAGE(FIELD, FIELD_IF)                                                                     \
+    FIELD("event_type", ENUM(sw_event_type_type), st->name, "事件", "EVENT")                       \
+    FIELD("event_count", INTEGER, stats->type[st->id].events, "条数", "CAME")                      \
+    FIELD("rule_count", INTEGER, rules, "几条规则读", "RULES")                                     \
+    FIELD("never_sent", LIST(TEXT), put_names(out, st, read & ~sent), "规则要读却从未报",          \
+          "READ, NEVER SENT")                                                                      \
+    FIELD("never_read", LIST(TEXT), put_names(out, st, sent & ~read), "报了却没有规则读",          \
+          "SENT, NEVER READ")
+
+static const struct sw_result_type usage_type = {"EventTypeUsage", SW_FIELDS(USAGE)};
+
+static void put_usage(const struct sw_result *out, const struct feed_stats *stats,
+                      const struct sw_stream *st)
 {
     uint64_t sent = stats->type[st->id].fields;
     uint64_t read = st->key;
@@ -180,118 +175,98 @@ static void put_type(struct feed_stats *stats, const struct sw_stream *st, struc
         rules += sw_rule_fields(stats->rules, i, st->id, &fields);
         read |= fields;
     }
-    SW_PUT_ROW(w, type_columns, TYPE);
+    SW_PUT_OBJECT(out, USAGE);
 }
 
-static void put_refused(const struct feed_stats *stats, struct sw_jw *w)
+static void put_usages(const struct sw_result *out, const struct feed_stats *stats)
 {
-    sw_jw_list(w, "refused");
-    for (enum sw_refusal why = 0; why < SW_REFUSALS; why++) {
-        if (stats->refused[why] == 0)
-            continue;
-        sw_jw_object(w);
-        sw_jw_member(w, "reason", sw_str(sw_refusal_name(why)));
-        sw_jw_member_int(w, "events", stats->refused[why]);
-        sw_jw_member_int(w, "open", stats->open[why]);
-        sw_jw_end(w);
-    }
-    sw_jw_end(w);
-}
-
-/* Asks the daemon for the feed's current problems and missing sequence numbers, and writes them to
- * the result. Records a note instead if the daemon does not answer. It uses only operations that
- * need no child process, because this code may itself be running in one. */
-static void put_live(struct sw_call *call, const struct feed_stats *stats, struct sw_jw *w)
-{
-    const struct sw_json *feed;
-    struct sw_json *feeds;
-    struct sw_json *gaps;
-    struct sw_err err = {.code = SW_OK};
-
-    if (sw_call_daemon(call, "feed list", NULL, &feeds, &err) != SW_STATUS_OK ||
-        sw_call_daemon(call, "feed gaps", NULL, &gaps, &err) != SW_STATUS_OK) {
-        sw_call_note(call, _("the daemon does not answer: %s"), err.text);
-        return;
-    }
-    feed = sw_json_find(sw_json_first(feeds, "items"), "name", stats->feed->name);
-    if (feed != NULL) {
-        sw_jw_key(w, "troubles");
-        sw_jw_value(w, sw_json_get(feed, "troubles"));
-    }
-    sw_jw_list(w, "gaps");
-    for (const struct sw_json *g = sw_json_first(gaps, "items"); g != NULL; g = g->next) {
-        if (sw_str_eq(sw_json_text(g, "feed"), stats->feed->name))
-            sw_jw_value(w, g);
-    }
-    sw_jw_end(w);
-}
-
-static void put_stats(struct sw_call *call, struct feed_stats *stats, struct sw_jw *w)
-{
-    int64_t days =
-        (stats->now - (stats->begun > stats->since ? stats->begun : stats->since) + DAY - 1) / DAY;
-
-    sw_jw_member(w, "feed", stats->feed->name);
-    sw_jw_member_int(w, "days", days < 1 ? 1 : days);
-    sw_jw_member_int(w, "events", stats->events);
-    sw_jw_member_int(w, "last_us", stats->last);
-    sw_jw_member_int(w, "longest_silence_hours", stats->silence / HOUR);
-    sw_jw_member_int(w, "undated", stats->events - stats->dated);
-    sw_jw_member_int(w, "late_hours_p50", lateness(stats, 50));
-    sw_jw_member_int(w, "late_hours_p90", lateness(stats, 90));
-    sw_jw_member_int(w, "late_hours_max", lateness(stats, 100));
-    put_refused(stats, w);
-    put_live(call, stats, w);
-    sw_jw_list(w, "types");
     for (size_t i = 1; i < stats->schema->n_streams; i++) {
         if (stats->type[i].events > 0 ||
             sw_str_eq(stats->schema->streams[i].feed, stats->feed->name))
-            put_type(stats, &stats->schema->streams[i], w);
+            put_usage(out, stats, &stats->schema->streams[i]);
     }
-    sw_jw_end(w);
 }
 
-/* ---- printing ----------------------------------------------------------------------------- */
+#define REJECTIONS(FIELD, FIELD_IF)                                                                \
+    FIELD("kind", ENUM(sw_rejection_kind_type), sw_str(sw_refusal_name(why)), "原因", "REASON")    \
+    FIELD("count", INTEGER, stats->refused[why], "条数", "EVENTS")                                 \
+    FIELD("open_count", INTEGER, stats->open[why], "未处理", "OPEN")
 
-static double days_of(const struct sw_json *result, const char *hours)
+static const struct sw_result_type rejections_type = {"FeedRejections", SW_FIELDS(REJECTIONS)};
+
+static void put_rejections(const struct sw_result *out, const struct feed_stats *stats)
 {
-    return (double)sw_json_int(result, hours) / 24;
+    for (enum sw_refusal why = 0; why < SW_REFUSALS; why++) {
+        if (stats->refused[why] > 0)
+            SW_PUT_OBJECT(out, REJECTIONS);
+    }
 }
 
-void sw_feed_show_print(const struct sw_json *result, FILE *out)
+/* Returns the first row of one of the daemon's lists, or NULL. It asks for a page, which needs no
+ * child process, because this code may itself be running in one. */
+static const struct sw_json *ask_daemon(struct sw_call *call, const char *list, struct sw_err *err)
 {
-    long long events = sw_json_int(result, "events");
-    long long undated = sw_json_int(result, "undated");
-    long long days = sw_json_int(result, "days");
-    char when[32];
+    struct sw_json *result;
 
-    fprintf(out, _("%.*s, the last %lld days: %lld events, %.1f a day\n"),
-            SW_STR_ARG(sw_json_text(result, "feed")), days, events, (double)events / (double)days);
-    if (events > 0)
-        fprintf(out, _("the newest came %s; the longest silence before it was %.1f days\n"),
-                sw_local_time(sw_json_int(result, "last_us"), when),
-                days_of(result, "longest_silence_hours"));
-    if (events > undated)
-        fprintf(out,
-                _("half came within %.1f days of happening, nine in ten within %.1f, all within "
-                  "%.1f\n"),
-                days_of(result, "late_hours_p50"), days_of(result, "late_hours_p90"),
-                days_of(result, "late_hours_max"));
-    if (undated > 0)
-        fprintf(out, _("%lld do not say when they happened\n"), undated);
-    for (const struct sw_json *r = sw_json_first(result, "refused"); r != NULL; r = r->next)
-        fprintf(out, _("refused for %.*s: %lld, of which %lld are open\n"),
-                SW_STR_ARG(sw_json_text(r, "reason")), (long long)sw_json_int(r, "events"),
-                (long long)sw_json_int(r, "open"));
-    for (const struct sw_json *g = sw_json_first(result, "gaps"); g != NULL; g = g->next)
-        fprintf(out, _("numbered by %.*s: %lld are missing, %lld were lost\n"),
-                SW_STR_ARG(sw_json_text(g, "publisher")), (long long)sw_json_int(g, "open"),
-                (long long)sw_json_int(g, "lost"));
-    for (const struct sw_json *t = sw_json_first(result, "troubles"); t != NULL; t = t->next)
-        fprintf(out, "%.*s: %.*s\n", SW_STR_ARG(sw_json_text(t, "since")),
-                SW_STR_ARG(sw_json_text(t, "text")));
-    fputc('\n', out);
-    sw_rows_print(type_columns, SW_COUNTOF(type_columns), sw_json_get(result, "types"), out);
+    if (sw_call_daemon(call, list, SW_OBJECT(call, {"limit", SW_STR("1000")}), &result, err) ==
+        SW_STATUS_OK)
+        err->code = SW_OK;
+    return sw_json_first(result, "items");
+}
+
+static void put_troubles(const struct sw_result *out, const struct sw_json *feed)
+{
+    for (const struct sw_json *t = sw_json_first(feed, "troubles"); t != NULL; t = t->next)
+        sw_jw_value(out->w, t);
+}
+
+static void put_publishers(const struct sw_result *out, const struct sw_json *row,
+                           struct sw_str feed)
+{
+    for (; (row = sw_json_find(row, "feed", feed)) != NULL; row = row->next)
+        sw_jw_value(out->w, row);
+}
+
+#define STATISTICS(FIELD, FIELD_IF)                                                                \
+    FIELD("feed", TEXT, name, "部门", "FEED")                                                      \
+    FIELD("covered_days", INTEGER, days, "统计天数", "DAYS")                                       \
+    FIELD("event_count", INTEGER, stats->events, "条数", "EVENTS")                                 \
+    FIELD("events_per_day", NUMBER, (double)stats->events / (double)days, "平均每天",              \
+          "EVENTS A DAY")                                                                          \
+    FIELD("undated_count", INTEGER, stats->events - stats->dated, "没写发生时间",                  \
+          "WITHOUT A TIME")                                                                        \
+    FIELD_IF(stats->events > 0, "heard_at", INSTANT, stats->last, "最近一条", "NEWEST")            \
+    FIELD("longest_silence_hours", INTEGER, stats->silence / HOUR, "最长间隔(小时)",               \
+          "LONGEST SILENCE, HOURS")                                                                \
+    FIELD_IF(stats->dated > 0, "late_hours_p50", INTEGER, lateness(stats, 50),                     \
+             "一半在几小时内报到", "HALF CAME WITHIN, HOURS")                                      \
+    FIELD_IF(stats->dated > 0, "late_hours_p90", INTEGER, lateness(stats, 90),                     \
+             "九成在几小时内报到", "NINE IN TEN WITHIN")                                           \
+    FIELD_IF(stats->dated > 0, "late_hours_max", INTEGER, lateness(stats, 100),                    \
+             "全部在几小时内报到", "ALL WITHIN")                                                   \
+    FIELD("rejections", LIST(OBJECT(rejections_type)), put_rejections(out, stats), "拒收",         \
+          "REFUSED")                                                                               \
+    FIELD_IF(err.code == SW_OK, "troubles", LIST(OBJECT(sw_feed_trouble_type)),                    \
+             put_troubles(out, feed), "当前的问题", "NOW")                                         \
+    FIELD_IF(err.code == SW_OK, "publishers", LIST(OBJECT(sw_publisher_gaps_type)),                \
+             put_publishers(out, gaps, name), "序号", "SEQUENCE NUMBERS")                          \
+    FIELD("usages", LIST(OBJECT(usage_type)), put_usages(out, stats), "各种事件", "TYPES OF EVENT")
+
+const struct sw_result_type sw_feed_statistics_type = {"FeedStatistics", SW_FIELDS(STATISTICS)};
+
+static void put_stats(struct sw_call *call, const struct feed_stats *stats)
+{
+    const struct sw_result *out = &(struct sw_result){.w = &call->w, .rules = stats->rules};
+    sw_time covered = stats->now - (stats->begun > stats->since ? stats->begun : stats->since);
+    int64_t days = covered > 0 ? (covered + DAY - 1) / DAY : 1;
+    struct sw_str name = stats->feed->name;
+    struct sw_err err;
+    const struct sw_json *feed = sw_json_find(ask_daemon(call, "feed list", &err), "feed", name);
+    const struct sw_json *gaps = err.code == SW_OK ? ask_daemon(call, "feed gaps", &err) : NULL;
+
+    if (err.code != SW_OK)
+        sw_call_note(call, _("the daemon does not answer: %s"), err.text);
+    SW_PUT_FIELDS(out, STATISTICS);
 }
 
 enum sw_status sw_feed_show(struct sw_call *call)
@@ -314,7 +289,7 @@ enum sw_status sw_feed_show(struct sw_call *call)
         stats->since = stats->now - days * DAY;
         status = count(call, stats);
         if (status == SW_STATUS_OK)
-            put_stats(call, stats, &call->w);
+            put_stats(call, stats);
         sw_arena_free(&stats->arena);
         free(stats);
     }

@@ -2,34 +2,30 @@
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
 #include <shouwang/engine/engine.h>
+#include <shouwang/model/registry.h>
+#include <shouwang/view/match.h>
 
-/* Returns what is registered about a person, or NULL after recording that the id is unknown. */
-static const struct sw_json *find_person(struct sw_call *call, struct sw_str id)
+/* Writes what is registered about the person that the call names. */
+static enum sw_status match_person(struct sw_call *call)
 {
-    struct sw_buf text = {0};
-    struct sw_json *person;
+    struct sw_str id = sw_arg(call, "person");
+    uint32_t person =
+        sw_registry_person(sw_engine_registry(sw_call_engine(call)),
+                           sw_service_pseudonymise(call->api->service, id, &call->arena));
 
-    if (sw_engine_person(sw_call_engine(call),
-                         sw_service_pseudonymise(call->api->service, id, &call->arena), &text) &&
-        sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &person, NULL) == SW_OK)
-        return person;
-    sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no person %s is registered"), id.p);
-    return NULL;
+    if (person == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no person %s is registered"), id.p);
+    sw_registered_person_put(sw_call_result(call), person);
+    return SW_STATUS_OK;
 }
 
-/* Returns the row of `match list`, the list of events that could not be matched to one registered
- * person, whose id is the call's argument "match". Returns NULL after failing the call if there is
- * no such row. */
-static const struct sw_json *find_mismatch(struct sw_call *call)
+/* Finds the entry that the call names, like sw_match_is_listed(). */
+static enum sw_status find_match(struct sw_call *call, struct sw_str *idno)
 {
-    const struct sw_json *rows =
-        sw_list_read(sw_call_engine(call), &sw_list_mismatches, &call->arena);
-    const struct sw_json *row = sw_json_find(rows->first, "id", sw_arg(call, "match"));
-
-    if (row == NULL)
-        sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no mismatch %s; see `shouwang match list`"),
-                     sw_arg(call, "match").p);
-    return row;
+    if (sw_match_is_listed(sw_call_result(call)->engine, sw_arg(call, "match"), idno))
+        return SW_STATUS_OK;
+    return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no mismatch %s; see `shouwang match list`"),
+                        sw_arg(call, "match").p);
 }
 
 /* Submits the decision on which registered person an unmatched event is about. An empty `person`
@@ -45,41 +41,22 @@ static enum sw_status decide(struct sw_call *call, struct sw_str person, struct 
     return SW_STATUS_OK;
 }
 
-/* Handles `match accept`: confirms that an unmatched event is about the given person. The reported
- * identity number is assigned to that person only if nobody or several persons are registered with
- * it. A number that belongs to exactly one person stays with that person. */
 static enum sw_status match_accept(struct sw_call *call)
 {
-    struct sw_str id = sw_arg(call, "person");
-    const struct sw_json *mismatch = find_mismatch(call);
-    const struct sw_json *person = mismatch == NULL ? NULL : find_person(call, id);
-    struct sw_str number = sw_json_text(mismatch, "number");
-    struct sw_buf summary = {0};
+    struct sw_str idno;
+    enum sw_status status = find_match(call, &idno);
 
-    if (person == NULL)
-        return SW_STATUS_NOT_FOUND;
-    sw_person_format(person, &summary);
-    sw_call_note(call, _("%s: %s, household %.*s"), id.p, sw_buf_move(&summary, &call->arena).p,
-                 SW_STR_ARG(sw_json_text(person, "household")));
-    return decide(call, id,
-                  sw_str_is(number, "unknown") || sw_str_is(number, "shared")
-                      ? sw_json_text(mismatch, "idno")
-                      : SW_STR(""));
+    if (status == SW_STATUS_OK)
+        status = match_person(call);
+    return status == SW_STATUS_OK ? decide(call, sw_arg(call, "person"), idno) : status;
 }
 
 static enum sw_status match_decline(struct sw_call *call)
 {
-    return find_mismatch(call) == NULL ? SW_STATUS_NOT_FOUND : decide(call, SW_STR(""), SW_STR(""));
-}
+    struct sw_str idno;
+    enum sw_status status = find_match(call, &idno);
 
-static enum sw_status match_person(struct sw_call *call)
-{
-    const struct sw_json *person = find_person(call, sw_arg(call, "person"));
-
-    if (person == NULL)
-        return SW_STATUS_NOT_FOUND;
-    sw_jw_members(&call->w, person);
-    return SW_STATUS_OK;
+    return status == SW_STATUS_OK ? decide(call, SW_STR(""), SW_STR("")) : status;
 }
 
 #define MATCH SW_ARG_ID("match", "ID", N_("an id in `match list`"))
@@ -90,13 +67,12 @@ const struct sw_operation sw_match_operations[] = {
         .summary = N_("List reported persons who do not clearly match the register"),
         .details = N_("Events about such a person stay pending until the match is accepted. Each "
                       "entry is followed by the registered persons that it could be."),
-        .args = SW_ARGS({"all", NULL, N_("include declined entries"), .type = SW_ARG_FLAG}),
         .example = "",
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/mismatches",
-        .handler = sw_call_county_list,
-        .list = &sw_list_mismatches,
+        .handler = sw_call_list,
+        .resource = &sw_match_resource,
     },
     {
         .name = "match person",
@@ -105,6 +81,7 @@ const struct sw_operation sw_match_operations[] = {
         .example = "P1",
         .kind = SW_OP_DOCUMENT,
         .handler = match_person,
+        .result = &sw_registered_person_type,
     },
     {
         .name = "match accept",
@@ -117,6 +94,7 @@ const struct sw_operation sw_match_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = match_accept,
+        .result = &sw_registered_person_type,
     },
     {
         .name = "match decline",

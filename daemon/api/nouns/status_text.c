@@ -157,17 +157,17 @@ static void print_sources(const struct sw_json *status, FILE *out)
         sw_buf_free(&text);
     }
     for (const struct sw_json *f = sw_json_first(status, "feeds"); f != NULL; f = f->next) {
-        struct sw_str heard = sw_json_text(f, "heard");
+        struct sw_str heard = sw_json_text(f, "heard_on");
 
-        if (sw_json_is_true(f, "stale"))
+        if (sw_json_is_true(f, "is_stale"))
             fprintf(out,
                     _("feed        %.*s is silent: last heard %.*s, expected every %.*s days; %.*s "
                       "alerts held\n"),
-                    WORD(f, "name"), SW_STR_ARG(heard.n > 0 ? heard : sw_str(_("never"))),
-                    WORD(f, "period_days"), WORD(f, "held"));
+                    WORD(f, "feed"), SW_STR_ARG(heard.n > 0 ? heard : sw_str(_("never"))),
+                    WORD(f, "period_days"), WORD(f, "held_count"));
         for (const struct sw_json *t = sw_json_first(f, "troubles"); t != NULL; t = t->next) {
-            if (!sw_str_is(sw_json_text(t, "trouble"), "silent"))
-                fprintf(out, _("feed        %.*s: %.*s (since %.*s)\n"), WORD(f, "name"),
+            if (!sw_str_is(sw_json_text(sw_json_get(t, "kind"), "name"), "silent"))
+                fprintf(out, _("feed        %.*s: %.*s (since %.*s)\n"), WORD(f, "feed"),
                         WORD(t, "text"), WORD(t, "since"));
         }
     }

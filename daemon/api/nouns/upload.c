@@ -210,27 +210,17 @@ static enum sw_status upload_show(struct sw_call *call)
         return SW_STATUS_NOT_FOUND;
     changes = sw_call_parse(call, job->changes);
     if (changes != NULL && call->caller == SW_CALLER_LOCAL)
-        sw_call_note(call, "%.*s%.*s", SW_STR_ARG(sw_json_text(changes, "remarks")),
-                     SW_STR_ARG(sw_json_text(changes, "examples")));
+        sw_call_note(call, "%.*s", SW_STR_ARG(sw_json_text(changes, "examples")));
     return sw_upload_answer(call, job, sw_arg_flag(call, "wait"));
 }
 
 static enum sw_status upload_list(struct sw_call *call)
 {
-    SW_ROWS(const struct sw_upload_job *) jobs = {0};
-
-    for (const struct sw_upload_job *job = sw_call_uploads(call)->first; job != NULL;
-         job = job->next)
-        *SW_ADD(jobs) = job;
-    while (jobs.n-- > 0) {
-        if (!sw_call_next_row(call))
-            continue;
-        sw_jw_object(&call->rows);
-        sw_upload_put_columns(call, &call->rows, jobs.at[jobs.n]);
-        sw_jw_end(&call->rows);
-    }
-    free(jobs.at);
-    return SW_STATUS_OK;
+    if (call->api == NULL)
+        return sw_call_list(call);
+    /* Only the daemon itself may delete what has expired. */
+    return sw_call_list_from(call,
+                             call->is_in_child ? call->api->calls->uploads : sw_call_uploads(call));
 }
 
 /* Restricts the upload to the permissions of a remote caller. A person or token has fewer
@@ -334,6 +324,20 @@ static enum sw_status upload_refused(struct sw_call *call)
     return sw_call_in_child(call, put_refused);
 }
 
+/* Copies the sheets of a sample to the result, and prints their titles. */
+static void put_sheets(struct sw_call *call, const struct sw_json *sheet)
+{
+    for (; sheet != NULL; sheet = sheet->next) {
+        sw_jw_value(&call->w, sheet);
+        for (const struct sw_json *t = sw_json_first(sheet, "titles"); t != NULL; t = t->next)
+            fprintf(call->text, "%.*s%s", SW_STR_ARG(t->text), t->next == NULL ? "\n" : "、");
+    }
+}
+
+#define SAMPLE(FIELD, FIELD_IF)                                                                    \
+    FIELD("sheets", LIST(OBJECT(sw_sheet_sample_type)),                                            \
+          put_sheets(call, sw_call_parse(call, job->sample)->first), NULL)
+
 static enum sw_status upload_columns(struct sw_call *call)
 {
     struct sw_upload_job *job = find(call);
@@ -346,47 +350,51 @@ static enum sw_status upload_columns(struct sw_call *call)
     if (job->sample.n == 0)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("this upload is no table of an unknown layout"));
-    sw_jw_key(&call->w, "sheets");
-    sw_jw_raw(&call->w, job->sample);
-    for (const struct sw_json *s = sw_call_parse(call, job->sample)->first; s != NULL;
-         s = s->next) {
-        for (const struct sw_json *t = sw_json_first(s, "titles"); t != NULL; t = t->next)
-            fprintf(call->text, "%.*s%s", SW_STR_ARG(t->text), t->next == NULL ? "\n" : "、");
-    }
+    SW_PUT_FIELDS(sw_call_result(call), SAMPLE);
     return SW_STATUS_OK;
 }
 
-static void put_table_type(struct sw_call *call, struct sw_str name, struct sw_str label,
+#define TABLE_KIND(FIELD, FIELD_IF)                                                                \
+    FIELD("name", TEXT, name, "事件", "EVENT")                                                     \
+    FIELD("label", TEXT, label, "名称", "LABEL")                                                   \
+    FIELD_IF(feed.n > 0, "feed", TEXT, feed, "部门", "FEED")                                       \
+    FIELD("targets", LIST(OBJECT(sw_layout_target_type)),                                          \
+          sw_layout_targets(sw_ruleset_schema(out->rules), name, out->w), NULL)
+
+static const struct sw_result_type table_kind_type = {"TableKind", SW_FIELDS(TABLE_KIND)};
+
+static void put_table_kind(const struct sw_result *out, struct sw_str name, struct sw_str label,
                            struct sw_str feed)
 {
-    sw_jw_object(&call->w);
-    sw_jw_member(&call->w, "event", name);
-    sw_jw_member(&call->w, "label", label);
-    sw_jw_member(&call->w, "feed", feed);
-    sw_jw_key(&call->w, "targets");
-    sw_layout_targets(sw_ruleset_schema(sw_call_rules(call)), name, &call->w);
-    sw_jw_end(&call->w);
-    fprintf(call->text, "%.*s  %.*s\n", SW_STR_ARG(name), SW_STR_ARG(label));
+    SW_PUT_OBJECT(out, TABLE_KIND);
 }
 
-static enum sw_status upload_targets(struct sw_call *call)
+static void put_table_kinds(const struct sw_result *out)
 {
-    const struct sw_schema *schema = sw_ruleset_schema(sw_call_rules(call));
+    const struct sw_schema *schema = sw_ruleset_schema(out->rules);
 
-    sw_jw_list(&call->w, "types");
-    put_table_type(call, SW_STR("registry.household"), SW_STR("农户名册"), SW_STR(""));
+    put_table_kind(out, SW_STR("registry.household"), SW_STR("农户名册"), SW_STR(""));
     for (const struct sw_stream *st = schema->streams; st < schema->streams + schema->n_streams;
          st++) {
         if (!st->of_engine && !st->facts)
-            put_table_type(call, st->name, st->label, st->feed);
+            put_table_kind(out, st->name, st->label, st->feed);
     }
-    sw_jw_end(&call->w);
-    sw_jw_list(&call->w, "saved");
-    for (const struct sw_yaml *y = sw_saved_layouts(call->api); y != NULL; y = y->next) {
+}
+
+static void put_saved_layouts(struct sw_call *call)
+{
+    for (const struct sw_yaml *y = sw_saved_layouts(call->api); y != NULL; y = y->next)
         sw_jw_str(&call->w, y->key);
-        sw_call_note(call, _("saved layout: %.*s"), SW_STR_ARG(y->key));
-    }
-    sw_jw_end(&call->w);
+}
+
+#define TARGETS(FIELD, FIELD_IF)                                                                   \
+    FIELD("table_kinds", LIST(OBJECT(table_kind_type)), put_table_kinds(sw_call_result(call)),     \
+          "表的种类", "KINDS OF TABLE")                                                            \
+    FIELD("saved_layouts", LIST(TEXT), put_saved_layouts(call), "已保存的格式", "SAVED LAYOUTS")
+
+static enum sw_status upload_targets(struct sw_call *call)
+{
+    SW_PUT_FIELDS(sw_call_result(call), TARGETS);
     return SW_STATUS_OK;
 }
 
@@ -410,7 +418,6 @@ static enum sw_status upload_layout(struct sw_call *call)
 
     if (text.n == 0)
         return SW_STATUS_INVALID;
-    sw_jw_member(&call->w, "layout", text);
     fputs(text.p, call->text);
     return SW_STATUS_OK;
 }
@@ -464,19 +471,25 @@ static enum sw_status upload_forget_layout(struct sw_call *call)
                                    sw_arena_printf(&call->arena, "删除表格格式：%s", layout.key.p));
 }
 
-static enum sw_status upload_folders(struct sw_call *call)
+static void put_folders(struct sw_call *call)
 {
     const struct sw_schema *schema = sw_ruleset_schema(sw_call_rules(call));
 
-    sw_jw_member(&call->w, "inbox", sw_str(sw_call_config(call)->inbox));
-    sw_jw_list(&call->w, "folders");
     sw_jw_cstr(&call->w, SW_INBOX_COUNTY);
     fprintf(call->text, "%s\n", SW_INBOX_COUNTY);
     for (const struct sw_feed *f = schema->feeds; f < schema->feeds + schema->n_feeds; f++) {
         sw_jw_str(&call->w, f->name);
         fprintf(call->text, "%.*s\n", SW_STR_ARG(f->name));
     }
-    sw_jw_end(&call->w);
+}
+
+#define FOLDERS(FIELD, FIELD_IF)                                                                   \
+    FIELD("inbox", TEXT, sw_str(sw_call_config(call)->inbox), NULL)                                \
+    FIELD("folders", LIST(TEXT), put_folders(call), NULL)
+
+static enum sw_status upload_folders(struct sw_call *call)
+{
+    SW_PUT_FIELDS(sw_call_result(call), FOLDERS);
     return SW_STATUS_OK;
 }
 
@@ -497,19 +510,26 @@ const struct sw_operation sw_upload_operations[] = {
     {
         .name = "upload list",
         .summary = N_("List the files that were sent for import, newest first"),
+        .details =
+            N_("Files are listed for 31 days, and their imports for the 90 days in which they can "
+               "be retracted. While the daemon is down, only the imports are listed."),
         .example = "",
         .permission = SW_PERMISSION_RESOLVE,
+        .place = SW_RUNS_ON_ENGINE,
+        .is_quick = true,
+        .audit = "list/imports",
         .handler = upload_list,
-        SW_COLUMNS(sw_upload_columns),
+        .resource = &sw_upload_resource,
         .default_limit = 50,
     },
     {
         .name = "upload send",
         .summary = N_("Send one piece of a file for import"),
-        .details = N_("This is for programs; people use `event import`. Send pieces of at most "
-                      "180 000 bytes, each at the offset `received` of the last result. Sending a "
-                      "piece again is harmless. A whole file is read in a dry run, and then waits "
-                      "for `upload confirm`."),
+        .details =
+            N_("This is for programs; people use `event import`. Send pieces of at most "
+               "180 000 bytes, each at the offset `received_bytes` of the last result. Sending a "
+               "piece again is harmless. A whole file is read in a dry run, and then waits "
+               "for `upload confirm`."),
         .args = SW_ARGS(
             {"key", "KEY", N_("a word of your choice, different for each file"),
              .is_required = true},
@@ -535,7 +555,7 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_send,
-        SW_COLUMNS(sw_upload_columns),
+        .result = &sw_upload_type,
     },
     {
         .name = "upload show",
@@ -547,7 +567,7 @@ const struct sw_operation sw_upload_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/imports",
         .handler = upload_show,
-        SW_COLUMNS(sw_upload_columns),
+        .result = &sw_upload_type,
     },
     {
         .name = "upload confirm",
@@ -559,7 +579,7 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_confirm,
-        SW_COLUMNS(sw_upload_columns),
+        .result = &sw_upload_type,
     },
     {
         .name = "upload cancel",
@@ -569,7 +589,7 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_cancel,
-        SW_COLUMNS(sw_upload_columns),
+        .result = &sw_upload_type,
     },
     {
         .name = "upload retry",
@@ -581,7 +601,7 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_retry,
-        SW_COLUMNS(sw_upload_columns),
+        .result = &sw_upload_type,
     },
     {
         .name = "upload refused",
@@ -605,6 +625,7 @@ const struct sw_operation sw_upload_operations[] = {
         .needs_fresh_login = true,
         .audit = "export/rejected",
         .handler = upload_columns,
+        .result = SW_RESULT(SAMPLE),
     },
     {
         .name = "upload targets",
@@ -613,6 +634,7 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_targets,
+        .result = SW_RESULT(TARGETS),
     },
     {
         .name = "upload layout",
@@ -648,6 +670,7 @@ const struct sw_operation sw_upload_operations[] = {
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .handler = upload_folders,
+        .result = SW_RESULT(FOLDERS),
     },
     {0},
 };

@@ -350,8 +350,8 @@ static void put_pending(struct why *y)
         if (!names_subject(sw_json_word(p, "subject"), y->subject) &&
             !names_subject(sw_json_word(p, "waits_for"), y->subject))
             continue;
-        sw_buf_printf(&y->page, "%s%.*s  %.*s 等 %.*s\n", title,
-                      SW_STR_ARG(sw_json_word(p, "arrived")), SW_STR_ARG(sw_json_word(p, "type")),
+        sw_buf_printf(&y->page, "%s%.*s  %.*s 等 %.*s\n", title, SW_STR_ARG(sw_json_word(p, "at")),
+                      SW_STR_ARG(sw_json_text(sw_json_get(p, "event_type"), "name")),
                       SW_STR_ARG(sw_json_word(p, "waits_for")));
         title = "";
     }

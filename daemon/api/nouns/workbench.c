@@ -9,6 +9,8 @@
 #include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
 #include <shouwang/view/area_totals.h>
+#include <shouwang/view/feed.h>
+#include <shouwang/view/match.h>
 #include <shouwang/view/message.h>
 #include <shouwang/view/reply.h>
 #include <shouwang/view/session.h>
@@ -43,25 +45,14 @@ static enum sw_status workbench_session(struct sw_call *call)
 
 /* ---- the map ------------------------------------------------------------------------------ */
 
-static int64_t count_unfinished(struct sw_call *call, const struct sw_county_list *list)
-{
-    int64_t n = 0;
-
-    for (const struct sw_json *row = sw_list_read(sw_call_engine(call), list, &call->arena)->first;
-         row != NULL; row = row->next)
-        n += list->finished_state == NULL ||
-             !sw_str_is(sw_json_text(row, "state"), list->finished_state);
-    return n;
-}
-
 static int64_t count_troubled_feeds(struct sw_call *call)
 {
     const struct sw_engine *e = sw_call_engine(call);
     int64_t troubled = 0;
 
-    for (const struct sw_json *f = sw_list_read(e, &sw_list_feeds, &call->arena)->first; f != NULL;
-         f = f->next)
-        troubled += sw_json_is_true(f, "stale") || sw_json_first(f, "troubles") != NULL;
+    for (const struct sw_json *f = sw_resource_read(&sw_feed_resource, e, &call->arena)->first;
+         f != NULL; f = f->next)
+        troubled += sw_json_is_true(f, "is_stale") || sw_json_first(f, "troubles") != NULL;
     return troubled;
 }
 
@@ -115,7 +106,7 @@ static int64_t count_refused_rows(struct sw_call *call)
     FIELD_IF(can_resolve, "storm_count", INTEGER, counts.storms, "预警激增", "STORMS")             \
     FIELD_IF(can_resolve, "backlog_count", INTEGER, sw_backlog_size(e), "入户排队", "BACKLOG")     \
     FIELD_IF(can_resolve, "pending_count", INTEGER, counts.pending, "查无此户", "PENDING EVENTS")  \
-    FIELD_IF(can_resolve, "mismatch_count", INTEGER, count_unfinished(call, &sw_list_mismatches),  \
+    FIELD_IF(can_resolve, "mismatch_count", INTEGER, sw_resource_count(&sw_match_resource, e),     \
              "身份待核对", "MISMATCHES")                                                           \
     FIELD_IF(can_resolve, "troubled_feed_count", INTEGER, count_troubled_feeds(call), "报送异常",  \
              "TROUBLED FEEDS")                                                                     \

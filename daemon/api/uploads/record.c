@@ -1,4 +1,4 @@
-/* record.c - an upload's record, as it is stored and as the API shows it.
+/* record.c - an upload's record, as it is stored, and who may read it.
  *
  * Records are files beside the database and not rows in it, because they must survive the restore
  * of a backup: they say which imports that restore has lost. */
@@ -8,54 +8,10 @@
 #include <shouwang/base/log.h>
 #include <shouwang/import/table.h>
 #include <shouwang/model/registry.h>
-#include <shouwang/report/local_time.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 enum { REFUSALS_LISTED = 1000 };
-
-const char *const sw_upload_states[] = {"receiving", "queued", "reading", "ready",
-                                        "applying",  "done",   "failed",  "cancelled"};
-
-/* ---- in the API --------------------------------------------------------------------------- */
-
-static void format_state(const struct sw_json *row, struct sw_buf *out)
-{
-    static const char *const chinese[] = {"上传中", "排队中", "读取中", "待确认",
-                                          "导入中", "已导入", "未导入", "已取消"};
-
-    for (size_t i = 0; i < SW_COUNTOF(chinese); i++) {
-        if (sw_str_is(sw_json_text(row, "state"), sw_upload_states[i]))
-            sw_buf_cstr(out, sw_speaks_chinese() ? chinese[i] : sw_upload_states[i]);
-    }
-}
-
-#define TEXT(text)     SW_CELL_IF((text).n > 0, sw_cell_text(text))
-#define COUNT(outcome) job->count[SW_OUTCOME_##outcome]
-#define ROW(COLUMN)                                                                                \
-    COLUMN("upload", sw_cell_int(job->id), "编号", "UPLOAD", SW_FORMAT_NUMBER)                     \
-    COLUMN("created_us", sw_cell_int(job->created), "时间", "TIME", SW_FORMAT_CLOCK)               \
-    COLUMN("name", TEXT(job->name), "文件", "FILE")                                                \
-    COLUMN("by", TEXT(job->by), "报送方", "BY")                                                    \
-    COLUMN("layout", TEXT(sw_json_text(summary, "layout")), "表格格式", "LAYOUT")                  \
-    COLUMN("state", sw_cell_text(sw_str(sw_upload_states[job->state])), "状态", "STATE",           \
-           .formatter = format_state)                                                              \
-    COLUMN("rows", sw_cell_int(job->rows), "行数", "ROWS", SW_FORMAT_NUMBER)                       \
-    COLUMN("stored", sw_cell_int(COUNT(STORED) + COUNT(PENDING) + COUNT(HELD)), "存入", "STORED",  \
-           SW_FORMAT_NUMBER)                                                                       \
-    COLUMN("repeated", sw_cell_int(COUNT(REPEATED)), "重复", "REPEATED", SW_FORMAT_NUMBER)         \
-    COLUMN("refused", sw_cell_int(COUNT(REFUSED)), "拒收", "REFUSED", SW_FORMAT_NUMBER)            \
-    COLUMN("import", TEXT(sw_str(import)), "撤回用编号", "IMPORT")                                 \
-    COLUMN("error", TEXT(job->error), "原因", "ERROR", .is_rare = true)                            \
-    COLUMN("created", sw_cell_text(sw_str(sw_local_time(job->created, created))), NULL)            \
-    COLUMN("pending", sw_cell_int(COUNT(PENDING)), NULL)                                           \
-    COLUMN("held", sw_cell_int(COUNT(HELD)), NULL)                                                 \
-    COLUMN("skipped", sw_cell_int(sw_json_int(summary, "skipped")), NULL)                          \
-    COLUMN("size", sw_cell_int(job->size), NULL)                                                   \
-    COLUMN("received", sw_cell_int(job->received), NULL)                                           \
-    COLUMN("confirmed", sw_cell_bool(job->is_confirmed != 0), NULL)                                \
-    COLUMN("is_register", sw_cell_bool(sw_json_is_true(summary, "is_register")), NULL)
-const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS] = {ROW(SW_COLUMN)};
 
 void sw_upload_import_id(const struct sw_uploads *all, const struct sw_upload_job *job,
                          char id[SW_MATCH_SIZE])
@@ -68,17 +24,6 @@ void sw_upload_import_id(const struct sw_uploads *all, const struct sw_upload_jo
         snprintf(id, SW_MATCH_SIZE, "%.*s", SW_STR_ARG(sw_json_text(summary, "import")));
     sw_import_id_key(sw_engine_registry(sw_service_engine(all->api->service)), id);
     sw_arena_free(&arena);
-}
-
-void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct sw_upload_job *job)
-{
-    const struct sw_json *summary = sw_call_parse(call, job->summary);
-    char import[SW_MATCH_SIZE];
-    char created[32];
-
-    sw_upload_import_id(call->api->calls->uploads, job, import);
-    sw_members_put(w, sw_upload_columns, (const struct sw_cell[]){ROW(SW_VALUE)},
-                   SW_UPLOAD_COLUMNS);
 }
 
 bool sw_call_may_read_rows(struct sw_call *call)
@@ -103,78 +48,6 @@ struct sw_str sw_upload_sender(struct sw_call *call)
     if (call->caller != SW_CALLER_LOCAL)
         return sw_arena_printf(&call->arena, "account/%s", call->viewer->id.p);
     return folder.n == 0 ? SW_STR("operator") : sw_arena_printf(&call->arena, "inbox/%s", folder.p);
-}
-
-static void put_refusals(struct sw_call *call, const struct sw_upload_job *job)
-{
-    const struct sw_json *rows = sw_call_parse(call, job->refusals);
-    bool has_reasons = sw_upload_may_read_cells(call, job);
-
-    sw_jw_list(&call->w, "refusals");
-    for (const struct sw_json *r = rows == NULL ? NULL : rows->first; r != NULL; r = r->next) {
-        sw_jw_object(&call->w);
-        for (const struct sw_json *m = r->first; m != NULL; m = m->next) {
-            if (!has_reasons && sw_str_is(m->key, "reason"))
-                continue;
-            sw_jw_key_str(&call->w, m->key);
-            sw_jw_value(&call->w, m);
-        }
-        sw_jw_end(&call->w);
-    }
-    sw_jw_end(&call->w);
-}
-
-/* Writes each line of a text as an element of the open JSON array. */
-static void put_lines(struct sw_jw *w, struct sw_str text)
-{
-    struct sw_str line;
-
-    while (text.n > 0 && sw_str_split(&text, '\n', &line))
-        sw_jw_str(w, line);
-}
-
-/* Writes what the file changes in the register. Examples show what the register holds now, so
- * having sent the file is not enough to get them. */
-static void put_changes(struct sw_call *call, const struct sw_upload_job *job,
-                        const struct sw_json *changes)
-{
-    bool has_examples = sw_upload_may_read_cells(call, job) && sw_call_may_read_rows(call);
-
-    sw_jw_member_int(&call->w, "version", job->register_version);
-    sw_jw_list(&call->w, "examples");
-    put_lines(&call->w, has_examples ? sw_json_text(changes, "examples") : SW_STR(""));
-    sw_jw_end(&call->w);
-    sw_jw_map(&call->w, "register");
-    for (const struct sw_json *m = sw_json_first(changes, "register"); m != NULL; m = m->next) {
-        if (!has_examples && sw_str_is(m->key, "examples"))
-            continue;
-        sw_jw_key_str(&call->w, m->key);
-        sw_jw_value(&call->w, m);
-    }
-    sw_jw_end(&call->w);
-}
-
-void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job)
-{
-    const struct sw_json *changes = sw_call_parse(call, job->changes);
-    const struct sw_json *summary = sw_call_parse(call, job->summary);
-    const struct sw_yaml *saved = sw_saved_layouts(call->api);
-
-    sw_upload_put_columns(call, &call->w, job);
-    if (job->waiting.n > 0 && job->state < SW_UPLOAD_DONE)
-        sw_jw_member(&call->w, "waiting", job->waiting);
-    sw_jw_flag(&call->w, "is_unknown_table",
-               job->state == SW_UPLOAD_FAILED && job->sample.n > strlen("[]"));
-    while (saved != NULL && !sw_str_eq(saved->key, sw_json_text(summary, "layout")))
-        saved = saved->next;
-    sw_jw_flag(&call->w, "has_saved_layout", saved != NULL);
-    sw_jw_list(&call->w, "remarks");
-    put_lines(&call->w, sw_json_text(summary, "remarks"));
-    put_lines(&call->w, sw_json_text(changes, "remarks"));
-    sw_jw_end(&call->w);
-    if (changes != NULL)
-        put_changes(call, job, changes);
-    put_refusals(call, job);
 }
 
 static int by_line(const void *a, const void *b)

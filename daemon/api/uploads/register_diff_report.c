@@ -1,7 +1,7 @@
 /* register_diff_report.c - decides whether a table changes the register suspiciously much, and
  * writes the comparison as JSON and as text. */
 #include "register_diff_internal.h"
-#include <shouwang/base/i18n.h>
+#include <shouwang/view/event.h>
 
 enum {
     /* An import is suspicious if it ends more households than GONE_MAX (ten times as many for
@@ -17,20 +17,19 @@ enum {
     LINES_MAX = 10, /* examples in the text for each kind of entry and finding */
 };
 
-static const struct {
-    const char *key, *label;
-} findings[FINDINGS] = {
-    [FINDING_SAME] = {"unchanged", N_("unchanged")},
-    [FINDING_ADDED] = {"added", N_("added")},
-    [FINDING_CHANGED] = {"changed", N_("changed")},
-    [FINDING_BACK] = {"back", N_("back in the register")},
-    [FINDING_GONE] = {"gone", N_("gone from the register")},
-    [FINDING_KEPT] = {"kept", N_("corrections that stay")},
-    [FINDING_DUPLICATE] = {"duplicate", N_("duplicate number")},
-    [FINDING_SHARED_IDNO] = {"shared_idno", N_("duplicate identity number")},
-    [FINDING_OPEN_CASE] = {"open_case", N_("gone with a case that stays open")},
-    [FINDING_OMITTED] = {"omitted", N_("not in the table, but still responsible")},
-};
+/* The choices are indexed by enum sw_finding. */
+static const struct sw_result_type finding_type = {
+    "RegisterFinding",
+    SW_CHOICES(SW_CHOICE("unchanged", "没有变化", "unchanged"), SW_CHOICE("added", "新增", "added"),
+               SW_CHOICE("changed", "变更", "changed"),
+               SW_CHOICE("back", "恢复", "back in the register"),
+               SW_CHOICE("gone", "减少", "gone from the register"),
+               SW_CHOICE("kept", "保留核实过的", "corrections that stay"),
+               SW_CHOICE("duplicate", "编号重复", "duplicate number"),
+               SW_CHOICE("shared_idno", "身份证号重复", "duplicate identity number"),
+               SW_CHOICE("open_case", "要销户，个案还没办结", "gone with a case that stays open"),
+               SW_CHOICE("omitted", "不在这张表里，但仍有职责",
+                         "not in the table, but still responsible"))};
 
 static const char *const entity_labels[SW_ENTITIES] = {
     [SW_EAREA] = N_("areas"),       [SW_EHOUSEHOLD] = N_("households"),
@@ -105,50 +104,67 @@ bool sw_register_diff_is_suspicious(const struct sw_register_diff *d)
 
 /* ---- JSON --------------------------------------------------------------------------------- */
 
-static void put_examples(const struct sw_register_diff *d, struct sw_jw *w)
+#define EXAMPLE(FIELD, FIELD_IF)                                                                   \
+    FIELD("entity", ENUM(sw_entity_type), sw_str(sw_entity_name(x->entity)), NULL)                 \
+    FIELD("kind", ENUM(finding_type), sw_str(finding_type.choices[x->finding].name), NULL)         \
+    FIELD("id", TEXT, x->id, NULL)                                                                 \
+    FIELD_IF(x->line > 0, "line", INTEGER, x->line, NULL)                                          \
+    FIELD_IF(x->detail.n > 0, "detail", TEXT, x->detail, NULL)
+
+static const struct sw_result_type example_type = {"RegisterExample", SW_FIELDS(EXAMPLE)};
+
+static void put_examples(const struct sw_result *out, const struct sw_register_diff *d)
 {
-    sw_jw_list(w, "examples");
     for (uint32_t i = 0; i < d->examples.n; i++) {
         const struct sw_diff_example *x = &d->examples.at[i];
 
-        sw_jw_object(w);
-        sw_jw_member(w, "entity", sw_str(sw_entity_name(x->entity)));
-        sw_jw_member(w, "finding", sw_str(findings[x->finding].key));
-        sw_jw_member(w, "id", x->id);
-        if (x->line > 0)
-            sw_jw_member_int(w, "line", x->line);
-        if (x->detail.n > 0)
-            sw_jw_member(w, "detail", x->detail);
-        sw_jw_end(w);
+        SW_PUT_OBJECT(out, EXAMPLE);
     }
-    sw_jw_end(w);
 }
 
-void sw_register_diff_put(const struct sw_register_diff *d, struct sw_jw *w)
-{
-    struct sw_buf doubts = {0};
-    struct sw_str line;
+static const struct sw_result_type counts_type = {.kind = SW_RESULT_MAP,
+                                                  .element = SW_TYPE_INTEGER};
 
-    sw_jw_object(w);
-    sw_jw_member_bool(w, "whole", d->is_whole);
+static void put_counts(struct sw_jw *w, const struct sw_register_diff *d)
+{
     for (enum sw_entity i = 0; i < SW_ENTITIES; i++) {
         if (d->rows[i] == 0)
             continue;
         sw_jw_map(w, sw_entity_name(i));
         for (size_t f = 0; f < FINDINGS; f++)
-            sw_jw_member_int(w, findings[f].key, d->count[i][f]);
+            sw_jw_member_int(w, finding_type.choices[f].name, d->count[i][f]);
         sw_jw_end(w);
     }
-    sw_jw_member_int(w, "faulty", d->faulty);
-    sw_jw_member_int(w, "other_types", d->outside);
+}
+
+static void list_doubts(struct sw_jw *w, const struct sw_register_diff *d)
+{
+    struct sw_buf doubts = {0};
+    struct sw_str line;
+
     put_doubts(d, &doubts);
-    sw_jw_list(w, "doubts");
     for (struct sw_str rest = sw_buf_view(&doubts); sw_str_split(&rest, '\n', &line) && line.n > 0;)
         sw_jw_str(w, line);
-    sw_jw_end(w);
-    put_examples(d, w);
-    sw_jw_end(w);
     sw_buf_free(&doubts);
+}
+
+#define DIFF(FIELD, FIELD_IF)                                                                      \
+    FIELD("is_whole", BOOLEAN, d->is_whole, NULL)                                                  \
+    FIELD("finding_counts", MAP(OBJECT(counts_type)), put_counts(w, d),                            \
+          .description = "The counts by RegisterEntity and RegisterFinding.")                      \
+    FIELD("faulty_count", INTEGER, d->faulty, NULL)                                                \
+    FIELD("other_type_count", INTEGER, d->outside, NULL)                                           \
+    FIELD("doubts", LIST(TEXT), list_doubts(w, d), NULL)                                           \
+    FIELD_IF(d->examples.n > 0, "example_rows", LIST(OBJECT(example_type)), put_examples(&out, d), \
+             NULL)
+
+const struct sw_result_type sw_register_diff_type = {"RegisterDiff", SW_FIELDS(DIFF)};
+
+void sw_register_diff_put(const struct sw_register_diff *d, struct sw_jw *w)
+{
+    const struct sw_result out = {.w = w};
+
+    SW_PUT_OBJECT(&out, DIFF);
 }
 
 /* ---- text --------------------------------------------------------------------------------- */
@@ -156,6 +172,7 @@ void sw_register_diff_put(const struct sw_register_diff *d, struct sw_jw *w)
 static void describe_examples(const struct sw_register_diff *d, enum sw_entity entity,
                               enum sw_finding finding, struct sw_buf *out)
 {
+    const struct sw_choice *words = &finding_type.choices[finding];
     uint32_t shown = 0;
 
     for (uint32_t i = 0; i < d->examples.n && shown < LINES_MAX; i++) {
@@ -164,8 +181,8 @@ static void describe_examples(const struct sw_register_diff *d, enum sw_entity e
         if (x->entity != entity || x->finding != finding)
             continue;
         shown++;
-        sw_buf_printf(out, "  %s, %s: %.*s", _(entity_labels[entity]), _(findings[finding].label),
-                      SW_STR_ARG(x->id));
+        sw_buf_printf(out, "  %s, %s: %.*s", _(entity_labels[entity]),
+                      sw_speaks_chinese() ? words->chinese : words->english, SW_STR_ARG(x->id));
         if (x->line > 0)
             sw_buf_printf(out, _(" (line %u)"), x->line);
         if (x->detail.n > 0)

@@ -26,8 +26,8 @@ enum sw_upload_state {
     SW_UPLOAD_FAILED,
     SW_UPLOAD_CANCELLED
 };
-/* The states' names in the API, indexed by enum sw_upload_state. */
-extern const char *const sw_upload_states[];
+/* The states in the API; its choices are indexed by enum sw_upload_state. */
+extern const struct sw_result_type sw_upload_state_type;
 
 /* What became of a row. A row with several events counts under the last outcome in this list that
  * one of them had. */
@@ -153,13 +153,18 @@ enum sw_status sw_upload_answer(struct sw_call *call, struct sw_upload_job *job,
 /* Answers the calls and starts the work that have waited for records to be saved. */
 void sw_uploads_saved(struct sw_uploads *all);
 
+/* ---- resource.c --------------------------------------------------------------------------- */
+
+/* The uploads, with the imports that they brought. The listing's context is the struct sw_uploads,
+ * or NULL outside the daemon. */
+extern const struct sw_resource sw_upload_resource;
+extern const struct sw_result_type sw_upload_type;
+
+/* Writes an upload, with its remarks and refusals, into the call's result. */
+void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job);
+
 /* ---- record.c ----------------------------------------------------------------------------- */
 
-enum { SW_UPLOAD_COLUMNS = 20 };
-extern const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS];
-
-/* Writes the columns of an upload as members of the open JSON object. */
-void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct sw_upload_job *job);
 /* Returns the identity of the caller as a sender of files, such as "inbox/医保局". */
 struct sw_str sw_upload_sender(struct sw_call *call);
 /* Stores in `id` the id under which an upload's import is listed; it is empty before the dry run.
@@ -172,8 +177,6 @@ bool sw_call_may_read_rows(struct sw_call *call);
 /* Checks whether the caller may read an upload's sample and its reasons, which quote cells.
  * The operator, the sender and a person with the permission `details` may; the inbox may not. */
 bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *job);
-/* Writes the columns, remarks and refusals of an upload into the call's result. */
-void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job);
 /* Lists the first refused rows of job->refused in job->refusals, by line. */
 void sw_upload_list_refusals(struct sw_upload_job *job);
 /* Appends an upload's record to `out`, as the JSON that is stored. */

@@ -52,6 +52,7 @@ const struct sw_operation cli_event_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_event_publish,
+        .result = &sw_sent_events_type,
     },
     {
         .name = "event import",
@@ -86,6 +87,7 @@ const struct sw_operation cli_event_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_event_import,
+        .result = &sw_sent_events_type,
     },
     {
         .name = "event end-backfill",

@@ -5,6 +5,9 @@
 #include <shouwang/api/call.h>
 #include <shouwang/import/layout.h>
 
+/* The result of `event publish` and `event import`. */
+extern const struct sw_result_type sw_sent_events_type;
+
 /* Handles `event publish`: sends the events of a file or a pipe, one per line, to the daemon. */
 enum sw_status sw_event_publish(struct sw_call *call);
 /* Handles `event import`: sends the rows of spreadsheets to the daemon as events. With --watch it

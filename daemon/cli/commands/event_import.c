@@ -24,13 +24,13 @@ struct importer {
 
 static void draw_progress(const struct sw_json *record)
 {
-    bool is_receiving = sw_str_is(sw_json_text(record, "state"), "receiving");
-    int64_t done = sw_json_int(record, "stored") + sw_json_int(record, "repeated") +
-                   sw_json_int(record, "refused");
+    bool is_receiving = sw_str_is(sw_transfer_state(record), "receiving");
+    int64_t done = sw_json_int(record, "stored_count") + sw_json_int(record, "repeated_count") +
+                   sw_json_int(record, "refused_count");
 
     sw_draw_progress_bar(sw_json_text(record, "name"),
-                         (uint64_t)(is_receiving ? sw_json_int(record, "received") : done),
-                         (uint64_t)sw_json_int(record, is_receiving ? "size" : "rows"));
+                         (uint64_t)(is_receiving ? sw_json_int(record, "received_bytes") : done),
+                         (uint64_t)sw_json_int(record, is_receiving ? "size_bytes" : "row_count"));
 }
 
 /* Fetches the upload's refused rows into PATH.rejected.csv. If there are none, removes any such
@@ -42,7 +42,7 @@ static void save_refused(struct sw_call *call, const char *path, const struct sw
     struct sw_str id = sw_json_word(record, "upload");
     struct sw_json *result;
 
-    if (sw_json_int(record, "refused") == 0)
+    if (sw_json_int(record, "refused_count") == 0)
         unlink(target);
     else if (!sw_json_is_true(record, "is_register") &&
              !sw_str_starts(sw_str(path), SW_STR("/dev/")) &&
@@ -58,11 +58,11 @@ static void save_refused(struct sw_call *call, const char *path, const struct sw
 static void put_report(struct sw_call *call, const char *path, const struct sw_json *record,
                        struct sw_buf *report)
 {
-    long long unlisted = sw_json_int(record, "refused");
+    long long unlisted = sw_json_int(record, "refused_count");
 
     for (const struct sw_json *r = sw_json_first(record, "remarks"); r != NULL; r = r->next)
         sw_buf_printf(report, "%s: %.*s\n", path, SW_STR_ARG(r->text));
-    for (const struct sw_json *r = sw_json_first(record, "examples"); r != NULL; r = r->next)
+    for (const struct sw_json *r = sw_json_first(record, "example_lines"); r != NULL; r = r->next)
         sw_buf_printf(report, "%.*s\n", SW_STR_ARG(r->text));
     for (const struct sw_json *r = sw_json_first(record, "refusals"); r != NULL; r = r->next) {
         struct sw_str sheet = sw_json_text(r, "sheet");
@@ -74,12 +74,12 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
     }
     if (unlisted > 0)
         sw_buf_printf(report, _("%s: … and %zu more\n"), path, (size_t)unlisted);
-    if (sw_str_is(sw_json_text(record, "state"), "ready")) {
+    if (sw_str_is(sw_transfer_state(record), "ready")) {
         sw_buf_printf(report,
                       _("%s: %lld rows, of which %lld cannot be read. Nothing is stored yet; to "
                         "import them: shouwang upload confirm %lld\n"),
-                      path, (long long)sw_json_int(record, "rows"),
-                      (long long)sw_json_int(record, "refused"),
+                      path, (long long)sw_json_int(record, "row_count"),
+                      (long long)sw_json_int(record, "refused_count"),
                       (long long)sw_json_int(record, "upload"));
         return;
     }
@@ -91,7 +91,7 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
 static bool report(struct importer *im, const char *path, const struct sw_json *record)
 {
     struct sw_call *call = im->call;
-    struct sw_str state = sw_json_text(record, "state");
+    struct sw_str state = sw_transfer_state(record);
     struct sw_str error = sw_json_text(record, "error");
     bool is_done = sw_str_is(state, "done");
     struct sw_buf text = {0};
@@ -103,10 +103,10 @@ static bool report(struct importer *im, const char *path, const struct sw_json *
     if (!is_done || !sw_arg_flag(call, "quiet"))
         fwrite(text.p, 1, text.n, stderr);
     sw_buf_free(&text);
-    im->total.stored += (uint64_t)sw_json_int(record, "stored");
-    im->total.waiting += (uint64_t)sw_json_int(record, "pending");
-    im->total.repeated += (uint64_t)sw_json_int(record, "repeated");
-    im->total.refused += (uint64_t)sw_json_int(record, "refused");
+    im->total.stored += (uint64_t)sw_json_int(record, "stored_count");
+    im->total.waiting += (uint64_t)sw_json_int(record, "pending_count");
+    im->total.repeated += (uint64_t)sw_json_int(record, "repeated_count");
+    im->total.refused += (uint64_t)sw_json_int(record, "refused_count");
     is_done |= sw_str_is(state, "ready") && sw_arg_flag(call, "dry_run");
     if (!is_done)
         call->exit_code = 1;
@@ -216,8 +216,10 @@ enum sw_status sw_event_import(struct sw_call *call)
         return sw_call_fail(
             call, SW_STATUS_BAD_ARGUMENTS,
             _("name at least one file or folder, or --watch and at most one folder"));
-    if (watches)
+    if (watches) {
+        sw_sent_events_put(call, &im.total); /* the inbox has a report for each file instead */
         return sw_event_watch_inbox(call, path == NULL ? NULL : path->text.p);
+    }
     if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;
     for (; good && path != NULL; path = path->next) {

@@ -30,4 +30,10 @@ void sw_transfer_put_counts(struct sw_buf *out, const char *name, const struct s
 /* Handles `event import --watch` for the folder `dir`, or for the configured one if it is NULL. */
 enum sw_status sw_event_watch_inbox(struct sw_call *call, const char *dir);
 
+/* Returns the name of the state in an upload's record. */
+static inline struct sw_str sw_transfer_state(const struct sw_json *record)
+{
+    return sw_json_text(sw_json_get(record, "state"), "name");
+}
+
 #endif

@@ -49,13 +49,13 @@ static void put_report(struct sw_buf *out, struct sw_str name, const struct sw_j
 
     for (const struct sw_json *r = sw_json_first(record, "remarks"); r != NULL; r = r->next)
         put_line(out, name, r->text);
-    if (sw_str_is(sw_json_text(record, "state"), "ready"))
+    if (sw_str_is(sw_transfer_state(record), "ready"))
         put_line(out, name, sw_str(_("received; the county has to confirm it")));
-    else if (sw_str_is(sw_json_text(record, "state"), "done"))
+    else if (sw_str_is(sw_transfer_state(record), "done"))
         sw_transfer_put_counts(out, name.p, record);
     else
         put_line(out, name, sw_str(_("NOT IMPORTED")));
-    if (sw_json_int(record, "held") > 0)
+    if (sw_json_int(record, "held_count") > 0)
         put_line(out, name, sw_str(_("changes of staff wait until two county officers approve")));
     if (sw_json_text(record, "error").n > 0)
         put_line(out, name, sw_json_text(record, "error"));
@@ -100,10 +100,10 @@ static enum sw_inbox_outcome offer(void *ctx, struct sw_inbox_file *file)
     if (status == SW_STATUS_OK) {
         file->upload = sw_json_int(t.record, "upload");
         put_report(&file->report, name, t.record);
-        outcome = sw_str_is(sw_json_text(t.record, "state"), "cancelled") ? SW_INBOX_REFUSED
-                                                                          : SW_INBOX_TAKEN;
+        outcome =
+            sw_str_is(sw_transfer_state(t.record), "cancelled") ? SW_INBOX_REFUSED : SW_INBOX_TAKEN;
         fprintf(stderr, "%s%s: upload %lld: %.*s\n", sw_log_priority(SW_LOG_INFO), file->folder,
-                (long long)file->upload, SW_STR_ARG(sw_json_text(t.record, "state")));
+                (long long)file->upload, SW_STR_ARG(sw_transfer_state(t.record)));
         w->printed.text[0] = '\0';
     } else if (status == SW_STATUS_INVALID) {
         put_line(&file->report, name, sw_str(t.err.text));

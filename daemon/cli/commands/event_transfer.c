@@ -10,11 +10,11 @@ enum { PIECE = 180000, RETRY_MICROSECONDS = 200000 };
 
 static bool is_at_rest(const struct sw_json *record)
 {
-    struct sw_str state = sw_json_text(record, "state");
+    struct sw_str state = sw_transfer_state(record);
 
     return sw_str_is(state, "done") || sw_str_is(state, "failed") ||
            sw_str_is(state, "cancelled") ||
-           (sw_str_is(state, "ready") && !sw_json_is_true(record, "confirmed"));
+           (sw_str_is(state, "ready") && !sw_json_is_true(record, "is_confirmed"));
 }
 
 /* Sends the piece at `offset`, which is empty at the end of the file, and sets t->record. */
@@ -73,7 +73,7 @@ enum sw_status sw_transfer_run(struct sw_call *call, struct sw_transfer *t)
         }
         if (status == SW_STATUS_OK) {
             answered = sw_monotonic();
-            offset = sw_json_int(t->record, "received");
+            offset = sw_json_int(t->record, "received_bytes");
             if (t->progress != NULL)
                 t->progress(t->record);
         } else if (status == SW_STATUS_UNAVAILABLE &&
@@ -94,14 +94,15 @@ enum sw_status sw_transfer_run(struct sw_call *call, struct sw_transfer *t)
 
 void sw_transfer_put_counts(struct sw_buf *out, const char *name, const struct sw_json *record)
 {
-    const struct sw_publisher_counts counts = {.stored = (uint64_t)sw_json_int(record, "stored"),
-                                               .repeated =
-                                                   (uint64_t)sw_json_int(record, "repeated"),
-                                               .refused = (uint64_t)sw_json_int(record, "refused"),
-                                               .waiting = (uint64_t)sw_json_int(record, "pending")};
+    const struct sw_publisher_counts counts = {
+        .stored = (uint64_t)sw_json_int(record, "stored_count"),
+        .repeated = (uint64_t)sw_json_int(record, "repeated_count"),
+        .refused = (uint64_t)sw_json_int(record, "refused_count"),
+        .waiting = (uint64_t)sw_json_int(record, "pending_count")};
 
-    sw_buf_printf(out, _("%s: %llu rows: "), name, (unsigned long long)sw_json_int(record, "rows"));
+    sw_buf_printf(out, _("%s: %llu rows: "), name,
+                  (unsigned long long)sw_json_int(record, "row_count"));
     sw_upload_put_counts(out, &counts);
     sw_buf_printf(out, _(", %llu other lines skipped\n"),
-                  (unsigned long long)sw_json_int(record, "skipped"));
+                  (unsigned long long)sw_json_int(record, "skipped_count"));
 }

@@ -1,6 +1,7 @@
 /* event_upload.c - sends many events to the daemon, with a progress bar and a summary. */
 #include "event_upload.h"
 #include "config/config.h"
+#include "event.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/log.h>
 #include <shouwang/engine/engine.h>
@@ -187,6 +188,19 @@ void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *
                   (unsigned long long)counts->refused);
 }
 
+#define COUNTS(FIELD, FIELD_IF)                                                                    \
+    FIELD("stored_count", INTEGER, counts->stored, NULL)                                           \
+    FIELD("pending_count", INTEGER, counts->waiting, NULL)                                         \
+    FIELD("repeated_count", INTEGER, counts->repeated, NULL)                                       \
+    FIELD("refused_count", INTEGER, counts->refused, NULL)
+
+const struct sw_result_type sw_sent_events_type = {"SentEvents", SW_FIELDS(COUNTS)};
+
+void sw_sent_events_put(struct sw_call *call, const struct sw_publisher_counts *counts)
+{
+    SW_PUT_FIELDS(&(struct sw_result){.w = &call->w}, COUNTS);
+}
+
 void sw_upload_summarise(struct sw_call *call, const struct sw_publisher_counts *counts)
 {
     struct sw_buf summary = {0};
@@ -195,10 +209,7 @@ void sw_upload_summarise(struct sw_call *call, const struct sw_publisher_counts 
     fprintf(stderr, "%s\n", sw_buf_move(&summary, &call->arena).p);
     if (counts->waiting > 0)
         fprintf(stderr, _("`shouwang event pending` lists the pending events\n"));
-    sw_jw_member_int(&call->w, "stored", (int64_t)counts->stored);
-    sw_jw_member_int(&call->w, "pending", (int64_t)counts->waiting);
-    sw_jw_member_int(&call->w, "repeated", (int64_t)counts->repeated);
-    sw_jw_member_int(&call->w, "refused", (int64_t)counts->refused);
+    sw_sent_events_put(call, counts);
     if (counts->refused > 0)
         call->exit_code = 1;
 }

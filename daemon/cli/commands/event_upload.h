@@ -56,5 +56,7 @@ void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *
 void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str text);
 /* Ends the progress bar, and shows it as full if `is_complete`. Returns whether there was one. */
 bool sw_upload_end_bar(struct sw_upload *u, bool is_complete);
+/* Writes the counts as the call's result. */
+void sw_sent_events_put(struct sw_call *call, const struct sw_publisher_counts *counts);
 
 #endif

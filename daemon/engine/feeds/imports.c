@@ -362,7 +362,7 @@ static enum sw_verdict check_retraction(struct sw_engine *e, uint32_t i)
         return sw_refuse(
             e, SW_REFUSED_UNKNOWN_SUBJECT,
             _("no events are on record for this file: it was changed after the import, "
-              "brought nothing new, or is older than %d days; see shouwang event imported"),
+              "brought nothing new, or is older than %d days; see shouwang upload list"),
             IMPORT_DAYS);
     if (m->file.at[i].retracted != 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this file is retracted already"));

@@ -9,10 +9,12 @@
 #ifndef SHOUWANG_ENGINE_REGISTER_DIFF_H
 #define SHOUWANG_ENGINE_REGISTER_DIFF_H
 
-#include <shouwang/base/json.h>
 #include <shouwang/engine/engine.h>
+#include <shouwang/result/result.h>
 
 struct sw_register_diff;
+
+extern const struct sw_result_type sw_register_diff_type;
 
 /* Creates the comparison of one table. Free it with sw_register_diff_free(). */
 struct sw_register_diff *sw_register_diff_new(void);

@@ -17,7 +17,5 @@ enum sw_import_standing {
 /* Returns whether an imported file is in effect, retracted or unknown. `id` is the file's keyed
  * import id, as sw_match_id_parse() reads it. */
 enum sw_import_standing sw_import_standing(const struct sw_engine *e, uint64_t id);
-/* Checks whether a file that is not retracted changed staff, teams, assignments or leave. */
-bool sw_import_has_changed_staff(const struct sw_engine *e, uint64_t id);
 
 #endif

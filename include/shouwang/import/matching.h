@@ -6,16 +6,17 @@
 #include <shouwang/base/err.h>
 #include <shouwang/base/json.h>
 #include <shouwang/import/layout.h>
+#include <shouwang/result/result.h>
 
-/* Writes a JSON array with one object for each visible sheet that has rows: `sheet`, `line` (of the
- * likely header), `titles` and `rows` (up to five arrays of texts). The cells are personal data.
- * Writes an empty array if the file cannot be read. */
+extern const struct sw_result_type sw_sheet_sample_type, sw_layout_target_type;
+
+/* Writes a JSON array with a sample of each visible sheet that has rows: its likely header and up
+ * to five rows. The cells are personal data. Writes an empty array if the file cannot be read. */
 void sw_table_sample(struct sw_str bytes, struct sw_jw *w);
 
-/* Writes a JSON array of the targets for tables of `event`, an event type or "registry.household"
- * for residents. Each has `target`, `label`, `type`, `required` and, for an enum, `values` (name to
- * label). Of the targets with `is_subject`, exactly one must be matched. Returns false, writing
- * nothing, if there is no such type. */
+/* Writes the targets for tables of `event`, an event type or "registry.household" for residents,
+ * into the open array. Of the targets with `is_subject`, exactly one must be matched. Returns
+ * false, writing nothing, if there is no such type. */
 bool sw_layout_targets(const struct sw_schema *schema, struct sw_str event, struct sw_jw *w);
 
 /* Appends the YAML text of a layout called `name` to `out`. `matching` is such as

@@ -108,7 +108,8 @@ enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
 struct sw_rejected_filter {
     /* only rejected inputs of this feed and with this reason code; an empty value matches all */
     struct sw_str feed, reason;
-    int64_t id; /* only the rejected input with this row number; 0 matches all */
+    int64_t id;     /* only the rejected input with this row number; 0 matches all */
+    int64_t before; /* if positive, only those with a lower row number */
     sw_time since;
     bool open_only;
     uint32_t limit; /* maximum number of rows; 0 means 100 */

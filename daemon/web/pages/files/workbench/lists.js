@@ -320,52 +320,59 @@ export const Quiet = ({ places }) => html`
 
 // ---- identity mismatches and pending events ----
 
-// Shows one mismatch at a time. The keys 1, 2 and 3 work while the card has the focus; 1 only if
-// there is a single candidate.
+/**
+ * Shows one mismatch at a time. The keys 1, 2 and 3 work while the card has the focus; 1 only if
+ * there is a single candidate.
+ * @param {{rows: Item<'match/list'>[]}} props
+ */
 function Mismatch({ rows }) {
   const [turn, setTurn] = useState(0);
   const m = rows[turn % rows.length];
   if (!m) return html`<p class="dim">没有待核对的人员。</p>`;
-  const marked = (key, what) => p =>
-    (p.differs || []).includes(what) ? html`<b class="bad">${p[key]}（不一样）</b>` : p[key];
+  const problem = m.kind.name === 'differs' || !m.idno_status ? m.kind : m.idno_status;
+  const reported = { name: m.name, birth_year: m.birth_year, last_four: m.last_four };
+  /** @type {Partial<Schema<'MatchCandidate'>>[]} */
+  const persons = [reported, ...m.candidates];
+  /** @type {(value?: string | number, isSame?: boolean) => Content} */
+  const marked = (value, isSame) => isSame === false ? html`<b class="bad">${value}（不一样）</b>` : value;
+  /** @param {KeyboardEvent & {target: Element, currentTarget: Element}} e */
   const press = e => {
     const buttons =
       /^[123]$/.test(e.key) && e.target.tagName !== 'INPUT'
         ? e.currentTarget.querySelectorAll(`[data-key="${e.key}"] > button`)
         : [];
-    if (buttons.length === 1) buttons[0].click();
+    if (buttons.length === 1 && buttons[0] instanceof HTMLElement) buttons[0].click();
   };
   return html`
     <div role="group" tabindex="0" aria-label="是不是同一个人" onKeyUp=${press}>
       <div key=${m.id}>
         <p>
           第${(turn % rows.length) + 1}个，共${rows.length}个：
-          <b>${m.display.kind}</b>
-          。${m.events}条数据已等待${m.days || 0}天${
-            m.red > 0 &&
+          <b>${problem.label}</b>
+          。${m.event_count}条数据已等待${m.waiting_days || 0}天${
+            m.serious_count > 0 &&
             html`
               ，
-              <b class="bad">其中${m.red}条可能是${me.levels[0].label}</b>
+              <b class="bad">其中${m.serious_count}条可能是${me.levels[0].label}</b>
             `
           }。
         </p>
         ${table({
           label: '报来的和登记的',
-          rows: [m, ...m.candidates],
+          rows: persons,
           columns: {
-            '来自': p => (p === m ? '部门报送' : '名册登记'),
-            '姓名': marked('name', 'name'),
-            '出生年': marked('birth_year', 'birth'),
-            '地点': marked('area', 'area'),
+            '来自': p => (p === reported ? '部门报送' : '名册登记'),
+            '姓名': p => marked(p.name, p.has_same_name),
+            '出生年': p => marked(p.birth_year, p.has_same_birth),
+            '地点': p => p === reported ? m.reported_area : marked(p.area && p.area.full_name, p.has_same_area),
             '证件尾号': 'last_four',
-            '是他吗': p =>
-              p !== m &&
+            '是他吗': ({ person }) => person &&
               html`
                 <span data-key="1">
                   <${Action}
                     main
                     label="就是他"
-                    run=${() => act('match/accept', { match: m.id, person: p.person })}
+                    run=${() => act('match/accept', { match: m.id, person })}
                   />
                 </span>
               `,
@@ -384,29 +391,30 @@ export const Mismatches = () => html`
   ${listCard({ path: 'match/list', title: '身份待核对', note: '点一下表格，就能按键：1 就是他，2 都不是，3 过后再看', show: rows => html`<${Mismatch} rows=${rows} />` })}
   ${listCard({
     path: 'event/pending',
-    id: 'handle',
+    id: 'id',
     title: '名册里查不到的数据',
     note: '名册补登这户、这个人以后自动入库',
     columns: {
-      '事项': p => p.display.label,
-      '已等待': p => `${p.days}天`,
+      '事项': p => p.event_type.label,
+      '已等待': p => `${p.waiting_days}天`,
       '对象…': p =>
-        p.doubt
+        p.is_doubtful
           ? '身份待核对'
-          : p.waits_for
+          : (p.waits_for || '')
               .replace('household/', '户编号 ')
               .replace('person/', '人员编号 ')
               .replace(/^person-idno.*~/, '证件尾号 '),
-      '情况…': p => p.refused || (p.red && html`<b class="bad">可能是${me.levels[0].label}</b>`),
-      '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.handle] }),
+      '情况…': p => p.refusal || (p.is_serious && html`<b class="bad">可能是${me.levels[0].label}</b>`),
+      '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.id] }),
     },
   })}
 `;
 
 // ---- feeds and messages ----
 
+/** @param {string} feed */
 const saveRefused = feed => () =>
-  download(`${feed}没收下的-${me.today}`, 'event/rejected', { feed, limit: 5000 }).then(() => '');
+  download(`${feed}没收下的-${me.today}`, 'event/rejected', { feed }).then(() => '');
 
 export const Feeds = () => html`
   ${listCard({
@@ -427,16 +435,14 @@ export const Feeds = () => html`
     path: 'feed/list',
     title: '各部门报送情况',
     columns: {
-      '部门': 'name',
+      '部门': 'feed',
       '报送周期（天）': 'period_days',
-      '最近报送': f => f.heard || '还没有',
-      '最近一批条数': f => f.display.rows_arrived,
-      '等待数据的预警': 'held',
+      '最近报送': f => f.heard_on || '还没有',
+      '最近一批条数': f => (f.closed_on ? `${f.arrived_count}/${f.declared_count}` : '-'),
+      '等待数据的预警': 'held_count',
       '情况…': f =>
-        html`<span class=${(f.stale || f.troubles.length > 0) && 'bad'}
-          >${f.display.troubles}</span
-        >`,
-      '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.name)} />`,
+        f.is_stale || f.troubles.length > 0 ? html`<span class="bad">${f.troubles.map(t => t.text).join('；') || '过期'}</span>` : '正常',
+      '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.feed)} />`,
     },
     children: html`
       <div class="row">

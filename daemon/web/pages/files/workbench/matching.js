@@ -6,6 +6,7 @@ import { Action, Card, Choice, Field, Form, loaded, options, table } from './com
 
 const TODAY = 'today'; // the choice for a list without a date
 const RECOGNISED_BY = 6; // unmatched columns that a later table must have too, so that no other table is taken for it
+/** @type {Record<string, RegExp>} */
 const usualTitles = {
   'subject.idno': /身份证|证件号/,
   'members.idno': /身份证|证件号/,
@@ -18,42 +19,62 @@ const usualTitles = {
   key: /单号|流水号/,
 };
 
-// A choice is "column N", "value LABEL" for the same value in every row, TODAY, or empty.
+/**
+ * A choice is "column N", "value LABEL" for the same value in every row, TODAY, or empty.
+ * @param {string} choice
+ */
 const columnOf = choice => (/^column /.test(choice) ? Number(choice.slice(7)) : undefined);
 
-// Returns the choice for a target if exactly one title suggests itself.
+/**
+ * Returns the choice for a target if exactly one title suggests itself.
+ * @param {Schema<'LayoutTarget'>} target
+ * @param {string[]} titles
+ */
 function guess(target, titles) {
+  /** @param {string} title */
   const fits = title =>
-    usualTitles[target.target]
-      ? usualTitles[target.target].test(title)
+    usualTitles[target.name]
+      ? usualTitles[target.name].test(title)
       : title.replace(/[(（].*/, '') === target.label;
   return titles.filter(fits).length === 1 ? `column ${titles.findIndex(fits)}` : '';
 }
 
-// Returns the words in the sample's column that are not among the target's own values.
+/**
+ * Returns the words in the sample's column that are not among the target's own values.
+ * @param {Schema<'LayoutTarget'>} target
+ * @param {Schema<'SheetSample'>} sheet
+ * @param {number | undefined} column
+ */
 const strangeWords = (target, sheet, column) =>
-  target.type !== 'enum' || column === undefined
+  target.kind.name !== 'enum' || column === undefined
     ? []
-    : [...new Set(sheet.rows.map(row => row[column]))].filter(
-        word => word && !Object.values(target.values).includes(word)
+    : [...new Set(sheet.first_rows.map(row => row[column]))].filter(
+        word => word && !Object.values(target.value_labels).includes(word)
       );
 
-// Returns the argument "matching" of `upload save-layout`. `values` are the form's units and
-// meanings of words.
+/**
+ * Returns the argument "matching" of `upload save-layout`. `values` are the form's units and
+ * meanings of words.
+ * @param {Schema<'TableKind'>} type
+ * @param {Schema<'SheetSample'>} sheet
+ * @param {Record<string, string>} choices
+ * @param {FormValues} values
+ */
 function matchingOf(type, sheet, choices, values) {
+  /** @type {Record<string, unknown>} */
   const columns = {};
-  for (const target of type.targets.filter(t => choices[t.target])) {
-    const name = target.target,
+  for (const target of type.targets.filter(t => choices[t.name])) {
+    const name = target.name,
       choice = choices[name],
       column = columnOf(choice),
-      header = sheet.titles[column];
+      header = column === undefined ? '' : sheet.titles[column];
     const words = strangeWords(target, sheet, column)
       .map((word, i) => [word, values[`${name} ${i}`]])
       .filter(([, meaning]) => meaning);
     if (choice === TODAY) Object.assign(columns, { time: '统计日期', undated: true });
     else if (column === undefined)
-      columns[name] = { value: target.type === 'bool' ? choice === 'value 是' : choice.slice(6) };
-    else if (target.type === 'money') columns[name] = { header, unit: values[`${name} unit`] };
+      columns[name] = { value: target.kind.name === 'bool' ? choice === 'value 是' : choice.slice(6) };
+    else if (target.kind.name === 'money') columns[name] = { header, unit: values[`${name} unit`] };
     else columns[name] = words.length > 0 ? { header, words: Object.fromEntries(words) } : header;
   }
   const used = Object.values(choices).map(columnOf);
@@ -65,24 +86,28 @@ function matchingOf(type, sheet, choices, values) {
   );
   if (needs.length > 0) columns.needs = needs.slice(0, RECOGNISED_BY);
   if (values.batch) columns.batch = true;
-  return JSON.stringify({ event: type.event, columns });
+  return JSON.stringify({ event: type.name, columns });
 }
 
-// The questions about one target: its column, and then the column's unit or the meaning of its
-// words.
+/**
+ * The questions about one target: its column, and then the column's unit or the meaning of its
+ * words.
+ * @param {{target: Schema<'LayoutTarget'>, sheet: Schema<'SheetSample'>, isList: boolean,
+ *   choice: string, choose: (choice: string) => void}} props
+ */
 function Target({ target, sheet, isList, choice, choose }) {
   const column = columnOf(choice);
   const constants =
-    target.type === 'enum'
-      ? Object.values(target.values)
-      : target.type === 'bool'
+    target.kind.name === 'enum'
+      ? Object.values(target.value_labels)
+      : target.kind.name === 'bool'
         ? ['是', '否']
         : [];
   return html`
     <label>
-      ${target.target !== 'key' ? target.label : isList ? '靠哪一列认出同一个人或户' : '单号'}${target.required || target.is_subject || '（选填）'}
-      <select required=${target.required} value=${choice} onChange=${e => choose(e.target.value)}>
-        <option value="">${target.required ? '请选一列' : '表里没有'}</option>
+      ${target.name !== 'key' ? target.label : isList ? '靠哪一列认出同一个人或户' : '单号'}${target.is_required || target.is_subject || '（选填）'}
+      <select required=${target.is_required} value=${choice} onChange=${e => choose(e.target.value)}>
+        <option value="">${target.is_required ? '请选一列' : '表里没有'}</option>
         ${sheet.titles.map(
           (title, i) => title && html`<option value="column ${i}">“${title}”列</option>`
         )}
@@ -91,23 +116,23 @@ function Target({ target, sheet, isList, choice, choose }) {
         )}
         ${
           isList &&
-          target.target === 'time' &&
+          target.name === 'time' &&
           html`<option value=${TODAY}>表里没有，算导入那天</option>`
         }
       </select>
       ${
         column !== undefined &&
-        sheet.rows.length > 0 &&
-        html`<small>第一行是：${sheet.rows[0][column] || '空的'}</small>`
+        sheet.first_rows.length > 0 &&
+        html`<small>第一行是：${sheet.first_rows[0][column] || '空的'}</small>`
       }
     </label>
     ${
-      target.type === 'money' &&
+      target.kind.name === 'money' &&
       column !== undefined &&
       html`
         <${Field}
           label="“${sheet.titles[column]}”的单位"
-          name="${target.target} unit"
+          name="${target.name} unit"
           required
           options=${options({ 元: '元', 万元: '万元' })}
         />
@@ -118,34 +143,41 @@ function Target({ target, sheet, isList, choice, choose }) {
         <${Field}
           key="${column} ${word}"
           label="表里的“${word}”是指"
-          name="${target.target} ${i}"
+          name="${target.name} ${i}"
           any="说不准，先不收"
-          options=${options(target.values)}
+          options=${options(target.value_labels)}
         />
       `
     )}
   `;
 }
 
+/**
+ * @param {{type: Schema<'TableKind'>, sheet: Schema<'SheetSample'>, name: string, save: (name:
+ *   string, matching: string) => Promise<string>}} props
+ */
 function Columns({ type, sheet, name, save }) {
   const [guessed] = useState(() =>
-    Object.fromEntries(type.targets.map(t => [t.target, guess(t, sheet.titles)]))
+    Object.fromEntries(type.targets.map(t => [t.name, guess(t, sheet.titles)]))
   );
   const [choices, setChoices] = useState(guessed);
   const subjects = type.targets.filter(t => t.is_subject);
-  const isList = type.targets.some(t => t.target === 'key' && t.required);
-  const isUsual = t => t.required || t.is_subject || t.target === 'key' || guessed[t.target];
+  const isList = type.targets.some(t => t.name === 'key' && t.is_required);
+  /** @param {Schema<'LayoutTarget'>} t */
+  const isUsual = t => t.is_required || t.is_subject || t.name === 'key' || guessed[t.name];
   const rare = type.targets.filter(t => !isUsual(t));
+  /** @param {Schema<'LayoutTarget'>} target */
   const question = target => html`
     <${Target}
-      key=${target.target}
+      key=${target.name}
       ...${{ target, sheet, isList }}
-      choice=${choices[target.target]}
-      choose=${choice => setChoices({ ...choices, [target.target]: choice })}
+      choice=${choices[target.name]}
+      choose=${choice => setChoices({ ...choices, [target.name]: choice })}
     />
   `;
+  /** @param {FormValues} values */
   function run(values) {
-    if (subjects.filter(t => choices[t.target]).length !== 1)
+    if (subjects.filter(t => choices[t.name]).length !== 1)
       throw new Error(`${subjects.map(t => t.label).join('、')}里要选一项，也只能选一项。`);
     return save(values.name, matchingOf(type, sheet, choices, values));
   }
@@ -175,25 +207,35 @@ function Columns({ type, sheet, name, save }) {
   `;
 }
 
-// Changes the saved layouts. In a large county the new rules take a while, so this waits until they
-// are in force.
+/**
+ * Changes the saved layouts. In a large county the new rules take a while, so this waits until they
+ * are in force.
+ * @param {'save-layout' | 'forget-layout'} verb
+ * @param {{name: string, matching?: string}} args
+ * @param {boolean} isSaved
+ */
 async function change(verb, args, isSaved) {
   let isDone = (await post(`upload/${verb}`, args)).is_done;
   for (let tries = 0; !isDone && tries < 60; tries++) {
     await new Promise(go => setTimeout(go, 2000));
-    isDone = (await get('upload/targets')).saved.includes(args.name) === isSaved;
+    isDone = (await get('upload/targets')).saved_layouts.includes(args.name) === isSaved;
   }
 }
 
+/** @param {string} name */
 export const forget = name => change('forget-layout', { name }, false);
 
-// Shows the first rows of the upload `record`, which no layout fits, and asks what they mean. Then
-// calls `retry`.
+/**
+ * Shows the first rows of the upload `record`, which no layout fits, and asks what they mean. Then
+ * calls `retry`.
+ * @param {{record: Schema<'Upload'>, retry: () => Promise<void>}} props
+ */
 export function Matching({ record, retry }) {
   const [sheetNumber, setSheet] = useState('0');
   const [event, setEvent] = useState('');
   const sample = useData('upload/columns', { upload: record.upload }, { live: false });
   const kinds = useData('upload/targets', {}, { live: false });
+  /** @type {(name: string, matching: string) => Promise<string>} */
   const save = (name, matching) =>
     change('save-layout', { name, matching }, true)
       .then(retry)
@@ -204,13 +246,13 @@ export function Matching({ record, retry }) {
       说一次每一列是什么，以后同样的表就自动认得了。
     </p>
     ${loaded(sample, ({ sheets }) =>
-      loaded(kinds, ({ types }) => {
-        const sheet = sheets[sheetNumber],
-          type = types.find(t => t.event === event);
+      loaded(kinds, ({ table_kinds: types }) => {
+        const sheet = sheets[Number(sheetNumber)],
+          type = types.find(t => t.name === event);
         const preview = sheet.titles
           .map((title, i) => ({
             title,
-            cells: sheet.rows
+            cells: sheet.first_rows
               .slice(0, 3)
               .map(row => row[i] || '（空）')
               .join('、'),
@@ -238,7 +280,7 @@ export function Matching({ record, retry }) {
               any="请选择"
               value=${event}
               set=${setEvent}
-              options=${types.map(t => ({ name: t.event, label: t.feed ? `${t.feed}：${t.label}` : t.label })).sort((a, b) => a.label.localeCompare(b.label, 'zh'))}
+              options=${types.map(t => ({ name: t.name, label: t.feed ? `${t.feed}：${t.label}` : t.label })).sort((a, b) => a.label.localeCompare(b.label, 'zh'))}
             />
           </p>
           ${
@@ -261,13 +303,13 @@ export function SavedLayouts() {
   const { data } = useData('upload/targets');
   return (
     data &&
-    data.saved.length > 0 &&
+    data.saved_layouts.length > 0 &&
     html`
       <${Card} title="县里自己对应的表" note="删除以后，再导入这种表要重新对应；已经导入的不受影响">
         ${table({
           label: '县里自己对应的表',
           id: 'name',
-          rows: data.saved.map(name => ({ name })),
+          rows: data.saved_layouts.map(name => ({ name })),
           columns: {
             '名字…': 'name',
             '办理': ({ name }) =>

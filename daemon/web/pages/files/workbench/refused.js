@@ -5,20 +5,27 @@ import { Action, Card, Form, loaded } from './components.js';
 
 const SHOWN = 20;
 
-// Shows the cells that the reason names, and folds the others away.
+/** @typedef {Required<Item<'event/rejected'>>} RowWithCells */
+
+/**
+ * Shows the cells that the reason names, and folds the others away.
+ * @param {{row: RowWithCells, close: () => void, remove: () => void}} props
+ */
 function Correction({ row, close, remove }) {
   const cells = row.cells.map((cell, i) => ({ ...cell, name: `cell${i}` }));
   const named = cells.filter(
     c =>
-      c.title && (row.text.includes(c.title) || (c.value.length > 3 && row.text.includes(c.value)))
+      c.title && (row.detail.includes(c.title) || (c.value.length > 3 && row.detail.includes(c.value)))
   );
   const others = cells.filter(c => c.title && !named.includes(c));
+  /** @param {(typeof cells)[number]} c */
   const field = c => html`
     <label>
       ${c.title}
       <input name=${c.name} defaultValue=${c.value} autocomplete="off" />
     </label>
   `;
+  /** @param {FormValues} values */
   async function run(values) {
     const changes = cells
       .filter(c => c.title && (values[c.name] || '') !== c.value)
@@ -48,10 +55,12 @@ function Correction({ row, close, remove }) {
   `;
 }
 
+/** @param {{row: RowWithCells, showsFile: boolean, remove: () => void}} props */
 function Row({ row, showsFile, remove }) {
   const [isOpen, open] = useState(false);
-  const [, file, line] = row.id.match(/(.*):(\d+)$/);
+  const [, file, line] = row.event_id.match(/(.*):(\d+)$/) || [];
   const person = row.cells.find(c => /姓名|申请人/.test(c.title));
+  /** @param {string} reason */
   const drop = reason =>
     post('event/drop', { numbers: [row.number], reason })
       .then(remove)
@@ -61,7 +70,7 @@ function Row({ row, showsFile, remove }) {
       <p>
         <b>${showsFile && `${file} `}第${line}行${person && ` ${person.value}`}</b>
         ${' '}
-        <span class="bad">${row.text}</span>
+        <span class="bad">${row.detail}</span>
       </p>
       ${
         isOpen
@@ -77,10 +86,13 @@ function Row({ row, showsFile, remove }) {
   `;
 }
 
-// Each loading counts as an export in the audit trail, so the list is not reloaded after every
-// correction.
+/**
+ * Each loading counts as an export in the audit trail, so the list is not reloaded after every
+ * correction.
+ * @param {{of?: string, more: () => void}} props
+ */
 function Rows({ of, more }) {
-  const [removed, setRemoved] = useState([]);
+  const [removed, setRemoved] = useState(/** @type {number[]} */ ([]));
   const list = useData(
     'event/rejected',
     { rows: true, import: of, limit: SHOWN },
@@ -88,9 +100,9 @@ function Rows({ of, more }) {
       live: false,
     }
   );
-  return loaded(list, ({ items, total }) => {
+  return loaded(list, ({ items, row_count = 0 }) => {
     const rows = items.filter(row => !removed.includes(row.number)).reverse(),
-      left = total - removed.length;
+      left = row_count - removed.length;
     const save = () =>
       download(`没收下的行-${me.today}`, 'event/refused-rows', { number: rows[0].number }).then(
         () => ''
@@ -124,7 +136,10 @@ function Rows({ of, more }) {
   });
 }
 
-// Lists the open refused rows of the import `of`, or of all tables.
+/**
+ * Lists the open refused rows of the import `of`, or of all tables.
+ * @param {{of?: string}} props
+ */
 export function RefusedRows({ of }) {
   const [turn, setTurn] = useState(0);
   return can('details')

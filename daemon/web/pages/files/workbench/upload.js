@@ -3,11 +3,19 @@
 import { html, useEffect, useState } from './view.js';
 import { get, post, refresh, useData } from './data.js';
 import { Action, Card, Figure, LogIn, Pager, loaded, pageOf, table } from './components.js';
+import { minute } from './format.js';
 import { Matching, SavedLayouts, forget } from './matching.js';
 import { RefusedRows } from './refused.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
 
+/** @typedef {(verb: 'confirm' | 'retry' | 'cancel', more?: {version?: number}) => Promise<void>} Command */
+/** @typedef {{key: number, name: string, file?: File, upload?: number, record?: Schema<'Upload'>}} Section */
+/** @typedef {{record?: Schema<'Upload'>, delay?: Error, error?: Failure, note?: string, isBusy?: boolean}} Status */
+/** @typedef {ReturnType<typeof useData<'upload/list'>>} Uploads */
+/** @typedef {(upload: Item<'upload/list'>) => void} Open */
+
 const REFUSALS_SHOWN = 10;
+/** @param {Item<'upload/list'>} record */
 const stateOf = record =>
   awaitsConfirmation(record)
     ? '等确认'
@@ -15,10 +23,13 @@ const stateOf = record =>
         receiving: '没传完',
         queued: '排队中',
         reading: '试读中',
+        ready: '导入中',
+ applying: '导入中',
         done: '已导入',
         failed: '没有导入',
         cancelled: '已取消',
-      }[record.state] || '导入中';
+      }[record.state.name];
+/** @param {Item<'upload/list'>} record */
 const senderOf = record =>
   (record.by || '')
     .replace(/^operator$/, '本机管理员')
@@ -27,29 +38,31 @@ const senderOf = record =>
 
 // ---- one file ----
 
+/** @param {{record: Schema<'Upload'>}} props */
 function Progress({ record }) {
-  const counted = record.stored + record.repeated + record.refused;
+  const counted = record.stored_count + record.repeated_count + record.refused_count;
   const [words, value, max] =
-    record.state === 'receiving'
+    record.state.name === 'receiving'
       ? [
-          `正在上传，已传${Math.floor((100 * record.received) / record.size)}%。请不要关掉这一页`,
-          record.received,
-          record.size,
+          `正在上传，已传${Math.floor((100 * record.received_bytes) / record.size_bytes)}%。请不要关掉这一页`,
+          record.received_bytes,
+          record.size_bytes,
         ]
-      : record.state === 'applying'
-        ? [`正在导入，${record.rows}行里已办${counted}行。关掉这一页也会办完`, counted, record.rows]
-        : record.state === 'reading'
-          ? [`正在试读，已读${record.rows}行`]
-          : [record.waiting || '正在排队，前面还有别的文件'];
+      : record.state.name === 'applying'
+        ? [`正在导入，${record.row_count}行里已办${counted}行。关掉这一页也会办完`, counted, record.row_count]
+        : record.state.name === 'reading'
+          ? [`正在试读，已读${record.row_count}行`]
+          : [record.waits_for || '正在排队，前面还有别的文件'];
   return html`
     <p role="status">${words}……</p>
     <progress aria-label="进度" ...${max && { max, value }}></progress>
   `;
 }
 
+/** @param {{record: Schema<'Upload'>, command: Command}} props */
 function DryRun({ record, command }) {
-  const doubts = record.register ? record.register.doubts : [];
-  const examples = record.examples || [];
+  const doubts = record.register_diff ? record.register_diff.doubts : [];
+  const examples = record.example_lines || [];
   return html`
     <p>
       认出是
@@ -59,9 +72,9 @@ function DryRun({ record, command }) {
       。
     </p>
     <div class="figures">
-      <${Figure} n=${record.rows} label="总行数" />
-      <${Figure} n=${record.rows - record.refused} label="读得懂" />
-      <${Figure} n=${record.refused} label="有问题" calls />
+      <${Figure} n=${record.row_count} label="总行数" />
+      <${Figure} n=${record.row_count - record.refused_count} label="读得懂" />
+      <${Figure} n=${record.refused_count} label="有问题" calls />
     </div>
     <ul>
       ${record.remarks.filter(line => !doubts.includes(line)).map(line => html`<li>${line}</li>`)}
@@ -78,7 +91,7 @@ function DryRun({ record, command }) {
       `
     }
     ${
-      record.refused > 0 &&
+      record.refused_count > 0 &&
       html`
         ${table({
           label: '有问题的行',
@@ -89,7 +102,7 @@ function DryRun({ record, command }) {
           },
         })}
         <p class="dim">
-          ${record.refused > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。
+          ${record.refused_count > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。
         </p>
       `
     }
@@ -103,7 +116,7 @@ function DryRun({ record, command }) {
       `
     }
     <div class="row">
-      <button class="main" onClick=${() => command('confirm', { version: record.version })}>
+      <button class="main" onClick=${() => command('confirm', { version: record.register_version })}>
         确认导入
       </button>
       ${
@@ -112,7 +125,7 @@ function DryRun({ record, command }) {
           <${Action}
             label="对应错了，重新对应"
             run=${() =>
-              forget(record.layout)
+              forget(record.layout || '')
                 .then(() => command('retry'))
                 .then(() => '')}
           />
@@ -123,30 +136,31 @@ function DryRun({ record, command }) {
   `;
 }
 
+/** @param {{record: Schema<'Upload'>}} props */
 const Outcome = ({ record }) => html`
   <p role="status">
     <b class="good">已导入</b>
-    ，共${record.rows}行。${record.rows > 0 && record.repeated === record.rows && '这些行以前都导入过，没有重复计算。'}
+    ，共${record.row_count}行。${record.row_count > 0 && record.repeated_count === record.row_count && '这些行以前都导入过，没有重复计算。'}
   </p>
   <div class="figures">
-    <${Figure} n=${record.stored} label="新存入" />
-    <${Figure} n=${record.repeated} label="已经有" />
-    <${Figure} n=${record.refused} label="没收下" calls />
+    <${Figure} n=${record.stored_count} label="新存入" />
+    <${Figure} n=${record.repeated_count} label="已经有" />
+    <${Figure} n=${record.refused_count} label="没收下" calls />
   </div>
   ${
-    record.held > 0 &&
+    record.held_count > 0 &&
     html`
       <p>
-        其中${record.held}行涉及人员和权限，要另一个人同意才生效：
+        其中${record.held_count}行涉及人员和权限，要另一个人同意才生效：
         <a href="#approvals">等待审批</a>
       </p>
     `
   }
   ${
-    record.pending > 0 &&
+    record.pending_count > 0 &&
     html`
       <p>
-        其中${record.pending}行的人或户在名册里没有对上，先存着，对上以后自动记账：
+        其中${record.pending_count}行的人或户在名册里没有对上，先存着，对上以后自动记账：
         <a href="#mismatches">去核对</a>
       </p>
     `
@@ -154,48 +168,60 @@ const Outcome = ({ record }) => html`
   ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}
 `;
 
-const Failure = ({ record, command }) => html`
+/** @param {{record: Schema<'Upload'>, command: Command}} props */
+const Failed = ({ record, command }) => html`
   <p role="alert" class="bad">没有导入：${record.error}</p>
   <div class="row"><button onClick=${() => command('retry')}>再读一次</button></div>
 `;
 
+/** @param {{record: Schema<'Upload'>, command: Command, isSending: boolean}} props */
 function Stage({ record, command, isSending }) {
   if (awaitsConfirmation(record)) return html`<${DryRun} ...${{ record, command }} />`;
-  if (record.state === 'done') return html`<${Outcome} record=${record} />`;
+  if (record.state.name === 'done') return html`<${Outcome} record=${record} />`;
   if (record.is_unknown_table)
     return html`<${Matching} record=${record} retry=${() => command('retry')} />`;
-  if (record.state === 'failed') return html`<${Failure} ...${{ record, command }} />`;
-  if (record.state === 'cancelled')
+  if (record.state.name === 'failed') return html`<${Failed} ...${{ record, command }} />`;
+  if (record.state.name === 'cancelled')
     return html`<p role="status">已取消，这份文件的内容没有存入。</p>`;
-  if (record.state !== 'receiving' || isSending) return html`<${Progress} record=${record} />`;
+  if (record.state.name !== 'receiving' || isSending) return html`<${Progress} record=${record} />`;
   return html`
     <p>
-      这份文件只传了${Math.floor((100 * record.received) / record.size)}%，什么都没有存入。上传的人再选一次同一个文件，就会接着传。
+      这份文件只传了${Math.floor((100 * record.received_bytes) / record.size_bytes)}%，什么都没有存入。上传的人再选一次同一个文件，就会接着传。
     </p>
     <div class="row"><button onClick=${() => command('cancel')}>不导入了</button></div>
   `;
 }
 
-// Explains why a command had no effect, given the record that the upload has now.
+/**
+ * Explains why a command had no effect, given the record that the upload has now.
+ * @param {Schema<'Upload'>} record
+ */
 const overtaken = record =>
-  record.state === 'cancelled'
+  record.state.name === 'cancelled'
     ? '这份文件刚刚已经被别人取消了。'
     : awaitsConfirmation(record)
       ? '名册刚刚被别的文件改过，所以重新试读了一遍。请看过新的结果再确认。'
       : '这份文件刚刚已经有人办了，下面是现在的情况。';
 
-// Takes one file from its first byte to its outcome. It is given the `file` to send, or the number
-// of an `upload`.
-function Upload({ name, file, upload, args, report, close }) {
-  const [{ record, delay, error, note, isBusy }, set] = useState({ isBusy: true });
+/**
+ * Takes one file from its first byte to its outcome. It is given the `file` to send, or the number
+ * of an `upload`.
+ * @param {Section & {args: Partial<Args<'upload/send'>>, report: (record?: Schema<'Upload'>) =>
+ *   void, close: () => void}} props
+ */
+function Upload({ name, file, upload = 0, args, report, close }) {
+  const [{ record, delay, error, note, isBusy }, set] = useState(/** @type {Status} */ ({ isBusy: true }));
+  /** @param {Status} news */
   const show = news => set(old => ({ ...old, delay: undefined, ...news }));
+  /** @param {number} number */
   const load = number => get('upload/show', { upload: number });
+  /** @param {() => Promise<Schema<'Upload'>>} start */
   async function run(start) {
     show({ isBusy: true, error: undefined, note: undefined });
     try {
       const first = await start(),
         last = await follow(first, show);
-      if (first.confirmed && awaitsConfirmation(last) && record) show({ note: overtaken(last) });
+      if (first.is_confirmed && awaitsConfirmation(last) && record) show({ note: overtaken(last) });
     } catch (error) {
       show({ error });
     }
@@ -204,14 +230,15 @@ function Upload({ name, file, upload, args, report, close }) {
   }
   const begin = () =>
     run(() =>
-      record && (record.state !== 'receiving' || !file)
+      record && (record.state.name !== 'receiving' || !file)
         ? load(record.upload)
         : file
           ? send(file, args, show)
           : load(upload)
     );
-  const command = (verb, more) =>
-    isBusy ||
+  /** @type {Command} */
+  const command = async (verb, more) =>
+ isBusy || !record ? undefined :
     run(() =>
       post(`upload/${verb}`, { upload: record.upload, ...more }).then(
         now => {
@@ -227,7 +254,7 @@ function Upload({ name, file, upload, args, report, close }) {
           const now = await load(record.upload);
           show({
             note:
-              now.state === 'failed' && verb === 'retry'
+              now.state.name === 'failed' && verb === 'retry'
                 ? '文件已经不在服务器上了，请重新选择。'
                 : overtaken(now),
           });
@@ -240,7 +267,7 @@ function Upload({ name, file, upload, args, report, close }) {
   }, []);
   useEffect(() => {
     report(record);
-  }, [record && record.upload, record && record.state]);
+  }, [record && record.upload, record && record.state.name]);
   return html`
     <section class="upload" role="group" aria-label=${name} aria-busy=${isBusy}>
       <div class="row">
@@ -282,27 +309,25 @@ function Upload({ name, file, upload, args, report, close }) {
 
 // ---- the drop area ----
 
-// Takes files that are dropped anywhere on the page, because the browser would otherwise leave the
-// page to open them.
+/**
+ * Takes files that are dropped anywhere on the page, because the browser would otherwise leave the
+ * page to open them.
+ * @param {{prompt: string, isMain: boolean, add: (files: File[]) => void}} props
+ */
 function DropArea({ prompt, isMain, add }) {
   const [isOver, setOver] = useState(false);
   useEffect(() => {
-    const listeners = {
-      dragover: e => {
-        e.preventDefault();
-        setOver(true);
-      },
-      dragleave: () => setOver(false),
-      drop: e => {
-        e.preventDefault();
-        setOver(false);
-        add([...e.dataTransfer.files]);
-      },
+    /** @param {DragEvent} e */
+    const onDrag = e => {
+      e.preventDefault();
+      setOver(e.type === 'dragover');
+      if (e.type === 'drop' && e.dataTransfer) add([...e.dataTransfer.files]);
     };
-    Object.entries(listeners).forEach(([type, listener]) => addEventListener(type, listener));
-    return () =>
-      Object.entries(listeners).forEach(([type, listener]) => removeEventListener(type, listener));
+    const types = /** @type {const} */ (['dragover', 'dragleave', 'drop']);
+    types.forEach(type => addEventListener(type, onDrag));
+    return () => types.forEach(type => removeEventListener(type, onDrag));
   }, []);
+  /** @param {{target: HTMLInputElement & {files: FileList}}} e */
   const choose = e => {
     add([...e.target.files]);
     e.target.value = '';
@@ -321,11 +346,16 @@ function DropArea({ prompt, isMain, add }) {
 
 let lastKey = 0;
 
-// The drop area with one section for each file, and the uploads that anybody has left unfinished.
-// `args` are further arguments of `upload send`. `onDone` receives the record of each imported
-// file, and `onBusy` whether a file is still on its way. `children` may be a function that draws
-// more, given the list of uploads, a function that opens an upload's record, and one that adds
-// files.
+/**
+ * The drop area with one section for each file, and the uploads that anybody has left unfinished.
+ * `args` are further arguments of `upload send`. `onDone` receives the record of each imported
+ * file, and `onBusy` whether a file is still on its way. `children` may be a function that draws
+ * more, given the list of uploads, a function that opens an upload's record, and one that adds
+ * files.
+ * @param {{prompt?: string, args?: Partial<Args<'upload/send'>>, onDone?: (record:
+ *   Schema<'Upload'>) => void, onBusy?: (isBusy: boolean) => void, children?: ((uploads:
+ *   Uploads, open: Open, add: (files: File[]) => void) => Content)[]}} props
+ */
 export function Uploader({
   prompt = '把表格拖到这里，可以一次拖几份',
   args = {},
@@ -333,10 +363,12 @@ export function Uploader({
   onBusy,
   children,
 }) {
-  const [files, setFiles] = useState([]); // the newest first: {key, name, file or upload, record}
-  const uploads = useData('upload/list', { limit: 200 });
+  const [files, setFiles] = useState(/** @type {Section[]} */ ([])); // the newest first
+  const uploads = useData('upload/list', { limit: 400 });
+  /** @param {File[]} chosen */
   const add = chosen =>
     setFiles(old => [...chosen.map(file => ({ key: ++lastKey, name: file.name, file })), ...old]);
+  /** @type {Open} */
   const open = ({ upload, name }) => {
     setFiles(old => [
       { key: ++lastKey, name, upload },
@@ -344,6 +376,7 @@ export function Uploader({
     ]);
     scrollTo(0, 0);
   };
+  /** @type {(f: Section) => (record?: Schema<'Upload'>) => void} */
   const report = f => record => {
     if (!record) return;
     // A file that is chosen again continues its upload, and replaces the section that showed it.
@@ -352,7 +385,7 @@ export function Uploader({
         .filter(g => g.key >= f.key || !g.record || g.record.upload !== record.upload)
         .map(g => (g.key === f.key ? { ...g, record } : g))
     );
-    if (record.state === 'done' && onDone) onDone(record);
+    if (record.state.name === 'done' && onDone) onDone(record);
   };
   const isBusy = files.some(f => f.record && !isFinal(f.record));
   const left = (uploads.data ? uploads.data.items : []).filter(
@@ -382,7 +415,7 @@ export function Uploader({
           id: 'upload',
           rows: left,
           columns: {
-            '时间': u => u.created.slice(0, 16),
+            '时间': u => minute(u.at),
             '文件…': 'name',
             '谁传的': senderOf,
             '情况': stateOf,
@@ -397,67 +430,53 @@ export function Uploader({
 
 // ---- the page ----
 
-// Pairs the finished uploads with the imports that they brought. Both lists have the newest first.
-// An import without an upload is older than the uploads that are kept, or was published as events.
-function history(uploads, imports) {
-  const unpaired = [...imports];
-  const rows = uploads.filter(isFinal).map(upload => {
-    const i = upload.stored > 0 ? unpaired.findIndex(f => f.import === upload.import) : -1;
-    return { ...upload, imported: i < 0 ? undefined : unpaired.splice(i, 1)[0] };
-  });
-  return [
-    ...rows,
-    ...unpaired.map(f => ({
-      created: f.at.replace('T', ' '),
-      state: 'done',
-      stored: f.events,
-      imported: f,
-    })),
-  ].sort((a, b) => b.created.slice(0, 16).localeCompare(a.created.slice(0, 16)));
-}
+/** @param {Schema<'Import'>} imported */
+const contentOf = ({ event_type, entities }) => entities.length > 0 ? `名册：${entities.map(e => e.label).join('、')}` : event_type.label;
 
+/** @param {{imported: Schema<'Import'>}} props */
 function Retraction({ imported: f }) {
+  /** @param {string} reason */
   const run = reason =>
     post('event/retract', { import: f.import, reason }).then(
       () =>
         '已撤回，由它引起的预警也一并撤销。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
     );
-  return f.retracted
-    ? `${f.retracted.slice(0, 16).replace('T', ' ')} 已撤回：${f.by} ${f.reason}`
-    : f.staff
+  return f.retracted_at
+    ? `${minute(f.retracted_at)} 已撤回：${f.by} ${f.reason}`
+    : f.has_changed_staff
       ? '干部名单不能在这里撤回，请导入改好的名单'
       : html`<${Action} label="撤回这份文件" asks="原因" run=${run} />`;
 }
 
+/** @param {{uploads: Uploads, open: Open}} props */
 function History({ uploads, open }) {
   const [trail, go] = useState('');
-  const imports = useData('event/imported', { limit: 200 });
   return html`
     <h3>
       导入过的文件${' '}
       <small>导错了就撤回，90天内都可以</small>
     </h3>
     ${loaded(uploads, ({ items }) =>
-      loaded(imports, imported => {
-        const rows = history(items, imported.items);
+{
+        const rows = items.filter(isFinal);
         return html`
           ${table({
             label: '导入过的文件',
             rows: pageOf(rows, trail).items,
             none: '还没有导入过。',
             columns: {
-              '时间': u => u.created.slice(0, 16),
+              '时间': u => minute(u.at),
               '文件…': 'name',
-              '内容…': u => (u.imported ? u.imported.label : u.layout),
+              '内容…': u => (u.imported ? contentOf(u.imported) : u.layout),
               '谁传的': senderOf,
               '结果…': u =>
-                u.state !== 'done'
+                u.state.name !== 'done'
                   ? stateOf(u)
-                  : `存入${u.stored}行${u.refused > 0 ? `，没收下${u.refused}行` : ''}`,
+                  : `存入${u.stored_count}行${u.refused_count > 0 ? `，没收下${u.refused_count}行` : ''}`,
               '办理…': u => html`
                 ${
                   u.upload &&
-                  (u.state === 'failed' || u.refused > 0) &&
+                  (u.state.name === 'failed' || u.refused_count > 0) &&
                   html`<button onClick=${() => open(u)}>查看</button>`
                 }
                 ${
@@ -468,8 +487,7 @@ function History({ uploads, open }) {
             },
           })}
           <${Pager} page=${pageOf(rows, trail)} trail=${trail} go=${go} />
-        `;
-      })
+`;}
     )}
   `;
 }
