@@ -199,7 +199,6 @@ before_match_list() {
 }
 before_match_accept() { use_id_from match list; }
 before_match_decline() { use_id_from match list; }
-before_screen_revoke() { example=$(shouwang screen list --format json | jq -r '.items[0].subject'); }
 before_backlog_release() { # needs a county that has just gone live
     enter_new_county
     for n in $(seq 2 20); do event "loss$n" disaster.loss "household/H$((100420 + n))" '{"kind":"flood","loss":300000}'; done | publish

@@ -22,11 +22,11 @@ sub login {
 }
 
 # These need the control socket, whatever their rows say.
-my $LOCAL = qr{^(token|config|clock)/|^db/(?!status)|^staff/(login-code|logout)|^household/erase|^gateway/setup
+my $LOCAL = qr{^(config|clock)/|^db/(?!status)|^staff/(login-code|logout)|^household/erase|^gateway/setup
     |^rules/(reload|rollback)|^event/publish|^audit/record|^setup/link}x;
 # These speak for a person, hand out a credential or are the auditor's, or show a table's cells,
 # so no token may call them.
-my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/(add|map)
+my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^token/
     |^event/(refused-rows|correct)|^household/(visit|approve|decline)|^proposal/(approve|decline)|^audit/|^totp/
     |^(wording|holiday|form)/set|^setup/|^backlog/rate|^application/(confirm|erase)}x;
 # These need a code from an authenticator app first, which login.t covers.
@@ -100,7 +100,15 @@ sub requests {
     my %args = (%plain, $scope ? %scope : %objects);
 
     return [0, \%args] if !may_call($caller, $op) || ($caller->{has_one_area} && !$has_scope);
-    return [1, \%args] if !$caller->{has_one_area};
+    # The example is refused in these two cases, and only a narrower request is admitted.
+    my %narrower = $op->{name} eq 'token/create' ? (allow => 'screen show')
+        : $op->{name} eq 'staff/list' && $caller->{permissions} !~ /resolve/ ? (unreachable => 'true') : ();
+    if (%narrower) {
+        push @requests, [0, {%args}];
+        %plain = %narrower;
+        %args = (%plain, %scope);
+    }
+    return @requests, [1, \%args] if !$caller->{has_one_area};
     for my $name (grep { $outside{$kind{$_}} } sort keys %kind) {
         push @requests, [$name eq $scope || $op->{method} eq 'POST' ? 0 : undef,
                          {%plain, %scope, $name => $outside{$kind{$name}}}];

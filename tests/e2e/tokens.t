@@ -38,7 +38,7 @@ is "$(refused a 平川县 0) $(refused a 平川县 9999) $(refused a 61099910900
     "1 1 1 1" "a token needs a limited life, a known area and a new name"
 is "$(for op in 'token create' 'case act' 'db backup' 'case lost'; do refused a 平川县 1 --allow "$op"; done | xargs)" \
     "1 1 1 1" "operations that no token may call cannot be allowed"
-is "$(items token list | jq -r '.token + ":" + .state' | xargs)" "daxi:valid minzheng:valid" \
+is "$(items token list --all | jq -r '.name + ":" + .state.name' | xargs)" "daxi:valid minzheng:valid" \
     "refused commands created nothing"
 
 # ---- using ---------------------------------------------------------------------------------------

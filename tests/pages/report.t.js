@@ -110,7 +110,7 @@ async function tablesOf(month, area) {
 const numbers = async (page, selector) => (await page.locator(selector).allInnerTexts()).map(text => parseFloat(text));
 const expected = recount(MONTH), pick = keys => keys.split(' ').map(key => expected[key]);
 const page = await visit(county, 'county', `/workbench#report?month=${MONTH}&area=${TOWN}`, { width: 1440 });
-const chief = await county.login('deputy'), link = (await county.ask(chief, '/api/v1/screen/add', { area: COUNTY })).json.link;
+const chief = await county.login('deputy'), link = (await county.ask(chief, '/api/v1/token/create', { allow: 'screen show', area: COUNTY })).json.link;
 const wall = await visit(county, null, null, { width: 1920 }), hosts = new Set();
 wall.on('request', request => hosts.add(new URL(request.url()).origin));
 
@@ -203,7 +203,7 @@ await test('a supervisor loads a GeoJSON file, and a bad one is explained', asyn
 });
 
 await test("a township's pass gets nothing of other places or of persons", async () => {
-  const { text } = await summary((await county.ask(chief, '/api/v1/screen/add', { area: TOWN })).json.link);
+  const { text } = await summary((await county.ask(chief, '/api/v1/token/create', { allow: 'screen show', area: TOWN })).json.link);
   assert.deepEqual([...new Set(text.match(/610999\d{6}/g))].sort(), [COUNTY, TOWN, VILLAGE]);
   assert.doesNotMatch(text, /王建国|周正|张德福|H10\d\d|cadre/);
 });

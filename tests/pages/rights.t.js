@@ -15,7 +15,7 @@ const receipt = (await county.ask({}, '/apply', application)).headers.location;
 await county.tool('application', 'accept', '1', '--household', 'H1000', '--by', '测试');
 const as = { nobody: {} };
 for (const who of ['cadre', 'colleague', 'neighbour', 'team', 'town', 'stranger', 'county', 'auditor']) as[who] = await county.login(who);
-const pass = (await county.ask(as.town, '/api/v1/screen/add', { area: TOWN })).json.link.split('#')[1];
+const pass = (await county.ask(as.town, '/api/v1/token/create', { allow: 'screen show', area: TOWN })).json.link.split('#')[1];
 as.screen = { headers: { authorization: `Bearer ${pass}` } };
 
 const PEOPLE = 'cadre colleague neighbour team town stranger county auditor', ALL = `${PEOPLE} nobody screen`;
@@ -47,7 +47,7 @@ const table = [
     [WORKBENCH]: ['household/roll', 'income/list', 'household/corrections', 'workbench/map', 'workbench/tasks', 'case/list', 'workbench/search?text=张德福', 'household/unowned', 'staff/list?unreachable=true', 'silence/list'],
     [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `case/show?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
     [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
-    'town stranger county': ['screen/list'],
+    'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`, 'proposal/list',
       'wording/list', 'wording/show?name=alert', 'form/show?name=notice', 'holiday/show', 'opinion/list', 'tuning/show', 'tuning/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
@@ -65,7 +65,9 @@ const table = [
   command('', 'household/erase', { household: 'H1000', reason: '试' }),
   command(MANAGE, 'reply/record', { household: 'H1058', kind: 'ill' }),
   ...['staff/set', 'staff/set-posts', 'staff/leave', 'staff/hand-over', 'proposal/approve', 'proposal/decline'].map(path => command('county', path, {})),
-  command(MANAGE, 'screen/add', { area: VILLAGE }), command('county', 'screen/add', { area: COUNTY }), command('county', 'screen/map', {}),
+  ...[{}, { allow: 'screen *' }, { allow: ['screen show', 'case list'] }, { allow: 'screen show', token: 'mine' }]
+    .map(wider => command('', 'token/create', { area: VILLAGE, days: 1, ...wider })),
+  command(MANAGE, 'token/create', { allow: 'screen show', area: VILLAGE }), command('county', 'token/create', { allow: 'screen show', area: COUNTY }), command('county', 'screen/map', {}),
   command('county', 'wording/set', { name: 'alert' }), command('county', 'form/set', { name: 'notice' }), command('county', 'holiday/set', { year: 2027 }),
   ...['propose', 'decline', 'approve', 'revert'].map(verb => command('county', `tuning/${verb}`, {})),
   ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/workbench/%2e%2e/phone/case.html'],
@@ -87,11 +89,11 @@ await test('each role by each path: what is not allowed is refused, and reveals 
 await test('a pass shows one place and no person, until somebody of that place ends it', async () => {
   const summary = (await county.ask(as.screen, '/api/v1/screen/show')).json;
   assert.deepEqual([Object.keys(summary), summary.area_totals.map(a => a.code)], [['at', 'highest_level', 'area_totals', 'outlines', 'figures', 'months', 'area_progress'], [TOWN, VILLAGE]]);
-  assert.equal(await status({}, '/api/v1/screen/show', null, { authorization: `Bearer ${pass.slice(0, -1)}z` }), 403);
-  table.push(['', '/api/v1/screen/revoke', { pass: pass.split('.')[0] }]);
+  assert.equal(await status({}, '/api/v1/screen/show', null, { authorization: `Bearer ${pass.slice(0, -1)}z` }), 401);
+  table.push(['', '/api/v1/token/revoke', { token: pass.split('_')[1] }]);
   for (const who of ALL.split(' ').filter(who => !MANAGE.includes(who))) assert.ok(isRefusal(await status(as[who], ...table.at(-1).slice(1))));
   assert.equal(await status(as.town, ...table.at(-1).slice(1)), 200);
-  assert.equal(await status(as.screen, '/api/v1/screen/show'), 403);
+  assert.equal(await status(as.screen, '/api/v1/screen/show'), 401);
 });
 
 await test('no path of routes.c is missing above', async () => {
@@ -104,7 +106,7 @@ await test('no path of routes.c is missing above', async () => {
 
 await test("lists and figures have nothing of another's town", async () => {
   await county.publish(['registry.household', 'household/H2000', { area: VILLAGE, name: '孙新来', kind: 'out' }]);
-  for (const path of ['workbench/map', 'case/list', 'household/roll', 'income/list', 'household/unowned', 'silence/list', 'screen/list',
+  for (const path of ['workbench/map', 'case/list', 'household/roll', 'income/list', 'household/unowned', 'silence/list', 'token/list',
     'report/stats?group_by=village&from=2026-01&area=OWN', 'report/month?month=2026-11&area=OWN']) {
     assert.match((await county.ask(as.town, `/api/v1/${path.replace('OWN', TOWN)}`)).text, /大溪|石桥|610999900/, path);
     assert.doesNotMatch((await county.ask(as.stranger, `/api/v1/${path.replace('OWN', OTHER_TOWN)}`)).text, /大溪|石桥|610999900/, path);
@@ -190,7 +192,7 @@ await test('garbage in any field of any path harms nothing', async () => {
   const operations = [['case/list', 'area level state outcome cause role owner name month only storm sort cursor'], ['case/show', 'case'], ['workbench/search', 'text'],
     ['audit/list?kind=viewed', 'subject cursor limit'], ['tuning/preview', 'changes revert'],
     ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['household/assign', 'case cadre', { case: N, cadre: '没有此人' }],
-    ['screen/add', 'area', {}], ['screen/revoke', 'pass', {}], ['tuning/approve', 'proposal', {}], ['tuning/revert', 'active', { reason: '试' }],
+    ['token/create', 'area', { allow: 'screen show' }], ['token/revoke', 'token', {}], ['tuning/approve', 'proposal', {}], ['tuning/revert', 'active', { reason: '试' }],
     ['tuning/propose', 'changes seal concerned', { changes: '{}', seal: 'x', reason: '试' }]];
   for (const value of ['', '\0', '--help', '-1', '4294967296', '[{},1,{"subject":"case"}]', '{"params":{"ask_line":[]},"rules":1}', '户'.repeat(60)]) {
     const all = Object.fromEntries(fields.map(name => [name, value]));
@@ -256,9 +258,9 @@ await test('people.yaml gives and takes rights', async () => {
   await assert.rejects(county.tool('rules', 'check'));
   county.edit('rules/people.yaml', 'permissions: [tune]', 'permissions: [export]');
   await county.tool('rules', 'reload');
-  assert.equal(await status(as.town, api('screen/list')), 401, 'a lost permission ends the login');
+  assert.equal(await status(as.town, api('token/list')), 401, 'a lost permission ends the login');
   as.town = await county.login('town');
-  assert.equal(await status(as.town, api('screen/list')), 403);
+  assert.equal(await status(as.town, api('token/list')), 403);
   assert.deepEqual([(await county.ask(await county.login('town'), api('case/list?format=csv'))).text.includes('石桥'),
     (await county.ask(await county.login('stranger'), api('case/list?format=csv'))).text.includes('石桥')], [true, false]);
 });

@@ -108,7 +108,7 @@ await test('red cases are closed only when both have seen the very list, and tak
 });
 
 await test("a municipality's screen has another county's numbers, and keeps them when that is gone", async () => {
-  const passOf = async c => (await c.ask(await c.login('county'), '/api/v1/screen/add', { area: COUNTY })).json.link.split('#')[1];
+  const passOf = async c => (await c.ask(await c.login('county'), '/api/v1/token/create', { allow: 'screen show', area: COUNTY })).json.link.split('#')[1];
   const other = await new County().open();
   await other.collapse('H1000');
   county.write('other', `http://127.0.0.1:${other.port}/screen#${await passOf(other)}\n`);

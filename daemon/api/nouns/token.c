@@ -1,4 +1,4 @@
-/* token.c - API tokens for the county's other systems. daemon/api/http.md describes their use.
+/* token.c - API tokens for other systems and wall screens. daemon/api/http.md describes their use.
  *
  * A token reads "swt_NAME_SECRET". It is stored as an audit record of kind "token" with its area,
  * operations, last day and a keyed hash. The hash covers the secret and all these limits, so a
@@ -6,16 +6,23 @@
  *
  * A revocation is a record of kind "token_revoked" with the same subject. It applies whichever of
  * the two records is newer, so a name is used only once, and publishing the original record again
- * changes nothing. Neither retention nor erasure deletes records of these kinds. */
+ * changes nothing. Neither retention nor erasure deletes records of these kinds.
+ *
+ * A wall screen's token allows only SCREEN, which shows no personal data. It alone may lack a last
+ * day, and it is the only token that a logged-in person can create, list or revoke. */
 #include "api/api_internal.h"
+#include "config/config.h"
 #include <fnmatch.h>
 #include <shouwang/api/audit.h>
+#include <shouwang/api/pages.h>
 #include <shouwang/api/token.h>
 #include <shouwang/base/crypt.h>
+#include <shouwang/base/utf8.h>
 
 #define PREFIX "swt_"
 /* In a token's list of allowed operations, this word stands for all queries. */
 #define QUERIES "queries"
+#define SCREEN  "screen show"
 enum {
     SECRET_BYTES = 24,
     NAME_LENGTH_MAX = 32,
@@ -23,6 +30,8 @@ enum {
      * pseudonymised */
     NAME_DIGITS_MAX = 6,
     DAYS_MAX = 731,
+    LABEL_CHARACTERS = 30,
+    TOKENS_PER_DAY = 50,
     REQUESTS_PER_MINUTE = 600
 };
 
@@ -71,6 +80,8 @@ static bool allows_call(struct sw_call *call, struct sw_str patterns)
 struct token {
     struct sw_str name, area, allow, last_day, hash;
     const char *state; /* "valid", "expired" or "revoked"; NULL if the token does not exist */
+    const struct sw_audit_row *record;
+    const struct sw_json *data; /* of the record */
 };
 
 static struct sw_str subject_of(struct sw_call *call, struct sw_str name)
@@ -95,8 +106,8 @@ static struct token find_token(struct sw_call *call, struct sw_str name)
 {
     const struct sw_audit_row *record = sw_audit_find(call, "token", subject_of(call, name), 0, 1);
     bool is_revoked = sw_audit_find(call, "token_revoked", subject_of(call, name), 0, 1)->seq != 0;
-    struct token t = {.name = name};
     const struct sw_json *data = sw_call_parse(call, record->data);
+    struct token t = {.name = name, .record = record, .data = data};
     sw_day last_day;
 
     if (record->seq == 0 || call->has_store_failed)
@@ -105,7 +116,9 @@ static struct token find_token(struct sw_call *call, struct sw_str name)
     t.allow = sw_json_text(data, "allow");
     t.last_day = sw_json_text(data, "last_day");
     t.hash = sw_json_text(data, "hash");
-    t.state = sw_date_parse(t.last_day, &last_day) && today(call) <= last_day ? "valid" : "expired";
+    t.state = t.last_day.n == 0 || (sw_date_parse(t.last_day, &last_day) && today(call) <= last_day)
+                  ? "valid"
+                  : "expired";
     if (is_revoked)
         t.state = "revoked";
     return t;
@@ -149,13 +162,13 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text)
                             _("a valid API token is required: Authorization: Bearer TOKEN"));
     call->account = subject_of(call, t.name);
     if (strcmp(t.state, "valid") != 0)
-        return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("this token is expired or revoked"));
+        return sw_call_refuse(call, "token_ended", _("this token is expired or revoked"));
     /* After a restore, refuse all tokens until messages are released. The backup lacks later
      * revocations, and the administrator needs time to repeat them. */
     if (sw_engine_restored(sw_call_engine(call)).holds)
-        return sw_call_fail(call, SW_STATUS_UNAVAILABLE,
-                            _("a backup was restored; tokens work again after `shouwang message "
-                              "release`"));
+        return sw_call_refuse(call, "restored",
+                              _("a backup was restored; tokens work again after `shouwang message "
+                                "release`"));
     if (sw_call_rate_limit(call, subject_of(call, t.name), REQUESTS_PER_MINUTE,
                            call->op->kind == SW_OP_COMMAND) != SW_STATUS_OK)
         return SW_STATUS_TOO_MANY_REQUESTS;
@@ -165,37 +178,91 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text)
     return SW_STATUS_OK;
 }
 
-/* ---- operations --------------------------------------------------------------------------- */
+/* ---- the list: an item is a struct token, and the context is the call --------------------- */
 
-#define TOKEN(COLUMN)                                                                              \
-    COLUMN("token", sw_cell_text(t.name), "名称", "NAME")                                          \
-    COLUMN("state", sw_cell_text(sw_str(t.state)), "状态", "STATE", .formatter = format_state)     \
-    COLUMN("last_day", sw_cell_text(t.last_day), "有效期至", "LAST DAY")                           \
-    COLUMN("area", sw_cell_text(t.area), "地区", "AREA")                                           \
-    COLUMN("allow", sw_cell_text(t.allow), "允许的操作", "OPERATIONS")
-
-static void format_state(const struct sw_json *row, struct sw_buf *out)
+static bool may_manage(struct sw_call *call, const struct token *t)
 {
-    struct sw_str state = sw_json_text(row, "state");
-
-    sw_buf_cstr(out, sw_str_is(state, "valid")     ? _("valid")
-                     : sw_str_is(state, "revoked") ? _("revoked")
-                                                   : _("past its last day"));
+    return call->caller == SW_CALLER_LOCAL ||
+           (sw_str_is(t->allow, SCREEN) &&
+            sw_call_may(call, SW_PERMISSION_MANAGE, "area", t->area));
 }
 
-static const struct sw_column token_columns[] = {TOKEN(SW_COLUMN)};
+static void put_patterns(const struct sw_result *out, struct sw_str patterns)
+{
+    struct sw_str pattern;
+
+    while (sw_str_split(&patterns, ',', &pattern))
+        SW_PUT(out, TEXT, pattern);
+}
+
+static const struct sw_result_type token_state = {
+    "TokenState", SW_CHOICES(SW_CHOICE("valid", "有效"), SW_CHOICE("expired", "已过期"),
+                             SW_CHOICE("revoked", "已收回"))};
+
+#define TOKEN(FIELD, FIELD_IF)                                                                     \
+    FIELD("name", TEXT, t->name, "名称", "NAME")                                                   \
+    FIELD("state", ENUM(token_state), sw_str(t->state), "状态", "STATE")                           \
+    FIELD_IF(sw_date_parse(t->last_day, &until), "until", DATE, until, "有效期至", "LAST DAY")     \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, "地区", "AREA")                                  \
+    FIELD("patterns", LIST(TEXT), put_patterns(&l->out, t->allow), "允许的操作", "OPERATIONS")     \
+    FIELD_IF(label.n > 0, "label", TEXT, label, "用在哪里", "LABEL", .is_rare = true)              \
+    FIELD("by", TEXT, sw_json_text(t->data, "author"), "发放人", "BY")                             \
+    FIELD("at", INSTANT, t->record->at, "发放时间", "CREATED", .is_wide = true)
+
+static void put_token(struct sw_listing *l, const void *item)
+{
+    const struct token *t = item;
+    uint32_t area = sw_registry_area(sw_engine_registry(l->out.engine), t->area);
+    struct sw_str label = sw_json_text(t->data, "label");
+    sw_day until;
+
+    SW_PUT_FIELDS(&l->out, TOKEN);
+}
+
+static void each_token(struct sw_listing *l)
+{
+    struct sw_call *call = l->context;
+
+    for (int64_t before = -l->paging->after.first; !l->paging->has_more;) {
+        const struct sw_audit_row *r = sw_audit_find(call, "token", SW_STR(""), before, 1);
+        struct token t;
+
+        if (r->seq == 0)
+            return;
+        t = find_token(call, sw_str_sub(r->subject, strlen("token/"), r->subject.n));
+        if (t.state != NULL && t.record->seq == r->seq && may_manage(call, &t))
+            sw_listing_offer(l, &t);
+        before = r->seq;
+    }
+}
+
+static bool has_ended(const struct sw_listing *l, const void *item)
+{
+    (void)l;
+    return strcmp(((const struct token *)item)->state, "valid") != 0;
+}
+
+static struct sw_sort_key newest_first(const struct sw_listing *l, const void *item)
+{
+    (void)l;
+    return SW_SORT_KEY(-((const struct token *)item)->record->seq);
+}
+
+static const struct sw_resource token_resource = {
+    .type = &(const struct sw_result_type){"Token", SW_FIELDS(TOKEN)},
+    .put = put_token,
+    .each = each_token,
+    .is_finished = has_ended,
+    SW_ORDERS({"new", newest_first, .is_natural = true}),
+    .is_uncounted = true,
+};
 
 static enum sw_status token_list(struct sw_call *call)
 {
-    for (const struct sw_audit_row *r = sw_audit_find(call, "token", SW_STR(""), 0, 1); r->seq != 0;
-         r = sw_audit_find(call, "token", SW_STR(""), r->seq, 1)) {
-        struct token t = find_token(call, sw_str_sub(r->subject, strlen("token/"), r->subject.n));
-
-        if (t.state != NULL)
-            SW_CALL_ROW(call, token_columns, TOKEN);
-    }
-    return SW_STATUS_OK;
+    return sw_call_list_from(call, call);
 }
+
+/* ---- creating and revoking ---------------------------------------------------------------- */
 
 static bool is_valid_name(struct sw_str name)
 {
@@ -227,105 +294,174 @@ static enum sw_status read_patterns(struct sw_call *call, struct sw_str *allow)
     return SW_STATUS_OK;
 }
 
-static enum sw_status token_create(struct sw_call *call)
+/* Checks a person's request for a token. The person cannot choose its name, because a refusal
+ * would reveal the names of other tokens, and a name is lost for good once it is used. */
+static enum sw_status check_person(struct sw_call *call, const struct token *t)
 {
-    struct token t = {sw_arg(call, "token"), sw_arg(call, "area"), .allow = SW_STR(QUERIES)};
+    if (!may_manage(call, t) || sw_arg(call, "token").n > 0)
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("you may only create a token without a name that allows \"%s\""),
+                            SCREEN);
+    if (sw_audit_find(call, "token", SW_STR(""), 0, TOKENS_PER_DAY)[TOKENS_PER_DAY - 1].at >
+        call->viewer->now - SW_DAY)
+        return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
+                            _("the county may issue %d passes a day; try again tomorrow"),
+                            TOKENS_PER_DAY);
+    return SW_STATUS_OK;
+}
+
+/* Checks a new token's name and area, and sets its last day. */
+static enum sw_status read_limits(struct sw_call *call, struct token *t)
+{
     int64_t days = sw_arg_number(call, "days", 0);
     char date[SW_DATE_SIZE];
-    char random[SECRET_BYTES];
-    struct sw_buf hex = {0};
-    struct sw_viewer viewer;
-    struct sw_str secret;
 
-    if (!is_valid_name(t.name))
+    if (!is_valid_name(t->name))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("a token's name has up to %d lower-case letters, hyphens and digits, "
                               "with at most %d digits"),
                             NAME_LENGTH_MAX, NAME_DIGITS_MAX);
+    if (sw_registry_area(sw_engine_registry(sw_call_engine(call)), t->area) == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
+                            SW_STR_ARG(sw_arena_printf(&call->arena, "area/%s", t->area.p)));
+    if (find_token(call, t->name).state != NULL)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("the name %s is taken; a token's name is never used again"),
+                            t->name.p);
+    if (sw_arg(call, "days").n == 0 && sw_str_is(t->allow, SCREEN))
+        return SW_STATUS_OK;
     if (days < 1 || days > DAYS_MAX)
         return sw_call_fail(call, SW_STATUS_INVALID, _("a token lasts from 1 to %d days"),
                             DAYS_MAX);
-    if (!sw_viewer_screen(sw_call_engine(call), t.area, 0, &viewer))
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
-                            SW_STR_ARG(sw_arena_printf(&call->arena, "area/%s", t.area.p)));
-    if (find_token(call, t.name).state != NULL)
-        return sw_call_fail(call, SW_STATUS_CONFLICT,
-                            _("the name %s is taken; a token's name is never used again"),
-                            t.name.p);
-    if (read_patterns(call, &t.allow) != SW_STATUS_OK)
-        return SW_STATUS_INVALID;
-    sw_date_format(today(call) + (sw_day)days, date);
-    t.last_day = sw_str(date);
+    t->last_day =
+        sw_arena_str(&call->arena, sw_str(sw_date_format(today(call) + (sw_day)days, date)));
+    sw_call_note(call, _("this token is shown only once, and is valid until %s"), date);
+    return SW_STATUS_OK;
+}
+
+static struct sw_str random_hex(struct sw_call *call)
+{
+    char random[SECRET_BYTES];
+    struct sw_buf hex = {0};
+
     sw_random(random, sizeof(random));
     sw_hex_put(&hex, (struct sw_str){random, sizeof(random)});
-    secret = sw_buf_move(&hex, &call->arena);
+    return sw_buf_move(&hex, &call->arena);
+}
+
+static struct sw_str link_of(struct sw_call *call, struct sw_str token)
+{
+    return sw_arena_printf(&call->arena, "%.*s" SW_SCREEN_LINK "%s",
+                           SW_STR_ARG(call->api->config->pages.address), token.p);
+}
+
+#define CREATED(FIELD, FIELD_IF)                                                                   \
+    FIELD("name", TEXT, t.name, NULL)                                                              \
+    FIELD("token", TEXT, text, .description = "The secret for the header Authorization.")          \
+    FIELD_IF(sw_date_parse(t.last_day, &until), "until", DATE, until, NULL)                        \
+    FIELD_IF(sw_str_is(t.allow, SCREEN), "link", TEXT, link_of(call, text),                        \
+             .description = "The address to open on a wall screen.")
+
+static enum sw_status token_create(struct sw_call *call)
+{
+    struct token t = {sw_arg(call, "token"), sw_arg(call, "area"), SW_STR(QUERIES),
+                      .last_day = SW_STR("")};
+    enum sw_status status = read_patterns(call, &t.allow);
+    struct sw_str secret = random_hex(call);
+    struct sw_str text;
+    sw_day until;
+
+    if (t.name.n == 0)
+        t.name = sw_arena_printf(&call->arena, "%.12s",
+                                 sw_call_sign(call, "name %s", random_hex(call).p).p);
+    if (status == SW_STATUS_OK && call->caller != SW_CALLER_LOCAL)
+        status = check_person(call, &t);
+    if (status == SW_STATUS_OK)
+        status = read_limits(call, &t);
+    if (status != SW_STATUS_OK)
+        return status;
     sw_audit_add(call, "token", subject_of(call, t.name),
                  SW_OBJECT(call, {"area", t.area}, {"allow", t.allow}, {"last_day", t.last_day},
-                           {"hash", hash_of(call, &t, secret)}, {"author", sw_arg(call, "by")}));
-    sw_jw_member(&call->w, "last_day", t.last_day);
-    sw_jw_member(&call->w, "token",
-                 sw_arena_printf(&call->arena, PREFIX "%s_%s", t.name.p, secret.p));
-    sw_call_note(call, _("this token is shown only once, and is valid until %s"), date);
+                           {"hash", hash_of(call, &t, secret)}, {"author", sw_arg(call, "by")},
+                           {"label", sw_utf8_prefix(sw_arg(call, "label"), LABEL_CHARACTERS)}));
+    text = sw_arena_printf(&call->arena, PREFIX "%s_%s", t.name.p, secret.p);
+    SW_PUT_FIELDS(sw_call_result(call), CREATED);
     return SW_STATUS_OK;
 }
 
 static void print_token(const struct sw_json *result, FILE *out)
 {
-    fprintf(out, "%.*s\n", SW_STR_ARG(sw_json_text(result, "token")));
+    const char *key = sw_json_get(result, "link") != NULL ? "link" : "token";
+
+    fprintf(out, "%.*s\n", SW_STR_ARG(sw_json_text(result, key)));
 }
 
 static enum sw_status token_revoke(struct sw_call *call)
 {
     struct sw_str subject = subject_of(call, sw_arg(call, "token"));
+    struct token t = find_token(call, sw_arg(call, "token"));
 
-    if (find_token(call, sw_arg(call, "token")).state == NULL)
+    if (t.state == NULL || !may_manage(call, &t))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"), SW_STR_ARG(subject));
     sw_audit_add(call, "token_revoked", subject, SW_OBJECT(call, {"author", sw_arg(call, "by")}));
     sw_call_note(call, _("%s is revoked"), subject.p);
     return SW_STATUS_OK;
 }
 
-#define NAME                                                                                       \
-    {                                                                                              \
-        "token", "NAME", N_("the token's name"), .is_required = true, .is_positional = true        \
-    }
-
 const struct sw_operation sw_token_operations[] = {
     {
         .name = "token list",
-        .summary = N_("List the API tokens of other systems, newest first"),
+        .summary = N_("List the API tokens of other systems and wall screens, newest first"),
         .example = "",
+        .permission = SW_PERMISSION_MANAGE,
+        .filters_by_area = true,
+        .refuses_tokens = true,
         .handler = token_list,
-        SW_COLUMNS(token_columns),
+        .resource = &token_resource,
     },
     {
         .name = "token create",
-        .summary = N_("Create an API token for another system, and print it once"),
+        .summary = N_("Create an API token for a system or wall screen, and print it once"),
         .details = N_(
             "No wildcard covers exports, parameters or the county office's own "
             "lists and commands, such as replies and storms; name each of these. A token can never "
-            "answer for a cadre, change parameters, read audit records or create tokens."),
-        .args = SW_ARGS(NAME,
-                        {"area", "AREA", N_("the full code or name of the area that it may access"),
-                         .kind = "area", .is_required = true},
-                        {"days", "N", N_("the number of days after which it expires"),
-                         SW_ARG_NUMBER, .is_required = true},
-                        {"allow", "OPERATION",
-                         N_("an operation or a pattern such as \"silence *\"; by default "
-                            "\"queries\", which allows reading only"),
-                         .is_repeated = true},
-                        SW_ARG_BY(false)),
+            "answer for a cadre, change parameters, read audit records or create tokens. With only "
+            "--allow 'screen show', it is printed as the link of a wall screen. People on the "
+            "workbench can manage no other tokens."),
+        .args = SW_ARGS(
+            {"token", "NAME", N_("the token's name; by default a random one"),
+             .is_positional = true},
+            {"area", "AREA", N_("the full code or name of the area that it may access"),
+             .kind = "area", .is_required = true},
+            {"days", "N",
+             N_("the number of days after which it expires; required except for a wall screen"),
+             .type = SW_ARG_NUMBER},
+            {"label", "TEXT", .help = N_("where the token is used")},
+            {"allow", "OPERATION",
+             N_("an operation or a pattern such as \"silence *\"; by default "
+                "\"queries\", which allows reading only"),
+             .is_repeated = true},
+            SW_ARG_BY(false)),
         .example = "minzheng-2027 --area 610999101000 --days 365 --allow 'case list'",
         .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_MANAGE,
+        .scope = "area",
+        .refuses_tokens = true,
         .handler = token_create,
+        .result = SW_RESULT(CREATED),
         .render = print_token,
     },
     {
         .name = "token revoke",
         .summary = N_("Revoke an API token, at once and for good"),
-        .args = SW_ARGS(NAME, SW_ARG_BY(false)),
+        .args = SW_ARGS(
+            {"token", "NAME", N_("the token's name"), .is_required = true, .is_positional = true},
+            SW_ARG_BY(false)),
         .example = "minzheng-2027",
         .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_MANAGE,
+        .filters_by_area = true,
+        .refuses_tokens = true,
         .handler = token_revoke,
     },
     {0},

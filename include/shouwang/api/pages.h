@@ -37,9 +37,4 @@ enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_
  * SW_STATUS_CONFLICT for a second reminder on one day. */
 enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct sw_json *data);
 
-/* Checks `pass`, the access token in the link of a wall screen (a display of one area's totals),
- * and restricts the call to that screen's area. Returns false if the pass is forged or revoked, or
- * if its area no longer exists. */
-bool sw_screen_authenticate(struct sw_call *call, struct sw_str pass);
-
 #endif

@@ -1,7 +1,8 @@
 // passes.js - issues, lists and revokes the passes of wall screens, and replaces their map.
 import { html, useState } from './view.js';
-import { can, labelOf, me, post, useData } from './data.js';
+import { can, me, post, useData } from './data.js';
 import { Action, Card, Choice, loaded, table } from './components.js';
+import { minute } from './format.js';
 import { readGeoJson } from './geojson.js';
 import { outermost } from './map.js';
 import { Outlines } from './outlines.js';
@@ -72,9 +73,10 @@ function MapFile({ areas }) {
   `;
 }
 
+/** @param {PageProps} props */
 export function Passes({ places, map }) {
   const [area, setArea] = useState(me.places[0].name);
-  const [given, setGiven] = useState({});
+  const [given, setGiven] = useState(/** @type {{link?: string}} */ ({}));
   return html`
     <${Card} title="大屏通行证" note="只能看一个地方的汇总数，看不到任何人；收回以前一直有效">
       <div class="row">
@@ -83,7 +85,7 @@ export function Passes({ places, map }) {
           main
           label="发一张"
           asks="屏放在哪里"
-          run=${label => post('screen/add', { area, label }).then(setGiven)}
+          run=${label => post('token/create', { allow: 'screen show', area, label }).then(setGiven)}
         />
       </div>
       ${
@@ -98,21 +100,21 @@ export function Passes({ places, map }) {
           </div>
         `
       }
-      ${loaded(useData('screen/list', { limit: 1000 }), ({ items }) =>
+      ${loaded(useData('token/list', { limit: 1000 }), ({ items }) =>
         table({
           label: '通行证',
-          id: 'seq',
+          id: 'name',
           rows: items,
           none: '现在没有有效的通行证。',
           columns: {
-            '安放位置': p => p.data.label,
-            '地点': p => labelOf(places, p.data.area),
-            '发放人': 'who',
-            '时间': 'at',
+            '安放位置': 'label',
+            '地点': p => p.area && p.area.name,
+            '发放人': 'by',
+            '时间': p => minute(p.at),
             '办理': p => html`
               <${Action}
                 label="收回"
-                run=${() => post('screen/revoke', { pass: p.subject }).then(() => '已经收回。')}
+                run=${() => post('token/revoke', { token: p.name }).then(() => '已经收回。')}
               />
             `,
           },
