@@ -9,20 +9,20 @@ unset SUDO_USER
 login_county || exit 1
 add_auditor
 me=unix/$(id -un)
-line='.data.by + ":" + .subject'
+line='.by + ":" + .subject'
 
 # ---- the auditor ---------------------------------------------------------------------------------
 sign_in auditor 6
 sign_in chief 4
 sign_in cadre 1
-is "$(records login '.data.by + ":" + .data.method + ":" + .data.address')" \
+is "$(records login '.by + ":" + .attributes.method + ":" + .attributes.address')" \
     "C6:issued:192.0.2.1 C4:issued:192.0.2.1 C1:issued:192.0.2.1" "logins are recorded"
-is "$(records code '.data.by + ">" + .data.cadre')" "$me>C6 $me>C4 $me>C1" "and so is the account that issued their codes"
-export_path='/api/v1/audit/export?from=2026-01-01&format=csv'
+is "$(records code '.by + ">" + .attributes.cadre')" "$me>C6 $me>C4 $me>C1" "and so is the account that issued their codes"
+export_path='/api/v1/audit/list?from=2026-01-01&format=csv'
 is "$(visit chief /api/v1/audit/list) $(visit chief "$export_path")" "403 403" "the county supervisor cannot read the records"
 is "$(visit auditor /api/v1/audit/list) $(visit auditor "$export_path") $(grep -c ',login,C4,' "$work/body")" "200 200 1" \
     "the auditor lists and exports them"
-is "$(grep -c proof "$work/body") $(items audit export --from 2026-01-01 --to 2026-01-02 | wc -l)" "0 0" \
+is "$(grep -c proof "$work/body") $(items audit list --from 2026-01-01 --to 2026-01-02 | wc -l)" "0 0" \
     "without credentials, and for the given days"
 is "$(visit auditor /api/v1/case/list) $(visit auditor /c/100) $(submit auditor /c/100 act=helped)" "403 404 404" \
     "but neither sees nor answers cases"
@@ -34,15 +34,15 @@ visit cadre /c/100 >/dev/null
 visit cadre /c/101 >/dev/null
 visit chief /api/v1/case/list?format=csv >/dev/null
 visit chief /api/v1/case/list?format=csv >/dev/null
-is "$(records viewed "select(.data.by | startswith(\"C\")) | select(.subject != \"list/page\") | $line")" \
+is "$(records viewed "select(.by | startswith(\"C\")) | select(.subject != \"list/page\") | $line")" \
     "C6:list/audit C6:export/audit C1:case/100 C4:export/cases C4:export/cases" "reads and every export are recorded"
 becomes "C4:list/audit C4:export/audit C6:list/cases C6:case/100 C6:case/100 C1:case/101" \
     "so are refusals, including another area's case" records refused "$line"
-becomes "C4 C1" "and a page that shows names without being about one case" records viewed 'select(.subject == "list/page") | .data.by'
+becomes "C4 C1" "and a page that shows names without being about one case" records viewed 'select(.subject == "list/page") | .by'
 is "$(visit stranger /api/v1/no/such)" 404 "a path that is no operation needs no record"
 
 # ---- the command line ----------------------------------------------------------------------------
-by_wang() { records "$1" "select(.data.by | contains(\"wang\")) | $2"; }
+by_wang() { records "$1" "select(.by | contains(\"wang\")) | $2"; }
 export SUDO_USER=wang
 shouwang case show 101 >/dev/null
 shouwang case show 101 >/dev/null
@@ -52,28 +52,28 @@ shouwang explain H100421 >/dev/null
 shouwang silence add --household H100422 --until "$(county_date -d '3 days' +%F)" --by 县长 --reason 测试 >/dev/null 2>&1
 unset SUDO_USER
 becomes "unix/wang as $(id -un): silence add, 县长" "a command has the account under sudo; --by is a remark" \
-    by_wang command '.data.by + ": " + .data.operation + ", " + .data.remark'
-is "$(by_wang viewed .data.operation)" "case show household list staff list explain" \
+    by_wang command '.by + ": " + .attributes.operation + ", " + .attributes.remark'
+is "$(by_wang viewed .attributes.operation)" "case show household list staff list explain" \
     "reads by the CLI are recorded, once an hour"
-is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.items[] | .subject[:15] + " " + .data.operation')" \
+is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.items[] | .subject[:15] + " " + .attributes.operation')" \
     "household-hash/ explain" "a household's records can be found, but do not name it"
 control -o /dev/null -d '{}' http://localhost/api/v1/clock/confirm
-becomes "$me" "the account comes from the socket, whatever the client" records command 'select(.data.operation == "clock confirm") | .data.by'
+becomes "$me" "the account comes from the socket, whatever the client" records command 'select(.attributes.operation == "clock confirm") | .by'
 control -o /dev/null -d '{}' http://localhost/api/v1/tuning/approve
-becomes "$me" "a local refusal is recorded too" records refused 'select(.data.operation == "tuning approve") | .data.by'
+becomes "$me" "a local refusal is recorded too" records refused 'select(.attributes.operation == "tuning approve") | .by'
 
 stop_daemon
 SUDO_USER=wang shouwang case show 100 >/dev/null
 pass 60
 start_daemon
 becomes case/100 "a read while the daemon is down reaches the log later, with its time" \
-    by_wang viewed 'select(.data.made) | .subject'
+    by_wang viewed 'select(.attributes.made) | .subject'
 
 # ---- strangers -----------------------------------------------------------------------------------
 knock() { visit stranger '/api/v1/case/list?limit=[1-40]' -H 'Authorization: Bearer swt_x_y' >/dev/null; }
 from=203.0.113.1 knock
 from=203.0.113.2 knock
-strangers() { records refused 'select(.who == "anonymous") | .data.address' | xargs -n1 | uniq -c | xargs; }
+strangers() { records refused 'select(.by == "anonymous") | .attributes.address' | xargs -n1 | uniq -c | xargs; }
 becomes "10 203.0.113.1 10 203.0.113.2" "each network leaves at most ten records at once" strangers
 is "$(metric access_refused_total) $(metric audit_skipped_total)" "80 60" "the rest is counted"
 perl -MHTTP::Tiny -e '$http = HTTP::Tiny->new; $http->get($ARGV[0], {headers => {Authorization => "Bearer x",
@@ -81,7 +81,7 @@ perl -MHTTP::Tiny -e '$http = HTTP::Tiny->new; $http->get($ARGV[0], {headers => 
 [ "$(metric audit_skipped_total)" -ge 270 ]
 ok $? "all strangers together leave about 1 000"
 visit cadre /api/v1/case/list >/dev/null
-becomes C1 "which does not crowd out the records of real accounts" records refused 'select(.subject == "list/cases" and .data.by == "C1") | .data.by'
+becomes C1 "which does not crowd out the records of real accounts" records refused 'select(.subject == "list/cases" and .by == "C1") | .by'
 
 # ---- rule folders from before the auditor's role -------------------------------------------------
 sed -i '/auditor:/d; s/of: county}/of: county, permissions: [workbench, manage, export, resolve, tune, audit]}/' "$work/rules/people.yaml"

@@ -19,7 +19,7 @@ fi
 
 like "$(colleague case list 2>&1)" 张三 "a colleague lists the cases"
 reads() {
-    control http://localhost/api/v1/audit/list | jq "[.items[] | select(.data.operation == \"case list\") | .who]" -c
+    control http://localhost/api/v1/audit/list | jq "[.items[] | select(.attributes.operation == \"case list\") | .by]" -c
 }
 becomes "[\"unix/$account\"]" "the read is recorded once, under the colleague's account" reads
 for words in "case list --format csv" "case list --format json" "case show 100" "why 100" "why 100 --format json" \

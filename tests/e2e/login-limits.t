@@ -62,7 +62,7 @@ is "$(enter_code new 2 "$(issued_code 2)")" 303 "and a new one with an administr
 becomes 2 "the county is notified once more" alerts
 becomes "cadre/C1 limit/address limit/county" "each limit is recorded once" records login_limit .subject
 is "$(metric 'login_limited_total{limit="county"}') $(metric 'logins_total{result="succeeded"}')" "3 5" "and counted"
-is "$(records login_failed 'select(.data.reason == "wrong") | .subject + "@" + .data.address' | xargs -n1 | uniq -c | xargs)" \
+is "$(records login_failed 'select(.attributes.reason == "wrong") | .subject + "@" + .attributes.address' | xargs -n1 | uniq -c | xargs)" \
     "5 cadre/C1@203.0.113.1 5 cadre/C1@203.0.113.2 5 cadre/C2@203.0.113.22 5 cadre/C3@203.0.113.23" \
     "every guess at a valid code is recorded with its address"
 is "$(grep -c 1380013800 "$work/daemon.log")" 0 "the log names no phone"

@@ -44,7 +44,7 @@ restart
 is "$(workbench busy) $(workbench open) $(workbench away -H 'X-Background: 1')" "200 401 401" "a restart changes none of that"
 pass 5400
 is "$(visit busy /my) $(visit away /my)" "200 403" "the phone pages end after their own idle time"
-becomes "logout phone role idle" "each end is recorded with its reason" records session_ended .data.reason
+becomes "logout phone role idle" "each end is recorded with its reason" records session_ended .attributes.reason
 
 # ---- a platform's headers ------------------------------------------------------------------------
 signed() { # signed NONCE TIME: requests a page as C3
@@ -58,7 +58,7 @@ restart
 is "$(signed one $at) $(signed ahead $((at + 100)))" "403 403" "a restart does not make used headers work again"
 pass 120
 is "$(signed three "$(now)")" 200 "new ones work"
-becomes "nonce signature nonce nonce" "refused headers are recorded" records login_failed .data.reason
+becomes "nonce signature nonce nonce" "refused headers are recorded" records login_failed .attributes.reason
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
 done_testing

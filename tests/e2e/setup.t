@@ -69,7 +69,7 @@ is "$(command_of second setup/finish '{}') $(session second) $(session officer)"
 has_alert() { texts_to 1 | grep -q 红色预警; }
 wait_for has_alert
 ok $? "the first alert goes out"
-has_records() { [[ $(records command '.who + ":" + .data.operation') == *"setup:setup finish"* ]]; }
+has_records() { [[ $(records command '.by + ":" + .attributes.operation') == *"setup:setup finish"* ]]; }
 wait_for has_records
 ok $? "the first administrator's commands are in the audit trail"
 like "$(shouwang setup link 2>&1)" "this county has a register" "a live county gets no link"

@@ -43,7 +43,7 @@ const table = [
   [OFFICE, '/workbench'], [OFFICE, '/totp'], [OFFICE, '/totp', { code: '1' }],
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
-    auditor: ['audit/list?kind=viewed', 'audit/export?from=2026-01-01'],
+    auditor: ['audit/list?kind=viewed', 'audit/list?from=2026-01-01&format=csv'],
     [WORKBENCH]: ['household/roll', 'income/list', 'household/corrections', 'workbench/map', 'workbench/tasks', 'case/list', 'workbench/search?text=张德福', 'household/unowned', 'staff/list?unreachable=true', 'silence/list'],
     [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `case/show?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
     [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],

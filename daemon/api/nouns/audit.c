@@ -2,10 +2,9 @@
  * stored in the same way. */
 #include "api/api_internal.h"
 #include "workbench.h"
-#include <shouwang/report/local_time.h>
 #include <shouwang/store/query.h>
 
-enum { RECORDS_PER_PAGE_MAX = 1000 };
+enum { PAGE_RECORDS = 100, BATCH_RECORDS = 200 };
 
 /* Writes the member "data" of a record, without the members that are used to verify credentials. */
 static void put_data(struct sw_call *call, struct sw_str data, struct sw_jw *w)
@@ -37,69 +36,216 @@ void sw_audit_put(struct sw_call *call, const struct sw_audit_row *record, struc
     sw_jw_end(w);
 }
 
-/* Lists the audit records of one kind, or of all if it is empty, newest first. The paging cursor is
- * the log position of the previous page's last record, so that every page is one index lookup.
- * There is deliberately no filter by author: the records must not serve to rank staff. */
-static enum sw_status list_records(struct sw_call *call, const char *kind, struct sw_str subject)
-{
-    uint32_t limit = call->limit < RECORDS_PER_PAGE_MAX ? call->limit : RECORDS_PER_PAGE_MAX;
-    const struct sw_audit_row *records =
-        sw_audit_find(call, kind, subject, sw_arg_number(call, "cursor", 0), limit + 1);
+/* ---- fields: an item is a struct sw_audit_row, and the context is the call ---------------- */
 
-    for (uint32_t i = 0; i < limit && records[i].seq != 0; i++)
-        sw_audit_put(call, &records[i], &call->rows);
-    if (records[limit].seq != 0)
-        sw_jw_member(&call->w, "next_cursor",
-                     sw_arena_printf(&call->arena, "%lld", (long long)records[limit - 1].seq));
-    return SW_STATUS_OK;
+static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
+                    struct sw_str *label)
+{
+    static const char *const kinds[][2] = {
+        {"viewed", "查看、导出"},
+        {"command", "操作"},
+        {"refused", "被拒绝"},
+        {"login", "登录"},
+        {"login_failed", "登录失败"},
+        {"login_limit", "登录受限"},
+        {"device", "新设备"},
+        {"phone_tested", "收到测试短信"},
+        {"session_ended", "登录结束"},
+        {"code", "管理员代取验证码"},
+        {"logout", "挂失手机"},
+        {"totp", "绑定动态口令"},
+        {"totp_used", "输入动态口令"},
+        {"totp_failed", "动态口令不对"},
+        {"totp_reset", "解除动态口令"},
+        {"opinion", "意见"},
+        {"assigned", "转交"},
+        {"proposed", "申请调整标准"},
+        {"declined", "不同意调整标准"},
+        {"setting", "修改设置"},
+        {"token", "发令牌、大屏通行证"},
+        {"token_revoked", "收回令牌、通行证"},
+        {"token_command", "令牌操作"},
+        {"key_rotated", "更换密钥"},
+        {"request_key", "请求去重"},
+        {"lookup", "按身份证号查询"},
+    };
+
+    (void)rules;
+    if (i >= SW_COUNTOF(kinds))
+        return false;
+    *name = sw_str(kinds[i][0]);
+    *label = sw_str(kinds[i][1]);
+    return true;
 }
 
-static enum sw_status audit_list(struct sw_call *call)
-{
-    struct sw_str kind = sw_arg(call, "kind");
-    struct sw_str subject = sw_arg(call, "subject");
+static const struct sw_result_type kind_type = {"AuditKind", SW_RESULT_ENUM, .choice_at = kind_at};
 
-    return list_records(call, kind.n == 0 && subject.n > 0 ? "viewed" : kind.p,
-                        sw_audit_subject(call, subject));
+/* Writes a record's data as texts, without its author and the members that verify credentials. */
+static void put_attributes(const struct sw_result *out, struct sw_str data)
+{
+    struct sw_arena arena = {0};
+    struct sw_json *object;
+    bool is_valid = sw_json_parse(&arena, data, &object, NULL) == SW_OK;
+
+    for (const struct sw_json *m = is_valid ? object->first : NULL; m != NULL; m = m->next) {
+        struct sw_buf json = {0};
+
+        if (sw_str_is(m->key, "by") || sw_str_is(m->key, "secret") || sw_str_is(m->key, "proof") ||
+            sw_str_is(m->key, "hash"))
+            continue;
+        if (m->kind != SW_JSTRING)
+            sw_jw_value(&(struct sw_jw){.out = &json}, m);
+        sw_jw_key_str(out->w, m->key);
+        SW_PUT(out, TEXT, m->kind == SW_JSTRING ? m->text : sw_buf_move(&json, &arena));
+    }
+    sw_arena_free(&arena);
 }
 
-static enum sw_status opinion_list(struct sw_call *call)
+#define RECORD(FIELD, FIELD_IF)                                                                    \
+    FIELD("seq", INTEGER, r->seq, .description = "The record's position in the log.")              \
+    FIELD("at", INSTANT, r->at, "时间", "TIME")                                                    \
+    FIELD("kind", ENUM(kind_type), r->kind, "类别", "KIND")                                        \
+    FIELD("by", TEXT, r->by, "账号", "BY")                                                         \
+    FIELD_IF(name.n > 0, "name", TEXT, name, "姓名", "NAME",                                       \
+             "The cadre's name. Exports, periods and pages of over 100 rows lack it.",             \
+             .is_rare = true)                                                                      \
+    FIELD("subject", TEXT, r->subject, "对象", "SUBJECT")                                          \
+    FIELD("attributes", MAP(TEXT), put_attributes(&l->out, r->data), "内容", "DETAILS")
+
+static const struct sw_result_type record_type = {"AuditRecord", SW_FIELDS(RECORD)};
+
+static void put_record(struct sw_listing *l, const void *item)
 {
-    return list_records(call, "opinion", SW_STR(""));
+    const struct sw_audit_row *r = item;
+    struct sw_str name = l->out.engine == NULL ? SW_STR("") : sw_cadre_name(l->out.engine, r->by);
+
+    SW_PUT_FIELDS(&l->out, RECORD);
 }
 
-static void export_record(void *ctx, const struct sw_audit_row *record)
-{
-    struct sw_call *call = ctx;
-    struct sw_str to = sw_arg(call, "to");
-    char time[32];
-    struct sw_str at = sw_str(sw_local_time(record->at, time));
-    struct sw_str day = {at.p, strcspn(at.p, " ")};
+/* ---- selecting ---------------------------------------------------------------------------- */
 
-    if (sw_str_cmp(day, sw_arg(call, "from")) < 0 || (to.n > 0 && sw_str_cmp(day, to) > 0) ||
-        !sw_call_next_row(call))
-        return;
-    sw_jw_object(&call->rows);
-    sw_jw_member_int(&call->rows, "seq", record->seq);
-    sw_jw_member(&call->rows, "at", at);
-    sw_jw_member(&call->rows, "kind", record->kind);
-    sw_jw_member(&call->rows, "who", record->by);
-    sw_jw_member(&call->rows, "subject", record->subject);
-    put_data(call, record->data, &call->rows);
-    sw_jw_end(&call->rows);
+static void offer(void *listing, const struct sw_audit_row *record)
+{
+    struct sw_listing *l = listing;
+
+    *(int64_t *)l->shared = record->seq;
+    sw_listing_offer(l, record);
 }
 
-static enum sw_status audit_export(struct sw_call *call)
+/* Offers the records that match `like`, in batches from the cursor until the page is full. */
+static void offer_records(struct sw_listing *l, struct sw_audit_row like)
 {
-    struct sw_query *query = sw_call_database(call);
+    int64_t last = -l->paging->after.first;
+
+    l->shared = &last;
+    do {
+        like.seq = last;
+        sw_query_audit(l->query, &like, BATCH_RECORDS, offer, l, &l->err);
+    } while (l->err.code == SW_OK && last != like.seq && !l->paging->has_more);
+    l->shared = NULL;
+}
+
+/* Returns a subject in the form that records store. Only the daemon can hash the id of a household
+ * or person, so another process takes the hash from one record that the daemon finds. */
+static struct sw_str stored_subject(struct sw_listing *l, struct sw_str kind, struct sw_str typed)
+{
+    struct sw_call *call = l->context;
+    struct sw_json *found;
     struct sw_err err;
 
-    if (query == NULL)
+    if (call->api != NULL)
+        return sw_audit_subject(call, typed);
+    if (!sw_str_starts(typed, SW_STR("household/")) && !sw_str_starts(typed, SW_STR("person/")))
+        return typed;
+    if (sw_call_daemon(call, call->op->name,
+                       SW_OBJECT(call, {"kind", kind}, {"subject", typed}, {"limit", SW_STR("1")}),
+                       &found, &err) != SW_STATUS_OK)
+        sw_fail(&l->err, SW_EBUSY, _("only the running daemon can find a household's records"));
+    else if (sw_json_first(found, "items") != NULL)
+        return sw_json_text(sw_json_first(found, "items"), "subject");
+    return typed;
+}
+
+static void each_record(struct sw_listing *l)
+{
+    struct sw_str kind = sw_listing_filter(l, "kind").text;
+    struct sw_str subject = sw_listing_filter(l, "subject").text;
+
+    if (kind.n == 0 && subject.n > 0)
+        kind = SW_STR("viewed");
+    offer_records(l,
+                  (struct sw_audit_row){.kind = kind, .subject = stored_subject(l, kind, subject)});
+}
+
+static void each_opinion(struct sw_listing *l)
+{
+    offer_records(l, (struct sw_audit_row){.kind = SW_STR("opinion")});
+}
+
+static int64_t day_of(const struct sw_listing *l, const struct sw_audit_row *r)
+{
+    return l->out.rules == NULL ? r->at / SW_DAY
+                                : sw_zone_day(sw_ruleset_schema(l->out.rules)->zone, r->at);
+}
+
+static bool is_from(const struct sw_listing *l, const void *item, struct sw_filter_value day)
+{
+    return day_of(l, item) >= day.number;
+}
+
+static bool is_until(const struct sw_listing *l, const void *item, struct sw_filter_value day)
+{
+    return day_of(l, item) <= day.number;
+}
+
+static struct sw_sort_key newest_first(const struct sw_listing *l, const void *item)
+{
+    (void)l;
+    return SW_SORT_KEY(-((const struct sw_audit_row *)item)->seq);
+}
+
+/* There is deliberately no filter by author: the records must not serve to rank staff. */
+static const struct sw_resource record_resource = {
+    .type = &record_type,
+    .put = put_record,
+    .each = each_record,
+    SW_FILTERS(
+        {{"kind", "KIND", N_("the kind of record"), .is_positional = true}, .values = &kind_type},
+        {.arg = {"subject", "SUBJECT",
+                 .help = N_("only records about this object, such as case/107")}},
+        {{"from", "DATE", N_("the first day of the period"), .type = SW_ARG_DATE},
+         .matches = is_from},
+        {{"to", "DATE", N_("the last day of the period"), .type = SW_ARG_DATE},
+         .matches = is_until}),
+    SW_ORDERS({"new", newest_first, .is_natural = true}),
+    .is_uncounted = true,
+};
+
+static const struct sw_resource opinion_resource = {
+    .type = &record_type,
+    .put = put_record,
+    .each = each_opinion,
+    SW_ORDERS({"new", newest_first, .is_natural = true}),
+    .is_uncounted = true,
+};
+
+/* ---- operations --------------------------------------------------------------------------- */
+
+/* Lists records. A short page comes from the daemon if possible, since only the engine knows the
+ * cadres' names. A period has no index, so it is never searched on the daemon's loop. */
+static enum sw_status list_records(struct sw_call *call)
+{
+    bool has_period =
+        sw_json_get(&call->args, "from") != NULL || sw_json_get(&call->args, "to") != NULL;
+
+    if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;
-    if (sw_query_audit(query, &(struct sw_audit_row){.seq = 0}, INT32_MAX, export_record, call,
-                       &err) != SW_OK)
-        return sw_call_error(call, &err);
-    return SW_STATUS_OK;
+    if (call->api != NULL && has_period)
+        return sw_child_start(call);
+    if (call->has_console && call->paging.limit <= PAGE_RECORDS &&
+        sw_daemon_is_up(call->config, NULL))
+        return sw_call_forward(call);
+    return sw_call_database(call) == NULL ? SW_STATUS_FAILED : sw_call_list_from(call, call);
 }
 
 static enum sw_status audit_record(struct sw_call *call)
@@ -110,57 +256,20 @@ static enum sw_status audit_record(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-static void format_data(const struct sw_json *row, struct sw_buf *out)
-{
-    for (const struct sw_json *m = sw_json_first(row, "data"); m != NULL; m = m->next) {
-        if (!sw_str_is(m->key, "by"))
-            sw_buf_printf(out, "%s%.*s=%.*s", out->n > 0 ? " " : "", SW_STR_ARG(m->key),
-                          SW_STR_ARG(m->text));
-    }
-}
-
-const struct sw_column sw_audit_columns[] = {
-    {.key = "at", "时间", "TIME"},
-    {.key = "kind", "类别", "KIND"},
-    {.key = "who", "谁", "BY"},
-    {.key = "subject", "对象", "SUBJECT"},
-    {.key = "data", "内容", "DETAILS", .formatter = format_data},
-};
-
 const struct sw_operation sw_audit_operations[] = {
     {
         .name = "audit list",
         .summary = N_("List audit records, such as views of cases, newest first"),
-        .args = SW_ARGS(
-            {"kind", "KIND", N_("the kind of record"),
-             .choices =
-                 "viewed|command|refused|login|login_failed|login_limit|device|session_ended|"
-                 "code|logout|totp|totp_used|totp_failed|totp_reset|opinion|assigned|pass|"
-                 "pass_ended|proposed|declined|token|token_revoked|token_command",
-             .is_positional = true},
-            {"subject", "SUBJECT", N_("only records about this object, such as case/107"),
-             .type = SW_ARG_TEXT}),
         .example = "viewed --subject case/100",
         .permission = SW_PERMISSION_AUDIT,
         .audit = "list/audit",
         .refuses_tokens = true,
-        .handler = audit_list,
-        SW_COLUMNS(sw_audit_columns),
-    },
-    {
-        .name = "audit export",
-        .summary = N_("Export all audit records of a period, with the ids of the accounts"),
-        .args = SW_ARGS(
-            {"from", "DATE", N_("the first day of the period"), SW_ARG_DATE, .is_required = true},
-            {"to", "DATE", N_("the last day of the period"), .type = SW_ARG_DATE}),
-        .example = "--from 2026-01-01 --format csv",
         .place = SW_RUNS_ON_DATABASE,
-        .permission = SW_PERMISSION_AUDIT,
-        .needs_fresh_login = true,
-        .audit = "export/audit",
-        .refuses_tokens = true,
-        .handler = audit_export,
-        SW_COLUMNS(sw_audit_columns),
+        .is_quick = true,
+        .handler = list_records,
+        .resource = &record_resource,
+        .default_limit = PAGE_RECORDS,
+        .omits_empty_columns = true,
     },
     {
         .name = "audit record",
@@ -180,8 +289,12 @@ const struct sw_operation sw_audit_operations[] = {
         .summary = N_("List the feedback that users have sent from the pages, newest first"),
         .example = "",
         .permission = SW_PERMISSION_RESOLVE,
-        .handler = opinion_list,
-        SW_COLUMNS(sw_audit_columns),
+        .place = SW_RUNS_ON_DATABASE,
+        .is_quick = true,
+        .handler = list_records,
+        .resource = &opinion_resource,
+        .default_limit = PAGE_RECORDS,
+        .omits_empty_columns = true,
     },
     {0},
 };

@@ -7,8 +7,6 @@
 #include <shouwang/api/daemon.h>
 #include <shouwang/api/pages.h>
 
-/* The columns of the objects that sw_audit_put() writes. */
-extern const struct sw_column sw_audit_columns[5];
 /* Writes an audit record as one JSON object, with the name of its author. */
 void sw_audit_put(struct sw_call *call, const struct sw_audit_row *record, struct sw_jw *w);
 /* Returns the `newest` steps of a case, newest first, or with 0 all of them, oldest first. A row

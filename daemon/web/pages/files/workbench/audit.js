@@ -1,7 +1,8 @@
 // audit.js - the auditor's list and export of the audit records, and the users' feedback.
 import { html, useState } from './view.js';
 import { download, me, useData } from './data.js';
-import { Card, Field, Form, ROWS, loaded, table } from './components.js';
+import { Card, Field, Form, loaded, pageArgs, table } from './components.js';
+import { minute } from './format.js';
 
 const kinds = {
   viewed: '查看、导出',
@@ -21,21 +22,20 @@ const kinds = {
   totp_reset: '解除动态口令',
   opinion: '意见',
   assigned: '转交',
-  pass: '发大屏通行证',
-  pass_ended: '收回通行证',
   proposed: '申请调整标准',
   declined: '不同意调整标准',
   setting: '修改设置',
-  token: '发令牌',
-  token_revoked: '收回令牌',
+  token: '发令牌、大屏通行证',
+  token_revoked: '收回令牌、通行证',
+  lookup: '按身份证号查询',
   token_command: '令牌操作',
 };
 
+/** @type {Record<string, string>} */
 const lists = {
   tasks: '任务',
   cases: '预警',
   owners: '没有责任人的户',
-  phones: '送不到的人',
   storms: '激增',
   silences: '静默',
   mismatches: '人员核对',
@@ -56,7 +56,8 @@ const lists = {
   incomes: '收入排队',
 };
 
-function objectOf({ subject, data }) {
+/** @param {Schema<'AuditRecord'>} record */
+function objectOf({ subject, attributes: data }) {
   const [kind, id] = subject.split('/');
   if (kind === 'setting') return data.what;
   if (kind === 'case') return `预警 ${id}`;
@@ -65,15 +66,35 @@ function objectOf({ subject, data }) {
   return data.cadre || (kind === 'cadre' || kind === 'token' ? id : data.operation || '');
 }
 
+/** @type {Record<string, string>} */
+const accounts = { anonymous: '未登录', setup: '首位管理员' };
+
+/** @type {Columns<Schema<'AuditRecord'>>} */
+const whenAndWho = {
+  '时间': r => minute(r.at),
+  '人员': r => r.name || accounts[r.by] || r.by.replace(/^unix\//, '本机账号 '),
+};
+
+/** @type {Columns<Schema<'AuditRecord'>>} */
+const what = {
+  '类别': r => r.kind.label,
+  '对象…': objectOf,
+  '来源地址': r => r.attributes.address,
+};
+
+/**
+ * @param {{path: 'audit/list' | 'opinion/list', filter?: Args<'audit/list'>, title: string,
+ *   note?: string, columns: Columns<Schema<'AuditRecord'>>, children?: Content}} props
+ */
 function Records({ path, filter, title, note, columns, children }) {
   const [cursor, setCursor] = useState('');
   return html`
     <${Card} title=${title} note=${note}>
       ${children}
       ${loaded(
-        useData(path, { ...filter, limit: ROWS, cursor }),
+        useData(path, { ...filter, ...pageArgs(cursor) }),
         ({ items, next_cursor }) => html`
-          ${table({ label: title, rows: items, columns: { '时间': 'at', '人员': t => ({ anonymous: '未登录', setup: '首位管理员' })[t.who] || t.who.replace(/^unix\//, '本机账号 '), ...columns } })}
+          ${table({ label: title, rows: items, columns: { ...whenAndWho, ...columns } })}
           <p class="row">
             ${cursor && html`<button onClick=${() => setCursor('')}>最新的</button>`}
             ${next_cursor && html`<button onClick=${() => setCursor(next_cursor)}>更早的</button>`}
@@ -84,16 +105,16 @@ function Records({ path, filter, title, note, columns, children }) {
   `;
 }
 
-export const Opinions = () =>
-  html`<${Records}
-    path="opinion/list"
-    title="收到的意见"
-    columns=${{ '意见…': t => t.data.text }}
-  />`;
+/** @type {Columns<Schema<'AuditRecord'>>} */
+const opinion = { '意见…': r => r.attributes.text };
 
+export const Opinions = () => html`<${Records} path="opinion/list" title="收到的意见" columns=${opinion} />`;
+
+/** @param {FormValues} period */
 const save = ({ from, to }) =>
-  download(`审计记录-${me.today}`, 'audit/export', { from, to }).then(() => '已经导出。');
+  download(`审计记录-${me.today}`, 'audit/list', { from, to }).then(() => '已经导出。');
 
+/** @param {PageProps} props */
 export const Audit = ({ at, go }) => html`
   <${Records}
     key=${`${at.kind} ${at.case}`}
@@ -101,7 +122,7 @@ export const Audit = ({ at, go }) => html`
     filter=${{ kind: at.kind, subject: at.case && `case/${at.case}` }}
     title="审计记录"
     note="用来保护农户，不用来考核"
-    columns=${{ '类别': t => kinds[t.kind] || t.kind, '对象…': objectOf, '来源地址': t => t.data.address || '' }}
+    columns=${what}
   >
     <div class="row">
       <label>
