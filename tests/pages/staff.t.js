@@ -11,13 +11,13 @@ const first = await county.login('county'), second = await county.login('deputy'
 const get = async (path, who = first) => (await county.ask(who, encodeURI(`/api/v1/${path}`))).json;
 const post = (who, path, args, more) => county.ask(who, `/api/v1/${path}`, args, more);
 const person = async text => (await get(`staff/list?text=${text}`)).items[0];
-const holders = async area => (await get(`staff/posts?area=${area}`)).items.map(p => `${p.role}${p.name}`).sort().join();
+const holders = async area => (await get(`staff/posts?area=${area}`)).items.map(p => `${p.title}${p.cadre.name}`).sort().join();
 const look = (page, name) => inspect(page, `staff-${name}`, [360, 1440]);
 const fill = async (within, values) => {
   for (const [label, value] of Object.entries(values)) await within.getByLabel(RegExp(`^${label}`)).fill(value);
 };
 const approve = async who => {
-  const [{ proposal, rows }] = (await get('proposal/list')).items;
+  const [{ proposal, row_count: rows }] = (await get('proposal/list')).items;
   return post(who, 'proposal/approve', { proposal, rows });
 };
 
@@ -29,7 +29,7 @@ await test('change a cadre\'s phone: a second person approves, and the old phone
   await look(clerk, 'list');
   assert.equal((await person('王建国')).phone, phoneOf('cadre'));
   assert.equal((await approve(first)).status, 409);
-  assert.deepEqual([(await get('proposal/list')).waiting, (await get('workbench/map', second)).staff_proposal_count], [0, 1]);
+  assert.deepEqual([(await get('proposal/list')).items.filter(p => p.can_approve).length, (await get('workbench/map', second)).staff_proposal_count], [0, 1]);
   await deputy.goto('/workbench#approvals');
   await sees(deputy, '等你批准');
   await look(deputy, 'approvals');
@@ -44,7 +44,7 @@ await test('two clerks edit one person: the later one gets a clear message and k
   await clerk.goto('/workbench#staff?text=钱多闲');
   await sees(clerk, phoneOf('idle'));
   await tap(clerk, '修改');
-  assert.equal((await post(second, 'staff/set', { cadre: 'idle', name: '钱多贤' })).json.state, 'applied');
+  assert.equal((await post(second, 'staff/set', { cadre: 'idle', name: '钱多贤' })).json.state.name, 'applied');
   await fill(clerk, { 手机号: '13900139002' });
   await tap(clerk, '提交');
   await sees(clerk, '别人已经改过');
@@ -122,7 +122,7 @@ await test('an uploaded list of 300 staff waits, survives a crash, and is approv
   await county.stop('SIGKILL');
   await county.start();
   assert.match((await get(`proposal/show?proposal=${(await get('proposal/list')).items[0].proposal}`)).items[0].text, /县专干：由干部0（13500135000）担任/);
-  assert.equal((await approve(second)).json.rows, 900);
+  assert.equal((await approve(second)).json.row_count, 900);
   await until('the last step', async () => (await get('staff/list?text=石桥村村级信息员')).total === 299);
 });
 

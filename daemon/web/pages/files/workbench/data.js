@@ -117,7 +117,7 @@ export async function act(operation, ...calls) {
   );
   /** @type {(Failure & {args?: {case?: number}})[]} */
   const errors = results.filter(r => r instanceof Error);
-  const waiting = results.filter(r => r.proposal && r.state === 'waiting').length;
+  const waiting = results.filter(r => r.proposal && r.state && r.state.name === 'waiting').length;
   if (errors.length === 0)
     return waiting > 0
       ? `已提交，${waiting}件要等县专干在“人员审批”里批准才生效。`

@@ -12,8 +12,9 @@ import {
   pageArgs,
   table,
 } from './components.js';
-import { minute } from './format.js';
+import { date, minute } from './format.js';
 
+/** @param {number} [n] */
 const toCase = n =>
   n &&
   html`
@@ -21,6 +22,7 @@ const toCase = n =>
     ${' '}
   `;
 const level = name => (name === 'none' ? '' : labelOf(me.levels, name));
+/** @type {<O extends Command>(label: string, path: O, args: Args<O>, main?: boolean) => Content} */
 const withReason = (label, path, args, main) => html`
   <${Action}
     main=${main}
@@ -108,15 +110,16 @@ export const Unowned = () => html`
     `,
   })}
   ${listCard({
-    path: 'staff/list?unreachable=true',
+    path: 'staff/list',
+    args: { unreachable: true },
     title: '手机号失效的人员',
     note: '短信连续送不到，请更正手机号',
     columns: {
       '姓名': 'name',
       '手机号': 'phone',
-      '从哪天起': p => p.since.slice(0, 10),
-      '失败次数': 'failures',
-      '在办的预警…': p => p.cases.map(toCase),
+      '从哪天起': p => date(p.unreachable_at),
+      '失败次数': 'failure_count',
+      '在办的预警…': p => (p.case_numbers || []).map(toCase),
       '办理':
         can('resolve') && (p => html`<a href=${link('staff', { text: p.name })}>更正手机号</a>`),
     },
@@ -125,12 +128,17 @@ export const Unowned = () => html`
 
 // ---- storms and silences ----
 
-// A silence can be added only after its preview. Any change of the form removes the button again.
+/**
+ * A silence can be added only after its preview. Any change of the form removes the button again.
+ * @param {{places: Labelled[]}} props
+ */
 function NewSilence({ places }) {
-  const [form, setForm] = useState({ area: me.places[0].name, until: me.today });
-  const [seen, setSeen] = useState({});
+  const [form, setForm] = useState(/** @type {FormValues} */ ({ area: me.places[0].name, until: me.today }));
+  const [seen, setSeen] = useState(/** @type {{form?: FormValues, preview?: Result<'silence/preview'>}} */ ({}));
+  /** @type {(key: string) => (value: string) => void} */
   const set = key => value => setForm({ ...form, [key]: value });
   const preview = seen.form === form && seen.preview;
+  /** @param {string} reason */
   const add = reason => act('silence/add', { reason, ...form }).finally(() => setSeen({}));
   return html`
     <${Card} title="新增静默" note="预警照常记录，只是先不发短信；${me.levels[0].label}不能静默">
@@ -167,21 +175,21 @@ function NewSilence({ places }) {
       </div>
       ${
         preview &&
-        (preview.refused
-          ? html`<p role="alert" class="bad">${preview.refused}</p>`
+        (preview.refusal
+          ? html`<p role="alert" class="bad">${preview.refusal}</p>`
           : html`
               <div class="row">
-                涉及${preview.households}户，静默到${level(preview.level)}。
+                涉及${preview.household_count}户，静默到${preview.level && preview.level.label}。
                 <${Action} main label="确认静默" asks="原因" run=${add} />
               </div>
               ${table({
                 label: '涉及的户',
-                rows: preview.list.slice(0, 20),
+                rows: (preview.covered || []).slice(0, 20),
                 columns: {
-                  '地点': 'place',
-                  '户尾号': h => h.household.slice(-4),
-                  '等级': h => level(h.level),
-                  '会不会静默': h => (h.silenced ? '会' : '不会，等级更高'),
+                  '地点': h => h.area && h.area.full_name,
+                  '户尾号': h => h.household.tail,
+                  '等级': h => h.level.name !== 'none' && h.level.label,
+                  '会不会静默': h => (h.is_silenced ? '会' : '不会，等级更高'),
                 },
               })}
             `)
@@ -190,39 +198,35 @@ function NewSilence({ places }) {
   `;
 }
 
-const states = {
-  held: '暂缓发送',
-  released: '已放行',
-  discarded: '已作废',
-  over: '已过去',
-  active: '静默中',
-  ended: '已结束',
-  expired: '已到期',
-};
-const endsSoon = s => s.state === 'active' && Date.parse(s.until) - Date.parse(me.today) <= 86400e3;
+/** @param {Schema<'Silence'>} s */
+const endsSoon = s => s.state.name === 'active' && Date.parse(s.until) - Date.parse(me.today) <= 86400e3;
 
-// Shows what a discard would do before it offers the button.
+/**
+ * Shows what a discard would do before it offers the button.
+ * @param {{storm: Schema<'Storm'>, close: () => void}} props
+ */
 function DiscardPreview({ storm, close }) {
-  const total = key => storm.levels.reduce((n, l) => n + l[key], 0);
-  const discards = storm.held - total('stay');
+  const spared = storm.held_levels.reduce((n, l) => n + l.spared_count, 0);
+  const discards = storm.held_count - spared;
+  /** @param {string} reason */
   const discard = reason => act('storm/discard', { storm: storm.storm, reason }).finally(close);
   return html`
     <div role="group" aria-label="作废预览">
       <h3>作废“${storm.label}”会怎样</h3>
       ${table({
         label: '按等级',
-        rows: storm.levels,
+        rows: storm.held_levels,
         none: '暂缓的是任务，不是预警。',
         columns: {
-          '等级': l => level(l.level) || '已无等级',
-          '暂缓': 'held',
-          '作废': 'discard',
-          '不作废，继续暂缓': 'stay',
+          '等级': l => (l.level.name === 'none' ? '已无等级' : l.level.label),
+          '暂缓': 'held_count',
+          '作废': 'discardable_count',
+          '不作废，继续暂缓': 'spared_count',
         },
       })}
       ${
-        total('stay') > 0 &&
-        html`<p>等级高、原因还在的${total('stay')}户不能作废。情况属实，请放行。</p>`
+        spared > 0 &&
+        html`<p>等级高、原因还在的${spared}户不能作废。情况属实，请放行。</p>`
       }
       <p>
         是导错了文件？到
@@ -244,9 +248,10 @@ function DiscardPreview({ storm, close }) {
   `;
 }
 
+/** @param {{rows: Schema<'Storm'>[]}} props */
 function Storms({ rows }) {
   const [chosen, choose] = useState(0);
-  const previewed = rows.find(s => s.storm === chosen && s.state === 'held');
+  const previewed = rows.find(s => s.storm === chosen && s.state.name === 'held');
   const highest = me.levels[0];
   return html`
     ${table({
@@ -256,31 +261,31 @@ function Storms({ rows }) {
       columns: {
         '始于': s => minute(s.at),
         '规则…': 'label',
-        '状态…': s => `${states[s.state]}${s.discarded > 0 ? `，作废了${s.discarded}户` : ''}`,
+        '状态…': s => `${s.state.label}${s.discarded_count > 0 ? `，作废了${s.discarded_count}户` : ''}`,
         '暂缓': s =>
-          s.state === 'held'
-            ? html`<a href=${link('cases', { storm: s.storm })}>${s.held}户，看名单</a>`
-            : `${s.held}户`,
+          s.state.name === 'held'
+            ? html`<a href=${link('cases', { storm: s.storm })}>${s.held_count}户，看名单</a>`
+            : `${s.held_count}户`,
         [`其中${highest.label}…`]: s =>
-          s.state !== 'held' || s.red === 0
-            ? `${s.red}户`
+          s.state.name !== 'held' || s.red_count === 0
+            ? `${s.red_count}户`
             : html`
                 <a href=${link('cases', { storm: s.storm, level: highest.name })}>
-                  <b class="bad">${s.red}户</b>
+                  <b class="bad">${s.red_count}户</b>
                 </a>
-                ，${minute(s.review).slice(5)}起分批放出
+                ，${minute(s.review_at).slice(5)}起分批放出
               `,
-        '平常一天': s => `${s.usual}户`,
+        '平常一天': s => `${s.usual_count}户`,
         '办理…': s => html`
           ${s.by} ${s.reason}
           ${
-            s.state === 'held' &&
+            s.state.name === 'held' &&
             html`
               ${withReason('放行', 'storm/release', { storm: s.storm }, true)}
               <button onClick=${() => choose(s.storm)}>作废</button>
             `
           }
-          ${s.discarded > 0 && withReason('撤回作废', 'storm/undo', { storm: s.storm })}
+          ${s.discarded_count > 0 && withReason('撤回作废', 'storm/undo', { storm: s.storm })}
         `,
       },
     })}
@@ -288,6 +293,7 @@ function Storms({ rows }) {
   `;
 }
 
+/** @param {PageProps} props */
 export const Quiet = ({ places }) => html`
   ${
     can('resolve') &&
@@ -303,16 +309,16 @@ export const Quiet = ({ places }) => html`
     id: 'silence',
     title: '静默',
     columns: {
-      '地点': s => s.place || (s.household ? `户尾号${s.household.slice(-4)}` : '全县'),
-      '规则': s => labelOf(me.rules, s.rule) || '全部',
+      '地点': s => s.area ? s.area.full_name : s.household ? `户尾号${s.household.tail}` : '全县',
+      '规则': s => (s.rule ? s.rule.label : '全部'),
       '到哪天': s => html` ${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`} `,
-      '静默条数': 'silenced',
+      '静默条数': 'silenced_count',
       '经办人': 'by',
       '原因…': 'reason',
       '办理…': s =>
-        s.state === 'active'
+        s.state.name === 'active'
           ? withReason('提前结束', 'silence/expire', { silence: s.silence })
-          : states[s.state],
+          : s.state.label,
     },
   })}
   <${NewSilence} places=${places} />
@@ -425,9 +431,9 @@ export const Feeds = () => html`
     columns: {
       '时间': w => minute(w.at),
       '发自': 'feed',
-      '地点': 'place',
+      '地点': w => w.area && `${w.area.name}${w.area_count > 1 ? `等${w.area_count}处` : ''}`,
       '内容…': 'text',
-      '情况…': w => w.display.why,
+      '情况…': w => w.kind.label,
       '办理…': w => withReason('核对过了', 'warning/close', { warning: w.warning }, true),
     },
   })}
@@ -453,16 +459,10 @@ export const Feeds = () => html`
   })}
 `;
 
-const whys = {
-  unclear: '无法识别',
-  refused: '未受理',
-  other_family: '可能说的是别的户',
-  lead: '上报别的户，未确认',
-  stranger: '陌生号码',
-  help: '求助，请回电话',
-};
-
-// The clerk picks from search results, because namesakes are common and nobody knows ids by heart.
+/**
+ * The clerk picks from search results, because namesakes are common and nobody knows ids by heart.
+ * @param {{reply: Schema<'Reply'>, close: () => void}} props
+ */
 function PlaceReply({ reply, close }) {
   const [found, setFound] = useState();
   const search = e => {
@@ -515,6 +515,7 @@ function PlaceReply({ reply, close }) {
   `;
 }
 
+/** @param {{rows: Schema<'Reply'>[]}} props */
 function Replies({ rows }) {
   const [chosen, choose] = useState(0);
   const placing = rows.find(r => r.reply === chosen);
@@ -527,10 +528,10 @@ function Replies({ rows }) {
         columns: {
           '时间': r => minute(r.at),
           '发信人': r => html`
-            ${r.name}${' '}
+            ${r.cadre && r.cadre.name}${' '}
             <${Phone} number=${r.phone} />
           `,
-          '类别': r => whys[r.why],
+          '类别': r => r.kind.label,
           '内容…': 'text',
           '办理…': r => html`
             <button class="main" onClick=${() => choose(r.reply)}>记到一户</button>
@@ -546,12 +547,12 @@ export const Messages = () => html`
     path: 'message/dead',
     id: 'id',
     title: '未送达的短信',
-    note: '哪个渠道都试过了；急事请先打电话，完整的号码在“人员”一页',
+    note: '哪个渠道都试过了；急事请先打电话',
     columns: {
-      '时间': m => minute(m.made),
-      '收信人': m => (m.phone ? `${m.name} ${m.phone}` : '工作群'),
-      '预警…': m => m.cases.map(toCase),
-      '处理人': 'owner_name',
+      '时间': m => minute(m.at),
+      '收信人': m => (m.phone ? `${m.cadre ? m.cadre.name : ''} ${m.phone}` : '工作群'),
+      '预警…': m => m.case_numbers.map(toCase),
+      '处理人': m => m.owner && m.owner.name,
       '办理…': m => [
         withReason('重发', 'message/retry', { message: m.id }),
         withReason('不发了', 'message/drop', { message: m.id }),

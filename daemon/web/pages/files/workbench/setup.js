@@ -7,10 +7,20 @@ import { Levels, RateForm } from './backlog.js';
 import { outermost, sum } from './map.js';
 import { Uploader } from './upload.js';
 
+/** @typedef {Result<'setup/show'>} Checks */
+/** @typedef {{s: Checks, step: number, map: PageProps['map']}} StepProps */
+/** @typedef {(files: File[]) => Promise<void>} AddFiles */
+
+/** @param {Checks} s */
+const countyOf = s => s.area || { code: '', name: '' };
+
+/** @param {number} step */
 const open = step => {
   location.hash = `#setup/${step}`;
 };
+/** @param {Checks} s */
 const isTested = s => s.supervisors.some(p => p.is_tested);
+/** @param {{step: number, label?: string, disabled?: boolean}} props */
 const Next = ({ step, label = '下一步', disabled }) => html`
   <p class="row">
     <button class=${!disabled && 'main'} disabled=${disabled} onClick=${() => open(step + 1)}>
@@ -19,7 +29,9 @@ const Next = ({ step, label = '下一步', disabled }) => html`
   </p>
 `;
 
+/** @param {StepProps} props */
 function Name({ s, step }) {
+  /** @param {FormValues} values */
   const save = async ({ county, signature }) => {
     await post('wording/set', {
       name: 'signature',
@@ -35,7 +47,7 @@ function Name({ s, step }) {
         name="county"
         required
         maxlength="12"
-        initial=${s.county}
+        initial=${countyOf(s).name}
         hint="如：清岭县"
       />
       <${Field}
@@ -48,8 +60,12 @@ function Name({ s, step }) {
   `;
 }
 
-// A step that takes files. `loaded` describes what is there, and the step can be left once
-// `isDone`. `more` may draw something below the files, given a function that adds files.
+/**
+ * A step that takes files. `loaded` describes what is there, and the step can be left once
+ * `isDone`. `more` may draw something below the files, given a function that adds files.
+ * @param {{step: number, prompt: string, loaded: Content, isDone: boolean, next?: string,
+ *   more?: (add: AddFiles) => Content, children: Content}} props
+ */
 function Files({ step, prompt, loaded, isDone, next, more, children }) {
   const [isBusy, setBusy] = useState(false);
   return html`
@@ -72,15 +88,22 @@ function Files({ step, prompt, loaded, isDone, next, more, children }) {
   `;
 }
 
-// The national export names places but has no codes, so the county gets a provisional one. Weather
-// warnings come by code.
-const hasProvisionalCode = s => !!s.county_code && s.county_code.startsWith('99');
+/**
+ * The national export names places but has no codes, so the county gets a provisional one. Weather
+ * warnings come by code.
+ * @param {Checks} s
+ */
+const hasProvisionalCode = s => countyOf(s).code.startsWith('99');
 
-// Asks for the county's real code, and imports it as a table of areas with one row.
+/**
+ * Asks for the county's real code, and imports it as a table of areas with one row.
+ * @param {{s: Checks, add: AddFiles}} props
+ */
 function CountyCode({ s, add }) {
+  /** @param {FormValues} values */
   const save = ({ code }) =>
     add([
-      new File([`code,name,replaces\n${code}000000,${s.county},${s.county_code}\n`], 'areas.csv'),
+      new File([`code,name,replaces\n${code}000000,${countyOf(s).name},${countyOf(s).code}\n`], 'areas.csv'),
     ]);
   return html`
     <details>
@@ -99,13 +122,14 @@ function CountyCode({ s, add }) {
   `;
 }
 
+/** @param {StepProps} props */
 const Register = ({ s, step }) => html`
   <${Files}
     step=${step}
     prompt="把导出的人员名单拖到这里"
-    isDone=${s.households > 0}
+    isDone=${s.household_count > 0}
     more=${add => hasProvisionalCode(s) && html`<${CountyCode} s=${s} add=${add} />`}
-    loaded=${s.households > 0 && `名册里现有${s.county}的${s.townships}个乡镇、${s.villages}个村、${s.households}户。`}
+    loaded=${s.household_count > 0 && `名册里现有${countyOf(s).name}的${s.township_count}个乡镇、${s.village_count}个村、${s.household_count}户。`}
   >
     <p>
       从全国防返贫监测系统导出“监测对象信息”“脱贫人口名单”，一人一行，不用改，原样传上来。有几张就传几张；乡镇和村会照表里的自动建好。
@@ -120,11 +144,15 @@ const example = [
   ['李芳', '13800000004', '村级信息员', '大溪镇', '石桥村', ''],
   ['王建国', '13800000005', '帮扶责任人', '大溪镇', '石桥村', '张德福、刘桂兰'],
 ];
+/** @type {Columns<string[]>} */
 const titles = Object.fromEntries(
   ['姓名', '联系电话', '角色', '乡镇', '村', '结对户主'].map((title, i) => [title, row => row[i]])
 );
 
-// Describes the households that the staff list gives to nobody, or returns false if there are none.
+/**
+ * Describes the households that the staff list gives to nobody, or returns false if there are none.
+ * @param {PageProps['map']} map
+ */
 function withoutCadre(map) {
   const n = map.data ? sum(outermost(map.data.area_totals), 'ownerless_count') : 0;
   return (
@@ -133,20 +161,21 @@ function withoutCadre(map) {
   );
 }
 
+/** @param {StepProps} props */
 const Staff = ({ s, step, map }) => html`
   <${Files}
     step=${step}
     prompt="把干部名单拖到这里"
     isDone=${s.supervisors.length > 0}
     loaded=${
-      s.cadres > 0 &&
+      s.cadre_count > 0 &&
       html`
-        现有${s.cadres}名干部，${
+        现有${s.cadre_count}名干部，${
           s.supervisors.length > 0
             ? `县专干是${s.supervisors.map(p => p.name).join('、')}。`
             : html`
                 还没有县专干，
-                <a href="#posts?area=${s.county_code}">添上县专干</a>
+                <a href="#posts?area=${countyOf(s).code}">添上县专干</a>
                 才能往下走。
               `
         }${withoutCadre(map)}
@@ -157,20 +186,22 @@ const Staff = ({ s, step, map }) => html`
       预警发给名单上的人，他们也凭这个手机号登录。
       <b>至少要有一位县专干</b>
       ，最好两位：以后换人、改标准要两个人同意。 人少也可以
-      <a href="#posts?area=${s.county_code}">在网页上填</a>
+      <a href="#posts?area=${countyOf(s).code}">在网页上填</a>
       。
     </p>
     <details>
       <summary>名单的样子</summary>
-      ${table({ label: '干部名单的样子', id: '1', rows: example, columns: titles })}
+      ${table({ label: '干部名单的样子', rows: example, columns: titles })}
     </details>
   <//>
 `;
 
+/** @param {StepProps} props */
 function Test({ s, step }) {
-  const [{ cadre, isSent }, set] = useState({ cadre: s.supervisors[0].cadre });
+  const [{ cadre, isSent }, set] = useState({ cadre: s.supervisors[0].id, isSent: false });
   const tested = s.supervisors.find(p => p.is_tested);
   const send = () => post('setup/test', { cadre }).then(() => set({ cadre, isSent: true }));
+  /** @param {FormValues} values */
   const confirm = ({ code }) => post('setup/test', { cadre, code }).then(() => open(step + 1));
   if (tested)
     return html`
@@ -189,8 +220,8 @@ function Test({ s, step }) {
       <${Choice}
         label="发给"
         value=${cadre}
-        set=${other => set({ cadre: other })}
-        options=${s.supervisors.map(p => ({ name: p.cadre, label: `${p.name}（尾号${p.phone_ends_in}）` }))}
+        set=${other => set({ cadre: other, isSent: false })}
+        options=${s.supervisors.map(p => ({ name: p.id, label: `${p.name}（尾号${p.phone.slice(-4)}）` }))}
       />
       <${Action} label=${isSent ? '再发一次' : '发测试短信'} main=${!isSent} run=${send} />
     </div>
@@ -214,6 +245,7 @@ function Test({ s, step }) {
   `;
 }
 
+/** @param {StepProps} props */
 function Lists({ step }) {
   const { data } = useData('backlog/show');
   return html`
@@ -222,7 +254,7 @@ function Lists({ step }) {
       prompt="把各部门的表拖到这里，可以一次几张"
       isDone
       next="传完了，下一步"
-      loaded=${data && `按现有的数据，有${data.held}户要核查。`}
+      loaded=${data && `按现有的数据，有${data.held_count}户要核查。`}
     >
       <p>
         把医保结算、低保、特困、残疾人、学籍、就业等近一年的表原样传上来，守望据此算出现在哪些户有风险。这时不给任何人发短信。
@@ -232,32 +264,38 @@ function Lists({ step }) {
   `;
 }
 
-// Describes the areas that lack somebody, each with a link to its posts.
-const lacking = ({ count, first }, words) =>
+/**
+ * Describes the areas that lack somebody, each with a link to its posts.
+ * @type {(areas: Schema<'UnstaffedAreas'>, words: string) => Content}
+ */
+const lacking = ({ count, first_areas: first }, words) =>
   count > 0 &&
   html`
     ${count}${words}${first.map(
       a => html`
         ${' '}
-        <a href="#posts?area=${a.code}">${a.name}</a>
+        <a href="#posts?area=${a.code}">${a.full_name}</a>
       `
     )}${count > first.length && ' 等'}
   `;
 
-// Returns the checks as [title, what is right, what is wrong or false].
+/**
+ * Returns the checks as [title, what is right, what is wrong or false].
+ * @type {(s: Checks, map: PageProps['map']) => Content[][]}
+ */
 const checks = (s, map) => [
   [
     '短信签名',
     `【${s.signature}】`,
-    !s.names_county &&
+    !s.is_county_named &&
       html`
-        【${s.signature}】里没有${s.county}的名字。
+        【${s.signature}】里没有${countyOf(s).name}的名字。
         <a href="#setup/1">去改</a>
       `,
   ],
   [
     '区划代码',
-    (s.county_code || '').slice(0, 6),
+    countyOf(s).code.slice(0, 6),
     hasProvisionalCode(s) &&
       html`
         还没有填，按区划代码发来的气象预警会被拒收。
@@ -270,7 +308,7 @@ const checks = (s, map) => [
     s.supervisors.length < 2 &&
       html`
         只有一位。以后换人、改标准要两位同意，请趁现在再添一位，启用以后就只能请管机器的人添了。
-        <a href="#posts?area=${s.county_code}">去添</a>
+        <a href="#posts?area=${countyOf(s).code}">去添</a>
       `,
   ],
   [
@@ -295,7 +333,7 @@ const checks = (s, map) => [
   [
     '节假日',
     '已录入',
-    s.provisional_year > 0 &&
+    s.provisional_year !== undefined &&
       html`
         ${s.provisional_year}年的放假安排还没有录入，时限暂按法定节假日算。
         <a href="#holidays">去录入</a>
@@ -312,6 +350,7 @@ const checks = (s, map) => [
 const finish = () =>
   post('setup/finish', {}).then(() => new Promise(() => location.assign('/setup')));
 
+/** @param {StepProps} props */
 const Finish = ({ s, map }) => html`
   <h3>
     启用前的检查${' '}
@@ -344,33 +383,41 @@ const Finish = ({ s, map }) => html`
   )}
 `;
 
-// Each step has a title, its component, and a test of whether it can be opened.
+/**
+ * Each step has a title, its component, and a test of whether it can be opened.
+ * @type {[string, (props: StepProps) => Content, (s: Checks) => boolean][]}
+ */
 const steps = [
   ['县名', Name, () => true],
   ['农户名册', Register, () => true],
-  ['干部名单', Staff, s => s.households > 0],
+  ['干部名单', Staff, s => s.household_count > 0],
   ['测试短信', Test, s => s.supervisors.length > 0],
   ['近一年的表', Lists, s => s.supervisors.length > 0],
   ['检查和启用', Finish, isTested],
 ];
 
-// Returns the step to show: the one asked for if it can be opened, and otherwise the first that is
-// still to do.
+/**
+ * Returns the step to show: the one asked for if it can be opened, and otherwise the first that is
+ * still to do.
+ * @param {Checks} s
+ * @param {number} asked
+ */
 function stepOf(s, asked) {
   if (steps[asked - 1] && steps[asked - 1][2](s)) return asked;
-  return s.households === 0 ? 1 : s.supervisors.length === 0 ? 3 : isTested(s) ? 5 : 4;
+  return s.household_count === 0 ? 1 : s.supervisors.length === 0 ? 3 : isTested(s) ? 5 : 4;
 }
 
+/** @param {PageProps} props */
 export const Setup = ({ id, map }) =>
   loaded(useData('setup/show'), s => {
-    if (!s.in_setup)
+    if (!s.is_in_setup)
       return html`
         <p class="card">
           本县已经启用。
           <a href="#backlog">看存量预警</a>
         </p>
       `;
-    if (s.county && me.places.length === 0) me.places = [{ name: s.county_code, label: s.county }];
+    if (s.area && me.places.length === 0) me.places = [{ name: countyOf(s).code, label: countyOf(s).name }];
     const step = stepOf(s, Number(id));
     const [title, Step] = steps[step - 1];
     // Keep the step in the address, so that finishing it does not move the user on before the

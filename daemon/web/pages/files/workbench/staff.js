@@ -15,10 +15,18 @@ import {
   pageArgs,
   table,
 } from './components.js';
+import { minute } from './format.js';
 
-// Runs a command and returns the server's words about its outcome.
-const send = (path, args) => post(path, args).then(({ notes }) => notes.join(' '));
+/**
+ * Runs a command and returns the server's words about its outcome.
+ * @type {<O extends Command>(path: O, args: Args<O> & {once?: string}) => Promise<string>}
+ */
+const send = (path, args) => post(path, args).then((/** @type {{notes?: string[]}} */ { notes = [] }) => notes.join(' '));
 
+/**
+ * @param {{label: string, text?: string, go: (to: {text: string}) => void, main?: boolean,
+ *   children?: Content}} props
+ */
 const Search = ({ label, text, go, main, children }) => html`
   <form
     class="row"
@@ -41,7 +49,7 @@ function Waiting() {
   const { data } = useData('proposal/list', { limit: 1 });
   return (
     data &&
-    data.total > 0 &&
+    data.items.length > 0 &&
     html`
       <p>
         有${data.total}件变更还没有生效，
@@ -54,9 +62,13 @@ function Waiting() {
 
 // ---- people ----
 
+/** @typedef {Schema<'StaffMember'>} Person */
+/** @typedef {{form: string, person?: Person}} OpenedForm */
+
 const PHONE = { type: 'tel', maxlength: 20, autocomplete: 'off' };
 const NEEDS_SECOND = '另一位县专干批准以后才生效。';
 
+/** @param {{person?: Partial<Person>}} props */
 const Contact = ({ person = {} }) => html`
   <${Field} label="姓名" name="name" required maxlength="20" initial=${person.name} />
   <${Field} label="手机号" name="phone" required ...${PHONE} initial=${person.phone} />
@@ -71,7 +83,10 @@ const Leave = () => html`
 const Successor = () =>
   html`<${Field} label="交给谁" name="to" required hint="姓名或手机号；新来的人请先新增" />`;
 
-// Each form has a title, its operation, its fields and a note.
+/**
+ * Each form has a title, its operation, its fields and a note.
+ * @type {Record<string, [string, `staff/${'set' | 'leave' | 'hand-over'}`, Function, string]>}
+ */
 const forms = {
   add: ['新增人员', 'staff/set', Contact, '新增以后，再给他安排岗位或转交帮扶户。'],
   edit: ['修改', 'staff/set', Contact, `换手机号，${NEEDS_SECOND}生效时会发短信告知旧号码。`],
@@ -89,12 +104,16 @@ const forms = {
   ],
 };
 
-// `person` is the row as it was when the form was opened, so that the server notices an edit by
-// somebody else.
+/**
+ * `person` is the row as it was when the form was opened, so that the server notices an edit by
+ * somebody else.
+ * @param {OpenedForm & {close: () => void}} props
+ */
 function PersonForm({ form, person, close }) {
   const [title, path, Fields, note] = forms[form];
+  /** @param {FormValues} values */
   const run = values =>
-    send(path, { ...values, ...(person && { cadre: person.cadre, version: person.version }) });
+    send(path, { ...values, ...(person && { cadre: person.id, version: person.version }) });
   return html`
     <${Card} title=${person ? `${title}：${person.name}` : title}>
       <p class="dim">${note}</p>
@@ -103,20 +122,32 @@ function PersonForm({ form, person, close }) {
   `;
 }
 
+/** @param {{since: string, until?: string}} period */
+const term = ({ since, until }) => `${since}${until ? `至${until}` : '起'}`;
+
+/** @param {Person} person */
+const postsOf = ({ posts = [] }) => posts.map(p => (p.area ? p.area.name : '') + p.title).join('、');
+
+/** @param {Person} person */
+const leaveOf = ({ absences = [] }) => absences.map(a => term(a) + (a.stand_in ? `，${a.stand_in.name}代办` : '')).join('；');
+
+/** @param {PageProps} props */
 export function Staff({ at, go }) {
-  const [opened, setOpened] = useState();
+  const [opened, setOpened] = useState(/** @type {OpenedForm | undefined} */ (undefined));
   // The outcome of the last form must not be read as that of the next.
+  /** @param {OpenedForm} form */
   const open = form => {
     notify('');
     setOpened(form);
   };
   const trail = at.trail;
   const list = useData('staff/list', { text: at.text, ...pageArgs(trail) });
+  /** @type {(form: string, person: Person) => Content} */
   const button = (form, person) => html`
     <button onClick=${() => open({ form, person })}>${forms[form][0]}</button>
     ${' '}
   `;
-  if (opened) return html`<${PersonForm} ...${opened} close=${() => setOpened()} />`;
+  if (opened) return html`<${PersonForm} ...${opened} close=${() => setOpened(undefined)} />`;
   return html`
     <${Card} title="干部和信息员" note="整张名单可以直接导入">
       <${Search} label="姓名、手机号或村名" text=${at.text} go=${go}>
@@ -128,23 +159,23 @@ export function Staff({ at, go }) {
         ({ items, total, next_cursor }) => html`
           ${table({
             label: '人员',
-            id: 'cadre',
+            id: 'id',
             rows: items,
             none: '没有找到。',
             columns: {
               '姓名': 'name',
               '手机号': 'phone',
-              '岗位…': p => p.posts || (!p.households && '没有岗位，也没有帮扶户'),
-              '帮扶户': p => (p.households ? `${p.households}户` : ''),
-              '请假…': 'leave',
+              '岗位…': p => postsOf(p) || (!p.household_count && '没有岗位，也没有帮扶户'),
+              '帮扶户': p => (p.household_count ? `${p.household_count}户` : ''),
+              '请假…': leaveOf,
               '办理…': p => html`
-                ${button('edit', p)}${button('leave', p)}${p.households > 0 && button('handOver', p)}
+                ${button('edit', p)}${button('leave', p)}${!!p.household_count && button('handOver', p)}
                 ${
-                  p.leave &&
+                  leaveOf(p) &&
                   html`
                     <${Action}
                       label="销假"
-                      run=${() => send('staff/end-leave', { cadre: p.cadre, version: p.version })}
+                      run=${() => send('staff/end-leave', { cadre: p.id, version: p.version })}
                     />
                   `
                 }
@@ -160,15 +191,19 @@ export function Staff({ at, go }) {
 
 // ---- posts ----
 
-// Edits all posts of an area. `shown` is the result of `staff posts` from when the form was opened.
+/**
+ * Edits all posts of an area. `shown` is the result of `staff posts` from when the form was opened.
+ * @param {{area: string, shown: Result<'staff/posts'>, close: () => void}} props
+ */
 function PostsEditor({ area, shown, close }) {
-  const [rows, setRows] = useState(() =>
-    (shown.items.length > 0 ? shown.items : [{}]).map((row, key) => ({ ...row, key }))
-  );
-  const roles = [...new Set([...shown.roles, ...shown.items.map(p => p.role)])].map(name => ({
+  /** @type {{key: number, role?: string, name?: string, phone?: string}[]} */
+  const held = shown.items.map((p, key) => ({ key, role: p.title, name: p.cadre && p.cadre.name, phone: p.phone }));
+  const [rows, setRows] = useState(held.length > 0 ? held : [{ key: 0 }]);
+  const roles = [...new Set([...shown.titles, ...shown.items.map(p => p.title)])].map(name => ({
     name,
     label: name,
   }));
+  /** @param {FormValues} values */
   const run = ({ once, ...values }) =>
     send('staff/set-posts', {
       area,
@@ -227,19 +262,22 @@ function PostsEditor({ area, shown, close }) {
   `;
 }
 
-// Shows who holds the posts of the area with this code, with a button to change them.
+/**
+ * Shows who holds the posts of the area with this code, with a button to change them.
+ * @param {{area: string}} props
+ */
 export function PostsForm({ area }) {
-  const [shown, edit] = useState();
+  const [shown, edit] = useState(/** @type {Result<'staff/posts'> | undefined} */ (undefined));
   const posts = useData('staff/posts', { area });
-  const term = p => `${p.from}${p.until ? `至${p.until}` : '起'}`;
   return shown
-    ? html`<${PostsEditor} area=${area} shown=${shown} close=${() => edit()} />`
+    ? html`<${PostsEditor} area=${area} shown=${shown} close=${() => edit(undefined)} />`
     : html`
         <${Waiting} />
         ${loaded(
           posts,
           data => html`
-            ${table({ label: '岗位', rows: data.items, none: '这里还没有安排人。', columns: { '岗位': 'role', '姓名': p => p.name || '空缺', '手机号': 'phone', '设岗时间': term } })}
+            ${table({
+label: '岗位', rows: data.items, none: '这里还没有安排人。', columns: { '岗位': 'title', '姓名': p => (p.cadre ? p.cadre.name : '空缺'), '手机号': 'phone', '设岗时间': term } })}
             <p>
               <button class="main" onClick=${() => edit(data)}>
                 ${data.items.length > 0 ? '调整或轮换' : '添人'}
@@ -250,6 +288,7 @@ export function PostsForm({ area }) {
       `;
 }
 
+/** @param {PageProps} props */
 export function Posts({ at, go, places }) {
   const area = at.area || (me.places[0] || {}).name;
   return html`
@@ -270,17 +309,31 @@ export function Posts({ at, go, places }) {
 
 const CHANGES_SHOWN = 1000;
 
+/** @param {Schema<'Party'>} party */
+const nameOf = ({ kind, name }) => kind.name === 'cadre' ? name : [kind.label, name].filter(Boolean).join('：');
+
+/** @param {Schema<'StaffProposal'>} p */
+const summaryOf = p => p.only_change || p.change_counts.map(c => `${c.kind.label}${c.count}项`).join('，');
+
+/** @param {Schema<'StaffProposal'>} p */
 function stateOf(p) {
-  if (p.state === 'declined') return `${p.deciders}退回：${p.reason}`;
-  if (p.state !== 'waiting')
-    return `${p.state_label}（${p.deciders}，${p.decided || '刚才'}）${p.skipped ? `，其中${p.skipped}项已被别人改过，没有生效` : ''}`;
-  return `${p.deciders ? `${p.deciders}已批准，` : ''}${p.lacks === 2 ? '要两位县专干批准' : p.may_approve ? '等你批准' : '等另一位县专干批准'}`;
+  const deciders = p.deciders.map(nameOf).join('、');
+  const skipped = p.skipped_count ? `，其中${p.skipped_count}项已被别人改过，没有生效` : '';
+  const next = p.can_approve ? '等你批准' : '等另一位县专干批准';
+  if (p.state.name === 'declined') return `${deciders}退回：${p.reason}`;
+  if (p.state.name !== 'waiting')
+    return `${p.state.label}（${deciders}，${minute(p.decided_at) || '刚才'}）${skipped}`;
+  return `${deciders && `${deciders}已批准，`}${p.lacking_count === 2 ? '要两位县专干批准' : next}`;
 }
 
-// Shows all changes of one proposal. It is not reloaded while open, so that the approval covers
-// only what was read.
+/**
+ * Shows all changes of one proposal. It is not reloaded while open, so that the approval covers
+ * only what was read.
+ * @param {PageProps} props
+ */
 export function Approval({ id, at, go }) {
   const trail = at.trail;
+  /** @type {(verb: 'approve' | 'decline', args: object) => Promise<string>} */
   const decide = (verb, args) =>
     send(`proposal/${verb}`, { proposal: id, ...args }).then(words => {
       location.hash = 'approvals';
@@ -291,35 +344,36 @@ export function Approval({ id, at, go }) {
   return loaded(
     useData('proposal/show', { proposal: id, ...pageArgs(trail, CHANGES_SHOWN) }, { live: false }),
     p => html`
-      <${Card} title="${p.by}提出的变更" note=${p.at}>
+      <${Card} title="${nameOf(p.proposer)}提出的变更" note=${minute(p.at)}>
         <p>
-          ${p.rows > 1 && `共${p.rows}项：${p.summary}。`}
+          ${p.row_count > 1 && `共${p.row_count}项：${summaryOf(p)}。`}
           <b>${stateOf(p)}</b>
         </p>
-        ${table({ label: '变更', rows: p.items, columns: { '类别': 'label', '内容…': 'text', '结果': p.skipped > 0 && 'skipped' } })}
+        ${table({
+label: '变更', rows: p.items, columns: { '类别': c => c.kind.label, '内容…': 'text', '结果': p.skipped_count > 0 && (c => c.is_skipped && '未生效') } })}
         <${Pager}
-          page=${{ total: p.rows, next_cursor: p.next_cursor }}
+          page=${p}
           size=${CHANGES_SHOWN}
           trail=${trail}
           go=${trail => go({ trail })}
         />
         ${
-          p.may_approve &&
+          p.can_approve &&
           html`<p class="dim">手机号就是登录的凭证。拿不准的，请先打电话向本人核实。</p>`
         }
         <div class="row stays">
           ${
-            p.may_approve &&
+            p.can_approve &&
             html`
               <${Action}
                 main
-                label=${p.rows > 1 ? `批准全部${p.rows}项` : '批准'}
-                run=${() => decide('approve', { rows: p.rows, version: p.version })}
+                label=${p.row_count > 1 ? `批准全部${p.row_count}项` : '批准'}
+                run=${() => decide('approve', { rows: p.row_count, version: p.version })}
               />
             `
           }
           ${
-            p.state === 'waiting' &&
+            p.state.name === 'waiting' &&
             html`
               <${Action} label="退回" asks="原因" run=${reason => decide('decline', { reason })} />
             `
@@ -331,6 +385,7 @@ export function Approval({ id, at, go }) {
   );
 }
 
+/** @param {PageProps} props */
 export function Approvals({ at, go }) {
   const trail = at.trail;
   return html`
@@ -348,12 +403,12 @@ export function Approvals({ at, go }) {
             rows: items,
             none: at.ended ? '还没有记录。' : '没有等待审批的变更。',
             columns: {
-              '时间': 'at',
-              '谁提出': 'by',
-              '内容…': 'summary',
+              '时间': p => minute(p.at),
+              '谁提出': p => nameOf(p.proposer),
+              '内容…': summaryOf,
               '状态…': stateOf,
               '办理': p =>
-                html`<a href="#approval/${p.proposal}">${p.may_approve ? '去审批' : '查看'}</a>`,
+                html`<a href="#approval/${p.proposal}">${p.can_approve ? '去审批' : '查看'}</a>`,
             },
           })}
           <${Pager} page=${{ total, next_cursor }} trail=${trail} go=${to => go({ trail: to })} />
