@@ -2,6 +2,7 @@
  * stored in the same way. */
 #include "api/api_internal.h"
 #include "workbench.h"
+#include <shouwang/api/limit.h>
 #include <shouwang/store/query.h>
 
 enum { PAGE_RECORDS = 100, BATCH_RECORDS = 200 };

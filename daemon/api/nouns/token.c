@@ -14,6 +14,7 @@
 #include "config/config.h"
 #include <fnmatch.h>
 #include <shouwang/api/audit.h>
+#include <shouwang/api/limit.h>
 #include <shouwang/api/pages.h>
 #include <shouwang/api/token.h>
 #include <shouwang/base/crypt.h>
