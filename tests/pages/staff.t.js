@@ -98,8 +98,8 @@ await test('enter leave, end it, and hand all households over', async () => {
   await sees(clerk, '变更已生效');
   await post(first, 'staff/hand-over', { cadre: '王建国', to: '程敬堂' });
   await approve(second);
-  const { leave, households } = await person('程敬堂');
-  assert.deepEqual([leave, households], ['', 59]);
+  const { absences, household_count } = await person('程敬堂');
+  assert.deepEqual([absences, household_count], [[], 59]);
 });
 
 await test('enter a telephoned self-report', async () => {

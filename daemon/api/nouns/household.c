@@ -10,6 +10,7 @@
 #include <shouwang/model/registry.h>
 #include <shouwang/report/statistics.h>
 #include <shouwang/report/text_table.h>
+#include <shouwang/view/proposal.h>
 
 enum { FILE_MAX = 1 << 20, COLUMNS_MAX = 64 };
 
@@ -241,6 +242,7 @@ const struct sw_operation sw_household_operations[] = {
         .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .handler = sw_household_assign,
+        .result = &sw_proposed_type,
     },
     {0},
 };
