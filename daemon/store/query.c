@@ -145,84 +145,22 @@ struct sw_case_row sw_query_get_case(struct sw_store_cursor *u)
     return c;
 }
 
-/* Checks the two filters on a case's encrypted columns. */
-static bool matches_sealed(const struct sw_case_filter *f, const struct sw_case_row *c,
-                           struct sw_arena *arena)
-{
-    const struct sw_json *rules;
-    const struct sw_json *causes;
-
-    if (f->name.n > 0 &&
-        !sw_str_has(c->name, sw_arena_printf(arena, "%.*s*", SW_STR_ARG(f->name)).p))
-        return false;
-    if (f->rules.n == 0)
-        return true;
-    rules = sw_stored_json(f->rules, arena);
-    causes = sw_stored_json(c->causes, arena);
-    if (rules == NULL || causes == NULL)
-        return false;
-    for (const struct sw_json *rule = rules->first; rule != NULL; rule = rule->next) {
-        if (sw_json_find(causes->first, "rule", rule->text) != NULL)
-            return true;
-    }
-    return false;
-}
-
-/* Sets c->owner_name from the latest step that names the owner, because the register is not stored
- * in tables. */
-static enum sw_code find_owner_name(struct sw_query *q, struct sw_case_row *c,
-                                    struct sw_arena *arena, struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_query_cursor(q, QUERY_CASE_DATA);
-
-    c->owner_name = SW_STR("");
-    sw_put_int(&u, c->number);
-    while (c->owner.n > 0 && sw_cursor_next(&u)) {
-        struct sw_str text = sw_get_str(&u);
-        const struct sw_json *data =
-            sw_str_has(text, "\"owner\"") ? sw_stored_json(text, arena) : NULL;
-
-        if (sw_str_eq(sw_json_text(data, "owner"), c->owner)) {
-            c->owner_name = sw_arena_str(arena, sw_json_text(data, "owner_name"));
-            break;
-        }
-    }
-    return sw_cursor_end(&u, err);
-}
-
 enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
                             void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                             struct sw_err *err)
 {
     struct sw_store_cursor u = sw_query_cursor(q, f->open_only ? QUERY_CASES_OPEN : QUERY_CASES);
-    int64_t left = rows_of(f->limit);
-    struct sw_arena arena = {0};
-    enum sw_code rc = SW_OK;
 
     sw_put_int(&u, f->before == 0 ? INT64_MAX : f->before);
-    sw_put_str(&u, f->state);
-    sw_put_str(&u, f->level);
-    sw_put_str(&u, f->area);
     sw_put_str(&u, f->owner);
-    sw_put_int(&u, f->name.n + f->rules.n > 0 ? INT64_MAX : left);
     sw_put_str(&u, f->subject);
-    sw_put_int(&u, f->due_before);
-    sw_put_str(&u, f->codes.n == 0 ? SW_STR("[]") : f->codes);
-    sw_put_int(&u, f->from);
-    sw_put_int(&u, f->until == 0 ? INT64_MAX : f->until);
-    sw_put_str(&u, f->outcome);
-    while (rc == SW_OK && left > 0 && sw_cursor_next(&u)) {
+    sw_put_int(&u, rows_of(f->limit));
+    while (sw_cursor_next(&u)) {
         struct sw_case_row c = sw_query_get_case(&u);
 
-        c.is_held = sw_get_int(&u) != 0;
-        if (matches_sealed(f, &c, &arena) && (rc = find_owner_name(q, &c, &arena, err)) == SW_OK) {
-            row(ctx, &c);
-            left--;
-        }
-        sw_arena_reset(&arena);
+        row(ctx, &c);
     }
-    sw_arena_free(&arena);
-    return sw_cursor_finish(&u, rc, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_all_cases(struct sw_query *q,

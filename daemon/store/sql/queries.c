@@ -16,16 +16,11 @@
     " FROM cases LEFT JOIN case_score USING (number) LEFT JOIN (SELECT DISTINCT number, score_now" \
     " FROM case_score_journal WHERE entry IN (SELECT max(entry) FROM case_score_journal"           \
     " WHERE " which " GROUP BY number)) AS recent USING (number) WHERE " which
-#define CASES_BEFORE                                                                               \
-    CASE_NOW ", number IN (SELECT number FROM notice WHERE waits = 'storm')" FROM_CASES_NOW(       \
-        "number < ?1")
+#define CASES_BEFORE CASE_NOW FROM_CASES_NOW("number < ?1")
 #define CASES(which)                                                                               \
-    CASES_BEFORE " AND " which " AND (?2 = '' OR state = ?2) AND (?3 = '' OR level = ?3)"          \
-                 " AND (substr(area, 1, length(?4)) = ?4"                                          \
-                 " OR area IN (SELECT value FROM json_each(?9))) AND (?5 = '' OR owner = ?5)"      \
-                 " AND (?7 = '' OR household = ?7 OR (household = '' AND area = ?7))"              \
-                 " AND (?8 = 0 OR (due > 0 AND due < ?8)) AND opened >= ?10 AND opened < ?11"      \
-                 " AND (?12 = '' OR outcome = ?12) ORDER BY number DESC LIMIT ?6"
+    CASES_BEFORE " AND " which " AND (?2 = '' OR owner = ?2)"                                      \
+                 " AND (?3 = '' OR household = ?3 OR (household = '' AND area = ?3))"              \
+                 " ORDER BY number DESC LIMIT ?4"
 #define RECEIVER "unseal('message.receiver', receiver)"
 #define MESSAGE_COLUMNS                                                                            \
     "SELECT id, number, kind, gateway, " RECEIVER ", unseal('message.body', body),"                \
@@ -57,7 +52,6 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_STEPS] = "SELECT " STEP_COLUMNS " FROM step WHERE number = ?1 ORDER BY id",
     [QUERY_STEPS_NEWEST] = ("SELECT " STEP_COLUMNS " FROM step"
                             " WHERE number = ?1 ORDER BY id DESC LIMIT ?2"),
-    [QUERY_CASE_DATA] = "SELECT " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id DESC",
     [QUERY_MESSAGE_STEPS] = "SELECT " STEP_TEXT ", " STEP_DATA " FROM step WHERE kind = 'message'",
     [QUERY_QUEUE] = QUEUE("TRUE"),
     [QUERY_QUEUE_CASE] = QUEUE("number = ?4"),

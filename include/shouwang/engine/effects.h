@@ -19,9 +19,6 @@ struct sw_case_row {
     struct sw_str place, name;
     struct sw_str state, level, outcome;
     struct sw_str owner; /* the owner's cadre id; empty if there is no owner */
-    /* The name of the case's owner. Only the store's queries fill this in, and the engine does
-     * not. */
-    struct sw_str owner_name;
     /* The reasons for the alert, as a JSON array of {rule, label, points, text}. */
     struct sw_str causes;
     /* the SHA-256 digest that identifies the ruleset which was active when this state of the case
@@ -30,9 +27,6 @@ struct sw_case_row {
     double score;
     sw_time opened, updated;
     sw_time due; /* the deadline for the next action on the case; 0 if there is none */
-    /* True if a storm holds back a message about the case. Only the store's queries fill this
-     * in. */
-    bool is_held;
 };
 
 /* One entry in a case's record. It is never changed afterwards. */

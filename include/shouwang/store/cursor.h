@@ -20,10 +20,8 @@
  * sw_query_get_message(), sw_query_get_task() and sw_get_input() read. A hash has SW_SEAL_SIZE
  * bytes. */
 enum sw_query_id {
-    /* Selects the matching cases, newest first, each followed by whether a storm holds it. The
-     * parameters are these members of struct sw_case_filter: before, state, level, area, owner,
-     * limit, subject, due_before, codes, from, until, outcome. QUERY_CASES_OPEN leaves out closed
-     * cases. */
+    /* Selects the matching cases, newest first. The parameters are these members of struct
+     * sw_case_filter: before, owner, subject, limit. QUERY_CASES_OPEN leaves out closed cases. */
     QUERY_CASES,
     QUERY_CASES_OPEN,
     QUERY_CASE, /* selects the case with the given number */
@@ -33,7 +31,6 @@ enum sw_query_id {
     QUERY_STEPS, /* selects the steps of the case with the given number, oldest first */
     /* selects a case's steps, newest first; takes the case number and a row limit */
     QUERY_STEPS_NEWEST,
-    QUERY_CASE_DATA,     /* selects the data of the given case's steps, newest first */
     QUERY_MESSAGE_STEPS, /* selects the text and data of all steps that record a message */
     /* Selects the matching messages, newest first. The parameters are the members of struct
      * sw_queue_filter, in this order: before, gateway, status, number, waiting_only, limit. The

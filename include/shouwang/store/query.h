@@ -32,26 +32,15 @@ enum sw_code sw_query_pseudonym(struct sw_query *q, struct sw_str number, struct
                                 struct sw_err *err) SW_MUST_USE;
 
 struct sw_case_filter {
-    /* Values to match; an empty value matches all cases. `area` is a prefix of the area code. */
-    struct sw_str state, outcome, level, area, owner;
-    /* JSON array of further area codes whose cases match the filter, besides those with the code
-     * prefix `area`; may be empty */
-    struct sw_str codes;
+    struct sw_str owner; /* only cases of the cadre with this id; empty matches all */
     /* only cases about this household id or area code; empty matches all */
     struct sw_str subject;
-    bool open_only;     /* exclude cases in the state "closed" */
-    sw_time due_before; /* only cases with a deadline before this time; 0 matches all */
-    /* only cases opened in [from, until); an `until` of 0 means no upper bound */
-    sw_time from, until;
-    /* only cases whose stored (masked) name begins with this; empty matches all */
-    struct sw_str name;
-    /* JSON array of rule names: only cases caused by one of these rules; empty matches all */
-    struct sw_str rules;
+    bool open_only; /* exclude cases in the state "closed" */
     int64_t before; /* for paging: only case numbers below this; 0 starts at the newest */
     uint32_t limit; /* maximum number of rows; 0 means 100 */
 };
 
-/* Lists the cases that match the filter, newest first. */
+/* Finds recorded cases, newest first, as `why` needs. `case list` reads the engine instead. */
 enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
                             void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                             struct sw_err *err);
