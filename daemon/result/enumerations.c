@@ -61,6 +61,7 @@ const struct sw_result_type sw_case_state_type = {
 static bool outcome_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                        struct sw_str *label)
 {
+    i++; /* the first entry stands for no outcome */
     if (i >= rules->workflow->n_outcomes)
         return false;
     *name = rules->workflow->outcome[i].name;

@@ -203,7 +203,7 @@ static bool has_state(const struct sw_listing *l, const void *item, struct sw_fi
 
 static bool has_outcome(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
-    return case_of(l, item)->outcome == wanted.number;
+    return sw_str_eq(l->out.rules->workflow->outcome[case_of(l, item)->outcome].name, wanted.text);
 }
 
 static bool has_level(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
