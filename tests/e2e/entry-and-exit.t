@@ -19,7 +19,7 @@ is "$(page_values C2 /c/102 '.acts[].label')" "扛不住 扛得住 说不准" "a
 act C2 needs_help
 act C1 needs_help
 act C1 applied --reason 住院花销大
-is "$(page_values C2 /c/102 '.entry_due, .is_entry_late == true')" "2026-03-17 false" "the entry is due 15 days after the alert"
+is "$(page_values C2 /c/102 '.entry_due_on, .is_entry_late == true')" "2026-03-17 false" "the entry is due 15 days after the alert"
 act C1 agreed
 act C3 agreed --reason 无车无商铺
 act C2 agreed --reason 九人全票通过
@@ -33,7 +33,7 @@ log_in C4 13800138004
 becomes audit "after the notice the township reviews the case" page_values C4 /c/102 .if_state
 act C3 agreed --reason 材料齐全
 is "$(page_values C4 /c/102 .is_entry_late)" true "on the 16th day the entry is late"
-is "$(page_values C4 /c/102 '.acts[] | select(.act == "agreed") | .categories[]')" "边缘易致贫户 突发严重困难户" \
+is "$(page_values C4 /c/102 '.acts[] | select(.act == "agreed") | .category_choices[]')" "边缘易致贫户 突发严重困难户" \
     "the county is offered only the categories for a household that was never poor"
 act C4 agreed --category sudden --reason 同意纳入
 approval=$(form approval)
@@ -49,7 +49,7 @@ like "$(form file | grep ^帮扶措施)" 医疗救助8000元 "the case file list
 is "$(page_values C4 /h/H100422 '.help[].text')" 医疗救助，金额8000元 "so does the household's page"
 like "$(form exit_approval)" "has not reached the step" "there is no exit form before an exit is proposed"
 # The income less costs is (60000 - 30000) / 3 a head, and the line is 8700.
-is "$(page_values C4 /c/102 '.conditions[].is_met == true')" "false true true" \
+is "$(page_values C4 /c/102 '.requirements[].is_met == true')" "false true true" \
     "of the conditions for an exit, half a year of monitoring is missing; help and income are not"
 
 like "$(shouwang form set notice $'公示\n{{存款}}' 2>&1)" "line 2: this form cannot show {{存款}}" \
