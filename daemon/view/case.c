@@ -16,14 +16,17 @@ bool sw_case_waits_for(const struct sw_engine *e, const struct sw_case *c, enum 
     return i != SW_NONE;
 }
 
-/* Checks whether the viewer knows of a household's case only as an informant. */
-static bool is_only_asked(const struct sw_engine *e, const struct sw_viewer *v,
-                          const struct sw_case *c)
+/* Checks whether the reader may know more of the case than its messages say. */
+static bool sees_all(const struct sw_result *out, const struct sw_case *c)
 {
+    const struct sw_engine *e = out->engine;
     struct sw_str as;
 
-    return !sw_is_area(c->subject) && sw_viewer_asked(e, v, c) != SW_NONE &&
-           sw_viewer_visibility(e, v, c->number, &as) != SW_SEES_ALL;
+    /* The permission is checked first because that is faster. */
+    return out->viewer == NULL ||
+           (sw_viewer_permissions_in(e, out->viewer, sw_place_of(e, c->subject)) &
+            SW_PERMISSION_WORKBENCH) != 0 ||
+           sw_viewer_visibility(e, out->viewer, c->number, &as) == SW_SEES_ALL;
 }
 
 static sw_day day_of(const struct sw_engine *e, sw_time at)
@@ -62,7 +65,7 @@ static bool has_household(const struct sw_engine *e, const struct sw_case *c)
     FIELD("level", LEVEL, e->rules->level[sw_case_level(c)].name, "等级", "LEVEL",                 \
           "Once the risk is gone, the level of the last alert.")                                   \
     FIELD("is_at_risk", BOOLEAN, c->level > 0, NULL)                                               \
-    FIELD("score", NUMBER, c->score, "分数", "SCORE")                                              \
+    FIELD_IF(has_details, "score", NUMBER, c->score, "分数", "SCORE")                              \
     FIELD("state", CASE_STATE, e->rules->workflow->state[c->state].name, "状态", "STATE")          \
     FIELD_IF(outcome.n > 0, "outcome", OUTCOME, outcome, "结果", "OUTCOME",                        \
              "The finding so far, which is final once the case is closed.", .is_rare = true)       \
@@ -72,7 +75,7 @@ static bool has_household(const struct sw_engine *e, const struct sw_case *c)
     FIELD_IF(is_informant || rule != SW_NONE, "cause", TEXT,                                       \
              is_informant ? SW_CAUSE_FOR_INFORMANTS : sw_rule_cause(e, rule), "原因", "CAUSE",     \
              "The main cause as messages word it, without illnesses or amounts.", .is_wide = true) \
-    FIELD_IF(!is_informant, "cause_rules", LIST(RULE), put_cause_rules(out, c), NULL)              \
+    FIELD_IF(has_details, "cause_rules", LIST(RULE), put_cause_rules(out, c), NULL)                \
     FIELD_IF(c->owner != SW_NONE, "owner", CADRE, c->owner, "责任人", "OWNER")                     \
     FIELD_IF(c->acting != SW_NONE && c->acting != c->owner, "stand_in", CADRE, c->acting,          \
              "代办人", "STAND-IN", .is_rare = true)                                                \
@@ -94,7 +97,9 @@ void sw_case_put(const struct sw_result *out, uint32_t index)
     struct sw_str outcome = e->rules->workflow->outcome[c->outcome].name;
     uint32_t area = sw_place_of(e, c->subject);
     uint32_t rule = sw_leading_cause(e, index);
-    bool is_informant = out->viewer != NULL && is_only_asked(e, out->viewer, c);
+    bool has_details = sees_all(out, c);
+    bool is_informant =
+        !has_details && !sw_is_area(c->subject) && sw_viewer_asked(e, out->viewer, c) != SW_NONE;
 
     SW_PUT_FIELDS(out, CASE);
 }

@@ -10,7 +10,7 @@ extern const struct sw_resource sw_case_resource;
 
 extern const struct sw_result_type sw_case_type, sw_listed_case_type;
 /* Writes the fields of sw_case_type, none of which changes with the mere passing of time. A viewer
- * who was only asked about the household is not given the causes. */
+ * who sees the case in brief gets no score or rules, and an informant not even the cause. */
 void sw_case_put(const struct sw_result *out, uint32_t index);
 /* Writes the fields of sw_listed_case_type, which adds the time left and the rank in the backlog.
  * Takes O(open cases) if the case's alert is held. */
