@@ -17,8 +17,8 @@
 #include <fcntl.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
+#include <shouwang/base/process.h>
 #include <shouwang/report/local_time.h>
-#include <shouwang/store/snapshot.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -53,13 +53,13 @@ struct sw_child {
 
 /* ---- in the child ------------------------------------------------------------------------- */
 
-static int write_result(const struct sw_call *call, int fd)
+static int write_result(const struct sw_call *call)
 {
     char digits[STATUS_DIGITS + 1];
 
     snprintf(digits, sizeof(digits), "%03u", (unsigned int)call->status % 1000);
-    return sw_file_write_all(fd, digits, STATUS_DIGITS, NULL) != SW_OK ||
-           sw_file_write_all(fd, call->out.p, call->out.n, NULL) != SW_OK;
+    return sw_file_write_all(STDOUT_FILENO, digits, STATUS_DIGITS, NULL) != SW_OK ||
+           sw_file_write_all(STDOUT_FILENO, call->out.p, call->out.n, NULL) != SW_OK;
 }
 
 void sw_draw_progress_bar(struct sw_str title, uint64_t done, uint64_t total)
@@ -90,15 +90,15 @@ void sw_call_progress(void *ctx, uint64_t done, uint64_t total)
     }
 }
 
-static int handle_and_write(struct sw_call *call, enum sw_status status, int fd)
+static int handle_and_write(struct sw_call *call, enum sw_status status)
 {
     call->is_in_child = true;
     sw_call_seal(call, status == SW_STATUS_OK ? sw_call_handle(call) : status);
-    return write_result(call, fd);
+    return write_result(call);
 }
 
 /* Writes the call's finished result in the format that the client gets. */
-static int format_and_write(struct sw_call *call, int fd)
+static int format_and_write(struct sw_call *call)
 {
     struct sw_buf body = {0};
     struct sw_json *result;
@@ -106,7 +106,7 @@ static int format_and_write(struct sw_call *call, int fd)
 
     sw_call_reveal_result(call);
     if (call->output == SW_OUTPUT_JSON || call->client_formats)
-        return write_result(call, fd);
+        return write_result(call);
     if (sw_json_parse(&call->arena, sw_buf_view(&call->out), &result, &err) == SW_OK &&
         sw_call_format(call, result, &body, &err) == SW_OK) {
         sw_buf_free(&call->out);
@@ -114,7 +114,7 @@ static int format_and_write(struct sw_call *call, int fd)
     } else {
         sw_call_seal(call, sw_call_error(call, &err));
     }
-    return write_result(call, fd);
+    return write_result(call);
 }
 
 /* Checks whether a child writes the finished body. It may replace pseudonyms, because the daemon
@@ -130,7 +130,7 @@ static bool writes_body(const struct sw_child *c)
             (call->op->audit != NULL || call->op->place == SW_RUNS_ON_ENGINE));
 }
 
-static int write_body(const struct sw_child *c, int fd)
+static int write_body(const struct sw_child *c)
 {
     struct sw_call *call = c->call;
 
@@ -141,7 +141,7 @@ static int write_body(const struct sw_child *c, int fd)
         sw_export_begin(call);
     if (!c->only_formats)
         sw_call_seal(call, sw_call_handle(call));
-    return call->status == SW_STATUS_OK ? format_and_write(call, fd) : write_result(call, fd);
+    return call->status == SW_STATUS_OK ? format_and_write(call) : write_result(call);
 }
 
 int sw_worker_main(void)
@@ -167,9 +167,8 @@ int sw_worker_main(void)
         sw_language_use((enum sw_language)sw_json_int(request, "language"));
         sw_local_time_configure(call->config_path);
         sw_call_add_json(call, sw_json_text(request, "args"));
-        code = handle_and_write(
-            call, sw_call_config(call) == NULL ? SW_STATUS_FAILED : sw_call_check_args(call),
-            STDOUT_FILENO);
+        code = handle_and_write(call, sw_call_config(call) == NULL ? SW_STATUS_FAILED
+                                                                   : sw_call_check_args(call));
         sw_call_free(call);
     }
     sw_buf_free(&text);
@@ -177,21 +176,22 @@ int sw_worker_main(void)
     return code;
 }
 
-/* Runs the call in the forked child process, writes its result to `fd` and returns the exit code.
+/* Runs the call in the forked child process, writes its result to stdout and returns the exit code.
  * For a query on the database, the child executes `shouwangd --worker` instead, and passes the
  * request in an in-memory file, because other users could read a command line. */
-static int run_child(struct sw_child *c, int fd)
+static int run_child(void *ctx)
 {
+    struct sw_child *c = ctx;
     int input;
 
     alarm(RUN_SECONDS);
     if (writes_body(c))
-        return write_body(c, fd);
+        return write_body(c);
     if (c->call->op->place != SW_RUNS_ON_DATABASE)
-        return handle_and_write(c->call, SW_STATUS_OK, fd);
+        return handle_and_write(c->call, SW_STATUS_OK);
     input = memfd_create("request", MFD_CLOEXEC);
     if (sw_file_write_all(input, c->request.p, c->request.n, NULL) == SW_OK &&
-        dup2(input, STDIN_FILENO) >= 0 && dup2(fd, STDOUT_FILENO) >= 0)
+        dup2(input, STDIN_FILENO) >= 0)
         execl("/proc/self/exe", "shouwangd", "--worker", (char *)NULL);
     return 127;
 }
@@ -302,25 +302,15 @@ static void on_exited(struct ev_loop *loop, ev_child *w, int events)
 static bool spawn(struct sw_child *c)
 {
     struct ev_loop *loop = c->call->api->loop;
-    pid_t parent = getpid();
-    int ends[2];
+    int output;
 
     if (writes_body(c) && (c->call->body_file = memfd_create("export", MFD_CLOEXEC)) < 0)
         return false;
-    if (pipe2(ends, O_CLOEXEC) != 0)
+    c->pid = sw_process_start_piped((struct sw_process){.run = run_child, .ctx = c}, &output);
+    if (c->pid < 0)
         return false;
-    c->pid = fork();
-    if (c->pid == 0) {
-        sw_child_prepare(&ends[1], parent);
-        _exit(run_child(c, ends[1]));
-    }
-    close(ends[1]);
-    if (c->pid < 0) {
-        close(ends[0]);
-        return false;
-    }
-    fcntl(ends[0], F_SETFL, O_NONBLOCK);
-    ev_io_init(&c->reader, on_readable, ends[0], EV_READ);
+    fcntl(output, F_SETFL, O_NONBLOCK);
+    ev_io_init(&c->reader, on_readable, output, EV_READ);
     ev_child_init(&c->reaper, on_exited, c->pid, 0);
     ev_io_start(loop, &c->reader);
     ev_child_start(loop, &c->reaper);

@@ -5,7 +5,7 @@
 #include <fcntl.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
-#include <spawn.h>
+#include <shouwang/base/process.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -18,28 +18,19 @@ struct program {
     int errors; /* a file in memory that collects the program's standard error */
 };
 
-#define ARGV(...) ((const char *const[]){__VA_ARGS__, NULL})
-
 /* Starts a program with `in` and `out` as its standard input and output; -1 inherits either. */
 static enum sw_code start(struct program *p, int in, int out, struct sw_err *err)
 {
-    posix_spawn_file_actions_t actions;
     int error;
 
     p->errors = memfd_create("stderr", MFD_CLOEXEC);
     if (p->errors < 0)
         return sw_backup_fail_errno(p->argv[0], err);
-    posix_spawn_file_actions_init(&actions);
-    if (in >= 0)
-        posix_spawn_file_actions_adddup2(&actions, in, STDIN_FILENO);
-    if (out >= 0)
-        posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
-    posix_spawn_file_actions_adddup2(&actions, p->errors, STDERR_FILENO);
-    error = posix_spawnp(&p->pid, p->argv[0], &actions, NULL, (char *const *)(uintptr_t)p->argv,
-                         environ);
-    posix_spawn_file_actions_destroy(&actions);
-    if (error == 0)
+    p->pid = sw_process_start(
+        (struct sw_process){.argv = p->argv, .in = in, .out = out, .errors = p->errors});
+    if (p->pid > 0)
         return SW_OK;
+    error = errno;
     close(p->errors);
     p->pid = 0;
     return sw_fail(err, SW_EIO, _("cannot run %s (%s); install the packages age, tar and zstd"),
@@ -61,11 +52,11 @@ static enum sw_code finish(const struct program *p, enum sw_code rc, struct sw_e
     char text[OUTPUT_MAX];
     struct sw_str said;
     struct sw_str line = SW_STR("");
-    int status = -1;
+    int status;
 
     if (p->pid == 0)
         return rc;
-    while (waitpid(p->pid, &status, 0) < 0 && errno == EINTR) {}
+    status = sw_process_wait(p->pid);
     said = read_output(p->errors, text);
     close(p->errors);
     if (rc != SW_OK || status == 0)
@@ -95,7 +86,7 @@ static enum sw_code start_pipeline(struct program *first, struct program *second
 
 enum sw_code sw_archive_keygen(struct sw_buf *out, struct sw_err *err)
 {
-    struct program keygen = {.argv = ARGV("age-keygen")};
+    struct program keygen = {.argv = SW_ARGV("age-keygen")};
     char text[OUTPUT_MAX];
     int fd = memfd_create("key", MFD_CLOEXEC);
     enum sw_code rc;
@@ -112,8 +103,8 @@ enum sw_code sw_archive_keygen(struct sw_buf *out, struct sw_err *err)
 
 enum sw_code sw_archive_pack(const char *folder, const char *public_key, int fd, struct sw_err *err)
 {
-    struct program tar = {.argv = ARGV("tar", "-c", "-I", "zstd", "-f", "-", "-C", folder, ".")};
-    struct program age = {.argv = ARGV("age", "--encrypt", "--recipient", public_key)};
+    struct program tar = {.argv = SW_ARGV("tar", "-c", "-I", "zstd", "-f", "-", "-C", folder, ".")};
+    struct program age = {.argv = SW_ARGV("age", "--encrypt", "--recipient", public_key)};
     enum sw_code rc = start_pipeline(&tar, &age, fd, err);
 
     /* If age fails, tar fails on the broken pipe, so age's message comes first. */
@@ -124,9 +115,9 @@ enum sw_code sw_archive_pack(const char *folder, const char *public_key, int fd,
 enum sw_code sw_archive_unpack(const char *archive, const char *identities, const char *folder,
                                struct sw_err *err)
 {
-    struct program age = {.argv = ARGV("age", "--decrypt", "-i", identities, "--", archive)};
-    struct program tar = {.argv = ARGV("tar", "-x", "-I", "zstd", "-f", "-", "-C", folder,
-                                       "--no-same-owner", "--no-same-permissions")};
+    struct program age = {.argv = SW_ARGV("age", "--decrypt", "-i", identities, "--", archive)};
+    struct program tar = {.argv = SW_ARGV("tar", "-x", "-I", "zstd", "-f", "-", "-C", folder,
+                                          "--no-same-owner", "--no-same-permissions")};
     enum sw_code rc = start_pipeline(&age, &tar, -1, err);
     struct sw_err of_tar;
     enum sw_code tar_rc = finish(&tar, SW_OK, &of_tar);

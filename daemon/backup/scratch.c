@@ -9,11 +9,11 @@
 #include <fcntl.h>
 #include <glob.h>
 #include <shouwang/base/file.h>
+#include <shouwang/base/process.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #define PREFIX "shouwang-scratch-"
@@ -47,9 +47,10 @@ static void remove_abandoned(const char *parent, struct sw_arena *arena)
     globfree(&found);
 }
 
-/* Runs the cleaner process. It leaves the process group and ignores requests to stop, so that a
- * signal that ends the backup does not end the cleaner first. */
-static _Noreturn void clean_up_after(int lifeline, const char *path)
+/* Runs the cleaner process, which waits for the end of its stdin. It leaves the process group and
+ * ignores requests to stop, so that a signal that ends the backup does not end the cleaner first.
+ */
+static int clean_up_after(void *path)
 {
     char byte;
 
@@ -57,9 +58,9 @@ static _Noreturn void clean_up_after(int lifeline, const char *path)
     signal(SIGHUP, SIG_IGN);
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
-    while (read(lifeline, &byte, 1) < 0 && errno == EINTR) {}
+    while (read(STDIN_FILENO, &byte, 1) < 0 && errno == EINTR) {}
     sw_file_remove_tree(path);
-    _exit(0);
+    return 0;
 }
 
 static enum sw_code start_cleaner(struct sw_scratch *s, const char *path, struct sw_err *err)
@@ -69,11 +70,8 @@ static enum sw_code start_cleaner(struct sw_scratch *s, const char *path, struct
 
     if (pipe(ends) != 0) /* without O_CLOEXEC, so that the cleaner also waits for tar */
         return sw_backup_fail_errno("pipe", err);
-    s->cleaner = fork();
-    if (s->cleaner == 0) {
-        close(ends[1]);
-        clean_up_after(ends[0], path);
-    }
+    s->cleaner = sw_process_start((struct sw_process){clean_up_after, (void *)(uintptr_t)path,
+                                                      .outlives_parent = true, .in = ends[0]});
     rc = s->cleaner < 0 ? sw_backup_fail_errno("fork", err) : SW_OK;
     close(ends[0]);
     s->lifeline = ends[1];
@@ -112,7 +110,7 @@ void sw_scratch_close(struct sw_scratch *s)
     if (s->path == NULL)
         return;
     close(s->lifeline);
-    while (waitpid(s->cleaner, NULL, 0) < 0 && errno == EINTR) {}
+    sw_process_wait(s->cleaner);
     if (s->lock >= 0)
         close(s->lock);
     s->path = NULL;

@@ -4,11 +4,11 @@
  * program as the reader, so it writes each struct sw_milestone_row as it is, followed by its name.
  */
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/process.h>
 #include <shouwang/report/milestones.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 static void write_milestone(void *ctx, const struct sw_milestone_row *m)
@@ -57,16 +57,14 @@ static bool run_worker(const char *database, const char *key_file, const struct 
                        int32_t month, int output)
 {
     char month_text[16];
-    pid_t pid = fork();
-    int status;
+    pid_t pid;
 
-    if (pid != 0)
-        return pid > 0 && waitpid(pid, &status, 0) == pid && status == 0;
     snprintf(month_text, sizeof(month_text), "%d", month);
-    if (dup2(output, STDOUT_FILENO) >= 0)
-        execl("/proc/self/exe", "shouwangd", "--milestones", database, key_file,
-              sw_zone_name(zone).p, month_text, (char *)NULL);
-    _exit(127);
+    pid = sw_process_start(
+        (struct sw_process){.argv = SW_ARGV("shouwangd", "--milestones", database, key_file,
+                                            sw_zone_name(zone).p, month_text),
+                            .out = output});
+    return pid > 0 && sw_process_wait(pid) == 0;
 }
 
 enum sw_code sw_milestone_worker_run(const char *database, const char *key_file,

@@ -8,12 +8,12 @@
 #include <shouwang/base/clock.h>
 #include <shouwang/base/csv.h>
 #include <shouwang/base/file.h>
+#include <shouwang/base/process.h>
 #include <shouwang/import/parser.h>
 #include <shouwang/import/table.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/imported.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 enum { WAIT_SECONDS = 600, RETRY_SECONDS = 1, PIECE = 1 << 20 };
@@ -75,29 +75,29 @@ static enum sw_code write_input(const struct table *t, int fd, struct sw_err *er
     return rc;
 }
 
+static int parser_main(void *ctx)
+{
+    (void)ctx;
+    return sw_parser_main();
+}
+
 /* Runs the confined parser in a child process, and collects its output. The child inherits no
  * secret, because tokens are read only later. */
 static enum sw_code run_parser(struct table *t, int input, struct sw_err *err)
 {
-    int ends[2];
+    int output;
+    pid_t child = sw_process_start_piped((struct sw_process){parser_main, .in = input}, &output);
     ssize_t n;
-    pid_t child;
 
-    if (pipe(ends) != 0 || (child = fork()) < 0)
+    if (child < 0)
         return sw_fail(err, SW_EIO, "%s", strerror(errno));
-    if (child == 0) {
-        dup2(input, STDIN_FILENO);
-        dup2(ends[1], STDOUT_FILENO);
-        _exit(sw_parser_main());
-    }
-    close(ends[1]);
     do {
         sw_buf_reserve(&t->packets, PIECE);
-        n = read(ends[0], t->packets.p + t->packets.n, PIECE);
+        n = read(output, t->packets.p + t->packets.n, PIECE);
         t->packets.n += n > 0 ? (size_t)n : 0;
     } while (n > 0);
-    close(ends[0]);
-    waitpid(child, NULL, 0);
+    close(output);
+    sw_process_wait(child);
     return SW_OK;
 }
 

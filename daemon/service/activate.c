@@ -19,10 +19,10 @@
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/notify.h>
+#include <shouwang/base/process.h>
 #include <shouwang/explain/preview.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/rules/tuned.h>
-#include <shouwang/store/snapshot.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -468,48 +468,35 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
     use_preview(a);
 }
 
-/* Computes the effect that the new rules would have, writes it to `fd` as JSON, and exits the
- * process. This runs in the forked child, which has none of the daemon's other threads and must not
- * wait for one. */
-static void write_preview(struct sw_activator *a, int fd, sw_time now)
+/* Computes the effect that the new rules would have, and writes it to stdout as JSON. This runs in
+ * the forked child, which has none of the daemon's other threads and must not wait for one. */
+static int write_preview(void *ctx)
 {
-    struct sw_preview settings = {.rules = a->rs, .now = now};
+    const struct sw_activator *a = ctx;
+    sw_time off;
+    struct sw_preview settings = {.rules = a->rs, .now = sw_service_clock(a->conf.service, &off)};
     struct sw_buf out = {0};
     struct sw_err err;
 
     alarm(PREVIEW_SECONDS);
-    if (sw_engine_preview(sw_service_engine(a->conf.service), &settings, &out, NULL, &err) !=
-            SW_OK ||
-        sw_file_write_all(fd, out.p, out.n, &err) != SW_OK)
-        _exit(1);
-    _exit(0);
+    return sw_engine_preview(sw_service_engine(a->conf.service), &settings, &out, NULL, &err) !=
+               SW_OK ||
+           sw_file_write_all(STDOUT_FILENO, out.p, out.n, &err) != SW_OK;
 }
 
 static void try_rules(struct sw_activator *a)
 {
-    sw_time off;
-    sw_time now = sw_service_clock(a->conf.service, &off);
-    pid_t parent = getpid();
-    pid_t child;
-    int ends[2];
+    int output;
 
     sw_buf_clear(&a->preview);
     a->serious = sw_engine_serious_cases(sw_service_engine(a->conf.service));
     a->tries++;
-    if (pipe2(ends, O_CLOEXEC) != 0) {
+    if (sw_process_start_piped((struct sw_process){.run = write_preview, .ctx = a}, &output) < 0) {
         decide(a);
         return;
     }
-    child = fork();
-    if (child == 0) {
-        sw_child_prepare(&ends[1], parent);
-        write_preview(a, ends[1], now);
-    }
-    close(ends[1]);
-    fcntl(ends[0], F_SETFL, O_NONBLOCK);
-    /* If fork() failed, the pipe has no writer and gives end-of-file at once, which counts as a
-     * failed preview. */
-    ev_io_set(&a->reads, ends[0], EV_READ);
+    fcntl(output, F_SETFL, O_NONBLOCK);
+    ev_io_set(&a->reads, output, EV_READ);
     ev_io_start(a->conf.loop, &a->reads);
 }
 

@@ -13,11 +13,9 @@
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/process.h>
 #include <shouwang/store/snapshot.h>
-#include <signal.h>
 #include <stdlib.h>
-#include <sys/prctl.h>
-#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -202,58 +200,35 @@ enum sw_code sw_snapshot_write(const char *path, const struct sw_engine *e, int6
     return rc;
 }
 
-static void close_from(int first)
-{
-#ifdef CLOSE_RANGE_UNSHARE /* close_range() needs glibc 2.34 */
-    if (close_range((unsigned)first, ~0U, 0) == 0)
-        return;
-#endif
-    for (int fd = first; fd < (int)sysconf(_SC_OPEN_MAX) && fd < 65536; fd++)
-        close(fd);
-}
+struct background_write {
+    const struct sw_engine *engine;
+    struct head head;
+    struct sink sink;
+};
 
-void sw_child_prepare(int *fd, pid_t parent)
+static int write_to_stdout(void *ctx)
 {
-    sigset_t none;
+    struct background_write *b = ctx;
 
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (getppid() != parent) /* Exit if the parent died before PR_SET_PDEATHSIG took effect. */
-        _exit(SW_EBUSY);
-    /* Reset all signal handlers, because the inherited ones belong to the parent's event loop. */
-    for (int sig = 1; sig < NSIG; sig++)
-        signal(sig, SIG_DFL);
-    sigemptyset(&none);
-    sigprocmask(SIG_SETMASK, &none, NULL);
-    if (*fd != STDERR_FILENO + 1) {
-        dup2(*fd, STDERR_FILENO + 1);
-        *fd = STDERR_FILENO + 1;
-    }
-    close_from(STDERR_FILENO + 2);
-    setpriority(PRIO_PROCESS, 0, 10);
+    b->sink.err = NULL;
+    b->sink.fd = STDOUT_FILENO;
+    return (int)write_to(&b->sink, &b->head, b->engine);
 }
 
 pid_t sw_snapshot_fork(const char *path, const struct sw_engine *e, int64_t seq,
                        const struct sw_lease *lease, struct sw_err *err)
 {
     char *tmp = temporary(path);
-    pid_t parent = getpid();
+    struct background_write b = {.engine = e};
     pid_t child = -1;
-    struct head h;
-    struct sink s;
 
-    if (open_sink(&s, tmp, lease, err) != SW_OK)
-        goto out;
-    make_head(&h, e, seq, lease);
-    child = fork();
-    if (child == 0) {
-        s.err = NULL;
-        sw_child_prepare(&s.fd, parent);
-        _exit((int)write_to(&s, &h, e));
+    if (open_sink(&b.sink, tmp, lease, err) == SW_OK) {
+        make_head(&b.head, e, seq, lease);
+        child = sw_process_start((struct sw_process){write_to_stdout, &b, .out = b.sink.fd});
+        if (child < 0)
+            sw_fail(err, SW_EIO, _("no process for a snapshot: %s"), strerror(errno));
+        close_sink(&b.sink);
     }
-    if (child < 0)
-        sw_fail(err, SW_EIO, _("no process for a snapshot: %s"), strerror(errno));
-    close_sink(&s);
-out:
     free(tmp);
     return child;
 }

@@ -7,9 +7,9 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <shouwang/base/log.h>
+#include <shouwang/base/process.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/rules/settings.h>
-#include <spawn.h>
 #include <stdlib.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -324,57 +324,51 @@ static void put_request(struct sw_parsing *p)
     sw_buf_free(&text);
 }
 
-/* Executes the parser with the given stdin and stdout, and returns 0 or an errno value. Of the
- * environment, which may hold secrets, it gets only what it needs to run. */
-static int execute(pid_t *pid, int in, int out)
+/* Starts the parser like sw_process_start_piped(). Of the environment, which may hold secrets, it
+ * gets only what it needs to run. */
+static pid_t execute(int in, int *output)
 {
     static const char *const passed[] = {
         "LANG=", "LANGUAGE=", "LC_ALL=", "LOCPATH=", "TZDIR=", "LD_LIBRARY_PATH=", "ASAN_OPTIONS="};
-    static char program[] = "shouwangd";
-    static char option[] = "--parser";
     char *variables[SW_COUNTOF(passed) + 1] = {0};
-    posix_spawn_file_actions_t actions;
+    int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
     size_t n = 0;
-    int error;
+    pid_t pid;
 
+    if (nowhere < 0)
+        return -1;
     for (char **v = environ; *v != NULL; v++) {
         for (size_t i = 0; i < SW_COUNTOF(passed) && n < SW_COUNTOF(passed); i++) {
             if (sw_str_starts(sw_str(*v), sw_str(passed[i])))
                 variables[n++] = *v;
         }
     }
-    posix_spawn_file_actions_init(&actions);
-    posix_spawn_file_actions_adddup2(&actions, in, STDIN_FILENO);
-    posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
-    if (!SW_ASAN)
-        posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
-    error = posix_spawn(pid, "/proc/self/exe", &actions, NULL, (char *[]){program, option, NULL},
-                        variables);
-    posix_spawn_file_actions_destroy(&actions);
-    return error;
+    pid = sw_process_start_piped((struct sw_process){.argv = SW_ARGV("shouwangd", "--parser"),
+                                                     .environment = variables,
+                                                     .in = in,
+                                                     .errors = SW_ASAN ? 0 : nowhere},
+                                 output);
+    close(nowhere);
+    return pid;
 }
 
 static enum sw_code spawn(struct sw_parsing *p, struct sw_err *err)
 {
     struct ev_loop *loop = p->all->api->loop;
     int to[2] = {-1, -1};
-    int from[2] = {-1, -1};
-    pid_t pid = 0;
-    int error = pipe2(to, O_CLOEXEC) == 0 && pipe2(from, O_CLOEXEC) == 0
-                    ? execute(&pid, to[0], from[1])
-                    : errno;
+    int output = -1;
+    pid_t pid = pipe2(to, O_CLOEXEC) == 0 ? execute(to[0], &output) : -1;
+    int error = errno;
 
     close(to[0]);
-    close(from[1]);
-    if (error != 0) {
+    if (pid < 0) {
         close(to[1]);
-        close(from[0]);
         return sw_fail(err, SW_EIO, "shouwangd --parser: %s", strerror(error));
     }
     fcntl(to[1], F_SETFL, O_NONBLOCK);
-    fcntl(from[0], F_SETFL, O_NONBLOCK);
+    fcntl(output, F_SETFL, O_NONBLOCK);
     ev_io_init(&p->writer, on_writable, to[1], EV_WRITE);
-    ev_io_init(&p->reader, on_readable, from[0], EV_READ);
+    ev_io_init(&p->reader, on_readable, output, EV_READ);
     ev_child_init(&p->reaper, on_exited, pid, 0);
     ev_io_start(loop, &p->writer);
     ev_io_start(loop, &p->reader);

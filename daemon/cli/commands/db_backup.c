@@ -98,7 +98,6 @@ static enum sw_code write_archive(struct backup *b, struct sw_err *err)
 
 static enum sw_code make_backup(struct backup *b, struct sw_err *err)
 {
-    /* The scratch folder comes first, so that its cleaner process does not inherit the lock. */
     enum sw_code rc = sw_scratch_open(&b->scratch, &b->call->arena, err);
 
     if (rc == SW_OK)

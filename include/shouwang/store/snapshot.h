@@ -39,11 +39,4 @@ enum sw_code sw_snapshot_peek(const char *path, const struct sw_lease *lease, ch
 struct sw_engine *sw_snapshot_load(const char *path, const struct sw_lease *lease,
                                    struct sw_ruleset *rules, int64_t *seq, struct sw_err *err);
 
-/* Prepares a newly forked child of process `parent`; call it first after fork(). It resets signal
- * handling, lowers the child's priority, and arranges for the child to be killed when the parent
- * dies. It closes all descriptors except the standard ones and *fd, which gets a new number;
- * otherwise the child could hold the database's lock after the owner has exited. The child must not
- * wait for any lock that a thread of the parent may have held, such as gettext's. */
-void sw_child_prepare(int *fd, pid_t parent);
-
 #endif
