@@ -392,22 +392,16 @@ const struct route_share *route_batch_failure(const struct route_batch *b)
     return NULL;
 }
 
-void route_batch_put_totals(const struct route_batch *b, struct sw_jw *w)
+struct route_totals route_batch_totals(const struct route_batch *b)
 {
-    int64_t count[ROUTE_OUTCOMES] = {0};
-    struct route_share all = {0};
+    struct route_totals all = {0};
 
     for (uint32_t i = 0; i < b->events.n; i++)
-        count[b->events.at[i].outcome]++;
+        all.by_outcome[b->events.at[i].outcome]++;
     for (const struct route_share *s = b->share; s < b->share + b->router->n_counties; s++) {
         all.stored += s->stored;
         all.repeated += s->repeated;
         all.waiting += s->waiting;
     }
-    sw_jw_member_int(w, "stored", all.stored);
-    sw_jw_member_int(w, "repeated", all.repeated);
-    sw_jw_member_int(w, "refused", count[ROUTE_REFUSED]);
-    sw_jw_member_int(w, "waiting", all.waiting);
-    sw_jw_member_int(w, "unclaimed", count[ROUTE_UNCLAIMED]);
-    sw_jw_member_int(w, "shared", count[ROUTE_SHARED]);
+    return all;
 }

@@ -139,9 +139,13 @@ const struct sw_json *route_batch_add(struct route_batch *b, struct sw_str text,
 void route_batch_send(struct route_batch *b, void (*done)(struct route_batch *batch));
 /* Returns the first share that failed in the last attempt, or NULL if the batch is complete. */
 const struct route_share *route_batch_failure(const struct route_batch *b);
-/* Writes the batch's totals as members: the counties' "stored", "repeated" and "waiting", and the
- * numbers of events that are "refused", "unclaimed" and "shared". */
-void route_batch_put_totals(const struct route_batch *b, struct sw_jw *w);
+
+struct route_totals {
+    int64_t stored, repeated, waiting;
+    int64_t by_outcome[ROUTE_OUTCOMES];
+};
+/* Counts a batch's events, over all counties. */
+struct route_totals route_batch_totals(const struct route_batch *b);
 
 /* ---- server.c and table.c: the two ways in ------------------------------------------------ */
 
@@ -149,5 +153,7 @@ void route_batch_put_totals(const struct route_batch *b, struct sw_jw *w);
 enum sw_status route_serve(struct sw_call *call, struct router *r);
 /* Distributes the table that the call names, and writes the call's result. */
 enum sw_status route_table(struct sw_call *call, struct router *r);
+/* The result of route_table(). */
+extern const struct sw_result_type route_table_type;
 
 #endif

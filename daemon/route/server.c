@@ -142,6 +142,17 @@ static void forward(struct request *r, struct route_request request)
         finish(&r->batch);
 }
 
+/* Writes the counts of the answer to POST /events, which begin like those of a county. */
+static void put_totals(struct route_totals all, struct sw_jw *w)
+{
+    sw_jw_member_int(w, "stored", all.stored);
+    sw_jw_member_int(w, "repeated", all.repeated);
+    sw_jw_member_int(w, "refused", all.by_outcome[ROUTE_REFUSED]);
+    sw_jw_member_int(w, "waiting", all.waiting);
+    sw_jw_member_int(w, "unclaimed", all.by_outcome[ROUTE_UNCLAIMED]);
+    sw_jw_member_int(w, "shared", all.by_outcome[ROUTE_SHARED]);
+}
+
 /* ---- POST /events ------------------------------------------------------------------------- */
 
 static void respond_to_events(struct request *r)
@@ -151,7 +162,7 @@ static void respond_to_events(struct request *r)
     int status = 202;
 
     sw_jw_object(&w);
-    route_batch_put_totals(&r->batch, &w);
+    put_totals(route_batch_totals(&r->batch), &w);
     for (uint32_t i = 0; i < r->batch.events.n; i++) {
         const struct route_event *e = &r->batch.events.at[i];
 

@@ -311,33 +311,54 @@ static void save_exceptions(const struct table *t)
     sw_buf_free(&text);
 }
 
-static void put_result(const struct table *t)
-{
-    struct sw_jw *w = &t->call->w;
+#define COUNTY_SHARE(FIELD, FIELD_IF)                                                              \
+    FIELD("code", TEXT, s->county->code, NULL)                                                     \
+    FIELD("stored_count", INTEGER, s->stored, NULL)                                                \
+    FIELD("repeated_count", INTEGER, s->repeated, NULL)                                            \
+    FIELD("refused_count", INTEGER, s->refused, NULL)                                              \
+    FIELD("is_complete", BOOLEAN, err->code == SW_OK && t->rows.n_unknown == 0, NULL)
+static const struct sw_result_type share_type = {SW_FIELDS(COUNTY_SHARE)};
 
-    sw_jw_member(w, "remarks", sw_json_text(t->summary, "remarks"));
-    route_batch_put_totals(&t->rows, w);
-    sw_jw_member_int(w, "duplicates", t->duplicates);
-    sw_jw_list(w, "counties");
+static void put_shares(const struct table *t, const struct sw_result *out)
+{
     for (uint32_t i = 0; i < t->router->n_counties; i++) {
         const struct route_share *s = &t->rows.share[i];
         const struct sw_err *err = s->error.code != SW_OK ? &s->error : &t->closings.share[i].error;
 
-        sw_jw_object(w);
-        sw_jw_member(w, "county", s->county->code);
-        sw_jw_member_int(w, "stored", s->stored);
-        sw_jw_member_int(w, "repeated", s->repeated);
-        sw_jw_member_int(w, "refused", s->refused);
-        sw_jw_member_bool(w, "complete", err->code == SW_OK && t->rows.n_unknown == 0);
-        sw_jw_end(w);
+        SW_PUT_OBJECT(out, COUNTY_SHARE);
         if (err->code == SW_OK)
             continue;
         sw_call_note(t->call, _("county %s did not get all its rows: %s; run this command again"),
                      s->county->code.p, err->text);
         t->call->exit_code = 1;
     }
-    sw_jw_end(w);
 }
+
+#define TOTALS(FIELD, FIELD_IF)                                                                    \
+    FIELD("text", TEXT, sw_json_text(t->summary, "remarks"),                                       \
+          .description = "Remarks on reading the table.")                                          \
+    FIELD("stored_count", INTEGER, all.stored, NULL)                                               \
+    FIELD("repeated_count", INTEGER, all.repeated, NULL)                                           \
+    FIELD("duplicate_count", INTEGER, t->duplicates,                                               \
+          .description = "Rows that the table itself repeats.")                                    \
+    FIELD("refused_count", INTEGER, all.by_outcome[ROUTE_REFUSED], NULL)                           \
+    FIELD("waiting_count", INTEGER, all.waiting, NULL)                                             \
+    FIELD("unclaimed_count", INTEGER, all.by_outcome[ROUTE_UNCLAIMED], NULL)                       \
+    FIELD("shared_count", INTEGER, all.by_outcome[ROUTE_SHARED], NULL)                             \
+    FIELD("county_shares", LIST(OBJECT(share_type)), put_shares(t, out), NULL)
+static const struct sw_result_type totals_type = {SW_FIELDS(TOTALS)};
+
+static void put_totals(const struct table *t, const struct sw_result *out)
+{
+    const struct route_totals all = route_batch_totals(&t->rows);
+
+    SW_PUT_FIELDS(out, TOTALS);
+}
+
+#define ROUTED(FIELD, FIELD_IF)                                                                    \
+    FIELD_IF(true, "routed", OBJECT(totals_type), put_totals(&t, sw_call_result(call)),            \
+             .description = "Missing if the router ran as a server.")
+const struct sw_result_type route_table_type = {SW_FIELDS(ROUTED)};
 
 enum sw_status route_table(struct sw_call *call, struct router *r)
 {
@@ -353,7 +374,7 @@ enum sw_status route_table(struct sw_call *call, struct router *r)
         deliver(&t, &t.rows);
         close_shares(&t);
         save_exceptions(&t);
-        put_result(&t);
+        SW_PUT_FIELDS(sw_call_result(call), ROUTED);
     }
     route_batch_free(&t.rows);
     route_batch_free(&t.closings);

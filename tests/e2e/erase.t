@@ -71,7 +71,7 @@ verified=$(LANG=zh_CN.UTF-8 LC_ALL= shouwang db verify)
 ok $? "the record is whole"
 like "$verified" "按要求删除：一户" "verify says what was erased"
 like "$verified" "孙主任：本人书面申请" "by whom, and why"
-is "$(shouwang db verify --format json | jq -r '.erased[0].by, .good' | tr '\n' ' ')" "孙主任 true " "for programs, too"
+is "$(shouwang db verify --format json | jq -r '.erasures[0].by, .is_good' | tr '\n' ' ')" "孙主任 true " "for programs, too"
 shouwang case proof 100 >"$work/proof.txt" 2>"$work/why"; sed "s/^/# /" "$work/why"
 like "$(cat "$work/proof.txt")" "内容已删除" "the case's proof says that its words are gone"
 shouwang db verify "$work/proof.txt" >/dev/null

@@ -189,7 +189,7 @@ like "$out" "the labels " "and says so"
 spoil "update cases set score = score + 1" "the score that the last step left"
 spoil "delete from bundle" "rules taken out"
 cp "$work/data/shouwang.db" "$work/copy.db"
-is "$(shouwang db verify --format json "$work/copy.db" | jq -c .)" '{"wrong":[],"good":true}' "for programs"
+is "$(shouwang db verify --format json "$work/copy.db" | jq -c '[.discrepancies, .is_good]')" '[[],true]' "for programs"
 shouwang db verify --head "$head" "$work/copy.db" >/dev/null
 is $? 0 "the end that was noted is still there"
 shouwang db verify --head "${head%:*}:$(printf %064d 7)" "$work/copy.db" >/dev/null

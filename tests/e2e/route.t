@@ -10,7 +10,7 @@ echo "refresh_seconds: 0" >>route.yaml
 
 idno() { province idno "$@"; }
 totals='"\(.stored) stored, \(.repeated) repeated, \(.refused) refused, \(.unclaimed) unclaimed"'
-route_table() { route --format json "$@" >result; echo "$?: $(jq -r "$totals" result)"; }
+route_table() { route --format json "$@" >result; echo "$?: $(jq -r ".routed | with_entries(.key |= rtrimstr(\"_count\")) | $totals" result)"; }
 logged() { county_db "$1" "SELECT body FROM event WHERE body LIKE '%$2%'"; } # logged CODE TEXT
 holders() { for code in $a $b $c; do [ -z "$(logged $code "$1")" ] || echo $code; done | xargs; }
 publish() { on "$1" event publish - 2>>setup.log; }

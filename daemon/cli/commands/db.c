@@ -2,38 +2,31 @@
 #include "db.h"
 #include "config/config.h"
 #include <shouwang/base/file.h>
+#include <shouwang/base/mem.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/proof.h>
 #include <stdlib.h>
 
 enum { SHOWN_MAX = 20, PROOF_MAX = 64 << 20 };
 
-/* The state of one `db verify`. */
+/* The state of one `db verify`. Its findings are printed as they come, and kept for the result. */
 struct verification {
     struct sw_call *call;
-    /* write discrepancies to the JSON array "wrong" instead of printing them as text */
-    bool is_json;
-    size_t n; /* number of discrepancies */
-    /* for JSON output: the erasures found so far, as comma-separated objects */
-    struct sw_buf erased;
+    SW_ROWS(struct sw_discrepancy) wrong;
+    SW_ROWS(struct sw_erased_row) erased;
 };
 
-static void put_discrepancy(void *ctx, const struct sw_discrepancy *d)
+static void note_discrepancy(void *ctx, const struct sw_discrepancy *d)
 {
     struct verification *v = ctx;
-    struct sw_jw *w = &v->call->w;
+    struct sw_discrepancy *copy = SW_ADD(v->wrong);
     FILE *out = v->call->text;
 
-    v->n++;
-    if (v->is_json) {
-        sw_jw_object(w);
-        sw_jw_member_int(w, "step", d->position);
-        sw_jw_member_int(w, "case", d->number);
-        sw_jw_member(w, "what", d->what);
-        sw_jw_end(w);
-    } else if (v->n > SHOWN_MAX) {
+    *copy = *d;
+    copy->what = sw_arena_str(&v->call->arena, d->what);
+    if (v->wrong.n > SHOWN_MAX)
         return;
-    } else if (d->position > 0 && d->number > 0) {
+    if (d->position > 0 && d->number > 0) {
         fprintf(out, _("step %lld, case %lld: %.*s\n"), (long long)d->position,
                 (long long)d->number, SW_STR_ARG(d->what));
     } else if (d->position > 0) {
@@ -47,13 +40,13 @@ static void put_discrepancy(void *ctx, const struct sw_discrepancy *d)
 
 static void on_damage(void *ctx, struct sw_str description)
 {
-    put_discrepancy(ctx, &(struct sw_discrepancy){.what = description});
+    note_discrepancy(ctx, &(struct sw_discrepancy){.what = description});
 }
 
 static enum sw_code check_proof(struct verification *v, const char *path, struct sw_err *err)
 {
     struct sw_call *call = v->call;
-    struct sw_proof_check check = {.report = put_discrepancy, .ctx = v};
+    struct sw_proof_check check = {.report = note_discrepancy, .ctx = v};
     struct sw_buf file = {0};
     enum sw_code rc = sw_file_read(path, PROOF_MAX, &file, err);
     struct sw_str text = sw_buf_move(&file, &call->arena);
@@ -65,7 +58,7 @@ static enum sw_code check_proof(struct verification *v, const char *path, struct
         sw_call_note(
             call, _("the page was made by another version and was not compared; the record below "
                     "it was checked"));
-    if (rc == SW_OK && v->n == 0 && !v->is_json)
+    if (rc == SW_OK && v->wrong.n == 0)
         fprintf(call->text, _("case %lld: the proof is as it was printed (record: %lld steps)\n"),
                 (long long)sw_json_int(sw_json_get(check.proof, "case"), "number"),
                 (long long)sw_json_int(sw_json_get(check.proof, "record"), "steps"));
@@ -74,29 +67,22 @@ static enum sw_code check_proof(struct verification *v, const char *path, struct
 
 /* Prints, in the output of `db verify`, that a person or household was erased on request. Such an
  * erasure explains missing data and does not count as a discrepancy. */
-static void put_erased(void *ctx, const struct sw_erased_row *r)
+static void note_erased(void *ctx, const struct sw_erased_row *r)
 {
     struct verification *v = ctx;
-    struct sw_jw w = {.out = &v->erased};
+    struct sw_arena *arena = &v->call->arena;
     char at[32];
 
-    if (!v->is_json) {
-        fprintf(v->call->text,
-                r->household ? _("erased on request: a household, now %.*s, on %s by %.*s: %.*s\n")
-                             : _("erased on request: a person, %.*s, on %s by %.*s: %.*s\n"),
-                SW_STR_ARG(r->name), sw_local_time(r->at, at), SW_STR_ARG(r->by),
-                SW_STR_ARG(r->reason));
-        return;
-    }
-    if (v->erased.n > 0)
-        sw_buf_char(&v->erased, ',');
-    sw_jw_object(&w);
-    sw_jw_member(&w, "name", r->name);
-    sw_jw_member_int(&w, "at_us", r->at);
-    sw_jw_member(&w, "by", r->by);
-    sw_jw_member(&w, "reason", r->reason);
-    sw_jw_member(&w, "of", r->household ? SW_STR("household") : SW_STR("person"));
-    sw_jw_end(&w);
+    fprintf(v->call->text,
+            r->household ? _("erased on request: a household, now %.*s, on %s by %.*s: %.*s\n")
+                         : _("erased on request: a person, %.*s, on %s by %.*s: %.*s\n"),
+            SW_STR_ARG(r->name), sw_local_time(r->at, at), SW_STR_ARG(r->by),
+            SW_STR_ARG(r->reason));
+    *SW_ADD(v->erased) = (struct sw_erased_row){.at = r->at,
+                                                .household = r->household,
+                                                .name = sw_arena_str(arena, r->name),
+                                                .by = sw_arena_str(arena, r->by),
+                                                .reason = sw_arena_str(arena, r->reason)};
 }
 
 /* Reports a check that could not be made. It counts like a discrepancy, so that success always
@@ -112,12 +98,12 @@ static enum sw_code check_contents(struct verification *v, struct sw_query *q,
                                    const struct sw_record_head *noted, struct sw_err *err)
 {
     struct sw_err why;
-    enum sw_code rc = sw_query_verify(q, noted, put_discrepancy, v, err);
+    enum sw_code rc = sw_query_verify(q, noted, note_discrepancy, v, err);
 
     if (rc == SW_OK)
-        rc = sw_query_erased(q, 0, put_erased, v, err);
+        rc = sw_query_erased(q, 0, note_erased, v, err);
     if (rc == SW_OK && sw_arg_flag(v->call, "log"))
-        rc = sw_query_recompute(q, put_discrepancy, v, err);
+        rc = sw_query_recompute(q, note_discrepancy, v, err);
     if (rc == SW_ENOTFOUND)
         not_checked(v, err->text);
     else if (rc != SW_OK)
@@ -150,7 +136,7 @@ static enum sw_code check_database(struct verification *v, const char *path,
         rc = sw_query_record_head(q, &head, err);
     sw_query_close(q);
     sw_seal_hex(&head.link, link);
-    if (rc == SW_OK && v->n == 0 && !v->is_json)
+    if (rc == SW_OK && v->wrong.n == 0)
         fprintf(v->call->text, _("the record is as it was written: %lld steps\nits end: %lld:%s\n"),
                 (long long)head.steps, (long long)head.steps, link);
     return rc;
@@ -168,28 +154,56 @@ static bool is_database(const char *path)
     return n == sizeof(start) && memcmp(start, magic, sizeof(start)) == 0;
 }
 
+#define DISCREPANCY(FIELD, FIELD_IF)                                                               \
+    FIELD_IF(d->position > 0, "position", INTEGER, d->position, NULL)                              \
+    FIELD_IF(d->number > 0, "case", INTEGER, d->number, NULL)                                      \
+    FIELD("text", TEXT, d->what, NULL)
+static const struct sw_result_type discrepancy_type = {SW_FIELDS(DISCREPANCY)};
+
+static void put_discrepancies(const struct verification *v)
+{
+    for (size_t i = 0; i < v->wrong.n; i++) {
+        const struct sw_discrepancy *d = &v->wrong.at[i];
+
+        SW_PUT_OBJECT(sw_call_result(v->call), DISCREPANCY);
+    }
+}
+
+#define ERASURE(FIELD, FIELD_IF)                                                                   \
+    FIELD("name", TEXT, r->name, NULL)                                                             \
+    FIELD("at", INSTANT, r->at, NULL)                                                              \
+    FIELD("by", TEXT, r->by, NULL)                                                                 \
+    FIELD("reason", TEXT, r->reason, NULL)                                                         \
+    FIELD("is_household", BOOLEAN, r->household, NULL)
+static const struct sw_result_type erasure_type = {SW_FIELDS(ERASURE)};
+
+static void put_erasures(const struct verification *v)
+{
+    for (size_t i = 0; i < v->erased.n; i++) {
+        const struct sw_erased_row *r = &v->erased.at[i];
+
+        SW_PUT_OBJECT(sw_call_result(v->call), ERASURE);
+    }
+}
+
+#define VERIFIED(FIELD, FIELD_IF)                                                                  \
+    FIELD("discrepancies", LIST(OBJECT(discrepancy_type)), put_discrepancies(v), NULL)             \
+    FIELD("erasures", LIST(OBJECT(erasure_type)), put_erasures(v), NULL)                           \
+    FIELD("is_good", BOOLEAN, is_good, NULL)
+
 static void finish(struct verification *v, bool is_good)
 {
-    struct sw_jw *w = &v->call->w;
-
-    if (v->is_json) {
-        sw_jw_end(w);
-        if (v->erased.n > 0) {
-            sw_jw_list(w, "erased");
-            sw_jw_raw(w, sw_buf_view(&v->erased));
-            sw_jw_end(w);
-        }
-        sw_jw_member_bool(w, "good", is_good);
-    } else if (v->n > SHOWN_MAX) {
-        fprintf(v->call->text, _("… and %zu more\n"), v->n - SHOWN_MAX);
-    }
+    SW_PUT_FIELDS(sw_call_result(v->call), VERIFIED);
+    if (v->wrong.n > SHOWN_MAX)
+        fprintf(v->call->text, _("… and %zu more\n"), (size_t)v->wrong.n - SHOWN_MAX);
     v->call->exit_code = is_good ? EXIT_SUCCESS : EXIT_FAILURE;
-    sw_buf_free(&v->erased);
+    free(v->wrong.at);
+    free(v->erased.at);
 }
 
 static enum sw_status db_verify(struct sw_call *call)
 {
-    struct verification v = {.call = call, .is_json = call->output != SW_OUTPUT_TABLE};
+    struct verification v = {.call = call};
     struct sw_str head = sw_arg(call, "head");
     const char *path = sw_arg(call, "file").p;
     const char *key_file = sw_arg(call, "key_file").p;
@@ -209,8 +223,6 @@ static enum sw_status db_verify(struct sw_call *call)
         path = path == NULL ? config->database : path;
         key_file = key_file == NULL ? config->key_file : key_file;
     }
-    if (v.is_json)
-        sw_jw_list(&call->w, "wrong");
     if (sw_backend_for(path)->is_shared || is_database(path))
         rc = check_database(&v, path, head.n > 0 ? &noted : NULL, key_file, &err);
     else if (head.n > 0 || with_log)
@@ -220,9 +232,11 @@ static enum sw_status db_verify(struct sw_call *call)
         rc = check_proof(&v, path, &err);
     if (rc != SW_OK)
         sw_call_error(call, &err);
-    finish(&v, rc == SW_OK && v.n == 0);
+    finish(&v, rc == SW_OK && v.wrong.n == 0);
     return SW_STATUS_OK;
 }
+
+#define CHECKED(FIELD, FIELD_IF) FIELD("has_county", BOOLEAN, rc == SW_OK, NULL)
 
 static enum sw_status db_check(struct sw_call *call)
 {
@@ -243,12 +257,8 @@ static enum sw_status db_check(struct sw_call *call)
     sw_buf_cstr(&report, rc == SW_OK ? _("the key file opens the county\n")
                                      : _("there is no county yet: start the daemon for a new one, "
                                          "or run `shouwang db restore`\n"));
-    if (call->output == SW_OUTPUT_TABLE) {
-        fputs(report.p, call->text);
-    } else {
-        sw_jw_member_bool(&call->w, "has_county", rc == SW_OK);
-        sw_jw_member(&call->w, "report", sw_buf_view(&report));
-    }
+    fputs(report.p, call->text);
+    SW_PUT_FIELDS(sw_call_result(call), CHECKED);
     sw_buf_free(&report);
     return SW_STATUS_OK;
 }
@@ -269,6 +279,7 @@ const struct sw_operation cli_db_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_backup_command,
+        .result = &sw_db_backup_type,
     },
     {
         .name = "db restore",
@@ -287,6 +298,7 @@ const struct sw_operation cli_db_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_restore_command,
+        .result = &sw_db_restore_type,
         .dry_run = sw_db_restore_command,
     },
     {
@@ -299,6 +311,7 @@ const struct sw_operation cli_db_commands[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = db_check,
+        .result = SW_RESULT(CHECKED),
     },
     {
         .name = "db copy-marks",
@@ -333,6 +346,7 @@ const struct sw_operation cli_db_commands[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = db_verify,
+        .result = SW_RESULT(VERIFIED),
     },
     {0},
 };

@@ -4,6 +4,8 @@
 
 #include <shouwang/api/call.h>
 
+extern const struct sw_result_type sw_db_backup_type, sw_db_restore_type;
+
 /* Handles `db backup`: writes a checked, encrypted archive of the database and the settings. */
 enum sw_status sw_db_backup_command(struct sw_call *call);
 /* Handles `db copy-marks`: adds the erasure marks to the backup folders. */

@@ -199,6 +199,9 @@ static enum sw_status finish_backup(struct backup *b)
     return status;
 }
 
+#define BACKUP(FIELD, FIELD_IF) FIELD("file", TEXT, sw_str(b->path), NULL)
+const struct sw_result_type sw_db_backup_type = {SW_FIELDS(BACKUP)};
+
 static enum sw_status run_backup(struct backup *b)
 {
     struct sw_call *call = b->call;
@@ -211,7 +214,7 @@ static enum sw_status run_backup(struct backup *b)
         record(b, note_backup);
     if (b->result != SW_OK)
         return sw_call_fail(call, SW_STATUS_FAILED, _("no backup was made: %s"), err.text);
-    sw_jw_member(&call->w, "path", sw_str(b->path));
+    SW_PUT_FIELDS(sw_call_result(call), BACKUP);
     fprintf(call->text, _("%s: the county until %s and its settings, checked and encrypted\n"),
             b->path, b->until == 0 ? "-" : sw_local_time(b->until, until));
     sw_kit_print_advice(call);

@@ -289,6 +289,9 @@ static enum sw_status describe_restore(const struct restoring *s, FILE *out)
     return SW_STATUS_OK;
 }
 
+#define RESTORED(FIELD, FIELD_IF) FIELD_IF(lacks_marks, "is_missing_marks", BOOLEAN, true, NULL)
+const struct sw_result_type sw_db_restore_type = {SW_FIELDS(RESTORED)};
+
 static enum sw_status run_restore(struct restoring *s)
 {
     bool lacks_marks = false;
@@ -307,7 +310,7 @@ static enum sw_status run_restore(struct restoring *s)
         return sw_call_fail(s->call, SW_STATUS_FAILED,
                             _("the restore is incomplete; repeat it before the service starts: %s"),
                             err.text);
-    sw_jw_member_bool(&s->call->w, "marks_missing", lacks_marks);
+    SW_PUT_FIELDS(sw_call_result(s->call), RESTORED);
     print_restored(s, lacks_marks, s->call->text);
     return SW_STATUS_OK;
 }

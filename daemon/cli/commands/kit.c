@@ -18,6 +18,10 @@ void sw_kit_print_advice(struct sw_call *call)
         fprintf(call->text, _("No recovery kit has the present county key: shouwang kit create\n"));
 }
 
+#define KIT(FIELD, FIELD_IF)                                                                       \
+    FIELD("is_new", BOOLEAN, is_new, NULL)                                                         \
+    FIELD("file", TEXT, sw_str(sw_kit_path(config, &call->arena)), NULL)
+
 static enum sw_status kit_create(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
@@ -28,8 +32,7 @@ static enum sw_status kit_create(struct sw_call *call)
         return SW_STATUS_FAILED;
     if (sw_kit_create(config, sw_arg_flag(call, "force"), &is_new, &call->arena, &err) != SW_OK)
         return sw_call_error(call, &err);
-    sw_jw_member_bool(&call->w, "created", is_new);
-    sw_jw_member(&call->w, "path", sw_str(sw_kit_path(config, &call->arena)));
+    SW_PUT_FIELDS(sw_call_result(call), KIT);
     if (!is_new)
         fprintf(call->text, _("The recovery kit is up to date. If it is lost, use --force.\n"));
     sw_kit_print_advice(call);
@@ -64,6 +67,7 @@ const struct sw_operation cli_kit_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = kit_create,
+        .result = SW_RESULT(KIT),
     },
     {
         .name = "kit confirm",

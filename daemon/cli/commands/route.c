@@ -27,21 +27,25 @@ static enum sw_status route(struct sw_call *call)
 static void print_counts(struct sw_str name, const struct sw_json *counts, FILE *out)
 {
     fprintf(out, _("%.*s: %lld stored, %lld repeated, %lld refused\n"), SW_STR_ARG(name),
-            (long long)sw_json_int(counts, "stored"),
-            (long long)sw_json_int(counts, "repeated") + sw_json_int(counts, "duplicates"),
-            (long long)sw_json_int(counts, "refused"));
+            (long long)sw_json_int(counts, "stored_count"),
+            (long long)sw_json_int(counts, "repeated_count") +
+                sw_json_int(counts, "duplicate_count"),
+            (long long)sw_json_int(counts, "refused_count"));
 }
 
 static void print_result(const struct sw_json *result, FILE *out)
 {
-    if (sw_json_get(result, "counties") == NULL)
+    const struct sw_json *table = sw_json_get(result, "routed");
+
+    if (table == NULL)
         return;
-    fprintf(out, "%.*s", SW_STR_ARG(sw_json_text(result, "remarks")));
-    for (const struct sw_json *c = sw_json_first(result, "counties"); c != NULL; c = c->next)
-        print_counts(sw_json_text(c, "county"), c, out);
-    print_counts(sw_str(_("whole table")), result, out);
+    fprintf(out, "%.*s", SW_STR_ARG(sw_json_text(table, "text")));
+    for (const struct sw_json *c = sw_json_first(table, "county_shares"); c != NULL; c = c->next)
+        print_counts(sw_json_text(c, "code"), c, out);
+    print_counts(sw_str(_("whole table")), table, out);
     fprintf(out, _("registered in no county: %lld; in several: %lld\n"),
-            (long long)sw_json_int(result, "unclaimed"), (long long)sw_json_int(result, "shared"));
+            (long long)sw_json_int(table, "unclaimed_count"),
+            (long long)sw_json_int(table, "shared_count"));
 }
 
 const struct sw_operation cli_route_commands[] = {
@@ -64,6 +68,7 @@ const struct sw_operation cli_route_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = route,
+        .result = &route_table_type,
         .render = print_result,
     },
     {0},
