@@ -70,7 +70,7 @@ static void print_introduction(FILE *to)
         const char *command, *purpose;
     } first_steps[] = {
         {"status", N_("Check that all is well.")},
-        {"case list --overdue", N_("List the cases whose deadline has passed.")},
+        {"case list --only late", N_("List the cases whose deadline has passed.")},
         {"explain H100421", N_("Show why a household has its level.")},
         {"event import 医保局10月.csv", N_("Import a department's spreadsheet.")},
         {"rules preview",

@@ -1,11 +1,11 @@
 /* explain.c - builds the explanation of a household or area: its identity, its score and level, and
  * every rule that applies to it. Works on a read-only view of the engine. */
 #include "explain.h"
-#include "view/income.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/explain/explain.h>
+#include <shouwang/result/income.h>
 #include <shouwang/rules/describe.h>
 #include <stdlib.h>
 
@@ -37,31 +37,34 @@ static void sum_points(struct sw_page *p, double *sum)
     }
 }
 
-static double put_categories(struct sw_page *p)
+static bool category_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
+                        struct sw_str *label)
 {
-    double sum[CATEGORIES_MAX] = {0};
-    double total = 0;
-    struct sw_jw *w = &p->w;
+    if (i >= rules->n_categories)
+        return false;
+    *name = rules->category[i].name;
+    *label = rules->category[i].label;
+    return true;
+}
 
-    sum_points(p, sum);
-    sw_jw_list(w, "categories");
-    for (size_t c = 0; c < p->view->rules->n_categories; c++) {
-        const struct sw_category *category = &p->view->rules->category[c];
-        double counted = sum[c] < category->cap ? sum[c] : category->cap;
+const struct sw_result_type sw_rule_category_type = {"RuleCategory", SW_RESULT_ENUM,
+                                                     .choice_at = category_at};
 
-        total += counted;
-        if (sum[c] == 0)
-            continue;
-        sw_jw_object(w);
-        sw_jw_member(w, "category", category->name);
-        sw_jw_member(w, "label", category->label);
-        sw_put_number(w, "points", sum[c]);
-        sw_put_number(w, "cap", category->cap);
-        sw_put_number(w, "counted", counted);
-        sw_jw_end(w);
+#define CATEGORY(FIELD, FIELD_IF)                                                                  \
+    FIELD("category", ENUM(sw_rule_category_type), c->name, NULL)                                  \
+    FIELD("score", NUMBER, sw_hundredths(fmin(sum[i], c->cap)), NULL)                              \
+    FIELD("uncapped_score", NUMBER, sw_hundredths(sum[i]), NULL)                                   \
+    FIELD_IF(isfinite(c->cap), "cap", NUMBER, c->cap, NULL)
+static const struct sw_result_type category_type = {"CategoryScore", SW_FIELDS(CATEGORY)};
+
+static void put_categories(struct sw_page *p, const double *sum)
+{
+    for (size_t i = 0; i < p->view->rules->n_categories; i++) {
+        const struct sw_category *c = &p->view->rules->category[i];
+
+        if (sum[i] != 0 && isfinite(sum[i]))
+            SW_PUT_OBJECT(RESULT_OF(p), CATEGORY);
     }
-    sw_jw_end(w);
-    return round(total * 100) / 100;
 }
 
 /* Returns the subject's level on the day being explained. For the engine's current day this is the
@@ -85,83 +88,66 @@ static size_t level_of(const struct sw_page *p, double score)
     return hard;
 }
 
+#define SCORE(FIELD, FIELD_IF)                                                                     \
+    FIELD("category_scores", LIST(OBJECT(category_type)), put_categories(p, sum), NULL)            \
+    FIELD("score", NUMBER, sw_hundredths(score), NULL)                                             \
+    FIELD("level", LEVEL, l->name, NULL)                                                           \
+    FIELD_IF(p->is_today &&low_since != SW_DAY_NEVER, "level_falls_on", DATE, low_since + l->hold, \
+             NULL)                                                                                 \
+    FIELD_IF(can_rise, "next_level", LEVEL, l[1].name, NULL)                                       \
+    FIELD_IF(can_rise, "next_level_score", NUMBER, l[1].enter, NULL)
+
 static void put_score_and_level(struct sw_page *p)
 {
-    const struct sw_subject *st = sw_subject_of(p->view, p->subject);
-    struct sw_jw *w = &p->w;
-    double score = put_categories(p);
-    size_t level = level_of(p, score);
-    const struct sw_level *l = &p->view->rules->level[level];
+    const struct sw_ruleset *rules = p->view->rules;
+    const sw_day low_since = sw_subject_of(p->view, p->subject)->low_since;
+    double sum[CATEGORIES_MAX] = {0};
+    double score = 0;
+    const struct sw_level *l;
+    bool can_rise;
 
-    sw_put_number(w, "score", score);
-    sw_jw_member(w, "level", l->name);
-    sw_jw_member(w, "level_label", l->label);
-    if (p->is_today && st->low_since != SW_DAY_NEVER)
-        sw_put_day(w, "level_falls", st->low_since + l->hold);
-    if (level == p->view->rules->n_levels || isinf(l[1].enter))
-        return;
-    sw_jw_map(w, "next_level");
-    sw_jw_member(w, "level", l[1].name);
-    sw_jw_member(w, "label", l[1].label);
-    sw_put_number(w, "enter", l[1].enter);
-    sw_jw_end(w);
+    sum_points(p, sum);
+    for (size_t i = 0; i < rules->n_categories; i++)
+        score += fmin(sum[i], rules->category[i].cap);
+    l = &rules->level[level_of(p, sw_hundredths(score))];
+    can_rise = l < &rules->level[rules->n_levels] && !isinf(l[1].enter);
+    SW_PUT_FIELDS(RESULT_OF(p), SCORE);
 }
 
 /* ---- identity and open case --------------------------------------------------------------- */
 
-static void put_cadre(struct sw_page *p, const char *key, uint32_t cadre)
-{
-    const struct sw_registry *r = &p->view->registry;
+static const struct sw_result_type kind_type = {
+    "ExplainedKind", SW_CHOICES(SW_CHOICE("household", "农户"), SW_CHOICE("village", "村"),
+                                SW_CHOICE("township", "乡镇"), SW_CHOICE("county", "县"),
+                                SW_CHOICE("area", "地区"))};
 
-    if (cadre == SW_NONE)
-        return;
-    sw_jw_map(&p->w, key);
-    sw_jw_member(&p->w, "cadre", sw_intern_text(&r->cadre_id, cadre));
-    sw_jw_member(&p->w, "name", sw_registry_text(r, r->cadre[cadre].name));
-    sw_jw_end(&p->w);
-}
-
-static void put_case(struct sw_page *p)
-{
-    uint32_t index = sw_open_case(p->view, p->subject);
-    const struct sw_case *c;
-    struct sw_jw *w = &p->w;
-
-    if (index == SW_NONE)
-        return;
-    c = sw_case_at(p->view, index);
-    sw_jw_map(w, "case");
-    sw_jw_member_int(w, "number", c->number);
-    sw_jw_member(w, "state", p->view->rules->workflow->state[c->state].name);
-    sw_put_time(p->view, w, "opened", c->opened);
-    put_cadre(p, "owner", c->owner);
-    sw_jw_end(w);
-}
+#define SUBJECT(FIELD, FIELD_IF)                                                                   \
+    FIELD("day", DATE, p->day, .description = "The day that is explained.")                        \
+    FIELD("kind", ENUM(kind_type),                                                                 \
+          sw_str(p->kind == SUBJECT_KINDS ? "area" : sw_subject_names[p->kind]), NULL)             \
+    FIELD_IF(!sw_is_area(p->subject), "household", HOUSEHOLD, p->subject, NULL)                    \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, NULL)                                            \
+    FIELD_IF(cadre != SW_NONE, "cadre", CADRE, cadre,                                              \
+             .description = "Who is assigned to the household.")                                   \
+    FIELD_IF(c != NULL, "case", INTEGER, c->number, NULL)                                          \
+    FIELD_IF(c != NULL, "state", CASE_STATE, p->view->rules->workflow->state[c->state].name, NULL) \
+    FIELD_IF(c != NULL, "opened_at", INSTANT, c->opened, NULL)                                     \
+    FIELD_IF(c != NULL && c->owner != SW_NONE, "owner", CADRE, c->owner, NULL)
 
 static void put_subject(struct sw_page *p)
 {
     const struct sw_registry *r = &p->view->registry;
-    uint32_t area = sw_place_of(p->view, p->subject);
-    struct sw_jw *w = &p->w;
+    const uint32_t area = sw_place_of(p->view, p->subject);
+    const uint32_t open = sw_open_case(p->view, p->subject);
+    const struct sw_case *c = open == SW_NONE ? NULL : sw_case_at(p->view, open);
+    uint32_t cadre = SW_NONE;
 
-    sw_jw_map(w, "household");
-    sw_jw_member(w, "kind", sw_str(p->kind == SUBJECT_KINDS ? "area" : sw_subject_names[p->kind]));
-    sw_jw_member(w, "id",
-                 sw_is_area(p->subject) ? sw_area_code(r, area)
-                                        : sw_intern_text(&r->household_id, p->subject));
-    sw_jw_member(w, "name", sw_head_pseudonym(p->view, p->subject));
-    if (area != SW_NONE) {
-        sw_jw_member(w, "place", sw_place_name(p->view, p->subject, true));
-        sw_jw_member(w, "area", sw_area_code(r, area));
-    }
     if (!sw_is_area(p->subject)) {
         uint32_t assignment = r->household[p->subject].assignment;
 
-        put_cadre(p, "assigned", sw_assigned_next(r, p->day, &assignment));
+        cadre = sw_assigned_next(r, p->day, &assignment);
     }
-    put_score_and_level(p);
-    put_case(p);
-    sw_jw_end(w);
+    SW_PUT_FIELDS(RESULT_OF(p), SUBJECT);
 }
 
 /* ---- households listed by area rules ------------------------------------------------------ */
@@ -177,47 +163,38 @@ size_t sw_listed_households(struct sw_engine *view, uint32_t area, uint32_t rule
     return n;
 }
 
-static void put_listed(struct sw_page *p, uint32_t rule)
-{
-    struct sw_buf chosen = {0};
-    size_t n = sw_listed_households(p->view, sw_area_of(p->subject), rule, &chosen);
-    const uint32_t *household = (const void *)chosen.p;
-    struct sw_jw *w = &p->w;
+#define LISTED(FIELD, FIELD_IF)                                                                    \
+    FIELD("household", HOUSEHOLD, household[i], NULL)                                              \
+    FIELD("area", AREA, sw_place_of(p->view, household[i]), NULL)
+static const struct sw_result_type listed_type = {SW_FIELDS(LISTED)};
 
-    sw_jw_list(w, "households");
-    for (size_t i = 0; i < n && i < LISTED_MAX; i++) {
-        sw_jw_object(w);
-        sw_jw_member(w, "household", sw_intern_text(&p->view->registry.household_id, household[i]));
-        sw_jw_member(w, "place", sw_place_name(p->view, household[i], true));
-        sw_jw_member(w, "name", sw_head_pseudonym(p->view, household[i]));
-        sw_jw_end(w);
-    }
-    sw_jw_end(w);
-    sw_jw_member_int(w, "count", (int64_t)n);
-    sw_buf_free(&chosen);
+static void put_listed(struct sw_page *p, const uint32_t *household, size_t n)
+{
+    for (size_t i = 0; i < n && i < LISTED_MAX; i++)
+        SW_PUT_OBJECT(RESULT_OF(p), LISTED);
 }
 
-/* Writes the JSON member `lists` for an area: for each true rule, the households that the rule's
- * `list:` condition selects. Must be called last, because evaluating those households invalidates
- * the area's evaluation context, p->frame. */
+#define VISIT_LIST(FIELD, FIELD_IF)                                                                \
+    FIELD("rule", RULE, r->name, NULL)                                                             \
+    FIELD("count", INTEGER, n, NULL)                                                               \
+    FIELD("first_households", LIST(OBJECT(listed_type)), put_listed(p, (const void *)chosen.p, n), \
+          NULL)
+static const struct sw_result_type visit_list_type = {"VisitList", SW_FIELDS(VISIT_LIST)};
+
+/* Writes, for each true rule about an area, the households that its `list:` condition selects. */
 static void put_lists(struct sw_page *p)
 {
-    if (!sw_is_area(p->subject))
-        return;
-    sw_jw_list(&p->w, "lists");
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
         const struct sw_rule *r = &p->view->rules->rule[i];
+        struct sw_buf chosen = {0};
+        size_t n;
 
-        if (!sw_on_page(p, i) || r->list == NULL || p->ahead[i].first != OF_TRUE ||
-            (p->rule != SW_NONE && p->rule != i))
+        if (!sw_is_explained(p, i) || r->list == NULL || p->ahead[i].first != OF_TRUE)
             continue;
-        sw_jw_object(&p->w);
-        sw_jw_member(&p->w, "rule", r->name);
-        sw_jw_member(&p->w, "label", r->label);
-        put_listed(p, i);
-        sw_jw_end(&p->w);
+        n = sw_listed_households(p->view, sw_area_of(p->subject), i, &chosen);
+        SW_PUT_OBJECT(RESULT_OF(p), VISIT_LIST);
+        sw_buf_free(&chosen);
     }
-    sw_jw_end(&p->w);
 }
 
 /* ---- the whole explanation ---------------------------------------------------------------- */
@@ -235,29 +212,40 @@ static void restore_day(struct sw_page *p)
         sw_frame_set_fired(p->view, i, p->ahead[i].counted);
 }
 
-static void put_page(struct sw_page *p, sw_day today)
+static void put_rules(struct sw_page *p)
 {
-    struct sw_jw *w = &p->w;
-
-    sw_look_ahead(p);
-    restore_day(p);
-    sw_jw_object(w);
-    sw_put_day(w, "day", p->day);
-    sw_put_day(w, "today", today);
-    sw_put_day(w, "looked_until", p->looked_until);
-    sw_jw_member(w, "ruleset", sw_str(sw_ruleset_digest(p->view->rules)));
-    put_subject(p);
-    sw_jw_list(w, "rules");
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
-        if (sw_on_page(p, i) && (p->rule == SW_NONE || p->rule == i))
+        if (sw_is_explained(p, i))
             sw_explain_rule(p, i);
     }
-    sw_jw_end(w);
-    sw_explain_events(p);
-    sw_income_put(p->view, p->subject, w); /* replaces a household's p->frame, so it comes late */
-    put_lists(p);
-    sw_jw_end(w);
-    sw_buf_char(w->out, '\n');
+}
+
+/* The income and the lists come last, because they replace p->frame. */
+#define DETAILS(FIELD, FIELD_IF)                                                                   \
+    FIELD("today", DATE, today, NULL)                                                              \
+    FIELD("forecast_until", DATE, p->looked_until,                                                 \
+          .description = "The last day that was searched for changes, at most three years ahead.") \
+    FIELD("digest", TEXT, sw_str(sw_ruleset_digest(p->view->rules)), NULL)                         \
+    FIELD("explained_rules", LIST(OBJECT(sw_explained_rule_type)), put_rules(p), NULL)             \
+    FIELD_IF(!sw_is_area(p->subject), "used_streams", LIST(OBJECT(sw_explained_stream_type)),      \
+             sw_explain_streams(p), NULL)                                                          \
+    FIELD_IF(sw_has_income(p->view, p->subject), "income", OBJECT(sw_income_type),                 \
+             sw_result_income(RESULT_OF(p), p->subject), NULL)                                     \
+    FIELD_IF(sw_is_area(p->subject), "visit_lists", LIST(OBJECT(visit_list_type)), put_lists(p),   \
+             NULL)
+#define EXPLANATION(FIELD, FIELD_IF)                                                               \
+    SUBJECT(FIELD, FIELD_IF) SCORE(FIELD, FIELD_IF) DETAILS(FIELD, FIELD_IF)
+const struct sw_result_type sw_explanation_type = {"Explanation", SW_FIELDS(EXPLANATION)};
+
+static void put_page(struct sw_page *p, sw_day today)
+{
+    sw_jw_object(&p->w);
+    put_subject(p);
+    sw_look_ahead(p);
+    restore_day(p);
+    put_score_and_level(p);
+    SW_PUT_FIELDS(RESULT_OF(p), DETAILS);
+    sw_jw_end(&p->w);
     free(p->ahead);
 }
 

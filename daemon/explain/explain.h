@@ -3,7 +3,8 @@
 #define EXPLAIN_EXPLAIN_H
 
 #include "engine/cases/cases.h"
-#include <shouwang/base/json.h>
+#include <math.h>
+#include <shouwang/result/result.h>
 
 enum { AHEAD_DAYS = 3 * 366 };
 
@@ -49,6 +50,39 @@ enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_fr
  * `view` is invalid afterwards. */
 size_t sw_listed_households(struct sw_engine *view, uint32_t area, uint32_t rule,
                             struct sw_buf *out);
+
+/* ---- writing an explanation --------------------------------------------------------------- */
+
+extern const struct sw_result_type sw_rule_category_type, sw_explained_rule_type,
+    sw_explained_value_type, sw_explained_param_type, sw_explained_fact_type,
+    sw_explained_stream_type;
+
+/* Gives the result into which a struct sw_page is written. */
+#define RESULT_OF(p) (&(const struct sw_result){&(p)->w, (p)->view->rules, (p)->view, NULL})
+
+/* Rounds a number to two decimals. */
+static inline double sw_hundredths(double d)
+{
+    return isfinite(d * 100) ? round(d * 100) / 100 : d;
+}
+
+/* Checks whether the rule applies to the subject and was asked for. */
+static inline bool sw_is_explained(const struct sw_page *p, uint32_t rule)
+{
+    return sw_on_page(p, rule) && (p->rule == SW_NONE || p->rule == rule);
+}
+
+/* Converts a value to a number in yuan, days or no unit. Returns false if the value is not numeric
+ * or not finite. */
+bool sw_value_as_number(struct sw_value v, double *out);
+/* Writes the fields of a value. `fact` is its declaration if it is a household's fact, or NULL. */
+void sw_explain_value(struct sw_page *p, const struct sw_field *fact, struct sw_value v);
+/* Writes an object for each parameter that the rule reads. */
+void sw_explain_params(struct sw_page *p, const struct sw_rule *r);
+/* Writes an object for each fact of a household that the rule reads. */
+void sw_explain_facts(struct sw_page *p, const struct sw_rule *r);
+/* Writes an object for each type of event that a household has and the explained rules read. */
+void sw_explain_streams(struct sw_page *p);
 /* Writes the JSON object that explains one rule. p->frame must be set to the explained day. */
 void sw_explain_rule(struct sw_page *p, uint32_t rule);
 

@@ -12,17 +12,14 @@
 
 enum { NEAR_DAYS = 365 };
 
-/* Returns the name of the result of a rule's condition: "false", "true", "unknown" or "error". */
-static const char *verdict_name(enum sw_verdict_of v)
-{
-    static const char *const names[] = {
-        [OF_FALSE] = "false",
-        [OF_TRUE] = "true",
-        [OF_UNKNOWN] = "unknown",
-        [OF_ERROR] = "error",
-    };
+/* The values are in the order of enum sw_verdict_of. */
+static const struct sw_result_type truth_type = {
+    "Truth", SW_CHOICES(SW_CHOICE("false", "不成立"), SW_CHOICE("true", "成立"),
+                        SW_CHOICE("unknown", "无法判断"), SW_CHOICE("error", "出错"))};
 
-    return names[v];
+static struct sw_str verdict_name(enum sw_verdict_of v)
+{
+    return sw_str(truth_type.choices[v].name);
 }
 
 /* ---- expressions in Chinese --------------------------------------------------------------- */
@@ -34,32 +31,15 @@ static void put_rule_label(void *ctx, uint32_t index, struct sw_buf *out)
     sw_buf_str(out, rs->rule[index].label);
 }
 
-/* Writes the JSON member `words`, an expression rendered as Chinese prose. The values of parameters
+/* Returns an expression rendered as Chinese prose. The values of parameters
  * are left out of the prose, since they have their own JSON members. */
-static void put_words(struct sw_page *p, const struct sw_prog *prog)
+static struct sw_str words_of(struct sw_page *p, const struct sw_prog *prog)
 {
     struct sw_readback_hooks names = {.rule = put_rule_label, .ctx = p->view->rules};
     struct sw_buf words = {0};
 
     sw_prog_describe(prog, &names, &words);
-    sw_jw_member(&p->w, "words", sw_buf_view(&words));
-    sw_buf_free(&words);
-}
-
-/* ---- values ------------------------------------------------------------------------------- */
-
-/* Converts a value to a number in yuan, days or no unit. Returns false if the value is not numeric
- * or not finite. */
-static bool as_number(struct sw_value v, double *out)
-{
-    switch ((int)v.kind) {
-    case SW_KMONEY: *out = (double)v.i / 100; return true;
-    case SW_KINT:
-    case SW_KDATE: *out = (double)v.i; return true;
-    case SW_KDURATION: *out = (double)v.i / 86400; return true;
-    case SW_KDOUBLE: *out = v.d; return isfinite(v.d);
-    default: return false;
-    }
+    return sw_buf_move(&words, &p->view->arena);
 }
 
 /* ---- subexpressions ----------------------------------------------------------------------- */
@@ -87,7 +67,7 @@ static bool gap_of(const struct subexpr_result *s, double *gap)
 {
     double left;
     double right;
-    bool has = as_number(s->left, &left) && as_number(s->right, &right);
+    bool has = sw_value_as_number(s->left, &left) && sw_value_as_number(s->right, &right);
 
     if (has)
         *gap = right - left;
@@ -107,8 +87,8 @@ static double relation_near(const struct subexpr_result *s)
         return 0;
     if (s->left.kind == SW_KDATE)
         return fabs(gap) >= NEAR_DAYS ? 0 : 1 - fabs(gap) / NEAR_DAYS;
-    as_number(s->left, &left);
-    as_number(s->right, &right);
+    sw_value_as_number(s->left, &left);
+    sw_value_as_number(s->right, &right);
     most = fmax(fabs(left), fabs(right));
     return most == 0 ? 0 : fmin(fmax(1 - fabs(gap) / most, 0), 0.99);
 }
@@ -152,17 +132,39 @@ static double near_of(const struct sw_subexpr *part, const struct subexpr_result
     return 0;
 }
 
-static void put_side(struct sw_page *p, const char *key, const struct sw_subexpr_operand *side,
-                     struct sw_value v)
+#define OPERAND(FIELD, FIELD_IF)                                                                   \
+    FIELD("label", TEXT, words_of(p, side->value), NULL)                                           \
+    FIELD("source", TEXT, side->source, NULL)
+static const struct sw_result_type operand_type = {"Operand", .base = &sw_explained_value_type,
+                                                   SW_FIELDS(OPERAND)};
+
+static void put_side(struct sw_page *p, const struct sw_subexpr_operand *side, struct sw_value v)
 {
-    sw_jw_map(&p->w, key);
-    put_words(p, side->value);
-    sw_jw_member(&p->w, "source", side->source);
-    sw_put_value(p, v);
-    sw_jw_end(&p->w);
+    SW_PUT_FIELDS(RESULT_OF(p), OPERAND);
+    sw_explain_value(p, NULL, v);
 }
 
-static void put_part(struct sw_page *p, const struct sw_subexpr *part,
+static const struct sw_result_type term_kind_type = {
+    "TermKind", SW_CHOICES(SW_CHOICE("all", "全部满足"), SW_CHOICE("any", "满足其一"),
+                           SW_CHOICE("not", "不满足"), SW_CHOICE("choice", "按条件选择"),
+                           SW_CHOICE("relation", "比较"), SW_CHOICE("fact", "事实"))};
+
+#define TERM(FIELD, FIELD_IF)                                                                      \
+    FIELD("depth", INTEGER, part->depth, NULL)                                                     \
+    FIELD("kind", ENUM(term_kind_type), sw_str(kinds[part->kind]), NULL)                           \
+    FIELD("label", TEXT, words_of(p, part->truth), NULL)                                           \
+    FIELD("source", TEXT, part->source, NULL)                                                      \
+    FIELD("truth", ENUM(truth_type), verdict_name(s->truth), NULL)                                 \
+    FIELD_IF(compares, "sign", TEXT, sw_str(part->sign), NULL)                                     \
+    FIELD_IF(compares, "left_side", OBJECT(operand_type), put_side(p, &part->left, s->left), NULL) \
+    FIELD_IF(compares, "right_side", OBJECT(operand_type), put_side(p, &part->right, s->right),    \
+             NULL)                                                                                 \
+    FIELD_IF(compares && part->unit.n > 0, "unit", TEXT, part->unit, NULL)                         \
+    FIELD_IF(compares &&gap_of(s, &gap) && isfinite(gap), "gap", NUMBER, sw_hundredths(gap),       \
+             .description = "The right side minus the left.")
+static const struct sw_result_type term_type = {"Term", SW_FIELDS(TERM)};
+
+static void put_term(struct sw_page *p, const struct sw_subexpr *part,
                      const struct subexpr_result *s)
 {
     static const char *const kinds[] = {
@@ -170,52 +172,33 @@ static void put_part(struct sw_page *p, const struct sw_subexpr *part,
         [SW_SUBEXPR_NOT] = "not",           [SW_SUBEXPR_CHOICE] = "choice",
         [SW_SUBEXPR_RELATION] = "relation", [SW_SUBEXPR_FACT] = "fact",
     };
-    struct sw_jw *w = &p->w;
+    const bool compares = part->kind == SW_SUBEXPR_RELATION;
     double gap;
 
-    sw_jw_object(w);
-    sw_jw_member_int(w, "depth", part->depth);
-    sw_jw_member(w, "kind", sw_str(kinds[part->kind]));
-    put_words(p, part->truth);
-    sw_jw_member(w, "source", part->source);
-    sw_jw_member(w, "holds", sw_str(verdict_name(s->truth)));
-    if (part->kind == SW_SUBEXPR_RELATION) {
-        sw_jw_member(w, "sign", sw_str(part->sign));
-        put_side(p, "left", &part->left, s->left);
-        put_side(p, "right", &part->right, s->right);
-        if (part->unit.n > 0)
-            sw_jw_member(w, "unit", part->unit);
-    }
-    if (part->kind == SW_SUBEXPR_RELATION && gap_of(s, &gap))
-        sw_put_number(w, "gap", gap);
-    sw_jw_end(w);
+    SW_PUT_OBJECT(RESULT_OF(p), TERM);
 }
 
-/* Writes the condition's subexpressions as the array `key`. Returns the condition's nearness to
- * being true, from 0 to 1. */
-static double put_parts(struct sw_page *p, const char *key, const struct sw_prog *condition)
+/* Writes the condition's subexpressions. Stores its nearness to being true in *near, unless that is
+ * NULL. */
+static void put_terms(struct sw_page *p, const struct sw_prog *condition, double *near)
 {
     const struct sw_subexpr *part;
     size_t n = sw_prog_subexprs(condition, &part);
     struct subexpr_result *result = sw_calloc(n + 1, sizeof(*result));
-    double near;
 
-    for (size_t i = 0; i < n; i++)
+    for (size_t i = 0; i < n; i++) {
         result[i] = evaluate_subexpr(p, &part[i]);
-    sw_jw_list(&p->w, key);
-    for (size_t i = 0; i < n; i++)
-        put_part(p, &part[i], &result[i]);
-    sw_jw_end(&p->w);
-    near = n == 0 ? 0 : near_of(part, result, 0, true);
+        put_term(p, &part[i], &result[i]);
+    }
+    if (near != NULL)
+        *near = n == 0 ? 0 : near_of(part, result, 0, true);
     free(result);
-    return near;
 }
 
-/* ---- missing facts ------------------------------------------------------------------------ */
+/* ---- the whole rule ----------------------------------------------------------------------- */
 
 static void put_missing(struct sw_page *p)
 {
-    sw_jw_list(&p->w, "missing");
     for (uint32_t i = 0; i < p->frame.n_missing && i < SW_MISSING_MAX; i++) {
         bool again = false;
 
@@ -224,28 +207,27 @@ static void put_missing(struct sw_page *p)
         if (!again)
             sw_jw_str(&p->w, sw_lang_source_name(sw_page_lang(p), p->frame.missing[i]));
     }
-    sw_jw_end(&p->w);
 }
 
-/* ---- the whole rule ----------------------------------------------------------------------- */
+static const struct sw_result_type hit_state_type = {
+    "HitState", SW_CHOICES(SW_CHOICE("off", "未命中"), SW_CHOICE("waiting", "尚在等待"),
+                           SW_CHOICE("on", "命中"), SW_CHOICE("kept", "仍保留"),
+                           SW_CHOICE("held", "因数据中断暂缓"))};
 
-static void put_head(struct sw_page *p, const struct sw_rule *r)
-{
-    struct sw_jw *w = &p->w;
-
-    sw_jw_member(w, "rule", r->name);
-    sw_jw_member(w, "label", r->label);
-    sw_jw_member(w, "kind", r->task ? SW_STR("task") : SW_STR("risk"));
-    if (!r->task) {
-        sw_jw_member(w, "category", p->view->rules->category[r->category].name);
-        sw_jw_member(w, "category_label", p->view->rules->category[r->category].label);
-    }
-    if (r->hard > 0)
-        sw_jw_member(w, "holds_level", p->view->rules->level[r->hard].name);
-    sw_jw_member_bool(w, "in_force", sw_rule_in_force(r, p->day));
-    sw_put_day(w, "from", r->from);
-    sw_put_day(w, "until", r->until);
-}
+#define HIT(FIELD, FIELD_IF)                                                                       \
+    FIELD("state", ENUM(hit_state_type), sw_str(states[hit.state]), NULL)                          \
+    FIELD_IF(hit.state != HIT_OFF, "since", DATE, hit.since, NULL)                                 \
+    FIELD_IF(hit.state == HIT_WAITING || hit.state == HIT_KEPT, "until", DATE,                     \
+             hit.state == HIT_KEPT ? hit.ended + r->keep : hit.since + r->wait, NULL)              \
+    FIELD_IF(sw_hit_counts(&hit), "score", NUMBER, sw_hundredths(hit.score), NULL)                 \
+    FIELD_IF(!sw_hit_counts(&hit) && a->held_by != SW_NONE, "feed", TEXT,                          \
+             p->view->rules->schema->feeds[a->held_by].name,                                       \
+             .description = "The silent feed that holds the hit back.")                            \
+    FIELD_IF(a->hit_day != SW_DAY_NEVER, "changes_on", DATE, a->hit_day,                           \
+             .description = "When the hit starts or stops counting if no new event arrives.")      \
+    FIELD_IF(a->hit_day != SW_DAY_NEVER, "next_state", ENUM(hit_state_type),                       \
+             sw_str(states[a->counted ? HIT_OFF : HIT_ON]), NULL)
+static const struct sw_result_type hit_type = {"ExplainedHit", SW_FIELDS(HIT)};
 
 static void put_hit(struct sw_page *p, uint32_t rule)
 {
@@ -255,93 +237,71 @@ static void put_hit(struct sw_page *p, uint32_t rule)
                                          [HIT_KEPT] = "kept",
                                          [HIT_HELD] = "held"};
     const struct sw_rule *r = &p->view->rules->rule[rule];
-    struct sw_hit off = {.state = HIT_OFF};
-    const struct sw_hit *hit = &off;
+    const struct sw_ahead *a = &p->ahead[rule];
+    struct sw_hit hit = {.state = HIT_OFF};
     size_t n;
     const struct sw_hit *hits = sw_hits(p->view, p->subject, &n);
-    struct sw_jw *w = &p->w;
 
     for (size_t i = 0; i < n; i++) {
         if (hits[i].rule == rule)
-            hit = &hits[i];
+            hit = hits[i];
     }
-    sw_jw_map(w, "hit");
-    sw_jw_member(w, "state", sw_str(states[hit->state]));
-    if (hit->state != HIT_OFF)
-        sw_put_day(w, "since", hit->since);
-    if (hit->state == HIT_WAITING)
-        sw_put_day(w, "until", hit->since + r->wait);
-    if (hit->state == HIT_KEPT)
-        sw_put_day(w, "until", hit->ended + r->keep);
-    if (sw_hit_counts(hit))
-        sw_put_number(w, "points", hit->score);
-    else if (p->ahead[rule].held_by != SW_NONE)
-        sw_jw_member(w, "held_by", p->view->rules->schema->feeds[p->ahead[rule].held_by].name);
-    sw_jw_end(w);
+    SW_PUT_FIELDS(RESULT_OF(p), HIT);
 }
 
-static void put_verdict(struct sw_page *p, const struct sw_rule *r)
+static struct sw_str message_of(struct sw_page *p, const struct sw_rule *r)
 {
-    const char *error = NULL;
-    enum sw_verdict_of v;
-    static const char *const taken[] = {[SW_UNKNOWN_TRUE] = "true", [SW_UNKNOWN_FALSE] = "false"};
+    struct sw_value message = sw_eval(r->message, &p->frame);
 
-    p->frame.n_missing = 0;
-    v = sw_condition_of(r->when, &p->frame, &error);
-    sw_jw_member(&p->w, "truth", sw_str(verdict_name(v)));
-    if (error != NULL)
-        sw_jw_member(&p->w, "error", sw_str(_(error)));
-    if (v == OF_UNKNOWN && r->unknown != SW_UNKNOWN_TASK)
-        sw_jw_member(&p->w, "taken_as", sw_str(taken[r->unknown]));
-    put_missing(p);
+    return message.kind == SW_KSTRING ? sw_value_text(message) : SW_STR("");
 }
 
-static void put_points(struct sw_page *p, const struct sw_rule *r)
-{
-    struct sw_value v;
-    double points;
-
-    if (r->score == NULL)
-        return;
-    v = sw_eval(r->score, &p->frame);
-    if (as_number(v, &points))
-        sw_put_number(&p->w, "points", points);
-}
-
-static void put_change(struct sw_jw *w, const char *key, sw_day day, const char *to)
-{
-    if (day == SW_DAY_NEVER)
-        return;
-    sw_jw_map(w, key);
-    sw_put_day(w, "day", day);
-    sw_jw_member(w, "to", sw_str(to));
-    sw_jw_end(w);
-}
+/* The missing facts come before any other evaluation, which would add to them. */
+#define EXPLAINED_RULE(FIELD, FIELD_IF)                                                            \
+    FIELD("rule", RULE, r->name, NULL)                                                             \
+    FIELD("is_task", BOOLEAN, r->task, NULL)                                                       \
+    FIELD_IF(!r->task, "category", ENUM(sw_rule_category_type),                                    \
+             p->view->rules->category[r->category].name, NULL)                                     \
+    FIELD_IF(r->hard > 0, "level", LEVEL, p->view->rules->level[r->hard].name,                     \
+             .description = "The lowest level while the rule holds.")                              \
+    FIELD("is_in_force", BOOLEAN, sw_rule_in_force(r, p->day), NULL)                               \
+    FIELD_IF(r->from != INT32_MIN, "since", DATE, r->from, NULL)                                   \
+    FIELD_IF(r->until != SW_DAY_NEVER, "until", DATE, r->until, NULL)                              \
+    FIELD("truth", ENUM(truth_type), verdict_name(v), NULL)                                        \
+    FIELD_IF(error != NULL, "error", TEXT, sw_str(_(error)), NULL)                                 \
+    FIELD_IF(v == OF_UNKNOWN && r->unknown != SW_UNKNOWN_TASK, "taken_as", ENUM(truth_type),       \
+             verdict_name(r->unknown == SW_UNKNOWN_TRUE ? OF_TRUE : OF_FALSE), NULL)               \
+    FIELD("missing_facts", LIST(TEXT), put_missing(p), NULL)                                       \
+    FIELD_IF(r->score != NULL && sw_value_as_number(sw_eval(r->score, &p->frame), &points),        \
+             "score", NUMBER, sw_hundredths(points),                                               \
+             .description = "The points if the condition were true.")                              \
+    FIELD("text", TEXT, message_of(p, r), NULL)                                                    \
+    FIELD("terms", LIST(OBJECT(term_type)), put_terms(p, r->when, &near),                          \
+          .description = "The subexpressions of `when`, outermost first.")                         \
+    FIELD_IF(r->clear != NULL, "clear_terms", LIST(OBJECT(term_type)),                             \
+             put_terms(p, r->clear, NULL), NULL)                                                   \
+    FIELD("nearness", SHARE, sw_hundredths(near),                                                  \
+          .description = "How close the condition is to being true.")                              \
+    FIELD("used_params", LIST(OBJECT(sw_explained_param_type)), sw_explain_params(p, r), NULL)     \
+    FIELD_IF(!sw_is_area(p->subject), "used_facts", LIST(OBJECT(sw_explained_fact_type)),          \
+             sw_explain_facts(p, r), NULL)                                                         \
+    FIELD_IF(p->is_today, "hit", OBJECT(hit_type), put_hit(p, rule), NULL)                         \
+    FIELD_IF(a->when_day != SW_DAY_NEVER, "changes_on", DATE, a->when_day,                         \
+             .description = "When the truth changes if no new event arrives.")                     \
+    FIELD_IF(a->when_day != SW_DAY_NEVER, "next_truth", ENUM(truth_type),                          \
+             verdict_name(a->when_to), NULL)
+const struct sw_result_type sw_explained_rule_type = {"ExplainedRule", SW_FIELDS(EXPLAINED_RULE)};
 
 void sw_explain_rule(struct sw_page *p, uint32_t rule)
 {
     const struct sw_rule *r = &p->view->rules->rule[rule];
     const struct sw_ahead *a = &p->ahead[rule];
-    struct sw_jw *w = &p->w;
-    struct sw_value message;
-    double near;
+    const char *error;
+    enum sw_verdict_of v;
+    double points, near;
 
     p->frame.budget = p->budget;
-    sw_jw_object(w);
-    put_head(p, r);
-    put_verdict(p, r);
-    put_points(p, r);
-    message = sw_eval(r->message, &p->frame);
-    sw_jw_member(w, "message", message.kind == SW_KSTRING ? sw_value_text(message) : SW_STR(""));
-    near = put_parts(p, "parts", r->when);
-    if (r->clear != NULL)
-        put_parts(p, "clear_parts", r->clear);
-    sw_put_number(w, "near", near);
-    sw_explain_reads(p, r);
-    if (p->is_today)
-        put_hit(p, rule);
-    put_change(w, "when_changes", a->when_day, verdict_name(a->when_to));
-    put_change(w, "hit_changes", p->is_today ? a->hit_day : SW_DAY_NEVER,
-               a->counted ? "off" : "on");
-    sw_jw_end(w);
+    p->frame.n_missing = 0;
+    v = sw_condition_of(r->when, &p->frame, &error);
+    SW_PUT_OBJECT(RESULT_OF(p), EXPLAINED_RULE);
 }

@@ -6,7 +6,8 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/number.h>
 #include <shouwang/report/explanation.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/report/result_table.h>
+#include <shouwang/result/income.h>
 
 enum { RULES_MAX = 512 };
 
@@ -18,7 +19,7 @@ enum { SOON_DAYS = 60 };
 enum section { HOLDS, UNKNOWN, NEAR, REST, SECTIONS };
 
 struct explanation_page {
-    const struct sw_json *root, *household;
+    const struct sw_json *root;
     const struct sw_json *rule[RULES_MAX];
     double near[RULES_MAX];
     size_t n;
@@ -27,9 +28,16 @@ struct explanation_page {
 
 /* ---- reading the JSON --------------------------------------------------------------------- */
 
+/* Returns a member of an object's member, such as the "label" of its "level". */
+static struct sw_str inner(const struct sw_json *object, const char *key, const char *member)
+{
+    return sw_json_word(sw_json_get(object, key), member);
+}
+
+/* Checks whether an enumeration has the value with this name. */
 static bool is(const struct sw_json *object, const char *key, const char *word)
 {
-    return sw_str_is(sw_json_word(object, key), word);
+    return sw_str_is(inner(object, key, "name"), word);
 }
 
 static double number_of(const struct sw_json *object, const char *key)
@@ -109,25 +117,25 @@ static const char *group_words(struct sw_str kind)
 
 static void add_subexpression(struct sw_text_table *t, const struct sw_json *expr, int64_t depth)
 {
-    const char *group = group_words(sw_json_word(expr, "kind"));
-    struct sw_str words = group != NULL ? sw_str(group) : sw_json_word(expr, "words");
+    const char *group = group_words(inner(expr, "kind", "name"));
+    struct sw_str words = group != NULL ? sw_str(group) : sw_json_word(expr, "label");
     struct sw_buf cell = {0};
 
-    sw_buf_printf(&cell, "    %s", mark_of(sw_json_word(expr, "holds")));
+    sw_buf_printf(&cell, "    %s", mark_of(inner(expr, "truth", "name")));
     sw_text_table_add(t, sw_buf_view(&cell));
     if (is(expr, "kind", "relation")) {
         struct sw_str unit = sw_json_word(expr, "unit");
 
         /* For a test of membership in a list, the operator and the right side stay empty, because
          * the last column names the list. */
-        bool is_list = is(expr, "sign", "in");
+        bool is_list = sw_str_is(sw_json_word(expr, "sign"), "in");
 
-        value_cell(t, sw_json_get(expr, "left"), unit);
+        value_cell(t, sw_json_get(expr, "left_side"), unit);
         sw_text_table_add(t, is_list ? SW_STR("") : sw_json_word(expr, "sign"));
         if (is_list)
             sw_text_table_add(t, SW_STR(""));
         else
-            value_cell(t, sw_json_get(expr, "right"), unit);
+            value_cell(t, sw_json_get(expr, "right_side"), unit);
         gap_cell(t, expr);
     } else {
         for (int i = 0; i < 4; i++)
@@ -188,9 +196,9 @@ static void print_list(const struct sw_json *rule, const char *key, const char *
 /* Prints each parameter that the rule read, with the area and reason of an override. */
 static void print_params(const struct sw_json *rule, FILE *out)
 {
-    for (const struct sw_json *v = sw_json_first(rule, "params"); v != NULL; v = v->next) {
-        struct sw_str area = sw_json_word(v, "area");
-        struct sw_str changes = sw_json_word(v, "changes");
+    for (const struct sw_json *v = sw_json_first(rule, "used_params"); v != NULL; v = v->next) {
+        struct sw_str area = sw_json_word(v, "area_name");
+        struct sw_str changes = sw_json_word(v, "changes_on");
         struct sw_buf value = {0};
 
         put_value(v, sw_json_word(v, "unit"), &value);
@@ -210,7 +218,7 @@ static void print_params(const struct sw_json *rule, FILE *out)
 
 static void print_facts(const struct sw_json *rule, FILE *out)
 {
-    const struct sw_json *v = sw_json_first(rule, "facts");
+    const struct sw_json *v = sw_json_first(rule, "used_facts");
 
     if (v == NULL)
         return;
@@ -233,46 +241,45 @@ static void print_hit(const struct sw_json *rule, FILE *out)
 
     if (is(hit, "state", "on"))
         fprintf(out,
-                is(rule, "kind", "task") ? _("  the task is open since %.*s")
-                                         : _("  warning since %.*s"),
+                sw_json_is_true(rule, "is_task") ? _("  the task is open since %.*s")
+                                                 : _("  warning since %.*s"),
                 SW_STR_ARG(since));
     else if (is(hit, "state", "waiting"))
         fprintf(out, _("  holds since %.*s, a warning if it still does on %.*s"), SW_STR_ARG(since),
                 SW_STR_ARG(until));
     else if (is(hit, "state", "held"))
         fprintf(out, _("  holds since %.*s, but no warning while nothing is heard of %.*s"),
-                SW_STR_ARG(since), SW_STR_ARG(sw_json_word(hit, "held_by")));
+                SW_STR_ARG(since), SW_STR_ARG(sw_json_word(hit, "feed")));
     else if (is(hit, "state", "kept"))
         fprintf(out, _("  warning since %.*s, does not hold any more, kept until %.*s"),
                 SW_STR_ARG(since), SW_STR_ARG(until));
     else
         return;
-    if (sw_json_word(hit, "points").n > 0)
-        fprintf(out, _(", %.*s points"), SW_STR_ARG(sw_json_word(hit, "points")));
+    if (sw_json_word(hit, "score").n > 0)
+        fprintf(out, _(", %.*s points"), SW_STR_ARG(sw_json_word(hit, "score")));
     fputc('\n', out);
 }
 
 static void print_changes(const struct explanation_page *p, const struct sw_json *rule, FILE *out)
 {
-    const struct sw_json *when = sw_json_get(rule, "when_changes");
-    const struct sw_json *hit = sw_json_get(rule, "hit_changes");
-    struct sw_str day = sw_json_word(when, "day");
-    bool task = is(rule, "kind", "task");
+    const struct sw_json *hit = sw_json_get(rule, "hit");
+    struct sw_str day = sw_json_word(rule, "changes_on");
+    bool task = sw_json_is_true(rule, "is_task");
 
-    if (is(when, "to", "true"))
+    if (is(rule, "next_truth", "true"))
         fprintf(out, _("  by time alone it holds from %.*s\n"), SW_STR_ARG(day));
-    else if (is(when, "to", "false"))
+    else if (is(rule, "next_truth", "false"))
         fprintf(out, _("  by time alone it does not hold any more from %.*s\n"), SW_STR_ARG(day));
-    else if (when != NULL)
+    else if (day.n > 0)
         fprintf(out, _("  by time alone it becomes unknown from %.*s\n"), SW_STR_ARG(day));
     else
         fprintf(out, _("  time alone changes nothing until %.*s\n"),
-                SW_STR_ARG(sw_json_word(p->root, "looked_until")));
-    day = sw_json_word(hit, "day");
-    if (is(hit, "to", "on"))
+                SW_STR_ARG(sw_json_word(p->root, "forecast_until")));
+    day = sw_json_word(hit, "changes_on");
+    if (is(hit, "next_state", "on"))
         fprintf(out, task ? _("  then a task on %.*s\n") : _("  then a warning on %.*s\n"),
                 SW_STR_ARG(day));
-    else if (hit != NULL)
+    else if (day.n > 0)
         fprintf(out,
                 task ? _("  the task is closed on %.*s\n") : _("  the warning is lifted on %.*s\n"),
                 SW_STR_ARG(day));
@@ -287,7 +294,7 @@ static const char *verdict_word(const struct sw_json *rule)
               {"unknown", N_("cannot be determined")},
               {"error", N_("went wrong")}};
 
-    if (!sw_json_is_true(rule, "in_force"))
+    if (!sw_json_is_true(rule, "is_in_force"))
         return _("not in force");
     for (size_t i = 0; i < SW_COUNTOF(of); i++) {
         if (is(rule, "truth", of[i].truth))
@@ -300,23 +307,23 @@ static void print_rule(const struct explanation_page *p, const struct sw_json *r
 {
     bool holds = is(rule, "truth", "true");
 
-    fprintf(out, "\n%s %.*s  %s", mark_of(sw_json_word(rule, "truth")),
-            SW_STR_ARG(sw_json_word(rule, "label")), verdict_word(rule));
-    if (sw_json_word(rule, "category_label").n > 0)
-        fprintf(out, _(", %.*s"), SW_STR_ARG(sw_json_word(rule, "category_label")));
-    if (sw_json_word(rule, "points").n > 0 && (holds || number_of(rule, "points") != 0))
+    fprintf(out, "\n%s %.*s  %s", mark_of(inner(rule, "truth", "name")),
+            SW_STR_ARG(inner(rule, "rule", "label")), verdict_word(rule));
+    if (inner(rule, "category", "label").n > 0)
+        fprintf(out, _(", %.*s"), SW_STR_ARG(inner(rule, "category", "label")));
+    if (sw_json_word(rule, "score").n > 0 && (holds || number_of(rule, "score") != 0))
         fprintf(out, holds ? _(", %.*s points") : _(", would be %.*s points"),
-                SW_STR_ARG(sw_json_word(rule, "points")));
-    if (is(rule, "kind", "task"))
+                SW_STR_ARG(sw_json_word(rule, "score")));
+    if (sw_json_is_true(rule, "is_task"))
         fputs(_(", a task"), out);
-    fprintf(out, "  (%.*s)\n", SW_STR_ARG(sw_json_word(rule, "rule")));
+    fprintf(out, "  (%.*s)\n", SW_STR_ARG(inner(rule, "rule", "name")));
     if (holds)
-        fprintf(out, "  %.*s\n", SW_STR_ARG(sw_json_word(rule, "message")));
+        fprintf(out, "  %.*s\n", SW_STR_ARG(sw_json_word(rule, "text")));
     if (sw_json_word(rule, "error").n > 0)
         fprintf(out, "  %.*s\n", SW_STR_ARG(sw_json_word(rule, "error")));
-    print_list(rule, "missing", _("missing"), out);
-    print_condition(rule, "parts", NULL, out);
-    print_condition(rule, "clear_parts", _("and is over when"), out);
+    print_list(rule, "missing_facts", _("missing"), out);
+    print_condition(rule, "terms", NULL, out);
+    print_condition(rule, "clear_terms", _("and is over when"), out);
     print_params(rule, out);
     print_facts(rule, out);
     print_hit(rule, out);
@@ -327,21 +334,22 @@ static void print_rule(const struct explanation_page *p, const struct sw_json *r
 
 static void print_level(const struct explanation_page *p, FILE *out)
 {
-    const struct sw_json *h = p->household;
+    const struct sw_json *h = p->root;
     const struct sw_json *next = sw_json_get(h, "next_level");
 
-    fprintf(out, _("level %.*s, %.*s points"), SW_STR_ARG(sw_json_word(h, "level_label")),
+    fprintf(out, _("level %.*s, %.*s points"), SW_STR_ARG(inner(h, "level", "label")),
             SW_STR_ARG(sw_json_word(h, "score")));
-    if (next != NULL && number_of(next, "enter") > number_of(h, "score"))
-        fprintf(out, _("; %.4g more to %.*s"), number_of(next, "enter") - number_of(h, "score"),
+    if (next != NULL && number_of(h, "next_level_score") > number_of(h, "score"))
+        fprintf(out, _("; %.4g more to %.*s"),
+                number_of(h, "next_level_score") - number_of(h, "score"),
                 SW_STR_ARG(sw_json_word(next, "label")));
-    if (sw_json_word(h, "level_falls").n > 0)
-        fprintf(out, _("; falls on %.*s"), SW_STR_ARG(sw_json_word(h, "level_falls")));
+    if (sw_json_word(h, "level_falls_on").n > 0)
+        fprintf(out, _("; falls on %.*s"), SW_STR_ARG(sw_json_word(h, "level_falls_on")));
     fputc('\n', out);
-    for (const struct sw_json *c = sw_json_first(h, "categories"); c != NULL; c = c->next) {
-        fprintf(out, "  %.*s %.*s", SW_STR_ARG(sw_json_word(c, "label")),
-                SW_STR_ARG(sw_json_word(c, "points")));
-        if (number_of(c, "counted") < number_of(c, "points"))
+    for (const struct sw_json *c = sw_json_first(h, "category_scores"); c != NULL; c = c->next) {
+        fprintf(out, "  %.*s %.*s", SW_STR_ARG(inner(c, "category", "label")),
+                SW_STR_ARG(sw_json_word(c, "uncapped_score")));
+        if (number_of(c, "score") < number_of(c, "uncapped_score"))
             fprintf(out, _(", capped at %.*s"), SW_STR_ARG(sw_json_word(c, "cap")));
         fputc('\n', out);
     }
@@ -349,27 +357,29 @@ static void print_level(const struct explanation_page *p, FILE *out)
 
 static void print_head(const struct explanation_page *p, FILE *out)
 {
-    const struct sw_json *h = p->household;
-    const struct sw_json *c = sw_json_get(h, "case");
+    const struct sw_json *h = p->root;
+    struct sw_str id =
+        is(h, "kind", "household") ? inner(h, "household", "id") : inner(h, "area", "code");
     struct sw_str day = sw_json_word(p->root, "day");
-    struct sw_str income = sw_json_text(sw_json_get(p->root, "income"), "text");
-    struct sw_str owner = sw_json_text(sw_json_get(c, "owner"), "name");
-    struct sw_str cadre = sw_json_text(sw_json_get(h, "assigned"), "name");
+    struct sw_buf income = {0};
+    struct sw_str owner = inner(h, "owner", "name");
+    struct sw_str cadre = inner(h, "cadre", "name");
 
-    fprintf(out, _("%.*s %.*s (%.*s), as of %.*s\n"), SW_STR_ARG(sw_json_word(h, "place")),
-            SW_STR_ARG(sw_json_word(h, "name")), SW_STR_ARG(sw_json_word(h, "id")),
-            SW_STR_ARG(day));
+    fprintf(out, _("%.*s %.*s (%.*s), as of %.*s\n"), SW_STR_ARG(inner(h, "area", "full_name")),
+            SW_STR_ARG(inner(h, "household", "name")), SW_STR_ARG(id), SW_STR_ARG(day));
     if (!sw_str_eq(day, sw_json_word(p->root, "today")))
         fprintf(out,
                 _("from today's knowledge, by conditions alone: what waits, is kept or held is "
                   "known of today (%.*s) only\n"),
                 SW_STR_ARG(sw_json_word(p->root, "today")));
     print_level(p, out);
+    sw_result_cell(&sw_income_type, sw_json_get(h, "income"), &income);
     if (income.n > 0)
-        fprintf(out, "%.*s\n", SW_STR_ARG(income));
-    if (c != NULL)
-        fprintf(out, _("case %.*s %s, owner %.*s\n"), SW_STR_ARG(sw_json_word(c, "number")),
-                sw_label(sw_json_word(c, "state")),
+        fprintf(out, "%s\n", income.p);
+    sw_buf_free(&income);
+    if (sw_json_get(h, "case") != NULL)
+        fprintf(out, _("case %.*s %.*s, owner %.*s\n"), SW_STR_ARG(sw_json_word(h, "case")),
+                SW_STR_ARG(inner(h, "state", sw_speaks_chinese() ? "label" : "name")),
                 SW_STR_ARG(owner.n > 0 ? owner : sw_str(_("nobody"))));
     else if (cadre.n > 0)
         fprintf(out, _("no open case; %.*s looks after it\n"), SW_STR_ARG(cadre));
@@ -381,28 +391,27 @@ static void print_head(const struct explanation_page *p, FILE *out)
 
 static bool has_hit(const struct sw_json *rule)
 {
-    struct sw_str state = sw_json_word(sw_json_get(rule, "hit"), "state");
+    struct sw_str state = inner(sw_json_get(rule, "hit"), "state", "name");
 
     return state.n > 0 && !sw_str_is(state, "off");
 }
 
 static bool holds_soon(const struct explanation_page *p, const struct sw_json *rule)
 {
-    const struct sw_json *change = sw_json_get(rule, "when_changes");
     sw_day from;
     sw_day day;
 
-    return is(change, "to", "true") && sw_date_parse(sw_json_word(p->root, "day"), &from) &&
-           sw_date_parse(sw_json_word(change, "day"), &day) && day - from <= SOON_DAYS;
+    return is(rule, "next_truth", "true") && sw_date_parse(sw_json_word(p->root, "day"), &from) &&
+           sw_date_parse(sw_json_word(rule, "changes_on"), &day) && day - from <= SOON_DAYS;
 }
 
 static enum section section_of(const struct explanation_page *p, size_t i)
 {
     const struct sw_json *r = p->rule[i];
 
-    if (has_hit(r) || (sw_json_is_true(r, "in_force") && is(r, "truth", "true")))
+    if (has_hit(r) || (sw_json_is_true(r, "is_in_force") && is(r, "truth", "true")))
         return HOLDS;
-    if (!sw_json_is_true(r, "in_force"))
+    if (!sw_json_is_true(r, "is_in_force"))
         return REST;
     if (is(r, "truth", "unknown") || is(r, "truth", "error"))
         return UNKNOWN;
@@ -412,9 +421,9 @@ static enum section section_of(const struct explanation_page *p, size_t i)
 /* Sorts the rules by closeness, the closest first. Equally close rules stay in file order. */
 static void sort_rules(struct explanation_page *p)
 {
-    for (const struct sw_json *r = sw_json_first(p->root, "rules"); r != NULL && p->n < RULES_MAX;
-         r = r->next) {
-        double near = number_of(r, "near");
+    for (const struct sw_json *r = sw_json_first(p->root, "explained_rules");
+         r != NULL && p->n < RULES_MAX; r = r->next) {
+        double near = number_of(r, "nearness");
         size_t i = p->n++;
 
         for (; i > 0 && p->near[i - 1] < near; i--) {
@@ -440,9 +449,9 @@ static size_t count_section(const struct explanation_page *p, enum section s)
 static void first_gap(struct sw_text_table *t, const struct sw_json *rule)
 {
     static const struct sw_json none = {.kind = SW_JOBJECT};
-    const struct sw_json *expr = sw_json_first(rule, "parts");
+    const struct sw_json *expr = sw_json_first(rule, "terms");
 
-    while (expr != NULL && (!is(expr, "holds", "false") || sw_json_word(expr, "gap").n == 0))
+    while (expr != NULL && (!is(expr, "truth", "false") || sw_json_word(expr, "gap").n == 0))
         expr = expr->next;
     gap_cell(t, expr == NULL ? &none : expr);
 }
@@ -457,14 +466,14 @@ static void print_rest(const struct explanation_page *p, FILE *out)
 
     for (size_t i = 0; i < p->n; i++) {
         const struct sw_json *r = p->rule[i];
-        const struct sw_json *change = sw_json_get(r, "when_changes");
 
         if (section_of(p, i) != REST)
             continue;
-        sw_text_table_add(t, sw_json_word(r, "label"));
+        sw_text_table_add(t, inner(r, "rule", "label"));
         sw_text_table_add(t, sw_str(verdict_word(r)));
         first_gap(t, r);
-        sw_text_table_add(t, is(change, "to", "true") ? sw_json_word(change, "day") : SW_STR(""));
+        sw_text_table_add(t,
+                          is(r, "next_truth", "true") ? sw_json_word(r, "changes_on") : SW_STR(""));
     }
     sw_text_table_print(t, out);
 }
@@ -497,13 +506,13 @@ static void print_events(const struct sw_json *root, FILE *out)
 {
     static const struct sw_heading columns[] = {
         {N_("DATE"), SW_ALIGN_LEFT}, {N_("EVENT"), SW_ALIGN_LEFT}, {N_("WHAT"), SW_ALIGN_LEFT}};
-    const struct sw_json *stream = sw_json_first(root, "events");
+    const struct sw_json *stream = sw_json_first(root, "used_streams");
     struct sw_text_table *t = sw_text_table_new(columns, SW_COUNTOF(columns));
 
     if (stream != NULL)
         fprintf(out, "\n== %s\n", _("newest events"));
     for (const struct sw_json *s = stream; s != NULL; s = s->next) {
-        for (const struct sw_json *e = sw_json_first(s, "newest"); e != NULL; e = e->next) {
+        for (const struct sw_json *e = sw_json_first(s, "newest_events"); e != NULL; e = e->next) {
             sw_text_table_add(t, sw_json_word(e, "day"));
             sw_text_table_add(t, sw_json_word(s, "label"));
             sw_text_table_add(t, sw_json_word(e, "text"));
@@ -516,18 +525,19 @@ static void print_events(const struct sw_json *root, FILE *out)
  * check. */
 static void print_lists(const struct sw_json *root, FILE *out)
 {
-    for (const struct sw_json *l = sw_json_first(root, "lists"); l != NULL; l = l->next) {
+    for (const struct sw_json *l = sw_json_first(root, "visit_lists"); l != NULL; l = l->next) {
         fprintf(out, _("\n== %.*s: %.*s households to look at\n"),
-                SW_STR_ARG(sw_json_word(l, "label")), SW_STR_ARG(sw_json_word(l, "count")));
-        for (const struct sw_json *h = sw_json_first(l, "households"); h != NULL; h = h->next)
-            fprintf(out, "%.*s  %.*s %.*s\n", SW_STR_ARG(sw_json_word(h, "household")),
-                    SW_STR_ARG(sw_json_word(h, "place")), SW_STR_ARG(sw_json_word(h, "name")));
+                SW_STR_ARG(inner(l, "rule", "label")), SW_STR_ARG(sw_json_word(l, "count")));
+        for (const struct sw_json *h = sw_json_first(l, "first_households"); h != NULL; h = h->next)
+            fprintf(out, "%.*s  %.*s %.*s\n", SW_STR_ARG(inner(h, "household", "id")),
+                    SW_STR_ARG(inner(h, "area", "full_name")),
+                    SW_STR_ARG(inner(h, "household", "name")));
     }
 }
 
 void sw_explanation_print(const struct sw_json *root, FILE *out)
 {
-    struct explanation_page p = {.root = root, .household = sw_json_get(root, "household")};
+    struct explanation_page p = {.root = root};
 
     sort_rules(&p);
     p.in_full = p.n == 1;

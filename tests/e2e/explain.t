@@ -20,27 +20,27 @@ url="http://localhost/api/v1/explain"
 status=$(curl -s "http://127.0.0.1:$http_port/api/v1/status")
 today=$(echo "$status" | jq -r .county.day)
 day() { date -u -d "$today $1" +%F; } # day "+365 days"
-rule() { jq -r --arg r "$1" ".rules[] | select(.rule == \$r) | $2"; } # rule NAME .path
+rule() { jq -r --arg r "$1" ".explained_rules[] | select(.rule.name == \$r) | $2"; } # rule NAME .path
 
 # ---- a household with a bill ---------------------------------------------------------------------
 page=$(shouwang explain H100421 --format json)
 ok $? "a page for programs"
-is "$(echo "$page" | jq -r '.household.name + " " + .household.place + " " + .day')" \
+is "$(echo "$page" | jq -r '.household.name + " " + .area.full_name + " " + .day')" \
     "张三 大溪镇石桥村 $today" "whose it is, and of which day"
 pages=0
 for id in H100421 610999101201 610999101000 610999000000; do
-    pages=$((pages + $(shouwang explain $id --format json | jq '.rules | length')))
+    pages=$((pages + $(shouwang explain $id --format json | jq '.explained_rules | length')))
 done
 is $pages "$(echo "$status" | jq -r .rules.count)" \
     "every rule is on the page of the household, its village, township or county"
-is "$(echo "$page" | rule med_oop_12m '.truth + " " + .hit.state')" "true on" "the rule that holds"
-is "$(echo "$page" | rule med_oop_12m '.parts[0] | "\(.left.value) \(.sign) \(.right.value) \(.gap)"')" \
+is "$(echo "$page" | rule med_oop_12m '.truth.name + " " + .hit.state.name')" "true on" "the rule that holds"
+is "$(echo "$page" | rule med_oop_12m '.terms[0] | "\(.left_side.quantity) \(.sign) \(.right_side.quantity) \(.gap)"')" \
     "6000 >= 5000 -1000" "its values and the gap"
-is "$(echo "$page" | rule med_oop_12m '.params[] | select(.name == "med_line_poor") | .text + .unit')" \
+is "$(echo "$page" | rule med_oop_12m '.used_params[] | select(.name == "med_line_poor") | .text + .unit')" \
     "5000元" "the parameter it read"
-is "$(echo "$page" | rule med_oop_12m '.when_changes | .day + " " + .to')" "$(day '+365 days') false" \
+is "$(echo "$page" | rule med_oop_12m '.changes_on + " " + .next_truth.name')" "$(day '+365 days') false" \
     "the day on which the bill leaves the window"
-is "$(echo "$page" | jq -r .household.case.number)" \
+is "$(echo "$page" | jq -r .case)" \
     "$(items case list | jq -r 'select(.household.id == "H100421") | .case')" "its case"
 inputs() { db "select count(*) from event where kind = 1 and body not like '%\"page.viewed\"%'"; }
 before=$(inputs)
@@ -48,7 +48,7 @@ text=$(shouwang explain H100421)
 like "$text" "✓ 近12个月自付医疗费过高  holds" "a page for people"
 like "$text" "6000元  >=  5000元  1000元 over" "with the values side by side"
 like "$text" "by time alone it does not hold any more from $(day '+365 days')" "and the day it ends"
-is "$(echo "$page" | jq -r '.events[] | select(.stream == "medical.bill") | .newest[0] | .day + " " + .text')" \
+is "$(echo "$page" | jq -r '.used_streams[] | select(.name == "medical.bill") | .newest_events[0] | .day + " " + .text')" \
     "$today 住院，自付费用6000元" "the bill itself"
 like "$text" "== newest events" "and the newest events at the end"
 like "$text" "== the rest" "the others below it, a line each"
@@ -56,32 +56,32 @@ holds=$(echo "$text" | grep -n '^== holds' | cut -d: -f1)
 rest=$(echo "$text" | grep -n '^== the rest' | cut -d: -f1)
 [ "${holds:-0}" -gt 0 ] && [ "$holds" -lt "${rest:-0}" ]
 ok $? "what holds comes first"
-is "$(shouwang explain H100421 --rule med_oop_12m --format json | jq '.rules | length')" 1 "one rule alone"
+is "$(shouwang explain H100421 --rule med_oop_12m --format json | jq '.explained_rules | length')" 1 "one rule alone"
 is "$(inputs)" "$before" "looking leaves nothing in the log but its audit record"
 
 # ---- a household with unknown income -------------------------------------------------------------
 page=$(shouwang explain H100422 --format json)
-is "$(echo "$page" | rule med_burden '.truth + " " + .missing[0]')" "unknown 近12个月家庭总收入" \
+is "$(echo "$page" | rule med_burden '.truth.name + " " + .missing_facts[0]')" "unknown 近12个月家庭总收入" \
     "what is missing, by its label"
 like "$(shouwang explain H100422)" "missing 近12个月家庭总收入" "also for people"
 
 # ---- a village -----------------------------------------------------------------------------------
 page=$(shouwang explain 610999101201 --format json)
-is "$(echo "$page" | jq -r '.household | .kind + " " + .place')" "village 大溪镇石桥村" \
+is "$(echo "$page" | jq -r '.kind.name + " " + .area.full_name')" "village 大溪镇石桥村" \
     "an area has a page of its own"
-is "$(echo "$page" | jq '[.rules[] | select(.rule == "med_oop_12m")] | length')" 0 \
+is "$(echo "$page" | jq '[.explained_rules[] | select(.rule.name == "med_oop_12m")] | length')" 0 \
     "without the rules about households"
 like "$(shouwang explain 610999101201)" "大溪镇石桥村  (610999101201)" "also for people"
 like "$(shouwang explain 石桥村)" "大溪镇石桥村  (610999101201)" "and under its name"
 
 # ---- other days ----------------------------------------------------------------------------------
 page=$(shouwang explain H100421 --date "$(day '-1 day')" --format json)
-is "$(echo "$page" | rule med_oop_12m '.truth + " " + .when_changes.day + " \(has("hit"))"')" \
+is "$(echo "$page" | rule med_oop_12m '.truth.name + " " + .changes_on + " \(has("hit"))"')" \
     "false $today false" "the day before the bill, without hits"
 page=$(shouwang explain H100421 --date "$(day '+364 days')" --format json)
-is "$(echo "$page" | rule med_oop_12m '.truth')" true "the last day of the window"
+is "$(echo "$page" | rule med_oop_12m '.truth.name')" true "the last day of the window"
 page=$(shouwang explain H100421 --date "$(day '+365 days')" --format json)
-is "$(echo "$page" | rule med_oop_12m '.truth + " \(.parts[0].left.value)"')" "false 0" "the day after"
+is "$(echo "$page" | rule med_oop_12m '.truth.name + " \(.terms[0].left_side.quantity)"')" "false 0" "the day after"
 like "$(shouwang explain H100421 --date "$(day '+365 days')")" "by conditions alone" "which is said"
 
 # ---- errors --------------------------------------------------------------------------------------
@@ -106,8 +106,8 @@ is "$(code -X POST "$url?household=H100421")" 405 "only GET"
 # ---- new rules -----------------------------------------------------------------------------------
 sed -i 's/^med_line_poor: \(.*\)value: 5000/med_line_poor: \1value: 5500/' "$work/rules/params.yaml"
 shouwang rules reload >/dev/null
-wait_for sh -c "[ \"\$(curl -s --unix-socket '$work/data/control' '$url?household=H100421' | jq -r .ruleset)\" != \
-    \"$(echo "$page" | jq -r .ruleset)\" ]"
-is "$(shouwang explain H100421 --format json | rule med_oop_12m '.parts[0].right.value')" 5500 \
+wait_for sh -c "[ \"\$(curl -s --unix-socket '$work/data/control' '$url?household=H100421' | jq -r .digest)\" != \
+    \"$(echo "$page" | jq -r .digest)\" ]"
+is "$(shouwang explain H100421 --format json | rule med_oop_12m '.terms[0].right_side.quantity')" 5500 \
     "after a reload the page is made with the new numbers"
 done_testing

@@ -89,7 +89,7 @@ like "$(shouwang why 6109991012010002)" "房屋因灾倒塌" "and are found by t
 is "$(db "select household from cases where length(household) > 2" | cut -d'~' -f1 | xargs)" \
     "6109991012010002 id" "an identity number is stored only as a pseudonym"
 number=610999196208150019
-is "$(shouwang why $number --format json | jq '.cases | length')" 1 "yet its case is found by the number"
+is "$(shouwang why $number --format json | jq '.case_histories | length')" 1 "yet its case is found by the number"
 shouwang reply record $number --kind ill >/dev/null 2>&1
 ok $? "a report by telephone is recorded under it"
 event a9 registry.assignment assignment/A9 '{"household":"'$number'","cadre":"C1"}' | shouwang event publish - 2>/dev/null

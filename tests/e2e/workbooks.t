@@ -14,7 +14,7 @@ start_daemon && shouwang event import county 2>import.log && stop_daemon && cp -
 ok $? "two households are registered"
 
 spent() { # spent HOUSEHOLD: prints its medical costs in yuan
-    shouwang explain "$1" --format json | jq '[.rules[] | select(.rule == "health_cost") | .parts[0].left.value][0] // 0'
+    shouwang explain "$1" --format json | jq '[.explained_rules[] | select(.rule.name == "health_cost") | .terms[0].left_side.quantity][0] // 0'
 }
 # gives FILE WANT NAME: imports the file into a county without bills, since the samples share their
 # bill numbers. WANT is the exit status and the costs of both households.
@@ -27,7 +27,7 @@ gives() {
 
 gives "$samples/last-cell-empty.xlsx" "0 20000 300" "a row whose last cell is empty is stored"
 gives "$samples/empty-text-cell.xlsx" "0 50000 0" "an empty text cell does not make a bill a reversal"
-is "$(shouwang explain H1 --format json | jq -r .household.level)" red "so the household is red"
+is "$(shouwang explain H1 --format json | jq -r .level.name)" red "so the household is red"
 gives "$samples/difference-of-amounts.xlsx" "0 12.31 0" "a computed amount is rounded to the fen"
 gives "$samples/escaped-line-break.xlsx" "0 20000 0" "a heading may have a Windows line break"
 gives "$samples/zip64.xlsx" "0 20000 0" "a ZIP64 archive is read"

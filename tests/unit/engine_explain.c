@@ -136,7 +136,8 @@ static const struct sw_json *nth(const struct sw_json *list, size_t n)
     return v;
 }
 
-/* Looks up a path of keys and indices, such as "parts.0.left.value", in a JSON value. */
+/* Looks up a path of keys and indices, such as "terms.0.gap", in a JSON value. An enumeration gives
+ * its name. */
 static struct sw_str at(const struct sw_json *v, const char *path)
 {
     struct sw_str rest = sw_str(path);
@@ -151,6 +152,8 @@ static struct sw_str at(const struct sw_json *v, const char *path)
     }
     if (v == NULL)
         return SW_STR("(absent)");
+    if (v->kind == SW_JOBJECT)
+        return sw_json_text(v, "name");
     return v->kind == SW_JNULL    ? SW_STR("null")
            : v->kind == SW_JTRUE  ? SW_STR("true")
            : v->kind == SW_JFALSE ? SW_STR("false")
@@ -159,10 +162,10 @@ static struct sw_str at(const struct sw_json *v, const char *path)
 
 static const struct sw_json *rule_of(const struct sw_json *page, const char *name)
 {
-    const struct sw_json *rules = sw_json_get(page, "rules");
+    const struct sw_json *rules = sw_json_get(page, "explained_rules");
 
     for (const struct sw_json *r = rules == NULL ? NULL : rules->first; r != NULL; r = r->next) {
-        if (sw_str_is(sw_json_text(r, "rule"), name))
+        if (sw_str_is(at(r, "rule"), name))
             return r;
     }
     return NULL;
@@ -232,16 +235,16 @@ static void test_head(void)
     is_str(at(page, "day"), "2025-02-10");
     is_str(at(page, "today"), "2025-02-10");
     is_str(at(page, "household.name"), "张三");
-    is_str(at(page, "household.place"), "大溪镇石桥村");
-    is_str(at(page, "household.score"), "0");
-    is_str(at(page, "household.level"), "none");
-    is_str(at(page, "household.next_level.enter"), "20");
-    is_str(at(page, "household.case"), "(absent)");
-    is_int(sw_json_get(page, "rules")->count, 7);
+    is_str(at(page, "area.full_name"), "大溪镇石桥村");
+    is_str(at(page, "score"), "0");
+    is_str(at(page, "level"), "none");
+    is_str(at(page, "next_level_score"), "20");
+    is_str(at(page, "case"), "(absent)");
+    is_int(sw_json_get(page, "explained_rules")->count, 7);
     page = ask(&c, "H2", SW_DAY_NEVER, "");
-    is_str(at(page, "household.categories.0.label"), "因病");
-    is_str(at(page, "household.categories.0.counted"), "10.53");
-    is_str(at(page, "household.score"), "10.53");
+    is_str(at(page, "category_scores.0.category.label"), "因病");
+    is_str(at(page, "category_scores.0.score"), "10.53");
+    is_str(at(page, "score"), "10.53");
 }
 
 static void test_values(void)
@@ -250,42 +253,42 @@ static void test_values(void)
     const struct sw_json *r = rule_of(ask(&c, "H1", SW_DAY_NEVER, ""), "paid");
 
     is_str(at(r, "truth"), "false");
-    is_str(at(r, "parts.0.kind"), "relation");
-    is_str(at(r, "parts.0.sign"), ">=");
-    is_str(at(r, "parts.0.left.source"), "sum");
-    is_str(at(r, "parts.0.left.words"), "近100天〔医疗费〕自付合计");
-    is_str(at(r, "parts.0.words"), "近100天〔医疗费〕自付合计不低于预警线");
-    is_str(at(r, "parts.0.left.value"), "4000");
-    is_str(at(r, "parts.0.right.text"), "5000");
-    is_str(at(r, "parts.0.unit"), "元");
-    is_str(at(r, "parts.0.gap"), "1000");
-    is_str(at(r, "near"), "0.8");
-    is_str(at(r, "message"), "自付4000元");
-    is_str(at(r, "params.0.name"), "line");
-    is_str(at(r, "params.0.area"), "(absent)");
-    is_str(at(r, "params.0.changes"), "2025-06-01");
+    is_str(at(r, "terms.0.kind"), "relation");
+    is_str(at(r, "terms.0.sign"), ">=");
+    is_str(at(r, "terms.0.left_side.source"), "sum");
+    is_str(at(r, "terms.0.left_side.label"), "近100天〔医疗费〕自付合计");
+    is_str(at(r, "terms.0.label"), "近100天〔医疗费〕自付合计不低于预警线");
+    is_str(at(r, "terms.0.left_side.quantity"), "4000");
+    is_str(at(r, "terms.0.right_side.text"), "5000");
+    is_str(at(r, "terms.0.unit"), "元");
+    is_str(at(r, "terms.0.gap"), "1000");
+    is_str(at(r, "nearness"), "0.8");
+    is_str(at(r, "text"), "自付4000元");
+    is_str(at(r, "used_params.0.name"), "line");
+    is_str(at(r, "used_params.0.area_name"), "(absent)");
+    is_str(at(r, "used_params.0.changes_on"), "2025-06-01");
     is_str(at(r, "hit.state"), "off");
-    is_str(at(r, "when_changes"), "(absent)");
+    is_str(at(r, "changes_on"), "(absent)");
 
     page = ask(&c, "H2", SW_DAY_NEVER, "");
-    is_int_named(sw_json_get(page, "events")->count, 1, "streams with events");
-    is_str(at(page, "events.0.label"), "医疗费");
-    is_str(at(page, "events.0.count"), "1");
-    is_str(at(page, "events.0.newest.0.day"), "2025-01-11");
-    is_str(at(page, "events.0.newest.0.text"), "门诊，自付1500.5元");
+    is_int_named(sw_json_get(page, "used_streams")->count, 1, "streams with events");
+    is_str(at(page, "used_streams.0.label"), "医疗费");
+    is_str(at(page, "used_streams.0.count"), "1");
+    is_str(at(page, "used_streams.0.newest_events.0.day"), "2025-01-11");
+    is_str(at(page, "used_streams.0.newest_events.0.text"), "门诊，自付1500.5元");
     r = rule_of(page, "paid");
     is_str(at(r, "truth"), "true");
-    is_str(at(r, "parts.0.left.value"), "1500.5");
-    is_str(at(r, "params.0.value"), "1000");
-    is_str(at(r, "params.0.area"), "东沟村");
-    is_str(at(r, "params.0.reason"), "高寒山区");
-    is_str(at(r, "params.0.changes"), "2025-04-01");
+    is_str(at(r, "terms.0.left_side.quantity"), "1500.5");
+    is_str(at(r, "used_params.0.quantity"), "1000");
+    is_str(at(r, "used_params.0.area_name"), "东沟村");
+    is_str(at(r, "used_params.0.reason"), "高寒山区");
+    is_str(at(r, "used_params.0.changes_on"), "2025-04-01");
     is_str(at(r, "hit.state"), "on");
     is_str(at(r, "hit.since"), "2025-01-11");
-    is_str(at(r, "when_changes.day"), "2025-04-01");
-    is_str(at(r, "when_changes.to"), "false");
-    is_str_named(at(r, "hit_changes.day"), "2025-04-21", "kept for 20 days after that");
-    is_str(at(r, "hit_changes.to"), "off");
+    is_str(at(r, "changes_on"), "2025-04-01");
+    is_str(at(r, "next_truth"), "false");
+    is_str_named(at(r, "hit.changes_on"), "2025-04-21", "kept for 20 days after that");
+    is_str(at(r, "hit.next_state"), "off");
 }
 
 static void test_unknown_and_waiting(void)
@@ -294,45 +297,45 @@ static void test_unknown_and_waiting(void)
     const struct sw_json *r = rule_of(page, "poor");
 
     is_str(at(r, "truth"), "unknown");
-    is_str(at(r, "missing.0"), "家庭总收入");
-    is_str(at(r, "parts.0.kind"), "all");
-    is_str(at(r, "parts.1.holds"), "true");
-    is_str(at(r, "parts.1.left.text"), "已脱贫户");
-    is_str(at(r, "parts.2.holds"), "unknown");
-    is_str(at(r, "parts.2.left.value"), "null");
-    is_str(at(r, "parts.2.left.missing"), "家庭总收入");
-    is_str(at(r, "parts.2.right.value"), "8000");
-    is_str(at(r, "params.0.rests_on"), "省文件");
-    is_str(at(r, "facts.0.text"), "已脱贫户");
-    is_str(at(r, "facts.0.value"), "out");
-    is_str(at(r, "facts.2.label"), "家庭总收入");
-    is_str(at(r, "facts.2.value"), "null");
-    is_str_named(at(r, "facts.2.missing"), "(absent)", "which is what is missing itself");
+    is_str(at(r, "missing_facts.0"), "家庭总收入");
+    is_str(at(r, "terms.0.kind"), "all");
+    is_str(at(r, "terms.1.truth"), "true");
+    is_str(at(r, "terms.1.left_side.text"), "已脱贫户");
+    is_str(at(r, "terms.2.truth"), "unknown");
+    is_str(at(r, "terms.2.left_side.quantity"), "(absent)");
+    is_str(at(r, "terms.2.left_side.missing_fact"), "家庭总收入");
+    is_str(at(r, "terms.2.right_side.quantity"), "8000");
+    is_str(at(r, "used_params.0.source"), "省文件");
+    is_str(at(r, "used_facts.0.text"), "已脱贫户");
+    is_str(at(r, "used_facts.0.value"), "out");
+    is_str(at(r, "used_facts.2.label"), "家庭总收入");
+    is_str(at(r, "used_facts.2.quantity"), "(absent)");
+    is_str_named(at(r, "used_facts.2.missing_fact"), "(absent)", "which is what is missing itself");
 
-    is_str(at(rule_of(page, "rich"), "parts.0.left.missing"), "家庭总收入");
+    is_str(at(rule_of(page, "rich"), "terms.0.left_side.missing_fact"), "家庭总收入");
     r = rule_of(page, "alone");
     is_str_named(at(r, "truth"), "unknown", "never visited");
-    is_str(at(r, "missing.0"), "走访");
-    is_str_named(at(r, "facts.0"), "(absent)", "a name is no fact to show");
+    is_str(at(r, "missing_facts.0"), "走访");
+    is_str_named(at(r, "used_facts.0"), "(absent)", "a name is no fact to show");
     r = rule_of(page, "old");
-    is_str(at(r, "in_force"), "false");
+    is_str(at(r, "is_in_force"), "false");
     is_str(at(r, "until"), "2024-12-31");
-    is_str(at(r, "when_changes"), "(absent)");
+    is_str(at(r, "changes_on"), "(absent)");
     r = rule_of(ask(&c, "H1", SW_DAY_NEVER, ""), "broken");
     is_str(at(r, "truth"), "error");
-    ok(at(r, "error").n > 0 && at(r, "parts.0.left.error").n > 0);
+    ok(at(r, "error").n > 0 && at(r, "terms.0.left_side.error").n > 0);
 
     r = rule_of(ask(&c, "H1", SW_DAY_NEVER, ""), "alone");
-    is_str(at(r, "when_changes.day"), "2025-03-03");
-    is_str(at(r, "when_changes.to"), "true");
-    is_str_named(at(r, "hit_changes.day"), "2025-03-13", "it must hold for ten days");
+    is_str(at(r, "changes_on"), "2025-03-03");
+    is_str(at(r, "next_truth"), "true");
+    is_str_named(at(r, "hit.changes_on"), "2025-03-13", "it must hold for ten days");
     pass_to_day(&c, day_of("2025-03-05"));
     r = rule_of(ask(&c, "H1", SW_DAY_NEVER, ""), "alone");
     is_str(at(r, "hit.state"), "waiting");
     is_str(at(r, "hit.since"), "2025-03-03");
     is_str(at(r, "hit.until"), "2025-03-13");
-    is_str(at(r, "hit_changes.day"), "2025-03-13");
-    is_str(at(r, "hit_changes.to"), "on");
+    is_str(at(r, "hit.changes_on"), "2025-03-13");
+    is_str(at(r, "hit.next_state"), "on");
 }
 
 static void test_other_days(void)
@@ -343,25 +346,25 @@ static void test_other_days(void)
     is_str(at(page, "day"), "2025-01-10");
     is_str(at(page, "today"), "2025-03-05");
     is_str_named(at(r, "truth"), "false", "the day before the bill");
-    is_str(at(r, "parts.0.left.value"), "0");
-    is_str(at(r, "when_changes.day"), "2025-01-11");
+    is_str(at(r, "terms.0.left_side.quantity"), "0");
+    is_str(at(r, "changes_on"), "2025-01-11");
     is_str_named(at(r, "hit"), "(absent)", "hits are known of today only");
-    is_int_named(sw_json_get(page, "events")->count, 0, "nor are later events shown");
-    is_str(at(page, "household.score"), "0");
+    is_int_named(sw_json_get(page, "used_streams")->count, 0, "nor are later events shown");
+    is_str(at(page, "score"), "0");
     r = rule_of(ask(&c, "H2", day_of("2024-12-31"), ""), "paid");
-    is_str_named(at(r, "params.0.area"), "(absent)", "before the override began");
-    is_str_named(at(rule_of(ask(&c, "H2", day_of("2024-12-31"), ""), "old"), "in_force"), "true",
+    is_str_named(at(r, "used_params.0.area_name"), "(absent)", "before the override began");
+    is_str_named(at(rule_of(ask(&c, "H2", day_of("2024-12-31"), ""), "old"), "is_in_force"), "true",
                  "while the old rule was in force");
     page = ask(&c, "H2", day_of("2025-04-10"), "");
     r = rule_of(page, "paid");
     is_str_named(at(r, "truth"), "false", "after the override has ended");
-    is_str(at(r, "parts.0.gap"), "3499.5");
+    is_str(at(r, "terms.0.gap"), "3499.5");
     page = ask(&c, "H2", day_of("2025-01-20"), "");
-    is_str_named(at(page, "household.level"), "none", "by conditions alone");
-    is_str(at(page, "household.score"), "10.53");
+    is_str_named(at(page, "level"), "none", "by conditions alone");
+    is_str(at(page, "score"), "10.53");
     r = rule_of(ask(&c, "H1", day_of("2025-07-01"), "both"), "both");
-    is_str_named(at(r, "parts.1.holds"), "false", "what other rules would say that day");
-    is_str(at(r, "parts.2.holds"), "true");
+    is_str_named(at(r, "terms.1.truth"), "false", "what other rules would say that day");
+    is_str(at(r, "terms.2.truth"), "true");
 }
 
 static void test_refusals(void)
@@ -371,8 +374,8 @@ static void test_refusals(void)
     struct sw_err err = {.code = SW_OK};
     const struct sw_json *page = ask(&c, "H1", SW_DAY_NEVER, "poor");
 
-    is_int_named(sw_json_get(page, "rules")->count, 1, "one rule when one is asked for");
-    is_str(at(page, "rules.0.rule"), "poor");
+    is_int_named(sw_json_get(page, "explained_rules")->count, 1, "one rule when one is asked for");
+    is_str(at(page, "explained_rules.0.rule"), "poor");
     is_int(sw_engine_explain(c.e, c.seen.explained, &question, &out, &err), SW_ENOTFOUND);
     is_str(sw_str(err.text), "there is no household or area H9");
     question.household = SW_STR("H1");
@@ -456,28 +459,28 @@ static void test_areas(void)
     before = sw_engine_digest(c.e);
     page = ask(&c, "610999101201", SW_DAY_NEVER, "");
     r = rule_of(page, "ill");
-    is_str(at(page, "household.kind"), "village");
-    is_str(at(page, "household.place"), "大溪镇石桥村");
-    is_int_named(sw_json_get(page, "rules")->count, 1, "rules about villages only");
-    is_str(at(r, "parts.0.left.value"), "2");
-    is_str(at(r, "message"), "石桥村2户");
+    is_str(at(page, "kind"), "village");
+    is_str(at(page, "area.full_name"), "大溪镇石桥村");
+    is_int_named(sw_json_get(page, "explained_rules")->count, 1, "rules about villages only");
+    is_str(at(r, "terms.0.left_side.quantity"), "2");
+    is_str(at(r, "text"), "石桥村2户");
     is_str(at(r, "hit.state"), "on");
-    is_str_named(at(r, "when_changes.day"), "2025-02-20", "when the first bill drops out");
-    is_str(at(page, "household.score"), "10");
-    is_str(at(page, "lists.0.count"), "1");
-    is_str(at(page, "lists.0.households.0.household"), "H2");
+    is_str_named(at(r, "changes_on"), "2025-02-20", "when the first bill drops out");
+    is_str(at(page, "score"), "10");
+    is_str(at(page, "visit_lists.0.count"), "1");
+    is_str(at(page, "visit_lists.0.first_households.0.household.id"), "H2");
     page = ask(&c, "610999101202", SW_DAY_NEVER, "");
     is_str(at(rule_of(page, "ill"), "truth"), "false");
-    is_int_named(sw_json_get(ask(&c, "610999000000", SW_DAY_NEVER, ""), "rules")->count, 0,
-                 "no rule is about the county");
+    is_int_named(sw_json_get(ask(&c, "610999000000", SW_DAY_NEVER, ""), "explained_rules")->count,
+                 0, "no rule is about the county");
 
     page = ask(&c, "H1", SW_DAY_NEVER, "");
-    is_int_named(sw_json_get(page, "rules")->count, 1, "rules about households only");
+    is_int_named(sw_json_get(page, "explained_rules")->count, 1, "rules about households only");
     r = rule_of(page, "jobless");
     is_str(at(r, "truth"), "true");
     is_str(at(r, "hit.state"), "held");
-    is_str(at(r, "hit.held_by"), "人社局");
-    is_str_named(at(r, "hit_changes"), "(absent)", "as long as nothing is heard");
+    is_str(at(r, "hit.feed"), "人社局");
+    is_str_named(at(r, "hit.changes_on"), "(absent)", "as long as nothing is heard");
     is_int(sw_engine_explain(c.e, c.seen.explained, &question, &out, &err), SW_ENOTFOUND);
     is_str(sw_str(err.text), "the rule ill is not about H1");
     ok_named(sw_engine_digest(c.e) == before, "asking changed nothing");
@@ -661,15 +664,15 @@ static void foretell(struct county *k, int h, struct forecast *f)
     snprintf(id, sizeof(id), "H%d", h);
     page = ask(k, id, SW_DAY_NEVER, "");
     for (size_t i = 0; i < SW_COUNTOF(conditions); i++) {
-        const struct sw_json *r = nth(sw_json_get(page, "rules"), i);
-        bool in_force = sw_str_is(at(r, "in_force"), "true");
+        const struct sw_json *r = nth(sw_json_get(page, "explained_rules"), i);
+        bool in_force = sw_str_is(at(r, "is_in_force"), "true");
 
         f[i] = (struct forecast){.seen_when = SW_DAY_NEVER, .seen_hit = SW_DAY_NEVER};
         keep_text(f[i].truth, in_force ? at(r, "truth") : SW_STR("false"));
-        keep_text(f[i].to, at(r, "when_changes.to"));
-        f[i].when_day = day_at(r, "when_changes.day");
-        f[i].hit_day = day_at(r, "hit_changes.day");
-        f[i].hit_to = sw_str_is(at(r, "hit_changes.to"), "on");
+        keep_text(f[i].to, at(r, "next_truth"));
+        f[i].when_day = day_at(r, "changes_on");
+        f[i].hit_day = day_at(r, "hit.changes_on");
+        f[i].hit_to = sw_str_is(at(r, "hit.next_state"), "on");
         f[i].counted = counts(at(r, "hit.state"));
     }
 }
@@ -681,14 +684,14 @@ static size_t compare_days(const struct sw_json *before, const struct sw_json *n
     size_t wrong = 0;
 
     for (size_t i = 0; i < SW_COUNTOF(conditions); i++) {
-        const struct sw_json *a = nth(sw_json_get(before, "rules"), i);
-        const struct sw_json *b = nth(sw_json_get(now, "rules"), i);
+        const struct sw_json *a = nth(sw_json_get(before, "explained_rules"), i);
+        const struct sw_json *b = nth(sw_json_get(now, "explained_rules"), i);
 
         if (strstr(conditions[i], "fired") != NULL)
             continue;
         wrong += !sw_str_eq(at(a, "truth"), at(b, "truth")) ||
-                 !sw_str_eq(at(a, "parts.0.left.text"), at(b, "parts.0.left.text")) ||
-                 !sw_str_eq(at(a, "params.0.text"), at(b, "params.0.text"));
+                 !sw_str_eq(at(a, "terms.0.left_side.text"), at(b, "terms.0.left_side.text")) ||
+                 !sw_str_eq(at(a, "used_params.0.text"), at(b, "used_params.0.text"));
     }
     return wrong;
 }
@@ -701,9 +704,9 @@ static void watch(struct county *k, int h, struct forecast *f)
     snprintf(id, sizeof(id), "H%d", h);
     page = ask(k, id, SW_DAY_NEVER, "");
     for (size_t i = 0; i < SW_COUNTOF(conditions); i++) {
-        const struct sw_json *r = nth(sw_json_get(page, "rules"), i);
+        const struct sw_json *r = nth(sw_json_get(page, "explained_rules"), i);
         struct sw_str truth =
-            sw_str_is(at(r, "in_force"), "true") ? at(r, "truth") : SW_STR("false");
+            sw_str_is(at(r, "is_in_force"), "true") ? at(r, "truth") : SW_STR("false");
         bool counted = counts(at(r, "hit.state"));
 
         if (f[i].seen_when == SW_DAY_NEVER && !sw_str_is(truth, f[i].truth)) {

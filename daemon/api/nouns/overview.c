@@ -2,6 +2,7 @@
 #include "alerting.h"
 #include "why.h"
 #include <shouwang/api/status.h>
+#include <shouwang/explain/explain.h>
 #include <shouwang/report/explanation.h>
 
 static enum sw_status put_status(struct sw_call *call)
@@ -39,6 +40,7 @@ const struct sw_operation sw_overview_operations[] = {
         .scope = "case",
         .audit = "case",
         .handler = sw_call_explain,
+        .result = &sw_explanation_type,
         .render = sw_explanation_print,
     },
     {
@@ -53,6 +55,7 @@ const struct sw_operation sw_overview_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_DATABASE,
         .handler = sw_call_why,
+        .result = &sw_why_type,
     },
     {0},
 };

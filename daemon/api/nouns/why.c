@@ -13,7 +13,9 @@
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/phone_mask.h>
 #include <shouwang/report/proof.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/report/result_table.h>
+#include <shouwang/result/income.h>
+#include <shouwang/view/message.h>
 #include <stdlib.h>
 
 enum { CASES_MAX = 50, REJECTED_SEARCHED = 100000, REJECTED_SHOWN = 20 };
@@ -93,12 +95,11 @@ enum sw_status sw_call_explain(struct sw_call *call)
 
 /* ---- why: the input behind a step --------------------------------------------------------- */
 
-/* The state of one run of the command `why`. Its text page and its JSON are both written, and the
- * one that was not requested is discarded. */
+/* The state of one run of the command `why`. Its text page and its JSON are written together. */
 struct why {
     struct sw_call *call;
     struct sw_query *q;
-    struct sw_jw *w;
+    const struct sw_result *out;
     struct sw_buf page;
     /* the household id or area code that is being explained; empty if it is not known */
     struct sw_str subject;
@@ -181,6 +182,17 @@ static bool is_same_score(struct why *y, const struct sw_step_row *s, struct sw_
            sw_str_is(s->kind, "changed");
 }
 
+#define DECISION(FIELD, FIELD_IF)                                                                  \
+    FIELD("at", INSTANT, s->step.at, NULL)                                                         \
+    FIELD("name", TEXT, s->step.kind, .description = "The kind of step, as it is recorded.")       \
+    FIELD_IF(s->step.seq != 0, "input", INTEGER, s->step.seq,                                      \
+             .description = "The position in the log of the input that caused it.")                \
+    FIELD("by", TEXT, s->step.actor, NULL)                                                         \
+    FIELD("text", TEXT, s->step.text, NULL)                                                        \
+    FIELD_IF(s->step.data.n > 0, "evidence", TEXT, s->step.data,                                   \
+             .description = "The recorded JSON.")
+static const struct sw_result_type decision_type = {"RecordedDecision", SW_FIELDS(DECISION)};
+
 static void on_step(void *ctx, const struct sw_sealed_step *s)
 {
     struct why *y = ctx;
@@ -192,19 +204,33 @@ static void on_step(void *ctx, const struct sw_sealed_step *s)
     put_cause(y, s->step.seq);
     if (sw_proof_step_json(y->q, s, &(struct sw_jw){.out = &text}, &err) != SW_OK)
         sw_buf_printf(&y->page, "%s\n", err.text);
-    sw_jw_raw(y->w, sw_buf_view(&text));
+    SW_PUT_OBJECT(y->out, DECISION);
     if (sw_json_parse(&arena, sw_buf_move(&text, &arena), &step, NULL) == SW_OK &&
         !is_same_score(y, &s->step, &arena))
         sw_proof_step(step, sw_local_utc_offset(sw_realtime()), true, &arena, &y->page);
     sw_arena_free(&arena);
 }
 
+static void put_steps(struct why *y, int64_t number)
+{
+    if (y->rc == SW_OK)
+        y->rc = sw_query_record(y->q, number, on_step, y, &y->err);
+}
+
+#define CASE_HEAD(FIELD, FIELD_IF)                                                                 \
+    FIELD("case", INTEGER, r->number, NULL)                                                        \
+    FIELD("subject", TEXT, r->household.n > 0 ? r->household : r->area,                            \
+          .description = "The household's id, or the area's code.")
+#define CASE_STEPS(FIELD, FIELD_IF)                                                                \
+    FIELD("recorded_steps", LIST(OBJECT(decision_type)), put_steps(y, y->number[i - 1]), NULL)
+#define HISTORY(FIELD, FIELD_IF) CASE_HEAD(FIELD, FIELD_IF) CASE_STEPS(FIELD, FIELD_IF)
+static const struct sw_result_type history_type = {"CaseHistory", SW_FIELDS(HISTORY)};
+
 static void on_case(void *ctx, const struct sw_case_row *r)
 {
     struct why *y = ctx;
 
-    sw_jw_member_int(y->w, "case", r->number);
-    sw_jw_member(y->w, "household", r->household.n > 0 ? r->household : r->area);
+    SW_PUT_FIELDS(y->out, CASE_HEAD);
     sw_buf_printf(&y->page, "\n== 个案 %lld  %.*s %.*s %.*s\n", (long long)r->number,
                   SW_STR_ARG(r->place), SW_STR_ARG(r->name), SW_STR_ARG(r->household));
 }
@@ -212,18 +238,13 @@ static void on_case(void *ctx, const struct sw_case_row *r)
 /* Writes the cases with their steps, oldest first. */
 static void put_cases(struct why *y)
 {
-    sw_jw_list(y->w, "cases");
     for (size_t i = y->n_numbers; i > 0 && y->rc == SW_OK; i--) {
         y->last_input = 0;
-        sw_jw_object(y->w);
+        sw_jw_object(y->out->w);
         y->rc = sw_query_case(y->q, y->number[i - 1], on_case, y, &y->err);
-        sw_jw_list(y->w, "steps");
-        if (y->rc == SW_OK)
-            y->rc = sw_query_record(y->q, y->number[i - 1], on_step, y, &y->err);
-        sw_jw_end(y->w);
-        sw_jw_end(y->w);
+        SW_PUT_FIELDS(y->out, CASE_STEPS);
+        sw_jw_end(y->out->w);
     }
-    sw_jw_end(y->w);
     if (y->n_numbers == 0)
         sw_buf_cstr(&y->page,
                     "\n没有个案：没有这个编号，或者从未达到预警等级，因此没有通知任何人。\n");
@@ -245,16 +266,16 @@ static void put_hit(struct why *y, const struct sw_json *rule)
     const struct sw_json *hit = sw_json_get(rule, "hit");
 
     for (size_t i = 0; i < SW_COUNTOF(states); i++) {
-        if (!sw_str_is(sw_json_word(hit, "state"), states[i].state))
+        if (!sw_str_is(sw_json_word(sw_json_get(hit, "state"), "name"), states[i].state))
             continue;
-        sw_buf_printf(&y->page, "   %.*s：%s", SW_STR_ARG(sw_json_word(rule, "label")),
-                      states[i].text);
-        if (sw_json_word(hit, "points").n > 0)
-            sw_buf_printf(&y->page, "%.*s分", SW_STR_ARG(sw_json_word(hit, "points")));
+        sw_buf_printf(&y->page, "   %.*s：%s",
+                      SW_STR_ARG(sw_json_word(sw_json_get(rule, "rule"), "label")), states[i].text);
+        if (sw_json_word(hit, "score").n > 0)
+            sw_buf_printf(&y->page, "%.*s分", SW_STR_ARG(sw_json_word(hit, "score")));
         if (sw_json_word(hit, "until").n > 0)
             sw_buf_printf(&y->page, "，到 %.*s", SW_STR_ARG(sw_json_word(hit, "until")));
-        if (sw_json_word(hit, "held_by").n > 0)
-            sw_buf_printf(&y->page, "（%.*s）", SW_STR_ARG(sw_json_word(hit, "held_by")));
+        if (sw_json_word(hit, "feed").n > 0)
+            sw_buf_printf(&y->page, "（%.*s）", SW_STR_ARG(sw_json_word(hit, "feed")));
         sw_buf_char(&y->page, '\n');
     }
 }
@@ -270,35 +291,35 @@ static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
     return sw_call_daemon(y->call, "explain", args, &result, &err) == SW_STATUS_OK ? result : NULL;
 }
 
-static void put_current_state(struct why *y)
+/* Adds the subject's present state to the page, and returns its explanation or NULL. */
+static const struct sw_json *describe_present(struct why *y)
 {
     const struct sw_json *now = ask_explain(y, y->subject);
-    const struct sw_json *h = sw_json_get(now, "household");
-    const struct sw_json *next = sw_json_get(h, "next_level");
+    const struct sw_json *next = sw_json_get(now, "next_level");
     const struct sw_json *income = sw_json_get(now, "income");
 
-    if (h == NULL) {
+    if (now == NULL) {
         sw_buf_cstr(&y->page, sw_daemon_is_up(y->call->config, NULL)
                                   ? "\n== 现在：没有登记过这个编号\n"
                                   : "\n== 现在：服务没有运行，所以没有列出当前的等级\n");
-        return;
+        return NULL;
     }
-    sw_jw_key(y->w, "current");
-    sw_jw_value(y->w, h);
     sw_buf_printf(&y->page, "\n== 现在（%.*s）：%.*s %.*s分", SW_STR_ARG(sw_json_word(now, "day")),
-                  SW_STR_ARG(sw_json_word(h, "level_label")), SW_STR_ARG(sw_json_word(h, "score")));
+                  SW_STR_ARG(sw_json_word(sw_json_get(now, "level"), "label")),
+                  SW_STR_ARG(sw_json_word(now, "score")));
     if (next != NULL)
         sw_buf_printf(&y->page, "，到%.*s线 %.*s分", SW_STR_ARG(sw_json_word(next, "label")),
-                      SW_STR_ARG(sw_json_word(next, "enter")));
+                      SW_STR_ARG(sw_json_word(now, "next_level_score")));
     sw_buf_printf(&y->page, "；%s\n",
-                  sw_json_get(h, "case") != NULL ? "有在办个案" : "没有在办个案");
+                  sw_json_get(now, "case") != NULL ? "有在办个案" : "没有在办个案");
     if (income != NULL) {
-        sw_jw_key(y->w, "income");
-        sw_jw_value(y->w, income);
-        sw_buf_printf(&y->page, "   %.*s\n", SW_STR_ARG(sw_json_text(income, "text")));
+        sw_buf_cstr(&y->page, "   ");
+        sw_result_cell(&sw_income_type, income, &y->page);
+        sw_buf_char(&y->page, '\n');
     }
-    for (const struct sw_json *r = sw_json_first(now, "rules"); r != NULL; r = r->next)
+    for (const struct sw_json *r = sw_json_first(now, "explained_rules"); r != NULL; r = r->next)
         put_hit(y, r);
+    return now;
 }
 
 /* ---- why: events that never reached the rules --------------------------------------------- */
@@ -321,6 +342,12 @@ static bool names_subject(struct sw_str body, struct sw_str subject)
     return false;
 }
 
+#define REJECTION(FIELD, FIELD_IF)                                                                 \
+    FIELD("at", INSTANT, r->at, NULL)                                                              \
+    FIELD("code", TEXT, r->reason, NULL)                                                           \
+    FIELD("text", TEXT, r->text, NULL)
+static const struct sw_result_type rejection_type = {SW_FIELDS(REJECTION)};
+
 static void on_rejected(void *ctx, const struct sw_rejected_row *r)
 {
     struct why *y = ctx;
@@ -330,13 +357,15 @@ static void on_rejected(void *ctx, const struct sw_rejected_row *r)
     if (was_accepted_later || !names_subject(r->body, y->subject) ||
         y->n_rejected++ >= REJECTED_SHOWN)
         return;
-    sw_jw_object(y->w);
-    sw_jw_member_int(y->w, "at_us", r->at);
-    sw_jw_member(y->w, "reason", r->reason);
-    sw_jw_member(y->w, "text", r->text);
-    sw_jw_end(y->w);
+    SW_PUT_OBJECT(y->out, REJECTION);
     sw_buf_printf(&y->page, "%s%s  %.*s：%.*s\n", y->n_rejected == 1 ? "\n== 没有受理的输入\n" : "",
                   sw_local_time(r->at, when), SW_STR_ARG(r->reason), SW_STR_ARG(r->text));
+}
+
+static void put_rejected(struct why *y)
+{
+    y->rc = sw_query_rejected(y->q, &(struct sw_rejected_filter){.limit = REJECTED_SEARCHED},
+                              on_rejected, y, &y->err);
 }
 
 static void put_pending(struct why *y)
@@ -359,6 +388,23 @@ static void put_pending(struct why *y)
 
 /* ---- why: finding the object that an id names --------------------------------------------- */
 
+/* Returns the Chinese label of a value of a fixed enumeration. */
+static struct sw_str label_of(const struct why *y, const struct sw_result_type *type,
+                              struct sw_str value)
+{
+    struct sw_str name, label;
+
+    for (size_t i = 0; sw_result_choice_at(type, y->out->rules, i, &name, &label); i++) {
+        if (sw_str_eq(name, value))
+            return label;
+    }
+    return value;
+}
+
+#define MESSAGE(FIELD, FIELD_IF)                                                                   \
+    FIELD_IF(true, "found_message", OBJECT(sw_message_type), sw_message_put(y->out, r),            \
+             .description = "Only if the id is a message's.")
+
 static void on_message(void *ctx, const struct sw_queue_row *r)
 {
     struct why *y = ctx;
@@ -369,13 +415,13 @@ static void on_message(void *ctx, const struct sw_queue_row *r)
     if (m->number != 0)
         y->number[y->n_numbers++] = m->number;
     sw_mask_phone(m->to, to);
-    sw_jw_member(y->w, "message", m->id);
-    sw_jw_member(y->w, "status", r->status);
-    sw_buf_printf(&y->page, "消息 %.*s（%s，%.*s %s，%s）\n   %.*s\n   %s %.*s（试发%u次）\n",
-                  SW_STR_ARG(m->id), sw_label(m->kind), SW_STR_ARG(m->gateway), to,
-                  sw_local_time(m->created, when), SW_STR_ARG(m->body),
-                  r->status.n > 0 ? sw_label(r->status) : "尚无回执", SW_STR_ARG(r->detail),
-                  r->out.attempts);
+    SW_PUT_FIELDS(y->out, MESSAGE);
+    sw_buf_printf(&y->page, "消息 %.*s（%.*s，%.*s %s，%s）\n   %.*s\n   %.*s %.*s（试发%u次）\n",
+                  SW_STR_ARG(m->id), SW_STR_ARG(label_of(y, &sw_message_kind_type, m->kind)),
+                  SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when), SW_STR_ARG(m->body),
+                  SW_STR_ARG(r->status.n > 0 ? label_of(y, &sw_delivery_status_type, r->status)
+                                             : SW_STR("尚无回执")),
+                  SW_STR_ARG(r->detail), r->out.attempts);
 }
 
 static void add_case(void *ctx, const struct sw_case_row *r)
@@ -402,7 +448,11 @@ static bool is_message(struct sw_str id)
  * The result is empty if there is none, or if the daemon is down. */
 static struct sw_str registered(struct why *y, const char *id)
 {
-    return sw_json_word(sw_json_get(ask_explain(y, sw_str(id)), "household"), "id");
+    const struct sw_json *now = ask_explain(y, sw_str(id));
+    const struct sw_json *household = sw_json_get(now, "household");
+
+    return household != NULL ? sw_json_word(household, "id")
+                             : sw_json_word(sw_json_get(now, "area"), "code");
 }
 
 /* Guesses what an id given to the command `why` refers to, if it names no case, household or area.
@@ -507,38 +557,41 @@ static bool find_message_or_case(struct why *y, const char *kind, const char *id
     if (any && y->rc == SW_OK && registered(y, id).n > 0)
         sw_call_note(y->call,
                      _("%s is taken as a %s; for the household: shouwang why household/%s"), id,
-                     sw_label(sw_str(kind)), id);
+                     strcmp(kind, "case") == 0 ? _("case") : _("message"), id);
     return y->rc == SW_OK || !any;
 }
 
+static bool has_subject(const struct why *y)
+{
+    return y->rc == SW_OK && y->subject.n > 0;
+}
+
+#define FINDINGS(FIELD, FIELD_IF)                                                                  \
+    FIELD_IF(has_subject(&y) || y.n_numbers > 0, "case_histories", LIST(OBJECT(history_type)),     \
+             put_cases(&y), NULL)                                                                  \
+    FIELD_IF(has_subject(&y) && (now = describe_present(&y)) != NULL, "present",                   \
+             OBJECT(sw_explanation_type), sw_jw_members(y.out->w, now), NULL)                      \
+    FIELD_IF(has_subject(&y), "rejections", LIST(OBJECT(rejection_type)), put_rejected(&y), NULL)
+#define WHY(FIELD, FIELD_IF) MESSAGE(FIELD, FIELD_IF) FINDINGS(FIELD, FIELD_IF)
+const struct sw_result_type sw_why_type = {SW_FIELDS(WHY)};
+
 enum sw_status sw_call_why(struct sw_call *call)
 {
-    bool is_page = call->output == SW_OUTPUT_TABLE;
-    struct sw_buf unused = {0};
-    struct sw_jw discarded = {.out = &unused};
-    struct why y = {
-        .call = call, .q = sw_call_database(call), .w = is_page ? &discarded : &call->w};
+    struct why y = {.call = call, .q = sw_call_database(call)};
+    const struct sw_json *now;
     struct sw_named_id named;
 
     if (y.q == NULL)
         return SW_STATUS_FAILED;
+    y.out = sw_call_result(call);
     named = sw_call_named(call, sw_arg(call, "id").p);
-    sw_jw_object(&discarded);
     if (!find_message_or_case(&y, named.kind, named.id))
         find_subject(&y, named.kind, named.id);
-    if (y.rc == SW_OK && (y.n_numbers > 0 || y.subject.n > 0))
-        put_cases(&y);
-    if (y.rc == SW_OK && y.subject.n > 0) {
-        put_current_state(&y);
-        sw_jw_list(y.w, "refused");
-        y.rc = sw_query_rejected(y.q, &(struct sw_rejected_filter){.limit = REJECTED_SEARCHED},
-                                 on_rejected, &y, &y.err);
-        sw_jw_end(y.w);
+    SW_PUT_FIELDS(y.out, FINDINGS);
+    if (has_subject(&y))
         put_pending(&y);
-    }
-    if (y.rc == SW_OK && is_page)
+    if (y.rc == SW_OK && call->output == SW_OUTPUT_TABLE)
         fprintf(call->text, "%.*s", SW_STR_ARG(sw_buf_view(&y.page)));
     sw_buf_free(&y.page);
-    sw_buf_free(&unused);
     return y.rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &y.err);
 }

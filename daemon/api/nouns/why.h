@@ -10,5 +10,6 @@
 enum sw_status sw_call_explain(struct sw_call *call);
 /* Handles `why`: writes the history of a case, message, household or area as a page or as JSON. */
 enum sw_status sw_call_why(struct sw_call *call);
+extern const struct sw_result_type sw_why_type;
 
 #endif

@@ -324,12 +324,6 @@ void sw_feeds_heard_carry(struct sw_engine *e, const struct sw_schema *old,
 
 /* ---- evidence.c --------------------------------------------------------------------------- */
 
-/* Writes the JSON members "params" and, for a household, "facts": the values that the rule
- * reads. */
-void sw_explain_reads(struct sw_page *p, const struct sw_rule *r);
-/* Writes the JSON member "events": the subject's newest events of each type that the rule or rules
- * described by `p` read. Writes nothing for an area. */
-void sw_explain_events(struct sw_page *p);
 /* Writes the rule's legend, a JSON object with the words for all that it reads. "params" and
  * "facts" list {name, label, unit}, a parameter also with its source "rests_on". "events" lists
  * {stream, label, fields: [{label, unit}]}. */
@@ -339,9 +333,6 @@ void sw_legend_put(const struct sw_ruleset *rs, const struct sw_rule *r, struct 
  * origin is not the legend's is an object, with "text" and that origin. "events" maps a stream to
  * its newest events, each an array of the day and the legend's fields. An unknown value is null. */
 void sw_values_put(struct sw_page *p);
-/* Writes a value as the JSON members "value" and "text" (formatted for people). An unknown or
- * failed value is written as null, with "missing" or "error". */
-void sw_put_value(struct sw_page *p, struct sw_value v);
 /* Writes a JSON member with a date, unless the date is SW_DAY_NEVER or INT32_MIN. */
 void sw_put_day(struct sw_jw *w, const char *key, sw_day day);
 /* Writes a JSON member with a number rounded to hundredths, or null if it is not finite. */

@@ -6,6 +6,9 @@
 #define SHOUWANG_EXPLAIN_EXPLAIN_H
 
 #include <shouwang/engine/engine.h>
+#include <shouwang/result/result.h>
+
+extern const struct sw_result_type sw_explanation_type;
 
 struct sw_explain_request {
     /* A household id, the id of a household member, or the code or unique name of an area. */
@@ -14,8 +17,8 @@ struct sw_explain_request {
     struct sw_str rule; /* name of the only rule to explain; empty for all rules */
 };
 
-/* Appends the explanation of a household's or area's score and level to `out` as one JSON object;
- * daemon/explain/README.md lists the keys. `explained` must be the result of sw_ruleset_explained()
+/* Appends the explanation of a household's or area's score and level to `out` as one JSON object
+ * of sw_explanation_type. `explained` must be the result of sw_ruleset_explained()
  * for the engine's ruleset.
  *
  * For a day other than the engine's current day, the rules see the facts, parameters and events of
