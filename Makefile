@@ -198,12 +198,15 @@ $(B)/daemon/import/grid/html.o $(B)/libraries: ALL_CFLAGS += \
 $(call obj,$(call src,store/postgres) tests/scenario/postgres.c) $(B)/libraries: ALL_CFLAGS += \
     -isystem $(shell $(CC) -print-sysroot 2>/dev/null)/usr/include/postgresql
 
-# The web pages' files are embedded unchanged, so there is no build step and none can go missing.
+# The web pages' files are embedded, so there is no build step and none can go missing. Every phone
+# page includes phone.js and phone.css, so these two lose their indentation and comment lines.
+strip_comments := s,^ *,,; \,^//,d; \,^/\*.*\*/$$,d; \,^/\*\*$$,,\,^\*/$$,d; /^$$/d
 page_files := $(sort $(wildcard $(addprefix daemon/web/pages/files/,*.html */*.html */*.css */*.js)))
 $(B)/daemon/web/pages/files.inc: $(page_files)
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) for f in $^; do echo "{\"$${f#*/files/}\", (const unsigned char[]){"; \
-	    od -An -v -tu1 $$f | sed 's/[0-9][0-9]*/&,/g'; echo "}, $$(wc -c <$$f)},"; done >$@
+	    case $$f in */phone/phone.*) sed '$(strip_comments)' $$f ;; *) cat $$f ;; esac >$@.part; \
+	    od -An -v -tu1 $@.part | sed 's/[0-9][0-9]*/&,/g'; echo "}, $$(wc -c <$@.part)},"; done >$@
 
 $(B)/daemon/web/pages/response.o: $(B)/daemon/web/pages/files.inc
 $(B)/daemon/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
@@ -228,6 +231,7 @@ help:
 	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit, scenario, input or rest'
 	@echo 'make coverage     report the lines and branches that the tests run, by folder'
 	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java)'
+	@echo 'make test-scripts check the browser code with Prettier, ESLint, tsc and unit tests'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
 	@echo 'make test-boot    boot a bare Debian and follow systemd/README.md in it (needs root)'
@@ -337,6 +341,11 @@ test-pages:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/e2e/clock.so
 	cd tests/pages && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node $(page_tests)
+test-scripts:
+	@.ci/packages scripts
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all
+	cd tests/pages && npm ci --no-fund --no-audit
+	SHOUWANG_BUILD=$(abspath $(B)) tests/pages/check-scripts
 # Regenerates the handbooks' screenshots after a visible change.
 pictures: export HOUSEHOLDS = 18490
 pictures: test-pages
@@ -350,7 +359,7 @@ bench-upload: all county $(sql) $(B)/tests/e2e/clock.so $(B)/tests/bench/turns.s
 bench-loop: all county $(B)/tests/e2e/clock.so $(B)/tests/bench/turns.so
 	@.ci/packages test pages
 	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench-loop.js
-.PHONY: test-pages pictures bench-pages bench-upload bench-loop
+.PHONY: test-pages test-scripts pictures bench-pages bench-upload bench-loop
 
 # Needs root: builds a Debian system and boots it in a container.
 test-boot:

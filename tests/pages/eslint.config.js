@@ -12,6 +12,7 @@ export default [
       'array-callback-return': 'error',
       'eqeqeq': 'error',
       'no-eval': 'error',
+      'one-var': ['error', { initialized: 'never' }],
       'prefer-const': 'error',
       'no-restricted-syntax': [
         'error',
@@ -24,7 +25,8 @@ export default [
           message: 'Never parse a value as HTML.',
         },
         {
-          selector: ':matches(IfStatement, ConditionalExpression) CallExpression[callee.name=/^use[A-Z]/]',
+          selector:
+            ':matches(IfStatement, ConditionalExpression) CallExpression[callee.name=/^use[A-Z]/]',
           message: 'A component must call its hooks in the same order every time.',
         },
       ],

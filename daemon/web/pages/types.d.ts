@@ -52,9 +52,9 @@ declare global {
   type Loading<T> = { data?: T; error?: Failure; reload?: () => void; isLoading?: boolean };
 
   /** What a map needs to know of an area. */
-type MapArea = Pick<Schema<'AreaTotals'>, 'code' | 'name' | 'parent'>;
+  type MapArea = Pick<Schema<'AreaTotals'>, 'code' | 'name' | 'parent'>;
 
-// ---- drawing ----
+  // ---- drawing ----
 
   type Nothing = false | '' | null | undefined;
   type Scalar = string | number | boolean | null | undefined;

@@ -1,23 +1,40 @@
 // Adds undo, and stores answers until they are delivered. Forms also work without it. ES5, for old
 // phones.
 (function () {
-  var $ = function (id) {
-    return document.getElementById(id);
-  };
-  var data = function (e, name) {
-    return e.getAttribute('data-' + name);
-  };
-  var each = function (list, f) {
-    [].forEach.call(list, f);
-  };
-  var token = data(document.body, 'token'),
-    bar = $('bar'),
-    unsaved = [],
-    tapped,
-    timer,
-    busy,
-    answered = 0;
+  /**
+   * @typedef {object} Answer
+   * @property {string} to the path that it is posted to
+   * @property {string} body
+   * @property {string} says its words for the user
+   * @property {string | null} sms the same answer as a text message, if there is one
+   * @property {boolean} plain it is an ordinary form, and answers no case
+   */
+  /** @typedef {[string, string | (() => void)]} Way a label, and a link or a button's action */
 
+  /** @type {(id: string) => any} */
+  function $(id) {
+    return document.getElementById(id);
+  }
+  /** @type {(e: Element, name: string) => string | null} */
+  function data(e, name) {
+    return e.getAttribute('data-' + name);
+  }
+  /** @type {<T>(list: ArrayLike<T>, f: (item: T) => void) => void} */
+  function each(list, f) {
+    [].forEach.call(list, f);
+  }
+
+  var token = data(document.body, 'token') || '';
+  var bar = $('bar');
+  /** @type {Answer[]} those that the phone could not store */
+  var unsaved = [];
+  /** @type {EventTarget | null} */
+  var tapped;
+  var timer = 0;
+  var busy = false;
+  var answered = 0;
+
+  /** @param {string} key */
   function load(key) {
     try {
       return JSON.parse(localStorage[key]);
@@ -25,6 +42,7 @@
       return null;
     }
   }
+  /** @type {(key: string, v: unknown) => boolean} */
   function save(key, v) {
     try {
       localStorage[key] = JSON.stringify(v);
@@ -33,38 +51,48 @@
       return false;
     }
   }
-  // Answers are stored under the user's token, so other users of the phone neither see nor send
-  // them.
+  /**
+   * Answers are stored under the user's token, so other users of the phone neither see nor send
+   * them.
+   * @returns {Answer[]}
+   */
   function stored() {
     return (load(token) || []).concat(unsaved);
   }
+  /** @param {Answer[]} list */
   function store(list) {
     unsaved = save(token, list) ? [] : list;
   }
+  /** @param {Answer} a */
   function drop(a) {
     store(
       stored().filter(function (b) {
-        return b.body != a.body || b.to != a.to;
+        return b.body !== a.body || b.to !== a.to;
       })
     );
   }
+  /** @param {boolean} is */
   function offer(is) {
     if ($('acts')) $('acts').hidden = !is;
   }
 
+  /** @type {(text: string, ways?: Way[]) => void} */
   function say(text, ways) {
-    bar.innerHTML = '';
+    bar.textContent = '';
     bar.appendChild(document.createElement('p')).textContent = text;
     each(ways || [], function (way) {
-      var e = bar.appendChild(document.createElement(way[1].call ? 'button' : 'a'));
+      var isButton = typeof way[1] === 'function';
+      var e = bar.appendChild(document.createElement(isButton ? 'button' : 'a'));
       e.textContent = way[0];
-      e[way[1].call ? 'onclick' : 'href'] = way[1];
+      e[isButton ? 'onclick' : 'href'] = way[1];
     });
   }
 
+  /** @type {(a: Answer, why: string) => void} */
   function wait(a, why) {
-    var ways = [['再试', send]],
-      to = data(document.body, 'reply');
+    /** @type {Way[]} */
+    var ways = [['再试', send]];
+    var to = data(document.body, 'reply');
     if (to && a.sms)
       ways.push([
         '改发短信',
@@ -86,8 +114,8 @@
   }
 
   function send() {
-    var a = stored()[0],
-      x = new XMLHttpRequest();
+    var a = stored()[0];
+    var x = new XMLHttpRequest();
     if (!a || busy) return;
     busy = true;
     clearTimeout(timer);
@@ -97,6 +125,7 @@
     x.setRequestHeader('Content-Type', 'application/x-www-form-urlencoded');
     x.setRequestHeader('Accept', 'application/json');
     x.onreadystatechange = function () {
+      /** @type {{says?: string, notes?: string[], back?: string}} */
       var reply = {};
       if (x.readyState < 4) return;
       busy = false;
@@ -105,51 +134,45 @@
       } catch (e) {
         /* e.g. a proxy error page */
       }
-      if (x.status == 403 && reply.says)
+      if (x.status === 403 && reply.says)
         return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.to]]);
-      if (!reply.says || x.status > 499 || x.status == 429)
+      if (!reply.says || x.status > 499 || x.status === 429)
         return wait(a, reply.says || (x.status ? '系统忙。' : '现在没有网络。'));
       drop(a);
-      if (x.status == 422) offer(true);
-      if (x.status == 200 && stored().length) return send();
-      say(
-        (a.to == location.pathname
-          ? ''
-          : a.plain
-            ? '先前填的，'
-            : '先前答的' + a.to.replace(/\D/g, '') + '，') +
-          reply.says +
-          (x.status == 200
-            ? '：' + [a.says].concat(reply.notes || []).join('。')
-            : a.plain
-              ? ''
-              : '要是已经用短信答过，就不用再办。'),
-        [['看最新情况', reply.back || a.to]]
-      );
+      if (x.status === 422) offer(true);
+      if (x.status === 200 && stored().length) return send();
+      var earlier = a.plain ? '先前填的，' : '先前答的' + a.to.replace(/\D/g, '') + '，';
+      var text = (a.to === location.pathname ? '' : earlier) + reply.says;
+      if (x.status === 200) text += '：' + [a.says].concat(reply.notes || []).join('。');
+      else if (!a.plain) text += '要是已经用短信答过，就不用再办。';
+      say(text, [['看最新情况', reply.back || a.to]]);
     };
     x.send(a.body);
   }
 
+  /** @type {(form: HTMLFormElement) => Answer} */
   function answer(form) {
-    var pairs = [],
-      words = '',
-      sms = data(form, 'sms'),
-      plain = data(form, 'plain') !== null;
-    each(form.elements, function (e) {
-      if (!e.name || (e.type == 'submit' && e != tapped) || (e.type == 'checkbox' && !e.checked))
+    /** @type {string[]} */
+    var pairs = [];
+    var words = '';
+    var sms = data(form, 'sms');
+    var plain = data(form, 'plain') !== null;
+    each(form.elements, function (element) {
+      var e = /** @type {HTMLInputElement} */ (element);
+      if (!e.name || (e.type === 'submit' && e !== tapped) || (e.type === 'checkbox' && !e.checked))
         return;
       pairs.push(e.name + '=' + encodeURIComponent(e.value));
       if (plain) return;
-      if (e.type == 'checkbox')
+      if (e.type === 'checkbox')
         sms = (sms || form.action.split('/').pop()) + ' 户号' + e.value.slice(-4);
-      else if (e.type != 'hidden' && !words) words = ' ' + e.value;
+      else if (e.type !== 'hidden' && !words) words = ' ' + e.value;
     });
     return {
       plain: plain,
-      to: form.getAttribute('action'),
+      to: form.getAttribute('action') || '',
       body: pairs.join('&'),
       sms: sms && sms + words,
-      says: (data(form, 'says') || form.querySelector('button').textContent) + words,
+      says: (data(form, 'says') || form.querySelectorAll('button')[0].textContent) + words,
     };
   }
 
@@ -158,7 +181,7 @@
     function (e) {
       tapped = e.target;
       // An answer moves the page, so the second half of a double tap would hit something else.
-      if (e.detail > 1 && new Date() - answered < 1000) {
+      if (e.detail > 1 && Date.now() - answered < 1000) {
         e.preventDefault();
         e.stopPropagation();
       }
@@ -166,7 +189,8 @@
     true
   );
   document.addEventListener('submit', function (e) {
-    if (e.target.id == 'out' && stored().length) {
+    var form = /** @type {HTMLFormElement} */ (e.target);
+    if (form.id === 'out' && stored().length) {
       e.preventDefault();
       return say('还有答复没送出，退出就没了。', [
         ['再试', send],
@@ -179,13 +203,14 @@
         ],
       ]);
     }
-    if (data(e.target, 'says') === null) return;
-    var a = answer(e.target);
-    answered = +new Date();
+    if (data(form, 'says') === null) return;
+    var a = answer(form);
+    answered = Date.now();
     e.preventDefault();
-    store(stored().concat(a)); // stored now, since the page may close during the undo delay
-    if (e.target.id == 'again') e.target.reset();
-    if (a.to != '/applicant') offer(false);
+    // Store it now, since the page may close during the undo delay.
+    store(stored().concat(a));
+    if (form.id === 'again') form.reset();
+    if (a.to !== '/applicant') offer(false);
     if (busy) return;
     busy = true;
     clearTimeout(timer);
@@ -209,6 +234,7 @@
     bar.lastChild.focus();
   });
 
+  /** @param {boolean} large */
   function size(large) {
     document.documentElement.className = large ? 'large' : '';
     $('large').textContent = large ? '小字' : '大字';
@@ -223,13 +249,15 @@
   if ($('find')) {
     $('find').parentNode.hidden = false;
     $('find').oninput = function () {
-      each(document.querySelectorAll('.tick'), function (e) {
+      /** @type {NodeListOf<HTMLElement & {firstChild: HTMLInputElement}>} */
+      var ticks = document.querySelectorAll('.tick');
+      each(ticks, function (e) {
         e.hidden = !e.firstChild.checked && e.textContent.indexOf($('find').value) < 0;
       });
     };
   }
   each(stored(), function (a) {
-    if (a.to == location.pathname) offer(false);
+    if (a.to === location.pathname) offer(false);
   });
   addEventListener('online', send);
   send();

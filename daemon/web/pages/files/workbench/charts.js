@@ -40,7 +40,8 @@ export const Bars = ({ rows }) =>
                   <i
                     style=${{
                       width: shareOf(
-                        n || 0, rows.map(row => row[1] || 0)
+                        n || 0,
+                        rows.map(row => row[1] || 0)
                       ),
                     }}
                   ></i>

@@ -26,7 +26,9 @@ function areaOf(feature, areas) {
   const depth = area => (area ? 1 + depth(areas.find(a => a.code === area.parent)) : 0);
   /** @param {MapArea} a */
   const weight = a =>
-    4 * depth(a) + 2 * Number(codes.includes(a.code)) + Number(named.some(b => b.code === a.parent));
+    4 * depth(a) +
+    2 * Number(codes.includes(a.code)) +
+    Number(named.some(b => b.code === a.parent));
   const [best, next] = named.sort((a, b) => weight(b) - weight(a));
   return next && weight(next) === weight(best) ? undefined : best;
 }
@@ -52,16 +54,16 @@ function toGrid([x, y]) {
  * @returns {Ring}
  */
 function simplify(points, tolerance, first = 0, last = points.length - 1) {
-  const [x, y] = points[first],
-    dx = points[last][0] - x,
-    dy = points[last][1] - y,
-    length = Math.hypot(dx, dy);
-  let farthest = 0,
-    most = tolerance;
+  const [x, y] = points[first];
+  const dx = points[last][0] - x;
+  const dy = points[last][1] - y;
+  const length = Math.hypot(dx, dy);
+  let farthest = 0;
+  let most = tolerance;
   for (let i = first + 1; i < last; i++) {
-    const u = points[i][0] - x,
-      v = points[i][1] - y,
-      distance = length > 0 ? Math.abs(u * dy - v * dx) / length : Math.hypot(u, v);
+    const u = points[i][0] - x;
+    const v = points[i][1] - y;
+    const distance = length > 0 ? Math.abs(u * dy - v * dx) / length : Math.hypot(u, v);
     if (distance > most) [farthest, most] = [i, distance];
   }
   return farthest === 0
@@ -84,8 +86,8 @@ function featuresOf(text) {
   try {
     const file = JSON.parse(text);
     /** @type {Feature[]} */
-const features = file.features || [file];
-return features.filter(
+    const features = file.features || [file];
+    return features.filter(
       feature =>
         ringsOf(feature)
           .flat()
@@ -104,10 +106,10 @@ return features.filter(
  */
 export function readGeoJson(text, areas) {
   const features = featuresOf(text);
-/** @type {string[]} */
-const unmatched = [];
-/** @type {{code: string, ring: Ring}[]} */
-const rings = [];
+  /** @type {string[]} */
+  const unmatched = [];
+  /** @type {{code: string, ring: Ring}[]} */
+  const rings = [];
   if (features.length === 0)
     throw new Error('这个文件里没有面状的边界。请让提供单位导出成 .geojson 文件。');
   features.forEach((feature, i) => {
@@ -116,7 +118,7 @@ const rings = [];
       rings.push(
         ...ringsOf(feature)
           .filter(ring => ring.length > 3)
-          .map(ring => ({code: area.code, ring: ring.map(toGrid)}))
+          .map(ring => ({ code: area.code, ring: ring.map(toGrid) }))
       );
     else
       unmatched.push(
@@ -130,9 +132,9 @@ const rings = [];
     );
   for (let tolerance = 2; ; tolerance *= 1.5) {
     const outlines = rings
-      .map(({code, ring}) => ({code, ring: simplify(ring, tolerance)}))
-      .filter(({ring}) => ring.length >= 3)
-      .map(({code, ring}) => encode(code, ring));
+      .map(({ code, ring }) => ({ code, ring: simplify(ring, tolerance) }))
+      .filter(({ ring }) => ring.length >= 3)
+      .map(({ code, ring }) => encode(code, ring));
     if (JSON.stringify(outlines).length <= BYTES) return { outlines, unmatched };
   }
 }

@@ -7,7 +7,7 @@ export const inside = (areas, area) => areas.filter(a => a.parent === area.code)
 /** @type {<A extends MapArea>(areas: A[]) => A[]} */
 export const outermost = areas => areas.filter(a => !areas.some(b => b.code === a.parent));
 /** @type {<K extends PropertyKey>(rows: {[P in NoInfer<K>]: number}[], key: K) => number} */
-export const sum = (rows, key) => rows.reduce((n, a) => n + (a[key] || 0), 0); 
+export const sum = (rows, key) => rows.reduce((n, a) => n + (a[key] || 0), 0);
 
 /**
  * Returns a function that gives a number's shade: 0 for zero, and otherwise its quintile among the

@@ -121,13 +121,13 @@ function Paper({ title, subtitle, figures, tables }) {
 
 /** @param {PageProps} props */
 export function Report({ at, go, places }) {
-  const month = at.month || monthsAgo(1),
-    area = at.area || me.places[0].name;
+  const month = at.month || monthsAgo(1);
+  const area = at.area || me.places[0].name;
   const months = [...Array(24).keys()]
     .map(monthsAgo)
     .map(name => ({ name, label: `${name.replace('-', '年')}月` }));
   const report = useData('report/month', { month, area }, { live: false });
-const title = report.data && report.data.title;
+  const title = report.data && report.data.title;
   return html`
     <${Card}>
       <div class="row filters">

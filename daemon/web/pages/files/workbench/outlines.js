@@ -23,8 +23,8 @@ export const PER_DEGREE = 10000;
 function decode(outlines) {
   const rings = new Map();
   for (const outline of outlines) {
-    const [code, ...numbers] = outline.split(','),
-      ring = [];
+    const [code, ...numbers] = outline.split(',');
+    const ring = [];
     for (let i = 0, x = 0, y = 0; i + 1 < numbers.length; i += 2)
       ring.push([(x += Number(numbers[i])), (y -= Number(numbers[i + 1]))]);
     rings.set(code, [...(rings.get(code) || []), ring]);
@@ -70,8 +70,8 @@ function boundsOf(points) {
   /** @type {(pick: typeof Math.min, axis: number) => number} */
   const extreme = (pick, axis) =>
     points.reduce((most, point) => pick(most, point[axis]), points[0][axis]);
-  const left = extreme(Math.min, 0),
-    top = extreme(Math.min, 1);
+  const left = extreme(Math.min, 0);
+  const top = extreme(Math.min, 1);
   return {
     left,
     top,
@@ -87,8 +87,9 @@ function boundsOf(points) {
  */
 function centreOf(rings) {
   const boxes = rings.map(boundsOf);
-/** @param {(box: Box) => number} value */
-const weighted = value => boxes.reduce((sum, box) => sum + value(box) * box.width * box.height, 0);
+  /** @param {(box: Box) => number} value */
+  const weighted = value =>
+    boxes.reduce((sum, box) => sum + value(box) * box.width * box.height, 0);
   return [weighted(box => box.left + box.width / 2), weighted(box => box.top + box.height / 2)].map(
     sum => sum / weighted(() => 1)
   );
@@ -102,8 +103,8 @@ const weighted = value => boxes.reduce((sum, box) => sum + value(box) * box.widt
  * @returns {(point: number[]) => string[]}
  */
 function projection(points, frame) {
-  const { left, top, width, height } = boundsOf(points),
-    narrowing = Math.cos((((top + height / 2) / PER_DEGREE) * Math.PI) / 180);
+  const { left, top, width, height } = boundsOf(points);
+  const narrowing = Math.cos((((top + height / 2) / PER_DEGREE) * Math.PI) / 180);
   const scale =
     0.98 * Math.min(frame.clientWidth / (width * narrowing), frame.clientHeight / height);
   return ([x, y]) =>
@@ -118,17 +119,17 @@ function projection(points, frame) {
  * @param {Region<A> & {measure: (area: A) => number, choose?: (code: string) => void}} props
  */
 export function Outlines({ measure, choose = () => {}, ...map }) {
-  const [frame, setFrame] = useState(/** @type {HTMLElement | undefined} */ (undefined)),
-    [, resized] = useState({});
+  const [frame, setFrame] = useState(/** @type {HTMLElement | undefined} */ (undefined));
+  const [, resized] = useState({});
   useEffect(() => {
     const observer = new ResizeObserver(resized);
     if (frame) observer.observe(frame);
     return () => observer.disconnect();
   }, [frame]);
-  const shapes = shapesOf(map),
-    shade = shadesOf(shapes.map(shape => measure(shape.area)));
-  const drawn = shapes.filter(shape => frame && shape.pieces.length > 0),
-    missing = shapes.filter(shape => shape.pieces.length === 0);
+  const shapes = shapesOf(map);
+  const shade = shadesOf(shapes.map(shape => measure(shape.area)));
+  const drawn = shapes.filter(shape => frame && shape.pieces.length > 0);
+  const missing = shapes.filter(shape => shape.pieces.length === 0);
   const points = drawn.flatMap(shape => shape.pieces.flat(2));
   const project = frame && drawn.length > 0 ? projection(points, frame) : () => [];
   /** @param {Ring[]} rings */

@@ -9,7 +9,14 @@ import { Card, Chips, loaded } from './components.js';
 export function Overview({ at, go, map, places }) {
   const by = at.by || 'open';
   /** @param {Schema<'AreaTotals'>} a */
-  const measure = a => ({open: a.open_count, highest: a.highest_count, late: a.late_count, share: Math.round((100 * a.open_count) / (a.household_count || 1)), monitored: a.monitored_count})[by] || 0;
+  const measure = a =>
+    ({
+      open: a.open_count,
+      highest: a.highest_count,
+      late: a.late_count,
+      share: Math.round((100 * a.open_count) / (a.household_count || 1)),
+      monitored: a.monitored_count,
+    })[by] || 0;
   const filter = {
     area: at.area,
     level: by === 'highest' && me.levels[0].name,

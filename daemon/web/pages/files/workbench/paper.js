@@ -1,17 +1,22 @@
 // paper.js - reduces the type of a form until it fits its pages. ES5, for a village's old computer.
 (function () {
-  var PAGE = (265 * 96) / 25.4,
-    SMALLEST = 8.5; // in CSS pixels; A4 has 267 mm between the margins
-  var form = document.querySelector('main'),
-    button = document.getElementById('print');
-  var allowed = Number(form.getAttribute('data-pages')),
-    source = form.getAttribute('data-source');
+  var PAGE = (265 * 96) / 25.4;
+  var SMALLEST = 8.5; // in CSS pixels; A4 has 267 mm between the margins
+  var form = document.getElementsByTagName('main')[0];
+  var button = byId('print');
+  var allowed = Number(form.getAttribute('data-pages'));
+  var source = form.getAttribute('data-source') || '';
+
+  /** @param {string} id */
+  function byId(id) {
+    return /** @type {HTMLElement} */ (document.getElementById(id));
+  }
 
   // Counts the pages, given that no line of the form is split between two.
   function pages() {
-    var top = form.offsetTop,
-      n = 1;
-    [].forEach.call(form.children, function (line) {
+    var top = form.offsetTop;
+    var n = 1;
+    [].forEach.call(form.children, function (/** @type {HTMLElement} */ line) {
       if (line.offsetTop + line.offsetHeight - top <= PAGE) return;
       top = line.offsetTop;
       n++;
@@ -22,7 +27,7 @@
   function fit() {
     var size = parseFloat(getComputedStyle(form).fontSize);
     while (pages() > allowed && size > SMALLEST) form.style.fontSize = (size -= 0.25) + 'px';
-    document.getElementById('long').hidden = pages() <= allowed;
+    byId('long').hidden = pages() <= allowed;
   }
 
   function isMasked() {
@@ -31,7 +36,7 @@
 
   function finish() {
     fit();
-    document.getElementById('masked').hidden = !isMasked();
+    byId('masked').hidden = !isMasked();
     button.hidden = false;
   }
 
@@ -41,8 +46,9 @@
     var request = new XMLHttpRequest();
     request.open('GET', source);
     request.onloadend = function () {
-      var lines = request.status === 200 ? JSON.parse(request.responseText).form_lines : [],
-        rows = form.querySelectorAll('div');
+      /** @type {Result<'form/fill'>['form_lines']} */
+      var lines = request.status === 200 ? JSON.parse(request.responseText).form_lines : [];
+      var rows = form.querySelectorAll('div');
       if (lines.length === rows.length)
         lines.forEach(function (line, i) {
           line.form_cells.forEach(function (cell, k) {
@@ -55,9 +61,12 @@
   }
 
   // A heading beside a value is narrow. Headings above columns are as wide as those.
-  [].forEach.call(form.querySelectorAll('.heading + :not(.heading)'), function (cell) {
-    cell.parentNode.classList.add('labelled');
-  });
+  [].forEach.call(
+    form.querySelectorAll('.heading + :not(.heading)'),
+    function (/** @type {{parentNode: Element}} */ cell) {
+      cell.parentNode.classList.add('labelled');
+    }
+  );
   (source && isMasked() ? unmask : finish)();
   button.onclick = function () {
     print();

@@ -33,10 +33,10 @@ export function useFigures(by, months, area) {
  */
 export function visitsPerTrue({ visit_count: n, true_count: found }) {
   if (!n || !found) return n ? `入户${n}次，还没有查实的` : '还没有入户';
-  const z = 1.645,
-    p = Math.min(1, found / n);
-  const middle = p + (z * z) / (2 * n),
-    half = z * Math.sqrt((p * (1 - p)) / n + (z * z) / (4 * n * n));
+  const z = 1.645;
+  const p = Math.min(1, found / n);
+  const middle = p + (z * z) / (2 * n);
+  const half = z * Math.sqrt((p * (1 - p)) / n + (z * z) / (4 * n * n));
   /** @param {number} part */
   const visits = part => ((1 + (z * z) / n) / part).toFixed(1);
   return `${(1 / p).toFixed(1)}次（${visits(middle + half)}～${visits(middle - half)}${n < 30 ? '，样本少' : ''}）`;
@@ -63,7 +63,8 @@ function Scorecard({ area }) {
   return html`
     <${Card} title="信息员看得准不准" note="近12个月；每户只算第一个回答；不按人统计">
       ${loaded(
-        { ...state, data: state.data && state.data.scorecard }, ({ advice, village_votes: villages }) => html`
+        { ...state, data: state.data && state.data.scorecard },
+        ({ advice, village_votes: villages }) => html`
           <p>${advice}</p>
           ${
             villages.some(v => v.bias) &&
@@ -89,8 +90,8 @@ function Scorecard({ area }) {
 
 /** @param {PageProps} props */
 export function Statistics({ at, go, places }) {
-  const by = at.by || 'rule',
-    area = at.area || me.places[0].name;
+  const by = at.by || 'rule';
+  const area = at.area || me.places[0].name;
   /** @type {Record<string, string>} */
   const labels = { rule: '按规则', month: '按月', town: '按乡镇', village: '按村' };
   /** @param {Schema<'Statistics'>} f */
@@ -118,7 +119,8 @@ export function Statistics({ at, go, places }) {
             [`${labels[by]}…`]: title,
             '预警数': f =>
               html`<${Bar} n=${f.opened_count} of=${Math.max(...rows.map(r => r.opened_count))} />`,
-            '在办': f => (by === 'month' ? f.open_count : html`<a href=${cases(f)}>${f.open_count}</a>`),
+            '在办': f =>
+              by === 'month' ? f.open_count : html`<a href=${cases(f)}>${f.open_count}</a>`,
             '按时答复': f => `${f.in_time_count}/${f.timed_count}`,
             '先行了解': 'question_count',
             '入户': 'visit_count',

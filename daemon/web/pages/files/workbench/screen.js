@@ -52,7 +52,15 @@ function areasOf(totals, progress) {
   return totals.map(area => {
     const { by_figure, trends = {}, by_category = {} } = byCode.get(area.code) || {};
     /** @type {Record<string, number>} */
-    const counts = { households: area.household_count, monitored: area.monitored_count, open: area.open_count, highest: area.highest_count, late: area.late_count, ownerless: area.ownerless_count, ...by_figure };
+    const counts = {
+      households: area.household_count,
+      monitored: area.monitored_count,
+      open: area.open_count,
+      highest: area.highest_count,
+      late: area.late_count,
+      ownerless: area.ownerless_count,
+      ...by_figure,
+    };
     return { ...area, counts, trends, by_category, hasFigures: byCode.has(area.code) };
   });
 }
@@ -66,10 +74,9 @@ function areasOf(totals, progress) {
 function read({ text, is_silent }, months) {
   try {
     /** @type {Result<'screen/show'>} */
-const county = JSON.parse(text);
-const
-      { name } = outermost(county.area_totals)[0],
-      isCurrent = String(county.months) === String(months);
+    const county = JSON.parse(text);
+    const { name } = outermost(county.area_totals)[0];
+    const isCurrent = String(county.months) === String(months);
     return {
       areas: areasOf(county.area_totals, isCurrent ? county.area_progress : []),
       outlines: (county.outlines || []).filter(outline => outline.match(/^\w+(,-?\d+){6,}$/)),
@@ -104,7 +111,8 @@ function valueIn(areas, figures, key) {
 function categoriesIn(areas) {
   const each = areas.map(a => a.by_category);
   return [...new Set(each.flatMap(Object.keys))]
-    .sort((a, b) => sum(each, b) - sum(each, a)).map(label => [label, sum(each, label)]);
+    .sort((a, b) => sum(each, b) - sum(each, a))
+    .map(label => [label, sum(each, label)]);
 }
 
 /**
@@ -112,15 +120,15 @@ function categoriesIn(areas) {
  *   string) => void}} props
  */
 function Distribution({ figures, ...map }) {
-  const [key, setKey] = useState('monitored'),
-    [frame, setFrame] = useState(/** @type {HTMLElement | undefined} */ (undefined));
+  const [key, setKey] = useState('monitored');
+  const [frame, setFrame] = useState(/** @type {HTMLElement | undefined} */ (undefined));
   const [isFlat, setFlat] = useState(false); // two tiers of tiles do not fit, and a wall screen cannot scroll
   useEffect(() => {
     if (frame && frame.scrollHeight > frame.clientHeight) setFlat(true);
   });
   /** @param {Area} a */
-const measure = a => a.counts[key] || 0;
-const labels = Object.fromEntries(
+  const measure = a => a.counts[key] || 0;
+  const labels = Object.fromEntries(
     ['monitored', 'assisted', 'open', 'late'].map(key => [key, figures[key].title])
   );
   return html`
@@ -130,11 +138,7 @@ const labels = Object.fromEntries(
       actions=${html`<${Chips} labels=${labels} value=${key} set=${setKey} />`}
     >
       <div class="map" ref=${setFrame}>
-        <${canOutline(map) ? Outlines : Tiles}
-          ...${map}
-          measure=${measure}
-          isFlat=${isFlat}
-        />
+        <${canOutline(map) ? Outlines : Tiles} ...${map} measure=${measure} isFlat=${isFlat} />
       </div>
     <//>
   `;
@@ -145,16 +149,16 @@ const labels = Object.fromEntries(
  * @param {{places: Area[], figures: Figures}} props
  */
 function Places({ places, figures }) {
-  const [turn, setTurn] = useState(0),
-    pages = Math.ceil(places.length / PLACES),
-    page = turn % pages,
-    rows = Math.ceil(places.length / pages);
+  const [turn, setTurn] = useState(0);
+  const pages = Math.ceil(places.length / PLACES);
+  const page = turn % pages;
+  const rows = Math.ceil(places.length / pages);
   useEffect(() => {
     const timer = setInterval(() => setTurn(turn => turn + 1), TURN_AFTER);
     return () => clearInterval(timer);
   }, []);
   /** @type {[string, (area: Area) => Content][]} */
-const counts = ['monitored', 'assisted', 'waiting', 'mean_days', 'late'].map(key => [
+  const counts = ['monitored', 'assisted', 'waiting', 'mean_days', 'late'].map(key => [
     figures[key].title,
     a => format(figures[key], valueIn([a], figures, key)),
   ]);
@@ -179,19 +183,29 @@ function Wall() {
     }
   );
   const [code, setCode] = useState('');
-  if (error && (error.status === 401 || error.status === 403)) return html`<main><h1>这块屏的通行证不对，或者已经收回。请在工作台的“大屏”里再发一张。</h1></main>`;
-if (!data)
+  if (error && (error.status === 401 || error.status === 403))
+    return html`<main>
+      <h1>这块屏的通行证不对，或者已经收回。请在工作台的“大屏”里再发一张。</h1>
+    </main>`;
+  if (!data)
     return html`<main aria-busy=${!error}><h1>${error ? error.message : '正在加载……'}</h1></main>`;
   if (!error && performance.now() > RELOAD_AFTER) location.reload();
   const counties = (data.counties || []).map(county => read(county, data.months));
-  const areas = [...areasOf(data.area_totals, data.area_progress), ...counties.flatMap(c => c.areas)],
-    outlines = [data, ...counties].flatMap(c => c.outlines);
+  const areas = [
+    ...areasOf(data.area_totals, data.area_progress),
+    ...counties.flatMap(c => c.areas),
+  ];
+  const outlines = [data, ...counties].flatMap(c => c.outlines);
   const figures = { ...data.figures, ...backlog(data.highest_level.label) };
-  const chosen = areas.find(a => a.code === code),
-    within = chosen ? [chosen] : outermost(areas);
+  const chosen = areas.find(a => a.code === code);
+  const within = chosen ? [chosen] : outermost(areas);
   /** @param {string} code */
   const choose = code =>
-    setCode(inside(areas, { code }).length > 0 ? code : (areas.find(a => a.code === code) || {}).parent || '');
+    setCode(
+      inside(areas, { code }).length > 0
+        ? code
+        : (areas.find(a => a.code === code) || {}).parent || ''
+    );
   /** @param {string} key */
   const valueOf = key => valueIn(within, figures, key);
   /** @param {string} key */

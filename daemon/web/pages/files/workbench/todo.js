@@ -2,13 +2,22 @@
 import { html } from './view.js';
 import { CaseTable } from './cases.js';
 import { can, link, me, useData } from './data.js';
+import { monthDay, weekday } from './format.js';
 import { outermost, sum } from './map.js';
 import { Card, Figure, loaded } from './components.js';
 
+/**
+ * @typedef {Partial<Result<'workbench/map'>>} Totals
+ * @typedef {[n: number | undefined, label: string, href: string, isUrgent?: boolean]} Queue
+ */
+
 const ROWS_SHOWN = 5;
 
-// Loads the most urgent cases of a filter. `n` is the number of all, and `href` the page that lists
-// them.
+/**
+ * Loads the most urgent cases of a filter. `n` is the number of all, and `href` the page that lists
+ * them.
+ * @param {{only: string, level?: string}} filter
+ */
 function useCases(filter) {
   const state = useData('case/list', { ...filter, sort: 'due', limit: ROWS_SHOWN });
   return {
@@ -18,14 +27,17 @@ function useCases(filter) {
   };
 }
 
-// Each queue is [number, label, link]. The server leaves out the numbers that are not for this
-// user.
+/**
+ * The server leaves out the numbers that are not for this user.
+ * @type {(totals: Totals) => Queue[]}
+ */
 const approvalsOf = totals => [
   [totals.staff_proposal_count, '人员和岗位变更', '#approvals'],
   [totals.correction_count, '走访更正复核', '#corrections'],
   [totals.tuning_proposal_count, '预警标准调整', '#tune'],
 ];
 
+/** @type {(totals: Totals, own: Schema<'AreaTotals'>[]) => Queue[]} */
 const othersOf = (totals, own) => [
   [
     sum(own, 'highest_held_count'),
@@ -45,8 +57,10 @@ const othersOf = (totals, own) => [
   [totals.backlog_count, '排队等入户名额', '#backlog'],
 ];
 
-const waiting = queues => queues.filter(([n]) => n > 0);
+/** @param {Queue[]} queues */
+const waiting = queues => queues.filter(([n = 0]) => n > 0);
 
+/** @param {{queues: Queue[]}} props */
 const Queues = ({ queues }) =>
   queues.length > 0 &&
   html`
@@ -64,6 +78,10 @@ const Queues = ({ queues }) =>
     </ul>
   `;
 
+/**
+ * @param {{title: string, cases: ReturnType<typeof useCases>, none: string, children?: Content}}
+ *   props
+ */
 const Cases = ({ title, cases: { state, n, href }, none, children }) => html`
   <${Card} title=${title} actions=${n > ROWS_SHOWN && html`<a href=${href}>全部${n}条</a>`}>
     ${children}
@@ -75,19 +93,17 @@ const Cases = ({ title, cases: { state, n, href }, none, children }) => html`
   <//>
 `;
 
-function today() {
-  const [, month, day] = me.today.split('-').map(Number);
-  return `${month}月${day}日 星期${'日一二三四五六'[new Date(me.today).getUTCDay()]}`;
-}
-
-// The greeting, with a button that leads to the first queue that is not empty.
+/**
+ * The greeting, with a button that leads to the first queue that is not empty.
+ * @param {{queues: Queue[], isLoading: boolean}} props
+ */
 function Start({ queues, isLoading }) {
   const [[, label, href] = []] = isLoading ? [] : waiting(queues);
   return html`
     <div class="start">
       <p>
         <b>${me.name}，您好</b>
-        ${' '}${today()}
+        ${' '}${monthDay(me.today)} ${weekday(me.today, '星期')}
       </p>
       ${
         label
@@ -98,19 +114,20 @@ function Start({ queues, isLoading }) {
   `;
 }
 
+/** @param {{own: Schema<'AreaTotals'>[]}} props */
 const Area = ({ own }) => html`
   <${Card} title="辖区概况" actions=${html`<a href="#overview">看分布</a>`}>
     <dl class="totals">
       ${Object.entries({
-        household_count: '农户',
-        monitored_count: '监测对象',
-        open_count: '在办预警',
-        helped_count: '帮扶中',
+        '农户': sum(own, 'household_count'),
+        '监测对象': sum(own, 'monitored_count'),
+        '在办预警': sum(own, 'open_count'),
+        '帮扶中': sum(own, 'helped_count'),
       }).map(
-        ([key, label]) => html`
+        ([label, n]) => html`
           <div>
             <dt>${label}</dt>
-            <dd>${sum(own, key)}</dd>
+            <dd>${n}</dd>
           </div>
         `
       )}
@@ -118,33 +135,37 @@ const Area = ({ own }) => html`
   <//>
 `;
 
+/** @param {PageProps} props */
 export function Todo({ map }) {
-  const highest = me.levels[0],
-    totals = map.data || { area_totals: [] },
-    own = outermost(totals.area_totals);
-  const steps = useCases({ only: 'approval' }),
-    red = useCases({ only: 'unverified', level: highest.name });
-  const late = useCases({ only: 'late' }),
-    mine = useCases({ only: 'mine' });
-  const tasks = useData('workbench/tasks', { limit: 1 }),
-    { total: nTasks = 0, kinds = [] } = tasks.data || {};
+  const highest = me.levels[0];
+  /** @type {Totals} */
+  const totals = map.data || {};
+  const own = outermost(totals.area_totals || []);
+  const steps = useCases({ only: 'approval' });
+  const red = useCases({ only: 'unverified', level: highest.name });
+  const late = useCases({ only: 'late' });
+  const mine = useCases({ only: 'mine' });
+  const tasks = useData('workbench/tasks', { limit: 1 });
+  const { total: nTasks = 0, kinds = [] } = tasks.data || {};
   const approvals = waiting(approvalsOf(totals));
   const others = waiting(othersOf(totals, own));
   const allApprovals = waiting([[steps.n, '', steps.href], ...approvals]);
-  const figures = [
+  /** @type {Queue[]} */
+  const queues = [
     [red.n, `${highest.label}预警待核查`, red.href, true],
     [
-      allApprovals.reduce((n, [more]) => n + more, 0),
+      allApprovals.reduce((n, [more = 0]) => n + more, 0),
       '待我审批',
       (allApprovals[0] || [])[2] || steps.href,
       true,
     ],
-    totals.application_count > 0 && [totals.application_count, '农户申报待受理', '#applications', true],
+    [totals.application_count || undefined, '农户申报待受理', '#applications', true],
     [late.n, '逾期未办', late.href, true],
-    can('resolve') && [totals.reply_count || 0, '来信待处理', '#messages', true],
+    [totals.reply_count, '来信待处理', '#messages', true],
     [mine.n, '我负责的预警', mine.href],
     [nTasks, '走访和其他任务', '#tasks'],
-  ].filter(Boolean);
+  ];
+  const figures = queues.filter(([n]) => n !== undefined);
   const sources = [map, tasks, steps.state, red.state, late.state, mine.state];
   const isKnown = sources.every(source => source.data); // a number that has not arrived must not read as "nothing waits"
   return html`
@@ -171,7 +192,7 @@ export function Todo({ map }) {
             <${Cases}
               title="待我审批"
               cases=${steps}
-              none=${approvals.length === 0 && '没有等您审批的事。'}
+              none=${approvals.length === 0 ? '没有等您审批的事。' : ''}
             >
               <${Queues} queues=${approvals} />
             <//>

@@ -39,7 +39,7 @@ const templates = new WeakMap();
  * Parses a template into a tree in which each inserted value is represented by its index.
  * @param {TemplateStringsArray} strings
  */
-function parse(strings) {
+export function parse(strings) {
   const source = strings.join(SLOT);
   /** @type {{children: Parsed[]}[]} */
   const open = [{ children: [] }];
@@ -188,8 +188,8 @@ function stop(hook) {
 
 // ---- patching the document ----
 
-const TEXT = Symbol('text'),
-  LIST = Symbol('list');
+const TEXT = Symbol('text');
+const LIST = Symbol('list');
 const SVG = 'http://www.w3.org/2000/svg';
 /** @param {unknown} value */
 const isAbsent = value => value === undefined || value === null;
@@ -221,9 +221,9 @@ function patchChildren(parent, descriptions) {
   const unused = new Set(parent.children);
   const previous = new Map(parent.children.map((child, i) => [identity(child.key, i), child]));
   parent.children = descriptions.map((description, i) => {
-    const key = keyOf(description),
-      type = typeOf(description),
-      old = previous.get(identity(key, i));
+    const key = keyOf(description);
+    const type = typeOf(description);
+    const old = previous.get(identity(key, i));
     const instance = old && old.type === type && unused.delete(old) ? old : newInstance(type, key);
     patch(instance, description);
     return instance;

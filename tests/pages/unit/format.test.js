@@ -1,0 +1,50 @@
+// Tests format.js in a time zone whose date differs from the county's.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import * as format from '../../../daemon/web/pages/files/workbench/format.js';
+
+process.env.TZ = 'America/Los_Angeles';
+
+test("instants and dates stay in the county's time zone", () => {
+  const instant = '2027-01-03T00:05:30+08:00';
+  assert.equal(format.minute(instant), '2027-01-03 00:05');
+  for (const at of [instant, '2027-01-03']) {
+    assert.equal(format.date(at), '2027-01-03');
+    assert.equal(format.monthDay(at), '1月3日');
+    assert.equal(format.weekday(at), '周日');
+  }
+});
+
+test('an amount has fen only if it needs them', () => {
+  assert.deepEqual([0, 40000, 9500.5, -0.07].map(format.amount), [
+    '0元',
+    '40000元',
+    '9500.50元',
+    '-0.07元',
+  ]);
+});
+
+test('a share is rounded', () => {
+  assert.deepEqual(
+    [format.share(0), format.share(0.29), format.share(2 / 3, 1)],
+    ['0%', '29%', '66.7%']
+  );
+});
+
+test('time is left or overdue', () => {
+  const words = (count, label, is_over) =>
+    format.timeLeft({ count, time_unit: { label }, is_over });
+  assert.equal(words(2, '个工作日', false), '还剩2个工作日');
+  assert.equal(words(0, '天', false), '今天到期');
+  assert.equal(words(0, '天', true), '已超时限');
+  assert.equal(words(3, '小时', true), '已超时限3小时');
+});
+
+test('a fact is worded by its type', () => {
+  const values = [{ choice: { label: '低保' } }, { is_true: false }, { amount: 0 }, { text: '无' }];
+  assert.deepEqual(values.map(format.factValue), ['低保', '否', '0元', '无']);
+});
+
+test('an absent value is an empty text', () => {
+  for (const [name, word] of Object.entries(format)) assert.equal(word(undefined), '', name);
+});
