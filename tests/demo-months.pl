@@ -116,7 +116,7 @@ sub publish {
 sub set_clock {
     my ($local) = @_;
     my $deadline = time + 120;
-    while (join('', output_of(qw(status --format json))) =~ /"in_flight":\s*[1-9]/) {
+    while (join('', output_of(qw(status --format json))) =~ /"in_flight_count":\s*[1-9]/) {
         die "the gateways do not take the messages\n" if time > $deadline;
         select undef, undef, undef, .1;
     }

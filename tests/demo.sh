@@ -225,7 +225,7 @@ live_months() {
 }
 
 describe_county() {
-    set -- $(status_of '[.county.households, .county.cadres, .inputs.accepted, .inputs.rejected] | @tsv')
+    set -- $(status_of '[.county.household_count, .county.cadre_count, .intake.accepted_count, .intake.rejected_count] | @tsv')
     say "Loaded $1 households, $2 cadres and a year of events: $3 records accepted." \
         "已装入 $1 户、$2 名干部和一年的事件，共收下 $3 条记录。"
     say "$4 bad events were planted. Each was rejected and kept with its reason, for example:" \
@@ -250,7 +250,7 @@ live_day() {
     say "Then one live day of events arrives, in $live_seconds seconds. Cadres get alerts and reply:" \
         "然后在 $live_seconds 秒里放完上线后一天的事件。干部收到预警并回复："
     publish_live
-    is_sent() { [ "$(status_of '[.gateways[] | .waiting + .in_flight] | add')" = 0 ]; }
+    is_sent() { [ "$(status_of '[.gateways[] | .waiting_count + .in_flight_count] | add')" = 0 ]; }
     eventually is_sent
     has_alert() { [ -n "$(live_alerts)" ]; }
     eventually has_alert || die "no alert was sent" "没有发出预警"
@@ -261,7 +261,7 @@ live_day() {
         reply "$code 1" || die "the answer did not count" "回复没有算数"
         answers=$((answers - 1))
     done 3<"$work/alerts.txt"
-    set -- $(status_of '[.county.open_cases, (.gateways[] | select(.name == "sms"), select(.name == "team") | .accepted)] | @tsv')
+    set -- $(status_of '[.county.open_case_count, (.gateways[] | select(.name == "sms"), select(.name == "team") | .accepted_count)] | @tsv')
     say "$1 cases are open. $2 text messages went to cadres, and $3 webhooks to work teams." \
         "未结个案 $1 件。给干部发了 $2 条短信，给工作队推送了 $3 条消息。"
 }

@@ -4,13 +4,14 @@
 
 #include "backup/backup.h"
 #include <shouwang/api/daemon.h>
-#include <shouwang/base/json.h>
+#include <shouwang/result/result.h>
+
+extern const struct sw_result_type sw_backups_type;
 
 /* Returns the present condition of the backups and of the recovery kit. */
 struct sw_backup_health sw_api_backups(const struct sw_api *api);
-/* Writes that condition into the open JSON object: "trouble" and "kit" as words, and "backup_us"
- * and "offsite_us" as microseconds since 1970, or 0 for never. */
-void sw_api_backups_put(const struct sw_api *api, struct sw_jw *w);
+/* Writes that condition as the fields of sw_backups_type. */
+void sw_api_backups_put(const struct sw_api *api, const struct sw_result *out);
 /* Prints the object written by sw_api_backups_put() as lines of `shouwang status`. */
 void sw_api_backups_print(const struct sw_json *backup, FILE *out);
 

@@ -1,7 +1,7 @@
 /* status.c - builds the status document. It is public on the monitoring port, so it holds totals
  * only, and nothing about a household or a person. */
 #include "api/backups.h"
-#include "api/nouns/alerting.h"
+#include "api/nouns/gateway.h"
 #include <shouwang/api/status.h>
 #include <shouwang/base/version.h>
 #include <shouwang/engine/setup.h>
@@ -9,149 +9,167 @@
 #include <shouwang/view/feed.h>
 #include <time.h>
 
-/* If a backup was restored, writes when that happened, from which time departments must resend
- * their events, and whether messages are still held. */
-static void put_restored(struct sw_jw *w, const struct sw_api *api)
-{
-    struct sw_restored r = sw_engine_restored(sw_service_engine(api->service));
+/* ---- the county --------------------------------------------------------------------------- */
 
-    if (r.at == 0)
-        return;
-    sw_jw_map(w, "restored");
-    sw_jw_member_int(w, "at_us", r.at);
-    sw_jw_member_int(w, "from_us", r.from);
-    sw_jw_member_bool(w, "holds", r.holds);
-    sw_jw_end(w);
+#define LEVEL_COUNT(FIELD, FIELD_IF)                                                               \
+    FIELD("level", LEVEL, sw_ruleset_level(out->rules, i), NULL)                                   \
+    FIELD("count", INTEGER, c->by_level[i], NULL)
+static const struct sw_result_type level_count_type = {SW_FIELDS(LEVEL_COUNT)};
+
+static void put_levels(const struct sw_result *out, const struct sw_engine_counts *c)
+{
+    for (size_t i = 0; i <= sw_ruleset_levels(out->rules); i++)
+        SW_PUT_OBJECT(out, LEVEL_COUNT);
 }
 
-static void put_service(struct sw_jw *w, const struct sw_api *api)
+#define COUNTY(FIELD, FIELD_IF)                                                                    \
+    FIELD("area_count", INTEGER, c.areas, NULL)                                                    \
+    FIELD("household_count", INTEGER, c.households, NULL)                                          \
+    FIELD("person_count", INTEGER, c.persons, NULL)                                                \
+    FIELD("cadre_count", INTEGER, c.cadres, NULL)                                                  \
+    FIELD("team_count", INTEGER, c.teams, NULL)                                                    \
+    FIELD("evaluation_count", INTEGER, c.evaluations, NULL)                                        \
+    FIELD("is_evaluating", BOOLEAN, c.evaluating, NULL)                                            \
+    FIELD("rule_error_count", INTEGER, c.rule_errors, NULL)                                        \
+    FIELD("case_count", INTEGER, c.cases, NULL)                                                    \
+    FIELD("open_case_count", INTEGER, c.open_cases, NULL)                                          \
+    FIELD("unowned_case_count", INTEGER, c.without_owner, NULL)                                    \
+    FIELD("unowned_household_count", INTEGER, c.ownerless, NULL)                                   \
+    FIELD("overdue_count", INTEGER, c.overdue, NULL)                                               \
+    FIELD("paused_count", INTEGER, c.paused, NULL)                                                 \
+    FIELD("pending_count", INTEGER, c.pending, NULL)                                               \
+    FIELD("serious_pending_count", INTEGER, c.pending_red, NULL)                                   \
+    FIELD("doubtful_count", INTEGER, c.doubtful, NULL)                                             \
+    FIELD("notice_count", INTEGER, c.notices, NULL)                                                \
+    FIELD("storm_count", INTEGER, c.storms, NULL)                                                  \
+    FIELD("backlog_count", INTEGER, sw_backlog_size(e), NULL)                                      \
+    FIELD("dead_letter_count", INTEGER, sw_engine_dead_letters(e), NULL)                           \
+    FIELD("is_in_setup", BOOLEAN, sw_engine_in_setup(e), NULL)                                     \
+    FIELD("is_in_backfill", BOOLEAN, sw_engine_in_backfill(e), NULL)                               \
+    FIELD("households_by_level", LIST(OBJECT(level_count_type)), put_levels(out, &c), NULL)        \
+    FIELD_IF(sw_engine_day(e) != SW_DAY_NEVER, "day", DATE, sw_engine_day(e), NULL)
+static const struct sw_result_type county_type = {"CountyStatus", SW_FIELDS(COUNTY)};
+
+static void put_county(const struct sw_result *out, const struct sw_engine *e)
 {
-    struct sw_service_counts c;
-
-    sw_service_count(api->service, &c);
-    sw_jw_map(w, "inputs");
-    sw_jw_member_int(w, "accepted", (int64_t)c.accepted);
-    sw_jw_member_int(w, "duplicates", (int64_t)c.duplicates);
-    sw_jw_member_int(w, "rejected", (int64_t)c.rejected);
-    sw_jw_member_int(w, "later", (int64_t)c.later);
-    sw_jw_map(w, "rejected_by_reason");
-    for (size_t i = 1; i < SW_REFUSALS; i++) {
-        if (c.by_reason[i] > 0)
-            sw_jw_member_int(w, sw_refusal_name((enum sw_refusal)i), (int64_t)c.by_reason[i]);
-    }
-    sw_jw_end(w);
-    sw_jw_end(w);
-    sw_jw_map(w, "store");
-    sw_jw_member_int(w, "position", c.pos);
-    sw_jw_member_int(w, "snapshot_position", c.snapshot_pos);
-    sw_jw_member_int(w, "commits", (int64_t)c.commits);
-    sw_jw_member_int(w, "commit_last_us", c.commit_last);
-    sw_jw_member_int(w, "commit_max_us", c.commit_max);
-    sw_jw_member_int(w, "batches_waiting", (int64_t)c.waiting);
-    sw_jw_member_bool(w, "full", c.store_full);
-    sw_jw_member_int(w, "clock_off_s", c.clock_off / SW_SECOND);
-    put_restored(w, api);
-    sw_jw_member_bool(w, "damaged", c.store_damaged);
-    if (api->lock != NULL)
-        sw_jw_member_bool(w, "unreplicated", !sw_lock_is_replicated(api->lock));
-    sw_jw_end(w);
-}
-
-/* Writes which rules and parameters are active, and warnings about entries of areas.yaml that match
- * no registered area. */
-static void put_rules(struct sw_jw *w, const struct sw_api *api)
-{
-    const struct sw_engine *e = sw_service_engine(api->service);
-    const struct sw_ruleset *rs = sw_engine_rules(e);
-    const struct sw_rule_file *files;
-    size_t n = sw_ruleset_files(rs, &files);
-    struct sw_diag diag = {0};
-
-    sw_jw_map(w, "rules");
-    sw_jw_member(w, "digest", sw_str(sw_ruleset_digest(rs)));
-    sw_jw_member_int(w, "count", (int64_t)sw_ruleset_rules(rs));
-    sw_jw_member_bool(w, "last_reload_good", api->last_reload_good);
-    sw_jw_member(w, "held", api->held);
-    sw_jw_member_int(w, "activation", sw_ruleset_activation(rs));
-    sw_jw_member_int(w, "params", sw_ruleset_params_version(rs));
-    sw_jw_list(w, "rulesets");
-    for (size_t i = 0; i < n; i++) {
-        if (files[i].ruleset.n == 0 && files[i].version.n == 0)
-            continue;
-        sw_jw_object(w);
-        sw_jw_member(w, "file", files[i].file);
-        sw_jw_member(w, "name", files[i].ruleset);
-        sw_jw_member(w, "version", files[i].version);
-        sw_jw_end(w);
-    }
-    sw_jw_end(w);
-    sw_engine_check_areas(e, rs, &diag);
-    sw_jw_list(w, "warnings");
-    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next)
-        sw_jw_str(w, f->message);
-    sw_jw_end(w);
-    sw_diag_free(&diag);
-    sw_jw_end(w);
-}
-
-/* Writes the years whose holidays are known, and the year that is needed but missing (0 if none).
- */
-static void put_calendar(struct sw_jw *w, const struct sw_api *api)
-{
-    const struct sw_engine *e = sw_service_engine(api->service);
-    const struct sw_ruleset *rs = sw_engine_rules(e);
-    const int32_t *years;
-    size_t n = sw_calendar_years(sw_ruleset_calendar(rs), &years);
-
-    sw_jw_map(w, "calendar");
-    sw_jw_list(w, "years");
-    for (size_t i = 0; i < n; i++)
-        sw_jw_int(w, years[i]);
-    sw_jw_end(w);
-    sw_jw_member_int(w, "missing", sw_ruleset_missing_year(rs, sw_engine_day(e)));
-    sw_jw_flag(w, "provisional", sw_ruleset_missing_year(rs, sw_engine_day(e)) != 0);
-    sw_jw_end(w);
-}
-
-static void put_county(struct sw_jw *w, const struct sw_api *api)
-{
-    const struct sw_engine *e = sw_service_engine(api->service);
-    const struct sw_ruleset *rs = sw_engine_rules(e);
     struct sw_engine_counts c;
-    char day[SW_DATE_SIZE];
 
     sw_engine_count(e, &c);
-    sw_jw_map(w, "county");
-    sw_jw_member_int(w, "areas", (int64_t)c.areas);
-    sw_jw_member_int(w, "households", (int64_t)c.households);
-    sw_jw_member_int(w, "persons", (int64_t)c.persons);
-    sw_jw_member_int(w, "cadres", (int64_t)c.cadres);
-    sw_jw_member_int(w, "teams", (int64_t)c.teams);
-    sw_jw_member_int(w, "evaluations", (int64_t)c.evaluations);
-    sw_jw_member_bool(w, "evaluating", c.evaluating);
-    sw_jw_member_int(w, "rule_errors", (int64_t)c.rule_errors);
-    sw_jw_member_int(w, "cases", (int64_t)c.cases);
-    sw_jw_member_int(w, "open_cases", (int64_t)c.open_cases);
-    sw_jw_member_int(w, "without_owner", (int64_t)c.without_owner);
-    sw_jw_member_int(w, "ownerless", (int64_t)c.ownerless);
-    sw_jw_member_int(w, "overdue", (int64_t)c.overdue);
-    sw_jw_member_int(w, "paused", (int64_t)c.paused);
-    sw_jw_member_int(w, "pending", (int64_t)c.pending);
-    sw_jw_member_int(w, "pending_red", (int64_t)c.pending_red);
-    sw_jw_member_int(w, "doubtful", (int64_t)c.doubtful);
-    sw_jw_member_int(w, "notices", (int64_t)c.notices);
-    sw_jw_member_int(w, "storms", (int64_t)c.storms);
-    sw_jw_member_int(w, "backlog", sw_backlog_size(e));
-    sw_jw_member_int(w, "dead_letters", (int64_t)sw_engine_dead_letters(e));
-    sw_jw_map(w, "by_level");
-    for (size_t l = 0; l <= sw_ruleset_levels(rs); l++)
-        sw_jw_member_int(w, sw_ruleset_level(rs, l).p, (int64_t)c.by_level[l]);
-    sw_jw_end(w);
-    if (sw_engine_day(e) != SW_DAY_NEVER)
-        sw_jw_member(w, "day", sw_str(sw_date_format(sw_engine_day(e), day)));
-    sw_jw_member_bool(w, "in_setup", sw_engine_in_setup(e));
-    sw_jw_member_bool(w, "in_backfill", sw_engine_in_backfill(e));
-    sw_jw_end(w);
+    SW_PUT_FIELDS(out, COUNTY);
+}
+
+/* ---- the rules and the calendar ----------------------------------------------------------- */
+
+#define RULESET(FIELD, FIELD_IF)                                                                   \
+    FIELD("file", TEXT, files[i].file, NULL)                                                       \
+    FIELD("name", TEXT, files[i].ruleset, NULL)                                                    \
+    FIELD("version", TEXT, files[i].version, NULL)
+static const struct sw_result_type ruleset_type = {SW_FIELDS(RULESET)};
+
+static void put_rulesets(const struct sw_result *out)
+{
+    const struct sw_rule_file *files;
+    size_t n = sw_ruleset_files(out->rules, &files);
+
+    for (size_t i = 0; i < n; i++) {
+        if (files[i].ruleset.n > 0 || files[i].version.n > 0)
+            SW_PUT_OBJECT(out, RULESET);
+    }
+}
+
+static void put_area_warnings(const struct sw_result *out)
+{
+    struct sw_diag diag = {0};
+
+    sw_engine_check_areas(out->engine, out->rules, &diag);
+    for (const struct sw_diagnostic *d = diag.first; d != NULL; d = d->next)
+        SW_PUT(out, TEXT, d->message);
+    sw_diag_free(&diag);
+}
+
+#define RULES(FIELD, FIELD_IF)                                                                     \
+    FIELD("digest", TEXT, sw_str(sw_ruleset_digest(out->rules)), NULL)                             \
+    FIELD("count", INTEGER, sw_ruleset_rules(out->rules), NULL)                                    \
+    FIELD("is_last_reload_good", BOOLEAN, api->last_reload_good, NULL)                             \
+    FIELD_IF(api->held.n > 0, "hold_reason", TEXT, api->held,                                      \
+             .description = "Why the files on disk wait for a release.")                           \
+    FIELD("activation", INTEGER, sw_ruleset_activation(out->rules), NULL)                          \
+    FIELD_IF(edition != 0, "params_edition", INTEGER, edition, NULL)                               \
+    FIELD("rulesets", LIST(OBJECT(ruleset_type)), put_rulesets(out), NULL)                         \
+    FIELD("area_warnings", LIST(TEXT), put_area_warnings(out),                                     \
+          .description = "About entries of areas.yaml that match no registered area.")
+static const struct sw_result_type rules_type = {"RulesStatus", SW_FIELDS(RULES)};
+
+static void put_rules(const struct sw_result *out, const struct sw_api *api)
+{
+    const int64_t edition = sw_ruleset_params_version(out->rules);
+
+    SW_PUT_FIELDS(out, RULES);
+}
+
+static void put_holiday_years(const struct sw_result *out)
+{
+    const int32_t *years;
+    size_t n = sw_calendar_years(sw_ruleset_calendar(out->rules), &years);
+
+    for (size_t i = 0; i < n; i++)
+        SW_PUT(out, INTEGER, years[i]);
+}
+
+/* ---- inputs and the store ----------------------------------------------------------------- */
+
+static void put_refusals(const struct sw_result *out, const struct sw_service_counts *c)
+{
+    for (size_t i = 1; i < SW_REFUSALS; i++) {
+        if (c->by_reason[i] > 0)
+            sw_jw_member_int(out->w, sw_refusal_name((enum sw_refusal)i), (int64_t)c->by_reason[i]);
+    }
+}
+
+#define INTAKE(FIELD, FIELD_IF)                                                                    \
+    FIELD("accepted_count", INTEGER, c->accepted, NULL)                                            \
+    FIELD("repeated_count", INTEGER, c->duplicates, NULL)                                          \
+    FIELD("rejected_count", INTEGER, c->rejected, NULL)                                            \
+    FIELD("deferred_count", INTEGER, c->later, NULL)                                               \
+    FIELD("rejected_by_reason", MAP(INTEGER), put_refusals(out, c), NULL)                          \
+    FIELD("missing_count", INTEGER, gaps.open,                                                     \
+          .description = "Numbered events that are still awaited.")                                \
+    FIELD("lost_count", INTEGER, gaps.lost, .description = "Numbered events that were given up.")
+static const struct sw_result_type intake_type = {"IntakeStatus", SW_FIELDS(INTAKE)};
+
+static void put_intake(const struct sw_result *out, const struct sw_api *api,
+                       const struct sw_service_counts *c)
+{
+    const struct sw_gaps_row gaps = sw_status_gaps(api, NULL);
+
+    SW_PUT_FIELDS(out, INTAKE);
+}
+
+#define STORE(FIELD, FIELD_IF)                                                                     \
+    FIELD("position", INTEGER, c->pos, NULL)                                                       \
+    FIELD("snapshot_position", INTEGER, c->snapshot_pos, NULL)                                     \
+    FIELD("commit_count", INTEGER, c->commits, NULL)                                               \
+    FIELD("last_commit", DURATION, c->commit_last, NULL)                                           \
+    FIELD("slowest_commit", DURATION, c->commit_max, NULL)                                         \
+    FIELD("waiting_batch_count", INTEGER, c->waiting, NULL)                                        \
+    FIELD("is_full", BOOLEAN, c->store_full, NULL)                                                 \
+    FIELD("is_damaged", BOOLEAN, c->store_damaged, NULL)                                           \
+    FIELD_IF(api->lock != NULL, "is_unreplicated", BOOLEAN, !sw_lock_is_replicated(api->lock),     \
+             NULL)                                                                                 \
+    FIELD("clock_offset", DURATION, c->clock_off / SW_SECOND * SW_SECOND,                          \
+          .description = "How far the machine's clock is ahead; 0 while it is trusted.")           \
+    FIELD_IF(r.at != 0, "restored_at", INSTANT, r.at, NULL)                                        \
+    FIELD_IF(r.at != 0, "backup_at", INSTANT, r.from,                                              \
+             .description = "The time of the restored backup. Later events must be sent again.")   \
+    FIELD("is_holding", BOOLEAN, r.holds, .description = "Messages wait for `message release`.")
+static const struct sw_result_type store_type = {"StoreStatus", SW_FIELDS(STORE)};
+
+static void put_store(const struct sw_result *out, const struct sw_api *api,
+                      const struct sw_service_counts *c)
+{
+    const struct sw_restored r = sw_engine_restored(sw_service_engine(api->service));
+
+    SW_PUT_FIELDS(out, STORE);
 }
 
 size_t sw_status_endpoints(const struct sw_api *api,
@@ -187,50 +205,61 @@ struct sw_gaps_row sw_status_gaps(const struct sw_api *api, const struct sw_str 
     return sum;
 }
 
-static void put_endpoints(struct sw_jw *w, const struct sw_api *api)
+#define ENDPOINT(FIELD, FIELD_IF)                                                                  \
+    FIELD("message_count", INTEGER, p->counts.messages, NULL)                                      \
+    FIELD("event_count", INTEGER, p->counts.events, NULL)                                          \
+    FIELD("bad_frame_count", INTEGER, p->counts.bad_frames, NULL)                                  \
+    FIELD("answer_count", INTEGER, p->counts.answers, NULL)                                        \
+    FIELD("unreachable_count", INTEGER, p->counts.unreachable, NULL)
+static const struct sw_result_type endpoint_type = {"EndpointStatus", SW_FIELDS(ENDPOINT)};
+
+static void put_endpoints(const struct sw_result *out, const struct sw_api *api)
 {
-    const struct sw_gaps_row gaps = sw_status_gaps(api, NULL);
     struct sw_named_endpoint endpoints[SW_STATUS_ENDPOINTS];
     size_t n = sw_status_endpoints(api, endpoints);
 
-    sw_jw_map(w, "endpoints");
     for (const struct sw_named_endpoint *p = endpoints; p < endpoints + n; p++) {
-        sw_jw_map(w, p->name);
-        sw_jw_member_int(w, "messages", (int64_t)p->counts.messages);
-        sw_jw_member_int(w, "events", (int64_t)p->counts.events);
-        sw_jw_member_int(w, "bad_frames", (int64_t)p->counts.bad_frames);
-        sw_jw_member_int(w, "answers", (int64_t)p->counts.answers);
-        sw_jw_member_int(w, "unreachable", (int64_t)p->counts.unreachable);
-        sw_jw_end(w);
+        sw_jw_key(out->w, p->name);
+        SW_PUT_OBJECT(out, ENDPOINT);
     }
-    sw_jw_end(w);
-    sw_jw_map(w, "gaps");
-    sw_jw_member_int(w, "open", gaps.open);
-    sw_jw_member_int(w, "lost", gaps.lost);
-    sw_jw_end(w);
 }
+
+/* ---- the document ------------------------------------------------------------------------- */
+
+static void put_all(const struct sw_result *out, const struct sw_resource *r, void *context)
+{
+    struct sw_paging all = {.limit = INT32_MAX};
+    struct sw_listing l = {.resource = r, .out = *out, .paging = &all, .context = context};
+
+    SW_ASSERT(sw_listing_run(&l) == SW_OK); /* it has no filters and reads no database */
+}
+
+#define STATUS(FIELD, FIELD_IF)                                                                    \
+    FIELD("version", TEXT, sw_str(sw_version), NULL)                                               \
+    FIELD("uptime", DURATION, (time(NULL) - api->started / SW_SECOND) * SW_SECOND, NULL)           \
+    FIELD("county", OBJECT(county_type), put_county(&out, e), NULL)                                \
+    FIELD("active_rules", OBJECT(rules_type), put_rules(&out, api), NULL)                          \
+    FIELD("holiday_years", LIST(INTEGER), put_holiday_years(&out), NULL)                           \
+    FIELD_IF(missing != 0, "missing_year", INTEGER, missing,                                       \
+             .description =                                                                        \
+                 "A year whose holidays are needed but unknown, so deadlines are provisional.")    \
+    FIELD("feeds", LIST(OBJECT(sw_feed_type)), put_all(&out, &sw_feed_resource, NULL), NULL)       \
+    FIELD("intake", OBJECT(intake_type), put_intake(&out, api, &counts), NULL)                     \
+    FIELD("store", OBJECT(store_type), put_store(&out, api, &counts), NULL)                        \
+    FIELD("backup", OBJECT(sw_backups_type), sw_api_backups_put(api, &out), NULL)                  \
+    FIELD("gateways", LIST(OBJECT(sw_gateway_type)),                                               \
+          put_all(&out, &sw_gateway_resource, api->outbox), NULL)                                  \
+    FIELD("endpoints", MAP(OBJECT(endpoint_type)), put_endpoints(&out, api), NULL)
+const struct sw_result_type sw_status_type = {"Status", SW_FIELDS(STATUS)};
 
 void sw_status_put(const struct sw_api *api, struct sw_jw *w)
 {
-    sw_jw_member(w, "version", sw_str(sw_version));
-    sw_jw_member_int(w, "uptime_s", (sw_time)time(NULL) - api->started / SW_SECOND);
-    put_county(w, api);
-    put_rules(w, api);
-    put_calendar(w, api);
-    sw_jw_key(w, "feeds");
-    {
-        struct sw_arena arena = {0};
+    const struct sw_engine *e = sw_service_engine(api->service);
+    const int32_t missing = sw_ruleset_missing_year(sw_engine_rules(e), sw_engine_day(e));
+    struct sw_result out = sw_result_open(e, NULL, w);
+    struct sw_service_counts counts;
 
-        sw_jw_value(w,
-                    sw_resource_read(&sw_feed_resource, sw_service_engine(api->service), &arena));
-        sw_arena_free(&arena);
-    }
-    put_service(w, api);
-    sw_jw_map(w, "backup");
-    sw_api_backups_put(api, w);
-    sw_jw_end(w);
-    sw_jw_list(w, "gateways");
-    sw_gateway_rows_put(api, NULL, w);
-    sw_jw_end(w);
-    put_endpoints(w, api);
+    sw_service_count(api->service, &counts);
+    SW_PUT_FIELDS(&out, STATUS);
+    sw_result_close(&out);
 }

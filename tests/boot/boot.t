@@ -108,7 +108,7 @@ collapse() { # collapse NUMBER HOUSEHOLD: reports a collapsed house, which alert
 }
 status_is() { [ "$(inside 'shouwang status --format json' | jq -r "$1")" = "$2" ]; }
 follow 三
-status_is .county.households 300
+status_is .county.household_count 300
 passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
 red_case_of() { inside 'shouwang case list --level red --format json' | jq -r ".items[] | select(.household.id == \"$1\") | .case" | grep -m1 .; }
@@ -173,7 +173,7 @@ sed -i.good '/^med_line_other:/s/value: 18000/value: 18/' "$tuned"
 ! output=$(inside 'systemctl reload shouwangd')
 passes $? "a reload with a mistake fails" "$output"
 like "$(inside 'systemctl status --no-pager shouwangd')" "params.yaml:$(grep -n ^med_line_other: "$tuned" | cut -d: -f1):" "and says where it is"
-status_is .rules.last_reload_good false
+status_is .active_rules.is_last_reload_good false
 passes $? "status reports that the old rules go on" "$(inside 'shouwang status --format json')"
 mv "$tuned.good" "$tuned"
 inside 'systemctl reload shouwangd'
@@ -210,7 +210,7 @@ archives() { (cd "$machine/$1" && ls ./*.tar.zst.age); }
 follow 六 1
 like "$output" "已核对" "a backup is good"
 follow 六 2
-[ ! -e "$kit" ] && status_is .backup.kit confirmed
+[ ! -e "$kit" ] && status_is .backup.kit.name confirmed
 passes $? "the confirmed recovery kit is gone from the machine" "$output"
 follow 六 3
 is "$(archives mnt/nas/shouwang | wc -l) $(archives mnt/nas/shouwang)" "2 $(archives var/backups/shouwang)" \
@@ -218,10 +218,10 @@ is "$(archives mnt/nas/shouwang | wc -l) $(archives mnt/nas/shouwang)" "2 $(arch
 output=$(inside 'cat "$(ls /mnt/nas/shouwang/*.age | tail -n 1)" | age -d -i /media/usb/恢复包1.txt | tar -t -I zstd')
 like "$output" ./shouwang.db "age and tar open it"
 mv "$machine"/mnt/nas/{shouwang,away}
-! inside 'systemctl start shouwang-backup' >/dev/null && status_is .backup.trouble offsite
+! inside 'systemctl start shouwang-backup' >/dev/null && status_is .backup.trouble.name offsite
 passes $? "status reports a distant disk that is missing" "$(inside 'shouwang status')"
 mv "$machine"/mnt/nas/{away,shouwang}
-inside 'systemctl start shouwang-backup' >/dev/null && status_is .backup.trouble none
+inside 'systemctl start shouwang-backup' >/dev/null && status_is .backup.trouble.name none
 passes $? "until a backup gets there again" "$(inside 'shouwang status')"
 inside 'systemctl stop shouwangd; mv /var/lib/shouwang/shouwang.key /etc/shouwang/secrets/
     echo "key_file: secrets/shouwang.key" >>/etc/shouwang/shouwang.yaml; systemctl start shouwangd'
@@ -319,7 +319,7 @@ is "$(cases)" "$known" "from the encrypted backup and the recovery kit it has th
 is "$(grep -c '^med_line_other:.*value: 18000' "$machine/etc/shouwang/rules/params.yaml")" 1 "with its rules"
 inside 'shouwang household list --format json' | grep -q 610999100201-0001 && ! is_registered
 passes $? "but without the erased family" "$output"
-inside 'systemctl start shouwang-backup' >/dev/null && status_is '.backup | .kit + " " + .trouble' "confirmed none"
+inside 'systemctl start shouwang-backup' >/dev/null && status_is '.backup | .kit.name + " " + .trouble.name' "confirmed none"
 passes $? "backups go on, for the same recovery kit" "$(inside 'shouwang status')"
 collapse 5 610999100201-0005
 like "$(cases)" 610999100201-0005 "and goes on with it"

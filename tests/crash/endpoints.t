@@ -95,7 +95,7 @@ for via in ${ENDPOINTS:-router secure sub http}; do
     ok $? "$via: the publisher comes to its end"
     echo "# $SECONDS s, $in_time kills under way; a ZeroMQ endpoint held up to $((most >> 10)) KiB, the process $memory MiB"
     is "$(logged "$via")" "$events $events" "$via: nothing is lost, nothing counted twice"
-    is "$(status_of '.gaps.open + .gaps.lost')" 0 "$via: no gap is left"
+    is "$(status_of '.intake.missing_count + .intake.lost_count')" 0 "$via: no gap is left"
     [ "$via" = http ] || ok $((most > 16 << 20)) "$via: within its memory"
     stop_daemon
 done

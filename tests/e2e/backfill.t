@@ -14,7 +14,7 @@ start_daemon
 ok $? "the daemon runs"
 shouwang event import --backfill --as-of 2025-12-01 "$work/county"
 ok $? "a registry as of a day gone by"
-is "$(status_of .county.in_backfill)" true "a history has begun"
+is "$(status_of .county.is_in_backfill)" true "a history has begun"
 
 recently=$(county_date -d '-20 days' +%FT10:00:00+08:00)
 {
@@ -43,7 +43,7 @@ shouwang event end-backfill --yes
 ok $? "the history ends"
 wait "$live_pid"
 ok $? "the live event goes in"
-is "$(status_of .county.in_backfill)" false "the county is live"
+is "$(status_of .county.is_in_backfill)" false "the county is live"
 is "$(items case list --all | jq -r 'select(.household.id == "H100422") | .state.name')" open \
     "what is still so is an open case"
 is "$(items case list --all | jq -r 'select(.household.id == "H100421") | .state.name' | sort | xargs)" \

@@ -69,13 +69,13 @@ stop_daemon
 clock $((375 * day))
 before=$(db "select max(now) from event")
 start_daemon
-wait_for prints true status_of ".store.clock_off_s > 300 * $day"
+wait_for prints true status_of ".store.clock_offset > 300 * $day"
 stop_daemon
 is "$(db "select (max(now) - $before) / 1000000 / $day from event")" 0 "a year ahead: the county stays where it was"
 clock $((40 * day))
 start_daemon
 hurt a3 H100421 ",\"time\":\"$(now_at 40)\"" >/dev/null
-is "$(status_of .store.clock_off_s)" 0 "an event of today says that the clock is right"
+is "$(status_of .store.clock_offset)" 0 "an event of today says that the clock is right"
 is "$(db "select count(*) from rejected")" 0 "nothing was refused for a date"
 
 # ---- a new county on such a machine ----------------------------------------------------------------

@@ -22,7 +22,7 @@ is $? 1 "a table with bad rows is reported by the exit code"
 like "$out" 'households-more.csv:3: area: "1234" is not registered' "an unknown area by line"
 like "$out" 'households-more.csv:4: members_n must be a whole number, not "many"' "a bad number by line"
 like "$out" "households-more.csv:5: a quote is opened and not closed" "a broken row by line"
-is "$(status_of .county.households)" 3 "good rows stay"
+is "$(status_of .county.household_count)" 3 "good rows stay"
 
 # ---- publishing events ---------------------------------------------------------------------------
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' \
@@ -38,11 +38,11 @@ like "$(shouwang event publish <(event v1 visit.done household/H100421 '{}') 2>&
     "what a pipe holds, which can be read only once"
 event b3 visit.done household/H100422 '{}' | shouwang event publish -
 ok $? "events from a pipe"
-before=$(status_of .store.commits)
+before=$(status_of .store.commit_count)
 for i in $(seq 1000); do event "many$i" visit.done household/H100422 '{}'; done >"$work/many.jsonl"
 cat "$work/many.jsonl" | shouwang event publish - 2>"$work/output"
 like "$(cat "$work/output")" "1000 stored" "a thousand from a pipe"
-test $(($(status_of .store.commits) - before)) -lt 200
+test $(($(status_of .store.commit_count) - before)) -lt 200
 ok $? "are not a thousand round trips"
 mkfifo "$work/pipe"
 shouwang event publish - <"$work/pipe" 2>"$work/output" &
@@ -71,7 +71,7 @@ shouwang case show 999 >/dev/null 2>&1
 is $? 1 "a case that is not there"
 shouwang cases shwo 2>/dev/null
 is $? 2 "a wrong word is wrong usage"
-is "$(shouwang status --format json | jq -r .inputs.accepted)" "$(status_of .inputs.accepted)" \
+is "$(shouwang status --format json | jq -r .intake.accepted_count)" "$(status_of .intake.accepted_count)" \
     "status for programs"
 curl -s -H 'Accept: application/openmetrics-text;version=1.0.0,text/plain;q=0.5' "http://127.0.0.1:$http_port/metrics" \
     >"$work/metrics"
@@ -120,7 +120,7 @@ like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_seriou
 printf 'id,household,name\nP9,H100422,王五\n' >"$work/more.csv"
 cp "$work/more.csv" "$work/persons-more.csv"
 shouwang event import "$work/persons-more.csv"
-is "$(status_of .county.pending) $(items event pending | wc -l)" "0 0" "until the person comes"
+is "$(status_of .county.pending_count) $(items event pending | wc -l)" "0 0" "until the person comes"
 is "$(items case list | jq -r 'select(.household.id == "H100422") | .level.name')" red "and it takes effect"
 
 # ---- rules ---------------------------------------------------------------------------------------
@@ -134,8 +134,8 @@ kill -HUP "$daemon_pid"
 wait_for grep -q 'msg="refused, the old ones stay"' "$work/daemon.log"
 ok $? "SIGHUP refuses bad rules"
 like "$(grep 'the old ones stay' "$work/daemon.log" | head -1)" "health.yaml:" "with file and line"
-is "$(status_of .rules.last_reload_good)" false "and status says so"
-is "$(status_of .rules.count)" "$rules_before" "the old rules stay"
+is "$(status_of .active_rules.is_last_reload_good)" false "and status says so"
+is "$(status_of .active_rules.count)" "$rules_before" "the old rules stay"
 cp "$work/health.good" "$work/rules/health.yaml"
 sed -i 's/    score: 6$/    score: 7/' "$work/rules/health.yaml"
 shouwang rules test >"$work/test.out" 2>&1
@@ -149,10 +149,10 @@ sed -i 's/^med_line_poor: \(.*\)value: 5000/med_line_poor: \1value: 5500/' "$wor
 out=$(shouwang rules test)
 ok $? "a tuned number breaks no test"
 like "$out" "SUCCESS" "all pass"
-before=$(status_of .rules.digest)
+before=$(status_of .active_rules.digest)
 shouwang rules reload >/dev/null
 ok $? "and is taken"
-wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.digest)\" != $before ]"
+wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .active_rules.digest)\" != $before ]"
 ok $? "at once"
 
 # ---- exported and edited parameters --------------------------------------------------------------
@@ -170,7 +170,7 @@ like "$out" "$unread" "the reload also warns of the table"
 rm "$work/rules/params.csv"
 like "$out" "areas.yaml:3:12: warning: no area is called 石桥乡, so this changes nothing; did you mean 石桥村?" \
     "a place nobody knows is reported"
-wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.params)\" = 8 ]"
+wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .active_rules.params_edition)\" = 8 ]"
 ok $? "its edition is active"
 out=$(shouwang status)
 like "$out" "parameters, edition 8" "status names it"
@@ -198,7 +198,7 @@ is "$(status_of .store.snapshot_position)" "$position" "from the snapshot"
 stop_daemon KILL
 rm "$work/data/shouwang.snapshot"
 start_daemon
-is "$(status_of .county.households)" 3 "without the snapshot it reads the log"
+is "$(status_of .county.household_count)" 3 "without the snapshot it reads the log"
 like "$(items case list | jq -r .cause_rules[].name)" med_ytd_poor "with the same result"
 ln -s /dev/full "$work/data/shouwang.snapshot.tmp"
 stop_daemon TERM

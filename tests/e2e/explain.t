@@ -31,7 +31,7 @@ pages=0
 for id in H100421 610999101201 610999101000 610999000000; do
     pages=$((pages + $(shouwang explain $id --format json | jq '.explained_rules | length')))
 done
-is $pages "$(echo "$status" | jq -r .rules.count)" \
+is $pages "$(echo "$status" | jq -r .active_rules.count)" \
     "every rule is on the page of the household, its village, township or county"
 is "$(echo "$page" | rule med_oop_12m '.truth.name + " " + .hit.state.name')" "true on" "the rule that holds"
 is "$(echo "$page" | rule med_oop_12m '.terms[0] | "\(.left_side.quantity) \(.sign) \(.right_side.quantity) \(.gap)"')" \

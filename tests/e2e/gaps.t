@@ -14,7 +14,7 @@ small_county
 more_households 200
 start_daemon
 shouwang event import "$work/county"
-gaps() { status_of '.gaps | "\(.open) \(.lost)"'; }
+gaps() { status_of '.intake | "\(.missing_count) \(.lost_count)"'; }
 gaps_are() { [ "$(gaps)" = "$1" ]; }
 # missing PUBLISHER [OLDEST]: prints the numbers that the daemon asks that publisher for
 missing() { timeout "$patience" "$build/tests/e2e/rogue" ask "$secure" "$work/yibao.key" "$server_key" "$1" "${2:-1}"; }
@@ -30,7 +30,7 @@ is "$(logged c)" "3 3" "new events whose numbers came before are not lost"
 { bills foreign 1 | sed s,/yibao,/other,; bills d 2; } | numbered secured >"$work/secured.jsonl"
 rogue say "$pub" "$work/yibao.key" medical.bill <"$work/secured.jsonl"
 becomes "2 2" "the county subscribes with CURVE" logged d
-is "$(status_of .endpoints.sub.events)" 3 "and counts what comes that way"
+is "$(status_of .endpoints.sub.event_count)" 3 "and counts what comes that way"
 becomes 1,4- "what a subscription refuses stays missing" missing secured
 like "$(among 1,4- <"$work/secured.jsonl" | send yibao -)" "(foreign_source)" "so that the publisher gets the reason"
 

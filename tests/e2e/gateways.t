@@ -57,21 +57,21 @@ for k in $(seq 1 30); do
 done >"$work/events.jsonl"
 shouwang event publish "$work/events.jsonl"
 ok $? "180 alerts"
-is "$(status_of '[.county.open_cases, (.gateways[] | select(.name == "hang") | .accepted)] | join(" ")')" "180 0" \
+is "$(status_of '[.county.open_case_count, (.gateways[] | select(.name == "hang") | .accepted_count)] | join(" ")')" "180 0" \
     "scoring does not wait for gateways"
 
 good() { [ "$(jq -r 'select(.path == "/as/good") | ."webhook-id"' "$work/sink.jsonl" | sort -u | wc -l)" -eq 30 ]; }
 wait_for good
 ok $? "the good gateway has its 30 messages while the others are ill"
-becomes 30 "and has taken them" status_of '.gateways[] | select(.name=="good") | .accepted'
-[ "$(status_of '.gateways[] | select(.name=="dead") | .waiting + .in_flight')" -eq 30 ]
+becomes 30 "and has taken them" status_of '.gateways[] | select(.name=="good") | .accepted_count'
+[ "$(status_of '.gateways[] | select(.name=="dead") | .waiting_count + .in_flight_count')" -eq 30 ]
 ok $? "the dead one's wait"
 is_down() { # is_down NAME 0|1: checks the metric of that gateway
     curl -fs "http://127.0.0.1:$http_port/metrics" | grep -q -x "shouwang_gateway_down{gateway=\"$1\"} $2"
 }
 wait_for is_down dead 1 && is_down good 0
 ok $? "a metric shows which one takes nothing"
-like "$(shouwang status | grep '^dead ')" "TAKES NO MESSAGES since $(county_date +%Y-)" "status, since when"
+like "$(shouwang status | grep '^dead ' | tr -s ' ')" "TAKES NO MESSAGES $(county_date +%Y-)" "status, since when"
 like "$(shouwang status | grep '^dead ')" "connect" "and why"
 like "$(shouwang status | grep '^good ')" "works" "the others work"
 

@@ -11,13 +11,13 @@ shouwang event import --backfill --as-of "$first" "$work/county"
 shouwang event publish --backfill --quiet "$work/county/history.jsonl"
 shouwang event end-backfill --yes >/dev/null 2>&1
 ok $? "the backfill was loaded"
-open=$(status_of .county.open_cases)
+open=$(status_of .county.open_case_count)
 echo "# ""$open cases are open"
 test "$open" -gt 20
 ok $? "and left cases open"
 has_begun() { [ "$(db "select count(*) from step where text like '%轮到这一户%'")" -gt 0 ]; }
 wait_for has_begun
-is "$(items storm list | wc -l) $(status_of .county.storms)" "0 0" "they are no storm"
+is "$(items storm list | wc -l) $(status_of .county.storm_count)" "0 0" "they are no storm"
 like "$(shouwang status)" "wait for their turn" "but a backlog"
 is "$(db "select max(n) from (select count(*) as n from step join cases using (number)
           where text like '%轮到这一户%' group by substr(area, 1, 9))")" 10 "of which a township gets ten a day"

@@ -10,13 +10,13 @@ big_county "$households"
 start_daemon
 ulimit -Sv unlimited
 shouwang event import "$work/county"
-is "$(status_of .county.households)" "$households" "a county of $households households"
+is "$(status_of .county.household_count)" "$households" "a county of $households households"
 
 watch_health
 event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang event publish -
 ok $? "hail over all of it"
 wait_for all_notified
-is "$(unnotified)" 0 "of each of $(status_of .county.open_cases) cases a person is notified"
+is "$(unnotified)" 0 "of each of $(status_of .county.open_case_count) cases a person is notified"
 ask_health
 stop_daemon
 is "$daemon_status" 0 "it ends well"

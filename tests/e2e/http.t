@@ -79,7 +79,7 @@ alert() { # alert NUMBER TYPE REFERS-TO INFOS
 <msgType>$2</msgType><scope>Public</scope>${3:+<references>qx@example.cn,61099941600000202611210940$3,$now</references>}${4:-}</alert>"
 }
 cap() { echo "$(post "${1:-qixiang}" cap+xml) $(answer '.stored // .detail')"; }
-are_red() { [ "$(status_of .county.evaluating)$(db "select household from cases where level = 'red' and state <> 'closed' order by 1" | xargs)" = "false$1" ]; }
+are_red() { [ "$(status_of .county.is_evaluating)$(db "select household from cases where level = 'red' and state <> 'closed' order by 1" | xargs)" = "false$1" ]; }
 red() { wait_for are_red "$1"; ok $? "$2"; }
 newest() { db "select body from event where body like '%capidentifier%' order by seq desc limit 1" | jq -rc "$1"; }
 

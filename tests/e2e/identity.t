@@ -20,7 +20,7 @@ bill='{"kind":"inpatient","self_paid":90000}'
     event a3 accident.report person-name/孙七妹 '{"outcome":"death"}' ',"personarea":"石桥村"'
 } | shouwang event publish -
 ok $? "three events about people who do not fit are taken"
-is "$(status_of .county.pending) $(status_of .county.doubtful)" "3 2" "they wait"
+is "$(status_of .county.pending_count) $(status_of .county.doubtful_count)" "3 2" "they wait"
 like "$(shouwang status)" "2 of them are about somebody to be decided on" "status says so"
 list=$(items match list --all)
 is "$(echo "$list" | jq -r '[.kind.name, .idno_status.name, .name, (.candidates | map(.person) | join(","))] | join(" ")' | sort)" \
@@ -45,7 +45,7 @@ like "$(xargs <<<"$out")" "P2 NAME 欧阳修远 BORN 1980 PLACE 大溪镇石桥�
 is "$(items case list | jq -r .household.id)" H100422 "the bill takes effect"
 like "$(shouwang case show 100 2>&1)" 专干刘 "the case says who decided"
 event a4 medical.bill person-idno/440524188001010014 "$bill" | shouwang event publish -
-is "$(status_of .county.pending)" 2 "the number is theirs from now on"
+is "$(status_of .county.pending_count)" 2 "the number is theirs from now on"
 
 shouwang match decline "$(id_of '章三丰')" 2>/dev/null
 is $? 2 "declining needs a reason"
@@ -62,7 +62,7 @@ is $? 2 "dropping needs a reason"
 handle=$(items event pending | jq -r 'select(.event_id == "a3") | .id')
 shouwang event drop-pending --yes "$handle" "$(id_of '章三丰')" --reason 不是我县的人 --by 专干刘 2>/dev/null
 ok $? "one event and all of a person are dropped"
-is "$(status_of .county.pending) $(shouwang match list --all | grep -c 章)" "0 0" "nothing waits"
+is "$(status_of .county.pending_count) $(shouwang match list --all | grep -c 章)" "0 0" "nothing waits"
 out=$(shouwang event drop-pending --yes "$handle" --reason 再来一次 2>&1)
 is $? 1 "what waits no longer cannot be dropped"
 like "$out" "no such event waits" "which is reported"
@@ -75,7 +75,7 @@ is "$(db "select count(*) from event where body like '%pending.drop%' and body l
 is "$(items event pending | jq -r 'select(.is_withdrawn) | .event_id')" b1 "what is taken back while it waits is marked"
 is "$(shouwang event pending | grep -c withdrawn)" 1 "and people see it"
 shouwang event drop-pending --yes $(items event pending | jq -r .id) --reason 测试 --by 专干刘 2>/dev/null
-is "$(status_of .county.pending)" 0 "it can be dropped like the others"
+is "$(status_of .county.pending_count)" 0 "it can be dropped like the others"
 is "$(control -o /dev/null -w '%{http_code}' "http://localhost/api/v1/match/person?person=P77")" 404 "nobody"
 
 # ---- no name is stored in clear ------------------------------------------------------------------
@@ -88,8 +88,8 @@ stop_daemon
 is "$(none_in "$work"/data/shouwang*)" 0 "nor in the snapshot"
 rm -f "$work"/data/*.snapshot
 start_daemon
-is "$(status_of '.county | del(.evaluations)')" "$(echo "$state" | jq 'del(.evaluations)')" "the log alone gives the same county"
+is "$(status_of '.county | del(.evaluation_count)')" "$(echo "$state" | jq 'del(.evaluation_count)')" "the log alone gives the same county"
 event a5 medical.bill person-idno/440524188001010014 "$bill" | shouwang event publish -
-is "$(status_of .county.pending)" 0 "and the same decisions"
+is "$(status_of .county.pending_count)" 0 "and the same decisions"
 stop_daemon
 done_testing

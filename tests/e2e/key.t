@@ -35,7 +35,7 @@ shouwang db verify --log --key-file "$key" "$work/copy.db" >/dev/null
 ok $? "that of a copy, too"
 out=$(shouwang db verify --log --key-file "$work/none" "$work/copy.db" 2>&1)
 like "$out" "none is missing" "not without it"
-before=$(status_of '.county | del(.evaluations)')
+before=$(status_of '.county | del(.evaluation_count)')
 stop_daemon
 is "$(places "$work"/data/shouwang*)" "$key " "nor is it in the snapshot"
 
@@ -47,9 +47,9 @@ fails() { # fails SUBSTRING NAME: checks that the daemon refuses to start and sa
 again() { # again NAME: checks that the daemon starts with its previous state
     rm -f "$work"/data/*.snapshot
     start_daemon
-    is "$(status_of '.county | del(.evaluations)')" "$before" "$1"
+    is "$(status_of '.county | del(.evaluation_count)')" "$before" "$1"
     event a1 medical.bill person-idno/11010519491231002X "$bill" | timeout "$patience" "$build/shouwang" event publish - >"$work/again.txt" 2>&1
-    is "$(status_of '.county | del(.evaluations)')" "$before" "and whom the numbers mean"
+    is "$(status_of '.county | del(.evaluation_count)')" "$before" "and whom the numbers mean"
     stop_daemon
 }
 kept=$(cat "$key")

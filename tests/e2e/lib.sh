@@ -275,7 +275,7 @@ unnotified() {
         (select 1 from step where number = c.number and kind in ('message', 'deferred', 'no_owner'))"
 }
 all_notified() { # every village gets a case, so zero open cases means not finished
-    [ "$(status_of '.county | .open_cases == 0 or .evaluating')$(unnotified)" = false0 ]
+    [ "$(status_of '.county | .open_case_count == 0 or .is_evaluating')$(unnotified)" = false0 ]
 }
 
 # Polls the health endpoint in the background and records the gaps between answers. ask_health

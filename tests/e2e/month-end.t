@@ -13,7 +13,7 @@ shouwang event import "$work/county"
 sink_mode sms hang
 sink_mode team hang
 event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang event publish -
-is_sent() { [ "$(status_of .county.evaluating)" = false ] && [ "$(db "select count(*) from message")" -gt 0 ]; }
+is_sent() { [ "$(status_of .county.is_evaluating)" = false ] && [ "$(db "select count(*) from message")" -gt 0 ]; }
 wait_for is_sent
 ok $? "messages are on their way to gateways that hang"
 cat >"$work/rules/new.yaml" <<END
@@ -28,10 +28,10 @@ rules:
     message: "{{hh.members_n}}口人"
 END
 shouwang rules reload --release --by 李主任 --reason 演练 >/dev/null 2>&1
-is_held() { [ "$(status_of '.county | .storms == 1 and (.evaluating | not)')" = true ]; }
+is_held() { [ "$(status_of '.county | .storm_count == 1 and (.is_evaluating | not)')" = true ]; }
 wait_for is_held
 ok $? "a rule that means everybody is held as a storm"
-echo "# $(status_of .county.notices) notices wait"
+echo "# $(status_of .county.notice_count) notices wait"
 
 # ---- the month end -------------------------------------------------------------------------------
 
@@ -56,7 +56,7 @@ sink_mode team ok
 shouwang storm release 1 --by 李主任 --reason 演练 2>/dev/null
 is $? 0 "the storm is released"
 wait_for all_notified
-is "$(unnotified)" 0 "of each of $(status_of .county.open_cases) cases a person is notified, today or in the morning"
+is "$(unnotified)" 0 "of each of $(status_of .county.open_case_count) cases a person is notified, today or in the morning"
 ask_health
 stop_daemon KILL # a clean shutdown would wait for the gateways
 done_testing

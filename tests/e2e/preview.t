@@ -23,7 +23,7 @@ shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 for n in $(seq 10 49); do
     event "b$n" medical.bill "household/H1005$n" '{"person":"PX'"$n"'","kind":"inpatient","self_paid":3000}'
 done | shouwang event publish -
-is "$(status_of .county.open_cases)" 0 "forty bills of 3000 yuan are below every line"
+is "$(status_of .county.open_case_count)" 0 "forty bills of 3000 yuan are below every line"
 
 # Prints the state that a preview must not change: log, record, cases, messages, tasks and snapshot.
 state() {
@@ -59,15 +59,15 @@ like "$text" "有变化的 40 户（全县 42 户）：新增预警 40，升级 
 like "$text" "新增和升级的在 2 个乡镇，最多的是大溪镇（30 户）" "with the places"
 like "$text" "预警激增，会扣住：40 户，“一般农户有人本年度自付医疗费过线”" "and what would be held"
 is "$(state)" "$before" "looking changed nothing: no input, no step, no message, no task, no snapshot"
-is "$(status_of .rules.digest)" "$(shown .active)" "and the rules in force are what they were"
+is "$(status_of .active_rules.digest)" "$(shown .active)" "and the rules in force are what they were"
 
 # ---- the result matches the preview --------------------------------------------------------------
 cp "$work/other/params.yaml" "$work/rules/params.yaml"
 shouwang rules reload >/dev/null
-is_held() { [ "$(status_of .county.storms)" = 1 ]; }
+is_held() { [ "$(status_of .county.storm_count)" = 1 ]; }
 wait_for is_held
-is "$(status_of .county.open_cases)" "$(shown .cases.opened)" "saved, it opens as many cases as were shown"
-is "$(status_of '.county.by_level | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
+is "$(status_of .county.open_case_count)" "$(shown .cases.opened)" "saved, it opens as many cases as were shown"
+is "$(status_of '.county.households_by_level | map({(.level.name): .count}) | add | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
     "$(shown '[.households.levels[].after | tostring] | join(" ")')" "on the same levels"
 is "$(items storm list | jq -r '"\(.rule.name) \(.held_count)"')" "$(shown '.storms[] | "\(.rule) \(.held)"')" \
     "held as was shown"

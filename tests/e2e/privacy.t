@@ -79,7 +79,7 @@ each() { # each FROM TO: prints events with number $1 and phone $2 in various fi
 }
 each 191 240 >"$work/events.jsonl"
 shouwang event publish "$work/events.jsonl" >>"$work/output.txt" 2>&1
-is "$(status_of .inputs.accepted)" "$(($(db 'select n_event from service') + $(db 'select n_reply from service')))" \
+is "$(status_of .intake.accepted_count)" "$(($(db 'select n_event from service') + $(db 'select n_reply from service')))" \
     "what was taken is in the log"
 ok "$(($(db 'select count(*) from rejected') < 500))" "many were refused and kept"
 
@@ -155,23 +155,23 @@ fi
 
 # ---- matching by identity number still works -----------------------------------------------------
 idno=$(head -1 "$work/numbers" | cut -d' ' -f1)
-before=$(status_of .inputs.accepted)
+before=$(status_of .intake.accepted_count)
 event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang event publish -
 ok $? "a person is found by the number"
 is "$(db "select count(*) from event where body like '%$idno%'")" 0 "which is not kept"
-is "$(status_of .inputs.accepted)" $((before + 1)) "the event is"
+is "$(status_of .intake.accepted_count)" $((before + 1)) "the event is"
 state=$(status_of .county)
 pending=$(items event pending)
 ok $(($(echo "$pending" | grep -c .) == 0)) "events wait for people who are not registered"
 stop_daemon
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the snapshot"
 start_daemon
-is "$(status_of '.county | del(.evaluations)')" "$(echo "$state" | jq 'del(.evaluations)')" "it gives the same county"
+is "$(status_of '.county | del(.evaluation_count)')" "$(echo "$state" | jq 'del(.evaluation_count)')" "it gives the same county"
 is "$(items event pending)" "$pending" "and the same events wait"
 stop_daemon
 rm -f "$work"/data/*.snapshot "$work"/data/*.snap*
 start_daemon
-is "$(status_of '.county | del(.evaluations)')" "$(echo "$state" | jq 'del(.evaluations)')" "the log alone gives the same county"
+is "$(status_of '.county | del(.evaluation_count)')" "$(echo "$state" | jq 'del(.evaluation_count)')" "the log alone gives the same county"
 event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang event publish - >"$work/again.txt" 2>&1
 like "$(cat "$work/again.txt")" "0 stored, 1 known already" "and knows the repeat"
 stop_daemon

@@ -11,7 +11,7 @@ start_daemon
 shouwang event import "$work/county" >/dev/null 2>&1
 like "$(shouwang rules check)" "2026 is provisional: the statutory holidays apply" "rules check marks the year"
 like "$(shouwang status)" "2026 is provisional: the statutory holidays apply" "so does status"
-is "$(status_of .calendar.provisional)" true "and its JSON"
+is "$(status_of 'if .missing_year then true else null end')" true "and its JSON"
 stop_daemon
 at 2065-03-02
 like "$(shouwang rules check)" "2065 is provisional and incomplete" "a year beyond the table of lunar dates gets a warning"

@@ -34,10 +34,10 @@ say gateway pause sms
 alert 1 6000
 stop_daemon KILL
 start_daemon
-like "$(shouwang message summary)" "PAUSED since" "a pause outlasts kill -9"
+like "$(shouwang gateway list | tr -s " ")" "PAUSED 20" "a pause outlasts kill -9"
 is "$(metric 'gateway_paused{gateway="sms"}')" 1 "and is a metric"
 clock 600
-is "$(items message summary | jq .under_20m)" 1 "the text waits, and grows older"
+is "$(items gateway list | jq .under_20m_count)" 1 "the text waits, and grows older"
 deadline() { db 'select max(channel_until) from message'; }
 has_moved() { [ "$(deadline)" != "$1" ]; }
 was=$(deadline)
@@ -45,7 +45,7 @@ clock 1900
 wait_for has_moved "$was"
 ends_with "spare:-" || clock 2300 # a clock jump counts as downtime, which adds five minutes
 comes_to "sms:superseded spare:-" "after its minutes it is the next channel's"
-like "$(shouwang message summary | grep ^spare)" "not configured" "which is named as missing"
+like "$(shouwang gateway list | grep ^spare)" "not configured" "which is named as missing"
 
 kannel spare >>"$SHOUWANG_CONFIG"
 echo second-secret >"$work/password"
@@ -80,9 +80,9 @@ comes_to "sms:dropped" "a text that waits is given up"
 like "$(shouwang case show 100)" "不再发送：检修" "and its case says why"
 alert 2 27182
 call_in mo "from=13800138001&text=101%2031&id=m2"
-is "$(status_of '.gateways[0].waiting')" 2 "others wait"
+is "$(status_of '.gateways[0].waiting_count')" 2 "others wait"
 shouwang household erase --yes H100422 --by 李主任 --reason 本人申请 >/dev/null
-is "$(status_of '.gateways[0].waiting')" 0 "until their household is erased"
+is "$(status_of '.gateways[0].waiting_count')" 0 "until their household is erased"
 shouwang db verify >/dev/null
 ok $? "the record is whole"
 stop_daemon

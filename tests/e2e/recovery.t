@@ -47,7 +47,7 @@ is "$(metric recovery_kit_confirmed)" 0 "so do the metrics"
 ! shouwang kit confirm 00000000 2>/dev/null && [ -e "$kit" ]
 ok $? "a wrong code confirms nothing"
 shouwang kit confirm "$(code "$work/safe/kit1")" --by 王芳 >/dev/null
-is "$(status_of .backup.kit) $(metric recovery_kit_confirmed)" "confirmed 1" "the code in the copy does"
+is "$(status_of .backup.kit.name) $(metric recovery_kit_confirmed)" "confirmed 1" "the code in the copy does"
 shouwang kit create >/dev/null
 is "$(grep -rl AGE-SECRET-KEY "$work"/data*)" "" "the private key is gone from the machine, and stays away"
 
@@ -83,7 +83,7 @@ clock_at "2026-11-25 10:00"
 becomes 1 "the county hears when backups stop" alerts 已经很久没有备份
 like "$(shouwang db status)" "NO RECENT BACKUP" "as status says"
 shouwang db backup >/dev/null
-is "$(ls "$work/nas/shouwang") $(status_of .backup.trouble)" "$(ls "$work/backups") none" "the next backup catches up"
+is "$(ls "$work/nas/shouwang") $(status_of .backup.trouble.name)" "$(ls "$work/backups") none" "the next backup catches up"
 
 # ---- a change of keys ----------------------------------------------------------------------------
 
@@ -138,7 +138,7 @@ event e2 house.lost household/H100422 '{"cause":"fire","damage":"collapsed"}' | 
 ok $(($(db "select max(number) from cases") <= lost_case)) "no case number is used again"
 mkdir -p "$work/backups" "$work/nas/shouwang"
 shouwang db backup >/dev/null && unpack "$(newest "$work/backups")" "$work/again" "$work/safe/kit2"
-is "$? $(status_of .backup.kit)" "0 confirmed" "backups go on, for the same kit"
+is "$? $(status_of .backup.kit.name)" "0 confirmed" "backups go on, for the same kit"
 shouwang kit create --force >/dev/null && shouwang db backup >/dev/null
 ! unpack "$(newest "$work/backups")" "$work/leaked" "$work/safe/kit2" 2>/dev/null && unpack "$(newest "$work/backups")" "$work/safer"
 ok $? "a kit that was replaced opens no later backup"

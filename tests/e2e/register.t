@@ -65,7 +65,7 @@ shouwang upload show "$waiting" --wait >/dev/null 2>&1
 becomes ready "the upload still waits after a restart" eval "shouwang upload show $waiting --format json 2>/dev/null | jq -r .state.name"
 shouwang upload confirm "$waiting" >/dev/null 2>&1
 becomes "H1 H2" "once confirmed it leaves the roll" roll .household
-is "$(status_of .county.households) $(roll .household --ended)" "2 H3 H7" "and the figures, and is listed as ended"
+is "$(status_of .county.household_count) $(roll .household --ended)" "2 H3 H7" "and the figures, and is listed as ended"
 shouwang household restore H3 --by 王芳 --reason 又迁回来了 2>/dev/null
 is "$(roll .household)" "H1 H2 H3" "a person can bring it back"
 

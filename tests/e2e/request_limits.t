@@ -33,10 +33,10 @@ ok $? "the allowance comes back"
 for i in $(seq 500); do
     event "b$i" medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}'
 done >"$work/bills"
-read -r before commits <<<"$(status_of '"\(.county.evaluations) \(.store.commits)"')"
+read -r before commits <<<"$(status_of '"\(.county.evaluation_count) \(.store.commit_count)"')"
 shouwang event publish "$work/bills" >/dev/null 2>&1
-evaluations=$(($(status_of .county.evaluations) - before))
-commits=$(($(status_of .store.commits) - commits))
+evaluations=$(($(status_of .county.evaluation_count) - before))
+commits=$(($(status_of .store.commit_count) - commits))
 echo "# $evaluations evaluations in $commits commits"
 # A short history is evaluated after each bill, and a long one at most three times in each commit.
 # The number of commits depends on the machine's speed.

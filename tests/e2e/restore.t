@@ -19,7 +19,7 @@ hurt() { # hurt ID HOUSEHOLD: reports a red event, which is never deferred
 sent() { [ "$(wc -l <"$work/sink.jsonl")" -ge "$1" ]; }
 cases() { db "select number, household, state, outcome from cases order by number" | tr '\n' ' '; }
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
-sms_is_held() { [ "$(status_of '.gateways[] | select(.name == "sms") | .waiting > 0 and .in_flight == 0')" = true ]; }
+sms_is_held() { [ "$(status_of '.gateways[] | select(.name == "sms") | .waiting_count > 0 and .in_flight_count == 0')" = true ]; }
 put_back() { # copies the backup into place by hand
     stop_daemon
     rm "$work"/data/shouwang.db*
@@ -69,6 +69,6 @@ is "$(db "select distinct status from message where number > 100")" dropped "it 
 before=$(wc -l <"$work/sink.jsonl")
 stop_daemon
 start_daemon
-is "$(status_of .store.restored.holds)" false "another start is no restore"
+is "$(status_of .store.is_holding)" false "another start is no restore"
 is "$(wc -l <"$work/sink.jsonl")" "$before" "and sends nothing"
 done_testing

@@ -32,7 +32,7 @@ like "$(refund new-1 27182.81)" "1 known already" "what came meanwhile is known"
 is_nowhere() { [ -z "$(files_with 31415)" ]; }
 wait_for is_nowhere # the snapshot is rewritten in the background
 ok $? "no file has them"
-is "$(status_of '.county | .households, .persons' | tr '\n' ' ')" "2 2 " "everybody is still registered"
+is "$(status_of '.county | .household_count, .person_count' | tr '\n' ' ')" "2 2 " "everybody is still registered"
 shouwang db verify >/dev/null
 ok $? "every row that is missing is explained"
 stop_daemon

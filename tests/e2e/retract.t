@@ -7,7 +7,7 @@ write_config
 small_county
 start_daemon
 shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
-has_open() { [ "$(status_of '.county | if .evaluating then -1 else .open_cases end')" = "$1" ]; }
+has_open() { [ "$(status_of '.county | if .is_evaluating then -1 else .open_case_count end')" = "$1" ]; }
 bills=$work/医保局结算.csv
 write_bills() {
     printf '身份证号,结算日期,结算单号,医疗类别,医疗费总额,个人负担\n%s\n' \

@@ -11,11 +11,11 @@ shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/de
 fire() { event "fire-$1" accident.fire "household/$1" '{}' | shouwang event publish - >/dev/null 2>&1; }
 open_cases() { db "select count(*) from cases where state <> 'closed'"; }
 code_in() { sed -n 's/.*--end-cases \([0-9a-f]*\) .*/\1/p' <<<"$1"; }
-is_held() { [ -n "$(status_of .rules.held)" ]; }
+is_held() { [ -n "$(status_of '.active_rules.hold_reason // empty')" ]; }
 who=(--by 李主任 --reason 停用)
 fire H100421
-before=$(status_of .rules.digest)
-unchanged() { is "$(status_of .rules.digest) $(open_cases)" "$before $1" "$2"; }
+before=$(status_of .active_rules.digest)
+unchanged() { is "$(status_of .active_rules.digest) $(open_cases)" "$before $1" "$2"; }
 
 switch_fire_off
 kill -HUP "$daemon_pid"

@@ -69,7 +69,7 @@ like "$(says yibao /yibao c visit.done household/H9 {})" "(foreign_type)" "no ot
 like "$(says platform /platform c person.erase person/P1 '{"by":"a","reason":"b"}')" "(foreign_type)" "no erasing"
 like "$(bill clinic /yibao r P1 1 ',"reverses":"YB1"')" "(foreign_source)" "no taking back of another's bill"
 bill clinic /clinic r P1 1 ',"reverses":"YB1"' >/dev/null
-is "$(status_of .county.open_cases)" 1 "under one's own source it takes back nothing"
+is "$(status_of .county.open_case_count)" 1 "under one's own source it takes back nothing"
 like "$(bill clinic /yibao YB2)" "(foreign_source)" "no using up of another's id"
 like "$(bill yibao /yibao YB2 P2 20)" "1 stored" "whose bill counts"
 like "$(bill yibao /yibao2 x)" "(foreign_source)" "a source that only begins alike"
@@ -111,7 +111,7 @@ before=$(peak)
 cut='endpoint_cut_total{endpoint="secure"}'
 is "$("$build/tests/e2e/rogue" endless "$secure" "$work/clinic.key" "$server_key")" cut "a message without end"
 rogue deaf "$secure" "$work/clinic.key" "$server_key"
-dropped() { [ "$(status_of .endpoints.secure.unreachable)" -gt 0 ] || metric_is "$cut" -gt 1; }
+dropped() { [ "$(status_of .endpoints.secure.unreachable_count)" -gt 0 ] || metric_is "$cut" -gt 1; }
 wait_for dropped
 ok $? "answers that nobody reads are not kept"
 kill $!

@@ -86,7 +86,7 @@ event bill medical.bill person/P2 '{"kind":"inpatient","self_paid":20000}' | sho
 due() { db "select date(due / 1000000 + 8 * 3600, 'unixepoch') from cases where household = 'H100422'"; }
 was=$(due)
 shouwang holiday set 2027 --holiday 元旦,2027-01-01,2027-01-05 --workday 2027-01-09 >/dev/null
-is "$(status_of .calendar.provisional) $(get holiday/show .missing)" "null 0" "the year is entered"
+is "$(status_of 'if .missing_year then true else null end') $(get holiday/show .missing)" "null 0" "the year is entered"
 like "$(shouwang rules check)" "2028 is provisional" "rules check knows it too"
 [[ $(due) > $was ]]
 ok $? "the deadline of an open case has moved from $was to $(due)"

@@ -76,7 +76,7 @@ like "$(shouwang setup link 2>&1)" "this county has a register" "a live county g
 
 restore() { stop_daemon; rm -f "$work"/data/shouwang.db*; cp "$work/backup.db" "$work/data/shouwang.db"; pass 60; start_daemon; }
 restore
-is "$(status_of .county.in_setup) $(session kept) $(session officer)" "true 401 401" "a backup from before the finish revives no session"
+is "$(status_of .county.is_in_setup) $(session kept) $(session officer)" "true 401 401" "a backup from before the finish revives no session"
 key=$(new_key)
 shouwang setup finish --yes >/dev/null
 restore
@@ -87,7 +87,7 @@ rm -r "$work"/data/*
 start_daemon
 key=$(new_key)
 shouwang event import "$work/county" >/dev/null 2>&1
-is "$(open_link late "$key") $(session late) $(status_of .county.in_setup)" "403 401 false" \
+is "$(open_link late "$key") $(session late) $(status_of .county.is_in_setup)" "403 401 false" \
     "an unused link dies when the county is loaded from the shell"
 stop_daemon
 is "$daemon_status" 0 "the daemon ends cleanly"

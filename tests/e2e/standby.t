@@ -21,14 +21,14 @@ is "$? $(ls "$work/data-b")" "0 shouwang.key" "with the key it waits, without a 
 echo "# edited on one machine" >>"$work/rules/messages.yaml"
 shouwang rules reload >/dev/null && shouwang wording set signature 清岭县防返贫 >/dev/null
 ok $? "rules and settings change on the active machine"
-digest=$(status_of .rules.digest)
+digest=$(status_of .active_rules.digest)
 like "$(collapse H100421)" "1 stored" "an event is acknowledged"
 
 halt a KILL
 is_active b
 is "$(curl -s "http://127.0.0.1:$http_port/-/ready")" ready "after kill -9 the standby takes over"
 like "$(collapse H100421)" "0 stored" "it knows the acknowledged event"
-is "$(status_of .rules.digest)" "$digest" "its older folder does not replace the rules"
+is "$(status_of .active_rules.digest)" "$digest" "its older folder does not replace the rules"
 like "$(shouwang status)" "rule folder differs" "and status says so"
 collapse H100422 >/dev/null
 is "$(case_of H100421) $(case_of H100422)" "100 101" "case numbers go on"

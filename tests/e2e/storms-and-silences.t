@@ -20,14 +20,14 @@ shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
     event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":3000}'
     event b2 medical.bill household/H100423 '{"person":"P3","kind":"inpatient","self_paid":3000}'
 } | shouwang event publish -
-is "$(status_of .county.open_cases)" 0 "two bills of 3000 yuan are below every line"
+is "$(status_of .county.open_case_count)" 0 "two bills of 3000 yuan are below every line"
 
 # ---- a threshold of 20000 mistyped as 2000 -------------------------------------------------------
 sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/rules/params.yaml"
 shouwang rules reload >/dev/null
-is_held() { [ "$(status_of .county.storms)" = 1 ]; }
+is_held() { [ "$(status_of .county.storm_count)" = 1 ]; }
 wait_for is_held
-is "$(status_of .county.storms)" 1 "new lines that raise many are held"
+is "$(status_of .county.storm_count)" 1 "new lines that raise many are held"
 is "$(items message list | wc -l)" 0 "and not one message has left"
 like "$(shouwang status)" "shouwang storm list" "status says so"
 text=$(shouwang storm list)
@@ -42,7 +42,7 @@ like "$out" "there is no storm/7" "is said to be none"
 is "$(items case list | jq -r .is_held | uniq)" true "the list of cases says that they are held"
 like "$(shouwang storm preview 1 | tr -s ' ')" "yellow 2 2 0" "a discard is previewed by level"
 like "$(shouwang storm preview 1 2>&1)" "shouwang event retract FILE" "the preview names the remedy for a wrong file"
-is "$(status_of .county.open_cases)" 2 "and changes nothing"
+is "$(status_of .county.open_case_count)" 2 "and changes nothing"
 shouwang storm discard 1 --by 李主任 --reason 点错了 >/dev/null 2>&1
 shouwang storm undo 1 --by 李主任 --reason 点错了 2>/dev/null
 is "$(items storm list | jq -r '"\(.state.name) \(.held_count)"')" "held 2" "a discard can be undone"
@@ -50,7 +50,7 @@ shouwang storm discard 1 --by 李主任 --reason 少写一个零 >/dev/null 2>&1
 is $? 0 "discarded"
 is "$(items storm list | jq -r '.state.name + " " + .by + " " + .reason')" \
     "discarded 李主任 少写一个零" "with name and reason"
-is "$(status_of .county.notices)" 0 "nothing waits any more"
+is "$(status_of .county.notice_count)" 0 "nothing waits any more"
 
 # ---- corrected, mistyped and corrected again within a second -------------------------------------
 write_line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min/\1$1, min/" "$work/rules/params.yaml"; }
@@ -58,10 +58,10 @@ for line in 20000 2000 20000; do
     write_line $line
     shouwang rules reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null
 done
-is_calm() { [ "$(status_of .county.evaluating)" = false ] && [ "$(status_of .county.open_cases)" = 0 ]; }
+is_calm() { [ "$(status_of .county.is_evaluating)" = false ] && [ "$(status_of .county.open_case_count)" = 0 ]; }
 wait_for is_calm
-is "$(status_of .county.open_cases)" 0 "a typo that was put right at once leaves no case"
-is "$(status_of .county.storms)" 0 "and no storm"
+is "$(status_of .county.open_case_count)" 0 "a typo that was put right at once leaves no case"
+is "$(status_of .county.storm_count)" 0 "and no storm"
 is "$(items message list | wc -l)" 0 "and no one was notified"
 
 # ---- silences --------------------------------------------------------------------------------------

@@ -112,7 +112,7 @@ shouwang event import "$work/县医院.csv" 2>"$work/import.txt"
 is $? 1 "rows that give neither number nor name with birth or village are refused"
 is "$(sed -n 's/.*县医院.csv:\([0-9]*\): .*nor is there a name.*/\1/p' "$work/import.txt" | tr '\n' ' ')" "4 5 " \
     "by their lines, with the reason"
-is "$(status_of .county.pending) $(status_of .county.doubtful)" "2 2" "the others wait"
+is "$(status_of .county.pending_count) $(status_of .county.doubtful_count)" "2 2" "the others wait"
 list=$(items match list --all)
 is "$(echo "$list" | jq -r '[.kind.name, .idno_status.name, .name, .birth_year, .reported_area, (.candidates | map(.person) | join(","))] | join(" ")' | sort)" \
     "candidate none 欧阳修远 1980 大溪镇石桥村 P2

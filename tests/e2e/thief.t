@@ -36,7 +36,7 @@ cp "$work/医保局11月.csv" "$work/inbox/医保局/"
 cp "$work/医保局11月.csv" "$work/inbox/" # where versions before 0.4.0 look for it
 "$build/shouwang" event import --watch --wait 0 2>"$work/inbox.log" &
 pids="$pids $!"
-is_imported() { [ "$(status_of .county.pending)" -gt 0 ]; }
+is_imported() { [ "$(status_of .county.pending_count)" -gt 0 ]; }
 wait_for is_imported
 ok $? "a list comes through the inbox"
 event lost house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - 2>/dev/null

@@ -34,7 +34,7 @@ back() { rm -rf "$work/data" && cp -r "$work/$1" "$work/data"; }
 ask() { sql read "$work/$1/shouwang.db" "$2"; } # ask NAME SQL: queries saved data
 evaluated() { [ "$(db "select version like '% 9.%' and upgrade_day is null and not rules_changed from county")" = 1 ]; }
 passed() { # checks that the engine has caught up with today
-    [ "$(status_of .county.evaluating) $(db "select today = julianday('$today') - 2440587.5 and not outage from county")" = "false 1" ]
+    [ "$(status_of .county.is_evaluating) $(db "select today = julianday('$today') - 2440587.5 and not outage from county")" = "false 1" ]
 }
 same="number, household, area, state, outcome, owner, opened"
 statuses="select id, state, status from message order by id"
@@ -169,7 +169,7 @@ like "$(cat "$work/daemon.log")" "go on with that or a later one" "and says what
 is "$(sql dump "$work/data/shouwang.db" | diff - <(sql dump "$work/released/shouwang.db"))" "" "nothing in the database changes"
 program tests/e2e/other/shouwangd
 start_daemon
-is "$(status_of .store.restored)" null "the later one goes on, and takes that for no restore"
+is "$(status_of .store.restored_at)" null "the later one goes on, and takes that for no restore"
 is "$(db "select count(*) from cases")" "$(ask released "select count(*) from cases")" "with the same cases"
 stop_daemon
 done_testing

@@ -15,7 +15,7 @@ shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 
 history() { items rules history | jq -r "$1"; } # newest first
 line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min: [0-9]*/\1$1, min: 1000/" "$work/rules/params.yaml"; }
-active() { status_of .rules.digest; }
+active() { status_of .active_rules.digest; }
 folder() { (cd "$work/rules" && find . -type f -exec sha256sum {} + | sort -k 2 | sha256sum); }
 code_back() { ending_code "${1:-$(history .number | sed -n 2p)}"; }
 back() { shouwang rules rollback "$@" --end-cases "$(code_back "$(grep -x "[0-9]*" <<<"${1:-}")")" --by 李主任 --reason "写错了"; }
@@ -57,7 +57,7 @@ is "$? $(active)" "1 $good" "rules that concern forty households are held"
 like "$out" "households that get a level or a higher one: 40; more than 10" "with the numbers"
 like "$out" "shouwang rules reload --release" "and the way to release them"
 like "$(shouwang status)" "WAIT FOR A RELEASE" "status says so"
-is "$(status_of .county.open_cases)" 0 "no household was evaluated with them"
+is "$(status_of .county.open_case_count)" 0 "no household was evaluated with them"
 shouwang rules reload --release >/dev/null 2>&1
 is "$? $(active)" "1 $good" "nobody releases them without a name"
 cp "$work/params.yaml" "$work/rules/params.yaml"
@@ -69,16 +69,16 @@ is "$(folder)" "$before" "and the files are as before"
 line 2000
 stop_daemon
 start_daemon
-is "$(active) $(status_of '.rules.held != ""')" "$good true" "nor does a restart"
+is "$(active) $(status_of '.active_rules.hold_reason != null')" "$good true" "nor does a restart"
 line 17000
 (shouwang rules reload --by 甲 --reason 一 >/dev/null) & # two reloads, with different files
 wait $!
 line 2000
 shouwang rules reload --release --by 李主任 --reason "按新标准" >"$work/out"
-is "$? $(status_of '.rules.held')" "0 " "somebody's word releases them"
+is "$? $(status_of '.active_rules.hold_reason // empty')" "0 " "somebody's word releases them"
 like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is reported"
 is "$(history '"\(.number) \(.by) \(.preview.cases)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
-all_evaluated() { [ "$(status_of '"\(.county.open_cases) \(.county.evaluating)"')" = "40 false" ]; }
+all_evaluated() { [ "$(status_of '"\(.county.open_case_count) \(.county.is_evaluating)"')" = "40 false" ]; }
 wait_for all_evaluated
 ok $? "it comes out as previewed"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
@@ -111,7 +111,7 @@ echo "随手记" >"$work/rules/notes.txt"
 shouwang rules preview 6 --limit 1000 --format json >"$work/preview.json"
 back >"$work/out" 2>&1
 is $? 0 "the rules before the present ones come back"
-settled() { [ "$(status_of .county.evaluating)" = false ]; }
+settled() { [ "$(status_of .county.is_evaluating)" = false ]; }
 wait_for settled
 db "select substr(id, 11) || ' ' || coalesce(level, 'none') from (select 0 as entry, id, level from subject
     union all select entry, id, level from subject_journal) where id like 'household/%' order by entry" >"$work/subjects"
@@ -119,7 +119,7 @@ is "$(jq -r '.list[] | select(.household != "") | .household' "$work/preview.jso
     echo "$h $(awk -v h="$h" '$1 == h { l = $2 } END { print l == "" ? "none" : l }' "$work/subjects")"; done | sort)" \
     "$(jq -r '.list[] | select(.household != "") | "\(.household) \(.after)"' "$work/preview.json" | sort)" \
     "$(jq '.list | length' "$work/preview.json") households stand where their preview said"
-is "$(status_of '.county.by_level | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
+is "$(status_of '.county.households_by_level | map({(.level.name): .count}) | add | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
     "$(jq -r '[.households.levels[].after | tostring] | join(" ")' "$work/preview.json")" "and all others where they stood"
 like "$(cat "$work/out")" "the rule files are as in: 第6次启用（" "which they say"
 is "$(history '"\(.number) \(.origin) \(.by)"' | head -1)" "8 rollback 李主任" "it is an activation like any other"

@@ -52,7 +52,7 @@ async function measure(name, work, limit = Infinity) {
   const start = performance.now();
   await work();
   const seconds = (performance.now() - start) / 1000;
-  if (!(await status()).county.in_backfill) await sendBill();
+  if (!(await status()).county.is_in_backfill) await sendBill();
   await until(() => children().length === 0);
   clearInterval(sampler);
   const slowest = await takeSlowest(), [peak, after] = ['VmHWM', 'VmRSS'].map(field => megabytes(proc('status'), field));
@@ -130,6 +130,6 @@ await measure('midnight with a retention purge', async () => {
   await goTo('2026-10-01T00:01');
   await until(() => county.read('log').includes('expired data was purged'));
 });
-console.log(`${(await status()).county.open_cases} open cases, ${(fs.statSync(`${county.work}/data/shouwang.db`).size / 1e6).toFixed(0)} MB of database`);
+console.log(`${(await status()).county.open_case_count} open cases, ${(fs.statSync(`${county.work}/data/shouwang.db`).size / 1e6).toFixed(0)} MB of database`);
 console.log(`/-/healthy within ${HEALTHY_MS} ms, at most ${MEMORY_MB} MB, the report within ${REPORT_SECONDS} s:`, misses.length > 0 ? `NO (${misses.join('; ')})` : 'yes');
 process.exit(await county.stop() || Number(misses.length > 0));

@@ -11,7 +11,7 @@ county.env.LD_PRELOAD += ` ${build}/tests/bench/turns.so`;
 county.env.TURNS = `${county.work}/turns`;
 await county.open({ households: HOUSEHOLDS });
 const clerk = await county.login('county');
-const isQuiet = async () => !JSON.parse(await county.tool('status', '--format=json')).county.evaluating;
+const isQuiet = async () => !JSON.parse(await county.tool('status', '--format=json')).county.is_evaluating;
 let longest = 0, busiest = 0;
 
 async function call(path, args, who = clerk) {

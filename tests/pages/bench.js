@@ -11,7 +11,7 @@ const number = await county.collapse('H1000');
 await county.publish(...homes.map(h => ['house.lost', `household/${h.split(',')[0]}`, { cause: 'wind', damage: 'severe' }]));
 await county.publish(county.bill(1001, 90000),
   ['registry.person', 'person/P1000', { household: 'H1000', idno: '610999195001010014', phone: '15900001234' }]);
-await until('quiet', async () => !JSON.parse(await county.tool('status', '--format=json')).county.evaluating);
+await until('quiet', async () => !JSON.parse(await county.tool('status', '--format=json')).county.is_evaluating);
 const chief = await county.login('county'), cadre = await county.login('cadre');
 const loop = () => fs.readFileSync(`/proc/${county.daemon.pid}/schedstat`, 'utf8').split(' ')[0] / 1e6;
 const children = () => fs.readFileSync(`/proc/${county.daemon.pid}/stat`, 'utf8').split(' ').slice(15, 17).reduce((ms, n) => ms + 10 * n, 0);

@@ -82,7 +82,7 @@ got = await publish("toomany", ...events, events[0]);
 ok(got.slice(1, 6).join(" ") === "ANSWER toomany 0 1000 1", "the thousand and first is refused");
 
 const state = await (await fetch(status)).json();
-ok(state.inputs.rejected === 3 && state.inputs.duplicates === 1002, "the daemon counts the same");
+ok(state.intake.rejected_count === 3 && state.intake.repeated_count === 1002, "the daemon counts the same");
 
 socket.close();
 console.log(`1..${count}`);

@@ -90,7 +90,7 @@ ok $? "the connection of the pages is made again after it was cut"
 query "CREATE FUNCTION full_disk() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
        CREATE TRIGGER full_disk BEFORE INSERT ON message EXECUTE FUNCTION full_disk()"
 offer H20003
-becomes true "a full disk is reported" status_of .store.full
+becomes true "a full disk is reported" status_of .store.is_full
 query "DROP TRIGGER full_disk ON message"
 wait "$sender" && wait_for is_alerted H20003
 ok $? "and the batch is committed once there is space"
@@ -118,7 +118,7 @@ servers="$servers $replica"
 postgres sql -c "ALTER SYSTEM SET synchronous_standby_names = '*'" -c "SELECT pg_reload_conf()" >/dev/null
 sed -i "s/county@/&127.0.0.1:$(<"$replica/port"),/" "$work/a.yaml" "$work/b.yaml"
 launch a && is_active a && stand_by b
-is "$(status_of .store.unreplicated)" false "with a synchronous replica, status does not warn"
+is "$(status_of .store.is_unreplicated)" false "with a synchronous replica, status does not warn"
 collapse H20005 >/dev/null
 postgres stop immediate
 pg=$replica

@@ -99,13 +99,13 @@ is "$(case_of H20001)" "$last" "which then stays in place"
 query "ALTER TABLE task RENAME hidden TO unseen"
 like "$(restore "$work/backups")" "is kept as $work/data-b/shouwang.db." "afterwards it keeps the present county as a file"
 launch b && is_active b
-is "$(case_of H200029)/$(status_of .store.restored.holds)" /true "the erasure is repeated, and messages are held"
+is "$(case_of H200029)/$(status_of .store.is_holding)" /true "the erasure is repeated, and messages are held"
 shouwang message release --yes >/dev/null
 collapse H20002 >/dev/null
 ok $(($(case_of H20002) <= last)) "no case number is used again"
 halt b
 launch a && is_active a
-is "$(status_of '.store.restored.holds == true')" false "the first machine does not take that for another restore"
+is "$(status_of '.store.is_holding == true')" false "the first machine does not take that for another restore"
 halt a
 
 # ---- to SQLite and back --------------------------------------------------------------------------

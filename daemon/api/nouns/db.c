@@ -4,7 +4,7 @@
 
 static enum sw_status db_status(struct sw_call *call)
 {
-    sw_api_backups_put(call->api, &call->w);
+    sw_api_backups_put(call->api, sw_call_result(call));
     return SW_STATUS_OK;
 }
 
@@ -16,6 +16,7 @@ const struct sw_operation sw_db_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_WORKBENCH,
         .handler = db_status,
+        .result = &sw_backups_type,
         .render = sw_api_backups_print,
     },
     {0},

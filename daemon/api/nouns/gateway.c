@@ -1,104 +1,92 @@
 /* gateway.c - operations on gateways, the SMS services and webhooks that carry messages. */
-#include "alerting.h"
-#include <shouwang/report/local_time.h>
+#include "gateway.h"
 #include <stdlib.h>
 
 /* ---- the list ----------------------------------------------------------------------------- */
 
-void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out)
-{
-    char since[32];
-    sw_time at;
+static const struct sw_result_type state_type = {
+    "GatewayState", SW_CHOICES(SW_CHOICE("works", "正常"), SW_CHOICE("paused", "已暂停", "PAUSED"),
+                               SW_CHOICE("down", "不收消息", "TAKES NO MESSAGES"),
+                               SW_CHOICE("unconfigured", "没有配置", "not configured"))};
 
-    if (!sw_json_is_true(row, "configured"))
-        sw_buf_cstr(out, _("(not configured)"));
-    else if (sw_rfc3339_parse(sw_json_text(row, "paused_since"), &at))
-        sw_buf_printf(out, _("PAUSED since %s: shouwang gateway resume"), sw_local_time(at, since));
-    else if (sw_rfc3339_parse(sw_json_text(row, "down_since"), &at))
-        sw_buf_printf(out, _("TAKES NO MESSAGES since %s: %.*s"), sw_local_time(at, since),
-                      SW_STR_ARG(sw_json_text(row, "why")));
-    else
-        sw_buf_cstr(out, _("works"));
+#define GATEWAY_QUEUE(FIELD, FIELD_IF)                                                             \
+    FIELD("name", TEXT, q->gateway, "网关", "GATEWAY")                                             \
+    FIELD("waiting_count", INTEGER, q->waiting, "待发送", "WAITING")                               \
+    FIELD_IF(q->by_age[0] > 0, "under_1m_count", INTEGER, q->by_age[0], "<1分", "<1m",             \
+             .is_rare = true)                                                                      \
+    FIELD_IF(q->by_age[1] > 0, "under_5m_count", INTEGER, q->by_age[1], "<5分", "<5m",             \
+             .is_rare = true)                                                                      \
+    FIELD_IF(q->by_age[2] > 0, "under_20m_count", INTEGER, q->by_age[2], "<20分", "<20m",          \
+             .is_rare = true)                                                                      \
+    FIELD_IF(q->by_age[3] > 0, "under_1h_count", INTEGER, q->by_age[3], "<1时", "<1h",             \
+             .is_rare = true)                                                                      \
+    FIELD_IF(q->by_age[4] > 0, "under_6h_count", INTEGER, q->by_age[4], "<6时", "<6h",             \
+             .is_rare = true)                                                                      \
+    FIELD_IF(q->by_age[5] > 0, "under_1d_count", INTEGER, q->by_age[5], "<1天", "<1d",             \
+             .is_rare = true)                                                                      \
+    FIELD_IF(q->by_age[6] > 0, "older_count", INTEGER, q->by_age[6], "更久", "OLDER",              \
+             .is_rare = true)                                                                      \
+    FIELD("in_flight_count", INTEGER, q->in_flight, NULL)                                          \
+    FIELD("accepted_count", INTEGER, q->ended[SW_DELIVERY_ACCEPTED], "已接受", "ACCEPTED")         \
+    FIELD("retried_count", INTEGER, q->retried, "重试", "RETRIED")                                 \
+    FIELD("repeated_count", INTEGER, q->repeated, NULL)                                            \
+    FIELD("rejected_count", INTEGER, q->ended[SW_DELIVERY_REJECTED], "被拒绝", "REJECTED")         \
+    FIELD("expired_count", INTEGER, q->ended[SW_DELIVERY_EXPIRED], "已过期", "EXPIRED")            \
+    FIELD("latency_p50", DURATION, sw_hist_quantile(q->taken, 0.5), "P50 秒", "P50 S",             \
+          "The median time from an event's arrival until the gateway accepts its message.")        \
+    FIELD("latency_p99", DURATION, sw_hist_quantile(q->taken, 0.99), "P99 秒", "P99 S")            \
+    FIELD("state", ENUM(state_type), sw_str(state), "状态", "STATE")                               \
+    FIELD_IF(stopped > 0, "stopped_at", INSTANT, stopped, "开始时间", "SINCE", .is_rare = true)    \
+    FIELD_IF(q->down_since > 0, "detail", TEXT, q->why, "原因", "WHY", .is_rare = true)
+const struct sw_result_type sw_gateway_type = {"Gateway", SW_FIELDS(GATEWAY_QUEUE)};
+_Static_assert(SW_AGES == 7, "each of sw_age_minutes has a field");
+
+static void put_queue(struct sw_listing *l, const void *item)
+{
+    const struct sw_gateway_counts *q = (struct sw_gateway_counts *)l->shared + sw_item_index(item);
+    const sw_time paused = sw_engine_paused(l->out.engine, q->gateway);
+    const sw_time stopped = paused > 0 ? paused : q->down_since;
+    const char *state = !q->is_configured ? "unconfigured"
+                        : paused > 0      ? "paused"
+                        : stopped > 0     ? "down"
+                                          : "works";
+
+    SW_PUT_FIELDS(&l->out, GATEWAY_QUEUE);
 }
 
-/* The columns of `gateway list`. P50 and P99 are percentiles of the time from an event's arrival
- * until the gateway accepts the message. */
-const struct sw_column sw_gateway_columns[SW_GATEWAY_COLUMNS] = {
-    {.key = "name", "网关", "GATEWAY"},
-    {.key = "waiting", "待发送", "WAITING", SW_FORMAT_NUMBER, .none = "-"},
-    {.key = "accepted", "已接受", "ACCEPTED", SW_FORMAT_NUMBER, .none = "-"},
-    {.key = "retried", "重试", "RETRIED", SW_FORMAT_NUMBER, .none = "-"},
-    {.key = "rejected", "被拒绝", "REJECTED", SW_FORMAT_NUMBER, .none = "-"},
-    {.key = "expired", "已过期", "EXPIRED", SW_FORMAT_NUMBER, .none = "-"},
-    {.key = "taken_p50_us", "P50 毫秒", "P50 MS", SW_FORMAT_MS, .none = "-"},
-    {.key = "taken_p99_us", "P99 毫秒", "P99 MS", SW_FORMAT_MS, .none = "-"},
-    {.key = "down_since", "状态", "STATE", .formatter = sw_gateway_format_state},
-};
-
-static void put_queue(struct sw_jw *w, const struct sw_api *api,
-                      const struct sw_gateway_counts *queue)
-{
-    sw_time paused = sw_engine_paused(sw_service_engine(api->service), queue->gateway);
-    char text[SW_RFC3339_SIZE];
-
-    sw_jw_object(w);
-    sw_jw_member(w, "name", queue->gateway);
-    sw_jw_member_int(w, "waiting", (int64_t)queue->waiting);
-    for (size_t i = 0; i < SW_AGES - 1; i++) {
-        snprintf(text, sizeof(text), "under_%dm", sw_age_minutes[i]);
-        sw_jw_member_int(w, text, (int64_t)queue->by_age[i]);
-    }
-    sw_jw_member_int(w, "older", (int64_t)queue->by_age[SW_AGES - 1]);
-    sw_jw_member_bool(w, "configured", queue->is_configured);
-    if (paused > 0)
-        sw_jw_member(w, "paused_since", sw_str(sw_rfc3339_format(paused, 0, text)));
-    sw_jw_member_int(w, "in_flight", (int64_t)queue->in_flight);
-    sw_jw_member_int(w, "accepted", (int64_t)queue->ended[SW_DELIVERY_ACCEPTED]);
-    sw_jw_member_int(w, "retried", (int64_t)queue->retried);
-    sw_jw_member_int(w, "repeated", (int64_t)queue->repeated);
-    sw_jw_member_int(w, "rejected", (int64_t)queue->ended[SW_DELIVERY_REJECTED]);
-    sw_jw_member_int(w, "expired", (int64_t)queue->ended[SW_DELIVERY_EXPIRED]);
-    sw_jw_member_int(w, "taken_p50_us", sw_hist_quantile(queue->taken, 0.5));
-    sw_jw_member_int(w, "taken_p99_us", sw_hist_quantile(queue->taken, 0.99));
-    if (queue->down_since > 0) {
-        sw_jw_member(w, "down_since", sw_str(sw_rfc3339_format(queue->down_since, 0, text)));
-        sw_jw_member(w, "why", queue->why);
-    }
-    sw_jw_end(w);
-}
-
-void sw_gateway_rows_put(const struct sw_api *api, struct sw_call *page, struct sw_jw *w)
+static void each_queue(struct sw_listing *l)
 {
     size_t n;
-    struct sw_gateway_counts *queues = sw_outbox_count(api->outbox, &n);
 
-    for (size_t i = 0; i < n; i++) {
-        if (page == NULL || sw_call_next_row(page))
-            put_queue(w, api, &queues[i]);
-    }
-    free(queues);
+    l->shared = sw_outbox_count(l->context, &n);
+    sw_listing_offer_indexes(l, (uint32_t)n);
+    free(l->shared);
 }
 
-enum sw_status sw_call_gateway_rows(struct sw_call *call)
+const struct sw_resource sw_gateway_resource = {
+    .type = &sw_gateway_type,
+    .put = put_queue,
+    .each = each_queue,
+    SW_ORDERS({"configuration", sw_lowest_index_first, .is_natural = true}),
+};
+
+static enum sw_status gateway_list(struct sw_call *call)
 {
-    sw_gateway_rows_put(call->api, call, &call->rows);
-    return SW_STATUS_OK;
+    return sw_call_list_from(call, call->api->outbox);
 }
 
 /* ---- setup and pauses --------------------------------------------------------------------- */
 
-#define SETUP(COLUMN)                                                                              \
-    COLUMN("name", sw_cell_text(sw_gateway_name(gateway)), "网关", "GATEWAY")                      \
-    COLUMN("setup", sw_cell_text(sw_gateway_setup(gateway, &call->arena)), "配置", "SETUP")
-
-static const struct sw_column setup_columns[] = {SETUP(SW_COLUMN)};
+#define SETUP(FIELD, FIELD_IF)                                                                     \
+    FIELD("name", TEXT, sw_gateway_name(gateway), "网关", "GATEWAY")                               \
+    FIELD("text", TEXT, sw_gateway_setup(gateway, &call->arena), "配置", "SETUP")
 
 static enum sw_status gateway_setup(struct sw_call *call)
 {
     for (size_t i = 0; i < sw_gateways_count(call->api->gateways); i++) {
         const struct sw_gateway *gateway = sw_gateway_at(call->api->gateways, i);
 
-        SW_CALL_ROW(call, setup_columns, SETUP);
+        SW_CALL_ITEM(call, SW_SORT_KEY((int64_t)i), SETUP);
     }
     return SW_STATUS_OK;
 }
@@ -106,9 +94,9 @@ static enum sw_status gateway_setup(struct sw_call *call)
 static void print_setup(const struct sw_json *result, FILE *out)
 {
     for (const struct sw_json *g = sw_json_first(result, "items"); g != NULL; g = g->next) {
-        if (sw_json_text(g, "setup").n > 0)
+        if (sw_json_text(g, "text").n > 0)
             fprintf(out, "# %.*s\n%.*s\n", SW_STR_ARG(sw_json_text(g, "name")),
-                    SW_STR_ARG(sw_json_text(g, "setup")));
+                    SW_STR_ARG(sw_json_text(g, "text")));
     }
 }
 
@@ -142,9 +130,10 @@ const struct sw_operation sw_gateway_operations[] = {
     {
         .name = "gateway list",
         .summary = N_("List the gateways with their counts, latency and state"),
+        .details = N_("Waiting messages are also counted by age. `gateway resume` ends a pause."),
         .example = "",
-        .handler = sw_call_gateway_rows,
-        SW_COLUMNS(sw_gateway_columns),
+        .handler = gateway_list,
+        .resource = &sw_gateway_resource,
     },
     {
         .name = "gateway setup",
@@ -152,7 +141,7 @@ const struct sw_operation sw_gateway_operations[] = {
         .details = N_("Copy them into the gateway's own configuration. They contain secrets."),
         .example = "",
         .handler = gateway_setup,
-        SW_COLUMNS(setup_columns),
+        .item = SW_RESULT(SETUP),
         .render = print_setup,
     },
     {

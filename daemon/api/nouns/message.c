@@ -1,6 +1,7 @@
 /* message.c - operations on outgoing messages and dead letters. */
-#include "alerting.h"
 #include "api/ids.h"
+#include <shouwang/api/call.h>
+#include <shouwang/api/daemon.h>
 #include <shouwang/report/phone_mask.h>
 #include <shouwang/view/message.h>
 
@@ -89,19 +90,6 @@ static enum sw_status message_release(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-static const struct sw_column summary_columns[] = {
-    {.key = "name", "网关", "GATEWAY"},
-    {.key = "waiting", "待发送", "WAITING", SW_FORMAT_NUMBER},
-    {.key = "under_1m", "<1分", "<1m", SW_FORMAT_COUNT},
-    {.key = "under_5m", "<5分", "<5m", SW_FORMAT_COUNT},
-    {.key = "under_20m", "<20分", "<20m", SW_FORMAT_COUNT},
-    {.key = "under_60m", "<1时", "<1h", SW_FORMAT_COUNT},
-    {.key = "under_360m", "<6时", "<6h", SW_FORMAT_COUNT},
-    {.key = "under_1440m", "<1天", "<1d", SW_FORMAT_COUNT},
-    {.key = "older", "更久", "OLDER", SW_FORMAT_COUNT},
-    {.key = "down_since", "状态", "STATE", .formatter = sw_gateway_format_state},
-};
-
 static const struct sw_arg decision_args[] = {
     SW_ARG_ID("message", "MESSAGE", N_("a message's id, or \"dead\" for all dead letters")),
     {"gateway", "GATEWAY", N_("with \"dead\": only the dead letters of this gateway"),
@@ -131,13 +119,6 @@ const struct sw_operation sw_message_operations[] = {
         .audit = "list/dead",
         .handler = sw_call_list,
         .resource = &sw_dead_letter_resource,
-    },
-    {
-        .name = "message summary",
-        .summary = N_("Count the waiting messages by gateway and age"),
-        .example = "",
-        .handler = sw_call_gateway_rows,
-        SW_COLUMNS(summary_columns),
     },
     {
         .name = "message retry",

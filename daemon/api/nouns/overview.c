@@ -1,6 +1,5 @@
 /* overview.c - the one-word operations `status`, `explain` and `why`. */
-#include "alerting.h"
-#include "why.h"
+#include "overview.h"
 #include <shouwang/api/status.h>
 #include <shouwang/explain/explain.h>
 #include <shouwang/report/explanation.h>
@@ -20,6 +19,7 @@ const struct sw_operation sw_overview_operations[] = {
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .handler = put_status,
+        .result = &sw_status_type,
         .cli_handler = sw_call_status,
     },
     {

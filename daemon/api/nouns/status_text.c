@@ -1,10 +1,11 @@
 /* status_text.c - the command `status`: prints the status document (api/status.c) for people. */
-#include "alerting.h"
 #include "api/backups.h"
 #include "config/config.h"
+#include "gateway.h"
+#include "overview.h"
 #include <shouwang/model/calendar.h>
 #include <shouwang/report/local_time.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/report/result_table.h>
 #include <shouwang/store/query.h>
 
 /* Expands to the two printf() arguments for "%.*s" that print the string or number under `key` in a
@@ -14,8 +15,8 @@
 /* Prints the reasons why nothing is being sent: a clock that is not trusted, or a restore. */
 static void print_holds(const struct sw_json *store, FILE *out)
 {
-    const struct sw_json *restored = sw_json_get(store, "restored");
-    int64_t seconds = sw_json_int(store, "clock_off_s");
+    sw_time backup;
+    int64_t seconds = sw_json_int(store, "clock_offset");
     char when[32];
 
     if (seconds > 0)
@@ -26,11 +27,12 @@ static void print_holds(const struct sw_json *store, FILE *out)
     if (seconds < 0)
         fprintf(out, _("clock       BEHIND the county's time, which waits for it: set the "
                        "machine's clock\n"));
-    if (sw_json_is_true(restored, "holds"))
+    if (sw_json_is_true(store, "is_holding") &&
+        sw_rfc3339_parse(sw_json_text(store, "backup_at"), &backup))
         fprintf(out,
                 _("restored    a backup of %s: NOTHING IS SENT until shouwang message release. "
                   "Departments must resend their later events\n"),
-                sw_local_time(sw_json_int(restored, "from_us"), when));
+                sw_local_time(backup, when));
 }
 
 static void print_activation(void *out, const struct sw_activation *a)
@@ -47,7 +49,7 @@ static void print_activation(void *out, const struct sw_activation *a)
  * this account cannot read the database. */
 static void print_rules(const struct sw_json *rules, const struct sw_config *config, FILE *out)
 {
-    struct sw_str held = sw_json_text(rules, "held");
+    struct sw_str held = sw_json_text(rules, "hold_reason");
     struct sw_query *query;
     struct sw_str line;
     struct sw_err err;
@@ -55,8 +57,9 @@ static void print_rules(const struct sw_json *rules, const struct sw_config *con
     fprintf(out, _("rules       %.*s active (%.12s)%s\n"), WORD(rules, "count"),
             sw_json_text(rules, "digest").p,
             held.n > 0 ? _(" - the files on disk WAIT FOR A RELEASE")
-            : !sw_json_is_true(rules, "last_reload_good") ? _(" - the files on disk were refused")
-                                                          : "");
+            : !sw_json_is_true(rules, "is_last_reload_good")
+                ? _(" - the files on disk were refused")
+                : "");
     while (held.n > 0 && sw_str_split(&held, '\n', &line))
         fprintf(out, "            %.*s\n", SW_STR_ARG(line));
     if (sw_query_open(&query, config->database, &err) == SW_OK) {
@@ -67,9 +70,9 @@ static void print_rules(const struct sw_json *rules, const struct sw_config *con
     for (const struct sw_json *v = sw_json_first(rules, "rulesets"); v != NULL; v = v->next)
         fprintf(out, _("            %.*s %.*s (%.*s)\n"), WORD(v, "name"), WORD(v, "version"),
                 WORD(v, "file"));
-    if (sw_json_int(rules, "params") != 0)
-        fprintf(out, _("            parameters, edition %.*s\n"), WORD(rules, "params"));
-    for (const struct sw_json *v = sw_json_first(rules, "warnings"); v != NULL; v = v->next)
+    if (sw_json_int(rules, "params_edition") != 0)
+        fprintf(out, _("            parameters, edition %.*s\n"), WORD(rules, "params_edition"));
+    for (const struct sw_json *v = sw_json_first(rules, "area_warnings"); v != NULL; v = v->next)
         fprintf(out, _("            warning, areas.yaml: %.*s\n"), SW_STR_ARG(v->text));
 }
 
@@ -80,33 +83,38 @@ static void print_county(const struct sw_json *county, FILE *out)
     static const struct {
         const char *key, *label, *text;
     } queues[] = {
-        {"ownerless", N_("owners      "),
+        {"unowned_household_count", N_("owners      "),
          N_("households without a cadre of their own: shouwang household unowned")},
-        {"storms", N_("storms      "), N_("HELD, nothing of them was sent: shouwang storm list")},
-        {"backlog", N_("backlog     "),
+        {"storm_count", N_("storms      "),
+         N_("HELD, nothing of them was sent: shouwang storm list")},
+        {"backlog_count", N_("backlog     "),
          N_("cases wait for their turn in the visit budget: shouwang backlog show")},
-        {"notices", N_("notices     "), N_("are scheduled or held")},
-        {"dead_letters", N_("messages    "), N_("REACHED NOBODY: shouwang message dead")},
-        {"pending_red", N_("pending     "),
+        {"notice_count", N_("notices     "), N_("are scheduled or held")},
+        {"dead_letter_count", N_("messages    "), N_("REACHED NOBODY: shouwang message dead")},
+        {"serious_pending_count", N_("pending     "),
          N_("SERIOUS events about people who are not registered: shouwang event pending")},
-        {"pending", N_("pending     "),
+        {"pending_count", N_("pending     "),
          N_("events wait for households and persons to be registered")},
-        {"doubtful", N_("doubtful    "),
+        {"doubtful_count", N_("doubtful    "),
          N_("of them are about somebody to be decided on: shouwang match list")},
     };
 
     fprintf(out,
             _("county      %.*s households, %.*s persons, %.*s areas, %.*s cadres, %.*s teams\n"),
-            WORD(county, "households"), WORD(county, "persons"), WORD(county, "areas"),
-            WORD(county, "cadres"), WORD(county, "teams"));
+            WORD(county, "household_count"), WORD(county, "person_count"),
+            WORD(county, "area_count"), WORD(county, "cadre_count"), WORD(county, "team_count"));
     fprintf(out, _("levels    "));
-    for (const struct sw_json *l = sw_json_first(county, "by_level"); l != NULL; l = l->next)
-        fprintf(out, "  %s %.*s", sw_label(l->key), SW_STR_ARG(l->text));
+    for (const struct sw_json *l = sw_json_first(county, "households_by_level"); l != NULL;
+         l = l->next)
+        fprintf(out, "  %.*s %.*s",
+                WORD(sw_json_get(l, "level"), sw_speaks_chinese() ? "label" : "name"),
+                WORD(l, "count"));
     fputc('\n', out);
     fprintf(out,
             _("cases       %.*s open of %.*s, %.*s without an owner, %.*s overdue, %.*s paused\n"),
-            WORD(county, "open_cases"), WORD(county, "cases"), WORD(county, "without_owner"),
-            WORD(county, "overdue"), WORD(county, "paused"));
+            WORD(county, "open_case_count"), WORD(county, "case_count"),
+            WORD(county, "unowned_case_count"), WORD(county, "overdue_count"),
+            WORD(county, "paused_count"));
     for (size_t i = 0; i < SW_COUNTOF(queues); i++) {
         if (sw_json_int(county, queues[i].key) > 0)
             fprintf(out, "%s%.*s %s\n", _(queues[i].label), WORD(county, queues[i].key),
@@ -116,28 +124,29 @@ static void print_county(const struct sw_json *county, FILE *out)
 
 static void print_store(const struct sw_json *status, FILE *out)
 {
-    const struct sw_json *inputs = sw_json_get(status, "inputs");
+    const struct sw_json *inputs = sw_json_get(status, "intake");
     const struct sw_json *store = sw_json_get(status, "store");
 
     fprintf(out, _("inputs      %.*s accepted, %.*s repeated, %.*s refused since start\n"),
-            WORD(inputs, "accepted"), WORD(inputs, "duplicates"), WORD(inputs, "rejected"));
-    fprintf(out, _("store       position %.*s, %.*s commits, slowest %.*s us\n"),
-            WORD(store, "position"), WORD(store, "commits"), WORD(store, "commit_max_us"));
-    if (sw_json_is_true(sw_json_get(status, "county"), "in_backfill"))
+            WORD(inputs, "accepted_count"), WORD(inputs, "repeated_count"),
+            WORD(inputs, "rejected_count"));
+    fprintf(out, _("store       position %.*s, %.*s commits, slowest %.*s s\n"),
+            WORD(store, "position"), WORD(store, "commit_count"), WORD(store, "slowest_commit"));
+    if (sw_json_is_true(sw_json_get(status, "county"), "is_in_backfill"))
         fprintf(
             out,
             _("backfill    in progress; nothing is sent until `shouwang event end-backfill`\n"));
-    if (sw_json_is_true(sw_json_get(status, "county"), "in_setup"))
+    if (sw_json_is_true(sw_json_get(status, "county"), "is_in_setup"))
         fprintf(out, _("go-live     UNFINISHED; nothing is sent until it is finished in the "
                        "browser, or by `shouwang setup finish`\n"));
-    if (sw_json_is_true(store, "damaged"))
+    if (sw_json_is_true(store, "is_damaged"))
         fprintf(out,
                 _("store       DAMAGED: the log of the service says where; restore a backup\n"));
-    if (sw_json_is_true(store, "unreplicated"))
+    if (sw_json_is_true(store, "is_unreplicated"))
         fprintf(
             out,
             _("store       NO SYNCHRONOUS REPLICA: losing the server loses acknowledged inputs\n"));
-    if (sw_json_is_true(store, "full"))
+    if (sw_json_is_true(store, "is_full"))
         fprintf(out,
                 _("store       CANNOT WRITE: nothing is acknowledged until the disk has space\n"));
 }
@@ -147,8 +156,8 @@ static void print_store(const struct sw_json *status, FILE *out)
  * events. */
 static void print_sources(const struct sw_json *status, FILE *out)
 {
-    const struct sw_json *gaps = sw_json_get(status, "gaps");
-    int64_t year = sw_json_int(sw_json_get(status, "calendar"), "missing");
+    const struct sw_json *gaps = sw_json_get(status, "intake");
+    int64_t year = sw_json_int(status, "missing_year");
     struct sw_buf text = {0};
 
     if (year != 0) {
@@ -171,25 +180,26 @@ static void print_sources(const struct sw_json *status, FILE *out)
                         WORD(t, "text"), WORD(t, "since"));
         }
     }
-    if (sw_json_int(gaps, "open") > 0 || sw_json_int(gaps, "lost") > 0)
+    if (sw_json_int(gaps, "missing_count") > 0 || sw_json_int(gaps, "lost_count") > 0)
         fprintf(out,
                 _("gaps        %.*s numbered events have not come, %.*s are lost: shouwang feed "
                   "gaps\n"),
-                WORD(gaps, "open"), WORD(gaps, "lost"));
+                WORD(gaps, "missing_count"), WORD(gaps, "lost_count"));
 }
 
 static void print_status(const struct sw_json *status, const struct sw_config *config, FILE *out)
 {
     fprintf(out, _("shouwangd %.*s, running for %.*s s\n"), WORD(status, "version"),
-            WORD(status, "uptime_s"));
+            WORD(status, "uptime"));
     print_holds(sw_json_get(status, "store"), out);
-    print_rules(sw_json_get(status, "rules"), config, out);
+    print_rules(sw_json_get(status, "active_rules"), config, out);
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
     sw_api_backups_print(sw_json_get(status, "backup"), out);
     print_sources(status, out);
     if (sw_json_first(status, "gateways") != NULL)
-        sw_rows_print(sw_gateway_columns, SW_GATEWAY_COLUMNS, sw_json_get(status, "gateways"), out);
+        sw_text_table_print(
+            sw_result_table(&sw_gateway_type, sw_json_get(status, "gateways"), false), out);
 }
 
 static void print_count(void *out, struct sw_str name, int64_t count)

@@ -3,9 +3,9 @@
  *
  * `why` reads the past from the database, and asks the daemon, if it runs, for the current state.
  * Its page is always in Chinese, like the steps that it quotes. */
-#include "why.h"
 #include "api/api_internal.h"
 #include "api/ids.h"
+#include "overview.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/number.h>
 #include <shouwang/explain/explain.h>

@@ -15,10 +15,10 @@ static enum sw_status describe_end_of_backfill(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon does not answer: %s"),
                             err.text);
     county = sw_json_get(status, "county");
-    if (sw_json_is_true(county, "in_backfill") && !sw_json_is_true(county, "in_setup"))
+    if (sw_json_is_true(county, "is_in_backfill") && !sw_json_is_true(county, "is_in_setup"))
         fprintf(call->text,
                 _("The county would go live. Open cases whose alerts would then be sent: %lld\n"),
-                (long long)sw_json_int(county, "open_cases"));
+                (long long)sw_json_int(county, "open_case_count"));
     else
         fprintf(call->text, _("There is no backfill that this command would end.\n"));
     return SW_STATUS_OK;

@@ -1,7 +1,7 @@
 /* gateway.c - the command `gateway test`, which sends a message without the daemon. */
 #include "gateway.h"
 #include "api/ids.h"
-#include "api/nouns/alerting.h"
+#include "api/nouns/gateway.h"
 #include "config/config.h"
 #include <ev.h>
 #include <shouwang/delivery/sender.h>
@@ -53,6 +53,9 @@ static struct sw_str test_body(struct sw_call *call, const struct sw_gateway *ga
     return sw_buf_move(&body, &call->arena);
 }
 
+#define TESTED(FIELD, FIELD_IF)                                                                    \
+    FIELD("is_accepted", BOOLEAN, outcome->answer == SW_ANSWER_ACCEPTED, NULL)
+
 static void on_test_done(void *ctx, const struct sw_outcome *outcome)
 {
     static const char *const meanings[] = {
@@ -73,7 +76,7 @@ static void on_test_done(void *ctx, const struct sw_outcome *outcome)
 
     fprintf(call->text, "%.*s%s%.*s\n%s\n", SW_STR_ARG(outcome->detail), response.n > 0 ? ": " : "",
             SW_STR_ARG(response), _(meanings[outcome->answer]));
-    sw_jw_member_bool(&call->w, "accepted", outcome->answer == SW_ANSWER_ACCEPTED);
+    SW_PUT_FIELDS(sw_call_result(call), TESTED);
     call->exit_code = outcome->answer != SW_ANSWER_ACCEPTED;
     trial->is_done = true;
 }
@@ -135,6 +138,7 @@ const struct sw_operation cli_gateway_commands[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = gateway_test,
+        .result = SW_RESULT(TESTED),
     },
     {0},
 };

@@ -4,7 +4,9 @@
 #define SHOUWANG_API_STATUS_H
 
 #include <shouwang/api/daemon.h>
-#include <shouwang/base/json.h>
+#include <shouwang/result/result.h>
+
+extern const struct sw_result_type sw_status_type;
 
 /* Writes the members of the status document, as GET /api/v1/status returns it, into the open
  * object. */
