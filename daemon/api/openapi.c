@@ -62,7 +62,7 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
         [SW_ARG_FLAG] = "boolean", [SW_ARG_DATE] = "string",    [SW_ARG_MONTH] = "string"};
     const char *type = types[arg->type];
     const struct sw_json *value = sw_json_get(&example->args, arg->name);
-    struct sw_str choices = sw_str(arg->choices);
+    struct sw_buf choices = {0};
     uint32_t depth = w->depth;
     struct sw_str choice;
 
@@ -87,10 +87,12 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
             w, arg->is_repeated ? value->first->text : value->text);
         sw_jw_end(w);
     }
-    if (arg->choices != NULL)
+    if (sw_operation_choices(example->op, arg, &choices))
         sw_jw_list(w, "enum");
-    while (arg->choices != NULL && sw_str_split(&choices, '|', &choice))
+    for (struct sw_str rest = sw_buf_view(&choices);
+         rest.n > 0 && sw_str_split(&rest, '|', &choice);)
         sw_jw_str(w, choice);
+    sw_buf_free(&choices);
     close_to_depth(w, depth);
 }
 

@@ -35,6 +35,15 @@ done | grep -cxFf <(printf '%s\n' "${commands[@]}"))" "$(printf '%s\n' "${comman
 is "$(completions sto)" storm "it completes a noun"
 is "$(completions case list --ow)" --owner "an option"
 is "$(completions case list --format "")" "table json csv xlsx" "and an option's values"
+values_in_openapi() { # values_in_openapi NOUN/VERB ARGUMENT
+    shouwang schema openapi | jq -r --arg path "$1" --arg name "$2" '.paths | to_entries[] |
+        select(.key | endswith($path)).value.get.parameters[] | select(.name == $name).schema.enum | sort | join(" ")'
+}
+for option in sort only; do
+    values=$(completions case list --$option "")
+    is "$(values_in_openapi case/list $option)" "${values:-some}" "completion and OpenAPI have the values of --$option"
+    like "$(shouwang case list --help | tr -d ' \n' | tr '()' '||')" "|${values%% *}|" "and so has the help"
+done
 
 is "$(completions tuning "")" "show preview backtest" "operations that need a logged-in person are not offered"
 like "$(shouwang tuning approve --help)" "in the workbench" "and their help says where to go"
