@@ -84,7 +84,7 @@ enum sw_status sw_call_claim_key(struct sw_call *call)
     struct sw_submission *s;
     struct sw_str key, first;
 
-    if (!call->is_key_exclusive || call->op->kind != SW_OP_COMMAND)
+    if (!call->is_key_exclusive || call->op->kind != SW_OP_COMMAND || sw_call_is_dry_run(call))
         return SW_STATUS_OK;
     key = sw_call_sign(call, "key %s %s", sw_call_viewer(call)->id.p, call->idempotency_key.p);
     s = submission_of(call);

@@ -15,7 +15,7 @@ shouwang event import "$work/county" 2>>"$work/setup.log"
 
 signed="--by 王芳 --reason 本人申请"
 extent() { jq -r '[.is_done, (.extent | .household.id, .member_count, .event_count, .case_count)] | join(" ")'; }
-post() { control -H 'Content-Type: application/json' -d "$2" "http://localhost/api/v1/$1"; }
+post() { control -H 'Content-Type: application/json' -H 'Idempotency-Key: k1' -d "$2" "http://localhost/api/v1/$1"; }
 exists() { shouwang explain "$1" >/dev/null 2>&1; }
 on_terminal() { script -qec "$(printf %q "$build/shouwang") $2" /dev/null <<<"$1"; } # on_terminal ANSWER WORDS
 
@@ -28,12 +28,12 @@ is "$(post household/erase-member '{"person":"P2","by":"王芳","reason":"申请
 like "$(shouwang household erase H100422 $signed --dry-run 2>&1)" "case 100 of this household is open" \
     "it refuses what the command would refuse"
 like "$(shouwang message drop dead $signed --dry-run 2>&1)" "no such dead letter" "even where only the engine knows"
-pending=$(items event pending | jq -r '.handle // .id')
+pending=$(items event pending | jq -r .id)
 like "$(shouwang event drop-pending "$pending" $signed --dry-run --yes 2>&1)" "would be discarded: 1" \
     "--yes does not make a dry run real"
 is "$(items event pending | wc -l)" 1 "so the event still waits"
 post event/drop-pending '{"ids":["'"$pending"'"],"by":"王芳","reason":"重复","dry_run":false}' >/dev/null
-is "$(items event pending | wc -l)" 0 "an API client needs no confirmation"
+is "$(items event pending | wc -l)" 0 "an API client needs no confirmation, and its dry run has not used up the key"
 becomes viewed "the audit does not record a dry run as a command" \
     db "select distinct kind from audit_record where subject = 'command/household erase'"
 
