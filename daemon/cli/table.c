@@ -11,6 +11,7 @@
     NOUN(kit)                                                                                      \
     NOUN(message)                                                                                  \
     NOUN(route)                                                                                    \
+    NOUN(rules)                                                                                    \
     NOUN(schema)
 
 #define DECLARE(noun) extern const struct sw_operation cli_##noun##_commands[];

@@ -50,14 +50,6 @@ struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, 
 void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t number,
                            struct sw_buf *out);
 
-/* Writes the diagnostics of a check to call->text and, for JSON or CSV, their counts to the result.
- * If there is an error, it sets the exit code to 1 and returns false. */
-bool sw_call_put_diagnostics(struct sw_call *call, const struct sw_diag *diag);
-
-/* Handles `rules check`: compiles a rule folder and reports its errors and warnings. */
-enum sw_status sw_rules_check(struct sw_call *call);
-/* Handles `rules test`: runs the tests of rules. The exit code is 1 if one fails. */
-enum sw_status sw_rules_test(struct sw_call *call);
 /* Handles `rules preview`: reports the effect that a version of the rules would have now. */
 enum sw_status sw_rules_preview(struct sw_call *call);
 /* Handles `rules backtest`: runs a version of the rules over the stored past. */
@@ -78,8 +70,6 @@ void sw_backtest_render(const struct sw_json *result, FILE *out);
             N_("list every rise of a household's level (in CSV, instead of the families)"),        \
             .type = SW_ARG_FLAG                                                                    \
     }
-/* Handles `rules diff`: writes the changes between two versions as a page for signature. */
-enum sw_status sw_rules_diff(struct sw_call *call);
 /* Handles `rules rollback`: restores the rule files of an earlier activation and activates them. */
 enum sw_status sw_rules_rollback(struct sw_call *call);
 

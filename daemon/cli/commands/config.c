@@ -1,6 +1,6 @@
 /* config.c - operations on the daemon's configuration file. */
 #include "config/config.h"
-#include "api/nouns/rules.h"
+#include "rules.h"
 #include "service/rulecheck.h"
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/intake/endpoints.h>

@@ -3,6 +3,7 @@
  * Testing a folder runs the tests inside its rule files, those in its subfolder tests/, and any
  * test files named with it. Test files that are named without a folder run against the rules in
  * their `rule_files:`, as they do in promtool. */
+#include "api/nouns/rules.h"
 #include "rules.h"
 #include "service/rulecheck.h"
 #include <errno.h>

@@ -1,0 +1,17 @@
+/* rules.h - the handlers of `rules check` and `rules test`. Private to cli/commands/. */
+#ifndef CLI_COMMANDS_RULES_H
+#define CLI_COMMANDS_RULES_H
+
+#include <shouwang/api/call.h>
+#include <shouwang/base/diag.h>
+
+/* Writes the diagnostics of a check to call->text and, for JSON or CSV, their counts to the result.
+ * If there is an error, it sets the exit code to 1 and returns false. */
+bool sw_call_put_diagnostics(struct sw_call *call, const struct sw_diag *diag);
+
+/* Handles `rules check`: compiles a rule folder and reports its errors and warnings. */
+enum sw_status sw_rules_check(struct sw_call *call);
+/* Handles `rules test`: runs the tests of rules. The exit code is 1 if one fails. */
+enum sw_status sw_rules_test(struct sw_call *call);
+
+#endif
