@@ -57,11 +57,25 @@ static void add_scalars(struct sw_text_table *table, const struct sw_json *value
     }
 }
 
+/* Returns the list that stands for a document in a spreadsheet, or NULL. */
+static const struct sw_result_field *sheet_of(const struct sw_result_type *type,
+                                              const struct sw_json *result)
+{
+    const struct sw_result_field *f, *sheet = NULL;
+
+    for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++) {
+        if (f->is_sheet && sw_json_get(result, f->key) != NULL)
+            sheet = f;
+    }
+    return sheet;
+}
+
 static struct sw_text_table *table_of(const struct sw_operation *op, const struct sw_json *result,
                                       enum sw_output output)
 {
     static const struct sw_heading headings[] = {{N_("FIELD"), SW_ALIGN_LEFT},
                                                  {N_("VALUE"), SW_ALIGN_LEFT}};
+    const struct sw_result_field *sheet = sheet_of(op->result, result);
     struct sw_text_table *table;
     struct sw_buf path = {0};
     size_t n;
@@ -72,6 +86,8 @@ static struct sw_text_table *table_of(const struct sw_operation *op, const struc
                                output == SW_OUTPUT_CSV);
     if (op->kind == SW_OP_LIST && n > 0)
         return sw_text_table_of(columns, n, sw_json_get(result, "items"));
+    if (sheet != NULL)
+        return sw_result_table(sheet->type->element, sw_json_get(result, sheet->key), true);
     table = sw_text_table_new(headings, SW_COUNTOF(headings));
     add_scalars(table, result, &path);
     sw_buf_free(&path);

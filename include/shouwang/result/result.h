@@ -36,6 +36,8 @@ struct sw_result_field {
     const char *description; /* English text for OpenAPI, if key and title do not say enough */
     bool is_wide;            /* the column is in CSV and workbooks, but not in a terminal's table */
     bool is_rare; /* a terminal's table has the column only if at least one row has a value */
+    /* A document's CSV or workbook is the last list of objects with this flag that it contains. */
+    bool is_sheet;
 };
 
 /* One value of an enumeration. Without `english`, English tables show the name. */
