@@ -24,7 +24,7 @@
 #include <shouwang/import/parser.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/milestones.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/settings.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/events.h>
 #include <shouwang/web/no_space.h>

@@ -24,16 +24,14 @@
     NOUN(warning)                                                                                  \
     NOUN(message)                                                                                  \
     NOUN(gateway)                                                                                  \
-    NOUN(holiday)                                                                                  \
     NOUN(event)                                                                                    \
     NOUN(upload)                                                                                   \
     NOUN(register)                                                                                 \
     NOUN(feed)                                                                                     \
     NOUN(rules)                                                                                    \
     NOUN(tuning)                                                                                   \
-    NOUN(wording)                                                                                  \
+    NOUN(setting)                                                                                  \
     NOUN(workbench)                                                                                \
-    NOUN(screen)                                                                                   \
     NOUN(wall)                                                                                     \
     NOUN(audit)                                                                                    \
     NOUN(setup)                                                                                    \

@@ -42,7 +42,6 @@ const struct cli_noun cli_nouns[] = {
     {"warning", N_("Hazard warnings for areas"), NULL},
     {"message", N_("Outgoing text messages and webhooks"), NULL},
     {"gateway", N_("The services that carry messages"), NULL},
-    {"holiday", N_("Holidays and worked weekends"), NULL},
 
     {"event", N_("Sending data, and inputs that wait or were rejected"), N_("Data")},
     {"route", N_("Share a province's data among its counties"), NULL},
@@ -52,7 +51,6 @@ const struct cli_noun cli_nouns[] = {
 
     {"rules", N_("Checking, testing and activating rule files"), N_("Rules")},
     {"tuning", N_("The thresholds that a county adjusts"), NULL},
-    {"wording", N_("The texts of messages"), NULL},
     {"setting", N_("Texts, holidays and other settings"), NULL},
 
     {"workbench", N_("The session and the map of the browser pages"), N_("Workbench")},

@@ -268,15 +268,14 @@ static void find_ahead(const struct sw_ruleset *rs, const struct sw_ruleset *oth
     }
 }
 
-static void put_ahead(const struct sw_ruleset *old, const struct sw_ruleset *now, sw_day day,
-                      struct sw_jw *w)
+static sw_day next_difference(const struct sw_ruleset *old, const struct sw_ruleset *now,
+                              sw_day day)
 {
     sw_day first = SW_DAY_NEVER;
-    char text[SW_DATE_SIZE];
 
     find_ahead(old, now, day, &first);
     find_ahead(now, old, day, &first);
-    sw_jw_member(w, "ahead", sw_str(first == SW_DAY_NEVER ? "" : sw_date_format(first, text)));
+    return first;
 }
 
 /* ---- entry point -------------------------------------------------------------------------- */
@@ -307,13 +306,8 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
         c.e[RUN_ACTIVE] = sw_view_open(e, e->rules, e->today);
     for (c.which = is_idle ? RUN_NEW : RUN_ACTIVE; c.which < RUNS && rc == SW_OK; c.which++)
         rc = simulate(&c, e, err);
-    if (rc == SW_OK) {
-        sw_jw_object(&w);
-        sw_preview_put(&c, &w);
-        sw_preview_put_ending(&c, &w);
-        put_ahead(e->rules, asked->rules, c.e[RUN_NEW]->today, &w);
-        sw_jw_end(&w);
-    }
+    if (rc == SW_OK)
+        sw_preview_put(&c, next_difference(e->rules, asked->rules, c.e[RUN_NEW]->today), &w);
     if (rc == SW_OK && digest != NULL)
         *digest = sw_engine_digest(c.e[RUN_NEW]);
     if (is_idle)

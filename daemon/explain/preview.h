@@ -40,9 +40,13 @@ struct sw_preview_runs {
 };
 
 /* Writes the differences between the simulation with the active rules and the one with the new
- * rules, as members of the open JSON object. */
-void sw_preview_put(const struct sw_preview_runs *runs, struct sw_jw *w);
-/* Writes the JSON member `ending`: the orange and red cases that the new rules would close. */
-void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w);
+ * rules, as an object. `ahead` is the next day on which only one of them changes, or SW_DAY_NEVER.
+ */
+void sw_preview_put(const struct sw_preview_runs *runs, sw_day ahead, struct sw_jw *w);
+
+extern const struct sw_result_type sw_preview_ending_type;
+/* Writes the fields of that type: the orange and red cases of out->engine that are closed in `to`.
+ */
+void sw_preview_put_ending(const struct sw_result *out, const struct sw_engine *to);
 
 #endif

@@ -21,34 +21,32 @@ uint64_t sw_engine_serious_cases(const struct sw_engine *e)
     return hash;
 }
 
-static void put_case(struct sw_engine *e, uint32_t index, struct sw_jw *w)
+#define CLOSING_CASE(FIELD, FIELD_IF)                                                              \
+    FIELD("case", INTEGER, c->number, NULL)                                                        \
+    FIELD_IF(!sw_is_area(c->subject), "household", HOUSEHOLD, c->subject, NULL)                    \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, NULL)                                            \
+    FIELD("level", LEVEL, e->rules->level[c->level].name, NULL)                                    \
+    FIELD_IF(rule != SW_NONE, "rule", RULE, e->rules->rule[rule].name, NULL)
+
+static const struct sw_result_type case_type = {"ClosingCase", SW_FIELDS(CLOSING_CASE)};
+
+static void put_case(const struct sw_result *out, uint32_t index)
 {
+    struct sw_engine *e = out->engine;
     const struct sw_case *c = sw_case_at(e, index);
     uint32_t rule = sw_leading_cause(e, index);
-    struct sw_case_row row;
+    uint32_t area = sw_place_of(e, c->subject);
 
-    sw_engine_case(e, c->number, &row);
-    sw_jw_object(w);
-    sw_jw_member_int(w, "case", c->number);
-    sw_jw_member(w, "household", row.household);
-    sw_jw_member(w, "place", row.area.n == 0 ? SW_STR("") : sw_place_name(e, c->subject, true));
-    sw_jw_member(w, "name", sw_head_pseudonym(e, c->subject));
-    sw_jw_member(w, "level", e->rules->level[c->level].label);
-    sw_jw_member(w, "cause", rule == SW_NONE ? SW_STR("") : e->rules->rule[rule].label);
-    sw_jw_end(w);
+    SW_PUT_OBJECT(out, CLOSING_CASE);
     sw_arena_reset(&e->arena);
 }
 
-void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w)
+/* Writes the cases that are closed in `to`, describes them in `listed` and counts them in *n. */
+static void put_cases(const struct sw_result *out, const struct sw_engine *to,
+                      struct sw_buf *listed, int64_t *n)
 {
-    struct sw_engine *from = runs->e[RUN_ACTIVE];
-    const struct sw_engine *to = runs->e[RUN_NEW];
-    struct sw_buf listed = {0};
-    char code[65];
-    int64_t n = 0;
+    const struct sw_engine *from = out->engine;
 
-    sw_jw_map(w, "ending");
-    sw_jw_list(w, "list");
     for (uint8_t level = (uint8_t)from->rules->n_levels;
          level > 0 && sw_level_is_serious(from, level); level--) {
         for (uint32_t i = 0; i < sw_open_count(from); i++) {
@@ -62,16 +60,30 @@ void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w)
                 sw_case_at(to, then)->subject != c->subject ||
                 sw_case_at(to, then)->closed == SW_DAY_NEVER)
                 continue;
-            put_case(from, sw_open_index(from, i), w);
-            sw_buf_printf(&listed, "%u %u\n", c->number, level);
-            n++;
+            put_case(out, sw_open_index(from, i));
+            sw_buf_printf(listed, "%u %u\n", c->number, level);
+            ++*n;
         }
     }
-    sw_jw_end(w);
-    sw_jw_member_int(w, "n", n);
-    sw_jw_member(w, "code",
-                 n == 0 ? SW_STR("")
-                        : sw_str_sub(sw_sha256_hex(sw_buf_view(&listed), code), 0, CODE_DIGITS));
-    sw_jw_end(w);
+}
+
+#define CLOSING(FIELD, FIELD_IF)                                                                   \
+    FIELD("closing_cases", LIST(OBJECT(case_type)), put_cases(out, to, &listed, &n), NULL)         \
+    FIELD("count", INTEGER, n, NULL)                                                               \
+    FIELD_IF(n > 0, "code", TEXT,                                                                  \
+             sw_str_sub(sw_sha256_hex(sw_buf_view(&listed), code), 0, CODE_DIGITS),                \
+             .description = "Approves this list as the argument end_cases.")
+
+const struct sw_result_type sw_preview_ending_type = {
+    "ClosingCases", SW_FIELDS(CLOSING),
+    .description = "All orange and red cases that new rules would close."};
+
+void sw_preview_put_ending(const struct sw_result *out, const struct sw_engine *to)
+{
+    struct sw_buf listed = {0};
+    char code[65];
+    int64_t n = 0;
+
+    SW_PUT_FIELDS(out, CLOSING);
     sw_buf_free(&listed);
 }

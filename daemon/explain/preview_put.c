@@ -3,6 +3,7 @@
  * the hits of each rule, the level of each household and area, and the resulting cases, tasks and
  * messages. */
 #include "preview.h"
+#include <math.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -53,7 +54,8 @@ struct comparison {
     SW_ROWS(uint32_t) moved;
     /* for each township, how many households rise [0] and fall [1] in level */
     int64_t *town[2];
-    struct sw_jw *w;
+    /* writers with the labels of the new and of the active rules */
+    const struct sw_result *out, *old;
 };
 
 /* ---- matching rules and levels by name ---------------------------------------------------- */
@@ -200,13 +202,21 @@ static void compare(struct comparison *c)
     }
 }
 
-/* ---- JSON output -------------------------------------------------------------------------- */
+/* ---- levels, rules and townships ------------------------------------------------------------- */
 
-static void put_levels(struct comparison *c, const struct total *t)
+#define LEVEL_EFFECT(FIELD, FIELD_IF)                                                              \
+    FIELD("level", LEVEL, rs->level[l].name, "等级", "LEVEL")                                      \
+    FIELD("before_count", INTEGER, before, "现在", "NOW")                                          \
+    FIELD("after_count", INTEGER, after, "改后", "THEN")                                           \
+    FIELD("came_count", INTEGER, after - t->went[l][l], "新到", "CAME")                            \
+    FIELD("left_count", INTEGER, before - t->went[l][l], "离开", "LEFT")
+
+const struct sw_result_type sw_level_effect_type = {"LevelEffect", SW_FIELDS(LEVEL_EFFECT)};
+
+static void put_levels(const struct sw_result *out, const struct total *t)
 {
-    const struct sw_ruleset *rs = c->to->rules;
+    const struct sw_ruleset *rs = out->rules;
 
-    sw_jw_list(c->w, "levels");
     for (size_t l = rs->n_levels + 1; l-- > 0;) {
         int64_t before = 0;
         int64_t after = 0;
@@ -215,19 +225,24 @@ static void put_levels(struct comparison *c, const struct total *t)
             before += t->went[l][k];
             after += t->went[k][l];
         }
-        sw_jw_object(c->w);
-        sw_jw_member(c->w, "level", rs->level[l].name);
-        sw_jw_member(c->w, "label", rs->level[l].label);
-        sw_jw_member_int(c->w, "before", before);
-        sw_jw_member_int(c->w, "after", after);
-        sw_jw_member_int(c->w, "came", after - t->went[l][l]);
-        sw_jw_member_int(c->w, "left", before - t->went[l][l]);
-        sw_jw_end(c->w);
+        SW_PUT_OBJECT(out, LEVEL_EFFECT);
     }
-    sw_jw_end(c->w);
 }
 
-static void put_total(struct comparison *c, const char *key, const struct total *t)
+#define SUBJECT_EFFECT(FIELD, FIELD_IF)                                                            \
+    FIELD("total", INTEGER, n[STAYS] + n[NEW] + n[UP] + n[DOWN] + n[OUT], NULL)                    \
+    FIELD("changed_count", INTEGER, t->changed, .description = "Level, score or causes change.")   \
+    FIELD("new_count", INTEGER, n[NEW], NULL)                                                      \
+    FIELD("up_count", INTEGER, n[UP], NULL)                                                        \
+    FIELD("down_count", INTEGER, n[DOWN], NULL)                                                    \
+    FIELD("out_count", INTEGER, n[OUT], NULL)                                                      \
+    FIELD("falling_count", INTEGER, t->falls,                                                      \
+          .description = "They lose their level after its days of hold.")                          \
+    FIELD("level_effects", LIST(OBJECT(sw_level_effect_type)), put_levels(out, t), NULL)
+
+static const struct sw_result_type total_type = {"SubjectEffect", SW_FIELDS(SUBJECT_EFFECT)};
+
+static void put_total(const struct sw_result *out, const struct total *t)
 {
     enum { STAYS, NEW, UP, DOWN, OUT, WAYS };
     int64_t n[WAYS] = {0};
@@ -236,16 +251,7 @@ static void put_total(struct comparison *c, const char *key, const struct total 
         for (size_t a = 0; a <= LEVELS_MAX; a++)
             n[a == b ? STAYS : b == 0 ? NEW : a == 0 ? OUT : a > b ? UP : DOWN] += t->went[b][a];
     }
-    sw_jw_map(c->w, key);
-    sw_jw_member_int(c->w, "of", n[STAYS] + n[NEW] + n[UP] + n[DOWN] + n[OUT]);
-    sw_jw_member_int(c->w, "changed", t->changed);
-    sw_jw_member_int(c->w, "new", n[NEW]);
-    sw_jw_member_int(c->w, "up", n[UP]);
-    sw_jw_member_int(c->w, "down", n[DOWN]);
-    sw_jw_member_int(c->w, "out", n[OUT]);
-    sw_jw_member_int(c->w, "falls", t->falls);
-    put_levels(c, t);
-    sw_jw_end(c->w);
+    SW_PUT_FIELDS(out, SUBJECT_EFFECT);
 }
 
 /* Returns the number of subjects whose hit of this rule is in a given state under the old and the
@@ -260,87 +266,94 @@ static int64_t marked(const struct row *r, unsigned int of, unsigned int are)
     return n;
 }
 
-static void put_rules(struct comparison *c)
+/* Returns the writer that knows the label of a row's rule, which the new rules may lack. */
+static const struct sw_result *writer_for(const struct comparison *c, uint32_t row)
 {
-    sw_jw_list(c->w, "by_rule");
+    return row < c->to->rules->n_rules ? c->out : c->old;
+}
+
+const struct sw_result_type sw_rule_subject_type = {
+    "RuleSubject", SW_CHOICES(SW_CHOICE("household", "户"), SW_CHOICE("village", "村"),
+                              SW_CHOICE("township", "乡镇"), SW_CHOICE("county", "县"))};
+
+#define RULE_EFFECT(FIELD, FIELD_IF)                                                               \
+    FIELD("rule", RULE, r->rule->name, "规则", "RULE")                                             \
+    FIELD("subject_kind", ENUM(sw_rule_subject_type), sw_str(sw_subject_names[r->rule->subject]),  \
+          "对象", "ABOUT")                                                                         \
+    FIELD("before_count", INTEGER, marked(r, COUNTED_BEFORE, COUNTED_BEFORE), "现在", "NOW")       \
+    FIELD("after_count", INTEGER, marked(r, COUNTS, COUNTS), "改后", "THEN")                       \
+    FIELD("begun_count", INTEGER, begin, "新成立", "BEGINS")                                       \
+    FIELD("ended_count", INTEGER, end, "不再成立", "ENDS")                                         \
+    FIELD("waiting_count", INTEGER, wait, "待满天数", "NOT YET")
+
+static const struct sw_result_type rule_type = {"RuleEffect", SW_FIELDS(RULE_EFFECT)};
+
+static void put_rules(const struct comparison *c)
+{
     for (uint32_t i = 0; i < c->n_rows; i++) {
         const struct row *r = &c->row[i];
         int64_t begin = marked(r, COUNT_CHANGES, COUNTS);
         int64_t end = marked(r, COUNT_CHANGES, COUNTED_BEFORE);
         int64_t wait = marked(r, WAITS_NEWLY, WAITS_NOW);
 
-        if (begin + end + wait == 0)
-            continue;
-        sw_jw_object(c->w);
-        sw_jw_member(c->w, "rule", r->rule->name);
-        sw_jw_member(c->w, "label", r->rule->label);
-        sw_jw_member(c->w, "subject", sw_str(sw_subject_names[r->rule->subject]));
-        sw_jw_member_int(c->w, "before", marked(r, COUNTED_BEFORE, COUNTED_BEFORE));
-        sw_jw_member_int(c->w, "after", marked(r, COUNTS, COUNTS));
-        sw_jw_member_int(c->w, "begins", begin);
-        sw_jw_member_int(c->w, "ends", end);
-        sw_jw_member_int(c->w, "waits", wait);
-        sw_jw_end(c->w);
+        if (begin + end + wait > 0)
+            SW_PUT_OBJECT(writer_for(c, i), RULE_EFFECT);
     }
-    sw_jw_end(c->w);
 }
 
-static void put_towns(struct comparison *c)
-{
-    const struct sw_registry *r = &c->to->registry;
+#define TOWNSHIP_EFFECT(FIELD, FIELD_IF)                                                           \
+    FIELD("area", AREA, a, NULL)                                                                   \
+    FIELD("up_count", INTEGER, c->town[0][a], NULL)                                                \
+    FIELD("down_count", INTEGER, c->town[1][a], NULL)
 
-    sw_jw_list(c->w, "towns");
+static const struct sw_result_type town_type = {"TownshipEffect", SW_FIELDS(TOWNSHIP_EFFECT)};
+
+static void put_towns(const struct comparison *c)
+{
     for (uint32_t a = 0; a < sw_area_count(c->to); a++) {
-        if (c->town[0][a] + c->town[1][a] == 0)
-            continue;
-        sw_jw_object(c->w);
-        sw_jw_member(c->w, "area", sw_area_code(r, a));
-        sw_jw_member(c->w, "place", sw_area_name(r, a));
-        sw_jw_member_int(c->w, "up", c->town[0][a]);
-        sw_jw_member_int(c->w, "down", c->town[1][a]);
-        sw_jw_end(c->w);
+        if (c->town[0][a] + c->town[1][a] > 0)
+            SW_PUT_OBJECT(c->out, TOWNSHIP_EFFECT);
     }
-    sw_jw_end(c->w);
 }
 
-static void put_marked(struct comparison *c, const char *key, bool (*is)(uint8_t mark))
+/* ---- the affected households and areas ------------------------------------------------------- */
+
+static void put_marked(const struct comparison *c, bool (*is)(uint8_t mark))
 {
-    sw_jw_list(c->w, key);
     for (uint32_t i = 0; i < c->n_rows; i++) {
-        if (!is(c->mark[i]))
-            continue;
-        sw_jw_object(c->w);
-        sw_jw_member(c->w, "rule", c->row[i].rule->name);
-        sw_jw_member(c->w, "label", c->row[i].rule->label);
-        sw_jw_end(c->w);
+        if (is(c->mark[i]))
+            SW_PUT(writer_for(c, i), RULE, c->row[i].rule->name);
     }
-    sw_jw_end(c->w);
 }
+
+static double rounded_score(const struct sw_engine *e, uint32_t subject)
+{
+    return round(sw_score(e, subject) * 100) / 100;
+}
+
+#define AFFECTED(FIELD, FIELD_IF)                                                                  \
+    FIELD_IF(!sw_is_area(subject), "household", HOUSEHOLD, subject, "户编号", "HOUSEHOLD")         \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
+    FIELD("level_before", LEVEL, e->rules->level[level_before(c, subject)].name, "现在", "NOW")    \
+    FIELD("score_before", NUMBER, rounded_score(c->from, subject), "分数", "SCORE")                \
+    FIELD("level", LEVEL, after->name, "改后", "THEN")                                             \
+    FIELD("score", NUMBER, rounded_score(e, subject), "分数", "SCORE")                             \
+    FIELD_IF(falls(c, subject), "falls_on", DATE,                                                  \
+             sw_subject_of(e, subject)->low_since + after->hold, "降级日期", "FALLS ON",           \
+             .is_rare = true)                                                                      \
+    FIELD("begun_rules", LIST(RULE), put_marked(c, begins), "新成立", "BEGINS", .is_rare = true)   \
+    FIELD("ended_rules", LIST(RULE), put_marked(c, ends), "不再成立", "ENDS", .is_rare = true)
+
+static const struct sw_result_type affected_type = {"AffectedSubject", SW_FIELDS(AFFECTED)};
 
 static void put_moved(struct comparison *c, uint32_t subject)
 {
     struct sw_engine *e = c->to;
     const struct sw_level *after = &e->rules->level[level_after(c, subject)];
-    struct sw_jw *w = c->w;
     uint32_t area = sw_place_of(e, subject);
 
     mark_both(c, subject);
-    sw_jw_object(w);
-    sw_jw_member(w, "household",
-                 sw_is_area(subject) ? SW_STR("")
-                                     : sw_intern_text(&e->registry.household_id, subject));
-    sw_jw_member(w, "area", area == SW_NONE ? SW_STR("") : sw_area_code(&e->registry, area));
-    sw_jw_member(w, "place", area == SW_NONE ? SW_STR("") : sw_place_name(e, subject, true));
-    sw_jw_member(w, "name", sw_head_pseudonym(e, subject));
-    sw_jw_member(w, "before", e->rules->level[level_before(c, subject)].name);
-    sw_jw_member(w, "after", after->name);
-    sw_put_number(w, "score_before", sw_score(c->from, subject));
-    sw_put_number(w, "score", sw_score(e, subject));
-    if (falls(c, subject))
-        sw_put_day(w, "falls", sw_subject_of(e, subject)->low_since + after->hold);
-    put_marked(c, "begins", begins);
-    put_marked(c, "ends", ends);
-    sw_jw_end(w);
+    SW_PUT_OBJECT(c->out, AFFECTED);
     sw_arena_reset(&e->arena);
 }
 
@@ -374,13 +387,11 @@ static void put_list(struct comparison *c, uint32_t most)
 {
     if (c->moved.n > 1)
         qsort_r(c->moved.at, c->moved.n, sizeof(*c->moved.at), compare_moved, c);
-    sw_jw_list(c->w, "list");
     for (size_t i = 0; i < c->moved.n && i < most; i++)
         put_moved(c, c->moved.at[i]);
-    sw_jw_end(c->w);
 }
 
-/* ---- messages, storms, cases and tasks ---------------------------------------------------- */
+/* ---- messages, storms, cases and tasks ------------------------------------------------------- */
 
 static void count_notices(const struct sw_engine *e, int64_t sign, int64_t waiting[WAITS])
 {
@@ -390,17 +401,26 @@ static void count_notices(const struct sw_engine *e, int64_t sign, int64_t waiti
 
 static void put_kinds(struct sw_jw *w, const struct sw_count_diff *c)
 {
-    sw_jw_list(w, "kinds");
     for (uint32_t i = 0; i < c->text.count; i++) {
         if (c->n[i] == 0)
             continue;
-        sw_jw_object(w);
-        sw_jw_member(w, "kind", sw_intern_text(&c->text, i));
-        sw_jw_member_int(w, "n", c->n[i]);
-        sw_jw_end(w);
+        sw_jw_key_str(w, sw_intern_text(&c->text, i));
+        sw_jw_int(w, c->n[i]);
     }
-    sw_jw_end(w);
 }
+
+#define MESSAGE_EFFECT(FIELD, FIELD_IF)                                                            \
+    FIELD("more_count", INTEGER, more, NULL)                                                       \
+    FIELD("fewer_count", INTEGER, fewer, NULL)                                                     \
+    FIELD("recipient_count", INTEGER, receivers, NULL)                                             \
+    FIELD("counts_by_kind", MAP(INTEGER), put_kinds(c->out->w, &runs->kinds), NULL)                \
+    FIELD("deferred_count", INTEGER,                                                               \
+          waiting[WAIT_QUIET] + waiting[WAIT_GROUP] + waiting[WAIT_BUDGET], NULL)                  \
+    FIELD("question_count", INTEGER, waiting[WAIT_MORNING], NULL)                                  \
+    FIELD("held_count", INTEGER, waiting[WAIT_STORM], NULL)                                        \
+    FIELD("silenced_count", INTEGER, waiting[WAIT_SILENCE], NULL)
+
+static const struct sw_result_type messages_type = {"MessageEffect", SW_FIELDS(MESSAGE_EFFECT)};
 
 static void put_messages(struct comparison *c, const struct sw_preview_runs *runs)
 {
@@ -418,27 +438,24 @@ static void put_messages(struct comparison *c, const struct sw_preview_runs *run
     }
     count_notices(c->from, -1, waiting);
     count_notices(c->to, 1, waiting);
-    sw_jw_map(c->w, "messages");
-    sw_jw_member_int(c->w, "more", more);
-    sw_jw_member_int(c->w, "fewer", fewer);
-    sw_jw_member_int(c->w, "receivers", receivers);
-    put_kinds(c->w, &runs->kinds);
-    sw_jw_member_int(c->w, "put_off",
-                     waiting[WAIT_QUIET] + waiting[WAIT_GROUP] + waiting[WAIT_BUDGET]);
-    sw_jw_member_int(c->w, "questions", waiting[WAIT_MORNING]);
-    sw_jw_member_int(c->w, "held", waiting[WAIT_STORM]);
-    sw_jw_member_int(c->w, "silenced", waiting[WAIT_SILENCE]);
-    sw_jw_end(c->w);
+    SW_PUT_FIELDS(c->out, MESSAGE_EFFECT);
 }
 
-/* Writes the JSON object `key`, which counts the households that have a level by how many
- * informants' votes a new case would need before a visit: none, one, or more. Existing votes remain
- * valid after a change of rules, so the immediate effects alone would hide the long-term cost of
- * different vote thresholds. */
-static void put_votes_needed(struct sw_jw *w, const char *key, const struct sw_engine *e)
+#define VOTES_NEEDED(FIELD, FIELD_IF)                                                              \
+    FIELD("no_vote_count", INTEGER, n[0], NULL)                                                    \
+    FIELD("one_vote_count", INTEGER, n[1], NULL)                                                   \
+    FIELD("more_votes_count", INTEGER, n[2], NULL)
+
+static const struct sw_result_type votes_type = {
+    "VotesNeeded", SW_FIELDS(VOTES_NEEDED),
+    .description = "The households with a level, by the votes that a new case needs for a visit."};
+
+/* Counts the votes needed. Existing votes remain valid after a change of rules, so the immediate
+ * effects alone would hide the long-term cost of different vote thresholds. */
+static void put_votes_needed(const struct sw_result *out)
 {
-    static const char *const names[] = {"go", "one", "more"};
-    int64_t n[SW_COUNTOF(names)] = {0};
+    const struct sw_engine *e = out->engine;
+    int64_t n[3] = {0};
 
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         const struct sw_case c = {
@@ -447,80 +464,99 @@ static void put_votes_needed(struct sw_jw *w, const char *key, const struct sw_e
 
         n[ask < 2 ? ask : 2] += c.level > 0;
     }
-    sw_jw_map(w, key);
-    for (size_t i = 0; i < SW_COUNTOF(names); i++)
-        sw_jw_member_int(w, names[i], n[i]);
-    sw_jw_end(w);
+    SW_PUT_FIELDS(out, VOTES_NEEDED);
 }
 
-/* Writes `storms`, the alert storms that the new rules would start. */
-static void put_storms(struct comparison *c)
+#define NEW_STORM(FIELD, FIELD_IF)                                                                 \
+    FIELD_IF(rule != SW_NONE, "rule", RULE, e->rules->rule[rule].name,                             \
+             .description = "Left out for a storm of all rules together.")                         \
+    FIELD("held_count", INTEGER, s->held, NULL)                                                    \
+    FIELD("red_count", INTEGER, s->red, NULL)                                                      \
+    FIELD("usual_count", INTEGER, s->usual, NULL)                                                  \
+    FIELD("bound_count", INTEGER, s->bound, NULL)
+
+static const struct sw_result_type storm_type = {"PredictedStorm", SW_FIELDS(NEW_STORM)};
+
+static void put_storms(const struct comparison *c)
 {
     const struct sw_engine *e = c->to;
 
-    sw_jw_list(c->w, "storms");
     for (uint32_t i = sw_n_storms(c->from); i < sw_n_storms(e); i++) {
         const struct sw_storm *s = sw_storm_get(e, i);
         uint32_t rule = sw_rule_by_text(e, s->rule);
 
-        if (sw_is_backlog(e, s))
-            continue;
-        sw_jw_object(c->w);
-        sw_jw_member(c->w, "rule", rule == SW_NONE ? SW_STR("") : e->rules->rule[rule].name);
-        sw_jw_member(c->w, "label", rule == SW_NONE ? SW_STR("全县") : e->rules->rule[rule].label);
-        sw_jw_member_int(c->w, "held", s->held);
-        sw_jw_member_int(c->w, "red", s->red);
-        sw_jw_member_int(c->w, "usual", s->usual);
-        sw_jw_member_int(c->w, "bound", s->bound);
-        sw_jw_end(c->w);
+        if (!sw_is_backlog(e, s))
+            SW_PUT_OBJECT(c->out, NEW_STORM);
     }
-    sw_jw_end(c->w);
 }
 
-static void put_work(struct comparison *c, const struct sw_preview_runs *runs)
+#define CASE_EFFECT(FIELD, FIELD_IF)                                                               \
+    FIELD("opened_count", INTEGER, opened, NULL)                                                   \
+    FIELD("closed_count", INTEGER, opened > open ? opened - open : 0, NULL)                        \
+    FIELD("reopened_count", INTEGER, open > opened ? open - opened : 0, NULL)
+
+static const struct sw_result_type cases_type = {"CaseEffect", SW_FIELDS(CASE_EFFECT)};
+
+static void put_cases(const struct comparison *c)
 {
     int64_t opened = (int64_t)sw_case_count(c->to) - sw_case_count(c->from);
     int64_t open = (int64_t)sw_open_count(c->to) - sw_open_count(c->from);
 
-    sw_jw_map(c->w, "cases");
-    sw_jw_member_int(c->w, "opened", opened);
-    sw_jw_member_int(c->w, "closed", opened > open ? opened - open : 0);
-    sw_jw_member_int(c->w, "reopened", open > opened ? open - opened : 0);
-    sw_jw_end(c->w);
-    sw_jw_map(c->w, "tasks");
-    sw_jw_member_int(c->w, "opened", runs->tasks);
-    sw_jw_member_int(c->w, "closed", runs->tasks_ended);
-    sw_jw_member_int(c->w, "listed", runs->tasks_listed);
-    sw_jw_end(c->w);
+    SW_PUT_FIELDS(c->out, CASE_EFFECT);
 }
 
-/* ---- entry point -------------------------------------------------------------------------- */
+#define TASK_EFFECT(FIELD, FIELD_IF)                                                               \
+    FIELD("opened_count", INTEGER, runs->tasks, NULL)                                              \
+    FIELD("closed_count", INTEGER, runs->tasks_ended, NULL)                                        \
+    FIELD("listed_count", INTEGER, runs->tasks_listed,                                             \
+          .description = "Those opened by rules with `storm: false`.")
 
-void sw_preview_put(const struct sw_preview_runs *runs, struct sw_jw *w)
+static const struct sw_result_type tasks_type = {"TaskEffect", SW_FIELDS(TASK_EFFECT)};
+
+static void put_tasks(const struct sw_result *out, const struct sw_preview_runs *runs)
+{
+    SW_PUT_FIELDS(out, TASK_EFFECT);
+}
+
+/* ---- entry point ----------------------------------------------------------------------------- */
+
+#define EFFECT(FIELD, FIELD_IF)                                                                    \
+    FIELD("day", DATE, c->to->today, .description = "The day on which the rules are compared.")    \
+    FIELD_IF(ahead != SW_DAY_NEVER, "next_change_on", DATE, ahead,                                 \
+             .description =                                                                        \
+                 "The next day on which a dated value or rule changes in only one ruleset.")       \
+    FIELD("active_digest", TEXT, sw_str(sw_ruleset_digest(c->from->rules)), NULL)                  \
+    FIELD("digest", TEXT, sw_str(sw_ruleset_digest(c->to->rules)), NULL)                           \
+    FIELD("household_effect", OBJECT(total_type), put_total(c->out, &c->total[0]), NULL)           \
+    FIELD("area_effect", OBJECT(total_type), put_total(c->out, &c->total[1]), NULL)                \
+    FIELD("rule_effects", LIST(OBJECT(rule_type)), put_rules(c), "规则", "RULES")                  \
+    FIELD("township_effects", LIST(OBJECT(town_type)), put_towns(c), NULL)                         \
+    FIELD("case_effect", OBJECT(cases_type), put_cases(c), NULL)                                   \
+    FIELD("task_effect", OBJECT(tasks_type), put_tasks(c->out, runs), NULL)                        \
+    FIELD("message_effect", OBJECT(messages_type), put_messages(c, runs), NULL)                    \
+    FIELD("voting_before", OBJECT(votes_type), put_votes_needed(c->old), NULL)                     \
+    FIELD("voting_after", OBJECT(votes_type), put_votes_needed(c->out), NULL)                      \
+    FIELD("new_storms", LIST(OBJECT(storm_type)), put_storms(c), NULL)                             \
+    FIELD("affected", LIST(OBJECT(affected_type)), put_list(c, runs->asked->listed), "有变化的",   \
+          "AFFECTED", "Those that rise come first.")                                               \
+    FIELD("closing", OBJECT(sw_preview_ending_type), sw_preview_put_ending(c->old, c->to), NULL)
+
+const struct sw_result_type sw_preview_type = {"RulesEffect", SW_FIELDS(EFFECT)};
+
+void sw_preview_put(const struct sw_preview_runs *runs, sw_day ahead, struct sw_jw *w)
 {
     struct comparison *c = sw_calloc(1, sizeof(*c));
 
     c->from = runs->e[RUN_ACTIVE];
     c->to = runs->e[RUN_NEW];
-    c->w = w;
+    c->old = &(struct sw_result){w, c->from->rules, .engine = c->from};
+    c->out = &(struct sw_result){w, c->to->rules, .engine = c->to};
     for (int i = 0; i < 2; i++)
         c->town[i] = sw_calloc(sw_area_count(c->to) + 1, sizeof(*c->town[i]));
     pair_rules(c);
     pair_levels(c);
     compare(c);
-    sw_put_day(w, "day", c->to->today);
-    sw_jw_member(w, "active", sw_str(sw_ruleset_digest(c->from->rules)));
-    sw_jw_member(w, "rules", sw_str(sw_ruleset_digest(c->to->rules)));
-    put_total(c, "households", &c->total[0]);
-    put_total(c, "areas", &c->total[1]);
-    put_rules(c);
-    put_towns(c);
-    put_work(c, runs);
-    put_messages(c, runs);
-    put_votes_needed(c->w, "ways_now", c->from);
-    put_votes_needed(c->w, "ways_then", c->to);
-    put_storms(c);
-    put_list(c, runs->asked->listed);
+    SW_PUT_OBJECT(c->out, EFFECT);
     for (int i = 0; i < 2; i++)
         free(c->town[i]);
     free(c->moved.at);

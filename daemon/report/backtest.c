@@ -5,7 +5,7 @@
 #include "scan.h"
 #include <pthread.h>
 #include <shouwang/report/backtest.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/settings.h>
 #include <shouwang/store/replay.h>
 
 enum { THREADS = 2 };

@@ -5,7 +5,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/rules/ruleset.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/settings.h>
 #include <stdlib.h>
 
 enum { FILES_MAX = 200, FILE_BYTES_MAX = 4 << 20 };

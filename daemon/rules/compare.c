@@ -5,7 +5,7 @@
  * affect behaviour. */
 #include "describe_internal.h"
 #include <shouwang/base/date.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/settings.h>
 
 struct changes {
     const struct sw_ruleset *old, *now;

@@ -12,7 +12,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/lang/subexpr.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/settings.h>
 #include <stdlib.h>
 
 static const char *const special[] = {"schema.yaml",   "params.yaml",   "areas.yaml",

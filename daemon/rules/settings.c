@@ -1,14 +1,26 @@
 /* settings.c - overrides the rule files with the settings from the workbench, validates changes,
  * and writes the settings into tuned.json. */
 #include "settings.h"
+#include "describe_internal.h"
+#include "voting.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/number.h>
 #include <shouwang/model/calendar.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/describe.h>
 #include <stdlib.h>
 
 enum { VERSION_DIGITS = 16, VALUE_BYTES_MAX = 64 << 10 };
+
+/* The sections of tuned.json whose changes need two people. */
+#define PARAMS "params"
+#define RULES  "rules"
+
+static bool is_tuning(struct sw_str section)
+{
+    return sw_str_is(section, PARAMS) || sw_str_is(section, RULES);
+}
 
 /* ---- values ------------------------------------------------------------------------------- */
 
@@ -36,8 +48,7 @@ static void put_json(const struct sw_yaml *y, struct sw_jw *w)
     sw_jw_end(w);
 }
 
-/* Returns a value as JSON, or an empty string for NULL. Comments and layout make no difference. */
-static struct sw_str json_of(const struct sw_yaml *y, struct sw_arena *arena)
+struct sw_str sw_setting_json(const struct sw_yaml *y, struct sw_arena *arena)
 {
     struct sw_buf out = {0};
 
@@ -62,7 +73,25 @@ static struct sw_yaml *value_of(const struct sw_setting *change, struct sw_arena
     return change->value.n == 0 ? NULL : sw_yaml_parse(arena, SW_STR(""), change->value, diag);
 }
 
-/* ---- the files ---------------------------------------------------------------------------- */
+static struct sw_str json_of_number(struct sw_value value, struct sw_arena *arena)
+{
+    char text[SW_DOUBLE_SIZE];
+
+    return sw_setting_json(&(struct sw_yaml){.text = sw_param_format(value, text)}, arena);
+}
+
+static struct sw_str json_of_switch(bool is_on)
+{
+    return sw_str(is_on ? "\"on\"" : "\"off\"");
+}
+
+static bool read_number(const struct sw_param *p, const struct sw_yaml *y, struct sw_value *out,
+                        struct sw_diag *diag)
+{
+    return sw_param_read(p, y, out, diag) && sw_param_in_range(p, *out, y, diag);
+}
+
+/* ---- the rule folder ------------------------------------------------------------------------- */
 
 static struct sw_bundle_file *file_of(const struct sw_ruleset *rs, struct sw_str name)
 {
@@ -73,26 +102,69 @@ static struct sw_bundle_file *file_of(const struct sw_ruleset *rs, struct sw_str
     return NULL;
 }
 
-/* Returns the member "settings" or "replaced" of tuned.json, or NULL. */
-static struct sw_yaml *stored(const struct sw_ruleset *rs, const char *name)
+/* Returns the parsed tuned.json, or NULL. */
+static const struct sw_yaml *tuned_of(const struct sw_ruleset *rs)
 {
     const struct sw_bundle_file *tuned = file_of(rs, SW_STR(SW_TUNED));
 
-    return tuned == NULL ? NULL : sw_yaml_get(tuned->root, name);
+    return tuned == NULL ? NULL : tuned->root;
 }
 
-/* Returns the rule folder's value of a key as JSON. The file is parsed again, because its tree in
- * the bundle already has the settings. */
-static struct sw_str filed_value(const struct sw_ruleset *rs, const char *file, struct sw_str key,
-                                 struct sw_arena *arena)
+static struct sw_yaml *section_of(const struct sw_yaml *tuned, const char *name)
+{
+    return sw_yaml_get(sw_yaml_get(tuned, "settings"), name);
+}
+
+/* Returns the version of the folder's value that the setting `y` replaces. */
+static struct sw_str replaced_by(const struct sw_yaml *tuned, const struct sw_yaml *section,
+                                 const struct sw_yaml *y)
+{
+    const struct sw_yaml *was =
+        member(member(sw_yaml_get(tuned, "replaced"), section->key), y->key);
+
+    return was == NULL ? SW_STR("") : was->text;
+}
+
+/* Returns the key of one of a parameter's values: "NAME", or "NAME@DATE" if it has a first day. */
+static struct sw_str key_of(const struct sw_param *p, const struct sw_dated *d,
+                            struct sw_arena *arena)
+{
+    char day[SW_DATE_SIZE];
+
+    return d->from == INT32_MIN ? p->name
+                                : sw_arena_printf(arena, "%.*s@%s", SW_STR_ARG(p->name),
+                                                  sw_date_format(d->from, day));
+}
+
+/* Returns the value with this key, or NULL. Sets *param to its parameter, or to NULL. */
+static struct sw_dated *find_value(const struct sw_ruleset *rs, struct sw_str key,
+                                   const struct sw_param **param)
+{
+    struct sw_str name;
+    int64_t i = sw_str_split(&key, '@', &name) ? sw_param_find(rs, name) : -1;
+    sw_day from;
+
+    if (!sw_date_parse(key, &from))
+        from = INT32_MIN;
+    *param = i < 0 ? NULL : &rs->param[i];
+    for (size_t k = 0; i >= 0 && k < rs->param[i].n; k++) {
+        if (rs->param[i].value[k].from == from)
+            return &rs->param[i].value[k];
+    }
+    return NULL;
+}
+
+struct sw_str sw_setting_filed(const struct sw_ruleset *rs, const char *file, struct sw_str key,
+                               struct sw_arena *arena)
 {
     const struct sw_bundle_file *f = file_of(rs, sw_str(file));
     struct sw_diag ignored = {0};
+    /* Parse the file again, because its tree in the bundle already has the settings. */
     const struct sw_yaml *root =
         f == NULL ? NULL : sw_yaml_parse(arena, f->name, f->text, &ignored);
 
     sw_diag_free(&ignored);
-    return json_of(member(root, key), arena);
+    return sw_setting_json(member(root, key), arena);
 }
 
 /* Returns a copy of `map`, which may be NULL, in which `key` has `value`. */
@@ -118,55 +190,146 @@ static struct sw_yaml *with_key(const struct sw_yaml *map, struct sw_str key,
     return copy;
 }
 
-/* Applies the settings of one file, and removes from `section` those that are dropped. */
-static void apply_section(struct sw_ruleset *rs, struct sw_yaml *section, struct sw_diag *diag)
+/* ---- applying tuned.json --------------------------------------------------------------------- */
+
+/* One setting that is being applied to a ruleset. */
+struct override {
+    struct sw_ruleset *rs;
+    const struct sw_yaml *section, *value;
+    struct sw_diag *diag;
+};
+
+/* Checks that the folder's value, `filed`, is still the one that the setting replaced. */
+static bool replaces(const struct override *o, struct sw_str filed)
 {
-    const struct sw_yaml *replaced = member(stored(rs, "replaced"), section->key);
-    struct sw_bundle_file *f = file_of(rs, section->key);
+    return sw_str_eq(replaced_by(tuned_of(o->rs), o->section, o->value),
+                     version_of(filed, &o->rs->arena));
+}
+
+/* Warns that the folder has changed at `at` or, if that is NULL, has lost the key. Returns false.
+ */
+static bool drop(const struct override *o, const struct sw_place *at)
+{
+    sw_diag_add(
+        o->diag, SW_WARNING, at == NULL ? (struct sw_place){0} : *at,
+        at == NULL
+            ? _("%.*s is no longer in the files, so its setting from the workbench is dropped")
+            : _("%.*s was changed here, so the value set in the workbench is dropped"),
+        SW_STR_ARG(o->value->key));
+    return false;
+}
+
+static bool override_key(const struct override *o)
+{
+    struct sw_bundle_file *f = file_of(o->rs, o->section->key);
+    const struct sw_yaml *filed;
 
     if (f == NULL || f->root == NULL || f->root->kind != SW_YMAP)
+        return true;
+    filed = member(f->root, o->value->key);
+    if (!replaces(o, sw_setting_json(filed, &o->rs->arena)))
+        return drop(o, filed == NULL ? &f->root->at : &filed->key_at);
+    f->root = with_key(f->root, o->value->key, o->value, &o->rs->arena);
+    return true;
+}
+
+static bool override_param(const struct override *o)
+{
+    const struct sw_param *p;
+    struct sw_dated *d = find_value(o->rs, o->value->key, &p);
+    struct sw_diag ignored = {0};
+    struct sw_value value, *file_value;
+    bool is_allowed = d != NULL && read_number(p, o->value, &value, &ignored);
+
+    sw_diag_free(&ignored);
+    if (!is_allowed || !replaces(o, json_of_number(d->value, &o->rs->arena)))
+        return drop(o, p == NULL ? NULL : &p->at);
+    file_value = SW_ARENA_NEW(&o->rs->arena, struct sw_value);
+    *file_value = d->value;
+    *d = (struct sw_dated){d->from, value, SW_STR("工作台上两人商定"), file_value};
+    return true;
+}
+
+/* Switches a rule off. If the folder has done that too, the setting is dropped without a warning.
+ */
+static bool override_rule(const struct override *o)
+{
+    uint32_t i = sw_rule_find(o->rs, o->value->key);
+
+    if (i == SW_NONE)
+        return drop(o, NULL);
+    if (!replaces(o, json_of_switch(o->rs->rule[i].enabled)))
+        return false;
+    o->rs->rule[i].enabled = false;
+    o->rs->rule[i].is_tuned = true;
+    return true;
+}
+
+/* Applies the settings of `section`, which may be NULL, and removes those that `apply` drops. */
+static void apply_section(struct sw_ruleset *rs, struct sw_yaml *section,
+                          bool (*apply)(const struct override *o), struct sw_diag *diag)
+{
+    if (section == NULL)
         return;
     for (struct sw_yaml **link = &section->first; *link != NULL;) {
-        struct sw_yaml *y = *link;
-        const struct sw_yaml *filed = member(f->root, y->key);
-        const struct sw_yaml *was = member(replaced, y->key);
-
-        if (was != NULL &&
-            sw_str_eq(was->text, version_of(json_of(filed, &rs->arena), &rs->arena))) {
-            f->root = with_key(f->root, y->key, y, &rs->arena);
-            link = &y->next;
-            continue;
+        if (apply(&(struct override){rs, section, *link, diag})) {
+            link = &(*link)->next;
+        } else {
+            *link = (*link)->next;
+            section->count--;
         }
-        sw_diag_add(diag, SW_WARNING, filed == NULL ? f->root->at : filed->key_at,
-                    _("%.*s was changed here, so the value set in the workbench is dropped"),
-                    SW_STR_ARG(y->key));
-        *link = y->next;
-        section->count--;
     }
 }
 
 void sw_settings_apply(struct sw_ruleset *rs, struct sw_diag *diag)
 {
-    struct sw_yaml *all = stored(rs, "settings");
+    apply_section(rs, section_of(tuned_of(rs), SW_MESSAGES_FILE), override_key, diag);
+    apply_section(rs, section_of(tuned_of(rs), SW_CALENDAR_FILE), override_key, diag);
+}
 
-    for (struct sw_yaml *y = all == NULL ? NULL : all->first; y != NULL; y = y->next)
-        apply_section(rs, y, diag);
+void sw_tune_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
+{
+    apply_section(rs, section_of(root, PARAMS), override_param, diag);
+}
+
+void sw_tune_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
+{
+    apply_section(rs, section_of(root, RULES), override_rule, diag);
+}
+
+struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tuned, const char *dir,
+                                   struct sw_diag *diag)
+{
+    struct sw_ruleset *rs = sw_ruleset_build(sw_bundle_tune(b, tuned), dir, diag);
+    struct sw_diag again = {0};
+    struct sw_buf left = {0};
+
+    if (rs == NULL)
+        return NULL;
+    sw_settings_put(rs, NULL, 0, &left);
+    if (!sw_str_eq(sw_buf_view(&left), tuned)) {
+        sw_ruleset_free(rs);
+        rs = sw_ruleset_build(sw_bundle_tune(b, sw_buf_view(&left)), dir, &again);
+    }
+    sw_diag_free(&again);
+    sw_buf_free(&left);
+    return rs;
 }
 
 const struct sw_yaml *sw_settings_of(const struct sw_ruleset *rs, const char *file)
 {
     const struct sw_bundle_file *f = file_of(rs, sw_str(file));
 
-    return f != NULL ? f->root : sw_yaml_get(stored(rs, "settings"), file);
+    return f != NULL ? f->root : section_of(tuned_of(rs), file);
 }
 
 struct sw_setting_state sw_setting_state(const struct sw_ruleset *rs, const char *file,
                                          struct sw_str key, struct sw_arena *arena)
 {
-    struct sw_str value = json_of(member(sw_settings_of(rs, file), key), arena);
+    struct sw_str value = sw_setting_json(member(sw_settings_of(rs, file), key), arena);
 
-    return (struct sw_setting_state){value, filed_value(rs, file, key, arena),
-                                     version_of(value, arena)};
+    return (struct sw_setting_state){value, version_of(value, arena),
+                                     member(section_of(tuned_of(rs), file), key) != NULL};
 }
 
 /* ---- checking a change -------------------------------------------------------------------- */
@@ -194,6 +357,7 @@ void sw_setting_check(const struct sw_ruleset *rs, const struct sw_setting *chan
     struct sw_diag found = {0};
     const struct sw_yaml *value = NULL;
 
+    SW_ASSERT(!is_tuning(sw_str(change->file)));
     trial.arena = (struct sw_arena){0};
     if (change->value.n > VALUE_BYTES_MAX)
         sw_diag_add(diag, SW_ERROR, (struct sw_place){0}, _("a setting may have at most %d bytes"),
@@ -224,41 +388,38 @@ struct entries {
     struct sw_arena arena;
 };
 
-static bool is_changed(const struct sw_setting *changes, size_t n, struct sw_str file,
-                       struct sw_str key)
+/* Adds the parameters and rules of a parsed tuned.json if `tuning` is true, or else the rest. */
+static void add_stored(struct entries *e, const struct sw_yaml *tuned, bool tuning)
 {
-    while (n > 0 && !(sw_str_is(file, changes[n - 1].file) && sw_str_eq(key, changes[n - 1].key)))
-        n--;
-    return n > 0;
-}
-
-static void add_unchanged(struct entries *e, const struct sw_ruleset *rs,
-                          const struct sw_setting *changes, size_t n)
-{
-    const struct sw_yaml *all = stored(rs, "settings");
+    const struct sw_yaml *all = sw_yaml_get(tuned, "settings");
 
     for (const struct sw_yaml *f = all == NULL ? NULL : all->first; f != NULL; f = f->next) {
-        for (const struct sw_yaml *y = f->first; y != NULL; y = y->next) {
-            const struct sw_yaml *was = member(member(stored(rs, "replaced"), f->key), y->key);
-
-            if (was != NULL && !is_changed(changes, n, f->key, y->key))
-                *SW_ADD(e->all) = (struct entry){f->key, y->key, json_of(y, &e->arena), was->text};
-        }
+        for (const struct sw_yaml *y = f->first; y != NULL && is_tuning(f->key) == tuning;
+             y = y->next)
+            *SW_ADD(e->all) = (struct entry){f->key, y->key, sw_setting_json(y, &e->arena),
+                                             replaced_by(tuned, f, y)};
     }
 }
 
-/* Adds the entry of a change, unless it returns to the rule folder's value. */
-static void add_change(struct entries *e, const struct sw_ruleset *rs,
-                       const struct sw_setting *change)
+static struct entries entries_of(const struct sw_ruleset *rs)
 {
-    struct sw_diag ignored = {0};
-    struct sw_str value = json_of(value_of(change, &e->arena, &ignored), &e->arena);
-    struct sw_str filed = filed_value(rs, change->file, change->key, &e->arena);
+    struct entries e = {.arena = {0}};
 
-    if (value.n > 0 && !sw_str_eq(value, filed))
-        *SW_ADD(e->all) =
-            (struct entry){sw_str(change->file), change->key, value, version_of(filed, &e->arena)};
-    sw_diag_free(&ignored);
+    add_stored(&e, tuned_of(rs), false);
+    add_stored(&e, tuned_of(rs), true);
+    return e;
+}
+
+/* Replaces the entry of a key, or removes it if the value is empty or is the folder's, `filed`. */
+static void set_entry(struct entries *e, struct sw_setting change, struct sw_str filed)
+{
+    for (size_t i = e->all.n; i-- > 0;) {
+        if (sw_str_is(e->all.at[i].file, change.file) && sw_str_eq(e->all.at[i].key, change.key))
+            e->all.at[i] = e->all.at[--e->all.n];
+    }
+    if (change.value.n > 0 && !sw_str_eq(change.value, filed))
+        *SW_ADD(e->all) = (struct entry){sw_str(change.file), change.key, change.value,
+                                         version_of(filed, &e->arena)};
 }
 
 static int by_name(const void *a, const void *b)
@@ -292,49 +453,124 @@ static void put_entries(const struct entries *e, bool values, struct sw_jw *w)
     sw_jw_end(w);
 }
 
-bool sw_settings_write(const struct sw_ruleset *rs, const struct sw_setting *changes, size_t n,
-                       struct sw_jw *w)
+/* Appends the entries as a tuned.json, and frees them. Without entries there is no such file, so
+ * that the ruleset has the digest of the rule folder. */
+static void finish(struct entries *e, struct sw_buf *out)
 {
-    struct entries e = {.arena = {0}};
-    bool any;
+    struct sw_jw w = {.out = out};
 
-    add_unchanged(&e, rs, changes, n);
-    for (size_t i = 0; i < n; i++)
-        add_change(&e, rs, &changes[i]);
-    any = e.all.n > 0;
-    if (any) {
-        qsort(e.all.at, e.all.n, sizeof(*e.all.at), by_name);
-        put_entries(&e, true, w);
-        put_entries(&e, false, w);
+    if (e->all.n > 0) {
+        qsort(e->all.at, e->all.n, sizeof(*e->all.at), by_name);
+        sw_jw_object(&w);
+        put_entries(e, true, &w);
+        put_entries(e, false, &w);
+        sw_jw_end(&w);
     }
-    free(e.all.at);
-    sw_arena_free(&e.arena);
-    return any;
+    free(e->all.at);
+    sw_arena_free(&e->arena);
 }
 
-void sw_settings_put(const struct sw_ruleset *rs, struct sw_str tuned,
-                     const struct sw_setting *changes, size_t n, struct sw_buf *out)
+void sw_settings_put(const struct sw_ruleset *rs, const struct sw_setting *changes, size_t n,
+                     struct sw_buf *out)
 {
-    struct sw_arena arena = {0};
-    struct sw_jw w = {.out = out};
-    size_t before = out->n;
-    struct sw_json *root;
-    bool any;
+    struct entries e = entries_of(rs);
+    struct sw_diag ignored = {0};
 
-    if (sw_json_parse(&arena, tuned, &root, NULL) != SW_OK)
-        root = NULL;
-    any = sw_json_first(root, "params") != NULL || sw_json_first(root, "off") != NULL;
-    sw_jw_object(&w);
-    sw_jw_map(&w, "params");
-    if (sw_json_get(root, "params") != NULL)
-        sw_jw_members(&w, sw_json_get(root, "params"));
-    sw_jw_end(&w);
-    sw_jw_list(&w, "off");
-    for (const struct sw_json *rule = sw_json_first(root, "off"); rule != NULL; rule = rule->next)
-        sw_jw_value(&w, rule);
-    sw_jw_end(&w);
-    any |= sw_settings_write(rs, changes, n, &w);
-    sw_jw_end(&w);
-    out->n = any ? out->n : before;
-    sw_arena_free(&arena);
+    for (size_t i = 0; i < n; i++) {
+        struct sw_setting change = changes[i];
+
+        change.value = sw_setting_json(value_of(&change, &e.arena, &ignored), &e.arena);
+        set_entry(&e, change, sw_setting_filed(rs, change.file, change.key, &e.arena));
+    }
+    sw_diag_free(&ignored);
+    finish(&e, out);
+}
+
+void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struct sw_buf *out)
+{
+    struct entries e = {.arena = {0}};
+    struct sw_diag ignored = {0};
+
+    add_stored(&e, tuned_of(rs), false);
+    add_stored(&e, sw_yaml_parse(&e.arena, SW_STR(SW_TUNED), earlier, &ignored), true);
+    sw_diag_free(&ignored);
+    finish(&e, out);
+}
+
+/* ---- changes of parameters and rules --------------------------------------------------------- */
+
+static const struct sw_json *change_of(const struct sw_json *changes, const char *key,
+                                       struct sw_str name)
+{
+    const struct sw_json *c = sw_json_first(changes, key);
+
+    while (c != NULL && !sw_str_eq(c->key, name))
+        c = c->next;
+    return c;
+}
+
+struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_json *changes)
+{
+    for (const struct sw_json *c = sw_json_first(changes, PARAMS); c != NULL; c = c->next) {
+        if (sw_param_find(rs, c->key) < 0)
+            return c->key;
+    }
+    for (const struct sw_json *c = sw_json_first(changes, RULES); c != NULL; c = c->next) {
+        if (sw_rule_find(rs, c->key) == SW_NONE)
+            return c->key;
+    }
+    return SW_STR("");
+}
+
+void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, struct sw_buf *out)
+{
+    for (const struct sw_param *p = rs->param; p < rs->param + rs->n_params; p++) {
+        const struct sw_json *c = change_of(changes, PARAMS, p->name);
+        int64_t n;
+
+        if (c != NULL && p == rs->param + rs->voting_param && sw_str_int(c->text, &n) && n >= 1 &&
+            n <= (int64_t)rs->n_voting)
+            sw_buf_printf(out, "；%.*s改为%.*s", SW_STR_ARG(p->label),
+                          SW_STR_ARG(rs->voting[n - 1].label));
+        else if (c != NULL)
+            sw_buf_printf(out, "；%.*s改为%.*s%.*s", SW_STR_ARG(p->label), SW_STR_ARG(c->text),
+                          SW_STR_ARG(p->unit));
+    }
+    for (const struct sw_rule *r = rs->rule; r < rs->rule + rs->n_rules; r++) {
+        const struct sw_json *c = change_of(changes, RULES, r->name);
+
+        if (c != NULL)
+            sw_buf_printf(out, "；%s“%.*s”", c->kind == SW_JFALSE ? "停用" : "恢复",
+                          SW_STR_ARG(r->label));
+    }
+}
+
+void sw_tuning_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw_day today,
+                   struct sw_buf *out, struct sw_diag *diag)
+{
+    struct entries e = entries_of(rs);
+
+    for (const struct sw_param *p = rs->param; p < rs->param + rs->n_params; p++) {
+        const struct sw_json *c = change_of(changes, PARAMS, p->name);
+        const struct sw_dated *d = sw_param_on(p, today);
+        struct sw_value to;
+
+        if (c != NULL &&
+            read_number(p, &(struct sw_yaml){.text = sw_arena_str(&e.arena, c->text)}, &to, diag))
+            set_entry(&e,
+                      (struct sw_setting){PARAMS, key_of(p, d, &e.arena),
+                                          .value = json_of_number(to, &e.arena)},
+                      json_of_number(d->file_value == NULL ? d->value : *d->file_value, &e.arena));
+    }
+    for (const struct sw_rule *r = rs->rule; r < rs->rule + rs->n_rules; r++) {
+        const struct sw_json *c = change_of(changes, RULES, r->name);
+
+        /* A rule that the folder disables cannot be switched on. */
+        if (c != NULL && (r->enabled || r->is_tuned))
+            set_entry(
+                &e,
+                (struct sw_setting){RULES, r->name, .value = json_of_switch(c->kind != SW_JFALSE)},
+                json_of_switch(true));
+    }
+    finish(&e, out);
 }

@@ -9,10 +9,6 @@
 /* Overrides keys in the bundle's parsed files with the settings of tuned.json. Drops, with a
  * warning, those whose key has since changed in the rule folder. */
 void sw_settings_apply(struct sw_ruleset *rs, struct sw_diag *diag);
-/* Writes the settings of `rs`, with `n` changes, as the members "settings" and "replaced" of the
- * open JSON object. Returns false, and writes nothing, if there are none. */
-bool sw_settings_write(const struct sw_ruleset *rs, const struct sw_setting *changes, size_t n,
-                       struct sw_jw *w);
 /* Appends the template `text` of `rs` filled in with sample values: the longest that occur if
  * `is_longest`, and otherwise ordinary ones. */
 void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool is_longest,

@@ -196,20 +196,17 @@ static bool may_use(struct text t, size_t i)
     return unused == NULL ? placeholders[i].is_of_case : mentions(unused, name);
 }
 
-void sw_placeholders_put(const char *name, struct sw_jw *w)
+const char *sw_message_placeholder_at(const char *name, size_t n, const char **label)
 {
     const struct text t = text_named(sw_str(name));
 
-    sw_jw_list(w, "placeholders");
     for (size_t i = 0; t.key != NULL && i < SW_COUNTOF(placeholders); i++) {
-        if (!may_use(t, i))
-            continue;
-        sw_jw_object(w);
-        sw_jw_member(w, "name", sw_str(placeholders[i].name));
-        sw_jw_member(w, "label", sw_str(placeholders[i].label));
-        sw_jw_end(w);
+        if (may_use(t, i) && n-- == 0) {
+            *label = placeholders[i].label;
+            return placeholders[i].name;
+        }
     }
-    sw_jw_end(w);
+    return NULL;
 }
 
 /* ---- checks of every text ----------------------------------------------------------------- */

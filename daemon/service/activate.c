@@ -22,7 +22,7 @@
 #include <shouwang/base/process.h>
 #include <shouwang/explain/preview.h>
 #include <shouwang/rules/describe.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/settings.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -230,22 +230,25 @@ static void activate(struct sw_activator *a, bool waits)
 /* The counts from a preview of new rules that are stored with their activation. Each entry has the
  * key under which the count is stored, the object and member of the preview's JSON that it comes
  * from, and its label for people. */
+#define TOTALS(TOTAL)                                                                              \
+    TOTAL("new_count", "household_effect", "new_count", N_("households newly on a level"))         \
+    TOTAL("up_count", "household_effect", "up_count", N_("higher"))                                \
+    TOTAL("down_count", "household_effect", "down_count", N_("lower"))                             \
+    TOTAL("out_count", "household_effect", "out_count", N_("on none any more"))                    \
+    TOTAL("opened_case_count", "case_effect", "opened_count", N_("cases opened"))                  \
+    TOTAL("closed_case_count", "case_effect", "closed_count", N_("cases closed"))                  \
+    TOTAL("closed_serious_count", "closing", "count", N_("of these orange or red"))                \
+    TOTAL("reopened_case_count", "case_effect", "reopened_count", N_("cases open again"))          \
+    TOTAL("opened_task_count", "task_effect", "opened_count", N_("tasks"))                         \
+    TOTAL("closed_task_count", "task_effect", "closed_count", N_("tasks closed"))                  \
+    TOTAL("message_count", "message_effect", "more_count", N_("messages"))                         \
+    TOTAL("held_count", "message_effect", "held_count", N_("held back"))
+#define TOTAL_KIND(key, object, member, text)  {key, {object, member}, text},
+#define TOTAL_FIELD(key, object, member, text) SW_MEMBER(key, INTEGER, .description = (text)),
+
 static const struct {
     const char *key, *from[2], *text;
-} total_kinds[] = {
-    {"new", {"households", "new"}, N_("households newly on a level")},
-    {"up", {"households", "up"}, N_("higher")},
-    {"down", {"households", "down"}, N_("lower")},
-    {"out", {"households", "out"}, N_("on none any more")},
-    {"cases", {"cases", "opened"}, N_("cases opened")},
-    {"cases_closed", {"cases", "closed"}, N_("cases closed")},
-    {"ending", {"ending", "n"}, N_("of these orange or red")},
-    {"cases_reopened", {"cases", "reopened"}, N_("cases open again")},
-    {"tasks", {"tasks", "opened"}, N_("tasks")},
-    {"tasks_closed", {"tasks", "closed"}, N_("tasks closed")},
-    {"messages", {"messages", "more"}, N_("messages")},
-    {"held", {"messages", "held"}, N_("held back")},
-};
+} total_kinds[] = {TOTALS(TOTAL_KIND)};
 
 static struct sw_str totals_of(struct sw_activator *a, const struct sw_json *preview)
 {
@@ -261,7 +264,8 @@ static struct sw_str totals_of(struct sw_activator *a, const struct sw_json *pre
     return sw_buf_move(&out, &a->arena);
 }
 
-void sw_activation_totals_put(const struct sw_json *totals, struct sw_buf *out)
+/* Appends the totals as one line, such as "households newly on a level 40, cases opened 38". */
+static void put_totals(const struct sw_json *totals, struct sw_buf *out)
 {
     size_t start = out->n;
 
@@ -276,23 +280,28 @@ void sw_activation_totals_put(const struct sw_json *totals, struct sw_buf *out)
         sw_buf_cstr(out, _("changes nobody's level"));
 }
 
+const struct sw_result_type sw_activation_totals_type = {
+    "ActivationTotals", .fields = (const struct sw_result_field[]){TOTALS(TOTAL_FIELD){0}},
+    .cell = put_totals};
+
 /* Appends a line to a->held for each limit that the new rules would exceed according to `preview`:
  * on households with a new or higher level, on new cases and on new tasks. The limits are those of
  * the active ruleset. */
 static void check_limits(struct sw_activator *a, const struct sw_json *preview)
 {
     const struct sw_limits *most = sw_ruleset_limits(active_rules(a));
-    const struct sw_json *households = sw_json_get(preview, "households");
-    const struct sw_json *tasks = sw_json_get(preview, "tasks");
+    const struct sw_json *households = sw_json_get(preview, "household_effect");
+    const struct sw_json *tasks = sw_json_get(preview, "task_effect");
     const struct {
         int64_t n, most;
         const char *text;
     } rows[] = {
-        {sw_json_int(households, "new") + sw_json_int(households, "up"), most->households,
-         N_("households that get a level or a higher one")},
-        {sw_json_int(sw_json_get(preview, "cases"), "opened"), most->cases,
+        {sw_json_int(households, "new_count") + sw_json_int(households, "up_count"),
+         most->households, N_("households that get a level or a higher one")},
+        {sw_json_int(sw_json_get(preview, "case_effect"), "opened_count"), most->cases,
          N_("cases that are opened")},
-        {sw_json_int(tasks, "opened") - sw_json_int(tasks, "listed"), most->tasks, N_("new tasks")},
+        {sw_json_int(tasks, "opened_count") - sw_json_int(tasks, "listed_count"), most->tasks,
+         N_("new tasks")},
     };
 
     for (size_t i = 0; i < SW_COUNTOF(rows); i++) {
@@ -304,18 +313,20 @@ static void check_limits(struct sw_activator *a, const struct sw_json *preview)
 
 void sw_ending_put(const struct sw_json *preview, struct sw_buf *out)
 {
-    const struct sw_json *ending = sw_json_get(preview, "ending");
+    const struct sw_json *ending = sw_json_get(preview, "closing");
 
-    if (sw_json_int(ending, "n") == 0)
+    if (sw_json_int(ending, "count") == 0)
         return;
     sw_buf_printf(out, _("\nThese %lld orange or red cases would be closed without a visit:\n"),
-                  (long long)sw_json_int(ending, "n"));
-    for (const struct sw_json *c = sw_json_first(ending, "list"); c != NULL; c = c->next)
+                  (long long)sw_json_int(ending, "count"));
+    for (const struct sw_json *c = sw_json_first(ending, "closing_cases"); c != NULL; c = c->next)
         sw_buf_printf(out, "  %lld  %.*s  %.*s%.*s  %.*s  %.*s\n",
-                      (long long)sw_json_int(c, "case"), SW_STR_ARG(sw_json_text(c, "level")),
-                      SW_STR_ARG(sw_json_text(c, "place")), SW_STR_ARG(sw_json_text(c, "name")),
-                      SW_STR_ARG(sw_json_text(c, "household")),
-                      SW_STR_ARG(sw_json_text(c, "cause")));
+                      (long long)sw_json_int(c, "case"),
+                      SW_STR_ARG(sw_json_text(sw_json_get(c, "level"), "label")),
+                      SW_STR_ARG(sw_json_text(sw_json_get(c, "area"), "full_name")),
+                      SW_STR_ARG(sw_json_text(sw_json_get(c, "household"), "name")),
+                      SW_STR_ARG(sw_json_text(sw_json_get(c, "household"), "id")),
+                      SW_STR_ARG(sw_json_text(sw_json_get(c, "rule"), "label")));
     sw_buf_printf(out,
                   _("If that is right for every one of them, add to `rules reload` or `rules "
                     "rollback`: --end-cases %.*s --by NAME --reason TEXT\n"),
@@ -331,11 +342,11 @@ static bool is_outdated(const struct sw_activator *a)
  * subject today, or leave a household without a level. */
 static bool lowers_any(const struct sw_json *preview)
 {
-    for (const struct sw_json *r = sw_json_first(preview, "by_rule"); r != NULL; r = r->next) {
-        if (sw_json_int(r, "ends") > 0)
+    for (const struct sw_json *r = sw_json_first(preview, "rule_effects"); r != NULL; r = r->next) {
+        if (sw_json_int(r, "ended_count") > 0)
             return true;
     }
-    return sw_json_int(sw_json_get(preview, "households"), "out") > 0;
+    return sw_json_int(sw_json_get(preview, "household_effect"), "out_count") > 0;
 }
 
 /* Returns true if the new rules close no orange or red case, or exactly those that the request
@@ -343,8 +354,8 @@ static bool lowers_any(const struct sw_json *preview)
  * preview of the new rules failed. */
 static bool check_ending(struct sw_activator *a, const struct sw_json *preview, struct sw_buf *why)
 {
-    const struct sw_json *ending = sw_json_get(preview, "ending");
-    long long n = sw_json_int(ending, "n");
+    const struct sw_json *ending = sw_json_get(preview, "closing");
+    long long n = sw_json_int(ending, "count");
     size_t start = why->n;
 
     if (preview == NULL ? a->serious != 0 : is_outdated(a) && lowers_any(preview))
@@ -368,7 +379,7 @@ static bool check_ending(struct sw_activator *a, const struct sw_json *preview, 
  * changed by more than a tenth, or if it would close orange or red cases without approval. */
 static void decide_tuned(struct sw_activator *a, const struct sw_json *preview)
 {
-    int64_t n = sw_json_int(sw_json_get(preview, "households"), "changed");
+    int64_t n = sw_json_int(sw_json_get(preview, "household_effect"), "changed_count");
 
     if (a->current.concerned >= 0 &&
         (preview == NULL || llabs(n - a->current.concerned) > a->current.concerned / 10)) {
@@ -401,7 +412,7 @@ static void decide_files(struct sw_activator *a, const struct sw_json *preview)
         struct sw_json *totals;
 
         if (preview != NULL && sw_json_parse(&a->arena, a->why.preview, &totals, NULL) == SW_OK) {
-            sw_activation_totals_put(totals, &a->text);
+            put_totals(totals, &a->text);
             sw_buf_char(&a->text, '\n');
         }
         activate(a, true);

@@ -39,8 +39,8 @@ struct sw_activation_request {
     /* Approves closing the orange and red cases that the new rules would close. It is the
      * confirmation code printed with the list of those cases, or empty. */
     struct sw_str ending;
-    /* Parameter values that override the rule files (rules/tuned.h). They are used only if `after`
-     * is set or the origin is "rollback". Any other request keeps the current overrides. */
+    /* Parameter values that override the rule files (rules/settings.h). They are used only if
+     * `after` is set or the origin is "rollback". Any other request keeps the current overrides. */
     struct sw_str tuned;
     /* If not 0, the request changes only the parameter overrides in `tuned`, and the rule folder is
      * not read. The value is the number of the ruleset activation that the change was based on; the
@@ -85,10 +85,8 @@ void sw_activator_stop(struct sw_activator *a);
 /* Frees the activator, which may be NULL. Call this after the service is closed. */
 void sw_activator_free(struct sw_activator *a);
 
-/* Appends a one-line summary of how a change of rules affects households, cases, tasks and
- * messages, such as "households newly on a level 40, cases opened 38", in the user's language.
- * `totals` is the parsed JSON of sw_activation.preview. */
-void sw_activation_totals_put(const struct sw_json *totals, struct sw_buf *out);
+/* The type of the stored JSON in sw_activation.preview. */
+extern const struct sw_result_type sw_activation_totals_type;
 /* Appends the orange and red cases that new rules would close, one per line, and the command that
  * approves this. `preview` is the JSON that describes the effects of those rules. Appends nothing
  * if there are no such cases. */

@@ -4,7 +4,6 @@
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/rules/settings.h>
-#include <shouwang/rules/tuned.h>
 
 static void complain(struct sw_diag *diag, const char *path, const char *text)
 {

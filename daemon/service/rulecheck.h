@@ -12,7 +12,7 @@
  * is an error. */
 struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag);
 /* Compiles like sw_rules_compile(), and also applies the values that were tuned in the workbench
- * (rules/tuned.h). */
+ * (rules/settings.h). */
 struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct sw_diag *diag);
 /* Compiles the rules that a test file names under `rule_files:`, which must be one folder or files
  * of one folder. Returns NULL on error, with the reason in `diag`. */

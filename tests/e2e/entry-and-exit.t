@@ -52,7 +52,7 @@ like "$(form exit_approval)" "has not reached the step" "there is no exit form b
 is "$(page_values C4 /c/102 '.requirements[].is_met == true')" "false true true" \
     "of the conditions for an exit, half a year of monitoring is missing; help and income are not"
 
-like "$(shouwang form set notice $'公示\n{{存款}}' 2>&1)" "line 2: this form cannot show {{存款}}" \
+like "$(shouwang setting set form.notice $'公示\n{{存款}}' 2>&1)" "line 2: this form cannot show {{存款}}" \
     "a county's template cannot have an unknown placeholder"
-like "$(shouwang form set notice '{{户主' 2>&1)" "line 1: add the }}" "nor an unclosed one"
+like "$(shouwang setting set form.notice '{{户主' 2>&1)" "line 1: add the }}" "nor an unclosed one"
 done_testing

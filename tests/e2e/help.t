@@ -211,7 +211,7 @@ before_match_decline() { use_id_from match list; }
 before_backlog_release() { # needs a county that has just gone live
     enter_new_county
     for n in $(seq 2 20); do event "loss$n" disaster.loss "household/H$((100420 + n))" '{"kind":"flood","loss":300000}'; done | publish
-    shouwang backlog rate 1 >>setup.log 2>&1
+    shouwang setting set visit_budget '{per_township: 1, period: week}' >>setup.log 2>&1
     shouwang setup finish --yes >>setup.log 2>&1
 }
 after_backlog_release() { leave_new_county; }

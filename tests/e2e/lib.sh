@@ -171,7 +171,7 @@ items() { # items COMMAND…: prints each row of a list as one line of JSON
     return "${PIPESTATUS[0]}"
 }
 # ending_code [ACTIVATION]: prints the code for --end-cases, empty if no orange or red case would close.
-ending_code() { shouwang rules preview --format json "$@" 2>/dev/null | jq -r .ending.code; }
+ending_code() { shouwang rules preview --format json "$@" 2>/dev/null | jq -r '.closing.code // ""'; }
 status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1"; } # status_of .path
 control() { curl -s --unix-socket "$work/data/control" "$@"; }
 in_url() { # in_url dlr|mo: prints the callback URL of gateway sms for delivery reports or replies

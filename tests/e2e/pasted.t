@@ -100,7 +100,7 @@ shouwang event drop-pending --yes aaaaaaaaaaaa --reason x >"$work/page" 2>&1
 is "$?$(items event pending | wc -l)" 11 "an id that nothing has drops nothing"
 
 # ---- naming a rule by its label ------------------------------------------------------------------
-label=$(items rules list | jq -r 'select(.rule == "med_stay").label')
+label=$(items rules list | jq -r 'select(.name == "med_stay").label')
 is "$(shouwang rules show "$label")" "$(shouwang rules show med_stay)" "a rule by its label"
 is "$(shouwang explain H100421 --rule "$label")" "$(shouwang explain H100421 --rule med_stay)" "also on a page"
 

@@ -47,31 +47,31 @@ like "$(preview "$work/other")" "nothing changes: no household, no place, no mes
 sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/other/params.yaml"
 preview --format json "$work/other" >"$work/preview.json"
 is $? 0 "a zero less is looked at"
-is "$(shown '.households | "\(.of) \(.changed) \(.new) \(.up) \(.down) \(.out)"')" "42 40 40 0 0 0" \
+is "$(shown '.household_effect | "\(.total) \(.changed_count) \(.new_count) \(.up_count) \(.down_count) \(.out_count)"')" "42 40 40 0 0 0" \
     "forty of 42 households would be on a level"
-is "$(shown '[.towns[] | "\(.place) \(.up)"] | join(", ")')" "大溪镇 30, 青山镇 10" "in two townships"
-is "$(shown '.storms[] | "\(.rule) \(.held) \(.usual)"')" "med_ytd_other 40 0" "which the storm guard would hold"
-is "$(shown '.messages | "\(.more) \(.receivers) \(.kinds[0].kind)"')" "1 1 storm" "notifying the county alone"
-is "$(shown '.list | length')" 20 "twenty of them are named"
-is "$(preview --format json --limit 1000 "$work/other" | jq '.list | length')" 40 "or all"
+is "$(shown '[.township_effects[] | "\(.area.name) \(.up_count)"] | join(", ")')" "大溪镇 30, 青山镇 10" "in two townships"
+is "$(shown '.new_storms[] | "\(.rule.name) \(.held_count) \(.usual_count)"')" "med_ytd_other 40 0" "which the storm guard would hold"
+is "$(shown '.message_effect | "\(.more_count) \(.recipient_count) \(.counts_by_kind | keys[0])"')" "1 1 storm" "notifying the county alone"
+is "$(shown '.affected | length')" 20 "twenty of them are named"
+is "$(preview --format json --limit 1000 "$work/other" | jq '.affected | length')" 40 "or all"
 text=$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN preview "$work/other")
 like "$text" "有变化的 40 户（全县 42 户）：新增预警 40，升级 0，降级 0，撤销 0" "in Chinese too"
 like "$text" "新增和升级的在 2 个乡镇，最多的是大溪镇（30 户）" "with the places"
 like "$text" "预警激增，会扣住：40 户，“一般农户有人本年度自付医疗费过线”" "and what would be held"
 is "$(state)" "$before" "looking changed nothing: no input, no step, no message, no task, no snapshot"
-is "$(status_of .active_rules.digest)" "$(shown .active)" "and the rules in force are what they were"
+is "$(status_of .active_rules.digest)" "$(shown .active_digest)" "and the rules in force are what they were"
 
 # ---- the result matches the preview --------------------------------------------------------------
 cp "$work/other/params.yaml" "$work/rules/params.yaml"
 shouwang rules reload >/dev/null
 is_held() { [ "$(status_of .county.storm_count)" = 1 ]; }
 wait_for is_held
-is "$(status_of .county.open_case_count)" "$(shown .cases.opened)" "saved, it opens as many cases as were shown"
+is "$(status_of .county.open_case_count)" "$(shown .case_effect.opened_count)" "saved, it opens as many cases as were shown"
 is "$(status_of '.county.households_by_level | map({(.level.name): .count}) | add | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
-    "$(shown '[.households.levels[].after | tostring] | join(" ")')" "on the same levels"
-is "$(items storm list | jq -r '"\(.rule.name) \(.held_count)"')" "$(shown '.storms[] | "\(.rule) \(.held)"')" \
+    "$(shown '[.household_effect.level_effects[].after_count | tostring] | join(" ")')" "on the same levels"
+is "$(items storm list | jq -r '"\(.rule.name) \(.held_count)"')" "$(shown '.new_storms[] | "\(.rule.name) \(.held_count)"')" \
     "held as was shown"
-is "$(db 'SELECT count(*) FROM message')" "$(shown .messages.more)" "with as many messages"
+is "$(db 'SELECT count(*) FROM message')" "$(shown .message_effect.more_count)" "with as many messages"
 
 # ---- without the service, from the log alone, and far ahead ------------------------------------------
 stop_daemon
@@ -79,7 +79,7 @@ before=$(state)
 like "$(preview)" "these rules are in force" "a service that is down is not missed"
 sed -i 's/value: 2000, min: 1000/value: 20000, min: 5000/' "$work/other/params.yaml"
 preview --format json "$work/other" >"$work/preview.json"
-is "$(shown '"\(.households.out) \(.cases.closed) \(.messages.more)"')" "40 40 0" "to take it back ends them all"
+is "$(shown '"\(.household_effect.out_count) \(.case_effect.closed_count) \(.message_effect.more_count)"')" "40 40 0" "to take it back ends them all"
 mv "$work/data/shouwang.snapshot" "$work/kept"
 is "$(preview --format json "$work/other")" "$(cat "$work/preview.json")" "without a snapshot the log says the same"
 mv "$work/kept" "$work/data/shouwang.snapshot"
@@ -91,7 +91,7 @@ like "$(preview "$work/other")" "Numbers or rules change on $soon, too: --date $
 script -qec "$(printf '%q ' "$build/shouwang" rules preview --format json --date "$soon" "$work/other") \
     >$work/preview.json" /dev/null </dev/null >"$work/progress"
 is "$(grep -c 'days 60/60' "$work/progress")" 1 "a terminal shows the days of both copies as they pass"
-is "$(shown '"\(.day) \(.by_rule[] | select(.rule == "income_low") | "\(.before) \(.begins)")"')" "$soon 0 1" \
+is "$(shown '"\(.day) \(.rule_effects[] | select(.rule.name == "income_low") | "\(.before_count) \(.begun_count)")"')" "$soon 0 1" \
     "and can be looked at"
 sed -i '/rule: med_ytd_poor/,/tests:/s/28, 35)/20, 35)/' "$work/other/health.yaml"
 out=$(preview "$work/other" 2>"$work/failures")

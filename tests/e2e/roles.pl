@@ -23,12 +23,12 @@ sub login {
 
 # These need the control socket, whatever their rows say.
 my $LOCAL = qr{^(config|clock)/|^db/(?!status)|^staff/(login-code|logout)|^household/erase|^gateway/setup
-    |^rules/(reload|rollback)|^event/publish|^audit/record|^setup/link}x;
+    |^rules/reload|^event/publish|^audit/record|^setup/link}x;
 # These speak for a person, hand out a credential or are the auditor's, or show a table's cells,
 # so no token may call them.
-my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^token/
+my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline)|^rules/rollback|^token/
     |^event/(refused-rows|correct)|^household/(visit|approve|decline)|^proposal/(approve|decline)|^audit/|^totp/
-    |^(wording|holiday|form)/set|^setup/|^backlog/rate|^application/(confirm|erase)}x;
+    |^setting/(set|reset)|^setup/|^application/(confirm|erase)}x;
 # These need a code from an authenticator app first, which login.t covers.
 my $TOTP = qr{^totp/reset};
 sub is_sensitive { $_[0]{permission} =~ /export|tune|resolve/ || $_[0]{'x-fresh-login'} }

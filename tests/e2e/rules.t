@@ -8,11 +8,11 @@ cd "$work" || exit 1
 
 shouwang rules list rules >list.txt
 is $? 0 "the rules are listed"
-like "$(grep '^job_loss ' list.txt)" "work.lost work.hired" "with the events each reads"
+like "$(grep '^job_loss ' list.txt)" "work.lost, work.hired" "with the events each reads"
 items rules list >list.jsonl
 is "$(wc -l <list.jsonl)" "$(grep -c '  - rule: ' rules/*.yaml | awk -F: '{n += $2} END {print n}')" \
     "each rule of the configured folder is one line of JSON"
-is "$(jq -r 'select(.rule == "job_loss") | .streams | join(" ")' list.jsonl)" "work.lost work.hired" \
+is "$(jq -r 'select(.name == "job_loss") | .stream_names | join(" ")' list.jsonl)" "work.lost work.hired" \
     "that names its events"
 is "$(jq -r 'select(.rule == "job_loss") | "\(.enabled) \(.subject) \(.from)\(.until)"' list.jsonl)" \
     "true household " "and how it stands"

@@ -35,7 +35,7 @@ is "$(session first) $(session second)" "401 200" "a new link ends the session o
 stop_daemon KILL
 start_daemon
 pass 80000
-is "$(command_of second backlog/rate '{"visits":7}') $(visit second /my)" "200 200" \
+is "$(command_of second setting/set '{"name":"visit_budget","value":"{per_township: 7, period: week}"}') $(visit second /my)" "200 200" \
     "the session outlasts a crash and a night, and needs no authenticator app"
 is "$(visit second /api/v1/audit/list) $(visit second /api/v1/household/export)" "403 403" "it cannot read the audit trail or export"
 like "$(shouwang status)" UNFINISHED "status says that nothing is sent"

@@ -19,7 +19,7 @@ stand_by b
 is "$? $(ls "$work/data-b")" "0 shouwang.key" "with the key it waits, without a socket or a snapshot"
 
 echo "# edited on one machine" >>"$work/rules/messages.yaml"
-shouwang rules reload >/dev/null && shouwang wording set signature 清岭县防返贫 >/dev/null
+shouwang rules reload >/dev/null && shouwang setting set text.signature 清岭县防返贫 >/dev/null
 ok $? "rules and settings change on the active machine"
 digest=$(status_of .active_rules.digest)
 like "$(collapse H100421)" "1 stored" "an event is acknowledged"

@@ -17,10 +17,10 @@ history() { items rules history | jq -r "$1"; } # newest first
 line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min: [0-9]*/\1$1, min: 1000/" "$work/rules/params.yaml"; }
 active() { status_of .active_rules.digest; }
 folder() { (cd "$work/rules" && find . -type f -exec sha256sum {} + | sort -k 2 | sha256sum); }
-code_back() { ending_code "${1:-$(history .number | sed -n 2p)}"; }
+code_back() { ending_code "${1:-$(history .activation | sed -n 2p)}"; }
 back() { shouwang rules rollback "$@" --end-cases "$(code_back "$(grep -x "[0-9]*" <<<"${1:-}")")" --by 李主任 --reason "写错了"; }
 first=$(active)
-is "$(history '"\(.number) \(.origin) \(.input) \(.preview)"')" "1 start 1 null" "the first rules of a county just begin"
+is "$(history '"\(.activation) \(.origin.name) \(.input) \(.preview_totals)"')" "1 start 1 null" "the first rules of a county just begin"
 cp "$work/rules/params.yaml" "$work/params.yaml"
 line 2000 # there are no bills yet
 shouwang rules reload >/dev/null
@@ -37,17 +37,17 @@ is "$? $(active)" "1 $first" "--by requires --reason"
 like "$out" "--by and --reason are both required" "which is reported"
 shouwang rules reload --by 李主任 --reason "县专班第3次会议" >/dev/null
 is "$?" 0 "with both it is done"
-is "$(history '"\(.number) \(.origin) \(.by) \(.reason) \(.preview.new)"' | head -1)" "4 reload 李主任 县专班第3次会议 0" \
+is "$(history '"\(.activation) \(.origin.name) \(.by) \(.reason) \(.preview_totals.new_count)"' | head -1)" "4 reload 李主任 县专班第3次会议 0" \
     "and kept, with what the preview said"
 is "$(history .digest | head -1)" "$(active)" "of the rules that are active"
 out=$(shouwang rules reload --by 李主任 --reason "再来一次")
-is "$? $(history .number | wc -l)" "0 4" "the same rules do not become active twice"
+is "$? $(history .activation | wc -l)" "0 4" "the same rules do not become active twice"
 like "$out" "/rules are as they were" "who changed a copy hears which folder counts"
 line 18000
 kill -HUP "$daemon_pid"
-is_next() { [ "$(history .number | head -1)" = 5 ]; }
+is_next() { [ "$(history .activation | head -1)" = 5 ]; }
 wait_for is_next
-is "$(history '"\(.origin)[\(.by)]"' | head -1)" "reload[]" "after a signal nobody said"
+is "$(history '"\(.origin.name)[\(.by // "")]"' | head -1)" "reload[]" "after a signal nobody said"
 
 # ---- a change too large to activate without approval ---------------------------------------------
 good=$(active)
@@ -77,7 +77,7 @@ line 2000
 shouwang rules reload --release --by 李主任 --reason "按新标准" >"$work/out"
 is "$? $(status_of '.active_rules.hold_reason // empty')" "0 " "somebody's word releases them"
 like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is reported"
-is "$(history '"\(.number) \(.by) \(.preview.cases)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
+is "$(history '"\(.activation) \(.by) \(.preview_totals.opened_case_count)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
 all_evaluated() { [ "$(status_of '"\(.county.open_case_count) \(.county.is_evaluating)"')" = "40 false" ]; }
 wait_for all_evaluated
 ok $? "it comes out as previewed"
@@ -115,14 +115,14 @@ settled() { [ "$(status_of .county.is_evaluating)" = false ]; }
 wait_for settled
 db "select substr(id, 11) || ' ' || coalesce(level, 'none') from (select 0 as entry, id, level from subject
     union all select entry, id, level from subject_journal) where id like 'household/%' order by entry" >"$work/subjects"
-is "$(jq -r '.list[] | select(.household != "") | .household' "$work/preview.json" | while read -r h; do
+is "$(jq -r '.affected[] | select(.household) | .household.id' "$work/preview.json" | while read -r h; do
     echo "$h $(awk -v h="$h" '$1 == h { l = $2 } END { print l == "" ? "none" : l }' "$work/subjects")"; done | sort)" \
-    "$(jq -r '.list[] | select(.household != "") | "\(.household) \(.after)"' "$work/preview.json" | sort)" \
-    "$(jq '.list | length' "$work/preview.json") households stand where their preview said"
+    "$(jq -r '.affected[] | select(.household) | "\(.household.id) \(.level.name)"' "$work/preview.json" | sort)" \
+    "$(jq '.affected | length' "$work/preview.json") households stand where their preview said"
 is "$(status_of '.county.households_by_level | map({(.level.name): .count}) | add | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
-    "$(jq -r '[.households.levels[].after | tostring] | join(" ")' "$work/preview.json")" "and all others where they stood"
+    "$(jq -r '[.household_effect.level_effects[].after_count | tostring] | join(" ")' "$work/preview.json")" "and all others where they stood"
 like "$(cat "$work/out")" "the rule files are as in: 第6次启用（" "which they say"
-is "$(history '"\(.number) \(.origin) \(.by)"' | head -1)" "8 rollback 李主任" "it is an activation like any other"
+is "$(history '"\(.activation) \(.origin.name) \(.by)"' | head -1)" "8 rollback 李主任" "it is an activation like any other"
 is "$(history .digest | sed -n 1p)" "$(history .digest | sed -n 3p)" "of the same rules"
 like "$(grep ^med_line_other "$work/rules/params.yaml")" "value: 17000," "the files are as they were"
 is "$(cat "$work/rules/notes.txt") $(diff -r "$top/rules/gateways" "$work/rules/gateways")" "随手记 " \
@@ -130,9 +130,9 @@ is "$(cat "$work/rules/notes.txt") $(diff -r "$top/rules/gateways" "$work/rules/
 is "$(ls -d "$work"/rules*)" "$work/rules" "nothing is left beside them"
 stop_daemon
 start_daemon
-is "$(history .number | head -1) $(active)" "8 $(history .digest | head -1)" "the next start brings nothing else"
+is "$(history .activation | head -1) $(active)" "8 $(history .digest | head -1)" "the next start brings nothing else"
 back 7 --release >/dev/null 2>&1
-is "$? $(history .number | head -1)" "0 9" "from there any other can be had"
+is "$? $(history .activation | head -1)" "0 9" "from there any other can be had"
 rm "$work/rules/notes.txt"
 is "$(folder)" "$wrong" "byte by byte"
 line 16000

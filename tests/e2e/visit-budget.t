@@ -19,7 +19,7 @@ small_county
 } >"$work/county/assignments.csv"
 clock_at "2026-11-23 10:00"
 start_daemon && shouwang event import "$work/county" >/dev/null 2>&1
-shouwang backlog rate 1 --period day >/dev/null 2>&1
+shouwang setting set visit_budget '{per_township: 1, period: day}' >/dev/null 2>&1
 is "$(shouwang backlog show --format json | jq -r '"\(.per_township) \(.budget_period.name) \(.budget_scope.name)"')" "1 day all" "a new rate keeps the scope"
 loss H100421 50000 && loss H100422 51000 && loss H100423 60000
 is "$(shouwang backlog show --cases --format json | jq -c '[.waiting_cases[] | [.rank, .case]]')" "[[1,102],[2,101]]" "two wait, the heavier first"

@@ -35,7 +35,7 @@ for (const [who, url, form] of [
   [chief, '/api/v1/household/roll?limit=50'], ...WITHIN_100_MS.map(url => [chief, url]),
   ...['', '&sort=due', `&area=${OTHER_TOWN}&level=orange`, '&cause=house_broken&only=held'].map(filter => [chief, `/api/v1/case/list?limit=50${filter}`]),
   ...['tuning/show', 'workbench/map', 'workbench/tasks', 'household/unowned', 'match/list', 'feed/list', 'case/list?format=csv', 'report/stats?group_by=rule&from=2026-01',
-    'report/month?month=2026-11', 'tuning/preview?changes={"params":{"ask_line":"9"}}'].map(path => [chief, encodeURI(`/api/v1/${path}`)]),
+    'report/month?month=2026-11', 'rules/preview?limit=200&changes={"params":{"ask_line":"9"}}'].map(path => [chief, encodeURI(`/api/v1/${path}`)]),
   [chief, '/api/v1/case/act', { case: items[0].case, act: 'acknowledged' }],
 ]) {
   const times = [[], [], []];

@@ -198,7 +198,7 @@ await test('a supervisor loads a GeoJSON file, and a bad one is explained', asyn
   assert.equal(await wall.locator('path:not(.border)').count(), borders.features.length);
   assert.deepEqual(await numbers(wall, '.outlines button:has-text("大溪镇")'), pick('monitored'));
   for (const outline of ['610000000000,1,1,1,0,0,1', `${TOWN},1,1,1,0`, `${TOWN},1,1,1,0,0,x`]) {
-    assert.equal((await county.ask(chief, '/api/v1/screen/map', { outline })).status, 422);
+    assert.equal((await county.ask(chief, '/api/v1/setting/set', { name: 'map', value: JSON.stringify([outline]) })).status, 422);
   }
 });
 

@@ -50,7 +50,7 @@ const table = [
     'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`, 'proposal/list',
-      'wording/list', 'wording/show?name=alert', 'form/show?name=notice', 'holiday/show', 'opinion/list', 'tuning/show', 'tuning/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
+      'setting/list', 'setting/show?name=text.alert', 'opinion/list', 'tuning/show', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'household/list', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   ['county', api('setup/show')], ['county', api('backlog/show')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
@@ -67,9 +67,9 @@ const table = [
   ...['staff/set', 'staff/set-posts', 'staff/leave', 'staff/hand-over', 'proposal/approve', 'proposal/decline'].map(path => command('county', path, {})),
   ...[{}, { allow: 'screen *' }, { allow: ['screen show', 'case list'] }, { allow: 'screen show', token: 'mine' }]
     .map(wider => command('', 'token/create', { area: VILLAGE, days: 1, ...wider })),
-  command(MANAGE, 'token/create', { allow: 'screen show', area: VILLAGE }), command('county', 'token/create', { allow: 'screen show', area: COUNTY }), command('county', 'screen/map', {}),
-  command('county', 'wording/set', { name: 'alert' }), command('county', 'form/set', { name: 'notice' }), command('county', 'holiday/set', { year: 2027 }),
-  ...['propose', 'decline', 'approve', 'revert'].map(verb => command('county', `tuning/${verb}`, {})),
+  command(MANAGE, 'token/create', { allow: 'screen show', area: VILLAGE }), command('county', 'token/create', { allow: 'screen show', area: COUNTY }),
+  command('county', 'setting/set', { name: 'text.alert' }), command('county', 'setting/reset', {}), command('county', 'rules/rollback', {}),
+  ...['propose', 'decline', 'approve'].map(verb => command('county', `tuning/${verb}`, {})),
   ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/workbench/%2e%2e/phone/case.html'],
 ];
 
@@ -190,9 +190,9 @@ await test('who has handed over a household, or a duty phone, has it no more', a
 await test('garbage in any field of any path harms nothing', async () => {
   const fields = 'skip cursor case act household phone code to text number seen name income members savings note once revision village'.split(' ');
   const operations = [['case/list', 'area level state outcome cause role owner name month only storm sort cursor'], ['case/show', 'case'], ['workbench/search', 'text'],
-    ['audit/list?kind=viewed', 'subject cursor limit'], ['tuning/preview', 'changes revert'],
+    ['audit/list?kind=viewed', 'subject cursor limit'], ['rules/preview', 'changes rules'], ['setting/show?name=holidays.2027', 'draft'],
     ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['household/assign', 'case cadre', { case: N, cadre: '没有此人' }],
-    ['token/create', 'area', { allow: 'screen show' }], ['token/revoke', 'token', {}], ['tuning/approve', 'proposal', {}], ['tuning/revert', 'active', { reason: '试' }],
+    ['token/create', 'area', { allow: 'screen show' }], ['token/revoke', 'token', {}], ['tuning/approve', 'proposal', {}], ['rules/rollback', 'activation', { reason: '试' }],
     ['tuning/propose', 'changes seal concerned', { changes: '{}', seal: 'x', reason: '试' }]];
   for (const value of ['', '\0', '--help', '-1', '4294967296', '[{},1,{"subject":"case"}]', '{"params":{"ask_line":[]},"rules":1}', '户'.repeat(60)]) {
     const all = Object.fromEntries(fields.map(name => [name, value]));

@@ -37,16 +37,16 @@ await test('edit a text: the signature, then an alert with a preview, and the ph
 });
 
 await test('two clerks edit the same text: the second is stopped and keeps the draft; an earlier version comes back', async () => {
-  const wording = page.getByLabel('写法'), show = async () => (await county.ask(deputy, '/api/v1/wording/show?name=alert')).json;
-  const { filed } = await show(), draft = `${await wording.inputValue()}了`;
+  const wording = page.getByLabel('写法'), show = async () => (await county.ask(deputy, '/api/v1/setting/show?name=text.alert')).json;
+  const { default_value: filed } = await show(), draft = `${await wording.inputValue()}了`;
   await wording.fill(draft);
-  await county.ask(deputy, '/api/v1/wording/set', { name: 'alert', text: `${filed},谢谢` });
+  await county.ask(deputy, '/api/v1/setting/set', { name: 'text.alert', value: `${filed},谢谢` });
   await tap(page, '保存并启用');
   await sees(page, /别人刚改成.*谢谢/);
-  assert.deepEqual([await wording.inputValue(), (await show()).wording], [draft, `${filed},谢谢`]);
+  assert.deepEqual([await wording.inputValue(), (await show()).value], [draft, `${filed},谢谢`]);
   await page.getByRole('row', { name: /最初/ }).getByRole('button').click();
   await tap(page, '保存并启用');
-  await until('the first version', async () => (await show()).wording === filed);
+  await until('the first version', async () => (await show()).value === filed);
 });
 
 await test("add 2027's holidays, starting from the provisional ones", async () => {

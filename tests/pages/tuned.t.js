@@ -7,17 +7,18 @@ import { done, test } from './tap.js';
 const county = await new County().open();
 const first = await county.login('county'), second = await county.login('deputy');
 const post = (who, word, form) => county.ask(who, `/api/v1/tuning/${word}`, form);
-const previewed = async (who, args) => (await county.ask(who, `/api/v1/tuning/preview?${new URLSearchParams(args)}`)).json;
+const rollBack = form => county.ask(first, '/api/v1/rules/rollback', form);
+const previewed = async (who, args) => (await county.ask(who, `/api/v1/rules/preview?${new URLSearchParams(args)}`)).json;
 const all = async () => (await county.ask(first, '/api/v1/tuning/show')).json;
-const valueOf = async name => (await all()).params.find(p => p.name === name).value;
+const valueOf = async name => (await all()).tunable_parameters.find(p => p.name === name).value;
 const inFolder = (name, value) => county.edit('rules/params.yaml', RegExp(`^(${name}:.*value: )\\d+`, 'm'), `$1${value}`);
 const filed = await valueOf('ask_line'), water = await valueOf('water_days');
 
 async function propose(what, instead = what) {
-  const { seal, preview, detail } = await previewed(first, { changes: JSON.stringify(what) });
+  const { seal, household_effect, detail } = await previewed(first, { changes: JSON.stringify(what) });
   assert.ok(seal, detail);
-  const { status } = await post(first, 'propose', { changes: JSON.stringify(instead), seal, concerned: preview.households.changed, reason: '试' });
-  return status === 200 ? { proposal: (await all()).proposals[0].seq } : status;
+  const { status } = await post(first, 'propose', { changes: JSON.stringify(instead), seal, concerned: household_effect.changed_count, reason: '试' });
+  return status === 200 ? { proposal: (await all()).tuning_proposals[0].tuning_proposal } : status;
 }
 const agree = async (proposal, who = second) => (await post(who, 'approve', proposal)).status;
 const line = value => ({ params: { ask_line: value } });
@@ -51,11 +52,11 @@ await test('it holds after a reload and a crash, and the tool knows of it', asyn
   await county.stop('SIGKILL');
   await county.start();
   assert.deepEqual([await valueOf('ask_line'), await valueOf('water_days')], ['20', '9']);
-  assert.equal((await all()).rules.find(r => r.name === 'absence').is_on, undefined);
+  assert.equal((await all()).tunable_rules.find(r => r.name === 'absence').is_enabled, false);
   assert.match(await county.tool('rules', 'export', 'params.yaml'), /ask_line:.*value: 20/);
   assert.match(await county.tool('rules', 'history'), /周正提出，吴晓岚同意 +工作台/);
   assert.match(await county.tool('rules', 'diff', '1', '2'), /先问的线（ask_line）[^]*缺课/);
-  assert.equal((await post(first, 'revert', { reason: '试', active: (await all()).active })).status, 409, 'the newest change is not of the pages');
+  assert.equal((await rollBack({ reason: '试', activation: (await all()).activation - 1 })).status, 409, 'the newest change is not of the pages');
 });
 
 await test('when the folder says another number, it wins, says so, and for good', async () => {
@@ -82,12 +83,12 @@ await test('red cases are closed only when both have seen the very list, and tak
   const changes = JSON.stringify({ rules: { house_fire: false } });
   const fire = async home => county.publish(['accident.fire', `household/${home}`, {}]).then(() => county.caseOf(home));
   const look = (who, args = { changes }) => previewed(who, args);
-  const offer = async ({ seal, seen, preview }) => (await post(first, 'propose',
-    { changes, seal, seen, ending: preview.ending.code, concerned: preview.households.changed, reason: '试' })).status;
-  const newest = async () => ({ proposal: (await all()).proposals[0].seq });
+  const offer = async ({ seal, seen, closing, household_effect }) => (await post(first, 'propose',
+    { changes, seal, seen, end_cases: closing.code, concerned: household_effect.changed_count, reason: '试' })).status;
+  const newest = async () => ({ proposal: (await all()).tuning_proposals[0].tuning_proposal });
   const answered = await fire('H1010'), number = await fire('H1011');
   const mine = await look(first);
-  assert.deepEqual(mine.preview.ending.list.map(c => c.household), ['H1010', 'H1011']);
+  assert.deepEqual(mine.closing.closing_cases.map(c => c.household.id), ['H1010', 'H1011']);
   assert.deepEqual([await offer({ ...mine, seen: '' }), await offer(mine)], [409, 200]);
   for (const seen of ['', mine.seen]) assert.equal(await agree({ ...await newest(), seen }), 422);
   const theirs = await look(second);
@@ -100,10 +101,10 @@ await test('red cases are closed only when both have seen the very list, and tak
 
   assert.equal(await agree(await propose({ rules: { house_fire: true } })), 200);
   await until('it is open again', () => county.stateOf(number) === 'open');
-  const back = { reason: '试', active: (await all()).active };
-  assert.equal((await post(first, 'revert', back)).status, 422);
-  const { seen, preview } = await look(first, { revert: back.active });
-  assert.equal((await post(first, 'revert', { ...back, seen, ending: preview.ending.code })).status, 200);
+  const back = { reason: '试', activation: (await all()).rollback_activation };
+  assert.equal((await rollBack(back)).status, 422);
+  const { seen, closing } = await look(first, { rules: back.activation });
+  assert.equal((await rollBack({ ...back, seen, end_cases: closing.code })).status, 200);
   await until('it is closed again', () => county.stateOf(number) === 'closed');
 });
 

@@ -3,7 +3,6 @@
 #include "../crash/fault_vfs.h"
 #include "play.h"
 #include <shouwang/rules/settings.h>
-#include <shouwang/rules/tuned.h>
 #include <shouwang/store/backup.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -167,7 +166,7 @@ void do_set(struct play *p, struct sw_str *word, size_t n)
 
     sw_setting_check(p->ruleset, &change, &diag);
     if (diag.errors == 0) {
-        sw_settings_put(p->ruleset, sw_bundle_tuned(active), &change, 1, &tuned);
+        sw_settings_put(p->ruleset, &change, 1, &tuned);
         changed = sw_ruleset_tune(active, sw_buf_view(&tuned), "", &diag);
     }
     sw_diag_print(&diag, stdout);

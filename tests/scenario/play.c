@@ -710,7 +710,7 @@ void activate(struct play *p)
     seen = sw_engine_preview(e, &asked, &p->preview, &foretold, &err) == SW_OK;
     sw_buf_clear(&p->ahead);
     if (seen && sw_json_parse(&arena, sw_buf_view(&p->preview), &root, &err) == SW_OK &&
-        sw_date_parse(sw_json_text(root, "ahead"), &asked.until))
+        sw_date_parse(sw_json_text(root, "next_change_on"), &asked.until))
         seen = sw_engine_preview(e, &asked, &p->ahead, NULL, &err) == SW_OK;
     sw_arena_free(&arena);
     p->is_surprised |= sw_engine_digest(e) != before;
@@ -1572,25 +1572,29 @@ static bool expect_clock(struct play *p, struct sw_str *word, size_t n)
     return sw_str_is(word[2], is);
 }
 
+/* Checks whether `v` is the text `name`, or an object with that text in it. */
+static bool mentions_name(const struct sw_json *v, struct sw_str name)
+{
+    for (const struct sw_json *m = v->kind == SW_JOBJECT ? v->first : NULL; m != NULL;
+         m = m->next) {
+        if (mentions_name(m, name))
+            return true;
+    }
+    return v->kind == SW_JSTRING && sw_str_eq(v->text, name);
+}
+
 /* Returns the member `name` of an object, or the array element with that name. */
 static const struct sw_json *inside(const struct sw_json *v, struct sw_str name)
 {
     const struct sw_json *at = v->first;
 
-    for (; at != NULL; at = at->next) {
-        const struct sw_json *m = at->first;
-
-        if (v->kind == SW_JOBJECT ? sw_str_eq(at->key, name) : sw_str_eq(at->text, name))
-            return at;
-        while (m != NULL && !(m->kind == SW_JSTRING && sw_str_eq(m->text, name)))
-            m = m->next;
-        if (v->kind == SW_JARRAY && m != NULL)
-            return at;
-    }
-    return NULL;
+    while (at != NULL &&
+           !(v->kind == SW_JOBJECT ? sw_str_eq(at->key, name) : mentions_name(at, name)))
+        at = at->next;
+    return at;
 }
 
-/* expect preview households.new=1 by_rule.RULE.begins=12 …: the preview of the newest rule change.
+/* expect preview rule_effects.RULE.begun_count=12 …: the preview of the newest rule change.
  * `expect ahead …` checks the preview for the day on which its dated parameters change. A missing
  * key counts as 0. */
 static bool expect_preview(struct play *p, struct sw_str *word, size_t n)
@@ -1612,6 +1616,8 @@ static bool expect_preview(struct play *p, struct sw_str *word, size_t n)
         sw_str_split(&want, '=', &path);
         while (at != NULL && sw_str_split(&path, '.', &step))
             at = inside(at, step);
+        if (at != NULL && sw_json_get(at, "name") != NULL)
+            at = sw_json_get(at, "name");
         good &= sw_str_eq(at == NULL ? SW_STR("0") : at->text, want);
     }
     if (!good)

@@ -29,8 +29,8 @@ extern const struct sw_placeholder sw_placeholders[];
 struct sw_str sw_form_default(struct sw_call *call, const struct sw_form *form);
 /* Returns the template in force: the county's own, or else the built-in one. */
 struct sw_str sw_form_template(struct sw_call *call, const struct sw_form *form);
-/* Checks a template for the form. Returns false after recording an error with the line's number. */
-bool sw_form_check(struct sw_call *call, const struct sw_form *form, struct sw_str text);
+/* Checks a template for the form. Returns SW_EINVALID, with the line's number in *err. */
+enum sw_code sw_form_check(const struct sw_form *form, struct sw_str text, struct sw_err *err);
 extern const struct sw_result_type sw_form_line_type;
 /* Writes the lines of the filled form to the array that is open in the call's result. */
 void sw_form_fill(struct sw_call *call, const struct sw_form *form, const struct sw_json *values);

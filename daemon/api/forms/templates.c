@@ -1,8 +1,9 @@
 /* templates.c - the list of paper forms, and the checking and filling of their templates. */
 #include "forms.h"
+#include <shouwang/base/utf8.h>
 #include <shouwang/rules/settings.h>
 
-enum { TEMPLATE_BYTES_MAX = 6000 };
+enum { TEMPLATE_BYTES_MAX = 6000, LABEL_SHOWN = 30 };
 
 const struct sw_form sw_forms[] = {
     {"application", "申请表", .pages = 1},
@@ -74,40 +75,26 @@ static const struct sw_placeholder *find_placeholder(const struct sw_form *form,
     return NULL;
 }
 
-static bool check_line(struct sw_call *call, const struct sw_form *form, struct sw_str line, int n)
+enum sw_code sw_form_check(const struct sw_form *form, struct sw_str text, struct sw_err *err)
 {
-    struct sw_str before, label;
+    struct sw_str line, before, label;
 
-    while (next_placeholder(&line, &before, &label)) {
-        if (find_placeholder(form, label) != NULL)
-            continue;
-        sw_call_fail(
-            call, SW_STATUS_INVALID,
-            _("line %d: this form cannot show {{%.*s}}; use one of its listed placeholders"), n,
-            SW_STR_ARG(label));
-        return false;
-    }
-    if (!sw_str_has(line, "{{"))
-        return true;
-    sw_call_fail(call, SW_STATUS_INVALID, _("line %d: add the }} that closes {{"), n);
-    return false;
-}
-
-bool sw_form_check(struct sw_call *call, const struct sw_form *form, struct sw_str text)
-{
-    struct sw_str line;
-
-    if (text.n > TEMPLATE_BYTES_MAX) {
-        sw_call_fail(call, SW_STATUS_INVALID,
-                     _("the template is too long for its page; shorten it to %d bytes"),
-                     TEMPLATE_BYTES_MAX);
-        return false;
-    }
+    if (text.n > TEMPLATE_BYTES_MAX)
+        return sw_fail(err, SW_EINVALID,
+                       _("the template is too long for its page; shorten it to %d bytes"),
+                       TEMPLATE_BYTES_MAX);
     for (int n = 1; sw_str_split(&text, '\n', &line); n++) {
-        if (!check_line(call, form, line, n))
-            return false;
+        while (next_placeholder(&line, &before, &label)) {
+            if (find_placeholder(form, label) == NULL)
+                return sw_fail(err, SW_EINVALID,
+                               _("line %d: this form cannot show {{%.*s}}; use one of its listed "
+                                 "placeholders"),
+                               n, SW_STR_ARG(sw_utf8_prefix(label, LABEL_SHOWN)));
+        }
+        if (sw_str_has(line, "{{"))
+            return sw_fail(err, SW_EINVALID, _("line %d: add the }} that closes {{"), n);
     }
-    return true;
+    return SW_OK;
 }
 
 /* ---- filling ------------------------------------------------------------------------------ */

@@ -1,6 +1,5 @@
-/* form.c - operations on paper forms: filling one for a case, and changing its template. */
+/* form.c - fills a paper form for a case. */
 #include "api/forms/forms.h"
-#include "setting.h"
 #include "workbench.h"
 #include <shouwang/engine/household.h>
 #include <shouwang/result/fact.h>
@@ -89,54 +88,6 @@ static void print_form(const struct sw_json *result, FILE *out)
     }
 }
 
-static enum sw_status form_show(struct sw_call *call)
-{
-    const struct sw_form *form = find_form(call, sw_arg(call, "name"));
-
-    if (form == NULL)
-        return SW_STATUS_NOT_FOUND;
-    sw_jw_member(&call->w, "name", sw_str(form->name));
-    sw_jw_member(&call->w, "label", sw_str(form->label));
-    sw_jw_member(&call->w, "template", sw_form_template(call, form));
-    sw_jw_list(&call->w, "placeholders");
-    for (const struct sw_placeholder *p = sw_placeholders; p->label != NULL; p++) {
-        if (p->is_public || !form->is_public)
-            sw_jw_cstr(&call->w, p->label);
-    }
-    sw_jw_end(&call->w);
-    sw_jw_list(&call->w, "forms");
-    for (const struct sw_form *f = sw_forms; f->label != NULL; f++)
-        sw_jw_value(&call->w,
-                    SW_OBJECT(call, {"name", sw_str(f->name)}, {"label", sw_str(f->label)}));
-    sw_jw_end(&call->w);
-    sw_call_put_setting(call, SW_FORM_SETTINGS, sw_str(form->name));
-    return SW_STATUS_OK;
-}
-
-static void print_template(const struct sw_json *result, FILE *out)
-{
-    fprintf(out, "%.*s\n", SW_STR_ARG(sw_json_text(result, "template")));
-}
-
-static enum sw_status form_set(struct sw_call *call)
-{
-    const struct sw_form *form = find_form(call, sw_arg(call, "name"));
-    const struct sw_str text = sw_str_trim(sw_arg(call, "text"));
-    struct sw_setting change = {SW_FORM_SETTINGS, .version = sw_arg(call, "version")};
-
-    if (form == NULL)
-        return SW_STATUS_NOT_FOUND;
-    if ((text.n == 0) != sw_arg_flag(call, "reset"))
-        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("give either a text or --reset"));
-    if (!sw_form_check(call, form, text))
-        return SW_STATUS_INVALID;
-    change.key = sw_str(form->name);
-    if (text.n > 0 && !sw_str_eq(text, sw_form_default(call, form)))
-        change.value = sw_call_json_string(call, text);
-    return sw_call_change_settings(call, &change, 1,
-                                   sw_arena_printf(&call->arena, "修改表格：%s", form->label));
-}
-
 #define NAME                                                                                       \
     {                                                                                              \
         "name", "FORM",                                                                            \
@@ -159,30 +110,6 @@ const struct sw_operation sw_form_operations[] = {
         .handler = form_fill,
         .result = SW_RESULT(FILLED_FORM),
         .render = print_form,
-    },
-    {
-        .name = "form show",
-        .summary = N_("Show the template of a paper form"),
-        .details = N_("With --format json, its placeholders are listed too."),
-        .args = SW_ARGS(NAME),
-        .example = "notice",
-        .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_TUNE,
-        .handler = form_show,
-        .render = print_template,
-    },
-    {
-        .name = "form set",
-        .summary = N_("Change the template of a paper form"),
-        .args = SW_ARGS(NAME,
-                        {"text", "TEXT", N_("the new wording, with its {{placeholders}}"),
-                         .is_positional = true},
-                        {"reset", NULL, N_("return to the built-in template"), .type = SW_ARG_FLAG},
-                        SW_ARG_SETTING_VERSION),
-        .example = "notice --reset",
-        .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_TUNE,
-        .handler = form_set,
     },
     {0},
 };

@@ -1,79 +1,8 @@
 /* rules.c - operations on the county's rules: trying, activating and restoring them. */
 #include "rules.h"
 #include "service/activate.h"
-#include <shouwang/report/local_time.h>
-#include <shouwang/rules/settings.h>
-#include <shouwang/rules/tuned.h>
-#include <shouwang/store/query.h>
-
-/* ---- rules history ------------------------------------------------------------------------ */
-
-#define ACTIVATION(COLUMN)                                                                         \
-    COLUMN("number", sw_cell_int(a->number), "次", "NO.", SW_FORMAT_NUMBER)                        \
-    COLUMN("at", sw_cell_text(sw_str(sw_local_time(a->at, when))), "时间", "WHEN")                 \
-    COLUMN("by", sw_cell_text(a->by), "谁", "WHO", .none = "-")                                    \
-    COLUMN("origin", sw_cell_text(a->origin), "方式", "HOW", .formatter = format_origin)           \
-    COLUMN("reason", sw_cell_text(a->reason), "原因", "WHY", .none = "-")                          \
-    COLUMN("version", sw_cell_text(sw_buf_view(&version)), "版本", "VERSION", .none = "-")         \
-    COLUMN("preview", sw_cell_json(a->preview.n > 0 ? a->preview : SW_STR("null")), "试算",        \
-           "PREVIEW", .formatter = format_preview)                                                 \
-    COLUMN("digest", sw_cell_text(a->digest), NULL)                                                \
-    COLUMN("input", sw_cell_int(a->seq), NULL)
-
-static void format_origin(const struct sw_json *row, struct sw_buf *out)
-{
-    static const char *const words[][2] = {{"start", N_("at a start")},
-                                           {"reload", N_("reload")},
-                                           {"rollback", N_("rollback")},
-                                           {"pages", N_("workbench")},
-                                           {SW_ORIGIN_SETTINGS, N_("workbench")}};
-    struct sw_str origin = sw_json_text(row, "origin");
-
-    for (size_t i = 0; i < SW_COUNTOF(words); i++)
-        sw_buf_cstr(out, sw_str_is(origin, words[i][0]) ? _(words[i][1]) : "");
-    sw_buf_cstr(out, origin.n == 0 ? "-" : "");
-}
-
-static void format_preview(const struct sw_json *row, struct sw_buf *out)
-{
-    const struct sw_json *totals = sw_json_get(row, "preview");
-
-    if (totals != NULL && totals->kind == SW_JOBJECT)
-        sw_activation_totals_put(totals, out);
-    else
-        sw_buf_char(out, '-');
-}
-
-static const struct sw_column activation_columns[] = {ACTIVATION(SW_COLUMN)};
-
-static void put_activation(void *ctx, const struct sw_activation *a)
-{
-    struct sw_call *call = ctx;
-    struct sw_buf version = {0};
-    char when[32];
-
-    if (!sw_call_next_row(call))
-        return;
-    sw_buf_str(&version, a->version);
-    if (version.n == 0)
-        sw_stored_version_put(sw_call_database(call), a->digest, a->number, &version);
-    SW_PUT_ROW(&call->rows, activation_columns, ACTIVATION);
-    sw_buf_free(&version);
-}
-
-static enum sw_status rules_history(struct sw_call *call)
-{
-    struct sw_query *q = sw_call_database(call);
-    struct sw_err err;
-
-    if (q == NULL)
-        return SW_STATUS_FAILED;
-    if (sw_query_activations(q, 0, sw_call_rows_needed(call), put_activation, call, &err) != SW_OK)
-        return sw_call_error(call, &err);
-    return SW_STATUS_OK;
-}
-
-/* ---- rules reload ------------------------------------------------------------------------- */
+#include <shouwang/explain/backtest.h>
+#include <shouwang/view/activation.h>
 
 static enum sw_status rules_reload(struct sw_call *call)
 {
@@ -90,48 +19,41 @@ static enum sw_status rules_reload(struct sw_call *call)
         return sw_call_fail(
             call, SW_STATUS_INVALID,
             _("--by and --reason are both required: they are recorded with the change"));
-    if (restored > 0) {
-        struct sw_bundle *bundle = sw_call_stored_rules(call, restored).bundle;
-        struct sw_buf tuned = {0};
-
-        if (bundle == NULL)
-            return SW_STATUS_NOT_FOUND;
-        /* Texts, holidays and saved layouts are no rules, so they stay as they are now. */
-        sw_settings_put(sw_call_rules(call), sw_bundle_tuned(bundle), NULL, 0, &tuned);
-        request.tuned = sw_buf_move(&tuned, &call->arena);
-        sw_bundle_free(bundle);
-    }
+    if (restored > 0 && sw_call_restored_tuning(call, restored, &request.tuned) != SW_STATUS_OK)
+        return SW_STATUS_NOT_FOUND;
     return sw_call_activate(call, request);
 }
-
-/* ---- the table ---------------------------------------------------------------------------- */
 
 #define APPROVALS                                                                                  \
     {"release", NULL, N_("activate the rules even if they exceed the limits in messages.yaml"),    \
      .type = SW_ARG_FLAG},                                                                         \
-    {                                                                                              \
-        "end_cases", "CODE",                                                                       \
-            N_("close the orange and red cases that a preview listed with this code"),             \
-            .type = SW_ARG_TEXT                                                                    \
-    }
+        SW_ARG_END_CASES
+#define TRIED_RULES                                                                                \
+    {"rules", "FOLDER|NUMBER",                                                                     \
+     N_("a folder or an activation's number; by default the configured folder"),                   \
+     .is_positional = true},                                                                       \
+        SW_ARG_CHANGES(false)
 
 const struct sw_operation sw_rules_operations[] = {
     {
         .name = "rules preview",
         .summary = N_("Show the households that new rules would affect"),
-        .details = N_("The rules are tried on a copy of the county. Nothing is changed or sent, "
-                      "and the daemon need not be running."),
-        .args = SW_ARGS({"rules", "FOLDER|NUMBER",
-                         N_("a folder or an activation's number; by default the configured folder"),
-                         .is_positional = true},
+        .details = N_("The rules are tried on a copy of the county. Nothing is changed or sent. "
+                      "--changes applies to the active rules, and only that needs the daemon. Over "
+                      "HTTP, give changes or the rollback_activation of `tuning show`."),
+        .args = SW_ARGS(TRIED_RULES,
                         {"date", "DATE", N_("compare at the end of this day, up to a year ahead"),
                          .type = SW_ARG_DATE},
                         {"limit", "N", N_("list at most this many households; by default 20"),
                          .type = SW_ARG_NUMBER}),
         .example = "--limit 50",
         .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_LOCALLY,
+        .permission = SW_PERMISSION_TUNE,
+        .audit = "list/preview",
         .handler = sw_rules_preview,
+        .cli_handler = sw_rules_preview_locally,
+        .result = &sw_rules_preview_type,
+        .render = sw_preview_render,
     },
     {
         .name = "rules backtest",
@@ -141,26 +63,35 @@ const struct sw_operation sw_rules_operations[] = {
                       "Recorded answers are used where there are any, and others are estimated. A "
                       "family is confirmed in need "
                       "when a visit finds need or the county begins to monitor it. Nothing is "
-                      "changed or sent, and the daemon need not be running."),
-        .args = SW_ARGS({"rules", "FOLDER|NUMBER",
-                         N_("a folder or an activation's number; by default the configured folder"),
-                         .is_positional = true},
-                        SW_ARGS_BACKTEST),
+                      "changed or sent, and the daemon need not be running. With --changes, such "
+                      "as {\"params\":{\"ask_line\":\"20\"},\"rules\":{\"health_cost\":false}}, "
+                      "and over HTTP, it starts from the active rules."),
+        .args = SW_ARGS(
+            TRIED_RULES,
+            {"curve", "PARAMETER", .help = N_("try this parameter over its allowed range")},
+            {"values", "LIST", .help = N_("the values for --curve instead, separated by commas")},
+            {"from", "DATE", N_("count from this day; by default the last 365 days"),
+             .type = SW_ARG_DATE},
+            {"rises", NULL,
+             N_("list every rise of a household's level (in CSV, instead of the families)"),
+             .type = SW_ARG_FLAG}),
         .example = "--curve ask_line",
         .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_LOCALLY,
+        .place = SW_RUNS_ON_DATABASE,
+        .is_long = true,
+        .permission = SW_PERMISSION_TUNE,
         .audit = "list/backtest",
         .handler = sw_rules_backtest,
         .render = sw_backtest_render,
-        .has_own_csv = true,
+        .result = &sw_backtest_type,
     },
     {
         .name = "rules history",
         .summary = N_("List when rules were activated, by whom, why and with what effect"),
         .example = "--limit 5",
         .place = SW_RUNS_ON_DATABASE,
-        .handler = rules_history,
-        SW_COLUMNS(activation_columns),
+        .handler = sw_call_list,
+        .resource = &sw_activation_resource,
         .default_limit = 100,
     },
     {
@@ -182,17 +113,22 @@ const struct sw_operation sw_rules_operations[] = {
     {
         .name = "rules rollback",
         .summary = N_("Restore the rule files of an earlier activation and activate them"),
+        .details = N_(
+            "In the workbench, one person can take back the newest approved change within 7 days, "
+            "so that a mistake does not wait for a second approval. That touches no file."),
         .args =
             SW_ARGS({"activation", "NUMBER",
                      N_("a number from `rules history`; by default the previous activation"),
                      .type = SW_ARG_NUMBER, .is_positional = true},
-                    SW_ARGS_SIGNED, APPROVALS,
+                    SW_ARGS_SIGNED, APPROVALS, SW_ARG_SEEN,
                     {"force", NULL, N_("move aside rule files that were edited but never active"),
                      .type = SW_ARG_FLAG}),
         .example = "1 --by 王芳 --reason 阈值填错",
         .kind = SW_OP_COMMAND,
-        .place = SW_RUNS_LOCALLY,
-        .handler = sw_rules_rollback,
+        .permission = SW_PERMISSION_TUNE,
+        .needs_fresh_login = true,
+        .handler = sw_tuning_rollback,
+        .cli_handler = sw_rules_rollback_files,
     },
     {0},
 };

@@ -28,7 +28,7 @@ const char *sw_call_rule_folder(struct sw_call *call, const char *given);
  * it records the error and the result's `bundle` is NULL. */
 struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number);
 /* Returns the parameter values that supervisors have changed in the workbench, as JSON in the
- * format of rules/tuned.h. Returns an empty string, without recording an error, if the database
+ * format of rules/settings.h. Returns an empty string, without recording an error, if the database
  * cannot be read. */
 struct sw_str sw_call_tuned(struct sw_call *call);
 /* Compiles the folder `dir` as a reload would: with the changes from the workbench, and with the
@@ -44,33 +44,55 @@ bool sw_is_activation_number(const char *typed, int64_t *number);
  * after reporting the error. Do not call it in the daemon's own process. */
 struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, bool newest,
                                        const char **title);
-/* Appends to `out` the version text of the ruleset that the database stores under `digest` and that
- * was activated as number `number`. It compiles the rules to get the version, because older
- * databases did not record it. Appends nothing if the rules cannot be read. */
-void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t number,
-                           struct sw_buf *out);
+/* Compiles `rules` with changes in the format of sw_tuning_put(). The caller frees the result,
+ * which is NULL after an error was recorded. */
+struct sw_ruleset *sw_call_changed_rules(struct sw_call *call, const struct sw_ruleset *rules,
+                                         struct sw_str changes, sw_day today);
+/* Records the errors in `diag` and frees it. Returns SW_STATUS_INVALID if there was one. */
+enum sw_status sw_call_take_errors(struct sw_call *call, struct sw_diag *diag);
+/* Sets *tuned to the present settings with the tuning of the activation `number`. */
+enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, struct sw_str *tuned);
 
-/* Handles `rules preview`: reports the effect that a version of the rules would have now. */
+/* clang-format off */
+/* Arguments that `tuning propose` and `tuning approve` share with the operations on rules. */
+#define SW_ARG_CHANGES(required)                                                                   \
+    {"changes", "JSON", N_("new values of parameters, and rules to switch on or off"),             \
+     .is_required = (required)}
+#define SW_ARG_END_CASES                                                                           \
+    {"end_cases", "CODE",                                                                          \
+     .help = N_("close the orange and red cases that a preview listed with this code")}
+#define SW_ARG_SEEN                                                                                \
+    {"seen", "PROOF",                                                                              \
+     .help = N_("\"seen\" of the caller's own preview, if orange or red cases close")}
+/* clang-format on */
+
+extern const struct sw_result_type sw_rules_preview_type;
+/* Handles `rules preview` in the daemon, for changes or for the rollback of the newest change. */
 enum sw_status sw_rules_preview(struct sw_call *call);
+/* Handles `rules preview` in the CLI, which can also read a folder or any earlier activation. */
+enum sw_status sw_rules_preview_locally(struct sw_call *call);
+/* Prints a preview as sentences and tables. */
+void sw_preview_render(const struct sw_json *root, FILE *out);
 /* Handles `rules backtest`: runs a version of the rules over the stored past. */
 enum sw_status sw_rules_backtest(struct sw_call *call);
-/* Handles `tuning backtest`: the same for the active rules with changes from the workbench. */
-enum sw_status sw_tuning_backtest(struct sw_call *call);
-/* Prints the result of either backtest as tables. */
+/* Prints a backtest's tables with the reasons for caution. */
 void sw_backtest_render(const struct sw_json *result, FILE *out);
-/* The arguments that the two backtests share. */
-#define SW_ARGS_BACKTEST                                                                           \
-    {"curve", "PARAMETER", N_("try this parameter over its allowed range"), .type = SW_ARG_TEXT},  \
-        {"values", "LIST", N_("the values for --curve instead, separated by commas"),              \
-         .type = SW_ARG_TEXT},                                                                     \
-        {"from", "DATE", N_("count from this day; by default the last 365 days"),                  \
-         .type = SW_ARG_DATE},                                                                     \
-    {                                                                                              \
-        "rises", NULL,                                                                             \
-            N_("list every rise of a household's level (in CSV, instead of the families)"),        \
-            .type = SW_ARG_FLAG                                                                    \
-    }
-/* Handles `rules rollback`: restores the rule files of an earlier activation and activates them. */
-enum sw_status sw_rules_rollback(struct sw_call *call);
+/* Handles `rules rollback` in the CLI: restores the files of an earlier activation and activates
+ * them. */
+enum sw_status sw_rules_rollback_files(struct sw_call *call);
+
+/* ---- tuning.c -------------------------------------------------------------------------------- */
+
+/* Handles `rules rollback` for a person: takes back the newest approved change. */
+enum sw_status sw_tuning_rollback(struct sw_call *call);
+/* Acts like sw_call_restored_tuning(), but only for the activation before the newest change, and
+ * only if that was approved in the workbench within a week. */
+enum sw_status sw_tuning_previous(struct sw_call *call, int64_t number, struct sw_str *tuned);
+/* Returns a signature that proves that the call's "changes" were previewed with this result: they
+ * affect `concerned` households, and close the cases whose list has the code `ending`. */
+struct sw_str sw_tuning_seal(struct sw_call *call, int64_t concerned, struct sw_str ending);
+/* Returns a signature that proves that this caller was shown the list of orange and red cases with
+ * the code `ending`. */
+struct sw_str sw_tuning_seen_proof(struct sw_call *call, struct sw_str ending);
 
 #endif

@@ -1,40 +1,45 @@
 /* rules_preview.c - `rules preview`: shows the effect of a change of rules before it is made.
  *
- * The county is loaded from the database and its snapshot, so the daemon need not be running and is
- * not contacted. The rules become active only in the memory of this process. */
+ * For a folder or an activation, the CLI loads the county from the database and its snapshot, so
+ * the daemon need not be running. Changes of parameters are previewed by a child of the daemon,
+ * which signs the result for tuning.c. */
+#include "api/api_internal.h"
+#include "config/config.h"
 #include "rules.h"
 #include "service/activate.h"
 #include "service/rulecheck.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/date.h>
 #include <shouwang/explain/preview.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/report/result_table.h>
+#include <shouwang/rules/settings.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 enum {
-    LISTED = 20,     /* how many affected households the preview lists if --limit is not given */
-    AHEAD_DAYS = 366 /* how many days in the future the value of --date may be */
+    LISTED = 20, /* how many affected households the preview lists if --limit is not given */
+    LISTED_BY_DAEMON = 200, /* the most that the daemon lists */
+    AHEAD_DAYS = 366        /* how many days in the future the value of --date may be */
 };
 
 /* ---- printing the preview ----------------------------------------------------------------- */
 
 static void print_total(FILE *out, const struct sw_json *t, bool of_areas)
 {
-    if (sw_json_int(t, "changed") == 0)
+    if (sw_json_int(t, "changed_count") == 0)
         return;
     fprintf(out,
             of_areas ? _("%.*s of %.*s villages, townships and the county are affected: ")
                      : _("%.*s of %.*s households are affected: "),
-            SW_STR_ARG(sw_json_word(t, "changed")), SW_STR_ARG(sw_json_word(t, "of")));
+            SW_STR_ARG(sw_json_word(t, "changed_count")), SW_STR_ARG(sw_json_word(t, "total")));
     fprintf(out, _("%.*s newly on a level, %.*s higher, %.*s lower, %.*s on none any more\n"),
-            SW_STR_ARG(sw_json_word(t, "new")), SW_STR_ARG(sw_json_word(t, "up")),
-            SW_STR_ARG(sw_json_word(t, "down")), SW_STR_ARG(sw_json_word(t, "out")));
-    if (sw_json_int(t, "falls") > 0)
+            SW_STR_ARG(sw_json_word(t, "new_count")), SW_STR_ARG(sw_json_word(t, "up_count")),
+            SW_STR_ARG(sw_json_word(t, "down_count")), SW_STR_ARG(sw_json_word(t, "out_count")));
+    if (sw_json_int(t, "falling_count") > 0)
         fprintf(out,
                 _("  %.*s are below their level's line and fall when its days of hold are over, "
                   "unless something new comes\n"),
-                SW_STR_ARG(sw_json_word(t, "falls")));
+                SW_STR_ARG(sw_json_word(t, "falling_count")));
 }
 
 static void print_towns(FILE *out, const struct sw_json *root)
@@ -42,102 +47,88 @@ static void print_towns(FILE *out, const struct sw_json *root)
     const struct sw_json *most = NULL;
     size_t n = 0;
 
-    for (const struct sw_json *t = sw_json_first(root, "towns"); t != NULL; t = t->next) {
-        n += sw_json_int(t, "up") > 0;
-        if (most == NULL || sw_json_int(t, "up") > sw_json_int(most, "up"))
+    for (const struct sw_json *t = sw_json_first(root, "township_effects"); t != NULL;
+         t = t->next) {
+        n += sw_json_int(t, "up_count") > 0;
+        if (most == NULL || sw_json_int(t, "up_count") > sw_json_int(most, "up_count"))
             most = t;
     }
     if (n > 0)
         fprintf(out,
                 _("  those newly on a level or higher are in %zu townships, most of them in %.*s "
                   "(%.*s)\n"),
-                n, SW_STR_ARG(sw_json_text(most, "place")), SW_STR_ARG(sw_json_word(most, "up")));
+                n, SW_STR_ARG(sw_json_text(sw_json_get(most, "area"), "name")),
+                SW_STR_ARG(sw_json_word(most, "up_count")));
 }
 
 static void print_levels(FILE *out, const struct sw_json *total, const char *title)
 {
-    const struct sw_column columns[] = {
-        {.key = "level", _(title), _(title), SW_FORMAT_WORD},
-        {.key = "before", "现在", "NOW", SW_FORMAT_NUMBER},
-        {.key = "after", "改后", "THEN", SW_FORMAT_NUMBER},
-        {.key = "came", "新到", "CAME", SW_FORMAT_COUNT},
-        {.key = "left", "离开", "LEFT", SW_FORMAT_COUNT},
-    };
     int64_t moved = 0;
 
-    for (const struct sw_json *l = sw_json_first(total, "levels"); l != NULL; l = l->next)
-        moved += sw_json_int(l, "came");
+    for (const struct sw_json *l = sw_json_first(total, "level_effects"); l != NULL; l = l->next)
+        moved += sw_json_int(l, "came_count");
     if (moved == 0)
         return;
-    fprintf(out, "\n");
-    sw_rows_print(columns, SW_COUNTOF(columns), sw_json_get(total, "levels"), out);
-}
-
-static void print_rules(FILE *out, const struct sw_json *root)
-{
-    static const struct sw_column columns[] = {
-        {.key = "rule", "规则", "RULE"},
-        {.key = "label", "名称", "LABEL"},
-        {.key = "subject", "对象", "ABOUT", SW_FORMAT_WORD},
-        {.key = "before", "现在", "NOW", SW_FORMAT_NUMBER},
-        {.key = "after", "改后", "THEN", SW_FORMAT_NUMBER},
-        {.key = "begins", "新成立", "BEGINS", SW_FORMAT_COUNT},
-        {.key = "ends", "不再成立", "ENDS", SW_FORMAT_COUNT},
-        {.key = "waits", "待满天数", "NOT YET", SW_FORMAT_COUNT},
-    };
-
-    if (sw_json_first(root, "by_rule") == NULL)
-        return;
-    fprintf(out, "\n");
-    sw_rows_print(columns, SW_COUNTOF(columns), sw_json_get(root, "by_rule"), out);
+    fprintf(out, "\n%s\n", _(title));
+    sw_text_table_print(
+        sw_result_table(&sw_level_effect_type, sw_json_get(total, "level_effects"), false), out);
 }
 
 static void print_work(FILE *out, const struct sw_json *root)
 {
-    const struct sw_json *cases = sw_json_get(root, "cases");
-    const struct sw_json *tasks = sw_json_get(root, "tasks");
+    const struct sw_json *cases = sw_json_get(root, "case_effect");
+    const struct sw_json *tasks = sw_json_get(root, "task_effect");
 
-    if (sw_json_int(cases, "opened") != 0 || sw_json_int(cases, "closed") != 0)
+    if (sw_json_int(cases, "opened_count") != 0 || sw_json_int(cases, "closed_count") != 0)
         fprintf(out, _("cases: %.*s opened, %.*s closed\n"),
-                SW_STR_ARG(sw_json_word(cases, "opened")),
-                SW_STR_ARG(sw_json_word(cases, "closed")));
-    if (sw_json_int(cases, "reopened") != 0)
+                SW_STR_ARG(sw_json_word(cases, "opened_count")),
+                SW_STR_ARG(sw_json_word(cases, "closed_count")));
+    if (sw_json_int(cases, "reopened_count") != 0)
         fprintf(out, "%s: %.*s\n", _("cases open again"),
-                SW_STR_ARG(sw_json_word(cases, "reopened")));
-    if (sw_json_int(tasks, "opened") != 0 || sw_json_int(tasks, "closed") != 0)
+                SW_STR_ARG(sw_json_word(cases, "reopened_count")));
+    if (sw_json_int(tasks, "opened_count") != 0 || sw_json_int(tasks, "closed_count") != 0)
         fprintf(out, _("tasks: %.*s opened, %.*s closed\n"),
-                SW_STR_ARG(sw_json_word(tasks, "opened")),
-                SW_STR_ARG(sw_json_word(tasks, "closed")));
+                SW_STR_ARG(sw_json_word(tasks, "opened_count")),
+                SW_STR_ARG(sw_json_word(tasks, "closed_count")));
+}
+
+static struct sw_str storm_label(const struct sw_json *storm)
+{
+    const struct sw_json *rule = sw_json_get(storm, "rule");
+
+    return rule == NULL ? SW_STR("全县") : sw_json_text(rule, "label");
 }
 
 static void print_messages(FILE *out, const struct sw_json *root)
 {
-    const struct sw_json *m = sw_json_get(root, "messages");
+    const struct sw_json *m = sw_json_get(root, "message_effect");
 
-    fprintf(out, _("messages: %.*s sent to %.*s receivers\n"), SW_STR_ARG(sw_json_word(m, "more")),
-            SW_STR_ARG(sw_json_word(m, "receivers")));
-    if (sw_json_int(m, "fewer") > 0)
+    fprintf(out, _("messages: %.*s sent to %.*s receivers\n"),
+            SW_STR_ARG(sw_json_word(m, "more_count")),
+            SW_STR_ARG(sw_json_word(m, "recipient_count")));
+    if (sw_json_int(m, "fewer_count") > 0)
         fprintf(out, _("  %.*s that would have been sent are not\n"),
-                SW_STR_ARG(sw_json_word(m, "fewer")));
-    if (sw_json_int(m, "put_off") > 0)
+                SW_STR_ARG(sw_json_word(m, "fewer_count")));
+    if (sw_json_int(m, "deferred_count") > 0)
         fprintf(out, _("  %.*s more wait: quiet hours, grouping, or the recipient's daily limit\n"),
-                SW_STR_ARG(sw_json_word(m, "put_off")));
-    if (sw_json_int(m, "questions") > 0)
+                SW_STR_ARG(sw_json_word(m, "deferred_count")));
+    if (sw_json_int(m, "question_count") > 0)
         fprintf(out, _("  %.*s questions more, in the mornings, several households in one text\n"),
-                SW_STR_ARG(sw_json_word(m, "questions")));
-    if (sw_json_int(m, "silenced") > 0)
-        fprintf(out, _("  %.*s more are silenced\n"), SW_STR_ARG(sw_json_word(m, "silenced")));
-    for (const struct sw_json *s = sw_json_first(root, "storms"); s != NULL; s = s->next)
+                SW_STR_ARG(sw_json_word(m, "question_count")));
+    if (sw_json_int(m, "silenced_count") > 0)
+        fprintf(out, _("  %.*s more are silenced\n"),
+                SW_STR_ARG(sw_json_word(m, "silenced_count")));
+    for (const struct sw_json *s = sw_json_first(root, "new_storms"); s != NULL; s = s->next)
         fprintf(out,
                 _("  held: the alerts of %.*s households by \"%.*s\" (on a usual day: %.*s); "
                   "nothing of it leaves until somebody releases it\n"),
-                SW_STR_ARG(sw_json_word(s, "held")), SW_STR_ARG(sw_json_text(s, "label")),
-                SW_STR_ARG(sw_json_word(s, "usual")));
+                SW_STR_ARG(sw_json_word(s, "held_count")), SW_STR_ARG(storm_label(s)),
+                SW_STR_ARG(sw_json_word(s, "usual_count")));
 }
 
 static long long way(const struct sw_json *root, bool then, const char *name)
 {
-    return sw_json_int(sw_json_get(root, then ? "ways_then" : "ways_now"), name);
+    return sw_json_int(sw_json_get(root, then ? "voting_after" : "voting_before"), name);
 }
 
 /* Returns whether the previewed rules change either of two counts: the households whose visit needs
@@ -145,8 +136,8 @@ static long long way(const struct sw_json *root, bool then, const char *name)
  * If neither count changes, the preview omits its line about them. */
 static bool ways_differ(const struct sw_json *root)
 {
-    return way(root, false, "one") != way(root, true, "one") ||
-           way(root, false, "more") != way(root, true, "more");
+    return way(root, false, "one_vote_count") != way(root, true, "one_vote_count") ||
+           way(root, false, "more_votes_count") != way(root, true, "more_votes_count");
 }
 
 static void print_ways(FILE *out, const struct sw_json *root)
@@ -156,72 +147,18 @@ static void print_ways(FILE *out, const struct sw_json *root)
                 _("in the long run, for households like today's: visited at once %lld → %lld, "
                   "after one vote %lld → %lld, after two %lld → %lld\n  households reported as "
                   "coping are asked about or visited again only if their risk grows\n"),
-                way(root, false, "go"), way(root, true, "go"), way(root, false, "one"),
-                way(root, true, "one"), way(root, false, "more"), way(root, true, "more"));
+                way(root, false, "no_vote_count"), way(root, true, "no_vote_count"),
+                way(root, false, "one_vote_count"), way(root, true, "one_vote_count"),
+                way(root, false, "more_votes_count"), way(root, true, "more_votes_count"));
 }
 
-/* Appends a change as "黄色 → 橙色", or a single value if the two are equal. */
-static void put_pair(struct sw_buf *out, struct sw_str before, struct sw_str after)
+static void print_tables(FILE *out, const struct sw_json *root)
 {
-    if (sw_str_eq(before, after))
-        sw_buf_printf(out, "%.*s", SW_STR_ARG(after));
-    else
-        sw_buf_printf(out, "%.*s → %.*s", SW_STR_ARG(before), SW_STR_ARG(after));
-}
+    const struct sw_json *list = sw_json_get(root, "affected");
+    int64_t all = sw_json_int(sw_json_get(root, "household_effect"), "changed_count") +
+                  sw_json_int(sw_json_get(root, "area_effect"), "changed_count");
 
-static void put_labels(struct sw_buf *out, const struct sw_json *rule, const char *sign)
-{
-    for (; rule != NULL; rule = rule->next)
-        sw_buf_printf(out, "%s%s%.*s", out->n == 0 ? "" : " ", sign,
-                      SW_STR_ARG(sw_json_text(rule, "label")));
-}
-
-static void format_id(const struct sw_json *row, struct sw_buf *out)
-{
-    struct sw_str id = sw_json_text(row, "household");
-
-    sw_buf_str(out, id.n > 0 ? id : sw_json_text(row, "area"));
-}
-
-static void format_level(const struct sw_json *row, struct sw_buf *out)
-{
-    struct sw_str falls = sw_json_text(row, "falls");
-
-    put_pair(out, sw_str(sw_label(sw_json_text(row, "before"))),
-             sw_str(sw_label(sw_json_text(row, "after"))));
-    if (falls.n > 0)
-        sw_buf_printf(out, _(", falls on %.*s"), SW_STR_ARG(falls));
-}
-
-static void format_score(const struct sw_json *row, struct sw_buf *out)
-{
-    put_pair(out, sw_json_word(row, "score_before"), sw_json_word(row, "score"));
-}
-
-static void format_rules(const struct sw_json *row, struct sw_buf *out)
-{
-    put_labels(out, sw_json_first(row, "begins"), "+");
-    put_labels(out, sw_json_first(row, "ends"), "-");
-}
-
-static void print_list(FILE *out, const struct sw_json *root)
-{
-    static const struct sw_column columns[] = {
-        {.key = "household", "户", "HOUSEHOLD", .formatter = format_id},
-        {.key = "place", "地点", "PLACE"},
-        {.key = "name", "户主", "NAME"},
-        {.key = "after", "等级", "LEVEL", .formatter = format_level},
-        {.key = "score", "分数", "SCORE", .formatter = format_score},
-        {.key = "begins", "规则", "RULES", .formatter = format_rules},
-    };
-    const struct sw_json *list = sw_json_get(root, "list");
-    int64_t all = sw_json_int(sw_json_get(root, "households"), "changed") +
-                  sw_json_int(sw_json_get(root, "areas"), "changed");
-
-    if (list == NULL || list->first == NULL)
-        return;
-    fprintf(out, "\n");
-    sw_rows_print(columns, SW_COUNTOF(columns), list, out);
+    sw_result_print(&sw_preview_type, root, out);
     if (all > list->count)
         fprintf(out, _("… and %lld more; --limit %lld names all\n"), (long long)(all - list->count),
                 (long long)all);
@@ -239,11 +176,19 @@ static void print_ending(FILE *out, const struct sw_json *root)
 static bool has_effect(const struct sw_json *root)
 {
     static const char *const counts[][2] = {
-        {"households", "changed"}, {"areas", "changed"},    {"messages", "more"},
-        {"messages", "fewer"},     {"messages", "put_off"}, {"messages", "held"},
-        {"messages", "silenced"},  {"cases", "opened"},     {"cases", "closed"},
-        {"cases", "reopened"},     {"tasks", "opened"},     {"tasks", "closed"},
-        {"ending", "n"},
+        {"household_effect", "changed_count"},
+        {"area_effect", "changed_count"},
+        {"message_effect", "more_count"},
+        {"message_effect", "fewer_count"},
+        {"message_effect", "deferred_count"},
+        {"message_effect", "held_count"},
+        {"message_effect", "silenced_count"},
+        {"case_effect", "opened_count"},
+        {"case_effect", "closed_count"},
+        {"case_effect", "reopened_count"},
+        {"task_effect", "opened_count"},
+        {"task_effect", "closed_count"},
+        {"closing", "count"},
     };
     bool any = false;
 
@@ -262,24 +207,25 @@ static bool can_show(struct sw_str day, struct sw_str ahead)
     return sw_date_parse(day, &now) && sw_date_parse(ahead, &then) && then - now <= AHEAD_DAYS;
 }
 
-static void print_preview(FILE *out, const struct sw_json *root, const char *folder, bool on_a_day)
+void sw_preview_render(const struct sw_json *root, FILE *out)
 {
-    const struct sw_json *households = sw_json_get(root, "households");
-    const struct sw_json *areas = sw_json_get(root, "areas");
-    struct sw_str ahead = sw_json_text(root, "ahead");
+    const bool on_a_day = sw_json_is_true(root, "is_end_of_day");
+    const struct sw_json *households = sw_json_get(root, "household_effect");
+    const struct sw_json *areas = sw_json_get(root, "area_effect");
+    struct sw_str ahead = sw_json_text(root, "next_change_on");
     struct sw_str day = sw_json_text(root, "day");
 
     fprintf(out,
-            on_a_day ? _("If the rules in %s became active now, at the end of %.*s:\n")
-                     : _("If the rules in %s became active now, %.*s:\n"),
-            folder, SW_STR_ARG(day));
-    if (sw_str_eq(sw_json_text(root, "active"), sw_json_text(root, "rules"))) {
+            on_a_day ? _("If the rules in %.*s became active now, at the end of %.*s:\n")
+                     : _("If the rules in %.*s became active now, %.*s:\n"),
+            SW_STR_ARG(sw_json_text(root, "source")), SW_STR_ARG(day));
+    if (sw_str_eq(sw_json_text(root, "active_digest"), sw_json_text(root, "digest"))) {
         fprintf(out, _("nothing changes: these rules are in force\n"));
         return;
     }
     if (!has_effect(root) && !ways_differ(root)) {
         fprintf(out, _("nothing changes: no household, no place, no message (%.*s households)\n"),
-                SW_STR_ARG(sw_json_word(households, "of")));
+                SW_STR_ARG(sw_json_word(households, "total")));
     } else {
         print_total(out, households, false);
         print_towns(out, root);
@@ -289,8 +235,7 @@ static void print_preview(FILE *out, const struct sw_json *root, const char *fol
         print_ways(out, root);
         print_levels(out, households, N_("HOUSEHOLDS"));
         print_levels(out, areas, N_("PLACES"));
-        print_rules(out, root);
-        print_list(out, root);
+        print_tables(out, root);
         /* List the orange and red cases that the new rules would close, with the confirmation code
          * that approves closing them. This is left out for a preview of a later day (--date),
          * because the code covers only cases that close at once. */
@@ -302,7 +247,92 @@ static void print_preview(FILE *out, const struct sw_json *root, const char *fol
                 SW_STR_ARG(ahead), SW_STR_ARG(ahead));
 }
 
-/* ---- the command -------------------------------------------------------------------------- */
+/* ---- the result ------------------------------------------------------------------------------ */
+
+#define PREVIEW(FIELD, FIELD_IF)                                                                   \
+    FIELD("source", TEXT, sw_str(source), .description = "Where the tried rules come from.")       \
+    FIELD("is_end_of_day", BOOLEAN, settings->until > 0, NULL)                                     \
+    FIELD_IF(call->api != NULL, "seen", TEXT, sw_tuning_seen_proof(call, code),                    \
+             .description = "Proves that the caller was shown the cases that close.")              \
+    FIELD_IF(sw_arg(call, "changes").n > 0, "seal", TEXT, sw_tuning_seal(call, concerned, code),   \
+             .description = "Lets `tuning propose` accept these changes.")
+
+const struct sw_result_type sw_rules_preview_type = {"RulesPreview", .base = &sw_preview_type,
+                                                     SW_FIELDS(PREVIEW)};
+
+static enum sw_status put_preview(struct sw_call *call, const struct sw_preview *settings,
+                                  const char *source)
+{
+    struct sw_buf text = {0};
+    struct sw_json *root;
+    struct sw_str code;
+    struct sw_err err;
+    int64_t concerned;
+
+    if (sw_engine_preview(sw_call_engine(call), settings, &text, NULL, &err) != SW_OK ||
+        sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &root, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    code = sw_json_text(sw_json_get(root, "closing"), "code");
+    concerned = sw_json_int(sw_json_get(root, "household_effect"), "changed_count");
+    sw_jw_members(&call->w, root);
+    SW_PUT_FIELDS(sw_call_result(call), PREVIEW);
+    return SW_STATUS_OK;
+}
+
+static uint32_t listed(const struct sw_call *call, uint32_t most)
+{
+    int64_t limit = sw_arg_number(call, "limit", LISTED);
+
+    return limit < most ? (uint32_t)limit : most;
+}
+
+/* ---- in the daemon --------------------------------------------------------------------------- */
+
+/* Previews the active rules with the changes, or with the earlier tuning in call->child_input. That
+ * is not tested, because it was active before. This runs in a child process, so nothing needs to be
+ * freed. */
+static enum sw_status preview_tuning(struct sw_call *call)
+{
+    const struct sw_ruleset *active = sw_call_rules(call);
+    const bool reverts = sw_arg(call, "rules").n > 0;
+    struct sw_preview settings = {.now = sw_call_viewer(call)->now,
+                                  .listed = listed(call, LISTED_BY_DAEMON)};
+    struct sw_diag diag = {0};
+    struct sw_buf text = {0};
+
+    if (reverts)
+        settings.rules = sw_ruleset_tune(sw_ruleset_bundle(active), call->child_input, "", &diag);
+    else
+        settings.rules = sw_call_changed_rules(call, active, sw_arg(call, "changes"),
+                                               sw_engine_day(sw_call_engine(call)));
+    if (sw_call_take_errors(call, &diag) != SW_STATUS_OK || settings.rules == NULL)
+        return SW_STATUS_INVALID;
+    if (strcmp(sw_ruleset_digest(settings.rules), sw_ruleset_digest(active)) == 0)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("these values are already in force"));
+    if (!reverts && sw_rules_run_tests(call->api->config->rules, settings.rules, &text) > 0)
+        return sw_call_fail(
+            call, SW_STATUS_INVALID,
+            _("the rules' own tests fail with this change; ask the technical staff:\n%s"), text.p);
+    return put_preview(call, &settings, sw_arg(call, reverts ? "rules" : "changes").p);
+}
+
+enum sw_status sw_rules_preview(struct sw_call *call)
+{
+    const struct sw_str typed = sw_arg(call, "rules");
+    enum sw_status status = SW_STATUS_OK;
+    int64_t number = 0;
+
+    if (sw_arg(call, "date").n > 0 ||
+        (typed.n > 0 && (sw_arg(call, "changes").n > 0 || !sw_str_int(typed, &number))))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("other rules or a date can only be previewed on the command line, "
+                              "and without changes"));
+    if (typed.n > 0)
+        status = sw_tuning_previous(call, number, &call->child_input);
+    return status == SW_STATUS_OK ? sw_call_in_child(call, preview_tuning) : status;
+}
+
+/* ---- in the CLI ------------------------------------------------------------------------------ */
 
 static void on_day(void *ctx, uint64_t days, uint64_t all)
 {
@@ -316,25 +346,13 @@ static enum sw_status preview(struct sw_call *call, const struct sw_preview *set
 {
     const struct sw_engine *e = sw_call_engine(call);
     struct sw_diag diag = {0};
-    struct sw_buf text = {0};
-    struct sw_json *root = NULL;
-    struct sw_err err;
 
     if (e == NULL)
         return SW_STATUS_FAILED;
     sw_engine_check_areas(e, settings->rules, &diag);
     sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
-    if (sw_engine_preview(e, settings, &text, NULL, &err) != SW_OK ||
-        sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &root, &err) != SW_OK) {
-        sw_buf_free(&text);
-        return sw_call_error(call, &err);
-    }
-    if (call->output == SW_OUTPUT_TABLE)
-        print_preview(call->text, root, title, settings->until > 0);
-    else
-        sw_jw_members(&call->w, root);
-    return SW_STATUS_OK;
+    return put_preview(call, settings, title);
 }
 
 /* Runs the tests of the previewed rules and fails the call if any test fails, because the daemon
@@ -355,12 +373,11 @@ static void run_tests(struct sw_call *call, struct sw_ruleset *rules, const char
     sw_buf_free(&text);
 }
 
-enum sw_status sw_rules_preview(struct sw_call *call)
+enum sw_status sw_rules_preview_locally(struct sw_call *call)
 {
     const char *typed = sw_arg(call, "rules").p;
-    int64_t limit = sw_arg_number(call, "limit", LISTED);
     struct sw_preview settings = {.now = sw_realtime(),
-                                  .listed = limit < UINT32_MAX ? (uint32_t)limit : UINT32_MAX,
+                                  .listed = listed(call, UINT32_MAX),
                                   .passed = isatty(STDERR_FILENO) != 0 ? on_day : NULL};
     bool has_date = sw_date_parse(sw_arg(call, "date"), &settings.until);
     const char *title;
@@ -368,6 +385,9 @@ enum sw_status sw_rules_preview(struct sw_call *call)
     int64_t number;
     sw_day today;
 
+    if (sw_arg(call, "changes").n > 0)
+        return sw_call_forward(call);
+    sw_audit_from_cli(call);
     settings.rules = sw_call_named_rules(call, typed, false, &title);
     if (settings.rules == NULL)
         return SW_STATUS_INVALID;

@@ -4,13 +4,14 @@
  * staging folder next to it, all other files are hard-linked into that folder, and the two
  * folders are exchanged atomically. If the daemon refuses the rules, the folders are exchanged
  * again. */
+#include "api/api_internal.h"
 #include "config/config.h"
 #include "rules.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <shouwang/base/file.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/settings.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
 #include <sys/file.h>
@@ -211,6 +212,7 @@ static enum sw_status activate(struct sw_call *call, int64_t number)
     /* Remove the arguments that `rules reload` does not take. */
     sw_arg_set(call, "activation", SW_STR(""));
     sw_arg_set(call, "force", SW_STR(""));
+    sw_arg_set(call, "seen", SW_STR(""));
     sw_call_add_arg(call, SW_STR("restored"),
                     sw_arena_printf(&call->arena, "%lld", (long long)number));
     status = sw_call_daemon(call, "rules reload", &call->args, &result, &err);
@@ -251,7 +253,7 @@ static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, i
     return status;
 }
 
-enum sw_status sw_rules_rollback(struct sw_call *call)
+enum sw_status sw_rules_rollback_files(struct sw_call *call)
 {
     int64_t number = sw_arg_number(call, "activation", SW_ACTIVATION_PREVIOUS);
     struct rollback r = {.lock = -1};
@@ -259,6 +261,7 @@ enum sw_status sw_rules_rollback(struct sw_call *call)
     struct sw_stored_rules stored;
     struct sw_err err;
 
+    sw_audit_from_cli(call);
     if (number == 0)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("activations are numbered from 1"));
     stored = sw_call_stored_rules(call, number);

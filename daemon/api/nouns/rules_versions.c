@@ -1,12 +1,11 @@
-/* rules_versions.c - reads earlier versions of the rules from the database, and compares versions.
- */
+/* rules_versions.c - finds the version of the rules that a call means: an earlier activation, a
+ * folder, or either with changes. */
 #include "config/config.h"
 #include "rules.h"
 #include "service/activate.h"
 #include "service/rulecheck.h"
 #include <shouwang/report/local_time.h>
-#include <shouwang/rules/describe.h>
-#include <shouwang/rules/tuned.h>
+#include <shouwang/rules/settings.h>
 #include <shouwang/store/query.h>
 #include <unistd.h>
 
@@ -153,18 +152,47 @@ struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, 
     return rs;
 }
 
-void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t number,
-                           struct sw_buf *out)
+enum sw_status sw_call_take_errors(struct sw_call *call, struct sw_diag *diag)
 {
-    struct sw_diag diag = {0};
-    struct sw_err err;
-    struct sw_bundle *b = read_bundle(q, digest, &err);
-    struct sw_ruleset *rs = b == NULL ? NULL : sw_ruleset_build(b, "", &diag);
+    enum sw_status status = SW_STATUS_OK;
 
-    if (rs != NULL) {
-        sw_ruleset_set_activation(rs, number);
-        sw_ruleset_version_put(rs, out);
+    for (const struct sw_diagnostic *d = diag->first; d != NULL; d = d->next) {
+        if (d->severity == SW_ERROR)
+            status = sw_call_fail(call, SW_STATUS_INVALID, "%.*s", SW_STR_ARG(d->message));
     }
-    sw_ruleset_free(rs);
-    sw_diag_free(&diag);
+    sw_diag_free(diag);
+    return status;
+}
+
+enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, struct sw_str *tuned)
+{
+    struct sw_bundle *bundle = sw_call_stored_rules(call, number).bundle;
+    struct sw_buf text = {0};
+
+    if (bundle == NULL)
+        return SW_STATUS_NOT_FOUND;
+    sw_tuning_restore(sw_call_rules(call), sw_bundle_tuned(bundle), &text);
+    *tuned = sw_buf_move(&text, &call->arena);
+    sw_bundle_free(bundle);
+    return SW_STATUS_OK;
+}
+
+struct sw_ruleset *sw_call_changed_rules(struct sw_call *call, const struct sw_ruleset *rules,
+                                         struct sw_str changes, sw_day today)
+{
+    const struct sw_json *parsed = sw_call_parse(call, changes);
+    struct sw_str unknown = sw_changes_unknown(rules, parsed);
+    struct sw_ruleset *changed = NULL;
+    struct sw_diag diag = {0};
+    struct sw_buf tuned = {0};
+
+    if (unknown.n > 0)
+        sw_diag_add(&diag, SW_ERROR, (struct sw_place){0},
+                    _("there is no parameter or rule \"%.*s\""), SW_STR_ARG(unknown));
+    sw_tuning_put(rules, parsed, today, &tuned, &diag);
+    if (diag.errors == 0)
+        changed = sw_ruleset_tune(sw_ruleset_bundle(rules), sw_buf_view(&tuned), "", &diag);
+    sw_call_take_errors(call, &diag);
+    sw_buf_free(&tuned);
+    return changed;
 }

@@ -5,18 +5,6 @@
 #include <shouwang/api/call.h>
 #include <shouwang/rules/settings.h>
 
-/* The argument with which a form says which version of a setting it has shown. */
-#define SW_ARG_SETTING_VERSION                                                                     \
-    {                                                                                              \
-        "version", "VERSION", N_("refuse the change unless this is still the current version"),    \
-            .type = SW_ARG_TEXT                                                                    \
-    }
-/* The argument that resets a setting to the rule folder's value. */
-#define SW_ARG_SETTING_RESET                                                                       \
-    {                                                                                              \
-        "reset", NULL, N_("return to the value in the rule folder"), .type = SW_ARG_FLAG           \
-    }
-
 /* Changes `n` settings in one activation of the rules, and leaves an audit record of each. `what`
  * describes the change in Chinese, for `rules history`. The handler must return the result, which
  * is SW_STATUS_INVALID for a bad value, and SW_STATUS_CONFLICT for an outdated version or an empty
@@ -26,9 +14,42 @@ enum sw_status sw_call_change_settings(struct sw_call *call, const struct sw_set
                                        size_t n, struct sw_str what);
 /* Returns `text` as a JSON string, for the value of a setting. */
 struct sw_str sw_call_json_string(struct sw_call *call, struct sw_str text);
-/* Writes the members "version", "is_edited" and "history" of a setting to the result. The history
- * has the audit records of its latest changes, newest first. The "value" in a record's "data" is
- * JSON, and is absent if the change returned to the rule folder's value. */
-void sw_call_put_setting(struct sw_call *call, const char *file, struct sw_str key);
+
+/* ---- the kinds that `setting set` changes ---------------------------------------------------- */
+
+struct sw_named_setting;
+
+struct sw_setting_kind {
+    const char *name, *label;
+    const char *file; /* the section of tuned.json */
+    bool is_text;     /* a value is plain text; otherwise it is YAML, and is shown as JSON */
+    /* Sets `key`, `title` and `built_in` for s->index. Returns false after the last setting. If it
+     * is NULL, the kind is a single setting whose key is `name`. */
+    bool (*describe)(struct sw_named_setting *s);
+    /* If set, adds the faults of a value that the rule compiler cannot find. The value may have any
+     * shape. */
+    void (*check)(const struct sw_named_setting *s, const struct sw_yaml *value,
+                  struct sw_diag *diag);
+    /* If set, returns the name of the n-th placeholder and stores its label, or returns NULL. */
+    const char *(*placeholder_at)(const struct sw_named_setting *s, size_t n, const char **label);
+};
+
+struct sw_named_setting {
+    struct sw_call *call; /* owns the strings */
+    const struct sw_setting_kind *kind;
+    size_t kind_index, index;
+    struct sw_str name; /* "KIND.KEY", or "KIND" for a single setting */
+    struct sw_str key, title;
+    struct sw_str built_in; /* the value that applies if the rule folder has none; may be empty */
+};
+
+extern const struct sw_setting_kind sw_text_settings, sw_holiday_settings, sw_form_settings,
+    sw_map_setting;
+
+extern const struct sw_result_type sw_sample_sms_type;
+/* Writes the fields of a sample SMS in which the message text `s` is `draft`. Unless `is_brief`,
+ * that includes its greatest length and what a gateway makes of it. */
+void sw_sample_sms_put(const struct sw_result *out, const struct sw_named_setting *s,
+                       struct sw_str draft, bool is_brief);
 
 #endif

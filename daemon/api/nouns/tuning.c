@@ -1,7 +1,7 @@
 /* tuning.c - operations that change parameters on the workbench. A change needs two people, and one
  * person can revert it.
  *
- *   preview ─► propose ─► approve ─► service/activate.c previews again and activates ─► revert
+ *   rules preview ─► propose ─► approve ─► service/activate.c activates ─► rules rollback
  *
  * A preview runs the rule tests and signs its result, and only a signed change can be proposed. A
  * proposal is an audit record about the current activation, so any other activation ends it.
@@ -9,145 +9,84 @@
  *
  * A change that closes orange or red cases takes effect only if each person involved has received
  * the list of these cases from their own preview, and the list is still the same. */
-#include "config/config.h"
 #include "rules.h"
 #include "service/activate.h"
-#include "service/rulecheck.h"
 #include "workbench.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/explain/preview.h>
 #include <shouwang/rules/settings.h>
-#include <shouwang/rules/tuned.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/activation.h>
+#include <shouwang/view/parameter.h>
 
 /* A proposed change of parameters is valid for this long, and an approved one can be reverted for
  * this long. */
 #define WEEK (7 * 86400 * SW_SECOND)
-enum {
-    HOUSEHOLDS_LISTED = 200,
-    PROPOSALS_MAX = 20,
-    ACTIVATIONS_SHOWN = 10,
-    REASON_CHARACTERS = 120
+enum { PROPOSALS_MAX = 20, ACTIVATIONS_SHOWN = 10, REASON_CHARACTERS = 120 };
+
+/* ---- past activations ------------------------------------------------------------------------ */
+
+/* The newest activation that changed more than settings. */
+struct newest {
+    int64_t number;
+    sw_time approved; /* when two people approved it; 0 if it came about otherwise */
 };
 
-/* Decrements the activation number at `ctx` if it is the number of `a`, and `a` changed only
- * settings. */
 static void skip_settings(void *ctx, const struct sw_activation *a)
 {
-    int64_t *number = ctx;
+    struct newest *n = ctx;
 
-    *number -= a->number == *number && sw_str_is(a->origin, SW_ORIGIN_SETTINGS);
+    if (a->number != n->number)
+        return;
+    n->number -= sw_str_is(a->origin, SW_ORIGIN_SETTINGS);
+    n->approved = sw_str_is(a->origin, "pages") ? a->at : 0;
 }
 
-/* Returns the number of the newest activation that changed more than settings. It reads the
- * database, so a child process cannot call it. */
-static int64_t current_number(struct sw_call *call)
+/* Finds that activation. It reads the database, so a child process cannot call it. */
+static struct newest find_newest(struct sw_call *call)
 {
-    int64_t number = sw_ruleset_activation(sw_call_rules(call));
+    struct newest n = {.number = sw_ruleset_activation(sw_call_rules(call))};
     struct sw_query *q = sw_call_database(call);
     struct sw_err err;
 
-    for (int64_t asked = 0; number != asked && !call->has_store_failed;) {
-        asked = number;
-        call->has_store_failed = q == NULL || sw_query_activations(q, asked + 1, 1, skip_settings,
-                                                                   &number, &err) != SW_OK;
+    for (int64_t asked = 0; n.number != asked && !call->has_store_failed;) {
+        asked = n.number;
+        call->has_store_failed =
+            q == NULL || sw_query_activations(q, asked + 1, 1, skip_settings, &n, &err) != SW_OK;
     }
-    return number;
+    return n;
 }
 
 static struct sw_str current_activation(struct sw_call *call)
 {
-    return sw_arena_printf(&call->arena, "activation/%lld", (long long)current_number(call));
+    return sw_arena_printf(&call->arena, "activation/%lld", (long long)find_newest(call).number);
 }
 
-/* Returns, as the JSON that rules/tuned.h describes, all changes to parameters and rules that will
- * have been made in the workbench once `changes` is added to the earlier ones. */
-static struct sw_str tuned_after(struct sw_call *call, struct sw_str changes, struct sw_diag *diag)
+static bool can_revert(struct sw_call *call, struct newest n)
 {
-    struct sw_buf text = {0};
-
-    sw_tuned_put(sw_call_rules(call), sw_call_parse(call, changes),
-                 sw_engine_day(sw_call_engine(call)), &text, diag);
-    return sw_buf_move(&text, &call->arena);
+    return n.approved > sw_call_viewer(call)->now - WEEK;
 }
 
-/* ---- past activations --------------------------------------------------------------------- */
-
-struct history {
-    struct sw_call *call;
-    /* if not NULL, each past ruleset activation is written to this JSON writer */
-    struct sw_jw *w;
-    int64_t current;        /* see current_number() */
-    bool can_revert;        /* the active rules were approved on the workbench within a week */
-    struct sw_str previous; /* digest of the ruleset that was active before the current one */
-};
-
-static void read_activation(void *ctx, const struct sw_activation *a)
+enum sw_status sw_tuning_previous(struct sw_call *call, int64_t number, struct sw_str *tuned)
 {
-    struct history *h = ctx;
-    struct sw_call *call = h->call;
-    int64_t ago = h->current - a->number;
+    const struct newest newest = find_newest(call);
 
-    h->can_revert |=
-        ago == 0 && sw_str_is(a->origin, "pages") && a->at > sw_call_viewer(call)->now - WEEK;
-    if (ago == 1)
-        h->previous = sw_arena_str(&call->arena, a->digest);
-    if (h->w != NULL && !sw_str_is(a->origin, SW_ORIGIN_SETTINGS))
-        sw_jw_value(h->w, SW_OBJECT(call, {"at", sw_call_local_minute(call, a->at)},
-                                    {"origin", a->origin}, {"by", a->by}, {"reason", a->reason}));
-}
-
-static struct history read_history(struct sw_call *call, struct sw_jw *w)
-{
-    struct history h = {.call = call, .w = w, .current = current_number(call)};
-    struct sw_query *q = sw_call_database(call);
-    struct sw_err err;
-
-    call->has_store_failed |= q == NULL || sw_query_activations(q, h.current + 1, ACTIVATIONS_SHOWN,
-                                                                read_activation, &h, &err) != SW_OK;
-    return h;
-}
-
-/* Sets *tuned to the parameter overrides that were in force before `activation`, so that it can be
- * reverted. Fails unless that is the newest activation and was made in the workbench within the
- * last week. The settings stay as they are now. */
-static enum sw_status find_previous_tuned(struct sw_call *call, struct sw_str activation,
-                                          struct sw_str *tuned)
-{
-    struct history h = read_history(call, NULL);
-    struct sw_buf bundle = {0};
-    struct sw_buf text = {0};
-    struct sw_err err;
-    enum sw_code rc;
-
-    if (!h.can_revert || !sw_str_eq(activation, current_activation(call)))
+    if (!can_revert(call, newest) || number != newest.number - 1)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("only the newest change can be reverted, and only within 7 days"));
-    rc = sw_query_bundle(sw_call_database(call), h.previous, &bundle, &err);
-    sw_settings_put(sw_call_rules(call),
-                    sw_json_text(sw_call_parse(call, sw_buf_move(&bundle, &call->arena)), SW_TUNED),
-                    NULL, 0, &text);
-    *tuned = sw_buf_move(&text, &call->arena);
-    return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
+    return sw_call_restored_tuning(call, number, tuned);
 }
 
-/* ---- previews ----------------------------------------------------------------------------- */
+/* ---- the signatures of a preview ------------------------------------------------------------- */
 
-/* Returns a signature that proves that the call's parameter changes were previewed with this
- * result: they affect `concerned` households, and they close the orange and red cases whose list
- * has the confirmation code `ending`. */
-static struct sw_str preview_seal(struct sw_call *call, int64_t concerned, struct sw_str ending)
+struct sw_str sw_tuning_seal(struct sw_call *call, int64_t concerned, struct sw_str ending)
 {
     return sw_call_sign(call, "preview %lld %lld %.*s/%.*s",
                         (long long)sw_ruleset_activation(sw_call_rules(call)), (long long)concerned,
                         SW_STR_ARG(ending), SW_STR_ARG(sw_arg(call, "changes")));
 }
 
-/* Returns a signature that proves that this caller was shown the orange and red cases that a change
- * of parameters would close. `ending` is the confirmation code, a short hash of that list of
- * cases. */
-static struct sw_str seen_proof(struct sw_call *call, struct sw_str ending)
+struct sw_str sw_tuning_seen_proof(struct sw_call *call, struct sw_str ending)
 {
     return sw_call_sign(call, "ending %lld %.*s %.*s",
                         (long long)sw_ruleset_activation(sw_call_rules(call)), SW_STR_ARG(ending),
@@ -159,68 +98,8 @@ static struct sw_str seen_proof(struct sw_call *call, struct sw_str ending)
  * code, a short hash of that list of cases. */
 static struct sw_str ending_if_seen(struct sw_call *call, struct sw_str ending)
 {
-    return sw_is_same_secret(sw_arg(call, "seen"), seen_proof(call, ending)) ? ending : SW_STR("");
-}
-
-static enum sw_status put_preview(struct sw_call *call, struct sw_ruleset *rules,
-                                  bool may_be_proposed)
-{
-    const struct sw_preview request = {
-        .rules = rules, .now = sw_call_viewer(call)->now, .listed = HOUSEHOLDS_LISTED};
-    const struct sw_json *preview;
-    struct sw_buf text = {0};
-    struct sw_str ending;
-    struct sw_err err;
-
-    if (sw_engine_preview(sw_call_engine(call), &request, &text, NULL, &err) != SW_OK)
-        return sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
-    preview = sw_call_parse(call, sw_buf_view(&text));
-    ending = sw_json_text(sw_json_get(preview, "ending"), "code");
-    sw_jw_member(&call->w, "seen", seen_proof(call, ending));
-    if (may_be_proposed)
-        sw_jw_member(
-            &call->w, "seal",
-            preview_seal(call, sw_json_int(sw_json_get(preview, "households"), "changed"), ending));
-    sw_jw_key(&call->w, "preview");
-    sw_jw_raw(&call->w, sw_buf_view(&text));
-    return SW_STATUS_OK;
-}
-
-/* Applies the requested parameter changes to a copy of the rules, runs their tests and writes a
- * preview of the effect. A revert is not tested, because those values were active before. This runs
- * in a child process, so nothing needs to be freed. */
-static enum sw_status run_preview(struct sw_call *call)
-{
-    const struct sw_bundle *active = sw_ruleset_bundle(sw_call_rules(call));
-    struct sw_ruleset *rules = NULL;
-    struct sw_diag diag = {0};
-    struct sw_buf text = {0};
-    bool reverts = sw_arg(call, "revert").n > 0;
-    struct sw_str tuned =
-        reverts ? call->child_input : tuned_after(call, sw_arg(call, "changes"), &diag);
-
-    if (diag.errors == 0)
-        rules = sw_ruleset_tune(active, tuned, "", &diag);
-    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next) {
-        if (f->severity == SW_ERROR)
-            return sw_call_fail(call, SW_STATUS_INVALID, "%.*s", SW_STR_ARG(f->message));
-    }
-    if (rules == NULL || sw_str_eq(tuned, sw_bundle_tuned(active)))
-        return sw_call_fail(call, SW_STATUS_INVALID, _("these values are already in force"));
-    if (!reverts && sw_rules_run_tests(call->api->config->rules, rules, &text) > 0)
-        return sw_call_fail(
-            call, SW_STATUS_INVALID,
-            _("the rules' own tests fail with this change; ask the technical staff:\n%s"), text.p);
-    return put_preview(call, rules, !reverts);
-}
-
-static enum sw_status tuning_preview(struct sw_call *call)
-{
-    struct sw_str revert = sw_arg(call, "revert");
-    enum sw_status status =
-        revert.n > 0 ? find_previous_tuned(call, revert, &call->child_input) : SW_STATUS_OK;
-
-    return status == SW_STATUS_OK ? sw_call_in_child(call, run_preview) : status;
+    return sw_is_same_secret(sw_arg(call, "seen"), sw_tuning_seen_proof(call, ending)) ? ending
+                                                                                       : SW_STR("");
 }
 
 /* ---- proposals ---------------------------------------------------------------------------- */
@@ -233,9 +112,9 @@ static struct sw_str reason_of(struct sw_call *call)
 static enum sw_status tuning_propose(struct sw_call *call)
 {
     int64_t concerned = sw_arg_number(call, "concerned", 0);
-    struct sw_str ending = ending_if_seen(call, sw_arg(call, "ending"));
+    struct sw_str ending = ending_if_seen(call, sw_arg(call, "end_cases"));
 
-    if (!sw_is_same_secret(sw_arg(call, "seal"), preview_seal(call, concerned, ending)))
+    if (!sw_is_same_secret(sw_arg(call, "seal"), sw_tuning_seal(call, concerned, ending)))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the rules have changed since the preview; preview again"));
     sw_audit_add(
@@ -271,22 +150,77 @@ int64_t sw_tuning_awaiting_approval(struct sw_call *call)
     return n;
 }
 
+#define PROPOSED(FIELD, FIELD_IF)                                                                  \
+    FIELD("tuning_proposal", INTEGER, t->seq, "编号", "PROPOSAL")                                  \
+    FIELD("at", INSTANT, t->at, "时间", "WHEN")                                                    \
+    FIELD("by", TEXT, name.n > 0 ? name : t->by, "提出人", "BY")                                   \
+    FIELD("is_own", BOOLEAN, sw_str_eq(t->by, sw_audit_author(call)), NULL)                        \
+    FIELD("draft", TEXT, sw_json_text(data, "changes"), "调整", "CHANGES",                         \
+          "The changes, as `rules preview` takes them.")                                           \
+    FIELD("reason", TEXT, sw_json_text(data, "reason"), "原因", "REASON")                          \
+    FIELD("household_count", INTEGER, concerned_in(data), "影响户数", "HOUSEHOLDS")                \
+    FIELD_IF(sw_json_get(data, "ending") != NULL, "code", TEXT, sw_json_text(data, "ending"),      \
+             .description = "The code of the list of orange and red cases that close.")
+
+static const struct sw_result_type proposal_type = {"TuningProposal", SW_FIELDS(PROPOSED)};
+
+/* Returns the number of households that a proposal affected when it was made. */
+static int64_t concerned_in(const struct sw_json *data)
+{
+    int64_t n;
+
+    return sw_str_int(sw_json_text(data, "concerned"), &n) ? n : 0;
+}
+
+static void put_proposals(struct sw_call *call)
+{
+    for (const struct sw_audit_row *t = recent_proposals(call); t->seq != 0; t++) {
+        const struct sw_json *data = sw_call_parse(call, t->data);
+        struct sw_str name = sw_cadre_name(sw_call_engine(call), t->by);
+
+        if (is_open(call, t))
+            SW_PUT_OBJECT(sw_call_result(call), PROPOSED);
+    }
+}
+
+static void put_activation(void *call, const struct sw_activation *a)
+{
+    const struct sw_result *out = sw_call_result(call);
+
+    if (!sw_str_is(a->origin, SW_ORIGIN_SETTINGS))
+        SW_PUT(out, OBJECT(sw_activation_type), sw_activation_put(out, a));
+}
+
+static void put_activations(struct sw_call *call, int64_t newest)
+{
+    struct sw_query *q = sw_call_database(call);
+    struct sw_err err;
+
+    call->has_store_failed |=
+        q == NULL ||
+        sw_query_activations(q, newest + 1, ACTIVATIONS_SHOWN, put_activation, call, &err) != SW_OK;
+}
+
+#define TUNING(FIELD, FIELD_IF)                                                                    \
+    FIELD("activation", INTEGER, newest.number, "第几次启用", "ACTIVATION")                        \
+    FIELD_IF(can_revert(call, newest), "rollback_activation", INTEGER, newest.number - 1,          \
+             .description =                                                                        \
+                 "The activation to which one person may return with `rules rollback`.")           \
+    FIELD("tunable_parameters", LIST(OBJECT(sw_parameter_type)),                                   \
+          sw_parameters_put(out, sw_engine_day(out->engine)), "参数", "PARAMETERS")                \
+    FIELD("tunable_rules", LIST(OBJECT(sw_tunable_rule_type)), sw_tunable_rules_put(out), "规则",  \
+          "RULES")                                                                                 \
+    FIELD("activations", LIST(OBJECT(sw_activation_type)), put_activations(call, newest.number),   \
+          "调整记录", "LATEST CHANGES")                                                            \
+    FIELD("tuning_proposals", LIST(OBJECT(proposal_type)), put_proposals(call), "待审批",          \
+          "OPEN PROPOSALS")
+
 static enum sw_status tuning_show(struct sw_call *call)
 {
-    struct history history;
+    const struct sw_result *out = sw_call_result(call);
+    const struct newest newest = find_newest(call);
 
-    sw_tunable_put(sw_call_rules(call), sw_engine_day(sw_call_engine(call)), &call->w);
-    sw_jw_member(&call->w, "active", current_activation(call));
-    sw_jw_list(&call->w, "past");
-    history = read_history(call, &call->w);
-    sw_jw_end(&call->w);
-    sw_jw_flag(&call->w, "can_revert", history.can_revert);
-    sw_jw_list(&call->w, "proposals");
-    for (const struct sw_audit_row *t = recent_proposals(call); t->seq != 0; t++) {
-        if (is_open(call, t))
-            sw_audit_put(call, t, &call->w);
-    }
-    sw_jw_end(&call->w);
+    SW_PUT_FIELDS(out, TUNING);
     return SW_STATUS_OK;
 }
 
@@ -323,11 +257,11 @@ static enum sw_status tuning_approve(struct sw_call *call)
 {
     const struct sw_audit_row *proposal = named_proposal(call);
     struct sw_activation_request request = {.origin = SW_STR("pages"),
-                                            .after = sw_ruleset_activation(sw_call_rules(call)),
-                                            .concerned = -1};
+                                            .after = sw_ruleset_activation(sw_call_rules(call))};
     struct sw_diag diag = {0};
     struct sw_buf reason = {0};
-    const struct sw_json *data;
+    struct sw_buf tuned = {0};
+    const struct sw_json *data, *changes;
     struct sw_viewer proposer;
 
     if (proposal == NULL)
@@ -342,51 +276,42 @@ static enum sw_status tuning_approve(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("a second person with this permission must approve"));
     data = sw_call_parse(call, proposal->data);
+    changes = sw_call_parse(call, sw_json_text(data, "changes"));
     sw_buf_str(&reason, sw_json_text(data, "reason"));
-    sw_changes_put(sw_call_rules(call), sw_call_parse(call, sw_json_text(data, "changes")),
-                   &reason);
+    sw_changes_put(sw_call_rules(call), changes, &reason);
     request.reason = sw_buf_move(&reason, &call->arena);
     request.by =
         sw_arena_printf(&call->arena, "%s提出，%s同意", proposer.name.p, call->viewer->name.p);
     request.ending = ending_if_seen(call, sw_json_text(data, "ending"));
-    request.tuned = tuned_after(call, sw_json_text(data, "changes"), &diag);
+    sw_tuning_put(sw_call_rules(call), changes, sw_engine_day(sw_call_engine(call)), &tuned, &diag);
+    request.tuned = sw_buf_move(&tuned, &call->arena);
     sw_diag_free(&diag);
-    sw_str_int(sw_json_text(data, "concerned"), &request.concerned);
+    request.concerned = concerned_in(data);
     return sw_call_activate(call, request);
 }
 
-static enum sw_status tuning_revert(struct sw_call *call)
+enum sw_status sw_tuning_rollback(struct sw_call *call)
 {
     struct sw_activation_request request = {.origin = SW_STR("rollback"),
-                                            .by = call->viewer->name,
+                                            .by = sw_arg(call, "by"),
                                             .reason = reason_of(call),
-                                            .ending = ending_if_seen(call, sw_arg(call, "ending")),
+                                            .ending =
+                                                ending_if_seen(call, sw_arg(call, "end_cases")),
                                             .after = sw_ruleset_activation(sw_call_rules(call)),
                                             .concerned = -1};
-    enum sw_status status = find_previous_tuned(call, sw_arg(call, "active"), &request.tuned);
+    enum sw_status status;
 
+    if (call->caller != SW_CALLER_PERSON)
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("only a person who is logged in to the workbench may do this"));
+    status = sw_tuning_previous(call, sw_arg_number(call, "activation", 0), &request.tuned);
     return status == SW_STATUS_OK ? sw_call_activate(call, request) : status;
 }
 
-#define CHANGES(required)                                                                          \
-    {                                                                                              \
-        "changes", "JSON", N_("new values of parameters, and rules to switch on or off"),          \
-            .is_required = (required)                                                              \
-    }
 #define PROPOSAL                                                                                   \
     {                                                                                              \
-        "proposal", "NUMBER", N_("the proposal's \"seq\" in `tuning show`"),                       \
+        "proposal", "NUMBER", N_("the proposal's number in `tuning show`"),                        \
             .type = SW_ARG_NUMBER, .is_required = true, .is_positional = true                      \
-    }
-#define SEEN                                                                                       \
-    {                                                                                              \
-        "seen", "PROOF", N_("\"seen\" of the caller's own preview, if orange or red cases close"), \
-            .type = SW_ARG_TEXT                                                                    \
-    }
-#define ENDING                                                                                     \
-    {                                                                                              \
-        "ending", "CODE", N_("the code of the preview's list of cases that close"),                \
-            .type = SW_ARG_TEXT                                                                    \
     }
 
 const struct sw_operation sw_tuning_operations[] = {
@@ -399,43 +324,16 @@ const struct sw_operation sw_tuning_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_TUNE,
         .handler = tuning_show,
-    },
-    {
-        .name = "tuning preview",
-        .summary = N_("Show which households a change of parameters would affect"),
-        .args = SW_ARGS(CHANGES(false),
-                        {"revert", "ACTIVATION", N_("preview reverting this change instead"),
-                         .type = SW_ARG_TEXT}),
-        .example = "--changes '{\"params\":{\"ask_line\":\"20\"}}'",
-        .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_TUNE,
-        .audit = "list/preview",
-        .handler = tuning_preview,
-    },
-    {
-        .name = "tuning backtest",
-        .summary = N_("Show which families a change of parameters would have missed"),
-        .details = N_("This is `rules backtest` for the active rules with some changes. To switch "
-                      "off a rule, give {\"rules\":{\"health_cost\":false}}."),
-        .args = SW_ARGS(CHANGES(false), SW_ARGS_BACKTEST),
-        .example = "--changes '{\"params\":{\"ask_line\":\"20\"}}'",
-        .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_ON_DATABASE,
-        .is_long = true,
-        .permission = SW_PERMISSION_TUNE,
-        .audit = "list/backtest",
-        .handler = sw_tuning_backtest,
-        .render = sw_backtest_render,
-        .has_own_csv = true,
+        .result = SW_RESULT(TUNING),
     },
     {
         .name = "tuning propose",
         .summary = N_("Propose a previewed change for a second person to approve"),
-        .args = SW_ARGS(CHANGES(true), SW_ARG_REASON(true),
+        .args = SW_ARGS(SW_ARG_CHANGES(true), SW_ARG_REASON(true),
                         {"seal", "SEAL", N_("\"seal\" of the preview"), .is_required = true},
                         {"concerned", "N", N_("the number of households that the preview changes"),
                          .type = SW_ARG_NUMBER},
-                        ENDING, SEEN),
+                        SW_ARG_END_CASES, SW_ARG_SEEN),
         .example = "",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_TUNE,
@@ -445,7 +343,7 @@ const struct sw_operation sw_tuning_operations[] = {
     {
         .name = "tuning approve",
         .summary = N_("Approve another person's proposal, which then takes effect"),
-        .args = SW_ARGS(PROPOSAL, SEEN),
+        .args = SW_ARGS(PROPOSAL, SW_ARG_SEEN),
         .example = "",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_TUNE,
@@ -462,21 +360,6 @@ const struct sw_operation sw_tuning_operations[] = {
         .permission = SW_PERMISSION_TUNE,
         .needs_person = true,
         .handler = tuning_decline,
-    },
-    {
-        .name = "tuning revert",
-        .summary = N_("Revert the newest approved change, within 7 days"),
-        .details =
-            N_("One person is enough, so that a mistake does not wait for a second approval."),
-        .args = SW_ARGS(
-            {"active", "ACTIVATION", N_("\"active\" in `tuning show`"), .is_required = true},
-            SW_ARG_REASON(true), ENDING, SEEN),
-        .example = "",
-        .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_TUNE,
-        .needs_person = true,
-        .needs_fresh_login = true,
-        .handler = tuning_revert,
     },
     {0},
 };

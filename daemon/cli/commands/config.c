@@ -113,6 +113,7 @@ const struct sw_operation cli_config_commands[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = config_check,
+        .result = &sw_diagnostic_counts_type,
     },
     {0},
 };

@@ -5,6 +5,7 @@
 #include "service/rulecheck.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/file.h>
+#include <shouwang/explain/preview.h>
 #include <shouwang/lang/lang.h>
 #include <shouwang/rules/describe.h>
 
@@ -36,64 +37,37 @@ static enum sw_status put_text(struct sw_call *call, struct sw_buf *text)
 
 /* ---- rules list --------------------------------------------------------------------------- */
 
-#define LINE(COLUMN)                                                                               \
-    COLUMN("rule", sw_cell_text(line.name), "规则", "RULE")                                        \
-    COLUMN("label", sw_cell_text(line.label), "名称", "LABEL")                                     \
-    COLUMN("kind", sw_cell_text(line.task ? SW_STR("task") : SW_STR("risk")), NULL)                \
-    COLUMN("category", sw_cell_text(line.category), "类别", "CATEGORY",                            \
-           .formatter = format_category)                                                           \
-    COLUMN("subject", sw_cell_text(line.subject), "对象", "ABOUT", SW_FORMAT_WORD)                 \
-    COLUMN("enabled", sw_cell_bool(line.enabled), "状态", "STATE", .formatter = format_state)      \
-    COLUMN("from", date_or(line.from, INT32_MIN, from), "自", "FROM")                              \
-    COLUMN("until", date_or(line.until, SW_DAY_NEVER, until), "至", "UNTIL")                       \
-    COLUMN("tests", sw_cell_int((int64_t)line.tests), "测试", "TESTS", SW_FORMAT_NUMBER)           \
-    COLUMN("streams", sw_cell_json(sw_buf_view(&streams)), "读取的事件", "EVENTS READ")            \
-    COLUMN("file", sw_cell_text(line.at.file), NULL)                                               \
-    COLUMN("line", sw_cell_int(line.at.line), NULL)
+#define SUMMARY(FIELD, FIELD_IF)                                                                   \
+    FIELD("name", TEXT, r.name, "规则", "RULE")                                                    \
+    FIELD("label", TEXT, r.label, "名称", "LABEL")                                                 \
+    FIELD("is_task", BOOLEAN, r.task, "工作任务", "TASK")                                          \
+    FIELD_IF(!r.task, "category_label", TEXT, r.category, "类别", "CATEGORY")                      \
+    FIELD("subject_kind", ENUM(sw_rule_subject_type), r.subject, "对象", "ABOUT")                  \
+    FIELD("is_enabled", BOOLEAN, r.enabled, "启用", "ENABLED")                                     \
+    FIELD_IF(r.from != INT32_MIN, "since", DATE, r.from, "自", "FROM", .is_rare = true)            \
+    FIELD_IF(r.until != SW_DAY_NEVER, "until", DATE, r.until, "至", "UNTIL", .is_rare = true)      \
+    FIELD("test_count", INTEGER, r.tests, "测试", "TESTS")                                         \
+    FIELD("stream_names", LIST(TEXT), put_streams(&items, &r), "读取的事件", "EVENTS READ")        \
+    FIELD("file", TEXT, r.at.file, NULL)                                                           \
+    FIELD("line", INTEGER, r.at.line, NULL)
 
-static void format_category(const struct sw_json *row, struct sw_buf *out)
+static const struct sw_result_type summary_type = {"RuleSummary", SW_FIELDS(SUMMARY)};
+
+static void put_streams(const struct sw_result *out, const struct sw_rule_summary *r)
 {
-    if (sw_str_is(sw_json_text(row, "kind"), "task"))
-        sw_buf_cstr(out, _("task"));
-    else
-        sw_buf_str(out, sw_json_text(row, "category"));
-}
-
-static void format_state(const struct sw_json *row, struct sw_buf *out)
-{
-    sw_buf_cstr(out, sw_json_is_true(row, "enabled") ? _("active") : _("switched off"));
-}
-
-static const struct sw_column rule_columns[] = {LINE(SW_COLUMN)};
-
-static struct sw_cell date_or(sw_day day, sw_day none, char out[SW_DATE_SIZE])
-{
-    return sw_cell_text(sw_str(day == none ? "" : sw_date_format(day, out)));
-}
-
-static void put_line(struct sw_call *call, const struct sw_ruleset *rs, size_t i)
-{
-    struct sw_buf streams = {0};
-    struct sw_jw w = {.out = &streams};
-    struct sw_rule_summary line;
-    char from[SW_DATE_SIZE];
-    char until[SW_DATE_SIZE];
-
-    sw_rule_summary(rs, i, &line);
-    sw_jw_array(&w);
-    for (size_t k = 0; k < line.n_streams; k++)
-        sw_jw_str(&w, line.stream[k]);
-    sw_jw_end(&w);
-    SW_CALL_ROW(call, rule_columns, LINE);
-    sw_buf_free(&streams);
+    for (size_t i = 0; i < r->n_streams; i++)
+        SW_PUT(out, TEXT, r->stream[i]);
 }
 
 static enum sw_status rules_list(struct sw_call *call)
 {
     const struct sw_ruleset *rs = compile(call, sw_arg(call, "folder").p);
+    struct sw_rule_summary r;
 
-    for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++)
-        put_line(call, rs, i);
+    for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
+        sw_rule_summary(rs, i, &r);
+        SW_CALL_ITEM(call, SW_SORT_KEY((int64_t)i), SUMMARY);
+    }
     return rs == NULL ? SW_STATUS_INVALID : SW_STATUS_OK;
 }
 
@@ -310,6 +284,7 @@ const struct sw_operation cli_rules_commands[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_rules_check,
+        .result = &sw_diagnostic_counts_type,
     },
     {
         .name = "rules test",
@@ -329,6 +304,7 @@ const struct sw_operation cli_rules_commands[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_rules_test,
+        .result = &sw_test_counts_type,
     },
     {
         .name = "rules eval",
@@ -350,7 +326,7 @@ const struct sw_operation cli_rules_commands[] = {
         .example = "",
         .place = SW_RUNS_LOCALLY,
         .handler = rules_list,
-        SW_COLUMNS(rule_columns),
+        .item = &summary_type,
     },
     {
         .name = "rules show",
@@ -395,7 +371,6 @@ const struct sw_operation cli_rules_commands[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = rules_export,
-        .has_own_csv = true,
     },
     {0},
 };

@@ -5,7 +5,10 @@
 #include <shouwang/api/call.h>
 #include <shouwang/base/diag.h>
 
-/* Writes the diagnostics of a check to call->text and, for JSON or CSV, their counts to the result.
+/* The results of sw_call_put_diagnostics() and of `rules test`. */
+extern const struct sw_result_type sw_diagnostic_counts_type, sw_test_counts_type;
+
+/* Writes the diagnostics of a check to call->text, and their counts to the result.
  * If there is an error, it sets the exit code to 1 and returns false. */
 bool sw_call_put_diagnostics(struct sw_call *call, const struct sw_diag *diag);
 

@@ -18,6 +18,12 @@ enum { EXIT_LINT = 3 }; /* exit code if there are warnings and --lint-fatal was 
 
 /* ---- rules check -------------------------------------------------------------------------- */
 
+#define DIAGNOSTIC_COUNTS(FIELD, FIELD_IF)                                                         \
+    FIELD("error_count", INTEGER, diag->errors, NULL)                                              \
+    FIELD("warning_count", INTEGER, diag->warnings, NULL)
+
+const struct sw_result_type sw_diagnostic_counts_type = {SW_FIELDS(DIAGNOSTIC_COUNTS)};
+
 bool sw_call_put_diagnostics(struct sw_call *call, const struct sw_diag *diag)
 {
     sw_diag_print(diag, call->text);
@@ -25,10 +31,7 @@ bool sw_call_put_diagnostics(struct sw_call *call, const struct sw_diag *diag)
         fprintf(call->text, _("  FAILED: %zu errors\n"), diag->errors);
         call->exit_code = EXIT_FAILURE;
     }
-    if (call->output != SW_OUTPUT_TABLE) {
-        sw_jw_member_int(&call->w, "errors", (int64_t)diag->errors);
-        sw_jw_member_int(&call->w, "warnings", (int64_t)diag->warnings);
-    }
+    SW_PUT_FIELDS(&(struct sw_result){.w = &call->w}, DIAGNOSTIC_COUNTS);
     return diag->errors == 0;
 }
 
@@ -230,6 +233,13 @@ static void test_folder(struct session *s, const char *dir, const struct sw_json
     sw_ruleset_free(rs);
 }
 
+#define TEST_COUNTS(FIELD, FIELD_IF)                                                               \
+    FIELD("passed_count", INTEGER, r->passed, NULL)                                                \
+    FIELD("failed_count", INTEGER, r->failed, NULL)                                                \
+    FIELD("error_count", INTEGER, s->unusable, NULL)
+
+const struct sw_result_type sw_test_counts_type = {SW_FIELDS(TEST_COUNTS)};
+
 static void print_counts(const struct session *s)
 {
     const struct sw_test_report *r = &s->report;
@@ -246,11 +256,7 @@ static void print_counts(const struct session *s)
         good = false;
     }
     call->exit_code = good ? EXIT_SUCCESS : EXIT_FAILURE;
-    if (call->output != SW_OUTPUT_TABLE) {
-        sw_jw_member_int(&call->w, "passed", (int64_t)r->passed);
-        sw_jw_member_int(&call->w, "failed", (int64_t)r->failed);
-        sw_jw_member_int(&call->w, "errors", (int64_t)s->unusable);
-    }
+    SW_PUT_FIELDS(&(struct sw_result){.w = &call->w}, TEST_COUNTS);
 }
 
 static enum sw_status write_xml(const struct session *s, const char *path, sw_time began)

@@ -554,7 +554,13 @@ static void collect(struct sw_backtest *b, uint32_t subject, struct sw_backtest_
         return;
     }
     family.household = sw_arena_str(a, family.household);
-    family.place = sw_arena_str(a, sw_place_name(b->e, subject, true));
+    if (sw_place_of(b->e, subject) != SW_NONE) {
+        struct sw_area_reference area = sw_area_reference(b->e, sw_place_of(b->e, subject));
+
+        family.area =
+            (struct sw_area_reference){sw_arena_str(a, area.code), sw_arena_str(a, area.name),
+                                       sw_arena_str(a, area.full_name)};
+    }
     family.name = sw_arena_str(a, sw_head_pseudonym(b->e, subject));
     *SW_ADD(result->families) = family;
 }

@@ -1,6 +1,7 @@
-/* result.c - writes the results of backtests as JSON. README.md describes the members. */
+/* result.c - declares and writes the result of a backtest. */
 #include "engine/evaluate/evaluate.h"
 #include <math.h>
+#include <shouwang/base/i18n.h>
 #include <shouwang/base/share.h>
 #include <shouwang/explain/backtest.h>
 #include <stdlib.h>
@@ -18,15 +19,6 @@ static enum finding finding_of(const struct sw_confirmed_family *f, size_t value
     if (!d->is_found)
         return d->alerted == SW_DAY_NEVER ? NO_ALERT : NO_VISIT;
     return d->alerted > f->confirmed ? LATE : IN_TIME;
-}
-
-static void put_estimate(struct sw_jw *w, const char *key, struct sw_estimate e)
-{
-    sw_jw_map(w, key);
-    sw_jw_member_int(w, "expected", e.expected);
-    sw_jw_member_int(w, "low", e.low);
-    sw_jw_member_int(w, "high", e.high);
-    sw_jw_end(w);
 }
 
 /* Checks whether a rule or a value begins only after the day `until`. */
@@ -61,24 +53,28 @@ static bool may_lack_events(const struct sw_backtest_plan *plan, sw_day first)
     return false;
 }
 
-void sw_backtest_put_basis(const struct sw_backtest_result *r, const struct sw_backtest_plan *plan,
-                           struct sw_jw *w)
-{
-    sw_day from = r->first > plan->from ? r->first : plan->from;
+/* ---- totals ---------------------------------------------------------------------------------- */
 
-    sw_put_day(w, "from", from < plan->until ? from : plan->until);
-    sw_put_day(w, "until", plan->until);
-    sw_put_day(w, "live_from", r->live > from ? r->live : SW_DAY_NEVER);
-    sw_jw_member_bool(w, "is_in_backfill", r->live == SW_DAY_NEVER);
-    sw_jw_member_int(w, "households", r->households);
-    sw_jw_member_int(w, "confirmed", r->families.n);
-    sw_jw_member_int(w, "votes", r->votes);
-    sw_jw_member_bool(w, "has_enough_confirmed", r->families.n >= CONFIRMED_LEAST);
-    sw_jw_member_bool(w, "has_enough_votes", r->votes >= SW_SHARE_LEAST);
-    sw_jw_member_int(w, "left_out", r->left_out);
-    sw_jw_member_bool(w, "may_lack_events", may_lack_events(plan, r->first));
-    sw_jw_member_int(w, "unreadable", (int64_t)r->unreadable);
-    sw_jw_member_bool(w, "has_later_dates", has_later_dates(plan->rules, plan->until));
+#define ESTIMATE(FIELD, FIELD_IF)                                                                  \
+    FIELD("count", INTEGER, e.expected, NULL)                                                      \
+    FIELD("low_count", INTEGER, e.low, NULL)                                                       \
+    FIELD("high_count", INTEGER, e.high, NULL)
+
+static void format_estimate(const struct sw_json *e, struct sw_buf *out)
+{
+    sw_buf_str(out, sw_json_word(e, "count"));
+    if (sw_json_int(e, "low_count") != sw_json_int(e, "high_count"))
+        sw_buf_printf(out, " (%lld-%lld)", (long long)sw_json_int(e, "low_count"),
+                      (long long)sw_json_int(e, "high_count"));
+}
+
+static const struct sw_result_type estimate_type = {
+    "Estimate", SW_FIELDS(ESTIMATE), .cell = format_estimate,
+    .description = "An expected number, with the range in which it probably lies."};
+
+static void put_estimate(const struct sw_result *out, struct sw_estimate e)
+{
+    SW_PUT_FIELDS(out, ESTIMATE);
 }
 
 static int compare_days(const void *a, const void *b)
@@ -86,8 +82,34 @@ static int compare_days(const void *a, const void *b)
     return *(const sw_day *)a - *(const sw_day *)b;
 }
 
-void sw_backtest_put_totals(const struct sw_backtest_result *r, size_t value, struct sw_jw *w)
+#define TRIAL(FIELD, FIELD_IF)                                                                     \
+    FIELD_IF(curve->n > 0, "value", TEXT, curve->text[row], "取值", "VALUE", .is_rare = true)      \
+    FIELD_IF(curve->is_policy, "label", TEXT, curve->policy[row], "表决办法", "POLICY",            \
+             .is_rare = true)                                                                      \
+    FIELD("is_current", BOOLEAN,                                                                   \
+          curve->n == 0 ? row == 0 : row == curve->current && report->tests_active_rules, "现行",  \
+          "ACTIVE")                                                                                \
+    FIELD("alert_count", INTEGER, llround(r->tally[value][SW_TALLY_ALERTS]), "预警", "ALERTS")     \
+    FIELD("unknown_count", INTEGER, llround(r->tally[value][SW_TALLY_UNKNOWN]), "结果未知",        \
+          "UNKNOWN")                                                                               \
+    FIELD("question_estimate", OBJECT(estimate_type),                                              \
+          put_estimate(out, sw_backtest_questions(r, value)), "先问人次", "QUESTIONS")             \
+    FIELD("visit_estimate", OBJECT(estimate_type),                                                 \
+          put_estimate(out, sw_backtest_visits(r, value)), "入户次数", "VISITS")                   \
+    FIELD("found_estimate", OBJECT(estimate_type), put_estimate(out, sw_backtest_found(r, value)), \
+          "找到", "FOUND")                                                                         \
+    FIELD("late_count", INTEGER, late, "其中晚了", "LATE")                                         \
+    FIELD("missed_count", INTEGER, r->families.n - found, "漏掉", "MISSED")                        \
+    FIELD_IF(found > 0, "lead_days", INTEGER, early[found / 2], "提前天数", "DAYS EARLY",          \
+             "The median time from alert to confirmation.")
+
+static const struct sw_result_type trial_type = {"BacktestTrial", SW_FIELDS(TRIAL)};
+
+/* Writes one row of totals, which is for the `value`-th value of the result `r`. */
+static void put_trial(const struct sw_result *out, const struct sw_backtest_report *report,
+                      size_t row, const struct sw_backtest_result *r, size_t value)
 {
+    const struct sw_param_curve *curve = report->curve;
     sw_day *early = sw_calloc(r->families.n + 1, sizeof(*early));
     uint32_t found = 0;
     uint32_t late = 0;
@@ -100,16 +122,19 @@ void sw_backtest_put_totals(const struct sw_backtest_result *r, size_t value, st
             early[found++] = f->confirmed - f->by[value].alerted;
     }
     qsort(early, found, sizeof(*early), compare_days);
-    sw_jw_member_int(w, "alerts", llround(r->tally[value][SW_TALLY_ALERTS]));
-    sw_jw_member_int(w, "unknown", llround(r->tally[value][SW_TALLY_UNKNOWN]));
-    put_estimate(w, "questions", sw_backtest_questions(r, value));
-    put_estimate(w, "visits", sw_backtest_visits(r, value));
-    put_estimate(w, "found", sw_backtest_found(r, value));
-    sw_jw_member_int(w, "late", late);
-    sw_jw_member_int(w, "missed", r->families.n - found);
-    if (found > 0)
-        sw_jw_member_int(w, "days_early", early[found / 2]);
+    SW_PUT_OBJECT(out, TRIAL);
     free(early);
+}
+
+static void put_trials(const struct sw_result *out, const struct sw_backtest_report *report)
+{
+    const struct sw_param_curve *curve = report->curve;
+
+    for (size_t i = 0; i < curve->n; i++)
+        put_trial(out, report, i, &report->results[curve->is_policy ? i : 0],
+                  curve->is_policy ? 0 : i);
+    for (size_t i = 0; curve->n == 0 && i < report->n_results; i++)
+        put_trial(out, report, i, &report->results[report->n_results - 1 - i], 0);
 }
 
 /* ---- families ----------------------------------------------------------------------------- */
@@ -138,21 +163,62 @@ static int compare_pairs(const void *a, const void *b)
     return strcmp(x->tested->household.p, y->tested->household.p);
 }
 
-static void put_finding(struct sw_jw *w, const char *key, const struct sw_confirmed_family *f)
-{
-    static const char *const names[] = {"no_alert", "no_visit", "late", "in_time"};
+/* In the order of enum finding. */
+static const struct sw_result_type finding_type = {
+    "DetectionKind", SW_CHOICES(SW_CHOICE("no_alert", "漏掉：不会预警"),
+                                SW_CHOICE("no_visit", "漏掉：有预警，不入户"),
+                                SW_CHOICE("late", "晚发现"), SW_CHOICE("in_time", "及时发现"))};
 
-    sw_jw_map(w, key);
-    sw_jw_member(w, "finding", sw_str(names[finding_of(f, 0)]));
-    sw_put_day(w, "alerted", f->by[0].alerted);
-    if (f->by[0].is_found)
-        sw_jw_member_int(w, "days_early", f->confirmed - f->by[0].alerted);
-    sw_jw_flag(w, "is_estimated", f->by[0].is_drawn);
-    sw_jw_end(w);
+#define DETECTION(FIELD, FIELD_IF)                                                                 \
+    FIELD("kind", ENUM(finding_type), sw_str(finding_type.choices[finding_of(f, 0)].name), NULL)   \
+    FIELD_IF(f->by[0].alerted != SW_DAY_NEVER, "alerted_on", DATE, f->by[0].alerted, NULL)         \
+    FIELD_IF(f->by[0].is_found, "lead_days", INTEGER, f->confirmed - f->by[0].alerted, NULL)       \
+    FIELD("is_estimated", BOOLEAN, f->by[0].is_drawn, NULL)
+
+static void format_finding(const struct sw_json *f, struct sw_buf *out)
+{
+    struct sw_str finding = sw_json_text(sw_json_get(f, "kind"), "name");
+    long long days = sw_json_int(f, "lead_days");
+
+    if (sw_str_is(finding, "no_alert"))
+        sw_buf_cstr(out, _("missed: no alert"));
+    else if (sw_str_is(finding, "no_visit"))
+        sw_buf_cstr(out, _("missed: alert, but no visit"));
+    else
+        sw_buf_printf(out, days < 0 ? _("alert %lld d after") : _("alert %lld d before"),
+                      days < 0 ? -days : days);
+    if (sw_json_is_true(f, "is_estimated"))
+        sw_buf_cstr(out, _(" (estimated)"));
 }
 
-void sw_backtest_put_families(const struct sw_backtest_result *tested,
-                              const struct sw_backtest_result *active, struct sw_jw *w)
+static const struct sw_result_type detection_type = {"Detection", SW_FIELDS(DETECTION),
+                                                     .cell = format_finding};
+
+static void put_detection(const struct sw_result *out, const struct sw_confirmed_family *f)
+{
+    SW_PUT_FIELDS(out, DETECTION);
+}
+
+static struct sw_household_reference reference(struct sw_str id, struct sw_str name)
+{
+    return (struct sw_household_reference){.id = id, .name = name};
+}
+
+#define FAMILY(FIELD, FIELD_IF)                                                                    \
+    FIELD("household", STORED_HOUSEHOLD, reference(p->tested->household, p->tested->name), "户号", \
+          "HOUSEHOLD")                                                                             \
+    FIELD_IF(p->tested->area.code.n > 0, "area", STORED_AREA, p->tested->area, "地点", "PLACE")    \
+    FIELD("confirmed_on", DATE, p->tested->confirmed, "查实日期", "CONFIRMED")                     \
+    FIELD("with_active", OBJECT(detection_type), put_detection(out, p->active), "现行规则",        \
+          "ACTIVE RULES")                                                                          \
+    FIELD_IF(tested != active, "with_tested", OBJECT(detection_type),                              \
+             put_detection(out, p->tested), "回测的规则", "TESTED RULES", .is_rare = true)         \
+    FIELD("is_worse", BOOLEAN, is_worse(p), NULL)
+
+static const struct sw_result_type family_type = {"ConfirmedFamily", SW_FIELDS(FAMILY)};
+
+static void put_families(const struct sw_result *out, const struct sw_backtest_result *tested,
+                         const struct sw_backtest_result *active)
 {
     uint32_t n = tested->families.n;
     struct pair *pairs = sw_calloc(n + 1, sizeof(*pairs));
@@ -168,19 +234,8 @@ void sw_backtest_put_families(const struct sw_backtest_result *tested,
         pairs[i] = (struct pair){f, same == SW_NONE ? f : &active->families.at[same]};
     }
     qsort(pairs, n, sizeof(*pairs), compare_pairs);
-    sw_jw_list(w, "families");
-    for (const struct pair *p = pairs; p < pairs + n; p++) {
-        sw_jw_object(w);
-        sw_jw_member(w, "household", p->tested->household);
-        sw_jw_member(w, "place", p->tested->place);
-        sw_jw_member(w, "name", p->tested->name);
-        sw_put_day(w, "confirmed", p->tested->confirmed);
-        put_finding(w, "tested", p->tested);
-        put_finding(w, "active", p->active);
-        sw_jw_flag(w, "is_worse", is_worse(p));
-        sw_jw_end(w);
-    }
-    sw_jw_end(w);
+    for (const struct pair *p = pairs; p < pairs + n; p++)
+        SW_PUT_OBJECT(out, FAMILY);
     sw_intern_free(&ids);
     free(pairs);
 }
@@ -195,18 +250,58 @@ static int compare_rises(const void *a, const void *b)
     return x->day != y->day ? x->day - y->day : strcmp(x->household.p, y->household.p);
 }
 
-void sw_backtest_put_rises(struct sw_backtest_result *r, struct sw_jw *w)
+#define RISE(FIELD, FIELD_IF)                                                                      \
+    FIELD("day", DATE, r->rises.at[i].day, "日期", "DAY")                                          \
+    FIELD("household", STORED_HOUSEHOLD, reference(r->rises.at[i].household, SW_STR("")), "户号",  \
+          "HOUSEHOLD")                                                                             \
+    FIELD("level", LEVEL, r->rises.at[i].level, "等级", "LEVEL")                                   \
+    FIELD("is_alert", BOOLEAN, r->rises.at[i].is_alert, "新预警", "NEW ALERT")
+
+static const struct sw_result_type rise_type = {"LevelRise", SW_FIELDS(RISE)};
+
+static void put_rises(const struct sw_result *out, struct sw_backtest_result *r)
 {
     if (r->rises.n > 0)
         qsort(r->rises.at, r->rises.n, sizeof(*r->rises.at), compare_rises);
-    sw_jw_list(w, "rises");
-    for (uint32_t i = 0; i < r->rises.n; i++) {
-        sw_jw_object(w);
-        sw_put_day(w, "day", r->rises.at[i].day);
-        sw_jw_member(w, "household", r->rises.at[i].household);
-        sw_jw_member(w, "level", r->rises.at[i].level);
-        sw_jw_member_bool(w, "is_alert", r->rises.at[i].is_alert);
-        sw_jw_end(w);
-    }
-    sw_jw_end(w);
+    for (uint32_t i = 0; i < r->rises.n; i++)
+        SW_PUT_OBJECT(out, RISE);
+}
+
+/* ---- the document ---------------------------------------------------------------------------- */
+
+#define BACKTEST(FIELD, FIELD_IF)                                                                  \
+    FIELD("since", DATE, from < plan->until ? from : plan->until, NULL)                            \
+    FIELD("until", DATE, plan->until, NULL)                                                        \
+    FIELD_IF(r->live > from && r->live != SW_DAY_NEVER, "live_on", DATE, r->live,                  \
+             .description = "The day on which the county went live, if it is within the period.")  \
+    FIELD("is_in_backfill", BOOLEAN, r->live == SW_DAY_NEVER, NULL)                                \
+    FIELD("household_count", INTEGER, r->households, NULL)                                         \
+    FIELD("confirmed_count", INTEGER, r->families.n, NULL)                                         \
+    FIELD("vote_count", INTEGER, r->votes, NULL)                                                   \
+    FIELD("has_enough_confirmed", BOOLEAN, r->families.n >= CONFIRMED_LEAST, NULL)                 \
+    FIELD("has_enough_votes", BOOLEAN, r->votes >= SW_SHARE_LEAST, NULL)                           \
+    FIELD("left_out_count", INTEGER, r->left_out,                                                  \
+          .description = "Confirmed families that cannot be traced after a merge or erasure.")     \
+    FIELD("can_lack_events", BOOLEAN, may_lack_events(plan, r->first), NULL)                       \
+    FIELD("unreadable_count", INTEGER, r->unreadable,                                              \
+          .description = "Stored events that the tested schema refuses.")                          \
+    FIELD("has_later_dates", BOOLEAN, has_later_dates(plan->rules, plan->until), NULL)             \
+    FIELD("trials", LIST(OBJECT(trial_type)), put_trials(&out, report), "合计", "TOTALS",          \
+          "The active and the tested rules, or each value of a curve.", .is_sheet = true)          \
+    FIELD_IF(report->curve->n == 0, "confirmed_families", LIST(OBJECT(family_type)),               \
+             put_families(&out, r, &r[report->n_results - 1]), "查实的困难户",                     \
+             "CONFIRMED FAMILIES", "Those that the change harms come first.", .is_sheet = true)    \
+    FIELD_IF(plan->lists_rises, "rises", LIST(OBJECT(rise_type)), put_rises(&out, r), "等级上升",  \
+             "RISES", .is_sheet = true)
+
+const struct sw_result_type sw_backtest_type = {"Backtest", SW_FIELDS(BACKTEST)};
+
+void sw_backtest_put(const struct sw_backtest_report *report, struct sw_jw *w)
+{
+    const struct sw_backtest_plan *plan = report->plan;
+    const struct sw_result out = {w, .rules = plan->rules};
+    struct sw_backtest_result *r = report->results;
+    sw_day from = r->first > plan->from ? r->first : plan->from;
+
+    SW_PUT_FIELDS(&out, BACKTEST);
 }

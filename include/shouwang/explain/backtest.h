@@ -7,10 +7,10 @@
 #ifndef SHOUWANG_EXPLAIN_BACKTEST_H
 #define SHOUWANG_EXPLAIN_BACKTEST_H
 
-#include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/engine.h>
 #include <shouwang/lang/value.h>
+#include <shouwang/result/result.h>
 
 /* The most values of a parameter in one backtest. */
 enum { SW_BACKTEST_VALUES = 24 };
@@ -69,8 +69,8 @@ struct sw_detection {
 };
 
 struct sw_confirmed_family {
-    struct sw_str household, place,
-        name;         /* its id, its township and village, the head's pseudonym */
+    struct sw_str household, name; /* its id, and the head's pseudonym */
+    struct sw_area_reference area; /* empty if it is unknown */
     sw_day confirmed; /* when a visit first found need, or the county began to monitor it */
     struct sw_detection by[SW_BACKTEST_VALUES]; /* for each value of the parameter */
 };
@@ -162,18 +162,20 @@ bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in,
 /* Adds the backtest's findings to *result, which may hold those of other shards, and frees it. */
 void sw_backtest_finish(struct sw_backtest *b, struct sw_backtest_result *result);
 
-/* ---- writing results as members of an open JSON object ------------------------------------ */
+/* ---- writing results ------------------------------------------------------------------------- */
 
-/* Writes the period, the amount of evidence, and the reasons for caution. */
-void sw_backtest_put_basis(const struct sw_backtest_result *r, const struct sw_backtest_plan *plan,
-                           struct sw_jw *w);
-/* Writes the numbers of alerts, questions, visits and families found as JSON members. `value` is
- * the index of one of the curve's parameter values, or 0 if there is no curve. */
-void sw_backtest_put_totals(const struct sw_backtest_result *r, size_t value, struct sw_jw *w);
-/* Writes the list "families", which compares two results, or one with itself, for each family. */
-void sw_backtest_put_families(const struct sw_backtest_result *tested,
-                              const struct sw_backtest_result *active, struct sw_jw *w);
-/* Sorts the rises by day and writes them as the list "rises". */
-void sw_backtest_put_rises(struct sw_backtest_result *r, struct sw_jw *w);
+/* The finished backtests that make up one document. */
+struct sw_backtest_report {
+    const struct sw_backtest_plan *plan; /* that of the first result */
+    /* The tested rules and then, if they differ, the active ones; or one for each voting policy. */
+    struct sw_backtest_result *results;
+    size_t n_results;
+    const struct sw_param_curve *curve; /* has no values unless a curve was run */
+    bool tests_active_rules;
+};
+
+extern const struct sw_result_type sw_backtest_type;
+/* Writes the fields of that type to the open object. It sorts the rises by day. */
+void sw_backtest_put(const struct sw_backtest_report *report, struct sw_jw *w);
 
 #endif

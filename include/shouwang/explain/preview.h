@@ -6,6 +6,10 @@
 
 #include <shouwang/base/buf.h>
 #include <shouwang/engine/engine.h>
+#include <shouwang/result/result.h>
+
+/* The result of a preview, one of its "level_effects", and the kinds of subject that a rule has. */
+extern const struct sw_result_type sw_preview_type, sw_level_effect_type, sw_rule_subject_type;
 
 struct sw_preview {
     struct sw_ruleset *rules; /* the ruleset to try; the caller keeps its reference */
@@ -14,7 +18,7 @@ struct sw_preview {
      * If the day is not in the future, they are compared as soon as the whole county has been
      * re-evaluated. */
     sw_day until;
-    uint32_t listed; /* maximum number of households and areas in the result's `list` */
+    uint32_t listed; /* maximum number of households and areas in the list "affected" */
     /* Optional progress callback, called after each simulated day with the number of `days`
      * simulated so far out of `all`. Each day counts twice, once for the old rules and once for the
      * new. */
@@ -22,8 +26,8 @@ struct sw_preview {
     void *ctx;
 };
 
-/* Runs a preview and appends the result to `out` as one JSON object; daemon/explain/README.md lists
- * the keys. The engine is not changed. If `digest` is not NULL, it receives the digest of the state
+/* Runs a preview and appends the result to `out` as an object of sw_preview_type.
+ * The engine is not changed. If `digest` is not NULL, it receives the digest of the state
  * that the engine would reach with the new rules.
  *
  * Returns SW_EINVALID if the engine has had no input yet or a backfill is in progress.

@@ -1,12 +1,16 @@
-/* settings.h - message texts, holidays and other settings that an office changes in the workbench.
+/* settings.h - the parameters, texts, holidays and other values that override the rule folder.
  * Layer: rules.
  *
- * A setting replaces or adds one top-level key of messages.yaml or calendar.yaml. A setting of any
- * other `file`, such as "feeds", is only stored, for code outside the ruleset to read. Settings are
- * part of tuned.json (tuned.h):
+ * The service cannot write to the rule folder. Its changes are therefore stored as one more file of
+ * the bundle, tuned.json, which is carried over to each new bundle. This also puts them in the log,
+ * in backups and in proofs.
  *
- *     {"settings": {"messages.yaml": {"signature": "清岭县防返贫"}},
- *      "replaced": {"messages.yaml": {"signature": "1f0c52a7be93d4e8"}}}
+ *     {"settings": {"messages.yaml": {"signature": "清岭县防返贫"}, "params": {"ask_line": "15"}},
+ *      "replaced": {"messages.yaml": {"signature": "1f0c52a7be93d4e8"}, "params": {…}}}
+ *
+ * The sections "messages.yaml" and "calendar.yaml" replace or add top-level keys of those files.
+ * "params" has values of parameters, and "rules" the rules that are "off"; these two are the
+ * "tuning". Any other section, such as "feeds", is only stored, for code outside the ruleset.
  *
  * "replaced" has the version of the folder's value. If the folder's value changes later, the folder
  * takes precedence and the setting is dropped with a warning. */
@@ -20,7 +24,43 @@
 #define SW_MESSAGES_FILE "messages.yaml"
 #define SW_CALENDAR_FILE "calendar.yaml"
 
-/* A change of one setting. */
+/* Name of the file that holds the changes made in the workbench. It exists only inside a bundle of
+ * rule files and is never read from disk. */
+#define SW_TUNED "tuned.json"
+
+/* Returns the text of the bundle's tuned.json, which records the changes made in the workbench, or
+ * an empty string if there are none. */
+struct sw_str sw_bundle_tuned(const struct sw_bundle *b);
+/* Returns a copy of the bundle in which `tuned` is the new text of tuned.json, the record of
+ * changes made in the workbench. An empty text removes that file. The caller owns the copy. */
+struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned);
+/* Compiles a copy of the bundle `b` with `tuned`, the JSON text of the changes made in the
+ * workbench, and returns the ruleset like sw_ruleset_build(). The caller keeps `b`. A changed value
+ * whose original has since changed in the rule folder causes a warning and is removed from the new
+ * ruleset's bundle. */
+struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tuned, const char *dir,
+                                   struct sw_diag *diag);
+
+/* ---- parameters and rules -------------------------------------------------------------------- */
+
+/* Appends to `out` a new tuned.json, which combines the workbench changes already in `rs` with
+ * `changes`. Appends nothing if the result equals the rule folder. `changes` is NULL or has the
+ * form {"params": {"ask_line": "15"}, "rules": {"water": false}}, and affects the values in force
+ * on `today`. Values that are not numbers or are out of range are reported in `diag`. */
+void sw_tuning_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw_day today,
+                   struct sw_buf *out, struct sw_diag *diag);
+/* Returns the first name in `changes` that is no parameter or rule of `rs`, or an empty string. */
+struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_json *changes);
+/* Appends a Chinese description of `changes` (see sw_tuning_put()) to `out`. Each change is
+ * preceded by a semicolon. */
+void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, struct sw_buf *out);
+/* Appends a new tuned.json with the tuning of the tuned.json `earlier`, and the other settings of
+ * `rs`. Appends nothing if the result equals the rule folder. */
+void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struct sw_buf *out);
+
+/* ---- other settings -------------------------------------------------------------------------- */
+
+/* A change of one setting. Its `file` is the section, and is never one of the tuning. */
 struct sw_setting {
     const char *file;
     struct sw_str key;
@@ -33,8 +73,8 @@ struct sw_setting {
  * empty if the key is absent. */
 struct sw_setting_state {
     struct sw_str value;   /* the value in force */
-    struct sw_str filed;   /* the value in the rule folder */
     struct sw_str version; /* a short digest of `value` */
+    bool is_edited;        /* `value` overrides the rule folder */
 };
 
 /* Returns the keys of `file` that are in force, as a map that belongs to the ruleset. Returns NULL
@@ -43,15 +83,19 @@ const struct sw_yaml *sw_settings_of(const struct sw_ruleset *rs, const char *fi
 /* Returns the state of a setting, with strings allocated in `arena`. */
 struct sw_setting_state sw_setting_state(const struct sw_ruleset *rs, const char *file,
                                          struct sw_str key, struct sw_arena *arena);
+/* Returns the value that the rule folder has for a key. This parses the file. */
+struct sw_str sw_setting_filed(const struct sw_ruleset *rs, const char *file, struct sw_str key,
+                               struct sw_arena *arena);
+/* Returns a value as JSON, or an empty string for NULL. Comments and layout make no difference. */
+struct sw_str sw_setting_json(const struct sw_yaml *y, struct sw_arena *arena);
 /* Adds an error to `diag` for each reason not to accept the change. It does not compare versions.
  */
 void sw_setting_check(const struct sw_ruleset *rs, const struct sw_setting *change,
                       struct sw_diag *diag);
-/* Appends a new tuned.json to `out`. It has the parameters and rules of the tuned.json `tuned`, and
- * the settings of `rs` with `n` changes, which must have passed sw_setting_check(). Appends nothing
- * if the result equals the rule folder. */
-void sw_settings_put(const struct sw_ruleset *rs, struct sw_str tuned,
-                     const struct sw_setting *changes, size_t n, struct sw_buf *out);
+/* Appends a new tuned.json with the settings of `rs` and `n` changes, which must have passed
+ * sw_setting_check(). Appends nothing if the result equals the rule folder. */
+void sw_settings_put(const struct sw_ruleset *rs, const struct sw_setting *changes, size_t n,
+                     struct sw_buf *out);
 
 /* ---- message texts ------------------------------------------------------------------------ */
 
@@ -72,9 +116,9 @@ void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struc
                             bool is_longest, struct sw_buf *out);
 /* Returns the number of SMS that are needed for a text of this length. */
 size_t sw_sms_segments(size_t characters);
-/* Writes the placeholders that the text `name` may use, as the member "placeholders" of the open
- * JSON object: [{"name": "case", "label": "编号"}, …]. */
-void sw_placeholders_put(const char *name, struct sw_jw *w);
+/* Returns the name of the n-th placeholder that the text `name` may use, and stores its Chinese
+ * label. Returns NULL after the last. */
+const char *sw_message_placeholder_at(const char *name, size_t n, const char **label);
 /* Adds an error to `diag` for each text with a placeholder that would stay empty, an amount or an
  * identity number, and for each text to informants that speaks of illness or disability. This is
  * not part of compiling, because rulesets that were active in the past must still compile. */

@@ -31,6 +31,14 @@ function forecast({ waiting_townships: townships, waiting_levels: levels }, visi
   return `最多的${townships[0].area.name}有${townships[0].held_count}户，${weeks(townships[0].held_count)}发完${red > 0 ? `；各乡镇的${levels[0].level.label}${weeks(red)}发完` : ''}。`;
 }
 
+/** @param {FormValues} values */
+const setBudget = ({ visits, period, scope, once }) =>
+  post('setting/set', {
+    name: 'visit_budget',
+    value: JSON.stringify({ per_township: visits, period, scope }),
+    once,
+  });
+
 /**
  * A form that sets the visit budget, and then runs `then`, which returns the message to show.
  * @param {{backlog: Result<'backlog/show'>, label: string, then: () => string | Promise<string>}} props
@@ -39,7 +47,7 @@ export function RateForm({ backlog, label, then }) {
   const [visits, setVisits] = useState(backlog.per_township);
   const [period, setPeriod] = useState(backlog.budget_period.name);
   return html`
-    <${Form} label=${label} run=${values => post('backlog/rate', values).then(then)}>
+    <${Form} label=${label} run=${values => setBudget(values).then(then)}>
       <${Field}
         label="每个乡镇入户几户"
         name="visits"

@@ -4,27 +4,43 @@ import { html, useEffect, useState } from './view.js';
 import { get, query } from './data.js';
 import { Card, Figure, Pager, loaded, pageOf, table } from './components.js';
 
+/**
+ * @typedef {Result<'rules/backtest'>} Report
+ * @typedef {Loading<Report> & {percent?: number}} Progress
+ * @typedef {Schema<'BacktestTrial'> & {label: string}} Point
+ */
+
 const BLUE = '#1456a8',
   PALE = '#a9c3e6',
   RED = '#b8231a';
+/** @param {Schema<'Estimate'>} e */
 const withRange = e =>
-  e.low === e.high ? String(e.expected) : `${e.expected}（${e.low}～${e.high}）`;
+  e.low_count === e.high_count ? String(e.count) : `${e.count}（${e.low_count}～${e.high_count}）`;
+/** @type {(n: number, unit: string) => string} */
 const difference = (n, unit) => (n === 0 ? '不变' : `${n > 0 ? '多' : '少'}${Math.abs(n)}${unit}`);
 
-// Runs a backtest with a progress bar, and draws its result with `show`. Leaving the page gives it
-// up.
+/** @param {{area?: Schema<'AreaReference'>, household?: Schema<'HouseholdReference'>}} row */
+export const placeAndName = ({ area, household }) =>
+  [area && area.full_name, household && household.name].join(' ');
+
+/**
+ * Runs a backtest with a progress bar, and draws its result with `show`. Leaving the page gives it
+ * up.
+ * @param {{args: Args<'rules/backtest'>, show: (result: Report) => Content}} props
+ */
 function Backtest({ args, show }) {
-  const [state, set] = useState({}),
+  const [state, set] = useState(/** @type {Progress} */ ({})),
     [attempt, setAttempt] = useState(0);
-  const path = `tuning/backtest?${query(args)}`;
+  const path = `rules/backtest?${query(args)}`;
   useEffect(() => {
     let isWanted = true;
+    /** @param {Progress} next */
     const update = next => {
       if (isWanted) set(next);
       return isWanted;
     };
     update({});
-    get('tuning/backtest', args, { onProgress: percent => update({ percent }) }).then(
+    get('rules/backtest', args, { onProgress: percent => update({ percent }) }).then(
       data => update({ data }),
       error => update({ error, reload: () => setAttempt(attempt + 1) })
     );
@@ -48,9 +64,10 @@ function Backtest({ args, show }) {
       `;
 }
 
+/** @param {{result: Report}} props */
 const Basis = ({ result: r }) => html`
   <p class="dim">
-    ${r.from}至${r.until}，查实的困难户${r.confirmed}户（入户属实或新纳入监测）。${r.live_from && `先问和入户从${r.live_from}启用时算起。`}${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}${r.left_out > 0 && `另有${r.left_out}户因并户或删除个人信息无法回测。`}${r.may_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}${r.unreadable > 0 && `有${r.unreadable}条旧数据不符合现在的格式，没有算在内。`}
+    ${r.since}至${r.until}，查实的困难户${r.confirmed_count}户（入户属实或新纳入监测）。${r.live_on && `先问和入户从${r.live_on}启用时算起。`}${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}${r.left_out_count > 0 && `另有${r.left_out_count}户因并户或删除个人信息无法回测。`}${r.can_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}${r.unreadable_count > 0 && `有${r.unreadable_count}条旧数据不符合现在的格式，没有算在内。`}
   </p>
   ${
     !r.has_enough_confirmed &&
@@ -58,49 +75,50 @@ const Basis = ({ result: r }) => html`
   }
   ${
     !r.has_enough_votes &&
-    html`<p class="bad">信息员的答复太少（${r.votes}条），新预警要入户几次还估不准。</p>`
+    html`<p class="bad">信息员的答复太少（${r.vote_count}条），新预警要入户几次还估不准。</p>`
   }
 `;
 
 // ---- one change ----
 
-const isMissed = f => f.finding === 'no_alert' || f.finding === 'no_visit';
+/** @param {Schema<'Detection'>} f */
+const isMissed = f => f.kind.name === 'no_alert' || f.kind.name === 'no_visit';
 
+/** @param {Schema<'Detection'>} f */
 function findingText(f) {
-  const days = f.days_early;
+  const days = f.lead_days || 0;
   const when =
     days === 0 ? '查实当天预警' : days > 0 ? `查实前${days}天预警` : `比查实晚${-days}天才预警`;
-  return (
-    ({ no_alert: '漏掉：不会预警', no_visit: '漏掉：有预警，不入户' }[f.finding] || when) +
-    (f.is_estimated ? '（估计）' : '')
-  );
+  return (isMissed(f) ? f.kind.label : when) + (f.is_estimated ? '（估计）' : '');
 }
 
+/** @param {{result: Report}} props */
 function Comparison({
   result: {
-    totals: [active, tested],
-    families,
+    trials: [active, tested],
+    confirmed_families = [],
   },
 }) {
+  const families = confirmed_families.map(f => ({ with_tested: f.with_active, ...f }));
   const [trail, go] = useState('');
   const worse = families.filter(f => f.is_worse),
-    lost = worse.filter(f => isMissed(f.tested)).length;
-  const gained = families.filter(f => isMissed(f.active) && !isMissed(f.tested)).length;
+    lost = worse.filter(f => isMissed(f.with_tested)).length;
+  const gained = families.filter(f => isMissed(f.with_active) && !isMissed(f.with_tested)).length;
   return html`
     <div class="figures">
       <${Figure}
-        n=${difference(tested.visits.expected - active.visits.expected, '次')}
+        n=${difference(tested.visit_estimate.count - active.visit_estimate.count, '次')}
         label="入户"
       />
       <${Figure}
-        n=${difference(tested.questions.expected - active.questions.expected, '人次')}
+        n=${difference(tested.question_estimate.count - active.question_estimate.count, '人次')}
         label="先问"
       />
       <${Figure} calls n=${lost} label="多漏掉的困难户" />
       <${Figure} calls n=${worse.length - lost} label="晚发现的困难户" />
     </div>
     <p>
-      入户从${withRange(active.visits)}次变为${withRange(tested.visits)}次。${gained > 0 && `多找到${gained}户。`}${tested.missed > lost && `另有${tested.missed - lost}户，改不改都找不到。`}${tested.unknown > 0 && `有${tested.unknown}个新预警当时没人问过、看过，不知道是不是困难户。`}
+      入户从${withRange(active.visit_estimate)}次变为${withRange(tested.visit_estimate)}次。${gained > 0 && `多找到${gained}户。`}${tested.missed_count > lost && `另有${tested.missed_count - lost}户，改不改都找不到。`}${tested.unknown_count > 0 && `有${tested.unknown_count}个新预警当时没人问过、看过，不知道是不是困难户。`}
     </p>
     ${
       worse.length > 0 &&
@@ -108,16 +126,16 @@ function Comparison({
         ${table({
           label: '会漏掉或晚发现的困难户',
           rows: pageOf(worse, trail).items,
-          id: 'household',
+          id: f => f.household.id,
           columns: {
             '地点、户主…': f =>
-              html`<a href="#household/${encodeURIComponent(f.household)}"
-                >${f.place} ${f.name}</a
+              html`<a href="#household/${encodeURIComponent(f.household.id)}"
+                >${placeAndName(f)}</a
               >`,
-            '查实日期': 'confirmed',
-            '现行标准…': f => findingText(f.active),
+            '查实日期': 'confirmed_on',
+            '现行标准…': f => findingText(f.with_active),
             '改了以后…': f =>
-              html`<b class=${isMissed(f.tested) && 'bad'}>${findingText(f.tested)}</b>`,
+              html`<b class=${isMissed(f.with_tested) && 'bad'}>${findingText(f.with_tested)}</b>`,
           },
         })}
         <${Pager} page=${pageOf(worse, trail)} trail=${trail} go=${go} />
@@ -126,8 +144,11 @@ function Comparison({
   `;
 }
 
-// Shows the work that a change would have saved, beside the confirmed families that it would have
-// missed.
+/**
+ * Shows the work that a change would have saved, beside the confirmed families that it would have
+ * missed.
+ * @param {{changes: string}} props
+ */
 export const Missed = ({ changes }) => html`
   <h3>回测：如果当初就这样定</h3>
   <${Backtest} args=${{ changes }} show=${result => html`<${Comparison} result=${result} />`} />
@@ -135,6 +156,7 @@ export const Missed = ({ changes }) => html`
 
 // ---- the curve of one parameter ----
 
+/** @type {Promise<unknown> | undefined} */
 let library;
 const loadChartJs = () =>
   (library =
@@ -149,18 +171,26 @@ const loadChartJs = () =>
       )
     ));
 
-// A Chart.js plugin that writes each point's value above it, starting with today's and skipping
-// those that would overlap.
+/**
+ * A Chart.js plugin that writes each point's value above it, starting with today's and skipping
+ * those that would overlap.
+ * @param {Point[]} points
+ */
 const pointLabels = points => ({
   id: 'pointLabels',
+  /**
+   * @param {{ctx: CanvasRenderingContext2D, width: number,
+   *   getDatasetMeta: (i: number) => {data: {x: number, y: number}[]}}} chart
+   */
   afterDatasetsDraw(chart) {
-    const { ctx } = chart,
-      taken = [];
+    const { ctx } = chart;
+    /** @type {{x: number, y: number, half: number}[]} */
+    const taken = [];
     const places = chart.getDatasetMeta(0).data.map(({ x, y }, i) => ({ x, y, point: points[i] }));
     ctx.save();
     Object.assign(ctx, { font: '14px sans-serif', textAlign: 'center' });
     for (const { x, y, point } of places.sort(
-      (a, b) => !a.point.is_current - !b.point.is_current
+      (a, b) => Number(b.point.is_current) - Number(a.point.is_current)
     )) {
       const half = ctx.measureText(point.label).width / 2 + 3;
       if (taken.some(t => Math.abs(t.x - x) < t.half + half && Math.abs(t.y - y) < 16)) continue;
@@ -172,14 +202,17 @@ const pointLabels = points => ({
   },
 });
 
+/** @param {Point[]} points */
 function chartSettings(points) {
+  /** @param {string} text */
   const axis = text => ({
     title: { display: true, text, font: { size: 14 } },
     ticks: { precision: 0 },
   });
-  const at = (p, end) => ({ x: p.visits[end], y: p.found.expected });
+  /** @type {(p: Point, end: keyof Schema<'Estimate'>) => {x: number, y: number}} */
+  const at = (p, end) => ({ x: p.visit_estimate[end], y: p.found_estimate.count });
   const ranges = points.map(p => ({
-    data: [at(p, 'low'), at(p, 'high')],
+    data: [at(p, 'low_count'), at(p, 'high_count')],
     borderColor: PALE,
     borderWidth: 1,
     pointRadius: 0,
@@ -190,7 +223,7 @@ function chartSettings(points) {
     data: {
       datasets: [
         {
-          data: points.map(p => at(p, 'expected')),
+          data: points.map(p => at(p, 'count')),
           borderColor: BLUE,
           borderWidth: 2,
           pointBorderWidth: 0,
@@ -208,10 +241,12 @@ function chartSettings(points) {
       plugins: {
         legend: { display: false },
         tooltip: {
+          /** @param {{datasetIndex: number}} item */
           filter: item => item.datasetIndex === 0,
           callbacks: {
+            /** @param {{dataIndex: number}} item */
             label: ({ dataIndex: i }) =>
-              `${points[i].label}：入户${withRange(points[i].visits)}次，找到${points[i].found.expected}户`,
+              `${points[i].label}：入户${withRange(points[i].visit_estimate)}次，找到${points[i].found_estimate.count}户`,
           },
         },
       },
@@ -220,8 +255,9 @@ function chartSettings(points) {
   };
 }
 
+/** @param {{points: Point[]}} props */
 function Plot({ points }) {
-  const [canvas, setCanvas] = useState(),
+  const [canvas, setCanvas] = useState(/** @type {HTMLCanvasElement | undefined} */ (undefined)),
     [state, set] = useState('loading');
   useEffect(() => {
     loadChartJs().then(
@@ -244,14 +280,22 @@ function Plot({ points }) {
           ></canvas>
         </div>
         <p class="dim">
-          一个点是一个取值，红点是现在的；越靠左上越好。${points.some(p => p.visits.low < p.visits.high) && '浅色横线是入户次数可能的范围。'}没人去看过的户不知道难不难，所以多预警能多找到几户，图上看不全。
+          一个点是一个取值，红点是现在的；越靠左上越好。${points.some(p => p.visit_estimate.low_count < p.visit_estimate.high_count) && '浅色横线是入户次数可能的范围。'}没人去看过的户不知道难不难，所以多预警能多找到几户，图上看不全。
         </p>
       `;
 }
 
+/** @param {{points: Point[], choose: (value?: string) => void}} props */
 function Points({ points, choose }) {
+  /** @param {Point} p */
   const outcome = p =>
-    [p.alerts, p.questions.expected, p.visits.expected, p.found.expected, p.late].join();
+    [
+      p.alert_count,
+      p.question_estimate.count,
+      p.visit_estimate.count,
+      p.found_estimate.count,
+      p.late_count,
+    ].join();
   if (points.every(p => outcome(p) === outcome(points[0]))) {
     return html`<p>
       这个数不管取多少，过去一年的预警、先问和入户都一样。回测不算工作清单和收入排队。
@@ -268,20 +312,25 @@ function Points({ points, choose }) {
           p.is_current
             ? html`<mark>${p.label}</mark>`
             : html`<button onClick=${() => choose(p.value)}>改为${p.label}</button>`,
-        '先问人次': p => p.questions.expected,
-        '入户次数': p => withRange(p.visits),
-        '找到': p => withRange(p.found),
-        '其中晚了': 'late',
-        '漏掉': 'missed',
-        '结果未知的预警…': 'unknown',
+        '先问人次': p => p.question_estimate.count,
+        '入户次数': p => withRange(p.visit_estimate),
+        '找到': p => withRange(p.found_estimate),
+        '其中晚了': 'late_count',
+        '漏掉': 'missed_count',
+        '结果未知的预警…': 'unknown_count',
       },
     })}
   `;
 }
 
-// Plots visits against confirmed families found, over the parameter's allowed range. `shown`
-// formats a value, and `choose` puts one into the form.
+/**
+ * Plots visits against confirmed families found, over the parameter's allowed range. `shown`
+ * formats a value, and `choose` puts one into the form.
+ * @param {{param: Schema<'TunableParameter'>, shown: (p: Schema<'TunableParameter'>, value?:
+ *   string) => Scalar, choose: (value: string) => void, close: () => void}} props
+ */
 export function Curve({ param, shown, choose, close }) {
+  /** @param {Schema<'BacktestTrial'>} p */
   const labelled = p => ({
     ...p,
     label: `${p.is_current ? '现在 ' : ''}${shown(param, p.value)}${param.unit}`,
@@ -293,7 +342,7 @@ export function Curve({ param, shown, choose, close }) {
     >
       <${Backtest}
         args=${{ curve: param.name }}
-        show=${result => html`<${Points} points=${result.totals.map(labelled)} choose=${choose} />`}
+        show=${result => html`<${Points} points=${result.trials.map(labelled)} choose=${choose} />`}
       />
     <//>
   `;

@@ -1,4 +1,4 @@
-// geojson.js - reduces a county's GeoJSON file (RFC 7946) to the outlines that `screen map` takes.
+// geojson.js - reduces a county's GeoJSON file (RFC 7946) to the outlines that the setting takes.
 // This happens in the browser, because a survey's file has many megabytes.
 import { PER_DEGREE } from './outlines.js';
 

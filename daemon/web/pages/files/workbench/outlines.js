@@ -1,4 +1,4 @@
-// outlines.js - draws a map from the outlines of `screen map`. An area without an outline of its
+// outlines.js - draws a map from the outlines of its setting. An area without an outline of its
 // own is drawn from those of the areas inside it, so a file of villages also gives the townships,
 // and the counties' maps give the city.
 import { html, useEffect, useState } from './view.js';

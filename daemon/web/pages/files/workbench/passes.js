@@ -16,8 +16,11 @@ function MapFile({ areas }) {
       .then(text => set(readGeoJson(text, areas)))
       .catch(error => set({ error }));
   }
-  async function save(args, words) {
-    await post('screen/map', args);
+  /** @type {(value: string, words: string) => Promise<string>} */
+  async function save(value, words) {
+    await (value
+      ? post('setting/set', { name: 'map', value })
+      : post('setting/reset', { name: 'map' }));
     set({});
     return words;
   }
@@ -38,7 +41,7 @@ function MapFile({ areas }) {
             onChange=${read}
           />
         </label>
-        <${Action} label="撤下地图" run=${() => save({ remove: true }, '大屏改回一村一格。')} />
+        <${Action} label="撤下地图" run=${() => save('', '大屏改回一村一格。')} />
       </div>
       ${error && html`<p role="alert" class="bad">${error.message}</p>`}
       ${
@@ -63,7 +66,7 @@ function MapFile({ areas }) {
             <${Action}
               main
               label="用这张地图"
-              run=${() => save({ outline: outlines }, '地图已保存，大屏一分钟内更新。')}
+              run=${() => save(JSON.stringify(outlines), '地图已保存，大屏一分钟内更新。')}
             />
             <small>图上的数字是农户数</small>
           </div>

@@ -3,24 +3,43 @@
 import { html, useEffect, useState } from './view.js';
 import { get, link, me, post, refresh, useData } from './data.js';
 import { Action, Card, Chips, Field, Form, loaded, table } from './components.js';
+import { minute, monthDay } from './format.js';
 
-// Holds the user's changes to a setting that the server has as `saved` with `version`. The version
-// is that of the moment when editing began, so the server refuses to overwrite a colleague's
-// change. After such a refusal the page shows that change, the draft stays, and saving again
-// replaces it.
-function useDraft(saved, version) {
-  const [edit, setEdit] = useState();
-  async function save(path, args, done) {
-    const result = await post(path, { ...args, version: (edit && edit.version) || version }).catch(
-      error => {
-        if (error.status === 409) {
-          setEdit(old => old && { value: old.value, isBehind: true });
-          refresh();
-        }
-        throw error;
+/** @typedef {Result<'setting/show'>} Setting */
+
+/** @type {(setting: {name: string}) => string} */
+const keyOf = setting => setting.name.split('.')[1];
+
+/**
+ * Holds the user's changes to a setting whose present value is `saved`. The version is that of the
+ * moment when editing began, so the server refuses to overwrite a colleague's change. After such a
+ * refusal the page shows that change, the draft stays, and saving again replaces it.
+ * @template T
+ * @param {Setting} setting
+ * @param {T} saved
+ */
+function useDraft({ name, version }, saved) {
+  const [edit, setEdit] = useState(
+    /** @type {{value: T, version?: string, isBehind?: boolean} | undefined} */ (undefined)
+  );
+  /**
+   * @param {'setting/set' | 'setting/reset'} path
+   * @param {{value?: string, once?: string}} args
+   * @param {string} done
+   */
+  async function send(path, args, done) {
+    const result = await post(path, {
+      ...args,
+      name,
+      version: (edit && edit.version) || version,
+    }).catch(error => {
+      if (error.status === 409) {
+        setEdit(old => old && { value: old.value, isBehind: true });
+        refresh();
       }
-    );
-    setEdit();
+      throw error;
+    });
+    setEdit(undefined);
     get('workbench/session').then(
       session => Object.assign(me, session),
       () => {}
@@ -30,14 +49,26 @@ function useDraft(saved, version) {
   return {
     value: edit ? edit.value : saved,
     isBehind: edit && edit.isBehind,
-    save,
+    /** @type {(value: string, once: string, done: string) => Promise<string>} */
+    save: (value, once, done) => send('setting/set', { value, once }, done),
+    /** @param {string} done */
+    reset: done => send('setting/reset', {}, done),
+    /** @param {T} value */
     change: value => setEdit(old => ({ version, ...old, value })),
   };
 }
 
-const when = { '时间': 'at', '修改人': h => h.who.replace(/^unix\//, '本机账号 ') };
+/** @type {Record<string, (edit: {at: string, by: string}) => string>} */
+const when = {
+  '时间': h => minute(h.at) || '最初',
+  '修改人': h => h.by.replace(/^unix\//, '本机账号 '),
+};
 
-// Inserts a placeholder at the cursor of the form's text, and returns the new text.
+/**
+ * Inserts a placeholder at the cursor of the form's text, and returns the new text.
+ * @param {{target: {form: {text: HTMLTextAreaElement}}}} event
+ * @param {string} label
+ */
 function insert(event, label) {
   const field = event.target.form.text;
   field.setRangeText(`{{${label}}}`, field.selectionStart, field.selectionEnd, 'end');
@@ -47,7 +78,10 @@ function insert(event, label) {
 
 // ---- wording ----
 
-// Returns `value` once it has stayed the same for a moment.
+/**
+ * Returns `value` once it has stayed the same for a moment.
+ * @param {string} value
+ */
 function useSettled(value) {
   const [settled, set] = useState(value);
   useEffect(() => {
@@ -57,49 +91,54 @@ function useSettled(value) {
   return settled;
 }
 
+/** @type {(text: string, all: Labelled[], from: keyof Labelled, to: keyof Labelled) => string} */
 const rename = (text, placeholders, from, to) =>
   text.replace(
     /\{\{\s*(.*?)\s*\}\}/g,
     (all, word) => `{{${(placeholders.find(p => p[from] === word) || {})[to] || word}}}`
   );
-const length = sample => `${sample.characters}个字，按${sample.segments}条短信收费`;
+const length = (characters = 0, segments = 0) => `${characters}个字，按${segments}条短信收费`;
 
-const Preview = ({ shown, inChinese }) => html`
-  <h3>
-    手机上的样子${' '}
-    <small>人名、地名是举例</small>
-  </h3>
-  <p class="sms">${shown.sample.text}</p>
-  <p class="dim">${length(shown.sample)}。地名、人名很长时${length(shown.longest)}。</p>
-  ${
-    shown.delivered &&
-    html`
-      <p>短信服务商按报备过的落款和模板发送，实际收到的是：</p>
-      <p class="sms">${shown.delivered}</p>
-    `
-  }
-  ${shown.problems.map(problem => html`<p class="bad">不能保存：${inChinese(problem)}</p>`)}
-`;
+/** @param {{shown: Setting, inChinese: (text: string) => string}} props */
+const Preview = ({ shown: { sample_sms: sms, objections = [] }, inChinese }) =>
+  sms &&
+  html`
+    <h3>
+      手机上的样子${' '}
+      <small>人名、地名是举例</small>
+    </h3>
+    <p class="sms">${sms.text}</p>
+    <p class="dim">
+      ${length(sms.character_count, sms.segment_count)}。地名、人名很长时${length(sms.longest_character_count, sms.longest_segment_count)}。
+    </p>
+    ${
+      sms.delivered_text &&
+      html`
+        <p>短信服务商按报备过的落款和模板发送，实际收到的是：</p>
+        <p class="sms">${sms.delivered_text}</p>
+      `
+    }
+    ${objections.map(problem => html`<p class="bad">不能保存：${inChinese(problem)}</p>`)}
+  `;
 
+/** @param {{name: string, text: Setting}} props */
 function Editor({ name, text }) {
+  /** @param {string} words */
   const inChinese = words => rename(words, text.placeholders, 'name', 'label');
-  const { value, isBehind, change, save } = useDraft(inChinese(text.wording), text.version);
+  const { value, isBehind, change, save } = useDraft(text, inChinese(text.value));
   const draft = rename(value, text.placeholders, 'label', 'name'),
     settled = useSettled(draft);
-  const preview = useData('wording/show', { name, draft: settled }, { live: false });
-  const versions = [
-    ...text.history.map(h => ({
-      ...h,
-      wording: h.data.value ? JSON.parse(h.data.value) : text.filed,
-    })),
-    { seq: 0, at: '最初', who: '', wording: text.filed },
-  ];
+  const preview = useData('setting/show', { name: text.name, draft: settled }, { live: false });
+  const versions = [...text.edits, { at: '', by: '' }].map(edit => ({
+    value: text.default_value,
+    ...edit,
+  }));
   return html`
     <p><a href="#wording">← 全部短信</a></p>
     <${Card} title=${text.title}>
       <${Form}
         label="保存并启用"
-        run=${({ once }) => save('wording/set', { name, text: draft, once }, '已保存，以后的短信按新写法发。')}
+        run=${({ once }) => save(draft, once, '已保存，以后的短信按新写法发。')}
       >
         <${Field}
           label="写法"
@@ -125,7 +164,7 @@ function Editor({ name, text }) {
             html`
               <p>
                 别人刚改成：
-                <mark>${inChinese(text.wording)}</mark>
+                <mark>${inChinese(text.value)}</mark>
                 ${' '}再保存一次，就换成你写的。
               </p>
             `
@@ -137,20 +176,19 @@ function Editor({ name, text }) {
       <//>
     <//>
     ${
-      text.history.length > 0 &&
+      text.edits.length > 0 &&
       html`
         <${Card} title="修改记录" note="填回上面，保存以后才生效">
           ${table({
             label: '修改记录',
             rows: versions,
-            id: 'seq',
             columns: {
               ...when,
-              '写法…': v => inChinese(v.wording),
+              '写法…': v => inChinese(v.value),
               '操作': v =>
-                v.wording === text.wording
+                v.value === text.value
                   ? '正在用'
-                  : html`<button onClick=${() => change(inChinese(v.wording))}>填回这一版</button>`,
+                  : html`<button onClick=${() => change(inChinese(v.value))}>填回这一版</button>`,
             },
           })}
         <//>
@@ -159,9 +197,13 @@ function Editor({ name, text }) {
   `;
 }
 
+/** @param {Item<'setting/list'>} text */
+const sampleOf = text => (text.sample_sms ? text.sample_sms.text : '');
+
+/** @param {{texts: Item<'setting/list'>[]}} props */
 function Texts({ texts }) {
   const [word, setWord] = useState('');
-  const signature = texts.find(t => t.name === 'signature').wording,
+  const signature = (texts.find(t => t.name === 'text.signature') || { value: '' }).value,
     county = me.places[0].label;
   return html`
     <${Card} title="短信落款">
@@ -188,38 +230,45 @@ function Texts({ texts }) {
         id: 'name',
         none: '没有这样的短信。',
         rows: texts.filter(
-          t => t.name !== 'signature' && `${t.title} ${t.sample}`.includes(word.trim())
+          t => t.name !== 'text.signature' && `${t.title} ${sampleOf(t)}`.includes(word.trim())
         ),
         columns: {
-          '用途…': t => html`<a href=${link('wording', { name: t.name })}>${t.title}</a>`,
-          '内容…': t => t.sample || '不发',
-          '字数': 'characters',
+          '用途…': t => html`<a href=${link('wording', { name: keyOf(t) })}>${t.title}</a>`,
+          '内容…': t => sampleOf(t) || '不发',
+          '字数': t => t.sample_sms && t.sample_sms.character_count,
         },
       })}
     <//>
   `;
 }
 
+/** @param {{name: string}} props */
 const Text = ({ name }) =>
-  loaded(useData('wording/show', { name }), text => html`<${Editor} ...${{ name, text }} />`);
+  loaded(
+    useData('setting/show', { name: `text.${name}` }),
+    text => html`<${Editor} ...${{ name, text }} />`
+  );
 const AllTexts = () =>
   loaded(
-    useData('wording/list', { limit: 1000 }),
+    useData('setting/list', { kind: 'text', limit: 1000 }),
     ({ items }) => html`<${Texts} texts=${items} />`
   );
 
+/** @param {PageProps} props */
 export const Wording = ({ at }) =>
   at.name ? html`<${Text} key=${at.name} name=${at.name} />` : html`<${AllTexts} />`;
 
 // ---- paper forms ----
 
-function Template({ shown: { name, label, template, version, placeholders, history, is_edited } }) {
-  const { value, isBehind, change, save } = useDraft(template, version);
+/** @param {{shown: Setting}} props */
+function Template({ shown }) {
+  const { title, placeholders, edits, is_edited } = shown;
+  const { value, isBehind, change, save, reset } = useDraft(shown, shown.value);
   return html`
-    <${Card} title=${label} note="保存以后，打开任何一条预警，点“打印表格”看效果">
+    <${Card} title=${title} note="保存以后，打开任何一条预警，点“打印表格”看效果">
       <${Form}
         label="保存并启用"
-        run=${({ once }) => save('form/set', { name, text: value, once }, '已保存，以后按新模板打印。')}
+        run=${({ once }) => save(value, once, '已保存，以后按新模板打印。')}
       >
         <${Field}
           label="模板"
@@ -233,7 +282,7 @@ function Template({ shown: { name, label, template, version, placeholders, histo
         <div class="wide">
           <div class="row">
             ${placeholders.map(
-              word => html`
+              ({ label: word }) => html`
                 <button type="button" class="chip" onClick=${e => change(insert(e, word))}>
                   ${word}
                 </button>
@@ -245,18 +294,15 @@ function Template({ shown: { name, label, template, version, placeholders, histo
       <//>
     <//>
     ${
-      history.length > 0 &&
+      edits.length > 0 &&
       html`
         <${Card} title="修改记录">
-          ${table({ label: '修改记录', rows: history, id: 'seq', columns: when })}
+          ${table({ label: '修改记录', rows: edits, columns: when })}
           ${
             is_edited &&
             html`
               <div class="row">
-                <${Action}
-                  label="恢复自带的模板"
-                  run=${() => save('form/set', { name, reset: true }, '已恢复自带的模板。')}
-                />
+                <${Action} label="恢复自带的模板" run=${() => reset('已恢复自带的模板。')} />
               </div>
             `
           }
@@ -266,41 +312,60 @@ function Template({ shown: { name, label, template, version, placeholders, histo
   `;
 }
 
-export const Templates = ({ at, go }) =>
-  loaded(
-    useData('form/show', { name: at.name || 'application' }),
+/** @param {PageProps} props */
+export function Templates({ at, go }) {
+  const { items = [] } = useData('setting/list', { kind: 'form' }, { live: false }).data || {};
+  return loaded(
+    useData('setting/show', { name: `form.${at.name || 'application'}` }),
     shown => html`
       <${Chips}
-        labels=${Object.fromEntries(shown.forms.map(f => [f.name, f.label]))}
-        value=${shown.name}
+        labels=${Object.fromEntries(items.map(form => [keyOf(form), form.title]))}
+        value=${keyOf(shown)}
         set=${name => go({ name })}
       />
       <${Template} key=${shown.name} shown=${shown} />
     `
   );
+}
 
 // ---- holidays ----
 
-const weekday = date => date && `星期${'日一二三四五六'[new Date(date).getUTCDay()]}`;
-const short = date => `${Number(date.slice(5, 7))}月${Number(date.slice(8))}日`;
-const summary = ({ holidays, workdays = [] }) =>
-  holidays.map(h => `${h.name}${short(h.from)}${h.to ? `至${short(h.to)}` : ''}`).join('，') +
-  (workdays.length > 0 ? `；${workdays.map(short).join('、')}上班` : '');
+/**
+ * One year, as calendar.yaml has it.
+ * @typedef {{name: string, from: string, to?: string}} Holiday
+ * @typedef {{notice?: string, holidays: Holiday[], workdays?: string[]}} Calendar
+ */
 
-// Returns a year of the calendar with the members that the file may leave out.
+const weekday = (date = '') => date && `星期${'日一二三四五六'[new Date(date).getUTCDay()]}`;
+/** @param {Calendar} year */
+const summary = ({ holidays, workdays = [] }) =>
+  holidays
+    .map(h => `${h.name}${monthDay(h.from)}${h.to && h.to !== h.from ? `至${monthDay(h.to)}` : ''}`)
+    .join('，') + (workdays.length > 0 ? `；${workdays.map(monthDay).join('、')}上班` : '');
+
+/**
+ * Returns a year of the calendar with the members that the file may leave out.
+ * @param {Calendar} year
+ */
 const complete = ({ notice = '', holidays, workdays = [] }) => ({
   notice,
   workdays,
   holidays: holidays.map(h => ({ to: h.from, ...h })),
 });
 
-function Year({ shown: { year, calendar, version, history, is_provisional, is_edited } }) {
-  const { value, isBehind, change, save } = useDraft(complete(calendar), version);
+/** @param {{shown: Setting}} props */
+function Year({ shown }) {
+  const { edits, is_built_in, is_edited } = shown;
+  const year = Number(keyOf(shown));
+  const calendar = JSON.parse(shown.value);
+  const { value, isBehind, change, save, reset } = useDraft(shown, complete(calendar));
+  /** @type {(list: 'holidays' | 'workdays', i: number, entry: (Holiday | string)[]) => void} */
   const put = (list, i, entry) =>
     change({
       ...value,
       [list]: [...value[list].slice(0, i), ...entry, ...value[list].slice(i + 1)],
     });
+  /** @type {(label: string, date: string, set: (date: string) => void) => Content} */
   const day = (label, date, set) => html`
     <${Field}
       label=${label}
@@ -313,22 +378,17 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
       onInput=${e => set(e.target.value)}
     />
   `;
+  /** @param {FormValues} values */
   const submit = ({ once }) =>
     save(
-      'holiday/set',
-      {
-        year,
-        once,
-        notice: value.notice,
-        workday: value.workdays,
-        holiday: value.holidays.map(h => `${h.name},${h.from},${h.to}`),
-      },
+      JSON.stringify({ ...value, notice: value.notice || undefined }),
+      once,
       `${year}年的节假日已保存，在办预警的时限已跟着调整。`
     );
   return html`
-    <${Card} title="${year}年放假安排" note=${is_provisional ? '还没有录入' : '已录入'}>
+    <${Card} title="${year}年放假安排" note=${is_built_in ? '还没有录入' : '已录入'}>
       <p>
-        ${is_provisional && '下面是按法定节假日暂定的，没有调休。请照国务院办公厅的放假通知改好再保存。'}按工作日算的办理时限都照这张表数。
+        ${is_built_in && '下面是按法定节假日暂定的，没有调休。请照国务院办公厅的放假通知改好再保存。'}按工作日算的办理时限都照这张表数。
       </p>
       ${
         isBehind &&
@@ -399,20 +459,19 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
       <//>
     <//>
     ${
-      history.length > 0 &&
+      edits.length > 0 &&
       html`
         <${Card} title="修改记录" note="填回上面，保存以后才生效">
           ${table({
             label: '修改记录',
-            rows: history,
-            id: 'seq',
+            rows: edits,
             columns: {
               ...when,
-              '安排…': h => (h.data.value ? summary(JSON.parse(h.data.value)) : '撤回了录入'),
+              '安排…': h => (h.value ? summary(JSON.parse(h.value)) : '撤回了录入'),
               '操作': h =>
-                h.data.value &&
+                h.value &&
                 html`
-                  <button onClick=${() => change(complete(JSON.parse(h.data.value)))}>
+                  <button onClick=${() => change(complete(JSON.parse(String(h.value))))}>
                     填回这一版
                   </button>
                 `,
@@ -424,7 +483,7 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
               <div class="row">
                 <${Action}
                   label="撤回录入，恢复最初的安排"
-                  run=${() => save('holiday/set', { year, reset: true }, '已恢复最初的安排。')}
+                  run=${() => reset('已恢复最初的安排。')}
                 />
               </div>
             `
@@ -435,17 +494,19 @@ function Year({ shown: { year, calendar, version, history, is_provisional, is_ed
   `;
 }
 
+/** @param {PageProps} props */
 export function Holidays({ at, go }) {
   const now = Number(me.today.slice(0, 4));
+  const [proposed] = useState(me.provisional_year || now + 1);
   return loaded(
-    useData('holiday/show', { year: at.year }),
+    useData('setting/show', { name: `holidays.${at.year || proposed}` }),
     shown => html`
       <${Chips}
         labels=${{ [now]: `${now}年`, [now + 1]: `${now + 1}年` }}
-        value=${String(shown.year)}
+        value=${keyOf(shown)}
         set=${year => go({ year })}
       />
-      <${Year} key=${shown.year} shown=${shown} />
+      <${Year} key=${shown.name} shown=${shown} />
     `
   );
 }

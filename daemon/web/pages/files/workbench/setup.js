@@ -33,9 +33,9 @@ const Next = ({ step, label = '下一步', disabled }) => html`
 function Name({ s, step }) {
   /** @param {FormValues} values */
   const save = async ({ county, signature }) => {
-    await post('wording/set', {
-      name: 'signature',
-      text: (signature || `${county.trim()}防返贫`).replace(/[【】\s]/g, ''),
+    await post('setting/set', {
+      name: 'text.signature',
+      value: (signature || `${county.trim()}防返贫`).replace(/[【】\s]/g, ''),
     });
     open(step + 1);
   };

@@ -1,32 +1,53 @@
 // tune.js - changes parameters: preview the effect and cost, propose, have a second person approve,
 // or revert.
 import { html, useState } from './view.js';
-import { get, labelOf, me, post, useData } from './data.js';
-import { Curve, Missed } from './backtest.js';
+import { get, post, useData } from './data.js';
+import { minute } from './format.js';
+import { Curve, Missed, placeAndName } from './backtest.js';
 import { noisierFirst, useFigures, visitsPerTrue } from './reports.js';
 import { Action, Bar, Card, Figure, Level, Pager, loaded, pageOf, table } from './components.js';
 
+/**
+ * @typedef {Result<'tuning/show'>} Tunable
+ * @typedef {Result<'rules/preview'>} Effect
+ * @typedef {Schema<'TuningProposal'>} Proposed
+ * @typedef {{changes: string, preview: Effect, proposal?: Proposed}} Tried
+ * @typedef {{params: {[name: string]: Scalar}, rules: {[name: string]: Scalar}}} Changes
+ * @typedef {ReturnType<typeof useFigures>} Figures
+ * @typedef {NonNullable<Figures['data']>[number]} Outcomes
+ */
+
+const HOUSEHOLDS_LISTED = 200;
 const VISITS_A_DAY = 4; // that one person can make in hill country
+/** @param {number} n */
 const signed = n => (n > 0 ? `+${n}` : String(n));
+/** @param {number} n */
 const moreOrFewer = n => (n === 0 ? '不变' : `${n > 0 ? '多' : '少'}${Math.abs(n)}户`);
-const preview = args => get('tuning/preview', args);
-const tryOut = async changes => ({ changes, ...(await preview({ changes })) });
+/** @param {Args<'rules/preview'>} args */
+const preview = args => get('rules/preview', { ...args, limit: HOUSEHOLDS_LISTED });
+/** @param {string} changes */
+const tryOut = async changes => ({ changes, preview: await preview({ changes }) });
 
-const shown = (p, value) => (p.choices ? p.choices[value - 1] : value);
+/** @type {(p: Schema<'TunableParameter'>, value?: string) => Scalar} */
+const shown = (p, value) => (p.meanings ? p.meanings[Number(value) - 1] : value);
 
+/** @type {(changes: string, all: Tunable) => string} */
 function describe(changes, all) {
   const [params, rules] = ['params', 'rules'].map(key => ({ ...JSON.parse(changes)[key] })); // spreading tolerates any JSON value
   return [
-    ...all.params
+    ...all.tunable_parameters
       .filter(p => p.name in params)
       .map(p => `${p.label}：${shown(p, p.value)} → ${shown(p, params[p.name])}${p.unit}`),
-    ...all.rules
+    ...all.tunable_rules
       .filter(r => r.name in rules)
       .map(r => `${rules[r.name] === false ? '停用' : '恢复'}“${r.label}”`),
   ].join('；');
 }
 
-// Warns of the effects of a change that the preview does not count.
+/**
+ * Warns of the effects of a change that the preview does not count.
+ * @param {{changes: string}} props
+ */
 function Uncounted({ changes }) {
   const params = Object.keys({ ...JSON.parse(changes).params });
   return html`
@@ -48,11 +69,18 @@ function Uncounted({ changes }) {
 
 // ---- the preview ----
 
-// Estimates the extra visits. Households about which informants are asked first are assumed to be
-// visited at the rate of recently decided cases. With fewer than 30 of those, the estimate is a
-// range from none of them to all.
-function Cost({ preview: { ways_now: now, ways_then: then, households, messages }, record }) {
-  const [go, one, more] = ['go', 'one', 'more'].map(way => then[way] - now[way]);
+/**
+ * Estimates the extra visits. Households about which informants are asked first are assumed to be
+ * visited at the rate of recently decided cases. With fewer than 30 of those, the estimate is a
+ * range from none of them to all.
+ * @param {{preview: Effect, record?: Outcomes}} props
+ */
+function Cost({ preview, record }) {
+  const { voting_before: now, voting_after: then } = preview;
+  const { household_effect: households, message_effect: messages } = preview;
+  const go = then.no_vote_count - now.no_vote_count;
+  const one = then.one_vote_count - now.one_vote_count;
+  const more = then.more_votes_count - now.more_votes_count;
   const asked = one + more,
     isKnown = record && record.verified_count >= 30;
   const visits = !isKnown
@@ -60,19 +88,23 @@ function Cost({ preview: { ways_now: now, ways_then: then, households, messages 
     : [
         Math.round(
           record.visit_count *
-            (go / record.verified_count + asked / (record.opened_count - record.open_count + record.true_count))
+            (go / record.verified_count +
+              asked / (record.opened_count - record.open_count + record.true_count))
         ),
       ];
   const days = Math.ceil(Math.max(...visits.map(Math.abs)) / VISITS_A_DAY);
   return html`
     <div class="figures">
-      <${Figure} n="${households.new}户" label="新进入预警" />
-      <${Figure} n="${households.out + households.falls}户" label="不再预警或将降级" />
+      <${Figure} n="${households.new_count}户" label="新进入预警" />
+      <${Figure}
+        n="${households.out_count + households.falling_count}户"
+        label="不再预警或将降级"
+      />
       <${Figure} n="${signed(one + 2 * more)}人次" label="先行了解" />
       <${Figure} n="${visits.map(signed).join('～')}次" label="入户（估计）" />
     </div>
     <p>
-      直接入户的${moreOrFewer(go)}，先问的${moreOrFewer(asked)}。${messages.more > 0 && `马上多发${messages.more}条消息，${messages.receivers}人收。`}
+      直接入户的${moreOrFewer(go)}，先问的${moreOrFewer(asked)}。${messages.more_count > 0 && `马上多发${messages.more_count}条消息，${messages.recipient_count}人收。`}
     </p>
     <p class="dim">
       ${isKnown ? '入户按近三个月的比例估，约' : '入户记录还少，说不准问过以后要去几户；最多'}${visits.some(n => n > 0) ? '增加' : '省下'}${days}个工作日（一天${VISITS_A_DAY}户）。
@@ -80,36 +112,40 @@ function Cost({ preview: { ways_now: now, ways_then: then, households, messages 
   `;
 }
 
-// Lists all orange and red cases that a change closes, above the button that approves the change.
+/**
+ * Lists all orange and red cases that a change closes, above the button that approves the change.
+ * @param {{ending: Effect['closing']}} props
+ */
 const Ending = ({ ending }) =>
-  ending.n > 0 &&
+  ending.count > 0 &&
   html`
-    <p class="bad">这${ending.n}个橙色、红色预警会被撤销，不再有人入户。请逐户看过：</p>
+    <p class="bad">这${ending.count}个橙色、红色预警会被撤销，不再有人入户。请逐户看过：</p>
     ${table({
       label: '会被撤销的预警',
-      rows: ending.list,
+      rows: ending.closing_cases,
       id: 'case',
       columns: {
         '编号': 'case',
-        '等级': 'level',
-        '地点、户主…': c => `${c.place} ${c.name} ${c.household}`,
-        '原因…': 'cause',
+        '等级': c => c.level.label,
+        '地点、户主…': c => `${placeAndName(c)} ${c.household ? c.household.id : ''}`,
+        '原因…': c => c.rule && c.rule.label,
       },
     })}
   `;
-const seenIn = ({ seen, preview }) => ({ seen, ending: preview.ending.code });
+/** @param {Effect} preview */
+const seenIn = ({ seen, closing }) => ({ seen, end_cases: closing.code });
 
+/** @param {{preview: Effect, record?: Outcomes}} props */
 function Preview({ preview, record }) {
   const [trail, go] = useState('');
-  const levels = preview.households.levels.slice(0, -1);
-  const most = Math.max(...levels.flatMap(l => [l.before, l.after]));
-  const level = name => (name === 'none' ? '无' : labelOf(me.levels, name));
+  const levels = preview.household_effect.level_effects.slice(0, -1);
+  const most = Math.max(...levels.flatMap(l => [l.before_count, l.after_count]));
   return html`
     <${Cost} preview=${preview} record=${record} />
-    ${preview.storms.map(
+    ${preview.new_storms.map(
       s => html`
         <p class="bad">
-          “${s.label}”一次要发${s.held}户，平常一天${s.usual}户：会暂缓发送，等县里放行。
+          “${s.rule ? s.rule.label : '全县'}”一次要发${s.held_count}户，平常一天${s.usual_count}户：会暂缓发送，等县里放行。
         </p>
       `
     )}
@@ -117,42 +153,65 @@ function Preview({ preview, record }) {
       label: '各等级户数',
       rows: levels,
       columns: {
-        '等级': l => html`<${Level} level=${me.levels[levels.indexOf(l)]} />`,
-        '现在': l => html`<${Bar} n=${l.before} of=${most} />`,
-        '改了以后': l => html`<${Bar} n=${l.after} of=${most} />`,
+        '等级': l => html`<${Level} level=${l.level} />`,
+        '现在': l => html`<${Bar} n=${l.before_count} of=${most} />`,
+        '改了以后': l => html`<${Bar} n=${l.after_count} of=${most} />`,
       },
     })}
     <h3>
       哪些户${' '}
-      <small>等级或原因有变的共${preview.households.changed}户，列出${preview.list.length}个</small>
+      <small
+        >等级或原因有变的共${preview.household_effect.changed_count}户，列出${preview.affected.length}个</small
+      >
     </h3>
-    <p class="dim">${preview.towns.map(t => `${t.place} 升${t.up}降${t.down}`).join(' · ')}</p>
+    <p class="dim">
+      ${preview.township_effects.map(t => `${t.area.name} 升${t.up_count}降${t.down_count}`).join(' · ')}
+    </p>
     ${table({
       label: '哪些户',
-      rows: pageOf(preview.list, trail).items,
+      rows: pageOf(preview.affected, trail).items,
       none: '今天没有哪一户因此变化。',
       columns: {
-        '地点、户主': h => `${h.place} ${h.name}`,
-        '等级': h => `${level(h.before)} → ${level(h.after)}`,
+        '地点、户主': placeAndName,
+        '等级': h => `${h.level_before.label} → ${h.level.label}`,
         '原因…': h =>
-          [...h.begins.map(r => `＋${r.label}`), ...h.ends.map(r => `－${r.label}`)].join(' '),
+          [
+            ...h.begun_rules.map(r => `＋${r.label}`),
+            ...h.ended_rules.map(r => `－${r.label}`),
+          ].join(' '),
       },
     })}
-    <${Pager} page=${pageOf(preview.list, trail)} trail=${trail} go=${go} />
+    <${Pager} page=${pageOf(preview.affected, trail)} trail=${trail} go=${go} />
   `;
 }
 
 // ---- the form ----
 
+/** @param {Schema<'TunableParameter'>} p */
+const remarksOn = p =>
+  [
+    !p.meanings && `可填${p.min_value}～${p.max_value}`,
+    p.source,
+    p.default_value && `规则文件里是${shown(p, p.default_value)}`,
+    ...p.later_values.map(v => `${v.since}起是${v.value}`),
+    ...p.area_values.map(v => `只在${v.name}是${v.value}`),
+  ]
+    .filter(Boolean)
+    .join('。');
+
+/**
+ * @param {{p: Schema<'TunableParameter'>, value: string, set: (value: string) => void, plot: ()
+ *   => void}} props
+ */
 const Param = ({ p, value, set, plot }) => html`
   <div class="param">
     <label class="row">
       <b>${p.label}</b>
       ${
-        p.choices
+        p.meanings
           ? html`
               <select onChange=${e => set(e.target.value)}>
-                ${p.choices.map(
+                ${p.meanings.map(
                   (label, i) =>
                     html`<option value=${i + 1} selected=${i + 1 === Number(value)}>
                       ${label}
@@ -163,8 +222,8 @@ const Param = ({ p, value, set, plot }) => html`
           : html`
               <input
                 type="number"
-                min=${p.min}
-                max=${p.max}
+                min=${p.min_value}
+                max=${p.max_value}
                 step=${p.is_whole ? 1 : 'any'}
                 value=${value}
                 onInput=${e => set(e.target.value)}
@@ -173,23 +232,27 @@ const Param = ({ p, value, set, plot }) => html`
       }
       ${p.unit} ${value !== p.value && html`<mark>原来 ${shown(p, p.value)}</mark>`}
     </label>
-    <p class="dim">
-      ${[!p.choices && `可填${p.min}～${p.max}`, p.source, p.filed && `规则文件里是${shown(p, p.filed)}`, ...p.notes].filter(Boolean).join('。')}
-    </p>
+    <p class="dim">${remarksOn(p)}</p>
     <p><button title=${p.label} onClick=${plot}>看曲线</button></p>
   </div>
 `;
 
+/**
+ * @param {{all: Tunable, rule?: Schema<'TunableRule'>, changes: Changes, setChanges: (changes:
+ *   Changes) => void, plot: (name: string) => void, children: Content}} props
+ */
 function Form({ all, rule, changes, setChanges, plot, children }) {
   const [word, setWord] = useState('');
+  /** @type {(key: keyof Changes, name: string, value: Scalar, was: Scalar) => void} */
   const change = (key, name, value, was) =>
     setChanges({
       ...changes,
       [key]: { ...changes[key], [name]: value === was ? undefined : value },
     });
+  /** @type {(key: keyof Changes, name: string, was: Scalar) => Scalar} */
   const valueOf = (key, name, was) => (changes[key][name] === undefined ? was : changes[key][name]);
-  const params = all.params.filter(p =>
-    rule ? rule.params.includes(p.name) : p.label.includes(word)
+  const params = all.tunable_parameters.filter(p =>
+    rule ? rule.parameter_names.includes(p.name) : p.label.includes(word)
   );
   return html`
     <${Card}
@@ -201,13 +264,13 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
           ? html`
               <details>
                 <summary>规则说明</summary>
-                <pre>${rule.words}</pre>
+                <pre>${rule.text}</pre>
               </details>
               <label class="row">
                 <input
                   type="checkbox"
-                  checked=${valueOf('rules', rule.name, !!rule.is_on)}
-                  onChange=${e => change('rules', rule.name, e.target.checked, !!rule.is_on)}
+                  checked=${valueOf('rules', rule.name, rule.is_enabled)}
+                  onChange=${e => change('rules', rule.name, e.target.checked, rule.is_enabled)}
                 />
                 使用这条规则
               </label>
@@ -238,9 +301,16 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
 
 // ---- the rules' results, proposals and past changes ----
 
+/** @param {{all: Tunable, figures: Figures, chosen?: Schema<'TunableRule'>}} props */
 function Record({ all, figures, chosen }) {
+  /**
+   * @param {Outcomes[]} rows
+   * @param {Schema<'TunableRule'>} r
+   */
   const of = (rows, r) => ({
-    opened_count: 0, visit_count: 0, true_count: 0,
+    opened_count: 0,
+    visit_count: 0,
+    true_count: 0,
     ...rows.find(f => f.key === r.name),
     ...r,
   });
@@ -252,11 +322,11 @@ function Record({ all, figures, chosen }) {
       ${loaded(figures, rows =>
         table({
           label: '规则的核查结果',
-          rows: (chosen ? [chosen] : all.rules).map(r => of(rows, r)).sort(noisierFirst),
+          rows: (chosen ? [chosen] : all.tunable_rules).map(r => of(rows, r)).sort(noisierFirst),
           columns: {
             '规则…': r => html`
               <a href="#tune?rule=${r.name}">${r.label}</a>
-              ${!r.is_on && '（已停用）'}
+              ${!r.is_enabled && '（已停用）'}
             `,
             '预警数': 'opened_count',
             '入户': 'visit_count',
@@ -269,23 +339,27 @@ function Record({ all, figures, chosen }) {
   `;
 }
 
-// In a large county the daemon may still be trying the change when the request ends.
+/**
+ * In a large county the daemon may still be trying the change when the request ends.
+ * @type {(done: string) => (result: {is_done: boolean}) => string}
+ */
 const confirmation = done => result => (result.is_done ? done : '还在核算，请过一会儿刷新看看。');
+/** @param {Proposed} p */
 const agree = (p, seen = '') =>
-  post('tuning/approve', { proposal: p.seq, seen }).then(confirmation('已经生效。'));
+  post('tuning/approve', { proposal: p.tuning_proposal, seen }).then(confirmation('已经生效。'));
 
+/** @param {{tried: Required<Tried>}} props */
 function AgreeToEnding({
   tried: {
     proposal: p,
-    seen,
-    preview: { ending },
+    preview: { seen, closing: ending },
   },
 }) {
-  if (ending.n > 0 && ending.code !== p.data.ending)
+  if (ending.count > 0 && ending.code !== p.code)
     return html`<p class="bad">名单和提出时不一样了，请重新提。</p>`;
   return (
     !p.is_own &&
-    p.data.ending &&
+    p.code &&
     html`
       <div class="row">
         <${Action} main label="名单看过了，同意生效" run=${() => agree(p, seen)} />
@@ -294,96 +368,109 @@ function AgreeToEnding({
   );
 }
 
-function TakeBack({ active }) {
-  const [tried, setTried] = useState();
+/** @param {{activation: number}} props */
+function TakeBack({ activation }) {
+  const [tried, setTried] = useState(
+    /** @type {{preview: Effect, reason: string} | undefined} */ (undefined)
+  );
+  /** @type {(reason: string, shown: Effect) => Promise<string>} */
   const takeBack = (reason, shown) =>
-    post('tuning/revert', { reason, active, ...seenIn(shown) }).then(
+    post('rules/rollback', { reason, activation, ...seenIn(shown) }).then(
       confirmation('已经撤回，因它而起的预警也一并撤销。')
     );
+  /** @param {string} reason */
   async function begin(reason) {
-    const found = await preview({ revert: active });
-    if (found.preview.ending.n === 0) return takeBack(reason, found);
-    setTried({ ...found, reason });
+    const found = await preview({ rules: activation });
+    if (found.closing.count === 0) return takeBack(reason, found);
+    setTried({ preview: found, reason });
     return '还没有撤回：请先看名单。';
   }
   return tried
     ? html`
-        <${Ending} ending=${tried.preview.ending} />
+        <${Ending} ending=${tried.preview.closing} />
         <div class="row">
           <${Action}
             main
             label="名单看过了，撤回"
-            run=${() => takeBack(tried.reason, tried).finally(() => setTried())}
+            run=${() => takeBack(tried.reason, tried.preview).finally(() => setTried(undefined))}
           />
-          <button onClick=${() => setTried()}>取消</button>
+          <button onClick=${() => setTried(undefined)}>取消</button>
         </div>
       `
     : html`<div class="row"><${Action} label="撤回最近这一次" asks="原因" run=${begin} /></div>`;
 }
 
+/** @param {{p: Proposed, all: Tunable, setTried: (tried: Tried) => void}} props */
 const Proposal = ({ p, all, setTried }) => html`
-  <${Card} title="待审批的调整" note="${p.who} ${p.at} 提出，7天内有效">
-    <p><b>${describe(p.data.changes, all)}</b></p>
-    <p>因为：${p.data.reason}。提出时影响${p.data.concerned}户。</p>
-    <${Uncounted} changes=${p.data.changes} />
-    <${Missed} changes=${p.data.changes} />
-    ${p.data.ending && html`<p class="bad">会撤销橙色、红色预警，看过名单才能同意。</p>`}
+  <${Card} title="待审批的调整" note="${p.by} ${minute(p.at)} 提出，7天内有效">
+    <p><b>${describe(p.draft, all)}</b></p>
+    <p>因为：${p.reason}。提出时影响${p.household_count}户。</p>
+    <${Uncounted} changes=${p.draft} />
+    <${Missed} changes=${p.draft} />
+    ${p.code && html`<p class="bad">会撤销橙色、红色预警，看过名单才能同意。</p>`}
     <div class="row">
       <${Action}
         label="看影响哪些户"
-        run=${() => tryOut(p.data.changes).then(tried => setTried({ ...tried, proposal: p }))}
+        run=${() => tryOut(p.draft).then(tried => setTried({ ...tried, proposal: p }))}
       />
       ${
         !p.is_own &&
-        !p.data.ending &&
+        !p.code &&
         html`<${Action} main label="同意，马上生效" run=${() => agree(p)} />`
       }
       <${Action}
         label=${p.is_own ? '撤销申请' : '不同意'}
-        run=${() => post('tuning/decline', { proposal: p.seq }).then(() => '这个提议作罢了。')}
+        run=${() => post('tuning/decline', { proposal: p.tuning_proposal }).then(() => '这个提议作罢了。')}
       />
     </div>
   <//>
 `;
 
+/** @type {{[name: string]: string}} */
+const ORIGINS = { pages: '工作台', rollback: '撤回' };
+
+/** @param {{all: Tunable}} props */
 const Past = ({ all }) => html`
   <${Card} title="调整记录">
     ${table({
       label: '调整记录',
-      rows: all.past,
+      rows: all.activations,
       columns: {
-        '时间': 'at',
-        '方式': a => ({ pages: '工作台', rollback: '撤回' })[a.origin] || '规则文件',
+        '时间': a => minute(a.at),
+        '方式': a => (a.origin && ORIGINS[a.origin.name]) || '规则文件',
         '经办人…': 'by',
         '原因…': 'reason',
       },
     })}
-    ${all.can_revert && html`<${TakeBack} active=${all.active} />`}
+    ${all.rollback_activation && html`<${TakeBack} activation=${all.rollback_activation} />`}
   <//>
 `;
 
+/** @param {{all: Tunable, name?: string, byRule: Figures, record?: Outcomes}} props */
 function Tuning({ all, name, byRule, record }) {
   const nothing = { params: {}, rules: {} };
   const [changes, setChanges] = useState(nothing);
-  const [tried, setTried] = useState({});
-  const [plotted, plot] = useState();
+  const [tried, setTried] = useState(/** @type {Tried | undefined} */ (undefined));
+  const [plotted, plot] = useState('');
+  /** @param {string} value */
   const choose = value =>
     setChanges({ ...changes, params: { ...changes.params, [plotted]: value } });
-  const rule = all.rules.find(r => r.name === name),
+  const rule = all.tunable_rules.find(r => r.name === name),
     text = JSON.stringify(changes);
-  async function propose(reason) {
+  /** @type {(reason: string, effect: Effect) => Promise<string>} */
+  async function propose(reason, effect) {
     await post('tuning/propose', {
       changes: text,
       reason,
-      seal: tried.seal,
-      ...seenIn(tried),
-      concerned: tried.preview.households.changed,
+      seal: effect.seal,
+      ...seenIn(effect),
+      concerned: effect.household_effect.changed_count,
     });
     setChanges(nothing);
     return '已提交。请另一位有权限的人打开“预警标准”，同意后生效。';
   }
   return html`
-    ${all.proposals.map(p => html`<${Proposal} key=${p.seq} ...${{ p, all, setTried }} />`)}
+    ${all.tuning_proposals.map(p => html`<${Proposal} key=${p.tuning_proposal} ...${{ p, all, setTried }} />`)}
     <div class="beside">
       <${Form} ...${{ all, rule, changes, setChanges, plot }}>
         <${Action}
@@ -400,20 +487,21 @@ function Tuning({ all, name, byRule, record }) {
           html`
             <div key=${plotted} ref=${reveal}>
               <${Curve}
-                param=${all.params.find(p => p.name === plotted)}
+                param=${all.tunable_parameters.find(p => p.name === plotted)}
                 shown=${shown}
                 choose=${choose}
-                close=${() => plot()}
+                close=${() => plot('')}
               />
             </div>
           `
         }
         ${
+          tried &&
           (tried.changes === text || tried.proposal) &&
           html`
-            <div key=${tried.seal} ref=${reveal}>
+            <div key=${tried.preview.seal} ref=${reveal}>
               <${Card} title="如果现在生效" note=${describe(tried.changes, all)}>
-                <${Ending} ending=${tried.preview.ending} />
+                <${Ending} ending=${tried.preview.closing} />
                 <${Uncounted} changes=${tried.changes} />
                 ${!tried.proposal && html`<${Missed} changes=${tried.changes} />`}
                 ${
@@ -421,7 +509,12 @@ function Tuning({ all, name, byRule, record }) {
                     ? html`<${AgreeToEnding} tried=${tried} />`
                     : html`
                         <div class="row">
-                          <${Action} main label="提交审批" asks="调整原因" run=${propose} />
+                          <${Action}
+                            main
+                            label="提交审批"
+                            asks="调整原因"
+                            run=${reason => propose(reason, tried.preview)}
+                          />
                           <span class="dim">另一位有权限的人同意后生效</span>
                         </div>
                       `
@@ -431,23 +524,27 @@ function Tuning({ all, name, byRule, record }) {
             </div>
           `
         }
-        ${all.past.length > 1 && html`<${Past} all=${all} />`}
+        ${all.activations.length > 1 && html`<${Past} all=${all} />`}
         <${Record} all=${all} figures=${byRule} chosen=${rule} />
       </div>
     </div>
   `;
 }
 
+/** @param {HTMLElement | null} card */
 function reveal(card) {
   if (card)
-    requestAnimationFrame(() => card.querySelector('h2').scrollIntoView({ block: 'center' }));
+    requestAnimationFrame(() =>
+      card.getElementsByTagName('h2')[0].scrollIntoView({ block: 'center' })
+    );
 }
 
+/** @param {PageProps} props */
 export function Tune({ at }) {
   const byRule = useFigures('rule', 11),
     [record] = useFigures('all', 3).data || [];
   return loaded(
     useData('tuning/show'),
-    all => html`<${Tuning} key=${all.active} name=${at.rule} ...${{ all, byRule, record }} />`
+    all => html`<${Tuning} key=${all.activation} name=${at.rule} ...${{ all, byRule, record }} />`
   );
 }
