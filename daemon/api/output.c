@@ -125,6 +125,8 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
 
     if (output == SW_OUTPUT_JSON) {
         print_json(result, out);
+    } else if (output == SW_OUTPUT_CSV && op->render_csv != NULL) {
+        op->render_csv(result, out);
     } else if (output == SW_OUTPUT_CSV && op->has_own_csv && op->kind == SW_OP_LIST) {
         print_own_csv(text, out);
     } else if (output == SW_OUTPUT_CSV && op->has_own_csv) {

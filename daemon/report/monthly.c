@@ -403,12 +403,21 @@ void sw_monthly_put(const struct sw_result *out, const struct sw_progress *p)
 
 /* ---- text and CSV ------------------------------------------------------------------------- */
 
+static const struct sw_json *member_of(const struct sw_json *object, struct sw_str key)
+{
+    const struct sw_json *member = object == NULL ? NULL : object->first;
+
+    while (member != NULL && !sw_str_eq(member->key, key))
+        member = member->next;
+    return member;
+}
+
 static struct sw_str cell_text(const struct sw_json *row, const struct sw_json *heading)
 {
-    const struct sw_json *cell = sw_json_get(row, heading->key.p);
+    const struct sw_json *cell = member_of(row, heading->key);
 
     if (cell == NULL)
-        cell = sw_json_get(sw_json_get(row, "by_figure"), heading->key.p);
+        cell = member_of(sw_json_get(row, "by_figure"), heading->key);
     return cell == NULL ? SW_STR("—") : cell->text;
 }
 

@@ -378,7 +378,7 @@ const struct sw_operation sw_report_operations[] = {
         .handler = sw_report_month,
         .result = &sw_monthly_type,
         .render = sw_monthly_print,
-        .has_own_csv = true,
+        .render_csv = sw_monthly_print_csv,
     },
     {
         .name = "report stats",

@@ -6,15 +6,14 @@
 #include <shouwang/api/call.h>
 #include <shouwang/report/progress.h>
 
-/* Handles `report month`: writes the report as JSON members or as CSV. */
+/* Handles `report month`. */
 enum sw_status sw_report_month(struct sw_call *call);
 /* Returns the current month in the county's time zone. */
 int32_t sw_call_current_month(struct sw_call *call);
-/* Counts the figures of an area and month (sw_progress_new()), and writes them to `w` with `put`.
+/* Counts the figures of an area and month (sw_progress_new()), and writes them with `put`.
  * Records an error if the database fails. Only in the CLI or in a child of the daemon. */
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, int32_t month,
                                     void (*put)(const struct sw_result *out,
-                                                const struct sw_progress *p),
-                                    struct sw_jw *w);
+                                                const struct sw_progress *p));
 
 #endif

@@ -23,8 +23,7 @@ int32_t sw_call_current_month(struct sw_call *call)
 
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, int32_t month,
                                     void (*put)(const struct sw_result *out,
-                                                const struct sw_progress *p),
-                                    struct sw_jw *w)
+                                                const struct sw_progress *p))
 {
     struct sw_progress *p = sw_progress_new(sw_call_engine(call), area, month, today_of(call));
     const struct sw_config *config = sw_call_config(call);
@@ -38,7 +37,7 @@ enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, int32_t
         rc = sw_query_milestones(call->query, zone_of(call), month, sw_progress_add, p, &err);
     if (rc == SW_OK) {
         sw_progress_count(p);
-        put(&(struct sw_result){.w = w}, p);
+        put(sw_call_result(call), p);
     }
     sw_progress_free(p);
     return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
@@ -68,21 +67,6 @@ static uint32_t find_area(struct sw_call *call, struct sw_str code)
     return area;
 }
 
-static enum sw_status put_csv(struct sw_call *call, uint32_t area)
-{
-    struct sw_buf json = {0};
-    struct sw_jw w = {.out = &json};
-    enum sw_status status;
-
-    sw_jw_object(&w);
-    status = sw_call_put_progress(call, area, read_month(call), sw_monthly_put, &w);
-    sw_jw_end(&w);
-    if (status == SW_STATUS_OK)
-        sw_monthly_print_csv(sw_call_parse(call, sw_buf_view(&json)), call->text);
-    sw_buf_free(&json);
-    return status;
-}
-
 enum sw_status sw_report_month(struct sw_call *call)
 {
     struct sw_str code = sw_arg(call, "area");
@@ -94,7 +78,5 @@ enum sw_status sw_report_month(struct sw_call *call)
     if (code.n > 0 && area == SW_NONE)
         return sw_call_fail(call, SW_STATUS_INVALID, _("%s: \"%.*s\" is not registered"), "--area",
                             SW_STR_ARG(code));
-    if (call->output == SW_OUTPUT_CSV)
-        return put_csv(call, area);
-    return sw_call_put_progress(call, area, read_month(call), sw_monthly_put, &call->w);
+    return sw_call_put_progress(call, area, read_month(call), sw_monthly_put);
 }

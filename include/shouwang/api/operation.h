@@ -167,6 +167,8 @@ struct sw_operation {
     /* Prints the operation's JSON result as text for people. If NULL, the CLI prints the
      * operation's declared columns or the result's member "text". */
     void (*render)(const struct sw_json *result, FILE *out);
+    /* Prints a document as CSV, if it has a layout of its own, such as several sheets. */
+    void (*render_csv)(const struct sw_json *result, FILE *out);
     /* The handler itself writes the CSV output, and for a list also the table output, to
      * call->text. Otherwise both are generated from the JSON result. */
     bool has_own_csv;
