@@ -73,7 +73,9 @@ function matchingOf(type, sheet, choices, values) {
       .filter(([, meaning]) => meaning);
     if (choice === TODAY) Object.assign(columns, { time: '统计日期', undated: true });
     else if (column === undefined)
-      columns[name] = { value: target.kind.name === 'bool' ? choice === 'value 是' : choice.slice(6) };
+      columns[name] = {
+        value: target.kind.name === 'bool' ? choice === 'value 是' : choice.slice(6),
+      };
     else if (target.kind.name === 'money') columns[name] = { header, unit: values[`${name} unit`] };
     else columns[name] = words.length > 0 ? { header, words: Object.fromEntries(words) } : header;
   }
@@ -106,7 +108,11 @@ function Target({ target, sheet, isList, choice, choose }) {
   return html`
     <label>
       ${target.name !== 'key' ? target.label : isList ? '靠哪一列认出同一个人或户' : '单号'}${target.is_required || target.is_subject || '（选填）'}
-      <select required=${target.is_required} value=${choice} onChange=${e => choose(e.target.value)}>
+      <select
+        required=${target.is_required}
+        value=${choice}
+        onChange=${e => choose(e.target.value)}
+      >
         <option value="">${target.is_required ? '请选一列' : '表里没有'}</option>
         ${sheet.titles.map(
           (title, i) => title && html`<option value="column ${i}">“${title}”列</option>`
@@ -228,7 +234,7 @@ export const forget = name => change('forget-layout', { name }, false);
 /**
  * Shows the first rows of the upload `record`, which no layout fits, and asks what they mean. Then
  * calls `retry`.
- * @param {{record: Schema<'Upload'>, retry: () => Promise<void>}} props
+ * @param {{record: Result<'upload/show'>, retry: () => Promise<void>}} props
  */
 export function Matching({ record, retry }) {
   const [sheetNumber, setSheet] = useState('0');

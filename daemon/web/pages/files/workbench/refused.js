@@ -15,7 +15,8 @@ function Correction({ row, close, remove }) {
   const cells = row.cells.map((cell, i) => ({ ...cell, name: `cell${i}` }));
   const named = cells.filter(
     c =>
-      c.title && (row.detail.includes(c.title) || (c.value.length > 3 && row.detail.includes(c.value)))
+      c.title &&
+      (row.detail.includes(c.title) || (c.value.length > 3 && row.detail.includes(c.value)))
   );
   const others = cells.filter(c => c.title && !named.includes(c));
   /** @param {(typeof cells)[number]} c */

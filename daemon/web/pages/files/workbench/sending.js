@@ -4,14 +4,14 @@ import { get, post } from './data.js';
 const PIECE = 180000; // bytes; in base64, a piece stays below the 256 KiB that nginx and the daemon accept
 const TRIES = 20; // together they wait longer than the minute of the rate limit
 
-/** @typedef {() => Promise<Schema<'Upload'>>} Ask */
-/** @typedef {(news: {record?: Schema<'Upload'>, delay?: Error}) => void} Show */
+/** @typedef {() => Promise<Result<'upload/show'>>} Ask */
+/** @typedef {(news: {record?: Result<'upload/show'>, delay?: Error}) => void} Show */
 
 /** @param {Item<'upload/list'>} record */
 export const isFinal = record => ['done', 'failed', 'cancelled'].includes(record.state.name);
 /** @param {Item<'upload/list'>} record */
 export const awaitsConfirmation = record => record.state.name === 'ready' && !record.is_confirmed;
-/** @param {Schema<'Upload'>} record */
+/** @param {Result<'upload/show'>} record */
 const isAtRest = record =>
   record.state.name === 'receiving' || isFinal(record) || awaitsConfirmation(record);
 
@@ -42,7 +42,8 @@ async function persist(ask, show) {
   for (let tries = 1; ; tries++) {
     try {
       return await ask();
-    } catch (error) {
+    } catch (thrown) {
+      const error = /** @type {Failure} */ (thrown);
       if (tries === TRIES || (error.status && error.status !== 429 && error.status < 502))
         throw error;
       show({ delay: error });
@@ -102,7 +103,7 @@ export const send = (file, args, show) =>
 /**
  * Reports an upload's record to `show` for as long as the daemon works on it, and returns the last
  * one.
- * @param {Schema<'Upload'>} record
+ * @param {Result<'upload/show'>} record
  * @param {Show} show
  */
 export async function follow(record, show) {

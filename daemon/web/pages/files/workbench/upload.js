@@ -9,8 +9,8 @@ import { RefusedRows } from './refused.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
 
 /** @typedef {(verb: 'confirm' | 'retry' | 'cancel', more?: {version?: number}) => Promise<void>} Command */
-/** @typedef {{key: number, name: string, file?: File, upload?: number, record?: Schema<'Upload'>}} Section */
-/** @typedef {{record?: Schema<'Upload'>, delay?: Error, error?: Failure, note?: string, isBusy?: boolean}} Status */
+/** @typedef {{key: number, name: string, file?: File, upload?: number, record?: Result<'upload/show'>}} Section */
+/** @typedef {{record?: Result<'upload/show'>, delay?: Error, error?: Failure, note?: string, isBusy?: boolean}} Status */
 /** @typedef {ReturnType<typeof useData<'upload/list'>>} Uploads */
 /** @typedef {(upload: Item<'upload/list'>) => void} Open */
 
@@ -24,7 +24,7 @@ const stateOf = record =>
         queued: '排队中',
         reading: '试读中',
         ready: '导入中',
- applying: '导入中',
+        applying: '导入中',
         done: '已导入',
         failed: '没有导入',
         cancelled: '已取消',
@@ -38,7 +38,7 @@ const senderOf = record =>
 
 // ---- one file ----
 
-/** @param {{record: Schema<'Upload'>}} props */
+/** @param {{record: Result<'upload/show'>}} props */
 function Progress({ record }) {
   const counted = record.stored_count + record.repeated_count + record.refused_count;
   const [words, value, max] =
@@ -49,7 +49,11 @@ function Progress({ record }) {
           record.size_bytes,
         ]
       : record.state.name === 'applying'
-        ? [`正在导入，${record.row_count}行里已办${counted}行。关掉这一页也会办完`, counted, record.row_count]
+        ? [
+            `正在导入，${record.row_count}行里已办${counted}行。关掉这一页也会办完`,
+            counted,
+            record.row_count,
+          ]
         : record.state.name === 'reading'
           ? [`正在试读，已读${record.row_count}行`]
           : [record.waits_for || '正在排队，前面还有别的文件'];
@@ -59,7 +63,7 @@ function Progress({ record }) {
   `;
 }
 
-/** @param {{record: Schema<'Upload'>, command: Command}} props */
+/** @param {{record: Result<'upload/show'>, command: Command}} props */
 function DryRun({ record, command }) {
   const doubts = record.register_diff ? record.register_diff.doubts : [];
   const examples = record.example_lines || [];
@@ -116,7 +120,10 @@ function DryRun({ record, command }) {
       `
     }
     <div class="row">
-      <button class="main" onClick=${() => command('confirm', { version: record.register_version })}>
+      <button
+        class="main"
+        onClick=${() => command('confirm', { version: record.register_version })}
+      >
         确认导入
       </button>
       ${
@@ -136,7 +143,7 @@ function DryRun({ record, command }) {
   `;
 }
 
-/** @param {{record: Schema<'Upload'>}} props */
+/** @param {{record: Result<'upload/show'>}} props */
 const Outcome = ({ record }) => html`
   <p role="status">
     <b class="good">已导入</b>
@@ -168,13 +175,13 @@ const Outcome = ({ record }) => html`
   ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}
 `;
 
-/** @param {{record: Schema<'Upload'>, command: Command}} props */
+/** @param {{record: Result<'upload/show'>, command: Command}} props */
 const Failed = ({ record, command }) => html`
   <p role="alert" class="bad">没有导入：${record.error}</p>
   <div class="row"><button onClick=${() => command('retry')}>再读一次</button></div>
 `;
 
-/** @param {{record: Schema<'Upload'>, command: Command, isSending: boolean}} props */
+/** @param {{record: Result<'upload/show'>, command: Command, isSending: boolean}} props */
 function Stage({ record, command, isSending }) {
   if (awaitsConfirmation(record)) return html`<${DryRun} ...${{ record, command }} />`;
   if (record.state.name === 'done') return html`<${Outcome} record=${record} />`;
@@ -194,7 +201,7 @@ function Stage({ record, command, isSending }) {
 
 /**
  * Explains why a command had no effect, given the record that the upload has now.
- * @param {Schema<'Upload'>} record
+ * @param {Result<'upload/show'>} record
  */
 const overtaken = record =>
   record.state.name === 'cancelled'
@@ -206,16 +213,18 @@ const overtaken = record =>
 /**
  * Takes one file from its first byte to its outcome. It is given the `file` to send, or the number
  * of an `upload`.
- * @param {Section & {args: Partial<Args<'upload/send'>>, report: (record?: Schema<'Upload'>) =>
+ * @param {Section & {args: Partial<Args<'upload/send'>>, report: (record?: Result<'upload/show'>) =>
  *   void, close: () => void}} props
  */
 function Upload({ name, file, upload = 0, args, report, close }) {
-  const [{ record, delay, error, note, isBusy }, set] = useState(/** @type {Status} */ ({ isBusy: true }));
+  const [{ record, delay, error, note, isBusy }, set] = useState(
+    /** @type {Status} */ ({ isBusy: true })
+  );
   /** @param {Status} news */
   const show = news => set(old => ({ ...old, delay: undefined, ...news }));
   /** @param {number} number */
   const load = number => get('upload/show', { upload: number });
-  /** @param {() => Promise<Schema<'Upload'>>} start */
+  /** @param {() => Promise<Result<'upload/show'>>} start */
   async function run(start) {
     show({ isBusy: true, error: undefined, note: undefined });
     try {
@@ -223,7 +232,7 @@ function Upload({ name, file, upload = 0, args, report, close }) {
         last = await follow(first, show);
       if (first.is_confirmed && awaitsConfirmation(last) && record) show({ note: overtaken(last) });
     } catch (error) {
-      show({ error });
+      show({ error: /** @type {Failure} */ (error) });
     }
     show({ isBusy: false });
     refresh();
@@ -238,30 +247,31 @@ function Upload({ name, file, upload = 0, args, report, close }) {
     );
   /** @type {Command} */
   const command = async (verb, more) =>
- isBusy || !record ? undefined :
-    run(() =>
-      post(`upload/${verb}`, { upload: record.upload, ...more }).then(
-        now => {
-          if (verb === 'confirm' && awaitsConfirmation(now)) show({ note: overtaken(now) });
-          if (verb === 'retry' && now.is_unknown_table && record.is_unknown_table)
-            show({
-              note: '这种表已经记住了，但这份文件还是对不上。请检查表头是不是只有一行、有没有重名的列。',
-            });
-          return now;
-        },
-        async error => {
-          if (error.status !== 409) throw error;
-          const now = await load(record.upload);
-          show({
-            note:
-              now.state.name === 'failed' && verb === 'retry'
-                ? '文件已经不在服务器上了，请重新选择。'
-                : overtaken(now),
-          });
-          return now;
-        }
-      )
-    );
+    isBusy || !record
+      ? undefined
+      : run(() =>
+          post(`upload/${verb}`, { upload: record.upload, ...more }).then(
+            now => {
+              if (verb === 'confirm' && awaitsConfirmation(now)) show({ note: overtaken(now) });
+              if (verb === 'retry' && now.is_unknown_table && record.is_unknown_table)
+                show({
+                  note: '这种表已经记住了，但这份文件还是对不上。请检查表头是不是只有一行、有没有重名的列。',
+                });
+              return now;
+            },
+            async error => {
+              if (error.status !== 409) throw error;
+              const now = await load(record.upload);
+              show({
+                note:
+                  now.state.name === 'failed' && verb === 'retry'
+                    ? '文件已经不在服务器上了，请重新选择。'
+                    : overtaken(now),
+              });
+              return now;
+            }
+          )
+        );
   useEffect(() => {
     begin();
   }, []);
@@ -353,7 +363,7 @@ let lastKey = 0;
  * more, given the list of uploads, a function that opens an upload's record, and one that adds
  * files.
  * @param {{prompt?: string, args?: Partial<Args<'upload/send'>>, onDone?: (record:
- *   Schema<'Upload'>) => void, onBusy?: (isBusy: boolean) => void, children?: ((uploads:
+ *   Result<'upload/show'>) => void, onBusy?: (isBusy: boolean) => void, children?: ((uploads:
  *   Uploads, open: Open, add: (files: File[]) => void) => Content)[]}} props
  */
 export function Uploader({
@@ -376,7 +386,7 @@ export function Uploader({
     ]);
     scrollTo(0, 0);
   };
-  /** @type {(f: Section) => (record?: Schema<'Upload'>) => void} */
+  /** @type {(f: Section) => (record?: Result<'upload/show'>) => void} */
   const report = f => record => {
     if (!record) return;
     // A file that is chosen again continues its upload, and replaces the section that showed it.
@@ -431,7 +441,8 @@ export function Uploader({
 // ---- the page ----
 
 /** @param {Schema<'Import'>} imported */
-const contentOf = ({ event_type, entities }) => entities.length > 0 ? `名册：${entities.map(e => e.label).join('、')}` : event_type.label;
+const contentOf = ({ event_type, entities }) =>
+  entities.length > 0 ? `名册：${entities.map(e => e.label).join('、')}` : event_type.label;
 
 /** @param {{imported: Schema<'Import'>}} props */
 function Retraction({ imported: f }) {
@@ -456,39 +467,38 @@ function History({ uploads, open }) {
       导入过的文件${' '}
       <small>导错了就撤回，90天内都可以</small>
     </h3>
-    ${loaded(uploads, ({ items }) =>
-{
-        const rows = items.filter(isFinal);
-        return html`
-          ${table({
-            label: '导入过的文件',
-            rows: pageOf(rows, trail).items,
-            none: '还没有导入过。',
-            columns: {
-              '时间': u => minute(u.at),
-              '文件…': 'name',
-              '内容…': u => (u.imported ? contentOf(u.imported) : u.layout),
-              '谁传的': senderOf,
-              '结果…': u =>
-                u.state.name !== 'done'
-                  ? stateOf(u)
-                  : `存入${u.stored_count}行${u.refused_count > 0 ? `，没收下${u.refused_count}行` : ''}`,
-              '办理…': u => html`
-                ${
-                  u.upload &&
-                  (u.state.name === 'failed' || u.refused_count > 0) &&
-                  html`<button onClick=${() => open(u)}>查看</button>`
-                }
-                ${
-                  u.imported &&
-                  html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`
-                }
-              `,
-            },
-          })}
-          <${Pager} page=${pageOf(rows, trail)} trail=${trail} go=${go} />
-`;}
-    )}
+    ${loaded(uploads, ({ items }) => {
+      const rows = items.filter(isFinal);
+      return html`
+        ${table({
+          label: '导入过的文件',
+          rows: pageOf(rows, trail).items,
+          none: '还没有导入过。',
+          columns: {
+            '时间': u => minute(u.at),
+            '文件…': 'name',
+            '内容…': u => (u.imported ? contentOf(u.imported) : u.layout),
+            '谁传的': senderOf,
+            '结果…': u =>
+              u.state.name !== 'done'
+                ? stateOf(u)
+                : `存入${u.stored_count}行${u.refused_count > 0 ? `，没收下${u.refused_count}行` : ''}`,
+            '办理…': u => html`
+              ${
+                u.upload &&
+                (u.state.name === 'failed' || u.refused_count > 0) &&
+                html`<button onClick=${() => open(u)}>查看</button>`
+              }
+              ${
+                u.imported &&
+                html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`
+              }
+            `,
+          },
+        })}
+        <${Pager} page=${pageOf(rows, trail)} trail=${trail} go=${go} />
+      `;
+    })}
   `;
 }
 
