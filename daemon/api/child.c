@@ -135,7 +135,7 @@ static int write_body(const struct sw_child *c)
     struct sw_call *call = c->call;
 
     call->is_in_child = call->is_audited = true;
-    call->status = SW_STATUS_OK; /* the client may have been told to wait */
+    call->status = SW_STATUS_OK; /* it is 202 if the client has had to wait */
     sw_language_use(call->language);
     if (!call->client_formats)
         sw_export_begin(call);

@@ -78,7 +78,7 @@ shouwang rules reload --by 县 --reason 转诊 --release >"$work/reload.log" 2>&
 event k1 trip.made person/P1 '{"note":"x"}' "$(at 29),\"sequence\":\"3\"" | from yibao | post yibao >/dev/null
 show() { shouwang feed show 医保局 --format json | jq -c "$1"; }
 is "$(show '[.event_count, .late_hours_p50, .late_hours_max]')" "[72,48,720]" "how much came, how late"
-is "$(show '.rejections[0] | [.kind.name, .count, .open_count]')" '["bad_field",452,450]' "what was refused"
+is "$(show '.rejection_counts[0] | [.kind.name, .count, .open_count]')" '["bad_field",452,450]' "what was refused"
 is "$(show '.usages[0] | [.rule_count, .never_sent, .never_read]')" '[1,["km"],["note"]]' "fields that rules wait for in vain, and those that nobody reads"
 like "$(shouwang feed show 医保局 | tr -s ' ')" "医保局 yibao 2 0" "gaps, for people"
 change_db "insert into rejected (id, at, endpoint, reason, text, body) values (200000, 0, '', '', '', x'')"

@@ -244,7 +244,7 @@ static void put_publishers(const struct sw_result *out, const struct sw_json *ro
              "九成在几小时内报到", "NINE IN TEN WITHIN")                                           \
     FIELD_IF(stats->dated > 0, "late_hours_max", INTEGER, lateness(stats, 100),                    \
              "全部在几小时内报到", "ALL WITHIN")                                                   \
-    FIELD("rejections", LIST(OBJECT(rejections_type)), put_rejections(out, stats), "拒收",         \
+    FIELD("rejection_counts", LIST(OBJECT(rejections_type)), put_rejections(out, stats), "拒收",   \
           "REFUSED")                                                                               \
     FIELD_IF(err.code == SW_OK, "troubles", LIST(OBJECT(sw_feed_trouble_type)),                    \
              put_troubles(out, feed), "当前的问题", "NOW")                                         \

@@ -66,7 +66,7 @@ const struct sw_operation sw_match_operations[] = {
         .name = "match list",
         .summary = N_("List reported persons who do not clearly match the register"),
         .details = N_("Events about such a person stay pending until the match is accepted. Each "
-                      "entry is followed by the registered persons that it could be."),
+                      "entry names the registered persons that it could be."),
         .example = "",
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
