@@ -64,7 +64,7 @@ for path in '/api/v1/case/proof?case=101' '/api/v1/case/show?case=101'; do
     is "$(page C2 "$path" | grep -oE '诸葛(青山|绿水)' | sort -u)" 诸葛青山 "$path names only the case's own family"
 done
 for_server='[has("timeline", "steps", "messages")] | join(" ")'
-is "$(page C2 '/api/v1/case/show?case=101' | jq -r "$for_server"), $(shouwang case show 101 --format json | jq -r "$for_server")" \
+is "$(page_values C2 '/api/v1/case/show?case=101' "$for_server"), $(shouwang case show 101 --format json | jq -r "$for_server")" \
     "true false false, true true true" "only a caller on the server gets a case's steps and messages"
 like "$(page C3 /api/v1/case/list)" '"name":"诸*"' "a masked name has no masked group"
 

@@ -103,7 +103,7 @@ await test('without network it is kept, offered as a text, and counts once', asy
   await page.goto('/my');
   await sees(page, '现在没有网络');
   assert.equal(county.stateOf(number), 'confirming');
-  assert.match(await county.tool('case', 'show', number), /等级：.*；不属实待复核/);
+  assert.match(await county.tool('case', 'show', number), /^状态 +不属实待复核$/m);
   await county.stop('SIGKILL');
   await tap(page, '再试');
   await sees(page, '系统忙');
@@ -153,6 +153,8 @@ await test('a neighbour is asked, without amounts; of a village, with names to t
   await county.publish(county.bill(1010, 8765), ['water.outage', `area/${VILLAGE}`, {}, { time: '2026-11-10T09:00:00+08:00' }]);
   const own = await visit(county, 'neighbour', `/c/${county.caseOf('H1010')}`);
   assert.doesNotMatch(await own.content(), /8765|经过/);
+  const brief = await own.evaluate(async () => (await fetch(location.href, { headers: { accept: 'application/json' } })).json());
+  assert.deepEqual([brief.cause, ...['score', 'cause_rules', 'causes', 'income', 'timeline'].filter(key => key in brief)], ['遇到难处']);
   assert.equal(new Set(await own.locator('#acts button').evaluateAll(all => all.map(b => b.getBoundingClientRect().top))).size, 1);
   await inspect(own, 'question', [360]);
   await tap(own, '扛不住');

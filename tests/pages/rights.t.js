@@ -249,7 +249,7 @@ await test('a platform says who it is, with a signature that is new and its own'
   for (const bad of [signed('town', county.now - 300), signed('town', county.now, ''), signed('idle')]) assert.equal(await status(bad, '/my'), 403);
   assert.equal(await status(signed('town'), '/my', null, { 'x-tif-uid': 'county' }), 403);
   assert.equal(await status(signed('county'), api('case/list?format=csv')), 401);
-  await county.tool('cadre', 'logout', 'deputy');
+  await county.tool('staff', 'logout', 'deputy');
   assert.equal(await status(signed('deputy'), '/my'), 403, 'the phone is lost');
 });
 
@@ -266,7 +266,7 @@ await test('people.yaml gives and takes rights', async () => {
 });
 
 await test('a lost phone and a new number end sessions; a restart from the log does not', async () => {
-  await county.tool('cadre', 'logout', 'team');
+  await county.tool('staff', 'logout', 'team');
   await county.publish(['registry.cadre', 'cadre/neighbour', { name: '李会计', phone: '13700137000' }]);
   await county.stop();
   fs.rmSync(`${county.work}/data/shouwang.snapshot`);
