@@ -1,41 +1,11 @@
 /* audit.c - operations that list and export the audit records, and the users' feedback, which is
  * stored in the same way. */
 #include "api/api_internal.h"
-#include "workbench.h"
+#include <shouwang/api/audit.h>
 #include <shouwang/api/limit.h>
 #include <shouwang/store/query.h>
 
 enum { PAGE_RECORDS = 100, BATCH_RECORDS = 200 };
-
-/* Writes the member "data" of a record, without the members that are used to verify credentials. */
-static void put_data(struct sw_call *call, struct sw_str data, struct sw_jw *w)
-{
-    const struct sw_json *object = sw_call_parse(call, data);
-
-    sw_jw_map(w, "data");
-    for (const struct sw_json *m = object == NULL ? NULL : object->first; m != NULL; m = m->next) {
-        if (sw_str_is(m->key, "secret") || sw_str_is(m->key, "proof") || sw_str_is(m->key, "hash"))
-            continue;
-        sw_jw_key_str(w, m->key);
-        sw_jw_value(w, m);
-    }
-    sw_jw_end(w);
-}
-
-void sw_audit_put(struct sw_call *call, const struct sw_audit_row *record, struct sw_jw *w)
-{
-    struct sw_str name = sw_cadre_name(sw_call_engine(call), record->by);
-
-    sw_jw_object(w);
-    sw_jw_member_int(w, "seq", record->seq);
-    sw_jw_member(w, "at", sw_call_local_minute(call, record->at));
-    sw_jw_member(w, "kind", record->kind);
-    sw_jw_member(w, "who", name.n > 0 ? name : record->by);
-    sw_jw_flag(w, "is_own", sw_str_eq(record->by, sw_audit_author(call)));
-    sw_jw_member(w, "subject", record->subject);
-    put_data(call, record->data, w);
-    sw_jw_end(w);
-}
 
 /* ---- fields: an item is a struct sw_audit_row, and the context is the call ---------------- */
 

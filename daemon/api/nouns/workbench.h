@@ -7,8 +7,6 @@
 #include <shouwang/api/daemon.h>
 #include <shouwang/api/pages.h>
 
-/* Writes an audit record as one JSON object, with the name of its author. */
-void sw_audit_put(struct sw_call *call, const struct sw_audit_row *record, struct sw_jw *w);
 /* Returns the `newest` steps of a case, newest first, or with 0 all of them, oldest first. A row
  * whose number is 0 follows the last. Sets call->has_store_failed if the store does not answer. */
 const struct sw_step_row *sw_case_steps(struct sw_call *call, int64_t number, uint32_t newest);
