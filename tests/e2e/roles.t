@@ -34,6 +34,14 @@ token wildcard 610999000000 --allow '*'
 token named 610999000000 "${by_name[@]}"
 token township 610999101000 --allow '*' "${by_name[@]}"
 
+shouwang token create far --area 610999102000 --allow 'screen show' >/dev/null
+as_person() { curl -s -b "$work/$1.cookies" -H "X-CSRF-Token: $(cat "$work/$1.token")" "${@:3}" "$pages/api/v1/$2"; }
+is "$(for c in C3 C4; do as_person $c token/list | jq -c '[.items[].name]'; done | xargs)" "[] [far]" \
+    "people see only the tokens of their own wall screens"
+is "$({ as_person C3 token/revoke -d '{"token":"far"}'; as_person C4 token/revoke -d '{"token":"default"}'; } | jq .status | xargs)" \
+    "404 404" "and can revoke no others"
+is "$(as_person C3 'staff/list?unreachable=true&text=138' | jq .status)" 403 "only the county searches the staff"
+
 # check PHASE: reports one test per caller.
 check() {
     perl "$top/tests/e2e/roles.pl" "$1" "$pages" "$work" >"$work/$1.out"
