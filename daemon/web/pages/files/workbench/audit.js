@@ -108,7 +108,8 @@ function Records({ path, filter, title, note, columns, children }) {
 /** @type {Columns<Schema<'AuditRecord'>>} */
 const opinion = { '意见…': r => r.attributes.text };
 
-export const Opinions = () => html`<${Records} path="opinion/list" title="收到的意见" columns=${opinion} />`;
+export const Opinions = () =>
+  html`<${Records} path="opinion/list" title="收到的意见" columns=${opinion} />`;
 
 /** @param {FormValues} period */
 const save = ({ from, to }) =>

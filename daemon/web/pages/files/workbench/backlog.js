@@ -12,7 +12,8 @@ export const Levels = ({ backlog }) => html`
   <div class="figures">
     <${Figure} n=${backlog.held_count} label="户排队待发" />
     ${backlog.waiting_levels.map(
-      ({ level, held_count }, i) => html`<${Figure} n=${held_count} label=${level.label} calls=${i === 0} />`
+      ({ level, held_count }, i) =>
+        html`<${Figure} n=${held_count} label=${level.label} calls=${i === 0} />`
     )}
   </div>
 `;
@@ -92,7 +93,10 @@ export const Backlog = () =>
           ? html`<p class="card">没有排队等入户名额的预警。</p>`
           : html`<${Levels} backlog=${backlog} />`
       }
-      <${Card} title="入户名额" note=${backlog.release_at && `下一批 ${minute(backlog.release_at)}`}>
+      <${Card}
+        title="入户名额"
+        note=${backlog.release_at && `下一批 ${minute(backlog.release_at)}`}
+      >
         <p>
           有名额就马上发。名额不够的，和启用以前就有的存量预警，在这里排队：每个工作日早上发一批，急的在前，时限从发出时算起。倒房、失火、转移不用等。
         </p>
@@ -111,8 +115,16 @@ export const Backlog = () =>
         backlog.held_count > 0 &&
         html`
           <${Card} title="各乡镇">
-            ${table({ 
-label: '各乡镇排队的预警', rows: backlog.waiting_townships, columns: { '乡镇': t => t.area.name, '排队待发': 'held_count', [`其中${backlog.waiting_levels[0].level.label}`]: 'red_count', '最久等了（工作日）': 'waited_days' } })}
+            ${table({
+              label: '各乡镇排队的预警',
+              rows: backlog.waiting_townships,
+              columns: {
+                '乡镇': t => t.area.name,
+                '排队待发': 'held_count',
+                [`其中${backlog.waiting_levels[0].level.label}`]: 'red_count',
+                '最久等了（工作日）': 'waited_days',
+              },
+            })}
             <div class="row">
               <a href="#cases?only=waiting">看是哪些户，各排第几</a>
               ${

@@ -91,7 +91,7 @@ export const Unowned = () => html`
               main
               label="指定责任人"
               asks="姓名或手机号"
-              run=${cadre => act('workbench/assign', { household: h.household, cadre })}
+              run=${cadre => act('household/assign', { household: h.household, cadre })}
             />
           `),
     },
@@ -133,8 +133,12 @@ export const Unowned = () => html`
  * @param {{places: Labelled[]}} props
  */
 function NewSilence({ places }) {
-  const [form, setForm] = useState(/** @type {FormValues} */ ({ area: me.places[0].name, until: me.today }));
-  const [seen, setSeen] = useState(/** @type {{form?: FormValues, preview?: Result<'silence/preview'>}} */ ({}));
+  const [form, setForm] = useState(
+    /** @type {FormValues} */ ({ area: me.places[0].name, until: me.today })
+  );
+  const [seen, setSeen] = useState(
+    /** @type {{form?: FormValues, preview?: Result<'silence/preview'>}} */ ({})
+  );
   /** @type {(key: string) => (value: string) => void} */
   const set = key => value => setForm({ ...form, [key]: value });
   const preview = seen.form === form && seen.preview;
@@ -199,7 +203,8 @@ function NewSilence({ places }) {
 }
 
 /** @param {Schema<'Silence'>} s */
-const endsSoon = s => s.state.name === 'active' && Date.parse(s.until) - Date.parse(me.today) <= 86400e3;
+const endsSoon = s =>
+  s.state.name === 'active' && Date.parse(s.until) - Date.parse(me.today) <= 86400e3;
 
 /**
  * Shows what a discard would do before it offers the button.
@@ -224,10 +229,7 @@ function DiscardPreview({ storm, close }) {
           '不作废，继续暂缓': 'spared_count',
         },
       })}
-      ${
-        spared > 0 &&
-        html`<p>等级高、原因还在的${spared}户不能作废。情况属实，请放行。</p>`
-      }
+      ${spared > 0 && html`<p>等级高、原因还在的${spared}户不能作废。情况属实，请放行。</p>`}
       <p>
         是导错了文件？到
         <a href="#upload">导入表格</a>
@@ -261,7 +263,8 @@ function Storms({ rows }) {
       columns: {
         '始于': s => minute(s.at),
         '规则…': 'label',
-        '状态…': s => `${s.state.label}${s.discarded_count > 0 ? `，作废了${s.discarded_count}户` : ''}`,
+        '状态…': s =>
+          `${s.state.label}${s.discarded_count > 0 ? `，作废了${s.discarded_count}户` : ''}`,
         '暂缓': s =>
           s.state.name === 'held'
             ? html`<a href=${link('cases', { storm: s.storm })}>${s.held_count}户，看名单</a>`
@@ -309,7 +312,7 @@ export const Quiet = ({ places }) => html`
     id: 'silence',
     title: '静默',
     columns: {
-      '地点': s => s.area ? s.area.full_name : s.household ? `户尾号${s.household.tail}` : '全县',
+      '地点': s => (s.area ? s.area.full_name : s.household ? `户尾号${s.household.tail}` : '全县'),
       '规则': s => (s.rule ? s.rule.label : '全部'),
       '到哪天': s => html` ${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`} `,
       '静默条数': 'silenced_count',
@@ -340,7 +343,8 @@ function Mismatch({ rows }) {
   /** @type {Partial<Schema<'MatchCandidate'>>[]} */
   const persons = [reported, ...m.candidates];
   /** @type {(value?: string | number, isSame?: boolean) => Content} */
-  const marked = (value, isSame) => isSame === false ? html`<b class="bad">${value}（不一样）</b>` : value;
+  const marked = (value, isSame) =>
+    isSame === false ? html`<b class="bad">${value}（不一样）</b>` : value;
   /** @param {KeyboardEvent & {target: Element, currentTarget: Element}} e */
   const press = e => {
     const buttons =
@@ -370,9 +374,13 @@ function Mismatch({ rows }) {
             '来自': p => (p === reported ? '部门报送' : '名册登记'),
             '姓名': p => marked(p.name, p.has_same_name),
             '出生年': p => marked(p.birth_year, p.has_same_birth),
-            '地点': p => p === reported ? m.reported_area : marked(p.area && p.area.full_name, p.has_same_area),
+            '地点': p =>
+              p === reported
+                ? m.reported_area
+                : marked(p.area && p.area.full_name, p.has_same_area),
             '证件尾号': 'last_four',
-            '是他吗': ({ person }) => person &&
+            '是他吗': ({ person }) =>
+              person &&
               html`
                 <span data-key="1">
                   <${Action}
@@ -410,7 +418,8 @@ export const Mismatches = () => html`
               .replace('household/', '户编号 ')
               .replace('person/', '人员编号 ')
               .replace(/^person-idno.*~/, '证件尾号 '),
-      '情况…': p => p.refusal || (p.is_serious && html`<b class="bad">可能是${me.levels[0].label}</b>`),
+      '情况…': p =>
+        p.refusal || (p.is_serious && html`<b class="bad">可能是${me.levels[0].label}</b>`),
       '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.id] }),
     },
   })}
@@ -447,7 +456,9 @@ export const Feeds = () => html`
       '最近一批条数': f => (f.closed_on ? `${f.arrived_count}/${f.declared_count}` : '-'),
       '等待数据的预警': 'held_count',
       '情况…': f =>
-        f.is_stale || f.troubles.length > 0 ? html`<span class="bad">${f.troubles.map(t => t.text).join('；') || '过期'}</span>` : '正常',
+        f.is_stale || f.troubles.length > 0
+          ? html`<span class="bad">${f.troubles.map(t => t.text).join('；') || '过期'}</span>`
+          : '正常',
       '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.feed)} />`,
     },
     children: html`

@@ -103,7 +103,10 @@ function CountyCode({ s, add }) {
   /** @param {FormValues} values */
   const save = ({ code }) =>
     add([
-      new File([`code,name,replaces\n${code}000000,${countyOf(s).name},${countyOf(s).code}\n`], 'areas.csv'),
+      new File(
+        [`code,name,replaces\n${code}000000,${countyOf(s).name},${countyOf(s).code}\n`],
+        'areas.csv'
+      ),
     ]);
   return html`
     <details>
@@ -417,7 +420,8 @@ export const Setup = ({ id, map }) =>
           <a href="#backlog">看存量预警</a>
         </p>
       `;
-    if (s.area && me.places.length === 0) me.places = [{ name: countyOf(s).code, label: countyOf(s).name }];
+    if (s.area && me.places.length === 0)
+      me.places = [{ name: countyOf(s).code, label: countyOf(s).name }];
     const step = stepOf(s, Number(id));
     const [title, Step] = steps[step - 1];
     // Keep the step in the address, so that finishing it does not move the user on before the

@@ -21,7 +21,8 @@ import { minute } from './format.js';
  * Runs a command and returns the server's words about its outcome.
  * @type {<O extends Command>(path: O, args: Args<O> & {once?: string}) => Promise<string>}
  */
-const send = (path, args) => post(path, args).then((/** @type {{notes?: string[]}} */ { notes = [] }) => notes.join(' '));
+const send = (path, args) =>
+  post(path, args).then((/** @type {{notes?: string[]}} */ { notes = [] }) => notes.join(' '));
 
 /**
  * @param {{label: string, text?: string, go: (to: {text: string}) => void, main?: boolean,
@@ -126,10 +127,12 @@ function PersonForm({ form, person, close }) {
 const term = ({ since, until }) => `${since}${until ? `至${until}` : '起'}`;
 
 /** @param {Person} person */
-const postsOf = ({ posts = [] }) => posts.map(p => (p.area ? p.area.name : '') + p.title).join('、');
+const postsOf = ({ posts = [] }) =>
+  posts.map(p => (p.area ? p.area.name : '') + p.title).join('、');
 
 /** @param {Person} person */
-const leaveOf = ({ absences = [] }) => absences.map(a => term(a) + (a.stand_in ? `，${a.stand_in.name}代办` : '')).join('；');
+const leaveOf = ({ absences = [] }) =>
+  absences.map(a => term(a) + (a.stand_in ? `，${a.stand_in.name}代办` : '')).join('；');
 
 /** @param {PageProps} props */
 export function Staff({ at, go }) {
@@ -197,7 +200,12 @@ export function Staff({ at, go }) {
  */
 function PostsEditor({ area, shown, close }) {
   /** @type {{key: number, role?: string, name?: string, phone?: string}[]} */
-  const held = shown.items.map((p, key) => ({ key, role: p.title, name: p.cadre && p.cadre.name, phone: p.phone }));
+  const held = shown.items.map((p, key) => ({
+    key,
+    role: p.title,
+    name: p.cadre && p.cadre.name,
+    phone: p.phone,
+  }));
   const [rows, setRows] = useState(held.length > 0 ? held : [{ key: 0 }]);
   const roles = [...new Set([...shown.titles, ...shown.items.map(p => p.title)])].map(name => ({
     name,
@@ -277,7 +285,16 @@ export function PostsForm({ area }) {
           posts,
           data => html`
             ${table({
-label: '岗位', rows: data.items, none: '这里还没有安排人。', columns: { '岗位': 'title', '姓名': p => (p.cadre ? p.cadre.name : '空缺'), '手机号': 'phone', '设岗时间': term } })}
+              label: '岗位',
+              rows: data.items,
+              none: '这里还没有安排人。',
+              columns: {
+                '岗位': 'title',
+                '姓名': p => (p.cadre ? p.cadre.name : '空缺'),
+                '手机号': 'phone',
+                '设岗时间': term,
+              },
+            })}
             <p>
               <button class="main" onClick=${() => edit(data)}>
                 ${data.items.length > 0 ? '调整或轮换' : '添人'}
@@ -310,10 +327,12 @@ export function Posts({ at, go, places }) {
 const CHANGES_SHOWN = 1000;
 
 /** @param {Schema<'Party'>} party */
-const nameOf = ({ kind, name }) => kind.name === 'cadre' ? name : [kind.label, name].filter(Boolean).join('：');
+const nameOf = ({ kind, name }) =>
+  kind.name === 'cadre' ? name : [kind.label, name].filter(Boolean).join('：');
 
 /** @param {Schema<'StaffProposal'>} p */
-const summaryOf = p => p.only_change || p.change_counts.map(c => `${c.kind.label}${c.count}项`).join('，');
+const summaryOf = p =>
+  p.only_change || p.change_counts.map(c => `${c.kind.label}${c.count}项`).join('，');
 
 /** @param {Schema<'StaffProposal'>} p */
 function stateOf(p) {
@@ -350,13 +369,15 @@ export function Approval({ id, at, go }) {
           <b>${stateOf(p)}</b>
         </p>
         ${table({
-label: '变更', rows: p.items, columns: { '类别': c => c.kind.label, '内容…': 'text', '结果': p.skipped_count > 0 && (c => c.is_skipped && '未生效') } })}
-        <${Pager}
-          page=${p}
-          size=${CHANGES_SHOWN}
-          trail=${trail}
-          go=${trail => go({ trail })}
-        />
+          label: '变更',
+          rows: p.items,
+          columns: {
+            '类别': c => c.kind.label,
+            '内容…': 'text',
+            '结果': p.skipped_count > 0 && (c => c.is_skipped && '未生效'),
+          },
+        })}
+        <${Pager} page=${p} size=${CHANGES_SHOWN} trail=${trail} go=${trail => go({ trail })} />
         ${
           p.can_approve &&
           html`<p class="dim">手机号就是登录的凭证。拿不准的，请先打电话向本人核实。</p>`
