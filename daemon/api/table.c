@@ -40,6 +40,8 @@
     NOUN(totp)                                                                                     \
     NOUN(clock)                                                                                    \
     NOUN(token)                                                                                    \
+    NOUN(change)                                                                                   \
+    NOUN(person)                                                                                   \
     NOUN(schema)
 
 #define DECLARE(noun) extern const struct sw_operation sw_##noun##_operations[];

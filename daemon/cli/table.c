@@ -47,6 +47,8 @@ const struct cli_noun cli_nouns[] = {
     {"route", N_("Share a province's data among its counties"), NULL},
     {"upload", N_("Spreadsheets on their way into the log"), NULL},
     {"register", N_("The register of areas, households and persons"), NULL},
+    {"change", N_("Updates for another system's copy of the data"), NULL},
+    {"person", N_("Other departments' questions about a person"), NULL},
     {"feed", N_("The departments that send data, and their health"), NULL},
 
     {"rules", N_("Checking, testing and activating rule files"), N_("Rules")},

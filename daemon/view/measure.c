@@ -1,0 +1,87 @@
+/* measure.c - reads a household's measures of help from its history. */
+#include "engine/state/state.h"
+#include <shouwang/view/measure.h>
+
+/* Returns the values of a stream's field "kind", or NULL if that is not an enumeration. */
+static const struct sw_enum *kinds_of(const struct sw_stream *st, uint32_t *index)
+{
+    const struct sw_field *f = sw_stream_field(st, SW_STR("kind"), index);
+
+    return f != NULL && f->type == SW_FENUM ? f->of : NULL;
+}
+
+static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
+                    struct sw_str *label)
+{
+    const struct sw_enum *kinds =
+        rules->measure == 0 ? NULL : kinds_of(&rules->schema->streams[rules->measure], NULL);
+
+    if (kinds == NULL || i >= kinds->n)
+        return false;
+    *name = kinds->items[i].name;
+    *label = kinds->items[i].label;
+    return true;
+}
+
+static const struct sw_result_type kind_type = {.kind = SW_RESULT_ENUM, .choice_at = kind_at};
+
+#define MEASURE(FIELD, FIELD_IF)                                                                   \
+    FIELD("household", HOUSEHOLD, m->household, NULL)                                              \
+    FIELD("day", DATE, m->day, NULL)                                                               \
+    FIELD_IF(m->kind.n > 0, "kind", ENUM(kind_type), m->kind, NULL)                                \
+    FIELD_IF(m->amount > 0, "amount", AMOUNT, m->amount, NULL)                                     \
+    FIELD_IF(m->ended != SW_DAY_NEVER, "ended_on", DATE, m->ended, NULL)
+
+const struct sw_result_type sw_delivered_measure_type = {"DeliveredMeasure", SW_FIELDS(MEASURE)};
+
+void sw_delivered_measure_put(const struct sw_result *out, const struct sw_delivered_measure *m)
+{
+    SW_PUT_FIELDS(out, MEASURE);
+}
+
+static struct sw_str kind_of(const struct sw_stream *st, const struct sw_value *value)
+{
+    uint32_t i;
+    const struct sw_enum *kinds = kinds_of(st, &i);
+
+    return kinds != NULL && value[i].kind == SW_KENUM ? kinds->items[value[i].i].name : SW_STR("");
+}
+
+/* Returns the first day, from the measure's own on, when help of its kind was reported to end. */
+static sw_day end_of(const struct sw_engine *e, const struct sw_delivered_measure *m)
+{
+    const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("measure.ended"));
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.buffer = value, .need = UINT64_MAX};
+    sw_day end = SW_DAY_NEVER;
+
+    if (st == NULL)
+        return end;
+    c.stream = st->id;
+    sw_history_open(&e->registry.household[m->household].history, &c);
+    while (sw_history_next(st, &c)) {
+        if (c.day >= m->day && c.day < end && sw_str_eq(kind_of(st, value), m->kind))
+            end = c.day;
+    }
+    return end;
+}
+
+void sw_delivered_measures(const struct sw_engine *e, uint32_t household,
+                           void (*each)(void *ctx, const struct sw_delivered_measure *m), void *ctx)
+{
+    const struct sw_stream *st = &e->rules->schema->streams[e->rules->measure];
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = e->rules->measure, .buffer = value, .need = UINT64_MAX};
+
+    if (e->rules->measure == 0)
+        return;
+    sw_history_open(&e->registry.household[household].history, &c);
+    for (uint32_t n = 0, i; sw_history_next(st, &c); n++) {
+        struct sw_delivered_measure m = {household, n, kind_of(st, value), .day = c.day};
+
+        if (sw_stream_field(st, SW_STR("amount"), &i) != NULL && value[i].kind == SW_KMONEY)
+            m.amount = value[i].i;
+        m.ended = end_of(e, &m);
+        each(ctx, &m);
+    }
+}
