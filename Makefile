@@ -230,6 +230,7 @@ help:
 	@echo 'make check-all    run every check that has not yet passed on these sources; PARTS="lint fuzz"'
 	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit, scenario, input or rest'
 	@echo 'make coverage     report the lines and branches that the tests run, by folder'
+	@echo 'make test-client  lint the OpenAPI document, and run a TypeScript client generated from it'
 	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java)'
 	@echo 'make test-scripts check the browser code with Prettier, ESLint, tsc and unit tests'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
@@ -327,6 +328,12 @@ golden: $(scenario)
 	@for file in $(or $(addprefix tests/scenario/,$(notdir $(STORIES))),$(scenarios)); do \
 	    GOLDEN=write RESTART_EVERY=0 $(scenario) $$file 2>/dev/null | grep -E '^(not ok|Bail out)'; done; true
 	@git --no-pager diff --stat tests/scenario/golden
+
+test-client:
+	@.ci/packages test pages
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(B)/tests/e2e/clock.so
+	cd tests/pages && npm ci --no-fund --no-audit
+	@$(prove) tests/contract/client.t
 
 test-peers:
 	@.ci/packages test peers
@@ -471,7 +478,7 @@ deb:
 clean:
 	rm -rf $(B) $(B)-*
 
-.PHONY: all help demo test golden asan soak test-peers test-boot unit lint tidy cppcheck fuzz \
+.PHONY: all help demo test golden asan soak test-client test-peers test-boot unit lint tidy cppcheck fuzz \
         install install-dev uninstall deb clean
 
 # ---- test programs -------------------------------------------------------------------------------
