@@ -78,8 +78,8 @@ county_date() { TZ=Asia/Shanghai date "$@"; }
 
 check_responses() { SHOUWANG_BUILD=$build "$top/tests/contract/responses" "$@" 2>&1; }
 done_testing() {
-    if [ -s "$work/responses" ]; then
-        check_responses "$work/responses" | sed 's/^/# /'
+    if [ -e "$work/responses" ]; then
+        check_responses "$work/responses" "$0" | sed 's/^/# /'
         ok "${PIPESTATUS[0]}" "every response matches the OpenAPI document"
     fi
     echo "1..$count"

@@ -52,4 +52,5 @@ like "$(spoilt 's/"until":"[^"]*"/"until":"1月12日"/')" "data.items[].until mu
 like "$(spoilt 's/key_reused/oops/')" "silence add (422): data.code must be one of" "an unknown code"
 spoilt 's/"is_done":true/&,&/' >/dev/null
 ok $? "and a repeated key"
+like "$(check_responses "$work/responses" help.t)" "storm list: no valid success" "it misses an operation that never succeeded"
 done_testing
