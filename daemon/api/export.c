@@ -69,6 +69,15 @@ static void take_full_batch(void *ctx)
     sw_jw_array(&call->rows);
 }
 
+/* Returns the schema with which a list of the engine is written, or NULL for any other list. */
+static const struct sw_schema *schema_of(struct sw_call *call)
+{
+    const struct sw_ruleset *rules =
+        call->op->place == SW_RUNS_ON_ENGINE ? sw_call_rules(call) : NULL;
+
+    return rules == NULL ? NULL : sw_ruleset_schema(rules);
+}
+
 void sw_export_begin(struct sw_call *call)
 {
     const struct sw_result_type *item = sw_operation_item(call->op);
@@ -76,7 +85,7 @@ void sw_export_begin(struct sw_call *call)
     if (call->spreadsheet != NULL || !sw_call_is_spreadsheet(call) || item == NULL ||
         call->op->has_own_csv)
         return;
-    call->spreadsheet = sw_spreadsheet_new(item);
+    call->spreadsheet = sw_spreadsheet_new(item, schema_of(call));
     call->paging.before_row = take_full_batch;
     call->paging.ctx = call;
 }

@@ -184,7 +184,7 @@ static void put_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf 
         put_permitted_codes(c, code, out);
     else if (sw_call_daemon(c, "register codes", SW_OBJECT(c, {"code", code}), &result, &err) ==
              SW_STATUS_OK)
-        sw_jw_value(&(struct sw_jw){.out = out}, sw_json_get(result, "items"));
+        sw_jw_value(&(struct sw_jw){.out = out}, sw_json_get(result, "area_codes"));
     else
         sw_call_note(
             c, _("the daemon does not answer: what stands under other codes of %.*s is left out"),

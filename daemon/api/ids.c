@@ -6,6 +6,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/number.h>
 #include <shouwang/rules/describe.h>
+#include <shouwang/view/register.h>
 
 /* The longest text from which brackets and punctuation are stripped to find an id. A longer text is
  * left unchanged, because removing nested brackets takes quadratic time. */
@@ -119,14 +120,17 @@ static struct sw_named_id without_words(struct sw_call *c, const char *typed)
 static const struct sw_json *find_by_name(struct sw_call *c, struct sw_str name)
 {
     struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
     struct sw_json *found;
     struct sw_err err;
 
     if (c->api == NULL) {
         sw_call_daemon(c, "register find", SW_OBJECT(c, {"name", name}), &found, &err);
-        return sw_json_first(found, "items");
+        return sw_json_first(found, "register_entries");
     }
-    sw_engine_find_by_name(sw_call_engine(c), name, &text);
+    sw_jw_array(&w);
+    sw_register_find(sw_call_engine(c), name, &w);
+    sw_jw_end(&w);
     return sw_json_parse(&c->arena, sw_buf_move(&text, &c->arena), &found, &err) == SW_OK
                ? found->first
                : NULL;
@@ -157,7 +161,7 @@ static struct sw_named_id resolve_name(struct sw_call *c, struct sw_named_id as)
     if (!may_resolve(c, as.kind))
         return as;
     for (const struct sw_json *v = find_by_name(c, sw_str(as.id)); v != NULL; v = v->next) {
-        struct sw_str kind = sw_json_text(v, "kind");
+        struct sw_str kind = sw_json_text(sw_json_get(v, "kind"), "name");
 
         if (as.kind[0] != '\0' && !sw_str_is(kind, as.kind))
             continue;

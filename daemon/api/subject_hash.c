@@ -84,7 +84,7 @@ static int by_bytes(const void *a, const void *b)
     return memcmp(a, b, sizeof(uint64_t));
 }
 
-void sw_subject_hashes_put(struct sw_call *call, struct sw_hash_key key)
+struct sw_str sw_subject_hashes(struct sw_call *call, struct sw_hash_key key)
 {
     const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
     struct hashes h = {.key = key, .registry = r, .directory = sw_call_directory(call)};
@@ -102,7 +102,6 @@ void sw_subject_hashes_put(struct sw_call *call, struct sw_hash_key key)
     if (h.all.n > 0)
         qsort(h.all.at, h.all.n, sizeof(uint64_t), by_bytes);
     sw_base64_put(&text, (struct sw_str){(const char *)h.all.at, h.all.n * sizeof(uint64_t)});
-    sw_jw_member(&call->w, "hashes", sw_buf_view(&text));
-    sw_buf_free(&text);
     free(h.all.at);
+    return sw_buf_move(&text, &call->arena);
 }

@@ -7,8 +7,8 @@
 #include <shouwang/api/staff.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/engine/household.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/household.h>
 #include <stdlib.h>
 
 /* the most calls that may wait for a commit, including those whose clients have disconnected */

@@ -4,6 +4,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/report/result_table.h>
 #include <shouwang/report/xlsx.h>
+#include <shouwang/result/fact.h>
 #include <stdlib.h>
 
 /* ---- cells -------------------------------------------------------------------------------- */
@@ -167,7 +168,9 @@ struct sw_text_table *sw_result_table(const struct sw_result_type *type, const s
 struct sw_spreadsheet {
     struct layout layout;
     enum sw_xlsx_cell kind[SW_CSV_FIELDS];
-    bool is_needed[SW_CSV_FIELDS]; /* the column is filled, or is not rare */
+    bool is_needed[SW_CSV_FIELDS];              /* the column is filled, or is not rare */
+    struct sw_result_field fact[SW_FIELDS_MAX]; /* the columns of a household's facts */
+    struct sw_arena arena;                      /* their keys and titles */
     struct sw_buf csv;
     bool has_lost_rows;
 };
@@ -180,19 +183,48 @@ static enum sw_xlsx_cell cell_kind(const struct sw_result_type *type)
                                                                              : SW_XLSX_TEXT;
 }
 
-struct sw_spreadsheet *sw_spreadsheet_new(const struct sw_result_type *type)
+static enum sw_xlsx_cell fact_cell_kind(enum sw_field_type type)
+{
+    if (type == SW_FDATE)
+        return SW_XLSX_DATE;
+    return type == SW_FMONEY || type == SW_FINT || type == SW_FNUMBER ? SW_XLSX_NUMBER
+                                                                      : SW_XLSX_TEXT;
+}
+
+static void add_fact_columns(struct sw_spreadsheet *s, const struct sw_result_field *outer,
+                             const struct sw_stream *facts)
+{
+    for (uint32_t i = SW_FACT_AREA + 1; i < facts->n_fields; i++) {
+        const struct sw_field *f = &facts->fields[i];
+        struct sw_str title = sw_speaks_chinese() && f->label.n > 0 ? f->label : f->name;
+
+        s->fact[i] = (struct sw_result_field){.key = sw_arena_str(&s->arena, f->name).p,
+                                              .type = &sw_fact_value_type};
+        s->kind[s->layout.columns.n] = fact_cell_kind(f->type);
+        add_column(&s->layout, (struct column){outer, &s->fact[i]},
+                   sw_arena_str(&s->arena, title).p);
+    }
+}
+
+struct sw_spreadsheet *sw_spreadsheet_new(const struct sw_result_type *type,
+                                          const struct sw_schema *schema)
 {
     struct sw_spreadsheet *s = sw_calloc(1, sizeof(*s));
     struct layout *l = &s->layout;
     const struct sw_result_field *f;
 
     l->is_spreadsheet = true;
-    for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++)
-        add_columns(l, f);
+    for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++) {
+        if (f->type == &sw_household_facts_type && schema != NULL)
+            add_fact_columns(s, f, &schema->streams[SW_FACTS]);
+        else
+            add_columns(l, f);
+    }
     SW_ASSERT(l->columns.n <= SW_CSV_FIELDS);
     sw_buf_cstr(&s->csv, BYTE_ORDER_MARK);
     for (size_t i = 0; i < l->columns.n; i++) {
-        s->kind[i] = cell_kind(l->columns.at[i].field->type);
+        if (l->columns.at[i].field->type != &sw_fact_value_type || l->columns.at[i].outer == NULL)
+            s->kind[i] = cell_kind(l->columns.at[i].field->type);
         s->is_needed[i] = !l->columns.at[i].field->is_rare;
         sw_csv_put_text(&s->csv, sw_str(l->headings.at[i].title), i == 0);
     }
@@ -268,6 +300,7 @@ void sw_spreadsheet_free(struct sw_spreadsheet *s)
         return;
     free(s->layout.columns.at);
     free(s->layout.headings.at);
+    sw_arena_free(&s->arena);
     sw_buf_free(&s->csv);
     free(s);
 }

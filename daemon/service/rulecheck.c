@@ -27,7 +27,7 @@ static void warn_unread(const char *dir, const char *within, struct sw_diag *dia
     for (size_t i = 0; i < n; i++) {
         struct sw_str path = sw_str(paths[i]);
         bool is_read =
-            sw_str_ends(path, SW_STR(".md")) || sw_str_ends(path, SW_STR("/roll.csv")) ||
+            sw_str_ends(path, SW_STR(".md")) ||
             (within == NULL ? sw_bundle_reads(paths[i]) : sw_str_ends(path, SW_STR(".yaml")));
 
         for (size_t k = 0; k < SW_COUNTOF(folders) && within == NULL; k++)

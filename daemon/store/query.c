@@ -519,33 +519,17 @@ struct sw_task_row sw_query_get_task(struct sw_store_cursor *u)
     return t;
 }
 
-enum sw_code sw_query_tasks(struct sw_query *q, bool all, uint32_t limit,
+enum sw_code sw_query_tasks(struct sw_query *q, int64_t before,
                             void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
                             struct sw_err *err)
 {
     struct sw_store_cursor u = sw_query_cursor(q, QUERY_TASKS);
 
-    sw_put_int(&u, rows_of(limit));
-    sw_put_int(&u, all);
+    sw_put_int(&u, before);
     while (sw_cursor_next(&u)) {
         struct sw_task_row t = sw_query_get_task(&u);
 
-        row(ctx, &t);
-    }
-    return sw_cursor_end(&u, err);
-}
-
-enum sw_code sw_query_tasks_of(struct sw_query *q, struct sw_str ids, uint32_t limit,
-                               void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
-                               struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_query_cursor(q, QUERY_TASKS_OF);
-
-    sw_put_int(&u, rows_of(limit));
-    sw_put_str(&u, ids);
-    while (sw_cursor_next(&u)) {
-        struct sw_task_row t = sw_query_get_task(&u);
-
+        t.id = sw_get_int(&u);
         row(ctx, &t);
     }
     return sw_cursor_end(&u, err);

@@ -184,3 +184,30 @@ bool sw_application_is_visible(const struct sw_engine *e, const struct sw_viewer
 
     return a != NULL && may_decide(e, v, a);
 }
+
+int64_t sw_application_case(const struct sw_engine *e, int64_t number)
+{
+    const struct sw_application *a = sw_application_find(e, number);
+
+    return a == NULL || a->index == SW_NONE ? 0 : sw_case_number(e, a->index);
+}
+
+bool sw_is_village(const struct sw_engine *e, struct sw_str code)
+{
+    const uint32_t area = sw_registry_area(&e->registry, code);
+
+    return area != SW_NONE && e->registry.area[area].first_household != SW_NONE;
+}
+
+uint32_t sw_next_village(const struct sw_engine *e, struct sw_str code, uint32_t after)
+{
+    const struct sw_registry *r = &e->registry;
+    const uint32_t around = sw_registry_area(r, code);
+
+    for (uint32_t a = after == SW_NONE ? 0 : after + 1; a < sw_area_count(e); a++) {
+        if (r->area[a].first_household != SW_NONE &&
+            (around == SW_NONE || sw_area_within(r, a, around)))
+            return a;
+    }
+    return SW_NONE;
+}

@@ -18,9 +18,6 @@ struct sw_cell sw_cell_utc(struct sw_engine *view, sw_time at);
 struct sw_cell sw_cell_day(struct sw_engine *view, sw_day day);
 /* Returns the i-th interned string, such as a household's id, or an empty text for SW_NONE. */
 struct sw_cell sw_cell_name(const struct sw_intern *names, uint32_t i);
-/* Returns a fact's value as people read it, or an empty text if the value is unknown. The text lies
- * in the engine's arena or in the rules. */
-struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v);
 /* Returns a table cell with the JSON text in the buffer `json`. The text is moved into the view's
  * arena and the buffer is freed. */
 struct sw_cell sw_cell_made(struct sw_engine *view, struct sw_buf *json);

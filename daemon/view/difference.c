@@ -5,6 +5,7 @@
  * A resolved difference therefore does not return with next month's list, unless a value
  * changes. */
 #include "view/cells.h"
+#include "view/facts.h"
 #include <shouwang/view/event.h>
 #include <shouwang/view/feed.h>
 

@@ -48,3 +48,23 @@ const struct sw_choice *sw_savings_of(struct sw_named_fact fact)
     }
     return NULL;
 }
+
+struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
+{
+    struct sw_buf out = {0};
+    char day[SW_DATE_SIZE];
+
+    if (v.kind == SW_KUNKNOWN)
+        return SW_STR("");
+    if (v.kind == SW_KBOOL)
+        return v.b ? SW_STR("是") : SW_STR("否");
+    if (v.kind == SW_KDATE)
+        return sw_arena_str(&e->arena, sw_str(sw_date_format((sw_day)v.i, day)));
+    if (v.kind == SW_KENUM && f->type == SW_FENUM) {
+        const struct sw_enum_item *item = &f->of->items[v.i];
+
+        return item->label.n > 0 ? item->label : item->name;
+    }
+    sw_value_put(e->rules->lang, v, &out);
+    return sw_buf_move(&out, &e->arena);
+}

@@ -27,5 +27,8 @@ struct sw_named_fact sw_fact_named(const struct sw_facts *all, const char *name)
 int64_t sw_member_count(const struct sw_engine *e, uint32_t household, const struct sw_facts *all);
 /* Returns the estimate of savings that a fact states, or NULL if it is any other fact or value. */
 const struct sw_choice *sw_savings_of(struct sw_named_fact fact);
+/* Returns a fact's value as people read it, or an empty text if the value is unknown. The text lies
+ * in the engine's arena or in the rules. */
+struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v);
 
 #endif

@@ -5,56 +5,14 @@
  * or has got worse since. A village gets a fixed number of suggestions a week, from the top of its
  * list. A household that was visited this week keeps its place until Monday, so that the work
  * shortens as it is done. */
-#include "view/income.h"
 #include "engine/evaluate/tasks.h"
 #include "engine/notify/notify.h"
-#include "view/viewer.h"
-#include <math.h>
+#include <shouwang/result/income.h>
+#include <shouwang/view/household.h>
+#include <shouwang/view/income.h>
 #include <stdlib.h>
 
 enum { WEEK_HOUSEHOLDS_MAX = 2000 };
-
-/* ---- one household ------------------------------------------------------------------------ */
-
-static struct sw_str describe(struct sw_engine *view, const struct sw_income *income)
-{
-    struct sw_buf out = {0};
-
-    if (income->is_known)
-        sw_buf_printf(&out, "人均收入减刚性支出%lld元", (long long)income->left);
-    else
-        sw_buf_cstr(&out, "人均收入不详");
-    if (income->line > 0)
-        sw_buf_printf(&out, "，%s监测线%lld元", income->is_below ? "低于" : "",
-                      (long long)income->line);
-    if (income->has_left_own)
-        sw_buf_printf(&out, "；不算转移性收入是%lld元", (long long)income->left_own);
-    else if (income->is_known)
-        sw_buf_cstr(&out, "；转移性收入不详");
-    if (income->own_remark.n > 0)
-        sw_buf_printf(&out, "（%.*s）", SW_STR_ARG(income->own_remark));
-    return sw_buf_move(&out, &view->arena);
-}
-
-void sw_income_put(struct sw_engine *view, uint32_t subject, struct sw_jw *w)
-{
-    struct sw_income income;
-
-    if (!sw_engine_has_income_line(view) || sw_is_area(subject) ||
-        view->registry.household[subject].merged_into != SW_NONE)
-        return;
-    income = sw_income_of(view, subject);
-    sw_jw_map(w, "income");
-    sw_jw_member(w, "text", describe(view, &income));
-    if (income.is_known)
-        sw_jw_member_int(w, "left", income.left);
-    if (income.has_left_own)
-        sw_jw_member_int(w, "left_own", income.left_own);
-    if (income.line > 0)
-        sw_jw_member_int(w, "line", income.line);
-    sw_jw_flag(w, "below", income.is_below);
-    sw_jw_end(w);
-}
 
 /* ---- visits ------------------------------------------------------------------------------- */
 
@@ -104,12 +62,27 @@ static bool needs_visit(struct sw_engine *view, uint32_t household, sw_day visit
 
 /* ---- one village -------------------------------------------------------------------------- */
 
+/* The parts of a village's list, in their order. */
+enum group {
+    GROUP_UNSUPPORTED, /* gets no regular support, so nobody may know of its need */
+    GROUP_SUPPORTED,   /* the rules' macro `supported` says that somebody looks after it */
+    GROUP_WANTED,      /* the income is unknown, and SW_INCOME_UNKNOWN_RULE asks for it */
+    GROUP_UNKNOWN      /* the income is unknown */
+};
+
+static const struct sw_result_type group_type = {
+    "IncomeGroup",
+    SW_CHOICES(SW_CHOICE("unsupported", "没有帮扶"), SW_CHOICE("supported", "已有帮扶"),
+               SW_CHOICE("wanted", "要问清收入"), SW_CHOICE("unknown", "收入不详"))};
+
 struct entry {
     uint32_t household;
-    enum sw_income_group group;
+    enum group group;
     struct sw_str id;
     int64_t left;
-    bool is_near, is_due;
+    bool is_near, is_below;
+    bool is_due;       /* the village's team is asked to visit the household this week */
+    uint32_t rank, of; /* its place in the village, from 1, and the number of households there */
 };
 
 struct ranking {
@@ -171,15 +144,20 @@ static void rank_village(struct sw_engine *view, uint32_t area, struct ranking *
         income = sw_income_left(view, h, &f);
         x.left = income.left;
         x.is_near = income.is_near;
+        x.is_below = income.is_below;
         if (!income.is_known)
-            x.group = has_task(view, h, rule) ? SW_INCOME_WANTED : SW_INCOME_UNKNOWN;
+            x.group = has_task(view, h, rule) ? GROUP_WANTED : GROUP_UNKNOWN;
         else if (sw_figure(view, FIGURE_SUPPORTED, &f) > 0)
-            x.group = SW_INCOME_SUPPORTED;
+            x.group = GROUP_SUPPORTED;
         *SW_ADD(r->all) = x;
     }
     if (r->all.n == 0)
         return;
     qsort(r->all.at, r->all.n, sizeof(*r->all.at), in_list_order);
+    for (uint32_t i = 0; i < r->all.n; i++) {
+        r->all.at[i].rank = i + 1;
+        r->all.at[i].of = r->all.n;
+    }
     mark_due(view, r);
 }
 
@@ -211,51 +189,89 @@ static struct village *villages_of(const struct sw_engine *e)
     return all;
 }
 
-static struct sw_income_row row_of(struct sw_engine *view, const struct village *in,
-                                   const struct ranking *r, uint32_t i)
-{
-    const uint32_t h = r->all.at[i].household;
-    const uint32_t open = sw_open_case(view, h);
+#define INCOME(FIELD, FIELD_IF)                                                                    \
+    FIELD("area", AREA, sw_place_of(e, x->household), "地点", "PLACE")                             \
+    FIELD("rank", INTEGER, x->rank, "村里排第", "RANK")                                            \
+    FIELD("household_count", INTEGER, x->of, .description = "The households of the village.")      \
+    FIELD("income_group", ENUM(group_type), sw_str(group_type.choices[x->group].name), "分组",     \
+          "GROUP")                                                                                 \
+    FIELD("household", HOUSEHOLD, x->household, "户编号", "HOUSEHOLD")                             \
+    FIELD_IF(income.heads > 0, "member_count", INTEGER, income.heads, "人口", "MEMBERS")           \
+    SW_INCOME_FIELDS(FIELD, FIELD_IF)                                                              \
+    FIELD("is_monitored", BOOLEAN, sw_is_monitored(e, x->household), "监测户", "MONITORED",        \
+          .is_wide = true)                                                                         \
+    FIELD_IF(open != SW_NONE, "case", INTEGER, sw_case_number(e, open), "个案", "CASE")            \
+    FIELD_IF(visited != 0, "visited_on", DATE, visited, "最近走访", "VISITED", .is_wide = true)    \
+    FIELD("is_visit_due", BOOLEAN, x->is_due, "本周走访", "THIS WEEK")
 
-    return (struct sw_income_row){
-        .village = in->code,
-        .place = sw_place_name(view, h, true),
-        .household = r->all.at[i].id,
-        .family = sw_family_name(view, h),
-        .group = r->all.at[i].group,
-        .rank = i + 1,
-        .of = r->all.n,
-        .income = sw_income_of(view, h),
-        .is_monitored = sw_is_monitored(view, h),
-        .is_due = r->all.at[i].is_due,
-        .open_case = open == SW_NONE ? 0 : sw_case_number(view, open),
-        .last_visited = last_visit(view, h),
-    };
+static const struct sw_result_type entry_type = {"RankedIncome", SW_FIELDS(INCOME)};
+
+static void put_entry(const struct sw_result *out, const struct entry *x)
+{
+    struct sw_engine *e = out->engine;
+    const struct sw_income income = sw_income_of(e, x->household);
+    const uint32_t open = sw_open_case(e, x->household);
+    const sw_day visited = last_visit(e, x->household);
+
+    SW_PUT_FIELDS(out, INCOME);
 }
 
-void sw_viewer_incomes(const struct sw_engine *e, const struct sw_viewer *v, uint32_t area,
-                       void (*each)(void *ctx, const struct sw_income_row *row), void *ctx)
+static void put_item(struct sw_listing *l, const void *item)
 {
-    struct sw_engine *view = sw_viewer_view(e, v);
-    struct village *villages = villages_of(e);
+    put_entry(&l->out, item);
+}
+
+static void each_entry(struct sw_listing *l)
+{
+    struct village *villages = villages_of(l->out.engine);
     struct ranking r = {0};
 
     for (const struct village *in = villages; in->area != SW_NONE; in++) {
-        if ((area != SW_NONE && !sw_area_within(&e->registry, in->area, area)) ||
-            (sw_viewer_permissions_in(e, v, in->area) & SW_PERMISSION_WORKBENCH) == 0)
+        if (!sw_listing_covers(l, in->area))
             continue;
-        rank_village(view, in->area, &r);
-        for (uint32_t i = 0; i < r.all.n; i++) {
-            struct sw_income_row row = row_of(view, in, &r, i);
-
-            each(ctx, &row);
-            sw_arena_reset(&view->arena);
-        }
+        rank_village(l->out.engine, in->area, &r);
+        for (uint32_t i = 0; i < r.all.n; i++)
+            sw_listing_offer(l, &r.all.at[i]);
     }
     free(r.all.at);
     free(villages);
-    sw_view_close(view);
 }
+
+static uint32_t area_of(const struct sw_listing *l, const void *item)
+{
+    return sw_place_of(l->out.engine, ((const struct entry *)item)->household);
+}
+
+static bool is_below(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    (void)l;
+    (void)wanted;
+    return ((const struct entry *)item)->is_below;
+}
+
+/* Sorts by village and then like in_list_order(), so that only a household whose own income changes
+ * can move to another page. The key is a text, because an area's code need not be a number. */
+static struct sw_sort_key by_rank(const struct sw_listing *l, const void *item)
+{
+    struct sw_engine *e = l->out.engine;
+    const struct entry *x = item;
+    const unsigned long long above_least = (uint64_t)x->left - (uint64_t)INT64_MIN;
+
+    return SW_SORT_KEY(0, 0,
+                       sw_arena_printf(&e->arena, "%.*s %d%016llx%.*s",
+                                       SW_STR_ARG(sw_area_code(&e->registry, area_of(l, x))),
+                                       (int)x->group, above_least, SW_STR_ARG(x->id)));
+}
+
+const struct sw_resource sw_income_resource = {
+    .type = &entry_type,
+    .put = put_item,
+    .each = each_entry,
+    .area_of = area_of,
+    SW_FILTERS({{"below", NULL, N_("only households below the income line"), .type = SW_ARG_FLAG},
+                .matches = is_below}),
+    SW_ORDERS({"rank", by_rank, .is_natural = true}),
+};
 
 /* ---- this week's work --------------------------------------------------------------------- */
 
@@ -268,62 +284,46 @@ static bool has_any(const struct sw_engine *e, uint32_t area, const uint8_t *own
     return h != SW_NONE;
 }
 
-static void put_due(struct sw_engine *view, const struct ranking *r, const uint8_t *own,
-                    struct sw_jw *w)
+static void put_due(const struct sw_result *out, const struct ranking *r, const uint8_t *own)
 {
     for (uint32_t i = 0; i < r->all.n; i++) {
-        uint32_t h = r->all.at[i].household;
-
-        if (!r->all.at[i].is_due || own[h] == 0)
-            continue;
-        sw_jw_object(w);
-        sw_household_row(view, h, w);
-        sw_jw_member_int(w, "rank", i + 1);
-        sw_income_put(view, h, w);
-        sw_jw_end(w);
+        if (r->all.at[i].is_due && own[r->all.at[i].household] != 0)
+            SW_PUT(out, OBJECT(entry_type), put_entry(out, &r->all.at[i]));
     }
 }
 
 /* Writes the first few of the viewer's households in one village whose income has to be found out,
- * except those visited recently. Returns the number of all that have this task. */
-static uint32_t put_unknown(struct sw_engine *view, uint32_t area, const uint8_t *own,
-                            struct sw_jw *w)
+ * except those visited recently. */
+static void put_unknown(const struct sw_result *out, uint32_t area, const uint8_t *own)
 {
+    struct sw_engine *view = out->engine;
     const struct sw_registry *r = &view->registry;
     const uint32_t rule = sw_rule_find(view->rules, SW_STR(SW_INCOME_UNKNOWN_RULE));
     uint32_t h = r->area[area].first_household;
-    int64_t wanted = sw_income_weekly_visits(view, h);
-    uint32_t n = 0;
 
-    for (; h != SW_NONE; h = r->household[h].next_in_area) {
+    for (int64_t wanted = sw_income_weekly_visits(view, h); h != SW_NONE && wanted > 0;
+         h = r->household[h].next_in_area) {
         struct sw_frame f;
 
         if (own[h] == 0 || !has_task(view, h, rule))
-            continue;
-        n++;
-        if (wanted <= 0)
             continue;
         sw_frame_for(view, h, &f);
         if (is_recent(view, last_visit(view, h), &f))
             continue;
         wanted--;
-        sw_jw_object(w);
-        sw_household_row(view, h, w);
-        sw_jw_end(w);
+        SW_PUT(out, OBJECT(sw_household_row_type), sw_household_put(out, h));
     }
-    return n;
 }
 
-uint32_t sw_viewer_income_week(const struct sw_engine *e, const struct sw_viewer *v,
-                               struct sw_jw *w)
+void sw_income_week_put(const struct sw_result *out)
 {
-    struct sw_engine *view = sw_viewer_view(e, v);
+    struct sw_engine *e = out->engine;
+    struct sw_jw *w = out->w;
     struct village *villages = villages_of(e);
-    uint8_t *own = sw_own_households(e, v);
+    uint8_t *own = sw_own_households(e, out->viewer);
     struct ranking r = {0};
     bool has_more = false;
     uint32_t seen = 0;
-    uint32_t n_unknown = 0;
 
     sw_jw_list(w, "low_incomes");
     for (const struct village *in = villages; in->area != SW_NONE && !has_more; in++) {
@@ -332,19 +332,19 @@ uint32_t sw_viewer_income_week(const struct sw_engine *e, const struct sw_viewer
         has_more = seen >= WEEK_HOUSEHOLDS_MAX;
         if (has_more)
             continue;
-        rank_village(view, in->area, &r);
-        put_due(view, &r, own, w);
+        rank_village(e, in->area, &r);
+        put_due(out, &r, own);
         seen += r.all.n;
     }
     sw_jw_end(w);
     sw_jw_flag(w, "more_villages", has_more);
     sw_jw_list(w, "unknown_incomes");
-    for (const struct village *in = villages; in->area != SW_NONE; in++)
-        n_unknown += has_any(e, in->area, own) ? put_unknown(view, in->area, own, w) : 0;
+    for (const struct village *in = villages; in->area != SW_NONE; in++) {
+        if (has_any(e, in->area, own))
+            put_unknown(out, in->area, own);
+    }
     sw_jw_end(w);
     free(r.all.at);
     free(own);
     free(villages);
-    sw_view_close(view);
-    return n_unknown;
 }

@@ -165,6 +165,11 @@ static enum area_access check_area(const struct sw_listing *l, uint32_t area)
                : AREA_FORBIDDEN;
 }
 
+bool sw_listing_covers(const struct sw_listing *l, uint32_t area)
+{
+    return check_area(l, area) == AREA_PERMITTED;
+}
+
 static bool is_in_area(const struct sw_listing *l, const void *item)
 {
     const struct sw_resource *r = l->resource;

@@ -6,8 +6,10 @@
  * id, the pseudonyms of its names and numbers, and each character and pair of characters of its
  * names. */
 #include "engine/state/search_index.h"
-#include "view/viewer.h"
+#include "engine/state/state.h"
+#include "engine/viewer.h"
 #include <shouwang/base/utf8.h>
+#include <shouwang/view/household.h>
 
 enum { TAIL_MIN = 4 /* bytes */, FORMS = 2 };
 

@@ -29,8 +29,3 @@ enum sw_case_stage sw_case_stage_of(const struct sw_engine *e, struct sw_str sta
 }
 
 /* ---- one row ------------------------------------------------------------------------------ */
-
-struct sw_str sw_viewer_tail(struct sw_str id)
-{
-    return sw_utf8_suffix(id, 4);
-}

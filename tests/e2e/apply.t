@@ -18,7 +18,7 @@ apply() { # apply NAME [PHONE]: prints the path of the receipt
 texts() { printf '%b\n' "$(grep "${2:-}" "$work/sink.jsonl" | sed 's/\\/ /g; s/%/\\x/g')" | grep "$1"; } # texts WORD [PHONE]
 count() { texts "$@" | wc -l; }
 code_of() { wait_for texts 验证码 "$1" && texts 验证码 "$1" | grep -oP '验证码\K\d{6}' | tail -1; }
-listed() { shouwang application list --state "$1" --limit 50 --format json | jq -r "$2"; } # listed STATE FILTER
+listed() { shouwang application list --state "$1" --sort priority --limit 50 --format json | jq -r "$2"; } # listed STATE FILTER
 work_done() { db "select (select count(*) from cases), count(*) from message where kind <> 'applicant'"; }
 before=$(work_done)
 
@@ -60,7 +60,7 @@ becomes 5 "and the configured number is answered" count 回电话
 like "$(shouwang reply list)" 13600136049 "the others can be called back too"
 
 # ---- the real family -----------------------------------------------------------------------------
-is "$(listed unconfirmed '.items[] | select(.household == "H100422") | .application')" "$real" \
+is "$(listed unconfirmed '.items[] | select(.household.id == "H100422") | .application')" "$real" \
     "the real application from within the flood is on the office's first page"
 shouwang application accept "$real" --by 周专干 >"$work/accept.log" 2>&1
 becomes 1 "once it is accepted, the cadre is sent" count 李四自己申报困难 13800138001

@@ -21,7 +21,7 @@ open_rows() { items event rejected | jq -r "$1" | sort | tr '\n' ' '; }
 cp "$samples/国家系统.csv" "$work/（自定义）监测对象信息.csv"
 cp "$samples/干部名单.csv" "$work/人员(1).csv"
 is "$(counts "$work/（自定义）监测对象信息.csv")" "5 stored, 0 known already, 0 refused" "the national export loads as it is"
-is "$(logged .household)" "5700000101 5700000102 5700000103 " "as three households"
+is "$(logged .household.id)" "5700000101 5700000102 5700000103 " "as three households"
 is "$(counts "$work/人员(1).csv")" "6 stored, 0 known already, 0 refused" "so does the staff list"
 is "$(counts "$work/（自定义）监测对象信息.csv" "$work/人员(1).csv")" "0 stored, 11 known already, 0 refused" "again, both change nothing"
 
@@ -79,7 +79,7 @@ like "$out" ":3: no place in the register is called 无此村" "nor does a staff
 
 # A later staff list lacks somebody. Staff of other roles and of other townships are not missed.
 omitted() { take "$1" | sed -n 's/.*still responsible: [^ ]*  //p; s/.* \([0-9]*\) staff are not in this table.*/\1/p' | xargs; }
-IFS=, read -r town village < <(items household list | jq -r 'select(.household == "5700000101") | .town + "," + .village')
+IFS=, read -r town village < <(items household list | jq -r 'select(.household.id == "5700000101") | .township_name + "," + .area.name')
 printf '姓名,手机号,角色,乡镇,村\n丙,13900000303,管护员,%s\n丁,13900000304,管护员,%s\n' "$town,$village" "$town,$village" >"$work/管护员.csv"
 take "$work/管护员.csv" >/dev/null
 sed -i '$d' "$work/管护员.csv"
@@ -124,7 +124,7 @@ printf 'P10,H100422,王小军,61099920000101001844\nP11,H100422,王小兰,610999
 like "$(counts "$work/county")" ", 0 refused" "the numbers of disability cards are taken"
 cp "$top/tests/data/workbooks/national-register.xlsx" "$work/监测对象信息.xlsx"
 is "$(counts "$work/监测对象信息.xlsx")" "2 stored, 0 known already, 0 refused" "the national export as a workbook"
-like "$(items household list --area 610999101201 | jq -r .household)" 5700000001 "finds its village by name"
+like "$(items household list --area 610999101201 | jq -r .household.id)" 5700000001 "finds its village by name"
 cat >"$work/医保局12月.csv" <<END
 结算ID,证件号码,结算日期,总费用,统筹基金支出,基金支付总额,个人现金支付,个人账户支付,账户共济支付金额,医疗类别,是否有效,是否冲销
 S1,610999195001010014,2026-12-01,30000,17000,17000,9000,3000,1000,普通住院,是,否

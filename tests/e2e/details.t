@@ -33,8 +33,8 @@ log_in C2 13800138002
 log_in C3 13800138003
 
 # ---- who sees what -------------------------------------------------------------------------------
-like "$(shouwang household list --format csv)" "H7,欧阳雪梅" "the roll has full names"
-is "$(shouwang household list --format json | jq -r '.items[] | select(.household == "H7") | [.group, .address, .phone] | join(" ")')" \
+like "$(shouwang household list --format csv)" "H7,桃花组欧阳雪梅" "the roll has full names"
+is "$(shouwang household list --format json | jq -r '.items[] | select(.household.id == "H7") | [.facts | .group, .address, .phone | .text] | join(" ")')" \
     "桃花组 槐树巷七号 13912345678" "and the other details"
 like "$(page C1 /my)" '"name":"张三"' "a cadre sees the names of the own families"
 like "$(page C2 /api/v1/case/list)" '"name":"张三"' "so does a role with the permission"
@@ -69,8 +69,8 @@ is "$(page_values C2 '/api/v1/case/show?case=101' "$for_server"), $(shouwang cas
 like "$(page C3 /api/v1/case/list)" '"name":"诸*"' "a masked name has no masked group"
 
 # ---- search --------------------------------------------------------------------------------------
-found() { page "$1" "/api/v1/workbench/search?text=$(jq -rn --arg t "$2" '$t | @uri')" | sed 's/ status=.*//' | jq -r '[.rows[].household] | join(" ")'; }
-everywhere() { shouwang workbench search "$1" --format json | jq -r '[.rows[] | .household + .member] | join(" ")'; }
+found() { page "$1" "/api/v1/household/list?search=$(jq -rn --arg t "$2" '$t | @uri')" | sed 's/ status=.*//' | jq -r '[.items[].household.id] | join(" ")'; }
+everywhere() { shouwang household list --search "$1" --format json | jq -r '[.items[] | .household.id + .person_name] | join(" ")'; }
 is "$(everywhere 欧阳雪梅)" "H7 H8" "search by name"
 is "$(everywhere 小雪)" H7欧阳小雪 "by a part of a member's name"
 is "$(everywhere "+86 139-1234-5678") $(everywhere 0915-7654321)" "H7 H8" "by mobile number and landline"
@@ -85,7 +85,7 @@ like "$stolen" "~司*" "the log has a pseudonym"
 event p1 registry.household household/H100422 "{\"name\":\"$stolen\",\"address\":\"${stolen/\~/\\u007e}\"}" | shouwang event publish - 2>/dev/null
 curl -s -o /dev/null -G "$(in_url mo)" -d id=m2 -d from=13800138001 --data-urlencode "text=100 1 $stolen"
 page C3 /api/v1/silence/add "area=610999101201&until=2026-11-24&reason=$(jq -rn --arg t "$stolen" '$t | @uri')" >/dev/null
-shown=$(shouwang household list --format json | jq -c '.items[] | select(.household == "H100422")'
+shown=$(shouwang household list --format json | jq -c '.items[] | select(.household.id == "H100422")'
     shouwang reply list; shouwang case show 100; shouwang silence list; cat "$work/sink.jsonl")
 like "$shown" "${stolen:5:24}" "a pasted pseudonym is kept as text"
 is "$(grep -c 司马远山 <<<"$shown")" 0 "and never becomes the name"

@@ -3,7 +3,6 @@
 . "$(dirname "$0")/lib.sh"
 
 write_config
-printf '户编号,户主,人数\n{{household}},{{town}},{{members_n}}\n' >"$work/rules/roll.csv"
 start_daemon || exit 1
 cd "$work" || exit 1
 printf 'code,name,parent\n610999000000,平川县,\n610999101000,=1+1,610999000000\n610999101201,石桥村,610999101000\n' >areas.csv
@@ -18,14 +17,15 @@ shouwang event import areas.csv 2>import.log && shouwang event import households
 ok $? "four households are registered"
 
 cells() { "$build/tests/e2e/cells" "$1" | jq -c '.[2:]' | xargs -d '\n'; }
+roll_cells() { cells "$1" | jq -c '[.[0, 4, 6]]' | xargs -d '\n'; }
 part() { perl -MIO::Uncompress::Unzip=unzip -e 'unzip $ARGV[0] => "-", Name => $ARGV[1]' "$@"; }
-roll='["户编号","户主","人数"] ["100000123456","=1+1",4] ["000421","=1+1",3] ["3-12","=1+1",12] ["610999195001010014","=1+1",1]'
+roll='["HOUSEHOLD","TOWNSHIP","MEMBERS"] ["100000123456","=1+1",4] ["000421","=1+1",3] ["3-12","=1+1",12] ["610999195001010014","=1+1",1]'
 
-is "$(shouwang household list --format csv | tail -4 | tr -d '\r' | xargs -d '\n')" \
+is "$(shouwang household list --format csv | tail -4 | cut -d, -f1,5,7 | tr -d '\r' | xargs -d '\n')" \
     "=\"100000123456\",'=1+1,4 =\"000421\",'=1+1,3 =\"3-12\",'=1+1,12 =\"610999195001010014\",'=1+1,1" \
     "CSV guards codes and disarms formulas"
 shouwang household list --format xlsx >roll.xlsx
-is "$(cells roll.xlsx)" "$roll" "a workbook has codes as text and counts as numbers"
+is "$(roll_cells roll.xlsx)" "$roll" "a workbook has codes as text and counts as numbers"
 sheet=$(part roll.xlsx xl/worksheets/sheet1.xml)
 like "$sheet" 'ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"' "its heading is frozen"
 like "$sheet" '<col min="1" max="1" width="20.7' "its first column fits 18 digits"
@@ -33,8 +33,8 @@ is "$(grep -c '<f[ >]' <<<"$sheet")" 0 "and it has no formula"
 
 fetch() { control -o got.xlsx -w '%{http_code} %{content_type}' "http://localhost/api/v1/$1"; }
 becomes "200 application/vnd.openxmlformats-officedocument.spreadsheetml.sheet" \
-    "HTTP serves a query of the database as a workbook" fetch 'household/list?format=xlsx'
-is "$(cells got.xlsx)" "$roll" "with the same cells"
+    "HTTP serves the list as a workbook" fetch 'household/list?format=xlsx'
+is "$(roll_cells got.xlsx)" "$roll" "with the same cells"
 
 hostile='<r><t>a</t></r></is><f>1+1</f><is><r></r>'
 shouwang silence add --household 000421 --until "$(county_date -d '3 days' +%F)" --by 王芳 --reason "$hostile" 2>>import.log

@@ -109,7 +109,7 @@ before_household_erase_member() { # P9 is not the only member of H100429, which 
     event member registry.person person/P99 '{"household":"H100429"}' | publish
 }
 before_task_close() { event loan loan.overdue household/H100430 '{"amount":30000}' | publish; }
-use_newest_application() { example="$(shouwang application list --format json | jq .newest) ${example#* }"; }
+use_newest_application() { example="$(shouwang application list --format json | jq .newest_application) ${example#* }"; }
 before_application_list() {
     curl -s -o /dev/null -d 'village=610999101201&name=张三&kind=ill&phone=13900139003' "http://127.0.0.1:$pages_port/apply"
 }

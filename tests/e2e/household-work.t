@@ -19,11 +19,11 @@ clock_at "2026-03-03 10:00"
 publish H100422 loan.overdue '{"amount":30000}'
 publish H100421 debt.medical '{"amount":20000}'
 for n in 1 2 3 4; do log_in C$n 1380013800$n; done
-loans() { page_values "$1" '/api/v1/workbench/tasks?rule=loan' '.items[] | .name, .owner, .since'; }
+loans() { page_values "$1" '/api/v1/task/list?rule=loan' '.items[] | .household.name, .owner.name, .since'; }
 becomes "钱五 孙干部 2026-03-02 李四 王干部 2026-03-03" "the county sees a rule's tasks, oldest first" loans C4
 is "$(loans C3)" "李四 王干部 2026-03-03" "a township sees only its own"
-is "$(page_values C3 '/api/v1/workbench/tasks?rule=loan' '.kinds[] | .name, .n')" "loan 1 books 1" "other rules' tasks are counted"
-is "$(page_values C1 /week '[.tasks[] | .household + ":" + .rule] | sort[]')" "H100421:books H100422:loan" \
+is "$(page_values C3 '/api/v1/task/list?rule=loan' '.task_totals[] | .rule.name, .count')" "loan 1 books 1" "other rules' tasks are counted"
+is "$(page_values C1 /week '[.tasks[] | .household.id + ":" + .rule.name] | sort[]')" "H100421:books H100422:loan" \
     "a cadre's week has the tasks of that cadre's households"
 
 # ---- corrections ---------------------------------------------------------------------------------
@@ -34,12 +34,12 @@ done
 like "$(page C2 /h/H200421 income=1)" status=404 "so is a visit in another township"
 page C2 /h/H100422 income=900000 >/dev/null
 corrections() { page_values "$1" /api/v1/household/corrections "$2"; }
-is "$(corrections C3 '.waiting, (.rows[] | .by, .level, .text)')" "1 赵队长 橙色 近12个月家庭总收入：60000元改为900000元" \
+is "$(corrections C3 '.waiting_count, (.items[] | .cadre.name, .level.label, (.fact_changes[] | .name, .formerly.amount, .stated.amount))')" "1 赵队长 橙色 income_12m 60000 900000" \
     "a correction that would lower an orange level waits"
-is "$(corrections C2 '.waiting, .rows[].is_own')" "0 true" "but not for its author"
-post C3 household/approve "{\"correction\":$(corrections C3 '.rows[0].correction')}" >"$work/approve.log"
-is "$(page_values C1 /h/H100422 '.corrections[], (.events[].text | select(test("改为")))')" \
-    "近12个月家庭总收入：60000元改为900000元" "once approved, it is part of the household's history"
+is "$(corrections C2 '.waiting_count, .items[].is_own')" "0 true" "but not for its author"
+post C3 household/approve "{\"correction\":$(corrections C3 '.items[0].correction')}" >"$work/approve.log"
+is "$(page_values C1 /h/H100422 '.fact_corrections[], (.other_events[].fact_changes[] | .name, .formerly.amount, .stated.amount)')" \
+    "income_12m 60000 900000" "once approved, it is part of the household's history"
 
 # ---- a new team and its informant ----------------------------------------------------------------
 like "$(staff set-posts 石桥村 驻村工作队,郑队长,13800138001)" "belongs to 王干部" "a newcomer cannot take a colleague's number"
@@ -49,7 +49,7 @@ like "$(staff set-posts 石桥村 驻村工作队 --version "$version")" "somebo
 is "$(items staff posts 石桥村 | jq -r '.title, .cadre.name' | xargs)" "驻村工作队 郑队长 村级信息员 刘会计" "the village has its new staff"
 log_in 刘会计 13800138007
 page 刘会计 /savings 'household=H100421&savings=0' >/dev/null
-is "$(page_values 刘会计 /savings '[.households[] | "\(.household):\(.is_estimated == true)"] | sort[]')" "H100421:true H100422:false" \
+is "$(page_values 刘会计 /savings '[.households[] | "\(.household.id):\(.is_estimated == true)"] | sort[]')" "H100421:true H100422:false" \
     "the informant sees whose savings remain to be estimated"
 page 刘会计 /report 'village=610999101201&name=李四&text=儿子出车祸了' >/dev/null
 like "$(shouwang case show 102)" 儿子出车祸了 "a report finds the household by its head's name"

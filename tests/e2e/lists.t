@@ -64,26 +64,27 @@ shouwang case list --state foo >/dev/null 2>&1
 is $? 0 "without rules nobody knows better"
 mv "$work/away" "$work/rules"
 
-# ---- households, with the county's chosen columns ------------------------------------------------
+# ---- households, with a column for each fact -----------------------------------------------------
 like "$(shouwang household list)" "H100421" "households"
-is "$(items household list | jq -r 'select(.household == "H100421") | .town + .village + .level')" \
+is "$(items household list | jq -r 'select(.household.id == "H100421") | .area.full_name + .level.label')" \
     "大溪镇石桥村橙色" "where they live and where they stand"
 is "$(shouwang household list --monitored --format csv | wc -l)" 1 "nobody is monitored, so the roll has its titles alone"
-printf '县,户,人口\n平川县,{{household}},{{ members_n }}\n' >"$work/rules/roll.csv"
-is "$(shouwang household list --format csv | grep H100421 | tr -d '\r')" "平川县,H100421,4" "in its own columns"
-printf '户,人口\n{{household}},{{how_many}}\n' >"$work/rules/roll.csv"
-like "$(shouwang household list --format csv 2>&1)" "roll.csv: nothing is called how_many" "a column of nothing"
-printf '户\n{{household}},{{town}}\n' >"$work/rules/roll.csv"
-like "$(shouwang household list 2>&1)" "roll.csv: one line of titles, and one" "one title for two"
+column() { shouwang household list --format csv | awk -F, -v title="$1" 'NR == 1 { while (n < NF && $++n != title); } $1 == "H100421" { print $n }'; }
+is "$(column members_n) $(LANGUAGE=zh_CN column 家庭人口)" "4 4" "a fact has its own column"
+is "$(items household list --search 张三 | jq -c .facts.members_n)" '{"integer":4}' "and its type"
+first_page=$(shouwang household list --sort level --limit 1 --format json)
+is "$(jq -r '.items[].household.id' <<<"$first_page") $(items household list --sort level --cursor "$(jq -r .next_cursor <<<"$first_page")" | jq -r .household.id)" \
+    "H100421 H100422" "the next page begins after the cursor"
 
 # ---- tasks, for one village and grouped by village -----------------------------------------------
-is "$(shouwang task list --area 610999101201 --rule 已脱贫户该走访了 --format csv | cut -d, -f2- | tr -d '\r')" \
-    "TOWN,VILLAGE,NAME,HOUSEHOLD,OWNER,RULE,TEXT
-大溪镇,石桥村,李四,H100422,王干部,visit_former,已脱贫户满365天没有人走访或打电话" "whom to visit in a village"
+is "$(shouwang task list --area 610999101201 --rule 已脱贫户该走访了 --format csv | cut -d, -f2,4-8 | tr -d '\r')" \
+    "PLACE,HOUSEHOLD,NAME,OWNER,RULE,TEXT
+大溪镇石桥村,H100422,李四,王干部,visit_former,已脱贫户满365天没有人走访或打电话" "whom to visit in a village"
 is "$(items task list --area 610999102)" "" "nobody in another town"
 is "$(items task list --limit 1 | wc -l)" 1 "no more than were asked for"
-is "$(shouwang task summary --rule visit_former --format csv | tail -1 | tr -d '\r')" \
-    "大溪镇,石桥村,已脱贫户该走访了,1" "how many by village"
+is "$(shouwang task list --per-village --rule visit_former --format csv | tail -1 | cut -d, -f2,7,9 | tr -d '\r')" \
+    "大溪镇石桥村,visit_former,1" "how many by village"
+is "$(items task history --rule 已脱贫户该走访了 | jq -r .household.name)" 李四 "the record of tasks has it too"
 
 # ---- times ---------------------------------------------------------------------------------------
 opened=$(date +%s -d "$(items case list | jq -r .opened_at)")

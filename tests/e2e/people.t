@@ -15,7 +15,7 @@ event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self
 ok $? "an event opens a case"
 case_of() { items case list | jq -r "select(.household.id == \"$1\") | $2"; }
 is "$(case_of H100421 .owner.id)" C1 "it is the cadre's"
-is "$(items household unowned | jq -r .household)" "" "nobody is without one"
+is "$(items household list --unowned | jq -r .household.id)" "" "nobody is without one"
 
 # ---- the cadre leaves ----------------------------------------------------------------------------
 today=$(county_date +%F)
@@ -26,11 +26,11 @@ shouwang event import "$work/rotation/assignments.csv"
 ok $? "an assignment ends"
 is "$(case_of H100421 .owner.id)" C2 "the case is the team's at once"
 like "$(shouwang case show 100)" "没有帮扶责任人，由驻村工作队负责" "and says why"
-is "$(items household unowned | jq -r '.household + " " + .acting + " " + .role + " " + (.case | tostring)')" \
+is "$(items household list --unowned | jq -r '.household.id + " " + .acting.id + " " + .role.label + " " + (.case | tostring)')" \
     "H100421 C2 驻村工作队 100" "the household is listed"
-like "$(shouwang household unowned)" "H100421" "for people, too"
-like "$(LANGUAGE=zh_CN shouwang household unowned)" "角色" "in Chinese by LANGUAGE"
-is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/household/unowned)" 200 "and over HTTP"
+like "$(shouwang household list --unowned)" "H100421" "for people, too"
+like "$(LANGUAGE=zh_CN shouwang household list --unowned)" "角色" "in Chinese by LANGUAGE"
+is "$(control -o /dev/null -w '%{http_code}' 'http://localhost/api/v1/household/list?unowned=true')" 200 "and over HTTP"
 
 # ---- leave ---------------------------------------------------------------------------------------
 cat >"$work/rotation/absences.csv" <<END
@@ -46,7 +46,7 @@ like "$out" 'absences.csv:3: ' "the line of a cadre nobody knows"
 like "$out" 'absences.csv:4: ' "and of one who stands in for himself"
 is "$(case_of H100421 .owner.id)" C2 "the owner stays"
 like "$(shouwang case show 100)" "由王干部代办" "the case says who stands in"
-is "$(items household unowned | jq -r .acting)" C1 "and so does the list"
+is "$(items household list --unowned | jq -r .acting.id)" C1 "and so does the list"
 
 # ---- people.yaml ---------------------------------------------------------------------------------
 sed -i 's/owner: \[cadre/owner: [cader/' "$work/rules/people.yaml"

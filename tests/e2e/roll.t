@@ -21,7 +21,7 @@ before=$(cells roll.xlsx)
 like "$before" '[0,1,"县(市、区、旗)","乡(镇)","行政村","自然村","户编号","人编号","姓名","证件号码"' "the roll has the national headings"
 like "$before" '"石桥村","三组","100000123456","200000000001","张三","610999195001010014",2,"户主"' "and whole names and numbers"
 like "$before" '"一般农户","边缘易致贫户","因残"' "with the type and the category of a household"
-is "$(shouwang household export --monitored --format json | jq -r '.items[].person_name' | sort | xargs)" "张三 王芳" \
+is "$(shouwang household export --monitored --format json | jq -r '.items[]["姓名"]' | sort | xargs)" "张三 王芳" \
     "it can be limited to monitored households"
 # These places were created by name, so their codes do not begin with that of their parent.
 for area in 平川县:4:3 大溪镇:4:3 石桥村:2:1; do

@@ -118,7 +118,7 @@ ok $? "and the parameter is back"
 # ---- a second person for permissions -------------------------------------------------------------
 
 assign() { command_of first household/assign '{"household":"H100422","cadre":"'"$1"'"}' >/dev/null; }
-owner() { get 'household/show?household=H100422' .owner; }
+owner() { get 'household/show?household=H100422' .owner.name; }
 command_of first staff/set '{"name":"假人","phone":"13800138009"}' >/dev/null
 assign 13800138009
 proposal=$(jq -r .proposal "$work/body")

@@ -47,7 +47,7 @@ reply r1 13800138001 "100 1 欧阳雪梅家确实困难，电话13912345678 王�
 reply r2 13987654321 "我是东方求助，身份证440524188001010014，想申请救助"
 shouwang silence add --household H100422 --until 2026-11-30 --by 孙主任 --reason 司马远山外出 >/dev/null 2>&1
 shouwang rules reload --by 孙主任 --reason 王干部提出 >/dev/null 2>&1
-shouwang workbench search 欧阳雪梅 >/dev/null 2>&1
+shouwang household list --search 欧阳雪梅 >/dev/null 2>&1
 shouwang message list --to 13800138001 >/dev/null
 is_done() { ! compgen -G "$work/inbox/医保局/*.csv" || ! compgen -G "$work/inbox/*.csv"; }
 wait_for is_done >/dev/null

@@ -54,7 +54,7 @@ await test('cadre: see his households and his week', async () => {
   await sees(page, '我的户（1户）');
   // A visit counts as overdue only once the county has begun to record visits.
   await county.ask(as.cadre, '/h/H1050', {});
-  await until('the tasks', async () => (await show('H1001')).tasks.length > 0);
+  await until('the tasks', async () => (await show('H1001')).open_tasks.length > 0);
   await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }],
     ['registry.household', 'household/H1041', { income_12m: null, labor_n: 0 }, { source: 'import/register' }]);
   await tap(page, '本周');
@@ -68,7 +68,7 @@ await test('cadre: find out an unknown income; the household is ranked, and leav
   await sees(page, '人均收入不详，监测线8700元');
   await county.ask(as.cadre, '/h/H1041', { income: 16000 });
   const { items, total } = (await api('team', `income/list?area=${VILLAGE}&limit=3`)).json;
-  assert.deepEqual([total, ...items.map(h => [h.rank, h.household, h.left, h.due, h.case])],
+  assert.deepEqual([total, ...items.map(h => [h.rank, h.household.id, h.net_income, h.is_visit_due, h.case])],
     [60, [1, 'H1041', 4000, false, undefined], [2, 'H1040', 5000, true, undefined], [3, 'H1000', 7750, false, Number(number)]]);
   assert.doesNotMatch((await county.ask(as.cadre, '/week')).text, /收入不详|4000元/);
   assert.doesNotMatch((await county.ask(as.neighbour, '/week')).text, /监测线/);
@@ -80,7 +80,7 @@ await test('cadre: find out an unknown income; the household is ranked, and leav
 await test('cadre: record income, spending and a note without network; it counts as the visit, and re-scores', async () => {
   await county.publish(county.bill(1001, 3000));
   const before = await show('H1001');
-  assert.deepEqual([before.level, before.tasks.length], [undefined, 1]);
+  assert.deepEqual([before.level, before.open_tasks.length], [undefined, 1]);
   await page.goto('/h/H1001');
   await page.context().setOffline(true);
   await tap(page, '记一次走访');
@@ -95,9 +95,10 @@ await test('cadre: record income, spending and a note without network; it counts
   await page.context().setOffline(false);
   await sees(page, '县里已收到');
   const h = await show('H1001');
-  assert.deepEqual([h.income_per_head, h.cushion, h.level, h.tasks, h.events.find(e => e.label === '入户走访').text],
-    ['4000元', '几千元', '黄色', [], '走访人：王建国，备注：老伴常年吃药']);
-  assert.match(h.events.find(e => e.label === '支出记账').text, /刚性支出.*2500元/);
+  assert.deepEqual([h.means.income_per_head, h.means.savings.label, h.level.label, h.open_tasks, h.other_events.find(e => e.event_type.label === '入户走访').reported_facts.map(f => f.stated.text)],
+    [4000, '几千元', '黄色', [], ['王建国', '老伴常年吃药']]);
+  assert.match((await county.ask(as.cadre, '/events/H1001')).text, /走访人：王建国，备注：老伴常年吃药/);
+  assert.match(h.other_events.find(e => e.event_type.label === '支出记账').text, /刚性支出.*2500元/);
 });
 
 await test('a repeated form counts once, and a bad value stores nothing', async () => {
@@ -105,7 +106,7 @@ await test('a repeated form counts once, and a bad value stores nothing', async 
     assert.equal((await county.ask(as.cadre, '/h/H1002', { income, spent: '80', once: 'a' })).status, status);
   }
   const h = await show('H1002');
-  assert.deepEqual([h.income_12m, h.events.map(e => e.label)], ['30000元', ['户情更正', '入户走访', '支出记账']]);
+  assert.deepEqual([h.means.yearly_income, h.other_events.map(e => e.event_type.label)], [30000, ['户情更正', '入户走访', '支出记账']]);
 });
 
 await test('two people correct the same household: the second is warned, and both changes stay on its page', async () => {
@@ -113,7 +114,7 @@ await test('two people correct the same household: the second is warned, and bot
   const save = async (who, income) => (await api(who, 'household/visit', { household: 'H1006', income, revision })).json.notes;
   assert.equal(await save('team', 31000), undefined);
   assert.match(String(await save('town', 32000)), /changed since|改过/);
-  assert.match((await show('H1006')).events.map(e => e.text).join(), /31000元改为32000元.*40000元改为31000元/);
+  assert.match((await county.ask(as.team, '/events/H1006')).text, /31000元改为32000元.*40000元改为31000元/);
 });
 
 await test('cadre: record several visits without network, from the list of his households', async () => {
@@ -129,16 +130,16 @@ await test('cadre: record several visits without network, from the list of his h
   await sees(page, '已记在手机里2条');
   await page.context().setOffline(false);
   await sees(page, '县里已收到');
-  for (const id of ids) assert.equal((await show(id)).size, 5);
+  for (const id of ids) assert.equal((await show(id)).member_count, 5);
 });
 
 await test("an import replaces a visit's value only if its own value has changed", async () => {
   const load = income => county.publish(['registry.household', 'household/H1001', { area: VILLAGE, income_12m: income }, { source: 'import/register' }]);
   county.pass(60);
   await load(40000);
-  assert.equal((await show('H1001')).income_12m, '12000元');
+  assert.equal((await show('H1001')).means.yearly_income, 12000);
   await load(41000);
-  assert.equal((await show('H1001')).income_12m, '41000元');
+  assert.equal((await show('H1001')).means.yearly_income, 41000);
 });
 
 await test('cadre: report a family nobody flagged, registered or not', async () => {
@@ -169,7 +170,7 @@ await test('an informant estimates savings without JavaScript, and sees and chan
   await sees(own, '县里已收到');
   await own.context().close();
   const h = await show(id);
-  assert.deepEqual([h.cushion, h.events.map(e => e.label)], ['约两万', ['户情更正']]);
+  assert.deepEqual([h.means.savings.label, h.other_events.map(e => e.event_type.label)], ['约两万', ['户情更正']]);
   assert.doesNotMatch((await county.ask(as.neighbour, '/savings')).text, RegExp(id)); // it has moved to the end
   const scripted = await visit(county, 'neighbour', '/savings');
   await inspect(scripted, 'savings', WIDTHS);
@@ -184,9 +185,9 @@ await test('lowering a red level waits for a second person, also across a restar
   await county.stop('SIGKILL');
   fs.rmSync(`${county.work}/data/shouwang.snapshot`, { force: true });
   await county.start();
-  const h = await show('H1004'), [{ correction }] = h.corrections;
-  assert.deepEqual([h.level, h.income_12m, (await show('H1002')).income_12m], ['红色', '40000元', '30000元']);
-  for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await api(who, 'household/corrections')).json.waiting, waiting);
+  const h = await show('H1004'), [{ correction }] = h.fact_corrections;
+  assert.deepEqual([h.level.label, h.means.yearly_income, (await show('H1002')).means.yearly_income], ['红色', 40000, 30000]);
+  for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await api(who, 'household/corrections')).json.waiting_count, waiting);
   for (const who of ['team', 'stranger']) assert.equal((await api(who, 'household/approve', { correction })).status, 409);
   await workbench.goto('/workbench?');
   await tap(workbench, '走访更正复核');
@@ -195,7 +196,7 @@ await test('lowering a red level waits for a second person, also across a restar
   await tap(workbench, '属实，同意');
   await sees(workbench, '办好了');
   const after = await show('H1004');
-  assert.deepEqual([after.income_12m, after.corrections], ['900000元', []]);
+  assert.deepEqual([after.means.yearly_income, after.fact_corrections], [900000, []]);
   assert.equal((await api('town', 'household/decline', { correction, reason: '晚了' })).status, 409);
 });
 
@@ -206,8 +207,8 @@ await test('clerk: find a household by name, phone or number, and export the rol
   const [file] = await Promise.all([workbench.waitForEvent('download'), tap(workbench, '导出名册')]);
   assert.match(county.workbook(await file.path()), /张德福.*610999195001010014/);
   for (const text of ['张德福', '15900001234', '610999195001010014', 'H1000']) {
-    assert.ok((await api('town', `workbench/search?text=${text}`)).json.rows.some(h => h.household === 'H1000'), text);
-    assert.doesNotMatch((await api('stranger', `workbench/search?text=${text}`)).text, /石桥/);
+    assert.ok((await api('town', `household/list?search=${text}`)).json.items.some(h => h.household.id === 'H1000'), text);
+    assert.doesNotMatch((await api('stranger', `household/list?search=${text}`)).text, /石桥/);
   }
   await workbench.getByRole('searchbox').fill('15900001234');
   await tap(workbench, '查找');
@@ -230,19 +231,19 @@ await test("clerk: read a village's income list, and export it with real names",
   await inspect(workbench, 'incomes', WIDTHS);
   const [file] = await Promise.all([workbench.waitForEvent('download'), tap(workbench, '导出排队表')]);
   assert.match(county.workbook(await file.path()), /张德福.*7750.*7600.*8700/);
-  assert.equal((await api('team', `income/export?area=${VILLAGE}`)).status, 403);
+  assert.equal((await api('team', `income/list?format=csv&area=${VILLAGE}`)).status, 403);
   await tap(workbench, `预警${number}`);
   await sees(workbench, '现在人均收入减刚性支出7750元');
 });
 
 await test('a search follows changes of the register, and a household number may be an identity number', async () => {
-  const found = async text => (await api('town', `workbench/search?text=${text}`)).json.rows.map(h => h.household).join();
+  const found = async text => (await api('town', `household/list?search=${text}`)).json.items.map(h => h.household.id).join();
   const id = '11010519491231002X';
   await county.publish(['registry.person', 'person/P1', { household: 'H1007', name: '欧阳小雪', phone: '15900007777' }],
     ['registry.household', `household/${id}`, { area: VILLAGE, name: '司马光', members_n: 1 }]);
   assert.deepEqual([await found('阳小'), await found('15900007777'), await found('司马')], ['H1007', 'H1007', id]);
   assert.equal((await api('town', 'household/visit', { household: id, members: 2 })).status, 200);
-  assert.equal((await show(id)).size, 2);
+  assert.equal((await show(id)).member_count, 2);
 });
 
 await test('an erased household leaves no note or correction', async () => {

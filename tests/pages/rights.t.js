@@ -44,14 +44,14 @@ const table = [
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/list?from=2026-01-01&format=csv'],
-    [WORKBENCH]: ['household/roll', 'income/list', 'household/corrections', 'workbench/map', 'workbench/tasks', 'case/list', 'workbench/search?text=张德福', 'household/unowned', 'staff/list?unreachable=true', 'silence/list'],
-    [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `case/show?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
+    [WORKBENCH]: ['household/list', 'income/list', 'household/corrections', 'workbench/map', 'task/list', 'case/list', 'household/list?search=张德福', 'household/list?unowned=true', 'staff/list?unreachable=true', 'silence/list'],
+    [HERE]: ['household/show?household=H1040', `household/list?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `case/show?case=${N}`, `task/list?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
     [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`, 'proposal/list',
       'setting/list', 'setting/show?name=text.alert', 'opinion/list', 'tuning/show', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
-    '': ['why?id=H1000', 'household/list', 'nothing', 'case/show?case=99999'],
+    '': ['why?id=H1000', 'task/history', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   ['county', api('setup/show')], ['county', api('backlog/show')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
@@ -106,7 +106,7 @@ await test('no path of routes.c is missing above', async () => {
 
 await test("lists and figures have nothing of another's town", async () => {
   await county.publish(['registry.household', 'household/H2000', { area: VILLAGE, name: '孙新来', kind: 'out' }]);
-  for (const path of ['workbench/map', 'case/list', 'household/roll', 'income/list', 'household/unowned', 'silence/list', 'token/list',
+  for (const path of ['workbench/map', 'case/list', 'household/list', 'income/list', 'household/list?unowned=true', 'silence/list', 'token/list',
     'report/stats?group_by=village&from=2026-01&area=OWN', 'report/month?month=2026-11&area=OWN']) {
     assert.match((await county.ask(as.town, `/api/v1/${path.replace('OWN', TOWN)}`)).text, /大溪|石桥|610999900/, path);
     assert.doesNotMatch((await county.ask(as.stranger, `/api/v1/${path.replace('OWN', OTHER_TOWN)}`)).text, /大溪|石桥|610999900/, path);
@@ -189,7 +189,7 @@ await test('who has handed over a household, or a duty phone, has it no more', a
 
 await test('garbage in any field of any path harms nothing', async () => {
   const fields = 'skip cursor case act household phone code to text number seen name income members savings note once revision village'.split(' ');
-  const operations = [['case/list', 'area level state outcome cause role owner name month only storm sort cursor'], ['case/show', 'case'], ['workbench/search', 'text'],
+  const operations = [['case/list', 'area level state outcome cause role owner name month only storm sort cursor'], ['case/show', 'case'], ['household/list', 'search sort cursor'],
     ['audit/list?kind=viewed', 'subject cursor limit'], ['rules/preview', 'changes rules'], ['setting/show?name=holidays.2027', 'draft'],
     ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['household/assign', 'case cadre', { case: N, cadre: '没有此人' }],
     ['token/create', 'area', { allow: 'screen show' }], ['token/revoke', 'token', {}], ['tuning/approve', 'proposal', {}], ['rules/rollback', 'activation', { reason: '试' }],

@@ -78,8 +78,8 @@ await test('clerk, print a case: the proof only on request', async () => {
 await test('work lists: tasks are listed as stored, and of two who finish one, the second is notified', async () => {
   const stored = () => Number(county.sql('select count(*) from task where closed is null and not unseen'));
   const before = stored();
-  assert.equal((await ask('county', 'workbench/tasks')).json.total, before);
-  assert.equal((await ask('stranger', 'workbench/tasks?rule=loan')).json.total, 0);
+  assert.equal((await ask('county', 'task/list')).json.total, before);
+  assert.equal((await ask('stranger', 'task/list?rule=loan')).json.total, 0);
   await page.goto('/workbench');
   await tap(page, '小额信贷快到期或已逾期');
   await sees(page, '共2项');
@@ -107,7 +107,7 @@ await test("the county also sees unhandled replies and imports; another township
   await tap(office, '先办最急的：红色预警待核查');
   await sees(office, '共1条');
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);
-  assert.equal((await ask('stranger', `workbench/tasks?area=${TOWN}`)).status, 404);
+  assert.equal((await ask('stranger', `task/list?area=${TOWN}`)).status, 404);
   await office.route('**/case/list*', route => route.abort());
   await office.goto('/workbench#todo');
   await sees(office, '没有取到数据');

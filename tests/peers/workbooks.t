@@ -28,17 +28,17 @@ for way in whole shared inline; do
 done
 
 write_config
-printf '户编号,乡镇,证件号码,人数\n{{household}},{{town}},610999195001010014,{{members_n}}\n' >rules/roll.csv
 start_daemon || exit 1
 printf 'code,name,parent\n610999000000,平川县,\n610999101000,=1+1,610999000000\n610999101201,石桥村,610999101000\n' >areas.csv
-printf 'id,area,name,members_n\n100000123456,610999101201,孙七,4\n000421,610999101201,周八,3\n3-12,610999101201,吴九,2\n' >households.csv
+printf 'id,area,name,members_n\n100000123456,610999101201,孙七,4\n000421,610999101201,周八,3\n3-12,610999101201,吴九,2\n610999195001010014,610999101201,郑十,1\n' >households.csv
 shouwang event import areas.csv 2>import.log && shouwang event import households.csv 2>>import.log
 shouwang household list --format xlsx >roll.xlsx
 shouwang household list --format csv >text.csv
 agrees roll.xlsx 16 "openpyxl reads our export"
 convert xlsx roll.xlsx
 is "$(cells office/roll.xlsx)" "$(cells roll.xlsx)" "the workbook is the same after LibreOffice has saved it"
-like "$(cells office/roll.xlsx)" '"000421","=1+1","610999195001010014",3]' "with zeros, 18 digits and no formula"
+like "$(cells office/roll.xlsx | jq -c '[.[2, 6, 8]]' | xargs -d '\n')" \
+    '["000421","=1+1",3] ["3-12","=1+1",2] ["610999195001010014","=1+1",1]' "with zeros, 18 digits and no formula"
 convert xlsx text.csv --infilter=CSV:44,34,76
 is "$(cells office/text.xlsx | tr -d "'")" "$(cells roll.xlsx)" "the CSV keeps its codes in LibreOffice too"
 done_testing

@@ -1,7 +1,8 @@
 /* income_lines.c - the scenario lines that check the income list and the week's work from it. */
+#include "../listing.h"
 #include "../tap.h"
 #include "play.h"
-#include "view/income.h"
+#include <shouwang/view/income.h>
 
 /* Compares a result with the words of a line from the fourth on, and frees it. */
 static bool is_listed(struct sw_buf *got, const struct sw_str *word, size_t n)
@@ -19,27 +20,31 @@ static bool is_listed(struct sw_buf *got, const struct sw_str *word, size_t n)
     return is_same;
 }
 
-static void add_row(void *got, const struct sw_income_row *r)
+static void add_row(struct sw_buf *got, const struct sw_json *row)
 {
-    sw_buf_printf(got, " %.*s", SW_STR_ARG(r->household));
-    if (r->income.is_known)
-        sw_buf_printf(got, "=%lld", (long long)r->income.left);
-    if (r->income.has_left_own)
-        sw_buf_printf(got, "/%lld%s", (long long)r->income.left_own,
-                      r->income.own_remark.n > 0 ? "?" : "");
-    sw_buf_cstr(got, r->income.is_below ? "!" : "");
+    sw_buf_printf(got, " %.*s", SW_STR_ARG(household_in(row)));
+    if (sw_json_get(row, "net_income") != NULL)
+        sw_buf_printf(got, "=%lld", (long long)sw_json_int(row, "net_income"));
+    if (sw_json_get(row, "net_own_income") != NULL)
+        sw_buf_printf(got, "/%lld%s", (long long)sw_json_int(row, "net_own_income"),
+                      sw_json_get(row, "remark") != NULL ? "?" : "");
+    sw_buf_cstr(got, sw_json_is_true(row, "is_below_line") ? "!" : "");
 }
 
 bool expect_incomes(struct play *p, struct sw_str *word, size_t n)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
     struct sw_buf got = {0};
-    struct sw_viewer all;
+    struct sw_arena arena = {0};
+    const char *args;
 
     if (n < 4 || sw_registry_area(&e->registry, word[2]) == SW_NONE)
         bail(p, "expect incomes AREA HOUSEHOLD=LEFT…");
-    sw_viewer_administrator(e, e->now, &all);
-    sw_viewer_incomes(e, &all, sw_registry_area(&e->registry, word[2]), add_row, &got);
+    args = sw_arena_printf(&arena, "{\"area\":\"%.*s\"}", SW_STR_ARG(word[2])).p;
+    for (const struct sw_json *row = read_listing(&sw_income_resource, e, args, &arena)->first;
+         row != NULL; row = row->next)
+        add_row(&got, row);
+    sw_arena_free(&arena);
     return is_listed(&got, word, n);
 }
 
@@ -52,19 +57,22 @@ bool expect_week(struct play *p, struct sw_str *word, size_t n)
     struct sw_buf got = {0};
     struct sw_jw w = {.out = &text};
     struct sw_viewer cadre;
+    struct sw_result out;
     struct sw_json *week;
     struct sw_err err;
 
     if (n < 4 || !sw_viewer_find(e, word[2], e->now, &arena, &cadre))
         bail(p, "expect week CADRE HOUSEHOLD…");
     sw_jw_object(&w);
-    sw_viewer_income_week(e, &cadre, &w);
+    out = sw_result_open(e, &cadre, &w);
+    sw_income_week_put(&out);
+    sw_result_close(&out);
     sw_jw_end(&w);
     if (sw_json_parse(&arena, sw_buf_view(&text), &week, &err) != SW_OK)
         bail(p, err.text);
     for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
         for (const struct sw_json *h = sw_json_first(week, lists[i][0]); h != NULL; h = h->next)
-            sw_buf_printf(&got, " %.*s%s", SW_STR_ARG(sw_json_text(h, "household")), lists[i][1]);
+            sw_buf_printf(&got, " %.*s%s", SW_STR_ARG(household_in(h)), lists[i][1]);
     }
     sw_buf_free(&text);
     sw_arena_free(&arena);

@@ -1,6 +1,7 @@
 /* play.c - the commands and expectations of the scenario language: see play.h. */
 #include "play.h"
 #include "../../daemon/store/query_internal.h"
+#include "../listing.h"
 #include "../plain_db.h"
 #include "../tap.h"
 #include "../unit/service_help.h"
@@ -24,6 +25,7 @@
 #include <shouwang/store/record.h>
 #include <shouwang/view/event.h>
 #include <shouwang/view/feed.h>
+#include <shouwang/view/household.h>
 #include <shouwang/view/match.h>
 #include <shouwang/view/message.h>
 #include <shouwang/view/reply.h>
@@ -331,20 +333,6 @@ static bool local_time(const struct play *p, struct sw_str text, sw_time *at)
         return false;
     *at += sw_zone_midnight(p->zone, day) - (sw_time)day * 86400 * SW_SECOND;
     return true;
-}
-
-/* Appends a list as JSON, with values in place of pseudonyms. */
-static void put_list(const struct play *p, const struct sw_county_list *l, struct sw_buf *out)
-{
-    const struct sw_engine *e = sw_service_engine(p->service);
-    struct sw_arena arena = {0};
-    struct sw_buf list = {0};
-
-    sw_list_put(e, l, &(struct sw_jw){.out = &list});
-    sw_buf_str(
-        out, sw_directory_reveal(sw_engine_directory(e), SW_SHOWN_ALL, sw_buf_view(&list), &arena));
-    sw_buf_free(&list);
-    sw_arena_free(&arena);
 }
 
 /* Appends all items of a resource as JSON, with values in place of pseudonyms. */
@@ -1156,63 +1144,73 @@ static bool expect_pending(struct play *p, struct sw_str *word, size_t n)
 
 /* expect ownerless H1 H2 | expect ownerless none: exactly these households have no cadre */
 /* The key=value words of an `expect facts` line, and the state of their comparison. */
-struct facts_wanted {
-    const struct sw_directory *directory;
-    struct sw_str *word;
-    size_t n;
-    size_t met;
-};
-
-static void compare_facts(void *ctx, const struct sw_named_text *text, size_t n)
+/* Returns a field or fact in a household's row as people read it. */
+static struct sw_str shown_in(struct play *p, const struct sw_json *row, const char *name)
 {
-    struct facts_wanted *want = ctx;
+    static const char *const fields[][2] = {{"ended", "end_reason"},  {"persons", "person_count"},
+                                            {"size", "member_count"}, {"name", "head_name"},
+                                            {"village", "area"},      {"level", "level"},
+                                            {"owner", "owner"}};
+    const struct sw_schema *schema = sw_service_engine(p->service)->rules->schema;
+    const struct sw_json *v = sw_json_first(sw_json_get(row, "facts"), name);
+    size_t i = 0;
 
-    for (size_t i = 3; i < want->n && sw_str_eq(text[0].value, want->word[2]); i++) {
-        struct sw_str value = want->word[i];
-        const struct sw_named_text *fact;
-        struct sw_str name;
-
-        sw_str_split(&value, '=', &name);
-        fact = sw_text_named(text, n, name);
-        if (fact != NULL && sw_str_eq(sw_directory_value(want->directory, fact->value), value))
-            want->met++;
-        else if (fact != NULL)
-            note("%.*s is %.*s", SW_STR_ARG(name), SW_STR_ARG(fact->value));
-    }
+    while (i < SW_COUNTOF(fields) && strcmp(name, fields[i][0]) != 0)
+        i++;
+    if (i < SW_COUNTOF(fields))
+        v = sw_json_get(row, fields[i][1]);
+    else if (sw_stream_field(&schema->streams[SW_FACTS], sw_str(name), NULL) == NULL)
+        bail(p, "no such fact");
+    if (v == NULL)
+        return SW_STR("");
+    if (v->kind == SW_JOBJECT)
+        return sw_json_text(v, sw_json_get(v, "label") != NULL ? "label" : "name");
+    return v->kind == SW_JTRUE ? SW_STR("是") : v->kind == SW_JFALSE ? SW_STR("否") : v->text;
 }
 
 /* expect facts H1 kind=脱贫不稳定户 monitored=是: the household's facts, as displayed */
 static bool expect_facts(struct play *p, struct sw_str *word, size_t n)
 {
-    struct facts_wanted want = {sw_engine_directory(sw_service_engine(p->service)), word, n, 0};
+    const struct sw_engine *e = sw_service_engine(p->service);
+    struct sw_arena arena = {0};
+    const struct sw_json *row = sw_resource_read(&sw_household_resource, e, &arena)->first;
+    size_t met = 0;
 
-    sw_engine_households(sw_service_engine(p->service), compare_facts, &want);
-    sw_engine_ended_households(sw_service_engine(p->service), compare_facts, &want);
-    return want.met == n - 3;
+    while (row != NULL && !sw_str_eq(household_in(row), word[2]))
+        row = row->next;
+    for (size_t i = 3; i < n && row != NULL; i++) {
+        struct sw_str value = word[i];
+        struct sw_str name, shown;
+
+        sw_str_split(&value, '=', &name);
+        shown = sw_revealed(e, shown_in(p, row, sw_arena_str(&arena, name).p));
+        if (sw_str_eq(shown, value))
+            met++;
+        else
+            note("%.*s is %.*s", SW_STR_ARG(name), SW_STR_ARG(shown));
+    }
+    sw_arena_free(&arena);
+    return met == n - 3;
 }
 
 static bool expect_ownerless(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
-    struct sw_buf text = {0};
-    struct sw_json *list;
-    struct sw_err err;
+    const struct sw_json *list = read_listing(&sw_household_resource, sw_service_engine(p->service),
+                                              "{\"unowned\":\"true\"}", &arena);
     size_t want = n == 3 && sw_str_is(word[2], "none") ? 0 : n - 2;
     size_t found = 0;
+    bool good;
 
-    put_list(p, &sw_list_owners, &text);
-    if (sw_json_parse(&arena, sw_buf_view(&text), &list, &err) != SW_OK)
-        bail(p, err.text);
     for (const struct sw_json *v = list->first; v != NULL; v = v->next) {
         for (size_t i = 2; i < n; i++)
-            found += sw_str_eq(sw_json_text(v, "household"), word[i]);
+            found += sw_str_eq(household_in(v), word[i]);
     }
-    if (list->count != want || found != want)
-        note("%.*s", SW_STR_ARG(sw_buf_view(&text)));
-    want = list->count == want && found == want;
-    sw_buf_free(&text);
+    good = list->count == want && found == want;
+    for (const struct sw_json *v = list->first; v != NULL && !good; v = v->next)
+        note("%.*s is listed", SW_STR_ARG(household_in(v)));
     sw_arena_free(&arena);
-    return want != 0;
+    return good;
 }
 
 /* expect rows stored=198 repeated=0 refused=2: the result of the last import. */

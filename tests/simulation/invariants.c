@@ -1,16 +1,20 @@
 /* invariants.c - the invariants that must hold after every step: no family is lost silently, and a
  * restart gives the same state. The checks depend only on the lines played, not on how they were
  * chosen, so a shortened sequence is checked in the same way as the original. */
+#include "../listing.h"
 #include "../unit/service_help.h"
 #include "engine/notify/notify_internal.h"
 #include "simulation.h"
-#include "view/income.h"
+#include "view/facts.h"
 #include "view/viewer.h"
 #include <ctype.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/lists.h>
+#include <shouwang/model/members.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/household.h>
+#include <shouwang/view/income.h>
 #include <sqlite3.h>
 #include <sys/stat.h>
 
@@ -601,25 +605,52 @@ static void follow_budget(const struct view *v)
 
 /* ---- a table of the register counts once, and can be retracted ---------------------------- */
 
-static void hash_household(void *hash, const struct sw_named_text *text, size_t n)
+static void hash_text(uint64_t *sum, uint64_t which, struct sw_str text)
 {
-    uint64_t *sum = hash;
+    if (text.n > 0)
+        *sum = sw_siphash((struct sw_hash_key){*sum, which}, text.p, text.n);
+}
 
-    for (size_t i = 0; i < n; i++) {
-        /* These depend on decisions, which a retraction corrects but does not erase. */
-        if (!sw_str_has(SW_STR("owner level case cause"), text[i].name.p) && text[i].value.n > 0)
-            *sum = sw_siphash((struct sw_hash_key){*sum, i}, text[i].value.p, text[i].value.n);
+/* Hashes what the register says of the current households. Their owners, levels and cases depend on
+ * decisions, which a retraction corrects but does not erase. */
+static uint64_t hash_households(const struct sw_engine *e)
+{
+    const struct sw_registry *r = &e->registry;
+    uint64_t sum = 0;
+
+    for (uint32_t h = 0; h < r->household_id.count; h++) {
+        struct sw_facts facts;
+
+        if (!sw_household_is_current(&r->household[h]))
+            continue;
+        hash_text(&sum, sw_members_count(r, h), sw_intern_text(&r->household_id, h));
+        hash_text(&sum, 0, sw_head_pseudonym(e, h));
+        for (uint32_t a = r->household[h].area; a != SW_NONE; a = r->area[a].parent) {
+            hash_text(&sum, 0, sw_area_code(r, a));
+            hash_text(&sum, 0, sw_area_name(r, a));
+        }
+        sw_facts_of_household(e, h, &facts);
+        for (uint32_t i = 1; i < facts.stream->n_fields; i++) {
+            const struct sw_value v = facts.value[i];
+            const int64_t bits = v.kind == SW_KBOOL ? v.b : v.i;
+
+            if (v.kind != SW_KUNKNOWN)
+                hash_text(&sum, i,
+                          v.kind == SW_KSTRING
+                              ? sw_value_text(v)
+                              : (struct sw_str){(const char *)&bits, sizeof(bits)});
+        }
     }
+    return sum;
 }
 
 static void check_register(const struct view *v)
 {
     struct checker *c = v->checker;
     uint64_t line = sw_siphash((struct sw_hash_key){0, 0}, v->line, strlen(v->line));
-    uint64_t roll = 0;
+    uint64_t roll = hash_households(v->engine);
     char file[sizeof(c->imported)];
 
-    sw_engine_households(v->engine, hash_household, &roll);
     if (starts(v->line, "register ") && line == c->line) {
         c->applied[INV_SAME_TABLE]++;
         if (v->play->rows[SW_ACK_STORED] > 0 || roll != c->roll)
@@ -884,65 +915,67 @@ static void check_search(const struct view *v)
     }
 }
 
-struct income_check {
-    const struct view *v;
-    struct sw_engine *view;
-    uint32_t rows, rank, of; /* all but `rows` are those of the previous row */
-    enum sw_income_group group;
-    int64_t left;
-};
-
-/* Returns what is left per head according to the household's own page, or INT64_MIN if unknown. */
-static int64_t left_on_page(struct sw_engine *view, uint32_t household)
+static size_t income_group(const struct sw_json *row)
 {
-    struct sw_buf text = {0};
-    struct sw_jw w = {.out = &text};
-    const char *left;
-    int64_t yuan;
+    static const char *const order[] = {"unsupported", "supported", "wanted", "unknown"};
+    size_t i = 0;
 
-    sw_jw_object(&w);
-    sw_income_put(view, household, &w);
-    left = strstr(text.p, "\"left\":");
-    yuan = left == NULL ? INT64_MIN : strtoll(left + strlen("\"left\":"), NULL, 10);
-    sw_buf_free(&text);
-    return yuan;
+    while (i < SW_COUNTOF(order) &&
+           !sw_str_is(sw_json_text(sw_json_get(row, "income_group"), "name"), order[i]))
+        i++;
+    return i;
 }
 
-static void check_income_row(void *ctx, const struct sw_income_row *r)
+/* Checks that a row may follow `last`, which is NULL for the first. */
+static bool is_in_order(const struct sw_json *last, const struct sw_json *row)
 {
-    struct income_check *c = ctx;
-    uint32_t h = sw_registry_household(&c->view->registry, r->household);
-    bool is_first = c->rank == c->of;
+    if (last == NULL || sw_json_int(last, "rank") == sw_json_int(last, "household_count"))
+        return sw_json_int(row, "rank") == 1;
+    return sw_json_int(row, "rank") == sw_json_int(last, "rank") + 1 &&
+           (income_group(row) == income_group(last)
+                ? sw_json_int(row, "net_income") >= sw_json_int(last, "net_income")
+                : income_group(row) > income_group(last));
+}
 
-    c->v->checker->applied[INV_INCOMES]++;
-    if (r->rank != (is_first ? 1 : c->rank + 1) ||
-        (!is_first && (r->group == c->group ? r->income.left < c->left : r->group < c->group)) ||
-        (r->income.is_known ? r->income.left : INT64_MIN) != left_on_page(c->view, h) ||
-        (r->is_due && (!r->income.is_near || r->open_case != 0)))
-        violated(c->v->checker, INV_INCOMES, "%.*s has rank %u", SW_STR_ARG(r->household), r->rank);
-    *c =
-        (struct income_check){c->v, c->view, c->rows + 1, r->rank, r->of, r->group, r->income.left};
+static bool agrees_with_household(struct sw_engine *view, const struct sw_json *row)
+{
+    const struct sw_income own =
+        sw_income_of(view, sw_registry_household(&view->registry, household_in(row)));
+
+    return own.is_known == (sw_json_get(row, "net_income") != NULL) &&
+           own.left == sw_json_int(row, "net_income") &&
+           (!sw_json_is_true(row, "is_visit_due") ||
+            (own.is_near && sw_json_get(row, "case") == NULL));
 }
 
 /* Checks the income list after the lines that can change incomes or the register. */
 static void check_incomes(const struct view *v)
 {
     const struct sw_registry *r = &v->engine->registry;
-    struct income_check c = {.v = v};
-    struct sw_viewer all;
+    struct sw_arena arena = {0};
+    const struct sw_json *rows;
+    struct sw_engine *view;
     uint32_t current = 0;
 
     if (strstr(v->line, "income") == NULL && strstr(v->line, "erase") == NULL &&
         strstr(v->line, "merge") == NULL && !starts(v->line, "retract"))
         return;
-    sw_viewer_administrator(v->engine, v->engine->now, &all);
-    c.view = sw_viewer_view(v->engine, &all);
-    sw_viewer_incomes(v->engine, &all, SW_NONE, check_income_row, &c);
+    view = sw_view_open(v->engine, v->engine->rules, v->engine->today);
+    rows = read_listing(&sw_income_resource, v->engine, "{}", &arena);
+    for (const struct sw_json *last = NULL, *row = rows->first; row != NULL;
+         last = row, row = row->next) {
+        v->checker->applied[INV_INCOMES]++;
+        if (!is_in_order(last, row) || !agrees_with_household(view, row))
+            violated(v->checker, INV_INCOMES, "%.*s has rank %lld", SW_STR_ARG(household_in(row)),
+                     (long long)sw_json_int(row, "rank"));
+    }
     for (uint32_t h = 0; h < r->household_id.count; h++)
         current += sw_household_is_current(&r->household[h]) && r->household[h].area != SW_NONE;
-    if (current != c.rows)
-        violated(v->checker, INV_INCOMES, "it has %u of %u households", c.rows, current);
-    sw_view_close(c.view);
+    if (current != rows->count)
+        violated(v->checker, INV_INCOMES, "it has %u of %u households", (unsigned int)rows->count,
+                 current);
+    sw_view_close(view);
+    sw_arena_free(&arena);
 }
 
 static void check_staff(const struct view *v)

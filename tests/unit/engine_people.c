@@ -2,10 +2,12 @@
  * have the one owner that its route and the register determine, and the person acting for it must
  * be notified once. The expected owner is computed independently from plain lists, following the
  * description in people.yaml. */
+#include "../listing.h"
 #include "../tap.h"
 #include "engine/notify/notify.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/lists.h>
+#include <shouwang/view/household.h>
 
 static const char schema_text[] = "schema: 1\n"
                                   "timezone: Asia/Shanghai\n"
@@ -715,10 +717,11 @@ static void test_missing(void)
                0);
     send_event(&c, "\"area\":\"610999101201\",\"poor\":false", "registry.household", "household/H",
                1);
-    sw_list_put(c.e, &sw_list_owners, &(struct sw_jw){.out = &list});
+    sw_jw_value(&(struct sw_jw){.out = &list},
+                read_listing(&sw_household_resource, c.e, "{\"unowned\":\"true\"}", &c.e->arena));
     ok_named(strstr(list.p, "\"H0\"") != NULL && strstr(list.p, "\"H1\"") == NULL,
              "by needs_owner");
-    ok_named(strstr(list.p, "\"role\":\"县专干\"") != NULL, "it says who stands in");
+    ok_named(strstr(list.p, "\"label\":\"县专干\"") != NULL, "it says who stands in");
     pass_to(&c, at(&c, "2026-03-03", 9, 0));
     is_int_named((int64_t)c.seen.owners, 1, "the county is notified the next morning");
     is_int(sw_n_ownerless(c.e), 1);

@@ -205,9 +205,12 @@ double service_share_before(struct sw_str village, struct sw_str household)
         sw_buf_char(&text, (char)c);
     must(pclose(list) == 0 && sw_json_parse(&arena, sw_buf_view(&text), &root, &s.err) == SW_OK,
          "listing incomes");
-    row = sw_json_find(sw_json_first(root, "items"), "household", household);
-    share =
-        row == NULL ? 1 : (double)(sw_json_int(row, "rank") - 1) / (double)sw_json_int(row, "of");
+    row = sw_json_first(root, "items");
+    while (row != NULL && !sw_str_eq(sw_json_text(sw_json_get(row, "household"), "id"), household))
+        row = row->next;
+    share = row == NULL ? 1
+                        : (double)(sw_json_int(row, "rank") - 1) /
+                              (double)sw_json_int(row, "household_count");
     sw_buf_free(&text);
     sw_arena_free(&arena);
     return share;

@@ -86,21 +86,14 @@ enum sw_status sw_application_submit(struct sw_call *call, struct sw_application
 
 /* ---- the office --------------------------------------------------------------------------- */
 
+#define NEWEST(FIELD, FIELD_IF)                                                                    \
+    FIELD("newest_application", INTEGER, sw_last_application(sw_call_engine(call)),                \
+          .description = "The highest number so far, for `application dismiss`.")
+
 static enum sw_status application_list(struct sw_call *call)
 {
-    const struct sw_engine *e = sw_call_engine(call);
-    const struct sw_str state = sw_arg(call, "state");
-    const struct sw_application_filter filter = {.state = state.n > 0 ? state : SW_STR("waiting"),
-                                                 .number = sw_arg_number(call, "number", 0),
-                                                 .skip = call->offset,
-                                                 .most = call->limit};
-
-    if (e == NULL)
-        return SW_STATUS_FAILED;
-    call->n_rows = sw_viewer_applications(e, sw_call_viewer(call), &filter, &call->rows);
-    sw_jw_member_int(&call->w, "total", call->n_rows);
-    sw_jw_member_int(&call->w, "newest", sw_last_application(e));
-    return SW_STATUS_OK;
+    SW_PUT_FIELDS(sw_call_result(call), NEWEST);
+    return sw_call_list(call);
 }
 
 static enum sw_status application_accept(struct sw_call *call)
@@ -148,39 +141,30 @@ static enum sw_status application_dismiss(struct sw_call *call)
 
 /* ---- posters ------------------------------------------------------------------------------ */
 
-static struct sw_cell qr_cell(struct sw_call *call, struct sw_str link)
-{
-    struct sw_buf svg = {0};
+#define POSTER(FIELD, FIELD_IF)                                                                    \
+    FIELD("area", AREA, a, "地点", "PLACE")                                                        \
+    FIELD("link", TEXT, link, "网址", "LINK")                                                      \
+    FIELD_IF(sw_qr_svg_put(link.p, &svg), "svg", TEXT, sw_buf_view(&svg), NULL)
 
-    return SW_CELL_IF(sw_qr_svg_put(link.p, &svg), sw_cell_text(sw_buf_move(&svg, &call->arena)));
-}
-
-#define POSTER(COLUMN)                                                                             \
-    COLUMN("place", sw_cell_text(sw_json_text(v, "name")), "地点", "PLACE")                        \
-    COLUMN("link", sw_cell_text(link), "网址", "LINK")                                             \
-    COLUMN("svg", qr_cell(call, link), NULL)
-static const struct sw_column poster_columns[] = {POSTER(SW_COLUMN)};
+#define POSTERS(FIELD, FIELD_IF)                                                                   \
+    FIELD_IF(pages->reply_to.n > 0, "reply_to", TEXT, pages->reply_to,                             \
+             .description = "The number that takes calls for help by SMS.")
 
 static enum sw_status put_posters(struct sw_call *call)
 {
     const struct sw_pages_conf *pages = &sw_call_config(call)->pages;
-    struct sw_buf villages = {0};
-    struct sw_jw w = {.out = &villages};
+    const struct sw_engine *e = sw_call_engine(call);
 
-    sw_jw_object(&w);
-    sw_villages_put(sw_call_engine(call), sw_arg(call, "area"), &w);
-    sw_jw_end(&w);
-    sw_jw_member(&call->w, "reply_to", pages->reply_to);
-    for (const struct sw_json *v =
-             sw_json_first(sw_call_parse(call, sw_buf_view(&villages)), "villages");
-         v != NULL; v = v->next) {
+    SW_PUT_FIELDS(sw_call_result(call), POSTERS);
+    for (uint32_t a = SW_NONE; (a = sw_next_village(e, sw_arg(call, "area"), a)) != SW_NONE;) {
         const struct sw_str link =
             sw_arena_printf(&call->arena, "%.*s/apply?village=%.*s", SW_STR_ARG(pages->address),
-                            SW_STR_ARG(sw_json_text(v, "code")));
+                            SW_STR_ARG(sw_area_code(sw_engine_registry(e), a)));
+        struct sw_buf svg = {0};
 
-        SW_CALL_ROW(call, poster_columns, POSTER);
+        SW_CALL_ITEM(call, SW_SORT_KEY(a), POSTER);
+        sw_buf_free(&svg);
     }
-    sw_buf_free(&villages);
     return SW_STATUS_OK;
 }
 
@@ -205,20 +189,16 @@ const struct sw_operation sw_application_operations[] = {
     {
         .name = "application list",
         .summary = N_("List families' own applications for help"),
-        .details = N_("An application is unconfirmed until its phone's code is entered. Those "
-                      "that match a registered household come first."),
-        .args =
-            SW_ARGS({"state", "STATE", N_("which applications; by default waiting"),
-                     .choices = "waiting|unconfirmed|accepted|closed|dismissed"},
-                    {"number", "NUMBER", N_("only the application with this number, in any state"),
-                     .type = SW_ARG_NUMBER}),
+        .details = N_("An application is unconfirmed until its phone's code is entered. The order "
+                      "priority puts those first that match a registered household."),
         .example = "--state unconfirmed",
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .audit = "list/applications",
         .handler = application_list,
-        .list = &sw_list_applications,
+        .resource = &sw_application_resource,
+        .result = SW_RESULT(NEWEST),
     },
     {
         .name = "application accept",
@@ -286,7 +266,8 @@ const struct sw_operation sw_application_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
         .handler = application_posters,
-        SW_COLUMNS(poster_columns),
+        .item = SW_RESULT(POSTER),
+        .result = SW_RESULT(POSTERS),
     },
     {0},
 };

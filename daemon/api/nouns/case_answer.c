@@ -2,10 +2,10 @@
  * household to another cadre. The server sets the author; a client never names one. */
 #include "workbench.h"
 #include <shouwang/api/staff.h>
-#include <shouwang/engine/household.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/household.h>
 
 /* When looking for an earlier answer or reminder, only this many of a case's newest steps are
  * searched, so that the event loop is not held up. */
@@ -116,13 +116,12 @@ static struct sw_str assignment_id(struct sw_call *call, struct sw_str household
  * cadre would gain permissions by the assignment, and may be a phone that the caller has added. */
 static bool is_established(struct sw_call *call, struct sw_str cadre, struct sw_str household)
 {
-    const struct sw_household_filter own = {.set = SW_HOUSEHOLDS_OWN};
     const struct sw_engine *e = sw_call_engine(call);
     struct sw_viewer v;
 
     return sw_viewer_find(e, cadre, sw_call_viewer(call)->now, &call->arena, &v) &&
            (sw_viewer_access(e, &v, household) == SW_ACCESS_STAFF ||
-            sw_viewer_households(e, &v, &own, &call->w) > 0);
+            sw_viewer_household_count(e, &v, SW_HOUSEHOLDS_OWN) > 0);
 }
 
 /* Handles `household assign`: assigns a household to another cadre by changing its current

@@ -194,9 +194,9 @@ static enum sw_status confirm_erasure(struct sw_call *call)
 
 static enum sw_status application_erase(struct sw_call *call)
 {
-    const struct sw_application_filter filter = {.number = sw_arg_number(call, "application", 0)};
+    const int64_t number = sw_arg_number(call, "application", 0);
 
-    if (sw_viewer_applications(sw_call_engine(call), sw_call_viewer(call), &filter, NULL) == 0)
+    if (!sw_application_is_visible(sw_call_engine(call), sw_call_viewer(call), number))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no such application"));
     sw_call_event_command(call);
     sw_call_then(call, confirm_erasure);

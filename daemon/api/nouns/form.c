@@ -1,8 +1,8 @@
 /* form.c - fills a paper form for a case. */
 #include "api/forms/forms.h"
 #include "workbench.h"
-#include <shouwang/engine/household.h>
 #include <shouwang/result/fact.h>
+#include <shouwang/view/household.h>
 
 /* Returns the form with this name or label, or records an error and returns NULL. */
 static const struct sw_form *find_form(struct sw_call *call, struct sw_str name)

@@ -1,130 +1,17 @@
 /* household.c - operations on registered households: listing and ending them. */
 #include "api/ids.h"
-#include "config/config.h"
-#include "household_export.h"
 #include "workbench.h"
-#include <shouwang/api/daemon.h>
-#include <shouwang/base/charset.h>
-#include <shouwang/base/csv.h>
-#include <shouwang/base/file.h>
 #include <shouwang/model/registry.h>
-#include <shouwang/report/statistics.h>
-#include <shouwang/report/text_table.h>
+#include <shouwang/view/household.h>
 #include <shouwang/view/proposal.h>
-
-enum { FILE_MAX = 1 << 20, COLUMNS_MAX = 64 };
-
-/* ---- household list ----------------------------------------------------------------------- */
-
-struct household_listing {
-    struct sw_call *call;
-    struct sw_str area, codes; /* from sw_filter_area_arg() */
-    /* the template for each household's row: the second line of roll.csv in the rule folder */
-    struct sw_csv_row cells;
-    /* the table of households being built; NULL if the output is JSON */
-    struct sw_text_table *table;
-    /* A placeholder, such as "{{twon}}", that names no field of a household; NULL if there is none.
-     * The placeholders come from roll.csv, the file in the rule folder that defines the columns of
-     * the household list. */
-    struct sw_str unknown;
-};
-
-/* Fills in one cell of the row template (roll.csv) for a household. Returns the household's field
- * for a placeholder such as "{{name}}", and otherwise the cell's own text. */
-static struct sw_str fill_cell(struct household_listing *l, struct sw_str cell,
-                               const struct sw_named_text *text, size_t n)
-{
-    struct sw_str name = sw_str_trim(cell);
-    const struct sw_named_text *found;
-
-    if (!sw_str_starts(name, SW_STR("{{")) || name.n < 4)
-        return cell;
-    name = sw_str_trim(sw_str_sub(name, 2, name.n - 4));
-    found = sw_text_named(text, n, name);
-    if (found == NULL)
-        l->unknown = name;
-    return found == NULL ? SW_STR("") : found->value;
-}
-
-static void add_household(void *ctx, const struct sw_named_text *text, size_t n)
-{
-    struct household_listing *l = ctx;
-    const struct sw_named_text *monitored = sw_text_named(text, n, SW_STR("monitored"));
-    bool is_monitored = monitored != NULL && sw_str_is(monitored->value, SW_YES);
-
-    if (!sw_area_matches(sw_text_named(text, n, SW_STR("area"))->value, l->area, l->codes) ||
-        (sw_arg_flag(l->call, "monitored") && !is_monitored) || !sw_call_next_row(l->call))
-        return;
-    for (size_t i = 0; i < l->cells.n; i++)
-        sw_text_table_add(l->table, fill_cell(l, l->cells.field[i], text, n));
-    if (l->table != NULL)
-        return;
-    sw_jw_object(&l->call->rows);
-    for (size_t i = 0; i < n; i++) {
-        sw_jw_key_str(&l->call->rows, text[i].name);
-        sw_jw_str(&l->call->rows, text[i].value);
-    }
-    sw_jw_end(&l->call->rows);
-}
-
-/* Creates the empty output table of `household list`. Its columns are defined by roll.csv in the
- * rule folder, whose first line has the titles and whose second line has placeholders such as
- * "{{town}}". Records an error if that file is unreadable or malformed. */
-static enum sw_status start_table(struct household_listing *l)
-{
-    struct sw_arena *arena = &l->call->arena;
-    const char *path = sw_arena_printf(arena, "%s/roll.csv", l->call->config->rules).p;
-    struct sw_heading headings[COLUMNS_MAX];
-    struct sw_buf raw = {0};
-    struct sw_buf text = {0};
-    struct sw_csv_row titles;
-    struct sw_err err;
-    bool is_read = sw_file_read(path, FILE_MAX, &raw, &err) == SW_OK &&
-                   sw_charset_utf8(sw_buf_view(&raw), &text, &err) == SW_OK;
-    struct sw_csv csv = {.rest = sw_buf_move(&text, arena)};
-
-    sw_buf_free(&raw);
-    if (!is_read)
-        return sw_call_error(l->call, &err);
-    if (!sw_csv_next(&csv, arena, &titles) || !sw_csv_next(&csv, arena, &l->cells) ||
-        titles.fault != NULL || l->cells.fault != NULL || titles.n != l->cells.n ||
-        titles.n > COLUMNS_MAX)
-        return sw_call_fail(l->call, SW_STATUS_FAILED,
-                            _("%s: one line of titles, and one that says what stands below each, "
-                              "such as {{town}}"),
-                            path);
-    for (size_t i = 0; i < titles.n; i++)
-        headings[i] = (struct sw_heading){sw_arena_str(arena, titles.field[i]).p, SW_ALIGN_LEFT};
-    l->table = sw_text_table_new(headings, titles.n);
-    return SW_STATUS_OK;
-}
 
 static enum sw_status household_list(struct sw_call *call)
 {
-    struct household_listing l = {.call = call};
-
-    if (sw_call_engine(call) == NULL)
-        return SW_STATUS_FAILED;
-    if (!sw_filter_area_arg(call, &l.area, &l.codes))
-        return SW_STATUS_INVALID;
-    if ((call->output == SW_OUTPUT_TABLE || call->output == SW_OUTPUT_CSV) &&
-        start_table(&l) != SW_STATUS_OK)
-        return SW_STATUS_FAILED;
-    (sw_arg_flag(call, "ended") ? sw_engine_ended_households
-                                : sw_engine_households)(call->engine, add_household, &l);
-    if (call->output == SW_OUTPUT_CSV)
-        sw_text_table_print_csv(l.table, call->text);
-    else if (l.table != NULL)
-        sw_text_table_print(l.table, l.unknown.p == NULL ? call->text : NULL);
-    if (l.unknown.p == NULL)
-        return SW_STATUS_OK;
-    return sw_call_fail(call, SW_STATUS_FAILED,
-                        _("roll.csv: nothing is called %.*s; `shouwang household list --format "
-                          "json` shows the fields"),
-                        SW_STR_ARG(l.unknown));
+    if (call->api != NULL && !call->is_in_child &&
+        sw_household_list_is_slow(sw_call_engine(call), &call->args))
+        return sw_call_in_child(call, sw_call_list);
+    return sw_call_list(call);
 }
-
-/* ---- household end and restore ------------------------------------------------------------ */
 
 static enum sw_status set_ended(struct sw_call *call, bool ends)
 {
@@ -169,43 +56,33 @@ static enum sw_status household_restore(struct sw_call *call)
 const struct sw_operation sw_household_operations[] = {
     {
         .name = "household list",
-        .summary = N_("List the registered households"),
-        .details = N_("Tables and CSV have the columns that roll.csv in the rule folder defines. "
-                      "JSON has every field."),
-        .args = SW_ARGS(SW_ARG_AREA,
-                        {"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG},
-                        {"ended", NULL, N_("list the households that have ended instead"),
-                         .type = SW_ARG_FLAG}),
+        .summary = N_("List or search the registered households"),
+        .details = N_("CSV and workbooks also have a column for each fact of schema.yaml. A search "
+                      "includes ended households, has whole matches first, and stops at 500 unless "
+                      "the limit is higher."),
         .example = "--monitored --format csv",
-        .place = SW_RUNS_ON_DATABASE,
+        .place = SW_RUNS_ON_ENGINE,
+        .is_quick = true,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "area",
+        .filters_by_area = true,
+        .audit = "list/households",
         .handler = household_list,
-        .has_own_csv = true,
+        .resource = &sw_household_resource,
     },
     {
         .name = "household export",
         .summary = N_("Export the roll in the columns of the national system"),
         .details = N_("There is one row for each person. The file can be corrected and imported."),
-        .args = SW_ARGS(SW_ARG_AREA,
-                        {"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG}),
         .example = "--monitored --format csv",
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_EXPORT,
         .scope = "area",
         .needs_fresh_login = true,
         .audit = "export/roll",
-        .handler = sw_household_export,
-        SW_COLUMNS(sw_resident_columns),
-    },
-    {
-        .name = "household unowned",
-        .summary = N_("List the households that lack a cadre, and their stand-ins"),
-        .example = "",
-        .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .filters_by_area = true,
-        .audit = "list/owners",
-        .handler = sw_call_county_list,
-        .list = &sw_list_owners,
+        .handler = sw_call_list,
+        .resource = &sw_resident_resource,
+        .omits_empty_columns = true,
     },
     {
         .name = "household end",

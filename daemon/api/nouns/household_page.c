@@ -4,70 +4,10 @@
 #include <shouwang/api/household.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/engine/income.h>
-#include <shouwang/store/query.h>
+#include <shouwang/view/correction.h>
 
-enum { TASKS_SHOWN = 30, ROWS_MAX = 100 };
 enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_BYTES = 20 };
 enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4 };
-
-/* ---- tasks -------------------------------------------------------------------------------- */
-
-struct task_list {
-    struct sw_call *call;
-    bool has_rows; /* each task gets the members of its household's row */
-    /* the number of tasks of SW_INCOME_UNKNOWN_RULE to leave out, because they are shown apart */
-    uint32_t left_out;
-    uint32_t n, most;
-};
-
-static void put_task(void *ctx, const struct sw_task_row *t)
-{
-    struct task_list *list = ctx;
-    struct sw_call *call = list->call;
-
-    if ((list->left_out > 0 && sw_str_is(t->rule, SW_INCOME_UNKNOWN_RULE)) ||
-        list->n++ >= list->most)
-        return;
-    sw_jw_object(&call->w);
-    sw_jw_member(&call->w, "day", sw_call_local_date(call, t->opened));
-    sw_jw_member(&call->w, "text", t->text);
-    sw_jw_member(&call->w, "rule", t->rule);
-    if (list->has_rows)
-        sw_viewer_household_row(sw_call_engine(call), call->viewer, t->household, &call->w);
-    sw_jw_end(&call->w);
-}
-
-/* Writes the open tasks of the households in `ids`, a JSON array, and frees that buffer. */
-static void put_tasks(struct task_list list, struct sw_buf *ids)
-{
-    struct sw_call *call = list.call;
-    struct sw_query *q = sw_call_database(call);
-    struct sw_err err;
-
-    sw_jw_list(&call->w, "tasks");
-    call->has_store_failed |=
-        q == NULL || sw_query_tasks_of(q, sw_buf_view(ids), list.most + list.left_out + 1, put_task,
-                                       &list, &err) != SW_OK;
-    sw_jw_end(&call->w);
-    sw_jw_flag(&call->w, "more_tasks", list.n > list.most);
-    sw_buf_free(ids);
-}
-
-void sw_own_tasks_put(struct sw_call *call, uint32_t most)
-{
-    const struct sw_household_filter own = {
-        .set = SW_HOUSEHOLDS_OWN, .only_ids = true, .most = UINT32_MAX};
-    struct sw_buf ids = {0};
-    struct sw_jw w = {.out = &ids};
-    uint32_t unknown = sw_viewer_income_week(sw_call_engine(call), call->viewer, &call->w);
-
-    sw_jw_array(&w);
-    sw_viewer_households(sw_call_engine(call), call->viewer, &own, &w);
-    sw_jw_end(&w);
-    put_tasks((struct task_list){.call = call, .has_rows = true, .left_out = unknown, .most = most},
-              &ids);
-}
 
 /* ---- the page ----------------------------------------------------------------------------- */
 
@@ -89,6 +29,11 @@ static const struct sw_household *find_household(struct sw_call *call, struct sw
     return &r->household[household];
 }
 
+static uint32_t index_of(struct sw_call *call, struct sw_str id)
+{
+    return sw_registry_household(sw_engine_registry(sw_call_engine(call)), id);
+}
+
 static struct sw_str subject_of(struct sw_call *call, struct sw_str id)
 {
     return sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(id));
@@ -106,21 +51,13 @@ static bool can_record_visits(struct sw_call *call)
 
 enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
 {
-    struct sw_buf ids = {0};
-    struct sw_jw w = {.out = &ids};
-
     if (find_household(call, &id, SW_ACCESS_STAFF) == NULL)
         return SW_STATUS_NOT_FOUND;
     if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
         sw_audit_view(call, subject_of(call, id));
     call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
                            sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
-    sw_viewer_household(sw_call_engine(call), call->viewer, id, &call->w);
-    sw_jw_array(&w);
-    sw_jw_str(&w, id);
-    sw_jw_end(&w);
-    put_tasks((struct task_list){.call = call, .most = TASKS_SHOWN}, &ids);
-    sw_savings_choices_put(&call->w);
+    sw_household_document_put(sw_call_result(call), index_of(call, id));
     return SW_STATUS_OK;
 }
 
@@ -194,7 +131,7 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
         /* A form may have been queued offline for days, so a stale revision gives a note and not an
          * error. */
         if (sw_str_int(visit.revision, &revision) &&
-            revision != sw_household_revision(sw_call_engine(call), id))
+            revision != sw_household_revision(sw_call_engine(call), index_of(call, id)))
             sw_call_note(call, _("The household's figures have changed since you opened the page. "
                                  "Every change is listed there; please check them."));
         submit_correction(call, id, &visit, SW_STR("入户核实"));
@@ -234,14 +171,16 @@ static struct sw_str own_village(struct sw_call *call, struct sw_str code)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
+    struct sw_result out = *sw_call_result(call);
     const struct sw_json *village;
 
+    out.w = &w;
     sw_jw_array(&w);
-    sw_viewer_villages(sw_call_engine(call), call->viewer, &w);
+    sw_viewer_villages(&out);
     sw_jw_end(&w);
     village = sw_json_find(sw_call_parse(call, sw_buf_view(&text))->first, "code", code);
     sw_buf_free(&text);
-    return village == NULL ? SW_STR("") : sw_json_text(village, "name");
+    return village == NULL ? SW_STR("") : sw_json_text(village, "full_name");
 }
 
 enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report r)
@@ -285,29 +224,15 @@ static enum sw_status household_visit(struct sw_call *call)
                                                 sw_arg(call, "note"), sw_arg(call, "revision")});
 }
 
-static enum sw_status household_roll(struct sw_call *call)
-{
-    call->limit = call->limit < ROWS_MAX ? call->limit : ROWS_MAX;
-    call->n_rows = sw_viewer_households(
-        sw_call_engine(call), sw_call_viewer(call),
-        &(struct sw_household_filter){.area = sw_arg(call, "area"),
-                                      .only_monitored = sw_arg_flag(call, "monitored"),
-                                      .skip = call->offset,
-                                      .most = call->limit},
-        &call->rows);
-    sw_jw_member_int(&call->w, "total", call->n_rows);
-    return SW_STATUS_OK;
-}
+#define WAITING(FIELD, FIELD_IF)                                                                   \
+    FIELD("waiting_count", INTEGER,                                                                \
+          sw_corrections_count(sw_call_engine(call), sw_call_viewer(call)),                        \
+          .description = "The corrections that the caller may approve.")
 
 static enum sw_status correction_list(struct sw_call *call)
 {
-    uint32_t waiting;
-
-    sw_jw_list(&call->w, "rows");
-    waiting = sw_viewer_corrections(sw_call_engine(call), sw_call_viewer(call), ROWS_MAX, &call->w);
-    sw_jw_end(&call->w);
-    sw_jw_member_int(&call->w, "waiting", waiting);
-    return SW_STATUS_OK;
+    SW_PUT_FIELDS(sw_call_result(call), WAITING);
+    return sw_call_list(call);
 }
 
 /* Submits the decision under the person's id, by which the engine checks their roles. */
@@ -321,12 +246,6 @@ static enum sw_status correction_decide(struct sw_call *call)
                              {"reason", reason.n > 0 ? reason : SW_STR("属实")}));
     return SW_STATUS_OK;
 }
-
-static const struct sw_column roll_columns[] = {
-    {.key = "household", "户", "HOUSEHOLD"}, {.key = "place", "地点", "PLACE"},
-    {.key = "family", "户主", "HEAD"},       {.key = "kind", "户类型", "KIND"},
-    {.key = "level", "等级", "LEVEL"},       {.key = "owner", "责任人", "OWNER"},
-};
 
 #define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
 #define CORRECTION                                                                                 \
@@ -346,31 +265,22 @@ const struct sw_operation sw_household_page_operations[] = {
         .scope = "household",
         .audit = "case",
         .handler = household_show,
-    },
-    {
-        .name = "household roll",
-        .summary = N_("List households by falling level, at most 100 at a time"),
-        .args = SW_ARGS({"area", "AREA", N_("only this area, by its full code"), .kind = "area"},
-                        {"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG}),
-        .example = "--monitored",
-        .permission = SW_PERMISSION_WORKBENCH,
-        .scope = "area",
-        .filters_by_area = true,
-        .audit = "list/households",
-        .handler = household_roll,
-        SW_COLUMNS(roll_columns),
+        .result = &sw_household_page_type,
     },
     {
         .name = "household visit",
         .summary = N_("Record a visit, and correct what it found"),
         .details = N_("A correction that lowers an orange or red level waits for a second person."),
-        .args =
-            SW_ARGS(HOUSEHOLD, {"income", "YUAN", .help = N_("the income of the last 12 months")},
-                    {"spent", "YUAN", .help = N_("necessary spending that is not yet on record")},
-                    {"members", "N", .help = N_("the number of members")},
-                    {"savings", "N", .help = N_("the estimate of savings, from 0 to 4")},
-                    {"note", "TEXT", .help = N_("a note on the visit")},
-                    {"revision", "N", .help = N_("the revision that `household show` gave")}),
+        .args = SW_ARGS(
+            HOUSEHOLD,
+            {"income", "YUAN", N_("the income of the last 12 months"), .type = SW_ARG_NUMBER},
+            {"spent", "YUAN", N_("necessary spending that is not yet on record"),
+             .type = SW_ARG_NUMBER},
+            {"members", "N", N_("the number of members"), .type = SW_ARG_NUMBER},
+            {"savings", "N", N_("the estimate of savings, from 0 to 4"), .type = SW_ARG_NUMBER},
+            {"note", "TEXT", .help = N_("a note on the visit")},
+            {"revision", "N", N_("the revision that `household show` gave"),
+             .type = SW_ARG_NUMBER}),
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "household",
@@ -380,13 +290,15 @@ const struct sw_operation sw_household_page_operations[] = {
     {
         .name = "household corrections",
         .summary = N_("List the corrections that wait for a second person"),
-        .details = N_("The member \"waiting\" counts those that the caller may approve."),
         .example = "",
-        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_ENGINE,
+        .is_quick = true,
         .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
         .audit = "list/households",
         .handler = correction_list,
+        .resource = &sw_correction_resource,
+        .result = SW_RESULT(WAITING),
     },
     {
         .name = "household approve",

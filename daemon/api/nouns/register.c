@@ -2,40 +2,44 @@
 #include <shouwang/api/call.h>
 #include <shouwang/api/limit.h>
 #include <shouwang/api/subject_hash.h>
+#include <shouwang/model/registry.h>
+#include <shouwang/view/register.h>
 
-/* Calls `lookup` with the value of the call's argument named `argument`, and adds each element of
- * the resulting JSON array to the call's rows. */
-static enum sw_status list_matches(struct sw_call *call, const char *argument,
-                                   void (*lookup)(const struct sw_engine *e, struct sw_str value,
-                                                  struct sw_buf *out))
-{
-    struct sw_buf text = {0};
-    struct sw_json *matches;
-    struct sw_err err;
-
-    lookup(sw_call_engine(call), sw_arg(call, argument), &text);
-    if (sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &matches, &err) != SW_OK)
-        return sw_call_error(call, &err);
-    for (const struct sw_json *v = matches->first; v != NULL; v = v->next) {
-        if (sw_call_next_row(call))
-            sw_jw_value(&call->rows, v);
-    }
-    return SW_STATUS_OK;
-}
+#define FOUND(FIELD, FIELD_IF)                                                                     \
+    FIELD("register_entries", LIST(OBJECT(sw_register_entry_type)),                                \
+          sw_register_find(sw_call_engine(call), sw_arg(call, "name"), &call->w), "找到的",        \
+          "FOUND")
 
 static enum sw_status register_find(struct sw_call *call)
 {
-    return list_matches(call, "name", sw_engine_find_by_name);
+    SW_PUT_FIELDS(sw_call_result(call), FOUND);
+    return SW_STATUS_OK;
 }
+
+static void put_code(void *w, struct sw_str code)
+{
+    sw_jw_str(w, code);
+}
+
+#define CODES(FIELD, FIELD_IF)                                                                     \
+    FIELD("area_codes", LIST(TEXT),                                                                \
+          sw_area_other_codes(r, sw_arg(call, "code"), put_code, &call->w), "区划代码", "CODES")
 
 static enum sw_status register_codes(struct sw_call *call)
 {
-    return list_matches(call, "code", sw_engine_area_codes);
+    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+
+    SW_PUT_FIELDS(sw_call_result(call), CODES);
+    return SW_STATUS_OK;
 }
+
+#define HASHES(FIELD, FIELD_IF)                                                                    \
+    FIELD("hashes", TEXT, sw_subject_hashes(call, sw_subject_hash_key(sw_arg(call, "key"))),       \
+          "散列值", "HASHES", "Sorted 64-bit hashes, big-endian, in base64.")
 
 static enum sw_status put_hashes(struct sw_call *call)
 {
-    sw_subject_hashes_put(call, sw_subject_hash_key(sw_arg(call, "key")));
+    SW_PUT_FIELDS(sw_call_result(call), HASHES);
     return SW_STATUS_OK;
 }
 
@@ -58,11 +62,6 @@ static enum sw_status register_hashes(struct sw_call *call)
     return sw_call_in_child(call, put_hashes);
 }
 
-static const struct sw_column match_columns[] = {
-    {.key = "kind", "类别", "KIND", SW_FORMAT_WORD},
-    {.key = "id", "编号", "ID"},
-};
-
 const struct sw_operation sw_register_operations[] = {
     {
         .name = "register find",
@@ -70,9 +69,10 @@ const struct sw_operation sw_register_operations[] = {
         .args = SW_ARGS({"name", "NAME", N_("a name, or a cadre's phone number"),
                          .is_required = true, .is_positional = true}),
         .example = "石桥村",
+        .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = register_find,
-        SW_COLUMNS(match_columns),
+        .result = SW_RESULT(FOUND),
     },
     {
         .name = "register codes",
@@ -80,8 +80,10 @@ const struct sw_operation sw_register_operations[] = {
         .args = SW_ARGS({"code", "CODE", N_("an area code, or the beginning of one"),
                          .is_required = true, .is_positional = true}),
         .example = "610999101",
+        .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = register_codes,
+        .result = SW_RESULT(CODES),
     },
     {
         .name = "register hashes",
@@ -96,6 +98,7 @@ const struct sw_operation sw_register_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .audit = "export/hashes",
         .handler = register_hashes,
+        .result = SW_RESULT(HASHES),
     },
     {0},
 };

@@ -84,7 +84,7 @@ static void print_county(const struct sw_json *county, FILE *out)
         const char *key, *label, *text;
     } queues[] = {
         {"unowned_household_count", N_("owners      "),
-         N_("households without a cadre of their own: shouwang household unowned")},
+         N_("households without a cadre of their own: shouwang household list --unowned")},
         {"storm_count", N_("storms      "),
          N_("HELD, nothing of them was sent: shouwang storm list")},
         {"backlog_count", N_("backlog     "),

@@ -2,13 +2,13 @@
  * are ready for display, and only for the caller's areas. */
 #include "workbench.h"
 #include "api/uploads/uploads.h"
-#include <shouwang/engine/applications.h>
-#include <shouwang/engine/household.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/engine/staff.h>
 #include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
+#include <shouwang/view/application.h>
 #include <shouwang/view/area_totals.h>
+#include <shouwang/view/correction.h>
 #include <shouwang/view/feed.h>
 #include <shouwang/view/match.h>
 #include <shouwang/view/message.h>
@@ -58,8 +58,7 @@ static int64_t count_troubled_feeds(struct sw_call *call)
 
 static uint32_t count_applications(struct sw_call *call, const char *state)
 {
-    return sw_viewer_applications(sw_call_engine(call), call->viewer,
-                                  &(struct sw_application_filter){.state = sw_str(state)}, NULL);
+    return sw_applications_count(sw_call_engine(call), call->viewer, state);
 }
 
 static int64_t count_unconfirmed_uploads(struct sw_call *call)
@@ -95,8 +94,8 @@ static int64_t count_refused_rows(struct sw_call *call)
     FIELD("at", INSTANT, call->viewer->now, "数据截至", "TIME")                                    \
     FIELD("area_totals", LIST(OBJECT(sw_area_totals_type)), sw_area_totals_put(out), "各地",       \
           "AREAS")                                                                                 \
-    FIELD("correction_count", INTEGER, sw_viewer_corrections(e, call->viewer, 0, NULL),            \
-          "更正复核", "CORRECTIONS")                                                               \
+    FIELD("correction_count", INTEGER, sw_corrections_count(e, call->viewer), "更正复核",          \
+          "CORRECTIONS")                                                                           \
     FIELD_IF(can_manage, "application_count", INTEGER, count_applications(call, "waiting"),        \
              "农户申报", "APPLICATIONS")                                                           \
     FIELD_IF(can_manage, "unconfirmed_count", INTEGER, count_applications(call, "unconfirmed"),    \
@@ -142,47 +141,6 @@ static enum sw_status workbench_map(struct sw_call *call)
 
 /* ---- cases and households ----------------------------------------------------------------- */
 
-static enum sw_status workbench_tasks(struct sw_call *call)
-{
-    const struct sw_viewer_filter filter = {
-        .area = sw_arg(call, "area"),
-        .rule = sw_arg(call, "rule"),
-        .skip = call->offset,
-        .most = call->limit,
-    };
-
-    if (sw_call_engine(call) == NULL)
-        return SW_STATUS_FAILED;
-    call->n_rows =
-        sw_viewer_tasks(sw_call_engine(call), sw_call_viewer(call), &filter, &call->rows, &call->w);
-    sw_jw_member_int(&call->w, "total", call->n_rows);
-    return SW_STATUS_OK;
-}
-
-static enum sw_status put_found(struct sw_call *call)
-{
-    sw_engine_find_households(sw_call_engine(call), sw_call_viewer(call),
-                              sw_str_trim(sw_arg(call, "text")), &call->w);
-    return SW_STATUS_OK;
-}
-
-/* Handles `workbench search`. While the index is far behind, as just after a start, the search has
- * to examine most households and runs in a child process. */
-static enum sw_status workbench_search(struct sw_call *call)
-{
-    enum { UNINDEXED_MAX = 1000 };
-
-    return sw_engine_index_households(sw_call_engine(call), 0) > UNINDEXED_MAX
-               ? sw_call_in_child(call, put_found)
-               : put_found(call);
-}
-
-static const struct sw_column task_columns[] = {
-    {.key = "since", "从哪天起", "SINCE"}, {.key = "place", "地点", "PLACE"},
-    {.key = "name", "户主", "HEAD"},       {.key = "household", "户", "HOUSEHOLD"},
-    {.key = "owner", "责任人", "OWNER"},   {.key = "text", "内容", "TEXT"},
-};
-
 const struct sw_operation sw_workbench_operations[] = {
     {
         .name = "workbench session",
@@ -205,35 +163,6 @@ const struct sw_operation sw_workbench_operations[] = {
         .filters_by_area = true,
         .handler = workbench_map,
         .result = &map_type,
-    },
-    {
-        .name = "workbench tasks",
-        .summary = N_("List the open tasks in the caller's areas, oldest first"),
-        .args = SW_ARGS(
-            {"area", "AREA", N_("only tasks in this area, given by its full code"), .kind = "area"},
-            {"rule", "RULE", .help = N_("only the tasks of the rule with this name")}),
-        .example = "--rule visit_monitored",
-        .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .scope = "area",
-        .filters_by_area = true,
-        .audit = "list/tasks",
-        .handler = workbench_tasks,
-        SW_COLUMNS(task_columns),
-    },
-    {
-        .name = "workbench search",
-        .summary = N_("Find up to 50 households by name, phone, identity number or id"),
-        .args = SW_ARGS({"text", "TEXT",
-                         N_("a name or part of one, a whole number, or the last four or more "
-                            "characters of an id"),
-                         .is_required = true, .is_positional = true}),
-        .example = "张三",
-        .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .filters_by_area = true,
-        .audit = "list/households",
-        .handler = workbench_search,
     },
     {0},
 };

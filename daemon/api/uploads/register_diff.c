@@ -2,6 +2,7 @@
  * persons that a whole list omits. See <shouwang/api/register_diff.h>. */
 #include "engine/feeds/retraction.h"
 #include "register_diff_internal.h"
+#include "view/facts.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/cloudevent.h>
 #include <stdlib.h>

@@ -285,19 +285,3 @@ uint32_t sw_area_listed(struct sw_engine *e, uint32_t area)
     }
     return has_list ? most : sw_area_households(&e->registry, area);
 }
-
-/* ---- codes -------------------------------------------------------------------------------- */
-
-static void put_code(void *ctx, struct sw_str code)
-{
-    sw_jw_str(ctx, code);
-}
-
-void sw_engine_area_codes(const struct sw_engine *e, struct sw_str begin, struct sw_buf *out)
-{
-    struct sw_jw w = {.out = out};
-
-    sw_jw_array(&w);
-    sw_area_other_codes(&e->registry, begin, put_code, &w);
-    sw_jw_end(&w);
-}

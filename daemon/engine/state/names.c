@@ -154,35 +154,3 @@ bool sw_area_has_name(const struct sw_registry *r, uint32_t area, struct sw_str 
     }
     return false;
 }
-
-static void put_called(struct sw_jw *w, const char *kind, struct sw_str id)
-{
-    sw_jw_object(w);
-    sw_jw_member(w, "kind", sw_str(kind));
-    sw_jw_member(w, "id", id);
-    sw_jw_end(w);
-}
-
-void sw_engine_find_by_name(const struct sw_engine *e, struct sw_str name, struct sw_buf *out)
-{
-    const struct sw_registry *r = &e->registry;
-    struct sw_jw w = {.out = out};
-
-    sw_jw_array(&w);
-    for (uint32_t i = 0; i < r->area_code.count; i++) {
-        if (r->area[i].is == i && !r->area[i].is_part && sw_area_has_name(r, i, name))
-            put_called(&w, "area", sw_area_code(r, i));
-    }
-    for (uint32_t i = 0; i < r->cadre_id.count; i++) {
-        if (r->cadre[i].is_retracted)
-            continue;
-        if (sw_str_eq(sw_revealed(e, sw_registry_text(r, r->cadre[i].name)), name) ||
-            sw_str_eq(sw_revealed(e, sw_registry_text(r, r->cadre[i].phone)), name))
-            put_called(&w, "cadre", sw_intern_text(&r->cadre_id, i));
-    }
-    for (uint32_t i = 0; i < r->team_id.count; i++) {
-        if (!r->team[i].is_retracted && sw_str_eq(sw_registry_text(r, r->team[i].name), name))
-            put_called(&w, "team", sw_intern_text(&r->team_id, i));
-    }
-    sw_jw_end(&w);
-}

@@ -32,7 +32,7 @@
         " AND (?4 = 0 OR number = ?4) AND (?5 = 0 OR state <> 2)"                                  \
         " ORDER BY id DESC LIMIT ?6"
 #define TASK_COLUMNS                                                                               \
-    "SELECT household, area, rule, unseal('task.text', text), opened, closed FROM task"
+    "SELECT household, area, rule, unseal('task.text', text), opened, closed, id FROM task"
 #define AUDIT(which)                                                                               \
     "SELECT seq, at, kind, subject, unseal('audit_record.person', person),"                        \
     " unseal('audit_record.data', data)"                                                           \
@@ -63,11 +63,7 @@ static const char *const texts[QUERY_PERSISTED] = {
         " sender, feed, is_whole, id, ended, unseal('rejected.note', note) FROM rejected"
         " WHERE id BETWEEN ?2 AND ?3 AND (?4 = '' OR feed = ?4) AND (?5 = '' OR reason = ?5)"
         " AND at >= ?6 AND (?7 = 0 OR ended = 0) ORDER BY id DESC LIMIT ?1",
-    [QUERY_TASKS] =
-        TASK_COLUMNS " WHERE (closed IS NULL OR ?2 <> 0) AND unseen = 0 ORDER BY id DESC LIMIT ?1",
-    [QUERY_TASKS_OF] =
-        TASK_COLUMNS " WHERE closed IS NULL AND unseen = 0 AND household IN"
-                     " (SELECT value FROM json_each(?2)) ORDER BY opened, id LIMIT ?1",
+    [QUERY_TASKS] = TASK_COLUMNS " WHERE id < ?1 AND unseen = 0 ORDER BY id DESC",
     [QUERY_MISSED] = TASK_COLUMNS " WHERE rule = '" SW_TASK_MISSED "' ORDER BY id",
     [QUERY_INPUTS] = "SELECT 'inputs.event', n_event FROM service"
                      " UNION ALL SELECT 'inputs.reply', n_reply FROM service"

@@ -14,6 +14,17 @@ enum { TICKET_MAX = 64 };
 
 /* ---- the form ----------------------------------------------------------------------------- */
 
+static void put_villages(const struct sw_engine *e, struct sw_str area, struct sw_jw *w)
+{
+    struct sw_result out = sw_result_open(e, NULL, w);
+
+    sw_jw_list(w, "villages");
+    for (uint32_t a = SW_NONE; (a = sw_next_village(e, area, a)) != SW_NONE;)
+        SW_PUT(&out, AREA, a);
+    sw_jw_end(w);
+    sw_result_close(&out);
+}
+
 /* Returns a field with dashes in place of tildes, so that it cannot hold a pseudonym. */
 static struct sw_str typed(struct sw_request *r, const char *name)
 {
@@ -41,7 +52,7 @@ enum sw_status sw_get_apply(struct sw_request *r)
     for (size_t i = 0; i < SW_COUNTOF(kept) && r->status != 200; i++)
         sw_jw_member(w, kept[i], typed(r, kept[i]));
     sw_jw_flag(w, "has_village", sw_is_village(e, sw_field(r, "village")));
-    sw_villages_put(e, sw_field(r, "village"), w);
+    put_villages(e, sw_field(r, "village"), w);
     sw_jw_list(w, "kinds");
     for (size_t i = 0; i < kinds->n; i++) {
         sw_jw_object(w);

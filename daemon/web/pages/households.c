@@ -3,6 +3,8 @@
  * rules for all of these are in api/nouns/household_page.c. */
 #include "request.h"
 #include <shouwang/api/household.h>
+#include <shouwang/view/income.h>
+#include <shouwang/view/task.h>
 
 enum { PER_PAGE = 30 };
 
@@ -26,8 +28,7 @@ static void confirm(struct sw_request *r, struct sw_str back)
 
 static uint32_t count_households(struct sw_request *r, enum sw_household_set set)
 {
-    return sw_viewer_households(sw_call_engine(r->call), &r->viewer,
-                                &(struct sw_household_filter){.set = set}, &r->call->w);
+    return sw_viewer_household_count(sw_call_engine(r->call), &r->viewer, set);
 }
 
 /* Writes the page of "households" that the fields `name` and `skip` select. */
@@ -41,14 +42,16 @@ static void put_households(struct sw_request *r, enum sw_household_set set)
     uint32_t total;
 
     sw_jw_list(&call->w, "households");
-    total = sw_viewer_households(sw_call_engine(call), &r->viewer, &filter, &call->w);
+    total = sw_viewer_households(sw_call_result(call), &filter);
     sw_jw_end(&call->w);
     sw_jw_member_int(&call->w, "of", total);
     sw_jw_member_int(&call->w, "next", filter.skip + PER_PAGE < total ? filter.skip + PER_PAGE : 0);
     /* Do not echo a search text that may hold a pseudonym, because the response would show its
      * clear value. */
     sw_jw_member(&call->w, "wanted", sw_str_has(filter.name, "~") ? SW_STR("") : filter.name);
-    sw_savings_choices_put(&call->w);
+    sw_jw_list(&call->w, "savings_choices");
+    sw_savings_choices_put(sw_call_result(call));
+    sw_jw_end(&call->w);
     put_once(r);
     sw_audit_view(call, SW_STR("list/households"));
     call->is_responsible = true;
@@ -93,12 +96,23 @@ enum sw_status sw_post_savings(struct sw_request *r)
     return n_chosen > 0 ? status : sw_call_fail(r->call, SW_STATUS_INVALID, "还没有选，至少估一户");
 }
 
+static void put_tasks(struct sw_call *call)
+{
+    bool has_more;
+
+    sw_jw_list(&call->w, "tasks");
+    has_more = sw_own_tasks_put(sw_call_result(call), PER_PAGE);
+    sw_jw_end(&call->w);
+    sw_jw_flag(&call->w, "more_tasks", has_more);
+}
+
 enum sw_status sw_get_week(struct sw_request *r)
 {
     struct sw_call *call = r->call;
 
     sw_put_own_cases(r, "cases", SW_CASES_TO_ANSWER, SW_STR(""));
-    sw_own_tasks_put(call, PER_PAGE);
+    sw_income_week_put(sw_call_result(call));
+    put_tasks(call);
     sw_audit_view(call, SW_STR("list/households"));
     call->is_responsible = true;
     r->page = "phone/week.html";
@@ -135,7 +149,7 @@ enum sw_status sw_post_household(struct sw_request *r)
 enum sw_status sw_get_report(struct sw_request *r)
 {
     sw_jw_list(&r->call->w, "villages");
-    sw_viewer_villages(sw_call_engine(r->call), &r->viewer, &r->call->w);
+    sw_viewer_villages(sw_call_result(r->call));
     sw_jw_end(&r->call->w);
     put_once(r);
     r->page = "phone/report.html";

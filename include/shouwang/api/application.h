@@ -4,7 +4,7 @@
 #define SHOUWANG_API_APPLICATION_H
 
 #include <shouwang/api/call.h>
-#include <shouwang/engine/applications.h>
+#include <shouwang/view/application.h>
 
 /* The public form as it was typed. The strings are NUL-terminated. */
 struct sw_application_form {

@@ -8,15 +8,11 @@
 #define SHOUWANG_API_HOUSEHOLD_H
 
 #include <shouwang/api/call.h>
-#include <shouwang/engine/household.h>
+#include <shouwang/view/household.h>
 
-/* Writes the page of the household `id` (sw_viewer_household()) with its open "tasks" and the
- * members of sw_savings_choices_put(), and queues the audit record of that view. */
+/* Writes the page of the household `id` (sw_household_page_type), and queues the audit record of
+ * that view. */
 enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id);
-/* Writes the member "tasks": the oldest `most` open tasks of the caller's own households. Each has
- * "day", "text", "rule" and its household's row. "more_tasks" says that there are further ones.
- * Also writes the members of sw_viewer_income_week(), whose tasks are not repeated. */
-void sw_own_tasks_put(struct sw_call *call, uint32_t most);
 
 /* What a visitor typed, as NUL-terminated texts. Each may be empty. */
 struct sw_visit {

@@ -20,8 +20,8 @@ struct sw_hash_key sw_subject_hash_key(struct sw_str text);
 uint64_t sw_subject_hash(struct sw_hash_key key, enum sw_hashed_subject kind, struct sw_str id);
 
 struct sw_call;
-/* Writes the member "hashes", for all persons and households of the register, to the call's result.
+/* Returns the hashes of all persons and households of the register, in base64 in the call's arena.
  * This takes time linear in the register, so call it in a child of the daemon. */
-void sw_subject_hashes_put(struct sw_call *call, struct sw_hash_key key);
+struct sw_str sw_subject_hashes(struct sw_call *call, struct sw_hash_key key);
 
 #endif

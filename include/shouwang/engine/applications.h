@@ -1,12 +1,8 @@
 /* applications.h - families' own applications for help (农户自主申报): their events, and how pages
- * read them. Layer: engine.
- *
- * Functions that take a JSON writer add to the object or array that is open. Names, phones and the
- * applicant's words are written as pseudonyms. */
+ * read them. Layer: engine. */
 #ifndef SHOUWANG_ENGINE_APPLICATIONS_H
 #define SHOUWANG_ENGINE_APPLICATIONS_H
 
-#include <shouwang/engine/lists.h>
 #include <shouwang/engine/viewer.h>
 
 /* ---- events ------------------------------------------------------------------------------- */
@@ -36,11 +32,6 @@
 int32_t sw_applications_per_network(const struct sw_engine *e);
 /* Returns the number of applications in the state "unconfirmed". */
 uint32_t sw_unconfirmed_applications(const struct sw_engine *e);
-/* Checks whether `code` is the code of a village, that is, of an area that has households. */
-bool sw_is_village(const struct sw_engine *e, struct sw_str code);
-/* Writes the list "villages", as {"code", "name"}: those within the area with this code, or all if
- * there is no such area. */
-void sw_villages_put(const struct sw_engine *e, struct sw_str area, struct sw_jw *w);
 /* Returns the kinds of hardship that self.report allows, or NULL if the schema declares none. They
  * are borrowed from the active rules. */
 const struct sw_enum *sw_hardship_kinds(const struct sw_engine *e);
@@ -59,24 +50,6 @@ struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,
 
 /* ---- the office --------------------------------------------------------------------------- */
 
-/* The columns of an application's row. This list has no `put`. */
-extern const struct sw_county_list sw_list_applications;
-
-struct sw_application_filter {
-    struct sw_str state; /* such as "waiting" */
-    int64_t number;      /* if not 0, selects only this application, in any state */
-    uint32_t skip, most;
-};
-/* Writes one page of the matching applications in the viewer's areas to the open array, and returns
- * the number of all matches. Registered names come first. Waiting applications are then sorted
- * oldest first, and the others newest first. */
-uint32_t sw_viewer_applications(const struct sw_engine *e, const struct sw_viewer *v,
-                                const struct sw_application_filter *filter, struct sw_jw *w);
-/* Writes the list "applications": the rows of those that were accepted into the case with this
- * number, oldest first. */
-void sw_case_applications_put(const struct sw_engine *e, int64_t number, struct sw_jw *w);
-/* Returns the number of the case into which an application was accepted, or 0. */
-int64_t sw_application_case(const struct sw_engine *e, int64_t number);
 /* Returns the number of the newest application, or 0. */
 uint32_t sw_last_application(const struct sw_engine *e);
 /* Returns an instant before which all applications in the state "expired" arrived, or 0 if there

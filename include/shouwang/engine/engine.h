@@ -256,13 +256,6 @@ struct sw_json;
 /* Appends the registered person with this id to `out` as a JSON object, with the name and identity
  * number masked. Returns false if no person has this id. */
 bool sw_engine_person(const struct sw_engine *e, struct sw_str id, struct sw_buf *out);
-/* Looks up the areas, cadres and teams that have this name, and the cadres that have it as their
- * phone. Appends them to `out` as a JSON array of {"kind","id"}. */
-void sw_engine_find_by_name(const struct sw_engine *e, struct sw_str name, struct sw_buf *out);
-/* Appends to `out` a JSON array of the other codes that a filter on the code prefix `begin` must
- * also match. These belong to areas that have, or once had, a code with that prefix, or that lie
- * inside such an area. */
-void sw_engine_area_codes(const struct sw_engine *e, struct sw_str begin, struct sw_buf *out);
 
 /* The problems that a feed can have. */
 enum sw_feed_trouble {

@@ -121,7 +121,7 @@ struct sw_county_list {
 /* The lists that are computed from the engine's state. Each is defined in a file of
  * daemon/view/, whose first comment describes it. */
 extern const struct sw_county_list sw_list_dead, sw_list_feeds, sw_list_imports, sw_list_mismatches,
-    sw_list_owners, sw_list_pending, sw_list_phones, sw_list_reach, sw_list_replies, sw_list_storms,
+    sw_list_pending, sw_list_phones, sw_list_reach, sw_list_replies, sw_list_storms,
     sw_list_warnings;
 
 /* Appends a person to `out` in the form "张* 1962 石桥村 …002X": masked name, year of birth,
@@ -140,44 +140,6 @@ struct sw_json *sw_list_read(const struct sw_engine *e, const struct sw_county_l
 bool sw_engine_has_pending(const struct sw_engine *e, struct sw_str id);
 
 /* ---- households --------------------------------------------------------------------------- */
-
-/* The text ("yes") by which a household's true-or-false fact is shown when it is true. */
-#define SW_YES "是"
-
-struct sw_named_text {
-    struct sw_str name, value;
-};
-/* Returns the first of n texts that has this name, or NULL. */
-const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size_t n,
-                                          struct sw_str name);
-
-/* Calls `each` for every household that has neither ended nor been merged, in order of
- * registration. The texts are named household (its id), area, county, town, village, name (masked),
- * persons (the number of registered members), ended (the reason), owner, level, case and cause,
- * followed by every fact of schema.yaml. An unknown or absent value is empty. The texts are valid
- * only during the callback. This takes about 5 µs per household, which is too slow for the daemon's
- * loop. */
-void sw_engine_households(const struct sw_engine *e,
-                          void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
-                          void *ctx);
-/* Calls `each` like sw_engine_households(), but once for each member of a household, and once for
- * the head of a household without registered members. The additional texts are named person (the
- * id, unless that is the identity number), person_name, person_idno, and person_ followed by each
- * fact about persons in schema.yaml. */
-void sw_engine_residents(const struct sw_engine *e,
-                         void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
-                         void *ctx);
-/* Calls `each` like sw_engine_households(), but for every household that has ended. */
-void sw_engine_ended_households(const struct sw_engine *e,
-                                void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
-                                void *ctx);
-struct sw_viewer;
-/* Finds households in the viewer's areas by id, or by its last four or more characters. Where the
- * viewer may read personal details, it also finds them by a member's name or a part of it, phone or
- * identity number. Writes the members "rows" (the first 50, exact matches first) and "of" (how many
- * match, up to 500). It is quick once sw_engine_index_households() has caught up. */
-void sw_engine_find_households(const struct sw_engine *e, const struct sw_viewer *v,
-                               struct sw_str text, struct sw_jw *w);
 
 enum { SW_DIFFERENCE_COLUMNS = 13 };
 extern const struct sw_column sw_difference_columns[SW_DIFFERENCE_COLUMNS];

@@ -29,13 +29,4 @@ struct sw_str sw_measure_label(const struct sw_engine *e, struct sw_str name);
  * that raised the task, `by` and `reason`. */
 #define SW_TASK_DONE "task.done"
 
-/* Writes one page of the open tasks in the viewer's areas to the open array `rows`, oldest first,
- * and returns their total number. Only the filter's members `area`, `rule`, `skip` and `most` are
- * used. Adds the member "kinds" to the open object `w`: the "name", "label" and number ("n") of
- * each kind of task in the area, whatever `rule` is. Visits every household, so it is too slow for
- * the event loop. */
-uint32_t sw_viewer_tasks(const struct sw_engine *e, const struct sw_viewer *v,
-                         const struct sw_viewer_filter *filter, struct sw_jw *rows,
-                         struct sw_jw *w);
-
 #endif

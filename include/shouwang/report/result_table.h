@@ -19,9 +19,12 @@ void sw_result_print(const struct sw_result_type *type, const struct sw_json *ob
 
 /* A list that is being turned into CSV or a workbook. It has every field with a title. */
 struct sw_spreadsheet;
+struct sw_schema;
 
-/* Creates a spreadsheet with only the headings. */
-struct sw_spreadsheet *sw_spreadsheet_new(const struct sw_result_type *type);
+/* Creates a spreadsheet with only the headings. Each fact that `schema` declares for households
+ * gets its own column; if it is NULL, they share one. */
+struct sw_spreadsheet *sw_spreadsheet_new(const struct sw_result_type *type,
+                                          const struct sw_schema *schema);
 /* Appends a JSON array of objects. NULL stands for rows that were lost, and fails the sheet. */
 void sw_spreadsheet_add(struct sw_spreadsheet *s, const struct sw_json *rows);
 /* Removes the rare columns that no row fills. */

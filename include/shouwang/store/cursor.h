@@ -47,8 +47,6 @@ enum sw_query_id {
     QUERY_REFUSED_ROWS, /* counts the refused rows of tables that are still open */
     /* selects tasks, newest first; takes a row limit and whether to include closed tasks */
     QUERY_TASKS,
-    /* selects open tasks, oldest first; takes a row limit and a JSON array of household ids */
-    QUERY_TASKS_OF,
     /* selects the tasks for households found in need without a case (SW_TASK_MISSED), oldest
      * first */
     QUERY_MISSED,

@@ -110,15 +110,10 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,
                                struct sw_err *err);
 
-/* Lists at most `limit` tasks (0 means 100), newest first. Closed tasks are included only if `all`
- * is true. */
-enum sw_code sw_query_tasks(struct sw_query *q, bool all, uint32_t limit,
+/* Lists the open and closed tasks whose id is less than `before`, newest first. */
+enum sw_code sw_query_tasks(struct sw_query *q, int64_t before,
                             void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
                             struct sw_err *err);
-/* Lists at most `limit` open tasks of the households in `ids`, a JSON array, oldest first. */
-enum sw_code sw_query_tasks_of(struct sw_query *q, struct sw_str ids, uint32_t limit,
-                               void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
-                               struct sw_err *err);
 
 /* Lists named totals, for `shouwang status` and the demo's summary:
  *     inputs.KIND       inputs ever accepted, such as "inputs.event"

@@ -18,5 +18,12 @@ uint32_t sw_applications_count(const struct sw_engine *e, const struct sw_viewer
 /* Checks whether there is an application with this number on which the viewer may decide. */
 bool sw_application_is_visible(const struct sw_engine *e, const struct sw_viewer *v,
                                int64_t number);
+/* Returns the number of the case into which an application was accepted, or 0. */
+int64_t sw_application_case(const struct sw_engine *e, int64_t number);
+/* Checks whether `code` is the code of a village, that is, of an area that has households. */
+bool sw_is_village(const struct sw_engine *e, struct sw_str code);
+/* Returns the index of the village that follows `after` (SW_NONE for the first) within the area
+ * with this code, or in the county if there is no such area. Returns SW_NONE at the end. */
+uint32_t sw_next_village(const struct sw_engine *e, struct sw_str code, uint32_t after);
 
 #endif

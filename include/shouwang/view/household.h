@@ -17,6 +17,62 @@ void sw_household_put(const struct sw_result *out, uint32_t household);
 /* Checks whether even one page of the list with these arguments is too slow for the loop. */
 bool sw_household_list_is_slow(const struct sw_engine *e, const struct sw_json *args);
 
+/* ---- household_page.c ----------------------------------------------------------------------- */
+
+/* Extends sw_household_row_type by the means, cases, tasks, corrections and events. */
+extern const struct sw_result_type sw_household_page_type;
+
+/* Writes those fields into the open object. The caller checks that the viewer has SW_ACCESS_STAFF.
+ */
+void sw_household_document_put(const struct sw_result *out, uint32_t household);
+/* Returns how many times a household's income, size or savings have been stated. A form sends this
+ * number back, so that a change by another person is noticed. */
+uint32_t sw_household_revision(const struct sw_engine *e, uint32_t household);
+/* Writes every value of sw_savings_type into the open array. */
+void sw_savings_choices_put(const struct sw_result *out);
+
+/* ---- resident.c ----------------------------------------------------------------------------- */
+
+/* The members of all households, in the columns of the national system. */
+extern const struct sw_resource sw_resident_resource;
+
+/* ---- own_households.c ----------------------------------------------------------------------- */
+
+/* Returns what the viewer may do with the household `id`; SW_ACCESS_NONE if it does not exist. */
+enum sw_household_access sw_viewer_access(const struct sw_engine *e, const struct sw_viewer *v,
+                                          struct sw_str id);
+/* Checks whether the viewer is the cadre of the household `id`, or that cadre's stand-in. */
+bool sw_viewer_is_cadre_of(const struct sw_engine *e, const struct sw_viewer *v, struct sw_str id);
+
+enum sw_household_set {
+    SW_HOUSEHOLDS_OWN,     /* those assigned to the viewer, or to the viewer's village work team */
+    SW_HOUSEHOLDS_INFORMED /* those of the villages in which the viewer is only an informant */
+};
+
+struct sw_household_filter {
+    enum sw_household_set set;
+    struct sw_str name; /* a part of the head's name; empty matches any */
+    uint32_t skip, most;
+};
+/* Writes one page of the matching households into the open array, highest level first, and returns
+ * the number of all matches. For SW_HOUSEHOLDS_INFORMED, a row has only "household" and
+ * "is_estimated" (the savings were estimated this year), and those without an estimate come first.
+ * Takes time linear in the size of the set, plus O(assignments) for SW_HOUSEHOLDS_OWN. */
+uint32_t sw_viewer_households(const struct sw_result *out,
+                              const struct sw_household_filter *filter);
+/* Counts the households of a set. */
+uint32_t sw_viewer_household_count(const struct sw_engine *e, const struct sw_viewer *v,
+                                   enum sw_household_set set);
+/* Returns an array with one byte for each household, which is not 0 for the current households of
+ * the viewer's set SW_HOUSEHOLDS_OWN. The caller frees it. */
+uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v);
+/* Writes the villages in which the viewer has households or a role into the open array. */
+void sw_viewer_villages(const struct sw_result *out);
+/* Returns the borrowed id of the only household in the area with the code `area` whose head has
+ * exactly this name. Returns an empty string if there is none, or several. */
+struct sw_str sw_household_of_head(const struct sw_engine *e, struct sw_str area,
+                                   struct sw_str name);
+
 /* ---- means.c -------------------------------------------------------------------------------- */
 
 /* What a household lives on: its members, income, costs and assets. */
@@ -41,5 +97,9 @@ struct sw_found {
  * It is quick once sw_engine_index_households() has caught up. */
 uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer *v,
                               struct sw_str text, struct sw_found *found, uint32_t most);
+/* Brings up to `most` households up to date in the search index, which takes about 5 µs each, and
+ * returns how many remain. A search has to scan the remaining households linearly. The index is
+ * only a cache, so this does not change the engine's state. */
+uint32_t sw_engine_index_households(const struct sw_engine *e, uint32_t most);
 
 #endif

@@ -94,6 +94,8 @@ const struct sw_arg *sw_resource_arg(const struct sw_resource *r, size_t i);
 enum sw_code sw_listing_run(struct sw_listing *l) SW_MUST_USE;
 /* Adds an item to the list if it is visible and matches the filters. Only for `each`. */
 void sw_listing_offer(struct sw_listing *l, const void *item);
+/* Checks whether the list includes the area with this index, so that `each` can skip the others. */
+bool sw_listing_covers(const struct sw_listing *l, uint32_t area);
 /* Offers each uint32_t from 0 up to n - 1. */
 void sw_listing_offer_indexes(struct sw_listing *l, uint32_t n);
 /* Returns the index that an item of sw_listing_offer_indexes() holds. */

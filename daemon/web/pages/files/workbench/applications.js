@@ -1,18 +1,9 @@
 // applications.js - families' own applications: the office's lists, and the villages' posters.
 import { html, useState } from './view.js';
 import { act, can, me, post, useData } from './data.js';
-import {
-  Action,
-  Card,
-  Chips,
-  Choice,
-  Pager,
-  Phone,
-  loaded,
-  pageArgs,
-  table,
-} from './components.js';
+import { Action, Card, Chips, Choice, Pager, Phone, loaded, pageArgs, table, toHousehold } from './components.js';
 import { FindHousehold } from './staff.js';
+import { placeName } from './format.js';
 
 const states = {
   waiting: '待受理',
@@ -21,6 +12,7 @@ const states = {
   closed: '直接办结',
   dismissed: '已搁置',
 };
+/** @type {Record<string, string>} */
 const hints = {
   waiting: '受理以后，责任人会收到短信去入户。名册里没有的户，先补进名册再受理。',
   unconfirmed: '没有手机，或者没有填验证码，谁都可能填。请先打电话或问村里。对得上名册的排在前面。',
@@ -29,24 +21,29 @@ const hints = {
   dismissed: '还可以受理。申报满90天的，下个月1日删除。',
 };
 
+/**
+ * @param {Schema<'Application'>} a
+ * @param {string} [household]
+ */
 const accept = (a, household) =>
   act('application/accept', { application: a.application, household }).then(
     () => `${a.application}号申报已受理。`
   );
 
+/** @param {{a: Schema<'Application'>, choose: (a: Schema<'Application'>) => void}} props */
 const Buttons = ({ a, a: { state }, choose }) => html`
   <div class="row">
     ${
-      state !== 'accepted' &&
+      state.name !== 'accepted' &&
       a.household &&
       html`<${Action} main label="受理" run=${() => accept(a)} />`
     }
     ${
-      state !== 'accepted' &&
+      state.name !== 'accepted' &&
       html`<button onClick=${() => choose(a)}>${a.household ? '换一户' : '查找是哪户'}</button>`
     }
     ${
-      !a.result &&
+      !a.outcome &&
       html`
         <${Action}
           label="直接办结"
@@ -59,7 +56,7 @@ const Buttons = ({ a, a: { state }, choose }) => html`
     ${
       can('resolve') &&
       !a.case &&
-      ['closed', 'dismissed'].includes(state) &&
+      ['closed', 'dismissed'].includes(state.name) &&
       html`
         <${Action}
           label="删除个人信息"
@@ -72,8 +69,13 @@ const Buttons = ({ a, a: { state }, choose }) => html`
 `;
 
 // `through` is the newest application when the list was loaded, so that later ones stay.
+/** @param {{through: number, places: Labelled[]}} props */
 function Dismiss({ through, places }) {
   const [area, set] = useState(me.places[0].name);
+  /**
+ * @param {string} label
+ * @param {boolean} [matched]
+ */
   const button = (label, matched) => html`
     <${Action}
       label=${label}
@@ -93,25 +95,26 @@ function Dismiss({ through, places }) {
   `;
 }
 
+/** @param {PageProps} props */
 export function Applications({ at, go, map, places }) {
   const state = at.number ? '' : at.state || 'waiting',
     trail = at.trail,
     { unconfirmed_count: unconfirmed = 0 } = map.data || {};
-  const [chosen, choose] = useState();
-  const list = useData('application/list', { state, number: at.number, ...pageArgs(trail) });
+  const [chosen, choose] = useState(/** @type {Schema<'Application'> | undefined} */ (undefined));
+  const list = useData('application/list', { state, number: at.number, sort: 'priority', ...pageArgs(trail) });
   if (chosen) {
     return html`
       <${Card}
         title="${chosen.application}号申报是哪一户"
-        note="${chosen.place} ${chosen.name} ${chosen.text}"
-        actions=${html`<button onClick=${() => choose()}>取消</button>`}
+        note="${placeName(chosen)} ${chosen.name} ${chosen.text}"
+        actions=${html`<button onClick=${() => choose(undefined)}>取消</button>`}
       >
         <${FindHousehold}
           initial=${chosen.name}
           action=${h => html`
             <${Action}
               label="就是这户，受理"
-              run=${() => accept(chosen, h.household).finally(choose)}
+              run=${() => accept(chosen, h.household.id).finally(() => choose(undefined))}
             />
           `}
         />
@@ -141,7 +144,7 @@ export function Applications({ at, go, map, places }) {
       <p class="dim">${hints[state]}</p>
       ${loaded(
         list,
-        ({ items, total, newest, next_cursor }) => html`
+        ({ items, total, newest_application, next_cursor }) => html`
           ${table({
             label: '农户申报',
             id: 'application',
@@ -149,25 +152,25 @@ export function Applications({ at, go, map, places }) {
             columns: {
               '申报号': 'application',
               '日期': 'day',
-              '地点…': 'place',
-              '户主': a => `${a.name}${a.proxy ? '（代报）' : ''}`,
+              '地点…': placeName,
+              '户主': a => `${a.name}${a.is_proxy ? '（代报）' : ''}`,
               '手机号': a => html`<${Phone} number=${a.phone} />`,
-              '困难…': a => `${a.kind} ${a.text}`,
+              '困难…': a => `${a.kind.label} ${a.text}`,
               '名册里的户': a =>
                 a.household
-                  ? html`<a href="#household/${encodeURIComponent(a.household)}">${a.family}</a>`
-                  : a.name_known
+                  ? toHousehold({ household: a.household })
+                  : a.is_name_known
                     ? '有重名'
                     : '没找到',
-              '状态': at.number && (a => states[a.state]),
+              '状态': at.number && (a => a.state.label),
               '结果…':
-                items.some(a => a.case || a.result) &&
+                items.some(a => a.case || a.outcome) &&
                 (a => html`
                   ${a.case && html`<a href="#case/${a.case}">预警${a.case}</a>`}
-                  ${a.result ? `${a.result}：${a.reason}` : '在办'}
+                  ${a.outcome ? `${a.outcome.label}：${a.reason}` : '在办'}
                   ${
-                    a.result &&
-                    a.phone_owner !== 'family' &&
+                    a.outcome &&
+                    (!a.phone_owner || a.phone_owner.name !== 'family') &&
                     html`<small class="below">请当面告知</small>`
                   }
                 `),
@@ -178,7 +181,7 @@ export function Applications({ at, go, map, places }) {
           ${
             state === 'unconfirmed' &&
             total > 0 &&
-            html`<${Dismiss} through=${newest} places=${places} />`
+            html`<${Dismiss} through=${newest_application} places=${places} />`
           }
         `
       )}
@@ -186,9 +189,10 @@ export function Applications({ at, go, map, places }) {
   `;
 }
 
-const Poster = ({ place, link, svg, replyTo }) => html`
+/** @param {Item<'application/posters'> & {replyTo?: string}} props */
+const Poster = ({ area, link, svg = '', replyTo }) => html`
   <article class="poster">
-    <p>${place}</p>
+    <p>${area.full_name}</p>
     <h2>家里有困难　扫码就能报</h2>
     <p>
       因病、因学、因残、因灾、失业，生活有困难的，
@@ -214,6 +218,7 @@ const Poster = ({ place, link, svg, replyTo }) => html`
   </article>
 `;
 
+/** @param {PageProps} props */
 export function Posters({ at, go, places }) {
   const area = at.area || me.places[0].name;
   return html`

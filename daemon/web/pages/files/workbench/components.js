@@ -1,6 +1,7 @@
 // components.js - the components that all workbench pages share.
 import { html, useState } from './view.js';
 import { me, refresh } from './data.js';
+import { amount } from './format.js';
 
 /**
  * `actions` are links or buttons beside the title. A card that fills its page needs no title.
@@ -32,9 +33,25 @@ export const Level = ({ level }) =>
   level &&
   html`<b class="level t${toneOf(level)}">${'■▲'[toneOf(level)] || '●'} ${level.label}</b>`;
 
-// What is left of a household's income per head today, beside the income line.
-export const Income = ({ income }) =>
-  income && html`<p class=${income.below && 'bad'}>现在${income.text}</p>`;
+/**
+ * Shows what is left of a household's income per head today, beside the income line.
+ * @param {{income?: Schema<'Income'>}} props
+ */
+export function Income({ income }) {
+  if (!income) return null;
+  const [left, own, line] = [income.net_income, income.net_own_income, income.income_line].map(amount);
+  const text = [
+    left ? `减刚性支出${left}` : '不详',
+    line && `，${income.is_below_line ? '低于' : ''}监测线${line}`,
+    own ? `；不算转移性收入是${own}` : left && '；转移性收入不详',
+    income.remark && `（${income.remark}）`,
+  ].join('');
+  return html`<p class=${income.is_below_line && 'bad'}>现在人均收入${text}</p>`;
+}
+
+/** @param {{household: Schema<'HouseholdReference'>}} row */
+export const toHousehold = ({ household: { id, name } }) =>
+  html`<a href="#household/${encodeURIComponent(id)}">${name || '户主不详'}</a>`;
 
 /** @param {{number?: string}} props */
 export const Phone = ({ number = '' }) =>

@@ -56,3 +56,12 @@ export function factValue(value = {}) {
   if (value.is_true !== undefined) return value.is_true ? '是' : '否';
   return amount(value.amount) || Object.values(value).join('');
 }
+
+/** @param {{area?: Schema<'AreaReference'>}} row */
+export const placeName = ({ area }) => (area ? area.full_name : '');
+
+/** @param {{owner?: Schema<'CadreReference'>}} row */
+export const ownerName = ({ owner }) => (owner ? owner.name : '');
+
+/** @param {{rule: Labelled, needs_facts: boolean}} task */
+export const taskLabel = task => `${task.needs_facts ? '补充信息：' : ''}${task.rule.label}`;

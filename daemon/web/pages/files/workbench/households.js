@@ -2,69 +2,79 @@
 // approval.
 import { html, useState } from './view.js';
 import { act, can, download, me, post, useData, useSearchText } from './data.js';
-import {
-  Action,
-  Card,
-  Choice,
-  Field,
-  Figure,
-  Form,
-  Income,
-  Level,
-  Pager,
-  loaded,
-  options,
-  pageArgs,
-  table,
-} from './components.js';
+import { Action, Card, Choice, Field, Figure, Form, Income, Level, Pager, loaded, options, pageArgs, table, toHousehold } from './components.js';
+import { amount, factValue, ownerName, placeName } from './format.js';
 
-const toHousehold = h =>
-  html`<a href="#household/${encodeURIComponent(h.household)}">${h.family}</a>`;
+/** @param {number} [n] */
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>`;
+/** @param {{level?: Schema<'Level'>}} h */
 const level = h => h.level && html`<${Level} level=${h.level} />`;
+/** @param {string} phone */
 const tel = phone => phone && html`<a href="tel:${phone}">${phone}</a>`;
+/** @param {Labelled} [value] */
+const labelIn = value => value && value.label;
 
+/**
+ * Returns "家庭人口：4改为3".
+ * @param {{fact_changes: Schema<'FactChange'>[]}} row
+ */
+const changesText = row => row.fact_changes.map(c => `${c.label}：${factValue(c.formerly) || '不详'}改为${factValue(c.stated)}`).join('；');
+
+/**
+ * Returns "自付费用9000元". A person or a choice needs no label.
+ * @param {Schema<'Fact'>} fact
+ */
+function factText({ label, stated = {} }) {
+  if (stated.choice || stated.person_name) return factValue(stated);
+  return `${label}${'amount' in stated ? '' : '：'}${factValue(stated)}`;
+}
+
+/** @param {Schema<'HouseholdEvent'>} event */
+const eventText = event => event.reported_facts.map(factText).join('，') || changesText(event);
+
+/** @param {{text: string}} props */
 const Found = ({ text }) =>
   loaded(
-    useData('workbench/search', { text }, { live: false }),
-    ({ rows, of }) => html`
+    useData('household/list', { search: text, ...pageArgs() }, { live: false }),
+    ({ items: rows, total: of }) => html`
       <p class="dim">
         ${of > rows.length ? `找到的户很多，只列出前${rows.length}户，请写得再具体些` : `找到${of}户`}
       </p>
       ${table({
         label: '找到的户',
-        id: 'household',
+        id: h => h.household.id,
         rows,
         none: '你负责的地方没有这样的户。',
         columns: {
           '户主': toHousehold,
-          '地点…': 'place',
-          '户尾号': h => h.household.slice(-4),
-          '找到的人': 'member',
-          '责任人': 'owner',
-          '情况': h => h.ended || h.level,
+          '地点…': placeName,
+          '户尾号': h => h.household.tail,
+          '找到的人': 'person_name',
+          '责任人': ownerName,
+          '情况': h => labelIn(h.end_reason || h.level),
           '预警编号': h => toCase(h.case),
         },
       })}
     `
   );
 
+/** @param {{filter: Args<'household/list'>, trail: string, go: PageProps['go']}} props */
 const Roll = ({ filter, trail, go }) =>
   loaded(
-    useData('household/roll', { ...filter, ...pageArgs(trail) }),
+    useData('household/list', { ...filter, sort: 'level', ...pageArgs(trail) }),
     ({ total, items, next_cursor }) => html`
       <p class="dim">共${total}户，等级高的在前</p>
       ${table({
         label: '名册',
-        id: 'household',
+        id: h => h.household.id,
         rows: items,
         columns: {
           '户主': toHousehold,
-          '地点…': 'place',
-          '户尾号': 'tail',
-          '户类型': 'kind',
-          '人口': 'size',
-          '责任人': 'owner',
+          '地点…': placeName,
+          '户尾号': h => h.household.tail,
+          '户类型': h => labelIn(h.kind),
+          '人口': 'member_count',
+          '责任人': ownerName,
           '等级': level,
           '预警编号': h => toCase(h.case),
         },
@@ -73,6 +83,7 @@ const Roll = ({ filter, trail, go }) =>
     `
   );
 
+/** @param {PageProps} props */
 export function Households({ at, go, places }) {
   const [text, setText] = useSearchText();
   const filter = { area: at.area, monitored: at.monitored };
@@ -144,6 +155,7 @@ export function Households({ at, go, places }) {
   `;
 }
 
+/** @param {{rows: Schema<'FactCorrection'>[]}} props */
 const CorrectionRows = ({ rows }) =>
   table({
     label: '待复核的更正',
@@ -152,10 +164,10 @@ const CorrectionRows = ({ rows }) =>
     none: '没有等复核的更正。',
     columns: {
       '户主': toHousehold,
-      '地点…': 'place',
+      '地点…': placeName,
       '现在的等级': level,
-      '更正内容…': 'text',
-      '填报人': 'by',
+      '更正内容…': changesText,
+      '填报人': c => c.cadre.name,
       '日期': 'day',
       '办理…': c => html`
         ${
@@ -182,15 +194,17 @@ const CorrectionRows = ({ rows }) =>
 export const Corrections = () => html`
   <${Card}>
     <p class="dim">这些更正是走访时填的，会让橙色、红色的户降级，另一个人同意才生效。</p>
-    ${loaded(useData('household/corrections'), ({ rows }) => html`<${CorrectionRows} rows=${rows} />`)}
+    ${loaded(useData('household/corrections'), ({ items }) => html`<${CorrectionRows} rows=${items} />`)}
   <//>
 `;
 
+/** @param {{h: Result<'household/show'>}} props */
 function Visit({ h }) {
   // The form remembers the revision at which it was opened, because `h` is reloaded meanwhile.
-  const [opened, open] = useState();
+  const [opened, open] = useState(/** @type {{revision: number} | null} */ (null));
+  /** @param {FormValues} values */
   const run = values =>
-    post('household/visit', { household: h.household, ...opened, ...values }).then(
+    post('household/visit', { household: h.household.id, ...opened, ...values }).then(
       ({ notes = [] }) => ['记下了。', ...notes].join('')
     );
   return !opened
@@ -211,83 +225,85 @@ function Visit({ h }) {
             hint="算进收入排队，不改等级"
           />
           <${Field} label="家庭人口" name="members" type="number" min="1" />
-          <${Field} label="积蓄和能借到的" name="savings" any="不改" options=${h.savings} />
+          <${Field} label="积蓄和能借到的" name="savings" any="不改" options=${h.savings_choices} />
           <${Field} label="备注" name="note" maxlength="100" />
         <//>
       `;
 }
 
+/** @param {{title: string, rows: Schema<'HouseholdEvent'>[], older: number}} props */
 const Events = ({ title, rows, older }) => html`
   <${Card} title=${title} note=${older > 0 && `更早的还有${older}条`}>
-    ${table({ label: title, rows, none: '没有记录。', columns: { '日期': 'day', '事项': 'label', '内容…': 'text' } })}
+    ${table({ label: title, rows, none: '没有记录。', columns: { '日期': 'day', '事项': e => e.event_type.label, '内容…': eventText } })}
   <//>
 `;
 
+/** @param {PageProps} props */
 export const Household = ({ id }) =>
   loaded(
     useData('household/show', { household: id }),
     h => html`
       <${Card}
-        title=${html`${level(h)} ${h.place} ${h.family}`}
-        note="户尾号${h.tail}${h.has_ended ? ' · 已不在名册里' : ''}"
+        title=${html`${level(h)} ${placeName(h)} ${h.household.name}`}
+        note="户尾号${h.household.tail}${h.has_ended ? ' · 已不在名册里' : ''}"
       >
         <p>
-          ${[h.kind, h.monitored && '监测对象', `责任人：${h.owner || '没有'}`, h.address].filter(Boolean).join(' · ')}
+          ${[labelIn(h.kind), h.is_monitored && '监测对象', `责任人：${ownerName(h) || '没有'}`, factValue(h.facts.address)].filter(Boolean).join(' · ')}
         </p>
-        <p>联系电话：${tel(h.phone) || '名册里没有'}</p>
-        <${Income} ...${h} />
+        <p>联系电话：${tel(factValue(h.facts.phone)) || '名册里没有'}</p>
+        <${Income} income=${h.means.income} />
         ${!h.has_ended && html`<${Visit} h=${h} />`}
       <//>
       <div class="figures">
         ${Object.entries({
-          '家庭人口': h.size,
-          '年收入': h.income_12m,
-          '人均收入': h.income_per_head,
-          '一年花销、损失': h.costs,
-          '人均花销': h.costs_per_head,
-          '积蓄': h.cushion,
+          '家庭人口': h.member_count,
+          '年收入': amount(h.means.yearly_income),
+          '人均收入': amount(h.means.income_per_head),
+          '一年花销、损失': amount(h.means.yearly_costs),
+          '人均花销': amount(h.means.costs_per_head),
+          '积蓄': labelIn(h.means.savings),
         }).map(([label, n]) => html`<${Figure} label=${label} n=${n || '不详'} />`)}
       </div>
       ${
-        h.corrections.length > 0 &&
-        html`<${Card} title="待复核的更正"><${CorrectionRows} rows=${h.corrections} /><//>`
+        h.fact_corrections.length > 0 &&
+        html`<${Card} title="待复核的更正"><${CorrectionRows} rows=${h.fact_corrections} /><//>`
       }
       <div class="beside">
         <div>
           <${Card} title="待办">
-            ${table({ label: '待办', rows: h.tasks, columns: { '开始日期': 'day', '事项…': 'text' } })}
+            ${table({ label: '待办', rows: h.open_tasks, columns: { '开始日期': 'since', '事项…': 'text' } })}
           <//>
           <${Card} title="预警">
             ${table({
               label: '预警',
-              rows: h.cases,
+              rows: h.recent_cases,
               columns: {
-                '编号': c => toCase(c.number),
+                '编号': c => toCase(c.case),
                 '等级': level,
-                '原因…': 'cause',
-                '状态': c => c.outcome || c.state_label,
+                '原因…': c => c.cause || '原因已消除',
+                '状态': c => labelIn(c.closed_on ? c.outcome : c.state),
               },
             })}
           <//>
-          <${Events} title="得到的帮扶" rows=${h.help} older=${h.older_help} />
+          <${Events} title="得到的帮扶" rows=${h.help_events} older=${h.older_help_count} />
         </div>
         <div>
           <${Card} title="家庭成员">
             ${table({
               label: '家庭成员',
-              rows: h.members,
+              rows: h.means.family_members,
               none: '名册里没有登记。',
               columns: {
                 '姓名': 'name',
-                '与户主关系': 'relation',
-                '性别': 'sex',
-                '年龄': 'age',
-                '情况…': p => [p.health, p.student, p.job].filter(Boolean).join('，'),
-                '电话': p => tel(p.phone),
+                '与户主关系': p => factValue(p.facts.relation),
+                '性别': p => factValue(p.facts.sex),
+                '年龄': p => p.age_years !== undefined && `${p.age_years}岁`,
+                '情况…': p => [p.facts.health, p.facts.student, p.facts.job].map(factValue).filter(Boolean).join('，'),
+                '电话': p => tel(factValue(p.facts.phone)),
               },
             })}
           <//>
-          <${Events} title="发生过的事" rows=${h.events} older=${h.older_events} />
+          <${Events} title="发生过的事" rows=${h.other_events} older=${h.older_event_count} />
         </div>
       </div>
     `

@@ -1,10 +1,13 @@
 // income.js - each village's households, ranked by their income per head minus rigid costs.
 import { html } from './view.js';
 import { can, download, me, useData } from './data.js';
-import { Action, Card, Choice, Pager, loaded, options, pageArgs, table } from './components.js';
+import { Action, Card, Choice, Pager, loaded, options, pageArgs, table, toHousehold } from './components.js';
+import { amount } from './format.js';
 
-const yuan = n => (n === undefined ? '不详' : `${n}元`);
+/** @param {number} [n] */
+const yuan = n => amount(n) || '不详';
 
+/** @param {PageProps} props */
 export function Incomes({ at, go, places }) {
   const filter = { area: at.area, below: at.below };
   const list = useData(
@@ -15,7 +18,7 @@ export function Incomes({ at, go, places }) {
     }
   );
   const save = () =>
-    download(`收入排队-${me.name}-${me.today}`, 'income/export', {
+    download(`收入排队-${me.name}-${me.today}`, 'income/list', {
       ...filter,
       area: at.area || me.places[0].name,
     }).then(() => '导出了，已记下是你导出的。');
@@ -46,33 +49,31 @@ export function Incomes({ at, go, places }) {
           </p>
           ${table({
             label: '收入排队',
-            id: 'household',
+            id: h => h.household.id,
             rows: items,
             none: '没有这样的户。',
             columns: {
-              '村里排第': h => `${h.rank}/${h.of}`,
+              '村里排第': h => `${h.rank}/${h.household_count}`,
               '农户…': h => html`
-                <a href="#household/${encodeURIComponent(h.household)}">
-                  ${h.family || '户主不详'}
-                </a>
-                <small class="below">
-                  ${[h.place, h.heads && `${h.heads}口人`, h.monitored ? '监测对象' : h.group === 'supported' && '已有帮扶'].filter(Boolean).join(' · ')}
+                ${toHousehold(h)}
+<small class="below">
+                  ${[h.area.full_name, h.member_count && `${h.member_count}口人`, h.is_monitored ? '监测对象' : h.income_group.name === 'supported' && '已有帮扶'].filter(Boolean).join(' · ')}
                 </small>
               `,
-              '人均收入': h => yuan(h.per_head),
+              '人均收入': h => yuan(h.income_per_head),
               '减刚性支出后': h =>
-                h.below ? html`<b class="bad">${yuan(h.left)}，低于线</b>` : yuan(h.left),
+                h.is_below_line ? html`<b class="bad">${yuan(h.net_income)}，低于线</b>` : yuan(h.net_income),
               '再减转移性收入…': h => html`
-                ${yuan(h.left_own)}${h.remark && html`<small class="below">${h.remark}</small>`}
+                ${yuan(h.net_own_income)}${h.remark && html`<small class="below">${h.remark}</small>`}
               `,
-              '监测线': h => yuan(h.line),
-              '最近走访': 'visited',
+              '监测线': h => yuan(h.income_line),
+              '最近走访': 'visited_on',
               '安排': h =>
                 h.case
                   ? html`<a href="#case/${h.case}">预警${h.case}</a>`
-                  : h.due
+                  : h.is_visit_due
                     ? '本周走访'
-                    : h.group === 'wanted' && '要问清收入',
+                    : h.income_group.name === 'wanted' && '要问清收入',
             },
           })}
           <${Pager} page=${{ total, next_cursor }} trail=${at.trail} go=${trail => go({ trail })} />

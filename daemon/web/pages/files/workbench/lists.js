@@ -12,7 +12,7 @@ import {
   pageArgs,
   table,
 } from './components.js';
-import { date, minute } from './format.js';
+import { date, minute, ownerName, placeName } from './format.js';
 
 /** @param {number} [n] */
 const toCase = n =>
@@ -72,26 +72,26 @@ function List({ path, args, title, note, show, children, ...rest }) {
 
 export const Unowned = () => html`
   ${listCard({
-    path: 'household/unowned',
-    id: 'household',
+    path: 'household/list',
+args: { unowned: true },
+    id: h => h.household.id,
     title: '没有责任人的户',
     columns: {
-      '地点': 'place',
-      '户主': 'name',
-      '户尾号': h => h.household.slice(-4),
-      '等级': h => level(h.level),
+      '地点': placeName,
+      '户主': h => h.household.name,
+      '户尾号': h => h.household.tail,
+      '等级': h => h.level && h.level.label,
       '预警': h => toCase(h.case),
-      '代管人': h => (h.acting_name ? `${h.role} ${h.acting_name}` : '没有人'),
+      '代管人': h => (h.acting && h.role ? `${h.role.label} ${h.acting.name}` : '没有人'),
       '办理…':
         can('manage') &&
         (h =>
-          h.household &&
           html`
             <${Action}
               main
               label="指定责任人"
               asks="姓名或手机号"
-              run=${cadre => act('household/assign', { household: h.household, cadre })}
+              run=${cadre => act('household/assign', { household: h.household.id, cadre })}
             />
           `),
     },
@@ -475,10 +475,10 @@ export const Feeds = () => html`
  * @param {{reply: Schema<'Reply'>, close: () => void}} props
  */
 function PlaceReply({ reply, close }) {
-  const [found, setFound] = useState();
+  const [found, setFound] = useState(/** @type {Result<'household/list'> | undefined} */ (undefined));
   const search = e => {
     e.preventDefault();
-    get('workbench/search', { text: e.target.search.value }).then(setFound, error =>
+    get('household/list', { ...pageArgs(), search: e.target.search.value }).then(setFound, error =>
       notify(error.message, error)
     );
   };
@@ -499,25 +499,25 @@ function PlaceReply({ reply, close }) {
         found &&
         table({
           label: '找到的户',
-          id: 'household',
-          rows: found.rows,
+          id: h => h.household.id,
+          rows: found.items,
           none: '名册里没有找到。请写户主的全名，或户号的后四位。',
           columns: {
-            '地点': 'place',
-            '户主': 'name',
-            '户尾号': h => h.household.slice(-4),
-            '人口': 'persons',
-            '责任人': 'owner',
+            '地点': placeName,
+            '户主': h => h.household.name,
+            '户尾号': h => h.household.tail,
+            '人口': 'member_count',
+            '责任人': ownerName,
             '预警编号': h => toCase(h.case),
             '办理…': h =>
-              html`<${Action} label="就是这户" asks="怎么查明的" run=${place(h.household)} />`,
+              html`<${Action} label="就是这户" asks="怎么查明的" run=${place(h.household.id)} />`,
           },
         })
       }
       ${
         found &&
-        found.of > found.rows.length &&
-        html`<p>共${found.of}户，只列出前${found.rows.length}户。请写完整的户号。</p>`
+        found.total > found.items.length &&
+        html`<p>共${found.total}户，只列出前${found.items.length}户。请写完整的户号。</p>`
       }
       <p class="dim">
         干部反映别的户的，记成干部排查线索；其余记成这户的自主申报。记上以后照规则发出预警，或并入在办的预警。

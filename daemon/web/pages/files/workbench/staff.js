@@ -15,7 +15,7 @@ import {
   pageArgs,
   table,
 } from './components.js';
-import { minute } from './format.js';
+import { minute, ownerName, placeName } from './format.js';
 
 /**
  * Runs a command and returns the server's words about its outcome.
@@ -441,8 +441,9 @@ export function Approvals({ at, go }) {
 
 // ---- a report by telephone ----
 
+/** @param {{family: Item<'household/list'>, close: () => void}} props */
 const ReportForm = ({ family, close }) => html`
-  <${Card} title="登记申报：${family.place}${family.name}">
+  <${Card} title="登记申报：${placeName(family)}${family.household.name}">
     <p class="dim">登记以后，系统按规则问村里或派人入户。有生命危险的，请马上打电话给村里。</p>
     ${loaded(
       useData('reply/kinds', {}, { live: false }),
@@ -450,7 +451,7 @@ const ReportForm = ({ family, close }) => html`
         <${Form}
           label="登记申报"
           close=${close}
-          run=${values => send('reply/record', { ...values, household: family.household })}
+          run=${values => send('reply/record', { ...values, household: family.household.id })}
         >
           <${Field} label="困难类型" name="kind" required any="请选择" options=${items} />
           <${Field}
@@ -469,27 +470,28 @@ const ReportForm = ({ family, close }) => html`
 `;
 
 // Searches the register. `action` draws the button beside each household that is found.
+/** @param {{initial?: string, action: (h: Item<'household/list'>) => Content}} props */
 export function FindHousehold({ initial, action }) {
   const [text, setText] = useSearchText(initial);
-  const found = useData(text && 'workbench/search', { text });
+  const found = useData(text && 'household/list', { search: text, ...pageArgs() });
   return html`
     <${Search} main label="姓名、电话或身份证号" text=${text} go=${to => setText(to.text)} />
     ${
       text &&
       loaded(
         found,
-        ({ rows, of }) => html`
+        ({ items: rows, total: of }) => html`
           ${table({
             label: '找到的户',
-            id: 'household',
+            id: h => h.household.id,
             rows,
             none: '名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。',
             columns: {
-              '地点…': h => `${h.place}${h.group || ''}`,
-              '户主': 'name',
-              '户尾号': h => h.household.slice(-4),
-              '人口': 'persons',
-              '责任人': 'owner',
+              '地点…': placeName,
+              '户主': h => h.household.name,
+              '户尾号': h => h.household.tail,
+              '人口': 'member_count',
+              '责任人': ownerName,
               '预警编号': h => h.case && html`<a href=${link(`case/${h.case}`)}>${h.case}</a>`,
               '办理': action,
             },
@@ -502,7 +504,7 @@ export function FindHousehold({ initial, action }) {
 }
 
 export function SelfReport({ at }) {
-  const [family, choose] = useState();
+  const [family, choose] = useState(/** @type {Item<'household/list'> | undefined} */ (undefined));
   if (family) return html`<${ReportForm} family=${family} close=${() => choose()} />`;
   return html`
     <${Card} title="农户来电申报困难" note="先找到是哪一户">

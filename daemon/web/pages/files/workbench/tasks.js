@@ -1,8 +1,10 @@
 // tasks.js - the open tasks: visits that are due, and other work that raises no alert.
 import { html } from './view.js';
 import { act, useData } from './data.js';
-import { Action, Card, Choice, Pager, loaded, pageArgs, table } from './components.js';
+import { Action, Card, Choice, Pager, loaded, pageArgs, table, toHousehold } from './components.js';
+import { ownerName, placeName, taskLabel } from './format.js';
 
+/** @param {{task: Item<'task/list'>}} props */
 function Finish({ task: { household, rule, can_close, case: number } }) {
   if (can_close)
     return html`
@@ -10,16 +12,17 @@ function Finish({ task: { household, rule, can_close, case: number } }) {
         main
         label="办结"
         asks="办理情况"
-        run=${reason => act('task/close', { household, rule, reason })}
+        run=${reason => act('task/close', { household: household.id, rule: rule.name, reason })}
       />
     `;
   return number ? html`<a href="#case/${number}">到预警里办理</a>` : '名册更正后自动办结';
 }
 
+/** @param {PageProps} props */
 export function Tasks({ at, go, places }) {
-  const tasks = useData('workbench/tasks', { area: at.area, rule: at.rule, ...pageArgs(at.trail) });
+  const tasks = useData('task/list', { area: at.area, rule: at.rule, ...pageArgs(at.trail) });
   const kinds = tasks.data
-    ? tasks.data.kinds.map(({ name, label, n }) => ({ name, label: `${label}（${n}）` }))
+    ? tasks.data.task_totals.map(t => ({ name: t.rule.name, label: `${taskLabel(t)}（${t.count}）` }))
     : [];
   if (at.rule && !kinds.some(kind => kind.name === at.rule))
     kinds.push({ name: at.rule, label: '所选的任务（0）' });
@@ -49,19 +52,19 @@ export function Tasks({ at, go, places }) {
           </p>
           ${table({
             label: '任务',
-            id: 'key',
-            rows: items.map(task => ({ ...task, key: `${task.household} ${task.rule}` })),
-            none: '没有待办的任务。',
+            id: t => `${t.household.id} ${t.rule.name}`,
+rows: items,
+none: '没有待办的任务。',
             columns: {
               '农户…': t => html`
-                <a href="#household/${encodeURIComponent(t.household)}">${t.name || '户主不详'}</a>
-                <small class="below">${t.place}</small>
+                ${toHousehold(t)}
+<small class="below">${placeName(t)}</small>
               `,
               '任务…': t => html`
-                ${t.label}
+                ${taskLabel(t)}
                 <small class="below">${t.text}</small>
               `,
-              '责任人': 'owner',
+              '责任人': ownerName,
               '从哪天起': 'since',
               '办理…': task => html`<${Finish} task=${task} />`,
             },

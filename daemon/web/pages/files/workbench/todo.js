@@ -2,7 +2,7 @@
 import { html } from './view.js';
 import { CaseTable } from './cases.js';
 import { can, link, me, useData } from './data.js';
-import { monthDay, weekday } from './format.js';
+import { monthDay, taskLabel, weekday } from './format.js';
 import { outermost, sum } from './map.js';
 import { Card, Figure, loaded } from './components.js';
 
@@ -145,8 +145,8 @@ export function Todo({ map }) {
   const red = useCases({ only: 'unverified', level: highest.name });
   const late = useCases({ only: 'late' });
   const mine = useCases({ only: 'mine' });
-  const tasks = useData('workbench/tasks', { limit: 1 });
-  const { total: nTasks = 0, kinds = [] } = tasks.data || {};
+  const tasks = useData('task/list', { limit: 1 });
+  const { total: nTasks = 0, task_totals: kinds = [] } = tasks.data || {};
   const approvals = waiting(approvalsOf(totals));
   const others = waiting(othersOf(totals, own));
   const allApprovals = waiting([[steps.n, '', steps.href], ...approvals]);
@@ -208,7 +208,7 @@ export function Todo({ map }) {
               html`
                 <${Card} title="走访和其他任务">
                   <${Queues}
-                    queues=${kinds.map(kind => [kind.n, kind.label, link('tasks', { rule: kind.name })])}
+                    queues=${kinds.map(kind => [kind.count, taskLabel(kind), link('tasks', { rule: kind.rule.name })])}
                   />
                 <//>
               `

@@ -1,7 +1,8 @@
-/* viewer_households.c - a user's access to households, and the lists of them: the roll, the user's
- * own households, and those whose savings an informant estimates. */
+/* own_households.c - a user's access to households, and the phone's lists of them: the user's own,
+ * and those whose savings an informant estimates. */
 #include "engine/replies/fact_corrections.h"
-#include "view/viewer.h"
+#include "engine/viewer.h"
+#include <shouwang/view/household.h>
 #include <stdlib.h>
 
 /* ---- access ------------------------------------------------------------------------------- */
@@ -101,7 +102,6 @@ static uint8_t rank_of(const struct sw_engine *e, const struct sw_household_filt
     struct sw_str name = f->name.n == 0 ? f->name : sw_head_name(e, h);
 
     if (!sw_household_is_current(&e->registry.household[h]) ||
-        (f->only_monitored && !sw_subject_of(e, h)->monitored) ||
         (f->name.n > 0 && (name.n == 0 || memmem(name.p, name.n, f->name.p, f->name.n) == NULL)))
         return 0;
     return (uint8_t)(1 + (f->set == SW_HOUSEHOLDS_INFORMED ? !is_estimated(e, h)
@@ -112,12 +112,6 @@ static uint8_t rank_of(const struct sw_engine *e, const struct sw_household_filt
 static bool covers_area(const struct sw_engine *e, const struct sw_viewer *v,
                         const struct sw_household_filter *f, uint32_t area)
 {
-    uint32_t within = sw_registry_area(&e->registry, f->area);
-
-    if (f->area.n > 0 && (within == SW_NONE || !sw_area_within(&e->registry, area, within)))
-        return false;
-    if (f->set == SW_HOUSEHOLDS_OF_AREAS)
-        return (sw_viewer_permissions_in(e, v, area) & SW_PERMISSION_WORKBENCH) != 0;
     return access_in_village(e, v, area) ==
            (f->set == SW_HOUSEHOLDS_OWN ? SW_ACCESS_STAFF : SW_ACCESS_INFORMANT);
 }
@@ -148,51 +142,55 @@ uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v)
     return rank_households(e, v, &(struct sw_household_filter){.set = SW_HOUSEHOLDS_OWN});
 }
 
-static void put_listed(struct sw_engine *view, const struct sw_household_filter *f, uint32_t h,
-                       struct sw_jw *w)
+uint32_t sw_viewer_household_count(const struct sw_engine *e, const struct sw_viewer *v,
+                                   enum sw_household_set set)
 {
-    struct sw_str id = sw_intern_text(&view->registry.household_id, h);
+    uint8_t *rank = rank_households(e, v, &(struct sw_household_filter){.set = set});
+    uint32_t n = 0;
 
-    if (f->only_ids) {
-        sw_jw_str(w, id);
-        return;
-    }
-    sw_jw_object(w);
-    if (f->set == SW_HOUSEHOLDS_INFORMED) {
-        sw_jw_member(w, "household", id);
-        sw_jw_member(w, "family", sw_family_name(view, h));
-        sw_jw_flag(w, "is_estimated", is_estimated(view, h));
-    } else {
-        sw_household_row(view, h, w);
-    }
-    sw_jw_end(w);
+    for (uint32_t h = sw_household_count(e); h-- > 0;)
+        n += rank[h] != 0;
+    free(rank);
+    return n;
 }
 
-uint32_t sw_viewer_households(const struct sw_engine *e, const struct sw_viewer *v,
-                              const struct sw_household_filter *filter, struct sw_jw *w)
+/* All that an informant may know of a household. */
+#define INFORMED(FIELD, FIELD_IF)                                                                  \
+    FIELD("household", HOUSEHOLD, h, NULL)                                                         \
+    FIELD("is_estimated", BOOLEAN, is_estimated(out->engine, h), NULL)
+
+static void put_listed(const struct sw_result *out, enum sw_household_set set, uint32_t h)
 {
-    struct sw_engine *view = sw_viewer_view(e, v);
-    uint8_t *rank = rank_households(e, v, filter);
+    if (set == SW_HOUSEHOLDS_INFORMED)
+        SW_PUT_OBJECT(out, INFORMED);
+    else
+        SW_PUT(out, OBJECT(sw_household_row_type), sw_household_put(out, h));
+}
+
+uint32_t sw_viewer_households(const struct sw_result *out, const struct sw_household_filter *filter)
+{
+    const struct sw_engine *e = out->engine;
+    uint8_t *rank = rank_households(e, out->viewer, filter);
     const uint8_t *end = rank + sw_household_count(e);
     uint32_t n = 0;
 
     for (int wanted = (int)e->rules->n_levels + 1; wanted > 0; wanted--) {
         for (const uint8_t *p = rank; (p = memchr(p, wanted, (size_t)(end - p))) != NULL; p++) {
             if (n++ >= filter->skip && n - filter->skip <= filter->most)
-                put_listed(view, filter, (uint32_t)(p - rank), w);
+                put_listed(out, filter->set, (uint32_t)(p - rank));
         }
     }
     free(rank);
-    sw_view_close(view);
     return n;
 }
 
 /* ---- reporting a family ------------------------------------------------------------------- */
 
-void sw_viewer_villages(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w)
+void sw_viewer_villages(const struct sw_result *out)
 {
+    const struct sw_engine *e = out->engine;
+    const struct sw_viewer *v = out->viewer;
     const struct sw_registry *r = &e->registry;
-    struct sw_engine *view = sw_viewer_view(e, v);
     bool *has_assigned = sw_calloc((size_t)sw_area_count(e) + 1, sizeof(*has_assigned));
 
     for (uint32_t at = 0, h; (h = next_assigned(e, v, &at)) != SW_NONE;) {
@@ -204,13 +202,9 @@ void sw_viewer_villages(const struct sw_engine *e, const struct sw_viewer *v, st
             (!has_assigned[a] && access_in_village(e, v, a) == SW_ACCESS_NONE &&
              (sw_viewer_permissions_in(e, v, a) & SW_PERMISSION_WORKBENCH) == 0))
             continue;
-        sw_jw_object(w);
-        sw_jw_member(w, "code", sw_area_code(r, a));
-        sw_jw_member(w, "name", sw_place_name(view, AREA_BIT | a, true));
-        sw_jw_end(w);
+        SW_PUT(out, AREA, a);
     }
     free(has_assigned);
-    sw_view_close(view);
 }
 
 struct sw_str sw_household_of_head(const struct sw_engine *e, struct sw_str area,

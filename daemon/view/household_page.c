@@ -1,0 +1,226 @@
+/* household_page.c - the document of one household, which the phone and the workbench share. */
+#include "engine/replies/fact_corrections.h"
+#include <shouwang/view/case.h>
+#include <shouwang/view/correction.h>
+#include <shouwang/view/household.h>
+#include <shouwang/view/task.h>
+#include <stdlib.h>
+
+enum { EVENTS_SHOWN = 50, CASES_SHOWN = 10 };
+
+/* Returns the facts that a visitor may correct, as one bit for each field of the stream `facts`. */
+static uint64_t correctable_fields(const struct sw_stream *facts)
+{
+    uint64_t fields = 0;
+
+    for (uint32_t i = 0, field; i < CORRECTABLE_FACTS; i++) {
+        if (sw_stream_field(facts, sw_str(sw_correctable_facts[i]), &field) != NULL)
+            fields |= UINT64_C(1) << field;
+    }
+    return fields;
+}
+
+uint32_t sw_household_revision(const struct sw_engine *e, uint32_t household)
+{
+    const struct sw_stream *st = &e->rules->schema->streams[SW_FACTS];
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = SW_FACTS, .buffer = value, .need = correctable_fields(st)};
+    uint32_t n = 0;
+
+    sw_history_open(&e->registry.household[household].history, &c);
+    while (sw_history_next(st, &c)) {
+        for (uint32_t i = 0; i < st->n_fields; i++)
+            n += (c.need >> i & 1) != 0 && value[i].kind != SW_KUNKNOWN;
+    }
+    return n;
+}
+
+/* ---- events --------------------------------------------------------------------------------- */
+
+/* A reported event or, if `before` is set, a change of the household's facts. */
+struct event {
+    sw_day day;
+    uint32_t order; /* its position in the history, which decides within one day */
+    const struct sw_stream *stream;
+    struct sw_str name, label;
+    const struct sw_value *value, *before; /* one for each field of the stream */
+    uint64_t changed;                      /* one bit for each field */
+};
+
+struct events {
+    SW_ROWS(struct event) all;
+};
+
+static const struct sw_value *copy_values(struct sw_engine *e, const struct sw_stream *st,
+                                          const struct sw_value *value)
+{
+    return memcpy(SW_ARENA_ARRAY(&e->arena, struct sw_value, st->n_fields + 1), value,
+                  st->n_fields * sizeof(*value));
+}
+
+static void add_event(struct events *list, struct event event)
+{
+    event.order = list->all.n;
+    *SW_ADD(list->all) = event;
+}
+
+static int newest_first(const void *a, const void *b)
+{
+    const struct event *x = a;
+    const struct event *y = b;
+
+    if (x->day != y->day)
+        return x->day > y->day ? -1 : 1;
+    return x->order > y->order ? -1 : 1;
+}
+
+/* Lists the changes to the household's income, size and savings since its first registration. */
+static void list_changes(struct sw_engine *e, uint32_t household, struct events *list)
+{
+    const struct sw_stream *st = &e->rules->schema->streams[SW_FACTS];
+    struct sw_value known[SW_FIELDS_MAX];
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = SW_FACTS, .buffer = value, .need = correctable_fields(st)};
+    struct sw_record_marks marks;
+
+    for (uint32_t i = 0; i < SW_FIELDS_MAX; i++)
+        known[i] = sw_value_unknown(0);
+    sw_history_open(&e->registry.household[household].history, &c);
+    for (bool is_first = true; sw_history_next_marked(st, &c, &marks); is_first = false) {
+        struct event change = {.day = c.day, .stream = st, .before = copy_values(e, st, known)};
+
+        for (uint32_t i = 0; i < st->n_fields; i++) {
+            if ((c.need >> i & 1) == 0 || value[i].kind == SW_KUNKNOWN)
+                continue;
+            if (known[i].kind == SW_KUNKNOWN || known[i].i != value[i].i)
+                change.changed |= UINT64_C(1) << i;
+            known[i] = value[i];
+        }
+        if (is_first || change.changed == 0)
+            continue;
+        change.name = sw_str(marks.is_imported ? "registry.household" : SW_CORRECTION_ADD);
+        change.label = sw_str(marks.is_imported ? "名册更新" : "户情更正");
+        change.value = copy_values(e, st, known);
+        add_event(list, change);
+    }
+}
+
+/* Writes an event's known fields. One without a label in schema.yaml appears only if its value is a
+ * person or a choice. */
+static void put_reported(const struct sw_result *out, const struct event *event)
+{
+    for (uint32_t i = 0; event->before == NULL && i < event->stream->n_fields; i++) {
+        const struct sw_field *f = &event->stream->fields[i];
+        const struct sw_value v = event->value[i];
+
+        if (v.kind != SW_KUNKNOWN && (v.kind != SW_KSTRING || v.n > 0) &&
+            (f->label.n > 0 || f->type == SW_FPERSON || f->type == SW_FENUM))
+            sw_fact_put(out, f, v);
+    }
+}
+
+static void put_changes(const struct sw_result *out, const struct event *event)
+{
+    for (uint32_t i = 0; event->before != NULL && i < event->stream->n_fields; i++) {
+        if ((event->changed >> i & 1) != 0)
+            sw_fact_change_put(out, &event->stream->fields[i], event->before[i], event->value[i]);
+    }
+}
+
+#define EVENT(FIELD, FIELD_IF)                                                                     \
+    FIELD("day", DATE, event->day, "日期", "DAY")                                                  \
+    FIELD("event_type", OBJECT(sw_labelled_type), sw_labelled_put(out, event->name, event->label), \
+          "事项", "TYPE")                                                                          \
+    FIELD("reported_facts", LIST(OBJECT(sw_fact_type)), put_reported(out, event), "内容", "FACTS") \
+    FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)), put_changes(out, event), "更正内容",  \
+          "CHANGES", .is_rare = true)
+
+static const struct sw_result_type event_type = {"HouseholdEvent", SW_FIELDS(EVENT)};
+
+/* Writes the newest events that offices and visitors reported: either those that are help, or all
+ * others. Stores the number of older ones in *n_older. */
+static void put_events(const struct sw_result *out, uint32_t household, bool of_help,
+                       uint32_t *n_older)
+{
+    struct sw_engine *e = out->engine;
+    const struct sw_schema *s = e->rules->schema;
+    struct sw_value value[SW_FIELDS_MAX];
+    struct events list = {{0}};
+
+    for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
+        struct sw_cursor c = {.stream = st->id, .buffer = value, .need = UINT64_MAX};
+
+        if (st->facts || st->of_engine || st->is_help != of_help)
+            continue;
+        sw_history_open(&e->registry.household[household].history, &c);
+        while (sw_history_next(st, &c))
+            add_event(&list, (struct event){.day = c.day,
+                                            .stream = st,
+                                            .name = st->name,
+                                            .label = st->label,
+                                            .value = copy_values(e, st, value)});
+    }
+    if (!of_help)
+        list_changes(e, household, &list);
+    if (list.all.n > 0)
+        qsort(list.all.at, list.all.n, sizeof(*list.all.at), newest_first);
+    for (uint32_t i = 0; i < list.all.n && i < EVENTS_SHOWN; i++) {
+        const struct event *event = &list.all.at[i];
+
+        SW_PUT_OBJECT(out, EVENT);
+    }
+    *n_older = list.all.n > EVENTS_SHOWN ? list.all.n - EVENTS_SHOWN : 0;
+    free(list.all.at);
+}
+
+/* ---- the document --------------------------------------------------------------------------- */
+
+static void put_cases(const struct sw_result *out, uint32_t household)
+{
+    const struct sw_engine *e = out->engine;
+    const bool has_cases = sw_subject_of(e, household)->newest_case != SW_NONE;
+    uint32_t n = 0;
+
+    /* The link to a household's previous case reaches back only a year, so it cannot be used. */
+    for (uint32_t i = has_cases ? sw_case_count(e) : 0; i-- > 0 && n < CASES_SHOWN;) {
+        if (sw_case_at(e, i)->subject != household)
+            continue;
+        SW_PUT(out, OBJECT(sw_case_type), sw_case_put(out, i));
+        n++;
+    }
+}
+
+void sw_savings_choices_put(const struct sw_result *out)
+{
+    for (const struct sw_choice *c = sw_savings_type.choices; c->name != NULL; c++)
+        SW_PUT(out, ENUM(sw_savings_type), sw_str(c->name));
+}
+
+#define PAGE(FIELD, FIELD_IF)                                                                      \
+    FIELD("revision", INTEGER, sw_household_revision(out->engine, household),                      \
+          .description = "The number to give to `household visit`.")                               \
+    FIELD("means", OBJECT(sw_means_type), sw_means_put(out, household, false), "家庭情况",         \
+          "MEANS")                                                                                 \
+    FIELD("recent_cases", LIST(OBJECT(sw_case_type)), put_cases(out, household), "预警", "CASES")  \
+    FIELD("open_tasks", LIST(OBJECT(sw_task_type)), sw_tasks_of_household_put(out, household),     \
+          "待办", "TASKS")                                                                         \
+    FIELD("fact_corrections", LIST(OBJECT(sw_correction_type)),                                    \
+          sw_corrections_of_household_put(out, household), "待复核的更正", "CORRECTIONS")          \
+    FIELD("help_events", LIST(OBJECT(event_type)), put_events(out, household, true, &n_older),     \
+          "得到的帮扶", "HELP")                                                                    \
+    FIELD("older_help_count", INTEGER, n_older, NULL)                                              \
+    FIELD("other_events", LIST(OBJECT(event_type)), put_events(out, household, false, &n_older),   \
+          "发生过的事", "EVENTS")                                                                  \
+    FIELD("older_event_count", INTEGER, n_older, NULL)                                             \
+    FIELD("savings_choices", LIST(ENUM(sw_savings_type)), sw_savings_choices_put(out), NULL)
+
+const struct sw_result_type sw_household_page_type = {
+    "HouseholdPage", .base = &sw_household_row_type, SW_FIELDS(PAGE)};
+
+void sw_household_document_put(const struct sw_result *out, uint32_t household)
+{
+    uint32_t n_older;
+
+    sw_household_put(out, household);
+    SW_PUT_FIELDS(out, PAGE);
+}
