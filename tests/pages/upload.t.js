@@ -44,7 +44,7 @@ await test('clerk: load the national export as it is', async () => {
 
 await test('clerk: load the cadre list as it is', async () => {
   const it = await choose(sample('干部名单'));
-  const isListed = async () => /马立新/.test(await county.tool('cadre', 'list'));
+  const isListed = async () => /马立新/.test(await county.tool('staff', 'list'));
   await sees(it, '认出是干部名单');
   assert.equal(await confirm(it), '6 0 0');
   await sees(it, '等待审批');

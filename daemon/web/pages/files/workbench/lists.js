@@ -73,7 +73,7 @@ function List({ path, args, title, note, show, children, ...rest }) {
 export const Unowned = () => html`
   ${listCard({
     path: 'household/list',
-args: { unowned: true },
+    args: { unowned: true },
     id: h => h.household.id,
     title: '没有责任人的户',
     columns: {
@@ -85,15 +85,14 @@ args: { unowned: true },
       '代管人': h => (h.acting && h.role ? `${h.role.label} ${h.acting.name}` : '没有人'),
       '办理…':
         can('manage') &&
-        (h =>
-          html`
-            <${Action}
-              main
-              label="指定责任人"
-              asks="姓名或手机号"
-              run=${cadre => act('household/assign', { household: h.household.id, cadre })}
-            />
-          `),
+        (h => html`
+          <${Action}
+            main
+            label="指定责任人"
+            asks="姓名或手机号"
+            run=${cadre => act('household/assign', { household: h.household.id, cadre })}
+          />
+        `),
     },
     children: html`
       ${
@@ -475,7 +474,9 @@ export const Feeds = () => html`
  * @param {{reply: Schema<'Reply'>, close: () => void}} props
  */
 function PlaceReply({ reply, close }) {
-  const [found, setFound] = useState(/** @type {Result<'household/list'> | undefined} */ (undefined));
+  const [found, setFound] = useState(
+    /** @type {Result<'household/list'> | undefined} */ (undefined)
+  );
   const search = e => {
     e.preventDefault();
     get('household/list', { ...pageArgs(), search: e.target.search.value }).then(setFound, error =>
