@@ -1,7 +1,18 @@
 // applications.js - families' own applications: the office's lists, and the villages' posters.
 import { html, useState } from './view.js';
 import { act, can, me, post, useData } from './data.js';
-import { Action, Card, Chips, Choice, Pager, Phone, loaded, pageArgs, table, toHousehold } from './components.js';
+import {
+  Action,
+  Card,
+  Chips,
+  Choice,
+  Pager,
+  Phone,
+  loaded,
+  pageArgs,
+  table,
+  toHousehold,
+} from './components.js';
 import { FindHousehold } from './staff.js';
 import { placeName } from './format.js';
 
@@ -73,9 +84,9 @@ const Buttons = ({ a, a: { state }, choose }) => html`
 function Dismiss({ through, places }) {
   const [area, set] = useState(me.places[0].name);
   /**
- * @param {string} label
- * @param {boolean} [matched]
- */
+   * @param {string} label
+   * @param {boolean} [matched]
+   */
   const button = (label, matched) => html`
     <${Action}
       label=${label}
@@ -97,11 +108,16 @@ function Dismiss({ through, places }) {
 
 /** @param {PageProps} props */
 export function Applications({ at, go, map, places }) {
-  const state = at.number ? '' : at.state || 'waiting',
-    trail = at.trail,
-    { unconfirmed_count: unconfirmed = 0 } = map.data || {};
+  const state = at.number ? '' : at.state || 'waiting';
+  const trail = at.trail;
+  const { unconfirmed_count: unconfirmed = 0 } = map.data || {};
   const [chosen, choose] = useState(/** @type {Schema<'Application'> | undefined} */ (undefined));
-  const list = useData('application/list', { state, number: at.number, sort: 'priority', ...pageArgs(trail) });
+  const list = useData('application/list', {
+    state,
+    number: at.number,
+    sort: 'priority',
+    ...pageArgs(trail),
+  });
   if (chosen) {
     return html`
       <${Card}

@@ -10,9 +10,9 @@ import { Card, Figure, Pager, loaded, pageOf, table } from './components.js';
  * @typedef {Schema<'BacktestTrial'> & {label: string}} Point
  */
 
-const BLUE = '#1456a8',
-  PALE = '#a9c3e6',
-  RED = '#b8231a';
+const BLUE = '#1456a8';
+const PALE = '#a9c3e6';
+const RED = '#b8231a';
 /** @param {Schema<'Estimate'>} e */
 const withRange = e =>
   e.low_count === e.high_count ? String(e.count) : `${e.count}（${e.low_count}～${e.high_count}）`;
@@ -29,8 +29,8 @@ export const placeAndName = ({ area, household }) =>
  * @param {{args: Args<'rules/backtest'>, show: (result: Report) => Content}} props
  */
 function Backtest({ args, show }) {
-  const [state, set] = useState(/** @type {Progress} */ ({})),
-    [attempt, setAttempt] = useState(0);
+  const [state, set] = useState(/** @type {Progress} */ ({}));
+  const [attempt, setAttempt] = useState(0);
   const path = `rules/backtest?${query(args)}`;
   useEffect(() => {
     let isWanted = true;
@@ -101,8 +101,8 @@ function Comparison({
 }) {
   const families = confirmed_families.map(f => ({ with_tested: f.with_active, ...f }));
   const [trail, go] = useState('');
-  const worse = families.filter(f => f.is_worse),
-    lost = worse.filter(f => isMissed(f.with_tested)).length;
+  const worse = families.filter(f => f.is_worse);
+  const lost = worse.filter(f => isMissed(f.with_tested)).length;
   const gained = families.filter(f => isMissed(f.with_active) && !isMissed(f.with_tested)).length;
   return html`
     <div class="figures">
@@ -257,8 +257,8 @@ function chartSettings(points) {
 
 /** @param {{points: Point[]}} props */
 function Plot({ points }) {
-  const [canvas, setCanvas] = useState(/** @type {HTMLCanvasElement | undefined} */ (undefined)),
-    [state, set] = useState('loading');
+  const [canvas, setCanvas] = useState(/** @type {HTMLCanvasElement | undefined} */ (undefined));
+  const [state, set] = useState('loading');
   useEffect(() => {
     loadChartJs().then(
       () => set('ready'),

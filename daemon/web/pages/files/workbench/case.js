@@ -178,12 +178,12 @@ const CategoryFields = ({ category_choices: categories = [] }) => html`
  * @param {{c: CaseDetails}} props
  */
 function Next({ c }) {
-  const acts = c.acts,
-    last = c.timeline.filter(s => s.by).pop();
+  const acts = c.acts;
+  const last = c.timeline.filter(s => s.by).pop();
   const supervises = can('manage') && handlerOf(c) !== me.name && !c.can_approve;
   const primary = !supervises && (acts.find(a => a.act === 'agreed') || acts[0]);
-  const [opened, open] = useState(''),
-    form = acts.find(a => a.act === opened);
+  const [opened, open] = useState('');
+  const form = acts.find(a => a.act === opened);
   /** @param {Schema<'OfferedAct'>} a */
   const button = a =>
     a.measure_choices || a.category_choices

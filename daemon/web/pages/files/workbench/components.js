@@ -39,7 +39,9 @@ export const Level = ({ level }) =>
  */
 export function Income({ income }) {
   if (!income) return null;
-  const [left, own, line] = [income.net_income, income.net_own_income, income.income_line].map(amount);
+  const [left, own, line] = [income.net_income, income.net_own_income, income.income_line].map(
+    amount
+  );
   const text = [
     left ? `减刚性支出${left}` : '不详',
     line && `，${income.is_below_line ? '低于' : ''}监测线${line}`,

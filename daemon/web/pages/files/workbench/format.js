@@ -20,7 +20,8 @@ export const monthDay = (at = '') =>
 export const longDate = (at = '') => at && `${at.slice(0, 4)}年${monthDay(at)}`;
 
 /** Returns "周六" for an instant or a date. */
-export const weekday = (at = '', prefix = '周') => at && `${prefix}${'日一二三四五六'[new Date(date(at)).getUTCDay()]}`;
+export const weekday = (at = '', prefix = '周') =>
+  at && `${prefix}${'日一二三四五六'[new Date(date(at)).getUTCDay()]}`;
 
 /**
  * Returns "9500元" or "9500.50元".

@@ -2,7 +2,22 @@
 // approval.
 import { html, useState } from './view.js';
 import { act, can, download, me, post, useData, useSearchText } from './data.js';
-import { Action, Card, Choice, Field, Figure, Form, Income, Level, Pager, loaded, options, pageArgs, table, toHousehold } from './components.js';
+import {
+  Action,
+  Card,
+  Choice,
+  Field,
+  Figure,
+  Form,
+  Income,
+  Level,
+  Pager,
+  loaded,
+  options,
+  pageArgs,
+  table,
+  toHousehold,
+} from './components.js';
 import { amount, factValue, ownerName, placeName } from './format.js';
 
 /** @param {number} [n] */
@@ -18,7 +33,10 @@ const labelIn = value => value && value.label;
  * Returns "家庭人口：4改为3".
  * @param {{fact_changes: Schema<'FactChange'>[]}} row
  */
-const changesText = row => row.fact_changes.map(c => `${c.label}：${factValue(c.formerly) || '不详'}改为${factValue(c.stated)}`).join('；');
+const changesText = row =>
+  row.fact_changes
+    .map(c => `${c.label}：${factValue(c.formerly) || '不详'}改为${factValue(c.stated)}`)
+    .join('；');
 
 /**
  * Returns "自付费用9000元". A person or a choice needs no label.
@@ -298,7 +316,11 @@ export const Household = ({ id }) =>
                 '与户主关系': p => factValue(p.facts.relation),
                 '性别': p => factValue(p.facts.sex),
                 '年龄': p => p.age_years !== undefined && `${p.age_years}岁`,
-                '情况…': p => [p.facts.health, p.facts.student, p.facts.job].map(factValue).filter(Boolean).join('，'),
+                '情况…': p =>
+                  [p.facts.health, p.facts.student, p.facts.job]
+                    .map(factValue)
+                    .filter(Boolean)
+                    .join('，'),
                 '电话': p => tel(factValue(p.facts.phone)),
               },
             })}

@@ -1,7 +1,17 @@
 // income.js - each village's households, ranked by their income per head minus rigid costs.
 import { html } from './view.js';
 import { can, download, me, useData } from './data.js';
-import { Action, Card, Choice, Pager, loaded, options, pageArgs, table, toHousehold } from './components.js';
+import {
+  Action,
+  Card,
+  Choice,
+  Pager,
+  loaded,
+  options,
+  pageArgs,
+  table,
+  toHousehold,
+} from './components.js';
 import { amount } from './format.js';
 
 /** @param {number} [n] */
@@ -56,13 +66,15 @@ export function Incomes({ at, go, places }) {
               '村里排第': h => `${h.rank}/${h.household_count}`,
               '农户…': h => html`
                 ${toHousehold(h)}
-<small class="below">
+                <small class="below">
                   ${[h.area.full_name, h.member_count && `${h.member_count}口人`, h.is_monitored ? '监测对象' : h.income_group.name === 'supported' && '已有帮扶'].filter(Boolean).join(' · ')}
                 </small>
               `,
               '人均收入': h => yuan(h.income_per_head),
               '减刚性支出后': h =>
-                h.is_below_line ? html`<b class="bad">${yuan(h.net_income)}，低于线</b>` : yuan(h.net_income),
+                h.is_below_line
+                  ? html`<b class="bad">${yuan(h.net_income)}，低于线</b>`
+                  : yuan(h.net_income),
               '再减转移性收入…': h => html`
                 ${yuan(h.net_own_income)}${h.remark && html`<small class="below">${h.remark}</small>`}
               `,

@@ -64,10 +64,10 @@ function matchingOf(type, sheet, choices, values) {
   /** @type {Record<string, unknown>} */
   const columns = {};
   for (const target of type.targets.filter(t => choices[t.name])) {
-    const name = target.name,
-      choice = choices[name],
-      column = columnOf(choice),
-      header = column === undefined ? '' : sheet.titles[column];
+    const name = target.name;
+    const choice = choices[name];
+    const column = columnOf(choice);
+    const header = column === undefined ? '' : sheet.titles[column];
     const words = strangeWords(target, sheet, column)
       .map((word, i) => [word, values[`${name} ${i}`]])
       .filter(([, meaning]) => meaning);
@@ -253,8 +253,8 @@ export function Matching({ record, retry }) {
     </p>
     ${loaded(sample, ({ sheets }) =>
       loaded(kinds, ({ table_kinds: types }) => {
-        const sheet = sheets[Number(sheetNumber)],
-          type = types.find(t => t.name === event);
+        const sheet = sheets[Number(sheetNumber)];
+        const type = types.find(t => t.name === event);
         const preview = sheet.titles
           .map((title, i) => ({
             title,

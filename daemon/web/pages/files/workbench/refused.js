@@ -102,8 +102,8 @@ function Rows({ of, more }) {
     }
   );
   return loaded(list, ({ items, row_count = 0 }) => {
-    const rows = items.filter(row => !removed.includes(row.number)).reverse(),
-      left = row_count - removed.length;
+    const rows = items.filter(row => !removed.includes(row.number)).reverse();
+    const left = row_count - removed.length;
     const save = () =>
       download(`没收下的行-${me.today}`, 'event/refused-rows', { number: rows[0].number }).then(
         () => ''

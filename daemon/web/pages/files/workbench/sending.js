@@ -29,8 +29,8 @@ function newQueue() {
     return result;
   };
 }
-const sendInTurn = newQueue(),
-  askInTurn = newQueue();
+const sendInTurn = newQueue();
+const askInTurn = newQueue();
 
 /**
  * Repeats a request while the network or the daemon is down or busy, and reports each delay to

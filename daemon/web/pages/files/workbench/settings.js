@@ -126,8 +126,8 @@ function Editor({ name, text }) {
   /** @param {string} words */
   const inChinese = words => rename(words, text.placeholders, 'name', 'label');
   const { value, isBehind, change, save } = useDraft(text, inChinese(text.value));
-  const draft = rename(value, text.placeholders, 'label', 'name'),
-    settled = useSettled(draft);
+  const draft = rename(value, text.placeholders, 'label', 'name');
+  const settled = useSettled(draft);
   const preview = useData('setting/show', { name: text.name, draft: settled }, { live: false });
   const versions = [...text.edits, { at: '', by: '' }].map(edit => ({
     value: text.default_value,
@@ -203,8 +203,8 @@ const sampleOf = text => (text.sample_sms ? text.sample_sms.text : '');
 /** @param {{texts: Item<'setting/list'>[]}} props */
 function Texts({ texts }) {
   const [word, setWord] = useState('');
-  const signature = (texts.find(t => t.name === 'text.signature') || { value: '' }).value,
-    county = me.places[0].label;
+  const signature = (texts.find(t => t.name === 'text.signature') || { value: '' }).value;
+  const county = me.places[0].label;
   return html`
     <${Card} title="短信落款">
       <p class="row">

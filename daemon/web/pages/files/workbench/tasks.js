@@ -22,7 +22,10 @@ function Finish({ task: { household, rule, can_close, case: number } }) {
 export function Tasks({ at, go, places }) {
   const tasks = useData('task/list', { area: at.area, rule: at.rule, ...pageArgs(at.trail) });
   const kinds = tasks.data
-    ? tasks.data.task_totals.map(t => ({ name: t.rule.name, label: `${taskLabel(t)}（${t.count}）` }))
+    ? tasks.data.task_totals.map(t => ({
+        name: t.rule.name,
+        label: `${taskLabel(t)}（${t.count}）`,
+      }))
     : [];
   if (at.rule && !kinds.some(kind => kind.name === at.rule))
     kinds.push({ name: at.rule, label: '所选的任务（0）' });
@@ -53,12 +56,12 @@ export function Tasks({ at, go, places }) {
           ${table({
             label: '任务',
             id: t => `${t.household.id} ${t.rule.name}`,
-rows: items,
-none: '没有待办的任务。',
+            rows: items,
+            none: '没有待办的任务。',
             columns: {
               '农户…': t => html`
                 ${toHousehold(t)}
-<small class="below">${placeName(t)}</small>
+                <small class="below">${placeName(t)}</small>
               `,
               '任务…': t => html`
                 ${taskLabel(t)}

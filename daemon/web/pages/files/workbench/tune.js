@@ -81,8 +81,8 @@ function Cost({ preview, record }) {
   const go = then.no_vote_count - now.no_vote_count;
   const one = then.one_vote_count - now.one_vote_count;
   const more = then.more_votes_count - now.more_votes_count;
-  const asked = one + more,
-    isKnown = record && record.verified_count >= 30;
+  const asked = one + more;
+  const isKnown = record && record.verified_count >= 30;
   const visits = !isKnown
     ? [...new Set([go, go + asked])].sort((a, b) => a - b)
     : [
@@ -455,8 +455,8 @@ function Tuning({ all, name, byRule, record }) {
   /** @param {string} value */
   const choose = value =>
     setChanges({ ...changes, params: { ...changes.params, [plotted]: value } });
-  const rule = all.tunable_rules.find(r => r.name === name),
-    text = JSON.stringify(changes);
+  const rule = all.tunable_rules.find(r => r.name === name);
+  const text = JSON.stringify(changes);
   /** @type {(reason: string, effect: Effect) => Promise<string>} */
   async function propose(reason, effect) {
     await post('tuning/propose', {
@@ -541,8 +541,8 @@ function reveal(card) {
 
 /** @param {PageProps} props */
 export function Tune({ at }) {
-  const byRule = useFigures('rule', 11),
-    [record] = useFigures('all', 3).data || [];
+  const byRule = useFigures('rule', 11);
+  const [record] = useFigures('all', 3).data || [];
   return loaded(
     useData('tuning/show'),
     all => html`<${Tuning} key=${all.activation} name=${at.rule} ...${{ all, byRule, record }} />`

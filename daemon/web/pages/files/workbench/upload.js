@@ -228,8 +228,8 @@ function Upload({ name, file, upload = 0, args, report, close }) {
   async function run(start) {
     show({ isBusy: true, error: undefined, note: undefined });
     try {
-      const first = await start(),
-        last = await follow(first, show);
+      const first = await start();
+      const last = await follow(first, show);
       if (first.is_confirmed && awaitsConfirmation(last) && record) show({ note: overtaken(last) });
     } catch (error) {
       show({ error: /** @type {Failure} */ (error) });
