@@ -14,7 +14,7 @@ is "$(wc -l <list.jsonl)" "$(grep -c '  - rule: ' rules/*.yaml | awk -F: '{n += 
     "each rule of the configured folder is one line of JSON"
 is "$(jq -r 'select(.name == "job_loss") | .stream_names | join(" ")' list.jsonl)" "work.lost work.hired" \
     "that names its events"
-is "$(jq -r 'select(.rule == "job_loss") | "\(.enabled) \(.subject) \(.from)\(.until)"' list.jsonl)" \
+is "$(jq -r 'select(.name == "job_loss") | "\(.is_enabled) \(.subject_kind.name) \(.since // "")\(.until // "")"' list.jsonl)" \
     "true household " "and how it stands"
 
 shouwang rules show job_loss rules >one.txt 2>one.err
