@@ -127,7 +127,7 @@ await test('the county edits a template, but cannot put private details or marku
   await county.stop();
   await county.start();
   assert.match((await ask('team', `/form/${N}/notice`)).text, /&#60;b&#62;告示/);
-  await county.tool('form', 'set', 'notice', '--reset');
+  await county.tool('setting', 'reset', 'form.notice');
   assert.match(await county.tool('form', 'fill', N, '公示'), /现予公示/);
   await page.close();
 });

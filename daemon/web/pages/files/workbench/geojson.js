@@ -1,4 +1,4 @@
-// geojson.js - reduces a county's GeoJSON file (RFC 7946) to the outlines that the setting takes.
+// geojson.js - reduces a county's GeoJSON file (RFC 7946) to the outlines of the setting `map`.
 // This happens in the browser, because a survey's file has many megabytes.
 import { PER_DEGREE } from './outlines.js';
 
