@@ -11,8 +11,8 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/engine/household.h>
 #include <shouwang/engine/setup.h>
-#include <shouwang/engine/worklist.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
 

@@ -11,7 +11,6 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/engine/household.h>
-#include <shouwang/engine/worklist.h>
 #include <shouwang/model/cloudevent.h>
 #include <stdlib.h>
 

@@ -331,15 +331,6 @@ static const struct {
     {"county", N_("county")},
 };
 
-const char *sw_step_label(struct sw_str word)
-{
-    enum sw_step step = sw_step_by_name(word);
-
-    return step == SW_STEP_KINDS ? sw_label(word)
-           : sw_speaks_chinese() ? sw_step_kinds[step].chinese
-                                 : sw_step_kinds[step].english;
-}
-
 const char *sw_label(struct sw_str word)
 {
     static char copies[4][256];

@@ -1,6 +1,5 @@
 /* area_totals.c - the totals per area, for the workbench's map and the wall screen. */
-#include "view/viewer.h"
-#include <shouwang/engine/worklist.h>
+#include "view/case_internal.h"
 #include <shouwang/view/area_totals.h>
 #include <stdlib.h>
 

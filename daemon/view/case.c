@@ -1,5 +1,5 @@
 /* case.c - cases. An item is the index of a case; the engine keeps closed ones for ever. */
-#include "view/viewer.h"
+#include "view/case_internal.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/view/case.h>
 

@@ -1,6 +1,6 @@
 /* listing.c - applies areas, filters, sorting and paging to the items of any resource. */
 #include "engine/state/state.h"
-#include "view/viewer.h"
+#include "engine/viewer.h"
 #include <shouwang/base/diag.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/view/resource.h>

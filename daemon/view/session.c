@@ -1,5 +1,5 @@
 /* session.c - what the workbench needs to know before it draws any page. */
-#include "view/viewer.h"
+#include "engine/viewer.h"
 #include <shouwang/engine/setup.h>
 #include <shouwang/view/session.h>
 

@@ -4,9 +4,9 @@
 #include "../listing.h"
 #include "../unit/service_help.h"
 #include "engine/notify/notify_internal.h"
+#include "engine/viewer.h"
 #include "simulation.h"
 #include "view/facts.h"
-#include "view/viewer.h"
 #include <ctype.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/utf8.h>

@@ -3,7 +3,6 @@
 #include "case_timeline.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
 #include <shouwang/view/case.h>

@@ -6,7 +6,6 @@
 #include "case_timeline.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/engine/worklist.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 #include <shouwang/view/case.h>

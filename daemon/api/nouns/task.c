@@ -1,6 +1,6 @@
 /* task.c - operations on tasks: things to find out or do for a household, which raise no alert. */
 #include "api/ids.h"
-#include <shouwang/engine/worklist.h>
+#include <shouwang/engine/household.h>
 #include <shouwang/view/task.h>
 
 static enum sw_status task_list(struct sw_call *call)

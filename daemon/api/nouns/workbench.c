@@ -4,7 +4,6 @@
 #include "api/uploads/uploads.h"
 #include <shouwang/engine/setup.h>
 #include <shouwang/engine/staff.h>
-#include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
 #include <shouwang/view/application.h>
 #include <shouwang/view/area_totals.h>

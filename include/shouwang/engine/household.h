@@ -25,4 +25,8 @@ enum sw_household_access {
  * their open case or would own a new one. */
 uint32_t sw_engine_count_owned(const struct sw_engine *e, const uint32_t *households, uint32_t n);
 
+/* Event type: a person has done a task of household/ID. The data has `rule`, the name of the rule
+ * that raised the task, `by` and `reason`. */
+#define SW_TASK_DONE "task.done"
+
 #endif

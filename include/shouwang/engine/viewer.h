@@ -1,9 +1,7 @@
 /* viewer.h - the county as one user may see it on the pages. Layer: engine.
  *
  * There is no table of users. A user's identity and permissions follow from today's register and
- * people.yaml, and are computed again for every request. Functions that take a JSON writer add to
- * the object or array that is open. Labels and dates in their output are ready for display, in the
- * county's time zone. */
+ * people.yaml, and are computed again for every request. */
 #ifndef SHOUWANG_ENGINE_VIEWER_H
 #define SHOUWANG_ENGINE_VIEWER_H
 
@@ -70,29 +68,5 @@ enum sw_visibility {
  * the viewer acts on it or, for SW_SEES_OWNER, the name of its owner. */
 enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct sw_viewer *v,
                                         int64_t number, struct sw_str *as);
-
-/* ---- many cases --------------------------------------------------------------------------- */
-
-struct sw_viewer_filter {
-    /* Selects cases by area code and by the name of a level, a rule and a role. An empty string
-     * matches any. */
-    struct sw_str area, level, rule, role;
-    /* Selects the cases in the workflow state with this name. An empty string selects all open
-     * cases. */
-    struct sw_str state;
-    /* Selects only the cases that are "late", "unverified", "ownerless", "held", "silenced", the
-     * viewer's to answer ("mine") or to decide ("approval"). "waiting" selects those in the
-     * backlog, sorted by rank; with `mine`, those in the viewer's charge. An empty string matches
-     * any case. */
-    struct sw_str only;
-    /* selects the cases that the viewer must answer, instead of all in the viewer's areas */
-    bool mine;
-    bool by_urgency; /* Sorts the listed cases by deadline instead of newest first. */
-    uint32_t storm;  /* selects the cases that this storm holds; 0 matches any case */
-    uint32_t skip, most;
-};
-/* Checks whether the viewer is or acts for the owner of the open case `number`, or was asked about
- * that case, or is the household's cadre while a new alert awaits a visit. */
-bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number);
 
 #endif

@@ -47,9 +47,5 @@ void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_jso
  * is. `word` must be NUL-terminated or lie inside a parsed JSON text; in the latter case the result
  * is a copy that lasts for three more calls. Not thread-safe. */
 const char *sw_label(struct sw_str word);
-/* Translates the stored name of a kind of step in a case into a label in the user's language: in
- * Chinese, "raised" becomes 预警 (alert). See sw_label() for unknown words and the lifetime of the
- * result. */
-const char *sw_step_label(struct sw_str word);
 
 #endif

@@ -1,8 +1,7 @@
-/* viewer_case.c - the page of one case for one user: its subject, the request to that user, and the
+/* case_work.c - the page of one case for one user: its subject, the request to that user, and the
  * possible answers. */
 #include "engine/cases/procedure.h"
-#include "view/viewer.h"
-#include <shouwang/engine/worklist.h>
+#include "view/case_internal.h"
 #include <shouwang/result/income.h>
 #include <shouwang/view/application.h>
 #include <shouwang/view/case.h>
@@ -293,6 +292,18 @@ bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint3
             (st->required != 0 && sw_case_offers(view, index, cadre, ON_DISAGREED)));
 }
 
+bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number)
+{
+    uint32_t index = sw_case_find(e, number);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    if (c != NULL && c->has_new_alert &&
+        sw_viewer_is_cadre_of(e, v, sw_intern_text(&e->registry.household_id, c->subject)))
+        return true;
+    return c != NULL && !e->rules->workflow->state[c->state].end &&
+           (sw_viewer_is(e, v, c->acting) || sw_viewer_asked(e, v, c) != SW_NONE);
+}
+
 /* ---- advice ------------------------------------------------------------------------------- */
 
 #define REQUIREMENT(FIELD, FIELD_IF)                                                               \
@@ -421,27 +432,7 @@ struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number)
     return leading == SW_NONE ? SW_STR("") : e->rules->rule[leading].name;
 }
 
-/* ---- for the timeline and the paper forms ------------------------------------------------- */
-
-struct sw_str sw_measure_label(const struct sw_engine *e, struct sw_str name)
-{
-    const struct sw_workflow *l = e->rules->workflow;
-
-    for (size_t i = 0; i < l->n_measures; i++) {
-        if (sw_str_eq(l->measure[i].name, name))
-            return l->measure[i].label;
-    }
-    return name;
-}
-
-struct sw_str sw_move_label(const struct sw_engine *e, struct sw_str state, struct sw_str event)
-{
-    const struct sw_workflow *l = e->rules->workflow;
-    uint8_t from = sw_workflow_state(l, state);
-    uint8_t on = sw_workflow_event(event);
-
-    return from == WORKFLOW_REFUSED || on == CASE_EVENTS ? SW_STR("") : l->move[from][on].button;
-}
+/* ---- for the paper forms ------------------------------------------------------------------ */
 
 void sw_case_family_put(const struct sw_result *out, int64_t number)
 {

@@ -1,15 +1,10 @@
-/* viewer.h - helpers shared by the files that implement shouwang/engine/viewer.h. Private to
- * engine/. */
-#ifndef VIEW_VIEWER_H
-#define VIEW_VIEWER_H
+/* case_internal.h - questions about a case that several files of view/ ask. */
+#ifndef VIEW_CASE_INTERNAL_H
+#define VIEW_CASE_INTERNAL_H
 
 #include "engine/viewer.h"
-#include "view/cells.h"
-#include <shouwang/view/household.h>
+#include <shouwang/view/case.h>
 
-/* Opens a read-only view of the engine at the time of the web user's request. Close it with
- * sw_view_close(). */
-struct sw_engine *sw_viewer_view(const struct sw_engine *e, const struct sw_viewer *v);
 /* Checks whether the case waits for an approval or ruling that the user `v` may give. Any officer
  * at the level of the case's owner may give it, so that either of two county officers can
  * decide. */
