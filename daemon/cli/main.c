@@ -336,7 +336,7 @@ static void print_result(struct sw_call *call, const struct sw_json *result)
         return;
     if (note == NULL && call->op->event != NULL)
         fprintf(stderr, _("done: %s %.*s\n"), call->op->name,
-                SW_STR_ARG(sw_json_text(result, "subject")));
+                SW_STR_ARG(sw_json_word(&call->args, call->op->args[0].name)));
     for (; note != NULL; note = note->next)
         fprintf(stderr, "%.*s\n", SW_STR_ARG(note->text));
     if (sw_json_get(result, "next_cursor") != NULL)

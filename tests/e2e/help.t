@@ -37,7 +37,7 @@ is "$(completions case list --ow)" --owner "an option"
 is "$(completions case list --format "")" "table json csv xlsx" "and an option's values"
 values_in_openapi() { # values_in_openapi NOUN/VERB ARGUMENT
     shouwang schema openapi | jq -r --arg path "$1" --arg name "$2" '.paths | to_entries[] |
-        select(.key | endswith($path)).value.get.parameters[] | select(.name == $name).schema.enum | sort | join(" ")'
+        select(.key | endswith($path)).value.get.parameters[] | select(.name == $name).schema.enum | join(" ")'
 }
 for option in sort only; do
     values=$(completions case list --$option "")
@@ -275,7 +275,7 @@ try_example() { # try_example COMMAND
     succeeds "$1 $example"
     ok $? "shouwang $1 $example"
     if ! grep -qxF "$1" <<<"$changes"; then
-        example=${example/--format csv/}
+        example=$(sed -E 's/--format csv|--limit [0-9]+//g' <<<"$example") # a CSV takes no limit
         succeeds "$1 $example --format csv" && succeeds "$1 $example --format json" &&
             jq -es 'length == 1' output >/dev/null
         ok $? "  also as CSV, and as one JSON document"

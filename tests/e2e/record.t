@@ -134,7 +134,7 @@ like "$(shouwang why 100)" "== 个案 100" "why, of a case"
 out=$(shouwang why H100422)
 like "$out" "没有个案" "why nothing was sent"
 like "$out" "没有在办个案" "and where it stands"
-is "$(shouwang why H100421 --format json | jq -r '.case_histories[0].recorded_steps[0].name + " " + .present.household.id + " \(.rejections | length)"')" \
+is "$(shouwang why H100421 --format json | jq -r '.case_histories[0].recorded_steps[0].name + " " + .present.household.id + " \(.rejected_mentions | length)"')" \
     "raised H100421 1" "for programs"
 shouwang why H999 >/dev/null
 ok $? "a household nobody knows has no case"

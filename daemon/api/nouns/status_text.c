@@ -213,14 +213,13 @@ static enum sw_status print_offline(struct sw_call *call, const char *reason)
     struct sw_query *query;
     struct sw_err err;
 
-    call->exit_code = 1;
     fprintf(call->text, _("shouwangd does not answer (%s)\n"), reason);
     if (sw_query_open(&query, call->config->database, &err) == SW_OK) {
         fprintf(call->text, _("in the database:\n"));
         sw_query_counts(query, print_count, call->text, &err);
         sw_query_close(query);
     }
-    return SW_STATUS_OK;
+    return SW_STATUS_UNAVAILABLE;
 }
 
 enum sw_status sw_call_status(struct sw_call *call)
@@ -239,7 +238,6 @@ enum sw_status sw_call_status(struct sw_call *call)
                                 : sw_arena_str(&call->arena, sw_json_text(result, "detail")).p);
     if (call->output == SW_OUTPUT_TABLE)
         print_status(result, call->config, call->text);
-    else
-        sw_jw_members(&call->w, result);
+    sw_jw_members(&call->w, result);
     return SW_STATUS_OK;
 }

@@ -571,7 +571,8 @@ static bool has_subject(const struct why *y)
              put_cases(&y), NULL)                                                                  \
     FIELD_IF(has_subject(&y) && (now = describe_present(&y)) != NULL, "present",                   \
              OBJECT(sw_explanation_type), sw_jw_members(y.out->w, now), NULL)                      \
-    FIELD_IF(has_subject(&y), "rejections", LIST(OBJECT(rejection_type)), put_rejected(&y), NULL)
+    FIELD_IF(has_subject(&y), "rejected_mentions", LIST(OBJECT(rejection_type)), put_rejected(&y), \
+             NULL)
 #define WHY(FIELD, FIELD_IF) MESSAGE(FIELD, FIELD_IF) FINDINGS(FIELD, FIELD_IF)
 const struct sw_result_type sw_why_type = {SW_FIELDS(WHY)};
 

@@ -25,20 +25,11 @@ static const struct {
     {"messages", &sw_messages_keys, N_("Shouwang: messages.yaml, the texts of messages")},
 };
 
-/* Makes the JSON Schema in `text` the call's result. For table output the text is printed
- * unchanged; otherwise its members become those of the result. */
+/* Makes the JSON Schema in `text` the text of the call's result, and frees it. */
 static enum sw_status put_schema(struct sw_call *call, struct sw_buf *text)
 {
-    struct sw_str json = sw_buf_move(text, &call->arena);
-    struct sw_json *schema;
-    struct sw_err err;
-
-    if (call->output == SW_OUTPUT_TABLE)
-        fprintf(call->text, "%s\n", json.p);
-    else if (sw_json_parse(&call->arena, json, &schema, &err) == SW_OK)
-        sw_jw_members(&call->w, schema);
-    else
-        return sw_call_error(call, &err);
+    fprintf(call->text, "%s\n", text->p);
+    sw_buf_free(text);
     return SW_STATUS_OK;
 }
 
