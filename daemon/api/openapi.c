@@ -287,10 +287,8 @@ enum sw_status sw_call_openapi(struct sw_call *call)
     PUT_JSON(w, "security", [ {"token" : []} ]);
     sw_jw_map(w, "paths");
     sw_openapi_put_intake(w);
-    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
-        if (op->place != SW_RUNS_LOCALLY)
-            put_operation(&schemas, op);
-    }
+    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++)
+        put_operation(&schemas, op);
     sw_jw_end(w);
     sw_jw_map(w, "components");
     sw_openapi_put_components(w);

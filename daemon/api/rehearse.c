@@ -1,4 +1,4 @@
-/* rehearse.c - the dry run of a command that consists of events. The engine itself judges them, in
+/* rehearse.c - the dry run of a command that consists of events. The engine itself checks them, in
  * a child process whose memory is then thrown away, so no check has to be written twice. */
 #include "api_internal.h"
 

@@ -20,7 +20,7 @@ static const struct sw_operation *find_operation(struct sw_str path)
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         sw_buf_clear(&own);
         sw_operation_path(op, &own);
-        if (op->place != SW_RUNS_LOCALLY && sw_str_eq(path, sw_buf_view(&own)))
+        if (sw_str_eq(path, sw_buf_view(&own)))
             break;
     }
     sw_buf_free(&own);

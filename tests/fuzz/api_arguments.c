@@ -105,9 +105,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (size > REQUEST_MAX)
         return 0;
     begin_input();
-    check_response(op->place == SW_RUNS_LOCALLY || sw_str_is(caller, "cli")
-                       ? call_directly(op, rest)
-                       : call_over_http(op, caller, rest),
+    check_response(sw_str_is(caller, "cli") ? call_directly(op, rest)
+                                            : call_over_http(op, caller, rest),
                    expected);
     return 0;
 }

@@ -46,8 +46,7 @@ enum sw_token_access sw_token_access(const struct sw_operation *op)
     const unsigned int sensitive =
         SW_PERMISSION_EXPORT | SW_PERMISSION_TUNE | SW_PERMISSION_RESOLVE;
 
-    if (op->permission == 0 || op->place == SW_RUNS_LOCALLY || op->refuses_tokens ||
-        op->needs_person ||
+    if (op->permission == 0 || op->refuses_tokens || op->needs_person ||
         (op->kind == SW_OP_COMMAND && (op->permission & SW_PERMISSION_TUNE) != 0))
         return SW_TOKEN_NEVER;
     if ((op->permission & sensitive) != 0 || op->needs_fresh_login)

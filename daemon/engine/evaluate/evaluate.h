@@ -335,8 +335,6 @@ void sw_legend_put(const struct sw_ruleset *rs, const struct sw_rule *r, struct 
 void sw_values_put(struct sw_page *p);
 /* Writes a JSON member with a date, unless the date is SW_DAY_NEVER or INT32_MIN. */
 void sw_put_day(struct sw_jw *w, const char *key, sw_day day);
-/* Writes a JSON member with a number rounded to hundredths, or null if it is not finite. */
-void sw_put_number(struct sw_jw *w, const char *key, double d);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 

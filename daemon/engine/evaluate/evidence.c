@@ -4,18 +4,8 @@
  * A step gets the values alone, because their words are the same for every household; they are in
  * the rule's legend. */
 #include "engine/evaluate/evidence.h"
-#include <math.h>
 
 /* ---- values ------------------------------------------------------------------------------- */
-
-void sw_put_number(struct sw_jw *w, const char *key, double d)
-{
-    sw_jw_key(w, key);
-    if (isfinite(d))
-        sw_jw_double(w, round(d * 100) / 100);
-    else
-        sw_jw_raw(w, SW_STR("null"));
-}
 
 void sw_put_day(struct sw_jw *w, const char *key, sw_day day)
 {
