@@ -20,7 +20,7 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 
 # Source folders and the libraries they need. The pure folders form libshouwang.a and do no I/O of
 # their own; the edge folders form libedge.a.
-stages = state evaluate cases notify replies feeds
+stages = state evaluate cases notify submissions replies feeds
 pure = base lang model rules $(stages:%=engine/%) engine result explain explain/backtest
 edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report view api api/forms api/uploads api/nouns web web/pages route
 LIBS_pure = -lyaml -lyajl -lcrypto -lm

@@ -22,6 +22,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->cases = sw_cases_new();
     e->notify = sw_notify_new();
     e->replies = sw_replies_new();
+    e->submissions = sw_submissions_new();
     e->feeds = sw_feeds_new(rules->schema);
     e->search = sw_search_index_new();
     e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
@@ -60,6 +61,7 @@ void sw_engine_free(struct sw_engine *e)
     sw_search_index_free(e->search);
     sw_feeds_free(e->feeds);
     sw_replies_free(e->replies);
+    sw_submissions_free(e->submissions);
     sw_notify_free(e->notify);
     sw_cases_free(e->cases);
     sw_evaluator_free(e->evaluator);

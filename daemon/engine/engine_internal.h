@@ -2,8 +2,9 @@
  *
  * It holds only the data that all stages read: the register, the rules, the time and the current
  * input. The other members point to modules whose structs are private to their own file or folder.
- * An input passes through the stages state/, evaluate/, cases/, notify/, replies/ and feeds/, and a
- * stage may call only the stages before it in that list (tests/lint/stages checks this). */
+ * An input passes through the stages state/, evaluate/, cases/, notify/, submissions/, replies/ and
+ * feeds/, and a stage may call only the stages before it in that list (tests/lint/stages checks
+ * this). */
 #ifndef ENGINE_ENGINE_INTERNAL_H
 #define ENGINE_ENGINE_INTERNAL_H
 
@@ -107,7 +108,8 @@ struct sw_engine {
     /* The state of rule evaluation, including the shadow ruleset and the counters. */
     struct sw_evaluator *evaluator;
     struct sw_cases *cases;
-    struct sw_notify *notify; /* notices, storms, silences and messages */
+    struct sw_notify *notify;           /* notices, storms, silences and messages */
+    struct sw_submissions *submissions; /* applications, and corrections that wait */
     /* the replies that a person still has to read, and the ids of recent replies */
     struct sw_replies *replies;
     struct sw_feeds *feeds; /* the health of feeds, pending events, imports and warnings */

@@ -4,9 +4,8 @@
 #define ENGINE_PIPELINE_H
 
 #include "engine/feeds/feeds.h"
-#include "engine/replies/applications.h"
-#include "engine/replies/fact_corrections.h"
 #include "engine/replies/replies.h"
+#include "engine/submissions/submissions.h"
 #include <shouwang/engine/staff.h>
 
 /* The events of one household that are recorded but not yet evaluated. See apply.c. */

@@ -62,6 +62,7 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     sw_cases_county(e->cases, row, is_load);
     sw_notify_copy_county_row(e->notify, row, is_load);
     sw_replies_copy_county_row(e->replies, row, is_load);
+    sw_submissions_copy_county_row(e->submissions, row, is_load);
 }
 
 static void persist_county(struct sw_engine *e, uint64_t which);
@@ -162,6 +163,7 @@ static void write_all(struct sw_engine *e)
     }
     sw_notify_persist_all(e);
     sw_replies_persist_all(e);
+    sw_submissions_persist_all(e);
     sw_feeds_persist_all(e);
     sw_persist_input(e);
 }
@@ -226,6 +228,7 @@ void sw_engine_clear_decisions(struct sw_engine *e)
     sw_shadow_drop(e);
     sw_feeds_clear(e);
     sw_replies_clear(e);
+    sw_submissions_clear(e);
     sw_notify_clear(e);
     sw_cases_clear(e->cases);
     sw_schedule_clear(e->schedule);

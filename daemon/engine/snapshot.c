@@ -65,6 +65,7 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
     sw_cases_walk(w, e->cases);
     sw_notify_walk(w, e->notify);
     sw_replies_walk(w, e->replies);
+    sw_submissions_walk(w, e->submissions);
     sw_feeds_walk(w, e->feeds, e->rules->schema);
     sw_proposals_walk(w, e);
     sw_evaluator_walk(w, e);

@@ -19,6 +19,12 @@ static void fire_case(struct sw_engine *e, uint32_t index)
     sw_clock_fire(e, index, sw_is_withheld(e, index));
 }
 
+static void fire_applications(struct sw_engine *e, uint32_t unused)
+{
+    (void)unused;
+    sw_applications_fire(e, sw_calls_for_help(e, SW_STR("")));
+}
+
 /* The handlers for each kind of timer. A queue entry fires only if `wanted` still returns its
  * instant, so a module moves or cancels a timer by changing the instant that it stores. */
 static const struct {
@@ -34,7 +40,7 @@ static const struct {
     [SW_TIMER_CHANNEL] = {sw_channel_wanted, sw_channel_fire},
     [SW_TIMER_DRILL] = {sw_drill_wanted, sw_drill_fire},
     [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
-    [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, sw_applications_fire},
+    [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, fire_applications},
 };
 
 /* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are
@@ -138,7 +144,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     sw_messages_pass_day(e);
     sw_drill_pass_day(e);
     sw_unhandled_pass_day(e);
-    sw_applications_pass_day(e);
+    sw_applications_pass_day(e, sw_calls_for_help(e, SW_STR("")));
     return true;
 }
 

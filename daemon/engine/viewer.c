@@ -1,6 +1,6 @@
 /* viewer.c - identifies a user from today's register, and finds that user's permissions. */
 #include "engine/viewer.h"
-#include "engine/replies/applications.h"
+#include "engine/submissions/applications.h"
 
 /* Returns whether the web user `v` is this cadre or stands in for that cadre today. The first such
  * match sets v->id. This matters for a shared office phone, which stays registered to cadres who

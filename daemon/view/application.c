@@ -1,5 +1,5 @@
 /* application.c - families' own applications, and the villages that the public form offers. */
-#include "engine/replies/applications.h"
+#include "engine/submissions/applications.h"
 #include "engine/viewer.h"
 #include <shouwang/result/fact.h>
 #include <shouwang/view/application.h>

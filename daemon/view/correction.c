@@ -1,5 +1,5 @@
 /* correction.c - corrections that wait for a second person. An item is a struct sw_correction. */
-#include "engine/replies/fact_corrections.h"
+#include "engine/submissions/fact_corrections.h"
 #include "engine/viewer.h"
 #include "view/facts.h"
 #include <shouwang/view/correction.h>

@@ -1,5 +1,5 @@
 /* household_page.c - the document of one household, which the phone and the workbench share. */
-#include "engine/replies/fact_corrections.h"
+#include "engine/submissions/fact_corrections.h"
 #include <shouwang/view/case.h>
 #include <shouwang/view/correction.h>
 #include <shouwang/view/household.h>

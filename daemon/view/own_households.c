@@ -1,6 +1,6 @@
 /* own_households.c - a user's access to households, and the phone's lists of them: the user's own,
  * and those whose savings an informant estimates. */
-#include "engine/replies/fact_corrections.h"
+#include "engine/submissions/fact_corrections.h"
 #include "engine/viewer.h"
 #include <shouwang/view/household.h>
 #include <stdlib.h>

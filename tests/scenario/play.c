@@ -5,7 +5,7 @@
 #include "../plain_db.h"
 #include "../tap.h"
 #include "../unit/service_help.h"
-#include "engine/replies/fact_corrections.h"
+#include "engine/submissions/fact_corrections.h"
 #include "warning.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>

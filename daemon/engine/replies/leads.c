@@ -253,7 +253,8 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
         return SW_VERDICT_REJECTED;
     if ((u->why == UNHANDLED_HELP || u->why == UNHANDLED_STRANGER) &&
         sw_is_pseudonym(sw_str(u->phone)) && sw_applications_per_network(e) > 0) {
-        if (!sw_application_from_reply(e, u, household, kind, sw_json_text(env->data, "by")))
+        if (!sw_application_from_reply(e, sw_str(u->phone), sw_str(u->text), household, kind,
+                                       sw_json_text(env->data, "by")))
             return SW_VERDICT_REJECTED;
         sw_unhandled_remove(e, i);
         return SW_VERDICT_ACCEPTED;

@@ -6,26 +6,18 @@
 
 struct sw_replies *sw_replies_new(void)
 {
-    struct sw_replies *m = sw_calloc(1, sizeof(*m));
-
-    m->morning_at = SW_TIME_NEVER;
-    return m;
+    return sw_calloc(1, sizeof(struct sw_replies));
 }
 
 void sw_replies_free(struct sw_replies *m)
 {
     free(m->unhandled.at);
-    free(m->corrections.at);
-    free(m->applications.at);
     free(m);
 }
 
 void sw_replies_walk(struct sw_walk *w, struct sw_replies *m)
 {
     WALK_ROWS(w, m->unhandled);
-    WALK_ROWS(w, m->corrections);
-    WALK_ROWS(w, m->applications);
-    WALK_FIELD(w, m->n_unconfirmed);
     WALK_FIELD(w, m->recent);
     WALK_FIELD(w, m->n_recent);
 }
@@ -40,26 +32,16 @@ void sw_replies_persist_all(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < e->replies->unhandled.n; i++)
         sw_put_row(e, &sw_unhandled_reply_table, &e->replies->unhandled.at[i], 0, false);
-    for (uint32_t i = 0; i < e->replies->corrections.n; i++)
-        sw_put_row(e, &sw_correction_table, &e->replies->corrections.at[i], 0, false);
-    for (uint32_t i = 0; i < e->replies->applications.n; i++)
-        sw_put_row(e, &sw_application_table, &e->replies->applications.at[i], 0, false);
 }
 
 void sw_replies_clear(struct sw_engine *e)
 {
     e->replies->unhandled.n = 0;
-    e->replies->corrections.n = 0;
-    e->replies->applications.n = e->replies->n_unconfirmed = 0;
 }
 
 void sw_replies_copy_county_row(struct sw_replies *m, struct sw_county_row *row, bool is_load)
 {
     COUNTY_COPY(is_load, row->last_unhandled_reply, m->last_number);
-    COUNTY_COPY(is_load, row->applications_at, m->morning_at);
-    COUNTY_COPY(is_load, row->last_application, m->last_application);
-    COUNTY_COPY(is_load, row->codes_today, m->codes_today);
-    COUNTY_COPY(is_load, row->answers_today, m->answers_today);
 }
 
 uint32_t sw_n_unhandled(const struct sw_engine *e)
@@ -70,4 +52,16 @@ uint32_t sw_n_unhandled(const struct sw_engine *e)
 const struct sw_unhandled_reply *sw_unhandled_get(const struct sw_engine *e, uint32_t i)
 {
     return &e->replies->unhandled.at[i];
+}
+
+uint32_t sw_calls_for_help(const struct sw_engine *e, struct sw_str phone)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
+        const struct sw_unhandled_reply *u = &e->replies->unhandled.at[i];
+
+        n += u->why == UNHANDLED_HELP && (phone.n == 0 || sw_str_is(phone, u->phone));
+    }
+    return n;
 }

@@ -77,8 +77,11 @@ bool sw_has_objection_word(struct sw_str text)
 
 bool sw_phone_got_result(const struct sw_engine *e, struct sw_str phone, uint32_t index)
 {
-    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
-        const struct sw_application *a = &e->replies->applications.at[i];
+    uint32_t n;
+    const struct sw_application *all = sw_applications(e, &n);
+
+    for (uint32_t i = 0; i < n; i++) {
+        const struct sw_application *a = &all[i];
 
         if (a->was_answered && sw_str_is(phone, a->phone) &&
             (index == SW_NONE || (a->index == index && a->phone_owner == PHONE_OF_FAMILY)))

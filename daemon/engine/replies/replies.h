@@ -61,6 +61,11 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
 /* Deletes unhandled replies after 30 days, except those about other families and calls for help.
  * Call it daily. */
 void sw_unhandled_pass_day(struct sw_engine *e);
+/* Applies SW_LEAD_REPORT. A report that neither opens nor joins an active case is
+ * added to the unhandled replies, and is refused only if it is too long or that list is full. */
+enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *env);
+/* Counts the listed calls for help from a phone, or from all if `phone` is empty. */
+uint32_t sw_calls_for_help(const struct sw_engine *e, struct sw_str phone);
 /* Returns the number of unhandled replies. */
 uint32_t sw_n_unhandled(const struct sw_engine *e);
 /* Returns unhandled reply `i`, counting from the oldest. The pointer is valid until the list
@@ -77,7 +82,7 @@ extern const struct sw_persisted_table sw_unhandled_reply_table;
 struct sw_replies *sw_replies_new(void);
 /* Frees the state from sw_replies_new(), including the list of unhandled replies. */
 void sw_replies_free(struct sw_replies *m);
-/* Copies the module's counters and its timer from `row`, the one row of the database
+/* Copies the module's counter from `row`, the one row of the database
  * table `county`, if `is_load` is set, and to it otherwise. */
 void sw_replies_copy_county_row(struct sw_replies *m, struct sw_county_row *row, bool is_load);
 /* Adds the database row of every unhandled reply to the current input's effects, so that it is

@@ -5,49 +5,24 @@
 #ifndef ENGINE_REPLIES_INTERNAL_H
 #define ENGINE_REPLIES_INTERNAL_H
 
-#include "engine/replies/applications.h"
-#include "engine/replies/fact_corrections.h"
 #include "engine/replies/parse.h"
 #include "engine/replies/replies.h"
+#include "engine/submissions/applications.h"
+#include "engine/submissions/fact_corrections.h"
 
 enum { REPLIES_REMEMBERED = 4096 };
 
 struct sw_replies {
     /* the replies that a person has to read, the oldest first */
     SW_ROWS(struct sw_unhandled_reply) unhandled;
-    SW_ROWS(struct sw_correction) corrections; /* those that wait for approval, oldest first */
-    uint32_t last_number;                      /* the highest number given to an unhandled reply */
+    uint32_t last_number; /* the highest number given to an unhandled reply */
     /* how many replies were lost since the daemon started because `unhandled` was full; not
      * persisted */
     uint64_t dropped;
     /* a ring buffer of the hashed gateway ids of recent replies, used to recognise a repeat */
     uint64_t recent[REPLIES_REMEMBERED];
     uint32_t n_recent; /* how many hashes have ever been written to the ring buffer `recent` */
-
-    SW_ROWS(struct sw_application) applications; /* in order of their numbers */
-    uint32_t last_application;                   /* the highest number given to one */
-    uint32_t n_unconfirmed;                      /* how many of them are unconfirmed */
-    int32_t codes_today, answers_today;          /* what is spent of the budgets in messages.yaml */
-    sw_time morning_at; /* when results and reminders are sent, or SW_TIME_NEVER */
 };
-
-/* ---- applications.c and application_results.c --------------------------------------------- */
-
-/* Returns an application for changing, and marks it to be saved when the input ends. */
-struct sw_application *sw_application_edit(struct sw_engine *e, const struct sw_application *a);
-/* Turns a text from an unknown number into an application that the clerk `by` has accepted for the
- * household. Returns false, after refusing the input, if no visit can be ordered. */
-bool sw_application_from_reply(struct sw_engine *e, const struct sw_unhandled_reply *u,
-                               uint32_t household, struct sw_str kind, struct sw_str by);
-/* Sets the result, to be sent on the next morning. Does nothing if it is the present one. */
-void sw_application_set_result(struct sw_engine *e, const struct sw_application *a,
-                               enum sw_application_result result, struct sw_str reason);
-/* Sends one of the texts about an application to its phone. */
-void sw_application_send(struct sw_engine *e, const struct sw_application *a,
-                         enum sw_template wording);
-/* Answers a call for help that has just been listed, unless an earlier one from the phone is still
- * listed or the day's budget is spent. */
-void sw_call_for_help_answer(struct sw_engine *e, struct sw_str phone);
 
 /* ---- objections.c ------------------------------------------------------------------------- */
 

@@ -624,7 +624,8 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     if (cadre == SW_NONE || sw_cadre_objects_as_family(e, e->registry.cadre[cadre].phone, text)) {
         enum sw_unhandled_reason why = sw_classify_stranger(e, &e->arena, from, text);
 
-        if (sw_unhandled_add(e, from, text, why) && why == UNHANDLED_HELP)
+        if (sw_unhandled_add(e, from, text, why) && why == UNHANDLED_HELP &&
+            sw_calls_for_help(e, from) <= 1)
             sw_call_for_help_answer(e, from);
         return SW_VERDICT_ACCEPTED;
     }

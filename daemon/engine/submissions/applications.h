@@ -1,9 +1,9 @@
 /* applications.h - the table of families' applications, for the rest of the engine. The events are
  * described in <shouwang/engine/applications.h>. */
-#ifndef ENGINE_REPLIES_APPLICATIONS_H
-#define ENGINE_REPLIES_APPLICATIONS_H
+#ifndef ENGINE_SUBMISSIONS_APPLICATIONS_H
+#define ENGINE_SUBMISSIONS_APPLICATIONS_H
 
-#include "engine/replies/replies.h"
+#include "engine/notify/notify.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/engine/applications.h>
 
@@ -35,6 +35,8 @@ extern const char *const sw_phone_owners[];
 extern const char *const sw_application_results[];
 extern const char *const sw_application_result_labels[];
 
+enum { APPLICATION_CHARACTERS = 100 };
+
 struct sw_application {
     uint64_t key; /* the hashed id of the event that brought it; 0 if it came by SMS */
     sw_time at;
@@ -51,9 +53,9 @@ struct sw_application {
     bool is_result_due;         /* the result has changed since the last morning's messages */
     bool was_answered;          /* the phone has had a message about a result */
     char name[SW_PSEUDONYM_SIZE], phone[SW_PSEUDONYM_SIZE];
-    char kind[32];                           /* a value of self.report's field `kind` */
-    char text[UNHANDLED_CHARACTERS * 4 + 1]; /* the applicant's words */
-    char reason[256];                        /* the reason for the result */
+    char kind[32];                             /* a value of self.report's field `kind` */
+    char text[APPLICATION_CHARACTERS * 4 + 1]; /* the applicant's words */
+    char reason[256];                          /* the reason for the result */
 };
 
 /* Checks whether the office has yet to deal with the application. */
@@ -84,6 +86,10 @@ uint32_t sw_application_area(const struct sw_engine *e, const struct sw_applicat
  * and no other current household. `village` may be SW_NONE. */
 bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct sw_str name,
                             uint32_t household);
+/* Turns a text from an unknown number into an application that the clerk `by` has accepted for the
+ * household. Returns false, after refusing the input, if no visit can be ordered. */
+bool sw_application_from_reply(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                               uint32_t household, struct sw_str kind, struct sw_str by);
 
 /* These apply the events of the same names. */
 enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope *env);
@@ -98,11 +104,14 @@ enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_enve
 /* Updates the applications whose cases the current input has changed. */
 void sw_applications_follow(struct sw_engine *e);
 /* Renews the daily budgets, applies the retention periods, and sets the morning's timer if there is
- * anything to send. Call it daily. */
-void sw_applications_pass_day(struct sw_engine *e);
+ * anything to send. Call it daily, with the number of listed calls for help. */
+void sw_applications_pass_day(struct sw_engine *e, uint32_t calls);
 /* Returns the instant of the timer SW_TIMER_APPLICATIONS, or SW_TIME_NEVER. */
 sw_time sw_applications_wanted(const struct sw_engine *e, uint32_t unused);
-/* Sends applicants their results and, on a working day, reminds the offices of what waits. */
-void sw_applications_fire(struct sw_engine *e, uint32_t unused);
+/* Sends applicants their results and, on a working day, reminds the offices of what waits,
+ * including this many calls for help. */
+void sw_applications_fire(struct sw_engine *e, uint32_t calls);
+/* Answers a call for help, unless the day's budget is spent. */
+void sw_call_for_help_answer(struct sw_engine *e, struct sw_str phone);
 
 #endif

@@ -4,7 +4,7 @@
  * Results are sent in the morning. That spares the family a text at night, and gives the visitor
  * time to confirm the phone or to correct a slip. An office gets one reminder per working day,
  * however many applications wait. */
-#include "engine/replies/replies_internal.h"
+#include "engine/submissions/submissions_internal.h"
 #include <shouwang/base/utf8.h>
 
 #define MORNING (9 * 3600 * SW_SECOND)
@@ -126,14 +126,9 @@ static void send_result(struct sw_engine *e, struct sw_application *a)
 
 void sw_call_for_help_answer(struct sw_engine *e, struct sw_str phone)
 {
-    uint32_t calls = 0;
-
-    for (uint32_t i = 0; i < sw_n_unhandled(e); i++)
-        calls += sw_unhandled_get(e, i)->why == UNHANDLED_HELP &&
-                 sw_str_is(phone, sw_unhandled_get(e, i)->phone);
-    if (calls > 1 || e->replies->answers_today >= e->rules->sending.applications.answers_per_day)
+    if (e->submissions->answers_today >= e->rules->sending.applications.answers_per_day)
         return;
-    e->replies->answers_today++;
+    e->submissions->answers_today++;
     sw_send_to_applicant(e, phone, SW_NONE,
                          sw_fill(e, e->rules->wording.text[TEXT_HELP_RECEIVED], NULL, 0));
 }
@@ -145,14 +140,10 @@ static sw_day day_of(const struct sw_engine *e, const struct sw_application *a)
     return sw_zone_day(e->rules->schema->zone, a->at);
 }
 
-/* Returns the number of listed calls for help, or 0 if the county takes no applications. */
-static uint32_t count_calls(const struct sw_engine *e)
+/* Returns the calls for help that the county is reminded of: none if it takes no applications. */
+static uint32_t count_calls(const struct sw_engine *e, uint32_t calls)
 {
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < sw_n_unhandled(e); i++)
-        n += sw_unhandled_get(e, i)->why == UNHANDLED_HELP;
-    return sw_applications_per_network(e) > 0 ? n : 0;
+    return sw_applications_per_network(e) > 0 ? calls : 0;
 }
 
 static void remind(struct sw_engine *e, uint32_t area, uint32_t n)
@@ -168,13 +159,13 @@ static void remind(struct sw_engine *e, uint32_t area, uint32_t n)
 
 /* Reminds each township of its waiting applications, and the county of those that are overdue and
  * of the calls for help. */
-static void remind_offices(struct sw_engine *e)
+static void remind_offices(struct sw_engine *e, uint32_t calls)
 {
     const struct sw_registry *r = &e->registry;
     uint32_t *waiting = SW_ARENA_ARRAY(&e->arena, uint32_t, sw_area_count(e) + 1);
 
-    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
-        const struct sw_application *a = &e->replies->applications.at[i];
+    for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
+        const struct sw_application *a = &e->submissions->applications.at[i];
         bool is_overdue;
 
         if (!sw_application_waits(a))
@@ -189,7 +180,7 @@ static void remind_offices(struct sw_engine *e)
     }
     for (uint32_t area = 0; area < sw_area_count(e); area++) {
         if (r->area[area].parent == SW_NONE)
-            waiting[area] += count_calls(e);
+            waiting[area] += count_calls(e, calls);
         if (waiting[area] > 0)
             remind(e, area, waiting[area]);
     }
@@ -208,8 +199,8 @@ static void expire_dismissed(struct sw_engine *e)
 {
     const sw_time cutoff = dismissed_cutoff(e);
 
-    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
-        const struct sw_application *a = &e->replies->applications.at[i];
+    for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
+        const struct sw_application *a = &e->submissions->applications.at[i];
 
         if (a->state == APPLICATION_DISMISSED && a->at < cutoff)
             sw_application_edit(e, a)->state = APPLICATION_EXPIRED;
@@ -218,8 +209,8 @@ static void expire_dismissed(struct sw_engine *e)
 
 sw_time sw_expired_applications_before(const struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
-        if (e->replies->applications.at[i].state == APPLICATION_EXPIRED)
+    for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
+        if (e->submissions->applications.at[i].state == APPLICATION_EXPIRED)
             return dismissed_cutoff(e);
     }
     return 0;
@@ -233,10 +224,10 @@ static bool is_past_case_retention(const struct sw_engine *e, const struct sw_ap
     return keep > 0 && ended != SW_DAY_NEVER && e->today - ended > keep;
 }
 
-void sw_applications_pass_day(struct sw_engine *e)
+void sw_applications_pass_day(struct sw_engine *e, uint32_t calls)
 {
-    struct sw_replies *m = e->replies;
-    bool has_work = count_calls(e) > 0;
+    struct sw_submissions *m = e->submissions;
+    bool has_work = count_calls(e, calls) > 0;
     uint32_t kept = 0;
 
     m->codes_today = m->answers_today = 0;
@@ -262,20 +253,19 @@ void sw_applications_pass_day(struct sw_engine *e)
 sw_time sw_applications_wanted(const struct sw_engine *e, uint32_t unused)
 {
     (void)unused;
-    return e->replies->morning_at;
+    return e->submissions->morning_at;
 }
 
-void sw_applications_fire(struct sw_engine *e, uint32_t unused)
+void sw_applications_fire(struct sw_engine *e, uint32_t calls)
 {
-    (void)unused;
-    e->replies->morning_at = SW_TIME_NEVER;
+    e->submissions->morning_at = SW_TIME_NEVER;
     /* After an outage, skip the mornings of the days that were missed. */
     if (sw_zone_day(e->rules->schema->zone, e->ctx.received) > e->today)
         return;
-    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
-        if (e->replies->applications.at[i].is_result_due)
-            send_result(e, sw_application_edit(e, &e->replies->applications.at[i]));
+    for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
+        if (e->submissions->applications.at[i].is_result_due)
+            send_result(e, sw_application_edit(e, &e->submissions->applications.at[i]));
     }
     if (sw_calendar_is_working(e->rules->calendar, e->today))
-        remind_offices(e);
+        remind_offices(e, calls);
 }

@@ -2,7 +2,7 @@
  *
  * Whether a correction takes effect depends on the rules, so it is a decision. It is stored as one
  * of the engine's own events, and the command itself is not replayed. */
-#include "engine/replies/replies_internal.h"
+#include "engine/submissions/submissions_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 
@@ -46,29 +46,29 @@ enum sw_household_access sw_access_by_roles(const struct sw_engine *e, uint32_t 
 
 const struct sw_correction *sw_correction_at(const struct sw_engine *e, uint32_t i)
 {
-    return i < e->replies->corrections.n ? &e->replies->corrections.at[i] : NULL;
+    return i < e->submissions->corrections.n ? &e->submissions->corrections.at[i] : NULL;
 }
 
 static void remove_waiting(struct sw_engine *e, uint32_t i)
 {
-    struct sw_correction *c = &e->replies->corrections.at[i];
+    struct sw_correction *c = &e->submissions->corrections.at[i];
 
     sw_put_row(e, &sw_correction_table, c, 0, true);
-    memmove(c, c + 1, (--e->replies->corrections.n - i) * sizeof(*c));
+    memmove(c, c + 1, (--e->submissions->corrections.n - i) * sizeof(*c));
 }
 
 static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_correction *c = object;
-    uint32_t i = e->replies->corrections.n;
+    uint32_t i = e->submissions->corrections.n;
 
     (void)which;
     if (c->household == SW_NONE || c->by == SW_NONE)
         return false;
-    *SW_ADD(e->replies->corrections) = *c;
-    for (; i > 0 && e->replies->corrections.at[i - 1].number > c->number; i--)
-        e->replies->corrections.at[i] = e->replies->corrections.at[i - 1];
-    e->replies->corrections.at[i] = *c;
+    *SW_ADD(e->submissions->corrections) = *c;
+    for (; i > 0 && e->submissions->corrections.at[i - 1].number > c->number; i--)
+        e->submissions->corrections.at[i] = e->submissions->corrections.at[i - 1];
+    e->submissions->corrections.at[i] = *c;
     return true;
 }
 
@@ -198,12 +198,12 @@ enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope 
                          _("this household does not exist or is not yours"));
     if (!read_facts(e, env->data, access == SW_ACCESS_INFORMANT, &c))
         return SW_VERDICT_REJECTED;
-    for (uint32_t i = e->replies->corrections.n; i-- > 0;) {
-        if (replaces(&c, &e->replies->corrections.at[i]))
+    for (uint32_t i = e->submissions->corrections.n; i-- > 0;) {
+        if (replaces(&c, &e->submissions->corrections.at[i]))
             remove_waiting(e, i);
     }
     if (lowers_serious_level(e, &c)) {
-        *SW_ADD(e->replies->corrections) = c;
+        *SW_ADD(e->submissions->corrections) = c;
         sw_put_row(e, &sw_correction_table, &c, 0, false);
     } else {
         take_effect(e, &c);
@@ -243,7 +243,7 @@ enum sw_verdict sw_correction_decide(struct sw_engine *e, const struct sw_envelo
 
 void sw_corrections_drop_merged(struct sw_engine *e)
 {
-    for (uint32_t i = e->replies->corrections.n; i-- > 0;) {
+    for (uint32_t i = e->submissions->corrections.n; i-- > 0;) {
         if (e->registry.household[sw_correction_at(e, i)->household].merged_into != SW_NONE)
             remove_waiting(e, i);
     }

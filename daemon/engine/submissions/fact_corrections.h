@@ -1,7 +1,7 @@
 /* fact_corrections.h - visitors' corrections of a household's facts, and those that wait for a
  * second person. Private to engine/. */
-#ifndef ENGINE_REPLIES_FACT_CORRECTIONS_H
-#define ENGINE_REPLIES_FACT_CORRECTIONS_H
+#ifndef ENGINE_SUBMISSIONS_FACT_CORRECTIONS_H
+#define ENGINE_SUBMISSIONS_FACT_CORRECTIONS_H
 
 #include "engine/notify/notify.h"
 #include <shouwang/engine/household.h>
@@ -38,8 +38,5 @@ enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope 
 enum sw_verdict sw_correction_decide(struct sw_engine *e, const struct sw_envelope *env);
 /* Drops the waiting corrections of households that were merged into others. */
 void sw_corrections_drop_merged(struct sw_engine *e);
-/* Applies SW_LEAD_REPORT (in leads.c). A report that neither opens nor joins an active case is
- * added to the unhandled replies, and is refused only if it is too long or that list is full. */
-enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *env);
 
 #endif

@@ -3,7 +3,7 @@
  * Anybody can send an application, so by itself it changes no household and alerts no cadre. It
  * waits until a person accepts it for a household, which orders a visit. application_results.c then
  * follows the case. */
-#include "engine/replies/replies_internal.h"
+#include "engine/submissions/submissions_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
@@ -17,8 +17,8 @@ const char *const sw_phone_owners[] = {"unchecked", "family", "other", NULL};
 
 const struct sw_application *sw_applications(const struct sw_engine *e, uint32_t *n)
 {
-    *n = e->replies->applications.n;
-    return e->replies->applications.at;
+    *n = e->submissions->applications.n;
+    return e->submissions->applications.at;
 }
 
 const struct sw_application *sw_application_find(const struct sw_engine *e, int64_t number)
@@ -32,9 +32,9 @@ const struct sw_application *sw_application_find(const struct sw_engine *e, int6
 
 const struct sw_application *sw_application_by_key(const struct sw_engine *e, uint64_t key)
 {
-    for (uint32_t i = e->replies->applications.n; i-- > 0;) {
-        if (e->replies->applications.at[i].key == key)
-            return &e->replies->applications.at[i];
+    for (uint32_t i = e->submissions->applications.n; i-- > 0;) {
+        if (e->submissions->applications.at[i].key == key)
+            return &e->submissions->applications.at[i];
     }
     return NULL;
 }
@@ -52,7 +52,7 @@ const struct sw_application *sw_application_by_subject(const struct sw_engine *e
 struct sw_application *sw_application_edit(struct sw_engine *e, const struct sw_application *a)
 {
     sw_mark_dirty(e, TABLE_APPLICATION, a->number);
-    return &e->replies->applications.at[a - e->replies->applications.at];
+    return &e->submissions->applications.at[a - e->submissions->applications.at];
 }
 
 static struct sw_application *set_state(struct sw_engine *e, const struct sw_application *a,
@@ -60,7 +60,7 @@ static struct sw_application *set_state(struct sw_engine *e, const struct sw_app
 {
     struct sw_application *changed = sw_application_edit(e, a);
 
-    e->replies->n_unconfirmed -= a->state == APPLICATION_UNCONFIRMED;
+    e->submissions->n_unconfirmed -= a->state == APPLICATION_UNCONFIRMED;
     changed->state = (uint8_t)state;
     return changed;
 }
@@ -68,14 +68,14 @@ static struct sw_application *set_state(struct sw_engine *e, const struct sw_app
 /* Adds an unconfirmed application with the next number. */
 static struct sw_application *add(struct sw_engine *e, uint32_t village, struct sw_str kind)
 {
-    struct sw_application *a = SW_ADD(e->replies->applications);
+    struct sw_application *a = SW_ADD(e->submissions->applications);
 
     *a = (struct sw_application){.at = e->now,
-                                 .number = ++e->replies->last_application,
+                                 .number = ++e->submissions->last_application,
                                  .village = village,
                                  .index = SW_NONE};
     sw_utf8_copy(a->kind, sizeof(a->kind), kind);
-    e->replies->n_unconfirmed++;
+    e->submissions->n_unconfirmed++;
     return sw_application_edit(e, a);
 }
 
@@ -84,8 +84,8 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
     const struct sw_application *a = object;
 
     (void)which;
-    *SW_ADD(e->replies->applications) = *a;
-    e->replies->n_unconfirmed += a->state == APPLICATION_UNCONFIRMED;
+    *SW_ADD(e->submissions->applications) = *a;
+    e->submissions->n_unconfirmed += a->state == APPLICATION_UNCONFIRMED;
     return a->village != SW_NONE;
 }
 
@@ -208,28 +208,28 @@ int32_t sw_applications_per_network(const struct sw_engine *e)
 
 uint32_t sw_unconfirmed_applications(const struct sw_engine *e)
 {
-    return e->replies->n_unconfirmed;
+    return e->submissions->n_unconfirmed;
 }
 
 uint32_t sw_last_application(const struct sw_engine *e)
 {
-    return e->replies->last_application;
+    return e->submissions->last_application;
 }
 
 /* Charges one code to the day's budget. Returns false if the county or this phone has none left. */
 static bool take_code(struct sw_engine *e, const char *phone)
 {
-    const struct sw_application *all = e->replies->applications.at;
+    const struct sw_application *all = e->submissions->applications.at;
     int codes = 0;
 
-    if (e->replies->codes_today >= e->rules->sending.applications.codes_per_day)
+    if (e->submissions->codes_today >= e->rules->sending.applications.codes_per_day)
         return false;
-    for (uint32_t i = e->replies->applications.n;
+    for (uint32_t i = e->submissions->applications.n;
          i-- > 0 && e->now - all[i].at < 86400 * SW_SECOND;) {
         if (all[i].has_code && strcmp(all[i].phone, phone) == 0 && ++codes == CODES_PER_PHONE)
             return false;
     }
-    e->replies->codes_today++;
+    e->submissions->codes_today++;
     return true;
 }
 
@@ -356,7 +356,7 @@ enum sw_verdict sw_application_accept(struct sw_engine *e, const struct sw_envel
     return SW_VERDICT_ACCEPTED;
 }
 
-bool sw_application_from_reply(struct sw_engine *e, const struct sw_unhandled_reply *u,
+bool sw_application_from_reply(struct sw_engine *e, struct sw_str phone, struct sw_str text,
                                uint32_t household, struct sw_str kind, struct sw_str by)
 {
     struct sw_application *a;
@@ -367,8 +367,8 @@ bool sw_application_from_reply(struct sw_engine *e, const struct sw_unhandled_re
     a->household = household;
     a->is_verified = true;
     sw_utf8_copy(a->name, sizeof(a->name), sw_head_pseudonym(e, household));
-    sw_utf8_copy(a->phone, sizeof(a->phone), sw_str(u->phone));
-    sw_utf8_copy(a->text, sizeof(a->text), sw_str(u->text));
+    sw_utf8_copy(a->phone, sizeof(a->phone), phone);
+    sw_utf8_copy(a->text, sizeof(a->text), text);
     accept(e, a, household, by);
     return true;
 }
@@ -422,8 +422,8 @@ enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_enve
     if (!sw_str_int(sw_json_word(env->data, "through"), &through))
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), "through");
-    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
-        const struct sw_application *a = &e->replies->applications.at[i];
+    for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
+        const struct sw_application *a = &e->submissions->applications.at[i];
 
         if (a->state == APPLICATION_UNCONFIRMED && a->number <= through &&
             (takes_matched || !a->is_name_known) &&
