@@ -62,4 +62,13 @@ staff leave C5 --until 2026-03-06 --stand-in C1 >>"$work/staff.log"
 is "$(items staff list 孙干部 | jq -r '.household_count, (.absences[] | .since, .until, .stand_in.name)' | xargs)" "3 2026-03-03 2026-03-06 王干部" \
     "the staff list shows the successor's households and leave"
 is "$(loans C3)" "李四 王干部 2026-03-03" "during the leave the stand-in has the tasks"
+
+# ---- namesakes -----------------------------------------------------------------------------------
+for n in $(seq 12); do
+    event "n$n" registry.household "household/N${n}000$((n % 8))" "{\"area\":\"610999101201\",\"name\":\"周$((n % 7))\"}"
+done | shouwang event publish - 2>>"$work/publish.log"
+listed=$(items household list | jq -c .household)
+like "$listed" '"name":"周5(户号20004)","tail":"20004"' "namesakes differ by a tail that is unique in the village"
+is "$(for id in $(jq -r .id <<<"$listed"); do shouwang household show "$id" --format json; done | jq -c .household)" "$listed" \
+    "a long list, which caches namesakes, names each family as its page does"
 done_testing

@@ -105,7 +105,7 @@ load 一月.csv >/dev/null
 grep -v 5700001013 "$work/一月.csv" >"$work/二月.csv"
 like "$(load 二月.csv)" "gone from the register: 5700001013" "a member whom the next export omits is gone"
 shouwang upload confirm "$(newest_upload)" >/dev/null 2>&1
-becomes 22 "and stops counting" fact 5700000101 '.persons + .members_n'
+becomes "2 2" "and stops counting" fact 5700000101 '.person_count, .facts.members_n.integer'
 is "$(fact H1 .person_count)" 1 "while other villages stay as they are"
 
 # Two tables are confirmed while a third file keeps the queue busy: its parser waits at a pipe.

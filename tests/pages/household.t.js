@@ -97,8 +97,9 @@ await test('cadre: record income, spending and a note without network; it counts
   const h = await show('H1001');
   assert.deepEqual([h.means.income_per_head, h.means.savings.label, h.level.label, h.open_tasks, h.other_events.find(e => e.event_type.label === '入户走访').reported_facts.map(f => f.stated.text)],
     [4000, '几千元', '黄色', [], ['王建国', '老伴常年吃药']]);
-  assert.match((await county.ask(as.cadre, '/events/H1001')).text, /走访人：王建国，备注：老伴常年吃药/);
-  assert.match(h.other_events.find(e => e.event_type.label === '支出记账').text, /刚性支出.*2500元/);
+  const { text } = await county.ask(as.cadre, '/events/H1001');
+  assert.match(text, /走访人：王建国，备注：老伴常年吃药/);
+  assert.match(text, /刚性支出[^<]*2500元/);
 });
 
 await test('a repeated form counts once, and a bad value stores nothing', async () => {
