@@ -223,9 +223,11 @@ struct sw_spreadsheet *sw_spreadsheet_new(const struct sw_result_type *type,
     SW_ASSERT(l->columns.n <= SW_CSV_FIELDS);
     sw_buf_cstr(&s->csv, BYTE_ORDER_MARK);
     for (size_t i = 0; i < l->columns.n; i++) {
-        if (l->columns.at[i].field->type != &sw_fact_value_type || l->columns.at[i].outer == NULL)
-            s->kind[i] = cell_kind(l->columns.at[i].field->type);
-        s->is_needed[i] = !l->columns.at[i].field->is_rare;
+        struct column c = l->columns.at[i];
+
+        if (c.outer == NULL || c.outer->type != &sw_household_facts_type)
+            s->kind[i] = cell_kind(c.field->type);
+        s->is_needed[i] = !c.field->is_rare && (c.outer == NULL || !c.outer->is_rare);
         sw_csv_put_text(&s->csv, sw_str(l->headings.at[i].title), i == 0);
     }
     sw_buf_cstr(&s->csv, "\r\n");
