@@ -314,6 +314,20 @@ static bool is_table(const struct sw_result_field *f)
     return f->type->kind == SW_RESULT_LIST && f->type->element->kind == SW_RESULT_OBJECT;
 }
 
+/* Checks whether a field is an object that contains a table, and so does not fit on one line. */
+static bool is_section(const struct sw_result_field *f)
+{
+    const struct sw_result_field *inner;
+
+    if (f->type->kind != SW_RESULT_OBJECT || f->type->cell != NULL)
+        return false;
+    for (size_t i = 0; (inner = sw_result_field_at(f->type, i)) != NULL; i++) {
+        if (inner->chinese != NULL && is_table(inner))
+            return true;
+    }
+    return false;
+}
+
 static void print_lines(const struct sw_result_type *type, const struct sw_json *object, FILE *to)
 {
     struct sw_text_table *lines = sw_text_table_new(NULL, 2);
@@ -323,7 +337,7 @@ static void print_lines(const struct sw_result_type *type, const struct sw_json 
     for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++) {
         const struct sw_json *value = sw_json_get(object, f->key);
 
-        if (f->chinese == NULL || is_table(f) || (f->is_rare && !has_value(value)))
+        if (f->chinese == NULL || is_table(f) || is_section(f) || (f->is_rare && !has_value(value)))
             continue;
         sw_buf_clear(&text);
         sw_result_cell(f->type, value, &text);
@@ -344,9 +358,12 @@ void sw_result_print(const struct sw_result_type *type, const struct sw_json *ob
     for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++) {
         const struct sw_json *rows = sw_json_get(object, f->key);
 
-        if (f->chinese == NULL || !is_table(f) || !has_value(rows))
+        if (f->chinese == NULL || !(is_table(f) || is_section(f)) || !has_value(rows))
             continue;
         fprintf(to, "\n%s\n", title_of(f));
-        sw_text_table_print(sw_result_table(f->type->element, rows, false), to);
+        if (is_section(f))
+            sw_result_print(f->type, rows, to);
+        else
+            sw_text_table_print(sw_result_table(f->type->element, rows, false), to);
     }
 }
