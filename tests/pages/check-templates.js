@@ -8,8 +8,8 @@ import { parse } from '../../daemon/web/pages/files/workbench/view.js';
 const HELPERS = `
 /** @type {(...values: Content[]) => Content} */
 function $content() { return null; }
-/** @type {(value: Scalar | Scalar[]) => string} */
-function $text() { return ''; }
+/** @type {<T extends Scalar | Scalar[]>(value: T) => T} */
+function $text(value) { return value; }
 /** @type {(handler: ((event: any) => unknown) | Nothing) => Content} */
 function $handler() { return null; }
 /** @type {(value: unknown) => {}} */
@@ -22,7 +22,7 @@ function codeOf(piece, values) {
   if (typeof piece !== 'object') return JSON.stringify(piece);
   const code = part => codeOf(part, values);
   const joined = parts =>
-    parts.length === 1 ? code(parts[0]) : `''.concat(${parts.map(p => `$text(${code(p)})`)})`;
+    parts.length === 1 ? code(parts[0]) : `[${parts.map(p => `$text(${code(p)})`)}].join()`;
   const attributes = piece.attributes.map(([name, parts]) => [name, joined(parts)]);
   const children = piece.children.map(code);
   const type = code(piece.type);

@@ -11,6 +11,7 @@ export default [
       'no-irregular-whitespace': ['error', { skipTemplates: true }],
       'array-callback-return': 'error',
       'eqeqeq': 'error',
+      'no-duplicate-imports': 'error',
       'no-eval': 'error',
       'one-var': ['error', { initialized: 'never' }],
       'prefer-const': 'error',

@@ -35,6 +35,23 @@ await test('the map counts what the database has, and a tile links to its rows',
   assert.match(page.url(), RegExp(`area=${VILLAGE}`));
 });
 
+await test('a list is paged forward and back, also with the Back button and after a reload', async () => {
+  const shown = () => page.locator('tbody a').first().getAttribute('href');
+  const after = async step => {
+    const before = await shown();
+    await step();
+    await until('another page', async () => await shown() !== before);
+    return shown();
+  };
+  const turn = name => after(() => page.getByRole('button', { name }).click());
+  await open('households');
+  const pages = [await shown(), await turn('下一页'), await turn('下一页')];
+  assert.equal(new Set(pages).size, 3);
+  assert.equal(await after(() => page.goBack()), pages[1]);
+  await page.reload();
+  assert.deepEqual([await shown(), await turn('上一页')], [pages[1], pages[0]]);
+});
+
 await test('many at once: reminded once a day, handed over, exported', async () => {
   await open(`cases?area=${TOWN}`);
   await page.getByLabel('等级').selectOption('黄色');

@@ -66,6 +66,9 @@ declare global {
   /** The fields of a form that are not empty, by name. */
   type FormValues = Record<string, string>;
 
+  /** Chart.js, which backtest.js loads if the server has it. */
+  var Chart: new (canvas: HTMLCanvasElement, settings: object) => { destroy(): void };
+
   /** What shell.js gives to the component of the page `#name/id?key=value`. */
   interface PageProps {
     id: string;

@@ -46,5 +46,15 @@ test('a fact is worded by its type', () => {
 });
 
 test('an absent value is an empty text', () => {
-  for (const [name, word] of Object.entries(format)) assert.equal(word(undefined), '', name);
+  for (const name of [
+    'date',
+    'minute',
+    'monthDay',
+    'weekday',
+    'amount',
+    'share',
+    'timeLeft',
+    'factValue',
+  ])
+    assert.equal(format[name](undefined), '', name);
 });

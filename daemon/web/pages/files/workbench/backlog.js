@@ -65,7 +65,7 @@ export function RateForm({ backlog, label, then }) {
         required
         initial=${period}
         options=${options({ day: '每天', week: '每周' })}
-        onChange=${e => setPeriod(e.target.value)}
+        onChange=${e => setPeriod(e.target.value === 'week' ? 'week' : 'day')}
       />
       <${Field}
         label="名额管哪些"

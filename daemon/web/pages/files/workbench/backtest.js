@@ -285,7 +285,7 @@ function Plot({ points }) {
       `;
 }
 
-/** @param {{points: Point[], choose: (value?: string) => void}} props */
+/** @param {{points: Point[], choose: (value: string) => void}} props */
 function Points({ points, choose }) {
   /** @param {Point} p */
   const outcome = p =>
@@ -311,7 +311,7 @@ function Points({ points, choose }) {
         '取值': p =>
           p.is_current
             ? html`<mark>${p.label}</mark>`
-            : html`<button onClick=${() => choose(p.value)}>改为${p.label}</button>`,
+            : html`<button onClick=${() => choose(p.value || '')}>改为${p.label}</button>`,
         '先问人次': p => p.question_estimate.count,
         '入户次数': p => withRange(p.visit_estimate),
         '找到': p => withRange(p.found_estimate),

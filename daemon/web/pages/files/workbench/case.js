@@ -301,7 +301,7 @@ function Application({ a }) {
 const Printout = ({ path, args }) =>
   loaded(
     useData(path, { ...args, format: 'table' }, { live: false }),
-    text => html`<pre>${text}</pre>`
+    text => html`<pre>${String(text)}</pre>`
   );
 
 /** @param {{number: number} & Pick<PageProps, 'at' | 'go'>} props */

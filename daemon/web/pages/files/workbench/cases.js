@@ -155,7 +155,12 @@ export function CaseRows({ filter, go, ticks }) {
             `
           }
         </div>
-        <${CaseTable} label="预警" box=${ticks && box} rows=${cases} none="没有符合条件的预警。" />
+        <${CaseTable}
+          label="预警"
+          box=${ticks ? box : undefined}
+          rows=${cases}
+          none="没有符合条件的预警。"
+        />
         <${Pager}
           page=${{ total: of, next_cursor }}
           trail=${filter.trail}
@@ -174,6 +179,7 @@ async function save(filter) {
 
 /** @param {PageProps} props */
 export function Cases({ at, go, places }) {
+  /** @type {[key: string, label: string, any: string, options: Labelled[]][]} */
   const filters = [
     ['area', '地点', '全部', places],
     ['level', '等级', '全部', me.levels],

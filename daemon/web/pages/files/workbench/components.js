@@ -301,7 +301,9 @@ function focus(input) {
  * A labelled field of a Form. With `options`, each {name, label}, it is a drop-down list, and with
  * `rows` a text area. The other properties go to the input element.
  * @param {{label: string, hint?: Content, options?: Labelled[] | Nothing, any?: string | Nothing,
- *   initial?: Scalar, required?: boolean, rows?: number, [attribute: string]: unknown}} props
+ *   initial?: Scalar, required?: boolean, rows?: number | string,
+ *   [handler: `on${string}`]: (event: {target: HTMLInputElement}) => void,
+ *   [attribute: string]: unknown}} props
  */
 export const Field = ({ label, hint, options, any, initial, ...input }) => html`
   <label class=${input.rows && 'wide'}>

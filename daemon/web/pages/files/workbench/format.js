@@ -9,15 +9,9 @@ export const date = (at = '') => at.slice(0, 10);
 /** Returns "2026-11-21 09:05" for an instant. */
 export const minute = (at = '') => at.slice(0, 16).replace('T', ' ');
 
-/** Returns "2026-11-21 09:05:30" for an instant. */
-export const second = (at = '') => at.slice(0, 19).replace('T', ' ');
-
 /** Returns "11月21日" for an instant or a date. */
 export const monthDay = (at = '') =>
   at && `${Number(at.slice(5, 7))}月${Number(at.slice(8, 10))}日`;
-
-/** Returns "2026年11月21日" for an instant or a date. */
-export const longDate = (at = '') => at && `${at.slice(0, 4)}年${monthDay(at)}`;
 
 /** Returns "周六" for an instant or a date. */
 export const weekday = (at = '', prefix = '周') =>

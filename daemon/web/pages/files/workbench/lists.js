@@ -1,6 +1,6 @@
 // lists.js - the pages that show the county's lists, each with the commands for its rows.
 import { html, useState } from './view.js';
-import { act, can, download, get, labelOf, link, me, useData } from './data.js';
+import { act, can, download, get, link, me, useData } from './data.js';
 import {
   Action,
   Card,
@@ -21,7 +21,6 @@ const toCase = n =>
     <a href="#case/${n}">${n}</a>
     ${' '}
   `;
-const level = name => (name === 'none' ? '' : labelOf(me.levels, name));
 /** @type {<O extends Command>(label: string, path: O, args: Args<O>, main?: boolean) => Content} */
 const withReason = (label, path, args, main) => html`
   <${Action}
@@ -53,16 +52,22 @@ const listCard = props => html`<${List} ...${props} />`;
  * @property {Content} [children]
  */
 
-/** @param {ListProps<any>} props */
-function List({ path, args, title, note, show, children, ...rest }) {
+/**
+ * @template {ListOperation} O
+ * @param {ListProps<O>} props
+ */
+function List({ path, args, title, note, show, children, id, columns = {} }) {
   const [trail, go] = useState('');
+  const list = /** @type {Loading<{items: Item<O>[], total?: number, next_cursor?: string}>} */ (
+    useData(path, { ...args, ...pageArgs(trail) })
+  );
   return html`
     <${Card} title=${title} note=${note}>
       ${loaded(
-        useData(path, { ...args, ...pageArgs(trail) }),
-        ({ total: of, items: rows, next_cursor }) => html`
-          ${show ? show(rows) : table({ label: title, rows, ...rest })}
-          <${Pager} page=${{ total: of, next_cursor }} trail=${trail} go=${go} />
+        list,
+        page => html`
+          ${show ? show(page.items) : table({ label: title, rows: page.items, id, columns })}
+          <${Pager} page=${page} trail=${trail} go=${go} />
         `
       )}
       ${children}
@@ -477,12 +482,14 @@ function PlaceReply({ reply, close }) {
   const [found, setFound] = useState(
     /** @type {Result<'household/list'> | undefined} */ (undefined)
   );
+  /** @param {Event & {target: HTMLFormElement}} e */
   const search = e => {
     e.preventDefault();
     get('household/list', { ...pageArgs(), search: e.target.search.value }).then(setFound, error =>
       notify(error.message, error)
     );
   };
+  /** @type {(household: string) => (reason: string) => Promise<string>} */
   const place = household => reason =>
     act('reply/assign', { reply: reply.reply, household, reason });
   return html`

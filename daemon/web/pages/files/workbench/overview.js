@@ -19,8 +19,8 @@ export function Overview({ at, go, map, places }) {
     })[by] || 0;
   const filter = {
     area: at.area,
-    level: by === 'highest' && me.levels[0].name,
-    only: by === 'late' && by,
+    level: by === 'highest' ? me.levels[0].name : '',
+    only: by === 'late' ? by : '',
     trail: at.trail,
   };
   const labels = {

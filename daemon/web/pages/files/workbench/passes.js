@@ -7,8 +7,12 @@ import { readGeoJson } from './geojson.js';
 import { outermost } from './map.js';
 import { Outlines } from './outlines.js';
 
+/** @param {{areas: Schema<'AreaTotals'>[]}} props */
 function MapFile({ areas }) {
-  const [{ outlines, unmatched, error }, set] = useState({});
+  const [{ outlines, unmatched = [], error }, set] = useState(
+    /** @type {{outlines?: string[], unmatched?: string[], error?: Error}} */ ({})
+  );
+  /** @param {{target: {files: FileList}}} event */
   async function read({ target }) {
     if (target.files.length === 0) return;
     await new Response(target.files[0])

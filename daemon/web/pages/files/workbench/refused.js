@@ -5,18 +5,15 @@ import { Action, Card, Form, loaded } from './components.js';
 
 const SHOWN = 20;
 
-/** @typedef {Required<Item<'event/rejected'>>} RowWithCells */
-
 /**
  * Shows the cells that the reason names, and folds the others away.
- * @param {{row: RowWithCells, close: () => void, remove: () => void}} props
+ * @param {{row: Item<'event/rejected'>, close: () => void, remove: () => void}} props
  */
 function Correction({ row, close, remove }) {
-  const cells = row.cells.map((cell, i) => ({ ...cell, name: `cell${i}` }));
+  const cells = (row.cells || []).map((cell, i) => ({ ...cell, name: `cell${i}` }));
+  const detail = row.detail || '';
   const named = cells.filter(
-    c =>
-      c.title &&
-      (row.detail.includes(c.title) || (c.value.length > 3 && row.detail.includes(c.value)))
+    c => c.title && (detail.includes(c.title) || (c.value.length > 3 && detail.includes(c.value)))
   );
   const others = cells.filter(c => c.title && !named.includes(c));
   /** @param {(typeof cells)[number]} c */
@@ -56,11 +53,11 @@ function Correction({ row, close, remove }) {
   `;
 }
 
-/** @param {{row: RowWithCells, showsFile: boolean, remove: () => void}} props */
+/** @param {{row: Item<'event/rejected'>, showsFile: boolean, remove: () => void}} props */
 function Row({ row, showsFile, remove }) {
   const [isOpen, open] = useState(false);
-  const [, file, line] = row.event_id.match(/(.*):(\d+)$/) || [];
-  const person = row.cells.find(c => /姓名|申请人/.test(c.title));
+  const [, file, line] = (row.event_id || '').match(/(.*):(\d+)$/) || [];
+  const person = (row.cells || []).find(c => /姓名|申请人/.test(c.title));
   /** @param {string} reason */
   const drop = reason =>
     post('event/drop', { numbers: [row.number], reason })
@@ -150,5 +147,5 @@ export function RefusedRows({ of }) {
 
 export const Refused = () =>
   html`<${Card} title="没收下的行" note="一次导出一种表，就是排在最前面的那种"
-    ><${RefusedRows}
+    ><${RefusedRows} of=""
   /><//>`;

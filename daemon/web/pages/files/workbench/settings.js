@@ -3,7 +3,7 @@
 import { html, useEffect, useState } from './view.js';
 import { get, link, me, post, refresh, useData } from './data.js';
 import { Action, Card, Chips, Field, Form, loaded, table } from './components.js';
-import { minute, monthDay } from './format.js';
+import { minute, monthDay, weekday } from './format.js';
 
 /** @typedef {Result<'setting/show'>} Setting */
 
@@ -336,7 +336,6 @@ export function Templates({ at, go }) {
  * @typedef {{notice?: string, holidays: Holiday[], workdays?: string[]}} Calendar
  */
 
-const weekday = (date = '') => date && `星期${'日一二三四五六'[new Date(date).getUTCDay()]}`;
 /** @param {Calendar} year */
 const summary = ({ holidays, workdays = [] }) =>
   holidays
@@ -374,7 +373,7 @@ function Year({ shown }) {
       min="${year - 1}-12-25"
       max="${year}-12-31"
       value=${date}
-      hint=${weekday(date)}
+      hint=${weekday(date, '星期')}
       onInput=${e => set(e.target.value)}
     />
   `;

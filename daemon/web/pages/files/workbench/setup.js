@@ -9,7 +9,7 @@ import { Uploader } from './upload.js';
 
 /** @typedef {Result<'setup/show'>} Checks */
 /** @typedef {{s: Checks, step: number, map: PageProps['map']}} StepProps */
-/** @typedef {(files: File[]) => Promise<void>} AddFiles */
+/** @typedef {(files: File[]) => void} AddFiles */
 
 /** @param {Checks} s */
 const countyOf = s => s.area || { code: '', name: '' };
@@ -101,7 +101,7 @@ const hasProvisionalCode = s => countyOf(s).code.startsWith('99');
  */
 function CountyCode({ s, add }) {
   /** @param {FormValues} values */
-  const save = ({ code }) =>
+  const save = async ({ code }) =>
     add([
       new File(
         [`code,name,replaces\n${code}000000,${countyOf(s).name},${countyOf(s).code}\n`],
@@ -149,7 +149,10 @@ const example = [
 ];
 /** @type {Columns<string[]>} */
 const titles = Object.fromEntries(
-  ['姓名', '联系电话', '角色', '乡镇', '村', '结对户主'].map((title, i) => [title, row => row[i]])
+  ['姓名', '联系电话', '角色', '乡镇', '村', '结对户主'].map((title, i) => [
+    title,
+    (/** @type {string[]} */ row) => row[i],
+  ])
 );
 
 /**

@@ -21,8 +21,10 @@ import { minute, ownerName, placeName } from './format.js';
  * Runs a command and returns the server's words about its outcome.
  * @type {<O extends Command>(path: O, args: Args<O> & {once?: string}) => Promise<string>}
  */
-const send = (path, args) =>
-  post(path, args).then((/** @type {{notes?: string[]}} */ { notes = [] }) => notes.join(' '));
+async function send(path, args) {
+  const { notes = [] } = /** @type {{notes?: string[]}} */ (await post(path, args));
+  return notes.join(' ');
+}
 
 /**
  * @param {{label: string, text?: string, go: (to: {text: string}) => void, main?: boolean,
@@ -503,9 +505,10 @@ export function FindHousehold({ initial, action }) {
   `;
 }
 
+/** @param {PageProps} props */
 export function SelfReport({ at }) {
   const [family, choose] = useState(/** @type {Item<'household/list'> | undefined} */ (undefined));
-  if (family) return html`<${ReportForm} family=${family} close=${() => choose()} />`;
+  if (family) return html`<${ReportForm} family=${family} close=${() => choose(undefined)} />`;
   return html`
     <${Card} title="农户来电申报困难" note="先找到是哪一户">
       <${FindHousehold}

@@ -287,7 +287,7 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
           <${Param}
             key=${p.name}
             p=${p}
-            value=${valueOf('params', p.name, p.value)}
+            value=${String(valueOf('params', p.name, p.value))}
             plot=${() => plot(p.name)}
             set=${value => change('params', p.name, value, p.value)}
           />
@@ -452,6 +452,7 @@ function Tuning({ all, name, byRule, record }) {
   const [changes, setChanges] = useState(nothing);
   const [tried, setTried] = useState(/** @type {Tried | undefined} */ (undefined));
   const [plotted, plot] = useState('');
+  const curve = all.tunable_parameters.find(p => p.name === plotted);
   /** @param {string} value */
   const choose = value =>
     setChanges({ ...changes, params: { ...changes.params, [plotted]: value } });
@@ -483,15 +484,10 @@ function Tuning({ all, name, byRule, record }) {
       <//>
       <div>
         ${
-          plotted &&
+          curve &&
           html`
             <div key=${plotted} ref=${reveal}>
-              <${Curve}
-                param=${all.tunable_parameters.find(p => p.name === plotted)}
-                shown=${shown}
-                choose=${choose}
-                close=${() => plot('')}
-              />
+              <${Curve} param=${curve} shown=${shown} choose=${choose} close=${() => plot('')} />
             </div>
           `
         }
@@ -506,7 +502,7 @@ function Tuning({ all, name, byRule, record }) {
                 ${!tried.proposal && html`<${Missed} changes=${tried.changes} />`}
                 ${
                   tried.proposal
-                    ? html`<${AgreeToEnding} tried=${tried} />`
+                    ? html`<${AgreeToEnding} tried=${{ ...tried, proposal: tried.proposal }} />`
                     : html`
                         <div class="row">
                           <${Action}

@@ -181,7 +181,7 @@ const Failed = ({ record, command }) => html`
   <div class="row"><button onClick=${() => command('retry')}>再读一次</button></div>
 `;
 
-/** @param {{record: Result<'upload/show'>, command: Command, isSending: boolean}} props */
+/** @param {{record: Result<'upload/show'>, command: Command, isSending?: boolean}} props */
 function Stage({ record, command, isSending }) {
   if (awaitsConfirmation(record)) return html`<${DryRun} ...${{ record, command }} />`;
   if (record.state.name === 'done') return html`<${Outcome} record=${record} />`;

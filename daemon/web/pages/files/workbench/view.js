@@ -146,8 +146,8 @@ function nextHook(create) {
  * Returns a value that lasts as long as the component is shown, and a function that replaces it and
  * redraws the page. That function takes the new value, or a function from the old value to the new
  * one.
- * @template [T=undefined]
- * @param {T | (() => T)} [initial]
+ * @template T
+ * @param {T | (() => T)} initial
  * @returns {[T, (next: T | ((old: T) => T)) => void]}
  */
 export function useState(initial) {
