@@ -20,7 +20,7 @@ is "$(grep -hvE '^ *(//|/\*)' copy.ts driver.ts | grep -E '\b(as|any)\b|[])a-z]!
     "without a cast"
 
 write_config
-sed -i '/^feeds:/a\  测试: {source: driver, types: [registry.household, house.lost, medical.bill, measure.logged, measure.ended]}' \
+sed -i '/^feeds:/a\  测试: {source: driver, types: [registry.household, house.lost, disaster.loss, measure.logged, measure.ended]}' \
     rules/schema.yaml
 digest=$(shouwang feed keygen --token feed.token 2>>setup.log)
 sed -i "s/^intake: {/&feeds: {测试: [{token_sha256: \"$digest\", until: 2027-12-31}]}, /" "$SHOUWANG_CONFIG"
@@ -38,7 +38,7 @@ pids="$pids $!"
 driver() { echo "$1" >&"${COPROC[1]}" && read -r reply <&"${COPROC[0]}" && echo "$reply"; }
 # The daemon may still be evaluating households, so the comparison is repeated.
 is_equal() { becomes equal "the copies equal the daemon $1" driver compare; }
-change() { changes=$(driver change); }
+change() { changes=$(driver change) && [ "$changes" != undefined ] || exit 1; }
 
 change; change
 is_equal "after random changes"
@@ -48,7 +48,7 @@ start_daemon
 is_equal "after a crash"
 change
 clock_at "2026-11-27 10:00"
-admin clock confirm
+admin clock confirm --yes
 is_equal "four days later"
 change
 sed -i 's/relief: 临时救助/relief: 急难救助/' rules/schema.yaml
@@ -60,8 +60,15 @@ like "$(driver dump)" 急难救助 "whose labels have reached them"
 erased=$(driver choose)
 admin household end "$(driver choose)" --by 测试 --reason 迁出
 change
+# Its case has to be closed first, and a red one takes two people.
+for cadre in C3 C4; do
+    for number in $(items case list | jq "select(.household.id == \"$erased\") | .case"); do
+        admin case act "$number" not_true --by $cadre --reason 房屋完好
+    done
+done
+is_equal "after an ending"
 admin household erase --yes "$erased" --by 测试 --reason 申请
-is_equal "after an ending and an erasure"
+is_equal "after an erasure"
 is "$(grep -c "\"$erased\"" <<<"$(driver dump)")" 0 "nothing in them names the erased household"
 
 change
@@ -72,7 +79,7 @@ is_equal "after a change that the backup lacks"
 stop_daemon
 admin db restore --yes backups
 start_daemon
-admin message release
+admin message release --yes
 is_equal "after its restore"
 is "$(driver starts)" 0 "no copy had to start again so far"
 

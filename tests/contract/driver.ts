@@ -67,7 +67,7 @@ const changes = [
   collapse,
   () => (below(3) === 0 ? merge() : register()),
   () => send('measure.ended', household(), { kind: 'job' }),
-  () => send('medical.bill', household(), { kind: 'inpatient', self_paid: below(30000) }),
+  () => send('disaster.loss', household(), { kind: 'flood', loss: below(30000) }),
   () => send('registry.household', household(), { area: village() }),
   () => send('registry.household', household(), { income_12m: 10000 + below(90000) }),
   () => send('registry.household', household(), { members_n: 1 + below(6) }),
@@ -79,7 +79,7 @@ type Answer<T> = { data?: { items: T[]; next_cursor?: string } | Schemas['StillR
 
 async function readAll<T>(page: (cursor?: string) => Promise<Answer<T>>) {
   const items: T[] = [];
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const answer = await page(cursor);
     assert(answer.data, JSON.stringify(answer));
     if ('percent' in answer.data) continue;
@@ -95,12 +95,20 @@ async function assertEqualToDaemon(copy: Copy) {
   const query = (cursor?: string) => ({ params: { query: { all: true, limit: 1000, cursor } } });
   const households = await readAll(c => copy.api.GET('/api/v1/household/list', query(c)));
   const listed = await readAll(c => copy.api.GET('/api/v1/case/list', query(c)));
-  const cases = listed.map(({ step_count, is_new, time_left, is_in_backlog, rank, waited_days, ...record }) => record);
+  const cases = listed.map(
+    ({ step_count, is_new, time_left, is_in_backlog, rank, waited_days, ...record }) => record
+  );
   const byId = byKey(households, h => h.household.id);
   const expected = new Map([...measures].filter(([, id]) => byId.has(id)));
 
-  assert.deepEqual(byKey(copy.households, h => h.household.id), byId);
-  assert.deepEqual(byKey(copy.cases, c => c.case), byKey(cases, c => c.case));
+  assert.deepEqual(
+    byKey(copy.households, h => h.household.id),
+    byId
+  );
+  assert.deepEqual(
+    byKey(copy.cases, c => c.case),
+    byKey(cases, c => c.case)
+  );
   assert.deepEqual(new Map(copy.measures.map(m => [m.amount, m.household.id])), expected);
   assert.equal(copy.records.size, households.length + cases.length + expected.size);
 }
@@ -155,7 +163,10 @@ const actions: Record<string, () => Promise<unknown>> = {
 
     assert(lasting.length < before.length && lasting.length < after.length, 'nothing changed');
     assert.equal(new Set(seen).size, seen.length);
-    assert.deepEqual(seen.filter(n => lasting.includes(n)), lasting);
+    assert.deepEqual(
+      seen.filter(n => lasting.includes(n)),
+      lasting
+    );
     return 'once each';
   },
 };
