@@ -178,6 +178,7 @@ const struct sw_operation sw_change_operations[] = {
             {"limit", "N", N_("the most updates to give, up to 1000"), .type = SW_ARG_NUMBER}),
         .example = "--limit 100",
         .kind = SW_OP_DOCUMENT,
+        .is_long = true, /* so that it never holds up the queries of the pages */
         .permission = SW_PERMISSION_EXPORT,
         .filters_by_area = true,
         .audit = "export/changes",
