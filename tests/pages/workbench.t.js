@@ -95,7 +95,7 @@ await test('a town sees its own: gives a household a cadre, silences a rule for 
   await say(town, '指定责任人', '没有此人');
   await sees(town, '名册里没有这个人');
   await say(town, '指定责任人', '程敬堂');
-  await town.getByText('1059').waitFor({ state: 'detached' });
+  await town.getByText('1059', { exact: true }).waitFor({ state: 'detached' });
   await open('quiet', town);
   await town.getByLabel('原因').selectOption('absence');
   await tap(town, '预览影响范围');
