@@ -61,7 +61,7 @@ like "$(shouwang case list --area 123 2>&1)" "there is no 123" \
 like "$(shouwang case list --owner G99999 2>&1)" "no such case of an owner G99999" "a cadre nobody knows"
 mv "$work/rules" "$work/away"
 shouwang case list --state foo >/dev/null 2>&1
-is $? 0 "without rules nobody knows better"
+is $? 1 "without the rule files, the active rules still know better"
 mv "$work/away" "$work/rules"
 
 # ---- households, with a column for each fact -----------------------------------------------------

@@ -329,7 +329,7 @@ uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
 
 /* ---- updates.c ---------------------------------------------------------------------------- */
 
-/* Chooses the route anew, by the present level and causes of the case. */
+/* Chooses the route again, by the present level and causes of the case. */
 void sw_case_choose_route(struct sw_engine *e, uint32_t index);
 /* Records which cadre knows of being in charge. With SW_NONE, a handover message is due again. */
 void sw_case_note_informed(struct sw_engine *e, uint32_t index, uint32_t cadre);
