@@ -46,7 +46,7 @@ like "$(grep ^审定结果 <<<"$approval")" 突发严重困难户 "and the categ
 
 act C1 measure --measure medical --amount 8000
 like "$(form file | grep ^帮扶措施)" 医疗救助8000元 "the case file lists the help"
-is "$(page_values C4 /h/H100422 '.help[].text')" 医疗救助，金额8000元 "so does the household's page"
+is "$(page_values C4 /h/H100422 '.help_events | .. | objects | .choice.label // .amount // empty')" "医疗救助 8000" "so does the household's page"
 like "$(form exit_approval)" "has not reached the step" "there is no exit form before an exit is proposed"
 # The income less costs is (60000 - 30000) / 3 a head, and the line is 8700.
 is "$(page_values C4 /c/102 '.requirements[].is_met == true')" "false true true" \
