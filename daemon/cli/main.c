@@ -339,7 +339,7 @@ static void print_result(struct sw_call *call, const struct sw_json *result)
                 SW_STR_ARG(sw_json_word(&call->args, call->op->args[0].name)));
     for (; note != NULL; note = note->next)
         fprintf(stderr, "%.*s\n", SW_STR_ARG(note->text));
-    if (sw_json_get(result, "next_cursor") != NULL)
+    if (call->op->kind == SW_OP_LIST && sw_json_get(result, "next_cursor") != NULL)
         fprintf(stderr, _("these are the first %lld; --limit N shows more\n"),
                 (long long)sw_json_get(result, "items")->count);
 }
