@@ -67,7 +67,7 @@ await test('many at once: reminded once a day, handed over, exported', async () 
   await page.getByLabel(`选${numbers[0]}`).uncheck();
   await say(page, '转交', phoneOf('colleague'));
   await sees(row(numbers[1]), '程敬堂');
-  assert.match(await saved('导出'), /红色,大溪镇石桥村,张德福\(户号1000\),1000/);
+  assert.match(await saved('导出'), /红色,.*,大溪镇石桥村,\d{12},H1000,张德福\(户号1000\),/);
 });
 
 await test("one case: its story, an answer, every rule's verdict, the paper", async () => {
@@ -260,6 +260,7 @@ await test('departments, messages, the report, who looked', async () => {
 });
 
 await test('a listed reply is assigned to one of two namesakes', async () => {
+  await open('todo');
   await county.reply('cadre', '隔壁陈秀英家老伴住院了');
   await open('messages');
   await tap(row('老伴住院了'), '记到一户');
