@@ -32,7 +32,7 @@
     NOUN(tuning)                                                                                   \
     NOUN(setting)                                                                                  \
     NOUN(workbench)                                                                                \
-    NOUN(wall)                                                                                     \
+    NOUN(screen)                                                                                   \
     NOUN(audit)                                                                                    \
     NOUN(setup)                                                                                    \
     NOUN(db)                                                                                       \

@@ -1,4 +1,4 @@
-/* wall.c - `screen show`: all that a wall screen shows. It includes no personal data. */
+/* screen.c - `screen show`: all that a wall screen shows. It includes no personal data. */
 #include "report.h"
 #include "setting.h"
 #include "workbench.h"
@@ -72,7 +72,7 @@ static enum sw_status screen_show(struct sw_call *call)
     return sw_call_in_child(call, put_contents);
 }
 
-const struct sw_operation sw_wall_operations[] = {
+const struct sw_operation sw_screen_operations[] = {
     {
         .name = "screen show",
         .summary = N_("Show the totals and figures of a wall screen"),
