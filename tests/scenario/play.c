@@ -3,6 +3,7 @@
 #include "../../daemon/store/query_internal.h"
 #include "../listing.h"
 #include "../plain_db.h"
+#include "../stat_names.h"
 #include "../tap.h"
 #include "../unit/service_help.h"
 #include "engine/submissions/fact_corrections.h"
@@ -1450,7 +1451,7 @@ static bool figure_is(const struct figures *f, struct sw_str name, struct sw_str
     int64_t want;
 
     for (int i = 0; i < SW_STATS; i++) {
-        if (!sw_str_is(name, sw_stat_name((enum sw_stat)i)) || !sw_str_int(value, &want))
+        if (!sw_str_is(name, stat_names[i]) || !sw_str_int(value, &want))
             continue;
         if ((int64_t)f->row.n[i] != want)
             note("%.*s is %lld", SW_STR_ARG(name), (long long)f->row.n[i]);

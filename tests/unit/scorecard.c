@@ -1,5 +1,6 @@
 /* Tests the scorecard, which compares informants' votes with the results of visits, and the random
  * sample of households to visit. */
+#include "../stat_names.h"
 #include "../tap.h"
 #include "arrays.h"
 #include <shouwang/report/sample.h>
@@ -77,7 +78,7 @@ static void test_votes(void)
     is_int(sw_query_stats(&q, &f, count_row, &rows, &err), SW_OK);
     is_int_named(rows, 2, "both rules have all cases");
     for (size_t i = 0; i < SW_COUNTOF(known); i++)
-        is_int_named(all[known[i].figure], known[i].want, sw_stat_name(known[i].figure));
+        is_int_named(all[known[i].figure], known[i].want, stat_names[known[i].figure]);
 }
 
 /* ---- the rating and the villages ---------------------------------------------------------- */

@@ -3,6 +3,7 @@
 #ifndef TESTS_YEAR_STATISTICS_H
 #define TESTS_YEAR_STATISTICS_H
 
+#include "../stat_names.h"
 #include "../tap.h"
 #include "engine/cases/cases.h"
 #include "service_help.h"
@@ -150,7 +151,7 @@ static inline void books_compare(void *ctx, const struct sw_stats_row *r)
     b->rows++;
     for (size_t i = 0; i < BOOK_FIGURES; i++) {
         if (r->n[figures[i]] != sum[figures[i]] && b->differs++ == 0)
-            note("%s %s: %llu in the figures, %llu counted", month, sw_stat_name(figures[i]),
+            note("%s %s: %llu in the figures, %llu counted", month, stat_names[figures[i]],
                  (unsigned long long)r->n[figures[i]], (unsigned long long)sum[figures[i]]);
     }
 }

@@ -1,5 +1,4 @@
-/* workbench.c - the operations behind the workbench's own views. They return labels and dates that
- * are ready for display, and only for the caller's areas. */
+/* workbench.c - the session and the totals that every page of the workbench needs. */
 #include "workbench.h"
 #include "api/uploads/uploads.h"
 #include <shouwang/engine/setup.h>
@@ -15,18 +14,13 @@
 #include <shouwang/view/session.h>
 #include <shouwang/view/warning.h>
 
-struct sw_str sw_call_local_minute(struct sw_call *call, sw_time at)
+struct sw_str sw_call_local_date(struct sw_call *call, sw_time at)
 {
     const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(sw_call_engine(call)))->zone;
     char text[SW_RFC3339_SIZE];
 
     sw_rfc3339_format(at, sw_zone_offset(zone, at), text);
-    return sw_arena_printf(&call->arena, "%.10s %.5s", text, text + 11);
-}
-
-struct sw_str sw_call_local_date(struct sw_call *call, sw_time at)
-{
-    return sw_arena_printf(&call->arena, "%.10s", sw_call_local_minute(call, at).p);
+    return sw_arena_printf(&call->arena, "%.10s", text);
 }
 
 struct sw_str sw_call_csrf_token(struct sw_call *call)

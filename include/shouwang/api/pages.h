@@ -12,8 +12,6 @@
  * screen's access token follows the '#'. */
 #define SW_SCREEN_LINK "/screen#"
 
-/* Returns an instant as local time in the county, such as "2026-12-19 10:32". */
-struct sw_str sw_call_local_minute(struct sw_call *call, sw_time at);
 /* Returns the county's local date at an instant, such as "2026-12-19". */
 struct sw_str sw_call_local_date(struct sw_call *call, sw_time at);
 /* Returns the token that a person's forms and commands must carry, against cross-site request

@@ -62,8 +62,6 @@ enum sw_stat {
     SW_STAT_OVERLOOKED,
     SW_STATS
 };
-/* Returns a count's name in JSON and CSV, such as "in_time". The string is static. */
-const char *sw_stat_name(enum sw_stat stat);
 
 enum sw_grouping {
     SW_GROUP_ALL,      /* no grouping: all cases count in a single row */
