@@ -55,7 +55,7 @@ ifeq ($(V),0)
 q = @printf '  %-4s %s\n' $(1) $(2);
 endif
 
-link = $(call q,LD,$@) $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ -Wl,--start-group $^ -Wl,--end-group
+link = $(call q,LD,$@) $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $^
 
 all: $(programs) $(mo) $(B)/libshouwang.a
 

@@ -264,7 +264,6 @@ static enum sw_status read_page(struct sw_call *call)
         call->caller == SW_CALLER_LOCAL || sw_call_is_export(call) || sw_call_is_spreadsheet(call);
     int64_t most = is_unlimited ? INT32_MAX : PAGE_MAX;
     int64_t limit = sw_arg_number(call, "limit", is_unlimited ? INT32_MAX : PAGE_DEFAULT);
-    int64_t offset = sw_arg_number(call, "cursor", 0);
 
     if (sw_call_is_spreadsheet(call) && (limit != most || sw_arg(call, "cursor").n > 0))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
@@ -272,16 +271,14 @@ static enum sw_status read_page(struct sw_call *call)
     if (limit < 1 || limit > most)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("limit must be from 1 to %lld"),
                             (long long)most);
-    if (sw_operation_item(call->op) != NULL && sw_arg(call, "cursor").n > 0 &&
+    if (sw_arg(call, "cursor").n > 0 &&
         !sw_paging_resume(&call->paging, sw_arg(call, "cursor"), &call->arena))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
                             _("cursor must be the next_cursor of an earlier page"));
     call->paging.limit = (uint32_t)limit;
-    call->limit = (uint32_t)limit;
-    call->offset = offset < INT32_MAX ? (uint32_t)offset : INT32_MAX;
     /* Store the page size as the argument "limit", so that it stays the same if the call is passed
      * on to a worker process. */
-    sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", call->limit));
+    sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", call->paging.limit));
     return SW_STATUS_OK;
 }
 

@@ -234,21 +234,6 @@ void sw_call_note(struct sw_call *call, const char *fmt, ...)
     sw_buf_char(&call->notes, '\n');
 }
 
-bool sw_call_next_row(struct sw_call *call)
-{
-    uint32_t index = call->n_rows++;
-
-    return index >= call->offset && index - call->offset < call->limit;
-}
-
-uint32_t sw_call_rows_needed(const struct sw_call *call)
-{
-    /* Ask for one row beyond the requested page, which shows whether there is a next page. */
-    int64_t n = (int64_t)call->offset + call->limit + 1;
-
-    return n < INT32_MAX ? (uint32_t)n : INT32_MAX;
-}
-
 static void put_result(struct sw_call *call)
 {
     if (call->op->kind == SW_OP_COMMAND)
@@ -264,9 +249,6 @@ static void put_result(struct sw_call *call)
     sw_jw_raw(&call->w, sw_buf_view(&call->row_text));
     if (call->paging.has_more)
         sw_jw_member(&call->w, "next_cursor", sw_buf_view(&call->paging.cursor));
-    if (call->n_rows > call->offset && call->n_rows - call->offset > call->limit)
-        sw_jw_member(&call->w, "next_cursor",
-                     sw_arena_printf(&call->arena, "%u", call->offset + call->limit));
 }
 
 void sw_call_seal(struct sw_call *call, enum sw_status status)
@@ -564,57 +546,4 @@ void sw_call_run(struct sw_call *call)
     sw_language_use(before);
     if (status != SW_STATUS_PENDING)
         sw_call_finish(call, status);
-}
-
-/* ---- a handler that several rows share ---------------------------------------------------- */
-
-static bool is_in_callers_area(struct sw_call *call, const struct sw_json *row)
-{
-    bool is_in = sw_call_may(call, call->op->permission, "area", sw_json_text(row, "area"));
-
-    for (const struct sw_json *c = sw_json_first(row, "cases"); c != NULL && !is_in; c = c->next)
-        is_in = sw_call_may(call, call->op->permission, "case", c->text);
-    return is_in;
-}
-
-/* Writes one row of a list to the call's result. For a logged-in person, it adds a member "display"
- * with the formatted texts of the columns, so that the workbench words them exactly as the CLI's
- * table does. */
-static void put_list_row(struct sw_call *call, const struct sw_json *row)
-{
-    const struct sw_county_list *list = call->op->list;
-
-    sw_jw_object(&call->rows);
-    sw_jw_members(&call->rows, row);
-    if (call->caller == SW_CALLER_PERSON) {
-        sw_jw_map(&call->rows, "display");
-        for (const struct sw_column *c = list->column; c < list->column + list->n; c++) {
-            struct sw_buf text = {0};
-
-            if (c->formatter == NULL)
-                continue;
-            c->formatter(row, &text);
-            sw_jw_member(&call->rows, c->key, sw_buf_move(&text, &call->arena));
-        }
-        sw_jw_end(&call->rows);
-    }
-    sw_jw_end(&call->rows);
-}
-
-enum sw_status sw_call_county_list(struct sw_call *call)
-{
-    const struct sw_county_list *list = call->op->list;
-    const struct sw_engine *engine = sw_call_engine(call);
-    bool wants_all = list->finished_state == NULL || sw_arg_flag(call, "all");
-
-    if (engine == NULL)
-        return SW_STATUS_FAILED;
-    for (const struct sw_json *row = sw_list_read(engine, list, &call->arena)->first; row != NULL;
-         row = row->next) {
-        if ((wants_all || !sw_str_is(sw_json_text(row, "state"), list->finished_state)) &&
-            (!call->op->filters_by_area || is_in_callers_area(call, row)) && sw_call_next_row(call))
-            put_list_row(call, row);
-    }
-    sw_jw_member_int(&call->w, "total", call->n_rows);
-    return SW_STATUS_OK;
 }

@@ -100,9 +100,7 @@ enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const stru
     const struct sw_config *config = sw_call_config(call);
     const bool wants_body = op == call->op && sw_call_is_spreadsheet(call);
     /* Some handlers that can run in the CLI write their results according to its output format. */
-    const enum sw_output output = op == call->op && !wants_body &&
-                                          (op->place == SW_RUNS_ON_DATABASE ||
-                                           (op->place == SW_RUNS_ON_ENGINE && op->has_own_csv))
+    const enum sw_output output = op == call->op && !wants_body && op->place == SW_RUNS_ON_DATABASE
                                       ? call->output
                                       : SW_OUTPUT_JSON;
     const struct sw_http_header headers[] = {

@@ -82,8 +82,7 @@ void sw_export_begin(struct sw_call *call)
 {
     const struct sw_result_type *item = sw_operation_item(call->op);
 
-    if (call->spreadsheet != NULL || !sw_call_is_spreadsheet(call) || item == NULL ||
-        call->op->has_own_csv)
+    if (call->spreadsheet != NULL || !sw_call_is_spreadsheet(call))
         return;
     call->spreadsheet = sw_spreadsheet_new(item, schema_of(call));
     call->paging.before_row = take_full_batch;

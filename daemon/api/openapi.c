@@ -158,8 +158,7 @@ static void put_request_body(struct sw_jw *w, const struct sw_call *example)
 /* Writes the schema of a successful result: its own members, and those that call.c adds. */
 static void put_result_schema(struct sw_result_schemas *schemas, const struct sw_operation *op)
 {
-    const struct sw_result_type *item =
-        sw_operation_item(op) == NULL ? &sw_text_type : sw_operation_item(op);
+    const struct sw_result_type *item = sw_operation_item(op);
     const struct sw_result_type document = {
         .base = op->result,
         SW_MEMBERS(SW_MEMBER_IF_ANY("notes", LIST(TEXT), .description = "Hints for people."),

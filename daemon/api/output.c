@@ -1,6 +1,5 @@
 /* output.c - prints the result of an operation as a table, JSON, CSV or a workbook. */
 #include "api_internal.h"
-#include <shouwang/base/csv.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/report/result_table.h>
 
@@ -78,14 +77,10 @@ static struct sw_text_table *table_of(const struct sw_operation *op, const struc
     const struct sw_result_field *sheet = sheet_of(op->result, result);
     struct sw_text_table *table;
     struct sw_buf path = {0};
-    size_t n;
-    const struct sw_column *columns = sw_operation_columns(op, &n);
 
     if (sw_operation_item(op) != NULL)
         return sw_result_table(sw_operation_item(op), sw_json_get(result, "items"),
                                output == SW_OUTPUT_CSV);
-    if (op->kind == SW_OP_LIST && n > 0)
-        return sw_text_table_of(columns, n, sw_json_get(result, "items"));
     if (sheet != NULL)
         return sw_result_table(sheet->type->element, sw_json_get(result, sheet->key), true);
     table = sw_text_table_new(headings, SW_COUNTOF(headings));
@@ -94,49 +89,26 @@ static struct sw_text_table *table_of(const struct sw_operation *op, const struc
     return table;
 }
 
-/* Prints the CSV that a handler wrote, and escapes each field again with sw_csv_put_text(). The
- * handler escaped pseudonyms, which have since been replaced by long numbers that a spreadsheet
- * would corrupt. */
-static void print_own_csv(struct sw_str text, FILE *out)
+void sw_print_text(const struct sw_json *result, FILE *out)
 {
-    struct sw_csv csv = {.rest = text, .guarded = true};
-    struct sw_arena arena = {0};
-    struct sw_buf line = {0};
-    struct sw_csv_row row;
-
-    fputs("\xef\xbb\xbf", out);
-    while (sw_csv_next(&csv, &arena, &row)) {
-        for (size_t i = 0; i < row.n; i++)
-            sw_csv_put_text(&line, sw_csv_text(row.field[i]), i == 0);
-        sw_buf_cstr(&line, "\r\n");
-        fwrite(line.p, 1, line.n, out);
-        sw_buf_clear(&line);
-        sw_arena_reset(&arena);
-    }
-    sw_buf_free(&line);
-    sw_arena_free(&arena);
+    fprintf(out, "%.*s", SW_STR_ARG(sw_json_text(result, "text")));
 }
 
 void sw_operation_print(const struct sw_operation *op, const struct sw_json *result,
                         enum sw_output output, FILE *out)
 {
-    struct sw_str text = sw_json_word(result, "text");
     bool has_values = result->count > (sw_json_get(result, "notes") != NULL);
 
     if (output == SW_OUTPUT_JSON) {
         print_json(result, out);
     } else if (output == SW_OUTPUT_CSV && op->render_csv != NULL) {
         op->render_csv(result, out);
-    } else if (output == SW_OUTPUT_CSV && op->has_own_csv && op->kind == SW_OP_LIST) {
-        print_own_csv(text, out);
-    } else if (output == SW_OUTPUT_CSV && op->has_own_csv) {
-        fprintf(out, "%.*s", SW_STR_ARG(text));
     } else if (output == SW_OUTPUT_CSV) {
         sw_text_table_print_csv(table_of(op, result, output), out);
     } else if (op->render != NULL) {
         op->render(result, out);
-    } else if (text.n > 0 || (op->kind == SW_OP_LIST && op->has_own_csv)) {
-        fprintf(out, "%.*s", SW_STR_ARG(text));
+    } else if (sw_json_text(result, "text").n > 0) {
+        sw_print_text(result, out);
     } else if (op->kind != SW_OP_LIST && op->result != NULL) {
         sw_result_print(op->result, result, out);
     } else if (op->kind == SW_OP_LIST || (op->kind == SW_OP_DOCUMENT && has_values)) {

@@ -121,12 +121,6 @@ const struct sw_result_type *sw_operation_item(const struct sw_operation *op)
     return op->resource != NULL ? op->resource->type : op->item;
 }
 
-const struct sw_column *sw_operation_columns(const struct sw_operation *op, size_t *n)
-{
-    *n = op->list != NULL ? op->list->n : op->n_columns;
-    return op->list != NULL ? op->list->column : op->columns;
-}
-
 void sw_operation_path(const struct sw_operation *op, struct sw_buf *out)
 {
     sw_buf_cstr(out, "/api/v1/");

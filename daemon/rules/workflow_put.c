@@ -68,17 +68,6 @@ struct sw_str sw_ruleset_state(const struct sw_ruleset *rs, size_t state, struct
 
 /* Returns the number of outcomes that a case can have. Entry 0 of the table means "no outcome yet"
  * and is not counted. */
-size_t sw_ruleset_outcomes(const struct sw_ruleset *rs)
-{
-    return rs->workflow->n_outcomes - 1;
-}
-
-struct sw_str sw_ruleset_outcome(const struct sw_ruleset *rs, size_t outcome, struct sw_str *label)
-{
-    *label = rs->workflow->outcome[outcome + 1].label;
-    return rs->workflow->outcome[outcome + 1].name;
-}
-
 static void put_causes(struct sw_buf *out, const struct sw_ruleset *rs, uint64_t categories)
 {
     const char *before = "（";

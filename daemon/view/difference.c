@@ -4,7 +4,7 @@
  * A difference is identified by its household or person and by both values, but not by their dates.
  * A resolved difference therefore does not return with next month's list, unless a value
  * changes. */
-#include "view/cells.h"
+#include "engine/feeds/feeds.h"
 #include "view/facts.h"
 #include <shouwang/view/event.h>
 #include <shouwang/view/feed.h>

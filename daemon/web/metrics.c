@@ -5,7 +5,6 @@
 #include "api_internal.h"
 #include <shouwang/api/status.h>
 #include <shouwang/base/version.h>
-#include <shouwang/engine/lists.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/view/backlog.h>
 #include <shouwang/view/feed.h>

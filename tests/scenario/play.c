@@ -17,7 +17,6 @@
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/delivery_status.h>
-#include <shouwang/engine/lists.h>
 #include <shouwang/explain/preview.h>
 #include <shouwang/import/table.h>
 #include <shouwang/intake/posted.h>

@@ -10,7 +10,6 @@
 #include <ctype.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/engine/lists.h>
 #include <shouwang/model/members.h>
 #include <shouwang/store/query.h>
 #include <shouwang/view/household.h>

@@ -6,7 +6,6 @@
 #include "../tap.h"
 #include "engine/notify/notify.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/engine/lists.h>
 #include <shouwang/view/household.h>
 
 static const char schema_text[] = "schema: 1\n"

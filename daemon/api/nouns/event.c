@@ -217,7 +217,7 @@ const struct sw_operation sw_event_operations[] = {
         .audit = "export/rejected",
         .refuses_tokens = true,
         .handler = sw_event_export_rows,
-        .has_own_csv = true,
+        .render_csv = sw_print_text,
     },
     {
         .name = "event correct",

@@ -613,7 +613,7 @@ const struct sw_operation sw_upload_operations[] = {
         .needs_fresh_login = true,
         .audit = "export/rejected",
         .handler = upload_refused,
-        .has_own_csv = true,
+        .render_csv = sw_print_text,
     },
     {
         .name = "upload columns",

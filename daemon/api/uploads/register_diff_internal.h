@@ -4,7 +4,7 @@
 #ifndef ENGINE_REGISTER_DIFF_INTERNAL_H
 #define ENGINE_REGISTER_DIFF_INTERNAL_H
 
-#include "view/cells.h"
+#include "engine/feeds/feeds.h"
 #include <shouwang/api/register_diff.h>
 #include <shouwang/model/register_rows.h>
 

@@ -1,8 +1,8 @@
 /* call.h - one invocation of an operation: its arguments, its caller and its result.
  *
  * A client (the CLI or an HTTP route) creates a call, adds arguments and runs it. The handler reads
- * the arguments with sw_arg() and its relatives and writes members into call->w, rows with
- * SW_CALL_ROW, or text into call->text. A failed call returns an RFC 9457 problem instead.
+ * the arguments with sw_arg() and its relatives and writes members to sw_call_result(), rows with
+ * sw_call_list(), or text into call->text. A failed call returns an RFC 9457 problem instead.
  * Layer: api. Strings returned here belong to the call's arena unless stated otherwise. */
 #ifndef SHOUWANG_API_CALL_H
 #define SHOUWANG_API_CALL_H
@@ -102,7 +102,6 @@ struct sw_call {
         *last_value;
     char *captured;
     size_t captured_size;
-    uint32_t offset, limit, n_rows;
     struct sw_result result; /* see sw_call_result() */
     struct sw_submission *submission;
     /* the values of pseudonyms, if they had to be loaded from the database for this call */
@@ -256,16 +255,6 @@ enum sw_status sw_call_list_from(struct sw_call *call, void *context);
         if (sw_paging_takes(&(call)->paging, key))                                                 \
             SW_PUT_OBJECT(&items, FIELDS);                                                         \
     } while (0)
-/* Counts one more row of the paginated list that the call returns. Returns true if the row is on
- * the requested page, and the handler is then to write it to call->rows. */
-bool sw_call_next_row(struct sw_call *call);
-/* Returns the most rows that a list's handler needs to produce: all rows up to the end of the
- * requested page, plus one to detect a next page. */
-uint32_t sw_call_rows_needed(const struct sw_call *call);
-/* Adds one row to a list's result if it is on the requested page. `ROW` is a macro that lists the
- * columns with their values, as described in engine/lists.h. */
-#define SW_CALL_ROW(call, columns, ROW)                                                            \
-    (sw_call_next_row(call) ? SW_PUT_ROW(&(call)->rows, columns, ROW) : (void)0)
 
 /* ---- for handlers: commands --------------------------------------------------------------- */
 
@@ -307,11 +296,6 @@ enum sw_status sw_call_rehearse(struct sw_call *call);
  * argument identifies the event's subject, such as a case or household, and all other arguments
  * become the event's data. */
 enum sw_status sw_call_event_command(struct sw_call *call);
-/* Handles a query that returns the rows of one of the engine's lists, such as storms or silences;
- * the operation's member `list` says which. Entries that have ended are left out, unless the
- * operation has a flag "all" and it is set. If the operation has `filters_by_area`, a row is
- * returned only if its "area" or one of its "cases" lies in the caller's areas. */
-enum sw_status sw_call_county_list(struct sw_call *call);
 
 /* ---- for the daemon ----------------------------------------------------------------------- */
 

@@ -9,7 +9,6 @@
 #define SHOUWANG_API_OPERATION_H
 
 #include <shouwang/base/i18n.h>
-#include <shouwang/engine/lists.h>
 #include <shouwang/view/resource.h>
 #include <stdio.h>
 
@@ -156,29 +155,20 @@ struct sw_operation {
     const struct sw_result_type *item;
     /* The members of the result, apart from those that every list or command has. May be NULL. */
     const struct sw_result_type *result;
-    /* for the handler sw_call_county_list(): the list to return, such as the storms or silences */
-    const struct sw_county_list *list;
 
-    /* the columns of a list's rows, or the members of a single result object */
-    const struct sw_column *columns;
-    size_t n_columns;
     /* The number of result rows that the CLI prints if --limit is not given; 0 prints all. */
     uint32_t default_limit;
     /* Prints the operation's JSON result as text for people. If NULL, the CLI prints the
-     * operation's declared columns or the result's member "text". */
+     * operation's declared fields or the result's member "text". */
     void (*render)(const struct sw_json *result, FILE *out);
     /* Prints a document as CSV, if it has a layout of its own, such as several sheets. */
     void (*render_csv)(const struct sw_json *result, FILE *out);
-    /* The handler itself writes the CSV output, and for a list also the table output, to
-     * call->text. Otherwise both are generated from the JSON result. */
-    bool has_own_csv;
     /* A spreadsheet omits the rare columns that no row fills, because it can be imported again, and
      * an empty column would then clear its field. */
     bool omits_empty_columns;
 };
 /* Gives a type without a name, for the result of a single operation. */
 #define SW_RESULT(FIELDS) (&(const struct sw_result_type){SW_FIELDS(FIELDS)})
-#define SW_COLUMNS(array) .columns = (array), .n_columns = SW_COUNTOF(array)
 
 /* Returns the i-th operation that the daemon serves, or NULL after the last. */
 const struct sw_operation *sw_operation_at(size_t i);
@@ -193,8 +183,6 @@ bool sw_operation_choices(const struct sw_operation *op, const struct sw_arg *ar
                           struct sw_buf *out);
 /* Returns the type of a list's items, or NULL for another kind of operation. */
 const struct sw_result_type *sw_operation_item(const struct sw_operation *op);
-/* Returns the output columns and stores their number in *n, which is 0 if none are declared. */
-const struct sw_column *sw_operation_columns(const struct sw_operation *op, size_t *n);
 /* Appends the HTTP path, such as "/api/v1/storm/release", to `out`. */
 void sw_operation_path(const struct sw_operation *op, struct sw_buf *out);
 /* Returns whether the operation is an export, that is, its `audit` begins with "export/". */
@@ -216,5 +204,7 @@ enum sw_output {
  * per value with its path and the value. */
 void sw_operation_print(const struct sw_operation *op, const struct sw_json *result,
                         enum sw_output output, FILE *out);
+/* Prints the member "text" of a result as it is. */
+void sw_print_text(const struct sw_json *result, FILE *out);
 
 #endif

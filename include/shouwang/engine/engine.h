@@ -253,9 +253,6 @@ struct sw_engine_counts {
 /* Fills *out with the engine's present counts. Scans the areas, open cases and pending events. */
 void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out);
 struct sw_json;
-/* Appends the registered person with this id to `out` as a JSON object, with the name and identity
- * number masked. Returns false if no person has this id. */
-bool sw_engine_person(const struct sw_engine *e, struct sw_str id, struct sw_buf *out);
 
 /* The problems that a feed can have. */
 enum sw_feed_trouble {

@@ -1,10 +1,10 @@
-/* text_table.h - tables for terminals and spreadsheets, and the labels of stored words.
+/* text_table.h - tables for terminals and spreadsheets.
  * Columns are aligned by display width, in which a Chinese character counts as two.
  * Layer: report. */
 #ifndef SHOUWANG_REPORT_TEXT_TABLE_H
 #define SHOUWANG_REPORT_TEXT_TABLE_H
 
-#include <shouwang/engine/lists.h>
+#include <shouwang/base/buf.h>
 #include <stdio.h>
 
 struct sw_text_table;
@@ -31,21 +31,10 @@ struct sw_text_measure sw_text_measure_use(struct sw_text_measure next);
 struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t n);
 /* Appends a copy of the next cell, row by row. Only a row's last cell may have several lines. */
 void sw_text_table_add(struct sw_text_table *t, struct sw_str text);
-/* Creates a table from a JSON array of objects, with the columns that have titles. */
-struct sw_text_table *sw_text_table_of(const struct sw_column *column, size_t n,
-                                       const struct sw_json *rows);
 /* Prints the table with aligned columns and frees it. If `to` is NULL, it only frees it. */
 void sw_text_table_print(struct sw_text_table *t, FILE *to);
 /* Prints the table as CSV (RFC 4180) with a byte order mark, and frees it. Formulas and codes are
  * protected as by sw_csv_put_text(). */
 void sw_text_table_print_csv(struct sw_text_table *t, FILE *to);
-/* Prints a JSON array of objects as a table. */
-void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_json *rows, FILE *to);
-
-/* Translates a word that the database stores, such as a case's state, into a label in the user's
- * language: in Chinese, "open" becomes 待核实 (to be verified). An unknown word is returned as it
- * is. `word` must be NUL-terminated or lie inside a parsed JSON text; in the latter case the result
- * is a copy that lasts for three more calls. Not thread-safe. */
-const char *sw_label(struct sw_str word);
 
 #endif

@@ -121,11 +121,6 @@ size_t sw_ruleset_states(const struct sw_ruleset *rs);
 /* Returns the name of a case state and sets *label. `state` must be less than
  * sw_ruleset_states(). */
 struct sw_str sw_ruleset_state(const struct sw_ruleset *rs, size_t state, struct sw_str *label);
-/* Returns the number of outcomes that a case can have. */
-size_t sw_ruleset_outcomes(const struct sw_ruleset *rs);
-/* Returns the name of an outcome and sets *label. `outcome` must be less than
- * sw_ruleset_outcomes(). */
-struct sw_str sw_ruleset_outcome(const struct sw_ruleset *rs, size_t outcome, struct sw_str *label);
 
 /* The metadata of one rule file. `ruleset` and `version` may be empty. */
 struct sw_rule_file {
