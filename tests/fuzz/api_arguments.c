@@ -1,5 +1,5 @@
-/* api_arguments.c - fuzzes the arguments of every operation, and its handler unless that works on
- * local files. No call may cause an internal error, and a stranger must be refused.
+/* api_arguments.c - fuzzes the arguments and the handler of every operation that the daemon serves.
+ * No call may cause an internal error, and a stranger must be refused.
  *
  * Input: a line "STATUS CALLER OPERATION", lines NAME=VALUE, an empty line, then a JSON body.
  * STATUS is checked only in a replay. So that the fuzzer need not guess names, an unknown OPERATION
