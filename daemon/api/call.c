@@ -224,6 +224,15 @@ enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err)
     return sw_call_fail(call, status, "%s", err->text);
 }
 
+enum sw_status sw_call_forbid(struct sw_call *call)
+{
+    sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""), call->op->name);
+    if (call->caller == SW_CALLER_TOKEN && sw_call_is_export(call))
+        sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                     _("this is an export, for which the token must name the operation"));
+    return SW_STATUS_FORBIDDEN;
+}
+
 void sw_call_note(struct sw_call *call, const char *fmt, ...)
 {
     va_list ap;
@@ -457,8 +466,7 @@ static enum sw_status run_in_daemon(struct sw_call *call)
     if (call->api->calls->is_stopping)
         return sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"));
     if (call->caller != SW_CALLER_LOCAL && !is_permitted(call, call->viewer->permissions))
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
-                            call->op->name);
+        return sw_call_forbid(call);
     if (call->caller != SW_CALLER_PERSON && call->op->needs_person)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("only a person who is logged in to the workbench may do this"));

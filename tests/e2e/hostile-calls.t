@@ -9,7 +9,7 @@ write_config
 start_daemon || exit 1
 two_townships
 town=610999101000
-token=$(shouwang token create daxi --area $town --days 9 --allow '*' 2>/dev/null)
+token=$(shouwang token create daxi --area $town --days 9 --allow '*' --allow 'silence list' 2>/dev/null)
 ask() { # ask PATH [CURL OPTION…]: prints the answer
     local answer={}
     while [ "$answer" = {} ]; do
@@ -34,6 +34,7 @@ is "$({
 is "$(ask case/list -G --data-urlencode area=大溪镇 | jq '.items[].case')" 100 "an area is still found by its name"
 
 like "$(ask 'silence/list?format=csv')" "SILENCE,STATE" "a list can be had as CSV"
+like "$(ask 'case/list?format=csv')" "must name the operation" "but not through a pattern, and the refusal says so"
 is "$(ask silences | jq -r '"\(.status) \(.detail)"')" '404 there is no such operation; `shouwang schema openapi` lists them' \
     "an operation has only one path"
 

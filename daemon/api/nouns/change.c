@@ -149,8 +149,7 @@ static enum sw_status change_list(struct sw_call *call)
 
     /* A person's right to read names can change without changing any record. */
     if (call->caller == SW_CALLER_PERSON)
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
-                            call->op->name);
+        return sw_call_forbid(call);
     if (limit < 1 || limit > PAGE_MAX)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("limit must be from 1 to %lld"),
                             (long long)PAGE_MAX);

@@ -33,8 +33,7 @@ static enum sw_status person_lookup(struct sw_call *call)
 
     /* No role has this permission. People search for households instead. */
     if (call->caller == SW_CALLER_PERSON)
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
-                            call->op->name);
+        return sw_call_forbid(call);
     if (sw_idno_read(sw_arg(call, "idno"), SW_DAY_NEVER, idno) != SW_IDNO_GOOD)
         return sw_call_fail(call, SW_STATUS_INVALID, _("this is not a valid identity number"));
     if (!take_allowance(call))

@@ -49,8 +49,7 @@ static enum sw_status register_hashes(struct sw_call *call)
 
     /* Identity numbers can be recovered from the hashes, so no role may fetch them. */
     if (call->caller == SW_CALLER_PERSON)
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
-                            call->op->name);
+        return sw_call_forbid(call);
     if (!sw_engine_is_own_code(sw_call_engine(call), sw_arg(call, "county")))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("this daemon does not have the register of county %s"),

@@ -173,8 +173,7 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text)
                            call->op->kind == SW_OP_COMMAND) != SW_STATUS_OK)
         return SW_STATUS_TOO_MANY_REQUESTS;
     if (!allows_call(call, t.allow) || !set_viewer(call, &t))
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
-                            call->op->name);
+        return sw_call_forbid(call);
     return SW_STATUS_OK;
 }
 

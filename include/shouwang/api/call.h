@@ -222,6 +222,8 @@ enum sw_status sw_call_refuse(struct sw_call *call, const char *code, const char
 /* Adds the text of `err` to the call's error messages, and returns the status that matches its
  * code. */
 enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
+/* Records that the caller may not use the operation, and returns SW_STATUS_FORBIDDEN. */
+enum sw_status sw_call_forbid(struct sw_call *call);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
