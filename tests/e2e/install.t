@@ -1,4 +1,4 @@
-#!/bin/sh
+#!/bin/bash
 # install.t - checks that a bare machine gets a list of the missing build packages, that make
 # install preserves the county's edits, and that the package has exactly the files a county needs.
 . "$(dirname "$0")/lib.sh"

@@ -1,4 +1,4 @@
-#!/bin/sh
+#!/bin/bash
 # installed.t - tests the installed CLI under any prefix and in the user's language.
 . "$(dirname "$0")/lib.sh"
 
