@@ -20,8 +20,8 @@ struct record {
           .description = "Identifies the record in the copy, and says nothing else.")              \
     FIELD("is_removed", BOOLEAN, r.household == NULL && r.case_index == NULL && r.measure == NULL, \
           .description = "If true, delete the record. Otherwise one of the records is present.")   \
-    FIELD_IF(r.household != NULL, "household_record", OBJECT(sw_household_row_type),               \
-             sw_household_put(out, *r.household), NULL)                                            \
+    FIELD_IF(r.household != NULL, "household_record", OBJECT(sw_household_record_type),            \
+             sw_household_record_put(out, *r.household), NULL)                                     \
     FIELD_IF(r.case_index != NULL, "case_record", OBJECT(sw_case_type),                            \
              sw_case_put(out, *r.case_index), NULL)                                                \
     FIELD_IF(r.measure != NULL, "measure_record", OBJECT(sw_delivered_measure_type),               \

@@ -39,12 +39,6 @@ static void put_category(const struct sw_result *out, uint32_t rule)
     sw_labelled_put(out, out->rules->category[i].name, out->rules->category[i].label);
 }
 
-static void put_facts(const struct sw_result *out, const struct sw_facts *all)
-{
-    for (uint32_t i = SW_FACT_AREA + 1; i < all->stream->n_fields; i++)
-        sw_fact_member_put(out, &all->stream->fields[i], all->value[i]);
-}
-
 #define HOUSEHOLD_ROW(FIELD, FIELD_IF)                                                             \
     FIELD("household", HOUSEHOLD, household, "户编号", "HOUSEHOLD")                                \
     FIELD_IF(h->area != SW_NONE, "area", AREA, h->area, "地点", "PLACE")                           \
@@ -70,9 +64,7 @@ static void put_facts(const struct sw_result *out, const struct sw_facts *all)
     FIELD_IF(charge.acting != SW_NONE, "acting", CADRE, charge.acting, "眼下", "FOR NOW")          \
     FIELD("has_ended", BOOLEAN, !sw_household_is_current(h), NULL)                                 \
     FIELD_IF(!sw_household_is_current(h), "end_reason", ENUM(end_reason), why_ended(h),            \
-             "销户原因", "ENDED", .is_rare = true)                                                 \
-    FIELD("facts", OBJECT(sw_household_facts_type), put_facts(out, &facts), "户情", "FACTS",       \
-          "The known facts, by their names in schema.yaml.", .is_wide = true)
+             "销户原因", "ENDED", .is_rare = true)
 
 const struct sw_result_type sw_household_row_type = {"Household", SW_FIELDS(HOUSEHOLD_ROW)};
 
@@ -94,7 +86,32 @@ void sw_household_put(const struct sw_result *out, uint32_t household)
     SW_PUT_FIELDS(out, HOUSEHOLD_ROW);
 }
 
-#define MATCH(FIELD, FIELD_IF)                                                                     \
+static void put_facts(const struct sw_result *out, uint32_t household)
+{
+    struct sw_facts all;
+
+    sw_facts_of_household(out->engine, household, &all);
+    for (uint32_t i = SW_FACT_AREA + 1; i < all.stream->n_fields; i++)
+        sw_fact_member_put(out, &all.stream->fields[i], all.value[i]);
+}
+
+#define RECORD(FIELD, FIELD_IF)                                                                    \
+    FIELD("facts", OBJECT(sw_household_facts_type), put_facts(out, household), "户情", "FACTS",    \
+          "The known facts, by their names in schema.yaml.", .is_wide = true)
+
+const struct sw_result_type sw_household_record_type = {
+    "HouseholdRecord", .base = &sw_household_row_type, SW_FIELDS(RECORD)};
+
+void sw_household_record_put(const struct sw_result *out, uint32_t household)
+{
+    sw_household_put(out, household);
+    SW_PUT_FIELDS(out, RECORD);
+}
+
+#define LISTED(FIELD, FIELD_IF)                                                                    \
+    FIELD_IF(is_export, "facts", OBJECT(sw_household_facts_type),                                  \
+             put_facts(&l->out, found->household), "户情", "FACTS",                                \
+             "Only in an export, and for callers on the server.", .is_wide = true)                 \
     FIELD_IF(found->person != SW_NONE, "person_name", TEXT,                                        \
              sw_registry_text(r, r->person[found->person].shown), "找到的人", "FOUND",             \
              "The member whom the search has matched.", .is_rare = true)
@@ -103,9 +120,10 @@ static void put_item(struct sw_listing *l, const void *item)
 {
     const struct sw_registry *r = &l->out.engine->registry;
     const struct sw_found *found = item;
+    const bool is_export = l->out.viewer == NULL || (l->permission & SW_PERMISSION_EXPORT) != 0;
 
     sw_household_put(&l->out, found->household);
-    SW_PUT_FIELDS(&l->out, MATCH);
+    SW_PUT_FIELDS(&l->out, LISTED);
 }
 
 /* ---- filters -------------------------------------------------------------------------------- */
@@ -257,7 +275,7 @@ static void each_household(struct sw_listing *l)
 
 const struct sw_resource sw_household_resource = {
     .type = &(const struct sw_result_type){"ListedHousehold", .base = &sw_household_row_type,
-                                           SW_FIELDS(MATCH)},
+                                           SW_FIELDS(LISTED)},
     .put = put_item,
     .each = each_household,
     .item_size = sizeof(struct sw_found),

@@ -215,12 +215,12 @@ void sw_savings_choices_put(const struct sw_result *out)
     FIELD("savings_choices", LIST(ENUM(sw_savings_type)), sw_savings_choices_put(out), NULL)
 
 const struct sw_result_type sw_household_page_type = {
-    "HouseholdPage", .base = &sw_household_row_type, SW_FIELDS(PAGE)};
+    "HouseholdPage", .base = &sw_household_record_type, SW_FIELDS(PAGE)};
 
 void sw_household_document_put(const struct sw_result *out, uint32_t household)
 {
     uint32_t n_older;
 
-    sw_household_put(out, household);
+    sw_household_record_put(out, household);
     SW_PUT_FIELDS(out, PAGE);
 }

@@ -100,9 +100,14 @@ async function assertEqualToDaemon(copy: Copy) {
   );
   const byId = byKey(households, h => h.household.id);
   const expected = new Map([...measures].filter(([, id]) => byId.has(id)));
+  // The list has no facts, so those are compared with a new copy.
+  const rows = copy.households.map(({ facts, ...row }) => row);
+  const fresh = new Copy(copy.api);
+  await fresh.catchUp();
 
+  assert.deepEqual(copy.records, fresh.records);
   assert.deepEqual(
-    byKey(copy.households, h => h.household.id),
+    byKey(rows, h => h.household.id),
     byId
   );
   assert.deepEqual(

@@ -44,6 +44,11 @@ like "$(page C3 '/api/v1/case/proof?case=100')" '~张*":"张*"' "also in a proof
 token=$(shouwang token create other-system --area 610999000000 --days 1 2>/dev/null | grep -o 'sw[a-z]*_[^ ]*' | head -1)
 is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/case/list" | jq -r '.items[0] | .household.name + .owner.name')" \
     "张*王*" "an API token gets only masks"
+has_address() { page "$@" | grep -c 槐树巷七号; }
+is "$(has_address C2 /api/v1/household/list) $(has_address C2 '/api/v1/household/show?household=H7')" "0 1" \
+    "without an export, facts are read one family at a time"
+is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/household/list" | jq -c '[.items[] | has("facts")] | unique')" \
+    "[false]" "also by a token"
 like "$(shouwang audit list viewed)" 赵队长 "a read is audited"
 wait_for grep -q /as/team "$work/sink.jsonl"
 is "$(grep -cE '张三|~[a-p]{24}' <(grep /as/team "$work/sink.jsonl"))" 0 "a group gets neither names nor pseudonyms"

@@ -14,12 +14,17 @@ extern const struct sw_result_type sw_household_row_type;
 
 /* Writes those fields into the open object. The household may have ended or been merged. */
 void sw_household_put(const struct sw_result *out, uint32_t household);
+/* Extends sw_household_row_type by all facts, which include the address and phone number. It is
+ * only for an export, or for a read that is audited for this one household. */
+extern const struct sw_result_type sw_household_record_type;
+/* Writes the fields of sw_household_record_type into the open object. */
+void sw_household_record_put(const struct sw_result *out, uint32_t household);
 /* Checks whether even one page of the list with these arguments is too slow for the loop. */
 bool sw_household_list_is_slow(const struct sw_engine *e, const struct sw_json *args);
 
 /* ---- household_page.c ----------------------------------------------------------------------- */
 
-/* Extends sw_household_row_type by the means, cases, tasks, corrections and events. */
+/* Extends sw_household_record_type by the means, cases, tasks, corrections and events. */
 extern const struct sw_result_type sw_household_page_type;
 
 /* Writes those fields into the open object. The caller checks that the viewer has SW_ACCESS_STAFF.
