@@ -281,8 +281,21 @@ static void apply_section(struct sw_ruleset *rs, struct sw_yaml *section,
     }
 }
 
+/* Refuses a tuned.json of another format, whose approved changes would otherwise be lost. */
+static void check_format(const struct sw_yaml *tuned, struct sw_diag *diag)
+{
+    for (const struct sw_yaml *y = tuned == NULL ? NULL : tuned->first; y != NULL; y = y->next) {
+        if (!sw_str_is(y->key, "settings") && !sw_str_is(y->key, "replaced"))
+            sw_diag_add(diag, SW_ERROR, y->key_at,
+                        _("the settings from the workbench have a section \"%.*s\" that this "
+                          "version cannot read"),
+                        SW_STR_ARG(y->key));
+    }
+}
+
 void sw_settings_apply(struct sw_ruleset *rs, struct sw_diag *diag)
 {
+    check_format(tuned_of(rs), diag);
     apply_section(rs, section_of(tuned_of(rs), SW_MESSAGES_FILE), override_key, diag);
     apply_section(rs, section_of(tuned_of(rs), SW_CALENDAR_FILE), override_key, diag);
 }

@@ -287,6 +287,22 @@ static void test_charset(void)
     }
 }
 
+static void test_unknown_section_of_settings(void)
+{
+    const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
+                                      {"params.yaml", SW_STR("params: 3\n" LINE GOOD)},
+                                      {"rules.yaml", sw_str(small_rules)},
+                                      {"tuned.json", SW_STR("{\"off\":[\"bill\"]}")}};
+    struct sw_diag diag = {0};
+    struct sw_ruleset *rs = build_rules(files, SW_COUNTOF(files), &diag);
+
+    is_int(diag.errors, 1);
+    is_str(rs == NULL ? diag.first->message : SW_STR(""),
+           "the settings from the workbench have a section \"off\" that this version cannot read");
+    sw_ruleset_free(rs);
+    sw_diag_free(&diag);
+}
+
 int main(void)
 {
     for (size_t i = 0; i < SW_COUNTOF(yamls); i++)
@@ -299,6 +315,7 @@ int main(void)
                "0, max: 2}\nshare: {value: 1e-300, min: 0.0, max: 1e22}\n"),
         "numbers far out");
     test_folder();
+    test_unknown_section_of_settings();
     test_charset();
     return done_testing();
 }
