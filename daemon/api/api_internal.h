@@ -20,6 +20,7 @@ struct sw_calls {
     struct sw_child *children; /* the calls that run in a child process or are queued for one */
     /* the calls whose events wait for a commit, the oldest first */
     struct sw_submission *submissions;
+    struct sw_claim *claims; /* the idempotency keys of the commands that are running */
     struct sw_source source;
     /* timer that answers the clients of uncommitted commands while the disk is full, so that their
      * requests do not time out */
@@ -59,6 +60,8 @@ struct sw_str sw_call_name_arguments(struct sw_call *call, struct sw_str text);
 /* Binds a command's exclusive idempotency key to its request. Fails the call if the caller has
  * used that key for another request. */
 enum sw_status sw_call_claim_key(struct sw_call *call);
+/* Ends the call's claim, if it has one. The key then stays bound only if its record was stored. */
+void sw_call_release_key(const struct sw_call *call);
 /* Passes a finished call, with the JSON result that sw_call_seal() has built, to the client that
  * made the request, if that client is still waiting. */
 void sw_call_respond(struct sw_call *call);

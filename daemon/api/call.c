@@ -51,6 +51,7 @@ static void close_text(struct sw_call *call)
 
 void sw_call_free(struct sw_call *call)
 {
+    sw_call_release_key(call);
     close_text(call);
     sw_result_close(&call->result);
     sw_buf_free(&call->paging.cursor);

@@ -28,7 +28,6 @@ struct sw_submission {
     struct sw_call *call;
     struct queued_event *unsent, **end;
     size_t unacknowledged;
-    struct sw_str key, request; /* the hashes of sw_call_claim_key(), or empty */
     enum sw_status status;
     enum sw_status (*then)(struct sw_call *call);
     struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject, struct sw_str id);
@@ -67,39 +66,67 @@ static struct sw_str request_text(struct sw_call *call)
     return sw_buf_move(&text, &call->arena);
 }
 
-/* Returns the hash of the request that first used a key, or an empty string. That request is either
- * waiting for its commit, or has left an audit record. */
-static struct sw_str first_request(struct sw_call *call, struct sw_str key)
+/* The idempotency key of a running command. It is allocated in the call's arena. */
+struct sw_claim {
+    struct sw_claim *next;
+    const struct sw_call *call;
+    struct sw_str key, request; /* both are hashes */
+};
+
+/* Checks whether a running command uses the same key for another request. */
+static bool is_contested(const struct sw_claim *claim)
 {
-    for (const struct sw_submission *s = call->api->calls->submissions; s != NULL; s = s->next) {
-        if (sw_str_eq(s->key, key))
-            return s->request;
+    for (const struct sw_claim *c = claim->call->api->calls->claims; c != NULL; c = c->next) {
+        if (sw_str_eq(c->key, claim->key) && !sw_str_eq(c->request, claim->request))
+            return true;
     }
+    return false;
+}
+
+/* Returns the hash of the request to which an audit record binds a key, or an empty string. */
+static struct sw_str stored_request(struct sw_call *call, struct sw_str key)
+{
     return sw_json_text(sw_call_parse(call, sw_audit_find(call, "request_key", key, 0, 1)->data),
                         "hash");
 }
 
 enum sw_status sw_call_claim_key(struct sw_call *call)
 {
-    struct sw_submission *s;
-    struct sw_str key, first;
+    struct sw_claim *claim;
+    struct sw_str key, stored;
 
     if (!call->is_key_exclusive || call->op->kind != SW_OP_COMMAND || sw_call_is_dry_run(call))
         return SW_STATUS_OK;
     key = sw_call_sign(call, "key %s %s", sw_call_viewer(call)->id.p, call->idempotency_key.p);
-    s = submission_of(call);
-    s->key = sw_arena_printf(&call->arena, "key/%s", key.p);
-    s->request = sw_call_sign(call, "request %s %s", key.p, request_text(call).p);
-    first = first_request(call, s->key);
+    claim = SW_ARENA_NEW(&call->arena, struct sw_claim);
+    claim->call = call;
+    claim->key = sw_arena_printf(&call->arena, "key/%s", key.p);
+    claim->request = sw_call_sign(call, "request %s %s", key.p, request_text(call).p);
+    stored = stored_request(call, claim->key);
     if (call->has_store_failed)
         return SW_STATUS_UNAVAILABLE;
-    if (first.n == 0)
-        sw_call_submit(call, SW_PAGE "request_key", s->key,
-                       SW_OBJECT(call, {"by", sw_audit_author(call)}, {"hash", s->request}));
-    else if (!sw_str_eq(first, s->request))
+    if (is_contested(claim) || (stored.n > 0 && !sw_str_eq(stored, claim->request)))
         return sw_call_refuse(call, "key_reused",
                               _("this Idempotency-Key was already used for another request"));
+    /* A repeat of a running command submits the same record, because the first may yet fail. */
+    if (stored.n == 0)
+        sw_call_submit(call, SW_PAGE "request_key", claim->key,
+                       SW_OBJECT(call, {"by", sw_audit_author(call)}, {"hash", claim->request}));
+    claim->next = call->api->calls->claims;
+    call->api->calls->claims = claim;
     return SW_STATUS_OK;
+}
+
+void sw_call_release_key(const struct sw_call *call)
+{
+    if (!call->is_key_exclusive)
+        return;
+    for (struct sw_claim **link = &call->api->calls->claims; *link != NULL; link = &(*link)->next) {
+        if ((*link)->call == call) {
+            *link = (*link)->next;
+            return;
+        }
+    }
 }
 
 struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text *members, size_t n)

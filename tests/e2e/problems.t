@@ -43,6 +43,13 @@ is "$(silence a 外出) $(silence a 已走访) $(items silence list | wc -l)" "k
 is "$(token=$(create other) silence a 外出)" ok "each caller has its own keys"
 is "$({ for n in 1 2 3 4 5 6; do silence b "原因$n" & done; } | sort | uniq -c | xargs)" "5 key_reused 1 ok" \
     "of simultaneous requests with one key, one runs"
+sign() { # sign KEY TEXT
+    control -H "Idempotency-Key: $1" -d '{"name":"text.signature","value":"'"$2"'"}' \
+        http://localhost/api/v1/setting/set | jq -r '.code // "ok"'
+}
+is "$({ for text in 甲县 乙县 丙县 丁县; do sign c $text & done; } | sort | uniq -c | xargs)" "3 key_reused 1 ok" \
+    "also while the first waits for its rules"
+is "$(sign d '{{lost}}') $(sign d 戊县)" "invalid ok" "a request that was refused at once frees its key"
 
 # ---- the check of responses ----------------------------------------------------------------------
 spoilt() { sed "$1" "$work/responses" >"$work/spoilt" && ! check_responses "$work/spoilt"; }
