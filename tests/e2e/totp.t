@@ -41,7 +41,11 @@ pass 300
 is "$(verify thief "$(app "$secret" -95)") $(verify thief "$(app "$secret" 95)") $(verify thief "$(app "$secret" 30)")" \
     "422 422 200" "the app's clock may be off by one step"
 pass 660
+listed() { echo "$(visit chief "/api/v1/household/list?format=$1") $(jq -r .code "$work/body")"; }
+is "$(listed json), $(listed csv), $(listed xlsx)" "200 null, 401 fresh_login_required, 401 fresh_login_required" \
+    "a list needs a fresh login only as a spreadsheet"
 sign_in chief 4
+is "$(listed json), $(listed csv), $(listed xlsx)" "200 null, 401 totp_required, 401 totp_required" "and then a code"
 pass 300
 is "$(command_of thief tuning/decline '{}') $(jq -r .code "$work/body")" "401 totp_required" "a code counts for 15 minutes"
 for _ in $(seq 8); do verify chief 1 >/dev/null; done
