@@ -549,7 +549,7 @@ static enum sw_status staff_set_posts(struct sw_call *call)
 }
 
 /* clang-format off */
-#define CADRE SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number"))
+#define CADRE_ARG SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number"))
 #define AREA  SW_ARG_ID("area", "AREA", N_("the code or name of a village, township or the county"))
 #define VERSION                                                                                    \
     {"version", "VERSION", N_("refuse the change unless the list still shows this version"),       \
@@ -616,7 +616,7 @@ const struct sw_operation sw_staff_operations[] = {
         .name = "staff leave",
         .summary = N_("Enter a period of leave, with or without a stand-in"),
         .args = SW_ARGS(
-            CADRE, {"from", "DATE", N_("the first day; by default today"), .type = SW_ARG_DATE},
+            CADRE_ARG, {"from", "DATE", N_("the first day; by default today"), .type = SW_ARG_DATE},
             {"until", "DATE", N_("the last day of leave"), SW_ARG_DATE, .is_required = true},
             {"stand_in", "CADRE", N_("who does the work meanwhile"), .kind = "cadre"}, VERSION),
         .example = "C1 --until 2026-12-04 --stand-in C2",
@@ -628,7 +628,7 @@ const struct sw_operation sw_staff_operations[] = {
     {
         .name = "staff end-leave",
         .summary = N_("Cancel a cadre's present and future leave"),
-        .args = SW_ARGS(CADRE, VERSION),
+        .args = SW_ARGS(CADRE_ARG, VERSION),
         .example = "C1",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
@@ -638,7 +638,7 @@ const struct sw_operation sw_staff_operations[] = {
     {
         .name = "staff hand-over",
         .summary = N_("Give all households of one cadre to another"),
-        .args = SW_ARGS(CADRE,
+        .args = SW_ARGS(CADRE_ARG,
                         {"to", "CADRE", N_("the successor"), .kind = "cadre", .is_required = true},
                         VERSION),
         .example = "孙晓梅 --to C1",

@@ -80,9 +80,10 @@ struct sw_result_type {
     void (*cell)(const struct sw_json *value, struct sw_buf *out);
 };
 
-#define SW_DECLARE_FIELD(key_, type_, value, ...)                                                  \
+/* The parameters end in "_", because cppcheck would also replace them inside a field's value. */
+#define SW_DECLARE_FIELD(key_, type_, value_, ...)                                                 \
     {.key = (key_), .type = SW_TYPE_##type_, .is_optional = false, __VA_ARGS__},
-#define SW_DECLARE_FIELD_IF(condition, key_, type_, value, ...)                                    \
+#define SW_DECLARE_FIELD_IF(condition_, key_, type_, value_, ...)                                  \
     {.key = (key_), .type = SW_TYPE_##type_, .is_optional = true, __VA_ARGS__},
 /* Initialises an object type from a macro that lists its fields. */
 #define SW_FIELDS(FIELDS)                                                                          \
@@ -135,13 +136,13 @@ struct sw_result sw_result_open(const struct sw_engine *e, const struct sw_viewe
 /* Frees the result's view, if it has one, and zeroes *out. */
 void sw_result_close(struct sw_result *out);
 
-#define SW_WRITE_FIELD(key, type, value, ...)                                                      \
-    sw_jw_key(result_->w, key);                                                                    \
-    SW_WRITE_##type(result_, SW_TYPE_##type, value);
-#define SW_WRITE_FIELD_IF(condition, key, type, value, ...)                                        \
-    if (condition) {                                                                               \
-        sw_jw_key(result_->w, key);                                                                \
-        SW_WRITE_##type(result_, SW_TYPE_##type, value);                                           \
+#define SW_WRITE_FIELD(key_, type_, value_, ...)                                                   \
+    sw_jw_key(result_->w, key_);                                                                   \
+    SW_WRITE_##type_(result_, SW_TYPE_##type_, value_);
+#define SW_WRITE_FIELD_IF(condition_, key_, type_, value_, ...)                                    \
+    if (condition_) {                                                                              \
+        sw_jw_key(result_->w, key_);                                                               \
+        SW_WRITE_##type_(result_, SW_TYPE_##type_, value_);                                        \
     }
 /* Writes fields as members of the open object. Their values are evaluated in order. */
 #define SW_PUT_FIELDS(out, FIELDS)                                                                 \
