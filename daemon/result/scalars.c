@@ -97,6 +97,11 @@ const struct sw_result_type sw_duration_type = {
     .cell = number_cell,
 };
 
+void sw_result_duration(const struct sw_result *out, sw_time microseconds)
+{
+    sw_jw_double(out->w, (double)microseconds / SW_SECOND);
+}
+
 const struct sw_result_type sw_date_type = {
     .name = "LocalDate",
     .kind = SW_RESULT_STRING,

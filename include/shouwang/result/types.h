@@ -34,7 +34,7 @@ extern const struct sw_result_type sw_text_type, sw_integer_type, sw_number_type
 #define SW_WRITE_INSTANT(out, type, v) sw_result_instant(out, v)
 /* A length of time, given in microseconds and written in seconds. */
 #define SW_TYPE_DURATION                (&sw_duration_type)
-#define SW_WRITE_DURATION(out, type, v) sw_jw_double((out)->w, (double)(v) / SW_SECOND)
+#define SW_WRITE_DURATION(out, type, v) sw_result_duration(out, (sw_time)(v))
 /* An sw_day, written as "2026-11-21". */
 #define SW_TYPE_DATE                (&sw_date_type)
 #define SW_WRITE_DATE(out, type, v) sw_result_date(out, v)
@@ -124,6 +124,8 @@ struct sw_cadre_reference sw_cadre_reference(const struct sw_engine *view, uint3
 void sw_result_amount(const struct sw_result *out, int64_t fen);
 /* Writes an instant. */
 void sw_result_instant(const struct sw_result *out, sw_time at);
+/* Writes a length of time in seconds. */
+void sw_result_duration(const struct sw_result *out, sw_time microseconds);
 /* Writes a date. */
 void sw_result_date(const struct sw_result *out, sw_day day);
 /* Writes a pseudonym, which the API later reveals or masks. A clear number is masked at once. */
