@@ -39,6 +39,9 @@ enum sw_status sw_call_list_from(struct sw_call *call, void *context)
 
     if (sw_listing_run(&l) != SW_OK)
         return sw_call_error(call, &l.err);
+    if (call->paging.is_expired)
+        return sw_call_refuse(call, "cursor_expired",
+                              _("the list has changed; start again without a cursor"));
     if (!l.resource->is_uncounted)
         sw_jw_member_int(&call->w, "total", l.total);
     return SW_STATUS_OK;

@@ -194,16 +194,10 @@ static struct sw_sort_key key_of(const struct sw_listing *l, const void *item)
                        sw_intern_text(&l->out.engine->registry.household_id, found->household));
 }
 
-/* Corrects the index in a cursor from its id, because an erasure may renumber the households. If
- * the cursor's own household was erased, the page begins with the one that now has its index. */
-static void follow_renumbering(const struct sw_registry *r, struct sw_sort_key *cursor)
+void sw_household_cursor_update(struct sw_listing *l, int64_t *index)
 {
-    uint32_t household = sw_intern_find(&r->household_id, cursor->text);
-
-    if (household != SW_NONE)
-        cursor->second = household;
-    else
-        cursor->text = SW_STR("");
+    *index = sw_intern_find(&l->out.engine->registry.household_id, l->paging->after.text);
+    l->paging->is_expired = *index == SW_NONE;
 }
 
 static void each_found(struct sw_listing *l)
@@ -266,7 +260,7 @@ static void each_registered(struct sw_listing *l)
 static void each_household(struct sw_listing *l)
 {
     if (l->paging != NULL && l->paging->has_cursor)
-        follow_renumbering(&l->out.engine->registry, &l->paging->after);
+        sw_household_cursor_update(l, &l->paging->after.second);
     if (is_given(l, "search"))
         each_found(l);
     else

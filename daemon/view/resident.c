@@ -158,24 +158,12 @@ static void put_resident(struct sw_listing *l, const void *item)
 
 /* ---- the list ------------------------------------------------------------------------------- */
 
-/* Corrects the index in a cursor from its id, because an erasure may renumber the households. If
- * the cursor's own household was erased, the page begins with the one that now has its index. */
-static void follow_renumbering(const struct sw_registry *r, struct sw_sort_key *cursor)
-{
-    uint32_t household = sw_intern_find(&r->household_id, cursor->text);
-
-    if (household != SW_NONE)
-        cursor->first = household;
-    else
-        cursor->second = -1;
-}
-
 static void each_resident(struct sw_listing *l)
 {
     const struct sw_registry *r = &l->out.engine->registry;
 
     if (l->paging != NULL && l->paging->has_cursor)
-        follow_renumbering(r, &l->paging->after);
+        sw_household_cursor_update(l, &l->paging->after.first);
     for (uint32_t h = 0; h < r->household_id.count; h++) {
         uint32_t n = 0;
 

@@ -18,11 +18,12 @@ cursor_of() {
 rest_of() { items household "$1" --cursor "$2" | grep -oP '^.*?"\KN\d(?=")' | xargs; } # rest_of VERB CURSOR
 erase() { shouwang household erase "$1" --by 王芳 --reason 本人要求 --yes >"$work/erase.log" 2>&1; }
 
-for household in N1 N2; do
-    list=$(cursor_of list) roll=$(cursor_of export)
-    erase $household
-    ok $? "$household is erased"
-    is "$(rest_of list "$list")" "N3 N4 N5" "the list continues after N2"
-    is "$(rest_of export "$roll")" "N3 N4 N5" "and so does the roll"
-done
+list=$(cursor_of list) roll=$(cursor_of export)
+erase N1
+ok $? "N1 is erased"
+is "$(rest_of list "$list")" "N3 N4 N5" "the list continues after N2"
+is "$(rest_of export "$roll")" "N3 N4 N5" "and so does the roll"
+erase N2
+like "$(shouwang household list --cursor "$list" 2>&1)" "start again" "without N2, the cursor is refused and skips nobody"
+like "$(shouwang household export --cursor "$roll" 2>&1)" "start again" "in the roll too"
 done_testing

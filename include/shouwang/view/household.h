@@ -106,5 +106,8 @@ uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer 
  * returns how many remain. A search has to scan the remaining households linearly. The index is
  * only a cache, so this does not change the engine's state. */
 uint32_t sw_engine_index_households(const struct sw_engine *e, uint32_t most);
+/* Sets *index, a member of the cursor, from the household id in the cursor's text, because an
+ * erasure renumbers the households. If that household itself was erased, the cursor expires. */
+void sw_household_cursor_update(struct sw_listing *l, int64_t *index);
 
 #endif

@@ -26,8 +26,9 @@ struct sw_paging {
     void (*before_row)(void *ctx);
     void *ctx;
 
-    uint32_t taken;       /* the rows on the page so far */
-    bool has_more;        /* a row follows the page */
+    uint32_t taken;  /* the rows on the page so far */
+    bool is_expired; /* the cursor's place in the list is no longer known, so the page is void */
+    bool has_more;   /* a row follows the page */
     struct sw_buf cursor; /* the next cursor, once the page is full; the owner frees it */
 };
 
