@@ -24,6 +24,11 @@ void sw_result_enum(const struct sw_result *out, const struct sw_result_type *ty
     sw_jw_end(out->w);
 }
 
+void sw_result_choice(const struct sw_result *out, const struct sw_result_type *type, size_t i)
+{
+    sw_result_enum(out, type, sw_str(type->choices[i].name));
+}
+
 static bool level_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                      struct sw_str *label)
 {

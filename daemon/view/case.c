@@ -114,7 +114,7 @@ static const struct sw_result_type time_unit = {
 
 #define TIME_LEFT(FIELD, FIELD_IF)                                                                 \
     FIELD("count", INTEGER, left.count, NULL)                                                      \
-    FIELD("time_unit", ENUM(time_unit), sw_str(time_unit.choices[left.unit].name), NULL)           \
+    FIELD("time_unit", CHOICE(time_unit), left.unit, NULL)                                         \
     FIELD("is_over", BOOLEAN, left.is_over, .description = "The time counts since the deadline.")  \
     FIELD("is_provisional", BOOLEAN, is_provisional,                                               \
           .description = "The deadline may move, because its year's holidays are not known yet.")

@@ -193,8 +193,7 @@ static struct village *villages_of(const struct sw_engine *e)
     FIELD("area", AREA, sw_place_of(e, x->household), "地点", "PLACE")                             \
     FIELD("rank", INTEGER, x->rank, "村里排第", "RANK")                                            \
     FIELD("household_count", INTEGER, x->of, .description = "The households of the village.")      \
-    FIELD("income_group", ENUM(group_type), sw_str(group_type.choices[x->group].name), "分组",     \
-          "GROUP")                                                                                 \
+    FIELD("income_group", CHOICE(group_type), x->group, "分组", "GROUP")                           \
     FIELD("household", HOUSEHOLD, x->household, "户编号", "HOUSEHOLD")                             \
     FIELD_IF(income.heads > 0, "member_count", INTEGER, income.heads, "人口", "MEMBERS")           \
     SW_INCOME_FIELDS(FIELD, FIELD_IF)                                                              \

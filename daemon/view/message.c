@@ -82,8 +82,7 @@ static const struct sw_result_type outbox_state = {
     FIELD("gateway", TEXT, m->gateway, "网关", "GATEWAY")                                          \
     FIELD_IF(m->to.n > 0, "phone", PHONE, m->to, "收件人", "TO")                                   \
     FIELD("text", TEXT, m->body, NULL)                                                             \
-    FIELD("state", ENUM(outbox_state), sw_str(outbox_state.choices[row->out.state].name), "状态",  \
-          "STATE")                                                                                 \
+    FIELD("state", CHOICE(outbox_state), row->out.state, "状态", "STATE")                          \
     FIELD_IF(row->status.n > 0, "status", ENUM(sw_delivery_status_type), row->status, "结果",      \
              "STATUS")                                                                             \
     FIELD_IF(row->status_at != 0, "status_at", INSTANT, row->status_at, NULL)                      \

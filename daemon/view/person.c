@@ -45,8 +45,7 @@ static enum status status_of_number(const struct sw_result *out, struct sw_str i
 }
 
 #define MONITORING(FIELD, FIELD_IF)                                                                \
-    FIELD("status", ENUM(status_type),                                                             \
-          sw_str(status_type.choices[status_of_number(out, idno)].name), "状态", "STATUS",         \
+    FIELD("status", CHOICE(status_type), status_of_number(out, idno), "状态", "STATUS",            \
           "A person outside the caller's area is unknown.")
 
 const struct sw_result_type sw_monitoring_type = {SW_FIELDS(MONITORING)};

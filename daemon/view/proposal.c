@@ -30,7 +30,7 @@ static const struct sw_result_type party_kind = {
                SW_CHOICE("cadre", "干部"))};
 
 #define PARTY(FIELD, FIELD_IF)                                                                     \
-    FIELD("kind", ENUM(party_kind), sw_str(party_kind.choices[kind].name), "来源", "KIND")         \
+    FIELD("kind", CHOICE(party_kind), kind, "来源", "KIND")                                        \
     FIELD_IF(name.n > 0, "name", TEXT, name, "名称", "NAME")
 
 static const struct sw_result_type party_type = {"Party", SW_FIELDS(PARTY)};
@@ -65,7 +65,7 @@ static void put_deciders(const struct sw_result *out, const struct sw_proposal *
 /* ---- proposals ---------------------------------------------------------------------------- */
 
 #define KIND_COUNT(FIELD, FIELD_IF)                                                                \
-    FIELD("kind", ENUM(kind_type), sw_str(kind_type.choices[i].name), "类别", "KIND")              \
+    FIELD("kind", CHOICE(kind_type), i, "类别", "KIND")                                            \
     FIELD("count", INTEGER, p->count[i], "项数", "COUNT")
 
 static const struct sw_result_type count_type = {"StaffChangeCount", SW_FIELDS(KIND_COUNT)};
@@ -90,7 +90,7 @@ static struct sw_str id_of(const struct sw_result *out, const struct sw_proposal
     FIELD("proposal", TEXT, id_of(out, p), "编号", "PROPOSAL")                                     \
     FIELD("at", INSTANT, p->at, "时间", "TIME")                                                    \
     FIELD("proposer", OBJECT(party_type), put_party(out, p, &p->proposer), "谁提出", "BY")         \
-    FIELD("state", ENUM(state_type), sw_str(state_type.choices[p->state].name), "状态", "STATE")   \
+    FIELD("state", CHOICE(state_type), p->state, "状态", "STATE")                                  \
     FIELD("deciders", LIST(OBJECT(party_type)), put_deciders(out, p), "审批人", "DECIDED BY",      \
           .is_rare = true)                                                                         \
     FIELD_IF(p->decided != 0, "decided_at", INSTANT, p->decided, NULL)                             \
@@ -115,8 +115,7 @@ void sw_proposal_put(const struct sw_result *out, const struct sw_proposal *p,
 
 #define PROPOSED(FIELD, FIELD_IF)                                                                  \
     FIELD_IF(p != NULL, "proposal", TEXT, id_of(out, p), NULL)                                     \
-    FIELD_IF(p != NULL, "state", ENUM(state_type), sw_str(state_type.choices[p->state].name),      \
-             NULL)                                                                                 \
+    FIELD_IF(p != NULL, "state", CHOICE(state_type), p->state, NULL)                               \
     FIELD_IF(p != NULL, "row_count", INTEGER, p->rows.n, NULL)                                     \
     FIELD_IF(p != NULL, "skipped_count", INTEGER, p->skipped, NULL)
 
@@ -170,7 +169,7 @@ static const struct sw_proposal *proposal_of(const struct sw_listing *l)
 }
 
 #define CHANGE(FIELD, FIELD_IF)                                                                    \
-    FIELD("kind", ENUM(kind_type), sw_str(kind_type.choices[row->kind].name), "类别", "KIND")      \
+    FIELD("kind", CHOICE(kind_type), row->kind, "类别", "KIND")                                    \
     FIELD("is_skipped", BOOLEAN, row->is_skipped, "未生效", "SKIPPED", .is_rare = true)            \
     FIELD("text", TEXT, sw_intern_text(&proposal_of(l)->texts, row->text), "内容", "CHANGE")
 

@@ -87,7 +87,7 @@ static const struct sw_result_type check_type = {
 
 /* No field names a cadre, because the purpose is to check on households and not on staff. */
 #define SAMPLE(FIELD, FIELD_IF)                                                                    \
-    FIELD("kind", ENUM(check_type), sw_str(check_type.choices[kind].name), "做什么", "TO DO")      \
+    FIELD("kind", CHOICE(check_type), kind, "做什么", "TO DO")                                     \
     FIELD("area", STORED_AREA, area, "地点", "PLACE")                                              \
     FIELD("household", STORED_HOUSEHOLD, household, "户编号", "HOUSEHOLD")                         \
     FIELD("case", INTEGER, r->number, "编号", "CASE")                                              \

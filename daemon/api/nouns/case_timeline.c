@@ -290,7 +290,7 @@ static void put_proposal(const struct timeline *t)
 
 /* If the case has returned to an earlier stage, its later stages have no date. */
 #define MILESTONE(FIELD, FIELD_IF)                                                                 \
-    FIELD("stage", ENUM(stage_type), sw_str(stage_type.choices[s].name), NULL)                     \
+    FIELD("stage", CHOICE(stage_type), s, NULL)                                                    \
     FIELD_IF(s <= current && t->reached[s] != 0, "reached_at", INSTANT, t->reached[s], NULL)       \
     FIELD("is_current", BOOLEAN, s == current, NULL)
 

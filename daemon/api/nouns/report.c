@@ -239,7 +239,7 @@ static const struct sw_result_type rating_type = {SW_CHOICES(
     FIELD_IF(n[SW_STAT_FIRST_VOTES] > 0, "copes_share", SHARE,                                     \
              ratio(n[SW_STAT_FIRST_COPES], n[SW_STAT_FIRST_VOTES]), "第一个回答是扛得住",          \
              "FIRST ANSWER COPES")                                                                 \
-    FIELD("rating", ENUM(rating_type), sw_str(rating_type.choices[card.rating].name), NULL)        \
+    FIELD("rating", CHOICE(rating_type), card.rating, NULL)                                        \
     FIELD("advice", TEXT, sw_buf_view(&advice), NULL)                                              \
     FIELD("yields", LIST(OBJECT(yield_type)), put_yields(out, g), "入户成效", "VISITS")            \
     FIELD("village_votes", LIST(OBJECT(village_type)), put_villages(out, villages, g == villages), \

@@ -106,7 +106,7 @@ bool sw_register_diff_is_suspicious(const struct sw_register_diff *d)
 
 #define EXAMPLE(FIELD, FIELD_IF)                                                                   \
     FIELD("entity", ENUM(sw_entity_type), sw_str(sw_entity_name(x->entity)), NULL)                 \
-    FIELD("kind", ENUM(finding_type), sw_str(finding_type.choices[x->finding].name), NULL)         \
+    FIELD("kind", CHOICE(finding_type), x->finding, NULL)                                          \
     FIELD("id", TEXT, x->id, NULL)                                                                 \
     FIELD_IF(x->line > 0, "line", INTEGER, x->line, NULL)                                          \
     FIELD_IF(x->detail.n > 0, "detail", TEXT, x->detail, NULL)

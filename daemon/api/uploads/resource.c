@@ -20,8 +20,7 @@ const struct sw_result_type sw_upload_state_type = {
     FIELD_IF(job->by.n > 0, "by", TEXT, job->by, "报送方", "BY")                                   \
     FIELD_IF(sw_json_text(summary, "layout").n > 0, "layout", TEXT,                                \
              sw_json_text(summary, "layout"), "表格格式", "LAYOUT", .is_wide = true)               \
-    FIELD("state", ENUM(sw_upload_state_type),                                                     \
-          sw_str(sw_upload_state_type.choices[job->state].name), "状态", "STATE")                  \
+    FIELD("state", CHOICE(sw_upload_state_type), (size_t)job->state, "状态", "STATE")              \
     FIELD("is_confirmed", BOOLEAN, job->is_confirmed != 0, NULL)                                   \
     FIELD("row_count", INTEGER, job->rows, "行数", "ROWS")                                         \
     FIELD("stored_count", INTEGER, COUNT(STORED) + COUNT(PENDING) + COUNT(HELD), "存入", "STORED") \

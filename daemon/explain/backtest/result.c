@@ -170,7 +170,7 @@ static const struct sw_result_type finding_type = {
                                 SW_CHOICE("late", "晚发现"), SW_CHOICE("in_time", "及时发现"))};
 
 #define DETECTION(FIELD, FIELD_IF)                                                                 \
-    FIELD("kind", ENUM(finding_type), sw_str(finding_type.choices[finding_of(f, 0)].name), NULL)   \
+    FIELD("kind", CHOICE(finding_type), finding_of(f, 0), NULL)                                    \
     FIELD_IF(f->by[0].alerted != SW_DAY_NEVER, "alerted_on", DATE, f->by[0].alerted, NULL)         \
     FIELD_IF(f->by[0].is_found, "lead_days", INTEGER, f->confirmed - f->by[0].alerted, NULL)       \
     FIELD("is_estimated", BOOLEAN, f->by[0].is_drawn, NULL)

@@ -82,6 +82,9 @@ extern const struct sw_result_type sw_text_type, sw_integer_type, sw_number_type
 /* The name, as a struct sw_str, of a value of the enumeration `type`. */
 #define SW_TYPE_ENUM(type)  (&(type))
 #define SW_WRITE_ENUM(type) sw_result_enum
+/* The index of a value of the fixed enumeration `type`, such as a constant of a C enum. */
+#define SW_TYPE_CHOICE(type)  (&(type))
+#define SW_WRITE_CHOICE(type) sw_result_choice
 /* A call that writes the members of an object of this type. */
 #define SW_TYPE_OBJECT(type)  (&(type))
 #define SW_WRITE_OBJECT(type) SW_IN_OBJECT
@@ -133,6 +136,8 @@ void sw_result_personal_number(const struct sw_result *out, struct sw_str pseudo
 /* Writes a name with its label. An unknown name, such as a removed rule's, is its own label. */
 void sw_result_enum(const struct sw_result *out, const struct sw_result_type *type,
                     struct sw_str name);
+/* Writes the i-th value of a fixed enumeration. */
+void sw_result_choice(const struct sw_result *out, const struct sw_result_type *type, size_t i);
 /* Writes a reference to an area. */
 void sw_result_area(const struct sw_result *out, struct sw_area_reference area);
 /* Writes a reference to a household. */
