@@ -327,6 +327,15 @@ struct sw_json *sw_json_get(const struct sw_json *object, const char *key)
     return NULL;
 }
 
+struct sw_json *sw_json_get_str(const struct sw_json *object, struct sw_str key)
+{
+    struct sw_json *m = object == NULL || object->kind != SW_JOBJECT ? NULL : object->first;
+
+    while (m != NULL && !sw_str_eq(m->key, key))
+        m = m->next;
+    return m;
+}
+
 void sw_json_drop_nulls(struct sw_json *object)
 {
     struct sw_json **at = &object->first;

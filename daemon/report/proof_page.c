@@ -73,15 +73,6 @@ static void put_points(struct sw_buf *out, const struct sw_json *v, const char *
     sw_buf_printf(out, "%.4g分", strtod(text, NULL));
 }
 
-static const struct sw_json *member_called(const struct sw_json *object, struct sw_str name)
-{
-    const struct sw_json *m = object == NULL ? NULL : object->first;
-
-    while (m != NULL && !sw_str_eq(m->key, name))
-        m = m->next;
-    return m;
-}
-
 /* Appends the parameters or facts that a legend lists under `key`, with the step's `values`. */
 static void put_values(struct sw_buf *out, const char *what, const char *key,
                        const struct sw_json *legend, const struct sw_json *values)
@@ -89,7 +80,7 @@ static void put_values(struct sw_buf *out, const char *what, const char *key,
     for (const struct sw_json *words = sw_json_first(legend, key); words != NULL;
          words = words->next) {
         const struct sw_json *v =
-            member_called(sw_json_get(values, key), sw_json_word(words, "name"));
+            sw_json_get_str(sw_json_get(values, key), sw_json_word(words, "name"));
 
         if (v != NULL && v->kind == SW_JOBJECT)
             put_value(out, what, words, sw_json_word(v, "text"), v);
@@ -128,7 +119,7 @@ static void put_reads(struct sw_buf *out, const struct sw_json *legend,
     }
     for (const struct sw_json *s = sw_json_first(legend, "events"); s != NULL; s = s->next) {
         const struct sw_json *events =
-            member_called(sw_json_get(values, "events"), sw_json_word(s, "stream"));
+            sw_json_get_str(sw_json_get(values, "events"), sw_json_word(s, "stream"));
 
         for (const struct sw_json *e = events == NULL ? NULL : events->first; e != NULL;
              e = e->next) {

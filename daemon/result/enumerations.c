@@ -3,7 +3,7 @@
 #include "rules/workflow.h"
 #include <shouwang/result/result.h>
 
-static struct sw_str label_of(const struct sw_result *out, const struct sw_result_type *type,
+struct sw_str sw_result_label(const struct sw_result *out, const struct sw_result_type *type,
                               struct sw_str wanted)
 {
     struct sw_str name, label;
@@ -20,7 +20,7 @@ void sw_result_enum(const struct sw_result *out, const struct sw_result_type *ty
 {
     sw_jw_object(out->w);
     sw_jw_member(out->w, "name", name);
-    sw_jw_member(out->w, "label", label_of(out, type, name));
+    sw_jw_member(out->w, "label", sw_result_label(out, type, name));
     sw_jw_end(out->w);
 }
 

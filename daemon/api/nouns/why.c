@@ -388,19 +388,6 @@ static void put_pending(struct why *y)
 
 /* ---- why: finding the object that an id names --------------------------------------------- */
 
-/* Returns the Chinese label of a value of a fixed enumeration. */
-static struct sw_str label_of(const struct why *y, const struct sw_result_type *type,
-                              struct sw_str value)
-{
-    struct sw_str name, label;
-
-    for (size_t i = 0; sw_result_choice_at(type, y->out->rules, i, &name, &label); i++) {
-        if (sw_str_eq(name, value))
-            return label;
-    }
-    return value;
-}
-
 #define MESSAGE(FIELD, FIELD_IF)                                                                   \
     FIELD_IF(true, "found_message", OBJECT(sw_message_type), sw_message_put(y->out, r),            \
              .description = "Only if the id is a message's.")
@@ -416,12 +403,13 @@ static void on_message(void *ctx, const struct sw_queue_row *r)
         y->number[y->n_numbers++] = m->number;
     sw_mask_phone(m->to, to);
     SW_PUT_FIELDS(y->out, MESSAGE);
-    sw_buf_printf(&y->page, "消息 %.*s（%.*s，%.*s %s，%s）\n   %.*s\n   %.*s %.*s（试发%u次）\n",
-                  SW_STR_ARG(m->id), SW_STR_ARG(label_of(y, &sw_message_kind_type, m->kind)),
-                  SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when), SW_STR_ARG(m->body),
-                  SW_STR_ARG(r->status.n > 0 ? label_of(y, &sw_delivery_status_type, r->status)
-                                             : SW_STR("尚无回执")),
-                  SW_STR_ARG(r->detail), r->out.attempts);
+    sw_buf_printf(
+        &y->page, "消息 %.*s（%.*s，%.*s %s，%s）\n   %.*s\n   %.*s %.*s（试发%u次）\n",
+        SW_STR_ARG(m->id), SW_STR_ARG(sw_result_label(y->out, &sw_message_kind_type, m->kind)),
+        SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when), SW_STR_ARG(m->body),
+        SW_STR_ARG(r->status.n > 0 ? sw_result_label(y->out, &sw_delivery_status_type, r->status)
+                                   : SW_STR("尚无回执")),
+        SW_STR_ARG(r->detail), r->out.attempts);
 }
 
 static void add_case(void *ctx, const struct sw_case_row *r)

@@ -14,15 +14,6 @@ struct filling {
 
 /* ---- values ------------------------------------------------------------------------------- */
 
-static const struct sw_json *member(const struct sw_json *object, struct sw_str name)
-{
-    const struct sw_json *m = object == NULL ? NULL : object->first;
-
-    while (m != NULL && !sw_str_eq(m->key, name))
-        m = m->next;
-    return m;
-}
-
 /* Finds a dotted name. Only its first word is looked for in the enclosing sections. */
 static const struct sw_json *look_up(const struct sw_section *s, struct sw_str path)
 {
@@ -33,9 +24,9 @@ static const struct sw_json *look_up(const struct sw_section *s, struct sw_str p
         return s->value;
     sw_str_split(&path, '.', &name);
     for (; s != NULL && v == NULL; s = s->outer)
-        v = member(s->value, name);
+        v = sw_json_get_str(s->value, name);
     while (sw_str_split(&path, '.', &name))
-        v = member(v, name);
+        v = sw_json_get_str(v, name);
     return v;
 }
 
@@ -72,7 +63,7 @@ static struct sw_str formatted(struct filling f, const struct sw_section *s,
         return sw_arena_printf(f.arena, "%.*s元", SW_STR_ARG(v->text));
     if (!sw_str_is(format, "tone"))
         return format_time(f.arena, v->text, format);
-    entry = member(look_up(s, SW_STR("tones")), sw_json_text(v, "name"));
+    entry = sw_json_get_str(look_up(s, SW_STR("tones")), sw_json_text(v, "name"));
     return entry == NULL ? SW_STR("") : entry->text;
 }
 

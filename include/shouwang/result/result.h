@@ -135,6 +135,9 @@ struct sw_result sw_result_open(const struct sw_engine *e, const struct sw_viewe
                                 struct sw_jw *w);
 /* Frees the result's view, if it has one, and zeroes *out. */
 void sw_result_close(struct sw_result *out);
+/* Returns the Chinese label of the enumeration's value `wanted`, or else `wanted` itself. */
+struct sw_str sw_result_label(const struct sw_result *out, const struct sw_result_type *type,
+                              struct sw_str wanted);
 
 #define SW_WRITE_FIELD(key_, type_, value_, ...)                                                   \
     sw_jw_key(result_->w, key_);                                                                   \
