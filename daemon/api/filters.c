@@ -1,6 +1,5 @@
-/* filters.c - checks the values by which lists are filtered, such as a state or level. A value that
- * can never match is an error that names the valid ones, because the user would mistake an empty
- * list for a true answer. */
+/* filters.c - checks the words by which commands and computed reports select things. The filters of
+ * a resource are checked by view/listing.c. */
 #include "ids.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>
@@ -10,50 +9,22 @@
 #include <shouwang/rules/describe.h>
 #include <shouwang/rules/steps.h>
 
-enum { AREA_DIGITS = 12, WORDS_MAX = 80 };
+enum { AREA_DIGITS = 12 };
 
-/* Checks that *word is empty or one of the n names or labels, and replaces a label by its name.
- * Otherwise it records an error for `option` and returns false. */
-static bool is_one_of(struct sw_call *c, const char *option, struct sw_str *word,
-                      const struct sw_str *names, const struct sw_str *labels, size_t n)
+bool sw_filter_choice(struct sw_call *c, const char *option, const struct sw_result_type *type,
+                      struct sw_str *word)
 {
-    struct sw_buf choices = {0};
+    struct sw_filter_value value = {.text = *word};
+    struct sw_err err;
 
-    /* Accept any word if the valid ones are unknown (n is 0), as when the rules do not compile. */
-    if (word->n == 0 || n == 0)
+    if (word->n == 0)
         return true;
-    for (size_t i = 0; i < n; i++) {
-        if (!sw_str_eq(names[i], *word) && !sw_str_eq(labels[i], *word))
-            continue;
-        *word = names[i];
-        return true;
+    if (sw_choice_read(type, sw_call_rules(c), option, &value, &err) != SW_OK) {
+        sw_call_error(c, &err);
+        return false;
     }
-    sw_put_choices(&choices, *word, names, labels, n);
-    sw_call_fail(c, SW_STATUS_INVALID, _("%s: there is no %.*s%s"), option, SW_STR_ARG(*word),
-                 choices.p);
-    sw_buf_free(&choices);
-    return false;
-}
-
-static bool is_of_rules(struct sw_call *c, const char *option, struct sw_str *word,
-                        size_t (*count)(const struct sw_ruleset *rs),
-                        struct sw_str (*at)(const struct sw_ruleset *, size_t, struct sw_str *))
-{
-    const struct sw_ruleset *rs = word->n == 0 ? NULL : sw_call_rules(c);
-    struct sw_str names[WORDS_MAX];
-    struct sw_str labels[WORDS_MAX];
-    size_t n = 0;
-
-    while (rs != NULL && n < WORDS_MAX && n < count(rs)) {
-        names[n] = at(rs, n, &labels[n]);
-        n++;
-    }
-    return is_one_of(c, option, word, names, labels, n);
-}
-
-bool sw_filter_state(struct sw_call *c, struct sw_str *word)
-{
-    return is_of_rules(c, "--state", word, sw_ruleset_states, sw_ruleset_state);
+    *word = value.text;
+    return true;
 }
 
 /* Checks that `code` is a 12-digit area code or the beginning of one. */
@@ -94,16 +65,6 @@ const char *sw_filter_case_action(struct sw_call *c, const char *typed)
         sw_call_fail(c, SW_STATUS_INVALID, _("%s may be any of %s"), typed, like.p);
     sw_buf_free(&like);
     return n > 1 ? NULL : found;
-}
-
-bool sw_filter_refusal(struct sw_call *c, struct sw_str *word)
-{
-    struct sw_str names[SW_REFUSALS - 1];
-    struct sw_str labels[SW_COUNTOF(names)] = {{NULL, 0}};
-
-    for (size_t i = 0; i < SW_COUNTOF(names); i++)
-        names[i] = sw_str(sw_refusal_name((enum sw_refusal)(i + 1)));
-    return is_one_of(c, "--for", word, names, labels, SW_COUNTOF(names));
 }
 
 uint32_t sw_filter_feed(struct sw_call *c, const struct sw_ruleset *rs, const char *name)

@@ -32,12 +32,9 @@ const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const c
  * functions record that error, with the valid words, and return false. An empty word is valid. A
  * label is replaced by its stored word. If the rules do not compile, any word of theirs passes. */
 
-/* Checks that *word is empty or a case state, and replaces a label by the stored name. Returns
- * false after recording an error. */
-bool sw_filter_state(struct sw_call *c, struct sw_str *word);
-/* Checks that *word is empty or a reason for rejecting an event. Returns false after recording an
- * error. */
-bool sw_filter_refusal(struct sw_call *c, struct sw_str *word);
+/* Checks that *word, the value of `option`, belongs to the enumeration `type`. */
+bool sw_filter_choice(struct sw_call *c, const char *option, const struct sw_result_type *type,
+                      struct sw_str *word);
 /* Declares an operation's argument "area", which restricts a list to one area. sw_filter_area_arg()
  * reads it. */
 #define SW_ARG_AREA                                                                                \
@@ -46,7 +43,7 @@ bool sw_filter_refusal(struct sw_call *c, struct sw_str *word);
             .kind = "area"                                                                         \
     }
 /* Checks the argument "area" and stores the prefix of that area's code. *codes receives a JSON
- * array of the other codes inside the area; pass both to sw_area_matches(). The array is empty, and
+ * array of the other codes inside the area, which a filter must match too. The array is empty, and
  * a note is recorded, if the daemon is down and the call has not loaded the engine. */
 bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str *codes);
 /* Stores the start of the month `first` in *from, and the end of the month `last` in *until. Both

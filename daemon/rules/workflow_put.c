@@ -55,19 +55,6 @@ static void put_move(struct sw_buf *out, const struct sw_workflow *l, enum sw_ca
                   m->action == DO_MONITOR ? "，登记为监测户" : "");
 }
 
-size_t sw_ruleset_states(const struct sw_ruleset *rs)
-{
-    return rs->workflow->n_states;
-}
-
-struct sw_str sw_ruleset_state(const struct sw_ruleset *rs, size_t state, struct sw_str *label)
-{
-    *label = rs->workflow->state[state].label;
-    return rs->workflow->state[state].name;
-}
-
-/* Returns the number of outcomes that a case can have. Entry 0 of the table means "no outcome yet"
- * and is not counted. */
 static void put_causes(struct sw_buf *out, const struct sw_ruleset *rs, uint64_t categories)
 {
     const char *before = "（";

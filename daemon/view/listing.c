@@ -62,36 +62,36 @@ struct choices {
     size_t n;
 };
 
-static void refuse(struct sw_listing *l, const char *argument, const struct choices *valid)
+static enum sw_code refuse(struct sw_err *err, const char *argument, struct sw_str typed,
+                           const struct choices *valid)
 {
-    struct sw_str typed = sw_json_text(l->args, argument);
     struct sw_buf hint = {0};
 
     sw_put_choices(&hint, typed, valid->name, valid->label, valid->n);
-    sw_fail(&l->err, SW_EINVALID, _("%s: there is no %.*s%s"), argument, SW_STR_ARG(typed),
+    sw_fail(err, SW_EINVALID, _("%s: there is no %.*s%s"), argument, SW_STR_ARG(typed),
             hint.n > 0 ? hint.p : "");
     sw_buf_free(&hint);
+    return SW_EINVALID;
 }
 
-/* Finds a typed name or label in the filter's enumeration. Any word passes if the values are
- * unknown, as when the rules do not compile. */
-static struct sw_filter_value read_choice(struct sw_listing *l, const struct sw_filter *f,
-                                          struct sw_str typed)
+enum sw_code sw_choice_read(const struct sw_result_type *type, const struct sw_ruleset *rules,
+                            const char *argument, struct sw_filter_value *value, struct sw_err *err)
 {
     struct choices valid = {0};
     struct sw_str name, label;
 
-    for (size_t i = 0; sw_result_choice_at(f->values, l->out.rules, i, &name, &label); i++) {
-        if (sw_str_eq(typed, name) || sw_str_eq(typed, label))
-            return (struct sw_filter_value){name, (int64_t)i};
+    for (size_t i = 0; sw_result_choice_at(type, rules, i, &name, &label); i++) {
+        if (sw_str_eq(value->text, name) || sw_str_eq(value->text, label)) {
+            *value = (struct sw_filter_value){name, (int64_t)i};
+            return SW_OK;
+        }
         if (valid.n < CHOICES_SHOWN) {
             valid.name[valid.n] = name;
             valid.label[valid.n++] = label;
         }
     }
-    if (valid.n > 0)
-        refuse(l, f->arg.name, &valid);
-    return (struct sw_filter_value){typed, -1};
+    value->number = -1;
+    return valid.n == 0 ? SW_OK : refuse(err, argument, value->text, &valid);
 }
 
 static void read_filter(struct sw_listing *l, const struct sw_filter *f)
@@ -105,7 +105,7 @@ static void read_filter(struct sw_listing *l, const struct sw_filter *f)
     snprintf(date, sizeof(date), "%.*s%s", SW_STR_ARG(value.text),
              f->arg.type == SW_ARG_MONTH ? "-01" : "");
     if (f->values != NULL)
-        value = read_choice(l, f, value.text);
+        sw_choice_read(f->values, l->out.rules, f->arg.name, &value, &l->err);
     else if (f->arg.type == SW_ARG_NUMBER)
         sw_str_int(value.text, &value.number);
     else if (sw_date_parse(sw_str(date), &day))
@@ -135,7 +135,7 @@ static void read_area(struct sw_listing *l)
     l->area =
         sw_registry_area(&l->out.engine->registry, typed.n < AREA_DIGITS ? sw_str(code) : typed);
     if (l->area == SW_NONE)
-        refuse(l, "area", &(struct choices){0});
+        refuse(&l->err, "area", typed, &(struct choices){0});
 }
 
 static void read_order(struct sw_listing *l)
@@ -148,7 +148,7 @@ static void read_order(struct sw_listing *l)
             return;
         valid.name[valid.n++] = sw_str(l->order->name);
     }
-    refuse(l, "sort", &valid);
+    refuse(&l->err, "sort", typed, &valid);
 }
 
 /* ---- selecting ---------------------------------------------------------------------------- */

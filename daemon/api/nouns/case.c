@@ -60,7 +60,7 @@ static enum sw_status case_act(struct sw_call *call)
     struct sw_str if_state = sw_arg(call, "if_state");
     enum sw_status status = SW_STATUS_OK;
 
-    if (action == NULL || !sw_filter_state(call, &if_state))
+    if (action == NULL || !sw_filter_choice(call, "--if-state", &sw_case_state_type, &if_state))
         return SW_STATUS_INVALID;
     sw_arg_set(call, "act", sw_str(action));
     sw_arg_set(call, "if_state", if_state);

@@ -49,7 +49,7 @@ static bool read_filter(struct sw_call *call, struct sw_rejected_filter *filter)
 {
     filter->feed = sw_arg(call, "feed");
     filter->reason = sw_arg(call, "for");
-    return sw_filter_refusal(call, &filter->reason) &&
+    return sw_filter_choice(call, "--for", &sw_rejection_kind_type, &filter->reason) &&
            (filter->feed.n == 0 || sw_call_rules(call) == NULL ||
             sw_filter_feed(call, sw_call_rules(call), filter->feed.p) != SW_NONE);
 }

@@ -116,12 +116,6 @@ struct sw_limits {
  * (`activation:` in messages.yaml). They belong to the ruleset. */
 const struct sw_limits *sw_ruleset_limits(const struct sw_ruleset *rs);
 
-/* Returns the number of states in the case workflow. */
-size_t sw_ruleset_states(const struct sw_ruleset *rs);
-/* Returns the name of a case state and sets *label. `state` must be less than
- * sw_ruleset_states(). */
-struct sw_str sw_ruleset_state(const struct sw_ruleset *rs, size_t state, struct sw_str *label);
-
 /* The metadata of one rule file. `ruleset` and `version` may be empty. */
 struct sw_rule_file {
     struct sw_str file; /* file name, such as base.yaml */

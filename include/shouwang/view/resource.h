@@ -109,6 +109,12 @@ struct sw_sort_key sw_highest_index_first(const struct sw_listing *l, const void
 struct sw_sort_key sw_lowest_index_first(const struct sw_listing *l, const void *item);
 /* Returns the value of a filter. Its text is empty if it was not given, or is a false flag. */
 struct sw_filter_value sw_listing_filter(const struct sw_listing *l, const char *name);
+/* Replaces value->text, a name or label that was typed for `argument`, by its name and index in an
+ * enumeration. Returns SW_EINVALID, and suggests values in *err, if it is neither. Any word passes,
+ * with the index -1, if the values are unknown, as when the rules do not compile. */
+enum sw_code sw_choice_read(const struct sw_result_type *type, const struct sw_ruleset *rules,
+                            const char *argument, struct sw_filter_value *value,
+                            struct sw_err *err);
 
 /* Counts the unfinished items of a resource of the engine, in the whole county. */
 uint32_t sw_resource_count(const struct sw_resource *r, const struct sw_engine *e);
