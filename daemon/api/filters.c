@@ -5,8 +5,6 @@
 #include <shouwang/model/registry.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/report/local_time.h>
-#include <shouwang/report/text_table.h>
-#include <shouwang/rules/describe.h>
 #include <shouwang/rules/steps.h>
 
 enum { AREA_DIGITS = 12 };

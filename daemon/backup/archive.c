@@ -3,7 +3,6 @@
 #include "backup.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/process.h>
 #include <sys/mman.h>

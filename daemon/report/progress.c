@@ -3,7 +3,6 @@
 #include "progress_internal.h"
 #include <shouwang/engine/household.h>
 #include <shouwang/model/members.h>
-#include <shouwang/rules/describe.h>
 #include <stdlib.h>
 
 struct household_progress {

@@ -202,7 +202,10 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 
 /* ---- cases -------------------------------------------------------------------------------- */
 
-bool sw_area_matches(struct sw_str area, struct sw_str prefix, struct sw_str codes)
+/* Checks whether the area code `area` begins with `prefix` or is in `codes`, a JSON array that may
+ * be empty (sw_engine_area_codes()). A prefix alone does not describe an area: places that were
+ * created by name, or that have moved, have codes unrelated to their parent's. */
+static bool area_matches(struct sw_str area, struct sw_str prefix, struct sw_str codes)
 {
     char quoted[40];
 
@@ -218,7 +221,7 @@ static bool take_case(void *ctx, void *state, const struct sw_case_row *r)
     struct case_tally *t = state;
 
     if (r->opened < c->f->from || r->opened >= c->f->until ||
-        !sw_area_matches(r->area, c->f->area, c->f->codes))
+        !area_matches(r->area, c->f->area, c->f->codes))
         return false;
     t->is_open = !sw_str_is(r->state, "closed");
     t->is_household = r->household.n > 0;
@@ -234,8 +237,7 @@ static void take_missed(void *ctx, const struct sw_task_row *m)
     const struct sw_stats_filter *f = c->f;
     uint32_t row;
 
-    if (m->opened < f->from || m->opened >= f->until ||
-        !sw_area_matches(m->area, f->area, f->codes))
+    if (m->opened < f->from || m->opened >= f->until || !area_matches(m->area, f->area, f->codes))
         return;
     row = row_of(c, m->opened, m->area, SW_STR(""));
     if (row != SW_NONE)

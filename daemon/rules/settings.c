@@ -8,7 +8,6 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <shouwang/model/calendar.h>
-#include <shouwang/rules/describe.h>
 #include <stdlib.h>
 
 enum { VERSION_DIGITS = 16, VALUE_BYTES_MAX = 64 << 10 };

@@ -12,7 +12,6 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/base/process.h>
 #include <shouwang/store/snapshot.h>
 #include <stdlib.h>

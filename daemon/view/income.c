@@ -5,7 +5,6 @@
  * or has got worse since. A village gets a fixed number of suggestions a week, from the top of its
  * list. A household that was visited this week keeps its place until Monday, so that the work
  * shortens as it is done. */
-#include "engine/evaluate/tasks.h"
 #include "engine/notify/notify.h"
 #include <shouwang/result/income.h>
 #include <shouwang/view/household.h>

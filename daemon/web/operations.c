@@ -81,7 +81,9 @@ static void respond_with_json(void *exchange, struct sw_call *call)
     }
 }
 
-void sw_http_call_respond(void *exchange, struct sw_call *call)
+/* Sends a finished API call's result over HTTP as JSON, CSV or text, or its error as an RFC 9457
+ * problem document. It is the `respond` callback of calls whose client is a struct sw_exchange. */
+static void respond_to_call(void *exchange, struct sw_call *call)
 {
     if (call->status == SW_STATUS_OK && call->is_workbook)
         send_workbook(exchange, call);
@@ -162,7 +164,7 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
     enum sw_status status;
 
     call->client = x;
-    call->respond = sw_http_call_respond;
+    call->respond = respond_to_call;
     call->idempotency_key = sw_arena_str(&call->arena, sw_exchange_get(x, "Idempotency-Key"));
     call->is_key_exclusive = call->idempotency_key.n > 0;
     if (language.n > 0)

@@ -27,8 +27,6 @@ extern const struct sw_placeholder sw_placeholders[];
 
 /* Returns the form's built-in template, in the call's arena. */
 struct sw_str sw_form_default(struct sw_call *call, const struct sw_form *form);
-/* Returns the template in force: the county's own, or else the built-in one. */
-struct sw_str sw_form_template(struct sw_call *call, const struct sw_form *form);
 /* Checks a template for the form. Returns SW_EINVALID, with the line's number in *err. */
 enum sw_code sw_form_check(const struct sw_form *form, struct sw_str text, struct sw_err *err);
 extern const struct sw_result_type sw_form_line_type;

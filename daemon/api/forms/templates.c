@@ -38,7 +38,8 @@ struct sw_str sw_form_default(struct sw_call *call, const struct sw_form *form)
     return sw_str_trim(sw_buf_move(&out, &call->arena));
 }
 
-struct sw_str sw_form_template(struct sw_call *call, const struct sw_form *form)
+/* Returns the template in force: the county's own, or else the built-in one. */
+static struct sw_str template_in_use(struct sw_call *call, const struct sw_form *form)
 {
     const struct sw_yaml *all = sw_settings_of(sw_call_rules(call), SW_FORM_SETTINGS);
     const struct sw_yaml *own = all == NULL ? NULL : sw_yaml_get(all, form->name);
@@ -180,7 +181,7 @@ static const struct sw_json *first_item(const struct filling *f, struct sw_str l
 void sw_form_fill(struct sw_call *call, const struct sw_form *form, const struct sw_json *values)
 {
     struct filling f = {form, values, NULL, sw_call_result(call)};
-    struct sw_str rest = sw_form_template(call, form);
+    struct sw_str rest = template_in_use(call, form);
     struct sw_str line;
 
     while (sw_str_split(&rest, '\n', &line)) {

@@ -1,6 +1,5 @@
 /* backlog.c - operations on the backlog: the cases that wait for their township's visit budget. */
 #include <shouwang/api/call.h>
-#include <shouwang/api/pages.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/view/backlog.h>
 

@@ -7,7 +7,6 @@
 #include "workbench.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/rules/steps.h>
-#include <shouwang/store/query.h>
 #include <shouwang/view/case.h>
 #include <stdlib.h>
 

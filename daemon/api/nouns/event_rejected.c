@@ -6,11 +6,9 @@
 #include "api/ids.h"
 #include "api/uploads/uploads.h"
 #include "event.h"
-#include <shouwang/api/daemon.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/import/refused.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/registry.h>

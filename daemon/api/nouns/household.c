@@ -1,5 +1,4 @@
 /* household.c - operations on registered households: listing and ending them. */
-#include "api/ids.h"
 #include "workbench.h"
 #include <shouwang/model/registry.h>
 #include <shouwang/view/household.h>

@@ -3,7 +3,6 @@
 #include "config/config.h"
 #include <errno.h>
 #include <shouwang/api/audit.h>
-#include <shouwang/api/daemon.h>
 #include <unistd.h>
 
 static enum sw_status describe_rotation(struct sw_call *call)

@@ -9,7 +9,6 @@
 #include "workbench.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/report/result_table.h>
-#include <shouwang/store/query.h>
 
 enum {
     HISTORY_SHOWN = 10,

@@ -1,6 +1,5 @@
 /* silence.c - operations on silences, which hold back the alerts of a rule, area or household. */
 #include "api/ids.h"
-#include <shouwang/engine/engine.h>
 #include <shouwang/view/silence.h>
 
 /* Prepares the arguments that say which alerts a new silence covers. It replaces a rule's label by

@@ -5,7 +5,6 @@
 #include "backup/backup.h"
 #include "db.h"
 #include <shouwang/base/clock.h>
-#include <shouwang/base/file.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/store/backup.h>
 #include <stdlib.h>

@@ -210,8 +210,6 @@ struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *
 uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index);
 /* Returns the short wording of a rule for an SMS: its `sms` key, or else its category. */
 struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule);
-/* Returns a phone number with its middle masked, as in "138****8001". */
-struct sw_str sw_masked_phone(struct sw_engine *e, struct sw_str phone);
 
 /* ---- messages ----------------------------------------------------------------------------- */
 
@@ -327,8 +325,6 @@ void sw_phones_prune(struct sw_engine *e);
 
 /* ---- households without an owner ---------------------------------------------------------- */
 
-/* Checks whether the subject has an open case for which no cadre is responsible. */
-bool sw_is_ownerless(const struct sw_engine *e, uint32_t subject);
 /* Checks whether the household has an open case for which no cadre is responsible, or must have a
  * cadre assigned (`needs_owner` in people.yaml) and has none. Overwrites the engine's frame for
  * evaluating rules. */

@@ -16,7 +16,8 @@ static bool has_cadre(const struct sw_engine *e, uint32_t household)
     return sw_assigned_next(&e->registry, e->today, &at) != SW_NONE;
 }
 
-bool sw_is_ownerless(const struct sw_engine *e, uint32_t subject)
+/* Checks whether the subject has an open case for which no cadre is responsible. */
+static bool is_ownerless(const struct sw_engine *e, uint32_t subject)
 {
     uint32_t index = sw_open_case(e, subject);
 
@@ -29,7 +30,7 @@ bool sw_owner_is_missing(struct sw_engine *e, uint32_t household)
 
     if (e->registry.household[household].merged_into != SW_NONE)
         return false;
-    if (sw_is_ownerless(e, household))
+    if (is_ownerless(e, household))
         return true;
     if (e->rules->routing.needs_owner == NULL || sw_subject_has_ended(e, household) ||
         has_cadre(e, household))

@@ -42,7 +42,8 @@ struct sw_str sw_sent_name(struct sw_arena *arena, int64_t id)
                            (long long)(id & ((1 << SENT_ID_BITS) - 1)));
 }
 
-struct sw_str sw_masked_phone(struct sw_engine *e, struct sw_str phone)
+/* Returns a phone number with its middle masked, as in "138****8001". */
+static struct sw_str masked_phone(struct sw_engine *e, struct sw_str phone)
 {
     struct sw_str number = sw_revealed(e, phone);
 
@@ -58,7 +59,7 @@ static void message_step(struct sw_engine *e, uint32_t index, const struct sw_me
 {
     const struct sw_registry *r = &e->registry;
     uint32_t cadre = m->to.n > 0 ? sw_registry_phone(r, m->to) : SW_NONE;
-    struct sw_str to = sw_masked_phone(e, m->to);
+    struct sw_str to = masked_phone(e, m->to);
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
     char digest[65];

@@ -7,7 +7,6 @@
  * have any event at all, and the cost of a read is proportional to their number. The streams that
  * are counted by area (new severe diseases, lost jobs) have few events. */
 #include "engine/state/frame_internal.h"
-#include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -80,11 +80,6 @@ enum sw_grouping {
 /* Returns a grouping's name, such as "month". The string is static. */
 const char *sw_grouping_name(enum sw_grouping by);
 
-/* Checks whether the area code `area` begins with `prefix` or is in `codes`, a JSON array that may
- * be empty (sw_engine_area_codes()). A prefix alone does not describe an area: places that were
- * created by name, or that have moved, have codes unrelated to their parent's. */
-bool sw_area_matches(struct sw_str area, struct sw_str prefix, struct sw_str codes);
-
 struct sw_stats_filter {
     enum sw_grouping by;
     /* Only cases that were opened at or after `from`, and before `until`, are counted. */

@@ -30,9 +30,6 @@ void sw_api_install_inbox(struct sw_httpd *inbox, struct sw_api *api);
  * HTTP servers are closed. Accepts NULL. */
 void sw_api_free(struct sw_api_state *s);
 
-/* Sends a finished API call's result over HTTP as JSON, CSV or text, or its error as an RFC 9457
- * problem document. It is the `respond` callback of calls whose client is a struct sw_exchange. */
-void sw_http_call_respond(void *exchange, struct sw_call *call);
 /* Creates the call that a request under /api/v1 asks for, with `x` as its client. Set its caller
  * and pass it to sw_call_run(). Returns NULL after answering a request that is malformed. */
 struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
