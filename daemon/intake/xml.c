@@ -1,5 +1,5 @@
 /* xml.c - builds a tree from Expat's callbacks. Workbooks are too large for a tree, so
- * import/workbook.c parses them as a stream instead. */
+ * import/grid/xml.c parses them as a stream instead. */
 #include "xml.h"
 #include <expat.h>
 #include <shouwang/base/charset.h>

@@ -203,7 +203,7 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 /* ---- cases -------------------------------------------------------------------------------- */
 
 /* Checks whether the area code `area` begins with `prefix` or is in `codes`, a JSON array that may
- * be empty (sw_engine_area_codes()). A prefix alone does not describe an area: places that were
+ * be empty. A prefix alone does not describe an area: places that were
  * created by name, or that have moved, have codes unrelated to their parent's. */
 static bool area_matches(struct sw_str area, struct sw_str prefix, struct sw_str codes)
 {

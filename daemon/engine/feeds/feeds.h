@@ -125,7 +125,7 @@ bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_histor
  * cease to apply. */
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev);
 /* Applies the command "difference.resolve", which takes an entry off the list of differences
- * between an office's data and the register (lists/differences.c). Returns SW_VERDICT_DUPLICATE if
+ * between an office's data and the register (view/difference.c). Returns SW_VERDICT_DUPLICATE if
  * the entry was resolved before. */
 enum sw_verdict sw_difference_resolve(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether the command "difference.resolve" has resolved the difference between an office's

@@ -93,7 +93,7 @@ struct sw_feeds {
     uint32_t pending_red;
     /* The keys of the pending events that an operator has dropped, of the commands that dropped
      * them, and of the differences between an office's data and the register that were marked as
-     * resolved (lists/differences.c). They stop such an event or difference from being listed
+     * resolved (view/difference.c). They stop such an event or difference from being listed
      * again. */
     struct sw_history dropped;
 

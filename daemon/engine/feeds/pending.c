@@ -7,7 +7,7 @@
  *
  * Pending events never expire. One that turns out to be invalid stays listed with the reason, until
  * a person drops it. Events with a doubtful identity also wait here, for the county's decision
- * (lists/mismatches.c). */
+ * (view/match.c). */
 #include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>

@@ -2,7 +2,7 @@
  *
  * `needs_owner` in people.yaml says which households must have a cadre of their own. A household
  * also counts if it has an open case without an owner. The county is notified once, on the morning
- * after the number has changed. lists/owners.c lists the households. */
+ * after the number has changed. `household list --unowned` lists them. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 

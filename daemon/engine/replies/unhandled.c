@@ -1,7 +1,7 @@
 /* unhandled.c - the list of replies that a person has to read: those that were not understood or
  * not accepted, reports about other families, and texts from unknown numbers.
  *
- * The county sees the list (lists/replies.c) and closes each entry. A cadre's unclear or refused
+ * The county sees the list (view/reply.c) and closes each entry. A cadre's unclear or refused
  * reply is also closed by a later answer that is understood.
  *
  * Anyone can write to a gateway, so each kind of reply has its own quota and cannot push out

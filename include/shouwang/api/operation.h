@@ -98,8 +98,8 @@ struct sw_operation {
     enum sw_operation_place place;
     /* The query can take minutes. The daemon runs one such query at a time, beside the others. */
     bool is_long;
-    /* With SW_RUNS_ON_ENGINE: a document, or a page of at most 100 rows, is written on the daemon's
-     * loop, which saves the fork. Such a document may also use the database. */
+    /* Whatever the `place`, the daemon writes a document, or a page of at most 100 rows, on its
+     * loop, which saves starting a process. The handler may then also use the database. */
     bool is_quick;
 
     /* The permission (a bit of enum sw_permission) that a logged-in person or an API token needs to
@@ -200,7 +200,7 @@ enum sw_output {
     SW_OUTPUT_CSV,
 };
 
-/* Prints the successful result of an operation. A result without columns becomes, in CSV, one row
+/* Prints the successful result of an operation. A document without a sheet becomes, in CSV, one row
  * per value with its path and the value. */
 void sw_operation_print(const struct sw_operation *op, const struct sw_json *result,
                         enum sw_output output, FILE *out);
