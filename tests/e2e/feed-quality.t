@@ -18,6 +18,7 @@ ids() { items event rejected "$@" | jq -r .event_id | xargs; }
     event c1 registry.cadre cadre/C9 '{"name":"新干部","phone":"13900139000","x":1}'
 } | own
 is "$(ids --feed 医保局 --for bad_field), $(ids --feed 水利局)" "=cmd|x d1, a1" "by feed and reason; at the county's local endpoint the type identifies the feed"
+is "$(ids --feed 医保局 --for 填写有误)" "=cmd|x d1" "a reason may be given by its label"
 like "$(shouwang event rejected --feed 医保 2>&1)" "there is: 医保局" "a mistyped feed is no empty list"
 like "$(shouwang event rejected --feed 医保局 --format csv)" "medical.bill,'=cmd|x,bad_field" "the table to send back has the department's ids, and no formula"
 cursor=$(shouwang event rejected --limit 2 --format json | jq -r .next_cursor)

@@ -27,6 +27,8 @@ is "$(code silence/expire -d '{"silence":9,"reason":"x"}')" not_found "a missing
 act() { control -d '{"case":100,"by":"C1",'"$1"'}' http://localhost/api/v1/case/act | jq -r .code; }
 is "$(act '"act":"acknowledged","if_state":"closed"') $(act '"act":"fly"')" "case_refused bad_field" \
     "the engine's refusals keep their reason"
+is "$(shouwang case act 100 acknowledged --by C1 --if-state lost 2>&1 | grep -c -e '--if-state: ')" 1 \
+    "an unknown state is reported under the option that gave it"
 clerk=$(shouwang token create clerk --area 平川县 --days 1 --allow 'report stats' 2>>"$work/create.log")
 is "$(token=$clerk code 'report/stats?from=2026-05&until=2026-01') $(jq -r .detail "$work/answer")" \
     "bad_request from 2026-05 is after until 2026-01" "an error names arguments, not options"
