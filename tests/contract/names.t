@@ -58,6 +58,20 @@ class Survey:
                 for key, types in sorted(self.uses.items()) if len(types) > 1]
 
 
+def arguments_of(operation):
+    body = operation.get('requestBody', {}).get('content', {}).get('application/json', {})
+    query = {p['name']: p['schema'] for p in operation.get('parameters', []) if 'name' in p}
+    return query | body.get('schema', {}).get('properties', {})
+
+
+def numbers_taken_as_text(document, survey):
+    """Finds the ids that a client would have to convert before it can send them back."""
+    return [f'{name} in {path}'
+            for path, methods in document['paths'].items() for operation in methods.values()
+            for name, schema in arguments_of(operation).items()
+            if 'integer' in survey.uses.get(schema.get('x-kind'), {}) and schema['type'] == 'string']
+
+
 def repeated_keys(text):
     try:
         parse_strictly(text)
@@ -84,6 +98,8 @@ def main():
 
     checks = {
         'each key has one type': survey_without(FIXED_FORMATS).clashes(),
+        'an id that is a number in results is one in arguments':
+            numbers_taken_as_text(document, survey_without(FIXED_FORMATS)),
         'no two types have the same name': repeated_keys(text),
         'no result has a free-form object': survey_without({'schema openapi'}).free_form,
         'these checks notice planted faults': missed_faults(),

@@ -183,7 +183,7 @@ static enum sw_status application_posters(struct sw_call *call)
 }
 
 #define APPLICATION                                                                                \
-    SW_ARG_ID("application", "NUMBER", N_("the application's number in `application list`"))
+    SW_ARG_NUMERIC_ID("application", "NUMBER", N_("the application's number in `application list`"))
 
 const struct sw_operation sw_application_operations[] = {
     {

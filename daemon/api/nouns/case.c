@@ -130,11 +130,7 @@ static enum sw_status case_sample(struct sw_call *call)
                : sw_call_error(call, &err);
 }
 
-#define CASE                                                                                       \
-    {                                                                                              \
-        "case", "CASE", N_("the case's number"), SW_ARG_NUMBER, "case", .is_required = true,       \
-                                                                        .is_positional = true      \
-    }
+#define CASE SW_ARG_NUMERIC_ID("case", "CASE", N_("the case's number"))
 
 const struct sw_operation sw_case_operations[] = {
     {

@@ -205,7 +205,7 @@ static enum sw_status application_erase(struct sw_call *call)
 
 #define ERASURE N_("This cannot be undone. It prints the written answer to hand to the applicant.")
 #define APPLICATION                                                                                \
-    SW_ARG_ID("application", "NUMBER", N_("the application's number in `application list`"))
+    SW_ARG_NUMERIC_ID("application", "NUMBER", N_("the application's number in `application list`"))
 
 const struct sw_operation sw_erasure_operations[] = {
     {

@@ -112,7 +112,8 @@ const struct sw_operation sw_household_operations[] = {
         .args =
             SW_ARGS(SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number")),
                     {"household", "HOUSEHOLD", N_("the household to assign"), .kind = "household"},
-                    {"case", "CASE", N_("assign the household of this case"), .kind = "case"}),
+                    {"case", "CASE", N_("assign the household of this case"), SW_ARG_NUMBER,
+                     .kind = "case"}),
         .example = "C1 --household H100421",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_MANAGE,

@@ -58,7 +58,7 @@ static enum sw_status reply_record(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-#define REPLY SW_ARG_ID("reply", "REPLY", N_("the reply's number in `reply list`"))
+#define REPLY SW_ARG_NUMERIC_ID("reply", "REPLY", N_("the reply's number in `reply list`"))
 
 const struct sw_operation sw_reply_operations[] = {
     {

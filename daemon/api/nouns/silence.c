@@ -107,9 +107,9 @@ const struct sw_operation sw_silence_operations[] = {
     {
         .name = "silence expire",
         .summary = N_("End a silence before its last day"),
-        .args =
-            SW_ARGS(SW_ARG_ID("silence", "SILENCE", N_("the silence's number in `silence list`")),
-                    SW_ARGS_SIGNED),
+        .args = SW_ARGS(
+            SW_ARG_NUMERIC_ID("silence", "SILENCE", N_("the silence's number in `silence list`")),
+            SW_ARGS_SIGNED),
         .example = "1 --by 王芳 --reason 情况有变",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_MANAGE,

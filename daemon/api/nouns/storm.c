@@ -27,7 +27,7 @@ static enum sw_status storm_discard(struct sw_call *call)
     return status == SW_STATUS_OK ? sw_call_event_command(call) : status;
 }
 
-#define STORM SW_ARG_ID("storm", "STORM", N_("the storm's number in `storm list`"))
+#define STORM SW_ARG_NUMERIC_ID("storm", "STORM", N_("the storm's number in `storm list`"))
 
 const struct sw_operation sw_storm_operations[] = {
     {

@@ -18,9 +18,9 @@ const struct sw_operation sw_warning_operations[] = {
     {
         .name = "warning close",
         .summary = N_("Record that a hazard warning was reviewed"),
-        .args =
-            SW_ARGS(SW_ARG_ID("warning", "WARNING", N_("the warning's number in `warning list`")),
-                    SW_ARGS_SIGNED),
+        .args = SW_ARGS(
+            SW_ARG_NUMERIC_ID("warning", "WARNING", N_("the warning's number in `warning list`")),
+            SW_ARGS_SIGNED),
         .example = "1 --by 王芳 --reason 已问过气象台",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,

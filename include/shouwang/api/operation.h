@@ -43,6 +43,12 @@ enum sw_status {
     {                                                                                              \
         object, placeholder, help, .kind = (object), .is_required = true, .is_positional = true    \
     }
+/* The same for an object whose id is a number. */
+#define SW_ARG_NUMERIC_ID(object, placeholder, help)                                               \
+    {                                                                                              \
+        object, placeholder, help, SW_ARG_NUMBER, object, .is_required = true,                     \
+                                                          .is_positional = true                    \
+    }
 /* These macros declare the arguments "by" and "reason", the author and the reason that are recorded
  * with a change. If the author is not required, the CLI fills in the login name. For a person or
  * token, the server always sets the author itself. */
