@@ -38,7 +38,7 @@ export const sees = (within, text) => within.getByText(text).filter({ visible: t
 export const settled = page => page.waitForFunction(() => document.querySelector('main') && !document.querySelector('[aria-busy=true]'), null, { polling: 40 });
 
 // At each width, checks for overflow and, unless SCREENSHOTS is 0, takes a screenshot. Also checks
-// that axe reports nothing and that no word is English.
+// that axe reports nothing, that no word is English, and that no value is missing or unformatted.
 export async function inspect(page, name, widths = Object.keys(heights).map(Number)) {
   const own = page.viewportSize();
   await settled(page);
@@ -52,7 +52,10 @@ export async function inspect(page, name, widths = Object.keys(heights).map(Numb
   const found = await page.evaluate(() => axe.run({ preload: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })
     .then(({ violations }) => violations.map(v => `${v.id}: ${v.nodes[0].html}`)));
   assert.deepEqual(found, [], `${name}: ${found}`);
-  assert.deepEqual((await page.innerText('body')).replace(/本机账号 [^\t\n]*|Excel|[\w-]*\.(xlsx?|csv|geojson)/g, '').match(/.*([a-z]{3}|NaN|没有取到数据).*/g), null);
+  assert.deepEqual((await page.innerText('body')).replace(/本机账号 [^\t\n]*|Excel|[\w-]*\.(xlsx?|csv|geojson)/g, '').match(/.*([a-z]{3}|NaN|\dT\d\d:|没有取到数据).*/g), null);
+  // The markup also has links, labels and folded sections.
+  const markup = (await page.innerHTML('body')).replace(/<script.*?<\/script>/gs, '');
+  assert.deepEqual(markup.match(/.{0,60}(\bundefined\b|\bNaN\b|\[object )/g), null);
 }
 
 // Throttles the network, and returns a function that counts the traffic since. For the timings that
