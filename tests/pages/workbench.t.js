@@ -245,12 +245,16 @@ await test('a red warning of an unknown kind is shown until somebody has reviewe
 await test('departments, messages, the report, who looked', async () => {
   await open('todo');
   await county.reply('colleague', '路断了车进不去咋个整');
+  await open('applications');
+  await open('household/H1000');
   for (const name of ['messages', 'opinions', 'feeds']) {
     await open(name);
     await inspect(page, name);
   }
   const auditor = await visit(county, 'auditor', '/workbench#audit?kind=viewed', { width: 1440 });
   await sees(auditor.getByRole('row').filter({ hasText: '导出：预警' }).first(), '周正');
+  await sees(auditor, '名单：农户申报');
+  await sees(auditor, '一户的档案');
   await inspect(auditor, 'audit');
   await auditor.context().close();
   assert.ok((await saved('导出全部没收下的')).length > (await saved('导出')).length);

@@ -2,7 +2,7 @@
 import { html, useState } from './view.js';
 import { download, me, useData } from './data.js';
 import { Card, Field, Form, loaded, pageArgs, table } from './components.js';
-import { minute } from './format.js';
+import { account, minute } from './format.js';
 
 const kinds = {
   viewed: '查看、导出',
@@ -44,7 +44,7 @@ const lists = {
   warnings: '预警信号',
   imports: '导入的文件',
   replies: '短信',
-  households: '查找农户',
+  households: '农户',
   dead: '没送到的消息',
   preview: '试算',
   backtest: '回测',
@@ -54,6 +54,10 @@ const lists = {
   staff: '人员和岗位',
   roll: '名册',
   incomes: '收入排队',
+  applications: '农户申报',
+  differences: '与名册不一致的数据',
+  changes: '同步给其他系统的变更',
+  hashes: '分发数据用的名册摘要',
 };
 
 /** @param {Schema<'AuditRecord'>} record */
@@ -61,6 +65,7 @@ function objectOf({ subject, attributes: data }) {
   const [kind, id] = subject.split('/');
   if (kind === 'setting') return data.what;
   if (kind === 'case') return `预警 ${id}`;
+  if (kind === 'household-hash') return '一户的档案';
   if (kind === 'export' || kind === 'list')
     return `${kind === 'export' ? '导出' : '名单'}：${lists[id] || id}`;
   return data.cadre || (kind === 'cadre' || kind === 'token' ? id : data.operation || '');
@@ -72,7 +77,7 @@ const accounts = { anonymous: '未登录', setup: '首位管理员' };
 /** @type {Columns<Schema<'AuditRecord'>>} */
 const whenAndWho = {
   '时间': r => minute(r.at),
-  '人员': r => r.name || accounts[r.by] || r.by.replace(/^unix\//, '本机账号 '),
+  '人员': r => r.name || accounts[r.by] || account(r.by),
 };
 
 /** @type {Columns<Schema<'AuditRecord'>>} */
