@@ -27,6 +27,9 @@ struct sw_selection {
     char *candidates;
     size_t stride, n_candidates, capacity;
     bool is_trimmed; /* the first candidates are sorted, and are one more than fit on the page */
+    /* The engine's arena while an item is written. Rewinding the engine's own arena instead could
+     * allocate and wipe a large chunk for every item. */
+    struct sw_arena item_arena;
 };
 
 /* ---- arguments ---------------------------------------------------------------------------- */
@@ -201,19 +204,26 @@ static bool is_selected(const struct sw_listing *l, const void *item)
 
 /* ---- sorting and paging ------------------------------------------------------------------- */
 
+static void swap_arenas(struct sw_listing *l)
+{
+    const struct sw_arena other = l->selection->item_arena;
+
+    if (l->out.engine == NULL)
+        return;
+    l->selection->item_arena = l->out.engine->arena;
+    l->out.engine->arena = other;
+}
+
 static void put_if_on_page(struct sw_listing *l, struct sw_sort_key key, const void *item)
 {
-    struct sw_engine *e = l->out.engine;
-    struct sw_arena before;
-
     if (!sw_paging_takes(l->paging, key))
         return;
-    before = e == NULL ? (struct sw_arena){0} : e->arena;
+    swap_arenas(l);
     sw_jw_object(l->out.w);
     l->resource->put(l, item);
     sw_jw_end(l->out.w);
-    if (e != NULL)
-        sw_arena_rewind(&e->arena, &before);
+    swap_arenas(l);
+    sw_arena_reset(&l->selection->item_arena);
 }
 
 static struct candidate *candidate_at(const struct sw_selection *s, size_t i)
@@ -309,6 +319,7 @@ enum sw_code sw_listing_run(struct sw_listing *l)
     free(s.filters.at);
     free(s.access);
     free(s.candidates);
+    sw_arena_free(&s.item_arena);
     l->selection = NULL;
     return l->err.code;
 }
