@@ -478,6 +478,16 @@ void sw_history_open(const struct sw_history *h, struct sw_cursor *c)
     c->field = c->buffer;
 }
 
+/* Searches a few hundred bytes, for which memmem() would mostly be building its table. */
+static bool occurs_between(struct sw_str text, const char *at, const char *end)
+{
+    for (; text.n > 0 && (at = memchr(at, text.p[0], (size_t)(end - at))) != NULL; at++) {
+        if (sw_str_starts((struct sw_str){at, (size_t)(end - at)}, text))
+            return true;
+    }
+    return text.n == 0;
+}
+
 bool sw_history_may_state(const struct sw_history *h, struct sw_str text)
 {
     struct sw_cursor facts = {.stream = SW_FACTS};
@@ -485,9 +495,7 @@ bool sw_history_may_state(const struct sw_history *h, struct sw_str text)
 
     sw_history_open(h, &facts);
     sw_history_open(h, &next);
-    return facts.at != next.at &&
-           memmem(facts.at, (size_t)((const char *)next.at - (const char *)facts.at), text.p,
-                  text.n) != NULL;
+    return facts.at != next.at && occurs_between(text, facts.at, next.at);
 }
 
 size_t sw_history_index(const struct sw_history *h, struct sw_stream_span *spans)

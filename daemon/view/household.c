@@ -232,6 +232,14 @@ static uint8_t rank_of(const struct sw_engine *e, uint32_t household, bool by_le
     return (uint8_t)(by_level ? 1 + e->rules->n_levels - sw_subject_of(e, household)->level : 1);
 }
 
+/* Returns the first household from `from` on that has this rank, or else `n`. */
+static uint32_t find_rank(const uint8_t *ranks, uint32_t from, uint32_t n, uint8_t rank)
+{
+    const uint8_t *at = ranks[from] == rank ? &ranks[from] : memchr(&ranks[from], rank, n - from);
+
+    return at == NULL ? n : (uint32_t)(at - ranks);
+}
+
 /* Offers the households rank by rank, which is several times quicker than sorting them. */
 static void each_registered(struct sw_listing *l)
 {
@@ -249,10 +257,8 @@ static void each_registered(struct sw_listing *l)
             ranks[h] = rank_of(e, h, by_level);
     }
     for (size_t rank = 1; rank <= 1 + e->rules->n_levels; rank++) {
-        for (uint32_t h = 0; h < n; h++) {
-            if (ranks[h] == rank)
-                sw_listing_offer(l, &(struct sw_found){h, SW_NONE, ranks[h]});
-        }
+        for (uint32_t h = 0; (h = find_rank(ranks, h, n, (uint8_t)rank)) < n; h++)
+            sw_listing_offer(l, &(struct sw_found){h, SW_NONE, ranks[h]});
     }
     free(ranks);
 }

@@ -77,11 +77,18 @@ uint64_t sw_search_index_stale(const struct sw_search_index *x, uint32_t block)
 uint64_t sw_search_index_candidates(const struct sw_search_index *x, uint32_t block,
                                     const struct sw_signature *wanted)
 {
+    /* A search reads the same few words of every block, and would mostly wait for memory. */
+    enum { BLOCKS_AHEAD = 8 };
+    const uint32_t ahead = block + BLOCKS_AHEAD < x->blocks.n ? block + BLOCKS_AHEAD : block;
     uint64_t found = UINT64_MAX;
 
     for (size_t w = 0; w < SW_COUNTOF(wanted->word) && block < x->blocks.n; w++) {
-        for (uint64_t bits = wanted->word[w]; bits != 0 && found != 0; bits &= bits - 1)
-            found &= x->blocks.at[block].slice[w * 64 + (size_t)__builtin_ctzll(bits)];
+        for (uint64_t bits = wanted->word[w]; bits != 0 && found != 0; bits &= bits - 1) {
+            const size_t i = w * 64 + (size_t)__builtin_ctzll(bits);
+
+            __builtin_prefetch(&x->blocks.at[ahead].slice[i]);
+            found &= x->blocks.at[block].slice[i];
+        }
     }
     return found | sw_search_index_stale(x, block);
 }
