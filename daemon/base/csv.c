@@ -203,8 +203,8 @@ static bool is_formula(struct sw_str field)
         return true;
     if (span(text, "+-") > 0 && span(rest, "0123456789.%") == rest.n)
         return false;
-    for (size_t i = 0; i < SW_COUNTOF(starts); i++) {
-        if (sw_str_starts(text, sw_str(starts[i])))
+    for (size_t i = 0; i < SW_COUNTOF(starts) && text.n > 0; i++) {
+        if (text.p[0] == starts[i][0] && sw_str_starts(text, sw_str(starts[i])))
             return true;
     }
     return false;

@@ -318,10 +318,12 @@ enum sw_code sw_json_parse_data(struct sw_arena *arena, struct sw_str text, stru
 
 struct sw_json *sw_json_get(const struct sw_json *object, const char *key)
 {
+    const struct sw_str wanted = sw_str(key);
+
     if (object == NULL || object->kind != SW_JOBJECT)
         return NULL;
     for (struct sw_json *m = object->first; m != NULL; m = m->next) {
-        if ((m->key.n == 0 || m->key.p[0] == key[0]) && sw_str_is(m->key, key))
+        if (is_same_key(m->key, wanted))
             return m;
     }
     return NULL;
@@ -457,15 +459,41 @@ void sw_jw_end(struct sw_jw *w)
     sw_buf_char(w->out, w->is_array[--w->depth] ? ']' : '}');
 }
 
+static bool needs_escape(unsigned char c)
+{
+    return c < 0x20 || c == '"' || c == '\\';
+}
+
+/* Appends a quoted string in one pass. Returns false and appends nothing if it needs an escape. */
+static bool put_plain_string(struct sw_buf *out, struct sw_str s)
+{
+    char *to;
+
+    sw_buf_reserve(out, s.n + 2);
+    to = out->p + out->n;
+    *to++ = '"';
+    for (size_t i = 0; i < s.n; i++) {
+        if (needs_escape((unsigned char)s.p[i]))
+            return false;
+        *to++ = s.p[i];
+    }
+    *to++ = '"';
+    *to = '\0';
+    out->n += s.n + 2;
+    return true;
+}
+
 static void put_string(struct sw_buf *out, struct sw_str s)
 {
     size_t from = 0;
 
+    if (put_plain_string(out, s))
+        return;
     sw_buf_char(out, '"');
     for (size_t i = 0; i < s.n; i++) {
         unsigned char c = (unsigned char)s.p[i];
 
-        if (c >= 0x20 && c != '"' && c != '\\')
+        if (!needs_escape(c))
             continue;
         sw_buf_put(out, s.p + from, i - from);
         from = i + 1;
