@@ -259,6 +259,22 @@ void sw_spreadsheet_add(struct sw_spreadsheet *s, const struct sw_json *rows)
     sw_buf_free(&text);
 }
 
+/* Appends a line with the unchanged bytes of a row's needed cells. Its last cell ends at `end`. */
+static void put_needed_cells(const struct sw_spreadsheet *s, const struct sw_csv_row *row,
+                             const char *end, struct sw_buf *out)
+{
+    for (size_t i = 0, n = 0; i < row->n; i++) {
+        const char *cell_end = i + 1 < row->n ? row->at[i + 1] - 1 : end;
+
+        if (!s->is_needed[i])
+            continue;
+        if (n++ > 0)
+            sw_buf_char(out, ',');
+        sw_buf_put(out, row->at[i], (size_t)(cell_end - row->at[i]));
+    }
+    sw_buf_cstr(out, "\r\n");
+}
+
 void sw_spreadsheet_drop_empty_columns(struct sw_spreadsheet *s)
 {
     struct sw_csv csv = {.rest = sw_buf_view(&s->csv), .guarded = true};
@@ -266,13 +282,13 @@ void sw_spreadsheet_drop_empty_columns(struct sw_spreadsheet *s)
     struct sw_buf kept = {0};
     struct sw_csv_row row;
 
-    sw_buf_cstr(&kept, BYTE_ORDER_MARK);
+    /* Rows only get shorter, so each replaces bytes that have been read already. */
+    s->csv.n = strlen(BYTE_ORDER_MARK);
     while (sw_csv_next(&csv, &arena, &row)) {
-        for (size_t i = 0, n = 0; i < row.n; i++) {
-            if (s->is_needed[i])
-                sw_csv_put_text(&kept, sw_csv_text(row.field[i]), n++ == 0);
-        }
-        sw_buf_cstr(&kept, "\r\n");
+        sw_buf_clear(&kept);
+        put_needed_cells(s, &row, csv.rest.p - strlen("\r\n"), &kept);
+        memcpy(s->csv.p + s->csv.n, kept.p, kept.n);
+        s->csv.n += kept.n;
         sw_arena_reset(&arena);
     }
     for (size_t i = 0, n = 0; i < s->layout.columns.n; i++) {
@@ -280,8 +296,8 @@ void sw_spreadsheet_drop_empty_columns(struct sw_spreadsheet *s)
             s->kind[n++] = s->kind[i];
     }
     sw_arena_free(&arena);
-    sw_buf_free(&s->csv);
-    s->csv = kept;
+    sw_buf_free(&kept);
+    s->csv.p[s->csv.n] = '\0';
 }
 
 enum sw_code sw_spreadsheet_finish(struct sw_spreadsheet *s, bool is_workbook, struct sw_buf *out,
