@@ -257,6 +257,7 @@ static void put_result(struct sw_call *call)
     sw_jw_end(&call->rows);
     sw_jw_key(&call->w, "items");
     sw_jw_raw(&call->w, sw_buf_view(&call->row_text));
+    sw_buf_free(&call->row_text);
     if (call->paging.has_more)
         sw_jw_member(&call->w, "next_cursor", sw_buf_view(&call->paging.cursor));
 }
@@ -489,6 +490,7 @@ static enum sw_status run_in_daemon(struct sw_call *call)
 
 enum sw_status sw_call_forward(struct sw_call *call)
 {
+    const struct sw_arena before = call->arena;
     struct sw_json *result;
     struct sw_err err;
     enum sw_status status = sw_call_daemon(call, call->op->name, &call->args, &result, &err);
@@ -498,6 +500,8 @@ enum sw_status sw_call_forward(struct sw_call *call)
     sw_buf_clear(&call->out);
     sw_jw_value(&(struct sw_jw){.out = &call->out}, result);
     call->exit_code = (int)sw_json_int(result, "exit_code");
+    if (call->body.n == 0) /* a parsed list of all households takes most of a gigabyte */
+        sw_arena_rewind(&call->arena, &before);
     call->is_audited = true;
     call->is_revealed = true;
     return call->status = status;

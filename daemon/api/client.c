@@ -9,7 +9,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-enum { RESPONSE_MAX = 256 << 20 };
+/* A list of 200 000 households is 150 MB of JSON if few of their facts are known. */
+enum { RESPONSE_MAX = 1 << 30 };
 /* The daemon answers every request within half a minute, except that requests wait while it
  * rebuilds its engine. That takes as long as reading the whole log. */
 enum { TIMEOUT_SECONDS = 900 };
