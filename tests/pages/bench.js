@@ -16,6 +16,11 @@ const chief = await county.login('county'), cadre = await county.login('cadre');
 const loop = () => fs.readFileSync(`/proc/${county.daemon.pid}/schedstat`, 'utf8').split(' ')[0] / 1e6;
 const children = () => fs.readFileSync(`/proc/${county.daemon.pid}/stat`, 'utf8').split(' ').slice(15, 17).reduce((ms, n) => ms + 10 * n, 0);
 const { total, items } = (await county.ask(chief, '/api/v1/case/list')).json;
+let deep = ''; // the cursor of the page that follows 9 000 cases, or of the last thousand
+for (let page = 0; page < 9; page++) {
+  const { next_cursor: cursor } = (await county.ask(chief, `/api/v1/case/list?sort=due&limit=1000${deep}`)).json;
+  if (cursor) deep = `&cursor=${cursor}`;
+}
 
 // The exit status is 1 if one of these takes longer in all. The target holds for HOUSEHOLDS=200000.
 const WITHIN_100_MS = ['household/show?household=H1000', ...['张德福', '张', '张王', '没有此人', '15900001234', '610999195001010014', 'H1000', '0001']
@@ -33,7 +38,7 @@ for (const [who, url, form] of [
   [cadre, '/h/H1000'], [cadre, '/households'], [cadre, '/week'], [cadre, '/report'], [cadre, '/h/H1002', { income: 30000 }],
   [cadre, '/h/H1001', { income: 900000 }], // would lower a red level
   [chief, '/api/v1/household/list?sort=level&limit=50'], ...WITHIN_100_MS.map(url => [chief, url]),
-  ...['', '&sort=due', `&area=${OTHER_TOWN}&level=orange`, '&cause=house_broken&only=held'].map(filter => [chief, `/api/v1/case/list?limit=50${filter}`]),
+  ...['', `&sort=due${deep}`, `&area=${OTHER_TOWN}&level=orange`, '&cause=house_broken&only=held'].map(filter => [chief, `/api/v1/case/list?limit=50${filter}`]),
   ...['tuning/show', 'workbench/map', 'task/list', 'household/list?unowned=true', 'match/list', 'feed/list', 'case/list?format=csv', 'report/stats?group_by=rule&from=2026-01',
     'report/month?month=2026-11', 'rules/preview?limit=200&changes={"params":{"ask_line":"9"}}'].map(path => [chief, encodeURI(`/api/v1/${path}`)]),
   [chief, '/api/v1/case/act', { case: items[0].case, act: 'acknowledged' }],
