@@ -19,7 +19,11 @@ bool sw_str_starts(struct sw_str s, struct sw_str prefix)
 
 bool sw_str_ends(struct sw_str s, struct sw_str suffix)
 {
-    return s.n >= suffix.n && sw_str_eq(sw_str_sub(s, s.n - suffix.n, suffix.n), suffix);
+    if (suffix.n == 0 || suffix.n > s.n)
+        return suffix.n == 0;
+    /* The last byte usually decides, which saves a call. */
+    return s.p[s.n - 1] == suffix.p[suffix.n - 1] &&
+           memcmp(s.p + s.n - suffix.n, suffix.p, suffix.n) == 0;
 }
 
 /* Sixteen bytes that the compiler compares in one instruction, on x86-64 as on ARM. */

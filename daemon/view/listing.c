@@ -23,7 +23,9 @@ enum area_access { AREA_UNCHECKED, AREA_PERMITTED, AREA_FORBIDDEN, AREA_FILTERED
 struct sw_selection {
     SW_ROWS(struct given_filter) filters;
     bool hides_finished;
-    uint8_t *access; /* an enum area_access for each area, and one more for the whole county */
+    /* An enum area_access for each area, and one more for the whole county. It is NULL if no item
+     * can be left out because of its area. */
+    uint8_t *access;
     char *candidates;
     size_t stride, n_candidates, capacity;
     bool is_trimmed; /* the first candidates are sorted, and are one more than fit on the page */
@@ -173,6 +175,15 @@ bool sw_listing_covers(const struct sw_listing *l, uint32_t area)
     return check_area(l, area) == AREA_PERMITTED;
 }
 
+static bool covers_all_areas(const struct sw_listing *l)
+{
+    for (uint32_t area = 0; area < sw_area_count(l->out.engine); area++) {
+        if (!sw_listing_covers(l, area))
+            return false;
+    }
+    return sw_listing_covers(l, SW_NONE);
+}
+
 static bool is_in_area(const struct sw_listing *l, const void *item)
 {
     const struct sw_resource *r = l->resource;
@@ -307,7 +318,8 @@ enum sw_code sw_listing_run(struct sw_listing *l)
         read_filter(l, f);
     if (r->area_of != NULL) {
         read_area(l);
-        s.access = sw_calloc((size_t)sw_area_count(l->out.engine) + 1, 1);
+        if (!covers_all_areas(l))
+            s.access = sw_calloc((size_t)sw_area_count(l->out.engine) + 1, 1);
     }
     read_order(l);
     if (l->err.code == SW_OK)
