@@ -61,6 +61,7 @@ enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_reque
 {
     struct waiting *w = sw_calloc(1, sizeof(*w));
 
+    sw_result_close(&call->result);
     w->call = call;
     ev_timer_init(&w->timeout, on_timeout, WAIT_SECONDS, 0.);
     ev_timer_start(call->api->loop, &w->timeout);

@@ -47,7 +47,8 @@ struct sw_calls {
 /* Checks the call's arguments against those that its operation declares, and normalises them.
  * Returns SW_STATUS_OK, or an error status after recording the reason. */
 enum sw_status sw_call_check_args(struct sw_call *call);
-/* Runs the handler in this process, in the call's language, and returns its status. */
+/* Runs the handler in this process, in the call's language, and returns its status. After
+ * SW_STATUS_PENDING, the call may already have been freed. */
 enum sw_status sw_call_handle(struct sw_call *call);
 /* Sets the call's status and builds its final JSON in call->out: the handler's output, or the
  * recorded errors if `status` is a failure. */

@@ -368,7 +368,6 @@ enum sw_status sw_call_handle(struct sw_call *call)
     before = sw_text_measure_use((struct sw_text_measure){sw_call_revealed_width, call});
     status = run_handler(call);
     sw_text_measure_use(before);
-    sw_result_close(&call->result);
     return status;
 }
 

@@ -398,6 +398,7 @@ static enum sw_status start(struct sw_call *call, bool only_formats)
     struct sw_child *c = SW_ARENA_NEW(&call->arena, struct sw_child);
     struct sw_child **end = &calls->children;
 
+    sw_result_close(&call->result); /* the engine may change before the child is forked */
     c->call = call;
     c->only_formats = only_formats;
     c->request = describe(call);

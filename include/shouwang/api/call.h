@@ -241,7 +241,8 @@ struct sw_str sw_call_reveal(struct sw_call *call, struct sw_str text);
  * they are loaded from the database. Returns NULL after recording the error. */
 const struct sw_directory *sw_call_directory(struct sw_call *call);
 /* Returns the writer of the result's members, for SW_PUT_FIELDS. It has the engine if the call has
- * one, and is valid until the handler returns. */
+ * one, and is valid until the handler returns. A handler that waits for something other than a
+ * commit, a child or an activation must not call this before it waits. */
 const struct sw_result *sw_call_result(struct sw_call *call);
 /* Returns such a writer for the array of a list's items. */
 struct sw_result sw_call_items(struct sw_call *call);
