@@ -147,7 +147,8 @@ static enum sw_status change_list(struct sw_call *call)
 {
     int64_t limit = sw_arg_number(call, "limit", PAGE_MAX);
 
-    /* A person's right to read names can change without changing any record. */
+    /* Refuse logged-in people. Their right to read names can change while no record does, so their
+     * copy would become outdated unnoticed. */
     if (call->caller == SW_CALLER_PERSON)
         return sw_call_forbid(call);
     if (limit < 1 || limit > PAGE_MAX)

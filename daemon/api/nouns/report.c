@@ -9,7 +9,8 @@
 #include <shouwang/report/scorecard.h>
 #include <stdlib.h>
 
-/* The counted rows of one grouping. Their strings lie in the call's arena. */
+/* The statistics of a report, with one row for each group, such as a month or a township. Their
+ * strings lie in the call's arena. */
 struct groups {
     struct sw_call *call;
     enum sw_grouping by;

@@ -10,7 +10,8 @@
     FIELD("is_silent", BOOLEAN, is_silent, .description = "The last request failed.")
 static const struct sw_result_type county_type = {"OtherCounty", SW_FIELDS(COUNTY)};
 
-/* Writes the other counties. A slow or faulty one can neither delay nor corrupt the response. */
+/* Writes the totals of the other counties that a city's wall screen shows. A slow or faulty county
+ * can neither delay nor corrupt the response. */
 static void put_counties(struct sw_call *call)
 {
     struct sw_str totals;
