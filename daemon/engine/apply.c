@@ -64,11 +64,11 @@ static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw
     const struct sw_stream *st = sw_stream_retracted(e, &h->history, c->reverses, SW_FACTS);
 
     if (st != NULL && !sw_rules_is_empty(&e->rules->area_by_stream[st->id]))
-        sw_review_around(e, c->household, st->id, REMOVAL_RETRACTED);
+        sw_assess_around(e, c->household, st->id, REMOVAL_RETRACTED);
 }
 
 /* Evaluates the households that a change of the register has affected. */
-static void review_changed(struct sw_engine *e, const struct sw_changed *c, bool is_new)
+static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool is_new)
 {
     const struct sw_occasion occasion = {.removal =
                                              c->reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE};
@@ -79,9 +79,9 @@ static void review_changed(struct sw_engine *e, const struct sw_changed *c, bool
         sw_follow_members(e, c->left);
     sw_follow_members(e, c->household);
     sw_check_missed(e, c->household, is_new);
-    sw_review(e, c->household, &occasion);
+    sw_assess(e, c->household, &occasion);
     if (c->left != SW_NONE && !c->merged) {
-        sw_review(e, c->left, &occasion);
+        sw_assess(e, c->left, &occasion);
         sw_evaluate_lists(e, c->left);
     }
     evaluate_areas_after_retraction(e, c);
@@ -119,7 +119,7 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
         sw_corrections_drop_merged(e);
     if (changed.reverses != 0)
         sw_pending_withdraw(e, env, changed.reverses);
-    review_changed(e, &changed, is_new);
+    assess_changed(e, &changed, is_new);
     if (sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);
     sw_pending_retry(e, env, idno);
@@ -156,10 +156,10 @@ static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
     e->ctx.event_day = u->happened;
     e->ctx.is_statement = u->is_statement;
     if (is_read)
-        sw_review(e, u->household, &why);
+        sw_assess(e, u->household, &why);
     for (size_t i = 0; i < u->n_streams; i++) {
         if (!sw_rules_is_empty(&e->rules->area_by_stream[u->stream[i]]))
-            sw_review_around(e, u->household, u->stream[i], u->removal);
+            sw_assess_around(e, u->household, u->stream[i], u->removal);
     }
     sw_evaluate_lists(e, u->household);
     return is_read;

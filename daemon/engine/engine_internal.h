@@ -19,7 +19,7 @@ struct sw_occasion;
 
 /* The callbacks through which a backtest evaluates rules while the log is replayed. */
 struct sw_replay_hooks {
-    /* Takes the place of sw_review(). */
+    /* Takes the place of sw_assess(). */
     void (*review)(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
     /* Is called before an input changes the data of one household, or of any if that is SW_NONE. */
     void (*before_change)(struct sw_engine *e, uint32_t household);

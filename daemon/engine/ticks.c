@@ -158,7 +158,7 @@ static bool evaluate_due(struct sw_engine *e)
     for (int n = 0; n < DUE_PER_TICK && e->ctx.fx->steps.n - steps < STEPS_PER_TICK &&
                     (subject = sw_take_due(e)) != SW_NONE;
          n += sw_is_area(subject) ? AREA_WEIGHS : 1) {
-        sw_review_due(e, subject);
+        sw_assess_due(e, subject);
         sw_notify_take_requests(e);
         sw_arena_reset(&e->arena);
     }

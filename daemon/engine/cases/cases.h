@@ -343,16 +343,16 @@ void sw_case_begin_visit_wait(struct sw_engine *e, uint32_t index);
 /* Records that the visit was ordered, or is no longer needed. */
 void sw_case_end_visit_wait(struct sw_engine *e, uint32_t index);
 
-/* ---- review.c ----------------------------------------------------------------------------- */
+/* ---- assess.c ----------------------------------------------------------------------------- */
 
 /* Evaluates a subject, and opens or updates its case according to the result. */
-void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
+void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
 /* Evaluates all rules for a subject whose scheduled day of evaluation has come, and opens or
  * updates its case. */
-void sw_review_due(struct sw_engine *e, uint32_t subject);
+void sw_assess_due(struct sw_engine *e, uint32_t subject);
 /* Evaluates the areas that contain the household, for the rules that read events of the type
  * `stream`, and updates their cases. Rules with `daily: true` are put off until tomorrow. */
-void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
+void sw_assess_around(struct sw_engine *e, uint32_t household, uint32_t stream,
                       enum sw_removal gone);
 
 /* ---- cases.c ------------------------------------------------------------------------------ */

@@ -368,13 +368,13 @@ static void evaluate_late(struct sw_engine *e, const struct retry *u)
             continue;
         e->ctx.event_day = u->late[i].day;
         e->ctx.is_statement = u->late[i].stream->replaces != SW_REPLACES_NONE;
-        sw_review(e, u->late[i].household, &why);
+        sw_assess(e, u->late[i].household, &why);
     }
     for (size_t i = 0; i < u->n; i++) {
         if (is_first(u, i, true))
-            sw_review_around(e, u->late[i].household, u->late[i].stream->id, u->gone);
+            sw_assess_around(e, u->late[i].household, u->late[i].stream->id, u->gone);
         if (u->late[i].also != NULL)
-            sw_review_around(e, u->late[i].household, u->late[i].also->id, u->gone);
+            sw_assess_around(e, u->late[i].household, u->late[i].also->id, u->gone);
         if (is_first(u, i, false))
             sw_evaluate_lists(e, u->late[i].household);
         add_late_step(e, u, &u->late[i]);

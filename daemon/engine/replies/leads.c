@@ -96,7 +96,7 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
 {
     uint32_t index;
 
-    sw_review(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
+    sw_assess(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
     index = sw_open_case(e, household);
     if (index != SW_NONE)
         sw_step_by(e, index, STEP_REPORTED, by, text);

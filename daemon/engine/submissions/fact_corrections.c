@@ -171,7 +171,7 @@ static bool replaces(const struct sw_correction *c, const struct sw_correction *
 static void take_effect(struct sw_engine *e, const struct sw_correction *c)
 {
     sw_record_facts(e, c->household, sw_str(c->facts));
-    sw_review(e, c->household, &(struct sw_occasion){.removal = REMOVAL_NONE});
+    sw_assess(e, c->household, &(struct sw_occasion){.removal = REMOVAL_NONE});
     sw_evaluate_lists(e, c->household);
 }
 

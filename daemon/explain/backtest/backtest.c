@@ -436,7 +436,7 @@ static void evaluate_due(struct sw_engine *e)
     if (sw_engine_due(e) > e->today)
         return;
     while ((subject = sw_take_due(e)) != SW_NONE) {
-        sw_review_due(e, subject);
+        sw_assess_due(e, subject);
         sw_arena_reset(&e->arena);
     }
     before_change(e, SW_NONE);

@@ -1,7 +1,7 @@
-/* review.c - evaluates a household or area and then updates its case. */
+/* assess.c - evaluates a household or area and then updates its case. */
 #include "engine/cases/cases.h"
 
-void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
+void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
 {
     struct sw_evaluation now;
 
@@ -11,7 +11,7 @@ void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
         sw_case_follow(e, subject, &now);
 }
 
-void sw_review_due(struct sw_engine *e, uint32_t subject)
+void sw_assess_due(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
     const struct sw_occasion why = {.by_time =
@@ -20,7 +20,7 @@ void sw_review_due(struct sw_engine *e, uint32_t subject)
 
     sw_subject_mark_dirty(e, subject);
     st->removal = REMOVAL_NONE;
-    sw_review(e, subject, &why);
+    sw_assess(e, subject, &why);
     if (why.removal != REMOVAL_NONE && !sw_is_area(subject))
         sw_evaluate_lists(e, subject);
 }
@@ -28,7 +28,7 @@ void sw_review_due(struct sw_engine *e, uint32_t subject)
 /* Evaluates the areas that contain the household, after it had an event of the type `stream`. Rules
  * with `daily: true` are put off until tomorrow, because bills arrive by the thousand and such a
  * rule reads a whole year of them. */
-void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
+void sw_assess_around(struct sw_engine *e, uint32_t household, uint32_t stream,
                       enum sw_removal gone)
 {
     const struct sw_rule_set *all = &e->rules->area_by_stream[stream];
@@ -42,7 +42,7 @@ void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
     }
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
         if (sw_has_rules(e, area, &now))
-            sw_review(e, AREA_BIT | area, &(struct sw_occasion){.rules = &now, .removal = gone});
+            sw_assess(e, AREA_BIT | area, &(struct sw_occasion){.rules = &now, .removal = gone});
         if (sw_subject_of(e, AREA_BIT | area)->due > e->today + 1 && sw_has_rules(e, area, &later))
             sw_set_due(e, AREA_BIT | area, e->today + 1);
     }
