@@ -174,6 +174,15 @@ const struct sw_viewer *sw_call_viewer(struct sw_call *call)
     return call->viewer;
 }
 
+struct sw_str sw_call_author(struct sw_call *call)
+{
+    if (call->caller == SW_CALLER_LOCAL)
+        return SW_STR("operator");
+    if (call->viewer == NULL || call->viewer->id.n == 0)
+        return SW_STR("anonymous");
+    return sw_arena_printf(&call->arena, "account/%.*s", SW_STR_ARG(call->viewer->id));
+}
+
 const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text)
 {
     struct sw_json *root;

@@ -22,7 +22,8 @@ static enum sw_status apply_to_copy(struct sw_call *call)
     sw_engine_count(e, &before);
     for (int64_t i = 0; status == SW_STATUS_OK && sw_str_split(&call->child_input, '\n', &event);
          i++) {
-        struct sw_input in = sw_service_input_of(call->api->service, event, &call->arena);
+        struct sw_input in =
+            sw_service_input_of(call->api->service, event, sw_call_author(call), &call->arena);
         enum sw_refusal why;
         struct sw_err err;
 

@@ -17,7 +17,7 @@ enum { WAITING_MAX = 200 };
 struct queued_event {
     struct queued_event *next;
     struct sw_submission *submission;
-    struct sw_str id, subject, body;
+    struct sw_str id, subject, body, author;
     struct sw_str proposer; /* see sw_offer.proposer */
 };
 
@@ -178,6 +178,7 @@ static struct queued_event *queue_event(struct sw_call *call, const char *type,
     struct queued_event *event = SW_ARENA_NEW(&call->arena, struct queued_event);
 
     event->submission = s;
+    event->author = sw_call_author(call);
     event->subject = sw_arena_str(&call->arena, subject);
     event->body = sw_call_event(call, type, subject, data, &event->id);
     *s->end = event;
@@ -351,6 +352,7 @@ static bool offer_events(struct sw_api *api, struct sw_submission *s)
                                        .token = (uintptr_t)s->unsent,
                                        .kind = SW_IN_EVENT,
                                        .body = s->unsent->body,
+                                       .author = s->unsent->author,
                                        .has_pseudonyms = s->unsent->proposer.n > 0,
                                        .proposer = s->unsent->proposer};
 

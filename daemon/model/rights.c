@@ -31,6 +31,11 @@ static const struct built_in *find_built_in(struct sw_str type)
     return NULL;
 }
 
+bool sw_is_built_in_type(struct sw_str type)
+{
+    return find_built_in(type) != NULL;
+}
+
 static const struct sw_yaml *first_of(const struct sw_yaml *list)
 {
     return list == NULL ? NULL : list->first;

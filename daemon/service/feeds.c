@@ -78,6 +78,8 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
         why = sw_feed_authorise(schema, sw_engine_registry(p->engine), feed, env, &err);
     if (why == SW_ACCEPTED) {
         o->body = sw_feed_set_actor(arena, feed, env, o->body);
+        if (o->author.n == 0 && feed->types != NULL && sw_is_built_in_type(env->type))
+            o->author = sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(o->feed));
         return true;
     }
     sw_log(SW_LOG_WARN, "intake", "an event is not admitted", "feed=%.*s reason=%s",

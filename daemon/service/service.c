@@ -588,6 +588,8 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
         sw_service_admits(p, &pseudonymised, &env, arena) &&
         !answer_if_ineffective(p, &pseudonymised)) {
         mark_proposed(p, &pseudonymised, arena);
+        if (o->kind == SW_IN_EVENT)
+            pseudonymised.body = sw_event_stamp(pseudonymised.body, pseudonymised.author, arena);
         if (!take(p, &pseudonymised))
             return false;
     }
@@ -596,12 +598,13 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
     return true;
 }
 
-struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event,
+struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, struct sw_str author,
                                     struct sw_arena *arena)
 {
     struct sw_offer o = {.kind = SW_IN_EVENT, .body = event};
 
     sw_service_pseudonymise_offer(p, &o, arena);
+    o.body = sw_event_stamp(o.body, author, arena);
     return (struct sw_input){
         p->applied_pos + 1, sw_engine_now(p->engine), o.kind,
         sw_with_keyed_ids(sw_engine_registry(p->engine), o.kind, o.body, arena)};

@@ -130,8 +130,12 @@ static void load_rules(struct play *p, const char *dir)
 void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 {
     static struct sw_source source = {"scenario", NULL, on_ack, NULL};
-    struct sw_offer o = {
-        .source = &source, .kind = kind, .body = body, .is_row = p->is_row, .more = p->in_batch};
+    struct sw_offer o = {.source = &source,
+                         .kind = kind,
+                         .body = body,
+                         .author = p->author,
+                         .is_row = p->is_row,
+                         .more = p->in_batch};
 
     *(sw_str_has(p->proposer, "/") ? &o.proposer : &o.feed) = p->proposer;
     source.ctx = p;
@@ -141,6 +145,13 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
     while (!p->in_batch && sw_service_pass_time(p->service)) {}
     if (sw_utf8_check(sw_str(p->ack_text)) < strlen(p->ack_text))
         bail(p, "the reason for a refusal is not UTF-8");
+}
+
+static void do_as(struct play *p, struct sw_str *word, size_t n)
+{
+    p->author = word[1];
+    run_command(p, word + 2, n - 2);
+    p->author = SW_STR("");
 }
 
 static const struct sw_stream *stream_named(const struct play *p, struct sw_str type)
@@ -1833,6 +1844,7 @@ static const struct {
     {"retract", 2, do_retract},
     {"correct", 4, do_correct},
     {"register", 4, do_register_table},
+    {"as", 3, do_as},
     {"propose", 4, do_propose},
     {"proposal", 3, do_proposal},
 };

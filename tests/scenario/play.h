@@ -54,6 +54,7 @@ struct play {
     struct sw_buf bad_rows;        /* its refused rows, one per line: "52: the reason" */
     size_t erased_rows;            /* those about erased people, whose cells are not kept */
     bool is_row;                   /* the inputs are made from the rows of a table */
+    struct sw_str author;          /* the sender of the inputs of an `as` line, else empty */
     struct sw_buf register_diff;   /* the dry run of the last `register` line, as JSON */
     struct sw_str proposer;        /* the sender of the inputs of a `propose` line, else empty */
     bool in_batch;                 /* inputs share one commit */

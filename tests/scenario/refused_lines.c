@@ -107,7 +107,12 @@ void do_correct(struct play *p, struct sw_str *word, size_t n)
     struct correction c = {{.call = &call, .done = on_corrected}, p};
     struct search s = {.arena = &call.arena, .file = word[1]};
     struct sw_json change[WORDS_MAX];
+    struct sw_viewer person = {.id = sw_arena_str(&call.arena, p->author)};
 
+    if (sw_str_drop_front(&person.id, "account/")) {
+        call.caller = SW_CALLER_PERSON;
+        call.viewer = &person;
+    }
     if (!sw_str_int(word[2], &s.line))
         bail(p, "correct FILE LINE TITLE=VALUE …");
     for (size_t i = 3; i < n; i++)

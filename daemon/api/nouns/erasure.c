@@ -51,7 +51,7 @@ static enum sw_status describe_erasure(struct sw_call *call)
 
     if (status != SW_STATUS_OK)
         return status;
-    in = sw_service_input_of(call->api->service, event, &call->arena);
+    in = sw_service_input_of(call->api->service, event, sw_call_author(call), &call->arena);
     x = sw_erasure_new(sw_call_engine(call), &in, &why, &err);
     if (x == NULL)
         return sw_call_fail_refused(call, why, &err);

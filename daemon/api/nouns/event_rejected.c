@@ -243,6 +243,7 @@ static void offer_row(void *ctx, const struct sw_rejected_row *r)
                                    .token = (uintptr_t)b,
                                    .kind = SW_IN_EVENT,
                                    .feed = r->sender,
+                                   .author = sw_call_author(b->call),
                                    .rejected = r->id,
                                    .body = drops ? b->note : event_to_retry(b->call, r, &arena)};
 

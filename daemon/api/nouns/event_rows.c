@@ -164,6 +164,7 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
                              .token = (uintptr_t)a,
                              .kind = SW_IN_EVENT,
                              .feed = r->sender,
+                             .author = sw_call_author(call),
                              .is_row = true};
     SW_ROWS(struct sw_str) events = {0};
     struct sw_buf marked = {0};

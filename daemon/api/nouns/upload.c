@@ -130,6 +130,7 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
         return status;
     *out = job = sw_upload_add(all);
     job->sender = sw_arena_str(&job->arena, sender);
+    job->author = job->sender;
     job->key = sw_arena_str(&job->arena, sw_arg(call, "key"));
     job->name = sw_arena_str(&job->arena, sw_arg(call, "name"));
     job->feed = sw_arena_str(&job->arena, sw_arg(call, "feed"));
@@ -226,10 +227,12 @@ static enum sw_status upload_list(struct sw_call *call)
 /* Restricts the upload to the permissions of a remote caller. A person or token has fewer
  * permissions than the operator, and must not gain any by confirming or retrying the operator's
  * file. */
-static void take_over(const struct sw_call *call, struct sw_upload_job *job)
+static void take_over(struct sw_call *call, struct sw_upload_job *job)
 {
-    if (call->caller != SW_CALLER_LOCAL)
-        job->caller = call->caller;
+    if (call->caller == SW_CALLER_LOCAL)
+        return;
+    job->caller = call->caller;
+    job->author = sw_arena_str(&job->arena, sw_call_author(call));
 }
 
 static enum sw_status upload_confirm(struct sw_call *call)

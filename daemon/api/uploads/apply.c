@@ -185,6 +185,7 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
                                .backfill = a->job->is_backfill != 0,
                                .is_row = packet.line != 0,
                                .feed = feed_of(a->job),
+                               .author = a->job->author,
                                .proposer = proposer_of(a)};
 
     if (packet.kind == SW_PACKET_REFUSED) {

@@ -45,9 +45,9 @@ struct sw_str sw_upload_sender(struct sw_call *call)
 {
     struct sw_str folder = sw_json_text(&call->args, "folder");
 
-    if (call->caller != SW_CALLER_LOCAL)
-        return sw_arena_printf(&call->arena, "account/%s", call->viewer->id.p);
-    return folder.n == 0 ? SW_STR("operator") : sw_arena_printf(&call->arena, "inbox/%s", folder.p);
+    if (call->caller != SW_CALLER_LOCAL || folder.n == 0)
+        return sw_call_author(call);
+    return sw_arena_printf(&call->arena, "inbox/%s", folder.p);
 }
 
 static int by_line(const void *a, const void *b)
@@ -112,7 +112,7 @@ struct member {
 static const struct member texts[] = {
     MEMBER(sender), MEMBER(key), MEMBER(by), MEMBER(name), MEMBER(feed), MEMBER(folder),
     MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample),
-    MEMBER(whole), MEMBER(changes),
+    MEMBER(whole), MEMBER(changes), MEMBER(author),
 };
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),

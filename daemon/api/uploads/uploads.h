@@ -48,6 +48,8 @@ struct sw_upload_job {
     int64_t id;
     /* the sender, and the key that the sender chose to identify this file */
     struct sw_str sender, key;
+    /* the SW_AUTHOR of its events: the sender, or the account that confirmed or retried it */
+    struct sw_str author;
     struct sw_str by; /* the sender's name, for people */
     struct sw_str name;
     struct sw_str feed;       /* the feed or layout that the sender named; may be empty */

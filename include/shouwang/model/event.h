@@ -28,6 +28,10 @@ struct sw_registry;
 /* prefix of the event types that record a user's action for the audit log */
 #define SW_PAGE         "page."
 #define SW_PENDING_DROP "pending.drop" /* event type: discard a pending event */
+/* The attribute that says who sent an event: "account/ID" (a person or an API token), "operator",
+ * "inbox/FOLDER", "anonymous" (a public page) or "feed/NAME". Only the service sets it. A feed's
+ * reports and the events of the county's own endpoint have none. */
+#define SW_AUTHOR "author"
 /* attribute that identifies the file an event came from */
 #define SW_IMPORT_ID "importid"
 /* event type: remove all events of one imported file */
@@ -139,6 +143,10 @@ struct sw_envelope {
 /* Parses `text` as JSON and validates its CloudEvents attributes into *out. */
 enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
                                  struct sw_envelope *out, struct sw_err *err);
+/* Returns an event's text with `author` as its attribute SW_AUTHOR, whatever the sender wrote
+ * there, or without that attribute if `author` is empty. A new text is in `arena`. Malformed text
+ * stays malformed. */
+struct sw_str sw_event_stamp(struct sw_str event, struct sw_str author, struct sw_arena *arena);
 
 /* Appends, as one line, the JSON Schema (draft 2020-12) of all event types, including registry
  * events. It covers the checks that do not depend on the contents of the registry. */

@@ -28,6 +28,9 @@ uint32_t sw_feed_of_event(const struct sw_schema *s, const struct sw_stream *st,
 enum sw_refusal sw_feed_authorise(const struct sw_schema *s, const struct sw_registry *r,
                                   const struct sw_feed *f, const struct sw_envelope *in,
                                   struct sw_err *err);
+/* Checks whether this is a command or a change of the register that a feed can be allowed to send.
+ */
+bool sw_is_built_in_type(struct sw_str type);
 /* Prevents a feed from acting in another person's name. If a feed with a `types:` list in
  * schema.yaml sends a case.act or registry.match event, returns a copy of the event in `arena` in
  * which the actor, data.by, is the feed's configured `by:` or else its name. Otherwise returns

@@ -89,6 +89,8 @@ struct sw_offer {
      * permits this feed to send it (model/rights.h). Empty means the county itself, which may send
      * any event. */
     struct sw_str feed;
+    /* Who has sent the event, for its attribute SW_AUTHOR. Endpoints leave it empty. */
+    struct sw_str author;
     /* Who sends the event, if a change of staff from this sender needs approval (engine/staff.h).
      * If it is empty, a feed's changes need approval and the county's own do not. */
     struct sw_str proposer;
@@ -307,8 +309,8 @@ struct sw_str sw_service_missing(const struct sw_service *p, struct sw_str feed,
 void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str publisher,
                         int64_t before);
 
-/* Returns the input that the engine would get if `event` were pushed now, for a dry run. */
-struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event,
+/* Returns the input that the engine would get if `author` sent `event` now, for a dry run. */
+struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, struct sw_str author,
                                     struct sw_arena *arena);
 
 #endif
