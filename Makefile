@@ -20,7 +20,7 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 
 # Source folders and the libraries they need. The pure folders form libshouwang.a and do no I/O of
 # their own; the edge folders form libedge.a.
-stages = state evaluate cases notify submissions replies feeds
+stages = state evaluate cases notify submissions replies feeds review
 pure = base lang model rules $(stages:%=engine/%) engine result explain explain/backtest
 edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report view api api/forms api/uploads api/nouns web web/pages route
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
@@ -97,7 +97,7 @@ $(B)/tests/unit/base_memory: $(wipe)
 # it can simulate upgrades.
 scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
-player := $(call obj,$(addprefix tests/scenario/,play.c postgres.c operations.c register_lines.c refused_lines.c proposal_lines.c income_lines.c identified.c program.c compiled.c) tests/crash/fault_vfs.c) \
+player := $(call obj,$(addprefix tests/scenario/,play.c postgres.c operations.c register_lines.c refused_lines.c proposal_lines.c review_lines.c income_lines.c identified.c program.c compiled.c) tests/crash/fault_vfs.c) \
           $(B)/libedge.a $(B)/libshouwang.a
 $(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_bundle_unpack,--wrap=sw_rules_fingerprint,--wrap=nanosleep,--wrap=PQconsumeInput
 $(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)

@@ -113,6 +113,10 @@ application_result: "您家的{{application}}号申报:{{outcome}},原因:{{caus
 application_handled: "{{application}}号申报已办理。详情请申报户本人向村干部或乡镇政府了解。"
 help_received: "来信已收到,工作人员会给这个号码回电话。没写村名、姓名的请补发一条。有生命危险先打120或110。"
 applications_waiting: "有{{count}}件农户申报或求助等着受理,请登录工作台,在“我的待办”里办理。"
+# 待办事项（news 类别，number 序号）：每个工作日上午最多提醒一次，不理会的越隔越久；被退回、过期的告诉提出人
+reviews_waiting: "有{{count}}件事等您办理,请先看“{{news}}”。登录工作台,在“我的待办”里办。"
+review_declined: "您提交的{{number}}号“{{news}}”被退回,没有生效。"
+review_expired: "您提交的{{number}}号“{{news}}”到期没有人批准,没有生效。仍需办理的请重新提交。"
 reply: 回1需帮 2已帮 3不实 4未遇
 # 时限：text 是短信里的话；days 按工作日数（当天不算，节假日照 calendar.yaml），hours 按小时数，work_hours 按工作小时数。
 # 规则可以写自己的 deadline，比这里早就按它。

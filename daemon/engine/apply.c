@@ -506,7 +506,9 @@ enum handler_flag {
     IS_ONCE = 4 | IS_DECISION,
     /* Flag of an event handler: its events are supervisors' commands, which must also have the
      * fields `by` and `reason`. */
-    IS_COMMAND = 8 | IS_ONCE
+    IS_COMMAND = 8 | IS_ONCE,
+    /* Flag of an event handler: its events are acts of a person, although they are replayed. */
+    IS_ACT = 16
 };
 
 /* The event types that the engine handles itself. Every other type must be declared in schema.yaml,
@@ -525,16 +527,19 @@ static const struct handler {
     {TYPE(SW_PAGE), apply_audit, IS_PREFIX},
     {TYPE(SW_HEARTBEAT), apply_heartbeat, 0},
     {TYPE(SW_BATCH_CLOSED), apply_batch, 0},
-    {TYPE(SW_PENDING_DROP), sw_pending_drop, 0},
+    {TYPE(SW_PENDING_DROP), sw_pending_drop, IS_ACT},
     {TYPE(SW_WARNING_UNMATCHED), sw_warning_apply, 0},
     {TYPE(SW_WARNING_DONE), sw_warning_apply, 0},
     {TYPE(SW_IMPORT_BEGIN), sw_import_begin, 0},
-    {TYPE(SW_IMPORT_RETRACT), apply_retraction, 0},
+    {TYPE(SW_IMPORT_RETRACT), apply_retraction, IS_ACT},
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_PROPOSAL_APPROVE), sw_proposal_decide, 0},
     {TYPE(SW_PROPOSAL_DECLINE), sw_proposal_decide, 0},
     {TYPE(SW_PROPOSAL_STEP), sw_proposal_step, 0},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
+    {TYPE(SW_REVIEW_APPROVE), sw_review_decide, IS_ONCE},
+    {TYPE(SW_REVIEW_DECLINE), sw_review_decide, IS_ONCE},
+    {TYPE(SW_REVIEW_CLOSE), sw_review_decide, IS_ONCE},
     {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_DISCARD), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_UNDO), sw_storm_apply, IS_COMMAND},
@@ -612,6 +617,7 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     if (handle_erased(e, &env, &verdict))
         return verdict;
     h = find_handler(env.type);
+    sw_author_read(e, &env, h != NULL && (h->flags & (IS_DECISION | IS_ACT)) != 0);
     if (h == NULL)
         return apply_event(e, in->body, &env);
     sw_before_change(e, SW_NONE);

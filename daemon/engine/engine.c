@@ -14,6 +14,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->rules = rules;
     e->directory = sw_directory_new();
     e->today = SW_DAY_NEVER;
+    e->ctx.author = SW_NO_AUTHOR;
     e->ctx.dirty = sw_dirty_new(&sw_case_lookup);
     e->subjects = sw_subjects_new();
     e->schedule = sw_schedule_new();
@@ -24,6 +25,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->replies = sw_replies_new();
     e->submissions = sw_submissions_new();
     e->feeds = sw_feeds_new(rules->schema);
+    e->reviews = sw_reviews_new();
     e->search = sw_search_index_new();
     e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
     e->pipeline->evaluated = SW_NONE;
@@ -59,6 +61,7 @@ void sw_engine_free(struct sw_engine *e)
     sw_proposals_free(e);
     free(e->pipeline);
     sw_search_index_free(e->search);
+    sw_reviews_free(e->reviews);
     sw_feeds_free(e->feeds);
     sw_replies_free(e->replies);
     sw_submissions_free(e->submissions);
@@ -106,7 +109,7 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     e->ctx.fx = fx;
     e->ctx.why = SW_ACCEPTED;
     e->ctx.err = err;
-    e->ctx.n_messages = e->ctx.n_own_events = 0;
+    e->ctx.n_messages = e->ctx.n_own_events = e->ctx.review = 0;
     e->ctx.event_day = SW_DAY_NEVER;
     e->ctx.by_time = false;
     if (in->kind != SW_IN_BATCH)
@@ -125,6 +128,7 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     sw_persist_input(e);
     sw_arena_reset(&e->arena);
     *why = e->ctx.why;
+    e->ctx.author = SW_NO_AUTHOR;
     e->ctx.fx = NULL;
     return verdict;
 }
@@ -146,6 +150,7 @@ bool sw_engine_replay(struct sw_engine *e, const struct sw_input *in)
         e->ctx.fx = &none;
         e->ctx.err = &err;
         good = apply[in->kind](e, in) == SW_VERDICT_ACCEPTED;
+        e->ctx.author = SW_NO_AUTHOR;
         e->ctx.fx = NULL;
         e->ctx.err = NULL;
         e->ctx.replaying = false;

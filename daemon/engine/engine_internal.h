@@ -2,9 +2,9 @@
  *
  * It holds only the data that all stages read: the register, the rules, the time and the current
  * input. The other members point to modules whose structs are private to their own file or folder.
- * An input passes through the stages state/, evaluate/, cases/, notify/, submissions/, replies/ and
- * feeds/, and a stage may call only the stages before it in that list (tests/lint/stages checks
- * this). */
+ * An input passes through the stages state/, evaluate/, cases/, notify/, submissions/, replies/,
+ * feeds/ and review/, and a stage may call only the stages before it in that list
+ * (tests/lint/stages checks this). */
 #ifndef ENGINE_ENGINE_INTERNAL_H
 #define ENGINE_ENGINE_INTERNAL_H
 
@@ -29,6 +29,17 @@ struct sw_replay_hooks {
     void (*feed_resumed)(struct sw_engine *e);
 };
 
+/* Whose act an input is. See state/held_effects.c. */
+struct sw_author {
+    uint32_t account; /* as `name` in struct sw_account, or SW_NONE */
+    uint32_t cadre;   /* the person behind the account, or SW_NONE */
+    uint64_t act;     /* a key that all events of one file share */
+    bool is_guarded;  /* see sw_needs_second_person() */
+    /* The event's type, or "import" for a row of a file, and the reason that the author gave. */
+    struct sw_str type, reason;
+};
+#define SW_NO_AUTHOR ((struct sw_author){SW_NONE, SW_NONE, 0, false, {"", 0}, {"", 0}})
+
 /* The input that is being applied, and the modes that change how inputs are handled. Each copy of
  * the engine, such as the one for the shadow ruleset, has its own context. */
 struct sw_context {
@@ -40,6 +51,8 @@ struct sw_context {
     struct sw_effects *fx;
     /* Tracks the objects that the current input has changed and that have to be saved. */
     struct sw_dirty *dirty;
+    struct sw_author author;
+    uint32_t review;     /* the number of the review item that the input has left waiting, or 0 */
     enum sw_refusal why; /* the reason if the input is refused, else SW_ACCEPTED */
     struct sw_err *err;  /* receives the error message if the current input is refused */
     /* The number of messages that the current input has created so far, which is used in their
@@ -112,7 +125,8 @@ struct sw_engine {
     struct sw_submissions *submissions; /* applications, and corrections that wait */
     /* the replies that a person still has to read, and the ids of recent replies */
     struct sw_replies *replies;
-    struct sw_feeds *feeds; /* the health of feeds, pending events, imports and warnings */
+    struct sw_reviews *reviews; /* the items that wait for a person */
+    struct sw_feeds *feeds;     /* the health of feeds, pending events, imports and warnings */
     /* The state that is carried from one input to the next, such as evaluations that were put
      * off. */
     struct sw_pipeline *pipeline;

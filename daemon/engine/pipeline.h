@@ -5,6 +5,7 @@
 
 #include "engine/feeds/feeds.h"
 #include "engine/replies/replies.h"
+#include "engine/review/review.h"
 #include "engine/submissions/submissions.h"
 #include <shouwang/engine/staff.h>
 

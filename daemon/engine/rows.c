@@ -42,6 +42,8 @@ static const struct sw_member county_columns[] = {
     COUNTY("last_application", last_application, IS_INT),
     COUNTY("codes_today", codes_today, IS_INT),
     COUNTY("answers_today", answers_today, IS_INT),
+    COUNTY("remind_at", remind_at, IS_TIME),
+    COUNTY("last_review", last_review, IS_INT),
 };
 
 void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_load)
@@ -58,6 +60,8 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     COUNTY_COPY(is_load, row->outage, e->ctx.outage);
     COUNTY_COPY(is_load, row->spread, e->pipeline->spread);
     COUNTY_COPY(is_load, row->spread_is_statement, e->pipeline->spread_is_statement);
+    COUNTY_COPY(is_load, row->remind_at, e->reviews->remind_at);
+    COUNTY_COPY(is_load, row->last_review, e->reviews->last_number);
     sw_evaluator_county(e->evaluator, row, is_load);
     sw_cases_county(e->cases, row, is_load);
     sw_notify_copy_county_row(e->notify, row, is_load);
@@ -103,6 +107,9 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_CORRECTION] = &sw_correction_table,
     [TABLE_APPLICATION] = &sw_application_table,
     [TABLE_CASE_SCORE] = &sw_case_score_table,
+    [TABLE_REVIEW] = &sw_review_table,
+    [TABLE_HELD_EFFECT] = &sw_held_effect_table,
+    [TABLE_REMINDER] = &sw_reminder_table,
 };
 
 /* Returns a hash of the row. Columns that only record ordering, or that the store writes itself,
@@ -165,6 +172,7 @@ static void write_all(struct sw_engine *e)
     sw_replies_persist_all(e);
     sw_submissions_persist_all(e);
     sw_feeds_persist_all(e);
+    sw_reviews_persist_all(e);
     sw_persist_input(e);
 }
 
@@ -226,6 +234,7 @@ void sw_engine_clear_decisions(struct sw_engine *e)
 {
     sw_subjects_reset(e);
     sw_shadow_drop(e);
+    sw_reviews_clear(e->reviews);
     sw_feeds_clear(e);
     sw_replies_clear(e);
     sw_submissions_clear(e);
@@ -281,6 +290,7 @@ void sw_engine_load_done(struct sw_engine *e)
     sw_expiries_plan(e);
     sw_notify_loaded(e);
     sw_timer_set(e, sw_applications_wanted(e, 0), SW_TIMER_APPLICATIONS, 0);
+    sw_timer_set(e, sw_reminders_wanted(e, 0), SW_TIMER_REVIEWS, 0);
     rebuild_schedule(e);
     sw_upgrade_hold(e);
     sw_timers_drop_stale(e);

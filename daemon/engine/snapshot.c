@@ -63,6 +63,7 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
     sw_subjects_walk(w, e->subjects);
     sw_schedule_walk(w, e->schedule);
     sw_cases_walk(w, e->cases);
+    sw_reviews_walk(w, e->reviews);
     sw_notify_walk(w, e->notify);
     sw_replies_walk(w, e->replies);
     sw_submissions_walk(w, e->submissions);

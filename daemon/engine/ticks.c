@@ -41,6 +41,7 @@ static const struct {
     [SW_TIMER_DRILL] = {sw_drill_wanted, sw_drill_fire},
     [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
     [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, fire_applications},
+    [SW_TIMER_REVIEWS] = {sw_reminders_wanted, sw_reminders_fire},
 };
 
 /* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are
@@ -142,6 +143,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     sw_feeds_pass_day(e);
     sw_feeds_notify(e);
     sw_messages_pass_day(e);
+    sw_reviews_pass_day(e);
     sw_drill_pass_day(e);
     sw_unhandled_pass_day(e);
     sw_applications_pass_day(e, sw_calls_for_help(e, SW_STR("")));

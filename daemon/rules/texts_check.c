@@ -36,7 +36,7 @@ static const struct {
     {"how", "办法", false},         {"levels", "各级件数", false},
     {"names", "人员", false},       {"rule", "规则", false},
     {"usual", "平常户数", false},   {"red", "最高级户数", false},
-    {"number", "激增号", false},    {"feed", "部门", false},
+    {"number", "序号", false},      {"feed", "部门", false},
     {"trouble", "异常情况", false}, {"application", "申报号", false},
 };
 

@@ -182,7 +182,8 @@ static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reas
     free(p->erase_order);
     p->erase_order = NULL;
     if (o->source != NULL && o->source->ack != NULL)
-        o->source->ack(o->source->ctx, o->token, &(struct sw_ack){kind, reason, sw_str(text)});
+        o->source->ack(o->source->ctx, o->token,
+                       &(struct sw_ack){.kind = kind, .reason = reason, .text = sw_str(text)});
 }
 
 struct sw_erasure *sw_service_prepare_erasure(struct sw_service *p)

@@ -60,7 +60,8 @@ static void add_activation(struct sw_service *p)
     sw_bundle_pack(sw_ruleset_bundle(rules), &packed);
     *SW_ADD(b->bundles) = (struct sw_bundle_row){a->digest, sw_buf_move(&packed, &b->arena)};
     if (p->next_source != NULL)
-        *SW_ADD(b->waiters) = (struct waiter){p->next_source, 0, {SW_ACK_STORED, "", SW_STR("")}};
+        *SW_ADD(b->waiters) =
+            (struct waiter){p->next_source, 0, {SW_ACK_STORED, "", SW_STR(""), 0}};
 }
 
 /* Gives the waiting ruleset to the engine, and returns the body of the input that activates it. */

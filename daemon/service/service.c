@@ -14,6 +14,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/delivery_status.h>
+#include <shouwang/engine/review.h>
 #include <shouwang/model/references.h>
 #include <shouwang/model/staff.h>
 #include <shouwang/rules/steps.h>
@@ -375,11 +376,16 @@ void sw_service_evaluate_deferred(struct sw_service *p)
 static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind,
                             const char *reason, struct sw_str text)
 {
+    const struct sw_review_item *item =
+        kind == SW_ACK_STORED ? sw_review_of_last_input(p->engine) : NULL;
+
     sw_service_note_verdict(p, o, kind);
     if (o->source == NULL || o->source->ack == NULL)
         return;
-    *SW_ADD(p->open->waiters) =
-        (struct waiter){o->source, o->token, {kind, reason, sw_arena_str(&p->open->arena, text)}};
+    *SW_ADD(p->open->waiters) = (struct waiter){
+        o->source,
+        o->token,
+        {kind, reason, sw_arena_str(&p->open->arena, text), item == NULL ? 0 : item->number}};
 }
 
 void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
@@ -441,7 +447,8 @@ void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char
     p->counts.later++;
     sw_service_feed(p, o->feed)->later++;
     if (o->source != NULL && o->source->ack != NULL)
-        o->source->ack(o->source->ctx, o->token, &(struct sw_ack){SW_ACK_LATER, "", sw_str(why)});
+        o->source->ack(o->source->ctx, o->token,
+                       &(struct sw_ack){.kind = SW_ACK_LATER, .reason = "", .text = sw_str(why)});
 }
 
 /* Returns the reason why the input just applied, an action on a case, was refused by that case.
@@ -681,7 +688,7 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *o)
         .ended = sw_service_now(p),
         .note = sw_arena_str(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, arena))};
     *SW_ADD(p->open->waiters) =
-        (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
+        (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR(""), 0}};
     end_offer(p, o);
     return true;
 }
@@ -692,7 +699,7 @@ bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o)
         return false;
     sw_service_store_row(p, o);
     *SW_ADD(p->open->waiters) =
-        (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
+        (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR(""), 0}};
     end_offer(p, o);
     return true;
 }

@@ -33,6 +33,8 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"drill", "演练"},
         {"phone_replaced", "换号通知"},
         {"applicant", "给申报人"},
+        {"reviews", "待办提醒"},
+        {"review_ended", "未获批准"},
         {"applications", "申报待受理"},
         {"introduction", "首次说明"},
     };

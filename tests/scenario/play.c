@@ -139,7 +139,7 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 
     *(sw_str_has(p->proposer, "/") ? &o.proposer : &o.feed) = p->proposer;
     source.ctx = p;
-    p->ack = (struct sw_ack){SW_ACK_LATER, "", {NULL, 0}};
+    p->ack = (struct sw_ack){.kind = SW_ACK_LATER, .reason = ""};
     if (!sw_service_push(p->service, &o))
         bail(p, "the part turned an input away");
     while (!p->in_batch && sw_service_pass_time(p->service)) {}
@@ -527,7 +527,7 @@ static void do_warning(struct play *p, struct sw_str *word, size_t n)
     in.registry = sw_engine_registry(e);
     why = sw_cap_read(&in, &out, &err);
     p->ack = (struct sw_ack){
-        why == SW_ACCEPTED ? SW_ACK_REPEATED : SW_ACK_REFUSED, sw_refusal_name(why), {NULL, 0}};
+        why == SW_ACCEPTED ? SW_ACK_REPEATED : SW_ACK_REFUSED, sw_refusal_name(why), {NULL, 0}, 0};
     for (size_t i = 0; i < out.n && why == SW_ACCEPTED; i++)
         offer(p, SW_IN_EVENT, out.event[i]);
     sw_arena_free(&out.arena);
@@ -1775,6 +1775,7 @@ static const struct {
     {"listed", expect_listed},
     {"storm", expect_storm},
     {"register", expect_register},
+    {"review", expect_review},
     {"proposal", expect_proposal},
     {"identified", expect_identified},
     {"incomes", expect_incomes},
@@ -1846,6 +1847,7 @@ static const struct {
     {"register", 4, do_register_table},
     {"as", 3, do_as},
     {"propose", 4, do_propose},
+    {"review", 3, do_review},
     {"proposal", 3, do_proposal},
 };
 

@@ -159,6 +159,13 @@ void do_proposal(struct play *p, struct sw_str *word, size_t n);
 /* Checks the scenario line `expect proposal`. */
 bool expect_proposal(struct play *p, struct sw_str *word, size_t n);
 
+/* ---- review_lines.c ----------------------------------------------------------------------- */
+
+/* Plays the scenario line `review`. */
+void do_review(struct play *p, struct sw_str *word, size_t n);
+/* Checks the scenario line `expect review`. */
+bool expect_review(struct play *p, struct sw_str *word, size_t n);
+
 /* ---- income_lines.c ----------------------------------------------------------------------- */
 
 /* Each of these checks the scenario line of the same name, such as `expect week`. */

@@ -117,7 +117,7 @@ void do_correct(struct play *p, struct sw_str *word, size_t n)
         bail(p, "correct FILE LINE TITLE=VALUE …");
     for (size_t i = 3; i < n; i++)
         change[i] = (struct sw_json){.text = word[i], .next = i + 1 < n ? &change[i + 1] : NULL};
-    p->ack = (struct sw_ack){SW_ACK_LATER, "", {NULL, 0}};
+    p->ack = (struct sw_ack){.kind = SW_ACK_LATER, .reason = ""};
     search(p, &s);
     if (s.n > 0)
         sw_event_resubmit(&c.batch, &s.found, &change[3]);

@@ -267,6 +267,8 @@ enum sw_notice_kind {
     NOTICE_PHONES,
     NOTICE_APPLICATIONS, /* a reminder of families' applications that wait for an office */
     NOTICE_FEED,
+    NOTICE_REVIEWS,      /* the daily reminder of review items */
+    NOTICE_REVIEW_ENDED, /* to the author of a proposal that was declined or has expired */
     /* A notice that alerts the county to a hazard warning. It is sent even during the quiet
      * hours. */
     NOTICE_WARNING,

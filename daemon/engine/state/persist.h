@@ -37,6 +37,9 @@ enum sw_table_id {
     TABLE_CORRECTION,
     TABLE_APPLICATION,
     TABLE_CASE_SCORE,
+    TABLE_REVIEW,
+    TABLE_HELD_EFFECT,
+    TABLE_REMINDER,
     PERSISTED_TABLES
 };
 
@@ -185,8 +188,8 @@ struct sw_county_row {
     sw_time storm_review_at, handover_at, count_at, phones_at, drill_at;
     sw_day alerts_day, storms_reviewed;
     uint32_t ownerless, last_unhandled_reply, review_part;
-    sw_time applications_at;
-    uint32_t last_application;
+    sw_time applications_at, remind_at;
+    uint32_t last_application, last_review;
     int32_t codes_today, answers_today;
     bool rules_changed, owners_changed;
 };

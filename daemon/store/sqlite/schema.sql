@@ -128,6 +128,8 @@ CREATE TABLE county (
     last_unhandled_reply INTEGER, -- number of the newest unhandled reply
     unstarted_case       INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
     review_part          INTEGER, -- parts of the running review of storms that are done
+    remind_at            INTEGER, -- when today's reminders of review items are due
+    last_review          INTEGER, -- the number of the newest review item
     applications_at      INTEGER, -- when today's messages about applications are due
     last_application     INTEGER, -- number of the newest application
     codes_today          INTEGER, -- codes granted to applicants today
@@ -620,6 +622,52 @@ CREATE TABLE unhandled_reply (
     text   ANY,
     why    TEXT, -- the reason why the reply was not handled automatically
     PRIMARY KEY (number)
+) STRICT, WITHOUT ROWID;
+
+-- Proposals and reports that wait for a person, and those that ended within the last month.
+CREATE TABLE review_item (
+    number         INTEGER NOT NULL,
+    kind           TEXT,
+    state          TEXT,
+    key            INTEGER, -- a hash by which the kind finds the item again
+    count          INTEGER, -- how many rows or families it is about
+    revision       INTEGER,
+    area           TEXT,
+    household      TEXT,
+    at             INTEGER,
+    decided        INTEGER,
+    author         TEXT,    -- an account; for a person, also the cadre and the phone's pseudonym
+    author_cadre   TEXT,
+    author_phone   TEXT,
+    approver       TEXT,    -- the first of two, if the author is not a person
+    approver_cadre TEXT,
+    approver_phone TEXT,
+    decider        TEXT,
+    decider_cadre  TEXT,
+    decider_phone  TEXT,
+    details        ANY,     -- the kind's own JSON object
+    text           ANY,     -- what the author wrote
+    answer         ANY,     -- what the decider wrote
+    PRIMARY KEY (number)
+) STRICT, WITHOUT ROWID;
+
+-- The effects of a person's act that need a second person.
+CREATE TABLE held_effect (
+    subject TEXT NOT NULL,
+    item    INTEGER NOT NULL, -- the review item that lists it
+    effect  TEXT NOT NULL,
+    details ANY,
+    PRIMARY KEY (subject, item, effect)
+) STRICT, WITHOUT ROWID;
+
+-- The last reminder of review items that each person got.
+CREATE TABLE review_reminder (
+    cadre   TEXT NOT NULL,
+    day     INTEGER,
+    ignored INTEGER, -- how many reminders in a row had changed nothing
+    count   INTEGER, -- how many items were waiting
+    oldest  INTEGER, -- when the oldest of them arrived
+    PRIMARY KEY (cadre)
 ) STRICT, WITHOUT ROWID;
 
 -- Families' own applications for help.

@@ -48,6 +48,8 @@ struct sw_ack {
      * callback. For a stored input it is empty, unless the input was an action on a case that the
      * case did not accept; then it gives the reason. */
     struct sw_str text;
+    /* The number of the review item in which some of the input's effects wait, or 0. */
+    uint32_t review;
 };
 
 /* A producer of inputs, usually an endpoint, with the callbacks through which it is answered. */

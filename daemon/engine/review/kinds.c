@@ -1,0 +1,78 @@
+/* kinds.c - the tables of all kinds of review item, and of all effects that can be held. */
+#include "engine/review/review.h"
+
+/* Each NAME stands for the struct sw_review_kind sw_NAME_review. Lists and reminders follow this
+ * order, so the most pressing kinds come first. */
+// clang-format off
+#define KINDS(KIND) \
+    KIND(effect) \
+
+/* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
+#define EFFECTS(EFFECT)
+
+// clang-format on
+
+#define DECLARE_KIND(name)   extern const struct sw_review_kind sw_##name##_review;
+#define DECLARE_EFFECT(name) extern const struct sw_effect_kind sw_##name##_effect;
+KINDS(DECLARE_KIND)
+EFFECTS(DECLARE_EFFECT)
+
+#define KIND_ADDRESS(name)   &sw_##name##_review,
+#define EFFECT_ADDRESS(name) &sw_##name##_effect,
+static const struct sw_review_kind *const kinds[] = {KINDS(KIND_ADDRESS)};
+static const struct sw_effect_kind *const effects[] = {EFFECTS(EFFECT_ADDRESS) NULL};
+
+static struct sw_str describe_unknown(struct sw_engine *e, const struct sw_review_item *item)
+{
+    return sw_arena_str(&e->arena, sw_str(item->kind));
+}
+
+/* Takes the place of a kind that only another version of the program has. */
+static const struct sw_review_kind unknown = {.name = "unknown",
+                                              .label = "其他",
+                                              .permission = SW_PERMISSION_RESOLVE,
+                                              .describe = describe_unknown};
+
+const struct sw_review_kind *sw_review_kind_at(size_t i)
+{
+    return i < SW_COUNTOF(kinds) ? kinds[i] : NULL;
+}
+
+size_t sw_review_kind_index(const struct sw_review_item *item)
+{
+    size_t i = 0;
+
+    while (i < SW_COUNTOF(kinds) && strcmp(kinds[i]->name, item->kind) != 0)
+        i++;
+    return i;
+}
+
+const struct sw_review_kind *sw_review_kind_of(const struct sw_review_item *item)
+{
+    const struct sw_review_kind *kind = sw_review_kind_at(sw_review_kind_index(item));
+
+    return kind != NULL ? kind : &unknown;
+}
+
+const struct sw_effect_kind *sw_effect_kind_of(const struct sw_held_effect *held)
+{
+    const struct sw_effect_kind *const *kind = effects;
+
+    while (*kind != NULL && strcmp((*kind)->name, held->effect) != 0)
+        kind++;
+    return *kind;
+}
+
+void sw_review_each(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (item->state == SW_REVIEW_WAITING)
+            visit(ctx, item);
+    }
+    for (size_t i = 0; i < SW_COUNTOF(kinds); i++) {
+        if (kinds[i]->each != NULL)
+            kinds[i]->each(e, visit, ctx);
+    }
+}

@@ -1,0 +1,42 @@
+/* review.h - the last stage of the engine: it decides review items, reminds people of them, and
+ * lets proposals expire. */
+#ifndef ENGINE_REVIEW_REVIEW_H
+#define ENGINE_REVIEW_REVIEW_H
+
+#include "engine/notify/notify.h"
+#include "engine/state/review_items.h"
+
+/* One way in which an act can end, lower, hide or suspend a serious case, or change who is
+ * monitored. The functions must expect that the subject has changed since the act. */
+struct sw_effect_kind {
+    const char *name;
+    /* Returns, in Chinese and in the engine's arena, what the approval would do to the subject. */
+    struct sw_str (*describe)(struct sw_engine *e, const struct sw_held_effect *held);
+    void (*approve)(struct sw_engine *e, const struct sw_held_effect *held);
+    /* If set, is called when the item has been declined or has expired. */
+    void (*decline)(struct sw_engine *e, const struct sw_held_effect *held);
+};
+
+/* Returns the kind of a held effect, or NULL if this program has none of that name. */
+const struct sw_effect_kind *sw_effect_kind_of(const struct sw_held_effect *held);
+
+/* Returns the item's area, or else the county's. It is SW_NONE if the county has no officers. */
+uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_review_item *item);
+/* Checks whether the item needs somebody other than this cadre, whatever their permissions. */
+bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
+                        uint32_t cadre);
+/* Applies SW_REVIEW_APPROVE, SW_REVIEW_DECLINE or SW_REVIEW_CLOSE. */
+enum sw_verdict sw_review_decide(struct sw_engine *e, const struct sw_envelope *env);
+/* Lets old proposals expire, forgets old ended items, and plans the day's reminders. */
+void sw_reviews_pass_day(struct sw_engine *e);
+
+/* Sets the timer for today's reminders, if this is a working day. */
+void sw_reminders_plan(struct sw_engine *e);
+/* Returns when sw_reminders_fire() is due, or SW_TIME_NEVER. */
+sw_time sw_reminders_wanted(const struct sw_engine *e, uint32_t unused);
+/* Sends each person at most one message about all the items that wait for that person. */
+void sw_reminders_fire(struct sw_engine *e, uint32_t unused);
+/* Notifies the author that a proposal has expired, or that somebody else has declined it. */
+void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *item);
+
+#endif
