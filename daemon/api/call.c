@@ -7,6 +7,7 @@
 #include <shouwang/api/trace.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/review.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/report/result_table.h>
 #include <shouwang/store/query.h>
@@ -257,6 +258,8 @@ static void put_result(struct sw_call *call)
 {
     if (call->op->kind == SW_OP_COMMAND)
         sw_jw_member_bool(&call->w, "is_done", !call->is_unfinished);
+    if (call->op->kind == SW_OP_COMMAND && call->review != 0)
+        sw_jw_member_int(&call->w, "review", call->review);
     if ((call->api != NULL || call->is_in_child) && call->exit_code != 0)
         sw_jw_member_int(&call->w, "exit_code", call->exit_code);
     if (call->captured_size > 0)
@@ -318,6 +321,25 @@ static bool needs_formatting(const struct sw_call *call)
            (call->is_workbook || sw_call_is_spreadsheet(call));
 }
 
+/* Tells the caller that the command has left a proposal, or clears call->review if it has not. */
+static void note_waiting_proposal(struct sw_call *call)
+{
+    const struct sw_review_item *item = sw_review_find(sw_call_engine(call), call->review);
+    enum sw_language before;
+
+    if (item == NULL || item->state != SW_REVIEW_WAITING ||
+        sw_review_kind_of(item)->approve == NULL) {
+        call->review = 0;
+        return;
+    }
+    before = sw_language_use(call->language);
+    sw_call_note(call,
+                 _("Saved as review item %u. What it lists takes effect only when another officer "
+                   "has approved it."),
+                 item->number);
+    sw_language_use(before);
+}
+
 void sw_call_finish(struct sw_call *call, enum sw_status status)
 {
     sw_result_close(&call->result);
@@ -332,6 +354,8 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
         sw_submission_start(call->submission);
         return;
     }
+    if (call->review != 0 && status == SW_STATUS_OK)
+        note_waiting_proposal(call);
     /* Build the call's final JSON, unless the query ran in a child process that has already built
      * it. That JSON is still replaced if the call has failed since, for example because its audit
      * record could not be stored. */

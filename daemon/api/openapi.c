@@ -168,7 +168,10 @@ static void put_result_schema(struct sw_result_schemas *schemas, const struct sw
     const struct sw_result_type command = {
         .base = &document,
         SW_MEMBERS(SW_MEMBER("is_done", BOOLEAN,
-                             .description = "False if a part of the work is unfinished."))};
+                             .description = "False if a part of the work is unfinished."),
+                   SW_MEMBER_IF_ANY("review", INTEGER,
+                                    .description = "The review item in which some or all of the "
+                                                   "effects wait for another person."))};
     const struct sw_result_type list = {
         .base = &document,
         SW_MEMBERS(SW_MEMBER("items", LIST(OBJECT(*item)), NULL),

@@ -336,6 +336,8 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
     else if (ack->kind == SW_ACK_REFUSED || reason.n > 0)
         s->status =
             sw_call_refuse(s->call, code_of_refusal(ack), sw_arena_str(&s->call->arena, reason).p);
+    if (ack->review != 0)
+        s->call->review = ack->review;
     s->unacknowledged--;
     finish_if_done(s);
 }

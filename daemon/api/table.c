@@ -7,6 +7,7 @@
     NOUN(report)                                                                                   \
     NOUN(income)                                                                                   \
     NOUN(case)                                                                                     \
+    NOUN(review)                                                                                   \
     NOUN(reply)                                                                                    \
     NOUN(household_page)                                                                           \
     NOUN(household)                                                                                \

@@ -27,6 +27,7 @@ const struct cli_noun cli_nouns[] = {
     {"income", N_("The incomes of households"), NULL},
 
     {"case", N_("Alerts that cadres verify and act on"), N_("Casework")},
+    {"review", N_("Everything that waits for a person"), NULL},
     {"reply", N_("Text messages that came in"), NULL},
     {"household", N_("Registered households and their members"), NULL},
     {"form", N_("The paper forms of a case"), NULL},

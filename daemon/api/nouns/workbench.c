@@ -11,6 +11,7 @@
 #include <shouwang/view/match.h>
 #include <shouwang/view/message.h>
 #include <shouwang/view/reply.h>
+#include <shouwang/view/review.h>
 #include <shouwang/view/session.h>
 #include <shouwang/view/warning.h>
 
@@ -85,6 +86,8 @@ static int64_t count_refused_rows(struct sw_call *call)
 
 #define TOTALS(FIELD, FIELD_IF)                                                                    \
     FIELD("at", INSTANT, call->viewer->now, "数据截至", "TIME")                                    \
+    FIELD("review_totals", LIST(OBJECT(sw_review_total_type)), sw_review_totals_put(out),          \
+          "待办事项", "WAITING")                                                                   \
     FIELD("area_totals", LIST(OBJECT(sw_area_totals_type)), sw_area_totals_put(out), "各地",       \
           "AREAS")                                                                                 \
     FIELD("correction_count", INTEGER, sw_corrections_count(e, call->viewer), "更正复核",          \

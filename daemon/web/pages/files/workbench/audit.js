@@ -44,6 +44,7 @@ const lists = {
   warnings: '预警信号',
   imports: '导入的文件',
   replies: '短信',
+  reviews: '待办事项',
   households: '农户',
   dead: '没送到的消息',
   preview: '试算',

@@ -117,10 +117,10 @@ export async function act(operation, ...calls) {
   );
   /** @type {(Failure & {args?: {case?: number}})[]} */
   const errors = results.filter(r => r instanceof Error);
-  const waiting = results.filter(r => r.proposal && r.state && r.state.name === 'waiting').length;
+  const waiting = results.filter(r => r.review).length;
   if (errors.length === 0)
     return waiting > 0
-      ? `已提交，${waiting}件要等县专干在“人员审批”里批准才生效。`
+      ? `已提交，${waiting}件要等另一位专干在“审批和来件”里批准才生效。`
       : `办好了${calls.length}件。`;
   const reasons = errors
     .slice(0, 5)

@@ -11,6 +11,8 @@ import { minute } from './format.js';
  */
 const pages = {
   todo: ['我的待办', 'workbench', 'todo.Todo', '待办'],
+  reviews: ['审批和来件', 'workbench', 'reviews.Reviews', '待办'],
+  review: ['审批', 'workbench', 'reviews.Review'],
   applications: ['农户申报', 'manage', 'applications.Applications', '待办'],
   tasks: ['走访和任务', 'workbench', 'tasks.Tasks', '待办'],
   corrections: ['更正复核', 'workbench', 'households.Corrections', '待办'],
@@ -56,7 +58,12 @@ const pages = {
  * The page whose section of the menu is marked while a page without a section is open.
  * @type {Record<string, string>}
  */
-const parents = { approval: 'approvals', case: 'cases', household: 'households' };
+const parents = {
+  approval: 'approvals',
+  case: 'cases',
+  household: 'households',
+  review: 'reviews',
+};
 
 // Until go-live is finished, the menu of those who set the county up has only the guide.
 const isSettingUp = () => me.is_in_setup && can('resolve');

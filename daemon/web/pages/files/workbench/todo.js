@@ -27,11 +27,18 @@ function useCases(filter) {
   };
 }
 
+/** @type {(totals: Totals, wanted: (total: Schema<'ReviewTotal'>) => boolean) => Queue[]} */
+const reviewsOf = ({ review_totals = [] }, wanted) =>
+  review_totals
+    .filter(wanted)
+    .map(t => [t.count, t.kind.label, link('reviews', { kind: t.kind.name }), t.is_urgent]);
+
 /**
  * The server leaves out the numbers that are not for this user.
  * @type {(totals: Totals) => Queue[]}
  */
 const approvalsOf = totals => [
+  ...reviewsOf(totals, t => t.is_proposal),
   [totals.staff_proposal_count, '人员和岗位变更', '#approvals'],
   [totals.correction_count, '走访更正复核', '#corrections'],
   [totals.tuning_proposal_count, '预警标准调整', '#tune'],
@@ -39,6 +46,7 @@ const approvalsOf = totals => [
 
 /** @type {(totals: Totals, own: Schema<'AreaTotals'>[]) => Queue[]} */
 const othersOf = (totals, own) => [
+  ...reviewsOf(totals, t => !t.is_proposal && !t.is_urgent),
   [
     sum(own, 'highest_held_count'),
     `${me.levels[0].label}预警暂缓发送`,
@@ -160,6 +168,7 @@ export function Todo({ map }) {
       true,
     ],
     [totals.application_count || undefined, '农户申报待受理', '#applications', true],
+    ...reviewsOf(totals, t => !t.is_proposal && t.is_urgent),
     [late.n, '逾期未办', late.href, true],
     [totals.reply_count, '来信待处理', '#messages', true],
     [mine.n, '我负责的预警', mine.href],

@@ -1,0 +1,166 @@
+// reviews.js - everything that waits for a person: the list, and one proposal with its rows.
+import { html } from './view.js';
+import { act, link, useData } from './data.js';
+import { Action, Card, Chips, Pager, loaded, pageArgs, table, toHousehold } from './components.js';
+import { date, minute, placeName } from './format.js';
+
+/** @typedef {Schema<'ReviewItem'>} ReviewItem */
+
+/**
+ * The page on which a kind is dealt with, if it has one of its own.
+ * @type {Record<string, string>}
+ */
+const workPages = {};
+
+/**
+ * What a kind offers besides being closed.
+ * @type {Record<string, (item: ReviewItem) => Content>}
+ */
+const moreActions = {};
+
+/** @param {{household?: Schema<'HouseholdReference'>}} row */
+const familyOf = ({ household }) => household && toHousehold({ household });
+
+/** @param {ReviewItem} item */
+function stateOf({ state, decided_by, approved_by, reason, lacking_count, expires_on }) {
+  const parts = expires_on
+    ? [
+        approved_by && `${approved_by}已同意`,
+        `还要${lacking_count}人批准`,
+        `${date(expires_on)}以后作废`,
+      ]
+    : [state.label, decided_by, reason];
+  return parts.filter(Boolean).join('，');
+}
+
+/** @param {ReviewItem} item */
+function actionsOf(item) {
+  const { review, kind, is_proposal, can_decide } = item;
+  const more = moreActions[kind.name];
+  if (can_decide && workPages[kind.name]) return html`<a href=${workPages[kind.name]}>去办理</a>`;
+  if (is_proposal) return html`<a href="#review/${review}">${can_decide ? '去审批' : '查看'}</a>`;
+  return (
+    can_decide &&
+    review &&
+    html`
+      ${more && more(item)}${' '}
+      <${Action}
+        label="办结"
+        asks="怎么办的"
+        run=${reason => act('review/close', { review, reason })}
+      />
+    `
+  );
+}
+
+/** @param {PageProps} props */
+export function Reviews({ at: { kind = '', scope = '', trail }, go, map }) {
+  const totals = map.data ? map.data.review_totals : [];
+  const kinds = Object.fromEntries(totals.map(t => [t.kind.name, `${t.kind.label} ${t.count}`]));
+  const isHistory = scope === 'all';
+  const list = useData('review/list', {
+    kind,
+    mine: !scope,
+    all: isHistory,
+    sort: isHistory ? 'new' : 'kind',
+    ...pageArgs(trail),
+  });
+  return html`
+    <${Card}>
+      <${Chips}
+        labels=${{ '': '等我办的', 'waiting': '所有没办的', 'all': '连同近一个月办过的' }}
+        value=${scope}
+        set=${scope => go({ scope })}
+      />
+      ${(kind || totals.length > 1) && html`<${Chips} labels=${{ '': '各类', ...kinds }} value=${kind} set=${kind => go({ kind })} />`}
+      ${loaded(
+        list,
+        page => html`
+          ${table({
+            label: '待办事项',
+            rows: page.items,
+            id: item => item.review || page.items.indexOf(item) + item.kind.name,
+            none: '没有等着办的事。',
+            columns: {
+              '类别': item => item.kind.label,
+              '时间': item => minute(item.at),
+              '地点…': item => html`${placeName(item)}${' '}${familyOf(item)}`,
+              '提出人': page.items.some(item => item.by) && (item => item.by),
+              '内容…': item => html`${item.summary}${item.text && html`<p>“${item.text}”</p>`}`,
+              '状态…': !!scope && stateOf,
+              '办理…': actionsOf,
+            },
+          })}
+          <${Pager} page=${page} trail=${trail} go=${trail => go({ trail })} />
+        `
+      )}
+    <//>
+  `;
+}
+
+/**
+ * Goes back to the list, and only then returns the message, because a change of page clears it.
+ * @param {string} message
+ * @returns {Promise<string>}
+ */
+function backToList(message) {
+  location.hash = link('reviews');
+  return new Promise(resolve =>
+    addEventListener('hashchange', () => resolve(message), { once: true })
+  );
+}
+
+/** @param {{item: ReviewItem}} props */
+const Decision = ({ item: { review = 0, revision, count, can_decide, expires_on } }) => html`
+  <div class="row stays">
+    ${
+      expires_on &&
+      can_decide &&
+      html`<${Action}
+        main
+        label=${count > 1 ? `批准全部${count}项` : '批准'}
+        run=${() => act('review/approve', { review, revision }).then(backToList)}
+      />`
+    }
+    ${
+      expires_on &&
+      html`<${Action}
+        label=${can_decide ? '退回' : '撤回'}
+        asks="原因"
+        run=${reason => act('review/decline', { review, reason }).then(backToList)}
+      />`
+    }
+    <a href="#reviews">返回列表</a>
+  </div>
+`;
+
+/**
+ * Shows one proposal. It is not reloaded, so that the approval covers exactly what was read.
+ * @param {PageProps} props
+ */
+export const Review = ({ id, at: { trail }, go }) =>
+  loaded(
+    useData('review/show', { review: Number(id), ...pageArgs(trail) }, { live: false }),
+    ({ review_item: item, ...page }) => html`
+      <${Card} title="${item.review}号 ${item.kind.label}" note="${item.by} ${minute(item.at)}">
+        <p>${placeName(item)}${' '}${familyOf(item)}${' '}${item.summary}</p>
+        ${item.text && html`<p>提出人写的原因：${item.text}</p>`}
+        <p><b>${stateOf(item)}</b></p>
+        ${
+          page.items.length > 0 &&
+          table({
+            label: '批准以后的变动',
+            rows: page.items,
+            columns: {
+              '地点': page.items.some(row => row.area) && placeName,
+              '户主': page.items.some(row => row.household) && familyOf,
+              '内容…': 'text',
+            },
+          })
+        }
+        <${Pager} page=${page} trail=${trail} go=${trail => go({ trail })} />
+        ${item.can_decide && html`<p class="dim">批准会记在您的名下。拿不准的，请先打电话向本人或村里核实。</p>`}
+        <${Decision} item=${item} />
+      <//>
+    `
+  );
