@@ -157,7 +157,7 @@ static enum sw_status change_list(struct sw_call *call)
     if (!sw_limit_take(call,
                        sw_limit(call, REQUESTS_PER_HOUR, SW_HOUR, "changes of %s", owner(call).p)))
         return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
-                            _("too many requests; try again in a minute"));
+                            _("the quota for this operation is used up; try again later"));
     /* The export's audit record is submitted after the child has finished, and the answer waits for
      * its commit. So all that the child saw is on disk by then. Other callers have that record
      * already. */

@@ -38,7 +38,7 @@ static enum sw_status person_lookup(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_INVALID, _("this is not a valid identity number"));
     if (!take_allowance(call))
         return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
-                            _("too many requests; try again in a minute"));
+                            _("the quota for this operation is used up; try again later"));
     /* With an idempotency key, the record of a repeated question would be dropped as a repeat. */
     call->idempotency_key = SW_STR("");
     sw_audit_add(call, "lookup",

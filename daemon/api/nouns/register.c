@@ -57,7 +57,7 @@ static enum sw_status register_hashes(struct sw_call *call)
     if (!sw_limit_take(call, sw_limit(call, LOOKUPS_PER_HOUR, SW_HOUR, "lookups of %.*s",
                                       SW_STR_ARG(call->account))))
         return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
-                            _("too many requests; try again in a minute"));
+                            _("the quota for this operation is used up; try again later"));
     return sw_call_in_child(call, put_hashes);
 }
 
