@@ -175,8 +175,13 @@ $(B)/daemon/store/sqlite/schema.inc: daemon/store/sqlite/schema.sql
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
 
+$(B)/daemon/store/sqlite/sealed.inc: daemon/store/sqlite/sealed.awk daemon/store/sqlite/schema.sql
+	@mkdir -p $(@D)
+	$(call q,GEN,$@) awk -f $^ >$@
+
 $(B)/daemon/store/sqlite/migrate.o: $(B)/daemon/store/sqlite/schema.inc
-$(B)/daemon/store/sqlite/migrate.o: ALL_CFLAGS += -I$(B)/daemon/store/sqlite
+$(B)/daemon/store/keyring.o: $(B)/daemon/store/sqlite/sealed.inc
+$(B)/daemon/store/sqlite/migrate.o $(B)/daemon/store/keyring.o: ALL_CFLAGS += -I$(B)/daemon/store/sqlite
 
 # The shipped cases.yaml is compiled in as the default workflow for rule folders that have none,
 # and so are the default templates of the paper forms.

@@ -34,30 +34,17 @@ static inline enum sw_code plain_open(struct sw_db *db, const char *path, const 
     return rc;
 }
 
-/* Returns the encrypted columns, followed by one without a table. They are listed only once,
- * because sw_sealed_column() searches all of the engine's tables at each call. */
-static inline const struct sw_sealed_column *plain_sealed_columns(void)
-{
-    static SW_ROWS(struct sw_sealed_column) all;
-    struct sw_sealed_column c;
-
-    if (all.n == 0) {
-        while (sw_sealed_column(all.n, &c))
-            *SW_ADD(all) = c;
-        *SW_ADD(all) = (struct sw_sealed_column){0};
-    }
-    return all.at;
-}
-
 /* Appends the name of one column to the statement `sql`, or the call that decrypts it. */
 static inline int plain_put_column(void *sql, int n, char **value, char **name)
 {
+    struct sw_sealed_column c;
+
     (void)n;
     (void)name;
     sw_buf_cstr(sql, strcmp(value[2], "0") == 0 ? "" : ", ");
-    for (const struct sw_sealed_column *c = plain_sealed_columns(); c->table != NULL; c++) {
-        if (strcmp(c->table, value[0]) == 0 && strcmp(c->name, value[1]) == 0) {
-            sw_sealed_call(sql, "unseal", c, c->name);
+    for (size_t i = 0; sw_sealed_column(i, &c); i++) {
+        if (strcmp(c.table, value[0]) == 0 && strcmp(c.name, value[1]) == 0) {
+            sw_sealed_call(sql, "unseal", &c, c.name);
             sw_buf_cstr(sql, " AS ");
         }
     }

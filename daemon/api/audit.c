@@ -2,6 +2,9 @@
 #include "api_internal.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/base/crypt.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/model/registry.h>
+#include <shouwang/model/rights.h>
 #include <shouwang/store/query.h>
 
 /* Repeated views of one subject by one caller are recorded at most once in this interval. */
@@ -38,14 +41,26 @@ struct sw_str sw_audit_author(struct sw_call *call)
     return sw_str(call->caller == SW_CALLER_LOCAL ? "shouwang" : "anonymous");
 }
 
+/* Checks whether a subject may hold a name that was typed in place of an id. */
+static bool is_free_text(struct sw_call *call, struct sw_str subject, struct sw_str id)
+{
+    return sw_utf8_length(subject) < subject.n &&
+           sw_schema_feed(sw_ruleset_schema(sw_call_rules(call)), id) == NULL &&
+           sw_intern_find(&sw_engine_registry(sw_call_engine(call))->cadre_id, id) == SW_NONE;
+}
+
 struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject)
 {
     struct sw_str id = subject;
     struct sw_str kind = SW_STR("");
 
     sw_str_split(&id, '/', &kind);
-    if (id.n == 0 || (!sw_str_is(kind, "household") && !sw_str_is(kind, "person")))
-        return subject;
+    if (id.n == 0 || (!sw_str_is(kind, "household") && !sw_str_is(kind, "person"))) {
+        if (!is_free_text(call, subject, id))
+            return subject;
+        kind = SW_STR("text");
+        id = subject;
+    }
     id = sw_service_pseudonymise_household(call->api->service, id, &call->arena);
     return sw_arena_printf(&call->arena, "%.*s-hash/%s", SW_STR_ARG(kind),
                            sw_call_sign(call, "subject %.*s", SW_STR_ARG(id)).p);

@@ -579,6 +579,13 @@ static const struct handler *find_handler(struct sw_str type)
     return NULL;
 }
 
+bool sw_is_decision(struct sw_str type)
+{
+    const struct handler *h = find_handler(type);
+
+    return h != NULL && (h->flags & IS_DECISION) != 0;
+}
+
 /* Applies a command once. The id is recorded only if the command is accepted, so a
  * refused command can be corrected and sent again under the same id. */
 static enum sw_verdict apply_once(struct sw_engine *e, const struct handler *h,

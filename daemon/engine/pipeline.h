@@ -52,6 +52,8 @@ struct sw_pipeline {
 
 /* Applies an SW_IN_EVENT input: parses the CloudEvent and calls the handler for its type. */
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in);
+/* Checks whether events of this type are decisions, whose data no replay reads. */
+bool sw_is_decision(struct sw_str type);
 /* Applies an event about an area, household, person or match, whether or not it is proposed. */
 enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies an SW_IN_BATCH input. It either puts off further evaluations of the household that was

@@ -36,6 +36,22 @@ static bool mentions_subject(void *ctx, struct sw_str text)
     return sw_erasure_names(r->erasure, text);
 }
 
+static bool is_about_subject(void *ctx, struct sw_str body)
+{
+    const struct sw_rebuild *r = ctx;
+
+    return sw_erasure_owns(r->erasure, body);
+}
+
+static struct sw_str scrub_text(void *ctx, struct sw_str household, struct sw_str text,
+                                struct sw_arena *arena)
+{
+    struct sw_rebuild *r = ctx;
+
+    sw_rebuild_note_progress(r);
+    return sw_erasure_scrub(r->erasure, household, text, arena);
+}
+
 static void redact_json(void *ctx, struct sw_str json, struct sw_buf *out)
 {
     const struct sw_rebuild *r = ctx;
@@ -118,12 +134,16 @@ static enum sw_code commit(struct sw_rebuild *r, const struct sw_input *in)
 {
     const struct sw_service *p = r->service;
     const struct sw_store_erasure f = {.ctx = r,
+                                       .seq = in->seq,
                                        .households = sw_erasure_households(r->erasure),
                                        .applications = sw_erasure_applications(r->erasure),
+                                       .reports = sw_erasure_reports(r->erasure),
                                        .renamed = sw_erasure_renamed(r->erasure),
                                        .mark = sw_erasure_mark(r->erasure),
                                        .input = redact_input,
                                        .mentions = mentions_subject,
+                                       .is_theirs = is_about_subject,
+                                       .scrub = scrub_text,
                                        .redact = redact_json,
                                        .check = load_result};
     const struct sw_commit c = {.epoch = p->lease.epoch,
@@ -132,10 +152,8 @@ static enum sw_code commit(struct sw_rebuild *r, const struct sw_input *in)
                                 .inputs = {in, 1},
                                 .erasure = f.households.n > 0 ? &f : NULL,
                                 .unused = &r->unused};
-    enum sw_code rc;
+    enum sw_code rc = commit_and_list_cancelled(r, &c);
 
-    sw_erasure_set_tokens(r->erasure, sw_service_name_pseudonym, r->service);
-    rc = commit_and_list_cancelled(r, &c);
     if (rc == SW_OK && r->redacted != NULL) {
         sw_rebuild_free_engine(r);
         r->engine = r->redacted;
@@ -153,6 +171,7 @@ enum sw_code sw_rebuild_erase(struct sw_rebuild *r)
     enum sw_code rc = is_registered ? sw_service_snapshot_delete(r->service, &r->err) : SW_OK;
     struct sw_err err;
 
+    sw_erasure_find_names(r->erasure);
     if (rc == SW_OK)
         rc = commit(r, &in);
     if (rc == SW_OK && !is_registered)

@@ -18,7 +18,10 @@ struct naming {
     struct sw_names_asked asked;
 };
 
-struct sw_str sw_service_name_pseudonym(void *service, struct sw_str name, struct sw_arena *arena)
+/* Returns the pseudonym under which the register would hold a person's name, allocated in `arena`.
+ * Returns an empty string if the name is not valid inside a JSON string. */
+static struct sw_str name_pseudonym(struct sw_service *service, struct sw_str name,
+                                    struct sw_arena *arena)
 {
     struct sw_str event =
         sw_arena_printf(arena, "{\"" SW_NAME_KEY "\":\"%.*s\"}", SW_STR_ARG(name));
@@ -75,8 +78,7 @@ static size_t put_namesake(const struct naming *n, struct sw_str rest, size_t le
     by_number.is_open = by_number.is_numbered = true;
     sw_buf_str(&text, before);
     if (sw_engine_replace_name(sw_service_engine(n->service), &by_number, member,
-                               sw_service_name_pseudonym(n->service, member, n->arena),
-                               &text) != 1) {
+                               name_pseudonym(n->service, member, n->arena), &text) != 1) {
         sw_buf_free(&text);
         return 0;
     }
@@ -111,7 +113,7 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
     rest = sw_utf8_prefix(sw_str_sub(rest, 0, end), NAME_MAX);
     for (size_t length = sw_utf8_length(rest); length >= NAME_MIN; length--) {
         struct sw_str name = sw_utf8_prefix(rest, length);
-        struct sw_str token = sw_service_name_pseudonym(n->service, name, n->arena);
+        struct sw_str token = name_pseudonym(n->service, name, n->arena);
         size_t used;
 
         if (!is_registered(n, name, token))

@@ -451,9 +451,6 @@ struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind
  * o->identities are allocated in `arena`. */
 void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o,
                                    struct sw_arena *arena);
-/* Returns the pseudonym under which the register would hold a person's name, allocated in `arena`.
- * Returns an empty string if the name is not valid inside a JSON string. */
-struct sw_str sw_service_name_pseudonym(void *service, struct sw_str name, struct sw_arena *arena);
 /* Returns the pseudonymised reply with the names of residents in its text replaced by references to
  * their households (see names.c). The result is `reply` itself or is allocated in `arena`. */
 struct sw_str sw_service_replace_names(struct sw_service *p, struct sw_str reply,

@@ -1,53 +1,19 @@
-/* keyring.c - the list of encrypted columns, and the data keys that encrypt them. */
+/* keyring.c - the encrypted columns, and the data keys that encrypt them. */
 #include "keyring.h"
 #include <shouwang/base/crypt.h>
-#include <shouwang/engine/engine.h>
 #include <stdlib.h>
 
-/* The encrypted columns of the tables that the store itself defines, in the order in which a
- * rotation encrypts them again. The engine's tables mark theirs in their description. */
+/* The columns that sqlite/schema.sql declares as encrypted. */
 static const struct sw_sealed_column columns[] = {
-    {"identity", "value", "id", "token"},
-    {"cases", "place", "number", NULL},
-    {"cases", "name", "number", NULL},
-    {"cases", "causes", "number", NULL},
-    {"cases", "salt", "number", NULL},
-    {"message", "receiver", "id", NULL},
-    {"message", "body", "id", NULL},
-    {"message", "detail", "id", NULL},
-    {"step", "actor", "id", NULL},
-    {"step", "text", "id", NULL},
-    {"step", "data", "id", NULL},
-    {"task", "text", "id", NULL},
-    {"rejected", "text", "id", NULL},
-    {"rejected", "body", "id", NULL},
-    {"rejected", "note", "id", NULL},
-    {"activation", "person", "number", NULL},
-    {"activation", "reason", "number", NULL},
-    {"audit_record", "person", "seq", NULL},
-    {"audit_record", "data", "seq", NULL},
-    {"bundle", "body", "digest", NULL},
-    {"event", "body", "seq", "seq"},
+#include "sealed.inc"
 };
 
 bool sw_sealed_column(size_t index, struct sw_sealed_column *out)
 {
-    struct sw_persisted_shape s;
-
-    if (index < SW_COUNTOF(columns)) {
-        *out = columns[index];
-        return true;
-    }
-    index -= SW_COUNTOF(columns);
-    for (size_t t = 0; sw_persisted_shape(t, &s) > 0; t++) {
-        for (size_t i = 0; i < s.n; i++) {
-            if (s.column[i].is_sealed && !s.column[i].is_there && index-- == 0) {
-                *out = (struct sw_sealed_column){s.name, s.column[i].name, s.column[0].name, NULL};
-                return true;
-            }
-        }
-    }
-    return false;
+    if (index >= SW_COUNTOF(columns))
+        return false;
+    *out = columns[index];
+    return true;
 }
 
 /* ---- data keys ---------------------------------------------------------------------------- */

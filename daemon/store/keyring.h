@@ -18,6 +18,8 @@ struct sw_sealed_column {
     /* a column whose value is also part of the context, so that a value cannot be copied to another
      * row; or NULL */
     const char *row;
+    bool has_own_erasure; /* an erasure cannot simply edit the value */
+    bool has_household;   /* the table has the column `household`, with a household's id */
 };
 /* Describes the encrypted column with this index, from 0, in *out. Returns false past the last. */
 bool sw_sealed_column(size_t index, struct sw_sealed_column *out);

@@ -35,9 +35,10 @@ static void list_sealed(struct sw_db *db)
     struct sw_sealed_column c;
     struct sw_buf sql = {0};
 
-    sw_buf_cstr(&sql, "CREATE TEMP TABLE sealed (tbl, name);");
+    sw_buf_cstr(&sql, "CREATE TEMP TABLE sealed (tbl, name, key);");
     for (size_t i = 0; sw_sealed_column(i, &c); i++)
-        sw_buf_printf(&sql, "INSERT INTO sealed VALUES ('%s', '%s');", c.table, c.name);
+        sw_buf_printf(&sql, "INSERT INTO sealed VALUES ('%s', '%s', '%s');", c.table, c.name,
+                      c.key);
     is_int(sw_db_exec(db, sql.p, NULL), SW_OK);
     sw_buf_free(&sql);
 }
@@ -76,10 +77,13 @@ int main(void)
                   "a table that only the engine writes has no other column");
     finds_nothing(&db,
                   "SELECT * FROM found WHERE tbl <> 'meta'"
-                  " AND (type = 'ANY') <> ((tbl, name) IN sealed)",
+                  " AND (type = 'ANY') <> ((tbl, name) IN (SELECT tbl, name FROM sealed))",
                   "exactly the encrypted columns have the type ANY");
-    finds_nothing(&db, "SELECT * FROM sealed EXCEPT SELECT tbl, name FROM found",
+    finds_nothing(&db, "SELECT tbl, name FROM sealed EXCEPT SELECT tbl, name FROM found",
                   "every encrypted column exists");
+    finds_nothing(&db,
+                  "SELECT tbl, key FROM sealed EXCEPT SELECT tbl, name FROM found WHERE pk = 1",
+                  "its rows are found by the start of their primary key");
     is_int_named(sw_store_check_statements(&db, &report, &err), SW_OK,
                  "every statement of the store compiles");
     if (err.code != SW_OK)

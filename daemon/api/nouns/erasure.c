@@ -45,6 +45,7 @@ static enum sw_status describe_erasure(struct sw_call *call)
     struct sw_erasure *x;
     struct sw_str event;
     struct sw_input in;
+    uint32_t similar;
     enum sw_refusal why;
     struct sw_err err;
     enum sw_status status = sw_call_collect_events(call, &event);
@@ -56,6 +57,12 @@ static enum sw_status describe_erasure(struct sw_call *call)
     if (x == NULL)
         return sw_call_fail_refused(call, why, &err);
     SW_PUT_FIELDS(sw_call_result(call), DESCRIBED);
+    similar = sw_erasure_extent(x).similar_application;
+    if (similar != 0)
+        sw_call_note(call,
+                     _("application %u has the same name and is not erased while it waits; if it "
+                       "is this family's, close it first"),
+                     similar);
     sw_erasure_free(x);
     return SW_STATUS_OK;
 }

@@ -228,16 +228,15 @@ static void free_job(struct sw_upload_job *job)
 /* Deletes the file of an idle upload, and all stored data that may quote the file. A file cannot be
  * searched reliably for one family, so an erasure removes every file that arrived before the
  * erasure. */
-static void erase_contents(struct sw_uploads *all, struct sw_upload_job *job)
+static void erase_contents(struct sw_uploads *all, struct sw_upload_job *job, int64_t erasures)
 {
-    if (job->state < SW_UPLOAD_DONE) {
+    if (job->state < SW_UPLOAD_DONE)
         sw_upload_move(all, job, SW_UPLOAD_CANCELLED);
-        return;
-    }
     sw_sealed_delete(all, job->id, SW_PART_FILE);
     sw_sealed_delete(all, job->id, SW_PART_REFUSED);
     job->has_file = false;
-    job->refusals = job->changes = job->error = job->sample = SW_STR("");
+    job->erasures = erasures;
+    sw_upload_clear_texts(job);
     sw_upload_save(all, job);
 }
 
@@ -258,8 +257,8 @@ static void sweep(struct sw_uploads *all)
     for (struct sw_upload_job *job = all->first; job != NULL; job = job->next, n++) {
         if (is_abandoned(job, now))
             sw_upload_move(all, job, SW_UPLOAD_CANCELLED);
-        if (job->has_file && job->erasures != erasures && is_at_rest(job))
-            erase_contents(all, job);
+        if (job->erasures != erasures && is_at_rest(job))
+            erase_contents(all, job, erasures);
         bytes += job->has_file ? job->received : 0;
     }
     for (struct sw_upload_job **link = &all->first; *link != NULL;) {

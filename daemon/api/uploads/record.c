@@ -105,14 +105,16 @@ void sw_upload_list_refusals(struct sw_upload_job *job)
 struct member {
     const char *key;
     size_t offset;
+    bool is_kept; /* an erasure leaves this text; any other is taken for free text */
 };
 /* clang-format off */
-#define MEMBER(name)         {#name, offsetof(struct sw_upload_job, name)}
-#define OUTCOME(key, name)   {key, offsetof(struct sw_upload_job, count[SW_OUTCOME_##name])}
+#define MEMBER(name)         {#name, offsetof(struct sw_upload_job, name), false}
+#define KEPT(name)           {#name, offsetof(struct sw_upload_job, name), true}
+#define OUTCOME(key, name)   {key, offsetof(struct sw_upload_job, count[SW_OUTCOME_##name]), false}
 static const struct member texts[] = {
-    MEMBER(sender), MEMBER(key), MEMBER(by), MEMBER(name), MEMBER(feed), MEMBER(folder),
+    KEPT(sender), KEPT(key), KEPT(by), MEMBER(name), KEPT(feed), KEPT(folder),
     MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample),
-    MEMBER(whole), MEMBER(changes), MEMBER(author),
+    MEMBER(whole), MEMBER(changes), KEPT(author),
 };
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),
@@ -123,6 +125,39 @@ static const struct member numbers[] = {
     OUTCOME("held", HELD), OUTCOME("refused", REFUSED),
 };
 /* clang-format on */
+
+/* Returns the counts and flags of an upload's summary, with the ids of its import and layout. */
+static struct sw_str bare_summary(struct sw_upload_job *job)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_json *summary;
+
+    if (sw_json_parse(&job->arena, job->summary, &summary, NULL) != SW_OK)
+        return SW_STR("");
+    sw_jw_object(&w);
+    for (const struct sw_json *m = summary->first; m != NULL; m = m->next) {
+        if ((m->kind != SW_JSTRING && m->first == NULL) || sw_str_is(m->key, "import") ||
+            sw_str_is(m->key, "layout")) {
+            sw_jw_key_str(&w, m->key);
+            sw_jw_value(&w, m);
+        }
+    }
+    sw_jw_end(&w);
+    return sw_buf_move(&text, &job->arena);
+}
+
+void sw_upload_clear_texts(struct sw_upload_job *job)
+{
+    const struct sw_str summary = bare_summary(job);
+
+    for (const struct member *m = texts; m < texts + SW_COUNTOF(texts); m++) {
+        if (!m->is_kept)
+            *(struct sw_str *)(void *)((char *)job + m->offset) = SW_STR("");
+    }
+    job->summary = summary;
+    job->name = sw_arena_printf(&job->arena, "#%lld", (long long)job->id);
+}
 
 void sw_upload_put_record(const struct sw_upload_job *job, struct sw_buf *out)
 {

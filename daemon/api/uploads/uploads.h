@@ -181,6 +181,8 @@ bool sw_call_may_read_rows(struct sw_call *call);
 bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *job);
 /* Lists the first refused rows of job->refused in job->refusals, by line. */
 void sw_upload_list_refusals(struct sw_upload_job *job);
+/* Deletes the free text of an upload's record, which includes the file's name. */
+void sw_upload_clear_texts(struct sw_upload_job *job);
 /* Appends an upload's record to `out`, as the JSON that is stored. */
 void sw_upload_put_record(const struct sw_upload_job *job, struct sw_buf *out);
 /* Loads all records into all->first, and deletes the files that belong to none. An upload whose

@@ -192,6 +192,10 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
  * the body cannot be parsed, which would be a bug. */
 bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p,
                      struct sw_envelope *env);
+/* Returns what the task about a pending event's subject has in place of a household's id. That
+ * column is not encrypted, so a subject that may be a name is replaced by a hash. */
+struct sw_str sw_pending_task_id(const struct sw_engine *e, struct sw_str subject,
+                                 struct sw_arena *arena);
 /* Returns the number that identifies a pending event in lists and in the command that discards it
  * ("pending.drop"). It is never 0. */
 uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_event *p);

@@ -13,6 +13,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
 
@@ -64,10 +65,28 @@ static bool is_red(const struct sw_engine *e, uint32_t stream)
     return false;
 }
 
+struct sw_str sw_pending_task_id(const struct sw_engine *e, struct sw_str subject,
+                                 struct sw_arena *arena)
+{
+    struct sw_str id = subject;
+    struct sw_str kind;
+    char hash[SW_MATCH_SIZE];
+
+    sw_str_split(&id, '/', &kind);
+    if (sw_is_pseudonym(id) || (sw_utf8_length(id) == id.n && !sw_str_has(id, " ")))
+        return sw_arena_str(arena, subject);
+    sw_match_id_format(sw_event_key(&e->registry, kind, id), hash);
+    return sw_arena_printf(arena, "pending/%s", hash);
+}
+
 static void put_task(struct sw_engine *e, const struct sw_envelope *env, struct sw_str text,
                      sw_time closed)
 {
-    sw_fx_task(e, &(struct sw_task_row){.household = sw_arena_str(&e->ctx.fx->arena, env->subject),
+    const struct sw_str id = sw_pending_task_id(e, env->subject, &e->ctx.fx->arena);
+
+    if (closed == 0 && !sw_str_eq(id, env->subject))
+        text = sw_arena_printf(&e->arena, "%.*s：%.*s", SW_STR_ARG(text), SW_STR_ARG(env->subject));
+    sw_fx_task(e, &(struct sw_task_row){.household = id,
                                         .rule = sw_arena_str(&e->ctx.fx->arena, env->type),
                                         .text = sw_arena_str(&e->ctx.fx->arena, text),
                                         .opened = e->now,

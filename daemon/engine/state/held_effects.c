@@ -190,7 +190,6 @@ void sw_effects_drop(struct sw_engine *e, uint32_t subject, const char *effect)
 
 /* ---- persisted rows ----------------------------------------------------------------------- */
 
-/* The subject is part of the key, so that its erasure deletes the row. */
 static const struct sw_member columns[] = {
     COLUMN("subject", struct sw_held_effect, subject, IS_SUBJECT),
     COLUMN("item", struct sw_held_effect, item, IS_INT),

@@ -3,9 +3,14 @@
  * stay, so the hash chains that make tampering evident (store/record.h) remain valid without the
  * content.
  *
+ * The subject's own rows are deleted or emptied. Then every encrypted column loses the subject's
+ * names, because schema.sql declares it as free text, so a new column needs no change here.
+ *
  * This takes seconds for a year of a county with 100 000 households, mostly for the log.
  * Erasures are too rare to justify the write cost of an index. */
+#include "sealed.h"
 #include "store.h"
+#include <shouwang/base/pseudonym.h>
 
 enum statements {
     LOG,
@@ -13,10 +18,13 @@ enum statements {
     SENT,
     STEPS,
     STEP_SET,
+    ACTOR_SET,
     MESSAGES,
     MESSAGE_SET,
+    MESSAGE_EDIT,
     CASES,
     CASE_SET,
+    CASE_EDIT,
     CASE_LAST,
     TASKS,
     TASK_SET,
@@ -24,31 +32,43 @@ enum statements {
     REFUSED_DROP,
     REPLIES,
     REPLY_SET,
+    VALUES,
+    VALUE_SET,
     NOTICES,
+    REPORTS,
     APPLICATIONS,
     SALTS,
     STATEMENTS
 };
 
-#define THEIR_IDS   "(SELECT value FROM json_each(?1))"
-#define THEIR_CASES "(SELECT number FROM cases WHERE household IN " THEIR_IDS ")"
+#define THEIR_IDS           "(SELECT value FROM json_each(?1))"
+#define THEIR_CASES         "(SELECT number FROM cases WHERE household IN " THEIR_IDS ")"
+#define HOUSEHOLD_OF(table) "(SELECT household FROM cases WHERE cases.number = " table ".number)"
 
 static const char *const statements[STATEMENTS] = {
     [LOG] = "SELECT seq, now, kind, " EVENT_BODY
             ", seq IN (SELECT seq FROM step WHERE number IN " THEIR_CASES
-            /* input kinds 1 and 2 are events and replies */
-            ") FROM event WHERE kind <= 2 ORDER BY seq",
+            /* input kinds 1 to 3 are events, replies and delivery reports */
+            ") FROM event WHERE kind <= 3 ORDER BY seq",
     [LOG_SET] = "UPDATE event SET body = seal('event.body', ?2, ?1) WHERE seq = ?1",
     [SENT] = "SELECT " STEP_DATA " FROM step WHERE kind = 'message' AND number IN " THEIR_CASES,
     [STEPS] = "SELECT id, " STEP_TEXT ", " STEP_DATA ", number IN " THEIR_CASES
-              ", kind = 'message' FROM step ORDER BY id",
+              ", kind = 'message', unseal('step.actor', actor), " HOUSEHOLD_OF(
+                  "step") " FROM step ORDER BY id",
     [STEP_SET] = "UPDATE step SET text = '', data = seal('step.data', ?2) WHERE id = ?1",
-    [MESSAGES] = "SELECT id, unseal('message.body', body), number IN " THEIR_CASES " FROM message",
+    [ACTOR_SET] = "UPDATE step SET actor = seal('step.actor', ?2) WHERE id = ?1",
+    [MESSAGES] = "SELECT id, unseal('message.body', body), number IN " THEIR_CASES
+                 ", " HOUSEHOLD_OF("message") " FROM message",
     [MESSAGE_SET] = "UPDATE message SET body = seal('message.body', ?2), detail = '', state = 2"
                     " WHERE id = ?1",
-    [CASES] = "SELECT number, " CASE_CAUSES ", household IN " THEIR_IDS " FROM cases",
+    [MESSAGE_EDIT] = "UPDATE message SET body = seal('message.body', ?2) WHERE id = ?1",
+    [CASES] = "SELECT number, " CASE_CAUSES ", household IN " THEIR_IDS
+              ", household, unseal('cases.place', place) FROM cases",
     [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2) WHERE number = ?1",
-    [CASE_LAST] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id DESC",
+    [CASE_EDIT] = "UPDATE cases SET causes = seal('cases.causes', ?2), place = seal('cases.place', "
+                  "?3) WHERE number = ?1",
+    [CASE_LAST] =
+        "SELECT id, " STEP_TEXT ", " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id DESC",
     [TASKS] = "SELECT id, household, unseal('task.text', text) FROM task",
     [TASK_SET] = "UPDATE task SET household = ?2, text = '', closed = coalesce(closed, opened)"
                  " WHERE id = ?1",
@@ -61,6 +81,10 @@ static const char *const statements[STATEMENTS] = {
     [REPLY_SET] = "UPDATE unhandled_reply SET text = seal('unhandled_reply.text', ?2),"
                   " phone = CASE WHEN phone IN (SELECT phone FROM phone) THEN phone ELSE '-' END"
                   " WHERE number = ?1",
+    [VALUES] = "SELECT id, token, unseal('identity.value', value, token) FROM identity",
+    [VALUE_SET] = "UPDATE identity SET value = seal('identity.value', ?2, ?3) WHERE id = ?1",
+    [REPORTS] =
+        "UPDATE review_item SET text = '', answer = '' WHERE CAST(number AS TEXT) IN " THEIR_IDS,
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
     [APPLICATIONS] = "DELETE FROM application WHERE CAST(number AS TEXT) IN " THEIR_IDS,
     /* Deletes the salts of the erased households' cases. Without the salt, a step's deleted content
@@ -72,8 +96,9 @@ const struct sw_statements sw_erase_statements = {statements, STATEMENTS};
 struct eraser {
     struct sw_db db; /* the store's connection, with the SQL statements for an erasure */
     const struct sw_store_erasure *f;
-    struct sw_intern sent; /* ids of the messages about the erased households' cases */
-    struct sw_arena row;   /* scratch space of one row */
+    struct sw_intern sent;   /* ids of the messages about the erased households' cases */
+    struct sw_intern edited; /* row ids of the other messages that have lost a name */
+    struct sw_arena row;     /* scratch space of one row */
     struct sw_buf rest;
     struct sw_err *err;
 };
@@ -95,6 +120,40 @@ static enum sw_code set_redacted(struct eraser *g, enum statements text, int64_t
     sw_buf_clear(&g->rest);
     g->f->redact(g->f->ctx, json, &g->rest);
     return set(g, text, id, sw_buf_view(&g->rest));
+}
+
+/* Removes the erased names from *text, which is about this household. Returns true if it had any.
+ */
+static bool scrub(struct eraser *g, struct sw_str household, struct sw_str *text)
+{
+    const char *before = text->p;
+
+    *text = g->f->scrub(g->f->ctx, household, *text, &g->row);
+    return text->p != before;
+}
+
+static struct sw_str bytes_of(const int64_t *id)
+{
+    return (struct sw_str){(const char *)id, sizeof(*id)};
+}
+
+/* Stores what remains of another family's step. Its hash no longer vouches for that, so the step
+ * counts as blank, and its text moves into the data (store/record.h). */
+static enum sw_code set_edited(struct eraser *g, int64_t id, struct sw_str text, struct sw_str data)
+{
+    const struct sw_json *members = sw_stored_json(data, &g->row);
+    struct sw_jw w = {.out = &g->rest};
+
+    if (sw_json_get(members, "erased") != NULL)
+        return set(g, STEP_SET, id, data);
+    sw_buf_clear(&g->rest);
+    sw_jw_object(&w);
+    sw_jw_member_int(&w, "erased", g->f->seq);
+    sw_jw_member(&w, "edited", text);
+    if (members != NULL)
+        sw_jw_members(&w, members);
+    sw_jw_end(&w);
+    return set(g, STEP_SET, id, sw_buf_view(&g->rest));
 }
 
 /* ---- redacting single rows ---------------------------------------------------------------- */
@@ -121,39 +180,49 @@ static enum sw_code note_sent(struct eraser *g, struct sw_store_cursor *u)
 
 /* Redacts a step, and the message it records, if the step belongs to or mentions the erased
  * subject. The message is found through the step, because the row of a message about several
- * households refers to only one of their cases. */
+ * households refers to only one of their cases. Any other step loses only the names. */
 static enum sw_code redact_step(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str text = sw_get_str(u);
     struct sw_str data = sw_get_str(u);
     bool theirs = sw_get_int(u) != 0;
-    struct sw_str message = SW_STR("");
-    enum sw_code rc = SW_OK;
+    struct sw_str message =
+        sw_get_int(u) == 0 ? SW_STR("") : sw_json_text(sw_stored_json(data, &g->row), "message");
+    const int64_t message_id = sw_message_rowid(message);
+    struct sw_str actor = sw_get_str(u);
+    struct sw_str household = sw_get_str(u);
+    bool is_edited = scrub(g, household, &actor);
+    enum sw_code rc = is_edited ? set(g, ACTOR_SET, id, actor) : SW_OK;
 
-    if (sw_get_int(u) != 0) {
-        message = sw_json_text(sw_stored_json(data, &g->row), "message");
-        theirs |= message.n > 0 && sw_intern_find(&g->sent, message) != SW_NONE;
+    theirs |= message.n > 0 && sw_intern_find(&g->sent, message) != SW_NONE;
+    if (theirs || g->f->mentions(g->f->ctx, text) || g->f->mentions(g->f->ctx, data)) {
+        if (rc == SW_OK && message.n > 0)
+            rc = set(g, MESSAGE_SET, message_id, g->f->mark);
+        return rc == SW_OK ? set_redacted(g, STEP_SET, id, data) : rc;
     }
-    if (!theirs && !g->f->mentions(g->f->ctx, text) && !g->f->mentions(g->f->ctx, data))
-        return SW_OK;
-    if (message.n > 0)
-        rc = set(g, MESSAGE_SET, sw_message_rowid(message), g->f->mark);
-    return rc == SW_OK ? set_redacted(g, STEP_SET, id, data) : rc;
+    is_edited |= sw_intern_find(&g->edited, bytes_of(&message_id)) != SW_NONE;
+    is_edited |= scrub(g, household, &text);
+    is_edited |= scrub(g, household, &data);
+    return rc == SW_OK && is_edited ? set_edited(g, id, text, data) : rc;
 }
 
+/* Cancels and empties a message about the erased subject. Any other is still sent. */
 static enum sw_code redact_message(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str body = sw_get_str(u);
 
-    return sw_get_int(u) != 0 || g->f->mentions(g->f->ctx, body)
-               ? set(g, MESSAGE_SET, id, g->f->mark)
-               : SW_OK;
+    if (sw_get_int(u) != 0 || g->f->mentions(g->f->ctx, body))
+        return set(g, MESSAGE_SET, id, g->f->mark);
+    if (!scrub(g, sw_get_str(u), &body))
+        return SW_OK;
+    sw_intern_add(&g->edited, bytes_of(&id));
+    return set(g, MESSAGE_EDIT, id, body);
 }
 
-/* Redacts the latest step of case `number` that holds a digest of the case's database row. That row
- * has just been redacted, so verification would otherwise report a mismatch. */
+/* Marks as edited the latest step of case `number` that holds a digest of the case's database row.
+ * That row has just been changed, so verification would otherwise report a mismatch. */
 static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
 {
     struct sw_store_cursor u = sw_db_cursor(&g->db, CASE_LAST);
@@ -162,10 +231,11 @@ static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
     sw_put_int(&u, number);
     while (sw_cursor_next(&u)) {
         int64_t id = sw_get_int(&u);
+        struct sw_str text = sw_get_str(&u);
         struct sw_str data = sw_get_str(&u);
 
         if (sw_str_has(data, "\"row\"")) {
-            rc = set_redacted(g, STEP_SET, id, data);
+            rc = set_edited(g, id, text, data);
             break;
         }
     }
@@ -174,15 +244,43 @@ static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
 
 static enum sw_code redact_case(struct eraser *g, struct sw_store_cursor *u)
 {
+    struct sw_store_cursor edit = sw_db_cursor(&g->db, CASE_EDIT);
     int64_t number = sw_get_int(u);
     struct sw_str causes = sw_get_str(u);
-    bool theirs = sw_get_int(u) != 0;
-    enum sw_code rc;
+    bool theirs = sw_get_int(u) != 0 || g->f->mentions(g->f->ctx, causes);
+    struct sw_str household = sw_get_str(u);
+    struct sw_str place = sw_get_str(u);
+    bool is_edited = scrub(g, household, &place);
+    enum sw_code rc = SW_OK;
 
-    if (!theirs && !g->f->mentions(g->f->ctx, causes))
+    is_edited |= scrub(g, household, &causes);
+    if (is_edited) {
+        sw_put_int(&edit, number);
+        sw_put_str(&edit, causes);
+        sw_put_str(&edit, place);
+        rc = sw_cursor_run(&edit, g->err);
+    }
+    if (rc == SW_OK && theirs)
+        rc = set_redacted(g, CASE_SET, number, causes);
+    return rc == SW_OK && (theirs || is_edited) ? redact_row_digest(g, number) : rc;
+}
+
+/* Removes the erased names from a note or address that a pseudonym stands for. The subject's own
+ * values are deleted later, when no input refers to them any more. */
+static enum sw_code redact_value(struct eraser *g, struct sw_store_cursor *u)
+{
+    int64_t id = sw_get_int(u);
+    struct sw_str token = sw_get_str(u);
+    struct sw_str value = sw_get_str(u);
+    struct sw_store_cursor edit;
+
+    if (token.n == 0 || token.p[0] != SW_PERSONAL_TEXT || !scrub(g, SW_STR(""), &value))
         return SW_OK;
-    rc = set_redacted(g, CASE_SET, number, causes);
-    return rc == SW_OK ? redact_row_digest(g, number) : rc;
+    edit = sw_db_cursor(&g->db, VALUE_SET);
+    sw_put_int(&edit, id);
+    sw_put_str(&edit, value);
+    sw_put_blob(&edit, token);
+    return sw_cursor_run(&edit, g->err);
 }
 
 static enum sw_code redact_task(struct eraser *g, struct sw_store_cursor *u)
@@ -200,7 +298,7 @@ static enum sw_code drop_rejected(struct eraser *g, struct sw_store_cursor *u)
     int64_t id = sw_get_int(u);
     struct sw_str text = sw_get_str(u);
 
-    return g->f->mentions(g->f->ctx, text) || g->f->mentions(g->f->ctx, sw_get_str(u))
+    return g->f->mentions(g->f->ctx, text) || g->f->is_theirs(g->f->ctx, sw_get_str(u))
                ? set(g, REFUSED_DROP, id, SW_STR(""))
                : SW_OK;
 }
@@ -224,15 +322,15 @@ static enum sw_code redact_reply(struct eraser *g, struct sw_store_cursor *u)
                                                         : SW_OK;
 }
 
-/* The tables that an erasure scans, in order, each with the function that redacts one row. Cases
- * come last, because the other scans use them to find the household's rows. */
+/* The tables that have rules of their own, in order, each with the function that redacts one row.
+ * Cases come last, because the other scans use them to find the household's rows. */
 static const struct {
     enum statements rows;
     enum sw_code (*redact)(struct eraser *g, struct sw_store_cursor *u);
 } tables[] = {
-    {LOG, redact_input},        {SENT, note_sent},    {STEPS, redact_step},
-    {MESSAGES, redact_message}, {TASKS, redact_task}, {REFUSED, drop_rejected},
-    {REPLIES, redact_reply},    {CASES, redact_case},
+    {LOG, redact_input},     {SENT, note_sent},      {MESSAGES, redact_message},
+    {STEPS, redact_step},    {TASKS, redact_task},   {REFUSED, drop_rejected},
+    {REPLIES, redact_reply}, {VALUES, redact_value}, {CASES, redact_case},
 };
 
 static enum sw_code scan_table(struct eraser *g, size_t table)
@@ -240,14 +338,69 @@ static enum sw_code scan_table(struct eraser *g, size_t table)
     struct sw_store_cursor u = sw_db_cursor(&g->db, (int)tables[table].rows);
     enum sw_code rc = SW_OK;
 
-    if (tables[table].rows != TASKS && tables[table].rows != REFUSED &&
-        tables[table].rows != REPLIES)
+    if (strstr(statements[tables[table].rows], "?1") != NULL)
         sw_put_str(&u, g->f->households);
     while (rc == SW_OK && sw_cursor_next(&u)) {
         rc = tables[table].redact(g, &u);
         sw_arena_reset(&g->row);
     }
     return sw_cursor_finish(&u, rc, g->err);
+}
+
+/* ---- free text ---------------------------------------------------------------------------- */
+
+/* Removes the erased names from every value of an encrypted column. Of a primary key with several
+ * columns only the first is used; the old value, with its unique nonce, then identifies the row. */
+static enum sw_code scrub_column(struct eraser *g, const struct sw_sealed_column *c)
+{
+    enum { READ, WRITE };
+    enum { KEY, STORED, TEXT };
+    struct sw_arena arena = {0};
+    const char *const sql[] = {
+        [READ] = sw_arena_printf(
+                     &arena, "SELECT %s, %s, unseal('%s.%s', %s)%s FROM %s WHERE length(%s) > 0",
+                     c->key, c->name, c->table, c->name, c->name,
+                     c->has_household ? ", household" : "", c->table, c->name)
+                     .p,
+        [WRITE] = sw_arena_printf(&arena,
+                                  "UPDATE %s SET %s = seal('%s.%s', ?3) WHERE %s = ?1 AND %s = ?2",
+                                  c->table, c->name, c->table, c->name, c->key, c->name)
+                      .p};
+    struct sw_db db = sw_db_view(&g->db, sql, SW_COUNTOF(sql));
+    struct sw_store_cursor u = sw_db_cursor(&db, READ);
+    enum sw_code rc = SW_OK;
+
+    while (rc == SW_OK && sw_cursor_next(&u)) {
+        struct sw_str text;
+
+        u.next = TEXT;
+        text = sw_get_str(&u);
+        if (scrub(g, c->has_household ? sw_get_str(&u) : SW_STR(""), &text)) {
+            struct sw_store_cursor edit = sw_db_cursor(&db, WRITE);
+
+            sw_put_cell(&edit, u.cell[KEY]);
+            sw_put_cell(&edit, u.cell[STORED]);
+            sw_put_str(&edit, text);
+            rc = sw_cursor_run(&edit, g->err);
+        }
+        sw_arena_reset(&g->row);
+    }
+    rc = sw_cursor_finish(&u, rc, g->err);
+    sw_db_end_view(&db);
+    sw_arena_free(&arena);
+    return rc;
+}
+
+static enum sw_code scrub_columns(struct eraser *g)
+{
+    struct sw_sealed_column c;
+    enum sw_code rc = SW_OK;
+
+    for (size_t i = 0; rc == SW_OK && sw_sealed_column(i, &c); i++) {
+        if (!c.has_own_erasure)
+            rc = scrub_column(g, &c);
+    }
+    return rc;
 }
 
 /* ---- persisted decisions ------------------------------------------------------------------ */
@@ -264,26 +417,24 @@ static enum sw_code run_on_households(struct eraser *g, const char *sql, const c
 }
 
 #define PREFIXED_IDS "(SELECT ?3 || value FROM json_each(?1))"
+/* The number of erased households on which a review item holds an effect. */
+#define THEIR_EFFECTS                                                                              \
+    "(SELECT count(DISTINCT subject) FROM held_effect WHERE item = review_item.number AND "        \
+    "subject IN " PREFIXED_IDS ")"
 
-/* Removes the erased household ids from column `i` of table `s`. If the column is part of the
- * primary key, the matching rows are deleted. Otherwise the id is replaced by its placeholder. */
+/* Deletes the rows of table `s` that have an erased household in column `i`. */
 static enum sw_code erase_in_column(struct eraser *g, const struct sw_persisted_shape *s, size_t i)
 {
-    const char *column = s->column[i].name;
     struct sw_buf sql = {0};
     enum sw_code rc;
 
-    if (i < s->keys)
-        sw_buf_printf(&sql, "DELETE FROM %s", s->name);
-    else
-        sw_buf_printf(&sql, "UPDATE %s SET %s = ?3 || ?2", s->name, column);
-    sw_buf_printf(&sql, " WHERE %s IN " PREFIXED_IDS, column);
+    sw_buf_printf(&sql, "DELETE FROM %s WHERE %s IN " PREFIXED_IDS, s->name, s->column[i].name);
     rc = run_on_households(g, sql.p, s->column[i].household_prefix);
     sw_buf_free(&sql);
     return rc;
 }
 
-/* Removes the ids of erased households from all tables of the engine's stored decisions.
+/* Deletes the rows of erased households from all tables of the engine's stored decisions.
  * sw_persisted_shape() says which columns hold household ids, so a new table needs no change
  * here. */
 static enum sw_code erase_ids(struct eraser *g)
@@ -301,21 +452,26 @@ static enum sw_code erase_ids(struct eraser *g)
 }
 
 /* Erases whole households from the engine's tables. Only their cases, which are closed here, and
- * their silences remain, under a placeholder id. */
+ * their silences remain, under a placeholder id. A review item that also lists others goes on
+ * waiting. */
 static enum sw_code erase_household(struct eraser *g)
 {
     static const char *const sql[] = {
-        "DELETE FROM own_event WHERE household IN " THEIR_IDS,
-        "UPDATE silence SET reason = '' WHERE household IN " THEIR_IDS,
+        ("UPDATE review_item SET count = count - " THEIR_EFFECTS " WHERE " THEIR_EFFECTS " > 0"),
+        ("DELETE FROM review_item WHERE count <= 0 AND " THEIR_EFFECTS " > 0"),
+        ("DELETE FROM held_effect WHERE item NOT IN (SELECT number FROM review_item"
+         " WHERE coalesce(household, '') NOT IN " THEIR_IDS ")"),
+        "UPDATE silence SET household = ?2, reason = '' WHERE household IN " THEIR_IDS,
         ("UPDATE cases SET closed = (SELECT today FROM county), state = 'closed', wakes = NULL,"
          " clock_runs = 0, due = 0, new_alert = 0"
          " WHERE state <> 'closed' AND household IN " THEIR_IDS),
-        "UPDATE cases SET household = ?2 WHERE household IN " THEIR_IDS,
+        "UPDATE cases SET household = ?2, subject = 'household/' || ?2 WHERE household "
+        "IN " THEIR_IDS,
     };
     enum sw_code rc = SW_OK;
 
     for (size_t i = 0; rc == SW_OK && i < SW_COUNTOF(sql); i++)
-        rc = run_on_households(g, sql[i], "");
+        rc = run_on_households(g, sql[i], "household/");
     return rc == SW_OK ? erase_ids(g) : rc;
 }
 
@@ -327,16 +483,21 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
     for (int text = NOTICES; rc == SW_OK && text <= SALTS; text++) {
         struct sw_store_cursor u = sw_db_cursor(&g.db, text);
 
-        sw_put_str(&u, text == APPLICATIONS ? f->applications : f->households);
+        sw_put_str(&u, text == APPLICATIONS ? f->applications
+                       : text == REPORTS    ? f->reports
+                                            : f->households);
         rc = sw_cursor_run(&u, err);
     }
     for (size_t t = 0; rc == SW_OK && t < SW_COUNTOF(tables); t++)
         rc = scan_table(&g, t);
     if (rc == SW_OK && f->renamed.n > 0)
         rc = erase_household(&g);
+    if (rc == SW_OK)
+        rc = scrub_columns(&g);
     if (rc == SW_OK && f->check != NULL)
         rc = sw_store_check_erasure(db, f, err);
     sw_intern_free(&g.sent);
+    sw_intern_free(&g.edited);
     sw_arena_free(&g.row);
     sw_db_end_view(&g.db);
     sw_buf_free(&g.rest);

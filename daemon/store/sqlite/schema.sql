@@ -7,9 +7,15 @@
 -- zone. A flag is 0 or 1. In the engine's columns, NULL means "never" or "none".
 -- The log has no index, because every index would slow down ingestion.
 --
--- Except in `meta`, a column of type ANY is encrypted (../keyring.h), and the comments describe its
--- decrypted value. Every page has a checksum (page_sums.c), so another program may read this database,
--- but whatever it writes counts as damage.
+-- TEXT is only for ids and codes. Free text has the type ANY. Except in `meta`, such a column is
+-- encrypted, and an erasure removes the erased names from it; the comments describe its decrypted
+-- value. sealed.awk lists these columns for the program, and reads two tags after the type:
+--
+--   /* hashed */       a hash vouches for the value, so ../sql/erase.c has a rule of its own for it
+--   /* bound to C */   the value is decrypted with its row's column C, and also has its own rule
+--
+-- Every page has a checksum (page_sums.c), so another program may read this database, but whatever
+-- it writes counts as damage.
 
 -- ---- The log and the database itself ------------------------------------------------------------
 
@@ -56,7 +62,7 @@ CREATE TABLE event (
     seq  INTEGER PRIMARY KEY, -- position in the log, from 1
     now  INTEGER NOT NULL,    -- the county's time at which the input was applied
     kind INTEGER NOT NULL,    -- enum sw_input_kind, which also describes `body`
-    body ANY NOT NULL         -- pseudonymised text
+    body ANY /* bound to seq */ NOT NULL -- pseudonymised text
 ) STRICT;
 
 -- The names, identity numbers, phones, addresses and village groups that pseudonyms stand for. A row
@@ -66,7 +72,7 @@ CREATE TABLE event (
 CREATE TABLE identity (
     id    INTEGER PRIMARY KEY,
     token BLOB NOT NULL, -- the kind (enum sw_personal) and the 12 bytes of the pseudonym's HMAC
-    value ANY NOT NULL
+    value ANY /* bound to token */ NOT NULL
 ) STRICT;
 
 -- The retention purges, one row per month in which rows were deleted. It accounts for the gaps in
@@ -82,7 +88,7 @@ CREATE TABLE purge (
 -- cite for their words are here too (struct sw_legend_row). No row is ever changed or deleted.
 CREATE TABLE bundle (
     digest TEXT PRIMARY KEY,
-    body   ANY NOT NULL
+    body   ANY /* hashed */ NOT NULL
 ) STRICT;
 
 -- One row for each time that a ruleset became active.
@@ -324,20 +330,20 @@ CREATE TABLE cases (
     number        INTEGER PRIMARY KEY,        -- the number by which people refer to the case
     household     TEXT NOT NULL,              -- household id; empty for a case about an area
     area          TEXT NOT NULL,              -- area code
-    place         ANY NOT NULL,               -- name of the place, for lists
-    name          ANY NOT NULL,               -- pseudonym of the head's name, for lists
+    place         ANY /* hashed */ NOT NULL,  -- name of the place, for lists
+    name          ANY /* hashed */ NOT NULL,  -- pseudonym of the head's name, for lists
     state         TEXT NOT NULL,
     level         TEXT NOT NULL,
     outcome       TEXT NOT NULL,
     owner         TEXT NOT NULL,              -- cadre id; empty if there is no owner
-    causes        ANY NOT NULL,               -- JSON array of {rule, label, points, text}
+    causes        ANY /* hashed */ NOT NULL,  -- JSON array of {rule, label, points, text}
     rules         TEXT NOT NULL,              -- digest of the ruleset that evaluated it last
     score         REAL NOT NULL,
     opened        INTEGER NOT NULL,
     updated       INTEGER NOT NULL,
     due           INTEGER NOT NULL DEFAULT 0, -- the deadline shown in lists; 0 if there is none
     -- for the content hashes of its steps; deleted with their content
-    salt          ANY NOT NULL DEFAULT x'',
+    salt          ANY /* hashed */ NOT NULL DEFAULT x'',
     subject       TEXT,                       -- household/ID or area/CODE
     deadline      INTEGER,                    -- the engine's own copy of the deadline
     wakes         INTEGER,                    -- next time at which the case's timer fires
@@ -406,10 +412,10 @@ CREATE TABLE step (
     number  INTEGER NOT NULL REFERENCES cases(number),
     at      INTEGER NOT NULL,
     kind    TEXT NOT NULL,              -- such as raised, risen, eased or replied
-    actor   ANY NOT NULL,               -- cadre, feed or "engine"
-    text    ANY NOT NULL,
+    actor   ANY /* hashed */ NOT NULL,  -- cadre, feed or "engine"
+    text    ANY /* hashed */ NOT NULL,
     seq     INTEGER NOT NULL DEFAULT 0, -- the input that caused the step
-    data    ANY NOT NULL DEFAULT '',    -- evidence as a JSON object; may be empty
+    data    ANY /* hashed */ NOT NULL DEFAULT '', -- evidence as a JSON object; may be empty
     hash    BLOB NOT NULL DEFAULT x'',  -- chains the steps of one case
     link    BLOB NOT NULL DEFAULT x'',  -- chains all steps
     content BLOB NOT NULL DEFAULT x''   -- salted hash of actor, text and data
@@ -547,8 +553,8 @@ CREATE TABLE message (
     number        INTEGER REFERENCES cases(number), -- the first case that it is about, or NULL
     kind          TEXT NOT NULL,             -- such as alert, rise or withdrawn
     gateway       TEXT NOT NULL,
-    receiver      ANY NOT NULL,              -- pseudonym of a phone; empty for a webhook
-    body          ANY NOT NULL,              -- text, or a webhook's JSON; "~N" once redacted
+    receiver      ANY /* hashed */ NOT NULL, -- pseudonym of a phone; empty for a webhook
+    body          ANY /* hashed */ NOT NULL, -- text, or a webhook's JSON; "~N" once redacted
     created       INTEGER NOT NULL,
     expires       INTEGER NOT NULL,
     -- 0 pending, 1 sending, 2 final

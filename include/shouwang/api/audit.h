@@ -35,7 +35,8 @@ struct sw_str sw_audit_author(struct sw_call *call);
  * and for the account of this process, which could change the database anyway. */
 struct sw_str sw_audit_local_account(struct sw_call *call, uid_t uid, struct sw_str sudo_user);
 /* Returns `subject` in the form in which audit records store it. The id of a household or person is
- * replaced by a keyed hash, so that the records do not name it after an erasure. */
+ * replaced by a keyed hash, so that the records do not name it after an erasure. So is a subject
+ * that may be free text, because subjects are not encrypted. */
 struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject);
 /* Queues a record that the caller viewed `subject`, unless the last hour already has one. */
 void sw_audit_view(struct sw_call *call, struct sw_str subject);

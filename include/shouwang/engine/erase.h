@@ -4,6 +4,9 @@
  * personal data, in the transaction of the request, and the county is then loaded again from the
  * rewritten log. A struct sw_erasure computes the remainder of each text.
  *
+ * The subject's own texts are deleted. Every other text loses only the subject's names, ids and
+ * phones. An applicant's name is not searched for, because anybody can apply under any word.
+ *
  * An erased household is renamed after the number of the input that erased it, such as "~412". Two
  * things remain of it, without any facts: that a department reported an event, because batches are
  * counted; and the area, level, rules and outcome of its cases, for the statistics. */
@@ -39,15 +42,15 @@ struct sw_erasure_extent {
     uint32_t household; /* the index in the register, or SW_NONE for an applicant */
     struct sw_str name; /* the pseudonym of the member or applicant; empty for a whole household */
     uint32_t members, events, cases, applications;
+    /* The number of a waiting application that has a name of the family but is not erased, or 0. */
+    uint32_t similar_application;
 };
 /* Counts what would be erased. The events are those that the household's history still holds. */
 struct sw_erasure_extent sw_erasure_extent(const struct sw_erasure *x);
 
-/* Returns the pseudonym under which the register would hold a person's name. */
-typedef struct sw_str sw_name_token(void *ctx, struct sw_str name, struct sw_arena *arena);
-/* Gives the erasure a function that computes the pseudonym of a name, so that it can recognise the
- * erased persons' names in replies. The engine has no key to compute pseudonyms itself. */
-void sw_erasure_set_tokens(struct sw_erasure *x, sw_name_token *token_of, void *ctx);
+/* Searches the register for namesakes, and then for the applications and reports that give only a
+ * name. This takes too long for the event loop. Call it once, before the functions below. */
+void sw_erasure_find_names(struct sw_erasure *x);
 
 /* Returns the erasure request as it is to be logged, with hashes in place of the erased ids. The
  * string is valid until the erasure is freed. */
@@ -58,6 +61,8 @@ struct sw_str sw_erasure_body(const struct sw_erasure *x);
 struct sw_str sw_erasure_households(const struct sw_erasure *x);
 /* Returns a JSON array with the numbers, as strings, of the applications to delete. */
 struct sw_str sw_erasure_applications(const struct sw_erasure *x);
+/* Returns the same for the review items whose text is by or about the erased subject. */
+struct sw_str sw_erasure_reports(const struct sw_erasure *x);
 /* Returns the placeholder id that the erased household gets, such as "~412", or an empty string if
  * only one person is erased. */
 struct sw_str sw_erasure_renamed(const struct sw_erasure *x);
@@ -72,6 +77,12 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
 /* Checks whether a text contains an id of the erased subject, or the words by which a message
  * names the erased family or person. */
 bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text);
+/* Checks whether a rejected input, which may be malformed, is about the erased subject. */
+bool sw_erasure_owns(struct sw_erasure *x, struct sw_str body);
+/* Returns a text or JSON document without the erased names, ids and phones, which is `text` itself
+ * if it has none. `household` is the id of the household that it is about, or empty. */
+struct sw_str sw_erasure_scrub(const struct sw_erasure *x, struct sw_str household,
+                               struct sw_str text, struct sw_arena *arena);
 /* Appends to `out` a copy of `json` with only the members that the statistics need. `json` is the
  * data of a step, or a case's list of reasons. `seq` is the input that ordered the erasure, or 0 if
  * the data is purged because its retention period has ended. */

@@ -129,11 +129,14 @@ struct sw_retention_limit {
  * the file. A server's files are rewritten the next night. */
 struct sw_store_erasure {
     void *ctx;
+    int64_t seq; /* the input that orders the erasure */
     /* JSON array of the ids of the households from whose cases this erasure removes personal
      * data */
     struct sw_str households;
     /* JSON array of the numbers, as strings, of the applications to delete */
     struct sw_str applications;
+    /* the same for the review items whose text is by or about the erased subject */
+    struct sw_str reports;
     /* placeholder id that replaces an erased household's id; empty if only one person is erased */
     struct sw_str renamed;
     /* the placeholder text that is stored in place of each text that the erasure deletes */
@@ -144,6 +147,12 @@ struct sw_store_erasure {
     bool (*input)(void *ctx, const struct sw_input *in, bool has_step, struct sw_buf *out);
     /* Returns true if `text` mentions the erased person or household. */
     bool (*mentions)(void *ctx, struct sw_str text);
+    /* Returns true if a rejected input is about the erased person or household. */
+    bool (*is_theirs)(void *ctx, struct sw_str body);
+    /* Returns a text or JSON document without the erased names, ids and phones, which is `text`
+     * itself if it has none. `household` is the id of the household that it is about, or empty. */
+    struct sw_str (*scrub)(void *ctx, struct sw_str household, struct sw_str text,
+                           struct sw_arena *arena);
     /* Writes to `out` what may remain of `json`, a step's data or a case's causes, after the
      * erasure. */
     void (*redact)(void *ctx, struct sw_str json, struct sw_buf *out);

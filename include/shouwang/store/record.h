@@ -54,7 +54,8 @@ bool sw_seal_read(struct sw_str hex, struct sw_seal *out);
 
 /* Returns true if the step's content has been deleted: its text is empty, and either actor and data
  * are empty too, or the data names the input that erased it. No step is blank when it is first
- * written. */
+ * written. If a step has lost only another family's name, the data's member "edited" has the rest
+ * of its text. Pages show that with a warning, but no hash or proof vouches for it. */
 bool sw_step_is_blank(const struct sw_step_row *step);
 
 /* A case step together with its position among all stored steps and its stored hashes. */
