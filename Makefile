@@ -97,7 +97,7 @@ $(B)/tests/unit/base_memory: $(wipe)
 # it can simulate upgrades.
 scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
-player := $(call obj,$(addprefix tests/scenario/,play.c postgres.c operations.c register_lines.c refused_lines.c proposal_lines.c review_lines.c income_lines.c identified.c program.c compiled.c) tests/crash/fault_vfs.c) \
+player := $(call obj,$(addprefix tests/scenario/,play.c postgres.c operations.c register_lines.c refused_lines.c review_lines.c income_lines.c identified.c program.c compiled.c) tests/crash/fault_vfs.c) \
           $(B)/libedge.a $(B)/libshouwang.a
 $(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_bundle_unpack,--wrap=sw_rules_fingerprint,--wrap=nanosleep,--wrap=PQconsumeInput
 $(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)

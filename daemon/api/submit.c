@@ -18,7 +18,7 @@ struct queued_event {
     struct queued_event *next;
     struct sw_submission *submission;
     struct sw_str id, subject, body, author;
-    struct sw_str proposer; /* see sw_offer.proposer */
+    bool has_pseudonyms;
 };
 
 /* The events that one call submits to the engine, and their progress. It is allocated in the call's
@@ -201,9 +201,12 @@ static struct sw_str proposal_key(struct sw_call *call)
     return event_id(call, request_text(call));
 }
 
-uint64_t sw_call_proposal(struct sw_call *call)
+const struct sw_review_item *sw_call_proposal(struct sw_call *call)
 {
-    return sw_proposal_id(sw_call_engine(call), sw_call_party(call), proposal_key(call));
+    const struct sw_engine *e = sw_call_engine(call);
+
+    return sw_review_find_key(e, SW_STAFF_REVIEW,
+                              sw_staff_review_key(e, sw_call_author(call), proposal_key(call)));
 }
 
 void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subject,
@@ -212,7 +215,7 @@ void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subje
     struct sw_str key = proposal_key(call);
     struct queued_event *event = queue_event(call, type, subject, data);
 
-    event->proposer = sw_call_party(call);
+    event->has_pseudonyms = true;
     event->body = sw_arena_printf(&call->arena, "{\"" SW_PROPOSAL_KEY "\":\"%s\",%s", key.p,
                                   event->body.p + 1);
 }
@@ -355,8 +358,7 @@ static bool offer_events(struct sw_api *api, struct sw_submission *s)
                                        .kind = SW_IN_EVENT,
                                        .body = s->unsent->body,
                                        .author = s->unsent->author,
-                                       .has_pseudonyms = s->unsent->proposer.n > 0,
-                                       .proposer = s->unsent->proposer};
+                                       .has_pseudonyms = s->unsent->has_pseudonyms};
 
         s->unacknowledged++;
         if (!sw_service_push(api->service, &offer)) {

@@ -17,7 +17,6 @@
     NOUN(erasure)                                                                                  \
     NOUN(staff)                                                                                    \
     NOUN(staff_access)                                                                             \
-    NOUN(proposal)                                                                                 \
     NOUN(backlog)                                                                                  \
     NOUN(match)                                                                                    \
     NOUN(silence)                                                                                  \

@@ -34,7 +34,6 @@ const struct cli_noun cli_nouns[] = {
     {"task", N_("Visits and checks that are not cases"), NULL},
     {"application", N_("Families' own requests for help"), NULL},
     {"staff", N_("Cadres, their roles and their absences"), NULL},
-    {"proposal", N_("Changes of staff that wait for a second person"), NULL},
     {"backlog", N_("Cases that wait for their turn after go-live"), NULL},
     {"match", N_("Events whose person has to be identified"), NULL},
 

@@ -11,6 +11,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/engine/held_events.h>
 #include <shouwang/engine/household.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/model/imported.h>
@@ -533,9 +534,8 @@ static const struct handler {
     {TYPE(SW_IMPORT_BEGIN), sw_import_begin, 0},
     {TYPE(SW_IMPORT_RETRACT), apply_retraction, IS_ACT},
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
-    {TYPE(SW_PROPOSAL_APPROVE), sw_proposal_decide, 0},
-    {TYPE(SW_PROPOSAL_DECLINE), sw_proposal_decide, 0},
-    {TYPE(SW_PROPOSAL_STEP), sw_proposal_step, 0},
+    {TYPE(SW_HELD_APPLY), sw_held_step, 0},
+    {TYPE(SW_HELD_DISCARD), sw_held_step, 0},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_REVIEW_APPROVE), sw_review_decide, IS_ONCE},
     {TYPE(SW_REVIEW_DECLINE), sw_review_decide, IS_ONCE},

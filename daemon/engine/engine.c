@@ -58,7 +58,6 @@ void sw_engine_free(struct sw_engine *e)
     sw_ruleset_free(e->rules);
     sw_ruleset_free(e->pipeline->next_rules);
     free(e->pipeline->deferred.at);
-    sw_proposals_free(e);
     free(e->pipeline);
     sw_search_index_free(e->search);
     sw_reviews_free(e->reviews);

@@ -45,7 +45,6 @@ struct sw_pipeline {
     /* The household that the last input evaluated, if it has so many events that its next ones
      * should be evaluated together at the end of the commit; otherwise SW_NONE. */
     uint32_t evaluated;
-    SW_ROWS(struct sw_proposal) proposals; /* the proposed changes of staff, the oldest first */
 };
 
 /* ---- apply.c ------------------------------------------------------------------------------ */
@@ -62,28 +61,31 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
 
 /* ---- staff.c and staff_text.c ------------------------------------------------------------- */
 
-/* Applies a change of staff or the move of an area, or holds it if it is proposed. */
-enum sw_verdict sw_staff_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies SW_PROPOSAL_APPROVE or SW_PROPOSAL_DECLINE. */
-enum sw_verdict sw_proposal_decide(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies SW_PROPOSAL_STEP. */
-enum sw_verdict sw_proposal_step(struct sw_engine *e, const struct sw_envelope *env);
-/* Frees all proposals. */
-void sw_proposals_free(struct sw_engine *e);
-/* Saves the proposals to a snapshot, or loads them from one. */
-void sw_proposals_walk(struct sw_walk *w, struct sw_engine *e);
-/* Mixes the proposals into the digest of facts. */
-void sw_proposals_fold(uint64_t *digest, const struct sw_engine *e);
+struct sw_held_batch;
 
-/* The description of a proposed change. The texts are those of struct sw_proposal_row. */
+/* Applies a change of staff or the move of an area, or holds it for approval. */
+enum sw_verdict sw_staff_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies `env`, the next event of an approved batch, and collects its consequences in *all.
+ * Returns false if it has to be skipped. */
+bool sw_staff_apply_held(struct sw_engine *e, const struct sw_held_batch *batch,
+                         const struct sw_envelope *env, struct sw_changed *all);
+/* Reassigns all open cases if the changes collected in *all require it. */
+void sw_staff_follow(struct sw_engine *e, const struct sw_changed *all);
+
+/* The description of a proposed change. The texts are those of struct sw_held_event. */
 struct sw_staff_text {
     enum sw_staff_change kind;
     struct sw_str text, person, role;
 };
-/* Describes a change that sw_staff_check() has accepted, and that is about to join the proposal
- * `p`. The texts are in the engine's arena. */
-struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_proposal *p,
+/* Describes a change that sw_staff_check() has accepted, and that has just joined `batch`.
+ * The texts are in the engine's arena. */
+struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_held_batch *batch,
                                        const struct sw_row_change *change);
+
+/* ---- held_steps.c ------------------------------------------------------------------------- */
+
+/* Applies SW_HELD_APPLY or SW_HELD_DISCARD. */
+enum sw_verdict sw_held_step(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- ticks.c ------------------------------------------------------------------------------ */
 

@@ -6,6 +6,7 @@
  * since another version may read the same facts differently. It is discarded if any of these
  * differs. The store protects the bytes with a checksum. */
 #include "engine/pipeline.h"
+#include "engine/state/held_events.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/version.h>
 
@@ -68,7 +69,7 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
     sw_replies_walk(w, e->replies);
     sw_submissions_walk(w, e->submissions);
     sw_feeds_walk(w, e->feeds, e->rules->schema);
-    sw_proposals_walk(w, e);
+    sw_held_walk(w, e);
     sw_evaluator_walk(w, e);
 }
 
@@ -242,6 +243,6 @@ uint64_t sw_engine_facts(const struct sw_engine *e)
     sw_fold_history(&digest, &r->erased);
     sw_replies_fold(&digest, e);
     sw_feeds_fold(&digest, e);
-    sw_proposals_fold(&digest, e);
+    sw_held_fold(&digest, e);
     return digest;
 }

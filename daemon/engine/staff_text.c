@@ -1,6 +1,7 @@
 /* staff_text.c - says in Chinese what a proposed change of staff would do. The approver decides on
  * these words, so places and roles come from the register and never from a team's name. */
 #include "engine/pipeline.h"
+#include "engine/state/held_events.h"
 #include <shouwang/base/utf8.h>
 
 /* ---- roles -------------------------------------------------------------------------------- */
@@ -40,7 +41,7 @@ struct sw_str sw_post_label(const struct sw_engine *e, uint32_t area, struct sw_
 
 struct wording {
     struct sw_engine *e;
-    const struct sw_proposal *proposal;
+    const struct sw_held_batch *proposal;
     const struct sw_row_change *change;
     struct sw_buf text;
     struct sw_staff_text *out;
@@ -63,13 +64,13 @@ static struct sw_str text_of(const struct wording *w, const char *field)
 }
 
 /* Returns the proposal's row about this cadre or team, or NULL. */
-static const struct sw_proposal_row *proposed(const struct wording *w, const char *kind,
-                                              struct sw_str id)
+static const struct sw_held_event *proposed(const struct wording *w, const char *kind,
+                                            struct sw_str id)
 {
     uint32_t row = sw_intern_find(&w->proposal->subjects,
                                   sw_arena_printf(&w->e->arena, "%s/%.*s", kind, SW_STR_ARG(id)));
 
-    return row == SW_NONE ? NULL : &w->proposal->rows.at[row];
+    return row == SW_NONE ? NULL : &w->proposal->events.at[row];
 }
 
 static struct sw_str with_phone(struct sw_engine *e, struct sw_str name, struct sw_str phone)
@@ -89,7 +90,7 @@ static struct sw_str registered_person(struct sw_engine *e, uint32_t cadre)
 /* Returns the name and phone that the cadre in this field will have after the proposal. */
 static struct sw_str person_in(const struct wording *w, const char *field)
 {
-    const struct sw_proposal_row *row = proposed(w, "cadre", text_of(w, field));
+    const struct sw_held_event *row = proposed(w, "cadre", text_of(w, field));
 
     return row != NULL ? sw_intern_text(&w->proposal->texts, row->person)
                        : registered_person(
@@ -206,7 +207,7 @@ static struct sw_str duty_of(struct sw_engine *e, const struct sw_assignment *a)
 static void read_assignment(struct wording *w, struct sw_str *duty, struct sw_str *person)
 {
     const struct sw_registry *r = &w->e->registry;
-    const struct sw_proposal_row *row = proposed(w, "team", text_of(w, "team"));
+    const struct sw_held_event *row = proposed(w, "team", text_of(w, "team"));
     uint32_t team = sw_intern_find(&r->team_id, text_of(w, "team"));
     struct sw_value area = value_of(w, "area");
 
@@ -281,7 +282,7 @@ static enum sw_staff_change put_area(struct wording *w)
     return SW_CHANGE_AREA;
 }
 
-struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_proposal *p,
+struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_held_batch *batch,
                                        const struct sw_row_change *change)
 {
     static enum sw_staff_change (*const put[SW_ENTITIES])(struct wording *) = {
@@ -291,7 +292,7 @@ struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_prop
         [SW_EASSIGNMENT] = put_assignment,
         [SW_EABSENCE] = put_absence};
     struct sw_staff_text out = {.person = SW_STR(""), .role = SW_STR("")};
-    struct wording w = {.e = e, .proposal = p, .change = change, .out = &out};
+    struct wording w = {.e = e, .proposal = batch, .change = change, .out = &out};
 
     out.kind = put[change->entity](&w);
     out.text = sw_buf_move(&w.text, &e->arena);

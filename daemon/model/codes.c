@@ -203,11 +203,12 @@ static enum sw_refusal add_code(struct sw_registry_change *c, uint32_t place)
     struct sw_registry *r = c->r;
     uint32_t parent = parent_of(c);
     enum sw_refusal rc = check_place(c, place, parent);
+    const struct sw_str author = sw_json_text(c->in->whole, SW_AUTHOR);
     uint32_t n;
 
     /* Refuse a proposed move to a higher level, because the holders of the area's posts would gain
      * that level's permissions. */
-    if (sw_json_get(c->in->whole, SW_PROPOSER) != NULL &&
+    if (author.n > 0 && !sw_str_is(author, "operator") &&
         depth_of(r, parent) < depth_of(r, r->area[place].parent))
         return sw_change_conflict(
             c, _("parent: only the operator can move an area to a higher level"));

@@ -1,4 +1,4 @@
-/* staff.c - recognises and marks the events that change staff, and computes entries' versions. */
+/* staff.c - recognises the events that change staff, and computes entries' versions. */
 #include <shouwang/model/staff.h>
 
 bool sw_is_staff_type(struct sw_str type)
@@ -12,30 +12,10 @@ bool sw_is_staff_type(struct sw_str type)
     return false;
 }
 
-bool sw_staff_mark(const struct sw_registry *r, struct sw_str *event, struct sw_str proposer,
-                   struct sw_arena *arena)
+bool sw_is_direct_assignment(const struct sw_envelope *in)
 {
-    struct sw_buf text = {0};
-    struct sw_jw w = {.out = &text};
-    struct sw_envelope in;
-    struct sw_err err;
-
-    /* Most events need not be parsed. A backslash could hide the type from a plain search. */
-    if ((!sw_str_has(*event, "registry.") && !sw_str_has(*event, "\\")) ||
-        sw_envelope_read(arena, *event, &in, &err) != SW_ACCEPTED ||
-        (!sw_is_staff_type(in.type) && !sw_str_is(in.type, "registry.area")))
-        return false;
-    sw_jw_object(&w);
-    for (const struct sw_json *m = in.whole->first; m != NULL; m = m->next) {
-        if (sw_str_is(m->key, SW_PROPOSER))
-            continue;
-        sw_jw_key_str(&w, m->key);
-        sw_jw_value(&w, m);
-    }
-    sw_jw_member(&w, SW_PROPOSER, proposer);
-    sw_jw_end(&w);
-    *event = sw_buf_move(&text, arena);
-    return sw_is_staff_type(in.type) || sw_is_area_move(r, &in);
+    return sw_str_is(in->type, "registry.assignment") &&
+           (sw_str_is(in->source, "pages") || sw_str_is(in->source, "api"));
 }
 
 /* Returns a hash of a text of the register. The text's id cannot be used instead, since ids change

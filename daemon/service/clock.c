@@ -14,7 +14,7 @@
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
-#include <shouwang/engine/staff.h>
+#include <shouwang/engine/held_events.h>
 
 #define HOUR (3600 * SW_SECOND)
 #define DAY  (24 * HOUR)
@@ -146,7 +146,7 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
         bool first = sw_engine_day(p->engine) == SW_DAY_NEVER;
         sw_time next =
             first ? sw_zone_midnight(zone, sw_zone_day(zone, now)) : sw_engine_next(p->engine);
-        struct sw_str step = sw_proposal_next_step(p->engine, &p->open->arena);
+        struct sw_str step = sw_held_next_step(p->engine, &p->open->arena);
 
         if (next <= now || step.n > 0) {
             if (p->conf.loop != NULL && p->with_writer >= PIPELINE &&

@@ -14,9 +14,9 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/delivery_status.h>
+#include <shouwang/engine/held_events.h>
 #include <shouwang/engine/review.h>
 #include <shouwang/model/references.h>
-#include <shouwang/model/staff.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
@@ -479,6 +479,16 @@ static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *
     return verdict;
 }
 
+/* Takes the first step for held events whose item the last input has ended, so that the step is in
+ * the same commit as that decision. sw_service_catch_up() takes the others. */
+static void start_held_events(struct sw_service *p)
+{
+    const struct sw_str step = sw_held_next_step(p->engine, &p->open->arena);
+
+    if (step.n > 0)
+        sw_service_apply_own(p, SW_IN_EVENT, p->now, step);
+}
+
 /* Advances the engine to the time of the input `o`, which is already pseudonymised, applies the
  * input and queues its acknowledgement. Returns false, without taking the input, if the engine is
  * still catching up with the clock. */
@@ -511,11 +521,12 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
         p->counts.accepted++;
         sw_service_feed(p, o->feed)->accepted++;
         wait_for_commit(p, o, SW_ACK_STORED,
-                        o->proposer.n > 0            ? SW_NEEDS_APPROVAL
-                        : refused.why == SW_ACCEPTED ? ""
-                                                     : sw_refusal_name(refused.why),
+                        sw_last_input_is_held(p->engine) ? SW_NEEDS_APPROVAL
+                        : refused.why == SW_ACCEPTED     ? ""
+                                                         : sw_refusal_name(refused.why),
                         action_refusal(p));
         defer_if_repeated(p);
+        start_held_events(p);
     } else if (verdict == SW_VERDICT_DUPLICATE) {
         p->counts.duplicates++;
         sw_service_feed(p, o->feed)->duplicates++;
@@ -555,17 +566,6 @@ static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_ar
     return refused.why == SW_ACCEPTED;
 }
 
-/* Marks a change of staff or move of an area with its proposer, so that the engine holds it for
- * approval. Clears o->proposer for any other input. */
-static void mark_proposed(const struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
-{
-    if (o->proposer.n == 0 && o->feed.n > 0)
-        o->proposer = sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(o->feed));
-    if (o->proposer.n > 0 &&
-        !sw_staff_mark(sw_engine_registry(p->engine), &o->body, o->proposer, arena))
-        o->proposer.n = 0;
-}
-
 /* Processes one incoming input: pseudonymises it, checks that its feed may send it, applies it and
  * records its sequence number. Returns false if the service cannot take it yet. */
 static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
@@ -594,7 +594,6 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
     if (resolve_names(p, &pseudonymised, arena) &&
         sw_service_admits(p, &pseudonymised, &env, arena) &&
         !answer_if_ineffective(p, &pseudonymised)) {
-        mark_proposed(p, &pseudonymised, arena);
         if (o->kind == SW_IN_EVENT)
             pseudonymised.body = sw_event_stamp(pseudonymised.body, pseudonymised.author, arena);
         if (!take(p, &pseudonymised))

@@ -123,13 +123,15 @@ before_reply_list() {
     call_in mo "id=r2&from=13900139002&text=$(jq -rn '"家里没钱看病，求助" | @uri')"
     wait_for has_rows 2 reply list
 }
-propose() { # makes the example's proposal one that waits
-    event "p$1" registry.cadre cadre/C9 '{"name":"钱进","phone":"1390013903'"$1"'"}' ',"proposedby":"inbox/county"' | publish
-    example=${example/kfhcbdnemoap/$(shouwang proposal list --format json | jq -r '.items[0].proposal')}
+propose() { # propose DIGIT: sends a new phone from the inbox, and makes that the example's item
+    local list=$'id,name,phone\n'"C9,钱进,1390013903$1"
+    control -o /dev/null http://localhost/api/v1/upload/send -d "$(jq -Rsc --arg key "p$1" \
+        '{$key, name: "cadres.csv", folder: "county", size: utf8bytelength, data: @base64, confirm: true}' <<<"$list")"
+    wait_for has_rows 1 review list --kind staff
+    example="$(shouwang review list --kind staff --format json | jq '.items[0].review') ${example#* }"
 }
-before_proposal_show() { propose 1; }
-before_proposal_approve() { propose 1; }
-before_proposal_decline() { propose 2; }
+before_review_approve() { propose 1; }
+before_review_decline() { propose 2; }
 before_storm_list() { # a threshold of 20000 is mistyped
     for n in $(seq 10 45); do bill "storm$n" "person/P$n" 6000; done | publish
     sed -i '/^med_line_other/s/value: 20000/value: 5000/' rules/params.yaml

@@ -121,11 +121,11 @@ assign() { command_of first household/assign '{"household":"H100422","cadre":"'"
 owner() { get 'household/show?household=H100422' .owner.name; }
 command_of first staff/set '{"name":"假人","phone":"13800138009"}' >/dev/null
 assign 13800138009
-proposal=$(jq -r .proposal "$work/body")
+proposal=$(jq -r .review "$work/body")
 is "$(owner)" 王干部 "one officer cannot give a household, and so a login, to a phone without duties"
-version=$(get "proposal/show?proposal=$proposal" .version)
-approve() { command_of second proposal/approve '{"proposal":"'"$proposal"'","rows":1,"version":"'"$1"'"}'; }
-is "$(approve "x$version") $(approve "$version") $(owner)" "409 200 假人" "a second one approves the version that was read"
+version=$(get "review/show?review=$proposal" .review_item.revision)
+approve() { command_of second review/approve '{"review":"'"$proposal"'","revision":"'"$1"'"}'; }
+is "$(approve "1$version") $(approve "$version") $(owner)" "409 200 假人" "a second one approves the version that was read"
 assign C5
 is "$(owner)" 孙干部 "a cadre who has households gets another at once"
 

@@ -84,7 +84,7 @@ held='"\(.state.name) \(.held_count)"'
 becomes "done 1" "a token's change of staff waits for approval" show "$held"
 id=$(printf 'id,cadre,stand_in,from\nA1,C1,C2,2026-01-01\n' | as_token absences.csv | jq .upload)
 becomes "done 1" "so does a stand-in, who would inherit permissions" show "$held"
-is "$(shouwang proposal list --format json | jq -c '[.items[].lacking_count]')" "[2,2]" "each by two people"
+is "$(shouwang review list --kind staff --format json | jq -c '[.items[].lacking_count]')" "[2,2]" "each by two people"
 id=$(printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' | as_token households.csv | jq .upload)
 becomes "done 1 = 1 + 0 + 0" "but it can register households" show "$counts"
 is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/refused?upload=$first" | jq .status)" \

@@ -49,7 +49,7 @@ const table = [
     [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
-      'staff/list', `staff/posts?area=${VILLAGE}`, 'proposal/list',
+      'staff/list', `staff/posts?area=${VILLAGE}`,
       'setting/list', 'setting/show?name=text.alert', 'opinion/list', 'tuning/show', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'task/history', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
@@ -64,7 +64,7 @@ const table = [
   command('county', 'upload/send', { key: 'k', name: '表.csv', size: 9 }), command('county', 'upload/cancel', { upload: 1 }),
   command('', 'household/erase', { household: 'H1000', reason: '试' }),
   command(MANAGE, 'reply/record', { household: 'H1058', kind: 'ill' }),
-  ...['staff/set', 'staff/set-posts', 'staff/leave', 'staff/hand-over', 'proposal/approve', 'proposal/decline'].map(path => command('county', path, {})),
+  ...['staff/set', 'staff/set-posts', 'staff/leave', 'staff/hand-over'].map(path => command('county', path, {})),
   ...[{}, { allow: 'screen *' }, { allow: ['screen show', 'case list'] }, { allow: 'screen show', token: 'mine' }]
     .map(wider => command('', 'token/create', { area: VILLAGE, days: 1, ...wider })),
   command(MANAGE, 'token/create', { allow: 'screen show', area: VILLAGE }), command('county', 'token/create', { allow: 'screen show', area: COUNTY }),

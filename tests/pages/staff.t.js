@@ -16,9 +16,10 @@ const look = (page, name) => inspect(page, `staff-${name}`, [360, 1440]);
 const fill = async (within, values) => {
   for (const [label, value] of Object.entries(values)) await within.getByLabel(RegExp(`^${label}`)).fill(value);
 };
+const waiting = async () => (await get('review/list?kind=staff')).items[0];
 const approve = async who => {
-  const [{ proposal, row_count: rows }] = (await get('proposal/list')).items;
-  return post(who, 'proposal/approve', { proposal, rows });
+  const { review, revision } = await waiting();
+  return post(who, 'review/approve', { review, revision });
 };
 
 await test('change a cadre\'s phone: a second person approves, and the old phone is notified', async () => {
@@ -29,9 +30,9 @@ await test('change a cadre\'s phone: a second person approves, and the old phone
   await look(clerk, 'list');
   assert.equal((await person('王建国')).phone, phoneOf('cadre'));
   assert.equal((await approve(first)).status, 409);
-  assert.deepEqual([(await get('proposal/list')).items.filter(p => p.can_approve).length, (await get('workbench/map', second)).staff_proposal_count], [0, 1]);
-  await deputy.goto('/workbench#approvals');
-  await sees(deputy, '等你批准');
+  assert.deepEqual([(await waiting()).can_decide, (await get('workbench/map', second)).review_totals.find(t => t.kind.name === 'staff').count], [false, 1]);
+  await deputy.goto('/workbench#reviews');
+  await sees(deputy, '【换手机号】');
   await look(deputy, 'approvals');
   await tap(deputy, '去审批');
   await tap(deputy, '批准');
@@ -44,16 +45,16 @@ await test('two clerks edit one person: the later one gets a clear message and k
   await clerk.goto('/workbench#staff?text=钱多闲');
   await sees(clerk, phoneOf('idle'));
   await tap(clerk, '修改');
-  assert.equal((await post(second, 'staff/set', { cadre: 'idle', name: '钱多贤' })).json.state.name, 'applied');
+  assert.equal((await post(second, 'staff/set', { cadre: 'idle', name: '钱多贤' })).json.notes.join(), '变更已生效。');
   await fill(clerk, { 手机号: '13900139002' });
   await tap(clerk, '提交');
   await sees(clerk, '别人已经改过');
   assert.equal(await clerk.getByLabel(/^手机号/).inputValue(), '13900139002');
   await tap(clerk, '取消');
   const change = (phone, key) => post(first, 'staff/set', { cadre: 'idle', phone }, { 'idempotency-key': key });
-  assert.equal((await change('13900139002', 'a')).json.proposal, (await change('13900139002', 'a')).json.proposal);
+  assert.equal((await change('13900139002', 'a')).json.review, (await change('13900139002', 'a')).json.review);
   assert.equal((await change('13900139003', 'b')).status, 409, 'the first change still waits');
-  assert.equal((await post(second, 'proposal/decline', { proposal: (await change('13900139002', 'a')).json.proposal, reason: '号码不对' })).status, 200);
+  assert.equal((await post(second, 'review/decline', { review: (await change('13900139002', 'a')).json.review, reason: '号码不对' })).status, 200);
   assert.equal((await change(phoneOf('team'), 'c')).status, 409, 'the number is somebody else\'s');
 });
 
@@ -79,7 +80,7 @@ await test('rotate a village\'s team, with its informants', async () => {
   await sees(deputy, '变更已生效');
   assert.equal(await holders(VILLAGE), '管护员冯长河,驻村工作队孙晓梅');
   const again = await post(first, 'staff/set-posts', { area: VILLAGE, posts: ['管护员,冯长河,13900139005', '驻村工作队,孙晓梅,13900139004'] });
-  assert.equal(again.json.proposal, undefined, 'the same people again are no change');
+  assert.equal(again.json.review, undefined, 'the same people again are no change');
   assert.match((await get(`case/list?area=${VILLAGE}`)).items.find(c => c.case === Number(number)).owner.name, /孙晓梅/);
 });
 
@@ -121,8 +122,8 @@ await test('an uploaded list of 300 staff waits, survives a crash, and is approv
   assert.deepEqual([record.stored_count, record.held_count, await holders(COUNTY)], [300, 300, '县专干吴晓岚,县专干周正,审计员郑审计']);
   await county.stop('SIGKILL');
   await county.start();
-  assert.match((await get(`proposal/show?proposal=${(await get('proposal/list')).items[0].proposal}`)).items[0].text, /县专干：由干部0（13500135000）担任/);
-  assert.equal((await approve(second)).json.row_count, 900);
+  assert.match((await get(`review/show?review=${(await waiting()).review}`)).items[0].text, /县专干：由干部0（13500135000）担任/);
+  assert.deepEqual([(await waiting()).count, (await approve(second)).status], [900, 200]);
   await until('the last step', async () => (await get('staff/list?text=石桥村村级信息员')).total === 299);
 });
 

@@ -49,7 +49,7 @@ await test('clerk: load the cadre list as it is', async () => {
   assert.equal(await confirm(it), '6 0 0');
   await sees(it, '等待审批');
   assert.equal(await isListed(), false);
-  await other.goto('/workbench#approvals');
+  await other.goto('/workbench#reviews?kind=staff');
   await tap(other, '去审批');
   await other.getByRole('button', { name: /^批准/ }).first().click();
   await until('the new cadre', isListed);

@@ -137,7 +137,10 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
                          .is_row = p->is_row,
                          .more = p->in_batch};
 
-    *(sw_str_has(p->proposer, "/") ? &o.proposer : &o.feed) = p->proposer;
+    if (sw_str_drop_front(&o.author, "feed/")) {
+        o.feed = o.author;
+        o.author = SW_STR("");
+    }
     source.ctx = p;
     p->ack = (struct sw_ack){.kind = SW_ACK_LATER, .reason = ""};
     if (!sw_service_push(p->service, &o))
@@ -1776,7 +1779,6 @@ static const struct {
     {"storm", expect_storm},
     {"register", expect_register},
     {"review", expect_review},
-    {"proposal", expect_proposal},
     {"identified", expect_identified},
     {"incomes", expect_incomes},
     {"week", expect_week},
@@ -1846,9 +1848,7 @@ static const struct {
     {"correct", 4, do_correct},
     {"register", 4, do_register_table},
     {"as", 3, do_as},
-    {"propose", 4, do_propose},
     {"review", 3, do_review},
-    {"proposal", 3, do_proposal},
 };
 
 /* ---- lines -------------------------------------------------------------------------------- */

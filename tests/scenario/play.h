@@ -56,7 +56,6 @@ struct play {
     bool is_row;                   /* the inputs are made from the rows of a table */
     struct sw_str author;          /* the sender of the inputs of an `as` line, else empty */
     struct sw_buf register_diff;   /* the dry run of the last `register` line, as JSON */
-    struct sw_str proposer;        /* the sender of the inputs of a `propose` line, else empty */
     bool in_batch;                 /* inputs share one commit */
     uint64_t evaluations;          /* evaluations that the last batch took */
     unsigned int serial;
@@ -151,14 +150,6 @@ void do_correct(struct play *p, struct sw_str *word, size_t n);
 
 /* Checks the scenario line `expect identified`. */
 bool expect_identified(struct play *p, struct sw_str *word, size_t n);
-/* ---- proposal_lines.c --------------------------------------------------------------------- */
-
-/* Each of these plays the scenario line of the same name. */
-void do_propose(struct play *p, struct sw_str *word, size_t n);
-void do_proposal(struct play *p, struct sw_str *word, size_t n);
-/* Checks the scenario line `expect proposal`. */
-bool expect_proposal(struct play *p, struct sw_str *word, size_t n);
-
 /* ---- review_lines.c ----------------------------------------------------------------------- */
 
 /* Plays the scenario line `review`. */

@@ -298,7 +298,7 @@ static void propose_staff(struct generator *g)
 {
     static const char *const proposers[] = {"account/X1", "account/X2", "inbox/county"};
 
-    emit(g, "propose %s ", PICK(g, proposers));
+    emit(g, "as %s ", PICK(g, proposers));
     if (one_in(g, 4))
         emit_staff_list(g, ++g->lists);
     else if (one_in(g, 6))
@@ -309,14 +309,11 @@ static void propose_staff(struct generator *g)
 
 static void decide_proposal(struct generator *g)
 {
-    const struct sw_proposal *newest = sw_proposal_at(engine(g), 0);
+    const unsigned int officer = 1 + below(g, 2);
 
-    if (newest == NULL || (newest->state != SW_PROPOSAL_WAITING && !one_in(g, 4)))
-        return;
-    if (one_in(g, 6))
-        emit(g, "proposal decline X%u reason=不对\n", 1 + below(g, 2));
-    else
-        emit(g, "proposal approve X%u\n", 1 + below(g, 2));
+    if (engine(g)->reviews->held->open.n > 0 || one_in(g, 8))
+        emit(g, "as account/X%u review %s staff by=X%u reason=看过了\n", officer,
+             one_in(g, 6) ? "decline" : "approve", officer);
 }
 
 /* Returns one of the households H1, H2 … that has had a case, or any if the choice falls on none.

@@ -977,6 +977,22 @@ static void check_incomes(const struct view *v)
     sw_arena_free(&arena);
 }
 
+/* Checks whether a change that grants access has been applied for this item, other than on the
+ * operator's word. */
+static bool has_granted_access(const struct view *v, const struct sw_review_item *item)
+{
+    const struct sw_held_batch *batch = sw_held_of(v->engine, item);
+
+    if (batch == NULL || strcmp(item->kind, SW_STAFF_REVIEW) != 0 ||
+        sw_str_is(sw_registry_text(&v->engine->registry, item->decider.name), SW_OPERATOR))
+        return false;
+    for (uint32_t i = 0; i < batch->done; i++) {
+        if (batch->events.at[i].group != SW_CHANGE_OTHER)
+            return true;
+    }
+    return false;
+}
+
 static void check_staff(const struct view *v)
 {
     const struct sw_registry *r = &v->engine->registry;
@@ -984,7 +1000,7 @@ static void check_staff(const struct view *v)
                                          [SW_ETEAM] = r->team_id.count,
                                          [SW_EASSIGNMENT] = r->assignment_id.count,
                                          [SW_EABSENCE] = r->absence_id.count};
-    const struct sw_proposal *p;
+    const struct sw_review_item *item;
     uint64_t hash = 0;
 
     for (enum sw_entity kind = 0; kind < SW_ENTITIES; kind++) {
@@ -993,15 +1009,17 @@ static void check_staff(const struct view *v)
     }
     /* Before the first step, no earlier hash is known. */
     if (v->checker->staff != 0 && hash != v->checker->staff &&
-        sw_str_starts(sw_str(v->line), SW_STR("propose ")))
+        sw_str_starts(sw_str(v->line), SW_STR("as ")) && strstr(v->line, " review ") == NULL)
         violated(v->checker, INV_TWO_PEOPLE, "it was applied");
     v->checker->staff = hash;
-    for (uint32_t i = 0; (p = sw_proposal_at(v->engine, i)) != NULL; i++) {
-        const struct sw_party *first = p->n_approvers == 2 ? &p->approver[1] : &p->proposer;
+    for (uint32_t i = 0; (item = sw_review_at(v->engine, i)) != NULL; i++) {
+        const struct sw_account *first =
+            item->approver.cadre != SW_NONE ? &item->approver : &item->author;
 
-        if (p->state == SW_PROPOSAL_APPLIED && p->count[SW_CHANGE_OTHER] < p->rows.n) {
+        if (has_granted_access(v, item)) {
             v->checker->applied[INV_TWO_PEOPLE]++;
-            if (first->cadre == SW_NONE || first->phone == p->approver[0].phone)
+            if (item->state != SW_REVIEW_APPROVED || first->cadre == SW_NONE ||
+                first->phone == item->decider.phone)
                 violated(v->checker, INV_TWO_PEOPLE, "one agreed");
         }
     }

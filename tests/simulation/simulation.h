@@ -6,6 +6,7 @@
 #include "../tap.h"
 #include "engine/feeds/feeds.h"
 #include "engine/replies/replies.h"
+#include "engine/state/held_events.h"
 #include <shouwang/engine/staff.h>
 
 /* Ends a reply line whose text is about a family that has no open case with the sender. */

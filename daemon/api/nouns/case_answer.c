@@ -154,8 +154,7 @@ enum sw_status sw_household_assign(struct sw_call *call)
         sw_arena_printf(&call->arena, "assignment/%s", assignment_id(call, row.household, until).p);
     data =
         SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)});
-    if (!sw_party_acts_alone(sw_call_engine(call), sw_call_party(call)) &&
-        !is_established(call, cadre, row.household)) {
+    if (!sw_call_acts_alone(call) && !is_established(call, cadre, row.household)) {
         sw_call_propose(call, "registry.assignment", id, data);
         sw_call_then(call, sw_call_conclude_proposal);
         return SW_STATUS_OK;

@@ -109,8 +109,7 @@ static enum sw_status retract(struct sw_call *call)
         sw_arg_set(call, "import", sw_str(id));
     }
     /* Retracting a staff list brings back earlier phones and posts, and with them permissions. */
-    if (!sw_party_acts_alone(sw_call_engine(call), sw_call_party(call)) &&
-        sw_match_id_parse(sw_arg(call, "import"), &number) &&
+    if (!sw_call_acts_alone(call) && sw_match_id_parse(sw_arg(call, "import"), &number) &&
         sw_import_has_changed_staff(sw_call_engine(call), number))
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("only the operator can retract a list of staff"));

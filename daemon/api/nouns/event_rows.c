@@ -8,7 +8,6 @@
 #include "api/uploads/uploads.h"
 #include "config/config.h"
 #include "event.h"
-#include <shouwang/api/staff.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/directory.h>
 #include <shouwang/base/utf8.h>
@@ -172,8 +171,6 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
     enum sw_row row;
     uint32_t line;
 
-    if (!sw_party_acts_alone(sw_call_engine(call), sw_call_party(call)))
-        offer.proposer = sw_call_party(call);
     while ((row = sw_table_next(a->table, &line, &text)) != SW_ROW_END) {
         struct sw_str event = sw_buf_view(&text);
         const char *why = text.p;

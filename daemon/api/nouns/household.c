@@ -2,7 +2,6 @@
 #include "workbench.h"
 #include <shouwang/model/registry.h>
 #include <shouwang/view/household.h>
-#include <shouwang/view/proposal.h>
 
 static enum sw_status household_list(struct sw_call *call)
 {
@@ -119,7 +118,6 @@ const struct sw_operation sw_household_operations[] = {
         .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .handler = sw_household_assign,
-        .result = &sw_proposed_type,
     },
     {0},
 };

@@ -1,6 +1,6 @@
 /* review.c - operations on everything that waits for a person. The engine decides whose approval
  * counts. */
-#include <shouwang/api/call.h>
+#include <shouwang/api/staff.h>
 #include <shouwang/view/review.h>
 
 /* Returns the item that the argument names, or NULL after recording the error. */
@@ -34,9 +34,25 @@ static enum sw_status review_show(struct sw_call *call)
     return find_item(call) == NULL ? SW_STATUS_NOT_FOUND : sw_call_in_child(call, put_item);
 }
 
+static enum sw_status report_staff(struct sw_call *call)
+{
+    const struct sw_review_item *item =
+        sw_review_find(sw_call_engine(call), sw_arg_number(call, "review", 0));
+
+    if (item != NULL)
+        sw_call_note_staff(call, item);
+    return SW_STATUS_OK;
+}
+
 static enum sw_status review_decide(struct sw_call *call)
 {
-    return find_item(call) == NULL ? SW_STATUS_NOT_FOUND : sw_call_event_command(call);
+    const struct sw_review_item *item = find_item(call);
+
+    if (item == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (strcmp(item->kind, SW_STAFF_REVIEW) == 0)
+        sw_call_then(call, report_staff);
+    return sw_call_event_command(call);
 }
 
 #define REVIEW SW_ARG_NUMERIC_ID("review", "REVIEW", N_("the item's number in `review list`"))

@@ -1,6 +1,6 @@
 /* staff.c - the forms for staff: names and phones, the posts of an area, leave, and handing over
- * households. Each command turns its arguments into registry events and makes them one proposal
- * (proposal.c). A form passes back the `version` that it has shown, and is refused if the entry has
+ * households. Each command turns its arguments into registry events and makes them one review
+ * item. A form passes back the `version` that it has shown, and is refused if the entry has
  * changed since. */
 #include <shouwang/api/audit.h>
 #include <shouwang/api/staff.h>
@@ -74,6 +74,54 @@ static enum sw_status staff_list(struct sw_call *call)
 
 /* ---- proposing ---------------------------------------------------------------------------- */
 
+bool sw_call_acts_alone(struct sw_call *call)
+{
+    return sw_is_administrator(sw_call_engine(call), sw_call_author(call));
+}
+
+void sw_call_note_staff(struct sw_call *call, const struct sw_review_item *item)
+{
+    const uint32_t skipped = sw_held_skipped(sw_call_engine(call), item);
+
+    if (item->state == SW_REVIEW_WAITING)
+        call->review = item->number;
+    else if (item->state != SW_REVIEW_APPROVED)
+        sw_call_note(call, _("Declined. Nothing was changed."));
+    else if (skipped > 0)
+        sw_call_note(call,
+                     _("In effect, except for %u changes whose entries somebody else had changed "
+                       "meanwhile. Check those and enter them again."),
+                     skipped);
+    else
+        sw_call_note(call, _("The change is in effect."));
+}
+
+static enum sw_status report_proposal(struct sw_call *call)
+{
+    const struct sw_review_item *item = sw_call_proposal(call);
+
+    if (item == NULL)
+        sw_call_note(call, _("The register says this already; nothing was changed."));
+    else
+        sw_call_note_staff(call, item);
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_call_conclude_proposal(struct sw_call *call)
+{
+    const struct sw_review_item *item = sw_call_proposal(call);
+
+    if (item == NULL || item->state != SW_REVIEW_WAITING ||
+        !(sw_call_acts_alone(call) ||
+          sw_review_waits_for(sw_call_engine(call), item, item->author.cadre)))
+        return report_proposal(call);
+    sw_call_submit(
+        call, SW_REVIEW_APPROVE, sw_arena_printf(&call->arena, "review/%u", item->number),
+        SW_OBJECT(call, {"revision", sw_arena_printf(&call->arena, "%u", item->revision)}));
+    sw_call_then(call, report_proposal);
+    return SW_STATUS_OK;
+}
+
 /* One command that is being turned into a proposal. After its first error it proposes no more. */
 struct form {
     struct sw_call *call;
@@ -93,7 +141,7 @@ static enum sw_status run_form(struct sw_call *call, void (*fill)(struct form *f
     struct form f = {.call = call, .r = registry_of(call), .status = SW_STATUS_OK};
 
     sw_intern_init(&f.subjects, f.r->key);
-    if (sw_proposal_find(sw_call_engine(call), sw_call_proposal(call)) == NULL)
+    if (sw_call_proposal(call) == NULL)
         fill(&f);
     sw_intern_free(&f.subjects);
     sw_call_then(call, sw_call_conclude_proposal);
@@ -114,14 +162,11 @@ static void propose(struct form *f, enum sw_entity entity, struct sw_str id,
                     const struct sw_json *data)
 {
     struct sw_str subject = subject_of(f, entity, id);
-    const struct sw_proposal *p;
 
-    for (uint32_t i = 0; (p = sw_proposal_at(sw_call_engine(f->call), i)) != NULL; i++) {
-        if (sw_intern_find(&p->subjects, subject) != SW_NONE)
-            FAIL(f, SW_STATUS_CONFLICT,
-                 _("an earlier change of this entry still waits for approval; have that approved "
-                   "or declined first"));
-    }
+    if (sw_subject_is_held(sw_call_engine(f->call), subject))
+        FAIL(f, SW_STATUS_CONFLICT,
+             _("an earlier change of this entry still waits for approval; have that approved "
+               "or declined first"));
     sw_intern_add(&f->subjects, subject);
     if (f->status == SW_STATUS_OK)
         sw_call_propose(f->call,
@@ -595,7 +640,6 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_set,
-        .result = &sw_proposed_type,
     },
     {
         .name = "staff set-posts",
@@ -610,7 +654,6 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_set_posts,
-        .result = &sw_proposed_type,
     },
     {
         .name = "staff leave",
@@ -623,7 +666,6 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_leave,
-        .result = &sw_proposed_type,
     },
     {
         .name = "staff end-leave",
@@ -633,7 +675,6 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_end_leave,
-        .result = &sw_proposed_type,
     },
     {
         .name = "staff hand-over",
@@ -645,7 +686,6 @@ const struct sw_operation sw_staff_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_hand_over,
-        .result = &sw_proposed_type,
     },
     {0},
 };

@@ -2,7 +2,6 @@
 #include "workbench.h"
 #include "api/uploads/uploads.h"
 #include <shouwang/engine/setup.h>
-#include <shouwang/engine/staff.h>
 #include <shouwang/store/query.h>
 #include <shouwang/view/application.h>
 #include <shouwang/view/area_totals.h>
@@ -96,8 +95,6 @@ static int64_t count_refused_rows(struct sw_call *call)
              "农户申报", "APPLICATIONS")                                                           \
     FIELD_IF(can_manage, "unconfirmed_count", INTEGER, count_applications(call, "unconfirmed"),    \
              "未验证的申报", "UNCONFIRMED APPLICATIONS")                                           \
-    FIELD_IF(can_resolve, "staff_proposal_count", INTEGER, sw_proposals_waiting(e, call->viewer),  \
-             "人员变更", "STAFF PROPOSALS")                                                        \
     FIELD_IF(can_resolve, "storm_count", INTEGER, counts.storms, "预警激增", "STORMS")             \
     FIELD_IF(can_resolve, "backlog_count", INTEGER, sw_backlog_size(e), "入户排队", "BACKLOG")     \
     FIELD_IF(can_resolve, "pending_count", INTEGER, counts.pending, "查无此户", "PENDING EVENTS")  \

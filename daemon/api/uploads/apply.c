@@ -4,12 +4,12 @@
 #include "uploads.h"
 #include <fcntl.h>
 #include <shouwang/api/register_diff.h>
-#include <shouwang/api/staff.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/import/inbox.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/imported.h>
+#include <shouwang/model/staff.h>
 #include <stdlib.h>
 
 #define SLICE (SW_SECOND / 100)
@@ -121,18 +121,6 @@ static struct sw_str feed_of(const struct sw_upload_job *job)
     return sw_str_is(job->folder, SW_INBOX_COUNTY) ? SW_STR("") : job->folder;
 }
 
-/* Returns the proposer of the upload's changes of staff, or an empty text if they need no approval.
- * A person who confirms the operator's file does not inherit the operator's rights. */
-static struct sw_str proposer_of(const struct sw_apply *a)
-{
-    const struct sw_upload_job *job = a->job;
-    bool is_borrowed = sw_str_is(job->sender, "operator") && job->caller != SW_CALLER_LOCAL;
-
-    return !is_borrowed && sw_party_acts_alone(sw_service_engine(a->all->api->service), job->sender)
-               ? SW_STR("")
-               : job->sender;
-}
-
 /* A file may hold reports and register entries. Commands, such as an erasure or an answer in a
  * cadre's name, are taken only from an operator on the machine itself. */
 const char *sw_apply_objection(const struct sw_engine *engine, bool is_operator,
@@ -150,7 +138,8 @@ const char *sw_apply_objection(const struct sw_engine *engine, bool is_operator,
     if ((stream != NULL && !stream->of_engine) || sw_str_is(env.type, SW_BATCH_CLOSED) ||
         sw_str_is(env.type, SW_HEARTBEAT) || sw_str_is(env.type, SW_IMPORT_BEGIN))
         return NULL;
-    if (!sw_str_drop_front(&env.type, "registry.") || sw_str_is(env.type, "match"))
+    if (sw_is_direct_assignment(&env) || !sw_str_drop_front(&env.type, "registry.") ||
+        sw_str_is(env.type, "match"))
         return _("a file may hold reports and register entries, but no commands");
     return NULL;
 }
@@ -185,8 +174,7 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
                                .backfill = a->job->is_backfill != 0,
                                .is_row = packet.line != 0,
                                .feed = feed_of(a->job),
-                               .author = a->job->author,
-                               .proposer = proposer_of(a)};
+                               .author = a->job->author};
 
     if (packet.kind == SW_PACKET_REFUSED) {
         set_outcome(a, row, SW_OUTCOME_REFUSED);

@@ -42,13 +42,22 @@ static bool has_permission(const struct sw_engine *e, const struct sw_review_ite
     return false;
 }
 
-/* Checks whether an account is the operator's, or the first administrator's before go-live. */
+bool sw_is_administrator(const struct sw_engine *e, struct sw_str author)
+{
+    return sw_str_is(author, SW_OPERATOR) ||
+           (e->ctx.setup && sw_str_is(author, "account/" SW_FIRST_ADMINISTRATOR));
+}
+
 static bool is_administrator(const struct sw_engine *e, struct sw_account account)
 {
-    struct sw_str name = sw_registry_text(&e->registry, account.name);
+    return sw_is_administrator(e, sw_registry_text(&e->registry, account.name));
+}
 
-    return sw_str_is(name, SW_OPERATOR) ||
-           (e->ctx.setup && sw_str_is(name, "account/" SW_FIRST_ADMINISTRATOR));
+static bool is_routine(const struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_review_kind *kind = sw_review_kind_of(item);
+
+    return kind->is_routine != NULL && kind->is_routine(e, item);
 }
 
 uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item *item)
@@ -56,14 +65,15 @@ uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item 
     const bool has_first = item->author.cadre != SW_NONE || item->approver.cadre != SW_NONE ||
                            is_administrator(e, item->author);
 
-    return has_first ? 1 : 2;
+    return has_first || is_routine(e, item) ? 1 : 2;
 }
 
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre)
 {
     return sw_review_kind_of(item)->approve != NULL &&
-           (sw_account_is(e, item->author, cadre) || sw_account_is(e, item->approver, cadre));
+           (sw_account_is(e, item->author, cadre) || sw_account_is(e, item->approver, cadre)) &&
+           !is_routine(e, item);
 }
 
 bool sw_review_waits_for(const struct sw_engine *e, const struct sw_review_item *item,
@@ -82,7 +92,8 @@ static void conclude(struct sw_engine *e, const struct sw_review_item *item,
     const struct sw_review_kind *kind = sw_review_kind_of(item);
     struct sw_review_item ended;
 
-    sw_review_end(e, item, state, sw_utf8_prefix(answer, ANSWER_CHARACTERS));
+    if (state != SW_REVIEW_APPROVED || !kind->ends_itself)
+        sw_review_end(e, item, state, sw_utf8_prefix(answer, ANSWER_CHARACTERS));
     ended = *item; /* the kind may add items, which moves the table */
     if (state == SW_REVIEW_APPROVED) {
         e->ctx.author.is_guarded = false;

@@ -6,6 +6,7 @@
 // clang-format off
 #define KINDS(KIND) \
     KIND(effect) \
+    KIND(staff) \
 
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT)

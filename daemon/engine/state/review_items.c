@@ -1,5 +1,6 @@
 /* review_items.c - the table of review items, in memory and as database rows. */
 #include "engine/state/review_items.h"
+#include "engine/state/held_events.h"
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
@@ -122,10 +123,12 @@ void sw_review_end(struct sw_engine *e, const struct sw_review_item *item,
 
     ended->state = (uint8_t)state;
     ended->decided = e->now;
+    ended->decider = SW_NO_ACCOUNT;
     free(ended->answer);
     ended->answer = copy_of(answer);
     if (state != SW_REVIEW_EXPIRED && state != SW_REVIEW_OBSOLETE)
         ended->decider = sw_author_account(e);
+    e->reviews->held->is_idle = false;
 }
 
 void sw_review_remove(struct sw_engine *e, const struct sw_review_item *item)
@@ -141,6 +144,7 @@ void sw_review_remove(struct sw_engine *e, const struct sw_review_item *item)
             all->effects.at[kept++] = all->effects.at[i];
     }
     all->effects.n = kept;
+    all->held->is_idle = false;
     free_texts(gone);
     all->items.n--;
     memmove(gone, gone + 1, (size_t)(all->items.at + all->items.n - gone) * sizeof(*gone));
@@ -233,6 +237,7 @@ struct sw_reviews *sw_reviews_new(void)
 {
     struct sw_reviews *all = sw_calloc(1, sizeof(*all));
 
+    all->held = sw_calloc(1, sizeof(*all->held));
     all->remind_at = SW_TIME_NEVER;
     return all;
 }
@@ -247,6 +252,7 @@ void sw_reviews_clear(struct sw_reviews *all)
 void sw_reviews_free(struct sw_reviews *all)
 {
     sw_reviews_clear(all);
+    sw_held_free(all->held);
     free(all->items.at);
     free(all->effects.at);
     free(all->reminders.at);

@@ -29,6 +29,7 @@ struct sw_reviews {
     SW_ROWS(struct sw_review_item) items;   /* ordered by number */
     SW_ROWS(struct sw_held_effect) effects; /* ordered by subject, item and effect */
     SW_ROWS(struct sw_reminder) reminders;
+    struct sw_held_events *held; /* see held_events.h */
     uint32_t last_number;
     sw_time remind_at; /* the next round of reminders, or SW_TIME_NEVER */
 };

@@ -4,23 +4,23 @@
 #define SHOUWANG_API_STAFF_H
 
 #include <shouwang/api/call.h>
-#include <shouwang/view/proposal.h>
+#include <shouwang/engine/held_events.h>
+#include <shouwang/engine/staff.h>
 
-/* Returns the caller's name as a proposer or approver: "account/ID" or "operator". */
-struct sw_str sw_call_party(struct sw_call *call);
-/* Checks whether a proposer or approver, named as by sw_call_party(), may change staff without a
- * second person's approval. This is true of the operator, and the first administrator until go-live
- * is finished. */
-bool sw_party_acts_alone(const struct sw_engine *e, struct sw_str party);
+/* Checks whether the caller may change staff without a second person's approval. This is true of
+ * the operator, and of the first administrator until go-live is finished. */
+bool sw_call_acts_alone(struct sw_call *call);
 /* Queues a change of staff like sw_call_submit(), as a row of the call's proposal. Pseudonyms in
  * the event stay as they are. */
 void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subject,
                      const struct sw_json *data);
-/* Returns the id of the proposal that this call makes. A repeat of the call with the same
- * idempotency key has the same id. */
-uint64_t sw_call_proposal(struct sw_call *call);
-/* Writes the call's proposal as its result, after approving it if the caller's approval counts.
- * Pass it to sw_call_then(). The result has the type sw_proposed_type. */
+/* Returns the review item that holds this call's changes, or NULL. A repeat of the call with the
+ * same idempotency key finds the same item. */
+const struct sw_review_item *sw_call_proposal(struct sw_call *call);
+/* Notes what has become of the changes in an item of the kind SW_STAFF_REVIEW. */
+void sw_call_note_staff(struct sw_call *call, const struct sw_review_item *item);
+/* Reports on the call's proposal, after approving it if the caller's approval is enough. Pass it to
+ * sw_call_then(). */
 enum sw_status sw_call_conclude_proposal(struct sw_call *call);
 
 #endif

@@ -83,6 +83,11 @@ struct sw_review_kind {
     /* The operator on the machine may approve alone, so that a county without officers can get
      * some. */
     bool trusts_operator;
+    /* If set, checks whether one person is enough for this proposal, who may be its author. */
+    bool (*is_routine)(const struct sw_engine *e, const struct sw_review_item *item);
+    /* The proposal is carried out outside the engine, which can fail. It therefore keeps waiting
+     * when `approve` is called, until its kind ends it. */
+    bool ends_itself;
 
     /* Returns one line of Chinese about the item, in the engine's arena. May hold pseudonyms. */
     struct sw_str (*describe)(struct sw_engine *e, const struct sw_review_item *item);
@@ -122,6 +127,8 @@ sw_day sw_review_last_day(const struct sw_engine *e, const struct sw_review_item
 /* Checks whether the cadre with this index is the person behind an account. Cadres who share a
  * phone, or shared it when the account acted, are one person. */
 bool sw_account_is(const struct sw_engine *e, struct sw_account account, uint32_t cadre);
+/* Checks whether an SW_AUTHOR is the operator, or the first administrator before go-live. */
+bool sw_is_administrator(const struct sw_engine *e, struct sw_str author);
 /* Returns how many more people have to approve a waiting proposal: 1 or 2. */
 uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item *item);
 /* Checks whether a waiting item can be approved or closed by this cadre, who must have the kind's

@@ -10,10 +10,6 @@
 #define SW_STAFF_ENTITIES                                                                          \
     (1U << SW_ECADRE | 1U << SW_ETEAM | 1U << SW_EASSIGNMENT | 1U << SW_EABSENCE)
 
-/* The attribute that names who proposes a change of staff or of an area. Such an event takes effect
- * only after approval (see engine/staff.h), unless it leaves the area where it is. */
-#define SW_PROPOSER "proposedby"
-
 /* Checks whether events of this type, such as "registry.team", change one of SW_STAFF_ENTITIES. */
 bool sw_is_staff_type(struct sw_str type);
 /* Checks whether an event may merge an area into another, or move it under another parent. Either
@@ -23,11 +19,9 @@ bool sw_is_area_move(const struct sw_registry *r, const struct sw_envelope *in);
  * area that will contain it, or SW_NONE. */
 uint32_t sw_area_moved(const struct sw_registry *r, const struct sw_row_change *d,
                        uint32_t *parent);
-/* Sets the attribute SW_PROPOSER of the JSON text *event, whatever its sender wrote there, with the
- * new text in `arena`. Only events about staff and areas are marked. Returns true if the event
- * will wait for approval. */
-bool sw_staff_mark(const struct sw_registry *r, struct sw_str *event, struct sw_str proposer,
-                   struct sw_arena *arena);
+/* Checks whether an event is an assignment with the source that `household assign` gives it. A file
+ * must not hold such an event, because it would need no approval. */
+bool sw_is_direct_assignment(const struct sw_envelope *in);
 /* Returns a hash of the present state of an area code or an entry of staff, which changes
  * whenever the entry does. `entry` is its index in the table of ids; for SW_NONE the hash is 0. */
 uint64_t sw_staff_version(const struct sw_registry *r, enum sw_entity entity, uint32_t entry);

@@ -93,9 +93,6 @@ struct sw_offer {
     struct sw_str feed;
     /* Who has sent the event, for its attribute SW_AUTHOR. Endpoints leave it empty. */
     struct sw_str author;
-    /* Who sends the event, if a change of staff from this sender needs approval (engine/staff.h).
-     * If it is empty, a feed's changes need approval and the county's own do not. */
-    struct sw_str proposer;
     int64_t
         /* If this input retries an earlier rejected one, the id of that row in the table of
          * rejected inputs; the row is updated with the outcome. Otherwise 0. */

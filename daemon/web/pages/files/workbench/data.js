@@ -104,6 +104,15 @@ export const post = (operation, { once, ...args }) =>
 export const refresh = () => dispatchEvent(new Event('changed'));
 
 /**
+ * Runs a command and returns the server's words about its outcome.
+ * @type {<O extends Command>(path: O, args: Args<O> & {once?: string}) => Promise<string>}
+ */
+export async function submit(path, args) {
+  const { notes = [] } = /** @type {{notes?: string[]}} */ (await post(path, args));
+  return notes.join(' ') || '办好了1件。';
+}
+
+/**
  * Runs a command once for each set of arguments and returns a confirmation. Throws if any was
  * refused.
  * @template {Command} O

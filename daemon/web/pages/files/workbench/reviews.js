@@ -1,6 +1,6 @@
 // reviews.js - everything that waits for a person: the list, and one proposal with its rows.
 import { html } from './view.js';
-import { act, link, useData } from './data.js';
+import { act, link, submit, useData } from './data.js';
 import { Action, Card, Chips, Pager, loaded, pageArgs, table, toHousehold } from './components.js';
 import { date, minute, placeName } from './format.js';
 
@@ -119,7 +119,7 @@ const Decision = ({ item: { review = 0, revision, count, can_decide, expires_on 
       html`<${Action}
         main
         label=${count > 1 ? `批准全部${count}项` : '批准'}
-        run=${() => act('review/approve', { review, revision }).then(backToList)}
+        run=${() => submit('review/approve', { review, revision }).then(backToList)}
       />`
     }
     ${

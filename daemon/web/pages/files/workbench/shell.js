@@ -16,8 +16,6 @@ const pages = {
   applications: ['农户申报', 'manage', 'applications.Applications', '待办'],
   tasks: ['走访和任务', 'workbench', 'tasks.Tasks', '待办'],
   corrections: ['更正复核', 'workbench', 'households.Corrections', '待办'],
-  approvals: ['人员审批', 'resolve', 'staff.Approvals', '待办'],
-  approval: ['审批变更', 'resolve', 'staff.Approval'],
 
   cases: ['预警列表', 'workbench', 'cases.Cases', '预警核查'],
   unowned: ['无人负责', 'workbench', 'lists.Unowned', '预警核查'],
@@ -59,7 +57,6 @@ const pages = {
  * @type {Record<string, string>}
  */
 const parents = {
-  approval: 'approvals',
   case: 'cases',
   household: 'households',
   review: 'reviews',

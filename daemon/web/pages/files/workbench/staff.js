@@ -1,11 +1,9 @@
-// staff.js - the forms for staff and posts, the approval of their changes, and reports taken by
-// telephone.
+// staff.js - the forms for staff and posts, and reports taken by telephone.
 import { html, useState } from './view.js';
-import { link, me, post, useData, useSearchText } from './data.js';
+import { link, me, submit, useData, useSearchText } from './data.js';
 import {
   Action,
   Card,
-  Chips,
   Choice,
   Field,
   Form,
@@ -15,16 +13,7 @@ import {
   pageArgs,
   table,
 } from './components.js';
-import { minute, ownerName, placeName } from './format.js';
-
-/**
- * Runs a command and returns the server's words about its outcome.
- * @type {<O extends Command>(path: O, args: Args<O> & {once?: string}) => Promise<string>}
- */
-async function send(path, args) {
-  const { notes = [] } = /** @type {{notes?: string[]}} */ (await post(path, args));
-  return notes.join(' ');
-}
+import { ownerName, placeName } from './format.js';
 
 /**
  * @param {{label: string, text?: string, go: (to: {text: string}) => void, main?: boolean,
@@ -49,14 +38,14 @@ const Search = ({ label, text, go, main, children }) => html`
 `;
 
 function Waiting() {
-  const { data } = useData('proposal/list', { limit: 1 });
+  const { data } = useData('review/list', { kind: 'staff', limit: 1 });
   return (
     data &&
     data.items.length > 0 &&
     html`
       <p>
         有${data.total}件变更还没有生效，
-        <a href="#approvals">正在等待审批</a>
+        <a href="#reviews?kind=staff&scope=waiting">正在等待审批</a>
         。
       </p>
     `
@@ -116,7 +105,7 @@ function PersonForm({ form, person, close }) {
   const [title, path, Fields, note] = forms[form];
   /** @param {FormValues} values */
   const run = values =>
-    send(path, { ...values, ...(person && { cadre: person.id, version: person.version }) });
+    submit(path, { ...values, ...(person && { cadre: person.id, version: person.version }) });
   return html`
     <${Card} title=${person ? `${title}：${person.name}` : title}>
       <p class="dim">${note}</p>
@@ -180,7 +169,7 @@ export function Staff({ at, go }) {
                   html`
                     <${Action}
                       label="销假"
-                      run=${() => send('staff/end-leave', { cadre: p.id, version: p.version })}
+                      run=${() => submit('staff/end-leave', { cadre: p.id, version: p.version })}
                     />
                   `
                 }
@@ -215,7 +204,7 @@ function PostsEditor({ area, shown, close }) {
   }));
   /** @param {FormValues} values */
   const run = ({ once, ...values }) =>
-    send('staff/set-posts', {
+    submit('staff/set-posts', {
       area,
       once,
       version: shown.version,
@@ -324,123 +313,6 @@ export function Posts({ at, go, places }) {
   `;
 }
 
-// ---- approvals ----
-
-const CHANGES_SHOWN = 1000;
-
-/** @param {Schema<'Party'>} party */
-const nameOf = ({ kind, name }) =>
-  kind.name === 'cadre' ? name : [kind.label, name].filter(Boolean).join('：');
-
-/** @param {Schema<'StaffProposal'>} p */
-const summaryOf = p =>
-  p.only_change || p.change_counts.map(c => `${c.kind.label}${c.count}项`).join('，');
-
-/** @param {Schema<'StaffProposal'>} p */
-function stateOf(p) {
-  const deciders = p.deciders.map(nameOf).join('、');
-  const skipped = p.skipped_count ? `，其中${p.skipped_count}项已被别人改过，没有生效` : '';
-  const next = p.can_approve ? '等你批准' : '等另一位县专干批准';
-  if (p.state.name === 'declined') return `${deciders}退回：${p.reason}`;
-  if (p.state.name !== 'waiting')
-    return `${p.state.label}（${deciders}，${minute(p.decided_at) || '刚才'}）${skipped}`;
-  return `${deciders && `${deciders}已批准，`}${p.lacking_count === 2 ? '要两位县专干批准' : next}`;
-}
-
-/**
- * Shows all changes of one proposal. It is not reloaded while open, so that the approval covers
- * only what was read.
- * @param {PageProps} props
- */
-export function Approval({ id, at, go }) {
-  const trail = at.trail;
-  /** @type {(verb: 'approve' | 'decline', args: object) => Promise<string>} */
-  const decide = (verb, args) =>
-    send(`proposal/${verb}`, { proposal: id, ...args }).then(words => {
-      location.hash = 'approvals';
-      return new Promise(resolve =>
-        addEventListener('hashchange', () => resolve(words), { once: true })
-      );
-    });
-  return loaded(
-    useData('proposal/show', { proposal: id, ...pageArgs(trail, CHANGES_SHOWN) }, { live: false }),
-    p => html`
-      <${Card} title="${nameOf(p.proposer)}提出的变更" note=${minute(p.at)}>
-        <p>
-          ${p.row_count > 1 && `共${p.row_count}项：${summaryOf(p)}。`}
-          <b>${stateOf(p)}</b>
-        </p>
-        ${table({
-          label: '变更',
-          rows: p.items,
-          columns: {
-            '类别': c => c.kind.label,
-            '内容…': 'text',
-            '结果': p.skipped_count > 0 && (c => c.is_skipped && '未生效'),
-          },
-        })}
-        <${Pager} page=${p} size=${CHANGES_SHOWN} trail=${trail} go=${trail => go({ trail })} />
-        ${
-          p.can_approve &&
-          html`<p class="dim">手机号就是登录的凭证。拿不准的，请先打电话向本人核实。</p>`
-        }
-        <div class="row stays">
-          ${
-            p.can_approve &&
-            html`
-              <${Action}
-                main
-                label=${p.row_count > 1 ? `批准全部${p.row_count}项` : '批准'}
-                run=${() => decide('approve', { rows: p.row_count, version: p.version })}
-              />
-            `
-          }
-          ${
-            p.state.name === 'waiting' &&
-            html`
-              <${Action} label="退回" asks="原因" run=${reason => decide('decline', { reason })} />
-            `
-          }
-          <a href="#approvals">返回列表</a>
-        </div>
-      <//>
-    `
-  );
-}
-
-/** @param {PageProps} props */
-export function Approvals({ at, go }) {
-  const trail = at.trail;
-  return html`
-    <${Card} title="人员和岗位变更" note="换手机号、安排岗位、代办和结对，要两个人同意">
-      <${Chips}
-        labels=${{ '': '等待审批', true: '变更记录' }}
-        value=${at.ended || ''}
-        set=${ended => go({ ended })}
-      />
-      ${loaded(
-        useData('proposal/list', { ended: at.ended, ...pageArgs(trail) }),
-        ({ items, total, next_cursor }) => html`
-          ${table({
-            label: '变更',
-            rows: items,
-            none: at.ended ? '还没有记录。' : '没有等待审批的变更。',
-            columns: {
-              '时间': p => minute(p.at),
-              '谁提出': p => nameOf(p.proposer),
-              '内容…': summaryOf,
-              '状态…': stateOf,
-              '办理': p =>
-                html`<a href="#approval/${p.proposal}">${p.can_approve ? '去审批' : '查看'}</a>`,
-            },
-          })}
-          <${Pager} page=${{ total, next_cursor }} trail=${trail} go=${to => go({ trail: to })} />
-        `
-      )}
-    <//>
-  `;
-}
-
 // ---- a report by telephone ----
 
 /** @param {{family: Item<'household/list'>, close: () => void}} props */
@@ -453,7 +325,7 @@ const ReportForm = ({ family, close }) => html`
         <${Form}
           label="登记申报"
           close=${close}
-          run=${values => send('reply/record', { ...values, household: family.household.id })}
+          run=${values => submit('reply/record', { ...values, household: family.household.id })}
         >
           <${Field} label="困难类型" name="kind" required any="请选择" options=${items} />
           <${Field}

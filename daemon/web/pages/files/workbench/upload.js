@@ -159,7 +159,7 @@ const Outcome = ({ record }) => html`
     html`
       <p>
         其中${record.held_count}行涉及人员和权限，要另一个人同意才生效：
-        <a href="#approvals">等待审批</a>
+        <a href="#reviews?scope=waiting">等待审批</a>
       </p>
     `
   }
