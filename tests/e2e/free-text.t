@@ -29,9 +29,10 @@ sms() { call_in mo "id=$1&from=$2&text=$(jq -rn --arg text "$3" '$text | @uri')"
 sms r1 13800138005 "101 2 听$name〔answer〕说的"
 sms r2 13700000001 "求助 $name〔stranger〕"
 apply() { curl -s -o /dev/null -d "village=$1&name=$2&kind=ill&text=$name〔$3〕" "$pages/apply"; }
-apply 610999102201 $name wrong-village
 apply 610999101201 李四 other-application
-shouwang application close 1 --by 王芳 --reason "$name〔wrong-village.reason〕" >/dev/null 2>&1
+apply 610999101201 王五 unknown-applicant
+apply 610999102201 $name wrong-village
+shouwang application close 3 --by 王芳 --reason "$name〔wrong-village.reason〕" >/dev/null 2>&1
 {
     event typed house.lost "household/$name〔household-number〕" '{"cause":"flood","damage":"collapsed"}'
     event named house.lost "person-name/$name" '{"cause":"flood","damage":"collapsed"}'
@@ -99,7 +100,7 @@ shouwang household erase --yes H100423 --by 孙主任 --reason 本人书面申�
 ok $? "the household is erased"
 is "$(places)" "" "the name is nowhere, even when decrypted"
 like "$(shouwang case show 100)" "借住在某某〔neighbour〕家" "a neighbour's case loses only the name"
-like "$(db "select text from application")" "某某〔other-application〕" "and so does another application"
+like "$(db "select value from identity")" "某某〔other-application〕" "and so does another application"
 like "$(sql dump "$store" | tr -d '\0')" "某某〔opinion〕" "and an opinion"
 is "$(shouwang report stats --format csv)" "$figures" "the figures are as before"
 shouwang db verify --head "$head" >"$work/verify.log"
