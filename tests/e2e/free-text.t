@@ -84,7 +84,7 @@ rm -f "$work/data/shouwang.snapshot"
 start_daemon || exit 1
 
 labels() { grep -aoP "$name(〔[\w/.-]+〕)?|u6b27.u9633" | sort -u; }
-in_clear() { find "$work/data" -type f -exec cat {} + | labels; }
+in_clear() { grep -rash $name "$work/data" | labels; }
 places() { { in_clear; sql dump "$store"; shouwang upload list --format json; } | labels; }
 before=$(places)
 echo "# the name is in $(wc -l <<<"$before") places"

@@ -98,9 +98,11 @@ static void put_message(void *ctx, const struct sw_queue_row *row)
 static void put_task(void *ctx, const struct sw_task_row *t)
 {
     struct record *r = ctx;
+    const bool is_keyed = sw_str_starts(t->household, SW_STR("person-")) ||
+                          sw_str_starts(t->household, SW_STR("pending/"));
 
     sw_buf_cstr(&r->text, "task");
-    put_word(r, sw_str_starts(t->household, SW_STR("person-")) ? SW_STR("") : t->household);
+    put_word(r, is_keyed ? SW_STR("") : t->household);
     put_word(r, t->rule);
     put_word(r, t->text);
     sw_buf_cstr(&r->text, "\n");
