@@ -4,6 +4,7 @@
  * event can affect many households, so it only makes them due. Ticks then evaluate a bounded number
  * each, and no single input takes long. The table `handlers` at the end lists the event types that
  * the engine handles itself. */
+#include "engine/evaluate/edits.h"
 #include "engine/evaluate/tasks.h"
 #include "engine/feeds/retraction.h"
 #include "engine/pipeline.h"
@@ -42,19 +43,32 @@ static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env
     return person == SW_NONE ? SW_NONE : e->registry.person[person].idno;
 }
 
-/* Checks whether an event's subject is a household that is not registered, or was registered only
- * by an import that has been retracted. */
-static bool is_new_household(const struct sw_engine *e, const struct sw_envelope *env)
+/* Returns the household that is an event's subject. Returns SW_NONE if there is none, or if it was
+ * registered only by an import that has been retracted. */
+static uint32_t registered_household(const struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str id = env->subject;
-    struct sw_str kind;
-    uint32_t household;
+    const uint32_t h =
+        sw_str_drop_front(&id, "household/") ? sw_registry_household(&e->registry, id) : SW_NONE;
 
-    if (!sw_str_split(&id, '/', &kind) || !sw_str_is(kind, "household"))
-        return false;
-    household = sw_registry_household(&e->registry, id);
-    return household == SW_NONE ||
-           e->registry.household[household].standing.ended == SW_END_RETRACTED;
+    return h != SW_NONE && e->registry.household[h].standing.ended != SW_END_RETRACTED ? h
+                                                                                       : SW_NONE;
+}
+
+/* Notes a change of the register as an edit. `restated` is the household whose own facts the event
+ * gives again, or SW_NONE. */
+static void note_register_edit(struct sw_engine *e, const struct sw_envelope *env,
+                               const struct sw_changed *c, uint32_t restated)
+{
+    if (!sw_needs_second_person(e) || c->household == SW_NONE || c->merged)
+        return;
+    if (restated != SW_NONE)
+        sw_edit_note_record(e, restated, SW_FACTS,
+                            c->undo != NULL ? c->undo->key
+                                            : sw_event_key(&e->registry, env->source, env->id));
+    else if (env->has_time && env->time > e->now && sw_is_protected(e, c->household))
+        sw_edit_note_other(e, c->household, REMOVAL_NONE,
+                           sw_zone_day(e->rules->schema->zone, env->time) + 1);
 }
 
 /* Evaluates the areas that contain a household after a change of the register has retracted one of
@@ -92,10 +106,13 @@ static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool
 enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t areas = e->registry.area_code.count;
-    bool is_new = is_new_household(e, env);
+    uint32_t known = registered_household(e, env);
+    bool is_new = known == SW_NONE && sw_str_starts(env->subject, SW_STR("household/"));
     uint32_t idno = idno_of(e, env);
     struct sw_changed changed;
 
+    if (sw_edits_refuse_more(e, known))
+        return SW_VERDICT_REJECTED;
     e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
@@ -117,9 +134,10 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
         sw_follow_recode(e, changed.recoded);
     sw_follow_moves(e, &changed);
     if (changed.merged)
-        sw_corrections_drop_merged(e);
+        sw_corrections_drop(e, changed.left);
     if (changed.reverses != 0)
         sw_pending_withdraw(e, env, changed.reverses);
+    note_register_edit(e, env, &changed, known);
     assess_changed(e, &changed, is_new);
     if (sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);
@@ -175,6 +193,18 @@ static void add_stream(struct sw_unevaluated *u, const struct sw_stream *st)
     u->stream[u->n_streams++] = (uint16_t)st->id;
 }
 
+/* Checks whether an event can be evaluated together with others, which loses its author. */
+static bool may_defer(const struct sw_engine *e, const struct sw_event *ev)
+{
+    if (!sw_needs_second_person(e))
+        return true;
+    for (uint32_t a = sw_place_of(e, ev->subject); a != SW_NONE; a = e->registry.area[a].parent) {
+        if (sw_is_protected(e, AREA_BIT | a))
+            return false;
+    }
+    return !sw_is_protected(e, ev->subject);
+}
+
 /* Evaluates the household of an event that was just recorded. If the household's evaluation is put
  * off to the end of the commit, only notes the event for then. If the event retracted an event of
  * another type, `also` is that type; otherwise it is NULL. */
@@ -185,7 +215,7 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
     struct sw_unevaluated *u = &alone;
 
     for (uint32_t i = 0; i < e->pipeline->deferred.n; i++) {
-        if (e->pipeline->deferred.at[i].household == ev->subject)
+        if (e->pipeline->deferred.at[i].household == ev->subject && may_defer(e, ev))
             u = &e->pipeline->deferred.at[i];
     }
     u->happened = e->ctx.event_day;
@@ -233,8 +263,10 @@ static void spread(struct sw_engine *e)
 
 static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env,
                               const struct sw_event *ev, const struct sw_stream *also,
-                              enum sw_removal gone)
+                              enum sw_removal gone, bool is_new)
 {
+    if (is_new)
+        sw_area_due(e, ev->subject, ev->stream->id, gone);
     if (also != NULL)
         sw_area_due(e, ev->subject, also->id, gone);
     if (ev->has_data) {
@@ -324,7 +356,8 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
         return refuse_as_too_old(e, env, &ev);
     if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
         return sw_pending_add(e, body, env, &ev);
-    if (e->ctx.why != SW_ACCEPTED)
+    if (e->ctx.why != SW_ACCEPTED ||
+        (ev.stream->id == e->rules->assessment && sw_edits_refuse_more(e, ev.subject)))
         return SW_VERDICT_REJECTED;
     if (!ev.is_area)
         /* Prefetch the household's hits and level, which the evaluation below needs. */
@@ -352,10 +385,10 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     }
     e->ctx.event_day = sw_event_case_day(e, &ev);
     e->ctx.is_statement = ev.stream->replaces != SW_REPLACES_NONE;
+    if (is_new && ev.has_data)
+        sw_edit_note_record(e, ev.subject | (ev.is_area ? AREA_BIT : 0), ev.stream->id, ev.key);
     if (ev.is_area) {
-        if (is_new)
-            sw_area_due(e, ev.subject, ev.stream->id, gone);
-        follow_area_event(e, env, &ev, also, gone);
+        follow_area_event(e, env, &ev, also, gone, is_new);
         return SW_VERDICT_ACCEPTED;
     }
     if (ev.reverses != 0)
@@ -564,8 +597,6 @@ static const struct handler {
     {TYPE(SW_APPLICATION_DISMISS), sw_application_dismiss, IS_COMMAND},
     {TYPE(SW_LEAD_REPORT), sw_lead_report, IS_COMMAND},
     {TYPE(SW_CORRECTION_ADD), sw_correction_add, IS_COMMAND},
-    {TYPE(SW_CORRECTION_APPROVE), sw_correction_decide, IS_COMMAND},
-    {TYPE(SW_CORRECTION_DECLINE), sw_correction_decide, IS_COMMAND},
 #undef TYPE
 };
 

@@ -30,6 +30,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
     e->pipeline->evaluated = SW_NONE;
     e->pipeline->spread = SW_DAY_NEVER;
+    e->pipeline->unfinished = SW_NO_UNFINISHED_ACT;
     sw_upgrade_init(e);
     sw_seen_begin(e);
     return e;
@@ -42,6 +43,7 @@ struct sw_engine *sw_engine_new_stand_in(struct sw_engine *e)
 
     sw_county_row_copy(e, &county, false);
     county.restored.from = sw_engine_resend_from(e); /* the stand-in knows no feed's state */
+    county.unfinished = SW_NO_UNFINISHED_ACT;        /* nor any account */
     sw_county_row_copy(stand_in, &county, true);
     stand_in->now = e->now;
     stand_in->ctx.received = e->ctx.received;
@@ -119,6 +121,7 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
         sw_input_remember(e, in);
         sw_flush_input(e, in->kind);
         sw_applications_follow(e);
+        sw_act_carry_over(e);
     } else {
         e->now = before; /* the input is not logged, so a replay would not see its time */
     }

@@ -122,7 +122,7 @@ struct sw_engine {
     struct sw_evaluator *evaluator;
     struct sw_cases *cases;
     struct sw_notify *notify;           /* notices, storms, silences and messages */
-    struct sw_submissions *submissions; /* applications, and corrections that wait */
+    struct sw_submissions *submissions; /* families' applications */
     /* the replies that a person still has to read, and the ids of recent replies */
     struct sw_replies *replies;
     struct sw_reviews *reviews; /* the items that wait for a person */

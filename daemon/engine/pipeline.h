@@ -40,6 +40,7 @@ struct sw_pipeline {
      * `spread_is_statement` is true if the event is of a type that replaces earlier reports. */
     sw_day spread;
     bool spread_is_statement;
+    struct sw_unfinished_act unfinished;
     /* The households whose evaluation is put off until the end of the current commit. */
     SW_ROWS(struct sw_unevaluated) deferred;
     /* The household that the last input evaluated, if it has so many events that its next ones
@@ -89,6 +90,9 @@ enum sw_verdict sw_held_step(struct sw_engine *e, const struct sw_envelope *env)
 
 /* ---- ticks.c ------------------------------------------------------------------------------ */
 
+/* Remembers the author of an accepted input if it needs a second person and has left work to the
+ * following ticks, which then do that work as part of the same act. */
+void sw_act_carry_over(struct sw_engine *e);
 /* Drops the timers that were moved or cancelled from the front of the timer queue. Called after
  * each input, so that sw_engine_next() sees a valid timer. */
 void sw_timers_drop_stale(struct sw_engine *e);

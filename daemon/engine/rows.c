@@ -3,6 +3,7 @@
  *
  * All other state is derived from the facts or from these rows: the list of open cases, the number
  * of households on each level, and the schedule. */
+#include "engine/evaluate/edits.h"
 #include "engine/pipeline.h"
 #include <shouwang/base/mem.h>
 
@@ -25,6 +26,10 @@ static const struct sw_member county_columns[] = {
     COUNTY("restored_holds", restored.holds, IS_INT),
     COUNTY("spread", spread, IS_DAY),
     COUNTY("spread_is_statement", spread_is_statement, IS_INT),
+    COUNTY("act", unfinished.act, IS_INT),
+    COUNTY("act_account", unfinished.account, IS_TEXT),
+    COUNTY("act_cadre", unfinished.cadre, IS_CADRE),
+    COUNTY("act_type", unfinished.type, IS_TEXT),
     COUNTY("alerts_counted", alerts_day, IS_DAY),
     COUNTY("rules_changed", rules_changed, IS_INT),
     COUNTY("storm_review", storm_review_at, IS_TIME),
@@ -58,6 +63,7 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     e->ctx.backfill = row->backfill > 0;
     e->ctx.setup = row->backfill > 1;
     COUNTY_COPY(is_load, row->outage, e->ctx.outage);
+    COUNTY_COPY(is_load, row->unfinished, e->pipeline->unfinished);
     COUNTY_COPY(is_load, row->spread, e->pipeline->spread);
     COUNTY_COPY(is_load, row->spread_is_statement, e->pipeline->spread_is_statement);
     COUNTY_COPY(is_load, row->remind_at, e->reviews->remind_at);
@@ -104,7 +110,7 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_UNHANDLED_REPLY] = &sw_unhandled_reply_table,
     [TABLE_FEED] = &sw_feed_table,
     [TABLE_VISITS] = &sw_visit_count_table,
-    [TABLE_CORRECTION] = &sw_correction_table,
+    [TABLE_EDIT] = &sw_edit_table,
     [TABLE_APPLICATION] = &sw_application_table,
     [TABLE_CASE_SCORE] = &sw_case_score_table,
     [TABLE_REVIEW] = &sw_review_table,
@@ -163,6 +169,7 @@ static void write_all(struct sw_engine *e)
 {
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
         sw_persist_subject(e, &(struct sw_subject_copy){.subject = s, .is = sw_subject_blank});
+    sw_edits_persist_all(e);
     sw_shadow_persist_all(e);
     for (uint32_t i = 0; i < sw_case_count(e); i++) {
         sw_case_table.persist(e, i);
@@ -233,6 +240,7 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 void sw_engine_clear_decisions(struct sw_engine *e)
 {
     sw_subjects_reset(e);
+    sw_edits_clear(e->evaluator);
     sw_shadow_drop(e);
     sw_reviews_clear(e->reviews);
     sw_feeds_clear(e);

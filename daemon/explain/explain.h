@@ -39,8 +39,6 @@ struct sw_ahead {
  * most AHEAD_DAYS days. Stores the forecasts in p->ahead, which the caller frees, and the last day
  * covered in p->looked_until. Leaves p->frame set to the last simulated day. */
 void sw_look_ahead(struct sw_page *p);
-/* Returns true if the rule is enabled and `day` lies within its period of validity. */
-bool sw_rule_in_force(const struct sw_rule *r, sw_day day);
 /* Evaluates a condition in frame `f`. If `error` is not NULL, it receives the untranslated message
  * when the result is OF_ERROR, and NULL otherwise. */
 enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_frame *f,

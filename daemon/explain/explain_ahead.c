@@ -13,11 +13,6 @@
  * because preparing its evaluation involves counting all its households. */
 enum { WORK_MAX = 10000000, WORK_OF_HOUSEHOLD = 20, WORK_OF_AREA = 20000 };
 
-bool sw_rule_in_force(const struct sw_rule *r, sw_day day)
-{
-    return r->enabled && day >= r->from && day <= r->until;
-}
-
 enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_frame *f,
                                    const char **error)
 {
@@ -102,7 +97,7 @@ static void move_hit(struct sw_page *p, uint32_t rule, enum sw_truth t)
         a->hit.state = t == SW_TRUE ? HIT_ON : HIT_OFF;
     else if (t == SW_TRUE)
         turn_on(a, r, day);
-    else if (t == SW_FALSE && a->hit.state != HIT_OFF)
+    else if (t == SW_FALSE && a->hit.state != HIT_OFF && a->hit.pin == 0)
         turn_off(p, a, r, day);
     else if (t == SW_TRUTH_UNKNOWN && a->hit.state == HIT_WAITING)
         schedule(a, a->hit.since + r->wait > day ? a->hit.since + r->wait : day + 1);

@@ -195,6 +195,16 @@ unsigned char *sw_history_resize(struct sw_history *h, uint32_t length)
     return h->bytes + AT_RECORDS;
 }
 
+struct sw_history sw_history_copy(const struct sw_history *h)
+{
+    struct sw_history copy = SW_HISTORY_NONE;
+    const uint32_t length = sw_history_length(h);
+
+    if (length > 0)
+        memcpy(sw_history_resize(&copy, length), sw_history_records(h), length);
+    return copy;
+}
+
 void sw_history_free(struct sw_history *h)
 {
     free(h->bytes);

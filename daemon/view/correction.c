@@ -1,6 +1,6 @@
-/* correction.c - corrections that wait for a second person. An item is a struct sw_correction. */
+/* correction.c - changes of a household's facts, and its corrections that wait for a second person.
+ */
 #include "engine/submissions/fact_corrections.h"
-#include "engine/viewer.h"
 #include "view/facts.h"
 #include <shouwang/view/correction.h>
 
@@ -33,111 +33,33 @@ void sw_fact_change_put(const struct sw_result *out, const struct sw_field *f,
     SW_PUT_OBJECT(out, CHANGE);
 }
 
-static void put_changes(const struct sw_result *out, const struct sw_correction *c)
+static void put_changes(const struct sw_result *out, const struct sw_review_item *item)
 {
-    struct sw_engine *e = out->engine;
-    struct sw_json *changes;
+    struct sw_value stated[SW_FIELDS_MAX];
     struct sw_facts all;
-    struct sw_err err;
 
-    sw_facts_of_household(e, c->household, &all);
-    if (sw_json_parse(&e->arena, sw_str(c->facts), &changes, &err) != SW_OK)
-        return;
-    for (const struct sw_json *m = changes->first; m != NULL; m = m->next) {
-        uint32_t i;
-        const struct sw_field *f = sw_stream_field(all.stream, m->key, &i);
-        struct sw_value v;
-
-        if (f != NULL && sw_field_read(&e->arena, f, &e->registry, m, &v, &err) == SW_ACCEPTED)
-            sw_fact_change_put(out, f, all.value[i], v);
+    sw_facts_of_household(out->engine, item->household, &all);
+    for (uint32_t i = 0; i < all.stream->n_fields; i++)
+        stated[i] = sw_value_unknown(0);
+    sw_facts_read(out->engine, sw_str(item->details), stated);
+    for (uint32_t i = 0; i < all.stream->n_fields; i++) {
+        if (stated[i].kind != SW_KUNKNOWN)
+            sw_fact_change_put(out, &all.stream->fields[i], all.value[i], stated[i]);
     }
 }
 
 #define CORRECTION(FIELD, FIELD_IF)                                                                \
-    FIELD("correction", INTEGER, c->number, "编号", "CORRECTION")                                  \
-    FIELD("day", DATE, sw_zone_day(e->rules->schema->zone, c->at), "日期", "DAY")                  \
-    FIELD("household", HOUSEHOLD, c->household, "户编号", "HOUSEHOLD")                             \
-    FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
-    FIELD_IF(level > 0, "level", LEVEL, e->rules->level[level].name, "现在的等级", "LEVEL")        \
-    FIELD("cadre", CADRE, c->by, "填报人", "BY")                                                   \
-    FIELD("is_own", BOOLEAN, sw_viewer_is(e, out->viewer, c->by), NULL)                            \
-    FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)), put_changes(out, c), "更正内容",      \
+    FIELD("review", INTEGER, item->number, "编号", "REVIEW")                                       \
+    FIELD("cadre", CADRE, item->author.cadre, "填报人", "BY")                                      \
+    FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)), put_changes(out, item), "更正内容",   \
           "CHANGES")
 
 const struct sw_result_type sw_correction_type = {"FactCorrection", SW_FIELDS(CORRECTION)};
 
-static void put_correction(const struct sw_result *out, const struct sw_correction *c)
-{
-    const struct sw_engine *e = out->engine;
-    const uint32_t area = sw_place_of(e, c->household);
-    const uint8_t level = sw_subject_of(e, c->household)->level;
-
-    SW_PUT_FIELDS(out, CORRECTION);
-}
-
-static void put_item(struct sw_listing *l, const void *item)
-{
-    put_correction(&l->out, item);
-}
-
-static void each_correction(struct sw_listing *l)
-{
-    const struct sw_correction *c;
-
-    for (uint32_t i = 0; (c = sw_correction_at(l->out.engine, i)) != NULL; i++)
-        sw_listing_offer(l, c);
-}
-
-static uint32_t area_of(const struct sw_listing *l, const void *item)
-{
-    return sw_place_of(l->out.engine, ((const struct sw_correction *)item)->household);
-}
-
-static struct sw_sort_key oldest_first(const struct sw_listing *l, const void *item)
-{
-    (void)l;
-    return SW_SORT_KEY(((const struct sw_correction *)item)->number);
-}
-
-const struct sw_resource sw_correction_resource = {
-    .type = &sw_correction_type,
-    .put = put_item,
-    .each = each_correction,
-    .area_of = area_of,
-    SW_ORDERS({"old", oldest_first, .is_natural = true}),
-};
-
 void sw_corrections_of_household_put(const struct sw_result *out, uint32_t household)
 {
-    const struct sw_correction *c;
+    const struct sw_review_item *item;
 
-    for (uint32_t i = 0; (c = sw_correction_at(out->engine, i)) != NULL; i++) {
-        if (c->household == household)
-            SW_PUT(out, OBJECT(sw_correction_type), put_correction(out, c));
-    }
-}
-
-uint32_t sw_corrections_count(const struct sw_engine *e, const struct sw_viewer *v)
-{
-    const struct sw_correction *c;
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; (c = sw_correction_at(e, i)) != NULL; i++) {
-        unsigned int can = sw_viewer_permissions_in(e, v, sw_place_of(e, c->household));
-
-        n += (can & SW_PERMISSION_WORKBENCH) != 0 && !sw_viewer_is(e, v, c->by);
-    }
-    return n;
-}
-
-bool sw_viewer_awaits_approval(const struct sw_engine *e, const struct sw_viewer *v,
-                               struct sw_str id)
-{
-    const struct sw_correction *c;
-
-    for (uint32_t i = 0; (c = sw_correction_at(e, i)) != NULL; i++) {
-        if (c->household == sw_registry_household(&e->registry, id) && sw_viewer_is(e, v, c->by))
-            return true;
-    }
-    return false;
+    for (uint32_t at = 0; (item = sw_correction_next(out->engine, household, &at)) != NULL;)
+        SW_PUT_OBJECT(out, CORRECTION);
 }

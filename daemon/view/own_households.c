@@ -29,13 +29,12 @@ enum sw_household_access sw_viewer_access(const struct sw_engine *e, const struc
                                           struct sw_str id)
 {
     uint32_t h = sw_registry_household(&e->registry, id);
-    bool may_approve;
 
     if (h == SW_NONE || e->registry.household[h].merged_into != SW_NONE)
         return SW_ACCESS_NONE;
     if ((sw_viewer_permissions_in(e, v, sw_place_of(e, h)) & SW_PERMISSION_WORKBENCH) != 0)
         return SW_ACCESS_STAFF;
-    return sw_access_by_roles(e, h, v->number, &may_approve);
+    return sw_access_by_roles(e, h, v->number);
 }
 
 /* Returns the access that the viewer's roles in the teams of one village give to its households. */
@@ -76,7 +75,7 @@ static bool is_estimated(const struct sw_engine *e, uint32_t household)
     const struct sw_stream *st = &e->rules->schema->streams[SW_FACTS];
     struct sw_value value[SW_FIELDS_MAX];
     struct sw_cursor c = {.stream = SW_FACTS, .buffer = value};
-    const struct sw_correction *waiting;
+    const struct sw_review_item *waiting;
     uint32_t field;
 
     if (sw_stream_field(st, SW_STR("cushion"), &field) == NULL)
@@ -88,8 +87,8 @@ static bool is_estimated(const struct sw_engine *e, uint32_t household)
             sw_civil_of(c.day).year == sw_civil_of(e->today).year)
             return true;
     }
-    for (uint32_t i = 0; (waiting = sw_correction_at(e, i)) != NULL; i++) {
-        if (waiting->household == household && strstr(waiting->facts, "cushion") != NULL)
+    for (uint32_t at = 0; (waiting = sw_correction_next(e, household, &at)) != NULL;) {
+        if (strstr(waiting->details, "cushion") != NULL)
             return true;
     }
     return false;

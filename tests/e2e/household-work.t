@@ -33,14 +33,14 @@ for wrong in income=many spent=-1 members=0 members=41 savings=5; do
 done
 like "$(page C2 /h/H200421 income=1)" status=404 "so is a visit in another township"
 page C2 /h/H100422 income=900000 >/dev/null
-corrections() { page_values "$1" /api/v1/household/corrections "$2"; }
-is "$(corrections C3 '.waiting_count, (.items[] | .cadre.name, .level.label, (.fact_changes[] | .name, .formerly.amount, .stated.amount))')" "1 赵队长 橙色 income_12m 60000 900000" \
+corrections() { page_values "$1" '/api/v1/review/list?kind=correction' "$2"; }
+is "$(page_values C1 /h/H100422 '.level.label, (.fact_corrections[] | .cadre.name, (.fact_changes[] | .name, .formerly.amount, .stated.amount))')" "橙色 赵队长 income_12m 60000 900000" \
     "a correction that would lower an orange level waits"
-is "$(corrections C2 '.waiting_count, .items[].is_own')" "0 true" "but not for its author"
-post C3 household/decline "{\"correction\":$(corrections C3 '.items[0].correction'),\"reason\":\"没有凭据\"}" >"$work/decline.log"
-is "$(corrections C3 .waiting_count)" 0 "it can be declined"
+is "$(corrections C3 '.items[].can_decide') $(corrections C2 '.items[].can_decide')" "true false" "but not for its author"
+post C3 review/decline "{\"review\":$(corrections C3 '.items[0].review'),\"reason\":\"没有凭据\"}" >"$work/decline.log"
+is "$(corrections C3 '.items | length')" 0 "it can be declined"
 page C2 /h/H100422 income=900000 >/dev/null
-post C3 household/approve "{\"correction\":$(corrections C3 '.items[0].correction')}" >"$work/approve.log"
+post C3 review/approve "{\"review\":$(corrections C3 '.items[0].review'),\"revision\":$(corrections C3 '.items[0].revision')}" >"$work/approve.log"
 is "$(page_values C1 /h/H100422 '.fact_corrections[], (.other_events[].fact_changes[] | .name, .formerly.amount, .stated.amount)')" \
     "income_12m 60000 900000" "once approved, it is part of the household's history"
 

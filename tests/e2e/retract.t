@@ -5,9 +5,14 @@ use_plain_rules # a bill over a fixed line must open a case at once
 
 write_config
 small_county
+echo X1,周专干,13800138009 >>"$work/county/cadres.csv"
+echo T9,县专班,X1, >>"$work/county/teams.csv"
+echo A9,,610999000000,,T9,2026-01-01, >>"$work/county/assignments.csv"
 start_daemon
 shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
 has_open() { [ "$(status_of '.county | if .is_evaluating then -1 else .open_case_count end')" = "$1" ]; }
+waiting() { items review list --kind effect | jq -r .review | grep .; }
+approve() { wait_for waiting >/dev/null && shouwang review approve "$(waiting)" --by X1 >/dev/null; }
 bills=$work/医保局结算.csv
 write_bills() {
     printf '身份证号,结算日期,结算单号,医疗类别,医疗费总额,个人负担\n%s\n' \
@@ -25,8 +30,8 @@ out=$(shouwang event retract "$bills" --by 李主任 2>&1)
 like "$out" "--reason is required" "a retraction needs a reason"
 out=$(shouwang event retract "$bills" --by 李主任 --reason 多了两个零 2>&1)
 like "$out" "is retracted: 1 events" "the table is retracted, and the command says what it did"
-wait_for has_open 0
-ok $? "its case is withdrawn"
+approve && wait_for has_open 0
+ok $? "its case is withdrawn once a second person approves"
 stop_daemon
 start_daemon
 is "$(items upload list | jq -r '.imported | select(.retracted_at) | .by + " " + .reason')" "李主任 多了两个零" \
@@ -43,7 +48,7 @@ out=$(shouwang event retract "$work/more.jsonl" --by 李主任 --reason 报错�
 is $? 1 "a file that was edited since is not found"
 like "$out" "shouwang upload list" "and the error says where its id is"
 shouwang event retract "$(items upload list | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
-wait_for has_open 0
+approve && wait_for has_open 0
 ok $? "it is retracted by its id"
 
 done_testing

@@ -186,19 +186,20 @@ await test('lowering a red level waits for a second person, also across a restar
   await county.stop('SIGKILL');
   fs.rmSync(`${county.work}/data/shouwang.snapshot`, { force: true });
   await county.start();
-  const h = await show('H1004'), [{ correction }] = h.fact_corrections;
+  const h = await show('H1004'), [{ review }] = h.fact_corrections;
   assert.deepEqual([h.level.label, h.means.yearly_income, (await show('H1002')).means.yearly_income], ['红色', 40000, 30000]);
-  for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await api(who, 'household/corrections')).json.waiting_count, waiting);
-  for (const who of ['team', 'stranger']) assert.equal((await api(who, 'household/approve', { correction })).status, 409);
+  for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await api(who, 'review/list?kind=correction&mine=true')).json.items.length, waiting);
+  for (const [who, status] of [['team', 409], ['stranger', 404]]) assert.equal((await api(who, 'review/approve', { review })).status, status);
   await workbench.goto('/workbench?');
   await tap(workbench, '走访更正复核');
   await sees(workbench, '40000元改为900000元');
   await inspect(workbench, 'corrections', WIDTHS);
-  await tap(workbench, '属实，同意');
+  await tap(workbench, '去审批');
+  await tap(workbench, '批准');
   await sees(workbench, '办好了');
   const after = await show('H1004');
   assert.deepEqual([after.means.yearly_income, after.fact_corrections], [900000, []]);
-  assert.equal((await api('town', 'household/decline', { correction, reason: '晚了' })).status, 409);
+  assert.equal((await api('town', 'review/decline', { review, reason: '晚了' })).status, 409);
 });
 
 await test('clerk: find a household by name, phone or number, and export the roll with real names', async () => {

@@ -44,7 +44,7 @@ const table = [
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/list?from=2026-01-01&format=csv'],
-    [WORKBENCH]: ['household/list', 'income/list', 'household/corrections', 'workbench/map', 'task/list', 'case/list', 'household/list?search=张德福', 'household/list?unowned=true', 'staff/list?unreachable=true', 'silence/list'],
+    [WORKBENCH]: ['household/list', 'income/list', 'review/list', 'workbench/map', 'task/list', 'case/list', 'household/list?search=张德福', 'household/list?unowned=true', 'staff/list?unreachable=true', 'silence/list'],
     [HERE]: ['household/show?household=H1040', `household/list?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `case/show?case=${N}`, `task/list?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
     [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['token/list'],

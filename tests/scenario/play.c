@@ -6,7 +6,6 @@
 #include "../stat_names.h"
 #include "../tap.h"
 #include "../unit/service_help.h"
-#include "engine/submissions/fact_corrections.h"
 #include "warning.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>
@@ -298,17 +297,6 @@ static void do_event(struct play *p, struct sw_str *word, size_t n)
         unlink(p->snapshot);
     send_event(p, joined(type, "", word[1]), joined(subject, bare ? "household/" : "", word[2]),
                word + 3, n - 3);
-}
-
-/* correction approve|decline by=CADRE reason=…: decides the oldest waiting correction */
-static void do_correction(struct play *p, struct sw_str *word, size_t n)
-{
-    const struct sw_correction *c = sw_correction_at(sw_service_engine(p->service), 0);
-    char type[256];
-    char subject[256];
-
-    snprintf(subject, sizeof(subject), "correction/%lld", c == NULL ? 0 : (long long)c->number);
-    send_event(p, joined(type, "correction.", word[1]), subject, word + 2, n - 2);
 }
 
 /* area CODE name=… | household ID area=… | person ID household=… | cadre … | team … | assignment */
@@ -1836,7 +1824,6 @@ static const struct {
     {"amend", 4, do_amend},
     {"absence", 3, do_register},
     {"act", 4, do_act},
-    {"correction", 3, do_correction},
     {"accept", 3, do_decide},
     {"decline", 2, do_decide},
     {"drop", 2, do_drop},

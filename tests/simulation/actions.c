@@ -657,18 +657,23 @@ static void correct_household(struct generator *g)
     }
 }
 
-/* Decides a correction that waits for a second person or, if none does, causes one. */
-static void decide_correction(struct generator *g)
+/* Makes a household red, has one person change the facts behind that, and often decides the item.
+ */
+static void lower_by_facts(struct generator *g)
 {
     const char *by = PICK(g, staff);
-    unsigned h = any_household(g);
+    const unsigned h = any_household(g);
+    const unsigned route = below(g, 3);
 
-    if (sw_correction_at(engine(g), 0) != NULL) {
-        emit(g, "correction %s by=%s reason=已核对\n", one_in(g, 3) ? "decline" : "approve", by);
-        return;
-    }
+    if (route == 0)
+        emit(g, "as account/X1 household H%u income_12m=900000\n", h);
     emit(g, "event medical.bill H%u person=P%u kind=inpatient self_paid=90000\n", h, h);
-    emit(g, "event correction.add household/H%u by=X1 reason=入户 income_12m=900000\n", h);
+    if (route == 1)
+        emit(g, "event correction.add household/H%u by=X1 reason=入户 income_12m=900000\n", h);
+    if (route == 2)
+        emit(g, "as account/X1 event medical.refund H%u person=P%u payer=relief amount=90000\n", h, h);
+    if (!one_in(g, 3))
+        emit(g, "review %s by=%s reason=已核对\n", one_in(g, 3) ? "decline" : "approve", by);
 }
 
 static void text_from_stranger(struct generator *g)
@@ -1163,7 +1168,7 @@ static const struct {
     {retract_large_file, 1},
     {report_on_page, 2},
     {correct_household, 4},
-    {decide_correction, 3},
+    {lower_by_facts, 3},
     {correct_row, 3},
     {follow_procedure, 3},
     {strike_neighbours, 1},

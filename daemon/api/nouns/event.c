@@ -79,8 +79,8 @@ static enum sw_status report_retraction(struct sw_call *call)
         return SW_STATUS_OK;
     sw_call_note(call,
                  _("import %s is retracted: %u events no longer count\n"
-                   "Alerts that depended on them are withdrawn. The corrected file can be imported "
-                   "now."),
+                   "Alerts that depended on them are withdrawn, orange and red ones once a second "
+                   "person approves in `review list`. The corrected file can be imported now."),
                  id, file->events);
     if (file->permanent > 0)
         sw_call_note(call, _("%u rows merged households or gave areas new codes; that stays"),

@@ -1,10 +1,9 @@
 /* household_page.c - the page of one household, visits and reports, which the phone and the
- * workbench share, and the operations on corrections that wait for a second person. */
+ * workbench share. */
 #include "workbench.h"
 #include <shouwang/api/household.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/view/correction.h>
 
 enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_BYTES = 20 };
 enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4 };
@@ -105,14 +104,6 @@ static void submit_correction(struct sw_call *call, struct sw_str id, const stru
                              {"cushion", v->savings}));
 }
 
-static enum sw_status note_if_waiting(struct sw_call *call)
-{
-    if (sw_viewer_awaits_approval(sw_call_engine(call), call->viewer, sw_arg(call, "household")))
-        sw_call_note(call, _("Your correction would lower the level, so it takes effect once a "
-                             "second person approves it."));
-    return SW_STATUS_OK;
-}
-
 enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct sw_visit visit)
 {
     const struct sw_household *h = find_household(call, &id, SW_ACCESS_STAFF);
@@ -135,8 +126,6 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
             sw_call_note(call, _("The household's figures have changed since you opened the page. "
                                  "Every change is listed there; please check them."));
         submit_correction(call, id, &visit, SW_STR("入户核实"));
-        sw_arg_set(call, "household", id);
-        sw_call_then(call, note_if_waiting);
     }
     if (visit.spent.n > 0 && !sw_str_is(visit.spent, "0"))
         sw_call_submit(
@@ -224,35 +213,7 @@ static enum sw_status household_visit(struct sw_call *call)
                                                 sw_arg(call, "note"), sw_arg(call, "revision")});
 }
 
-#define WAITING(FIELD, FIELD_IF)                                                                   \
-    FIELD("waiting_count", INTEGER,                                                                \
-          sw_corrections_count(sw_call_engine(call), sw_call_viewer(call)),                        \
-          .description = "The corrections that the caller may approve.")
-
-static enum sw_status correction_list(struct sw_call *call)
-{
-    SW_PUT_FIELDS(sw_call_result(call), WAITING);
-    return sw_call_list(call);
-}
-
-/* Submits the decision under the person's id, by which the engine checks their roles. */
-static enum sw_status correction_decide(struct sw_call *call)
-{
-    struct sw_str reason = sw_arg(call, "reason");
-
-    sw_call_submit(call, call->op->event,
-                   sw_arena_printf(&call->arena, "correction/%s", sw_arg(call, "correction").p),
-                   SW_OBJECT(call, {"by", call->viewer->id},
-                             {"reason", reason.n > 0 ? reason : SW_STR("属实")}));
-    return SW_STATUS_OK;
-}
-
 #define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
-#define CORRECTION                                                                                 \
-    {                                                                                              \
-        "correction", "NUMBER", N_("the number in `household corrections`"),                       \
-            .type = SW_ARG_NUMBER, .is_required = true, .is_positional = true                      \
-    }
 
 const struct sw_operation sw_household_page_operations[] = {
     {
@@ -286,41 +247,6 @@ const struct sw_operation sw_household_page_operations[] = {
         .scope = "household",
         .needs_person = true,
         .handler = household_visit,
-    },
-    {
-        .name = "household corrections",
-        .summary = N_("List the corrections that wait for a second person"),
-        .example = "",
-        .place = SW_RUNS_ON_ENGINE,
-        .is_quick = true,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .filters_by_area = true,
-        .audit = "list/households",
-        .handler = correction_list,
-        .resource = &sw_correction_resource,
-        .result = SW_RESULT(WAITING),
-    },
-    {
-        .name = "household approve",
-        .summary = N_("Put another person's correction into effect"),
-        .args = SW_ARGS(CORRECTION, SW_ARG_REASON(false)),
-        .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .filters_by_area = true,
-        .needs_person = true,
-        .handler = correction_decide,
-        .event = SW_CORRECTION_APPROVE,
-    },
-    {
-        .name = "household decline",
-        .summary = N_("Drop a correction that waits for a second person"),
-        .args = SW_ARGS(CORRECTION, SW_ARG_REASON(true)),
-        .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .filters_by_area = true,
-        .needs_person = true,
-        .handler = correction_decide,
-        .event = SW_CORRECTION_DECLINE,
     },
     {0},
 };

@@ -5,7 +5,6 @@
 #include <shouwang/store/query.h>
 #include <shouwang/view/application.h>
 #include <shouwang/view/area_totals.h>
-#include <shouwang/view/correction.h>
 #include <shouwang/view/feed.h>
 #include <shouwang/view/match.h>
 #include <shouwang/view/message.h>
@@ -89,8 +88,6 @@ static int64_t count_refused_rows(struct sw_call *call)
           "待办事项", "WAITING")                                                                   \
     FIELD("area_totals", LIST(OBJECT(sw_area_totals_type)), sw_area_totals_put(out), "各地",       \
           "AREAS")                                                                                 \
-    FIELD("correction_count", INTEGER, sw_corrections_count(e, call->viewer), "更正复核",          \
-          "CORRECTIONS")                                                                           \
     FIELD_IF(can_manage, "application_count", INTEGER, count_applications(call, "waiting"),        \
              "农户申报", "APPLICATIONS")                                                           \
     FIELD_IF(can_manage, "unconfirmed_count", INTEGER, count_applications(call, "unconfirmed"),    \

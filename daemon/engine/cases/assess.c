@@ -1,5 +1,6 @@
 /* assess.c - evaluates a household or area and then updates its case. */
 #include "engine/cases/cases.h"
+#include "engine/evaluate/edits.h"
 
 void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
 {
@@ -14,8 +15,9 @@ void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
 void sw_assess_due(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
-    const struct sw_occasion why = {.by_time =
-                                        st->removal == REMOVAL_NONE || st->removal == REMOVAL_RULES,
+    const bool has_new_data = (st->removal != REMOVAL_NONE && st->removal != REMOVAL_RULES) ||
+                              sw_has_confirmed_edit(e, subject);
+    const struct sw_occasion why = {.by_time = !has_new_data,
                                     .removal = (enum sw_removal)st->removal};
 
     sw_subject_mark_dirty(e, subject);
@@ -43,6 +45,8 @@ void sw_assess_around(struct sw_engine *e, uint32_t household, uint32_t stream,
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
         if (sw_has_rules(e, area, &now))
             sw_assess(e, AREA_BIT | area, &(struct sw_occasion){.rules = &now, .removal = gone});
+        if (sw_is_protected(e, AREA_BIT | area) && sw_has_rules(e, area, &later))
+            sw_edit_note_other(e, AREA_BIT | area, gone, e->today + 2);
         if (sw_subject_of(e, AREA_BIT | area)->due > e->today + 1 && sw_has_rules(e, area, &later))
             sw_set_due(e, AREA_BIT | area, e->today + 1);
     }

@@ -6,6 +6,7 @@
  * has examined it yet and its cause was resolved or retracted, or during backfill, when people
  * could not answer. */
 #include "engine/cases/cases_internal.h"
+#include "engine/evaluate/edits.h"
 #include <shouwang/base/mem.h>
 
 enum { SPLIT_NOTE_DAYS = 183 };
@@ -208,6 +209,8 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
     sw_case_edit(e, index)->closed = e->today;
     if (st->newest_case == index)
         st->has_open_case = false;
+    if (sw_has_edits(e, e->cases->at[index].subject))
+        sw_set_due(e, e->cases->at[index].subject, e->today); /* pins end with the case */
 }
 
 void sw_case_reopen(struct sw_engine *e, uint32_t index)
@@ -669,6 +672,10 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
         follow_score(e, subject, f);
     if (is_dormant && sw_open_case(e, subject) != SW_NONE)
         sw_case_note_ended(e, sw_open_case(e, subject));
+    if (f->review != 0 && sw_open_case(e, subject) != SW_NONE)
+        sw_step(e, sw_open_case(e, subject), STEP_LEVEL_KEPT,
+                "资料的改动只经一人之手，另一人确认（待办%u）以前不算数，预警和时限照旧",
+                f->review);
 }
 
 /* ---- a change of rules -------------------------------------------------------------------- */

@@ -422,9 +422,6 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
 
 /* ---- safeguards.c ------------------------------------------------------------------------- */
 
-/* Checks whether a level is serious, which normally means orange or red. The highest level is
- * always serious, and so is the second highest unless it is also the lowest. */
-bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);
 /* Checks whether the action answers "not true" on a red case as part of one reply for many cases.
  * Such an answer must be refused. */
 bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct sw_act *a);

@@ -22,12 +22,9 @@ static void set_aside(const struct sw_engine *e, uint32_t household, struct dry_
 {
     struct sw_history *history = &e->registry.household[household].history;
     struct sw_subject *st = sw_subject_of(e, household);
-    const uint32_t length = sw_history_length(history);
 
     d->history = *history;
-    *history = SW_HISTORY_NONE;
-    if (length > 0)
-        memcpy(sw_history_resize(history, length), sw_history_records(&d->history), length);
+    *history = sw_history_copy(&d->history);
     d->household = *st;
     st->is_touched = false;
     st->removal = REMOVAL_NONE;

@@ -5,6 +5,7 @@
  * another loses its hits and level. Its open case moves to the other household, and if
  * that household has one too, the case that has got further absorbs the other. */
 #include "engine/cases/cases_internal.h"
+#include "engine/evaluate/edits.h"
 #include <shouwang/model/members.h>
 #include <stdlib.h>
 
@@ -207,6 +208,7 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
         return;
     }
     inherits = inherit_monitoring(e, c->left, c->household);
+    sw_edits_merge(e, c->left, c->household);
     merge_cases(e, c->left, c->household);
     if (inherits && sw_open_case(e, c->household) != SW_NONE)
         sw_step(e, sw_open_case(e, c->household), STEP_JOINED,

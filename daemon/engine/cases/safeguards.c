@@ -11,11 +11,6 @@
  */
 #include "engine/cases/cases_internal.h"
 
-bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
-{
-    return level == e->rules->n_levels || (level > 1 && level + 1U == e->rules->n_levels);
-}
-
 static bool is_red(const struct sw_engine *e, const struct sw_case *c)
 {
     return sw_subject_of(e, c->subject)->level == e->rules->n_levels;

@@ -31,6 +31,7 @@ struct evaluation {
     enum sw_removal removal;
     /* True if a new day or new rules caused this evaluation, and false if an event did. */
     bool by_time;
+    bool is_trial; /* see sw_evaluate_trial() */
     sw_day due;
 };
 
@@ -56,10 +57,11 @@ static bool is_true(struct sw_value v)
 
 /* ---- tasks -------------------------------------------------------------------------------- */
 
-/* Checks whether tasks are opened, which they are not for the shadow ruleset or in a backtest. */
+/* Checks whether tasks are opened, which they are not for the shadow ruleset, a backtest or a
+ * trial. */
 static bool opens_tasks(const struct evaluation *j)
 {
-    return !j->e->ctx.is_shadow && j->sweep == NULL;
+    return !j->e->ctx.is_shadow && j->sweep == NULL && !j->is_trial;
 }
 
 void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, struct sw_str text,
@@ -664,6 +666,106 @@ static void step_rules(struct evaluation *j, enum sw_subject_kind kind,
     }
 }
 
+/* ---- unconfirmed edits -------------------------------------------------------------------- */
+
+struct sw_hit_list sw_evaluate_trial(struct sw_engine *e, uint32_t subject,
+                                     const struct sw_occasion *why, struct sw_hit_list from,
+                                     sw_day *due)
+{
+    struct sw_subject *st = sw_subject_of(e, subject);
+    const struct sw_subject real = *st;
+    struct sw_hit_list result = {SW_ARENA_ARRAY(&e->arena, struct sw_hit, e->rules->n_rules + 1),
+                                 0};
+    struct sw_frame frame;
+    struct evaluation j = {.e = e,
+                           .subject = subject,
+                           .frame = &frame,
+                           .read_new = why->read_new,
+                           .by_time = why->by_time && e->ctx.event_day == SW_DAY_NEVER,
+                           .is_trial = true,
+                           .due = *due};
+
+    st->hits = memcpy(result.at, from.at, from.n * sizeof(*from.at));
+    st->n_hits = (uint16_t)from.n;
+    st->borrows_hits = true;
+    step_rules(&j, sw_subject_kind(e, subject), why->rules);
+    due_by(&j, frame.horizon);
+    *due = j.due;
+    result.n = st->n_hits;
+    *st = real;
+    return result;
+}
+
+/* Evaluates the rules, and then pins the hits that unconfirmed edits have cost. */
+static void step_and_pin(struct evaluation *j, struct sw_occasion why, bool is_protected)
+{
+    const struct sw_hit_list before = sw_hits_copy(j->e, j->subject);
+
+    if (sw_has_pins(j->e, j->subject))
+        why.rules = NULL;
+    step_rules(j, sw_subject_kind(j->e, j->subject), why.rules);
+    due_by(j, j->frame->horizon);
+    due_by(j, sw_pins_update(j->e, j->subject, &why, before, is_protected));
+}
+
+/* Corrects j->found, in which a hit counts as lost although it was pinned afterwards. `before` and
+ * `found` date from the start of the evaluation. */
+static void recount_causes(struct evaluation *j, struct sw_hit_list before,
+                           struct sw_evaluation found)
+{
+    bool has_loss = false;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(j->e, j->subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        const bool counted = i < before.n && sw_hit_counts(&before.at[i]);
+
+        has_loss |= counted && !sw_hit_counts(&hits[i]);
+        if (!counted && sw_is_cause(j->e, &hits[i])) {
+            sw_rules_add(&j->begun, hits[i].rule);
+            j->found.gained_cause = true;
+        }
+    }
+    found.gained_cause = j->found.gained_cause;
+    if (!has_loss)
+        j->found = found;
+}
+
+/* Takes the place of step_rules() for a subject that has unconfirmed edits, or may be getting one.
+ */
+static void step_edited(struct evaluation *j, const struct sw_occasion *why)
+{
+    const bool is_protected = sw_is_protected(j->e, j->subject);
+    const struct sw_hit_list before = sw_hits_copy(j->e, j->subject);
+    const struct sw_evaluation found = j->found;
+
+    sw_edits_prune(j->e, j->subject);
+    step_and_pin(j, *why, is_protected);
+    /* A hit that has begun lasts until its rule's `clear` condition is met, which the edit may not
+     * bring about. Nobody is asked about a pin that the next evaluation would find needless. */
+    if (sw_has_pins(j->e, j->subject))
+        step_and_pin(j, *why, is_protected);
+    recount_causes(j, before, found);
+    due_by(j, sw_edits_settle(j->e, j->subject, &j->found));
+    sw_frame_for_rules(j->e, j->subject, why->rules, j->frame);
+}
+
+/* ---- the subject -------------------------------------------------------------------------- */
+
+static void follow_rollback(struct evaluation *j)
+{
+    const struct sw_subject *st = sw_subject_of(j->e, j->subject);
+
+    j->found.is_rollback = st->rollback_level > 0;
+    if (j->found.is_rollback)
+        sw_level_roll_back(j->e, j->subject);
+    /* The rollback of rules has lowered the level, so report that a change of rules ended a hit. */
+    if (st->level < j->found.level_before) {
+        j->found.removal = REMOVAL_RULES;
+        j->found.lost_cause = true;
+    }
+}
+
 bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                          struct sw_evaluation *now)
 {
@@ -691,15 +793,11 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     j.found.removal = why->removal;
     j.by_time = why->by_time && e->ctx.event_day == SW_DAY_NEVER;
     j.removal = why->removal == REMOVAL_RULES ? REMOVAL_NONE : why->removal;
-    j.found.is_rollback = st->rollback_level > 0;
-    if (j.found.is_rollback)
-        sw_level_roll_back(e, subject);
-    /* The rollback of rules has lowered the level, so report that a change of rules ended a hit. */
-    if (st->level < j.found.level_before) {
-        j.found.removal = REMOVAL_RULES;
-        j.found.lost_cause = true;
-    }
-    step_rules(&j, kind, why->rules);
+    follow_rollback(&j);
+    if (sw_has_edits(e, subject) || sw_is_protected(e, subject))
+        step_edited(&j, why);
+    else
+        step_rules(&j, kind, why->rules);
     due_by(&j, sw_level_step(e, subject));
     j.found.lost_cause |= why->removal == REMOVAL_RULES || why->lost;
     if (sw_cause_was_retracted(&j.found) && !j.found.is_rollback)

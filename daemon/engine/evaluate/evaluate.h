@@ -18,6 +18,9 @@ enum sw_removal {
     REMOVAL_RULES /* A hit may have ended because its rule was changed or deleted. */
 };
 
+/* The stored names of these reasons, terminated by NULL. */
+extern const char *const sw_removal_names[];
+
 /* The result of evaluating a subject, from which its case is updated. */
 struct sw_evaluation {
     uint8_t level_before;
@@ -33,6 +36,7 @@ struct sw_evaluation {
      * restored rules had computed. */
     bool is_rollback;
     enum sw_removal removal;
+    uint32_t review; /* the review item that has just been asked to confirm a lowering, or 0 */
 };
 
 /* Checks whether the evaluation ended a hit because of a retraction or a change of rules, rather
@@ -186,6 +190,14 @@ void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 
 /* ---- level.c ------------------------------------------------------------------------------ */
 
+/* Checks whether a level is serious, which normally means orange or red. The highest level is
+ * always serious, and so is the second highest unless it is also the lowest. */
+bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);
+/* Checks whether points can reach or hold any level. In the shipped rules, only `hard` does. */
+bool sw_has_thresholds(const struct sw_ruleset *rs);
+/* Returns the level that `n` hits give a subject whose level is `held`, after any hold period. */
+uint8_t sw_level_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
+                         uint8_t held);
 /* Updates the subject's level from its current hits. Returns the day on which the level will fall
  * if the score stays as it is, or SW_DAY_NEVER. */
 sw_day sw_level_step(struct sw_engine *e, uint32_t subject);
@@ -251,6 +263,8 @@ void sw_expiry_fire(struct sw_engine *e, uint32_t minute);
 
 /* ---- standards.c -------------------------------------------------------------------------- */
 
+/* Returns true if the rule is enabled and `day` lies within its period of validity. */
+bool sw_rule_in_force(const struct sw_rule *r, sw_day day);
 /* Checks whether the rule may have begun to hold today because the rules changed, rather than the
  * subject's situation: a new ruleset was activated, a rule came into force, or a parameter took a
  * new dated value. */
@@ -285,6 +299,14 @@ void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct
                            struct sw_str kind);
 /* Records facts of the household as of now. `facts` is a JSON object of fields and their values. */
 void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str facts);
+/* Returns the key, in a history, of the facts that sw_record_facts() recorded during input `seq`.
+ */
+uint64_t sw_own_facts_key(struct sw_engine *e, int64_t seq);
+/* Removes those facts from the household's history. */
+void sw_retract_facts(struct sw_engine *e, uint32_t household, int64_t seq);
+/* Stores the facts of such a JSON object in `value`, which has an element for each fact of a
+ * household. Skips those that the schema no longer accepts. */
+void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *value);
 /* Records the county's decision to start or stop monitoring the household, as a fact dated today.
  * The fact holds until the register reports another value. Returns false if the fact has that value
  * already or is not in the schema. `kind` names the household's new category; if it is empty,

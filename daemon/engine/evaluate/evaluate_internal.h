@@ -3,7 +3,7 @@
 #ifndef ENGINE_EVALUATE_INTERNAL_H
 #define ENGINE_EVALUATE_INTERNAL_H
 
-#include "engine/evaluate/evaluate.h"
+#include "engine/evaluate/edits.h"
 
 /* The shadow ruleset: the rules that were active before the last change. See shadow.c. */
 struct sw_shadow {
@@ -21,8 +21,15 @@ struct sw_shadow {
     uint32_t now[RULES_MAX];
 };
 
+struct sw_edit_list {
+    struct sw_edit *at;
+    uint32_t n;
+};
+
 struct sw_evaluator {
     struct sw_shadow shadow;
+    /* The edits of each household ([0]) and area ([1]), up to the last one that ever had any. */
+    SW_ROWS(struct sw_edit_list) edits[2];
     /* For each feed, the last day on which it sent data. The engine of the shadow ruleset shares
      * the main engine's array. */
     SW_ROWS(sw_day) heard;

@@ -4,21 +4,32 @@
 #include "engine/evaluate/evaluate.h"
 #include <math.h>
 
-/* Returns the highest minimum level (`hard`) that the subject's rules impose, or 0. It considers
+bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
+{
+    return level == e->rules->n_levels || (level > 1 && level + 1U == e->rules->n_levels);
+}
+
+/* Returns the highest minimum level (`hard`) that the rules of `n` hits impose, or 0. It considers
  * the hits in effect, and those that ended on `day` or later without being retracted. */
-static uint8_t held_level(const struct sw_engine *e, uint32_t subject, sw_day day)
+static uint8_t hard_level(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
+                          sw_day day)
 {
     uint8_t level = 0;
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     for (size_t i = 0; i < n; i++) {
-        uint8_t hard = e->rules->rule[hits[i].rule].hard;
+        uint8_t hard = rs->rule[hits[i].rule].hard;
 
         if (sw_hit_counted(&hits[i], day) && hard > level)
             level = hard;
     }
     return level;
+}
+
+static uint8_t held_level(const struct sw_engine *e, uint32_t subject, sw_day day)
+{
+    const struct sw_subject *st = sw_subject_of(e, subject);
+
+    return hard_level(e->rules, st->hits, st->n_hits, day);
 }
 
 /* Returns the highest alert level, up to `most`, that the score reaches, or that `hard`, a minimum
@@ -40,8 +51,17 @@ uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day)
                    (uint8_t)e->rules->n_levels, false);
 }
 
-/* Checks whether points can reach or hold any level. In the shipped rules, only `hard` does. */
-static bool has_thresholds(const struct sw_ruleset *rs)
+uint8_t sw_level_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
+                         uint8_t held)
+{
+    const double score = sw_score_of_hits(rs, hits, n, SW_DAY_NEVER);
+    const uint8_t hard = hard_level(rs, hits, n, SW_DAY_NEVER);
+    const uint8_t entered = reached(rs, score, hard, (uint8_t)rs->n_levels, false);
+
+    return entered >= held ? entered : reached(rs, score, hard, held, true);
+}
+
+bool sw_has_thresholds(const struct sw_ruleset *rs)
 {
     for (size_t l = 1; l <= rs->n_levels; l++) {
         if (isfinite(rs->level[l].enter) || isfinite(rs->level[l].leave))
@@ -54,7 +74,7 @@ sw_day sw_level_step(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_ruleset *rs = e->rules;
     struct sw_subject *st = sw_subject_of(e, subject);
-    double score = has_thresholds(rs) ? sw_score(e, subject) : 0;
+    double score = sw_has_thresholds(rs) ? sw_score(e, subject) : 0;
     uint8_t hard = held_level(e, subject, SW_DAY_NEVER);
     uint8_t level = reached(rs, score, hard, (uint8_t)rs->n_levels, false);
 

@@ -18,24 +18,21 @@ static struct sw_value word_of(const struct sw_field *f, struct sw_str word)
     return i < 0 ? sw_value_unknown(0) : (struct sw_value){.kind = SW_KENUM, .i = i};
 }
 
-/* Fills `ev` with the facts in the JSON object `text`, except those that the schema no longer
- * accepts. */
-static void read_corrected(struct sw_engine *e, struct sw_str text, struct sw_event *ev)
+void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *value)
 {
+    const struct sw_stream *stream = &e->rules->schema->streams[SW_FACTS];
     struct sw_json *facts;
     struct sw_err err;
 
-    for (uint32_t i = 0; i < ev->stream->n_fields; i++)
-        ev->value[i] = sw_value_unknown(0);
     if (sw_json_parse(&e->arena, text, &facts, &err) != SW_OK)
         return;
     for (const struct sw_json *m = facts->first; m != NULL; m = m->next) {
         uint32_t i;
-        const struct sw_field *f = sw_stream_field(ev->stream, m->key, &i);
+        const struct sw_field *f = sw_stream_field(stream, m->key, &i);
         struct sw_value v;
 
         if (f != NULL && sw_field_read(&e->arena, f, &e->registry, m, &v, &err) == SW_ACCEPTED)
-            ev->value[i] = v;
+            value[i] = v;
     }
 }
 
@@ -48,8 +45,6 @@ static void read_facts(const struct sw_engine *e, const struct sw_own_event *row
     const uint32_t *fact = e->rules->fact;
     bool on = row->score > 0;
 
-    for (uint32_t i = 0; i < ev->stream->n_fields; i++)
-        ev->value[i] = sw_value_unknown(0);
     if (fact[FACT_MONITORED] != SW_NONE)
         ev->value[fact[FACT_MONITORED]] = sw_value_bool(on);
     if (fact[FACT_SINCE] != SW_NONE && on)
@@ -58,25 +53,32 @@ static void read_facts(const struct sw_engine *e, const struct sw_own_event *row
         ev->value[fact[FACT_KIND]] = word_of(&ev->stream->fields[fact[FACT_KIND]], row->value);
 }
 
+static uint64_t key_of(struct sw_engine *e, const struct sw_stream *st, struct sw_str id)
+{
+    return sw_event_key(
+        &e->registry, SW_STR("engine"),
+        sw_arena_printf(&e->arena, "%.*s/%.*s", SW_STR_ARG(st->name), SW_STR_ARG(id)));
+}
+
 /* Converts the saved form `row` of an event that the engine itself recorded into an event of the
  * type `st`, in *ev. The event's values are in the engine's arena. */
 static void read_row(struct sw_engine *e, const struct sw_stream *st,
                      const struct sw_own_event *row, struct sw_event *ev)
 {
     const struct sw_zone *zone = e->rules->schema->zone;
-    struct sw_str id =
-        sw_arena_printf(&e->arena, "%.*s/%.*s", SW_STR_ARG(st->name), SW_STR_ARG(row->id));
 
     *ev = (struct sw_event){
         .stream = st,
         .value = SW_ARENA_ARRAY(&e->arena, struct sw_value, st->n_fields),
         .has_data = true,
-        .key = sw_event_key(&e->registry, SW_STR("engine"), id),
+        .key = key_of(e, st, row->id),
         .day = sw_zone_day(zone, row->at),
     };
     ev->moment = (uint16_t)((row->at - sw_zone_midnight(zone, ev->day)) / (2 * SW_SECOND));
+    for (uint32_t i = 0; i < st->n_fields; i++)
+        ev->value[i] = sw_value_unknown(0);
     if (st->facts && sw_str_starts(row->value, SW_STR("{")))
-        read_corrected(e, row->value, ev);
+        sw_facts_read(e, row->value, ev->value);
     else if (st->facts)
         read_facts(e, row, ev);
     for (uint32_t i = 0; i < st->n_fields && !st->facts; i++) {
@@ -88,8 +90,6 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st,
             ev->value[i] = word_of(f, row->value);
         else if (f->type == SW_FMONEY && sw_str_is(f->name, "amount") && row->score > 0)
             ev->value[i] = sw_value_money((int64_t)row->score);
-        else
-            ev->value[i] = sw_value_unknown(0);
     }
 }
 
@@ -252,6 +252,20 @@ void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str fact
     struct sw_own_event row = {.value = facts};
 
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
+    record_and_persist(e, household, &e->rules->schema->streams[SW_FACTS], &row);
+}
+
+uint64_t sw_own_facts_key(struct sw_engine *e, int64_t seq)
+{
+    return key_of(e, &e->rules->schema->streams[SW_FACTS],
+                  sw_arena_printf(&e->arena, "%lld", (long long)seq));
+}
+
+void sw_retract_facts(struct sw_engine *e, uint32_t household, int64_t seq)
+{
+    struct sw_own_event row = {.is_retraction = true, .value = SW_STR("{}")};
+
+    row.id = sw_arena_printf(&e->arena, "%lld", (long long)seq);
     record_and_persist(e, household, &e->rules->schema->streams[SW_FACTS], &row);
 }
 

@@ -3,7 +3,7 @@
 #include "engine/evaluate/evaluate.h"
 
 static const char *const hit_states[] = {"off", "waiting", "on", "kept", "held", "carried", NULL};
-static const char *const removals[] = {"", "retracted", "replaced", "unlisted", "rules", NULL};
+const char *const sw_removal_names[] = {"", "retracted", "replaced", "unlisted", "rules", NULL};
 
 static const struct sw_member event_columns[] = {
     COLUMN("seq", struct sw_own_event, seq, IS_INT),
@@ -36,7 +36,7 @@ static const struct sw_member subject_columns[] = {
     SUBJECT("due", due, IS_DAY),
     SUBJECT("level", level, IS_LEVEL),
     SUBJECT("below_since", low_since, IS_DAY),
-    WORDS("removal", struct sw_subject, removal, removals),
+    WORDS("removal", struct sw_subject, removal, sw_removal_names),
     SUBJECT("back", rollback_level, IS_INT),
     SUBJECT("coping_since", coping_since, IS_DAY),
     SUBJECT("spent", spent, IS_INT),
@@ -49,7 +49,7 @@ static const struct sw_member hit_columns[] = {
     HIT("points", score, IS_REAL),  HIT("since", since, IS_DAY),
     HIT("ended", ended, IS_DAY),    HIT("asked", asked, IS_DAY),
     HIT("noted", noted, IS_DAY),    HIT("task", task, IS_INT),
-    HIT("named", is_named, IS_INT),
+    HIT("named", is_named, IS_INT), HIT("pin", pin, IS_INT),
 };
 
 static bool load_subject(struct sw_engine *e, void *object, uint64_t which)
@@ -155,7 +155,8 @@ static bool is_same_hit(const struct sw_hit *a, const struct sw_hit *b)
 {
     return a->score == b->score && a->since == b->since && a->ended == b->ended &&
            a->asked == b->asked && a->noted == b->noted && a->rule == b->rule &&
-           a->state == b->state && a->task == b->task && a->is_named == b->is_named;
+           a->state == b->state && a->task == b->task && a->is_named == b->is_named &&
+           a->pin == b->pin;
 }
 
 void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)

@@ -21,6 +21,7 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
     struct sw_engine *v = sw_view_open(e, rules, e->today);
 
     v->ctx.is_shadow = true;
+    v->ctx.author = SW_NO_AUTHOR;
     v->ctx.no_pruning = false;
     v->ctx.fx = NULL;
     /* The copy of the engine that evaluates the shadow ruleset needs no list of changed data to
@@ -352,7 +353,8 @@ static bool restore_hits(const struct change *c, uint32_t subject)
         bool was = was_true(&hits[i]);
         uint32_t there = c->then == NULL ? SW_NONE : c->to_then.there[hits[i].rule];
 
-        if (c->to_was.there[hits[i].rule] != SW_NONE)
+        /* The shadow has no pins, so its hit would let an unconfirmed edit take effect. */
+        if (c->to_was.there[hits[i].rule] != SW_NONE || hits[i].pin != 0)
             continue;
         sw_subject_mark_dirty(c->e, subject);
         if (there != SW_NONE)
@@ -390,8 +392,9 @@ static bool has_stray_case(const struct change *c, uint32_t subject)
 static void restore_subject(const struct change *c, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(c->e, subject);
-    const struct sw_subject *then =
-        c->is_back && c->then != NULL ? sw_subject_of(c->then, subject) : NULL;
+    const struct sw_subject *then = c->is_back && c->then != NULL && !sw_has_pins(c->e, subject)
+                                        ? sw_subject_of(c->then, subject)
+                                        : NULL;
 
     /* The shadow may still have hits of a household that has since been merged into another. That
      * household is never evaluated again, so nothing would end them if they were restored. */

@@ -64,6 +64,11 @@ bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day s
     return false;
 }
 
+bool sw_rule_in_force(const struct sw_rule *r, sw_day day)
+{
+    return r->enabled && day >= r->from && day <= r->until;
+}
+
 bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule)
 {
     const struct sw_ruleset *rs = e->rules;

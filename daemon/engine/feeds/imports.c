@@ -202,12 +202,6 @@ static void mark_changed(struct sw_engine *e, uint32_t subject, const struct sw_
     sw_around_due(e, sw_place_of(e, subject), &e->rules->area_by_stream[st->id], REMOVAL_RETRACTED);
 }
 
-static struct sw_history *history_of(struct sw_engine *e, uint32_t subject)
-{
-    return sw_is_area(subject) ? &e->registry.area[sw_area_of(subject)].history
-                               : &e->registry.household[subject].history;
-}
-
 /* Returns the household or area whose history now holds the imported event `row`, after any merger
  * of households or move of a person. */
 static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
@@ -219,14 +213,14 @@ static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
     if (sw_is_area(row->subject))
         return row->subject;
     household = sw_registry_household(r, sw_intern_text(&r->household_id, row->subject));
-    person = sw_history_moved_with(history_of(e, household), row->key);
+    person = sw_history_moved_with(sw_history_of(e, household), row->key);
     if (person == SW_NONE)
         return household;
     /* The event has moved to another household with its person. The old household's history still
      * has a marker with the event's key. Delete it, or a new import of the event would look like a
      * repeat. */
     if (row->effect == IMPORT_ADDED)
-        sw_history_forget(history_of(e, household), row->key);
+        sw_history_forget(sw_history_of(e, household), row->key);
     return r->person[person].household;
 }
 
@@ -234,7 +228,7 @@ static void undo_row(struct sw_engine *e, const struct sw_import_row *row)
 {
     const struct sw_schema *s = e->rules->schema;
     uint32_t subject = holder_of(e, row);
-    struct sw_history *h = history_of(e, subject);
+    struct sw_history *h = sw_history_of(e, subject);
     uint32_t stream = sw_history_stream_of(h, row->key);
 
     if (row->effect == IMPORT_ADDED)
@@ -270,7 +264,7 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
         !sw_full_list_retract(&e->registry, st, list->period, list->stated, &list->before))
         return;
     for (uint32_t i = 0; i < (kind == 0 ? sw_household_count(e) : sw_area_count(e)); i++) {
-        if (sw_replace_resolve_stream(&e->registry, s, st, history_of(e, kind | i)))
+        if (sw_replace_resolve_stream(&e->registry, s, st, sw_history_of(e, kind | i)))
             mark_changed(e, kind | i, st);
     }
     if (!e->ctx.backfill)
@@ -340,6 +334,18 @@ void sw_retraction_finish(struct sw_engine *e)
 {
     if (sw_retraction_progress(e) > 0)
         undo_slice(e, UINT32_MAX);
+}
+
+struct sw_str sw_retraction_reason(const struct sw_engine *e)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    const struct sw_import *newest = NULL;
+
+    for (uint32_t i = 0; i < m->file.n; i++) {
+        if (newest == NULL || m->file.at[i].retracted >= newest->retracted)
+            newest = &m->file.at[i];
+    }
+    return sw_registry_text(&e->registry, newest == NULL ? SW_NONE : newest->reason);
 }
 
 enum sw_import_standing sw_import_standing(const struct sw_engine *e, uint64_t id)

@@ -8,6 +8,7 @@
  * Pending events never expire. One that turns out to be invalid stays listed with the reason, until
  * a person drops it. Events with a doubtful identity also wait here, for the county's decision
  * (view/match.c). */
+#include "engine/evaluate/edits.h"
 #include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -272,6 +273,19 @@ static bool is_awaited(const struct retry *u, const struct sw_pending_event *p)
     return u->identity != 0 && u->identity == p->identity;
 }
 
+/* Makes the rest of the input the act of a pending event's author, if only that one needs a second
+ * person. A department that registers somebody does not vouch for the rows that waited. */
+static void adopt_author(struct sw_engine *e, const struct sw_envelope *pending)
+{
+    const struct sw_author current = e->ctx.author;
+
+    if (current.is_guarded)
+        return;
+    sw_author_read(e, pending, false);
+    if (!e->ctx.author.is_guarded)
+        e->ctx.author = current;
+}
+
 /* Tries to add a pending event to its household's history. Returns true if the event is now in the
  * history and is no longer pending. Otherwise it stays pending, and may now wait for the
  * registration of a different person or household. */
@@ -301,6 +315,8 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     case SW_RECORDED: break;
     }
     sw_import_record(e, &env, &ev);
+    adopt_author(e, &env);
+    sw_edit_note_record(e, ev.subject, ev.stream->id, ev.key);
     sw_seen_add(e, ev.stream->id, ev.subject);
     if (ev.reverses != 0)
         u->gone = REMOVAL_RETRACTED;

@@ -2,7 +2,7 @@
 #ifndef ENGINE_FEEDS_RETRACTION_H
 #define ENGINE_FEEDS_RETRACTION_H
 
-#include <stdint.h>
+#include <shouwang/base/str.h>
 
 struct sw_engine;
 
@@ -13,5 +13,7 @@ uint32_t sw_retraction_progress(const struct sw_engine *e);
 void sw_retraction_continue(struct sw_engine *e);
 /* Undoes all that is left of the unfinished retraction, if there is one. */
 void sw_retraction_finish(struct sw_engine *e);
+/* Returns the reason that was given for the newest retraction, or an empty text. */
+struct sw_str sw_retraction_reason(const struct sw_engine *e);
 
 #endif

@@ -7,9 +7,11 @@
 #define KINDS(KIND) \
     KIND(effect) \
     KIND(staff) \
+    KIND(correction) \
 
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
-#define EFFECTS(EFFECT)
+#define EFFECTS(EFFECT) \
+    EFFECT(lowering) \
 
 // clang-format on
 

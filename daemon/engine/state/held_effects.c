@@ -171,6 +171,11 @@ void sw_effect_hold(struct sw_engine *e, uint32_t subject, const char *effect,
 
 void sw_effects_drop(struct sw_engine *e, uint32_t subject, const char *effect)
 {
+    sw_effect_drop(e, subject, effect, 0);
+}
+
+void sw_effect_drop(struct sw_engine *e, uint32_t subject, const char *effect, uint32_t number)
+{
     struct sw_reviews *all = e->reviews;
     const size_t first = first_effect_of(all, subject);
 
@@ -178,7 +183,8 @@ void sw_effects_drop(struct sw_engine *e, uint32_t subject, const char *effect)
         struct sw_held_effect *held = &all->effects.at[i];
         const struct sw_review_item *item = sw_review_find(e, held->item);
 
-        if (item->state != SW_REVIEW_WAITING || strcmp(held->effect, effect) != 0)
+        if (item->state != SW_REVIEW_WAITING || strcmp(held->effect, effect) != 0 ||
+            (number != 0 && held->item != number))
             continue;
         sw_put_row(e, &sw_held_effect_table, held, 0, true);
         memmove(held, held + 1, (--all->effects.n - i) * sizeof(*held));

@@ -20,13 +20,11 @@ struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
     return &st->hits[n];
 }
 
-double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day)
+double sw_score_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
+                        sw_day day)
 {
-    const struct sw_ruleset *rs = e->rules;
     double sum[CATEGORIES_MAX];
     double total = 0;
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     if (n == 0)
         return 0;
@@ -40,6 +38,13 @@ double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day)
     for (size_t c = 0; c < rs->n_categories; c++)
         total += sum[c] < rs->category[c].cap ? sum[c] : rs->category[c].cap;
     return round(total * 100) / 100;
+}
+
+double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day)
+{
+    const struct sw_subject *st = sw_subject_of(e, subject);
+
+    return sw_score_of_hits(e->rules, st->hits, st->n_hits, day);
 }
 
 double sw_score(const struct sw_engine *e, uint32_t subject)

@@ -88,5 +88,7 @@ const struct sw_held_effect *sw_effects_of(const struct sw_engine *e, uint32_t s
 /* Drops the subject's waiting effects of this name, because they no longer matter. An item that is
  * left without effects becomes obsolete. */
 void sw_effects_drop(struct sw_engine *e, uint32_t subject, const char *effect);
+/* Does the same only in the item with this number, or in all if it is 0. */
+void sw_effect_drop(struct sw_engine *e, uint32_t subject, const char *effect, uint32_t number);
 
 #endif

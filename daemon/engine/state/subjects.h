@@ -68,6 +68,9 @@ struct sw_hit {
     bool is_named; /* True if a message has named this rule as a reason for the alert. */
     /* A sequence number that keeps a subject's hits in order of creation when they are loaded. */
     uint32_t n;
+    /* The number of the subject's unconfirmed edit that would end the hit or reduce its points, or
+     * 0. See evaluate/pins.c. */
+    uint32_t pin;
 };
 
 /* The evaluation state of a household or area. Its events are in the register. */
@@ -104,7 +107,8 @@ struct sw_subject {
     bool monitored : 1;
     bool has_open_case : 1; /* true if the case `newest_case` is still open */
     bool is_touched : 1;    /* True if the current input has marked the subject to be saved. */
-    /* True while `hits` is a backtest's buffer, which has space for a hit of every rule. */
+    /* True while `hits` is the buffer of a backtest or trial, with space for a hit of every rule.
+     */
     bool borrows_hits : 1;
 };
 
@@ -154,6 +158,13 @@ static inline struct sw_hit *sw_hit_find(const struct sw_engine *e, uint32_t sub
 static inline uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject)
 {
     return sw_is_area(subject) ? sw_area_of(subject) : e->registry.household[subject].area;
+}
+
+/* Returns the events and facts of a household or area. */
+static inline struct sw_history *sw_history_of(const struct sw_engine *e, uint32_t subject)
+{
+    return sw_is_area(subject) ? &e->registry.area[sw_area_of(subject)].history
+                               : &e->registry.household[subject].history;
 }
 
 /* Checks whether the hit counts (is in effect), that is, contributes to the subject's score and
@@ -219,6 +230,9 @@ double sw_score(const struct sw_engine *e, uint32_t subject);
 /* Returns the score that the subject would have from its hits in effect together with those that
  * ended on `day` or later without being retracted. */
 double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day);
+/* Returns the same as sw_score_since() for any `n` hits. */
+double sw_score_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
+                        sw_day day);
 /* Checks whether the hit is in effect now, or ended on `day` or later without being retracted. */
 static inline bool sw_hit_counted(const struct sw_hit *h, sw_day day)
 {

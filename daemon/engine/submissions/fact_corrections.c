@@ -2,6 +2,7 @@
  *
  * Whether a correction takes effect depends on the rules, so it is a decision. It is stored as one
  * of the engine's own events, and the command itself is not replayed. */
+#include "engine/evaluate/edits.h"
 #include "engine/submissions/submissions_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
@@ -25,18 +26,16 @@ enum sw_household_access sw_access_of_role(const struct sw_engine *e, uint8_t ro
 }
 
 enum sw_household_access sw_access_by_roles(const struct sw_engine *e, uint32_t household,
-                                            uint32_t number, bool *may_approve)
+                                            uint32_t number)
 {
     enum sw_household_access best = SW_ACCESS_NONE;
 
-    *may_approve = false;
     for (uint32_t c = number == SW_NONE ? SW_NONE : sw_number_cadre(e, number); c != SW_NONE;
          c = e->registry.cadre[c].next_same_phone) {
         for (uint8_t role = 0; role < (uint8_t)e->rules->routing.n_roles; role++) {
             if (!sw_works_as(e, household, role, c))
                 continue;
             best = sw_access_of_role(e, role) > best ? sw_access_of_role(e, role) : best;
-            *may_approve |= (sw_role_at(e, role)->permissions & SW_PERMISSION_WORKBENCH) != 0;
         }
     }
     return best;
@@ -44,53 +43,72 @@ enum sw_household_access sw_access_by_roles(const struct sw_engine *e, uint32_t 
 
 /* ---- waiting corrections ------------------------------------------------------------------ */
 
-const struct sw_correction *sw_correction_at(const struct sw_engine *e, uint32_t i)
+const struct sw_review_item *sw_correction_next(const struct sw_engine *e, uint32_t household,
+                                                uint32_t *at)
 {
-    return i < e->submissions->corrections.n ? &e->submissions->corrections.at[i] : NULL;
+    const struct sw_review_item *item;
+
+    while ((item = sw_review_at(e, (*at)++)) != NULL) {
+        if (item->household == household && item->state == SW_REVIEW_WAITING &&
+            strcmp(item->kind, CORRECTION_REVIEW) == 0)
+            break;
+    }
+    return item;
 }
 
-static void remove_waiting(struct sw_engine *e, uint32_t i)
+void sw_corrections_drop(struct sw_engine *e, uint32_t household)
 {
-    struct sw_correction *c = &e->submissions->corrections.at[i];
+    const struct sw_review_item *item;
 
-    sw_put_row(e, &sw_correction_table, c, 0, true);
-    memmove(c, c + 1, (--e->submissions->corrections.n - i) * sizeof(*c));
+    for (uint32_t at = 0; (item = sw_correction_next(e, household, &at)) != NULL;)
+        sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
 }
 
-static bool load_row(struct sw_engine *e, void *object, uint64_t which)
+static void put_value(struct sw_buf *out, const struct sw_field *f, struct sw_value v)
 {
-    const struct sw_correction *c = object;
-    uint32_t i = e->submissions->corrections.n;
+    char yuan[SW_FEN_SIZE];
 
-    (void)which;
-    if (c->household == SW_NONE || c->by == SW_NONE)
-        return false;
-    *SW_ADD(e->submissions->corrections) = *c;
-    for (; i > 0 && e->submissions->corrections.at[i - 1].number > c->number; i--)
-        e->submissions->corrections.at[i] = e->submissions->corrections.at[i - 1];
-    e->submissions->corrections.at[i] = *c;
-    return true;
+    if (v.kind == SW_KUNKNOWN)
+        sw_buf_cstr(out, "不详");
+    else if (f->type == SW_FMONEY)
+        sw_buf_printf(out, "%s元", sw_fen_format(v.i, yuan));
+    else if (f->type == SW_FBOOL)
+        sw_buf_cstr(out, v.b ? "是" : "否");
+    else
+        sw_buf_printf(out, "%lld", (long long)v.i);
 }
 
-/* The household is part of the key, so that its erasure deletes the row. */
-static const struct sw_member columns[] = {
-    COLUMN("household", struct sw_correction, household, IS_HOUSEHOLD),
-    COLUMN("number", struct sw_correction, number, IS_INT),
-    COLUMN("at", struct sw_correction, at, IS_TIME),
-    COLUMN("cadre", struct sw_correction, by, IS_CADRE),
-    COLUMN("facts", struct sw_correction, facts, IS_CHARS | SEALED),
-};
+struct sw_str sw_fact_changes_text(struct sw_engine *e, const struct sw_value *before,
+                                   const struct sw_value *after)
+{
+    const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
+    struct sw_buf out = {0};
 
-const struct sw_persisted_table sw_correction_table = {
-    TABLE("correction", TABLE_CORRECTION, columns, 2, sizeof(struct sw_correction)), NULL,
-    load_row};
+    for (uint32_t i = SW_FACT_AREA + 1; i < facts->n_fields; i++) {
+        const struct sw_field *f = &facts->fields[i];
+
+        if (before[i].kind == after[i].kind &&
+            (after[i].kind == SW_KUNKNOWN || sw_value_equal(before[i], after[i])))
+            continue;
+        sw_buf_printf(&out, "%s%.*s", out.n > 0 ? "、" : "", SW_STR_ARG(f->label));
+        if (f->type != SW_FMONEY && f->type != SW_FINT && f->type != SW_FBOOL) {
+            sw_buf_cstr(&out, "有改动");
+            continue;
+        }
+        sw_buf_cstr(&out, "由");
+        put_value(&out, f, before[i]);
+        sw_buf_cstr(&out, "改为");
+        put_value(&out, f, after[i]);
+    }
+    return out.n > 0 ? sw_buf_move(&out, &e->arena) : SW_STR("更正了户的资料");
+}
 
 /* ---- commands ----------------------------------------------------------------------------- */
 
-/* Checks the values in a command's data, and writes them to c->facts. Returns false after refusing
- * the input. */
+/* Checks the values in a command's data, and stores them in *out as a JSON object. Returns false
+ * after refusing the input. */
 static bool read_facts(struct sw_engine *e, const struct sw_json *data, bool only_savings,
-                       struct sw_correction *c)
+                       struct sw_str *out)
 {
     struct sw_str facts = SW_STR("");
 
@@ -123,17 +141,27 @@ static bool read_facts(struct sw_engine *e, const struct sw_json *data, bool onl
     }
     if (facts.n == 0)
         (void)sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("the correction has no value"));
-    snprintf(c->facts, sizeof(c->facts), "{%s}", facts.p);
+    *out = sw_arena_printf(&e->arena, "{%s}", facts.p);
     return facts.n > 0;
 }
 
-/* Checks whether the correction would lower an orange or red level. A level stays in force for a
- * while after the score has dropped below it. If the score is below the level's threshold, any
- * further fall therefore counts as lowering the level. */
-static bool lowers_serious_level(const struct sw_engine *e, const struct sw_correction *c)
+/* Evaluates the household in a dry run, and returns the level that its hits then reach. Hits end as
+ * by a retraction, at once instead of staying in effect for a few more days. */
+static uint8_t level_reached(struct sw_engine *copy, uint32_t household)
 {
-    const uint8_t level = sw_subject_of(e, c->household)->level;
     struct sw_evaluation found;
+
+    sw_evaluate_subject(copy, household, &(struct sw_occasion){.removal = REMOVAL_RETRACTED},
+                        &found);
+    return sw_level_since(copy, household, SW_DAY_NEVER);
+}
+
+/* Checks whether the facts would lower an orange or red level. A level stays in force for a while
+ * after the score has dropped below it, and while it is pinned. Any further fall of the score then
+ * counts as lowering the level. */
+static bool lowers_serious_level(const struct sw_engine *e, uint32_t household, struct sw_str facts)
+{
+    const uint8_t level = sw_subject_of(e, household)->level;
     struct sw_engine *copy;
     uint8_t reached, reached_before;
     double score_before;
@@ -141,110 +169,65 @@ static bool lowers_serious_level(const struct sw_engine *e, const struct sw_corr
 
     if (!sw_level_is_serious(e, level))
         return false;
-    reached_before = sw_level_since(e, c->household, SW_DAY_NEVER);
-    score_before = sw_score(e, c->household);
-    copy = sw_dry_run_open(e, c->household);
-    sw_record_facts(copy, c->household, sw_str(c->facts));
-    /* Evaluate the correction as a retraction, so that hits end at once instead of staying in
-     * effect for a few more days. */
-    sw_evaluate_subject(copy, c->household, &(struct sw_occasion){.removal = REMOVAL_RETRACTED},
-                        &found);
-    reached = sw_level_since(copy, c->household, SW_DAY_NEVER);
-    lowers = reached < level &&
-             (sw_score(copy, c->household) < score_before || reached < reached_before);
-    sw_dry_run_close(copy, c->household);
+    copy = sw_dry_run_open(e, household);
+    reached_before = level_reached(copy, household);
+    score_before = sw_score(copy, household);
+    sw_record_facts(copy, household, facts);
+    reached = level_reached(copy, household);
+    lowers =
+        reached < level && (sw_score(copy, household) < score_before || reached < reached_before);
+    sw_dry_run_close(copy, household);
     return lowers;
 }
 
-/* Checks whether the correction `c` gives a new value for every fact of the same person's earlier
- * correction `old`. */
-static bool replaces(const struct sw_correction *c, const struct sw_correction *old)
+/* Checks whether `facts` gives a new value for every fact of an earlier correction. */
+static bool replaces(struct sw_str facts, const struct sw_review_item *old)
 {
     for (size_t i = 0; i < CORRECTABLE_FACTS; i++) {
-        if (strstr(old->facts, sw_correctable_facts[i]) != NULL &&
-            strstr(c->facts, sw_correctable_facts[i]) == NULL)
+        if (strstr(old->details, sw_correctable_facts[i]) != NULL &&
+            !sw_str_has(facts, sw_correctable_facts[i]))
             return false;
     }
-    return old->household == c->household && old->by == c->by;
+    return true;
 }
 
-static void take_effect(struct sw_engine *e, const struct sw_correction *c)
+void sw_correction_apply(struct sw_engine *e, uint32_t household, struct sw_str facts)
 {
-    sw_record_facts(e, c->household, sw_str(c->facts));
-    sw_assess(e, c->household, &(struct sw_occasion){.removal = REMOVAL_NONE});
-    sw_evaluate_lists(e, c->household);
-}
-
-/* Returns the cadre whom a command names as its author, or SW_NONE. */
-static uint32_t author_of(const struct sw_engine *e, const struct sw_envelope *env)
-{
-    return sw_intern_find(&e->registry.cadre_id, sw_json_text(env->data, "by"));
+    sw_record_facts(e, household, facts);
+    sw_edit_note_record(e, household, SW_FACTS, sw_own_facts_key(e, e->ctx.seq));
+    sw_assess(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
+    sw_evaluate_lists(e, household);
 }
 
 enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_correction c = {.number = e->ctx.seq, .at = e->now, .by = author_of(e, env)};
+    struct sw_review_item draft = sw_review_draft(e, CORRECTION_REVIEW);
     enum sw_household_access access = SW_ACCESS_NONE;
+    const struct sw_review_item *old;
     struct sw_str id = env->subject;
-    bool may_approve;
+    struct sw_str facts;
 
-    c.household =
-        sw_str_drop_front(&id, "household/") ? sw_registry_household(&e->registry, id) : SW_NONE;
-    if (c.household != SW_NONE && c.by != SW_NONE &&
-        sw_household_is_current(&e->registry.household[c.household]))
-        access = sw_access_by_roles(e, c.household, e->registry.cadre[c.by].phone, &may_approve);
+    draft.author = sw_author_account(e);
+    if (sw_str_drop_front(&id, "household/"))
+        draft.household = sw_registry_household(&e->registry, id);
+    if (draft.household != SW_NONE &&
+        sw_household_is_current(&e->registry.household[draft.household]))
+        access = sw_access_by_roles(e, draft.household, draft.author.phone);
     if (access == SW_ACCESS_NONE)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT,
                          _("this household does not exist or is not yours"));
-    if (!read_facts(e, env->data, access == SW_ACCESS_INFORMANT, &c))
+    if (!read_facts(e, env->data, access == SW_ACCESS_INFORMANT, &facts) ||
+        sw_edits_refuse_more(e, draft.household))
         return SW_VERDICT_REJECTED;
-    for (uint32_t i = e->submissions->corrections.n; i-- > 0;) {
-        if (replaces(&c, &e->submissions->corrections.at[i]))
-            remove_waiting(e, i);
+    for (uint32_t at = 0; (old = sw_correction_next(e, draft.household, &at)) != NULL;) {
+        if (old->author.cadre == draft.author.cadre && replaces(facts, old))
+            sw_review_end(e, old, SW_REVIEW_OBSOLETE, SW_STR(""));
     }
-    if (lowers_serious_level(e, &c)) {
-        *SW_ADD(e->submissions->corrections) = c;
-        sw_put_row(e, &sw_correction_table, &c, 0, false);
-    } else {
-        take_effect(e, &c);
-    }
+    if (lowers_serious_level(e, draft.household, facts))
+        sw_review_add(e, draft, facts, e->ctx.author.reason);
+    else
+        sw_correction_apply(e, draft.household, facts);
+    if (access == SW_ACCESS_INFORMANT)
+        e->ctx.review = 0; /* an informant must not learn that the household has a level */
     return SW_VERDICT_ACCEPTED;
-}
-
-enum sw_verdict sw_correction_decide(struct sw_engine *e, const struct sw_envelope *env)
-{
-    bool approves = sw_str_is(env->type, SW_CORRECTION_APPROVE);
-    uint32_t by = author_of(e, env);
-    struct sw_str id = env->subject;
-    bool may_approve = false;
-    struct sw_correction c;
-    int64_t number = 0;
-    uint32_t i = 0;
-
-    if (sw_str_drop_front(&id, "correction/"))
-        sw_str_int(id, &number);
-    while (sw_correction_at(e, i) != NULL && sw_correction_at(e, i)->number != number)
-        i++;
-    if (sw_correction_at(e, i) != NULL && by != SW_NONE) {
-        c = *sw_correction_at(e, i);
-        sw_access_by_roles(e, c.household, e->registry.cadre[by].phone, &may_approve);
-    }
-    if (!may_approve)
-        return sw_refuse(e, SW_REFUSED_CONFLICT,
-                         _("this correction has been decided or replaced, or is not in your area"));
-    if (approves && sw_is_same_person(e, by, c.by))
-        return sw_refuse(e, SW_REFUSED_CONFLICT,
-                         _("another person has to approve your own correction"));
-    remove_waiting(e, i);
-    if (approves)
-        take_effect(e, &c);
-    return SW_VERDICT_ACCEPTED;
-}
-
-void sw_corrections_drop_merged(struct sw_engine *e)
-{
-    for (uint32_t i = e->submissions->corrections.n; i-- > 0;) {
-        if (e->registry.household[sw_correction_at(e, i)->household].merged_into != SW_NONE)
-            remove_waiting(e, i);
-    }
 }

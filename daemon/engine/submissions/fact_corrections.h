@@ -4,39 +4,36 @@
 #define ENGINE_SUBMISSIONS_FACT_CORRECTIONS_H
 
 #include "engine/notify/notify.h"
+#include "engine/state/review_items.h"
 #include <shouwang/engine/household.h>
 
-/* A correction that would lower an orange or red level, and is not in force until approved. */
-struct sw_correction {
-    int64_t number; /* the position in the log of the input that proposed it */
-    sw_time at;
-    uint32_t household;
-    uint32_t by;     /* the visitor, as the index of a cadre */
-    char facts[104]; /* the new values, as a JSON object */
-};
+/* The kind of review item for a correction that would lower an orange or red level. */
+#define CORRECTION_REVIEW "correction"
 
 enum { CORRECTABLE_FACTS = 3 };
 /* The names of the facts that a visitor may correct: income, size and savings. */
 extern const char *const sw_correctable_facts[CORRECTABLE_FACTS];
-/* The persisted table of waiting corrections. */
-extern const struct sw_persisted_table sw_correction_table;
 
 /* Returns the access that the roles of the person with the phone `number` (an id in the register's
- * texts) give to a household. Sets *may_approve to whether one of them has the workbench. */
+ * texts) give to a household. */
 enum sw_household_access sw_access_by_roles(const struct sw_engine *e, uint32_t household,
-                                            uint32_t number, bool *may_approve);
+                                            uint32_t number);
 /* Returns the access that a team's role of people.yaml gives to the households of its area. */
 enum sw_household_access sw_access_of_role(const struct sw_engine *e, uint8_t role);
-/* Returns waiting correction `i`, counting from the oldest, or NULL after the last. */
-const struct sw_correction *sw_correction_at(const struct sw_engine *e, uint32_t i);
+/* Returns the household's next waiting correction, or NULL after the last. *at starts at 0. */
+const struct sw_review_item *sw_correction_next(const struct sw_engine *e, uint32_t household,
+                                                uint32_t *at);
+/* Describes, in Chinese and in the engine's arena, how two sets of a household's facts differ. It
+ * quotes no texts, which may be personal. */
+struct sw_str sw_fact_changes_text(struct sw_engine *e, const struct sw_value *before,
+                                   const struct sw_value *after);
 /* Applies SW_CORRECTION_ADD. The facts take effect at once unless they would lower an orange or red
  * level. Refuses a bad value, a person without access, and an informant's correction of anything
  * but savings. */
 enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies SW_CORRECTION_APPROVE or SW_CORRECTION_DECLINE. Refuses a person without the workbench
- * in the household's area, and the approval of one's own correction. */
-enum sw_verdict sw_correction_decide(struct sw_engine *e, const struct sw_envelope *env);
-/* Drops the waiting corrections of households that were merged into others. */
-void sw_corrections_drop_merged(struct sw_engine *e);
+/* Puts a JSON object of facts into force, and assesses the household. */
+void sw_correction_apply(struct sw_engine *e, uint32_t household, struct sw_str facts);
+/* Makes the waiting corrections of a household obsolete, because it was merged into another. */
+void sw_corrections_drop(struct sw_engine *e, uint32_t household);
 
 #endif

@@ -13,29 +13,24 @@ struct sw_submissions *sw_submissions_new(void)
 
 void sw_submissions_free(struct sw_submissions *m)
 {
-    free(m->corrections.at);
     free(m->applications.at);
     free(m);
 }
 
 void sw_submissions_walk(struct sw_walk *w, struct sw_submissions *m)
 {
-    WALK_ROWS(w, m->corrections);
     WALK_ROWS(w, m->applications);
     WALK_FIELD(w, m->n_unconfirmed);
 }
 
 void sw_submissions_persist_all(struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->submissions->corrections.n; i++)
-        sw_put_row(e, &sw_correction_table, &e->submissions->corrections.at[i], 0, false);
     for (uint32_t i = 0; i < e->submissions->applications.n; i++)
         sw_put_row(e, &sw_application_table, &e->submissions->applications.at[i], 0, false);
 }
 
 void sw_submissions_clear(struct sw_engine *e)
 {
-    e->submissions->corrections.n = 0;
     e->submissions->applications.n = e->submissions->n_unconfirmed = 0;
 }
 

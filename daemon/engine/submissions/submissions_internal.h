@@ -6,8 +6,6 @@
 #include "engine/submissions/submissions.h"
 
 struct sw_submissions {
-    SW_ROWS(struct sw_correction) corrections; /* those that wait for approval, oldest first */
-
     SW_ROWS(struct sw_application) applications; /* in order of their numbers */
     uint32_t last_application;                   /* the highest number given to one */
     uint32_t n_unconfirmed;                      /* how many of them are unconfirmed */

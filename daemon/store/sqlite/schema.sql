@@ -121,6 +121,10 @@ CREATE TABLE county (
     restored_holds       INTEGER, -- flag: messages are held until a person releases them
     spread               INTEGER, -- day of an area event whose households are still being evaluated
     spread_is_statement  INTEGER, -- flag: that event is a statement
+    act                  INTEGER, -- key of a person's act whose subjects are being evaluated, or 0
+    act_account          TEXT,    -- its author
+    act_cadre            TEXT,    -- the person behind that account
+    act_type             TEXT,    -- its type of event
     alerts_counted       INTEGER, -- day for which `alert_count` is being counted
     rules_changed        INTEGER, -- flag: held notices must be checked against new rules
     storm_review         INTEGER, -- time of the next review of held storms
@@ -236,6 +240,7 @@ CREATE TABLE hit (
     noted   INTEGER, -- day on which the case recorded this cause; 0 if never
     task    INTEGER, -- enum sw_hit_task
     named   INTEGER, -- flag: a notification has named this cause
+    pin     INTEGER, -- edit.number of the unconfirmed edit that would weaken the hit, or 0
     PRIMARY KEY (subject, rule)
 ) STRICT, WITHOUT ROWID;
 
@@ -265,6 +270,7 @@ CREATE TABLE shadow_hit (
     noted   INTEGER,
     task    INTEGER,
     named   INTEGER,
+    pin     INTEGER,
     PRIMARY KEY (subject, rule)
 ) STRICT, WITHOUT ROWID;
 
@@ -279,7 +285,7 @@ CREATE TABLE subject_journal (
 CREATE TABLE hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
-    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER
+    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER, pin INTEGER
 ) STRICT;
 CREATE TABLE shadow_subject_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
@@ -289,7 +295,7 @@ CREATE TABLE shadow_subject_journal (
 CREATE TABLE shadow_hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
-    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER
+    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER, pin INTEGER
 ) STRICT;
 
 -- Events that the engine itself added to a household's history, where rules can read them. They are
@@ -701,12 +707,19 @@ CREATE TABLE application (
     PRIMARY KEY (number)
 ) STRICT, WITHOUT ROWID;
 
--- Visitors' corrections that would lower an orange or red level, and wait for a second person.
-CREATE TABLE correction (
-    household TEXT NOT NULL,
-    number    INTEGER NOT NULL, -- the input that proposed it
-    at        INTEGER,
-    cadre     TEXT,             -- the visitor
-    facts     ANY,              -- the new values, as a JSON object
-    PRIMARY KEY (household, number)
+-- Changes of a subject's data that rest on one person's word (engine/evaluate/edits.h).
+CREATE TABLE edit (
+    subject   TEXT NOT NULL,
+    number    INTEGER NOT NULL, -- counts within the subject
+    kind      TEXT,             -- facts, event or other
+    record    INTEGER,          -- key of the record that it added to the history, or 0
+    removal   TEXT,             -- as in `subject`
+    seq       INTEGER,          -- the input that made it
+    act       INTEGER,          -- key of the file or command
+    account   TEXT,             -- its author
+    cadre     TEXT,             -- the person behind that account
+    item      INTEGER,          -- the review item that last asked about it, or 0
+    until     INTEGER,          -- day on which it is asked about again, or else forgotten
+    confirmed INTEGER,          -- flag: it only waits for the subject's next evaluation
+    PRIMARY KEY (subject, number)
 ) STRICT, WITHOUT ROWID;

@@ -8,9 +8,6 @@
 /* Event type: a visitor corrects facts of household/ID. The data has `by` (a cadre's id), `reason`,
  * and any of income_12m (yuan), members_n and cushion. */
 #define SW_CORRECTION_ADD "correction.add"
-/* Event types: a second person decides on correction/NUMBER. The data has `by` and `reason`. */
-#define SW_CORRECTION_APPROVE "correction.approve"
-#define SW_CORRECTION_DECLINE "correction.decline"
 /* Event type: a cadre reports a family in difficulty. The subject is household/ID, or area/CODE if
  * the household is not known. The data has `by` (a cadre's id) and `reason` (the report). */
 #define SW_LEAD_REPORT "lead.report"

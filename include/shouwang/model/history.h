@@ -87,6 +87,8 @@ const unsigned char *sw_history_records(const struct sw_history *h);
  * records for the caller to fill, or NULL if `length` is 0. When loading a snapshot, pass the
  * length that sw_history_length() returned when it was written. */
 unsigned char *sw_history_resize(struct sw_history *h, uint32_t length);
+/* Returns a copy of the history, which the caller frees. */
+struct sw_history sw_history_copy(const struct sw_history *h);
 /* Frees the records and leaves the history empty. */
 void sw_history_free(struct sw_history *h);
 

@@ -58,6 +58,7 @@ enum sw_step_response {
     STEP(CHANGED, "changed", "分数变化", "points changed", RESPONSE_NONE)                          \
     STEP(REPLACED, "replaced", "数据被新数取代", "replaced by a newer figure", RESPONSE_NONE)      \
     STEP(UNLISTED, "unlisted", "不在新名单上", "not in the new list", RESPONSE_NONE)               \
+    STEP(LEVEL_KEPT, "level_kept", "改动待复核", "level kept until confirmed", RESPONSE_NONE)      \
     STEP(AGAIN, "again", "再次预警", "alerted again", RESPONSE_NONE)                               \
     STEP(CAME_BACK, "came_back", "解除后又有预警", "came back", RESPONSE_NONE)                     \
     STEP(LATE, "late", "迟到的事件", "late event", RESPONSE_NONE)                                  \

@@ -1,5 +1,4 @@
-// households.js - the roll with its search, one household, and the corrections that wait for
-// approval.
+// households.js - the roll with its search, and one household.
 import { html, useState } from './view.js';
 import { act, can, download, me, post, useData, useSearchText } from './data.js';
 import {
@@ -177,44 +176,14 @@ export function Households({ at, go, places }) {
 const CorrectionRows = ({ rows }) =>
   table({
     label: '待复核的更正',
-    id: 'correction',
+    id: 'review',
     rows,
-    none: '没有等复核的更正。',
     columns: {
-      '户主': toHousehold,
-      '地点…': placeName,
-      '现在的等级': level,
       '更正内容…': changesText,
       '填报人': c => c.cadre.name,
-      '日期': 'day',
-      '办理…': c => html`
-        ${
-          c.is_own
-            ? '要另一个人复核'
-            : html`
-                <${Action}
-                  main
-                  label="属实，同意"
-                  run=${() => act('household/approve', { correction: c.correction })}
-                />
-              `
-        }
-        ${' '}
-        <${Action}
-          label="不采用"
-          asks="原因"
-          run=${reason => act('household/decline', { correction: c.correction, reason })}
-        />
-      `,
+      '办理': c => html`<a href="#review/${c.review}">查看</a>`,
     },
   });
-
-export const Corrections = () => html`
-  <${Card}>
-    <p class="dim">这些更正是走访时填的，会让橙色、红色的户降级，另一个人同意才生效。</p>
-    ${loaded(useData('household/corrections'), ({ items }) => html`<${CorrectionRows} rows=${items} />`)}
-  <//>
-`;
 
 /** @param {{h: Result<'household/show'>}} props */
 function Visit({ h }) {

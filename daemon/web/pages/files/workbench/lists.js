@@ -237,7 +237,7 @@ function DiscardPreview({ storm, close }) {
       <p>
         是导错了文件？到
         <a href="#upload">导入表格</a>
-        页撤回那份文件，由它引起的预警全部撤销。是写错了数字？改回来就行。
+        页撤回那份文件，由它引起的预警全部撤销（橙色、红色的要另一个人批准）。是写错了数字？改回来就行。
       </p>
       <div class="row">
         <${Action}

@@ -15,7 +15,6 @@ const pages = {
   review: ['审批', 'workbench', 'reviews.Review'],
   applications: ['农户申报', 'manage', 'applications.Applications', '待办'],
   tasks: ['走访和任务', 'workbench', 'tasks.Tasks', '待办'],
-  corrections: ['更正复核', 'workbench', 'households.Corrections', '待办'],
 
   cases: ['预警列表', 'workbench', 'cases.Cases', '预警核查'],
   unowned: ['无人负责', 'workbench', 'lists.Unowned', '预警核查'],

@@ -39,7 +39,6 @@ const reviewsOf = ({ review_totals = [] }, wanted) =>
  */
 const approvalsOf = totals => [
   ...reviewsOf(totals, t => t.is_proposal),
-  [totals.correction_count, '走访更正复核', '#corrections'],
   [totals.tuning_proposal_count, '预警标准调整', '#tune'],
 ];
 

@@ -450,7 +450,7 @@ function Retraction({ imported: f }) {
   const run = reason =>
     post('event/retract', { import: f.import, reason }).then(
       () =>
-        '已撤回，由它引起的预警也一并撤销。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
+        '已撤回，由它引起的预警也一并撤销，橙色、红色的要另一个人在“待办”里批准。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
     );
   return f.retracted_at
     ? `${minute(f.retracted_at)} 已撤回：${f.by} ${f.reason}`
