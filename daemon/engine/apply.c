@@ -15,6 +15,7 @@
 #include <shouwang/engine/held_events.h>
 #include <shouwang/engine/household.h>
 #include <shouwang/engine/setup.h>
+#include <shouwang/engine/tuning.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
 
@@ -569,6 +570,7 @@ static const struct handler {
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_HELD_APPLY), sw_held_step, 0},
     {TYPE(SW_HELD_DISCARD), sw_held_step, 0},
+    {TYPE(SW_TUNING_PROPOSE), sw_tuning_propose, IS_COMMAND},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_REVIEW_APPROVE), sw_review_decide, IS_ONCE},
     {TYPE(SW_REVIEW_DECLINE), sw_review_decide, IS_ONCE},

@@ -99,6 +99,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     /* Check the feeds again, since the new rules may change how often each must send data. */
     sw_feeds_pass_day(e);
     sw_feeds_notify(e);
+    sw_tuning_follow_activation(e, old);
     sw_ruleset_free(old);
     return SW_VERDICT_ACCEPTED;
 }

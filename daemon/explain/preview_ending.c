@@ -67,9 +67,31 @@ static void put_cases(const struct sw_result *out, const struct sw_engine *to,
     }
 }
 
+/* Counts the orange and red cases that stay open in `to`, but whose level falls there, either at
+ * once or after its days of hold. */
+static int64_t count_lowered(const struct sw_engine *from, const struct sw_engine *to)
+{
+    int64_t n = 0;
+
+    for (uint32_t i = 0; i < sw_open_count(from); i++) {
+        const struct sw_case *c = sw_case_at(from, sw_open_index(from, i));
+        const struct sw_subject *before = sw_subject_of(from, c->subject);
+        const struct sw_subject *after = sw_subject_of(to, c->subject);
+        const uint32_t then = sw_case_find(to, c->number);
+
+        if (sw_level_is_serious(from, c->level) && then != SW_NONE &&
+            sw_case_at(to, then)->closed == SW_DAY_NEVER)
+            n += sw_case_at(to, then)->level < c->level || after->level < before->level ||
+                 (before->low_since == SW_DAY_NEVER && after->low_since != SW_DAY_NEVER);
+    }
+    return n;
+}
+
 #define CLOSING(FIELD, FIELD_IF)                                                                   \
     FIELD("closing_cases", LIST(OBJECT(case_type)), put_cases(out, to, &listed, &n), NULL)         \
     FIELD("count", INTEGER, n, NULL)                                                               \
+    FIELD("lowered_count", INTEGER, count_lowered(out->engine, to),                                \
+          .description = "Orange and red cases that stay open at a lower level.")                  \
     FIELD_IF(n > 0, "code", TEXT,                                                                  \
              sw_str_sub(sw_sha256_hex(sw_buf_view(&listed), code), 0, CODE_DIGITS),                \
              .description = "Approves this list as the argument end_cases.")

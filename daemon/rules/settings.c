@@ -4,6 +4,7 @@
 #include "describe_internal.h"
 #include "voting.h"
 #include <shouwang/base/crypt.h>
+#include <shouwang/base/hash.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
@@ -507,6 +508,24 @@ void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struc
     add_stored(&e, sw_yaml_parse(&e.arena, SW_STR(SW_TUNED), earlier, &ignored), true);
     sw_diag_free(&ignored);
     finish(&e, out);
+}
+
+uint64_t sw_tuning_fingerprint(const struct sw_ruleset *rs, struct sw_str tuned)
+{
+    struct sw_bundle *files = sw_bundle_tune(rs->bundle, SW_STR(""));
+    struct entries e = {.arena = {0}};
+    struct sw_diag ignored = {0};
+    struct sw_buf text = {0};
+    uint64_t hash;
+
+    add_stored(&e, sw_yaml_parse(&e.arena, SW_STR(SW_TUNED), tuned, &ignored), true);
+    finish(&e, &text);
+    sw_buf_cstr(&text, files->digest);
+    hash = sw_siphash((struct sw_hash_key){0, 0}, text.p, text.n);
+    sw_buf_free(&text);
+    sw_diag_free(&ignored);
+    sw_bundle_free(files);
+    return hash >> 16 | 1;
 }
 
 /* ---- changes of parameters and rules --------------------------------------------------------- */

@@ -20,6 +20,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/notify.h>
 #include <shouwang/base/process.h>
+#include <shouwang/engine/review.h>
 #include <shouwang/explain/preview.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/rules/settings.h>
@@ -374,6 +375,26 @@ static bool check_ending(struct sw_activator *a, const struct sw_json *preview, 
     return why->n == start;
 }
 
+/* Returns true if a change of parameter values has a second person's approval, or needs none.
+ * Otherwise appends the reason to the report. */
+static bool check_second_person(struct sw_activator *a, const struct sw_json *preview)
+{
+    const struct sw_review_item *item =
+        sw_review_find(sw_service_engine(a->conf.service), a->current.review);
+    const struct sw_json *ending = sw_json_get(preview, "closing");
+    const long long n = sw_json_int(ending, "count") + sw_json_int(ending, "lowered_count");
+    const size_t start = a->text.n;
+
+    if (a->current.review != 0 && (item == NULL || item->state != SW_REVIEW_WAITING))
+        sw_buf_cstr(&a->text, _("this item no longer waits for a decision"));
+    else if (a->current.review == 0 && n > 0)
+        sw_buf_printf(&a->text,
+                      _("%lld orange or red cases would be closed or lowered; propose this for a "
+                        "second person to approve"),
+                      n);
+    return a->text.n == start;
+}
+
 /* Activates or refuses a change of parameter values that was made in the workbench. Two people
  * approved it knowing how many households it affects, so it is refused if that number has since
  * changed by more than a tenth, or if it would close orange or red cases without approval. */
@@ -388,7 +409,7 @@ static void decide_tuned(struct sw_activator *a, const struct sw_json *preview)
                         "propose it again\n"),
                       (long long)a->current.concerned, (long long)n);
         end(a, false);
-    } else if (check_ending(a, preview, &a->text)) {
+    } else if (check_second_person(a, preview) && check_ending(a, preview, &a->text)) {
         activate(a, true);
     } else {
         end(a, false);
@@ -595,7 +616,7 @@ static bool is_same_request(const struct sw_activation_request *a,
     return sw_str_eq(a->origin, b->origin) && sw_str_eq(a->by, b->by) &&
            sw_str_eq(a->reason, b->reason) && sw_str_eq(a->ending, b->ending) &&
            sw_str_eq(a->tuned, b->tuned) && a->releases == b->releases && a->after == b->after &&
-           a->concerned == b->concerned;
+           a->concerned == b->concerned && a->review == b->review;
 }
 
 /* Starts processing the oldest queued activation request. Identical requests directly behind it are

@@ -50,6 +50,9 @@ struct sw_activation_request {
      * approvers were shown. The request is refused if the number now differs by more than a tenth.
      * -1 accepts any number. */
     int64_t concerned;
+    /* For such a change: the review item that it carries out, which must still be waiting. With 0
+     * it is one person's change, and is refused if it ends or lowers an orange or red case. */
+    uint32_t review;
 
     /* Called with the outcome of the request to change the rules, and a report for people that is
      * valid only during the call. May be NULL. */

@@ -1,6 +1,7 @@
 /* review.c - review items, and the rows of one item. An item is a struct sw_review_item. */
 #include "engine/review/review.h"
 #include "engine/viewer.h"
+#include <shouwang/engine/tuning.h>
 #include <shouwang/view/review.h>
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
@@ -62,6 +63,23 @@ static struct sw_str name_of(struct sw_engine *e, struct sw_account account)
                                     : sw_registry_text(&e->registry, account.name);
 }
 
+#define TUNING(FIELD, FIELD_IF)                                                                    \
+    FIELD_IF(p.rollback == 0, "draft", TEXT, p.changes,                                            \
+             .description = "The changes, as `rules preview` takes them.")                         \
+    FIELD_IF(p.rollback != 0, "rollback_activation", INTEGER, p.rollback, NULL)                    \
+    FIELD("household_count", INTEGER, p.concerned, NULL)                                           \
+    FIELD_IF(p.ending.n > 0, "code", TEXT, p.ending,                                               \
+             .description = "The code of the list of orange and red cases that close.")
+
+static const struct sw_result_type tuning_type = {"TuningProposal", SW_FIELDS(TUNING)};
+
+static void put_tuning(const struct sw_result *out, const struct sw_review_item *item)
+{
+    const struct sw_tuning_proposal p = sw_tuning_proposal_of(item, &out->engine->arena);
+
+    SW_PUT_FIELDS(out, TUNING);
+}
+
 #define REVIEW(FIELD, FIELD_IF)                                                                    \
     FIELD_IF(item->number != 0, "review", INTEGER, item->number, "序号", "REVIEW",                 \
              "Absent for an entry of a queue that has its own operations.")                        \
@@ -77,6 +95,8 @@ static struct sw_str name_of(struct sw_engine *e, struct sw_account account)
     FIELD("summary", TEXT, kind->describe(e, item), "内容", "SUMMARY")                             \
     FIELD_IF(item->text != NULL, "text", TEXT, sw_str(item->text), "说明", "TEXT",                 \
              .is_rare = true)                                                                      \
+    FIELD_IF(strcmp(item->kind, SW_TUNING_REVIEW) == 0, "tuning", OBJECT(tuning_type),             \
+             put_tuning(out, item), NULL)                                                          \
     FIELD("is_proposal", BOOLEAN, kind->approve != NULL, NULL)                                     \
     FIELD("can_decide", BOOLEAN, can_decide(out, item), NULL)                                      \
     FIELD("revision", INTEGER, item->revision, "版本", "REVISION", .is_wide = true)                \
@@ -86,8 +106,8 @@ static struct sw_str name_of(struct sw_engine *e, struct sw_account account)
              "LAST DAY", .is_wide = true)                                                          \
     FIELD_IF(item->approver.name != SW_NONE, "approved_by", TEXT, name_of(e, item->approver),      \
              "已同意", "FIRST APPROVER", .is_wide = true)                                          \
-    FIELD_IF(item->decider.name != SW_NONE, "decided_by", TEXT, name_of(e, item->decider),         \
-             "办理人", "DECIDED BY", .is_rare = true)                                              \
+    FIELD_IF(!awaits_approval && item->decider.name != SW_NONE, "decided_by", TEXT,                \
+             name_of(e, item->decider), "办理人", "DECIDED BY", .is_rare = true)                   \
     FIELD_IF(item->state != SW_REVIEW_WAITING, "ended_at", INSTANT, item->decided, "办理时间",     \
              "ENDED", .is_wide = true)                                                             \
     FIELD_IF(item->answer != NULL, "reason", TEXT, sw_str(item->answer), "办理意见", "REASON",     \

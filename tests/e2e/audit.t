@@ -59,8 +59,8 @@ is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.it
     "household-hash/ explain" "a household's records can be found, but do not name it"
 control -o /dev/null -d '{}' http://localhost/api/v1/clock/confirm
 becomes "$me" "the account comes from the socket, whatever the client" records command 'select(.attributes.operation == "clock confirm") | .by'
-control -o /dev/null -d '{}' http://localhost/api/v1/tuning/approve
-becomes "$me" "a local refusal is recorded too" records refused 'select(.attributes.operation == "tuning approve") | .by'
+control -o /dev/null -d '{}' http://localhost/api/v1/tuning/propose
+becomes "$me" "a local refusal is recorded too" records refused 'select(.attributes.operation == "tuning propose") | .by'
 
 stop_daemon
 SUDO_USER=wang shouwang case show 100 >/dev/null

@@ -46,7 +46,7 @@ for option in sort only; do
 done
 
 is "$(completions tuning "")" show "operations that need a logged-in person are not offered"
-like "$(shouwang tuning approve --help)" "in the workbench" "and their help says where to go"
+like "$(shouwang tuning propose --help)" "in the workbench" "and their help says where to go"
 
 declare -A help
 undescribed=

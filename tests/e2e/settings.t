@@ -105,7 +105,7 @@ changes='{"params":{"water_days":"9"}}'
 visit first /api/v1/rules/preview -G --data-urlencode "changes=$changes" >/dev/null
 command_of first tuning/propose "$(jq -c --arg changes "$changes" '{$changes, seal, seen, reason: "试"}' "$work/body")" >/dev/null
 word alert "$alert,谢谢" >/dev/null
-is "$(command_of second tuning/approve "{\"proposal\":$(get tuning/show '.tuning_proposals[0].tuning_proposal')}")" 200 "a proposal outlasts the change of a text"
+is "$(command_of second review/approve "{\"review\":$(get 'review/list?kind=tuning' '.items[0].review')}")" 200 "a proposal outlasts the change of a text"
 word question "请问,$question" >/dev/null
 water() { get tuning/show '.tunable_parameters[] | select(.name == "water_days") | .value'; }
 is "$(water) $(wording alert)" "9 $alert,谢谢" "parameters and texts keep each other"

@@ -15,6 +15,11 @@ verify() { command_of "$1" totp/verify '{"code":"'"$2"'","ticket":"'"${3:-}"'"}'
 sign_in chief 4
 is "$(exports chief) $(jq -r .code "$work/body")" "401 totp_required" "an export needs the second factor"
 is "$(command_of chief tuning/propose '{}') $(jq -r .code "$work/body")" "401 totp_required" "and so does tuning"
+event t1 tuning.propose tuning/kfhcbdnemoap '{"by":"C7","reason":"试"}' | shouwang event publish - 2>/dev/null
+item=$(shouwang review list --kind tuning --format json | jq -c '.items[0] | {review, reason: "试"}')
+for verb in approve decline; do
+    is "$(command_of chief review/$verb "$item") $(jq -r .code "$work/body")" "401 totp_required" "also to $verb a change"
+done
 is "$(visit chief /api/v1/event/rejected) $(visit chief /api/v1/tuning/show)" "401 200" "other exports too, but not a look at the parameters"
 visit chief /totp >/dev/null
 secret=$(grep -oP 'id="secret">\K[A-Z2-7]{32}' "$work/body")
@@ -47,7 +52,7 @@ is "$(listed json), $(listed csv), $(listed xlsx)" "200 null, 401 fresh_login_re
 sign_in chief 4
 is "$(listed json), $(listed csv), $(listed xlsx)" "200 null, 401 totp_required, 401 totp_required" "and then a code"
 pass 300
-is "$(command_of thief tuning/decline '{}') $(jq -r .code "$work/body")" "401 totp_required" "a code counts for 15 minutes"
+is "$(command_of thief tuning/propose '{}') $(jq -r .code "$work/body")" "401 totp_required" "a code counts for 15 minutes"
 for _ in $(seq 8); do verify chief 1 >/dev/null; done
 stop_daemon KILL && start_daemon
 is "$(verify chief "$(app "$secret")")" 429 "after ten wrong codes even the right one is refused, also after a crash"

@@ -1,15 +1,18 @@
 // Tests how parameters tuned on the pages interact with other rule changes, and with other
 // counties.
 import assert from 'node:assert/strict';
+import { browser, sees, tap, visit } from './browser.js';
 import { COUNTY, County, until } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open();
 const first = await county.login('county'), second = await county.login('deputy');
-const post = (who, word, form) => county.ask(who, `/api/v1/tuning/${word}`, form);
+const post = (who, word, form) => county.ask(who, `/api/v1/${word === 'propose' ? 'tuning' : 'review'}/${word}`, form);
 const rollBack = form => county.ask(first, '/api/v1/rules/rollback', form);
 const previewed = async (who, args) => (await county.ask(who, `/api/v1/rules/preview?${new URLSearchParams(args)}`)).json;
 const all = async () => (await county.ask(first, '/api/v1/tuning/show')).json;
+const items = async () => (await county.ask(first, '/api/v1/review/list?kind=tuning&all=true&sort=new')).json.items;
+const states = async n => (await items()).slice(0, n).map(item => item.state.name);
 const valueOf = async name => (await all()).tunable_parameters.find(p => p.name === name).value;
 const inFolder = (name, value) => county.edit('rules/params.yaml', RegExp(`^(${name}:.*value: )\\d+`, 'm'), `$1${value}`);
 const filed = await valueOf('ask_line'), water = await valueOf('water_days');
@@ -18,7 +21,7 @@ async function propose(what, instead = what) {
   const { seal, household_effect, detail } = await previewed(first, { changes: JSON.stringify(what) });
   assert.ok(seal, detail);
   const { status } = await post(first, 'propose', { changes: JSON.stringify(instead), seal, concerned: household_effect.changed_count, reason: '试' });
-  return status === 200 ? { proposal: (await all()).tuning_proposals[0].tuning_proposal } : status;
+  return status === 200 ? { review: (await items())[0].review } : status;
 }
 const agree = async (proposal, who = second) => (await post(who, 'approve', proposal)).status;
 const line = value => ({ params: { ask_line: value } });
@@ -26,8 +29,9 @@ const line = value => ({ params: { ask_line: value } });
 await test('only what was tried is proposed, only another agrees, and to nothing that was declined', async () => {
   assert.equal(await propose(line('20'), line('5')), 409);
   const proposal = await propose(line('20'));
-  assert.equal(await agree(proposal, first), 403);
-  await post(second, 'decline', proposal);
+  assert.equal(await agree(proposal, first), 409);
+  await assert.rejects(county.tool('review', 'approve', String(proposal.review), '--by', 'deputy'));
+  await post(second, 'decline', { ...proposal, reason: '不妥' });
   assert.deepEqual([await agree(proposal), await valueOf('ask_line')], [409, filed]);
 });
 
@@ -35,6 +39,7 @@ await test('not when it has come to concern others', async () => {
   const proposal = await propose(line('45'));
   await county.publish(...[1000, 1001, 1002].map(n => county.bill(n, 7000)));
   assert.match((await post(second, 'approve', proposal)).text, /影响0户，现在影响3户/);
+  assert.deepEqual(await states(2), ['waiting', 'declined']);
   assert.equal(await valueOf('ask_line'), filed);
 });
 
@@ -44,6 +49,7 @@ await test('of two at once one holds; what lies unread in the folder does not co
   inFolder('water_days', 9);
   assert.equal((await Promise.all(proposals.map(p => agree(p)))).filter(status => status === 200).length, 1);
   assert.deepEqual([await valueOf('ask_line'), await valueOf('water_days')], ['20', water]);
+  assert.deepEqual((await states(3)).sort(), ['approved', 'obsolete', 'obsolete']);
 });
 
 await test('it holds after a reload and a crash, and the tool knows of it', async () => {
@@ -54,7 +60,7 @@ await test('it holds after a reload and a crash, and the tool knows of it', asyn
   assert.deepEqual([await valueOf('ask_line'), await valueOf('water_days')], ['20', '9']);
   assert.equal((await all()).tunable_rules.find(r => r.name === 'absence').is_enabled, false);
   assert.match(await county.tool('rules', 'export', 'params.yaml'), /ask_line:.*value: 20/);
-  assert.match(await county.tool('rules', 'history'), /周正提出，吴晓岚同意 +工作台/);
+  assert.match(await county.tool('rules', 'history'), /吴晓岚.* +工作台.*周正提出/);
   assert.match(await county.tool('rules', 'diff', '1', '2'), /先问的线（ask_line）[^]*缺课/);
   assert.equal((await rollBack({ reason: '试', activation: (await all()).activation - 1 })).status, 409, 'the newest change is not of the pages');
 });
@@ -83,9 +89,9 @@ await test('red cases are closed only when both have seen the very list, and tak
   const changes = JSON.stringify({ rules: { house_fire: false } });
   const fire = async home => county.publish(['accident.fire', `household/${home}`, {}]).then(() => county.caseOf(home));
   const look = (who, args = { changes }) => previewed(who, args);
-  const offer = async ({ seal, seen, closing, household_effect }) => (await post(first, 'propose',
-    { changes, seal, seen, end_cases: closing.code, concerned: household_effect.changed_count, reason: '试' })).status;
-  const newest = async () => ({ proposal: (await all()).tuning_proposals[0].tuning_proposal });
+  const offer = async ({ seal, seen, closing, household_effect }, what = { changes }) => (await post(first, 'propose',
+    { ...what, seal, seen, end_cases: closing.code, concerned: household_effect.changed_count, reason: '试' })).status;
+  const newest = async () => ({ review: (await items())[0].review });
   const answered = await fire('H1010'), number = await fire('H1011');
   const mine = await look(first);
   assert.deepEqual(mine.closing.closing_cases.map(c => c.household.id), ['H1010', 'H1011']);
@@ -98,14 +104,41 @@ await test('red cases are closed only when both have seen the very list, and tak
   await offer(await look(first));
   assert.equal(await agree({ ...await newest(), seen: (await look(second)).seen }), 200);
   await until('it is closed', () => county.stateOf(number) === 'closed');
+  assert.deepEqual(await states(2), ['approved', 'obsolete']);
 
   assert.equal(await agree(await propose({ rules: { house_fire: true } })), 200);
   await until('it is open again', () => county.stateOf(number) === 'open');
   const back = { reason: '试', activation: (await all()).rollback_activation };
   assert.equal((await rollBack(back)).status, 422);
-  const { seen, closing } = await look(first, { rules: back.activation });
-  assert.equal((await rollBack({ ...back, seen, end_cases: closing.code })).status, 200);
+  const shown = await look(first, { rules: back.activation });
+  assert.equal((await rollBack({ ...back, end_cases: shown.closing.code })).status, 422, 'one person is not enough');
+  assert.deepEqual([await offer(shown, { rollback: 1 }), await offer(shown, { rollback: back.activation })], [409, 200]);
+  assert.deepEqual([await agree({ ...await newest(), seen: shown.seen }, first), await agree(await newest())], [409, 422]);
+  assert.equal(await agree({ ...await newest(), seen: (await look(second, { rules: back.activation })).seen }), 200);
   await until('it is closed again', () => county.stateOf(number) === 'closed');
+});
+
+await test('a rollback that only lowers a red case needs a second person too', async () => {
+  await county.publish(county.bill(1012, 7000), ['accident.fire', 'household/H1012', {}]);
+  assert.equal(await agree(await propose({ rules: { house_fire: true } })), 200);
+  await until('the case is open again', () => county.stateOf(county.caseOf('H1011')) === 'open');
+  await county.tool('case', 'act', county.caseOf('H1011'), 'needs_help', '--by', 'cadre');
+  const activation = (await all()).rollback_activation;
+  const { closing } = await previewed(first, { rules: activation });
+  assert.deepEqual([closing.count, closing.lowered_count > 0], [0, true]);
+  assert.equal((await rollBack({ reason: '试', activation })).status, 422);
+  const page = await visit(county, 'county', '/workbench#tune', { width: 1440 });
+  await tap(page, '撤回最近这一次');
+  await page.locator('[name=word]').fill('改错了');
+  await page.locator('[name=word]').press('Enter');
+  await tap(page, '看过了，提交审批');
+  await sees(page, '撤销申请');
+  const deputy = await visit(county, 'deputy', '/workbench#tune', { width: 1440 });
+  await tap(deputy, '看影响哪些户');
+  await sees(deputy, '红色预警会降级');
+  await tap(deputy, '名单看过了，同意生效');
+  await sees(deputy, '周正提出：改错了');
+  await browser.close();
 });
 
 await test("a municipality's screen has another county's numbers, and keeps them when that is gone", async () => {

@@ -189,10 +189,11 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await sees(page, '撤销申请');
   const deputy = await visit(county, 'deputy', '/workbench', { width: 1440 });
   await deputy.getByText('预警标准调整').click();
+  await tap(deputy, '去办理');
   await sees(deputy, '查实的困难户');
   await inspect(deputy, 'agree', [1440]);
   await tap(deputy, '同意，马上生效');
-  await sees(deputy, '周正提出，吴晓岚同意');
+  await sees(deputy, '周正提出：');
   await sees(deputy, '入冬了，早点问；先问的线改为9%');
   await until('as many cases as were foretold', () => openCases() === before + more);
   await say(deputy, '撤回最近这一次', '问得太多');

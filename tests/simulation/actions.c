@@ -307,6 +307,15 @@ static void propose_staff(struct generator *g)
         change_staff(g);
 }
 
+/* Proposes a change of parameters, which no activation will carry out, and may approve it. */
+static void propose_tuning(struct generator *g)
+{
+    emit(g, "as account/X1 event tuning.propose tuning/kfhcbdnemoap by=X1 reason=问得太多 "
+            "rollback=1\n");
+    if (one_in(g, 2))
+        emit(g, "as account/X%u review approve tuning reason=同意\n", 1 + below(g, 2));
+}
+
 static void decide_proposal(struct generator *g)
 {
     const unsigned int officer = 1 + below(g, 2);
@@ -1139,6 +1148,7 @@ static const struct {
     {merge_households, 2},
     {change_staff, 3},
     {propose_staff, 2},
+    {propose_tuning, 1},
     {decide_proposal, 6},
     {erase, 2},
     {raise_storm, 1},

@@ -1,5 +1,6 @@
 /* review.c - operations on everything that waits for a person. The engine decides whose approval
  * counts. */
+#include "rules.h"
 #include <shouwang/api/staff.h>
 #include <shouwang/view/review.h>
 
@@ -50,6 +51,8 @@ static enum sw_status review_decide(struct sw_call *call)
 
     if (item == NULL)
         return SW_STATUS_NOT_FOUND;
+    if (strcmp(item->kind, SW_TUNING_REVIEW) == 0)
+        return sw_tuning_decide(call);
     if (strcmp(item->kind, SW_STAFF_REVIEW) == 0)
         sw_call_then(call, report_staff);
     return sw_call_event_command(call);
@@ -92,7 +95,7 @@ const struct sw_operation sw_review_operations[] = {
         .args = SW_ARGS(REVIEW,
                         {"revision", "N", N_("approve only if the item still has this revision"),
                          .type = SW_ARG_NUMBER},
-                        SW_ARG_BY(false), SW_ARG_REASON(false)),
+                        SW_ARG_SEEN, SW_ARG_BY(false), SW_ARG_REASON(false)),
         .example = "3 --by X2",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_WORKBENCH,

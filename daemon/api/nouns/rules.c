@@ -32,7 +32,7 @@ static enum sw_status rules_reload(struct sw_call *call)
     {"rules", "FOLDER|NUMBER",                                                                     \
      N_("a folder or an activation's number; by default the configured folder"),                   \
      .is_positional = true},                                                                       \
-        SW_ARG_CHANGES(false)
+        SW_ARG_CHANGES
 
 const struct sw_operation sw_rules_operations[] = {
     {
@@ -115,12 +115,12 @@ const struct sw_operation sw_rules_operations[] = {
         .summary = N_("Restore the rule files of an earlier activation and activate them"),
         .details = N_(
             "In the workbench, one person can take back the newest approved change within 7 days, "
-            "so that a mistake does not wait for a second approval. That touches no file."),
+            "unless that ends or lowers an orange or red case. No file is touched."),
         .args =
             SW_ARGS({"activation", "NUMBER",
                      N_("a number from `rules history`; by default the previous activation"),
                      .type = SW_ARG_NUMBER, .is_positional = true},
-                    SW_ARGS_SIGNED, APPROVALS, SW_ARG_SEEN,
+                    SW_ARGS_SIGNED, APPROVALS,
                     {"force", NULL, N_("move aside rule files that were edited but never active"),
                      .type = SW_ARG_FLAG}),
         .example = "1 --by 王芳 --reason 阈值填错",

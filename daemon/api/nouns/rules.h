@@ -4,6 +4,7 @@
 #define API_NOUNS_RULES_H
 
 #include <shouwang/api/call.h>
+#include <shouwang/engine/tuning.h>
 #include <shouwang/rules/ruleset.h>
 
 /* Special values for the number of a ruleset activation: the newest one, and the one before the
@@ -54,10 +55,9 @@ enum sw_status sw_call_take_errors(struct sw_call *call, struct sw_diag *diag);
 enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, struct sw_str *tuned);
 
 /* clang-format off */
-/* Arguments that `tuning propose` and `tuning approve` share with the operations on rules. */
-#define SW_ARG_CHANGES(required)                                                                   \
-    {"changes", "JSON", N_("new values of parameters, and rules to switch on or off"),             \
-     .is_required = (required)}
+/* Arguments that `tuning propose` and `review approve` share with the operations on rules. */
+#define SW_ARG_CHANGES                                                                             \
+    {"changes", "JSON", .help = N_("new values of parameters, and rules to switch on or off")}
 #define SW_ARG_END_CASES                                                                           \
     {"end_cases", "CODE",                                                                          \
      .help = N_("close the orange and red cases that a preview listed with this code")}
@@ -83,14 +83,15 @@ enum sw_status sw_rules_rollback_files(struct sw_call *call);
 
 /* ---- tuning.c -------------------------------------------------------------------------------- */
 
+/* Handles `review approve` and `review decline` for a change of parameters. */
+enum sw_status sw_tuning_decide(struct sw_call *call);
 /* Handles `rules rollback` for a person: takes back the newest approved change. */
 enum sw_status sw_tuning_rollback(struct sw_call *call);
 /* Acts like sw_call_restored_tuning(), but only for the activation before the newest change, and
- * only if that was approved in the workbench within a week. */
+ * only if that was approved in the workbench within a week, or if its rollback is proposed. */
 enum sw_status sw_tuning_previous(struct sw_call *call, int64_t number, struct sw_str *tuned);
-/* Returns a signature that proves that the call's "changes" were previewed with this result: they
- * affect `concerned` households, and close the cases whose list has the code `ending`. */
-struct sw_str sw_tuning_seal(struct sw_call *call, int64_t concerned, struct sw_str ending);
+/* Returns a signature that proves that a preview had the result that `p` states. */
+struct sw_str sw_tuning_seal(struct sw_call *call, struct sw_tuning_proposal p);
 /* Returns a signature that proves that this caller was shown the list of orange and red cases with
  * the code `ending`. */
 struct sw_str sw_tuning_seen_proof(struct sw_call *call, struct sw_str ending);

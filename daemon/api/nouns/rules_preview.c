@@ -252,9 +252,9 @@ void sw_preview_render(const struct sw_json *root, FILE *out)
 #define PREVIEW(FIELD, FIELD_IF)                                                                   \
     FIELD("source", TEXT, sw_str(source), .description = "Where the tried rules come from.")       \
     FIELD("is_end_of_day", BOOLEAN, settings->until > 0, NULL)                                     \
-    FIELD_IF(call->api != NULL, "seen", TEXT, sw_tuning_seen_proof(call, code),                    \
+    FIELD_IF(call->api != NULL, "seen", TEXT, sw_tuning_seen_proof(call, tried.ending),            \
              .description = "Proves that the caller was shown the cases that close.")              \
-    FIELD_IF(sw_arg(call, "changes").n > 0, "seal", TEXT, sw_tuning_seal(call, concerned, code),   \
+    FIELD_IF(call->api != NULL, "seal", TEXT, sw_tuning_seal(call, tried),                         \
              .description = "Lets `tuning propose` accept these changes.")
 
 const struct sw_result_type sw_rules_preview_type = {"RulesPreview", .base = &sw_preview_type,
@@ -265,15 +265,16 @@ static enum sw_status put_preview(struct sw_call *call, const struct sw_preview 
 {
     struct sw_buf text = {0};
     struct sw_json *root;
-    struct sw_str code;
+    struct sw_tuning_proposal tried = {.changes = sw_arg(call, "changes")};
     struct sw_err err;
-    int64_t concerned;
 
     if (sw_engine_preview(sw_call_engine(call), settings, &text, NULL, &err) != SW_OK ||
         sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &root, &err) != SW_OK)
         return sw_call_error(call, &err);
-    code = sw_json_text(sw_json_get(root, "closing"), "code");
-    concerned = sw_json_int(sw_json_get(root, "household_effect"), "changed_count");
+    if (!sw_str_int(sw_arg(call, "rules"), &tried.rollback))
+        tried.rollback = 0;
+    tried.ending = sw_json_text(sw_json_get(root, "closing"), "code");
+    tried.concerned = sw_json_int(sw_json_get(root, "household_effect"), "changed_count");
     sw_jw_members(&call->w, root);
     SW_PUT_FIELDS(sw_call_result(call), PREVIEW);
     return SW_STATUS_OK;

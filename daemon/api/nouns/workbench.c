@@ -75,8 +75,6 @@ static int64_t count_refused_rows(struct sw_call *call)
 
 /* These are counted on the loop, because the child process cannot read the database. */
 #define STORED_TOTALS(FIELD, FIELD_IF)                                                             \
-    FIELD_IF(can_tune, "tuning_proposal_count", INTEGER, sw_tuning_awaiting_approval(call),        \
-             "预警标准调整", "TUNING PROPOSALS")                                                   \
     FIELD_IF(can_resolve, "upload_count", INTEGER, count_unconfirmed_uploads(call),                \
              "表格等待确认", "UPLOADS")                                                            \
     FIELD_IF(can_resolve, "refused_row_count", INTEGER, count_refused_rows(call), "没收下的行",    \
@@ -122,7 +120,6 @@ static enum sw_status put_totals(struct sw_call *call)
 
 static enum sw_status workbench_map(struct sw_call *call)
 {
-    bool can_tune = (sw_call_viewer(call)->permissions & SW_PERMISSION_TUNE) != 0;
     bool can_resolve = sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR(""));
 
     SW_PUT_FIELDS(sw_call_result(call), STORED_TOTALS);

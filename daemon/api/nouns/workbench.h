@@ -10,8 +10,6 @@
 /* Returns the `newest` steps of a case, newest first, or with 0 all of them, oldest first. A row
  * whose number is 0 follows the last. Sets call->has_store_failed if the store does not answer. */
 const struct sw_step_row *sw_case_steps(struct sw_call *call, int64_t number, uint32_t newest);
-/* Returns the number of proposed parameter changes that are waiting for the caller's approval. */
-int64_t sw_tuning_awaiting_approval(struct sw_call *call);
 
 /* Handles `household assign`: makes another cadre responsible for a household. */
 enum sw_status sw_household_assign(struct sw_call *call);

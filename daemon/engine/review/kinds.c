@@ -8,6 +8,7 @@
     KIND(effect) \
     KIND(staff) \
     KIND(correction) \
+    KIND(tuning) \
 
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT) \

@@ -39,4 +39,10 @@ void sw_reminders_fire(struct sw_engine *e, uint32_t unused);
 /* Notifies the author that a proposal has expired, or that somebody else has declined it. */
 void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *item);
 
+/* Applies SW_TUNING_PROPOSE. */
+enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope *env);
+/* Ends all proposed changes of parameters after an activation that changed more than settings: the
+ * one that it carried out as approved, and the others as obsolete. */
+void sw_tuning_follow_activation(struct sw_engine *e, const struct sw_ruleset *old);
+
 #endif

@@ -1,5 +1,5 @@
 /* audit.h - audit records: actions of people and API clients that do not change the engine's state,
- * such as viewing a case, proposing a parameter value or granting access to a wall display.
+ * such as viewing a case, exporting a list or granting access to a wall display.
  *
  * A record is an event of type "page.KIND". The store keeps it in the table `audit_record`.
  *

@@ -22,8 +22,6 @@ const kinds = {
   totp_reset: '解除动态口令',
   opinion: '意见',
   assigned: '转交',
-  proposed: '申请调整标准',
-  declined: '不同意调整标准',
   setting: '修改设置',
   token: '发令牌、大屏通行证',
   token_revoked: '收回令牌、通行证',

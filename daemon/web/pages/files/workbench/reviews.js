@@ -10,7 +10,9 @@ import { date, minute, placeName } from './format.js';
  * The page on which a kind is dealt with, if it has one of its own.
  * @type {Record<string, string>}
  */
-const workPages = {};
+const workPages = {
+  tuning: '#tune',
+};
 
 /**
  * What a kind offers besides being closed.

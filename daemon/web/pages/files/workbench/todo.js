@@ -37,10 +37,7 @@ const reviewsOf = ({ review_totals = [] }, wanted) =>
  * The server leaves out the numbers that are not for this user.
  * @type {(totals: Totals) => Queue[]}
  */
-const approvalsOf = totals => [
-  ...reviewsOf(totals, t => t.is_proposal),
-  [totals.tuning_proposal_count, '预警标准调整', '#tune'],
-];
+const approvalsOf = totals => reviewsOf(totals, t => t.is_proposal);
 
 /** @type {(totals: Totals, own: Schema<'AreaTotals'>[]) => Queue[]} */
 const othersOf = (totals, own) => [

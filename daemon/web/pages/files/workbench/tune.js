@@ -2,7 +2,7 @@
 // or revert.
 import { html, useState } from './view.js';
 import { get, post, useData } from './data.js';
-import { minute } from './format.js';
+import { date, minute } from './format.js';
 import { Curve, Missed, placeAndName } from './backtest.js';
 import { noisierFirst, useFigures, visitsPerTrue } from './reports.js';
 import { Action, Bar, Card, Figure, Level, Pager, loaded, pageOf, table } from './components.js';
@@ -10,7 +10,7 @@ import { Action, Bar, Card, Figure, Level, Pager, loaded, pageOf, table } from '
 /**
  * @typedef {Result<'tuning/show'>} Tunable
  * @typedef {Result<'rules/preview'>} Effect
- * @typedef {Schema<'TuningProposal'>} Proposed
+ * @typedef {Schema<'ReviewItem'> & Schema<'TuningProposal'>} Proposed
  * @typedef {{changes: string, preview: Effect, proposal?: Proposed}} Tried
  * @typedef {{params: {[name: string]: Scalar}, rules: {[name: string]: Scalar}}} Changes
  * @typedef {ReturnType<typeof useFigures>} Figures
@@ -132,8 +132,23 @@ const Ending = ({ ending }) =>
       },
     })}
   `;
-/** @param {Effect} preview */
-const seenIn = ({ seen, closing }) => ({ seen, end_cases: closing.code });
+
+/** @param {{ending: Effect['closing']}} props */
+const Lowered = ({ ending }) =>
+  ending.lowered_count > 0 &&
+  html`<p class="bad">有${ending.lowered_count}个橙色、红色预警会降级。</p>`;
+
+/** @type {(what: {changes?: string, rollback?: number, reason: string}, shown: Effect) => Promise<string>} */
+async function propose(what, { seal = '', seen, closing, household_effect }) {
+  await post('tuning/propose', {
+    ...what,
+    seal,
+    seen,
+    end_cases: closing.code,
+    concerned: household_effect.changed_count,
+  });
+  return '已提交。请另一位有权限的人打开“预警标准”，同意后生效。';
+}
 
 /** @param {{preview: Effect, record?: Outcomes}} props */
 function Preview({ preview, record }) {
@@ -345,8 +360,17 @@ function Record({ all, figures, chosen }) {
  */
 const confirmation = done => result => (result.is_done ? done : '还在核算，请过一会儿刷新看看。');
 /** @param {Proposed} p */
-const agree = (p, seen = '') =>
-  post('tuning/approve', { proposal: p.tuning_proposal, seen }).then(confirmation('已经生效。'));
+const agree = ({ review = 0 }, seen = '') =>
+  post('review/approve', { review, seen }).then(confirmation('已经生效。'));
+
+/** @param {Proposed} p */
+const needsPreview = p => !!(p.code || p.rollback_activation);
+/** @type {(p: Proposed) => Promise<Tried>} */
+const tryProposal = async p => ({
+  proposal: p,
+  changes: p.draft || '{}',
+  preview: await preview({ changes: p.draft, rules: p.rollback_activation }),
+});
 
 /** @param {{tried: Required<Tried>}} props */
 function AgreeToEnding({
@@ -358,8 +382,8 @@ function AgreeToEnding({
   if (ending.count > 0 && ending.code !== p.code)
     return html`<p class="bad">名单和提出时不一样了，请重新提。</p>`;
   return (
-    !p.is_own &&
-    p.code &&
+    p.can_decide &&
+    needsPreview(p) &&
     html`
       <div class="row">
         <${Action} main label="名单看过了，同意生效" run=${() => agree(p, seen)} />
@@ -373,26 +397,25 @@ function TakeBack({ activation }) {
   const [tried, setTried] = useState(
     /** @type {{preview: Effect, reason: string} | undefined} */ (undefined)
   );
-  /** @type {(reason: string, shown: Effect) => Promise<string>} */
-  const takeBack = (reason, shown) =>
-    post('rules/rollback', { reason, activation, ...seenIn(shown) }).then(
-      confirmation('已经撤回，因它而起的预警也一并撤销。')
-    );
   /** @param {string} reason */
   async function begin(reason) {
     const found = await preview({ rules: activation });
-    if (found.closing.count === 0) return takeBack(reason, found);
+    if (found.closing.count + found.closing.lowered_count === 0)
+      return post('rules/rollback', { reason, activation }).then(
+        confirmation('已经撤回，因它而起的预警也一并撤销。')
+      );
     setTried({ preview: found, reason });
-    return '还没有撤回：请先看名单。';
+    return '还没有撤回：涉及橙色、红色预警，要另一个人同意。';
   }
   return tried
     ? html`
         <${Ending} ending=${tried.preview.closing} />
+        <${Lowered} ending=${tried.preview.closing} />
         <div class="row">
           <${Action}
             main
-            label="名单看过了，撤回"
-            run=${() => takeBack(tried.reason, tried.preview).finally(() => setTried(undefined))}
+            label="看过了，提交审批"
+            run=${() => propose({ rollback: activation, reason: tried.reason }, tried.preview).finally(() => setTried(undefined))}
           />
           <button onClick=${() => setTried(undefined)}>取消</button>
         </div>
@@ -402,25 +425,22 @@ function TakeBack({ activation }) {
 
 /** @param {{p: Proposed, all: Tunable, setTried: (tried: Tried) => void}} props */
 const Proposal = ({ p, all, setTried }) => html`
-  <${Card} title="待审批的调整" note="${p.by} ${minute(p.at)} 提出，7天内有效">
-    <p><b>${describe(p.draft, all)}</b></p>
-    <p>因为：${p.reason}。提出时影响${p.household_count}户。</p>
-    <${Uncounted} changes=${p.draft} />
-    <${Missed} changes=${p.draft} />
-    ${p.code && html`<p class="bad">会撤销橙色、红色预警，看过名单才能同意。</p>`}
+  <${Card} title="待审批的调整" note="${p.by} ${minute(p.at)} 提出，${date(p.expires_on)}以后作废">
+    <p><b>${p.draft ? describe(p.draft, all) : '撤回最近这一次调整'}</b></p>
+    <p>因为：${p.text}。提出时影响${p.household_count}户。</p>
+    ${p.draft && html`<${Uncounted} changes=${p.draft} /><${Missed} changes=${p.draft} />`}
+    ${needsPreview(p) && html`<p class="bad">会撤销或降低橙色、红色预警，看过名单才能同意。</p>`}
     <div class="row">
-      <${Action}
-        label="看影响哪些户"
-        run=${() => tryOut(p.draft).then(tried => setTried({ ...tried, proposal: p }))}
-      />
+      <${Action} label="看影响哪些户" run=${() => tryProposal(p).then(setTried)} />
       ${
-        !p.is_own &&
-        !p.code &&
+        p.can_decide &&
+        !needsPreview(p) &&
         html`<${Action} main label="同意，马上生效" run=${() => agree(p)} />`
       }
       <${Action}
-        label=${p.is_own ? '撤销申请' : '不同意'}
-        run=${() => post('tuning/decline', { proposal: p.tuning_proposal }).then(() => '这个提议作罢了。')}
+        label=${p.can_decide ? '不同意' : '撤销申请'}
+        asks="原因"
+        run=${reason => post('review/decline', { review: Number(p.review), reason }).then(() => '这个提议作罢了。')}
       />
     </div>
   <//>
@@ -459,19 +479,14 @@ function Tuning({ all, name, byRule, record }) {
   const rule = all.tunable_rules.find(r => r.name === name);
   const text = JSON.stringify(changes);
   /** @type {(reason: string, effect: Effect) => Promise<string>} */
-  async function propose(reason, effect) {
-    await post('tuning/propose', {
-      changes: text,
-      reason,
-      seal: effect.seal,
-      ...seenIn(effect),
-      concerned: effect.household_effect.changed_count,
-    });
+  async function proposeChanges(reason, effect) {
+    const outcome = await propose({ changes: text, reason }, effect);
     setChanges(nothing);
-    return '已提交。请另一位有权限的人打开“预警标准”，同意后生效。';
+    return outcome;
   }
+  const { items: waiting = [] } = useData('review/list', { kind: 'tuning' }).data || {};
   return html`
-    ${all.tuning_proposals.map(p => html`<${Proposal} key=${p.tuning_proposal} ...${{ p, all, setTried }} />`)}
+    ${waiting.map(p => p.tuning && html`<${Proposal} key=${p.review} p=${{ ...p, ...p.tuning }} ...${{ all, setTried }} />`)}
     <div class="beside">
       <${Form} ...${{ all, rule, changes, setChanges, plot }}>
         <${Action}
@@ -498,6 +513,7 @@ function Tuning({ all, name, byRule, record }) {
             <div key=${tried.preview.seal} ref=${reveal}>
               <${Card} title="如果现在生效" note=${describe(tried.changes, all)}>
                 <${Ending} ending=${tried.preview.closing} />
+                <${Lowered} ending=${tried.preview.closing} />
                 <${Uncounted} changes=${tried.changes} />
                 ${!tried.proposal && html`<${Missed} changes=${tried.changes} />`}
                 ${
@@ -509,7 +525,7 @@ function Tuning({ all, name, byRule, record }) {
                             main
                             label="提交审批"
                             asks="调整原因"
-                            run=${reason => propose(reason, tried.preview)}
+                            run=${reason => proposeChanges(reason, tried.preview)}
                           />
                           <span class="dim">另一位有权限的人同意后生效</span>
                         </div>
