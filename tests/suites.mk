@@ -11,7 +11,7 @@ suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
 suite_long := $(patsubst %,tests/e2e/%.t,worth help versions roles feeds install installed vendors \
-                                         schema pasted recovery free-text) \
+                                         schema pasted recovery authors free-text) \
               $(patsubst %,tests/crash/%.t,kill disk endpoints) tests/scenario/clues.scn \
               $(addprefix $(B)/tests/unit/,year store_faults engine_rule_pruning engine_arrival_order \
                   rule_rollback engine_ruletests engine_explain engine_notices restart_from_store)

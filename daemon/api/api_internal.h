@@ -116,6 +116,8 @@ struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_st
 /* Records a call that has its final status, if it was a refusal, a command or a local read. Does
  * nothing outside the daemon. */
 void sw_audit_finished(struct sw_call *call);
+/* Checks whether the call is a command of the operation table, and not a dry run or a page. */
+bool sw_call_is_audited_command(const struct sw_call *call);
 /* Records that the caller ran an operation. An export is recorded every time, and anything else
  * once an hour. */
 void sw_audit_use(struct sw_call *call, const char *operation, const char *kind,
@@ -147,5 +149,13 @@ struct sw_str sw_export_subject(struct sw_call *call);
 /* Arranges for the rows of a spreadsheet to be taken from the handler in batches, with their
  * pseudonyms replaced. The result is then complete only through sw_call_format(). */
 void sw_export_begin(struct sw_call *call);
+
+/* ---- list.c ------------------------------------------------------------------------------- */
+
+enum { QUICK_ROWS_MAX = 100 }; /* the longest page that the daemon writes on its loop */
+
+/* Handles a quick list from the database that shows accounts; its context is the call. The CLI gets
+ * a short page from the daemon if possible, since only the engine knows the cadres' names. */
+enum sw_status sw_call_list_with_names(struct sw_call *call);
 
 #endif

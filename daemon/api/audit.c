@@ -3,6 +3,7 @@
 #include <shouwang/api/audit.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/accounts.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/store/query.h>
@@ -62,8 +63,7 @@ struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject)
         id = subject;
     }
     id = sw_service_pseudonymise_household(call->api->service, id, &call->arena);
-    return sw_arena_printf(&call->arena, "%.*s-hash/%s", SW_STR_ARG(kind),
-                           sw_call_sign(call, "subject %.*s", SW_STR_ARG(id)).p);
+    return sw_hashed_subject(sw_call_engine(call), kind, id, &call->arena);
 }
 
 /* Returns the data of a record: the member "by", and then the members of `data`. */
@@ -78,6 +78,13 @@ static struct sw_json *with_author(struct sw_call *call, const struct sw_json *d
 void sw_audit_add(struct sw_call *call, const char *kind, struct sw_str subject,
                   const struct sw_json *data)
 {
+    /* This record takes the place of the one that every command leaves, so it names the command. */
+    if (sw_call_is_audited_command(call)) {
+        struct sw_json *named = SW_OBJECT(call, {"operation", sw_str(call->op->name)});
+
+        named->first->next = data == NULL ? NULL : data->first;
+        data = named;
+    }
     call->is_audited = true;
     sw_call_submit(call, sw_arena_printf(&call->arena, SW_PAGE "%s", kind).p, subject,
                    with_author(call, data));

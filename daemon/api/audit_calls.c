@@ -16,6 +16,8 @@
  * take at most about 0.5 MB of disk a day. */
 enum { PER_ACCOUNT_HOUR = 60, PER_NETWORK_HOUR = 10, OF_STRANGERS_DAY = 1000 };
 enum { REMARK_CHARACTERS = 40, LOGIN_NAME_MAX_BYTES = 32 };
+/* The limits keep a record within the size of an event, whatever the arguments are. */
+enum { ID_BYTES = 64, ID_LIST_BYTES = 1000 };
 
 struct sw_str sw_audit_local_account(struct sw_call *call, uid_t uid, struct sw_str sudo_user)
 {
@@ -113,18 +115,99 @@ static void note_refusal(struct sw_call *call)
                                 {"address", call->address}));
 }
 
+/* ---- commands ----------------------------------------------------------------------------- */
+
+bool sw_call_is_audited_command(const struct sw_call *call)
+{
+    return call->op != NULL && call->op->kind == SW_OP_COMMAND && !sw_call_is_dry_run(call) &&
+           (call->caller == SW_CALLER_LOCAL || call->op->permission != 0);
+}
+
+void sw_audit_about(struct sw_call *call, const char *kind, struct sw_str id)
+{
+    struct sw_json **end = &call->objects;
+
+    while (*end != NULL && !sw_str_is((*end)->key, kind))
+        end = &(*end)->next;
+    if (*end == NULL)
+        *end = SW_OBJECT(call, {kind, sw_arena_str(&call->arena, sw_utf8_cut(id, ID_LIST_BYTES))})
+                   ->first;
+}
+
+/* Returns the kind of object that an argument identifies. Returns an empty text for a household or
+ * person, whose id only the subject may hold, and for any other value, which may be a secret. */
+static struct sw_str identified_kind(const struct sw_operation *op, const struct sw_arg *arg)
+{
+    struct sw_str kind = sw_str(arg->kind);
+
+    if (sw_str_is(kind, "household") || sw_str_is(kind, "person") || strcmp(arg->name, "by") == 0)
+        return SW_STR("");
+    if (kind.n == 0 && arg->is_positional && arg->type == SW_ARG_NUMBER)
+        return (struct sw_str){op->name, strcspn(op->name, " ")};
+    return kind;
+}
+
+/* Returns an argument's values, separated by commas. */
+static struct sw_str ids_of(struct sw_call *call, const struct sw_arg *arg)
+{
+    struct sw_buf ids = {0};
+
+    if (!arg->is_repeated)
+        return sw_arg(call, arg->name);
+    for (const struct sw_json *v = sw_arg_values(call, arg->name); v != NULL; v = v->next)
+        sw_buf_printf(&ids, "%s%.*s", ids.n > 0 ? "," : "", SW_STR_ARG(v->text));
+    return sw_buf_move(&ids, &call->arena);
+}
+
+static struct sw_str subject_from(struct sw_call *call, struct sw_str kind, struct sw_str id)
+{
+    return sw_arena_printf(&call->arena, "%.*s/%.*s", SW_STR_ARG(kind),
+                           SW_STR_ARG(sw_utf8_cut(id, ID_BYTES)));
+}
+
+/* Adds the ids among a command's arguments to call->objects, and returns its main object. That is
+ * the first that there is of: a case, household or person; a positional id; what the handler has
+ * named; any other id; the subject of its event. */
+static struct sw_str collect_objects(struct sw_call *call)
+{
+    struct sw_str object = object_of(call);
+    const struct sw_arg *arg;
+
+    for (size_t i = 0; (arg = sw_operation_arg(call->op, i)) != NULL; i++) {
+        struct sw_str kind = identified_kind(call->op, arg);
+        struct sw_str ids = kind.n > 0 ? ids_of(call, arg) : kind;
+
+        sw_audit_about(call, arg->name, ids);
+        if (object.n == 0 && ids.n > 0 && arg->is_positional)
+            object = subject_from(call, kind, ids);
+    }
+    if (object.n == 0 && call->objects != NULL)
+        return subject_from(call, call->objects->key, call->objects->text);
+    return object.n > 0 ? object : call->event_subject;
+}
+
 /* Records a command. A local user's --by is kept as a remark, except in the unencrypted file of
  * waiting records, because it is a person's name. */
 static void note_command(struct sw_call *call)
 {
+    /* The ids of a failed command may be anything that was typed, such as a name. */
+    const bool has_failed = call->status != SW_STATUS_OK;
+    struct sw_str object = has_failed ? object_of(call) : collect_objects(call);
     struct sw_str remark = SW_STR("");
+    struct sw_json *data;
     sw_time now;
 
     if (call->caller == SW_CALLER_LOCAL && sw_audit_queue_is_live(call->api, &now))
         remark = sw_utf8_prefix(sw_json_text(&call->args, "by"), REMARK_CHARACTERS);
-    sw_audit_note(call, "command", subject_of(call, object_of(call)),
-                  SW_OBJECT(call, {"operation", sw_str(call->op->name)}, {"remark", remark}));
+    sw_audit_about(call, "remark", remark);
+    if (has_failed)
+        sw_audit_about(call, "status", sw_arena_printf(&call->arena, "%d", call->status));
+    data = SW_OBJECT(call, {"operation", sw_str(call->op->name)});
+    data->first->next = call->objects;
+    sw_audit_note(call, "command", subject_of(call, object), data);
 }
+
+/* ---- finished calls ----------------------------------------------------------------------- */
 
 /* Returns whether a call was refused for lack of a permission or a valid credential. That includes
  * "not found" for an identified caller, because requests for another area's objects get that
@@ -148,11 +231,15 @@ void sw_audit_finished(struct sw_call *call)
         return;
     if (is_refusal(call))
         note_refusal(call);
+    /* A command that has failed may still have stored some of its events. */
+    else if (call->status != SW_STATUS_OK && call->event_subject.n > 0 &&
+             sw_call_is_audited_command(call))
+        note_command(call);
     if (call->status != SW_STATUS_OK || call->is_audited)
         return;
     if (sw_call_is_dry_run(call))
         note_use(call);
-    else if (op->kind == SW_OP_COMMAND && (is_local || op->permission != 0))
+    else if (sw_call_is_audited_command(call))
         note_command(call);
     else if (is_local && (op->audit != NULL || op->place != SW_RUNS_IN_DAEMON))
         note_use(call);

@@ -420,15 +420,10 @@ static void audit(struct sw_call *call, struct sw_str object)
         sw_audit_view(call, object.n > 0 ? object : subject);
 }
 
-/* Queues the audit record for a call by an API token, if the operation declares no audit record of
- * its own. A command is recorded every time, and a query once an hour for each operation or
- * case. */
+/* Queues the audit record for a query by an API token, once an hour for each operation or case. */
 static void audit_token(struct sw_call *call, struct sw_str object)
 {
-    if (call->op->kind == SW_OP_COMMAND && !sw_call_is_dry_run(call))
-        sw_audit_add(call, "token_command", call->viewer->id,
-                     SW_OBJECT(call, {"operation", sw_str(call->op->name)}));
-    else if (sw_str_starts(object, SW_STR("case/")))
+    if (sw_str_starts(object, SW_STR("case/")))
         sw_audit_view(call, object);
     else
         sw_audit_view(call, sw_arena_printf(&call->arena, "list/%s", call->op->name));
@@ -460,7 +455,7 @@ static enum sw_status authorize(struct sw_call *call)
         is_permitted(call, sw_viewer_permissions(sw_call_engine(call), call->viewer, subject))) {
         if (op->audit != NULL)
             audit(call, subject);
-        else if (call->caller == SW_CALLER_TOKEN)
+        else if (call->caller == SW_CALLER_TOKEN && !sw_call_is_audited_command(call))
             audit_token(call, subject);
         return SW_STATUS_OK;
     }
@@ -486,7 +481,6 @@ static bool requires_totp(struct sw_call *call)
 
 static bool runs_on_loop(const struct sw_call *call)
 {
-    enum { QUICK_ROWS_MAX = 100 };
     const struct sw_operation *op = call->op;
     bool is_short = call->output != SW_OUTPUT_CSV && call->paging.limit <= QUICK_ROWS_MAX;
 

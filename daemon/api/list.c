@@ -55,3 +55,13 @@ enum sw_status sw_call_list(struct sw_call *call)
         return SW_STATUS_FAILED;
     return sw_call_list_from(call, NULL);
 }
+
+enum sw_status sw_call_list_with_names(struct sw_call *call)
+{
+    if (sw_call_config(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (call->has_console && call->paging.limit <= QUICK_ROWS_MAX &&
+        sw_daemon_is_up(call->config, NULL))
+        return sw_call_forward(call);
+    return sw_call_database(call) == NULL ? SW_STATUS_FAILED : sw_call_list_from(call, call);
+}

@@ -177,6 +177,8 @@ static struct queued_event *queue_event(struct sw_call *call, const char *type,
     struct sw_submission *s = submission_of(call);
     struct queued_event *event = SW_ARENA_NEW(&call->arena, struct queued_event);
 
+    if (call->event_subject.n == 0 && !sw_str_starts(sw_str(type), SW_STR(SW_PAGE)))
+        call->event_subject = sw_arena_str(&call->arena, subject);
     event->submission = s;
     event->author = sw_call_author(call);
     event->subject = sw_arena_str(&call->arena, subject);

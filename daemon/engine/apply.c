@@ -8,6 +8,7 @@
 #include "engine/evaluate/tasks.h"
 #include "engine/feeds/retraction.h"
 #include "engine/pipeline.h"
+#include "engine/state/audit_trail.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -124,6 +125,7 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
                                                            : SW_VERDICT_DUPLICATE;
     if (sw_is_register_row(env))
         sw_register_import_record(e, env, changed.undo);
+    sw_audit_register(e, env, &changed);
     if (changed.match != 0) {
         sw_pending_retry_match(e, &changed);
         return SW_VERDICT_ACCEPTED;
@@ -377,6 +379,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     }
     sw_import_count(e, env);
     sw_import_record(e, env, &ev);
+    sw_audit_report(e, env, &ev);
     also = sw_other_stream_retracted(e, &ev, history);
     gone = ev.reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE;
     credit_feed(e, env, &ev);
@@ -475,7 +478,6 @@ static enum sw_verdict apply_audit(struct sw_engine *e, const struct sw_envelope
                          SW_STR_ARG(env->type), "by");
     sw_jw_value(&(struct sw_jw){.out = &data}, env->data);
     *SW_ADD(e->ctx.fx->audit) = (struct sw_audit_row){
-        .seq = e->ctx.seq,
         .at = e->now,
         .kind =
             sw_arena_str(&e->ctx.fx->arena, sw_str_sub(env->type, strlen(SW_PAGE), env->type.n)),

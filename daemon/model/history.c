@@ -582,7 +582,8 @@ bool sw_history_next_marked(const struct sw_stream *st, struct sw_cursor *c,
         memcpy(&bits, sw_content_of(record) + st->presence / 2, st->presence / 2);
     *marks = (struct sw_record_marks){.at = sw_stamp(c->day, sw_get16(record + AT_MOMENT)),
                                       .is_imported = (bits & 1) != 0,
-                                      .cleared = bits & ~UINT64_C(1)};
+                                      .cleared = bits & ~UINT64_C(1),
+                                      .key = sw_key_of(record)};
     return true;
 }
 

@@ -1,5 +1,6 @@
-/* references.c - the types by which a result refers to an area, a household or a cadre. */
+/* references.c - the types by which a result refers to an area, a household or a person. */
 #include "engine/state/state.h"
+#include <shouwang/engine/accounts.h>
 #include <shouwang/result/result.h>
 
 #define AREA_REFERENCE(FIELD, FIELD_IF)                                                            \
@@ -68,4 +69,12 @@ struct sw_cadre_reference sw_cadre_reference(const struct sw_engine *view, uint3
 void sw_result_cadre(const struct sw_result *out, struct sw_cadre_reference cadre)
 {
     SW_PUT_OBJECT(out, CADRE_REFERENCE);
+}
+
+void sw_result_account(const struct sw_result *out, struct sw_str account)
+{
+    struct sw_arena arena = {0};
+
+    sw_jw_str(out->w, sw_account_label(out->engine, account, &arena));
+    sw_arena_free(&arena);
 }

@@ -236,7 +236,7 @@ struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind
 }
 
 /* Checks whether a pseudonym in an external input may be left intact instead of being invalidated.
- * Three kinds may: a staff member's name, which the API writes as a command's author; the identity
+ * Three kinds may: a staff member's name, which all staff may read; the identity
  * number in a registry.match event; and the id of a registered household, person or cadre in a
  * field that holds ids. */
 static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
@@ -249,6 +249,8 @@ static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
                                             "\"cadre\":\"",
                                             "\"by\":\"account/",
                                             "\"by\":\"",
+                                            "\"author\":\"",
+                                            "\"visitor\":\"",
                                             "\"from\":\"",
                                             "\"into\":\""};
     const struct scan *s = ctx;

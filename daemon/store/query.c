@@ -457,9 +457,10 @@ enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like,
                             void (*row)(void *ctx, const struct sw_audit_row *t), void *ctx,
                             struct sw_err *err)
 {
-    struct sw_store_cursor u = sw_query_cursor(q, like->kind.n == 0      ? QUERY_AUDIT_ALL
-                                                  : like->subject.n == 0 ? QUERY_AUDIT
-                                                                         : QUERY_AUDIT_OF);
+    const bool has_subject = like->subject.n > 0;
+    struct sw_store_cursor u =
+        like->kind.n > 0 ? sw_query_cursor(q, has_subject ? QUERY_AUDIT_OF : QUERY_AUDIT)
+                         : sw_query_cursor(q, has_subject ? QUERY_AUDIT_ABOUT : QUERY_AUDIT_ALL);
     struct sw_audit_row t;
     struct sw_str *const text[] = {&t.kind, &t.subject, &t.by, &t.data};
 

@@ -12,7 +12,7 @@ static const struct sw_result_type origin_type = {
 #define ACTIVATION(FIELD, FIELD_IF)                                                                \
     FIELD("activation", INTEGER, a->number, "次", "NO.")                                           \
     FIELD("at", INSTANT, a->at, "时间", "WHEN")                                                    \
-    FIELD_IF(a->by.n > 0, "by", TEXT, a->by, "谁", "WHO")                                          \
+    FIELD_IF(a->by.n > 0, "by", ACCOUNT, a->by, "谁", "WHO")                                       \
     FIELD_IF(a->origin.n > 0, "origin", ENUM(origin_type), a->origin, "方式", "HOW")               \
     FIELD_IF(a->reason.n > 0, "reason", TEXT, a->reason, "原因", "WHY")                            \
     FIELD_IF(a->version.n > 0, "version", TEXT, a->version, "版本", "VERSION")                     \

@@ -1,5 +1,6 @@
 /* household_page.c - the document of one household, which the phone and the workbench share. */
 #include "engine/submissions/fact_corrections.h"
+#include <shouwang/engine/accounts.h>
 #include <shouwang/view/case.h>
 #include <shouwang/view/correction.h>
 #include <shouwang/view/household.h>
@@ -40,6 +41,7 @@ uint32_t sw_household_revision(const struct sw_engine *e, uint32_t household)
 /* A reported event or, if `before` is set, a change of the household's facts. */
 struct event {
     sw_day day;
+    uint64_t key;
     uint32_t order; /* its position in the history, which decides within one day */
     const struct sw_stream *stream;
     struct sw_str name, label;
@@ -87,7 +89,8 @@ static void list_changes(struct sw_engine *e, uint32_t household, struct events 
         known[i] = sw_value_unknown(0);
     sw_history_open(&e->registry.household[household].history, &c);
     for (bool is_first = true; sw_history_next_marked(st, &c, &marks); is_first = false) {
-        struct event change = {.day = c.day, .stream = st, .before = copy_values(e, st, known)};
+        struct event change = {
+            .day = c.day, .key = marks.key, .stream = st, .before = copy_values(e, st, known)};
 
         for (uint32_t i = 0; i < st->n_fields; i++) {
             if ((c.need >> i & 1) == 0 || value[i].kind == SW_KUNKNOWN)
@@ -111,8 +114,10 @@ static void put_reported(const struct sw_result *out, const struct event *event)
 {
     for (uint32_t i = 0; event->before == NULL && i < event->stream->n_fields; i++) {
         const struct sw_field *f = &event->stream->fields[i];
-        const struct sw_value v = event->value[i];
+        struct sw_value v = event->value[i];
 
+        if (v.kind == SW_KSTRING && sw_str_is(f->name, "visitor"))
+            v = sw_value_str(sw_account_label(out->engine, sw_value_text(v), &out->engine->arena));
         if (v.kind != SW_KUNKNOWN && (v.kind != SW_KSTRING || v.n > 0) &&
             (f->label.n > 0 || f->type == SW_FPERSON || f->type == SW_FENUM))
             sw_fact_put(out, f, v);
@@ -127,25 +132,35 @@ static void put_changes(const struct sw_result *out, const struct event *event)
     }
 }
 
+static struct sw_str author_of(const struct sw_record_author *authors, uint64_t key)
+{
+    while (authors->key != 0 && authors->key != key)
+        authors++;
+    return authors->account;
+}
+
 #define EVENT(FIELD, FIELD_IF)                                                                     \
     FIELD("day", DATE, event->day, "日期", "DAY")                                                  \
     FIELD("event_type", OBJECT(sw_labelled_type), sw_labelled_put(out, event->name, event->label), \
           "事项", "TYPE")                                                                          \
     FIELD("reported_facts", LIST(OBJECT(sw_fact_type)), put_reported(out, event), "内容", "FACTS") \
     FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)), put_changes(out, event), "更正内容",  \
-          "CHANGES", .is_rare = true)
+          "CHANGES", .is_rare = true)                                                              \
+    FIELD_IF(by.n > 0, "by", ACCOUNT, by, "填报人", "BY",                                          \
+             "Who entered or uploaded it. A department's own report has none.", .is_rare = true)
 
 static const struct sw_result_type event_type = {"HouseholdEvent", SW_FIELDS(EVENT)};
 
 /* Writes the newest events that offices and visitors reported: either those that are help, or all
  * others. Stores the number of older ones in *n_older. */
 static void put_events(const struct sw_result *out, uint32_t household, bool of_help,
-                       uint32_t *n_older)
+                       const struct sw_record_author *authors, uint32_t *n_older)
 {
     struct sw_engine *e = out->engine;
     const struct sw_schema *s = e->rules->schema;
     struct sw_value value[SW_FIELDS_MAX];
     struct events list = {{0}};
+    struct sw_record_marks marks;
 
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
         struct sw_cursor c = {.stream = st->id, .buffer = value, .need = UINT64_MAX};
@@ -153,8 +168,9 @@ static void put_events(const struct sw_result *out, uint32_t household, bool of_
         if (st->facts || st->of_engine || st->is_help != of_help)
             continue;
         sw_history_open(&e->registry.household[household].history, &c);
-        while (sw_history_next(st, &c))
+        while (sw_history_next_marked(st, &c, &marks))
             add_event(&list, (struct event){.day = c.day,
+                                            .key = marks.key,
                                             .stream = st,
                                             .name = st->name,
                                             .label = st->label,
@@ -166,6 +182,7 @@ static void put_events(const struct sw_result *out, uint32_t household, bool of_
         qsort(list.all.at, list.all.n, sizeof(*list.all.at), newest_first);
     for (uint32_t i = 0; i < list.all.n && i < EVENTS_SHOWN; i++) {
         const struct event *event = &list.all.at[i];
+        struct sw_str by = author_of(authors, event->key);
 
         SW_PUT_OBJECT(out, EVENT);
     }
@@ -206,18 +223,19 @@ void sw_savings_choices_put(const struct sw_result *out)
           "待办", "TASKS")                                                                         \
     FIELD("fact_corrections", LIST(OBJECT(sw_correction_type)),                                    \
           sw_corrections_of_household_put(out, household), "待复核的更正", "CORRECTIONS")          \
-    FIELD("help_events", LIST(OBJECT(event_type)), put_events(out, household, true, &n_older),     \
-          "得到的帮扶", "HELP")                                                                    \
+    FIELD("help_events", LIST(OBJECT(event_type)),                                                 \
+          put_events(out, household, true, authors, &n_older), "得到的帮扶", "HELP")               \
     FIELD("older_help_count", INTEGER, n_older, NULL)                                              \
-    FIELD("other_events", LIST(OBJECT(event_type)), put_events(out, household, false, &n_older),   \
-          "发生过的事", "EVENTS")                                                                  \
+    FIELD("other_events", LIST(OBJECT(event_type)),                                                \
+          put_events(out, household, false, authors, &n_older), "发生过的事", "EVENTS")            \
     FIELD("older_event_count", INTEGER, n_older, NULL)                                             \
     FIELD("savings_choices", LIST(ENUM(sw_savings_type)), sw_savings_choices_put(out), NULL)
 
 const struct sw_result_type sw_household_page_type = {
     "HouseholdPage", .base = &sw_household_record_type, SW_FIELDS(PAGE)};
 
-void sw_household_document_put(const struct sw_result *out, uint32_t household)
+void sw_household_document_put(const struct sw_result *out, uint32_t household,
+                               const struct sw_record_author *authors)
 {
     uint32_t n_older;
 

@@ -45,8 +45,8 @@ static void put_entities(const struct sw_result *out, const struct sw_import *f)
           .description = "The rows that a retraction does not undo.")                              \
     FIELD_IF(f->retracted != 0, "retracted_at", INSTANT, f->retracted, "撤回时间", "RETRACTED",    \
              .is_rare = true)                                                                      \
-    FIELD_IF(f->by != SW_NONE, "by", TEXT, sw_registry_text(r, f->by), "撤回人", "RETRACTED BY",   \
-             .is_rare = true)                                                                      \
+    FIELD_IF(f->by != SW_NONE, "by", ACCOUNT, sw_registry_text(r, f->by), "撤回人",                \
+             "RETRACTED BY", .is_rare = true)                                                      \
     FIELD_IF(f->reason != SW_NONE, "reason", TEXT, sw_registry_text(r, f->reason), "撤回原因",     \
              "REASON", .is_rare = true)
 

@@ -380,7 +380,8 @@ static bool is_declined(const struct sw_listing *l, const void *item)
     FIELD("reported_in", LIST(TEXT), put_reports(&l->out, t), "来源", "FROM", .is_wide = true)     \
     FIELD_IF(m != NULL && m->person != SW_NONE, "person", TEXT, sw_registry_text(r, m->person),    \
              NULL)                                                                                 \
-    FIELD_IF(m != NULL, "by", TEXT, sw_registry_text(r, m->by), "操作人", "BY", .is_rare = true)   \
+    FIELD_IF(m != NULL, "by", ACCOUNT, sw_registry_text(r, m->by), "操作人", "BY",                 \
+             .is_rare = true)                                                                      \
     FIELD_IF(m != NULL, "reason", TEXT, sw_registry_text(r, m->reason), "原因", "REASON",          \
              .is_rare = true)                                                                      \
     FIELD("candidate_count", INTEGER, t->candidates, NULL)                                         \

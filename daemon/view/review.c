@@ -57,9 +57,9 @@ static bool can_decide(const struct sw_result *out, const struct sw_review_item 
 
 /* ---- items -------------------------------------------------------------------------------- */
 
-static struct sw_str name_of(struct sw_engine *e, struct sw_account account)
+static struct sw_str id_of(struct sw_engine *e, struct sw_account account)
 {
-    return account.cadre != SW_NONE ? sw_cadre_reference(e, account.cadre).name
+    return account.cadre != SW_NONE ? sw_cadre_reference(e, account.cadre).id
                                     : sw_registry_text(&e->registry, account.name);
 }
 
@@ -89,7 +89,7 @@ static void put_tuning(const struct sw_result *out, const struct sw_review_item 
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE", .is_wide = true)                \
     FIELD_IF(item->household != SW_NONE, "household", HOUSEHOLD, item->household, "户",            \
              "HOUSEHOLD", .is_rare = true)                                                         \
-    FIELD_IF(item->author.name != SW_NONE, "by", TEXT, name_of(e, item->author), "提出人", "BY",   \
+    FIELD_IF(item->author.name != SW_NONE, "by", ACCOUNT, id_of(e, item->author), "提出人", "BY",  \
              .is_rare = true)                                                                      \
     FIELD("count", INTEGER, item->count, "数量", "COUNT", .is_wide = true)                         \
     FIELD("summary", TEXT, kind->describe(e, item), "内容", "SUMMARY")                             \
@@ -104,10 +104,10 @@ static void put_tuning(const struct sw_result *out, const struct sw_review_item 
              "APPROVALS NEEDED", .is_wide = true)                                                  \
     FIELD_IF(awaits_approval, "expires_on", DATE, sw_review_last_day(e, item), "有效期至",         \
              "LAST DAY", .is_wide = true)                                                          \
-    FIELD_IF(item->approver.name != SW_NONE, "approved_by", TEXT, name_of(e, item->approver),      \
+    FIELD_IF(item->approver.name != SW_NONE, "approved_by", ACCOUNT, id_of(e, item->approver),     \
              "已同意", "FIRST APPROVER", .is_wide = true)                                          \
-    FIELD_IF(!awaits_approval && item->decider.name != SW_NONE, "decided_by", TEXT,                \
-             name_of(e, item->decider), "办理人", "DECIDED BY", .is_rare = true)                   \
+    FIELD_IF(!awaits_approval && item->decider.name != SW_NONE, "decided_by", ACCOUNT,             \
+             id_of(e, item->decider), "办理人", "DECIDED BY", .is_rare = true)                     \
     FIELD_IF(item->state != SW_REVIEW_WAITING, "ended_at", INSTANT, item->decided, "办理时间",     \
              "ENDED", .is_wide = true)                                                             \
     FIELD_IF(item->answer != NULL, "reason", TEXT, sw_str(item->answer), "办理意见", "REASON",     \

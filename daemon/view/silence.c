@@ -22,9 +22,9 @@ static struct sw_str state_of(const struct sw_engine *e, const struct sw_silence
     FIELD("level", LEVEL, e->rules->level[s->level].name, "到哪级", "UP TO")                       \
     FIELD("until", DATE, s->until, "至", "UNTIL")                                                  \
     FIELD("silenced_count", INTEGER, s->silenced, "静默了", "SILENCED")                            \
-    FIELD("by", TEXT, sw_registry_text(r, s->by), "操作人", "BY")                                  \
+    FIELD("by", ACCOUNT, sw_registry_text(r, s->by), "操作人", "BY")                               \
     FIELD("reason", TEXT, sw_registry_text(r, s->reason), "原因", "REASON")                        \
-    FIELD_IF(s->ended_by != SW_NONE, "ended_by", TEXT, sw_registry_text(r, s->ended_by), NULL)
+    FIELD_IF(s->ended_by != SW_NONE, "ended_by", ACCOUNT, sw_registry_text(r, s->ended_by), NULL)
 
 static const struct sw_silence *silence_of(const struct sw_listing *l, const void *item)
 {

@@ -39,7 +39,7 @@ static void put_levels(const struct sw_result *out, const struct sw_storm_counts
     FIELD_IF(review != SW_TIME_NEVER, "review_at", INSTANT, review, "下次提醒、放出红色",          \
              "NEXT REVIEW", .is_rare = true)                                                       \
     FIELD_IF(s->ended != 0, "ended_at", INSTANT, s->ended, NULL)                                   \
-    FIELD_IF(s->by != SW_NONE, "by", TEXT, sw_registry_text(r, s->by), "操作人", "BY")             \
+    FIELD_IF(s->by != SW_NONE, "by", ACCOUNT, sw_registry_text(r, s->by), "操作人", "BY")          \
     FIELD_IF(s->reason != SW_NONE, "reason", TEXT, sw_registry_text(r, s->reason), "原因", "REASON")
 
 static void put_storm(struct sw_listing *l, const void *item)

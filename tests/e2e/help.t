@@ -237,8 +237,9 @@ after_db_restore() { up=/-/healthy start_daemon; }
 
 # Queries are run again in the other formats. Commands are the POST operations of the HTTP API, and
 # the following, which have no route.
+served=$(shouwang schema openapi | jq -r '.paths | to_entries[] | select(.value.post) | .key | sub("^(/api/v1)?/"; "") | gsub("/"; " ")')
 changes=$(
-    shouwang schema openapi | jq -r '.paths | to_entries[] | select(.value.post) | .key | sub("^(/api/v1)?/"; "") | gsub("/"; " ")'
+    echo "$served"
     printf '%s\n' "event publish" "event import" "event end-backfill" "event retract" "gateway test" route \
         "feed keygen" "rules rollback" "db backup" "db restore" "db copy-marks" "kit create" "kit confirm"
 )
@@ -265,6 +266,15 @@ try_dry_run() { # try_dry_run WORDS
     is "$? $(state)" "0 $before" "  its dry run describes the effect, and changes nothing"
     sed 's/^/#   /' output
 }
+# A command that is given an object must record it. Local files are not objects of the county.
+is_audited() { # is_audited COMMAND
+    local vague=
+
+    [[ $example == [^\ -]* ]] && grep -qxF "$1" <<<"$served" && vague="command/$1"
+    [ "$(db "select count(*) from audit_record where kind not in ('viewed', 'refused') and person like 'unix/%'
+             and data ->> 'operation' = '$1' and subject <> '$vague'")" -gt 0 ] ||
+        grep -s "\"command\".*\"by\":\"unix/.*\"operation\":\"$1\"" data/shouwang.audit | grep -qvF "\"subject\":\"$vague\""
+}
 try_example() { # try_example COMMAND
     local hook=${1//[ -]/_} example=${help[$1]##*$'Example:\n'"  shouwang $1"}
 
@@ -281,6 +291,9 @@ try_example() { # try_example COMMAND
         succeeds "$1 $example --format csv" && succeeds "$1 $example --format json" &&
             jq -es 'length == 1' output >/dev/null
         ok $? "  also as CSV, and as one JSON document"
+    elif [ "$1" != "audit record" ]; then # which records another command
+        wait_for is_audited "${1/rules rollback/rules reload}" # the CLI sends it as a reload
+        ok $? "  its audit record has the account and the object"
     fi
     call_hook "after_$hook"
 }

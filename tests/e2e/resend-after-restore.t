@@ -17,7 +17,7 @@ bills() { # bills NAME MARK: puts a list of old bills into the inbox atomically
     mv "$inbox/.$1" "$inbox/$1"
 }
 taken() { wait_for test ! -e "$inbox/$1"; }
-counts() { shouwang upload list --format json | jq -r '[.items[] | select(.upload and .by != "operator") | "\(.stored_count)+\(.repeated_count)"] | reverse | join(" ")'; }
+counts() { shouwang upload list --format json | jq -r '[.items[] | select(.upload and .by != "本机管理员") | "\(.stored_count)+\(.repeated_count)"] | reverse | join(" ")'; }
 lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang event publish - 2>&1; }
 events() { db "select count(*) from event where body like '%$1%'"; }
 has_event() { [ "$(events "$1")" = 1 ]; }

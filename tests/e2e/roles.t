@@ -51,7 +51,7 @@ check() {
     done <"$work/$1.out"
 }
 stored() { db "select count(*) from event where kind = 1 and body not like '%\"page.viewed\"%'
-               and body not like '%\"page.token_command\"%' and body not like '%\"page.refused\"%'
+               and body not like '%\"page.command\"%' and body not like '%\"page.refused\"%'
                and body not like '%\"page.active\"%'"; }
 
 before=$(stored)

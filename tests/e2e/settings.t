@@ -65,7 +65,7 @@ version=$(wording signature .version)
 is "$(word signature 清岭县防返贫 "$version") $(word signature 清岭县防返贫 "$version")" "done done" "a repeated change succeeds"
 like "$(word signature 别的县 "$version")" "changed this meanwhile" "another change from the same version is refused"
 is "$(($(activations) - before)) $(wording signature '[.edits[] | .by, .value] | join(" ")')" \
-    "1 unix/$(id -un) 清岭县防返贫" "there is one activation and one audit record, with the real account"
+    "1 本机账号 $(id -un) 清岭县防返贫" "there is one activation and one audit record, with the real account"
 like "$(wording drill '.sample_sms.text + .sample_sms.delivered_text')" "【清岭县防返贫】每月一次的通道测试,不是预警,不用回复。【平川县防返贫】" \
     "the preview shows that the provider still signs with the old name"
 

@@ -59,10 +59,10 @@ silence='{"area":"610999101201","household":"H100421","until":"'$(county_date -d
 is "$(ask "$county" silence/add -d "$silence")" 403 "by default a token only reads"
 is "$(for _ in 1 2; do ask "$town" silence/add -H 'Idempotency-Key: 7' -d "$silence"; done | xargs)" "200 200" \
     "an allowed command can be repeated with its key"
-is "$(items silence list | jq -r .by)" token/daxi "it took effect once, under the token's own name"
+is "$(items silence list | jq -r .by)" "对接系统 daxi" "it took effect once, under the token's own name"
 ask "$town" case/proof?case=100 >/dev/null
-is "$(db "select distinct kind, subject from audit_record where person = 'token/daxi' and kind not in ('refused', 'request_key') and subject not like '%openapi' order by seq" | xargs)" \
-    "viewed|list/cases token_command|token/daxi viewed|case/100" "reads and commands are audited"
+is "$(db "select distinct kind, substr(subject, 1, 14) from audit_record where person = 'token/daxi' and kind not in ('refused', 'request_key', 'changed') and subject not like '%openapi' order by seq" | xargs)" \
+    "viewed|list/cases command|household-hash viewed|case/100" "reads and commands are audited"
 
 hasty=$(create hasty 平川县 1)
 is "$(curl -s -o /dev/null -w '%{http_code}\n' -H "Authorization: Bearer $hasty" -d '{}' "$api/silence/add?n=[1-400]" \

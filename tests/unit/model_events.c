@@ -334,12 +334,41 @@ static void test_people(void)
     close_county(&c);
 }
 
+static void test_author(void)
+{
+    /* `stored` is the author that a parser then finds, or "!" if the text must be malformed. */
+    static const struct {
+        const char *text, *author, *stored;
+    } cases[] = {
+        {"{\"id\":\"1\"}", "account/C1", "account/C1"},
+        {" {\"data\":{}} \r\n", "a\"b", "a\"b"},
+        {"{\"author\":\"operator\",\"id\":\"1\"}", "account/C1", "account/C1"},
+        {"{\"author\":null,\"id\":\"1\"}", "account/C1", "account/C1"},
+        {"{\"autho\\u0072\":\"operator\",\"id\":\"1\"}", "account/C1", "account/C1"},
+        {"{\"\\u0061uthor\":\"account/C2\",\"id\":\"1\"}", "", ""},
+        {"{\"author\":\"x\",\"autho\\u0072\":\"account/C2\"}", "", "!"},
+        {"{\"author\":\"operator\",\"data\":{\"a\":1}", "account/C1", "!"},
+        {"{}", "account/C1", ""},
+    };
+    struct sw_arena arena = {0};
+    struct sw_json *event;
+
+    for (size_t i = 0; i < SW_COUNTOF(cases); i++) {
+        struct sw_str text = sw_event_stamp(sw_str(cases[i].text), sw_str(cases[i].author), &arena);
+        bool is_json = sw_json_parse(&arena, text, &event, NULL) == SW_OK;
+
+        is_str(is_json ? sw_json_text(event, SW_AUTHOR) : SW_STR("!"), cases[i].stored);
+    }
+    sw_arena_free(&arena);
+}
+
 int main(void)
 {
     test_offers();
     test_identity();
     test_values();
     test_large();
+    test_author();
     test_schema_faults();
     test_areas();
     test_people();

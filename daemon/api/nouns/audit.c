@@ -3,6 +3,7 @@
 #include "api/api_internal.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/api/limit.h>
+#include <shouwang/engine/accounts.h>
 #include <shouwang/store/query.h>
 
 enum { PAGE_RECORDS = 100, BATCH_RECORDS = 200 };
@@ -15,6 +16,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
     static const char *const kinds[][2] = {
         {"viewed", "查看、导出"},
         {"command", "操作"},
+        {SW_AUDIT_CHANGED, "改动农户"},
         {"refused", "被拒绝"},
         {"login", "登录"},
         {"login_failed", "登录失败"},
@@ -29,11 +31,9 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"totp_failed", "动态口令不对"},
         {"totp_reset", "解除动态口令"},
         {"opinion", "意见"},
-        {"assigned", "转交"},
         {"setting", "修改设置"},
         {"token", "发令牌、大屏通行证"},
         {"token_revoked", "收回令牌、通行证"},
-        {"token_command", "令牌操作"},
         {"key_rotated", "更换密钥"},
         {"request_key", "请求去重"},
         {"lookup", "按身份证号查询"},
@@ -71,12 +71,12 @@ static void put_attributes(const struct sw_result *out, struct sw_str data)
 }
 
 #define RECORD(FIELD, FIELD_IF)                                                                    \
-    FIELD("seq", INTEGER, r->seq, .description = "The record's position in the log.")              \
+    FIELD("seq", INTEGER, r->seq, .description = "The record's number.")                           \
     FIELD("at", INSTANT, r->at, "时间", "TIME")                                                    \
     FIELD("kind", ENUM(kind_type), r->kind, "类别", "KIND")                                        \
     FIELD("by", TEXT, r->by, "账号", "BY")                                                         \
-    FIELD_IF(name.n > 0, "name", TEXT, name, "姓名", "NAME",                                       \
-             "The cadre's name. Exports, periods and pages of over 100 rows lack it.",             \
+    FIELD_IF(!sw_str_eq(name, r->by), "name", TEXT, name, "姓名", "NAME",                          \
+             "Today's name. Exports, periods and pages of over 100 rows lack a cadre's.",          \
              .is_rare = true)                                                                      \
     FIELD("subject", TEXT, r->subject, "对象", "SUBJECT")                                          \
     FIELD("attributes", MAP(TEXT), put_attributes(&l->out, r->data), "内容", "DETAILS")
@@ -86,9 +86,11 @@ static const struct sw_result_type record_type = {"AuditRecord", SW_FIELDS(RECOR
 static void put_record(struct sw_listing *l, const void *item)
 {
     const struct sw_audit_row *r = item;
-    struct sw_str name = l->out.engine == NULL ? SW_STR("") : sw_cadre_name(l->out.engine, r->by);
+    struct sw_arena arena = {0};
+    struct sw_str name = sw_account_label(l->out.engine, r->by, &arena);
 
     SW_PUT_FIELDS(&l->out, RECORD);
+    sw_arena_free(&arena);
 }
 
 /* ---- selecting ---------------------------------------------------------------------------- */
@@ -140,7 +142,8 @@ static void each_record(struct sw_listing *l)
     struct sw_str kind = sw_listing_filter(l, "kind").text;
     struct sw_str subject = sw_listing_filter(l, "subject").text;
 
-    if (kind.n == 0 && subject.n > 0)
+    /* Several kinds have to be sorted together, for which a list has too many records. */
+    if (kind.n == 0 && sw_str_starts(subject, SW_STR("list/")))
         kind = SW_STR("viewed");
     offer_records(l,
                   (struct sw_audit_row){.kind = kind, .subject = stored_subject(l, kind, subject)});
@@ -200,21 +203,13 @@ static const struct sw_resource opinion_resource = {
 
 /* ---- operations --------------------------------------------------------------------------- */
 
-/* Lists records. A short page comes from the daemon if possible, since only the engine knows the
- * cadres' names. A period has no index, so it is never searched on the daemon's loop. */
+/* Lists records. A period has no index, so it is never searched on the daemon's loop. */
 static enum sw_status list_records(struct sw_call *call)
 {
     bool has_period =
         sw_json_get(&call->args, "from") != NULL || sw_json_get(&call->args, "to") != NULL;
 
-    if (sw_call_config(call) == NULL)
-        return SW_STATUS_FAILED;
-    if (call->api != NULL && has_period)
-        return sw_child_start(call);
-    if (call->has_console && call->paging.limit <= PAGE_RECORDS &&
-        sw_daemon_is_up(call->config, NULL))
-        return sw_call_forward(call);
-    return sw_call_database(call) == NULL ? SW_STATUS_FAILED : sw_call_list_from(call, call);
+    return call->api != NULL && has_period ? sw_child_start(call) : sw_call_list_with_names(call);
 }
 
 static enum sw_status audit_record(struct sw_call *call)

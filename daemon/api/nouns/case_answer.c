@@ -126,8 +126,7 @@ static bool is_established(struct sw_call *call, struct sw_str cadre, struct sw_
 
 /* Handles `household assign`: assigns a household to another cadre by changing its current
  * assignment, so the previous cadre loses it. Unless that cadre is established, the change is only
- * proposed. The register does not record who made a direct change, so an audit record names the
- * event and its author. */
+ * proposed. */
 enum sw_status sw_household_assign(struct sw_call *call)
 {
     struct sw_str cadre = sw_arg(call, "cadre");
@@ -159,7 +158,6 @@ enum sw_status sw_household_assign(struct sw_call *call)
         sw_call_then(call, sw_call_conclude_proposal);
         return SW_STATUS_OK;
     }
-    id = sw_call_submit(call, "registry.assignment", id, data);
-    sw_audit_add(call, "assigned", sw_arena_printf(&call->arena, "event/%s", id.p), NULL);
+    sw_call_submit(call, "registry.assignment", id, data);
     return SW_STATUS_OK;
 }

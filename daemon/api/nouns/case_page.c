@@ -109,7 +109,7 @@ static void put_causes(const struct reader *r, int64_t *n_further)
 
 #define VIEW(FIELD, FIELD_IF)                                                                      \
     FIELD("at", INSTANT, t->at, NULL)                                                              \
-    FIELD("by", TEXT, name.n > 0 ? name : t->by, NULL)
+    FIELD("by", ACCOUNT, t->by, NULL)
 
 static const struct sw_result_type view_type = {"CaseView", SW_FIELDS(VIEW)};
 
@@ -118,11 +118,8 @@ static void put_views(struct sw_call *call, int64_t number)
     struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
 
     for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SHOWN);
-         t->seq != 0; t++) {
-        struct sw_str name = sw_cadre_name(sw_call_engine(call), t->by);
-
+         t->seq != 0; t++)
         SW_PUT_OBJECT(sw_call_result(call), VIEW);
-    }
 }
 
 static void put_message(void *ctx, const struct sw_queue_row *m)

@@ -6,6 +6,7 @@
 #include "case_timeline.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/accounts.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/view/case.h>
 #include <stdlib.h>
@@ -151,9 +152,9 @@ static struct sw_str receiver_of(struct sw_call *call, const struct sw_json *dat
 /* Returns the name of the person who took a step, or an empty string if the engine did. */
 static struct sw_str author_of(struct sw_call *call, const struct sw_step_row *step)
 {
-    struct sw_str name = sw_cadre_name(sw_call_engine(call), step->actor);
-
-    return name.n > 0 || sw_str_is(step->actor, "engine") ? name : step->actor;
+    if (sw_str_is(step->actor, "engine"))
+        return SW_STR("");
+    return sw_account_label(sw_call_engine(call), step->actor, &call->arena);
 }
 
 /* ---- entries ------------------------------------------------------------------------------ */

@@ -2,6 +2,7 @@
 #include "feed.h"
 #include "api/ids.h"
 #include "engine/state/state.h"
+#include <shouwang/api/audit.h>
 #include <shouwang/api/daemon.h>
 #include <shouwang/base/ranges.h>
 #include <shouwang/engine/engine.h>
@@ -136,6 +137,7 @@ static enum sw_status feed_drop_gaps(struct sw_call *call)
     if (lost == 0)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("no publisher of that name has gaps; see `shouwang feed gaps`"));
+    sw_audit_about(call, "publisher", sw_arg(call, "publisher"));
     SW_PUT_FIELDS(sw_call_result(call), GIVEN_UP);
     fprintf(call->text, _("%lld events count as lost; they are still accepted if they arrive\n"),
             (long long)lost);

@@ -4,8 +4,10 @@
 #include <shouwang/api/household.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/accounts.h>
 
 enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_BYTES = 20 };
+enum { CHANGES_SEARCHED = 500 };
 enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4 };
 
 /* ---- the page ----------------------------------------------------------------------------- */
@@ -48,6 +50,25 @@ static bool can_record_visits(struct sw_call *call)
            sw_stream_field(visit, SW_STR("visitor"), NULL) != NULL;
 }
 
+/* Reads from a household's audit records who has added to its history, newest first. */
+static const struct sw_record_author *authors_of(struct sw_call *call, struct sw_str id)
+{
+    struct sw_record_author *authors =
+        SW_ARENA_ARRAY(&call->arena, struct sw_record_author, CHANGES_SEARCHED + 1);
+    struct sw_str subject = sw_audit_subject(call, subject_of(call, id));
+    size_t n = 0;
+
+    for (const struct sw_audit_row *r =
+             sw_audit_find(call, SW_AUDIT_CHANGED, subject, 0, CHANGES_SEARCHED);
+         r->seq != 0; r++) {
+        uint64_t key;
+
+        if (sw_match_id_parse(sw_json_text(sw_call_parse(call, r->data), "record"), &key))
+            authors[n++] = (struct sw_record_author){key, r->by};
+    }
+    return authors;
+}
+
 enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
 {
     if (find_household(call, &id, SW_ACCESS_STAFF) == NULL)
@@ -56,7 +77,7 @@ enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
         sw_audit_view(call, subject_of(call, id));
     call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
                            sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
-    sw_household_document_put(sw_call_result(call), index_of(call, id));
+    sw_household_document_put(sw_call_result(call), index_of(call, id), authors_of(call, id));
     return SW_STATUS_OK;
 }
 
@@ -133,7 +154,7 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
             sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
                                                 visit.spent.p)));
     sw_call_submit(call, "visit.done", subject_of(call, id),
-                   SW_OBJECT(call, {"note", visit.note}, {"visitor", call->viewer->name}));
+                   SW_OBJECT(call, {"note", visit.note}, {"visitor", call->viewer->id}));
     return SW_STATUS_OK;
 }
 

@@ -1,6 +1,8 @@
 /* rules.c - operations on the county's rules: trying, activating and restoring them. */
 #include "rules.h"
+#include "api/api_internal.h"
 #include "service/activate.h"
+#include <shouwang/api/audit.h>
 #include <shouwang/explain/backtest.h>
 #include <shouwang/view/activation.h>
 
@@ -21,6 +23,7 @@ static enum sw_status rules_reload(struct sw_call *call)
             _("--by and --reason are both required: they are recorded with the change"));
     if (restored > 0 && sw_call_restored_tuning(call, restored, &request.tuned) != SW_STATUS_OK)
         return SW_STATUS_NOT_FOUND;
+    sw_audit_about(call, "rules", sw_arg(call, "restored"));
     return sw_call_activate(call, request);
 }
 
@@ -90,7 +93,8 @@ const struct sw_operation sw_rules_operations[] = {
         .summary = N_("List when rules were activated, by whom, why and with what effect"),
         .example = "--limit 5",
         .place = SW_RUNS_ON_DATABASE,
-        .handler = sw_call_list,
+        .is_quick = true,
+        .handler = sw_call_list_with_names,
         .resource = &sw_activation_resource,
         .default_limit = 100,
     },

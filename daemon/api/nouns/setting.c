@@ -47,6 +47,7 @@ static enum sw_status prepare(struct sw_call *call, const struct sw_setting *cha
     enum sw_status status;
     struct sw_diag diag = {0};
 
+    sw_audit_about(call, "setting", change->key);
     sw_setting_check(rs, change, &diag);
     status = sw_call_take_errors(call, &diag);
     if (status != SW_STATUS_OK ||
@@ -67,11 +68,10 @@ static enum sw_status prepare(struct sw_call *call, const struct sw_setting *cha
 enum sw_status sw_call_change_settings(struct sw_call *call, const struct sw_setting *changes,
                                        size_t n, struct sw_str what)
 {
-    struct sw_activation_request request = {
-        .origin = SW_STR(SW_ORIGIN_SETTINGS),
-        .by = call->caller == SW_CALLER_LOCAL ? sw_audit_author(call) : call->viewer->name,
-        .reason = what,
-        .after = sw_ruleset_activation(sw_call_rules(call))};
+    struct sw_activation_request request = {.origin = SW_STR(SW_ORIGIN_SETTINGS),
+                                            .by = sw_audit_author(call),
+                                            .reason = what,
+                                            .after = sw_ruleset_activation(sw_call_rules(call))};
     enum sw_status status = SW_STATUS_OK;
     bool differs = false;
 
@@ -269,7 +269,7 @@ static void put_placeholders(const struct sw_result *out, const struct sw_named_
 
 #define EDIT(FIELD, FIELD_IF)                                                                      \
     FIELD("at", INSTANT, r->at, "时间", "WHEN")                                                    \
-    FIELD("by", TEXT, name.n > 0 ? name : r->by, "修改人", "BY")                                   \
+    FIELD("by", ACCOUNT, r->by, "修改人", "BY")                                                    \
     FIELD("is_reset", BOOLEAN, json.n == 0, "恢复", "RESET", .is_rare = true)                      \
     FIELD_IF(json.n > 0 && !sw_str_is(json, "null"), "value", TEXT, as_shown(s, json), "内容",     \
              "VALUE", "Left out for a reset or a very long value.")
@@ -283,7 +283,6 @@ static void put_edits(const struct sw_result *out, const struct sw_named_setting
     for (const struct sw_audit_row *r =
              sw_audit_find(s->call, "setting", subject, 0, HISTORY_SHOWN);
          r->seq != 0; r++) {
-        struct sw_str name = sw_cadre_name(out->engine, r->by);
         struct sw_str json = sw_json_text(sw_call_parse(s->call, r->data), "value");
 
         SW_PUT_OBJECT(out, EDIT);

@@ -205,7 +205,7 @@ static const struct sw_result_type token_state = {
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地区", "AREA")                                  \
     FIELD("patterns", LIST(TEXT), put_patterns(&l->out, t->allow), "允许的操作", "OPERATIONS")     \
     FIELD_IF(label.n > 0, "label", TEXT, label, "用在哪里", "LABEL", .is_rare = true)              \
-    FIELD("by", TEXT, sw_json_text(t->data, "author"), "发放人", "BY")                             \
+    FIELD("by", ACCOUNT, sw_json_text(t->data, "author"), "发放人", "BY")                          \
     FIELD("at", INSTANT, t->record->at, "发放时间", "CREATED", .is_wide = true)
 
 static void put_token(struct sw_listing *l, const void *item)

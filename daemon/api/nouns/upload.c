@@ -6,6 +6,7 @@
 #include "event.h"
 #include "setting.h"
 #include <fcntl.h>
+#include <shouwang/api/audit.h>
 #include <shouwang/api/register_diff.h>
 #include <shouwang/base/cell.h>
 #include <shouwang/base/clock.h>
@@ -131,12 +132,11 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
     *out = job = sw_upload_add(all);
     job->sender = sw_arena_str(&job->arena, sender);
     job->author = job->sender;
+    sw_audit_about(call, "upload", sw_arena_printf(&call->arena, "%lld", (long long)job->id));
     job->key = sw_arena_str(&job->arena, sw_arg(call, "key"));
     job->name = sw_arena_str(&job->arena, sw_arg(call, "name"));
     job->feed = sw_arena_str(&job->arena, sw_arg(call, "feed"));
     job->folder = sw_arena_str(&job->arena, sw_arg(call, "folder"));
-    job->by = call->caller == SW_CALLER_LOCAL ? job->sender
-                                              : sw_arena_str(&job->arena, call->viewer->name);
     job->caller = call->caller;
     job->language = sw_speaks_chinese() ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH;
     job->size = sw_arg_number(call, "size", 0);
@@ -238,6 +238,7 @@ static void take_over(struct sw_call *call, struct sw_upload_job *job)
 static enum sw_status upload_confirm(struct sw_call *call)
 {
     struct sw_upload_job *job = find(call);
+    char import[SW_MATCH_SIZE];
 
     if (job == NULL)
         return SW_STATUS_NOT_FOUND;
@@ -252,6 +253,8 @@ static enum sw_status upload_confirm(struct sw_call *call)
         if (sw_upload_is_stale(call->api->calls->uploads, job))
             sw_call_note(call, _("the register has changed since the dry run, which is repeated"));
         job->is_confirmed = job->is_reviewed = true;
+        sw_upload_import_id(call->api->calls->uploads, job, import);
+        sw_audit_about(call, "import", sw_str(import));
         take_over(call, job);
         sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_READY);
     }

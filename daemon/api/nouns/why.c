@@ -8,6 +8,7 @@
 #include "overview.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/number.h>
+#include <shouwang/engine/accounts.h>
 #include <shouwang/explain/explain.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/report/local_time.h>
@@ -109,9 +110,21 @@ struct why {
     /* The case's score after the previous step of its history, remembered to detect whether the
      * next step changed it. */
     double score;
+    const struct sw_json *changes; /* the household's audit records of changes, newest first */
     struct sw_err err;
     enum sw_code rc;
 };
+
+/* Returns an account's label. Only the daemon knows the cadres' names, and has put them into the
+ * household's audit records. */
+static struct sw_str label_of(struct why *y, struct sw_str account)
+{
+    struct sw_str name;
+
+    sw_str_drop_front(&account, "account/");
+    name = sw_json_text(sw_json_find(y->changes, "by", account), "name");
+    return name.n > 0 ? name : sw_account_label(NULL, account, &y->call->arena);
+}
 
 static void put_event(struct why *y, struct sw_str body)
 {
@@ -119,10 +132,15 @@ static void put_event(struct why *y, struct sw_str body)
     struct sw_json *e = NULL;
     struct sw_err err;
 
-    if (sw_json_parse(&arena, body, &e, &err) == SW_OK)
+    if (sw_json_parse(&arena, body, &e, &err) == SW_OK) {
+        struct sw_str author = label_of(y, sw_json_text(e, SW_AUTHOR));
+
         sw_buf_printf(&y->page, "%.*s %.*s（来源 %.*s，编号 %.*s）",
                       SW_STR_ARG(sw_json_word(e, "type")), SW_STR_ARG(sw_json_word(e, "subject")),
                       SW_STR_ARG(sw_json_word(e, "source")), SW_STR_ARG(sw_json_word(e, "id")));
+        if (author.n > 0)
+            sw_buf_printf(&y->page, "，由 %.*s 提交", SW_STR_ARG(author));
+    }
     sw_arena_free(&arena);
 }
 
@@ -248,6 +266,43 @@ static void put_cases(struct why *y)
     if (y->n_numbers == 0)
         sw_buf_cstr(&y->page,
                     "\n没有个案：没有这个编号，或者从未达到预警等级，因此没有通知任何人。\n");
+}
+
+/* ---- why: who has changed the household --------------------------------------------------- */
+
+static void find_changes(struct why *y)
+{
+    struct sw_str subject =
+        sw_arena_printf(&y->call->arena, "household/%.*s", SW_STR_ARG(y->subject));
+    struct sw_json *list;
+    struct sw_err err;
+
+    sw_call_daemon(y->call, "audit list",
+                   SW_OBJECT(y->call, {"kind", SW_STR(SW_AUDIT_CHANGED)}, {"subject", subject},
+                             {"limit", SW_STR("100")}),
+                   &list, &err);
+    y->changes = sw_json_first(list, "items");
+}
+
+/* Lists the changes other than the steps of cases. They may explain why there was no alert. */
+static void put_changes(struct why *y)
+{
+    const char *title = "\n== 谁改过这一户（新的在前）\n";
+
+    for (const struct sw_json *r = y->changes; r != NULL; r = r->next) {
+        const struct sw_json *data = sw_json_get(r, "attributes");
+        struct sw_str import = sw_json_text(data, "import");
+        struct sw_str by = label_of(y, sw_json_text(r, "by"));
+        char when[32];
+        sw_time at;
+
+        if (sw_json_get(data, "case") != NULL || !sw_rfc3339_parse(sw_json_text(r, "at"), &at))
+            continue;
+        sw_buf_printf(&y->page, "%s%s  %.*s %.*s%s%.*s\n", title, sw_local_time(at, when),
+                      SW_STR_ARG(by), SW_STR_ARG(sw_json_text(data, "what")),
+                      import.n > 0 ? "，导入 " : "", SW_STR_ARG(import));
+        title = "";
+    }
 }
 
 /* ---- why: the current state --------------------------------------------------------------- */
@@ -577,7 +632,10 @@ enum sw_status sw_call_why(struct sw_call *call)
     named = sw_call_named(call, sw_arg(call, "id").p);
     if (!find_message_or_case(&y, named.kind, named.id))
         find_subject(&y, named.kind, named.id);
+    if (has_subject(&y))
+        find_changes(&y);
     SW_PUT_FIELDS(y.out, FINDINGS);
+    put_changes(&y);
     if (has_subject(&y))
         put_pending(&y);
     if (y.rc == SW_OK && call->output == SW_OUTPUT_TABLE)

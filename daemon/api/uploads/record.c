@@ -112,9 +112,9 @@ struct member {
 #define KEPT(name)           {#name, offsetof(struct sw_upload_job, name), true}
 #define OUTCOME(key, name)   {key, offsetof(struct sw_upload_job, count[SW_OUTCOME_##name]), false}
 static const struct member texts[] = {
-    KEPT(sender), KEPT(key), KEPT(by), MEMBER(name), KEPT(feed), KEPT(folder),
+    KEPT(sender), KEPT(key), KEPT(author), MEMBER(name), KEPT(feed), KEPT(folder),
     MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample),
-    MEMBER(whole), MEMBER(changes), KEPT(author),
+    MEMBER(whole), MEMBER(changes),
 };
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),

@@ -17,7 +17,7 @@ const struct sw_result_type sw_upload_state_type = {
 #define PROGRESS(FIELD, FIELD_IF)                                                                  \
     FIELD("at", INSTANT, job->created, "时间", "TIME")                                             \
     FIELD("name", TEXT, job->name, "文件", "FILE")                                                 \
-    FIELD_IF(job->by.n > 0, "by", TEXT, job->by, "报送方", "BY")                                   \
+    FIELD_IF(job->sender.n > 0, "by", ACCOUNT, job->sender, "报送方", "BY")                        \
     FIELD_IF(sw_json_text(summary, "layout").n > 0, "layout", TEXT,                                \
              sw_json_text(summary, "layout"), "表格格式", "LAYOUT", .is_wide = true)               \
     FIELD("state", CHOICE(sw_upload_state_type), (size_t)job->state, "状态", "STATE")              \

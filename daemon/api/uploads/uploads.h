@@ -50,7 +50,6 @@ struct sw_upload_job {
     struct sw_str sender, key;
     /* the SW_AUTHOR of its events: the sender, or the account that confirmed or retried it */
     struct sw_str author;
-    struct sw_str by; /* the sender's name, for people */
     struct sw_str name;
     struct sw_str feed;       /* the feed or layout that the sender named; may be empty */
     struct sw_str folder;     /* the inbox folder that held the file; empty for other senders */

@@ -7,6 +7,7 @@
  * could not answer. */
 #include "engine/cases/cases_internal.h"
 #include "engine/evaluate/edits.h"
+#include "engine/state/audit_trail.h"
 #include <shouwang/base/mem.h>
 
 enum { SPLIT_NOTE_DAYS = 183 };
@@ -24,6 +25,11 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
          * skipped, since they have data of their own. */
         c->step = e->ctx.fx->steps.n;
     e->cases->at[index].steps++;
+    if (!sw_str_is(actor, "engine") && !sw_str_is(actor, "gateway"))
+        sw_audit_change(e, (struct sw_audited_change){e->cases->at[index].subject,
+                                                      sw_author_or(e, actor),
+                                                      sw_step_kinds[kind].chinese,
+                                                      .case_number = sw_case_number(e, index)});
     sw_fx_step(e, &(struct sw_step_row){
                       .number = sw_case_number(e, index),
                       .at = e->now,

@@ -7,6 +7,7 @@
  * decision to monitor a household becomes a fact of the household, as if the register had reported
  * it. */
 #include "engine/evaluate/evaluate.h"
+#include "engine/state/audit_trail.h"
 #include "rules/workflow.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */
@@ -137,6 +138,10 @@ static void record_and_persist(struct sw_engine *e, uint32_t household, const st
     row->seq = e->ctx.seq;
     row->n = e->ctx.n_own_events++;
     sw_put_row(e, &sw_event_table, row, 0, false);
+    if (st->facts)
+        sw_audit_change(e,
+                        (struct sw_audited_change){household, sw_author_or(e, SW_STR("")),
+                                                   "更改户情", .record = key_of(e, st, row->id)});
     /* Evaluate the household again today, because rules may read the new event. */
     sw_set_due(e, household, e->today);
     sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], REMOVAL_NONE);

@@ -134,6 +134,8 @@ uint32_t sw_register_import_obstacle(struct sw_engine *e, uint32_t file);
 /* Undoes at most `most` register rows of the file that is being retracted, and makes the affected
  * households due. Returns false if rows are left. */
 bool sw_register_import_undo(struct sw_engine *e, uint32_t most);
+/* Records in the audit trail that the running retraction has changed a subject, or SW_NONE. */
+void sw_retraction_audit(struct sw_engine *e, uint32_t subject);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 

@@ -10,6 +10,7 @@
  * and no rule is evaluated until all are undone. */
 #include "engine/feeds/feeds_internal.h"
 #include "engine/feeds/retraction.h"
+#include "engine/state/audit_trail.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/engine/imports.h>
@@ -224,6 +225,15 @@ static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
     return r->person[person].household;
 }
 
+void sw_retraction_audit(struct sw_engine *e, uint32_t subject)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    const struct sw_import *file = &m->file.at[m->retraction.file];
+
+    sw_audit_change(e, (struct sw_audited_change){subject, sw_registry_text(&e->registry, file->by),
+                                                  "撤回导入", .import = file->id});
+}
+
 static void undo_row(struct sw_engine *e, const struct sw_import_row *row)
 {
     const struct sw_schema *s = e->rules->schema;
@@ -239,6 +249,7 @@ static void undo_row(struct sw_engine *e, const struct sw_import_row *row)
         return;
     sw_replace_resolve_stream(&e->registry, s, &s->streams[stream], h);
     mark_changed(e, subject, &s->streams[stream]);
+    sw_retraction_audit(e, subject);
 }
 
 /* Undoes a full list of a retracted file by putting the previous list in force again. That restores

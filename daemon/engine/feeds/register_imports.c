@@ -102,6 +102,7 @@ static void undo(struct sw_engine *e, const struct sw_import_entry *entry,
         row.after = change->after;
     }
     sw_row_undo(&e->registry, e->rules->schema, &row, m->file.at[entry->file].retracted, &changed);
+    sw_retraction_audit(e, changed.household);
     sw_follow_moves(e, &changed);
     follow_household(e, changed.left);
     follow_household(e, changed.household);

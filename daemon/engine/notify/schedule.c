@@ -10,6 +10,7 @@
  * One input handles a limited number of notices, the most urgent first. Ticks follow at once for
  * the rest. */
 #include "engine/notify/notify_internal.h"
+#include <shouwang/engine/accounts.h>
 
 enum { DECIDED_AT_ONCE = 500 };
 
@@ -62,18 +63,19 @@ static bool hold_if_silenced(struct sw_engine *e, struct sw_notice *n)
     struct sw_silence *s;
     const struct sw_registry *r = &e->registry;
     char day[SW_DATE_SIZE];
+    struct sw_str by;
 
     if (silence == SW_NONE)
         return false;
     s = &e->notify->silences.at[silence];
+    by = sw_account_label(e, sw_registry_text(r, s->by), &e->arena);
     n->holder = silence;
     if (!sw_notice_has_held_sibling(e, n, WAIT_SILENCE))
         s->silenced++;
     sw_mark_dirty(e, TABLE_SILENCE, silence);
     sw_notice_wait(e, n, WAIT_SILENCE, sw_zone_midnight(e->rules->schema->zone, s->until + 1),
                    sw_arena_printf(&e->arena, "静默%u期内不发，到%s为止（%.*s：%.*s）", silence + 1,
-                                   sw_date_format(s->until, day),
-                                   SW_STR_ARG(sw_registry_text(r, s->by)),
+                                   sw_date_format(s->until, day), SW_STR_ARG(by),
                                    SW_STR_ARG(sw_registry_text(r, s->reason))));
     if (sw_is_first(n->kind) && sw_clock_pause(e, n->index, n->until))
         sw_case_changed(e, n->index);

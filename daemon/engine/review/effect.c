@@ -1,5 +1,6 @@
 /* effect.c - the review item that lists the serious effects of one person's act. */
 #include "engine/review/review.h"
+#include "engine/state/audit_trail.h"
 #include <stdlib.h>
 
 static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uint32_t *at,
@@ -55,6 +56,9 @@ static void conclude(struct sw_engine *e, const struct sw_review_item *item)
     for (uint32_t i = 0; i < own.n; i++) {
         const struct sw_effect_kind *kind = sw_effect_kind_of(&own.at[i]);
 
+        sw_audit_change(
+            e, (struct sw_audited_change){own.at[i].subject, sw_author_or(e, SW_STR("")),
+                                          .what = is_approved ? "复核同意" : "复核不同意"});
         if (kind != NULL && is_approved)
             kind->approve(e, &own.at[i]);
         else if (kind != NULL && kind->decline != NULL)

@@ -1,5 +1,6 @@
 /* held_effects.c - knows whose act the current input is, and holds the serious effects of that act
  * until a second person has confirmed them. */
+#include "engine/state/audit_trail.h"
 #include "engine/state/review_items.h"
 #include <shouwang/base/utf8.h>
 
@@ -163,6 +164,8 @@ void sw_effect_hold(struct sw_engine *e, uint32_t subject, const char *effect,
     item->area = common_area(&e->registry, sw_review_area(e, item), sw_place_of(e, subject));
     item->household = item->count == 1 && !sw_is_area(subject) ? subject : SW_NONE;
     held.item = item->number;
+    sw_audit_change(
+        e, (struct sw_audited_change){subject, sw_author_or(e, SW_STR("")), .what = "提请复核"});
     sw_utf8_copy(held.effect, sizeof(held.effect), sw_str(effect));
     sw_utf8_copy(held.details, sizeof(held.details), details);
     insert(e->reviews, &held);

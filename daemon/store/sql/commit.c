@@ -255,7 +255,6 @@ static enum sw_code add_audit_record(struct sw_db *db, const struct sw_audit_row
     const struct sw_str *const text[] = {&t->kind, &t->subject, &t->by, &t->data};
     struct sw_store_cursor u = sw_db_cursor(db, TEXT_AUDIT);
 
-    sw_put_int(&u, t->seq);
     sw_put_int(&u, t->at);
     for (size_t i = 0; i < SW_COUNTOF(text); i++)
         sw_put_str(&u, *text[i]);

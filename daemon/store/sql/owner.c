@@ -42,8 +42,8 @@ static const char *const texts[STORE_TEXTS] = {
                         " reason, preview) VALUES (?1, ?2, ?3, ?4, ?5, ?6,"
                         " seal('activation.person', ?7), seal('activation.reason', ?8), ?9)",
     [TEXT_AUDIT] =
-        "INSERT INTO audit_record VALUES (?1, ?2, ?3, ?4, seal('audit_record.person', ?5),"
-        " seal('audit_record.data', ?6))",
+        "INSERT INTO audit_record VALUES ((SELECT coalesce(max(seq), 0) + 1 FROM audit_record),"
+        " ?1, ?2, ?3, seal('audit_record.person', ?4), seal('audit_record.data', ?5))",
     [TEXT_CASE] =
         "INSERT INTO cases (number, household, area, place, name, state, level, outcome, owner,"
         " causes, rules, score, opened, updated, due)"

@@ -117,6 +117,8 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_ACTIVATION] = "SELECT coalesce(max(number), 0) FROM activation WHERE seq <= ?1",
     [QUERY_AUDIT] = AUDIT("kind = ?1"),
     [QUERY_AUDIT_OF] = AUDIT("kind = ?1 AND subject = ?2"),
+    [QUERY_AUDIT_ABOUT] =
+        AUDIT("kind IN ('viewed', 'command', 'changed', 'refused') AND subject = ?2"),
     [QUERY_AUDIT_ALL] = AUDIT("kind NOT IN ('active', 'platform_clock')"),
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
     [QUERY_HOLD] = SQL_HOLD,

@@ -444,11 +444,11 @@ CREATE TABLE visit_count (
     PRIMARY KEY (township)
 ) STRICT, WITHOUT ROWID;
 
--- Audit records of actions on the web pages that do not change the county, such as viewing a case.
+-- Who did what to whom: logins, views, commands, and the changes to each household.
 CREATE TABLE audit_record (
-    seq     INTEGER PRIMARY KEY, -- the input that recorded the action
+    seq     INTEGER PRIMARY KEY, -- rises in the order of the log
     at      INTEGER NOT NULL,
-    kind    TEXT NOT NULL,       -- KIND of the event type page.KIND
+    kind    TEXT NOT NULL,       -- KIND of the event type page.KIND, or 'changed'
     subject TEXT NOT NULL,
     person  ANY NOT NULL,        -- the user
     data    ANY NOT NULL         -- a JSON object

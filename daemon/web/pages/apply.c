@@ -167,5 +167,5 @@ enum sw_status sw_post_applicant(struct sw_request *r)
                  sw_arena_printf(&call->arena, "/c/%lld",
                                  (long long)sw_application_case(sw_call_engine(call), number)));
     return sw_application_confirm_phone(call, number, sw_str_is(sw_field(r, "owner"), "family"),
-                                        r->viewer.name);
+                                        r->viewer.id);
 }

@@ -19,6 +19,9 @@ void sw_audit_add(struct sw_call *call, const char *kind, struct sw_str subject,
  * caller must bound the number of such records. */
 void sw_audit_note(struct sw_call *call, const char *kind, struct sw_str subject,
                    const struct sw_json *data);
+/* Names an object in the record of a command, if neither the arguments nor the events do. The id
+ * must not be personal data. */
+void sw_audit_about(struct sw_call *call, const char *kind, struct sw_str id);
 /* Returns whether one more refusal of this caller may be recorded. Each account, each network and
  * all unauthenticated callers together have a rate limit, so that refused requests cannot fill the
  * disk. */

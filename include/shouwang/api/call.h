@@ -105,6 +105,8 @@ struct sw_call {
     size_t captured_size;
     struct sw_result result; /* see sw_call_result() */
     struct sw_submission *submission;
+    struct sw_json *objects;     /* the members that sw_audit_about() has collected */
+    struct sw_str event_subject; /* of the first event that the call has submitted */
     /* the values of pseudonyms, if they had to be loaded from the database for this call */
     struct sw_directory *directory;
     bool is_in_child; /* the handler runs in a child process or worker of the daemon */

@@ -51,7 +51,7 @@ enum sw_status {
     }
 /* These macros declare the arguments "by" and "reason", the author and the reason that are recorded
  * with a change. If the author is not required, the CLI fills in the login name. For a person or
- * token, the server always sets the author itself. */
+ * token, the server always sets the author itself, to the account. */
 #define SW_ARG_BY(required)                                                                        \
     {                                                                                              \
         "by", "NAME", N_("the person who makes this change"), .is_required = (required)            \

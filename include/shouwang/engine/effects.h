@@ -113,11 +113,10 @@ struct sw_published_row {
     struct sw_str body;
 };
 
-/* An audit record of an action on the pages that changes no state, such as viewing a case,
- * proposing a parameter value or authorising a display screen. It comes from an event "page.KIND"
- * that has `by` in its data. */
+/* An audit record. It comes from an event "page.KIND" that has `by` in its data, such as the view
+ * of a case, or from a change to a household (SW_AUDIT_CHANGED). */
 struct sw_audit_row {
-    int64_t seq;
+    int64_t seq; /* the record's number, which the store assigns */
     sw_time at;
     struct sw_str kind, subject, by;
     /* the details of the audited action, such as viewing a case, as a JSON object */

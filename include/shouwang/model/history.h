@@ -121,9 +121,9 @@ static inline sw_day sw_stamp_day(uint32_t stamp)
 
 /* What a record holds besides its fields. */
 struct sw_record_marks {
-    uint32_t at;      /* its day and moment, from sw_stamp() */
-    bool is_imported; /* the record came from an imported table of the register */
-    uint64_t cleared; /* as in struct sw_event */
+    uint32_t at;           /* its day and moment, from sw_stamp() */
+    bool is_imported;      /* the record came from an imported table of the register */
+    uint64_t cleared, key; /* as in struct sw_event */
 };
 
 /* Decodes the next record like sw_history_next(), and also fills *marks. */

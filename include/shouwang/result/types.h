@@ -14,6 +14,9 @@ extern const struct sw_result_type sw_text_type, sw_integer_type, sw_number_type
 /* A struct sw_str. Pseudonyms in it are revealed or masked for the reader. */
 #define SW_TYPE_TEXT                (&sw_text_type)
 #define SW_WRITE_TEXT(out, type, v) sw_jw_str((out)->w, v)
+/* A stored author (engine/accounts.h), written as the text that people read. */
+#define SW_TYPE_ACCOUNT                (&sw_text_type)
+#define SW_WRITE_ACCOUNT(out, type, v) sw_result_account(out, v)
 /* A whole number, such as a count. */
 #define SW_TYPE_INTEGER                (&sw_integer_type)
 #define SW_WRITE_INTEGER(out, type, v) sw_jw_int((out)->w, (int64_t)(v))
@@ -138,6 +141,8 @@ void sw_result_enum(const struct sw_result *out, const struct sw_result_type *ty
                     struct sw_str name);
 /* Writes the i-th value of a fixed enumeration. */
 void sw_result_choice(const struct sw_result *out, const struct sw_result_type *type, size_t i);
+/* Writes the label of an account. */
+void sw_result_account(const struct sw_result *out, struct sw_str account);
 /* Writes a reference to an area. */
 void sw_result_area(const struct sw_result *out, struct sw_area_reference area);
 /* Writes a reference to a household. */

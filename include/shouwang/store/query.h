@@ -137,9 +137,9 @@ enum sw_code sw_query_activations(struct sw_query *q, int64_t before, uint32_t l
                                   void (*row)(void *ctx, const struct sw_activation *a), void *ctx,
                                   struct sw_err *err);
 /* Lists at most `limit` audit records (0 means 100), newest first. `like` is the filter: records
- * must have its kind, its subject unless that is empty, and a log position below like->seq unless
- * that is 0. An empty kind matches records of any kind and subject. The query uses an index and is
- * fast enough for the event loop. */
+ * must have its kind, its subject unless that is empty, and a number below like->seq unless
+ * that is 0. An empty kind matches any, but with a subject only views, commands, changes and
+ * refusals. The query uses an index and is fast enough for the event loop. */
 enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like, uint32_t limit,
                             void (*row)(void *ctx, const struct sw_audit_row *t), void *ctx,
                             struct sw_err *err);

@@ -27,9 +27,16 @@ bool sw_household_list_is_slow(const struct sw_engine *e, const struct sw_json *
 /* Extends sw_household_record_type by the means, cases, tasks, corrections and events. */
 extern const struct sw_result_type sw_household_page_type;
 
+/* The account that added the record with this key to a household's history. */
+struct sw_record_author {
+    uint64_t key;
+    struct sw_str account;
+};
+
 /* Writes those fields into the open object. The caller checks that the viewer has SW_ACCESS_STAFF.
- */
-void sw_household_document_put(const struct sw_result *out, uint32_t household);
+ * `authors` ends with an entry whose key is 0. */
+void sw_household_document_put(const struct sw_result *out, uint32_t household,
+                               const struct sw_record_author *authors);
 /* Returns how many times a household's income, size or savings have been stated. A form sends this
  * number back, so that a change by another person is noticed. */
 uint32_t sw_household_revision(const struct sw_engine *e, uint32_t household);

@@ -2,11 +2,12 @@
 import { html, useState } from './view.js';
 import { download, me, useData } from './data.js';
 import { Card, Field, Form, loaded, pageArgs, table } from './components.js';
-import { account, minute } from './format.js';
+import { minute } from './format.js';
 
 const kinds = {
   viewed: '查看、导出',
   command: '操作',
+  changed: '改动农户',
   refused: '被拒绝',
   login: '登录',
   login_failed: '登录失败',
@@ -21,12 +22,10 @@ const kinds = {
   totp_failed: '动态口令不对',
   totp_reset: '解除动态口令',
   opinion: '意见',
-  assigned: '转交',
   setting: '修改设置',
   token: '发令牌、大屏通行证',
   token_revoked: '收回令牌、通行证',
   lookup: '按身份证号查询',
-  token_command: '令牌操作',
 };
 
 /** @type {Record<string, string>} */
@@ -59,30 +58,59 @@ const lists = {
   hashes: '分发数据用的名册摘要',
 };
 
+/** @type {Record<string, string>} */
+const objects = {
+  case: '预警',
+  application: '申报',
+  area: '区划',
+  cadre: '干部',
+  import: '导入',
+  upload: '上传',
+  layout: '表格',
+  event: '没收下的数据',
+  pending: '等登记的事件',
+  match: '人员核对',
+  message: '消息',
+  review: '待办',
+  rules: '标准',
+  silence: '静默',
+  storm: '激增',
+  token: '令牌',
+};
+
 /** @param {Schema<'AuditRecord'>} record */
 function objectOf({ subject, attributes: data }) {
   const [kind, id] = subject.split('/');
   if (kind === 'setting') return data.what;
-  if (kind === 'case') return `预警 ${id}`;
   if (kind === 'household-hash') return '一户的档案';
   if (kind === 'export' || kind === 'list')
     return `${kind === 'export' ? '导出' : '名单'}：${lists[id] || id}`;
-  return data.cadre || (kind === 'cadre' || kind === 'token' ? id : data.operation || '');
+  if (kind in objects) return `${objects[kind]} ${id}`;
+  return data.cadre || '';
 }
 
-/** @type {Record<string, string>} */
-const accounts = { anonymous: '未登录', setup: '首位管理员' };
+/** @param {Schema<'AuditRecord'>} record */
+const actionOf = ({ kind, attributes: data }) =>
+  [
+    kind.name === 'changed' ? data.what : kind.name !== 'viewed' && data.operation,
+    data.case && `预警 ${data.case}`,
+    data.import && `导入 ${data.import}`,
+    kind.name === 'command' && data.status && '没有办成',
+  ]
+    .filter(Boolean)
+    .join('，');
 
 /** @type {Columns<Schema<'AuditRecord'>>} */
 const whenAndWho = {
   '时间': r => minute(r.at),
-  '人员': r => r.name || accounts[r.by] || account(r.by),
+  '人员': r => r.name || r.by,
 };
 
 /** @type {Columns<Schema<'AuditRecord'>>} */
 const what = {
   '类别': r => r.kind.label,
   '对象…': objectOf,
+  '做了什么…': actionOf,
   '来源地址': r => r.attributes.address,
 };
 
@@ -122,9 +150,9 @@ const save = ({ from, to }) =>
 /** @param {PageProps} props */
 export const Audit = ({ at, go }) => html`
   <${Records}
-    key=${`${at.kind} ${at.case}`}
+    key=${`${at.kind} ${at.case} ${at.household}`}
     path="audit/list"
-    filter=${{ kind: at.kind, subject: at.case && `case/${at.case}` }}
+    filter=${{ kind: at.kind, subject: at.household ? `household/${at.household}` : at.case && `case/${at.case}` }}
     title="审计记录"
     note="用来保护农户，不用来考核"
     columns=${what}
@@ -145,7 +173,15 @@ export const Audit = ({ at, go }) => html`
         <input
           type="number"
           defaultValue=${at.case}
-          onChange=${e => go({ case: e.target.value })}
+          onChange=${e => go({ case: e.target.value, household: '' })}
+        />
+      </label>
+      <label>
+        只看一户${' '}
+        <input
+          placeholder="户编号"
+          defaultValue=${at.household}
+          onChange=${e => go({ household: e.target.value.trim(), case: '' })}
         />
       </label>
     </div>

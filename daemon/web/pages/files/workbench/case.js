@@ -3,7 +3,7 @@ import { html, useState } from './view.js';
 import { ManageButtons, actOn, finalOutcome, handlerOf, waited } from './cases.js';
 import { act, can, me, useData } from './data.js';
 import { Action, Card, Field, Form, Income, Level, Phone, loaded, table } from './components.js';
-import { account, amount, date, factValue, minute, monthDay, timeLeft, weekday } from './format.js';
+import { amount, date, factValue, minute, monthDay, timeLeft, weekday } from './format.js';
 
 /** @typedef {Result<'case/show'>} CaseDetails */
 
@@ -369,7 +369,7 @@ export const Case = ({ id, at, go }) =>
           ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
           <details class="card">
             <summary>查阅记录</summary>
-            ${table({ label: '查阅记录', rows: c.views || [], columns: { '时间': v => minute(v.at), '查阅人': v => account(v.by) }, none: '还没有别人查阅过。' })}
+            ${table({ label: '查阅记录', rows: c.views || [], columns: { '时间': v => minute(v.at), '查阅人': 'by' }, none: '还没有别人查阅过。' })}
           </details>
         </div>
         <div>

@@ -60,9 +60,3 @@ export const ownerName = ({ owner }) => (owner ? owner.name : '');
 
 /** @param {{rule: Labelled, needs_facts: boolean}} task */
 export const taskLabel = task => `${task.needs_facts ? '补充信息：' : ''}${task.rule.label}`;
-
-/**
- * Returns "本机账号 root" for "unix/root", an account on the server, and other names unchanged.
- * @param {string} by
- */
-export const account = by => by.replace(/^unix\//, '本机账号 ');

@@ -221,7 +221,7 @@ function Visit({ h }) {
 /** @param {{title: string, rows: Schema<'HouseholdEvent'>[], older: number}} props */
 const Events = ({ title, rows, older }) => html`
   <${Card} title=${title} note=${older > 0 && `更早的还有${older}条`}>
-    ${table({ label: title, rows, none: '没有记录。', columns: { '日期': 'day', '事项': e => e.event_type.label, '内容…': eventText } })}
+    ${table({ label: title, rows, none: '没有记录。', columns: { '日期': 'day', '事项': e => e.event_type.label, '内容…': eventText, '填报人': 'by' } })}
   <//>
 `;
 

@@ -3,7 +3,7 @@
 import { html, useEffect, useState } from './view.js';
 import { get, link, me, post, refresh, useData } from './data.js';
 import { Action, Card, Chips, Field, Form, loaded, table } from './components.js';
-import { account, minute, monthDay, weekday } from './format.js';
+import { minute, monthDay, weekday } from './format.js';
 
 /** @typedef {Result<'setting/show'>} Setting */
 
@@ -61,7 +61,7 @@ function useDraft({ name, version }, saved) {
 /** @type {Record<string, (edit: {at: string, by: string}) => string>} */
 const when = {
   '时间': h => minute(h.at) || '最初',
-  '修改人': h => account(h.by),
+  '修改人': h => h.by,
 };
 
 /**

@@ -29,12 +29,6 @@ const stateOf = record =>
         failed: '没有导入',
         cancelled: '已取消',
       }[record.state.name];
-/** @param {Item<'upload/list'>} record */
-const senderOf = record =>
-  (record.by || '')
-    .replace(/^operator$/, '本机管理员')
-    .replace(/^inbox\/(county$)?/, '收件目录 ')
-    .replace(/^token\//, '对接系统 ');
 
 // ---- one file ----
 
@@ -427,7 +421,7 @@ export function Uploader({
           columns: {
             '时间': u => minute(u.at),
             '文件…': 'name',
-            '谁传的': senderOf,
+            '谁传的': 'by',
             '情况': stateOf,
             '办理': u => html`<button onClick=${() => open(u)}>接着办</button>`,
           },
@@ -478,7 +472,7 @@ function History({ uploads, open }) {
             '时间': u => minute(u.at),
             '文件…': 'name',
             '内容…': u => (u.imported ? contentOf(u.imported) : u.layout),
-            '谁传的': senderOf,
+            '谁传的': 'by',
             '结果…': u =>
               u.state.name !== 'done'
                 ? stateOf(u)
