@@ -1,6 +1,7 @@
 /* rehearse.c - the dry run of a command that consists of events. The engine itself checks them, in
  * a child process whose memory is then thrown away, so no check has to be written twice. */
 #include "api_internal.h"
+#include <shouwang/engine/review.h>
 
 static void print_count(struct sw_call *call, const char *what, size_t n)
 {
@@ -17,6 +18,7 @@ static enum sw_status apply_to_copy(struct sw_call *call)
     struct sw_effects fx = {0};
     enum sw_status status = SW_STATUS_OK;
     struct sw_str event;
+    size_t held = 0;
 
     sw_language_use(call->language);
     sw_engine_count(e, &before);
@@ -30,12 +32,14 @@ static enum sw_status apply_to_copy(struct sw_call *call)
         in.seq += i;
         if (sw_engine_apply(e, &in, &fx, &why, &err) == SW_VERDICT_REJECTED)
             status = sw_call_fail_refused(call, why, &err);
+        held += sw_review_of_last_input(e) != NULL;
     }
     sw_engine_count(e, &after);
     dead -= sw_engine_dead_letters(e); /* a dead letter keeps its status when it is given up */
     print_count(call, _("Pending events that would be discarded"), before.pending - after.pending);
     print_count(call, _("Messages that would be given up"), dead > 0 ? dead : fx.statuses.n);
     print_count(call, _("Messages that would be sent at once"), fx.messages.n);
+    print_count(call, _("Changes that would wait for a second person"), held);
     sw_effects_free(&fx);
     return status;
 }

@@ -665,6 +665,21 @@ static void do_delivery_status(struct play *p, struct sw_str *word, size_t n)
     sw_buf_free(&out);
 }
 
+/* Gives up the newest message to a phone, as `message drop` does. */
+static void do_unsend(struct play *p, struct sw_str *word, size_t n)
+{
+    struct sw_arena arena = {0};
+    struct sw_str line[] = {SW_STR("event"), SW_STR("message.drop"), SW_STR(""), word[2], word[3]};
+
+    (void)n;
+    for (size_t i = 0; i < p->n_sent; i++) {
+        if (sw_str_is(word[1], p->sent[i].to))
+            line[2] = sw_arena_printf(&arena, "message/%s", p->sent[i].id);
+    }
+    do_event(p, line, SW_COUNTOF(line));
+    sw_arena_free(&arena);
+}
+
 /* Restarts the service, either as after a crash (only committed data survives) or after a clean
  * shutdown with a snapshot. */
 void do_crash(struct play *p, struct sw_str *word, size_t n)
@@ -1827,6 +1842,7 @@ static const struct {
     {"accept", 3, do_decide},
     {"decline", 2, do_decide},
     {"drop", 2, do_drop},
+    {"unsend", 4, do_unsend},
     {"delivery", 3, do_delivery_status},
     {"import", 2, do_import},
     {"confirm", 1, do_confirm},

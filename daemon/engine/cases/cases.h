@@ -328,6 +328,8 @@ uint32_t sw_case_find(const struct sw_engine *e, int64_t number);
 uint32_t sw_open_count(const struct sw_engine *e);
 /* Returns the index of the i-th open case, oldest first. `i` must be below sw_open_count(). */
 uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
+/* Checks whether the subject has an open case that is orange or red. */
+bool sw_has_serious_case(const struct sw_engine *e, uint32_t subject);
 
 /* ---- updates.c ---------------------------------------------------------------------------- */
 
@@ -510,6 +512,10 @@ void sw_clocks_end_backfill(struct sw_engine *e);
  * sw_clock_resume(). Returns false if the countdown is not running, is paused already or times a
  * public notice, or if `until` is not in the future. */
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until);
+/* Pauses the case through the day `until` at a person's request, if sw_clock_pause() can. The pause
+ * of a serious case waits for a second person. */
+void sw_case_pause(struct sw_engine *e, uint32_t index, sw_day until, struct sw_str by,
+                   struct sw_str reason);
 /* Resumes the paused countdown to the case's deadline, with as much time left as it had. Returns
  * false if it was not paused. */
 bool sw_clock_resume(struct sw_engine *e, uint32_t index);

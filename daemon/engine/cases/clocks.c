@@ -16,6 +16,7 @@
  * state has no deadline, or the last stage is over), the case has a *last day* instead. A person is
  * notified on that day, and again at the same interval for as long as the wait lasts. */
 #include "engine/cases/cases_internal.h"
+#include "engine/state/review_items.h"
 #include <shouwang/base/i18n.h>
 
 enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };
@@ -409,12 +410,14 @@ bool sw_engine_is_ending_backfill(const struct sw_engine *e)
     return e->cases->unstarted != 0;
 }
 
+static bool can_pause(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c->clock.runs && c->clock.paused == 0 && !sw_case_is_on_notice(e, c);
+}
+
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until)
 {
-    const struct sw_clock *k = &e->cases->at[index].clock;
-
-    if (!k->runs || k->paused > 0 || until <= e->now ||
-        sw_case_is_on_notice(e, &e->cases->at[index]))
+    if (!can_pause(e, &e->cases->at[index]) || until <= e->now)
         return false;
     pause_clock(e, index, until);
     return true;
@@ -524,11 +527,31 @@ static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struc
     return SW_ACCEPTED;
 }
 
+void sw_case_pause(struct sw_engine *e, uint32_t index, sw_day until, struct sw_str by,
+                   struct sw_str reason)
+{
+    const struct sw_case *c = &e->cases->at[index];
+    const bool waits = sw_needs_second_person(e) && sw_has_serious_case(e, c->subject);
+    char day[SW_DATE_SIZE];
+
+    sw_date_format(until, day);
+    if (waits)
+        sw_effect_hold(e, c->subject, "pause",
+                       sw_arena_printf(&e->arena, "{\"case\":%u,\"level\":%u,\"until\":\"%s\"}",
+                                       c->number, c->level, day));
+    else if (!sw_clock_pause(e, index, sw_zone_midnight(e->rules->schema->zone, until + 1)))
+        return;
+    sw_step_by(e, index, waits ? STEP_PAUSE_ASKED : STEP_PAUSED, by,
+               sw_arena_printf(&e->arena,
+                               waits ? "申请暂停到%s，复核前照常计时：%.*s" : "暂停计时到%s：%.*s",
+                               day, SW_STR_ARG(reason)));
+    sw_case_changed(e, index);
+}
+
 enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
                              const struct sw_case_act_event *request, uint8_t roles)
 {
     bool pauses = sw_str_is(request->act, "pause");
-    char day[SW_DATE_SIZE];
 
     if (sw_str_is(request->act, "remind"))
         return remind_by_hand(e, index, request->by);
@@ -545,19 +568,18 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
         sw_fail(e->ctx.err, SW_EINVALID, _("only the team, the township or the county does this"));
         return SW_REFUSED_CONFLICT;
     }
-    if (!(pauses ? sw_clock_pause(e, index,
-                                  sw_zone_midnight(e->rules->schema->zone, request->until + 1))
-                 : sw_clock_resume(e, index))) {
+    if (!(pauses ? can_pause(e, &e->cases->at[index]) : sw_clock_resume(e, index))) {
         sw_fail(e->ctx.err, SW_EINVALID,
                 _("the case's clock cannot be paused because it is not running, or resumed because "
                   "it is not paused"));
         return SW_REFUSED_CONFLICT;
     }
-    sw_step_by(e, index, pauses ? STEP_PAUSED : STEP_RESUMED, request->by,
-               pauses ? sw_arena_printf(&e->arena, "暂停计时到%s：%.*s",
-                                        sw_date_format(request->until, day),
-                                        SW_STR_ARG(request->reason))
-                      : sw_arena_printf(&e->arena, "继续计时：%.*s", SW_STR_ARG(request->reason)));
+    if (pauses) {
+        sw_case_pause(e, index, request->until, request->by, request->reason);
+        return SW_ACCEPTED;
+    }
+    sw_step_by(e, index, STEP_RESUMED, request->by,
+               sw_arena_printf(&e->arena, "继续计时：%.*s", SW_STR_ARG(request->reason)));
     sw_case_changed(e, index);
     return SW_ACCEPTED;
 }

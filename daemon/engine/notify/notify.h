@@ -490,6 +490,8 @@ uint32_t sw_silence_population(const struct sw_engine *e, uint32_t rule);
  * the silenced household's level, or else the level that the rule sets by itself (`hard`), or else
  * the lowest. The top level cannot be silenced and is lowered by one. */
 uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule);
+/* Makes silence `i` hold back alerts up to `level`, unless it has ended. */
+void sw_silence_raise(struct sw_engine *e, uint32_t i, uint8_t level);
 
 /* ---- commands ----------------------------------------------------------------------------- */
 
@@ -523,6 +525,8 @@ enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *
  * out of date because its case has progressed or passed to another person, and to drop one that a
  * gateway has accepted. */
 enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Gives up the message with this id, unless a gateway has it or it is no longer tracked. */
+void sw_message_drop(struct sw_engine *e, struct sw_str id, struct sw_str by, struct sw_str reason);
 /* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "backup.trouble" by notifying the county. Refuses an unknown `reason`. */

@@ -4,8 +4,10 @@
  * A silence holds back only messages: cases open and points add up as usual. It applies up to a
  * level. A case above that level, and any case on the highest level, is still reported. Held
  * notices are sent when the silence ends, if they are still valid. A silence that is too broad is
- * refused, so that a supervisor cannot silence households without having looked at them. */
+ * refused, so that a supervisor cannot silence households without having looked at them. It
+ * covers orange alerts only once a second person has agreed. */
 #include "engine/notify/notify_internal.h"
+#include "engine/state/review_items.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -101,6 +103,30 @@ uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, 
 
 /* ---- the commands silence.add and silence.end --------------------------------------------- */
 
+/* Limits a new silence to the levels that are not serious, and holds the rest of it. */
+static void hold_serious_levels(struct sw_engine *e, struct sw_silence *s)
+{
+    const uint32_t subject = s->household != SW_NONE ? s->household
+                             : s->area != SW_NONE    ? AREA_BIT | s->area
+                                                     : sw_county_subject(e);
+
+    sw_effect_hold(e, subject, "silence",
+                   sw_arena_printf(&e->arena, "{\"silence\":%u,\"level\":%u}",
+                                   e->notify->silences.n + 1, s->level));
+    while (s->level > 1 && sw_level_is_serious(e, s->level))
+        s->level--;
+}
+
+void sw_silence_raise(struct sw_engine *e, uint32_t i, uint8_t level)
+{
+    struct sw_silence *s = &e->notify->silences.at[i];
+
+    if (s->ended != 0 || e->today > s->until)
+        return;
+    sw_mark_dirty(e, TABLE_SILENCE, i);
+    s->level = level;
+}
+
 static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_notify *m = e->notify;
@@ -114,6 +140,8 @@ static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
         return SW_VERDICT_REJECTED;
     s.at = e->now;
     s.level = sw_silence_level(e, &s, rule);
+    if (sw_level_is_serious(e, s.level) && sw_needs_second_person(e) && sw_area_count(e) > 0)
+        hold_serious_levels(e, &s);
     if (rule != SW_NONE)
         s.rule = sw_intern_add(&e->registry.texts, e->rules->rule[rule].name);
     s.by = sw_intern_add(&e->registry.texts, sw_str_trim(sw_json_text(env->data, "by")));

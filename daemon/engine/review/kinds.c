@@ -13,6 +13,9 @@
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT) \
     EFFECT(lowering) \
+    EFFECT(pause) \
+    EFFECT(silence) \
+    EFFECT(message_drop) \
 
 // clang-format on
 

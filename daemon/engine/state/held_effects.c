@@ -151,6 +151,15 @@ static uint32_t common_area(const struct sw_registry *r, uint32_t a, uint32_t b)
     return a;
 }
 
+uint32_t sw_county_subject(const struct sw_engine *e)
+{
+    uint32_t area = e->registry.area[0].is;
+
+    while (e->registry.area[area].parent != SW_NONE)
+        area = e->registry.area[area].parent;
+    return AREA_BIT | area;
+}
+
 void sw_effect_hold(struct sw_engine *e, uint32_t subject, const char *effect,
                     struct sw_str details)
 {

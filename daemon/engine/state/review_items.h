@@ -83,6 +83,8 @@ bool sw_needs_second_person(const struct sw_engine *e);
  * leaves the effect undone. A repeat for the same subject replaces the details. */
 void sw_effect_hold(struct sw_engine *e, uint32_t subject, const char *effect,
                     struct sw_str details);
+/* Returns the subject for an effect that concerns no particular place. An area must exist. */
+uint32_t sw_county_subject(const struct sw_engine *e);
 /* Returns the subject's effects, including those of ended items, and sets *n to their number. */
 const struct sw_held_effect *sw_effects_of(const struct sw_engine *e, uint32_t subject, size_t *n);
 /* Drops the subject's waiting effects of this name, because they no longer matter. An item that is

@@ -81,6 +81,7 @@ enum sw_step_response {
     STEP(NOBODY_TO_REMIND, "nobody_to_remind", "无人可催", "nobody to remind", RESPONSE_NONE)      \
     STEP(ESCALATED, "escalated", "逐级上报", "escalated", RESPONSE_NONE)                           \
     STEP(ESCALATION_HELD, "escalation_held", "上报停在这一级", "escalation held", RESPONSE_NONE)   \
+    STEP(PAUSE_ASKED, "pause_asked", "申请暂停", "pause requested", RESPONSE_NONE)                 \
     STEP(PAUSED, "paused", "暂停计时", "clock paused", RESPONSE_NONE)                              \
     STEP(RESUMED, "resumed", "恢复计时", "clock goes on", RESPONSE_NONE)                           \
     STEP(MONITORED, "monitored", "监测名册", "roll of monitored", RESPONSE_NONE)                   \

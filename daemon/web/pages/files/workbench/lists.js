@@ -149,7 +149,7 @@ function NewSilence({ places }) {
   /** @param {string} reason */
   const add = reason => act('silence/add', { reason, ...form }).finally(() => setSeen({}));
   return html`
-    <${Card} title="新增静默" note="预警照常记录，只是先不发短信；${me.levels[0].label}不能静默">
+    <${Card} title="新增静默" note="预警照常记录，只是先不发短信；${me.levels[0].label}不能静默，次一级要另一个人复核">
       <div class="row">
         <${Choice} label="地点" options=${places} value=${form.area} set=${set('area')} />
         <${Choice}
