@@ -109,7 +109,8 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
 {
     uint32_t areas = e->registry.area_code.count;
     uint32_t known = registered_household(e, env);
-    bool is_new = known == SW_NONE && sw_str_starts(env->subject, SW_STR("household/"));
+    bool is_new = known == SW_NONE ? sw_str_starts(env->subject, SW_STR("household/"))
+                                   : sw_guard_completes_registration(e, env, known);
     uint32_t idno = idno_of(e, env);
     struct sw_changed changed;
 
@@ -642,6 +643,14 @@ static enum sw_verdict apply_once(struct sw_engine *e, const struct handler *h,
     return verdict;
 }
 
+enum sw_verdict sw_approved_event_apply(struct sw_engine *e, struct sw_str body,
+                                        const struct sw_envelope *env)
+{
+    const struct handler *h = find_handler(env->type);
+
+    return h == NULL ? apply_event(e, body, env) : h->apply(e, env);
+}
+
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in)
 {
     const struct handler *h;
@@ -660,6 +669,8 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
         return verdict;
     h = find_handler(env.type);
     sw_author_read(e, &env, h != NULL && (h->flags & (IS_DECISION | IS_ACT)) != 0);
+    if (sw_needs_second_person(e) && sw_guard_holds(e, env, &verdict))
+        return verdict;
     if (h == NULL)
         return apply_event(e, in->body, &env);
     sw_before_change(e, SW_NONE);

@@ -4,6 +4,7 @@
 #include "engine/state/search_index.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/engine/held_events.h>
 #include <stdlib.h>
 
 struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules)
@@ -113,12 +114,15 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     e->ctx.n_messages = e->ctx.n_own_events = e->ctx.review = 0;
     e->ctx.event_day = SW_DAY_NEVER;
     e->ctx.by_time = false;
+    e->pipeline->marked = SW_STR("");
     if (in->kind != SW_IN_BATCH)
         e->pipeline->evaluated = SW_NONE;
     sw_input_begin(e, in);
     verdict = apply[in->kind](e, in);
     if (verdict == SW_VERDICT_ACCEPTED) {
-        sw_input_remember(e, in);
+        const struct sw_input logged = sw_input_as_logged(e, *in);
+
+        sw_input_remember(e, &logged);
         sw_flush_input(e, in->kind);
         sw_applications_follow(e);
         sw_act_carry_over(e);

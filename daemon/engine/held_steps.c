@@ -69,6 +69,8 @@ static bool apply_next(struct sw_engine *e, const struct sw_held_batch *batch,
         return false;
     sw_author_read(e, &env, false);
     e->ctx.author.is_guarded = false;
+    if (strcmp(batch->kind, EFFECT_REVIEW) == 0)
+        return sw_guard_release(e, sw_intern_text(&batch->bodies, batch->done), env, batch->at);
     return sw_staff_apply_held(e, batch, &env, all);
 }
 

@@ -46,6 +46,8 @@ struct sw_pipeline {
     /* The household that the last input evaluated, if it has so many events that its next ones
      * should be evaluated together at the end of the commit; otherwise SW_NONE. */
     uint32_t evaluated;
+    /* The text to log for the last input if guard.c has marked it, in the arena of its effects. */
+    struct sw_str marked;
 };
 
 /* ---- apply.c ------------------------------------------------------------------------------ */
@@ -59,6 +61,21 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
 /* Applies an SW_IN_BATCH input. It either puts off further evaluations of the household that was
  * evaluated last, or evaluates all households that were put off. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
+/* Applies an event that guard.c has held. */
+enum sw_verdict sw_approved_event_apply(struct sw_engine *e, struct sw_str body,
+                                        const struct sw_envelope *env);
+
+/* ---- guard.c ------------------------------------------------------------------------------ */
+
+/* Holds the part of an event that needs a second person, applies the rest, and sets *verdict.
+ * Returns false, having done nothing, if there is no such part. */
+bool sw_guard_holds(struct sw_engine *e, struct sw_envelope env, enum sw_verdict *verdict);
+/* Applies the part of an event that has waited `since` then. Returns false if it is skipped. */
+bool sw_guard_release(struct sw_engine *e, struct sw_str body, struct sw_envelope env,
+                      sw_time since);
+/* Checks whether a held event is the first to say whether a household is monitored. */
+bool sw_guard_completes_registration(const struct sw_engine *e, const struct sw_envelope *env,
+                                     uint32_t household);
 
 /* ---- staff.c and staff_text.c ------------------------------------------------------------- */
 

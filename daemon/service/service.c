@@ -328,7 +328,7 @@ static enum sw_verdict apply_input(struct sw_service *p, enum sw_input_kind kind
     verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
     p->now = now;
     if (verdict == SW_VERDICT_ACCEPTED)
-        sw_service_add_input(p, in);
+        sw_service_add_input(p, sw_input_as_logged(p->engine, in));
     return verdict;
 }
 

@@ -1,6 +1,7 @@
 /* register_diff.c - compares the rows of a table with the register, and finds the households and
  * persons that a whole list omits. See <shouwang/api/register_diff.h>. */
 #include "engine/feeds/retraction.h"
+#include "engine/review/roll.h"
 #include "register_diff_internal.h"
 #include "view/facts.h"
 #include <shouwang/base/i18n.h>
@@ -22,10 +23,11 @@ void *sw_diff_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size
     return at;
 }
 
-struct sw_register_diff *sw_register_diff_new(void)
+struct sw_register_diff *sw_register_diff_new(const struct sw_engine *e, struct sw_str author)
 {
     struct sw_register_diff *d = sw_calloc(1, sizeof(*d));
 
+    d->is_guarded = author.n > 0 && !sw_str_is(author, SW_OPERATOR) && !e->ctx.backfill;
     d->staff_area = SW_NONE;
     return d;
 }
@@ -150,6 +152,13 @@ static struct sw_str describe_fields(struct sw_register_diff *d, const struct ro
     return sw_buf_move(&out, &d->arena);
 }
 
+static void note_held(struct sw_register_diff *d, enum sw_entity entity, struct sw_str id,
+                      uint32_t line)
+{
+    if (d->is_guarded)
+        sw_diff_add_finding(d, entity, FINDING_HELD, id, line);
+}
+
 static void note_gone(struct sw_register_diff *d, struct sw_engine *view, uint32_t household,
                       uint32_t line)
 {
@@ -182,6 +191,8 @@ static void count_change(struct sw_register_diff *d, const struct row *row)
         overwrites |= c->field[i] == SW_FIELD_CHANGED && c->before[i].kind != SW_KUNKNOWN;
         keeps |= c->field[i] == SW_FIELD_KEPT;
     }
+    if (sw_roll_part_of_change(row->view, &row->env, c).n > 0)
+        note_held(d, c->entity, c->id, row->line);
     d->overwritten[c->entity] += overwrites && c->effect != SW_ROW_ADDS;
     if (c->entity == SW_EHOUSEHOLD && c->effect == SW_ROW_ENDS)
         note_gone(d, row->view, c->entry, row->line);
@@ -411,6 +422,7 @@ bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
         sw_is_register_row(&row.env)) {
         /* The engine's time stands still between inputs, so the row's own time may be later. */
         row.at = row.env.time > e->ctx.received ? row.env.time : e->ctx.received;
+        view.now = row.at;
         good = compare_row(d, &row, err);
     }
     sw_arena_reset(&view.arena);
@@ -445,9 +457,11 @@ static bool is_omitted(const struct sw_standing *s, uint8_t mark)
     return s->listed == SW_LISTED && (mark & MARK_SEEN) == 0;
 }
 
-static void search_members(struct sw_register_diff *d, const struct sw_registry *r,
+static void search_members(struct sw_register_diff *d, const struct sw_engine *e,
                            uint32_t household)
 {
+    const struct sw_registry *r = &e->registry;
+
     for (uint32_t p = r->household[household].first_person; p != SW_NONE;
          p = r->person[p].next_in_household) {
         struct sw_diff_example *x;
@@ -456,6 +470,8 @@ static void search_members(struct sw_register_diff *d, const struct sw_registry 
             !is_omitted(&r->person[p].standing, *DIFF_ELEMENT(d->person_mark, p)))
             continue;
         *SW_ADD(d->gone_persons) = p;
+        if (sw_is_on_roll(e, household))
+            note_held(d, SW_EPERSON, sw_intern_text(&r->person_id, p), 0);
         x = sw_diff_add_finding(d, SW_EPERSON, FINDING_GONE, sw_intern_text(&r->person_id, p), 0);
         if (x != NULL)
             x->detail = sw_arena_printf(&d->arena, "%.*s，户号 %.*s",
@@ -475,7 +491,7 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
                          (is_covered || (mark & MARK_COVERED) != 0 || d->covered.n == 0);
 
     if (lists_members)
-        search_members(d, &view->registry, household);
+        search_members(d, view, household);
     if (!sw_household_is_current(h) || h->area == SW_NONE)
         return;
     if (is_covered && d->rows[SW_EHOUSEHOLD] > 0 && is_omitted(&h->standing, mark)) {
@@ -485,12 +501,14 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
         }
         *SW_ADD(d->gone_households) = household;
         note_gone(d, view, household, 0);
+        if (sw_end_needs_review(view, household))
+            note_held(d, SW_EHOUSEHOLD, sw_intern_text(&view->registry.household_id, household), 0);
         return;
     }
     DIFF_ELEMENT(d->area, h->area)->staying += (mark & MARK_SEEN) != 0;
     /* A table that has only persons covers every household of the areas that were named. */
     if (!lists_members && is_covered && d->rows[SW_EPERSON] > 0 && d->rows[SW_EHOUSEHOLD] == 0)
-        search_members(d, &view->registry, household);
+        search_members(d, view, household);
 }
 
 bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine *e, uint32_t unread)

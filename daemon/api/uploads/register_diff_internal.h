@@ -20,6 +20,7 @@ enum sw_finding {
     FINDING_SHARED_IDNO, /* another person has the same identity number */
     FINDING_OPEN_CASE,   /* an omitted household has a case that stays open */
     FINDING_OMITTED,     /* the table lacks a cadre who stays responsible in its area */
+    FINDING_HELD,        /* the change, or a part of it, will wait for a second person */
     FINDINGS
 };
 
@@ -64,6 +65,7 @@ struct sw_register_diff {
     uint32_t unread;                   /* rows that gave no event */
     SW_ROWS(struct sw_diff_example) examples;
 
+    bool is_guarded; /* see sw_register_diff_new() */
     bool is_whole;
     SW_ROWS(uint32_t) covered; /* the areas of a whole list; if none, those in the table */
     /* which types of household the table has, by whether they are monitored and by `kind` */

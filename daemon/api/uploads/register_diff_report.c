@@ -20,16 +20,16 @@ enum {
 /* The choices are indexed by enum sw_finding. */
 static const struct sw_result_type finding_type = {
     "RegisterFinding",
-    SW_CHOICES(SW_CHOICE("unchanged", "没有变化", "unchanged"), SW_CHOICE("added", "新增", "added"),
-               SW_CHOICE("changed", "变更", "changed"),
-               SW_CHOICE("back", "恢复", "back in the register"),
-               SW_CHOICE("gone", "减少", "gone from the register"),
-               SW_CHOICE("kept", "保留核实过的", "corrections that stay"),
-               SW_CHOICE("duplicate", "编号重复", "duplicate number"),
-               SW_CHOICE("shared_idno", "身份证号重复", "duplicate identity number"),
-               SW_CHOICE("open_case", "要销户，个案还没办结", "gone with a case that stays open"),
-               SW_CHOICE("omitted", "不在这张表里，但仍有职责",
-                         "not in the table, but still responsible"))};
+    SW_CHOICES(
+        SW_CHOICE("unchanged", "没有变化", "unchanged"), SW_CHOICE("added", "新增", "added"),
+        SW_CHOICE("changed", "变更", "changed"), SW_CHOICE("back", "恢复", "back in the register"),
+        SW_CHOICE("gone", "减少", "gone from the register"),
+        SW_CHOICE("kept", "保留核实过的", "corrections that stay"),
+        SW_CHOICE("duplicate", "编号重复", "duplicate number"),
+        SW_CHOICE("shared_idno", "身份证号重复", "duplicate identity number"),
+        SW_CHOICE("open_case", "要销户，个案还没办结", "gone with a case that stays open"),
+        SW_CHOICE("omitted", "不在这张表里，但仍有职责", "not in the table, but still responsible"),
+        SW_CHOICE("held", "要另一个人复核", "waits for a second person"))};
 
 static const char *const entity_labels[SW_ENTITIES] = {
     [SW_EAREA] = N_("areas"),       [SW_EHOUSEHOLD] = N_("households"),
@@ -195,6 +195,9 @@ static void describe_examples(const struct sw_register_diff *d, enum sw_entity e
 
 void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, struct sw_buf *out)
 {
+    const uint32_t held =
+        d->count[SW_EHOUSEHOLD][FINDING_HELD] + d->count[SW_EPERSON][FINDING_HELD];
+
     for (enum sw_entity i = 0; i < SW_ENTITIES; i++) {
         const uint32_t *n = d->count[i];
 
@@ -209,6 +212,11 @@ void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, 
     }
     if (examples)
         return;
+    if (held > 0)
+        sw_buf_printf(out,
+                      _("%u changes affect who is monitored or a serious case, and wait for a "
+                        "second person; the rest takes effect at once\n"),
+                      held);
     if (d->outside > 0)
         sw_buf_printf(out, _("%u households stay, because the table has none of their type\n"),
                       d->outside);

@@ -5,6 +5,7 @@
 #define ENGINE_FEEDS_INTERNAL_H
 
 #include "engine/feeds/feeds.h"
+#include "engine/feeds/retraction.h"
 #include "engine/notify/notify.h"
 
 enum { AMOUNTS_PER_DECADE = 8, AMOUNT_STEPS = 13 * AMOUNTS_PER_DECADE };
@@ -131,6 +132,11 @@ void sw_register_imports_delete(struct sw_imports *m, uint32_t from, uint32_t to
 /* Returns the newest later file that changed an entry of the register which this file changed too,
  * or SW_NONE. */
 uint32_t sw_register_import_obstacle(struct sw_engine *e, uint32_t file);
+/* Returns the household that this one has become part of, or else the household itself. */
+uint32_t sw_household_after_merges(const struct sw_registry *r, uint32_t household);
+/* Does the work of sw_retraction_preview() for the register rows of a file. */
+void sw_register_import_preview(const struct sw_engine *e, uint32_t file, sw_undoing_visitor *visit,
+                                void *ctx);
 /* Undoes at most `most` register rows of the file that is being retracted, and makes the affected
  * households due. Returns false if rows are left. */
 bool sw_register_import_undo(struct sw_engine *e, uint32_t most);

@@ -424,3 +424,58 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     undo_slice(e, UNDONE_PER_INPUT);
     return SW_VERDICT_ACCEPTED;
 }
+
+/* ---- before a retraction ------------------------------------------------------------------ */
+
+bool sw_file_retracted_after(const struct sw_engine *e, const struct sw_envelope *env,
+                             sw_time since)
+{
+    const uint32_t file = find(&e->feeds->imports, import_id(env));
+
+    return file != SW_NONE && e->feeds->imports.file.at[file].retracted >= since;
+}
+
+bool sw_retraction_is_possible(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const enum sw_verdict verdict = check_retraction(e, find(&e->feeds->imports, subject_id(env)));
+
+    e->ctx.why = SW_ACCEPTED;
+    return verdict == SW_VERDICT_ACCEPTED;
+}
+
+static bool has_serious_pending(struct sw_engine *e, uint64_t import)
+{
+    struct sw_envelope env;
+
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        const struct sw_pending_event *p = &e->feeds->pending.at[i];
+
+        if (p->task != 0 && sw_pending_read(e, p, &env) && import_id(&env) == import)
+            return true;
+    }
+    return false;
+}
+
+void sw_retraction_preview(struct sw_engine *e, const struct sw_envelope *env,
+                           sw_undoing_visitor *visit, void *ctx)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    const uint32_t file = find(m, subject_id(env));
+
+    if (!sw_retraction_is_possible(e, env))
+        return;
+    for (uint32_t i = 0; i < m->row.n; i++) {
+        const struct sw_import_row *row = &m->row.at[i];
+        uint32_t h;
+
+        if (row->file != file || row->effect == IMPORT_CLOSED_BATCH || sw_is_area(row->subject))
+            continue;
+        h = sw_household_after_merges(&e->registry, row->subject);
+        if ((row->effect == IMPORT_REVERSED ||
+             (e->registry.household[h].has_former_members && sw_subject_of(e, h)->monitored)) &&
+            !visit(ctx, h, UNDOES_RECORD, row->key))
+            return;
+    }
+    if (!has_serious_pending(e, subject_id(env)) || visit(ctx, SW_NONE, UNDOES_RECORD, 0))
+        sw_register_import_preview(e, file, visit, ctx);
+}

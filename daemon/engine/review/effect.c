@@ -59,9 +59,9 @@ static void conclude(struct sw_engine *e, const struct sw_review_item *item)
         sw_audit_change(
             e, (struct sw_audited_change){own.at[i].subject, sw_author_or(e, SW_STR("")),
                                           .what = is_approved ? "复核同意" : "复核不同意"});
-        if (kind != NULL && is_approved)
+        if (kind != NULL && is_approved && kind->approve != NULL)
             kind->approve(e, &own.at[i]);
-        else if (kind != NULL && kind->decline != NULL)
+        else if (kind != NULL && !is_approved && kind->decline != NULL)
             kind->decline(e, &own.at[i]);
     }
     free(own.at);

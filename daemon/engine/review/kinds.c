@@ -13,9 +13,10 @@
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT) \
     EFFECT(lowering) \
+    EFFECT(roll) \
     EFFECT(pause) \
     EFFECT(silence) \
-    EFFECT(message_drop) \
+    EFFECT(message_drop)
 
 // clang-format on
 

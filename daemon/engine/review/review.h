@@ -12,6 +12,7 @@ struct sw_effect_kind {
     const char *name;
     /* Returns, in Chinese and in the engine's arena, what the approval would do to the subject. */
     struct sw_str (*describe)(struct sw_engine *e, const struct sw_held_effect *held);
+    /* Is NULL for an effect that consists of held events. */
     void (*approve)(struct sw_engine *e, const struct sw_held_effect *held);
     /* If set, is called when the item has been declined or has expired. */
     void (*decline)(struct sw_engine *e, const struct sw_held_effect *held);

@@ -11,6 +11,9 @@
 
 /* Checks whether the last input was an event that is now held. */
 bool sw_last_input_is_held(const struct sw_engine *e);
+/* Returns the input that was just accepted in the form in which it must be logged. A held event may
+ * have gained an attribute; its text is then valid as long as the input's effects. */
+struct sw_input sw_input_as_logged(const struct sw_engine *e, struct sw_input in);
 /* Checks whether a held event would change the entry with this subject, such as "cadre/C1". */
 bool sw_subject_is_held(const struct sw_engine *e, struct sw_str subject);
 /* Returns how many of an approved item's events have been skipped so far. */

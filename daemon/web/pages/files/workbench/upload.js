@@ -152,7 +152,7 @@ const Outcome = ({ record }) => html`
     record.held_count > 0 &&
     html`
       <p>
-        其中${record.held_count}行涉及人员和权限，要另一个人同意才生效：
+        其中${record.held_count}行涉及监测对象或干部权限，要另一个人同意才生效：
         <a href="#reviews?scope=waiting">等待审批</a>
       </p>
     `
