@@ -6,7 +6,7 @@
 
 enum {
     EDITS_MAX = 200,  /* per subject, which bounds the work of one evaluation */
-    FACTS_DAYS = 365, /* after a year, the facts from before an edit are too old to judge by */
+    FACTS_DAYS = 365, /* after a year, the facts from before an edit are out of date */
     ASK_AGAIN_DAYS = 90
 };
 

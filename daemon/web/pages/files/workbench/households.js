@@ -1,6 +1,6 @@
 // households.js - the roll with its search, and one household.
 import { html, useState } from './view.js';
-import { act, can, download, me, post, useData, useSearchText } from './data.js';
+import { can, download, me, post, useData, useSearchText } from './data.js';
 import {
   Action,
   Card,
