@@ -3,6 +3,7 @@
  *
  * Rises are collected until the rules or the stored past change. Other runs only compare the curve,
  * which also shows that any log can be backtested. */
+#include "engine/evaluate/edits.h"
 #include "simulation.h"
 #include <errno.h>
 #include <pthread.h>
@@ -45,7 +46,8 @@ void note_rises(struct checker *c, const struct play *p)
 
         snprintf(rise.household, sizeof(rise.household), "%.*s",
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
-        if (rise.level > l->level[h])
+        /* A backtest takes every fact as confirmed, so it lacks an alert that ignores an edit. */
+        if (rise.level > l->level[h] && !(sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)))
             *SW_ADD(l->rises) = rise;
         l->level[h] = rise.level;
     }
