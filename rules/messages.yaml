@@ -107,10 +107,11 @@ clarify: "抱歉,没有看懂。编号{{case}}{{place}}{{name}}{{cause}}:{{reply
 clarify_many: "您有{{count}}件在办,请回编号加数字,如{{case}} 1。在办的:{{cases}}"
 nothing_open: "您名下现在没有待核的预警,或编号有误。"
 # 农户申报（application 申报号）：receipt 填了验证码以后的回执；result 结果（outcome）和原因（cause），只发给入户时确认是这户的手机；
-# handled 发给别的手机；help_received 答复陌生号码的求助；waiting 每个工作日提醒乡镇和县里一次
+# handled 发给别的手机；closed 直接办结时发给这户的责任人；help_received 答复陌生号码的求助；waiting 每个工作日提醒乡镇和县里一次
 application_receipt: "您的申报已收到,申报号{{application}}。乡镇受理后干部会上门了解。不收费,不会索要钱款和密码。"
 application_result: "您家的{{application}}号申报:{{outcome}},原因:{{cause}}。有异议请找乡镇政府,或回复“异议”加村名、姓名。"
 application_handled: "{{application}}号申报已办理。详情请申报户本人向村干部或乡镇政府了解。"
+application_closed: "{{place}}户号{{tail}}的{{application}}号申报已直接办结。请当面告知这户,确有困难的请上报。"
 help_received: "来信已收到,工作人员会给这个号码回电话。没写村名、姓名的请补发一条。有生命危险先打120或110。"
 applications_waiting: "有{{count}}件农户申报或求助等着受理,请登录工作台,在“我的待办”里办理。"
 # 待办事项（news 类别，number 序号）：每个工作日上午最多提醒一次，不理会的越隔越久；被退回、过期的告诉提出人

@@ -274,7 +274,12 @@ static enum sw_code check_applications(const struct sw_erasure *x, struct sw_err
         return sw_fail(err, SW_EINVALID,
                        _("this application is part of a case: erase its household instead"));
     for (uint32_t i = 0; i < x->applications.n; i++) {
-        if (sw_application_waits(x->applications.at[i]))
+        /* A family that was registered after its application was dismissed has had no answer. */
+        const bool is_unanswered =
+            x->applications.at[i] == x->applicant && x->applicant->state == APPLICATION_DISMISSED &&
+            sw_application_next_family(x->e, x->applicant, SW_NONE) != SW_NONE;
+
+        if (sw_application_waits(x->applications.at[i]) || is_unanswered)
             return sw_fail(err, SW_EINVALID,
                            _("application %u of this household is waiting: close it first"),
                            x->applications.at[i]->number);

@@ -162,6 +162,9 @@ static const struct sw_key messages_file[] = {
     {"application_handled", N_("in place of the result, to any other applicant's phone"),
      TEXT(APPLICATION_HANDLED,
           "{{application}}号申报已办理。详情请申报户本人向村干部或乡镇政府了解。")},
+    {"application_closed", N_("to the cadre of a household whose application the office closed"),
+     TEXT(APPLICATION_CLOSED, "{{place}}户号{{tail}}的{{application}}"
+                              "号申报已直接办结。请当面告知这户,确有困难的请上报。")},
     {"help_received", N_("answers a call for help from an unknown number"),
      TEXT(HELP_RECEIVED,
           "来信已收到,"

@@ -80,11 +80,15 @@ if [ -n "${SEVERE_FLOOD:-}" ]; then
 fi
 
 # ---- cleaning up ---------------------------------------------------------------------------------
-dismiss() { shouwang application dismiss 610999000000 --through 99999 --by 周专干 --reason 乱填 "$@" >"$work/dismiss.log" 2>&1; }
+dismiss() { shouwang application dismiss 610999000000 --through 99999 --by 周专干 --reason 乱填 >"$work/dismiss.log" 2>&1; }
 dismiss
 is "$(listed unconfirmed .total)" 2001 "one command sets aside those that match no household"
-dismiss --matched
-is "$(listed unconfirmed .total) $(listed waiting .total)" "0 1" "and another the rest, but no confirmed one"
+for _ in $(listed unconfirmed '[.items[].name] | unique[]'); do
+    shouwang application close "$(listed unconfirmed '.items[0].application')" --repeats --by 周专干 \
+        --reason 乱填 >"$work/close.log" 2>&1
+done
+is "$(listed unconfirmed .total) $(listed waiting .total)" "0 1" "one for each family closes the rest, but no confirmed one"
+becomes 1 "its cadre is notified once" count 已直接办结 13800138001
 erase() { shouwang application erase --yes "$1" --by 周专干 --reason 本人要求 2>&1; }
 like "$(erase 2)" "is erased" "an applicant is erased by number"
 like "$(erase 2)" "no such application" "and is gone"

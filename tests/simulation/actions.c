@@ -728,12 +728,13 @@ static void follow_application(struct generator *g)
     if (a == NULL || a->result != RESULT_NONE || one_in(g, 6)) {
         apply_for_help(g);
     } else if (one_in(g, 8)) {
-        emit(g, "event application.close application/%u by=Z1 reason=重复申报\n", a->number);
+        emit(g, "event application.close application/%u by=Z1 reason=重复申报%s\n", a->number,
+             a->number % 2 == 0 ? " repeats=yes" : "");
         if (one_in(g, 2))
             emit(g, "event person.erase application/%u by=X1 reason=本人要求\n", a->number);
     } else if (one_in(g, 8)) {
         emit(g,
-             "event application.dismiss area/610999000000 through=%u matched=yes by=X1 "
+             "event application.dismiss area/610999000000 through=%u by=X1 "
              "reason=乱填\n",
              a->number);
     } else if (a->index == SW_NONE) {

@@ -9,6 +9,9 @@ static void check_followed(struct checker *c, const struct sw_engine *e,
     if (a->state == APPLICATION_ACCEPTED && a->result == RESULT_NONE &&
         (a->index == SW_NONE || sw_case_at(e, a->index)->closed != SW_DAY_NEVER))
         violated(c, INV_APPLICATION_FOLLOWED, "%u has neither", a->number);
+    if (a->state == APPLICATION_DISMISSED && a->is_name_known)
+        violated(c, INV_APPLICANT_HEARS, "%u is a registered family's, and was dismissed",
+                 a->number);
     c->applied[INV_APPLICANT_HEARS] +=
         a->result != RESULT_NONE && a->phone[0] != '\0' && !a->is_result_due;
     if (a->result != RESULT_NONE && a->phone[0] != '\0' && !a->is_result_due && !a->was_answered)

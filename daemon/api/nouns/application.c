@@ -132,10 +132,10 @@ static enum sw_status application_confirm(struct sw_call *call)
                                         sw_arg(call, "by"));
 }
 
-static enum sw_status application_dismiss(struct sw_call *call)
+static enum sw_status application_close(struct sw_call *call)
 {
-    if (!sw_arg_flag(call, "matched"))
-        sw_arg_set(call, "matched", SW_STR(""));
+    if (!sw_arg_flag(call, "repeats"))
+        sw_arg_set(call, "repeats", SW_STR(""));
     return sw_call_event_command(call);
 }
 
@@ -232,30 +232,33 @@ const struct sw_operation sw_application_operations[] = {
     {
         .name = "application close",
         .summary = N_("End an application with the office's own answer"),
-        .details = N_("Its case, if it has one, goes on."),
-        .args = SW_ARGS(APPLICATION, SW_ARGS_SIGNED),
+        .details = N_("The household's cadre is notified. Its case, if it has one, goes on."),
+        .args = SW_ARGS(APPLICATION,
+                        {"repeats", NULL,
+                         N_("also the unconfirmed ones with the same village and name"),
+                         .type = SW_ARG_FLAG},
+                        SW_ARGS_SIGNED),
         .example = "1 --by 王芳 --reason 重复申报",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_MANAGE,
         .scope = "application",
-        .handler = sw_call_event_command,
+        .handler = application_close,
         .event = SW_APPLICATION_CLOSE,
     },
     {
         .name = "application dismiss",
         .summary = N_("Set aside a flood of unconfirmed applications, without any message"),
-        .details = N_("Each can still be accepted until it is 90 days old."),
+        .details = N_("Those in the name of a registered household stay. The others can still be "
+                      "accepted until they are 90 days old."),
         .args = SW_ARGS(SW_ARG_ID("area", "AREA", N_("only this area, by its full code")),
                         {"through", "NUMBER", N_("the last application to set aside"),
                          .type = SW_ARG_NUMBER, .is_required = true},
-                        {"matched", NULL, N_("also those that match a registered household"),
-                         .type = SW_ARG_FLAG},
                         SW_ARGS_SIGNED),
         .example = "610999000000 --through 500 --by 王芳 --reason 恶意填报",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_MANAGE,
         .scope = "area",
-        .handler = application_dismiss,
+        .handler = sw_call_event_command,
         .event = SW_APPLICATION_DISMISS,
     },
     {

@@ -133,6 +133,47 @@ void sw_call_for_help_answer(struct sw_engine *e, struct sw_str phone)
                          sw_fill(e, e->rules->wording.text[TEXT_HELP_RECEIVED], NULL, 0));
 }
 
+/* ---- messages to cadres ------------------------------------------------------------------- */
+
+/* Returns the household's cadre, or else the nearest team leader, but never the author of the
+ * current input. Returns SW_NONE if there is nobody else. */
+static uint32_t find_witness(const struct sw_engine *e, uint32_t household)
+{
+    const struct sw_registry *r = &e->registry;
+    uint32_t cadre = sw_household_charge(e, household).acting;
+
+    if (cadre != SW_NONE && !sw_is_same_person(e, cadre, e->ctx.author.cadre))
+        return cadre;
+    for (uint32_t area = sw_place_of(e, household); area != SW_NONE; area = r->area[area].parent) {
+        uint32_t at = r->area[area].assignment;
+
+        for (uint32_t team; (team = sw_assigned_next(r, e->today, &at)) != SW_NONE;) {
+            cadre = r->team[team].leader;
+            if (cadre != SW_NONE && sw_is_usual(e, area, team) &&
+                !sw_is_same_person(e, cadre, e->ctx.author.cadre))
+                return cadre;
+        }
+    }
+    return SW_NONE;
+}
+
+void sw_application_pass_on(struct sw_engine *e, const struct sw_application *a)
+{
+    for (uint32_t h = SW_NONE; (h = sw_application_next_family(e, a, h)) != SW_NONE;) {
+        const uint32_t witness = find_witness(e, h);
+        /* The text has no name, so that it survives an erasure of the application. */
+        const struct sw_pair pairs[] = {
+            {"application", sw_arena_printf(&e->arena, "%u", a->number)},
+            {"place", sw_place_name(e, h, false)},
+            {"tail", sw_household_tail(e, h)}};
+
+        if (witness != SW_NONE)
+            sw_notify_cadre(e, witness, NOTICE_APPLICATIONS,
+                            sw_fill(e, e->rules->wording.text[TEXT_APPLICATION_CLOSED], pairs,
+                                    SW_COUNTOF(pairs)));
+    }
+}
+
 /* ---- reminders to offices ----------------------------------------------------------------- */
 
 static sw_day day_of(const struct sw_engine *e, const struct sw_application *a)

@@ -135,23 +135,31 @@ static uint32_t area_of(const struct sw_engine *e, struct sw_str subject)
     return sw_str_drop_front(&subject, "area/") ? sw_registry_area(&e->registry, subject) : SW_NONE;
 }
 
+/* Returns the village's next current household after `after` that has a head or member of this
+ * name, or SW_NONE. */
+static uint32_t next_called(const struct sw_engine *e, uint32_t village, struct sw_str name,
+                            uint32_t after)
+{
+    const struct sw_registry *r = &e->registry;
+    const uint64_t hash = sw_name_hash(r, name);
+
+    for (uint32_t h = after; (h = sw_area_next(r, village, h)) != SW_NONE;) {
+        if (sw_household_is_current(&r->household[h]) &&
+            (sw_is_headed_by(e, h, name) || sw_has_member_called(r, h, hash)))
+            return h;
+    }
+    return SW_NONE;
+}
+
 /* Returns the only current household of the village that has a head or member of this name,
  * or SW_NONE. Sets *is_known to whether there is at least one. */
 static uint32_t match_household(const struct sw_engine *e, uint32_t village, struct sw_str name,
                                 bool *is_known)
 {
-    const struct sw_registry *r = &e->registry;
-    const uint64_t hash = sw_name_hash(r, name);
-    uint32_t found = SW_NONE;
-    uint32_t n = 0;
+    const uint32_t first = next_called(e, village, name, SW_NONE);
 
-    for (uint32_t h = SW_NONE; (h = sw_area_next(r, village, h)) != SW_NONE;) {
-        if (sw_household_is_current(&r->household[h]) &&
-            (sw_is_headed_by(e, h, name) || sw_has_member_called(r, h, hash)) && n++ == 0)
-            found = h;
-    }
-    *is_known = n > 0;
-    return n == 1 ? found : SW_NONE;
+    *is_known = first != SW_NONE;
+    return *is_known && next_called(e, village, name, first) == SW_NONE ? first : SW_NONE;
 }
 
 uint32_t sw_application_household(const struct sw_engine *e, const struct sw_application *a)
@@ -168,6 +176,14 @@ uint32_t sw_application_area(const struct sw_engine *e, const struct sw_applicat
     const uint32_t household = sw_application_household(e, a);
 
     return household != SW_NONE ? sw_place_of(e, household) : e->registry.area[a->village].is;
+}
+
+uint32_t sw_application_next_family(const struct sw_engine *e, const struct sw_application *a,
+                                    uint32_t after)
+{
+    if (a->household != SW_NONE)
+        return after == SW_NONE ? sw_application_household(e, a) : SW_NONE;
+    return next_called(e, sw_application_area(e, a), sw_str(a->name), after);
 }
 
 bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct sw_str name,
@@ -339,6 +355,16 @@ static void accept(struct sw_engine *e, const struct sw_application *waiting, ui
                sw_arena_printf(&e->arena, "受理%u号申报。%s", a->number, a->text));
 }
 
+static bool may_be_from(const struct sw_engine *e, const struct sw_application *a,
+                        uint32_t household)
+{
+    for (uint32_t h = SW_NONE; (h = sw_application_next_family(e, a, h)) != SW_NONE;) {
+        if (h == household)
+            return true;
+    }
+    return false;
+}
+
 enum sw_verdict sw_application_accept(struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_application *a = sw_application_by_subject(e, env->subject);
@@ -352,6 +378,8 @@ enum sw_verdict sw_application_accept(struct sw_engine *e, const struct sw_envel
     household = id.n > 0 ? sw_registry_household(&e->registry, id) : sw_application_household(e, a);
     if (!can_accept(e, household, sw_str(a->kind)))
         return SW_VERDICT_REJECTED;
+    if (!may_be_from(e, a, household))
+        sw_application_pass_on(e, a);
     accept(e, a, household, sw_json_text(env->data, "by"));
     return SW_VERDICT_ACCEPTED;
 }
@@ -394,6 +422,19 @@ enum sw_verdict sw_application_confirm(struct sw_engine *e, const struct sw_enve
     return SW_VERDICT_ACCEPTED;
 }
 
+/* Closes the unconfirmed applications that repeat one. They get no result of their own, so that a
+ * flood in a family's name cannot make the county send a text to each of its phones. */
+static void close_repeats(struct sw_engine *e, const struct sw_application *of)
+{
+    for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
+        const struct sw_application *a = &e->submissions->applications.at[i];
+
+        if (a->state == APPLICATION_UNCONFIRMED && a->village == of->village &&
+            a->household == of->household && strcmp(a->name, of->name) == 0)
+            set_state(e, a, APPLICATION_CLOSED);
+    }
+}
+
 enum sw_verdict sw_application_close(struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_application *a = sw_application_by_subject(e, env->subject);
@@ -403,18 +444,20 @@ enum sw_verdict sw_application_close(struct sw_engine *e, const struct sw_envelo
     if (a->result != RESULT_NONE)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this application has been dealt with"));
     set_state(e, a, APPLICATION_CLOSED);
+    if (sw_json_get(env->data, "repeats") != NULL)
+        close_repeats(e, a);
     /* The family may have been registered since it applied, and may move before it is erased. */
     if (a->household == SW_NONE)
         sw_application_edit(e, a)->household =
             match_household(e, sw_application_area(e, a), sw_str(a->name), &(bool){false});
     sw_application_set_result(e, a, RESULT_CLOSED, sw_json_text(env->data, "reason"));
+    sw_application_pass_on(e, a);
     return SW_VERDICT_ACCEPTED;
 }
 
 enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_envelope *env)
 {
     const uint32_t area = area_of(e, env->subject);
-    const bool takes_matched = sw_json_get(env->data, "matched") != NULL;
     int64_t through;
 
     if (area == SW_NONE)
@@ -425,8 +468,7 @@ enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_enve
     for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
         const struct sw_application *a = &e->submissions->applications.at[i];
 
-        if (a->state == APPLICATION_UNCONFIRMED && a->number <= through &&
-            (takes_matched || !a->is_name_known) &&
+        if (a->state == APPLICATION_UNCONFIRMED && a->number <= through && !a->is_name_known &&
             sw_area_within(&e->registry, sw_application_area(e, a), area))
             set_state(e, a, APPLICATION_DISMISSED);
     }

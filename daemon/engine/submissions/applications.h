@@ -82,6 +82,10 @@ const struct sw_application *sw_application_by_subject(const struct sw_engine *e
 uint32_t sw_application_household(const struct sw_engine *e, const struct sw_application *a);
 /* Returns the area whose office handles the application. */
 uint32_t sw_application_area(const struct sw_engine *e, const struct sw_application *a);
+/* Iterates over the registered households that an application may be from: its own, or else those
+ * of its village that have the name. Starts and ends with SW_NONE. */
+uint32_t sw_application_next_family(const struct sw_engine *e, const struct sw_application *a,
+                                    uint32_t after);
 /* Checks whether a form's village and name, a pseudonym, fit the household's head or a member,
  * and no other current household. `village` may be SW_NONE. */
 bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct sw_str name,

@@ -20,6 +20,9 @@ struct sw_application *sw_application_edit(struct sw_engine *e, const struct sw_
 /* Sets the result, to be sent on the next morning. Does nothing if it is the present one. */
 void sw_application_set_result(struct sw_engine *e, const struct sw_application *a,
                                enum sw_application_result result, struct sw_str reason);
+/* Asks the cadre of each household that an application may be from to speak to the family, because
+ * the office has ended the application without ordering a visit there. */
+void sw_application_pass_on(struct sw_engine *e, const struct sw_application *a);
 /* Sends one of the texts about an application to its phone. */
 void sw_application_send(struct sw_engine *e, const struct sw_application *a,
                          enum sw_template wording);

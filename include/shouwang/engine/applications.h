@@ -19,10 +19,11 @@
 #define SW_APPLICATION_ACCEPT "application.accept"
 /* Records whose phone application/NUMBER gives: `owner` is "family" or "other". */
 #define SW_APPLICATION_CONFIRM "application.confirm"
-/* Ends application/NUMBER with the office's own answer. */
+/* Ends application/NUMBER with the office's own answer, and notifies the household's cadre. With
+ * `repeats`, also ends the unconfirmed applications with the same village and name. */
 #define SW_APPLICATION_CLOSE "application.close"
-/* Sets aside the unconfirmed applications of area/CODE up to the number `through`. Those that match
- * a household are included only if the data has `matched`. */
+/* Sets aside the unconfirmed applications of area/CODE up to the number `through`, except those
+ * whose name matches a household. */
 #define SW_APPLICATION_DISMISS "application.dismiss"
 
 /* ---- the public form ---------------------------------------------------------------------- */

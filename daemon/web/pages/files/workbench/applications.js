@@ -60,7 +60,7 @@ const Buttons = ({ a, a: { state }, choose }) => html`
           label="直接办结"
           asks="原因"
           choices=${['重复申报', '已当面答复']}
-          run=${reason => act('application/close', { application: a.application, reason })}
+          run=${reason => act('application/close', { application: a.application, reason, repeats: state.name === 'unconfirmed' })}
         />
       `
     }
@@ -83,24 +83,17 @@ const Buttons = ({ a, a: { state }, choose }) => html`
 /** @param {{through: number, places: Labelled[]}} props */
 function Dismiss({ through, places }) {
   const [area, set] = useState(me.places[0].name);
-  /**
-   * @param {string} label
-   * @param {boolean} [matched]
-   */
-  const button = (label, matched) => html`
-    <${Action}
-      label=${label}
-      asks="原因"
-      run=${reason => act('application/dismiss', { area, through, reason, matched }).then(() => '已移到“已搁置”。')}
-    />
-  `;
   return html`
     <details>
       <summary>有人大量乱填？</summary>
-      <p class="dim">可以成批搁置，不发短信。里面可能夹着真有困难的户，请先翻一翻。</p>
+      <p class="dim">对不上名册的可以成批搁置，不发短信，请先翻一翻。对得上的要逐户办理：直接办结一件，同村同名的一并办结，并通知责任人。</p>
       <div class="row">
         <${Choice} label="地点" options=${places} value=${area} set=${set} />
-        ${button('搁置对不上名册的')}${button('全部搁置', true)}
+        <${Action}
+          label="搁置对不上名册的"
+          asks="原因"
+          run=${reason => act('application/dismiss', { area, through, reason }).then(() => '已移到“已搁置”。')}
+        />
       </div>
     </details>
   `;
@@ -183,7 +176,7 @@ export function Applications({ at, go, map, places }) {
                 items.some(a => a.case || a.outcome) &&
                 (a => html`
                   ${a.case && html`<a href="#case/${a.case}">预警${a.case}</a>`}
-                  ${a.outcome ? `${a.outcome.label}：${a.reason}` : '在办'}
+                  ${a.outcome ? `${a.outcome.label}：${a.reason}` : a.state.name === 'closed' ? '重复，一并办结' : '在办'}
                   ${
                     a.outcome &&
                     (!a.phone_owner || a.phone_owner.name !== 'family') &&
