@@ -1,6 +1,8 @@
 /* session.c - what the workbench needs to know before it draws any page. */
 #include "engine/viewer.h"
+#include <shouwang/engine/applications.h>
 #include <shouwang/engine/setup.h>
+#include <shouwang/result/fact.h>
 #include <shouwang/view/session.h>
 
 static void put_permissions(const struct sw_result *out)
@@ -48,6 +50,15 @@ static void put_rules(const struct sw_result *out)
     }
 }
 
+static void put_hardships(const struct sw_result *out)
+{
+    const struct sw_enum *kinds = sw_hardship_kinds(out->engine);
+
+    for (size_t i = 0; kinds != NULL && i < kinds->n; i++)
+        SW_PUT(out, OBJECT(sw_labelled_type),
+               sw_labelled_put(out, kinds->items[i].name, kinds->items[i].label));
+}
+
 #define SESSION(FIELD, FIELD_IF)                                                                   \
     FIELD("name", TEXT, v->name, "姓名", "NAME")                                                   \
     FIELD("title", TEXT, v->role, "岗位", "POST")                                                  \
@@ -61,6 +72,8 @@ static void put_rules(const struct sw_result *out)
     FIELD("levels", LIST(LEVEL), put_levels(out), .description = "The highest comes first.")       \
     FIELD("states", LIST(CASE_STATE), put_choices(out, &sw_case_state_type), NULL)                 \
     FIELD("roles", LIST(ROLE), put_choices(out, &sw_role_type), NULL)                              \
+    FIELD("hardships", LIST(OBJECT(sw_labelled_type)), put_hardships(out), "困难类型",             \
+          "HARDSHIPS")                                                                             \
     FIELD("rules", LIST(RULE), put_rules(out), .description = "Those that can cause a case.")
 const struct sw_result_type sw_session_type = {SW_FIELDS(SESSION)};
 

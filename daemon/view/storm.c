@@ -24,6 +24,15 @@ static void put_levels(const struct sw_result *out, const struct sw_storm_counts
     }
 }
 
+static uint32_t count_spared(const struct sw_storm_counts *counts)
+{
+    uint32_t n = 0;
+
+    for (size_t i = 0; i < SW_COUNTOF(counts->spared); i++)
+        n += counts->spared[i];
+    return n;
+}
+
 #define STORM(FIELD, FIELD_IF)                                                                     \
     FIELD("storm", INTEGER, sw_item_index(item) + 1, "激增号", "STORM")                            \
     FIELD("state", ENUM(storm_state), sw_str(sw_storm_states[s->state]), "状态", "STATE")          \
@@ -31,6 +40,8 @@ static void put_levels(const struct sw_result *out, const struct sw_storm_counts
     FIELD("label", TEXT, sw_storm_label(e, s), "规则", "RULE", "The storm's name in messages.")    \
     FIELD("held_count", INTEGER, is_held ? s->left : s->held, "扣住", "HELD")                      \
     FIELD("red_count", INTEGER, is_held ? counts.held[e->rules->n_levels] : s->red, "红色", "RED") \
+    FIELD("spared_count", INTEGER, count_spared(&counts), "不能作废", "SPARED",                    \
+          "The held cases that a discard would not close.")                                        \
     FIELD("discarded_count", INTEGER, s->discarded, "已作废", "DISCARDED")                         \
     FIELD("held_levels", LIST(OBJECT(held_level)), put_levels(&l->out, &counts), NULL)             \
     FIELD("usual_count", INTEGER, s->usual, "平常", "USUAL")                                       \

@@ -40,10 +40,11 @@ out=$(shouwang storm discard 7 --by 李主任 --reason 少写一个零 2>&1)
 is $? 1 "a storm that is none"
 like "$out" "there is no storm/7" "is said to be none"
 is "$(items case list | jq -r .is_held | uniq)" true "the list of cases says that they are held"
-like "$(shouwang storm preview 1 | tr -s ' ')" "yellow 2 2 0" "a discard is previewed by level"
-like "$(shouwang storm preview 1 2>&1)" "shouwang event retract FILE" "the preview names the remedy for a wrong file"
-is "$(status_of .county.open_case_count)" 2 "and changes nothing"
-shouwang storm discard 1 --by 李主任 --reason 点错了 >/dev/null 2>&1
+is "$(items storm list | jq -c '[.spared_count, (.held_levels[] | .level.name, .discardable_count)]')" \
+    '[0,"yellow",2]' "the list shows by level what a discard would do"
+out=$(shouwang storm discard 1 --by 李主任 --reason 点错了 2>&1)
+like "$(tr -s ' ' <<<"$out")" "yellow 2 2 0" "and so does the discard"
+like "$out" "shouwang event retract FILE" "which names the remedy for a wrong file"
 shouwang storm undo 1 --by 李主任 --reason 点错了 2>/dev/null
 is "$(items storm list | jq -r '"\(.state.name) \(.held_count)"')" "held 2" "a discard can be undone"
 shouwang storm discard 1 --by 李主任 --reason 少写一个零 >/dev/null 2>&1

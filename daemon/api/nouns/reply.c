@@ -1,7 +1,6 @@
 /* reply.c - operations on unhandled replies: text messages that a person has to read. */
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
-#include <shouwang/engine/applications.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/view/reply.h>
 
@@ -22,19 +21,6 @@ static const struct sw_field *report_field(struct sw_call *call, const char *nam
     const struct sw_field *f = st == NULL ? NULL : sw_stream_field(st, sw_str(name), NULL);
 
     return f != NULL && f->type == SW_FENUM ? f : NULL;
-}
-
-#define KIND(FIELD, FIELD_IF)                                                                      \
-    FIELD("name", TEXT, kinds->items[i].name, "代码", "KIND")                                      \
-    FIELD("label", TEXT, kinds->items[i].label, "困难类型", "LABEL")
-
-static enum sw_status reply_kinds(struct sw_call *call)
-{
-    const struct sw_enum *kinds = sw_hardship_kinds(sw_call_engine(call));
-
-    for (size_t i = 0; kinds != NULL && i < kinds->n; i++)
-        SW_CALL_ITEM(call, SW_SORT_KEY((int64_t)i), KIND);
-    return SW_STATUS_OK;
 }
 
 static enum sw_status reply_record(struct sw_call *call)
@@ -99,21 +85,13 @@ const struct sw_operation sw_reply_operations[] = {
         .event = "reply.place",
     },
     {
-        .name = "reply kinds",
-        .summary = N_("List the kinds of hardship that a family can report"),
-        .example = "",
-        .permission = SW_PERMISSION_MANAGE,
-        .filters_by_area = true,
-        .handler = reply_kinds,
-        .item = SW_RESULT(KIND),
-    },
-    {
         .name = "reply record",
         .summary = N_("Record a hardship that a family has reported by telephone"),
-        .args = SW_ARGS(SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
-                        {"kind", "KIND", N_("a kind in `reply kinds`"), .is_required = true},
-                        {"proxy", NULL, N_("somebody else has called on the family's behalf"),
-                         .type = SW_ARG_FLAG}),
+        .args = SW_ARGS(
+            SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
+            {"kind", "KIND", N_("a kind of hardship in `workbench session`"), .is_required = true},
+            {"proxy", NULL, N_("somebody else has called on the family's behalf"),
+             .type = SW_ARG_FLAG}),
         .example = "H100421 --kind ill",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_MANAGE,

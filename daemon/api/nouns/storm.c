@@ -2,7 +2,7 @@
 #include <shouwang/api/call.h>
 #include <shouwang/view/storm.h>
 
-static enum sw_status storm_preview(struct sw_call *call)
+static enum sw_status put_held_levels(struct sw_call *call)
 {
     struct sw_str number = sw_arg(call, "storm");
     enum sw_code rc = sw_storm_preview(sw_call_result(call), sw_arg_number(call, "storm", 0));
@@ -20,7 +20,7 @@ static enum sw_status storm_preview(struct sw_call *call)
 
 static enum sw_status storm_discard(struct sw_call *call)
 {
-    enum sw_status status = storm_preview(call);
+    enum sw_status status = put_held_levels(call);
 
     sw_call_note(call, _("done; to bring discarded cases back: shouwang storm undo %.*s"),
                  SW_STR_ARG(sw_arg(call, "storm")));
@@ -41,16 +41,6 @@ const struct sw_operation sw_storm_operations[] = {
         .audit = "list/storms",
         .handler = sw_call_list,
         .resource = &sw_storm_resource,
-    },
-    {
-        .name = "storm preview",
-        .summary = N_("Count, by level, the cases that discarding a storm would close"),
-        .args = SW_ARGS(STORM),
-        .example = "1",
-        .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_RESOLVE,
-        .handler = storm_preview,
-        .result = &sw_storm_preview_type,
     },
     {
         .name = "storm release",

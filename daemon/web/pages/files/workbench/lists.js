@@ -215,7 +215,7 @@ const endsSoon = s =>
  * @param {{storm: Schema<'Storm'>, close: () => void}} props
  */
 function DiscardPreview({ storm, close }) {
-  const spared = storm.held_levels.reduce((n, l) => n + l.spared_count, 0);
+  const spared = storm.spared_count;
   const discards = storm.held_count - spared;
   /** @param {string} reason */
   const discard = reason => act('storm/discard', { storm: storm.storm, reason }).finally(close);

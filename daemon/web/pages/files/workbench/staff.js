@@ -319,27 +319,22 @@ export function Posts({ at, go, places }) {
 const ReportForm = ({ family, close }) => html`
   <${Card} title="登记申报：${placeName(family)}${family.household.name}">
     <p class="dim">登记以后，系统按规则问村里或派人入户。有生命危险的，请马上打电话给村里。</p>
-    ${loaded(
-      useData('reply/kinds', {}, { live: false }),
-      ({ items }) => html`
-        <${Form}
-          label="登记申报"
-          close=${close}
-          run=${values => submit('reply/record', { ...values, household: family.household.id })}
-        >
-          <${Field} label="困难类型" name="kind" required any="请选择" options=${items} />
-          <${Field}
-            label="谁打来的"
-            name="proxy"
-            required
-            options=${[
-              { name: 'false', label: '这户自己' },
-              { name: 'true', label: '别人代报' },
-            ]}
-          />
-        <//>
-      `
-    )}
+    <${Form}
+      label="登记申报"
+      close=${close}
+      run=${values => submit('reply/record', { ...values, household: family.household.id })}
+    >
+      <${Field} label="困难类型" name="kind" required any="请选择" options=${me.hardships} />
+      <${Field}
+        label="谁打来的"
+        name="proxy"
+        required
+        options=${[
+          { name: 'false', label: '这户自己' },
+          { name: 'true', label: '别人代报' },
+        ]}
+      />
+    <//>
   <//>
 `;
 
