@@ -47,10 +47,7 @@ area_handover: "转您负责({{level}}):{{place}}{{cause}},涉及{{count}}户,{{
 handover_many: "{{count}}件在办预警转由您负责,最急的{{until}}办:{{cases}}。请核实,回编号加数字"
 # 发给县里：count 几户没有帮扶责任人，cases 几件在办预警谁都不负责
 owners_missing: "责任人缺位:{{count}}户没有帮扶责任人,{{cases}}件在办预警无人负责,请尽快明确。"
-# 每周一早上发给县里：count 几个手机号连续送不到，names 是谁的（前三个）
-phones_bad: "号码失效:{{count}}个手机号连续送不到({{names}}),请核对更正。"
 phone_replaced: "{{who}}登记的手机号已改为尾号{{tail}}的号码。如果不是本人要求的,请马上联系县专班。"
-dead_letters: "有{{count}}条消息哪个渠道都没送到,请登录查看,重发或另行通知。"
 backup_alert: "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。"
 login_alert: "登录异常:有人反复试验证码,已自动限制。登录过的手机不受影响。请告知管理员。"
 drill: "每月一次的通道测试,不是预警,不用回复。"
@@ -63,11 +60,9 @@ digest: "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,�
 storm_alert: "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,已暂扣未发。请核对后放行或作废,激增号{{number}}"
 # 个案办结或解除了，告诉收到过预警的每个人（办结的人自己除外）：每天早上并成一条；红色的和正要入户的人当时就告诉，夜里不发
 ended: "预警了结{{count}}件,{{cases}}。有异议请找乡镇。"
-# 激增扣满一个工作日以后，每个工作日提醒县里一次：count 还扣着几户，red 其中最高级的几户，number 最早的激增号
-storm_reminder: "预警激增仍有{{count}}户扣着未发,其中{{level}}{{red}}户。请核对处理,激增号{{number}}"
-# 有户排队等入户名额，每周告诉县里一次：count 还有几户，red 其中最高级的几户
+# 启用时有户排队等入户名额，告诉县里一次：count 还有几户，red 其中最高级的几户
 backlog: "排队等入户的还有{{count}}户,其中{{level}}{{red}}户,正按各乡镇的入户名额分批发出,急的在前。"
-# 红色排队满10个工作日，告诉乡镇和县里，以后每周一次：count 几户，left 最久的等了多久
+# 红色排队满10个工作日，告诉乡镇和县里：count 几户，left 最久的等了多久
 long_wait: "入户排队:{{place}}有{{count}}户{{level}}久等未派,最久的{{left}}。请加派人手或调高入户名额。"
 # 部门的数据：一个部门不对（feed 部门，trouble 怎么不对），几个部门同时不对（count 几个，feed 前三个）
 feed_alert: "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。"
@@ -107,13 +102,12 @@ clarify: "抱歉,没有看懂。编号{{case}}{{place}}{{name}}{{cause}}:{{reply
 clarify_many: "您有{{count}}件在办,请回编号加数字,如{{case}} 1。在办的:{{cases}}"
 nothing_open: "您名下现在没有待核的预警,或编号有误。"
 # 农户申报（application 申报号）：receipt 填了验证码以后的回执；result 结果（outcome）和原因（cause），只发给入户时确认是这户的手机；
-# handled 发给别的手机；closed 直接办结时发给这户的责任人；help_received 答复陌生号码的求助；waiting 每个工作日提醒乡镇和县里一次
+# handled 发给别的手机；closed 直接办结时发给这户的责任人；help_received 答复陌生号码的求助
 application_receipt: "您的申报已收到,申报号{{application}}。乡镇受理后干部会上门了解。不收费,不会索要钱款和密码。"
 application_result: "您家的{{application}}号申报:{{outcome}},原因:{{cause}}。有异议请找乡镇政府,或回复“异议”加村名、姓名。"
 application_handled: "{{application}}号申报已办理。详情请申报户本人向村干部或乡镇政府了解。"
 application_closed: "{{place}}户号{{tail}}的{{application}}号申报已直接办结。请当面告知这户,确有困难的请上报。"
 help_received: "来信已收到,工作人员会给这个号码回电话。没写村名、姓名的请补发一条。有生命危险先打120或110。"
-applications_waiting: "有{{count}}件农户申报或求助等着受理,请登录工作台,在“我的待办”里办理。"
 # 待办事项（news 类别，number 序号）：每个工作日上午最多提醒一次，不理会的越隔越久；被退回、过期的告诉提出人
 reviews_waiting: "有{{count}}件事等您办理,请先看“{{news}}”。登录工作台,在“我的待办”里办。"
 review_declined: "您提交的{{number}}号“{{news}}”被退回,没有生效。"
@@ -164,8 +158,7 @@ storm: {factor: 10, least: 30, days: 28, local: 0.8}
 visit_budget: {per_township: 10, period: day, scope: all}
 # 农户申报（网页 /apply）：不写这一行就不开通。全县一天最多发 codes_per_day 条验证码（每条至多再跟一条回执）、
 # answers_per_day 条求助的答复；用完了照样收下，只是不发短信。一个网络地址一天能报 per_network 次。
-# 过了 accept_days 个工作日乡镇还没有受理，就同时提醒县里
-applications: {codes_per_day: 100, answers_per_day: 100, per_network: 30, accept_days: 2}
+applications: {codes_per_day: 100, answers_per_day: 100, per_network: 30}
 # 静默（shouwang silence）：一次最多静默多大一份农户，最长多少天
 silence: {share: 0.1, longest: 90d}
 # 改规则：生效前先试算。新增预警和升级的户、新开的个案、新列的任务，有一样超过这里的数，就先不生效，旧规则照用，

@@ -34,7 +34,7 @@ routes:
 # 哪些户必须有帮扶责任人：没有的每天查一次，列在 shouwang household list --unowned
 needs_owner: hh.kind != "none"
 
-# 手机号连续几次送不到（空号、停机、网关拒收）就算失效：同时通知下一个人，周一列给县里
+# 手机号连续几次送不到（空号、停机、网关拒收）就算失效：同时通知下一个人，列入县里的待办
 bad_number_after: 3
 
 # channels：短信按这个顺序试，名字是配置里的网关；不写就只有 sms。前一个发送失败，或 minutes 分钟内没有送达回执，

@@ -7,6 +7,7 @@
 #include <shouwang/api/daemon.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/outside_queues.h>
 
 /* A table of named allowances (rate.c). A zeroed struct is an empty table. */
 struct sw_allowances {
@@ -41,6 +42,10 @@ struct sw_calls {
     struct sw_buf records;
     ev_timer flush;
     struct sw_uploads *uploads; /* the files that are being imported, or were recently */
+    /* the timer of queues.c, and the time of the reminders for which it has last counted */
+    ev_timer queues;
+    sw_time queues_counted_for;
+    struct sw_outside_counts queue_counts; /* for the children of operations with `counts_queues` */
     bool is_stopping;
 };
 
@@ -104,6 +109,8 @@ enum sw_status sw_call_openapi(struct sw_call *call);
 void sw_openapi_print(const struct sw_json *document, FILE *out);
 /* Returns whether the daemon accepts connections on its control socket. If not, *err says why. */
 bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err);
+/* Returns the daemon's read-only database connection, or NULL with *err set. */
+struct sw_query *sw_api_database(struct sw_api *api, struct sw_err *err);
 /* Frees the memory of a table of allowances. */
 void sw_allowances_free(struct sw_allowances *table);
 /* Returns the JSON text of a CloudEvent from the call's caller, and stores its id in *id unless
@@ -139,6 +146,14 @@ bool sw_audit_queue_is_live(const struct sw_api *api, sw_time *now);
 void sw_audit_queue_start(struct sw_api *api);
 /* Stops submitting records, and moves the remaining ones to the file. */
 void sw_audit_queue_stop(struct sw_api *api);
+
+/* ---- queues.c ----------------------------------------------------------------------------- */
+
+/* Counts the queues outside the engine. If the database cannot be read, its queues keep the counts
+ * that the engine has. */
+struct sw_outside_counts sw_queues_count(struct sw_api *api);
+/* Starts the timer that reports those counts to the engine. */
+void sw_queues_start(struct sw_api *api);
 
 /* ---- export.c ----------------------------------------------------------------------------- */
 

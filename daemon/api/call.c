@@ -120,28 +120,42 @@ const struct sw_ruleset *sw_call_valid_rules(struct sw_call *call)
     return rules;
 }
 
+static struct sw_query *open_database(const struct sw_config *config, struct sw_err *err)
+{
+    struct sw_query *query;
+
+    if (sw_query_open(&query, config->database, err) != SW_OK)
+        return NULL;
+    sw_query_key_file(query, config->key_file);
+    return query;
+}
+
+struct sw_query *sw_api_database(struct sw_api *api, struct sw_err *err)
+{
+    struct sw_calls *calls = api->calls;
+
+    /* Limit each query to one second, so that a slow disk cannot block the event loop. */
+    if (calls->query == NULL && (calls->query = open_database(api->config, err)) != NULL)
+        sw_query_limit(calls->query, SW_SECOND);
+    return calls->query;
+}
+
 struct sw_query *sw_call_database(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
-    struct sw_query **query = call->api != NULL ? &call->api->calls->query : &call->query;
     struct sw_err err;
 
     if (call->api != NULL && call->api->calls->is_stopping) {
         sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"));
         return NULL;
     }
-    if (config == NULL || *query != NULL)
-        return call->query = *query;
-    if (sw_query_open(query, config->database, &err) != SW_OK) {
+    if (call->api == NULL && (config == NULL || call->query != NULL))
+        return call->query;
+    call->query =
+        call->api != NULL ? sw_api_database(call->api, &err) : open_database(config, &err);
+    if (call->query == NULL)
         sw_call_error(call, &err);
-        return *query = NULL;
-    }
-    sw_query_key_file(*query, config->key_file);
-    /* In the daemon, limit each query to one second so that a slow disk cannot block the event
-     * loop. */
-    if (call->api != NULL)
-        sw_query_limit(*query, SW_SECOND);
-    return call->query = *query;
+    return call->query;
 }
 
 const struct sw_engine *sw_call_engine(struct sw_call *call)

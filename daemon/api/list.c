@@ -7,6 +7,8 @@ const struct sw_result *sw_call_result(struct sw_call *call)
         return &call->result;
     if (call->api != NULL || call->engine != NULL) {
         call->result = sw_result_open(sw_call_engine(call), sw_call_viewer(call), &call->w);
+        if (call->op->counts_queues && call->api != NULL)
+            sw_outside_counts_use(call->result.engine, &call->api->calls->queue_counts);
     } else {
         /* A local command that has needed no configuration so far must work without one. */
         call->result.rules = call->config == NULL ? NULL : sw_call_rules(call);

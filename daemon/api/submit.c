@@ -471,6 +471,7 @@ void sw_calls_start(struct sw_api *api)
     ev_timer_start(api->loop, &calls->indexer);
     sw_audit_queue_start(api);
     calls->uploads = sw_uploads_start(api);
+    sw_queues_start(api);
 }
 
 void sw_calls_follow_rebuild(struct sw_api *api)
@@ -491,6 +492,7 @@ void sw_calls_stop(struct sw_api *api)
     api->calls->is_stopping = true;
     ev_timer_stop(api->loop, &api->calls->full_disk);
     ev_timer_stop(api->loop, &api->calls->indexer);
+    ev_timer_stop(api->loop, &api->calls->queues);
     sw_audit_queue_stop(api);
     sw_children_fail(api->calls);
     sw_uploads_stop(api->calls->uploads);

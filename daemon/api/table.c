@@ -21,7 +21,6 @@
     NOUN(match)                                                                                    \
     NOUN(silence)                                                                                  \
     NOUN(storm)                                                                                    \
-    NOUN(warning)                                                                                  \
     NOUN(message)                                                                                  \
     NOUN(gateway)                                                                                  \
     NOUN(event)                                                                                    \

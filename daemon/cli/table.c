@@ -39,7 +39,6 @@ const struct cli_noun cli_nouns[] = {
 
     {"silence", N_("Periods in which chosen alerts are not sent"), N_("Alerting")},
     {"storm", N_("Floods of alerts that are held for a decision"), NULL},
-    {"warning", N_("Hazard warnings for areas"), NULL},
     {"message", N_("Outgoing text messages and webhooks"), NULL},
     {"gateway", N_("The services that carry messages"), NULL},
 

@@ -43,6 +43,8 @@ struct sw_author {
 /* The input that is being applied, and the modes that change how inputs are handled. Each copy of
  * the engine, such as the one for the shadow ruleset, has its own context. */
 struct sw_context {
+    /* In a view, the present sizes of the queues outside the engine; otherwise NULL. */
+    const struct sw_outside_counts *outside_counts;
     int64_t seq; /* the input's number in the log */
     /* When the current input arrived. While ticks catch up on missed time, the engine's `now` is
      * earlier than this. */

@@ -38,9 +38,8 @@ static const struct sw_member county_columns[] = {
     COUNTY("owners_counted", count_at, IS_TIME),
     COUNTY("owners_missing", ownerless, IS_INT),
     COUNTY("owners_changed", owners_changed, IS_INT),
-    COUNTY("phones_listed", phones_at, IS_TIME),
+    COUNTY("owners_missing_since", ownerless_since, IS_TIME),
     COUNTY("drill", drill_at, IS_TIME),
-    COUNTY("last_unhandled_reply", last_unhandled_reply, IS_INT),
     COUNTY("unstarted_case", unstarted_case, IS_INT),
     COUNTY("review_part", review_part, IS_INT),
     COUNTY("applications_at", applications_at, IS_TIME),
@@ -71,7 +70,6 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     sw_evaluator_county(e->evaluator, row, is_load);
     sw_cases_county(e->cases, row, is_load);
     sw_notify_copy_county_row(e->notify, row, is_load);
-    sw_replies_copy_county_row(e->replies, row, is_load);
     sw_submissions_copy_county_row(e->submissions, row, is_load);
 }
 
@@ -107,7 +105,6 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_STORM] = &sw_storm_table,
     [TABLE_SILENCE] = &sw_silence_table,
     [TABLE_PHONE] = &sw_phone_table,
-    [TABLE_UNHANDLED_REPLY] = &sw_unhandled_reply_table,
     [TABLE_FEED] = &sw_feed_table,
     [TABLE_VISITS] = &sw_visit_count_table,
     [TABLE_EDIT] = &sw_edit_table,
@@ -176,7 +173,6 @@ static void write_all(struct sw_engine *e)
         sw_case_score_table.persist(e, i);
     }
     sw_notify_persist_all(e);
-    sw_replies_persist_all(e);
     sw_submissions_persist_all(e);
     sw_feeds_persist_all(e);
     sw_reviews_persist_all(e);
@@ -244,7 +240,6 @@ void sw_engine_clear_decisions(struct sw_engine *e)
     sw_shadow_drop(e);
     sw_reviews_clear(e->reviews);
     sw_feeds_clear(e);
-    sw_replies_clear(e);
     sw_submissions_clear(e);
     sw_notify_clear(e);
     sw_cases_clear(e->cases);

@@ -80,17 +80,14 @@ static void put_header(const struct sw_ruleset *rules, char out[HEADER_SIZE])
     /* A hash of the struct sizes, which differs if another compiler pads the structs
      * differently. */
     uint32_t layout = 0;
-    const size_t sizes[] = {sizeof(struct sw_household),     sizeof(struct sw_area),
-                            sizeof(struct sw_assignment),    sizeof(struct sw_subject),
-                            sizeof(struct sw_case),          sizeof(struct sw_hit),
-                            sizeof(struct sw_cadre),         sizeof(struct sw_team),
-                            sizeof(struct sw_person),        sizeof(struct sw_feed_watch),
-                            sizeof(struct sw_pending_event), sizeof(struct sw_absence),
-                            sizeof(struct sw_sent),          sizeof(struct sw_notice),
-                            sizeof(struct sw_storm),         sizeof(struct sw_silence),
-                            sizeof(struct sw_full_list),     sizeof(struct sw_match),
-                            sizeof(struct sw_phone),         sizeof(struct sw_unhandled_reply),
-                            sizeof(struct sw_unconfirmed),   sizeof(struct sw_warning)};
+    const size_t sizes[] = {
+        sizeof(struct sw_household),  sizeof(struct sw_area),          sizeof(struct sw_assignment),
+        sizeof(struct sw_subject),    sizeof(struct sw_case),          sizeof(struct sw_hit),
+        sizeof(struct sw_cadre),      sizeof(struct sw_team),          sizeof(struct sw_person),
+        sizeof(struct sw_feed_watch), sizeof(struct sw_pending_event), sizeof(struct sw_absence),
+        sizeof(struct sw_sent),       sizeof(struct sw_notice),        sizeof(struct sw_storm),
+        sizeof(struct sw_silence),    sizeof(struct sw_full_list),     sizeof(struct sw_match),
+        sizeof(struct sw_phone),      sizeof(struct sw_unconfirmed),   sizeof(struct sw_warning)};
 
     for (size_t i = 0; i < SW_COUNTOF(sizes); i++)
         layout = layout * 131 + (uint32_t)sizes[i];

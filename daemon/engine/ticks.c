@@ -19,12 +19,6 @@ static void fire_case(struct sw_engine *e, uint32_t index)
     sw_clock_fire(e, index, sw_is_withheld(e, index));
 }
 
-static void fire_applications(struct sw_engine *e, uint32_t unused)
-{
-    (void)unused;
-    sw_applications_fire(e, sw_calls_for_help(e, SW_STR("")));
-}
-
 /* The handlers for each kind of timer. A queue entry fires only if `wanted` still returns its
  * instant, so a module moves or cancels a timer by changing the instant that it stores. */
 static const struct {
@@ -35,12 +29,11 @@ static const struct {
     [SW_TIMER_CASE] = {sw_clock_wanted, fire_case},
     [SW_TIMER_PEOPLE] = {sw_people_wanted, sw_people_fire},
     [SW_TIMER_NOTICE] = {sw_notice_wanted, sw_notice_fire},
-    [SW_TIMER_PHONES] = {sw_phones_wanted, sw_phones_fire},
     [SW_TIMER_STORMS] = {sw_storm_review_wanted, sw_storm_review_fire},
     [SW_TIMER_CHANNEL] = {sw_channel_wanted, sw_channel_fire},
     [SW_TIMER_DRILL] = {sw_drill_wanted, sw_drill_fire},
     [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
-    [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, fire_applications},
+    [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, sw_applications_fire},
     [SW_TIMER_REVIEWS] = {sw_reminders_wanted, sw_reminders_fire},
 };
 
@@ -146,7 +139,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     sw_reviews_pass_day(e);
     sw_drill_pass_day(e);
     sw_unhandled_pass_day(e);
-    sw_applications_pass_day(e, sw_calls_for_help(e, SW_STR("")));
+    sw_applications_pass_day(e);
     return true;
 }
 
@@ -381,8 +374,8 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
     if (timer->who >> 32 == SW_TIMER_CASE && which == index && !sw_is_withheld(e, index))
         return sw_clock_next_notice(e, index);
     if (timer->who >> 32 == SW_TIMER_STORMS && sw_is_held(e, index))
-        /* A storm holds back the case's alert, and this timer reminds the county to review that
-         * storm. */
+        /* A storm holds back the case's alert, and this timer begins a morning on which the storm
+         * is reviewed. */
         return timer->when;
     n = timer->who >> 32 == SW_TIMER_NOTICE ? sw_notice_get(e, which) : NULL;
     if (n == NULL || n->index != index ||

@@ -102,8 +102,6 @@ static const struct sw_key applications[] = {
      SW_INT(0, LIMIT_MAX), SW_INTO(sw_ruleset, sending.applications.answers_per_day), SW_MUST},
     {"per_network", N_("the applications that one network address may send in a day"),
      SW_INT(1, LIMIT_MAX), SW_INTO(sw_ruleset, sending.applications.per_network), SW_MUST},
-    {"accept_days", N_("the working days after which the county hears of a waiting application"),
-     SW_INT(1, 15), SW_INTO(sw_ruleset, sending.applications.accept_days), SW_MUST},
 };
 const struct sw_keys sw_applications_keys = {SW_TABLE("applications", applications)};
 

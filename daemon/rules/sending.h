@@ -64,7 +64,7 @@ struct sw_sending {
     uint8_t visit_scope; /* an enum sw_visit_scope */
     /* The limits on families' applications; all 0 if the county takes none. */
     struct {
-        int32_t codes_per_day, answers_per_day, per_network, accept_days;
+        int32_t codes_per_day, answers_per_day, per_network;
     } applications;
     double silence_share;
     int32_t silence_longest;
@@ -147,17 +147,13 @@ enum sw_template {
     TEXT_APPLICATION_HANDLED,
     TEXT_APPLICATION_CLOSED,
     TEXT_HELP_RECEIVED,
-    TEXT_APPLICATIONS_WAITING,
     TEXT_REVIEWS_WAITING,
     TEXT_REVIEW_DECLINED,
     TEXT_REVIEW_EXPIRED,
     TEXT_STORM_ALERT,
-    TEXT_STORM_REMINDER,
     TEXT_BACKLOG,
     TEXT_LONG_WAIT,
     TEXT_OWNERS_MISSING,
-    TEXT_PHONES_BAD,
-    TEXT_DEAD,
     TEXT_DRILL,
     TEXT_FEED_ALERT,
     TEXT_FEEDS_ALERT,

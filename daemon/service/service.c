@@ -512,9 +512,9 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
         sw_service_more_to_do(p);
         return false;
     }
-    dropped = sw_engine_replies(p->engine).dropped;
+    dropped = sw_engine_dropped_replies(p->engine);
     verdict = apply_offer(p, o, now, &refused);
-    if (dropped % 100 == 0 && sw_engine_replies(p->engine).dropped > dropped)
+    if (dropped % 100 == 0 && sw_engine_dropped_replies(p->engine) > dropped)
         sw_log(SW_LOG_WARN, "store", "the list of replies to read is full, one was dropped",
                "dropped=%llu", (unsigned long long)dropped + 1);
     if (verdict == SW_VERDICT_ACCEPTED) {

@@ -480,11 +480,14 @@ enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like,
 
 /* ---- rejected inputs, tasks and totals ---------------------------------------------------- */
 
-enum sw_code sw_query_refused_rows(struct sw_query *q, int64_t *n, struct sw_err *err)
+enum sw_code sw_query_open_refusals(struct sw_query *q, int64_t *rows, int64_t *events,
+                                    struct sw_err *err)
 {
-    struct sw_store_cursor u = sw_query_cursor(q, QUERY_REFUSED_ROWS);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_OPEN_REFUSALS);
+    const bool has_row = sw_cursor_next(&u);
 
-    *n = sw_cursor_next(&u) ? sw_get_int(&u) : 0;
+    *rows = has_row ? sw_get_int(&u) : 0;
+    *events = has_row ? sw_get_int(&u) : 0;
     return sw_cursor_end(&u, err);
 }
 

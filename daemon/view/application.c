@@ -166,18 +166,6 @@ static bool may_decide(const struct sw_engine *e, const struct sw_viewer *v,
     return (sw_viewer_permissions_in(e, v, sw_application_area(e, a)) & SW_PERMISSION_MANAGE) != 0;
 }
 
-uint32_t sw_applications_count(const struct sw_engine *e, const struct sw_viewer *v,
-                               const char *state)
-{
-    uint32_t n, count = 0;
-    const struct sw_application *all = sw_applications(e, &n);
-
-    for (uint32_t i = 0; i < n; i++)
-        count +=
-            strcmp(sw_application_states[all[i].state], state) == 0 && may_decide(e, v, &all[i]);
-    return count;
-}
-
 bool sw_application_is_visible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number)
 {
     const struct sw_application *a = sw_application_find(e, number);

@@ -1,6 +1,5 @@
 /* dead_letter.c - messages that no channel delivered and that still matter. Their owner is the head
- * of the county's team, who is reminded on Mondays. An item is the index of an unconfirmed message.
- */
+ * of the county's team. An item is the index of an unconfirmed message. */
 #include "engine/notify/notify.h"
 #include <shouwang/view/message.h>
 

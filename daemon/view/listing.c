@@ -338,15 +338,6 @@ enum sw_code sw_listing_run(struct sw_listing *l)
 
 /* ---- whole lists -------------------------------------------------------------------------- */
 
-uint32_t sw_resource_count(const struct sw_resource *r, const struct sw_engine *e)
-{
-    struct sw_listing l = {.resource = r, .out = sw_result_open(e, NULL, NULL)};
-
-    SW_ASSERT(sw_listing_run(&l) == SW_OK);
-    sw_result_close(&l.out);
-    return l.total;
-}
-
 const struct sw_json *sw_resource_read(const struct sw_resource *r, const struct sw_engine *e,
                                        struct sw_arena *arena)
 {

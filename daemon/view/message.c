@@ -22,7 +22,6 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"backlog", "存量预警"},
         {"long_wait", "排队过久"},
         {"owners", "责任人缺位"},
-        {"phones", "号码失效"},
         {"feed", "数据报警"},
         {"warning", "预警信号待核对"},
         {"question", "询问"},
@@ -35,7 +34,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"applicant", "给申报人"},
         {"reviews", "待办提醒"},
         {"review_ended", "未获批准"},
-        {"applications", "申报待受理"},
+        {"applications", "申报已办结"},
         {"introduction", "首次说明"},
     };
 

@@ -91,6 +91,9 @@ static void put_tuning(const struct sw_result *out, const struct sw_review_item 
              "HOUSEHOLD", .is_rare = true)                                                         \
     FIELD_IF(item->author.name != SW_NONE, "by", ACCOUNT, id_of(e, item->author), "提出人", "BY",  \
              .is_rare = true)                                                                      \
+    FIELD_IF(phone.n > 0, "phone", PHONE, phone, "手机号", "PHONE",                                \
+             "The sender of a text message.", .is_rare = true)                                     \
+    FIELD_IF(feed.n > 0, "feed", TEXT, feed, NULL)                                                 \
     FIELD("count", INTEGER, item->count, "数量", "COUNT", .is_wide = true)                         \
     FIELD("summary", TEXT, kind->describe(e, item), "内容", "SUMMARY")                             \
     FIELD_IF(item->text != NULL, "text", TEXT, sw_str(item->text), "说明", "TEXT",                 \
@@ -120,6 +123,9 @@ void sw_review_put(const struct sw_result *out, const struct sw_review_item *ite
     struct sw_engine *e = out->engine;
     const struct sw_review_kind *kind = sw_review_kind_of(item);
     const uint32_t area = sw_review_area(e, item);
+    const struct sw_json *details = sw_review_details(e, item->details);
+    const struct sw_str phone = sw_json_text(details, "phone");
+    const struct sw_str feed = sw_json_text(details, "feed");
     const bool awaits_approval = kind->approve != NULL && item->state == SW_REVIEW_WAITING;
 
     SW_PUT_FIELDS(out, REVIEW);

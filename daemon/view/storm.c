@@ -47,8 +47,8 @@ static uint32_t count_spared(const struct sw_storm_counts *counts)
     FIELD("usual_count", INTEGER, s->usual, "平常", "USUAL")                                       \
     FIELD("threshold_count", INTEGER, s->bound, NULL)                                              \
     FIELD("at", INSTANT, s->at, "始于", "SINCE")                                                   \
-    FIELD_IF(review != SW_TIME_NEVER, "review_at", INSTANT, review, "下次提醒、放出红色",          \
-             "NEXT REVIEW", .is_rare = true)                                                       \
+    FIELD_IF(review != SW_TIME_NEVER, "review_at", INSTANT, review, "下次放出红色", "NEXT REVIEW", \
+             .is_rare = true)                                                                      \
     FIELD_IF(s->ended != 0, "ended_at", INSTANT, s->ended, NULL)                                   \
     FIELD_IF(s->by != SW_NONE, "by", ACCOUNT, sw_registry_text(r, s->by), "操作人", "BY")          \
     FIELD_IF(s->reason != SW_NONE, "reason", TEXT, sw_registry_text(r, s->reason), "原因", "REASON")

@@ -236,9 +236,9 @@ static void put_county(struct page *p, const struct sw_engine *e)
     single(p, "shouwang_dead_letters", GAUGE, "Messages that no channel delivered.",
            (int64_t)sw_engine_dead_letters(e));
     single(p, "shouwang_replies_listed", GAUGE, "Unhandled replies, which a person has to read.",
-           (int64_t)sw_engine_replies(e).listed);
+           (int64_t)sw_engine_unhandled_replies(e));
     single(p, "shouwang_replies_dropped", COUNTER, "Unhandled replies dropped from a full list.",
-           (int64_t)sw_engine_replies(e).dropped);
+           (int64_t)sw_engine_dropped_replies(e));
 }
 
 static bool has_trouble(const struct sw_json *feed, enum sw_feed_trouble which)

@@ -55,9 +55,9 @@ like "$(cat "$work/body")" 没有经过手机验证 "a restart does not renew th
 
 url=$(in_url mo)
 curl -fs $(for n in {10..49}; do echo "$url?id=$n&from=136001360$n&text=%E6%B1%82%E5%8A%A9"; done) >/dev/null
-becomes 40 "40 calls for help are listed" db 'select count(*) from unhandled_reply'
+becomes 40 "40 calls for help are listed" db 'select count(*) from review_item'
 becomes 5 "and the configured number is answered" count 回电话
-like "$(shouwang reply list)" 13600136049 "the others can be called back too"
+like "$(shouwang review list)" 13600136049 "the others can be called back too"
 
 # ---- the real family -----------------------------------------------------------------------------
 is "$(listed unconfirmed '.items[] | select(.household.id == "H100422") | .application')" "$real" \

@@ -54,7 +54,7 @@ wait_for grep -q /as/team "$work/sink.jsonl"
 is "$(grep -cE '张三|~[a-p]{24}' <(grep /as/team "$work/sink.jsonl"))" 0 "a group gets neither names nor pseudonyms"
 like "$(cat "$work/sink.jsonl")" 13800138001 "a text goes to the real number"
 call_in mo "id=m1&from=%2B8613912345678&text=%E6%B1%82%E5%8A%A9"
-like "$(shouwang reply list)" 13912345678 "a stranger can be called back"
+like "$(shouwang review list)" 13912345678 "a stranger can be called back"
 
 # A message about several families is part of each one's record, but shows only that family's name.
 for h in 1 2; do
@@ -91,7 +91,7 @@ event p1 registry.household household/H100422 "{\"name\":\"$stolen\",\"address\"
 curl -s -o /dev/null -G "$(in_url mo)" -d id=m2 -d from=13800138001 --data-urlencode "text=100 1 $stolen"
 page C3 /api/v1/silence/add "area=610999101201&until=2026-11-24&reason=$(jq -rn --arg t "$stolen" '$t | @uri')" >/dev/null
 shown=$(shouwang household list --format json | jq -c '.items[] | select(.household.id == "H100422")'
-    shouwang reply list; shouwang case show 100; shouwang silence list; cat "$work/sink.jsonl")
+    shouwang review list; shouwang case show 100; shouwang silence list; cat "$work/sink.jsonl")
 like "$shown" "${stolen:5:24}" "a pasted pseudonym is kept as text"
 is "$(grep -c 司马远山 <<<"$shown")" 0 "and never becomes the name"
 

@@ -118,11 +118,14 @@ before_application_dismiss() {
     curl -s -o /dev/null -d 'village=610999101201&name=乱填的&kind=ill' "http://127.0.0.1:$pages_port/apply"
 }
 before_application_erase() { use_newest_application; }
-before_reply_list() {
-    call_in mo "id=r1&from=13900139001&text=$(jq -rn '"请问低保怎么办" | @uri')"
-    call_in mo "id=r2&from=13900139002&text=$(jq -rn '"家里没钱看病，求助" | @uri')"
-    wait_for has_rows 2 reply list
+use_call_for_help() { # use_call_for_help DIGIT: makes the example's item a call from a new number
+    call_in mo "id=r$1&from=1390013900$1&text=$(jq -rn '"家里没钱看病，求助" | @uri')"
+    wait_for has_rows 1 review list --kind help
+    example=$(shouwang review list --kind help --format json | jq '.items[0].review')${example:1}
 }
+before_reply_assign() { use_call_for_help 1; }
+before_review_show() { use_call_for_help 2; }
+before_review_close() { use_call_for_help 2; }
 propose() { # propose DIGIT: sends a new phone from the inbox, and makes that the example's item
     local list=$'id,name,phone\n'"C9,钱进,1390013903$1"
     control -o /dev/null http://localhost/api/v1/upload/send -d "$(jq -Rsc --arg key "p$1" \
@@ -140,13 +143,9 @@ before_storm_list() { # a threshold of 20000 is mistyped
 }
 # The backlog takes a number too, so the first storm need not be number 1.
 use_storm_number() { example=${example/1/$(shouwang storm list --format json | jq -r '.items[0].storm')}; }
-before_storm_preview() { use_storm_number; }
 before_storm_discard() { use_storm_number; }
 before_storm_undo() { use_storm_number; }
 before_storm_release() { use_storm_number; }
-before_warning_list() {
-    event warning hazard.warning area/610999101201 '{"kind":"other","level":"red","until":"2026-11-24"}' | publish
-}
 make_dead_letter() { # the gateway reports that the newest message has failed
     wait_for is_sent
     call_in dlr "id=$(shouwang message list --case 100 --format json | jq -r '.items[0].id')&type=2"

@@ -112,11 +112,11 @@ echo "<a xmlns:p='$(printf %0100000d 0)' $(seq -f "p:a%g=''" 3000)/>" | cap >/de
 ok $(($(peak) - before > 100)) "a long namespace is not copied for each attribute"
 like "$(cap <<<"${first//Extreme/Unknown}")" '400 CAP: <severity> must be Extreme|Severe|Moderate|Minor, not "Unknown"' "a word that means nothing"
 is "$(alert 08 Update "" "$(info Minor 610999)" | cap)" "202 2" "an Update of nothing counts"
-to_review() { items warning list | jq -r '[.warning, .kind.name] | join(":")' | xargs; }
-is "$(to_review)" "2:unmatched 1:unmatched" "and is listed, like the Cancel that came too early"
-shouwang warning close 1 --by 李主任 --reason 问过气象台 2>>"$work/publish.log"
-is "$(to_review)" 2:unmatched "until somebody has reviewed it"
-is "$(alert 10 Cancel 08 | cap yibao) $(to_review)" "403 0 2:unmatched" "a department without weather cancels nothing"
+to_review() { items review list --kind warning | jq -r 'select(.summary | test("对不上")) | .review' | xargs; }
+is "$(to_review)" "1 2" "and is listed, like the Cancel that came too early"
+shouwang review close 1 --by 李主任 --reason 问过气象台 2>>"$work/publish.log"
+is "$(to_review)" 2 "until somebody has reviewed it"
+is "$(alert 10 Cancel 08 | cap yibao) $(to_review)" "403 0 2" "a department without weather cancels nothing"
 like "$(cap <<<"${first/<alert/<!DOCTYPE a [<!ENTITY x SYSTEM 'file:///etc/passwd'>]><alert}")" "400 XML, line 1: a DOCTYPE" "no entities"
 like "$(shouwang event show "$(items event rejected --feed 气象局 --limit 1 | jq .number)" --format json)" "<msgType>Alert" "a refused alert is kept"
 

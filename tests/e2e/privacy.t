@@ -131,8 +131,8 @@ is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the database and its WAL"
 ok "$(($(grep -c 'id~[a-p]*~' "$work/dump.txt") == 0))" "but tokens are"
 
 token=$(shouwang token create other-system --area 610999000000 --days 1 --allow queries --allow 'event rejected' --allow 'event pending' \
-    --allow 'reply list' 2>"$work/token.log" | grep -o 'sw[a-z]*_[^ ]*' | head -1)
-for list in 'event/rejected?limit=10000' event/pending 'case/list?all=true' reply/list; do
+    --allow 'review list' 2>"$work/token.log" | grep -o 'sw[a-z]*_[^ ]*' | head -1)
+for list in 'event/rejected?limit=10000' event/pending 'case/list?all=true' review/list; do
     curl -s -o "$work/list-${list/\//-}" -w '%{http_code} ' -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/$list"
 done >"$work/statuses"
 is "$(cat "$work/statuses")$(none_in "$work"/list-*)" "200 200 200 200 0" "nothing in the lists that a token gets"

@@ -47,19 +47,19 @@ is "$(grep '^visit.result' "$work/heard" | cut -f2 | jq -c '[.subject, .data.cas
     '["household/H100421",100,"needs_help","visited"]' "of whom, and what"
 is "$(inbox 13900000000)" "" "a stranger gets no answer"
 "$kannel" reply "$work/kannel" 13900000001 "家里没钱看病，求助"
-listed() { items reply list | jq -r '.reply, .kind.name, .phone, .text' | paste -sd' '; }
+listed() { items review list | jq -r '.review, .kind.name, .phone, .text' | paste -sd' '; }
 asked() { listed | grep -q help; }
 wait_for asked
-is "$(items reply list | jq -r 'select(.kind.name == "help") | .phone + " " + .text')" \
+is "$(items review list | jq -r 'select(.kind.name == "help") | .phone + " " + .text')" \
     "13900000001 家里没钱看病，求助" "the county reads who asks for help"
 inputs=$(db "select count(*) from event where body like '%H100421%'")
 shouwang reply assign 999 H100421 --by 李主任 2>/dev/null
 is "$? $(db "select count(*) from event where body like '%H100421%'")" "1 $inputs" "placing a reply that is not listed changes nothing"
-shouwang reply assign "$(items reply list | jq -r 'select(.kind.name == "help") | .reply')" H100421 \
+shouwang reply assign "$(items review list | jq -r 'select(.kind.name == "help") | .review')" H100421 \
     --by 李主任 --kind ill
 is $? 0 "and makes it the household's own report"
 is "$(db "select actor from step where kind = 'reported'")" 李主任 "whose case records who did that"
-is "$(items reply list | jq -r .kind.name)" stranger "which needs nobody any more"
+is "$(items review list | jq -r 'select(.phone) | .kind.name')" stranger "which needs nobody any more"
 becomes 0 "no message is left over" \
     db "select count(*) from message where gateway = 'sms' and (status is null or status not in ('delivered','accepted'))"
 ! grep -q -E '1380013800[0-9]|张三|self_paid' "$work/daemon.log"

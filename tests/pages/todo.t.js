@@ -46,7 +46,7 @@ await test('an approval waits for one level at a time, and never for the person 
 await test('township, 评议 审核 审定: from the first screen to the approval', async () => {
   await page.goto('/');
   for (const label of ['待我审批', '红色预警待核查', '逾期未办']) await tile(page, 1, label).waitFor();
-  assert.doesNotMatch(await page.innerText('main'), /来信待处理/);
+  assert.doesNotMatch(await page.innerText('main'), /无法识别的短信/);
   await inspect(page, 'todo-town', [360, 1440]);
   await tap(page.getByLabel('待我审批'), applied);
   await sees(page.locator('[aria-current=step]'), '评议审批');
@@ -101,9 +101,9 @@ await test("the county also sees unhandled replies and imports; another township
   county.write('医保局.csv', '结算单号,身份证号,结算日期,医疗类别,个人负担\nJS1,11010519491231002X,2026-10-20,普通住院,12x\nJS2,11010519491231002X,2026-10-20,普通住院,12\n');
   for (const option of [[], ['--dry-run']]) await county.tool('event', 'import', ...option, `${county.work}/医保局.csv`).catch(() => 'one row is refused');
   const office = await visit(county, 'county', '/workbench', { width: 1440 });
-  await tile(office, 1, '来信待处理').waitFor();
+  await tile(office, 1, '表格没有导入').waitFor();
   await tile(office, 1, '待我审批').waitFor();
-  for (const label of ['表格等待确认导入', '没收下的行待更正']) await office.getByRole('link', { name: RegExp(`^${label} ?1$`) }).waitFor();
+  for (const label of ['无法识别的短信', '没收下的行']) await office.getByRole('link', { name: RegExp(`^${label} ?1$`) }).waitFor();
   await tap(office, '先办最急的：红色预警待核查');
   await sees(office, '共1条');
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);

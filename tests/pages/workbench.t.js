@@ -230,7 +230,7 @@ await test('a message that did not arrive is sent again', async () => {
   const number = await county.collapse('H1058');
   await until('a dead letter', async () => (await county.tool('message', 'dead')).includes('程敬堂'));
   county.refused = 'nobody';
-  await open('messages');
+  await open('reviews');
   await inspect(page, 'dead', [360, 1440]);
   await say(row(number), '重发', '交了话费');
   await until('the text', () => county.texts.some(t => t.to.endsWith(phoneOf('colleague')) && t.text.includes(number)));
@@ -240,12 +240,12 @@ await test('a red warning of an unknown kind is shown until somebody has reviewe
   await county.publish(['hazard.warning', `area/${VILLAGE}`, { kind: 'other', level: 'red', until: '2099-01-01' }]);
   await page.reload();
   await open('todo');
-  await sees(page, '预警信号待核对');
-  await open('feeds');
+  await sees(page, '灾害预警信号');
+  await open('reviews');
   await sees(row('灾害预警信号(其他,红色)'), '石桥村');
-  await say(row('灾害预警信号(其他,红色)'), '核对过了', '已电话通知村里');
+  await say(row('灾害预警信号(其他,红色)'), '办结', '已电话通知村里');
   await sees(page, '办好了1件');
-  assert.doesNotMatch(await county.tool('warning', 'list'), /石桥村/);
+  assert.doesNotMatch(await county.tool('review', 'list'), /灾种不明/);
 });
 
 await test('departments, messages, the report, who looked', async () => {
@@ -253,7 +253,7 @@ await test('departments, messages, the report, who looked', async () => {
   await county.reply('colleague', '路断了车进不去咋个整');
   await open('applications');
   await open('household/H1000');
-  for (const name of ['messages', 'opinions', 'feeds']) {
+  for (const name of ['reviews', 'messages', 'opinions', 'feeds']) {
     await open(name);
     await inspect(page, name);
   }
@@ -264,8 +264,8 @@ await test('departments, messages, the report, who looked', async () => {
   await inspect(auditor, 'audit');
   await auditor.context().close();
   assert.ok((await saved('导出全部没收下的')).length > (await saved('导出')).length);
-  await open('messages');
-  await say(row('路断了'), '办完了', '已回电话');
+  await open('reviews');
+  await say(row('路断了'), '办结', '已回电话');
   await sees(page, '办好了1件');
 });
 

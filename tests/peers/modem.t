@@ -45,6 +45,6 @@ write +8613800138001 "1 需要帮扶"
 becomes visited "a reply moves the case" db "select state from cases where number = 100"
 long="求助 \$(id) & \"$(printf '家里没钱看病%.0s' {1..13})完"
 write +8613900000001 "$long"
-unhandled() { items reply list | jq -r .text; }
+unhandled() { items review list | jq -r '.text // empty'; }
 becomes "$long" "one of two segments arrives whole" unhandled
 done_testing

@@ -27,10 +27,9 @@
 #include <shouwang/view/household.h>
 #include <shouwang/view/match.h>
 #include <shouwang/view/message.h>
-#include <shouwang/view/reply.h>
+#include <shouwang/view/review.h>
 #include <shouwang/view/staff.h>
 #include <shouwang/view/storm.h>
-#include <shouwang/view/warning.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -962,7 +961,7 @@ static bool is_introduction(const struct sent *s)
  * introductions, reminders, confirmations and end notices. */
 static bool is_counted(const struct sent *s, int kind)
 {
-    if (is_introduction(s))
+    if (is_introduction(s) || strcmp(s->kind, "reviews") == 0)
         return false;
     if (strcmp(s->kind, "ended") == 0 || kind == 3)
         return strcmp(s->kind, "ended") == 0 && kind == 3;
@@ -1309,9 +1308,9 @@ static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* Checks a line "expect LIST N [TEXT]": the resource has N items, as does the engine's `count`, and
- * their JSON without quotes contains the text. */
-static bool has_items(struct play *p, const struct sw_resource *r, uint64_t count,
+/* Checks a line "expect LIST N [TEXT]": the resource has N items, and their JSON without quotes
+ * contains the text. If `kinds` is set, only waiting items of those blank-separated kinds count. */
+static bool has_items(struct play *p, const struct sw_resource *r, const char *kinds,
                       struct sw_str *word, size_t n)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
@@ -1320,13 +1319,21 @@ static bool has_items(struct play *p, const struct sw_resource *r, uint64_t coun
     struct sw_buf json = {0};
     struct sw_buf text = {0};
     struct sw_str rest, piece;
-    int64_t want;
+    int64_t want, count = 0;
     bool good;
 
-    sw_jw_value(&(struct sw_jw){.out = &json}, items);
+    for (const struct sw_json *v = items->first; v != NULL; v = v->next) {
+        const struct sw_str kind = sw_json_text(sw_json_get(v, "kind"), "name");
+
+        if (kinds != NULL && (memmem(kinds, strlen(kinds), kind.p, kind.n) == NULL ||
+                              sw_json_get(v, "ended_at") != NULL))
+            continue;
+        sw_jw_value(&(struct sw_jw){.out = &json}, v);
+        count++;
+    }
     for (rest = sw_buf_move(&json, &arena); sw_str_split(&rest, '"', &piece);)
         sw_buf_str(&text, sw_directory_reveal(sw_engine_directory(e), SW_SHOWN_ALL, piece, &arena));
-    good = sw_str_int(word[2], &want) && items->count == want && items->count == count &&
+    good = sw_str_int(word[2], &want) && count == want &&
            (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
     if (!good)
         note("%.2000s", text.p);
@@ -1335,26 +1342,32 @@ static bool has_items(struct play *p, const struct sw_resource *r, uint64_t coun
     return good;
 }
 
+static bool is_number(struct sw_str word, uint64_t n)
+{
+    int64_t value;
+
+    return sw_str_int(word, &value) && (uint64_t)value == n;
+}
+
 /* expect warnings N [TEXT]: N warnings wait for review, and their list contains the text */
 static bool expect_warnings(struct play *p, struct sw_str *word, size_t n)
 {
-    return has_items(p, &sw_warning_resource,
-                     sw_resource_count(&sw_warning_resource, sw_service_engine(p->service)), word,
-                     n);
+    return has_items(p, &sw_review_resource, "warning", word, n);
 }
 
 /* expect dead N [TEXT]: there are N dead letters, and their list contains the text */
 static bool expect_dead(struct play *p, struct sw_str *word, size_t n)
 {
-    return has_items(p, &sw_dead_letter_resource,
-                     sw_engine_dead_letters(sw_service_engine(p->service)), word, n);
+    return has_items(p, &sw_dead_letter_resource, NULL, word, n) &&
+           is_number(word[2], sw_engine_dead_letters(sw_service_engine(p->service)));
 }
 
 /* expect listed N [TEXT]: there are N unhandled replies, and their list contains the text */
 static bool expect_listed(struct play *p, struct sw_str *word, size_t n)
 {
-    return has_items(p, &sw_reply_resource, sw_engine_replies(sw_service_engine(p->service)).listed,
-                     word, n);
+    return has_items(p, &sw_review_resource, "help objection report lead unclear refused stranger",
+                     word, n) &&
+           is_number(word[2], sw_engine_unhandled_replies(sw_service_engine(p->service)));
 }
 
 /* expect phones C1 C2 | expect phones none: exactly these cadres are unreachable by phone */

@@ -680,7 +680,8 @@ static void lower_by_facts(struct generator *g)
     if (route == 1)
         emit(g, "event correction.add household/H%u by=X1 reason=入户 income_12m=900000\n", h);
     if (route == 2)
-        emit(g, "as account/X1 event medical.refund H%u person=P%u payer=relief amount=90000\n", h, h);
+        emit(g, "as account/X1 event medical.refund H%u person=P%u payer=relief amount=90000\n", h,
+             h);
     if (!one_in(g, 3))
         emit(g, "review %s by=%s reason=已核对\n", one_in(g, 3) ? "decline" : "approve", by);
 }
@@ -753,12 +754,12 @@ static void follow_application(struct generator *g)
 
 static void handle_listed_reply(struct generator *g)
 {
-    uint32_t newest = engine(g)->replies->last_number;
+    uint32_t newest = engine(g)->reviews->last_number;
 
     if (newest > 0 && one_in(g, 2))
-        emit(g, "event reply.done reply/%u by=X1 reason=已回电\n", newest);
+        emit(g, "event review.close review/%u by=X1 reason=已回电\n", newest);
     else if (newest > 0)
-        emit(g, "event reply.place reply/%u household=H%u by=X1 reason=已核对\n", newest,
+        emit(g, "event reply.place review/%u household=H%u by=X1 reason=已核对\n", newest,
              any_household(g));
 }
 
@@ -977,6 +978,7 @@ static void report_backup_trouble(struct generator *g)
     static const char *const troubles[] = {"failed", "stale", "offsite", "marks"};
 
     emit(g, "event backup.trouble backup/county by=shouwang reason=%s\n", PICK(g, troubles));
+    emit(g, "event queues.counted queues/county upload=%u\n", sw_case_count(engine(g)) % 3);
 }
 
 /* Rotates the key. In a third of the cases the power fails meanwhile. */

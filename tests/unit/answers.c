@@ -358,9 +358,9 @@ static bool is_kept_from_case(const struct saved_snapshot *from, struct county *
     c->e = sw_engine_load((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules), &seq, get_snapshot,
                           &kept, &err);
     SW_ASSERT(c->e != NULL);
-    listed = sw_engine_replies(c->e).listed;
+    listed = sw_engine_unhandled_replies(c->e);
     reply(c, text);
-    good = steps_on_case(c) == 0 && sw_engine_replies(c->e).listed == listed + 1;
+    good = steps_on_case(c) == 0 && sw_engine_unhandled_replies(c->e) == listed + 1;
     for (size_t i = 0; i < SW_COUNTOF(then); i++) {
         reply(c, sw_str(then[i]));
         good = good && steps_on_case(c) == 0;

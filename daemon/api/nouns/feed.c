@@ -189,6 +189,7 @@ const struct sw_operation sw_feed_operations[] = {
         .args = SW_ARGS(FEED),
         .example = "残联 --format csv",
         .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_PERMISSION_RESOLVE,
         .handler = feed_compare,
         .audit = "list/differences",
         .resource = &sw_difference_resource,

@@ -1,11 +1,16 @@
-/* reply.c - operations on unhandled replies: text messages that a person has to read. */
+/* reply.c - records hardship that was reported in a text message or by telephone. */
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
 #include <shouwang/model/registry.h>
-#include <shouwang/view/reply.h>
+#include <shouwang/view/review.h>
 
 static enum sw_status reply_assign(struct sw_call *call)
 {
+    const struct sw_engine *e = sw_call_engine(call);
+    const struct sw_review_item *item = sw_review_find(e, sw_arg_number(call, "review", 0));
+
+    if (item == NULL || !sw_review_is_visible(e, sw_call_viewer(call), item))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no such review item"));
     /* If the clerk gives no reason for assigning the reply to a household, record a Chinese default
      * that means "found out which household it is". */
     if (sw_arg(call, "reason").n == 0)
@@ -44,31 +49,9 @@ static enum sw_status reply_record(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-#define REPLY SW_ARG_NUMERIC_ID("reply", "REPLY", N_("the reply's number in `reply list`"))
+#define REPLY SW_ARG_NUMERIC_ID("review", "NUMBER", N_("the reply's number in `review list`"))
 
 const struct sw_operation sw_reply_operations[] = {
-    {
-        .name = "reply list",
-        .summary = N_("List the text messages that a person has to read, newest first"),
-        .details = N_("These are replies that were not understood or were refused, messages from "
-                      "unknown numbers, and requests for help."),
-        .example = "",
-        .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_PERMISSION_RESOLVE,
-        .audit = "list/replies",
-        .handler = sw_call_list,
-        .resource = &sw_reply_resource,
-    },
-    {
-        .name = "reply close",
-        .summary = N_("Record that a listed reply was answered"),
-        .args = SW_ARGS(REPLY, SW_ARGS_SIGNED),
-        .example = "1 --by 王芳 --reason 已电话答复",
-        .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
-        .handler = sw_call_event_command,
-        .event = "reply.done",
-    },
     {
         .name = "reply assign",
         .summary = N_("Record a listed reply as a report about a household"),
@@ -80,7 +63,9 @@ const struct sw_operation sw_reply_operations[] = {
                         SW_ARG_BY(true), SW_ARG_REASON(false)),
         .example = "2 H100421 --by 王芳",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
+        .permission = SW_PERMISSION_MANAGE,
+        .scope = "household",
+        .refuses_tokens = true,
         .handler = reply_assign,
         .event = "reply.place",
     },

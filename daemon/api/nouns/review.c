@@ -58,6 +58,10 @@ static enum sw_status review_decide(struct sw_call *call)
     return sw_call_event_command(call);
 }
 
+/* Either permission is enough. The second makes a token need the operation by name, because items
+ * have phone numbers and free text. */
+#define READERS (SW_PERMISSION_WORKBENCH | SW_PERMISSION_RESOLVE)
+
 #define REVIEW SW_ARG_NUMERIC_ID("review", "REVIEW", N_("the item's number in `review list`"))
 
 const struct sw_operation sw_review_operations[] = {
@@ -69,9 +73,10 @@ const struct sw_operation sw_review_operations[] = {
                       "commands."),
         .example = "",
         .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_PERMISSION_WORKBENCH,
+        .permission = READERS,
         .filters_by_area = true,
         .audit = "list/reviews",
+        .counts_queues = true,
         .handler = sw_call_list,
         .resource = &sw_review_resource,
     },
@@ -80,7 +85,7 @@ const struct sw_operation sw_review_operations[] = {
         .summary = N_("Show a review item with the families or changes that it lists"),
         .args = SW_ARGS(REVIEW),
         .example = "1",
-        .permission = SW_PERMISSION_WORKBENCH,
+        .permission = READERS,
         .filters_by_area = true,
         .audit = "list/reviews",
         .handler = review_show,

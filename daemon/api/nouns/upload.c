@@ -270,7 +270,7 @@ static enum sw_status upload_cancel(struct sw_call *call)
     if (job->state == SW_UPLOAD_APPLYING || job->state == SW_UPLOAD_DONE)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("rows of this file are stored already; retract the import instead"));
-    if (job->state < SW_UPLOAD_DONE)
+    if (job->state != SW_UPLOAD_CANCELLED)
         sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_CANCELLED);
     return sw_upload_answer(call, job, false);
 }

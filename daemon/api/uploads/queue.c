@@ -80,7 +80,7 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
     if (state == SW_UPLOAD_CANCELLED) {
         sw_sealed_delete(all, job->id, SW_PART_FILE);
         job->has_file = false;
-        job->refusals = job->changes = SW_STR("");
+        job->refusals = job->changes = job->error = job->sample = SW_STR("");
         /* Release the key of a file that never arrived, so that its sender can start again. */
         if (job->received < job->size)
             job->key = SW_STR("");

@@ -476,6 +476,7 @@ static void describe_move(struct sw_engine *e, uint32_t index, const struct sw_a
     change->move = &l->move[state][event];
     change->reason = sw_arena_str(&e->ctx.fx->arena,
                                   a->reason_digit > 0 ? l->reason[a->reason_digit] : a->reason);
+    change->by = a->by;
     change->is_help = event == ON_HELPED || change->move->action == DO_MEASURE;
     change->is_declined = event == ON_DISAGREED && leads_to_monitoring(l, state) &&
                           !leads_to_monitoring(l, change->move->next);

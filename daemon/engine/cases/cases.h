@@ -171,6 +171,7 @@ struct sw_change {
     /* The last transition that a person caused, or NULL, and the reason that the person gave. */
     const struct sw_workflow_move *move;
     struct sw_str reason;
+    uint32_t by;      /* that person */
     bool is_help;     /* that transition recorded help */
     bool is_declined; /* it turned down the household's entry into monitoring */
 };
@@ -264,8 +265,7 @@ enum sw_notice_kind {
     NOTICE_BACKLOG,
     NOTICE_LONG_WAIT, /* a report of red cases that have waited long for the visit budget */
     NOTICE_OWNERS,
-    NOTICE_PHONES,
-    NOTICE_APPLICATIONS, /* a reminder of families' applications that wait for an office */
+    NOTICE_APPLICATIONS, /* asks a cadre to speak to a family whose application was closed */
     NOTICE_FEED,
     NOTICE_REVIEWS,      /* the daily reminder of review items */
     NOTICE_REVIEW_ENDED, /* to the author of a proposal that was declined or has expired */

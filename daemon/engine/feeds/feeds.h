@@ -258,19 +258,6 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
 
 /* ---- warnings.c --------------------------------------------------------------------------- */
 
-/* The reason why a person has to review a hazard warning. */
-enum sw_warning_why {
-    /* a person must review the hazard warning because it has one of the values that schema.yaml
-     * lists under `review:` for its event type */
-    WARNING_REVIEW,
-    /* a person must review the hazard warning because it updates or cancels an earlier one that is
-     * not on record */
-    WARNING_UNKNOWN,
-    /* a person must review the hazard warning because it updates or cancels an earlier one, and its
-     * reference fits several */
-    WARNING_AMBIGUOUS
-};
-
 /* A hazard warning that arrived recently. */
 struct sw_warning {
     /* Three hashes that identify this hazard warning, each of which includes its source. `key`
@@ -278,34 +265,17 @@ struct sw_warning {
      * `identifier` only the identifier without punctuation. A later update finds the warning by one
      * of the last two. */
     uint64_t key, full, identifier;
-    sw_time at;
     sw_day day;
-    /* the number by which commands refer to the warning (warning/N); 0 if it needs no review */
-    uint32_t number;
-    /* for a warning that needs a review, the index of the first area that it covers, and the number
-     * of areas */
-    uint32_t area, areas;
-    uint8_t why; /* why a person has to review the warning (enum sw_warning_why) */
-    bool is_done;
     char name[SW_WARNING_LETTERS + 1];
-    char feed[64];
-    char text[192];
 };
 
-/* Returns the number of hazard warnings on record. */
-uint32_t sw_n_warnings(const struct sw_engine *e);
-/* Returns warning `i`, counting from the oldest. The pointer is valid until the next input. */
-const struct sw_warning *sw_warning_get(const struct sw_engine *e, uint32_t i);
 /* Remembers a stored event about an area if it belongs to a hazard warning. If the event needs a
  * review, it is listed and the county is notified. */
 void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
                         const struct sw_event *ev);
 /* Applies SW_WARNING_UNMATCHED, which lists for review an update that fits no single hazard
- * warning, or SW_WARNING_DONE, which takes a reviewed warning off that list. Refuses an unknown
- * feed or a warning that is not listed. */
+ * warning. Refuses an unknown feed. */
 enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Checks whether the warning still waits for a review. Warnings leave the list after 90 days. */
-bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w);
 
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 

@@ -101,7 +101,6 @@ struct sw_feeds {
     struct sw_imports imports;
 
     SW_ROWS(struct sw_warning) warnings; /* the recent hazard warnings, the oldest first */
-    uint32_t last_warning; /* the highest number given to a warning on the review list */
 };
 
 /* ---- batches.c ---------------------------------------------------------------------------- */

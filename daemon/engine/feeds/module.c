@@ -85,7 +85,6 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
     WALK_ROWS(w, m->imports.change);
     WALK_FIELD(w, m->imports.retraction);
     WALK_ROWS(w, m->warnings);
-    WALK_FIELD(w, m->last_warning);
 }
 
 static void fold_imports(uint64_t *digest, const struct sw_registry *r, const struct sw_imports *m)
@@ -186,14 +185,4 @@ uint32_t sw_n_imports(const struct sw_engine *e)
 const struct sw_import *sw_import_get(const struct sw_engine *e, uint32_t i)
 {
     return &e->feeds->imports.file.at[i];
-}
-
-uint32_t sw_n_warnings(const struct sw_engine *e)
-{
-    return e->feeds->warnings.n;
-}
-
-const struct sw_warning *sw_warning_get(const struct sw_engine *e, uint32_t i)
-{
-    return &e->feeds->warnings.at[i];
 }

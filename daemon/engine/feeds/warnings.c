@@ -2,26 +2,23 @@
  * a warning that matches `review:` of its event type, such as an unknown kind at orange or red, and
  * an update or cancellation that does not refer to exactly one warning.
  *
- * All of this is derived from the log, including "warning.done", so it needs no table. */
+ * The warnings are derived from the log. review/warning.c describes their review items. */
 #include "engine/feeds/feeds_internal.h"
-#include <shouwang/base/i18n.h>
+#include "engine/state/review_items.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/rights.h>
 
 enum {
     WARNINGS_MAX = 5000,
+    UNMATCHED_MAX = 200, /* further unmatched updates are only counted */
     WARNING_DAYS = 90,
+    TEXT_CHARACTERS = 64,
     TITLE_IN_SMS = 12 /* the most characters of a warning's title that an SMS quotes */
 };
 
 static bool is_recent(const struct sw_engine *e, const struct sw_warning *w)
 {
     return e->today - w->day <= WARNING_DAYS;
-}
-
-bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w)
-{
-    return w->number != 0 && !w->is_done && is_recent(e, w);
 }
 
 /* Returns the engine's record of the hazard warning with this event source and name, and adds the
@@ -43,7 +40,6 @@ static struct sw_warning *entry_of(struct sw_engine *e, struct sw_str source, st
      * padding bytes. */
     w = memset(SW_ADD(all->warnings), 0, sizeof(*w));
     w->key = key;
-    w->at = e->now;
     w->day = e->today;
     sw_utf8_copy(w->name, sizeof(w->name), name);
     return w;
@@ -68,27 +64,32 @@ size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, s
 
 /* ---- the review list ---------------------------------------------------------------------- */
 
-static void add_to_list(struct sw_engine *e, struct sw_warning *w, enum sw_warning_why why,
-                        uint32_t feed, struct sw_str text)
+/* Adds a review item. `why` is "unknown_hazard", "unmatched" or "ambiguous". */
+static const struct sw_review_item *add_item(struct sw_engine *e, struct sw_review_item draft,
+                                             const char *why, uint32_t feed, struct sw_str text)
 {
-    w->number = ++e->feeds->last_warning;
-    w->why = (uint8_t)why;
-    sw_utf8_copy(w->feed, sizeof(w->feed), e->rules->schema->feeds[feed].name);
-    sw_utf8_copy(w->text, sizeof(w->text), text);
+    struct sw_buf details = {0};
+    struct sw_jw w = {.out = &details};
+
+    sw_jw_object(&w);
+    sw_jw_member(&w, "feed", e->rules->schema->feeds[feed].name);
+    sw_jw_member(&w, "why", sw_str(why));
+    sw_jw_end(&w);
+    return sw_review_add(e, draft, sw_buf_move(&details, &e->arena),
+                         sw_utf8_prefix(text, TEXT_CHARACTERS));
 }
 
-static void notify_county(struct sw_engine *e, const struct sw_warning *w, enum sw_notice_kind kind,
-                          struct sw_str trouble)
+static void notify_county(struct sw_engine *e, const struct sw_review_item *item,
+                          enum sw_notice_kind kind, struct sw_str trouble)
 {
-    const struct sw_pair pairs[] = {{"feed", sw_str(w->feed)}, {"trouble", trouble}};
+    const struct sw_str feed = sw_json_text(sw_review_details(e, item->details), "feed");
+    const struct sw_pair pairs[] = {{"feed", feed}, {"trouble", trouble}};
     struct sw_webhook hook;
     struct sw_jw *event;
 
-    if (e->ctx.replaying)
-        return;
     event = sw_webhook_begin(e, &hook, "warning.listed");
-    sw_jw_member_int(event, "warning", w->number);
-    sw_jw_member(event, "feed", sw_str(w->feed));
+    sw_jw_member_int(event, "review", item->number);
+    sw_jw_member(event, "feed", feed);
     sw_notify_county(e, kind,
                      sw_fill(e, e->rules->wording.text[TEXT_WARNING], pairs, SW_COUNTOF(pairs)),
                      sw_webhook_end(e, &hook));
@@ -125,11 +126,33 @@ static bool has_expired(const struct sw_engine *e, const struct sw_event *ev)
            (ev->value[st->end - 1].i < e->today || sw_expiry_of(e, st, ev->value) <= e->now);
 }
 
+/* Lists a warning that needs a review, or counts one more of its areas. */
+static void list_for_review(struct sw_engine *e, const struct sw_envelope *env,
+                            const struct sw_event *ev, uint64_t key, struct sw_str labels)
+{
+    const struct sw_review_item *item = sw_review_find_key(e, "warning", key);
+    struct sw_review_item draft = sw_review_draft(e, "warning");
+    struct sw_str title = sw_json_text(env->whole, SW_WARNING_TITLE);
+
+    if (item != NULL) {
+        sw_review_edit(e, item)->count++;
+        return;
+    }
+    draft.key = key;
+    draft.area = ev->subject;
+    title = title.n > 0 ? title : ev->stream->label;
+    item = add_item(e, draft, "unknown_hazard",
+                    sw_feed_of_event(e->rules->schema, ev->stream, env->source),
+                    sw_arena_printf(&e->arena, "%.*s(%s)", SW_STR_ARG(title), labels.p));
+    notify_county(e, item, NOTICE_WARNING,
+                  sw_arena_printf(&e->arena, "发来%.*s(%s),要不要转移须人工判断",
+                                  SW_STR_ARG(sw_utf8_prefix(title, TITLE_IN_SMS)), labels.p));
+}
+
 void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
                         const struct sw_event *ev)
 {
     struct sw_str name = sw_json_text(env->whole, SW_WARNING_NAME);
-    struct sw_str title = sw_json_text(env->whole, SW_WARNING_TITLE);
     struct sw_str labels = SW_STR("");
     struct sw_warning *w;
 
@@ -141,26 +164,28 @@ void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
     w->full = sw_event_key(&e->registry, env->source, sw_json_text(env->whole, SW_WARNING_FULL));
     w->identifier =
         sw_event_key(&e->registry, env->source, sw_json_text(env->whole, SW_WARNING_SHORT));
-    if (labels.n == 0 || w->areas++ > 0)
-        return;
-    w->area = ev->subject;
-    title = title.n > 0 ? title : ev->stream->label;
-    add_to_list(e, w, WARNING_REVIEW, sw_feed_of_event(e->rules->schema, ev->stream, env->source),
-                sw_arena_printf(&e->arena, "%.*s(%s)", SW_STR_ARG(title), labels.p));
-    notify_county(e, w, NOTICE_WARNING,
-                  sw_arena_printf(&e->arena, "发来%.*s(%s),要不要转移须人工判断",
-                                  SW_STR_ARG(sw_utf8_prefix(title, TITLE_IN_SMS)), labels.p));
+    if (labels.n > 0 && !e->ctx.replaying)
+        list_for_review(e, env, ev, w->key, labels);
 }
 
 static bool has_unmatched_of_today(const struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->feeds->warnings.n; i++) {
-        const struct sw_warning *w = &e->feeds->warnings.at[i];
+    const struct sw_review_item *newest = sw_review_find_key(e, "warning", 0);
 
-        if (sw_warning_is_listed(e, w) && w->why != WARNING_REVIEW && w->day == e->today)
-            return true;
-    }
-    return false;
+    return newest != NULL && newest->state == SW_REVIEW_WAITING &&
+           sw_zone_day(e->rules->schema->zone, newest->at) == e->today;
+}
+
+/* Counts the waiting items of updates that matched no single warning. They have no key. */
+static uint32_t count_unmatched(const struct sw_engine *e)
+{
+    const struct sw_review_item *item;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++)
+        n += item->key == 0 && item->state == SW_REVIEW_WAITING &&
+             strcmp(item->kind, "warning") == 0;
+    return n;
 }
 
 static enum sw_verdict apply_unmatched(struct sw_engine *e, const struct sw_envelope *env)
@@ -168,44 +193,26 @@ static enum sw_verdict apply_unmatched(struct sw_engine *e, const struct sw_enve
     uint32_t feed = sw_feed_find(e->rules->schema, env, e->ctx.err);
     const char *change = sw_json_is_true(env->data, "cancels") ? "解除" : "更新";
     bool is_notified = has_unmatched_of_today(e);
-    struct sw_warning *w;
+    const struct sw_review_item *item;
 
     if (feed == SW_NONE) {
         e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
         return SW_VERDICT_REJECTED;
     }
-    if (e->ctx.backfill)
+    if (e->ctx.backfill || e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
-    w = entry_of(e, env->source, env->id);
-    add_to_list(
-        e, w, sw_json_is_true(env->data, "ambiguous") ? WARNING_AMBIGUOUS : WARNING_UNKNOWN, feed,
+    if (count_unmatched(e) >= UNMATCHED_MAX) {
+        sw_review_edit(e, sw_review_find_key(e, "warning", 0))->count++;
+        return SW_VERDICT_ACCEPTED;
+    }
+    item = add_item(
+        e, sw_review_draft(e, "warning"),
+        sw_json_is_true(env->data, "ambiguous") ? "ambiguous" : "unmatched", feed,
         sw_arena_printf(&e->arena, "%s:%.*s", change, SW_STR_ARG(sw_json_text(env->data, "text"))));
     if (!is_notified)
-        notify_county(e, w, NOTICE_FEED,
+        notify_county(e, item, NOTICE_FEED,
                       sw_arena_printf(&e->arena, "的一条%s对不上原来的预警", change));
     return SW_VERDICT_ACCEPTED;
-}
-
-static enum sw_verdict apply_done(struct sw_engine *e, const struct sw_envelope *env)
-{
-    struct sw_str by;
-    struct sw_str reason;
-    uint32_t index;
-
-    e->ctx.why = sw_command_read_numbered(env, "warning", e->feeds->last_warning, &index, &by,
-                                          &reason, e->ctx.err);
-    if (e->ctx.why != SW_ACCEPTED)
-        return SW_VERDICT_REJECTED;
-    for (uint32_t i = 0; i < e->feeds->warnings.n; i++) {
-        struct sw_warning *w = &e->feeds->warnings.at[i];
-
-        if (w->number == index + 1 && sw_warning_is_listed(e, w)) {
-            w->is_done = true;
-            return SW_VERDICT_ACCEPTED;
-        }
-    }
-    return sw_refuse(e, SW_REFUSED_CONFLICT, _("%.*s is no longer on the list of warnings"),
-                     SW_STR_ARG(env->subject));
 }
 
 enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *env)
@@ -214,7 +221,7 @@ enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *
 
     if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
-    verdict = sw_str_is(env->type, SW_WARNING_DONE) ? apply_done(e, env) : apply_unmatched(e, env);
+    verdict = apply_unmatched(e, env);
     /* Only the event's key is remembered, not a hash of its content. When a hazard alert is sent
      * again, it may match other warnings than before and must still count as a repeat. */
     if (verdict == SW_VERDICT_ACCEPTED)

@@ -12,8 +12,6 @@
 /* The rule name in the backlog's storm entry. It is not a valid name for a real rule. */
 #define NAME "*backlog"
 
-enum { DAYS_A_WEEK = 7 };
-
 bool sw_is_backlog(const struct sw_engine *e, const struct sw_storm *s)
 {
     return s->rule != SW_NONE && sw_str_is(sw_registry_text(&e->registry, s->rule), NAME);
@@ -164,10 +162,15 @@ static void report_to(struct sw_engine *e, uint32_t area, const struct long_wait
     sw_mark_dirty(e, TABLE_VISITS, area);
 }
 
+struct sw_ranking sw_waiting_red(struct sw_engine *e)
+{
+    return sw_waiting_ranked_in(e, 0, 1, (uint8_t)e->rules->n_levels);
+}
+
 void sw_long_waits_report(struct sw_engine *e)
 {
     struct long_waits *all = SW_ARENA_ARRAY(&e->arena, struct long_waits, sw_area_count(e) + 1);
-    const struct sw_ranking r = sw_waiting_ranked_in(e, 0, 1, (uint8_t)e->rules->n_levels);
+    const struct sw_ranking r = sw_waiting_red(e);
 
     for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
         if (w->days < LONG_WAIT_DAYS)
@@ -179,8 +182,7 @@ void sw_long_waits_report(struct sw_engine *e)
         }
     }
     for (uint32_t a = 0; a < sw_area_count(e); a++) {
-        if (all[a].n > 0 &&
-            e->today - sw_visit_count_of(e, a)->reported >= (all[a].has_new ? 1 : DAYS_A_WEEK))
+        if (all[a].has_new && sw_visit_count_of(e, a)->reported != e->today)
             report_to(e, a, &all[a]);
     }
 }

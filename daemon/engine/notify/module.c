@@ -9,7 +9,7 @@ struct sw_notify *sw_notify_new(void)
     struct sw_notify *m = sw_calloc(1, sizeof(*m));
 
     m->review_at = m->count_at = SW_TIME_NEVER;
-    m->phones_at = m->drill_at = SW_TIME_NEVER;
+    m->drill_at = SW_TIME_NEVER;
     return m;
 }
 
@@ -109,7 +109,7 @@ void sw_notify_copy_county_row(struct sw_notify *m, struct sw_county_row *row, b
     COUNTY_COPY(is_load, row->restored, m->restored);
     COUNTY_COPY(is_load, row->storm_review_at, m->review_at);
     COUNTY_COPY(is_load, row->count_at, m->count_at);
-    COUNTY_COPY(is_load, row->phones_at, m->phones_at);
+    COUNTY_COPY(is_load, row->ownerless_since, m->ownerless_since);
     COUNTY_COPY(is_load, row->drill_at, m->drill_at);
     COUNTY_COPY(is_load, row->storms_reviewed, m->reviewed);
     COUNTY_COPY(is_load, row->review_part, m->review_part);
@@ -127,7 +127,7 @@ void sw_notify_clear(struct sw_engine *e)
     *m = (struct sw_notify){.restored = m->restored,
                             .review_at = SW_TIME_NEVER,
                             .count_at = m->count_at,
-                            .phones_at = m->phones_at,
+                            .ownerless_since = m->ownerless_since,
                             .drill_at = m->drill_at,
                             .ownerless = m->ownerless,
                             .owners_changed = m->owners_changed};
@@ -139,7 +139,6 @@ void sw_notify_loaded(struct sw_engine *e)
 
     sw_timer_set(e, sw_handover_due(e), SW_TIMER_PEOPLE, PEOPLE_HANDOVER);
     sw_timer_set(e, m->count_at, SW_TIMER_PEOPLE, PEOPLE_COUNT);
-    sw_timer_set(e, m->phones_at, SW_TIMER_PHONES, 0);
     sw_timer_set(e, sw_channel_wanted(e, 0), SW_TIMER_CHANNEL, 0);
     sw_timer_set(e, m->drill_at, SW_TIMER_DRILL, 0);
     sw_timer_set(e, m->review_at, SW_TIMER_STORMS, 0);

@@ -155,6 +155,10 @@ void sw_notify_cadre(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind ki
 /* Notifies the teams of one area, as sw_notify_county() does those of the county. */
 void sw_notify_area(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
                     struct sw_str text, struct sw_str event);
+/* Does the same, and also posts `event` to the chat group of a team that the person leads, where it
+ * arrives even if no SMS does. */
+void sw_notify_leader(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind kind,
+                      struct sw_str text, struct sw_str event);
 /* Returns the leader of the county-level team above the case, or SW_NONE if there is no leader. If
  * `index` is SW_NONE, the county of the first registered area is used. */
 uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index);
@@ -341,6 +345,8 @@ void sw_owners_mark_changed(struct sw_engine *e);
 void sw_owners_pass_day(struct sw_engine *e);
 /* Returns how many households had no responsible cadre when they were last counted. */
 uint32_t sw_n_ownerless(const struct sw_engine *e);
+/* Returns since when that number has been above 0. */
+sw_time sw_ownerless_since(const struct sw_engine *e);
 
 /* ---- storms and silences ------------------------------------------------------------------ */
 
@@ -406,8 +412,8 @@ struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number
 /* Returns the label of the rule that caused the storm, or "全县" (whole county) if the storm is in
  * the total of all rules. */
 struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
-/* Returns when a storm on which no supervisor has decided will next have its red cases released and
- * the county reminded (storm_review.c). */
+/* Returns when a storm on which no supervisor has decided will next have its red cases released
+ * (storm_review.c). */
 sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s);
 
 /* Puts the first messages about cases that have just been requested into the backlog (backlog.c).
@@ -460,6 +466,8 @@ struct sw_ranking {
  * then those with a hard cause, and then the highest score. The array is in the engine's arena.
  * Takes O(open cases). */
 struct sw_ranking sw_waiting_ranked(struct sw_engine *e);
+/* Does the same for red cases only. */
+struct sw_ranking sw_waiting_red(struct sw_engine *e);
 /* Updates the waiting cases that the current input has changed. A case leaves the backlog if it has
  * ended, has been answered or has become an emergency; otherwise its deadline stays paused. */
 void sw_visits_follow(struct sw_engine *e);
@@ -566,15 +574,10 @@ sw_time sw_people_wanted(const struct sw_engine *e, uint32_t task);
 /* Notifies cadres of the cases that they have taken over (PEOPLE_HANDOVER), or counts the
  * households without a responsible cadre (PEOPLE_COUNT). */
 void sw_people_fire(struct sw_engine *e, uint32_t task);
-/* Returns when the county's weekly report of unreachable phones and dead letters is due. */
-sw_time sw_phones_wanted(const struct sw_engine *e, uint32_t index);
-/* Sends the county the weekly report of unreachable phones and dead letters, and plans the next one
- * if needed. */
-void sw_phones_fire(struct sw_engine *e, uint32_t index);
 /* Returns when the next review of undecided storms (storm_review.c) is due. */
 sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index);
 /* Reviews the backlog and the storms held for over a working day: releases cases as far as the
- * visit budgets allow, and reports the rest. */
+ * visit budgets allow. */
 void sw_storm_review_fire(struct sw_engine *e, uint32_t index);
 /* Returns the earliest time at which a message that has not arrived is due to be sent through the
  * next gateway. */

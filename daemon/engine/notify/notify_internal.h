@@ -102,9 +102,8 @@ struct sw_notify {
     /* the time of the next review of storms that no supervisor has released or discarded; a review
      * releases some red cases and reminds the county of the others (storm_review.c) */
     sw_time review_at;
-    sw_time count_at; /* when the households without a responsible cadre are counted next */
-    /* when the county next gets the report of unreachable phones and dead letters */
-    sw_time phones_at;
+    sw_time count_at;        /* when the households without a responsible cadre are counted next */
+    sw_time ownerless_since; /* since when `ownerless` has been above 0 */
     /* when to send the test messages that check unused gateways and phones once a month
      * (drill.c) */
     sw_time drill_at;
@@ -465,9 +464,6 @@ void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
 /* Releases the notices of one case from the storm with index `number`. If the first message about
  * the case is among them, the case's deadline starts now. */
 void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number);
-/* Returns the JSON webhook body of type "storm.held", which warns the county's chat groups that the
- * storm with index `number` is holding alerts for review. */
-struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number);
 /* Recounts the cases that each storm holds after loading from the store. */
 void sw_storms_loaded(struct sw_engine *e);
 /* Checks whether one of two rules is about areas, the other is about households, and both read the
@@ -539,7 +535,7 @@ bool sw_storms_hold_any(const struct sw_engine *e);
  * may invalidate pointers to storms. */
 uint32_t sw_backlog_open(struct sw_engine *e);
 /* Reports the red cases that have waited LONG_WAIT_DAYS for a visit to the teams of their townships
- * and county: on the day on which a case reaches that wait, and otherwise once a week. */
+ * and county, on the day on which a case reaches that wait. */
 void sw_long_waits_report(struct sw_engine *e);
 /* Notifies the county of the number of cases that the backlog still holds, if there are any. */
 void sw_backlog_report(struct sw_engine *e);
@@ -648,10 +644,8 @@ void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_st
 struct sw_phone *sw_phone_of(struct sw_engine *e, uint32_t phone);
 /* Checks whether the cadre's phone has failed `bad_number_after` times in a row. */
 bool sw_phone_is_bad(const struct sw_engine *e, uint32_t cadre);
-/* Schedules the county's report of unreachable phones and dead letters for next Monday morning. */
-void sw_phones_plan(struct sw_engine *e);
 /* Counts the households that lack a responsible cadre, and notifies the county if the number has
- * changed and is not 0. */
+ * risen and is not 0. */
 void sw_owners_count(struct sw_engine *e);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */

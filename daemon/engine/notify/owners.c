@@ -2,7 +2,7 @@
  *
  * `needs_owner` in people.yaml says which households must have a cadre of their own. A household
  * also counts if it has an open case without an owner. The county is notified once, on the morning
- * after the number has changed. `household list --unowned` lists them. */
+ * after the number has risen. `household list --unowned` lists them. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 
@@ -77,7 +77,9 @@ void sw_owners_count(struct sw_engine *e)
         sw_arena_reset(&e->arena);
     }
     e->notify->ownerless = n;
-    if (n != before && n > 0)
+    if (before == 0 && n > 0)
+        e->notify->ownerless_since = e->now;
+    if (n > before)
         notify_county(e, n);
 }
 
@@ -97,4 +99,9 @@ void sw_owners_pass_day(struct sw_engine *e)
 uint32_t sw_n_ownerless(const struct sw_engine *e)
 {
     return e->notify->ownerless;
+}
+
+sw_time sw_ownerless_since(const struct sw_engine *e)
+{
+    return e->notify->ownerless_since;
 }

@@ -2,7 +2,7 @@
  *
  * Delivery reports are counted for each cadre's number. After `bad_number_after` (people.yaml)
  * consecutive failures the number is bad. Notices for its owner then also go to the next person or
- * chat group (recipients.c), and the county gets a list on Monday mornings.
+ * chat group (recipients.c), and the county is reminded (review/unreached.c).
  *
  * Messages are still sent to a bad number, because only a delivery, a reply or a new number in the
  * register can clear it. A gateway that refuses everything for an hour therefore cuts no cadre
@@ -11,11 +11,6 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
-
-/* the time of day on Mondays at which the county gets the list of unreachable phones */
-#define LISTED_AT (9 * 3600 * SW_SECOND)
-
-enum { MONDAY = 1, NAMES_MAX = 3 };
 
 /* ---- the record of a number --------------------------------------------------------------- */
 
@@ -71,20 +66,6 @@ bool sw_phone_is_bad(const struct sw_engine *e, uint32_t cadre)
 }
 
 /* ---- deliveries, failures and replies ----------------------------------------------------- */
-
-void sw_phones_plan(struct sw_engine *e)
-{
-    sw_day day = e->today;
-    sw_time at;
-
-    do {
-        while (sw_weekday(day) != MONDAY)
-            day++;
-        at = sw_zone_midnight(e->rules->schema->zone, day++) + LISTED_AT;
-    } while (at <= e->now);
-    e->notify->phones_at = at;
-    sw_timer_set(e, at, SW_TIMER_PHONES, 0);
-}
 
 /* Sends the unanswered alerts of every cadre with this phone to the next responsible person. It is
  * called when the phone has just failed `bad_number_after` times in a row. */
@@ -150,8 +131,6 @@ void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_st
     detail = sw_utf8_prefix(detail, FAILURE_DETAIL_MAX / 4);
     memset(p->detail, 0, sizeof(p->detail));
     memcpy(p->detail, detail.p, detail.n);
-    if (e->notify->phones_at == SW_TIME_NEVER)
-        sw_phones_plan(e);
     if (p->failures == (uint32_t)e->rules->routing.bad_number_after)
         turn_bad(e, phone);
 }
@@ -177,94 +156,4 @@ void sw_phones_prune(struct sw_engine *e)
             sw_mark_dirty(e, TABLE_PHONE, at[i].phone);
     }
     e->notify->phones.n = n;
-}
-
-/* ---- the county's weekly report ----------------------------------------------------------- */
-
-/* Returns the names of the first few cadres whose phone is unreachable, as a Chinese list that ends
- * in "等" (and others) if there are more. */
-static struct sw_str names(struct sw_engine *e)
-{
-    struct sw_buf out = {0};
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < e->notify->phones.n; i++) {
-        uint32_t cadre = sw_number_cadre(e, e->notify->phones.at[i].phone);
-
-        if (!sw_number_is_bad(e, &e->notify->phones.at[i]) || n++ >= NAMES_MAX)
-            continue;
-        sw_buf_printf(&out, "%s%.*s", n == 1 ? "" : "、",
-                      SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[cadre].name)));
-    }
-    if (n > NAMES_MAX)
-        sw_buf_cstr(&out, "等");
-    return sw_buf_move(&out, &e->arena);
-}
-
-static struct sw_str text_of(struct sw_engine *e, uint32_t count, struct sw_str cadres)
-{
-    const struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", count)},
-                                    {"names", cadres}};
-
-    return sw_fill(e, e->rules->wording.text[TEXT_PHONES_BAD], pairs, SW_COUNTOF(pairs));
-}
-
-static struct sw_str event_text(struct sw_engine *e, uint32_t count)
-{
-    struct sw_webhook hook;
-    struct sw_jw *w = sw_webhook_begin(e, &hook, "phones.bad");
-
-    sw_jw_member_int(w, "count", count);
-    sw_jw_member(w, "text", text_of(e, count, SW_STR("名单请登录查看")));
-    return sw_webhook_end(e, &hook);
-}
-
-/* Notifies the county of the number of dead letters. Those addressed to unreachable phones are left
- * out, because the phones are reported separately. Returns false if there are none. */
-static bool report_dead_letters(struct sw_engine *e)
-{
-    struct sw_webhook hook;
-    struct sw_pair count = {"count", {NULL, 0}};
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
-        const struct sw_unconfirmed *u = &e->notify->unconfirmed.at[i];
-
-        n += sw_is_dead_letter(e, u) &&
-             !sw_number_is_bad(e, sw_phone_find(e, sw_sent_at(e, u->id, 0)->phone));
-    }
-    if (n == 0)
-        return false;
-    count.value = sw_arena_printf(&e->arena, "%u", n);
-    sw_jw_member_int(sw_webhook_begin(e, &hook, "messages.dead"), "count", n);
-    sw_notify_county(e, NOTICE_PHONES, sw_fill(e, e->rules->wording.text[TEXT_DEAD], &count, 1),
-                     sw_webhook_end(e, &hook));
-    return true;
-}
-
-sw_time sw_phones_wanted(const struct sw_engine *e, uint32_t index)
-{
-    (void)index;
-    return e->notify->phones_at;
-}
-
-/* Sends the county the weekly report of dead letters and unreachable phones. Another report is
- * planned while there are dead letters or any phone has failures, because a few more would make it
- * unreachable. */
-void sw_phones_fire(struct sw_engine *e, uint32_t index)
-{
-    uint32_t bad = 0;
-    bool any = report_dead_letters(e);
-
-    (void)index;
-    for (uint32_t i = 0; i < e->notify->phones.n; i++) {
-        bad += sw_number_is_bad(e, &e->notify->phones.at[i]);
-        any = any || e->notify->phones.at[i].failures > 0;
-    }
-    e->notify->phones_at = SW_TIME_NEVER;
-    if (any)
-        sw_phones_plan(e);
-    if (bad == 0)
-        return;
-    sw_notify_county(e, NOTICE_PHONES, text_of(e, bad, names(e)), event_text(e, bad));
 }

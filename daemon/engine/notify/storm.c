@@ -180,7 +180,7 @@ static void count_corrections(struct sw_engine *e)
     }
 }
 
-struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number)
+static struct sw_str storm_event(struct sw_engine *e, uint32_t number)
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
     struct sw_webhook hook;
@@ -206,7 +206,7 @@ static void notify_county(struct sw_engine *e, uint32_t number)
 
     sw_notify_county(e, NOTICE_STORM,
                      sw_fill(e, e->rules->wording.text[TEXT_STORM_ALERT], pairs, SW_COUNTOF(pairs)),
-                     sw_storm_event(e, number));
+                     storm_event(e, number));
 }
 
 void sw_storms_notify(struct sw_engine *e, uint32_t from)

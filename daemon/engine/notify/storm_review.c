@@ -1,9 +1,8 @@
 /* storm_review.c - handles a storm on which no supervisor has decided, and releases the backlog.
  *
  * One working day after a storm began, and then on each working morning, its red cases are released
- * as far as the townships' visit budgets allow. The county is reminded of the cases that are still
- * held. The backlog is released in the same way, but at every level, and the county is notified of
- * its size once a week.
+ * as far as the townships' visit budgets allow. The backlog is released in the same way, but at
+ * every level. The county is notified once of the size of the backlog of go-live.
  *
  * A large county is reviewed in several parts, each with some of its townships and in its own tick.
  */
@@ -143,35 +142,6 @@ static void drop_overtaken(struct sw_engine *e)
     }
 }
 
-/* Reminds the county, in one message, of all storms that have been undecided for over a working day
- * (`overdue`). The message gives the number of the oldest. */
-static void remind_county(struct sw_engine *e, const bool *overdue)
-{
-    uint32_t oldest = SW_NONE;
-    uint32_t held = 0;
-    uint32_t red = 0;
-
-    for (uint32_t i = e->notify->storms.n; i-- > 0;) {
-        if (!overdue[i] || e->notify->storms.at[i].left == 0 || i == sw_backlog_find(e))
-            continue;
-        oldest = i;
-        held += e->notify->storms.at[i].left;
-        red += sw_storm_count(e, i).held[e->rules->n_levels];
-    }
-    if (oldest == SW_NONE)
-        return;
-    const struct sw_pair pairs[] = {
-        {"count", sw_arena_printf(&e->arena, "%u", held)},
-        {"level", e->rules->level[e->rules->n_levels].label},
-        {"red", sw_arena_printf(&e->arena, "%u", red)},
-        {"number", sw_arena_printf(&e->arena, "%u", oldest + 1)},
-    };
-    sw_notify_county(
-        e, NOTICE_STORM,
-        sw_fill(e, e->rules->wording.text[TEXT_STORM_REMINDER], pairs, SW_COUNTOF(pairs)),
-        sw_storm_event(e, oldest));
-}
-
 static uint32_t count_parts(const struct sw_engine *e)
 {
     const struct sw_area *area = e->registry.area;
@@ -211,10 +181,8 @@ void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
         return;
     }
     m->review_part = 0;
-    if (m->reviewed != e->today)
-        remind_county(e, overdue);
     sw_long_waits_report(e);
-    if (m->reviewed < sw_monday(e->today) && quiet_until(e) == 0)
+    if (m->reviewed == 0 && quiet_until(e) == 0)
         sw_backlog_report(e);
     for (uint32_t i = 0; i < m->storms.n; i++) {
         if (overdue[i])

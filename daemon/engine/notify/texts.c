@@ -322,10 +322,10 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
  * their case is red. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
-    static const char *const later[] = {"remind",    "escalate",     "copy",    "handover",
-                                        "digest",    "owners",       "phones",  "feed",
-                                        "ended",     "overdue",      "backlog", "long_wait",
-                                        "applicant", "applications", "reviews", "review_ended"};
+    static const char *const later[] = {"remind",       "escalate", "copy",        "handover",
+                                        "digest",       "owners",   "feed",        "ended",
+                                        "overdue",      "backlog",  "long_wait",   "applicant",
+                                        "applications", "reviews",  "review_ended"};
 
     for (size_t i = 0; i < SW_COUNTOF(later); i++) {
         if (sw_str_is(kind, later[i]))
@@ -454,6 +454,20 @@ void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind
         sw_notice_queue_text(e, t->leader, kind, text);
     if (t->gateway != SW_NONE)
         sw_notice_queue_text(e, TEAM_BIT | team, kind, sw_webhook_add_text(e, event, text));
+}
+
+void sw_notify_leader(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind kind,
+                      struct sw_str text, struct sw_str event)
+{
+    const struct sw_registry *r = &e->registry;
+
+    for (uint32_t team = 0; team < r->team_id.count; team++) {
+        if (r->team[team].leader == cadre && r->team[team].gateway != SW_NONE) {
+            sw_notify_team(e, team, kind, text, event);
+            return;
+        }
+    }
+    sw_notice_queue_text(e, cadre, kind, text);
 }
 
 void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,

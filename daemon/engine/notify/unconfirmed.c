@@ -120,8 +120,6 @@ void sw_unconfirmed_set(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_c
         free(u->body);
         u->body = NULL;
     }
-    if (course == COURSE_DEAD && e->notify->phones_at == SW_TIME_NEVER)
-        sw_phones_plan(e);
     plan(e, u);
     if (sw_channel_wanted(e, 0) != first)
         sw_timer_set(e, sw_channel_wanted(e, 0), SW_TIMER_CHANNEL, 0);

@@ -65,13 +65,15 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
                         const struct sw_mentions *m)
 {
     bool offers = m->households == 1 && e->rules->decision[FAMILY_NAMED] != 0;
-    bool listed = sw_unhandled_add(e, phone_of(e, cadre), text,
-                                   offers         ? UNHANDLED_LEAD
-                                   : m->has_other ? UNHANDLED_OTHER
-                                                  : UNHANDLED_UNCLEAR);
+    struct sw_review_item *listed = sw_unhandled_add(e, phone_of(e, cadre), text,
+                                                     offers         ? UNHANDLED_LEAD
+                                                     : m->has_other ? UNHANDLED_OTHER
+                                                                    : UNHANDLED_UNCLEAR);
     const struct sw_pair count = {"count", sw_arena_printf(&e->arena, "%u", m->households)};
 
-    if (!listed)
+    if (listed != NULL && m->households == 1)
+        listed->area = sw_place_of(e, m->household);
+    if (listed == NULL)
         respond(e, cadre, TEXT_LIST_FULL, NULL, 0);
     else if (offers)
         respond_about(e, cadre, TEXT_LEAD_OFFER, m->household);
@@ -127,32 +129,34 @@ static int count_confirmations(struct sw_engine *e, struct sw_str text)
     return agrees ? count : -1;
 }
 
-/* Searches the replies that wait for a person to read them for the newest one in which this phone
- * reported a family outside the sender's cases. Returns its position in e->replies->unhandled, or
- * SW_NONE if none came within the time RECENT. */
-static uint32_t newest_report(const struct sw_engine *e, struct sw_str phone)
+/* Returns the newest waiting reply in which this phone reported a family outside the sender's
+ * cases, or NULL if none came within the time RECENT. */
+static const struct sw_review_item *newest_report(const struct sw_engine *e, struct sw_str phone)
 {
-    for (uint32_t i = e->replies->unhandled.n;
-         i-- > 0 && e->now - e->replies->unhandled.at[i].at <= RECENT;) {
-        if (sw_unhandled_is_report(&e->replies->unhandled.at[i]) &&
-            sw_str_is(phone, e->replies->unhandled.at[i].phone))
-            return i;
+    for (uint32_t i = e->reviews->items.n; i-- > 0;) {
+        const struct sw_review_item *item = sw_review_at(e, i);
+
+        if (e->now - item->at <= RECENT && sw_unhandled_is_report(sw_unhandled_reason_of(item)) &&
+            sw_unhandled_is_from(item, phone))
+            return item;
     }
-    return SW_NONE;
+    return NULL;
 }
 
 bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, enum sw_aside aside)
 {
     int explicit = count_confirmations(e, text);
-    uint32_t i = explicit < 0 ? SW_NONE : newest_report(e, phone_of(e, cadre));
-    const struct sw_unhandled_reply *u = i == SW_NONE ? NULL : &e->replies->unhandled.at[i];
+    const struct sw_review_item *item = explicit < 0 ? NULL : newest_report(e, phone_of(e, cadre));
+    const bool is_lead = item != NULL && sw_unhandled_reason_of(item) == UNHANDLED_LEAD;
     struct sw_mentions m = {.households = 0};
     struct sw_str report;
+    uint32_t number;
 
-    if (u == NULL || (explicit == 0 && (aside == ASIDE_NONE || u->why != UNHANDLED_LEAD)))
+    if (item == NULL || (explicit == 0 && (aside == ASIDE_NONE || !is_lead)))
         return false;
-    report = sw_arena_str(&e->arena, sw_str(u->text));
-    if (u->why == UNHANDLED_LEAD && e->now - u->at <= CONFIRM_WITHIN)
+    number = item->number;
+    report = sw_unhandled_text(e, item);
+    if (is_lead && e->now - item->at <= CONFIRM_WITHIN)
         m = sw_mentions_find(e, e->registry.cadre[cadre].phone, report);
     if (m.households == 1 && explicit == 0 &&
         (aside == ASIDE_CROSSED || !sw_has_word(text, "是 对 确 没错 要"))) {
@@ -163,7 +167,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
         sw_record_decision(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
     if (m.households == 1 &&
         follow_report(e, m.household, sw_intern_text(&e->registry.cadre_id, cadre), report)) {
-        sw_unhandled_remove(e, i);
+        sw_review_remove(e, sw_review_find(e, number));
         respond_about(e, cadre, TEXT_LEAD_DONE, m.household);
     } else {
         respond(e, cadre, TEXT_LISTED, NULL, 0);
@@ -230,46 +234,55 @@ static bool would_open_case(const struct sw_engine *e, const struct report *r)
     return opens;
 }
 
+/* Turns a reply into an application or a report. Returns false, after refusing the input, if no
+ * case would follow. */
+static bool place(struct sw_engine *e, const struct sw_review_item *item,
+                  const struct report *report, struct sw_str by)
+{
+    const enum sw_unhandled_reason why = sw_unhandled_reason_of(item);
+    const struct sw_str phone = sw_json_text(sw_review_details(e, item->details), "phone");
+    const struct sw_str text = sw_unhandled_text(e, item);
+
+    if ((sw_unhandled_is_call(why) || why == UNHANDLED_STRANGER) && sw_is_pseudonym(phone) &&
+        sw_applications_per_network(e) > 0)
+        return sw_application_from_reply(e, phone, text, report->household, report->kind, by);
+    if (!has_active_case(e, report->household) && !would_open_case(e, report)) {
+        (void)sw_refuse(e, SW_REFUSED_CONFLICT,
+                        _("the rules would open no case for household %.*s, for example because "
+                          "it was reported recently; the reply stays listed until somebody has "
+                          "looked into it and closes it"),
+                        SW_STR_ARG(sw_intern_text(&e->registry.household_id, report->household)));
+        return false;
+    }
+    record_report(e, report);
+    follow_report(e, report->household, by, text);
+    return true;
+}
+
 enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env)
 {
-    const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("self.report"));
-    struct sw_str id = sw_json_text(env->data, "household");
-    struct sw_str kind = sw_json_text(env->data, "kind");
-    uint32_t household = sw_registry_household(&e->registry, id);
-    uint32_t i = sw_unhandled_of_command(e, env);
-    const struct sw_unhandled_reply *u;
-    struct report report;
+    const struct sw_str id = sw_json_text(env->data, "household");
+    const struct sw_str kind = sw_json_text(env->data, "kind");
+    const struct sw_review_item *item = sw_unhandled_of_command(e, env);
+    struct report report = {.household = sw_registry_household(&e->registry, id),
+                            .stream = sw_schema_stream(e->rules->schema, SW_STR("self.report")),
+                            .kind = kind.n > 0 ? kind : SW_STR("other")};
+    uint32_t number;
 
-    if (i == SW_NONE)
+    if (item == NULL)
         return SW_VERDICT_REJECTED;
-    u = &e->replies->unhandled.at[i];
-    if (household == SW_NONE) {
-        sw_fail(e->ctx.err, SW_EINVALID, _("no household %.*s"), SW_STR_ARG(id));
-        e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
+    if (report.household == SW_NONE)
+        return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("no household %.*s"), SW_STR_ARG(id));
+    number = item->number;
+    report.is_lead = sw_unhandled_is_report(sw_unhandled_reason_of(item));
+    e->ctx.why = check_kind(e, report.stream, report.kind);
+    if (e->ctx.why != SW_ACCEPTED || !place(e, item, &report, sw_json_text(env->data, "by")))
         return SW_VERDICT_REJECTED;
+    if (has_active_case(e, report.household)) {
+        item = sw_review_find(e, number);
+        sw_review_edit(e, item)->household = report.household;
+        sw_review_end(e, item, SW_REVIEW_CLOSED, sw_json_text(env->data, "reason"));
     }
-    kind = kind.n > 0 ? kind : SW_STR("other");
-    if ((e->ctx.why = check_kind(e, st, kind)) != SW_ACCEPTED)
-        return SW_VERDICT_REJECTED;
-    if ((u->why == UNHANDLED_HELP || u->why == UNHANDLED_STRANGER) &&
-        sw_is_pseudonym(sw_str(u->phone)) && sw_applications_per_network(e) > 0) {
-        if (!sw_application_from_reply(e, sw_str(u->phone), sw_str(u->text), household, kind,
-                                       sw_json_text(env->data, "by")))
-            return SW_VERDICT_REJECTED;
-        sw_unhandled_remove(e, i);
-        return SW_VERDICT_ACCEPTED;
-    }
-    report = (struct report){household, sw_unhandled_is_report(u), st, kind};
-    if (!has_active_case(e, household) && !would_open_case(e, &report))
-        return sw_refuse(e, SW_REFUSED_CONFLICT,
-                         _("the rules would open no case for household %.*s, for example because "
-                           "it was reported recently; the reply stays listed until somebody has "
-                           "looked into it and closes it"),
-                         SW_STR_ARG(id));
-    record_report(e, &report);
-    if (follow_report(e, household, sw_json_text(env->data, "by"),
-                      sw_arena_str(&e->arena, sw_str(u->text))))
-        sw_unhandled_remove(e, i);
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -284,6 +297,7 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
     uint32_t household =
         sw_str_drop_front(&id, "household/") ? sw_registry_household(&e->registry, id) : SW_NONE;
     struct report report = {.household = household, .is_lead = true};
+    struct sw_review_item *listed;
 
     if (cadre == SW_NONE)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"), SW_STR_ARG(by));
@@ -299,8 +313,11 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
                                SW_STR_ARG(sw_household_tail(e, household)), SW_STR_ARG(text));
     if (sw_utf8_length(text) > UNHANDLED_CHARACTERS)
         return sw_refuse(e, SW_REFUSED_BAD_FIELD, _("the report is too long; please shorten it"));
-    if (!sw_unhandled_add(e, phone_of(e, cadre), text, UNHANDLED_OTHER))
+    listed = sw_unhandled_add(e, phone_of(e, cadre), text, UNHANDLED_OTHER);
+    if (listed == NULL)
         return sw_refuse(e, SW_REFUSED_TOO_MANY,
                          _("too many reports are waiting; please telephone the county office"));
+    if (household != SW_NONE)
+        listed->area = sw_place_of(e, household);
     return SW_VERDICT_ACCEPTED;
 }

@@ -13,10 +13,7 @@
 enum { REPLIES_REMEMBERED = 4096 };
 
 struct sw_replies {
-    /* the replies that a person has to read, the oldest first */
-    SW_ROWS(struct sw_unhandled_reply) unhandled;
-    uint32_t last_number; /* the highest number given to an unhandled reply */
-    /* how many replies were lost since the daemon started because `unhandled` was full; not
+    /* how many replies were lost since the daemon started because their quota was full; not
      * persisted */
     uint64_t dropped;
     /* a ring buffer of the hashed gateway ids of recent replies, used to recognise a repeat */
@@ -43,33 +40,42 @@ bool sw_cadre_objects_as_family(struct sw_engine *e, uint32_t phone, struct sw_s
 
 /* ---- unhandled.c -------------------------------------------------------------------------- */
 
-/* Checks whether an unhandled reply is a cadre's report about another family. */
-static inline bool sw_unhandled_is_report(const struct sw_unhandled_reply *u)
+/* Checks whether a reply is a cadre's report about another family. */
+static inline bool sw_unhandled_is_report(enum sw_unhandled_reason why)
 {
-    return u->why == UNHANDLED_OTHER || u->why == UNHANDLED_LEAD;
+    return why == UNHANDLED_OTHER || why == UNHANDLED_LEAD;
 }
 
-/* Classifies a text from an unknown number: UNHANDLED_HELP for a call for help or an objection, and
- * UNHANDLED_STRANGER for anything else. `arena` is used as scratch memory. */
+/* Checks whether the sender of a reply expects to be called back. */
+static inline bool sw_unhandled_is_call(enum sw_unhandled_reason why)
+{
+    return why == UNHANDLED_HELP || why == UNHANDLED_OBJECTION;
+}
+
+/* Classifies a text from an unknown number as UNHANDLED_HELP, UNHANDLED_OBJECTION or
+ * UNHANDLED_STRANGER. `arena` is used as scratch memory. */
 enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct sw_arena *arena,
                                               struct sw_str phone, struct sw_str text);
 /* Checks whether the list of unhandled replies would accept another one from this phone with this
  * reason. */
 bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,
                                enum sw_unhandled_reason why);
-/* Adds a copy of a reply to the list that a person has to read. If the limit for its kind has been
- * reached, an older reply may be dropped instead. Returns false if the list is full and the reply
- * was not added. */
-bool sw_unhandled_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
-                      enum sw_unhandled_reason why);
+/* Adds a review item for a reply, in the sender's area, and returns it for changing. If its quota
+ * is used up, either drops an older reply or returns NULL. */
+struct sw_review_item *sw_unhandled_add(struct sw_engine *e, struct sw_str phone,
+                                        struct sw_str text, enum sw_unhandled_reason why);
 /* Checks whether this text from this phone is already on the list of unhandled replies. */
-bool sw_unhandled_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text);
-/* Removes the reply at `position` from the list of unhandled replies and from the database. */
-void sw_unhandled_remove(struct sw_engine *e, uint32_t position);
-/* Finds the reply that an operator's command names in its subject, reply/NUMBER, and returns its
- * position in the list of replies that a person has to read. Returns SW_NONE, with the input's
- * refusal set, if the command is malformed or the reply is not listed. */
-uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *env);
+bool sw_unhandled_is_listed(struct sw_engine *e, struct sw_str phone, struct sw_str text);
+/* Checks whether a reply came from the phone with this pseudonym. */
+bool sw_unhandled_is_from(const struct sw_review_item *item, struct sw_str phone);
+/* Returns a copy of a reply's text, in the engine's arena. */
+struct sw_str sw_unhandled_text(struct sw_engine *e, const struct sw_review_item *item);
+/* Counts the waiting calls for help and objections from a phone. */
+uint32_t sw_calls_for_help(const struct sw_engine *e, struct sw_str phone);
+/* Returns the waiting reply that a command's subject names. Refuses the input and returns NULL if
+ * there is none, or if it objects to a decision of the command's author. */
+const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
+                                                     const struct sw_envelope *env);
 /* Removes from the list of unhandled replies those of this phone that were not understood or were
  * refused. Call it after an accepted answer. Replies about other families stay listed. */
 void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone);

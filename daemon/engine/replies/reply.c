@@ -226,6 +226,23 @@ static bool offer(const struct dialogue *t, uint32_t index, const struct sw_repl
     return true;
 }
 
+/* Lists an answer that a case could not accept. An objection that came too late stays listed,
+ * whatever the sender writes next. */
+static void list_refused(const struct dialogue *t, uint32_t index,
+                         const struct sw_reply_answer *answer)
+{
+    struct sw_engine *e = t->e;
+    const bool objects = answer->means == ON_DISAGREED && answer->words.n > 0;
+    struct sw_review_item *item =
+        sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text,
+                         objects ? UNHANDLED_OBJECTION : UNHANDLED_REFUSED);
+
+    if (item == NULL)
+        return;
+    item->area = sw_place_of(e, sw_case_at(e, index)->subject);
+    item->against = objects ? sw_case_at(e, index)->verdict_by : SW_NONE;
+}
+
 static void apply_answer(const struct dialogue *t, uint32_t index,
                          const struct sw_reply_answer *answer)
 {
@@ -257,7 +274,7 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
     if (why.n > 0 && stage_of(t) < DIALOGUE_PASSED_ON)
         text_about(t, TEXT_REFUSED, index, "why", why);
     if (why.n > 0)
-        sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_REFUSED);
+        list_refused(t, index, answer);
     else
         sw_unhandled_resolve(e, sw_registry_text(&e->registry, t->phone));
     note_stage(t, why.n == 0                         ? DIALOGUE_CLEAR
@@ -624,7 +641,7 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     if (cadre == SW_NONE || sw_cadre_objects_as_family(e, e->registry.cadre[cadre].phone, text)) {
         enum sw_unhandled_reason why = sw_classify_stranger(e, &e->arena, from, text);
 
-        if (sw_unhandled_add(e, from, text, why) && why == UNHANDLED_HELP &&
+        if (sw_unhandled_add(e, from, text, why) != NULL && sw_unhandled_is_call(why) &&
             sw_calls_for_help(e, from) <= 1)
             sw_call_for_help_answer(e, from);
         return SW_VERDICT_ACCEPTED;

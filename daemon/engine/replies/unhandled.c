@@ -1,199 +1,289 @@
-/* unhandled.c - the list of replies that a person has to read: those that were not understood or
- * not accepted, reports about other families, and texts from unknown numbers.
+/* unhandled.c - makes review items of the replies that a person has to read: those that were not
+ * understood or not accepted, reports about other families, and texts from unknown numbers.
  *
- * The county sees the list (view/reply.c) and closes each entry. A cadre's unclear or refused
- * reply is also closed by a later answer that is understood.
- *
- * Anyone can write to a gateway, so each kind of reply has its own quota and cannot push out
- * another kind. Reports and calls for help do not expire. */
+ * An item's details have the sender's `phone`. Anyone can write to a gateway, so each kind has a
+ * quota and cannot push out another kind. Reports, objections and calls for help are never dropped.
+ */
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-enum { UNHANDLED_DAYS = 30 };
+enum {
+    UNHANDLED_DAYS = 30,
+    FLOOD = 1000 /* with so many calls or objections waiting, an unknown phone may add only one */
+};
 
-const char *const sw_unhandled_reason_names[] = {
-    "unclear", "refused", "other_family", "lead", "stranger", "help", NULL};
-
-/* The limits on how many replies of one kind may wait for a person to read them, in total and per
- * phone. At a limit the oldest reply is dropped if the matching `replaces` flag is set; otherwise
- * the new one is refused. */
+/* The limits on how many replies may wait, in total and per phone. At a limit the oldest reply is
+ * dropped if the matching `replaces` flag is set; otherwise the new one is refused. Replies that
+ * can be replaced are also dropped after UNHANDLED_DAYS. */
 static const struct quota {
     uint32_t most, most_of_phone;
     bool replaces, replaces_of_phone;
-    bool expires; /* replies of this kind are deleted after UNHANDLED_DAYS */
-} answers = {1000, 5, true, true, true}, reports = {2000, 50, false, false, false},
-  strangers = {500, 5, true, false, true}, calls = {1000, 5, true, false, false};
+} answers = {1000, 5, true, true}, reports = {2000, 50, false, false},
+  strangers = {500, 5, true, false}, calls = {5000, 5, false, false};
 
-static const struct quota *const quota_of[] = {
-    [UNHANDLED_UNCLEAR] = &answers, [UNHANDLED_REFUSED] = &answers,    [UNHANDLED_OTHER] = &reports,
-    [UNHANDLED_LEAD] = &reports,    [UNHANDLED_STRANGER] = &strangers, [UNHANDLED_HELP] = &calls};
+static const struct {
+    const char *kind; /* see review/replies.c */
+    const struct quota *quota;
+} reasons[] = {
+    [UNHANDLED_HELP] = {"help", &calls},
+    [UNHANDLED_OBJECTION] = {"objection", &calls},
+    [UNHANDLED_OTHER] = {"report", &reports},
+    [UNHANDLED_LEAD] = {"lead", &reports},
+    [UNHANDLED_UNCLEAR] = {"unclear", &answers},
+    [UNHANDLED_REFUSED] = {"refused", &answers},
+    [UNHANDLED_STRANGER] = {"stranger", &strangers},
+    [UNHANDLED_NONE] = {NULL, NULL},
+};
 
-void sw_unhandled_remove(struct sw_engine *e, uint32_t position)
+/* ---- reading the items -------------------------------------------------------------------- */
+
+enum sw_unhandled_reason sw_unhandled_reason_of(const struct sw_review_item *item)
 {
-    struct sw_unhandled_reply *u = &e->replies->unhandled.at[position];
+    enum sw_unhandled_reason why = item->state == SW_REVIEW_WAITING ? 0 : UNHANDLED_NONE;
 
-    sw_put_row(e, &sw_unhandled_reply_table, u, 0, true);
-    memmove(u, u + 1, (--e->replies->unhandled.n - position) * sizeof(*u));
+    while (why < UNHANDLED_NONE && strcmp(item->kind, reasons[why].kind) != 0)
+        why++;
+    return why;
 }
+
+static const struct quota *quota_of(const struct sw_review_item *item)
+{
+    return reasons[sw_unhandled_reason_of(item)].quota;
+}
+
+bool sw_unhandled_is_from(const struct sw_review_item *item, struct sw_str phone)
+{
+    /* All pseudonyms of phones have one length, so the details need not be parsed. */
+    return item->details != NULL && phone.n > 0 &&
+           memmem(item->details, strlen(item->details), phone.p, phone.n) != NULL;
+}
+
+struct sw_str sw_unhandled_text(struct sw_engine *e, const struct sw_review_item *item)
+{
+    return sw_arena_str(&e->arena, sw_str(item->text == NULL ? "" : item->text));
+}
+
+bool sw_unhandled_is_listed(struct sw_engine *e, struct sw_str phone, struct sw_str text)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (quota_of(item) != NULL && sw_unhandled_is_from(item, phone) &&
+            sw_str_eq(sw_utf8_prefix(text, UNHANDLED_CHARACTERS), sw_unhandled_text(e, item)))
+            return true;
+    }
+    return false;
+}
+
+const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
+                                                     const struct sw_envelope *env)
+{
+    const struct sw_review_item *item;
+    struct sw_str by, reason;
+    uint32_t index;
+
+    e->ctx.why =
+        sw_command_read_numbered(env, "review", UINT32_MAX, &index, &by, &reason, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
+        return NULL;
+    item = sw_review_find(e, index + 1);
+    if (item == NULL || quota_of(item) == NULL)
+        (void)sw_refuse(e, SW_REFUSED_CONFLICT,
+                        _("this reply is not on the list of unhandled replies"));
+    else if (sw_is_same_person(e, item->against, e->ctx.author.cadre))
+        (void)sw_refuse(e, SW_REFUSED_CONFLICT, _("somebody else has to decide this item"));
+    return e->ctx.why == SW_ACCEPTED ? item : NULL;
+}
+
+uint32_t sw_engine_unhandled_replies(const struct sw_engine *e)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < e->reviews->items.n; i++)
+        n += quota_of(sw_review_at(e, i)) != NULL;
+    return n;
+}
+
+uint64_t sw_engine_dropped_replies(const struct sw_engine *e)
+{
+    return e->replies->dropped;
+}
+
+/* ---- the sender --------------------------------------------------------------------------- */
 
 enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct sw_arena *arena,
                                               struct sw_str phone, struct sw_str text)
 {
     struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
 
+    if (sw_has_objection_word(text))
+        return UNHANDLED_OBJECTION;
     /* The poster asks for the word "求助" (help). */
-    if (sw_has_word(text, "求助 申报 救助") || sw_has_objection_word(text))
+    if (sw_has_word(text, "求助 申报 救助"))
         return UNHANDLED_HELP;
     sw_reply_parse(arena, e->rules, text, sw_no_own_cases, NULL, answer);
     /* After a result, anything but thanks may be an objection. */
     if (answer[0].means != ON_ACKNOWLEDGED && sw_phone_got_result(e, phone, SW_NONE))
-        return UNHANDLED_HELP;
+        return UNHANDLED_OBJECTION;
     return answer[0].digit == NO_DIGIT && answer[0].means == ON_NEEDS_HELP ? UNHANDLED_HELP
                                                                            : UNHANDLED_STRANGER;
 }
 
-/* Checks whether another reply from `phone` may be added to the unhandled replies under the limits
- * `q`. If a limit has been reached, sets *replaced to the position of the oldest reply that counts
- * towards it, and otherwise to SW_NONE. */
-static bool fits_quota(const struct sw_engine *e, struct sw_str phone, const struct quota *q,
-                       uint32_t *replaced)
+/* Returns the area of the last case in a message to the cadre, or else an area whose team the cadre
+ * leads, or SW_NONE. */
+static uint32_t area_of_cadre(const struct sw_engine *e, uint32_t cadre)
 {
-    uint32_t all = 0, oldest = SW_NONE;
-    uint32_t theirs = 0, their_oldest = SW_NONE;
+    uint32_t n;
+    const struct sw_sent *sent = sw_sent_list(e, &n);
 
-    for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
-        if (quota_of[e->replies->unhandled.at[i].why] != q)
-            continue;
-        all++;
-        oldest = i;
-        if (sw_str_is(phone, e->replies->unhandled.at[i].phone)) {
-            theirs++;
-            their_oldest = i;
-        }
+    while (n-- > 0) {
+        if (sent[n].phone == e->registry.cadre[cadre].phone && sent[n].index != SW_NONE)
+            return sw_place_of(e, sw_case_at(e, sent[n].index)->subject);
     }
-    *replaced = theirs >= q->most_of_phone ? their_oldest : all >= q->most ? oldest : SW_NONE;
-    return theirs >= q->most_of_phone ? q->replaces_of_phone : all < q->most || q->replaces;
+    for (uint32_t area = 0; area < sw_area_count(e); area++) {
+        if (sw_is_leader(e, cadre, area))
+            return area;
+    }
+    return SW_NONE;
+}
+
+/* Returns the phone's newest application that has a result, or else its newest, or NULL. */
+static const struct sw_application *application_of(const struct sw_engine *e, struct sw_str phone)
+{
+    const struct sw_application *found = NULL;
+    uint32_t n;
+    const struct sw_application *all = sw_applications(e, &n);
+
+    for (uint32_t i = 0; i < n; i++) {
+        if (sw_str_is(phone, all[i].phone) &&
+            (found == NULL || found->result == RESULT_NONE || all[i].result != RESULT_NONE))
+            found = &all[i];
+    }
+    return found;
+}
+
+/* Returns an item with all that is known about the sender. */
+static struct sw_review_item draft_for(struct sw_engine *e, struct sw_str phone,
+                                       enum sw_unhandled_reason why)
+{
+    struct sw_registry *r = &e->registry;
+    struct sw_review_item draft = sw_review_draft(e, reasons[why].kind);
+    const uint32_t cadre = sw_registry_phone(r, phone);
+    const struct sw_application *a = sw_unhandled_is_call(why) ? application_of(e, phone) : NULL;
+
+    if (cadre != SW_NONE) {
+        const struct sw_str account = sw_arena_printf(
+            &e->arena, "account/%.*s", SW_STR_ARG(sw_intern_text(&r->cadre_id, cadre)));
+
+        draft.author =
+            (struct sw_account){sw_intern_add(&r->texts, account), cadre, r->cadre[cadre].phone};
+        draft.area = area_of_cadre(e, cadre);
+    }
+    if (a != NULL) {
+        draft.area = sw_application_area(e, a);
+        draft.against = a->decided_by;
+    }
+    return draft;
+}
+
+/* ---- adding and dropping ------------------------------------------------------------------ */
+
+/* The waiting replies that count towards a quota: all of them, and those of one phone. */
+struct usage {
+    uint32_t all, theirs;
+    const struct sw_review_item *oldest, *their_oldest;
+};
+
+static struct usage usage_of(const struct sw_engine *e, const struct quota *q, struct sw_str phone)
+{
+    const struct sw_review_item *item;
+    struct usage u = {0};
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (quota_of(item) != q)
+            continue;
+        if (u.all++ == 0)
+            u.oldest = item;
+        if (sw_unhandled_is_from(item, phone) && u.theirs++ == 0)
+            u.their_oldest = item;
+    }
+    return u;
+}
+
+uint32_t sw_calls_for_help(const struct sw_engine *e, struct sw_str phone)
+{
+    return usage_of(e, &calls, phone).theirs;
+}
+
+/* Checks whether another reply from `phone` fits a quota. Sets *replaced to the reply that has to
+ * make way for it, or to NULL. */
+static bool fits_quota(const struct sw_engine *e, struct sw_str phone, const struct quota *q,
+                       const struct sw_review_item **replaced)
+{
+    const struct usage u = usage_of(e, q, phone);
+
+    *replaced = NULL;
+    if (u.theirs >= q->most_of_phone) {
+        *replaced = q->replaces_of_phone ? u.their_oldest : NULL;
+        return q->replaces_of_phone;
+    }
+    if (q == &calls && u.all >= FLOOD)
+        return (u.theirs == 0 && u.all < q->most) || sw_phone_got_result(e, phone, SW_NONE) ||
+               sw_registry_phone(&e->registry, phone) != SW_NONE;
+    if (u.all >= q->most && q->replaces)
+        *replaced = u.oldest;
+    return u.all < q->most || q->replaces;
 }
 
 bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,
                                enum sw_unhandled_reason why)
 {
-    uint32_t replaced;
+    const struct sw_review_item *replaced;
 
-    return fits_quota(e, phone, quota_of[why], &replaced);
+    return fits_quota(e, phone, reasons[why].quota, &replaced);
 }
 
-bool sw_unhandled_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
-                      enum sw_unhandled_reason why)
+struct sw_review_item *sw_unhandled_add(struct sw_engine *e, struct sw_str phone,
+                                        struct sw_str text, enum sw_unhandled_reason why)
 {
-    struct sw_unhandled_reply u = {.at = e->now, .why = (uint8_t)why};
-    struct sw_str begin = sw_utf8_prefix(text, UNHANDLED_CHARACTERS);
-    uint32_t replaced;
-    bool fits = fits_quota(e, phone, quota_of[why], &replaced);
+    const struct sw_review_item *replaced;
+    const bool fits = fits_quota(e, phone, reasons[why].quota, &replaced);
+    struct sw_buf details = {0};
+    struct sw_jw w = {.out = &details};
+    struct sw_review_item draft;
 
-    e->replies->dropped += replaced != SW_NONE;
+    e->replies->dropped += !fits || replaced != NULL;
     if (!fits)
-        return false;
-    if (replaced != SW_NONE)
-        sw_unhandled_remove(e, replaced);
-    u.number = ++e->replies->last_number;
-    sw_utf8_copy(u.phone, sizeof(u.phone), phone);
-    snprintf(u.text, sizeof(u.text), "%.*s", SW_STR_ARG(begin));
-    *SW_ADD(e->replies->unhandled) = u;
-    sw_mark_dirty(e, TABLE_UNHANDLED_REPLY, u.number);
-    return true;
-}
-
-bool sw_unhandled_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text)
-{
-    for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
-        if (sw_str_is(phone, e->replies->unhandled.at[i].phone) &&
-            sw_str_is(sw_utf8_prefix(text, UNHANDLED_CHARACTERS), e->replies->unhandled.at[i].text))
-            return true;
-    }
-    return false;
+        return NULL;
+    if (replaced != NULL)
+        sw_review_remove(e, replaced);
+    sw_jw_object(&w);
+    sw_jw_member(&w, "phone", phone);
+    sw_jw_end(&w);
+    draft = draft_for(e, phone, why);
+    return sw_review_edit(e, sw_review_add(e, draft, sw_buf_move(&details, &e->arena),
+                                           sw_utf8_prefix(text, UNHANDLED_CHARACTERS)));
 }
 
 void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone)
 {
-    for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
-        if (quota_of[e->replies->unhandled.at[i].why] == &answers &&
-            sw_str_is(phone, e->replies->unhandled.at[i].phone))
-            sw_unhandled_remove(e, i);
+    for (uint32_t i = e->reviews->items.n; i-- > 0;) {
+        const struct sw_review_item *item = sw_review_at(e, i);
+
+        if (quota_of(item) == &answers && sw_unhandled_is_from(item, phone))
+            sw_review_remove(e, item);
     }
 }
 
 void sw_unhandled_pass_day(struct sw_engine *e)
 {
-    for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
-        if (quota_of[e->replies->unhandled.at[i].why]->expires &&
-            sw_zone_day(e->rules->schema->zone, e->replies->unhandled.at[i].at) <
-                e->today - UNHANDLED_DAYS)
-            sw_unhandled_remove(e, i);
+    for (uint32_t i = e->reviews->items.n; i-- > 0;) {
+        const struct sw_review_item *item = sw_review_at(e, i);
+        const struct quota *q = quota_of(item);
+
+        if (q != NULL && q->replaces &&
+            sw_zone_day(e->rules->schema->zone, item->at) < e->today - UNHANDLED_DAYS)
+            sw_review_remove(e, item);
     }
 }
-
-uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *env)
-{
-    struct sw_str by;
-    struct sw_str reason;
-    uint32_t number;
-
-    e->ctx.why =
-        sw_command_read_numbered(env, "reply", UINT32_MAX, &number, &by, &reason, e->ctx.err);
-    if (e->ctx.why != SW_ACCEPTED)
-        return SW_NONE;
-    for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
-        if (e->replies->unhandled.at[i].number == number + 1)
-            return i;
-    }
-    (void)sw_refuse(e, SW_REFUSED_CONFLICT,
-                    _("this reply is not on the list of unhandled replies"));
-    return SW_NONE;
-}
-
-enum sw_verdict sw_reply_done(struct sw_engine *e, const struct sw_envelope *env)
-{
-    uint32_t i = sw_unhandled_of_command(e, env);
-
-    if (i == SW_NONE)
-        return SW_VERDICT_REJECTED;
-    sw_unhandled_remove(e, i);
-    return SW_VERDICT_ACCEPTED;
-}
-
-struct sw_reply_counts sw_engine_replies(const struct sw_engine *e)
-{
-    return (struct sw_reply_counts){e->replies->unhandled.n, e->replies->dropped};
-}
-
-/* ---- persisted rows ----------------------------------------------------------------------- */
-
-#define REPLY(name, m, is_) COLUMN(name, struct sw_unhandled_reply, m, is_)
-static const struct sw_member columns[] = {
-    REPLY("number", number, IS_INT),
-    REPLY("at", at, IS_TIME),
-    REPLY("phone", phone, IS_CHARS),
-    REPLY("text", text, IS_CHARS | SEALED),
-    WORDS("why", struct sw_unhandled_reply, why, sw_unhandled_reason_names),
-};
-
-static void persist_row(struct sw_engine *e, uint64_t number)
-{
-    for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
-        if (e->replies->unhandled.at[i].number == number)
-            sw_put_row(e, &sw_unhandled_reply_table, &e->replies->unhandled.at[i], 0, false);
-    }
-}
-
-static bool load_row(struct sw_engine *e, void *object, uint64_t which)
-{
-    (void)which;
-    *SW_ADD(e->replies->unhandled) = *(const struct sw_unhandled_reply *)object;
-    return true;
-}
-
-const struct sw_persisted_table sw_unhandled_reply_table = {
-    TABLE("unhandled_reply", TABLE_UNHANDLED_REPLY, columns, 1, sizeof(struct sw_unhandled_reply)),
-    persist_row, load_row};

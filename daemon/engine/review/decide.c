@@ -71,8 +71,9 @@ uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item 
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre)
 {
-    return sw_review_kind_of(item)->approve != NULL &&
-           (sw_account_is(e, item->author, cadre) || sw_account_is(e, item->approver, cadre)) &&
+    if (sw_review_kind_of(item)->approve == NULL)
+        return sw_is_same_person(e, item->against, cadre);
+    return (sw_account_is(e, item->author, cadre) || sw_account_is(e, item->approver, cadre)) &&
            !is_routine(e, item);
 }
 
@@ -138,12 +139,14 @@ static enum sw_verdict dismiss(struct sw_engine *e, const struct sw_review_item 
 {
     const struct sw_account by = sw_author_account(e);
     const bool withdraws = state == SW_REVIEW_DECLINED && sw_review_excludes(e, item, by.cadre);
+    const bool may_decide = is_administrator(e, by) ? !sw_review_excludes(e, item, by.cadre)
+                                                    : sw_review_waits_for(e, item, by.cadre);
     struct sw_str name, reason;
 
     e->ctx.why = sw_command_read_author(env, &name, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (!withdraws && !is_administrator(e, by) && !sw_review_waits_for(e, item, by.cadre))
+    if (!withdraws && !may_decide)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("somebody else has to decide this item"));
     conclude(e, item, state, reason);
     return SW_VERDICT_ACCEPTED;

@@ -5,10 +5,36 @@
  * order, so the most pressing kinds come first. */
 // clang-format off
 #define KINDS(KIND) \
+    KIND(restore) \
+    KIND(help) \
+    KIND(warning) \
+    KIND(storm) \
+    KIND(objection) \
+    KIND(report) \
+    KIND(lead) \
+    KIND(application) \
+    KIND(unowned_case) \
+    KIND(long_wait) \
     KIND(effect) \
     KIND(staff) \
     KIND(correction) \
     KIND(tuning) \
+    KIND(unconfirmed_application) \
+    KIND(upload) \
+    KIND(bad_phone) \
+    KIND(dead_letter) \
+    KIND(match) \
+    KIND(pending) \
+    KIND(unclear) \
+    KIND(refused) \
+    KIND(refused_row) \
+    KIND(rejected_event) \
+    KIND(gap) \
+    KIND(unowned_household) \
+    KIND(feed) \
+    KIND(full_list) \
+    KIND(backlog) \
+    KIND(stranger) \
 
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT) \

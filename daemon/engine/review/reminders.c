@@ -108,10 +108,12 @@ static void send_reminder(struct sw_engine *e, uint32_t cadre, const struct tall
     const struct sw_review_kind *kind = sw_review_kind_at(t->kind);
     const struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", t->count)},
                                     {"news", sw_str(kind == NULL ? "" : kind->label)}};
+    const struct sw_str text =
+        sw_fill(e, e->rules->wording.text[TEXT_REVIEWS_WAITING], pairs, SW_COUNTOF(pairs));
+    struct sw_webhook hook;
 
-    sw_notify_cadre(
-        e, cadre, NOTICE_REVIEWS,
-        sw_fill(e, e->rules->wording.text[TEXT_REVIEWS_WAITING], pairs, SW_COUNTOF(pairs)));
+    sw_jw_member_int(sw_webhook_begin(e, &hook, "reviews.waiting"), "count", t->count);
+    sw_notify_leader(e, cadre, NOTICE_REVIEWS, text, sw_webhook_end(e, &hook));
 }
 
 /* Reminds a person, unless the last reminder was ignored and is still recent. Each ignored reminder
@@ -137,6 +139,11 @@ void sw_reminders_plan(struct sw_engine *e)
         return;
     e->reviews->remind_at = sw_zone_midnight(e->rules->schema->zone, e->today) + MORNING;
     sw_timer_set(e, e->reviews->remind_at, SW_TIMER_REVIEWS, 0);
+}
+
+sw_time sw_reminders_due(const struct sw_engine *e)
+{
+    return e->reviews->remind_at;
 }
 
 sw_time sw_reminders_wanted(const struct sw_engine *e, uint32_t unused)

@@ -26,8 +26,21 @@ uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_revie
 /* Checks whether the item needs somebody other than this cadre, whatever their permissions. */
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre);
+
+/* Returns an entry of a queue that has counted nothing yet. */
+struct sw_review_item sw_queue_entry(const struct sw_engine *e, const char *kind);
+/* Counts `n` things that have waited since `at` in an entry. */
+void sw_queue_count(struct sw_review_item *entry, uint32_t n, sw_time at);
+/* Returns such an entry for each area, indexed by area, in the engine's arena. */
+struct sw_review_item *sw_queue_entries_by_area(struct sw_engine *e, const char *kind);
+/* Visits those of `n` entries that have counted anything. */
+void sw_queue_visit(const struct sw_review_item *entry, uint32_t n, sw_review_visitor *visit,
+                    void *ctx);
+
 /* Applies SW_REVIEW_APPROVE, SW_REVIEW_DECLINE or SW_REVIEW_CLOSE. */
 enum sw_verdict sw_review_decide(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies SW_QUEUES_COUNTED. */
+enum sw_verdict sw_outside_counts_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Lets old proposals expire, forgets old ended items, and plans the day's reminders. */
 void sw_reviews_pass_day(struct sw_engine *e);
 

@@ -77,6 +77,7 @@ struct sw_review_item sw_review_draft(const struct sw_engine *e, const char *kin
     struct sw_review_item draft = {.count = 1,
                                    .area = SW_NONE,
                                    .household = SW_NONE,
+                                   .against = SW_NONE,
                                    .author = SW_NO_ACCOUNT,
                                    .approver = SW_NO_ACCOUNT,
                                    .decider = SW_NO_ACCOUNT,
@@ -173,6 +174,7 @@ static const struct sw_member item_columns[] = {
     ITEM("decider", decider.name, IS_TEXT),
     ITEM("decider_cadre", decider.cadre, IS_CADRE),
     ITEM("decider_phone", decider.phone, IS_TEXT),
+    ITEM("against", against, IS_CADRE),
     ITEM("details", details, IS_TEXT_OF | SEALED),
     ITEM("text", text, IS_TEXT_OF | SEALED),
     ITEM("answer", answer, IS_TEXT_OF | SEALED),
@@ -269,4 +271,6 @@ void sw_reviews_walk(struct sw_walk *w, struct sw_reviews *all)
     }
     WALK_ROWS(w, all->effects);
     WALK_ROWS(w, all->reminders);
+    WALK_FIELD(w, all->outside);
+    WALK_FIELD(w, all->outside_since);
 }

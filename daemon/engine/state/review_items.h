@@ -6,6 +6,7 @@
 #define ENGINE_STATE_REVIEW_ITEMS_H
 
 #include "engine/state/persist.h"
+#include <shouwang/engine/outside_queues.h>
 #include <shouwang/engine/review.h>
 
 /* One effect of a person's act on one subject, which waits for a second person. */
@@ -30,6 +31,10 @@ struct sw_reviews {
     SW_ROWS(struct sw_held_effect) effects; /* ordered by subject, item and effect */
     SW_ROWS(struct sw_reminder) reminders;
     struct sw_held_events *held; /* see held_events.h */
+    /* The last report of the queues outside the engine, and since when each has not been empty.
+     * These two are replayed from the log. */
+    struct sw_outside_counts outside;
+    sw_time outside_since[SW_OUTSIDE_QUEUES];
     uint32_t last_number;
     sw_time remind_at; /* the next round of reminders, or SW_TIME_NEVER */
 };

@@ -9,7 +9,6 @@ enum sw_timer_kind {
     SW_TIMER_CASE,
     SW_TIMER_PEOPLE,
     SW_TIMER_NOTICE,
-    SW_TIMER_PHONES,
     SW_TIMER_STORMS,
     SW_TIMER_CHANNEL,
     SW_TIMER_DRILL,

@@ -2,8 +2,7 @@
  * messages about applications and calls for help.
  *
  * Results are sent in the morning. That spares the family a text at night, and gives the visitor
- * time to confirm the phone or to correct a slip. An office gets one reminder per working day,
- * however many applications wait. */
+ * time to confirm the phone or to correct a slip. */
 #include "engine/submissions/submissions_internal.h"
 #include <shouwang/base/utf8.h>
 
@@ -24,7 +23,7 @@ const char *const sw_application_result_labels[] = {[RESULT_NONE] = "",
 /* ---- following the case ------------------------------------------------------------------- */
 
 void sw_application_set_result(struct sw_engine *e, const struct sw_application *a,
-                               enum sw_application_result result, struct sw_str reason)
+                               enum sw_application_result result, uint32_t by, struct sw_str reason)
 {
     struct sw_application *changed;
 
@@ -32,6 +31,7 @@ void sw_application_set_result(struct sw_engine *e, const struct sw_application 
         return;
     changed = sw_application_edit(e, a);
     changed->result = (uint8_t)result;
+    changed->decided_by = by;
     changed->is_result_due = result != RESULT_NONE;
     sw_utf8_copy(changed->reason, sizeof(a->reason), sw_sms_prefix(e, reason, REASON_CHARACTERS));
 }
@@ -47,17 +47,17 @@ static void follow_action(struct sw_engine *e, const struct sw_application *a,
         a->result == RESULT_MONITORED || (a->result == RESULT_DECLINED && a->is_result_due);
 
     if (state->end && c->verdict == VERDICT_FALSE)
-        sw_application_set_result(e, a, RESULT_NOT_TRUE, change->reason);
+        sw_application_set_result(e, a, RESULT_NOT_TRUE, change->by, change->reason);
     else if (state->cleared)
-        sw_application_set_result(e, a, RESULT_CLEARED, SW_STR("帮扶后困难已解决"));
+        sw_application_set_result(e, a, RESULT_CLEARED, change->by, SW_STR("帮扶后困难已解决"));
     else if (change->move->action == DO_MONITOR)
-        sw_application_set_result(e, a, RESULT_MONITORED, SW_STR("经审定符合条件"));
+        sw_application_set_result(e, a, RESULT_MONITORED, change->by, SW_STR("经审定符合条件"));
     else if (change->is_declined)
-        sw_application_set_result(e, a, RESULT_DECLINED, change->reason);
+        sw_application_set_result(e, a, RESULT_DECLINED, change->by, change->reason);
     else if (change->is_help && !has_decision)
-        sw_application_set_result(e, a, RESULT_HELPED, SW_STR("困难属实"));
+        sw_application_set_result(e, a, RESULT_HELPED, change->by, SW_STR("困难属实"));
     else if (a->result == RESULT_NOT_TRUE) /* the case has been reopened */
-        sw_application_set_result(e, a, RESULT_NONE, SW_STR(""));
+        sw_application_set_result(e, a, RESULT_NONE, SW_NONE, SW_STR(""));
 }
 
 /* Handles a case that has closed. After a merge, the application follows the household's remaining
@@ -174,60 +174,12 @@ void sw_application_pass_on(struct sw_engine *e, const struct sw_application *a)
     }
 }
 
-/* ---- reminders to offices ----------------------------------------------------------------- */
+/* ---- the daily round ---------------------------------------------------------------------- */
 
 static sw_day day_of(const struct sw_engine *e, const struct sw_application *a)
 {
     return sw_zone_day(e->rules->schema->zone, a->at);
 }
-
-/* Returns the calls for help that the county is reminded of: none if it takes no applications. */
-static uint32_t count_calls(const struct sw_engine *e, uint32_t calls)
-{
-    return sw_applications_per_network(e) > 0 ? calls : 0;
-}
-
-static void remind(struct sw_engine *e, uint32_t area, uint32_t n)
-{
-    const struct sw_pair count = {"count", sw_arena_printf(&e->arena, "%u", n)};
-    struct sw_webhook hook;
-
-    sw_jw_member_int(sw_webhook_begin(e, &hook, "applications.waiting"), "count", n);
-    sw_notify_area(e, area, NOTICE_APPLICATIONS,
-                   sw_fill(e, e->rules->wording.text[TEXT_APPLICATIONS_WAITING], &count, 1),
-                   sw_webhook_end(e, &hook));
-}
-
-/* Reminds each township of its waiting applications, and the county of those that are overdue and
- * of the calls for help. */
-static void remind_offices(struct sw_engine *e, uint32_t calls)
-{
-    const struct sw_registry *r = &e->registry;
-    uint32_t *waiting = SW_ARENA_ARRAY(&e->arena, uint32_t, sw_area_count(e) + 1);
-
-    for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
-        const struct sw_application *a = &e->submissions->applications.at[i];
-        bool is_overdue;
-
-        if (!sw_application_waits(a))
-            continue;
-        is_overdue = e->today > sw_calendar_add(e->rules->calendar, day_of(e, a),
-                                                e->rules->sending.applications.accept_days);
-        for (uint32_t area = sw_application_area(e, a); area != SW_NONE;
-             area = r->area[area].parent)
-            waiting[area] += r->area[area].parent == SW_NONE
-                                 ? is_overdue
-                                 : sw_subject_kind(e, AREA_BIT | area) == OF_TOWNSHIP;
-    }
-    for (uint32_t area = 0; area < sw_area_count(e); area++) {
-        if (r->area[area].parent == SW_NONE)
-            waiting[area] += count_calls(e, calls);
-        if (waiting[area] > 0)
-            remind(e, area, waiting[area]);
-    }
-}
-
-/* ---- the daily round ---------------------------------------------------------------------- */
 
 static sw_time dismissed_cutoff(const struct sw_engine *e)
 {
@@ -265,10 +217,10 @@ static bool is_past_case_retention(const struct sw_engine *e, const struct sw_ap
     return keep > 0 && ended != SW_DAY_NEVER && e->today - ended > keep;
 }
 
-void sw_applications_pass_day(struct sw_engine *e, uint32_t calls)
+void sw_applications_pass_day(struct sw_engine *e)
 {
     struct sw_submissions *m = e->submissions;
-    bool has_work = count_calls(e, calls) > 0;
+    bool has_work = false;
     uint32_t kept = 0;
 
     m->codes_today = m->answers_today = 0;
@@ -276,7 +228,7 @@ void sw_applications_pass_day(struct sw_engine *e, uint32_t calls)
         const struct sw_application *a = &m->applications.at[i];
         const bool is_unfinished = sw_application_waits(a) || a->is_result_due;
 
-        has_work |= is_unfinished;
+        has_work |= a->is_result_due;
         if (is_unfinished || !is_past_case_retention(e, a))
             m->applications.at[kept++] = *a;
         else
@@ -297,8 +249,9 @@ sw_time sw_applications_wanted(const struct sw_engine *e, uint32_t unused)
     return e->submissions->morning_at;
 }
 
-void sw_applications_fire(struct sw_engine *e, uint32_t calls)
+void sw_applications_fire(struct sw_engine *e, uint32_t unused)
 {
+    (void)unused;
     e->submissions->morning_at = SW_TIME_NEVER;
     /* After an outage, skip the mornings of the days that were missed. */
     if (sw_zone_day(e->rules->schema->zone, e->ctx.received) > e->today)
@@ -307,6 +260,4 @@ void sw_applications_fire(struct sw_engine *e, uint32_t calls)
         if (e->submissions->applications.at[i].is_result_due)
             send_result(e, sw_application_edit(e, &e->submissions->applications.at[i]));
     }
-    if (sw_calendar_is_working(e->rules->calendar, e->today))
-        remind_offices(e, calls);
 }

@@ -73,7 +73,8 @@ static struct sw_application *add(struct sw_engine *e, uint32_t village, struct 
     *a = (struct sw_application){.at = e->now,
                                  .number = ++e->submissions->last_application,
                                  .village = village,
-                                 .index = SW_NONE};
+                                 .index = SW_NONE,
+                                 .decided_by = SW_NONE};
     sw_utf8_copy(a->kind, sizeof(a->kind), kind);
     e->submissions->n_unconfirmed++;
     return sw_application_edit(e, a);
@@ -120,6 +121,7 @@ static const struct sw_member columns[] = {
     WORDS("phone_owner", struct sw_application, phone_owner, sw_phone_owners),
     WORDS("result", struct sw_application, result, sw_application_results),
     APPLICATION("reason", reason, IS_CHARS | SEALED),
+    APPLICATION("decided_by", decided_by, IS_CADRE),
     APPLICATION("result_due", is_result_due, IS_INT),
     APPLICATION("answered", was_answered, IS_INT),
 };
@@ -350,7 +352,7 @@ static void accept(struct sw_engine *e, const struct sw_application *waiting, ui
         a->phone_owner = PHONE_UNCHECKED;
     a->household = household;
     a->index = sw_case_order_visit(e, household);
-    sw_application_set_result(e, a, RESULT_NONE, SW_STR(""));
+    sw_application_set_result(e, a, RESULT_NONE, SW_NONE, SW_STR(""));
     sw_step_by(e, a->index, STEP_APPLICATION, by,
                sw_arena_printf(&e->arena, "受理%u号申报。%s", a->number, a->text));
 }
@@ -450,7 +452,8 @@ enum sw_verdict sw_application_close(struct sw_engine *e, const struct sw_envelo
     if (a->household == SW_NONE)
         sw_application_edit(e, a)->household =
             match_household(e, sw_application_area(e, a), sw_str(a->name), &(bool){false});
-    sw_application_set_result(e, a, RESULT_CLOSED, sw_json_text(env->data, "reason"));
+    sw_application_set_result(e, a, RESULT_CLOSED, e->ctx.author.cadre,
+                              sw_json_text(env->data, "reason"));
     sw_application_pass_on(e, a);
     return SW_VERDICT_ACCEPTED;
 }

@@ -45,7 +45,8 @@ struct sw_application {
     /* The household that it was accepted for. Before that, the only one in the village with a
      * member of this name, or SW_NONE. */
     uint32_t household;
-    uint32_t index; /* its case, or SW_NONE */
+    uint32_t index;      /* its case, or SW_NONE */
+    uint32_t decided_by; /* the cadre who gave its result, or SW_NONE */
     uint8_t state, phone_owner, result;
     bool is_proxy;
     bool is_name_known; /* at least one household of the village had a member of this name */
@@ -108,13 +109,12 @@ enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_enve
 /* Updates the applications whose cases the current input has changed. */
 void sw_applications_follow(struct sw_engine *e);
 /* Renews the daily budgets, applies the retention periods, and sets the morning's timer if there is
- * anything to send. Call it daily, with the number of listed calls for help. */
-void sw_applications_pass_day(struct sw_engine *e, uint32_t calls);
+ * anything to send. Call it daily. */
+void sw_applications_pass_day(struct sw_engine *e);
 /* Returns the instant of the timer SW_TIMER_APPLICATIONS, or SW_TIME_NEVER. */
 sw_time sw_applications_wanted(const struct sw_engine *e, uint32_t unused);
-/* Sends applicants their results and, on a working day, reminds the offices of what waits,
- * including this many calls for help. */
-void sw_applications_fire(struct sw_engine *e, uint32_t calls);
+/* Sends applicants their results. */
+void sw_applications_fire(struct sw_engine *e, uint32_t unused);
 /* Answers a call for help, unless the day's budget is spent. */
 void sw_call_for_help_answer(struct sw_engine *e, struct sw_str phone);
 

@@ -30,8 +30,6 @@ enum statements {
     TASK_SET,
     REFUSED,
     REFUSED_DROP,
-    REPLIES,
-    REPLY_SET,
     VALUES,
     VALUE_SET,
     NOTICES,
@@ -75,12 +73,6 @@ static const char *const statements[STATEMENTS] = {
     [REFUSED] =
         "SELECT id, unseal('rejected.text', text), unseal('rejected.body', body) FROM rejected",
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
-    [REPLIES] = "SELECT number, unseal('unhandled_reply.text', text), phone FROM unhandled_reply",
-    /* Replaces the text of an unhandled reply, and erases its sender's phone number unless the
-     * table `phone` lists it as a cadre's. */
-    [REPLY_SET] = "UPDATE unhandled_reply SET text = seal('unhandled_reply.text', ?2),"
-                  " phone = CASE WHEN phone IN (SELECT phone FROM phone) THEN phone ELSE '-' END"
-                  " WHERE number = ?1",
     [VALUES] = "SELECT id, token, unseal('identity.value', value, token) FROM identity",
     [VALUE_SET] = "UPDATE identity SET value = seal('identity.value', ?2, ?3) WHERE id = ?1",
     [REPORTS] =
@@ -303,34 +295,15 @@ static enum sw_code drop_rejected(struct eraser *g, struct sw_store_cursor *u)
                : SW_OK;
 }
 
-/* Redacts the cursor's current row in the list of replies that wait for a person to read them. It
- * applies the same test as for replies in the log, so that both copies are treated alike. */
-static enum sw_code redact_reply(struct eraser *g, struct sw_store_cursor *u)
-{
-    int64_t number = sw_get_int(u);
-    struct sw_input in = {.kind = SW_IN_REPLY};
-    struct sw_buf body = {0};
-    struct sw_jw w = {.out = &body};
-
-    sw_jw_object(&w);
-    sw_jw_member(&w, "text", sw_get_str(u));
-    sw_jw_member(&w, "from", sw_get_str(u));
-    sw_jw_end(&w);
-    in.body = sw_buf_move(&body, &g->row);
-    sw_buf_clear(&g->rest);
-    return g->f->input(g->f->ctx, &in, false, &g->rest) ? set(g, REPLY_SET, number, g->f->mark)
-                                                        : SW_OK;
-}
-
 /* The tables that have rules of their own, in order, each with the function that redacts one row.
  * Cases come last, because the other scans use them to find the household's rows. */
 static const struct {
     enum statements rows;
     enum sw_code (*redact)(struct eraser *g, struct sw_store_cursor *u);
 } tables[] = {
-    {LOG, redact_input},     {SENT, note_sent},      {MESSAGES, redact_message},
-    {STEPS, redact_step},    {TASKS, redact_task},   {REFUSED, drop_rejected},
-    {REPLIES, redact_reply}, {VALUES, redact_value}, {CASES, redact_case},
+    {LOG, redact_input},    {SENT, note_sent},    {MESSAGES, redact_message},
+    {STEPS, redact_step},   {TASKS, redact_task}, {REFUSED, drop_rejected},
+    {VALUES, redact_value}, {CASES, redact_case},
 };
 
 static enum sw_code scan_table(struct eraser *g, size_t table)

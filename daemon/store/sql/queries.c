@@ -57,7 +57,9 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_QUEUE_CASE] = QUEUE("number = ?4"),
     [QUERY_QUEUE_WAITING] = QUEUE("state <> 2"),
     [QUERY_QUEUE_STATUS] = QUEUE("status = ?3"),
-    [QUERY_REFUSED_ROWS] = "SELECT count(*) FROM rejected WHERE row_key <> 0 AND ended = 0",
+    [QUERY_OPEN_REFUSALS] =
+        ("SELECT (SELECT count(*) FROM rejected WHERE row_key <> 0 AND ended = 0),"
+         " (SELECT count(*) FROM rejected WHERE row_key = 0 AND ended = 0 AND feed <> '')"),
     [QUERY_REJECTED] =
         "SELECT at, endpoint, reason, unseal('rejected.text', text), unseal('rejected.body', body),"
         " sender, feed, is_whole, id, ended, unseal('rejected.note', note) FROM rejected"

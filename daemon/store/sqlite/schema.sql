@@ -133,9 +133,8 @@ CREATE TABLE county (
     owners_counted       INTEGER, -- time at which households without an owner are to be counted
     owners_missing       INTEGER, -- result of the last such count
     owners_changed       INTEGER, -- flag: owners have changed since that count
-    phones_listed        INTEGER, -- time at which the county is to be notified of failing phones
+    owners_missing_since INTEGER, -- since when some households have had no owner
     drill                INTEGER, -- time of today's drill
-    last_unhandled_reply INTEGER, -- number of the newest unhandled reply
     unstarted_case       INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
     review_part          INTEGER, -- parts of the running review of storms that are done
     remind_at            INTEGER, -- when today's reminders of review items are due
@@ -167,6 +166,7 @@ CREATE TABLE rejected (
     import   INTEGER NOT NULL DEFAULT 0  -- of a table's row: its file's id; 0 if several had it
 ) STRICT;
 CREATE INDEX rejected_feed ON rejected(feed);
+CREATE INDEX rejected_event ON rejected(ended) WHERE row_key = 0 AND ended = 0 AND feed <> '';
 CREATE UNIQUE INDEX rejected_row ON rejected(row_key) WHERE row_key <> 0 AND ended = 0;
 
 -- The number of inputs ever rejected, by reason code.
@@ -626,16 +626,6 @@ CREATE TABLE phone (
     PRIMARY KEY (phone)
 ) STRICT, WITHOUT ROWID;
 
--- Texts from phones that a person must read.
-CREATE TABLE unhandled_reply (
-    number INTEGER NOT NULL,
-    at     INTEGER,
-    phone  TEXT, -- pseudonym of the sender's number
-    text   ANY,
-    why    TEXT, -- the reason why the reply was not handled automatically
-    PRIMARY KEY (number)
-) STRICT, WITHOUT ROWID;
-
 -- Proposals and reports that wait for a person, and those that ended within the last month.
 CREATE TABLE review_item (
     number         INTEGER NOT NULL,
@@ -657,6 +647,7 @@ CREATE TABLE review_item (
     decider        TEXT,
     decider_cadre  TEXT,
     decider_phone  TEXT,
+    against        TEXT,    -- the cadre to whose decision it objects
     details        ANY,     -- the kind's own JSON object
     text           ANY,     -- what the author wrote
     answer         ANY,     -- what the decider wrote
@@ -702,6 +693,7 @@ CREATE TABLE application (
     phone_owner TEXT,    -- what the visit found: unchecked, family or other
     result      TEXT,
     reason      ANY,
+    decided_by  TEXT,    -- the cadre who gave the result
     result_due  INTEGER, -- the result has yet to be sent
     answered    INTEGER, -- the phone has had a message about a result
     PRIMARY KEY (number)

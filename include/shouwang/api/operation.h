@@ -140,6 +140,9 @@ struct sw_operation {
     bool refuses_tokens;
     /* the CLI does not use the user's login name as the author of the change if --by is missing */
     bool may_be_anonymous;
+    /* its child process lists review items, so the daemon first counts the queues that only it can
+     * read */
+    bool counts_queues;
 
     /* Carries out the operation: reads the arguments from `call`, writes the result to it and
      * returns the outcome. See call.h. */

@@ -63,15 +63,9 @@ sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);
  * retried or dropped. Scans all messages whose delivery is not confirmed. */
 size_t sw_engine_dead_letters(const struct sw_engine *e);
 
-/* Counts of the replies that the engine could not handle, and that a person has to read. */
-struct sw_reply_counts {
-    uint64_t listed;
-    /* The number of unhandled replies that were discarded because their list was full, since the
-     * daemon started. */
-    uint64_t dropped;
-};
-/* Returns counts of the replies that the engine could not handle and has listed for a person to
- * read. */
-struct sw_reply_counts sw_engine_replies(const struct sw_engine *e);
+/* Counts the replies that a person has to read. */
+uint32_t sw_engine_unhandled_replies(const struct sw_engine *e);
+/* Returns how many replies were discarded for lack of space since the daemon started. */
+uint64_t sw_engine_dropped_replies(const struct sw_engine *e);
 
 #endif

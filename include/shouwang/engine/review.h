@@ -49,7 +49,8 @@ struct sw_review_item {
     struct sw_account author;
     struct sw_account approver; /* the first of two, if the author is not a person */
     struct sw_account decider;
-    uint64_t key; /* chosen by the kind, to find the item again */
+    uint32_t against; /* the cadre to whose decision it objects, who cannot close it; or SW_NONE */
+    uint64_t key;     /* chosen by the kind, to find the item again */
     sw_time at, decided;
     /* These are malloc'ed, and NULL if empty. `details` is the kind's own JSON object, without free
      * text. `text` is what the author wrote, and `answer` what the decider wrote. */

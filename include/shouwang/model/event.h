@@ -45,9 +45,6 @@ struct sw_registry;
 /* event type: an update or cancellation of a public (CAP) warning did not match exactly one earlier
  * warning */
 #define SW_WARNING_UNMATCHED "warning.unmatched"
-/* event type: a person has finished reviewing a public (CAP) warning that was set aside for a human
- * check */
-#define SW_WARNING_DONE "warning.done"
 
 /* The reason why an event was refused. sw_refusal_name() gives the `reason` used in metrics and in
  * the table of refused inputs. */

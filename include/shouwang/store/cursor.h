@@ -44,7 +44,7 @@ enum sw_query_id {
      * parameters are a row limit, the lowest and highest id, feed, reason, earliest time, and
      * whether to leave out those already retried or dropped. */
     QUERY_REJECTED,
-    QUERY_REFUSED_ROWS, /* counts the refused rows of tables that are still open */
+    QUERY_OPEN_REFUSALS, /* counts the refused rows of tables that are still open */
     /* selects tasks, newest first; takes a row limit and whether to include closed tasks */
     QUERY_TASKS,
     /* selects the tasks for households found in need without a case (SW_TASK_MISSED), oldest

@@ -103,8 +103,10 @@ struct sw_rejected_filter {
     bool open_only;
     uint32_t limit; /* maximum number of rows; 0 means 100 */
 };
-/* Stores in *n the number of refused rows of tables that were neither corrected nor dropped. */
-enum sw_code sw_query_refused_rows(struct sw_query *q, int64_t *n, struct sw_err *err);
+/* Counts the refused rows of tables, and the feeds' other rejected events, that were neither
+ * corrected nor dropped. */
+enum sw_code sw_query_open_refusals(struct sw_query *q, int64_t *rows, int64_t *events,
+                                    struct sw_err *err);
 /* Lists the rejected inputs that match the filter, newest first. */
 enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filter *f,
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,

@@ -12,9 +12,6 @@ extern const struct sw_result_type sw_application_type;
 /* Writes the applications that were accepted into the case with this index into the open array,
  * oldest first. */
 void sw_applications_of_case_put(const struct sw_result *out, uint32_t index);
-/* Counts the applications in a state, such as "waiting", that the viewer may decide on. */
-uint32_t sw_applications_count(const struct sw_engine *e, const struct sw_viewer *v,
-                               const char *state);
 /* Checks whether there is an application with this number on which the viewer may decide. */
 bool sw_application_is_visible(const struct sw_engine *e, const struct sw_viewer *v,
                                int64_t number);

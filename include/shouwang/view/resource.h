@@ -116,8 +116,6 @@ enum sw_code sw_choice_read(const struct sw_result_type *type, const struct sw_r
                             const char *argument, struct sw_filter_value *value,
                             struct sw_err *err);
 
-/* Counts the unfinished items of a resource of the engine, in the whole county. */
-uint32_t sw_resource_count(const struct sw_resource *r, const struct sw_engine *e);
 /* Returns all items of a resource of the engine, even finished ones, as a JSON array in `arena`. */
 const struct sw_json *sw_resource_read(const struct sw_resource *r, const struct sw_engine *e,
                                        struct sw_arena *arena);

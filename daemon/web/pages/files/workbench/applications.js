@@ -103,7 +103,8 @@ function Dismiss({ through, places }) {
 export function Applications({ at, go, map, places }) {
   const state = at.number ? '' : at.state || 'waiting';
   const trail = at.trail;
-  const { unconfirmed_count: unconfirmed = 0 } = map.data || {};
+  const totals = map.data ? map.data.review_totals : [];
+  const { count: unconfirmed = 0 } = totals.find(t => t.kind.name === 'unconfirmed_application') || {};
   const [chosen, choose] = useState(/** @type {Schema<'Application'> | undefined} */ (undefined));
   const list = useData('application/list', {
     state,

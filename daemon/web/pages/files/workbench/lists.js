@@ -6,13 +6,13 @@ import {
   Card,
   Choice,
   Pager,
-  Phone,
   loaded,
   notify,
   pageArgs,
   table,
 } from './components.js';
 import { date, minute, ownerName, placeName } from './format.js';
+import { backToList } from './reviews.js';
 
 /** @param {number} [n] */
 const toCase = n =>
@@ -437,20 +437,6 @@ const saveRefused = feed => () =>
 
 export const Feeds = () => html`
   ${listCard({
-    path: 'warning/list',
-    id: 'warning',
-    title: '待核对的预警信号',
-    note: '系统认不出灾种，或者找不到它要更新、解除的那条预警，所以没有照它办。请人工核对',
-    columns: {
-      '时间': w => minute(w.at),
-      '发自': 'feed',
-      '地点': w => w.area && `${w.area.name}${w.area_count > 1 ? `等${w.area_count}处` : ''}`,
-      '内容…': 'text',
-      '情况…': w => w.kind.label,
-      '办理…': w => withReason('核对过了', 'warning/close', { warning: w.warning }, true),
-    },
-  })}
-  ${listCard({
     path: 'feed/list',
     title: '各部门报送情况',
     columns: {
@@ -476,9 +462,9 @@ export const Feeds = () => html`
 
 /**
  * The clerk picks from search results, because namesakes are common and nobody knows ids by heart.
- * @param {{reply: Schema<'Reply'>, close: () => void}} props
+ * @param {{reply: Schema<'ReviewItem'>}} props
  */
-function PlaceReply({ reply, close }) {
+function PlaceReply({ reply: { review = 0, text } }) {
   const [found, setFound] = useState(
     /** @type {Result<'household/list'> | undefined} */ (undefined)
   );
@@ -491,17 +477,17 @@ function PlaceReply({ reply, close }) {
   };
   /** @type {(household: string) => (reason: string) => Promise<string>} */
   const place = household => reason =>
-    act('reply/assign', { reply: reply.reply, household, reason });
+    act('reply/assign', { review, household, reason }).then(backToList);
   return html`
     <div role="group" aria-label="记到一户">
-      <h3>“${reply.text}”说的是哪一户</h3>
+      <h3>“${text}”说的是哪一户</h3>
       <form class="row" onSubmit=${search}>
         <label>
           户主全名或户号后四位${' '}
           <input name="search" required maxlength="60" />
         </label>
         <button class="main">查找</button>
-        <button type="button" onClick=${close}>取消</button>
+        <a href="#reviews">返回列表</a>
       </form>
       ${
         found &&
@@ -534,34 +520,14 @@ function PlaceReply({ reply, close }) {
   `;
 }
 
-/** @param {{rows: Schema<'Reply'>[]}} props */
-function Replies({ rows }) {
-  const [chosen, choose] = useState(0);
-  const placing = rows.find(r => r.reply === chosen);
-  return placing
-    ? html`<${PlaceReply} reply=${placing} close=${() => choose(0)} />`
-    : table({
-        label: '待处理的来信',
-        id: 'reply',
-        rows,
-        columns: {
-          '时间': r => minute(r.at),
-          '发信人': r => html`
-            ${r.cadre && r.cadre.name}${' '}
-            <${Phone} number=${r.phone} />
-          `,
-          '类别': r => r.kind.label,
-          '内容…': 'text',
-          '办理…': r => html`
-            <button class="main" onClick=${() => choose(r.reply)}>记到一户</button>
-            ${' '}${withReason('办完了', 'reply/close', { reply: r.reply })}
-          `,
-        },
-      });
-}
+/** @param {PageProps} props */
+export const AssignReply = ({ id }) =>
+  loaded(
+    useData('review/show', { review: Number(id) }, { live: false }),
+    ({ review_item }) => html`<${Card}><${PlaceReply} reply=${review_item} /><//>`
+  );
 
 export const Messages = () => html`
-  ${listCard({ path: 'reply/list', title: '待处理的来信', note: '说某一户有困难的，点“记到一户”；“办完了”只是移出列表，不会发出预警', show: rows => html`<${Replies} rows=${rows} />` })}
   ${listCard({
     path: 'message/dead',
     id: 'id',

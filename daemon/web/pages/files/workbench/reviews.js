@@ -1,7 +1,7 @@
 // reviews.js - everything that waits for a person: the list, and one proposal with its rows.
 import { html } from './view.js';
-import { act, link, submit, useData } from './data.js';
-import { Action, Card, Chips, Pager, loaded, pageArgs, table, toHousehold } from './components.js';
+import { act, download, link, submit, useData } from './data.js';
+import { Action, Card, Chips, Pager, Phone, loaded, pageArgs, table, toHousehold } from './components.js';
 import { date, minute, placeName } from './format.js';
 
 /** @typedef {Schema<'ReviewItem'>} ReviewItem */
@@ -10,15 +10,42 @@ import { date, minute, placeName } from './format.js';
  * The page on which a kind is dealt with, if it has one of its own.
  * @type {Record<string, string>}
  */
-const workPages = {
+export const workPages = {
   tuning: '#tune',
+  storm: '#quiet',
+  application: '#applications',
+  unconfirmed_application: '#applications?state=unconfirmed',
+  unowned_case: '#cases?only=ownerless',
+  unowned_household: '#unowned',
+  bad_phone: '#unowned',
+  long_wait: '#cases?only=held',
+  backlog: '#backlog',
+  dead_letter: '#messages',
+  upload: '#upload',
+  refused_row: '#refused',
+  match: '#mismatches',
+  pending: '#mismatches',
+  feed: '#feeds',
+  rejected_event: '#feeds',
 };
+
+/** @param {ReviewItem} item */
+const assign = item => html`<a class="main" href="#assign/${item.review}">记到一户</a>`;
 
 /**
  * What a kind offers besides being closed.
  * @type {Record<string, (item: ReviewItem) => Content>}
  */
-const moreActions = {};
+const moreActions = {
+  help: assign,
+  objection: assign,
+  report: assign,
+  lead: assign,
+  unclear: assign,
+  refused: assign,
+  stranger: assign,
+  full_list: ({ feed = '' }) => html`<${Action} label="导出不一致的" run=${() => download(`${feed}名单比对`, 'feed/compare', { feed }).then(() => '')} />`,
+};
 
 /** @param {{household?: Schema<'HouseholdReference'>}} row */
 const familyOf = ({ household }) => household && toHousehold({ household });
@@ -87,7 +114,7 @@ export function Reviews({ at: { kind = '', scope = '', trail }, go, map }) {
               '类别': item => item.kind.label,
               '时间': item => minute(item.at),
               '地点…': item => html`${placeName(item)}${' '}${familyOf(item)}`,
-              '提出人': page.items.some(item => item.by) && (item => item.by),
+              '提出人': page.items.some(item => item.by || item.phone) && (item => html`${item.by}${' '}<${Phone} number=${item.phone} />`),
               '内容…': item => html`${item.summary}${item.text && html`<p>“${item.text}”</p>`}`,
               '状态…': !!scope && stateOf,
               '办理…': actionsOf,
@@ -105,7 +132,7 @@ export function Reviews({ at: { kind = '', scope = '', trail }, go, map }) {
  * @param {string} message
  * @returns {Promise<string>}
  */
-function backToList(message) {
+export function backToList(message) {
   location.hash = link('reviews');
   return new Promise(resolve =>
     addEventListener('hashchange', () => resolve(message), { once: true })

@@ -13,6 +13,7 @@ const pages = {
   todo: ['我的待办', 'workbench', 'todo.Todo', '待办'],
   reviews: ['审批和来件', 'workbench', 'reviews.Reviews', '待办'],
   review: ['审批', 'workbench', 'reviews.Review'],
+  assign: ['记到一户', 'manage', 'lists.AssignReply'],
   applications: ['农户申报', 'manage', 'applications.Applications', '待办'],
   tasks: ['走访和任务', 'workbench', 'tasks.Tasks', '待办'],
 
@@ -20,7 +21,7 @@ const pages = {
   unowned: ['无人负责', 'workbench', 'lists.Unowned', '预警核查'],
   quiet: ['激增与静默', 'manage', 'lists.Quiet', '预警核查'],
   backlog: ['入户排队', 'resolve', 'backlog.Backlog', '预警核查'],
-  messages: ['短信处理', 'resolve', 'lists.Messages', '预警核查'],
+  messages: ['短信未送达', 'resolve', 'lists.Messages', '预警核查'],
   selfreport: ['电话申报', 'manage', 'staff.SelfReport', '预警核查'],
   posters: ['申报海报', 'workbench', 'applications.Posters', '预警核查'],
   case: ['预警详情', 'workbench', 'case.Case'],
@@ -59,6 +60,7 @@ const parents = {
   case: 'cases',
   household: 'households',
   review: 'reviews',
+  assign: 'reviews',
 };
 
 // Until go-live is finished, the menu of those who set the county up has only the guide.

@@ -5,6 +5,7 @@ import { can, link, me, useData } from './data.js';
 import { monthDay, taskLabel, weekday } from './format.js';
 import { outermost, sum } from './map.js';
 import { Card, Figure, loaded } from './components.js';
+import { workPages } from './reviews.js';
 
 /**
  * @typedef {Partial<Result<'workbench/map'>>} Totals
@@ -31,7 +32,7 @@ function useCases(filter) {
 const reviewsOf = ({ review_totals = [] }, wanted) =>
   review_totals
     .filter(wanted)
-    .map(t => [t.count, t.kind.label, link('reviews', { kind: t.kind.name }), t.is_urgent]);
+    .map(t => [t.count, t.kind.label, workPages[t.kind.name] || link('reviews', { kind: t.kind.name }), t.is_urgent]);
 
 /**
  * The server leaves out the numbers that are not for this user.
@@ -47,17 +48,8 @@ const othersOf = (totals, own) => [
     `${me.levels[0].label}预警暂缓发送`,
     link('cases', { only: 'held', level: me.levels[0].name }),
   ],
-  [totals.warning_count, '灾害预警信号待核对', '#feeds'],
-  [totals.unconfirmed_count, '未验证手机的申报', link('applications', { state: 'unconfirmed' })],
-  [totals.storm_count, '预警激增待放行', '#quiet'],
-  [totals.dead_count, '短信未送达', '#messages'],
-  [sum(own, 'ownerless_count'), '农户没有责任人', '#unowned'],
-  [totals.upload_count, '表格等待确认导入', '#upload'],
-  [totals.refused_row_count, '没收下的行待更正', '#refused'],
-  [totals.mismatch_count, '人员身份待核对', '#mismatches'],
-  [totals.pending_count, '部门数据查无此户', '#mismatches'],
-  [totals.troubled_feed_count, '部门未报送或数据异常', '#feeds'],
-  [totals.backlog_count, '排队等入户名额', '#backlog'],
+  // The county has these among its review items.
+  [can('resolve') ? 0 : sum(own, 'ownerless_count'), '农户没有责任人', '#unowned'],
 ];
 
 /** @param {Queue[]} queues */
@@ -162,10 +154,8 @@ export function Todo({ map }) {
       (allApprovals[0] || [])[2] || steps.href,
       true,
     ],
-    [totals.application_count || undefined, '农户申报待受理', '#applications', true],
     ...reviewsOf(totals, t => !t.is_proposal && t.is_urgent),
     [late.n, '逾期未办', late.href, true],
-    [totals.reply_count, '来信待处理', '#messages', true],
     [mine.n, '我负责的预警', mine.href],
     [nTasks, '走访和其他任务', '#tasks'],
   ];

@@ -172,7 +172,10 @@ const Outcome = ({ record }) => html`
 /** @param {{record: Result<'upload/show'>, command: Command}} props */
 const Failed = ({ record, command }) => html`
   <p role="alert" class="bad">没有导入：${record.error}</p>
-  <div class="row"><button onClick=${() => command('retry')}>再读一次</button></div>
+  <div class="row">
+    <button onClick=${() => command('retry')}>再读一次</button>
+    <button onClick=${() => command('cancel')}>不导入了</button>
+  </div>
 `;
 
 /** @param {{record: Result<'upload/show'>, command: Command, isSending?: boolean}} props */
@@ -180,7 +183,10 @@ function Stage({ record, command, isSending }) {
   if (awaitsConfirmation(record)) return html`<${DryRun} ...${{ record, command }} />`;
   if (record.state.name === 'done') return html`<${Outcome} record=${record} />`;
   if (record.is_unknown_table)
-    return html`<${Matching} record=${record} retry=${() => command('retry')} />`;
+    return html`
+      <${Matching} record=${record} retry=${() => command('retry')} />
+      <div class="row"><button onClick=${() => command('cancel')}>不导入了</button></div>
+    `;
   if (record.state.name === 'failed') return html`<${Failed} ...${{ record, command }} />`;
   if (record.state.name === 'cancelled')
     return html`<p role="status">已取消，这份文件的内容没有存入。</p>`;

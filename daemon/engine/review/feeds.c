@@ -1,0 +1,124 @@
+/* feeds.c - departments' data that a person has to look into. */
+#include "engine/feeds/feeds.h"
+#include "engine/review/review.h"
+
+static bool needs_match(const struct sw_engine *e, const struct sw_pending_event *p)
+{
+    return p->doubt > SW_DOUBT_UNKNOWN && sw_pending_is_undecided(e, p);
+}
+
+static void visit_pending(struct sw_engine *e, bool is_match, sw_review_visitor *visit, void *ctx)
+{
+    struct sw_review_item entry = sw_queue_entry(e, is_match ? "match" : "pending");
+
+    for (uint32_t i = 0; i < sw_n_pending(e); i++) {
+        if (needs_match(e, sw_pending_get(e, i)) == is_match)
+            sw_queue_count(&entry, 1, sw_pending_get(e, i)->arrived);
+    }
+    sw_queue_visit(&entry, 1, visit, ctx);
+}
+
+static void each_match(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    visit_pending(e, true, visit, ctx);
+}
+
+static struct sw_str describe_match(struct sw_engine *e, const struct sw_review_item *item)
+{
+    return sw_arena_printf(&e->arena, "%u条部门数据要先核对是谁", item->count);
+}
+
+const struct sw_review_kind sw_match_review = {
+    .name = "match",
+    .label = "人员身份待核对",
+    .permission = SW_PERMISSION_RESOLVE,
+    .remind_after_days = 1,
+    .describe = describe_match,
+    .each = each_match,
+};
+
+static void each_pending(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    visit_pending(e, false, visit, ctx);
+}
+
+static struct sw_str describe_pending(struct sw_engine *e, const struct sw_review_item *item)
+{
+    return sw_arena_printf(&e->arena, "%u条部门数据的人或户不在名册里", item->count);
+}
+
+const struct sw_review_kind sw_pending_review = {
+    .name = "pending",
+    .label = "部门数据查无此户",
+    .permission = SW_PERMISSION_RESOLVE,
+    .remind_after_days = 2,
+    .describe = describe_pending,
+    .each = each_pending,
+};
+
+static bool owes_lost_events(const struct sw_engine *e, uint32_t feed)
+{
+    return sw_feed_get(e, feed)->again != 0 && sw_restore_is_recent(e, e->now);
+}
+
+static void each_feed(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    for (uint32_t feed = 0; feed < e->rules->schema->n_feeds; feed++) {
+        const sw_day *since = sw_feed_get(e, feed)->trouble;
+        struct sw_review_item entry = sw_queue_entry(e, "feed");
+
+        entry.key = feed;
+        for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
+            if (since[t] != 0)
+                sw_queue_count(&entry, 1, sw_zone_midnight(e->rules->schema->zone, since[t]));
+        }
+        if (owes_lost_events(e, feed))
+            sw_queue_count(&entry, 1, sw_engine_restored(e).at);
+        sw_queue_visit(&entry, 1, visit, ctx);
+    }
+}
+
+static struct sw_str describe_feed(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const uint32_t feed = (uint32_t)item->key;
+    const char *separator = "：";
+    struct sw_buf out = {0};
+
+    sw_buf_str(&out, e->rules->schema->feeds[feed].name);
+    for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
+        if (sw_feed_get(e, feed)->trouble[t] == 0)
+            continue;
+        sw_buf_cstr(&out, separator);
+        sw_buf_str(&out, sw_feed_trouble_text(e, feed, t, &e->arena));
+        separator = "；";
+    }
+    if (owes_lost_events(e, feed))
+        sw_buf_printf(&out, "%s恢复备份以后还没有重报", separator);
+    return sw_buf_move(&out, &e->arena);
+}
+
+const struct sw_review_kind sw_feed_review = {
+    .name = "feed",
+    .label = "部门未报送或数据异常",
+    .permission = SW_PERMISSION_RESOLVE,
+    .remind_after_days = 5,
+    .describe = describe_feed,
+    .each = each_feed,
+};
+
+static struct sw_str describe_full_list(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_str feed = sw_json_text(sw_review_details(e, item->details), "feed");
+
+    return sw_arena_printf(&e->arena, "%.*s报来了新的全名单，请导出同台账不一致的，逐户核对",
+                           SW_STR_ARG(feed));
+}
+
+/* The differences take too long to count, so feeds/full_lists.c adds an item for the whole list. */
+const struct sw_review_kind sw_full_list_review = {
+    .name = "full_list",
+    .label = "名单比对",
+    .permission = SW_PERMISSION_RESOLVE,
+    .remind_after_days = 4,
+    .describe = describe_full_list,
+};

@@ -1,0 +1,110 @@
+/* held_alerts.c - alerts that a storm, the visit budget or a restore holds back. */
+#include "engine/review/review.h"
+
+static void each_storm(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    for (uint32_t i = 0; i < sw_n_storms(e); i++) {
+        const struct sw_storm *s = sw_storm_get(e, i);
+        struct sw_review_item entry = sw_queue_entry(e, "storm");
+
+        entry.key = i;
+        if (s->state == STORM_HELD && !sw_is_backlog(e, s))
+            sw_queue_count(&entry, s->left, s->at);
+        sw_queue_visit(&entry, 1, visit, ctx);
+    }
+}
+
+static struct sw_str describe_storm(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const size_t red = e->rules->n_levels;
+    const struct sw_str label = sw_storm_label(e, sw_storm_get(e, (uint32_t)item->key));
+
+    return sw_arena_printf(&e->arena, "%u号激增（%.*s）还有%u户扣着未发，其中%.*s%u户",
+                           (uint32_t)item->key + 1, SW_STR_ARG(label), item->count,
+                           SW_STR_ARG(e->rules->level[red].label),
+                           sw_storm_count(e, (uint32_t)item->key).held[red]);
+}
+
+const struct sw_review_kind sw_storm_review = {
+    .name = "storm",
+    .label = "预警激增",
+    .permission = SW_PERMISSION_RESOLVE,
+    .is_urgent = true,
+    .describe = describe_storm,
+    .each = each_storm,
+};
+
+static void each_backlog(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    const uint32_t i = sw_backlog_find(e);
+    struct sw_review_item entry = sw_queue_entry(e, "backlog");
+
+    if (i != SW_NONE)
+        sw_queue_count(&entry, sw_storm_get(e, i)->left, sw_storm_get(e, i)->at);
+    sw_queue_visit(&entry, 1, visit, ctx);
+}
+
+static struct sw_str describe_backlog(struct sw_engine *e, const struct sw_review_item *item)
+{
+    return sw_arena_printf(&e->arena, "%u户排队等入户名额，正分批发出", item->count);
+}
+
+const struct sw_review_kind sw_backlog_review = {
+    .name = "backlog",
+    .label = "入户排队",
+    .permission = SW_PERMISSION_RESOLVE,
+    .remind_after_days = 4,
+    .describe = describe_backlog,
+    .each = each_backlog,
+};
+
+static void each_long_wait(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    const struct sw_ranking r = sw_waiting_red(e);
+    struct sw_review_item *entry = sw_queue_entries_by_area(e, "long_wait");
+
+    for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
+        if (w->days >= LONG_WAIT_DAYS && w->township != SW_NONE)
+            sw_queue_count(&entry[w->township], 1, sw_notice_get(e, w->notice)->since);
+    }
+    sw_queue_visit(entry, sw_area_count(e), visit, ctx);
+}
+
+static struct sw_str describe_long_wait(struct sw_engine *e, const struct sw_review_item *item)
+{
+    return sw_arena_printf(&e->arena, "%u户%.*s久等未派，请加派人手或调高入户名额", item->count,
+                           SW_STR_ARG(e->rules->level[e->rules->n_levels].label));
+}
+
+const struct sw_review_kind sw_long_wait_review = {
+    .name = "long_wait",
+    .label = "排队过久",
+    .permission = SW_PERMISSION_MANAGE,
+    .remind_after_days = LONG_WAIT_DAYS + 1,
+    .describe = describe_long_wait,
+    .each = each_long_wait,
+};
+
+static void each_restore(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    struct sw_review_item entry = sw_queue_entry(e, "restore");
+
+    sw_queue_count(&entry, sw_engine_restored(e).holds, sw_engine_restored(e).at);
+    sw_queue_visit(&entry, 1, visit, ctx);
+}
+
+static struct sw_str describe_restore(struct sw_engine *e, const struct sw_review_item *item)
+{
+    (void)e;
+    (void)item;
+    return SW_STR("所有短信都扣着，请管机器的人核对以后放行（shouwang message release）");
+}
+
+const struct sw_review_kind sw_restore_review = {
+    .name = "restore",
+    .label = "恢复备份后暂停发送",
+    .permission = SW_PERMISSION_RESOLVE,
+    .remind_after_days = 5,
+    .describe = describe_restore,
+    .each = each_restore,
+};
