@@ -6,6 +6,7 @@ start: open
 # deadline 进入该状态后的时限：alert 照 messages.yaml，rechecks 照下面的回头看，days 工作日，hours 小时，work_hours 工作小时；不写则照旧
 # waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，不写照 messages.yaml  cleared 已解除，再有预警就是反弹  end 办结
 # procedure 属于纳入（entry）还是风险消除（exit）的程序  hint 网页上告诉办理的人做什么
+# records 这一步只记一件事实，不算审批。程序里其余各步（公示除外）都是审批，一个人只能同意其中一步
 # lasts 公示几天：按自然日，张贴当天不算，期满自动到下一步，谁也不能提前  requires 进入这一步、在这一步同意，都要满足的条件（见 moves 上面）
 states:
   asking: {label: 先问, waits: true, votes: true, deadline: {days: 3}, reply: "回1扛不住,3扛得住,0说不准"}
@@ -16,15 +17,15 @@ states:
   disputed: {label: 意见不一, role: above, waits: true, asks: true, deadline: {days: 5, levels: {red: {hours: 24}}}, reply: "回1属实2已帮,不实回3加原因"}
   visited: {label: 属实待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施"}
   green: {label: 绿色通道, deadline: {days: 20}, reply: "已落实回5加措施", hint: 请先落实帮扶，再补办手续}
-  consent: {label: 承诺授权, procedure: entry, role: cadre, asks: true, deadline: {days: 2},
+  consent: {label: 承诺授权, procedure: entry, records: true, role: cadre, asks: true, deadline: {days: 2},
     reply: "已签字回7,不愿回8加原因", hint: 请户主在申请表上签字，授权查询家庭资产}
-  checking: {label: 信息比对, procedure: entry, role: township, asks: true, deadline: {days: 2},
+  checking: {label: 信息比对, procedure: entry, records: true, role: township, asks: true, deadline: {days: 2},
     reply: "符合回7,不符合回8加原因", hint: 请比对车辆、房产、经商办企业、财政供养信息}
   review: {label: 村级评议, procedure: entry, role: team, asks: true, deadline: {days: 2},
     reply: "同意回7,不同意回8加原因", hint: 请开会评议是否纳入监测}
   notice: {label: 村级公示, procedure: entry, role: team, lasts: 5d,
     reply: "今天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
-  objection: {label: 异议核查, procedure: entry, role: township, asks: true, deadline: {days: 2},
+  objection: {label: 异议核查, procedure: entry, records: true, role: township, asks: true, deadline: {days: 2},
     reply: "不成立回7,成立回8,加原因", hint: 有人对公示提出异议，请调查核实}
   audit: {label: 乡镇审核, procedure: entry, role: township, asks: true, deadline: {days: 2},
     reply: "同意回7,不同意回8加原因", hint: 请审核是否纳入监测}
@@ -39,7 +40,7 @@ states:
     reply: "同意回7,不同意回8加原因", hint: 请入户核实，再开会评议风险是否消除}
   exit_notice: {label: 消除公示, procedure: exit, role: team, lasts: 5d,
     reply: "今天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
-  exit_objection: {label: 消除异议, procedure: exit, role: township, asks: true, deadline: {days: 5},
+  exit_objection: {label: 消除异议, procedure: exit, records: true, role: township, asks: true, deadline: {days: 5},
     reply: "不成立回7,成立回8,加原因", hint: 有人对公示提出异议，请调查核实}
   exit_audit: {label: 消除审核, procedure: exit, role: township, asks: true, deadline: {days: 5}, requires: [monitored_long, measure_done, above_line],
     reply: "同意回7,不同意回8加原因", hint: 请审核风险是否消除}
@@ -106,8 +107,8 @@ monitored_kinds: {unstable: [out, unstable, sudden], edge: [none, edge, sudden],
 # requires 要满足的条件  if、then 满足这个条件就不去 next，改去 then。条件有：
 #   monitored 是监测户  unmonitored 是还没有纳入监测的农户  monitored_long 纳入满 exit_after
 #   measure_done 落实过帮扶措施  above_line 人均收入减刚性支出不低于监测线（income.yaml）
-# 不论这里怎么写，系统另外把关（README.md“个案怎么走”）：信息员的话只算一票；红色的说不属实，先到自带的状态 confirming，
-# 由另一个人复核；还是橙色、红色的户，乡镇或县里同意才能解除
+# 不论这里怎么写，系统另外把关（README.md“个案怎么走”）：信息员的话只算一票；橙色、红色和监测户的个案，一个人办结、解除不了，
+# 只有本户的责任人、工作队入户看过的（红色除外）才算数；还是橙色、红色的户，乡镇或县里同意才能解除
 moves:
   # 先问：够数的人说扛不住才入户；说扛得住就办结；三个工作日没有答复就问下一个人
   - {state: asking, event: needs_help, next: open}

@@ -55,6 +55,7 @@ static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env
         sw_phones_prune(e);
         notify_old_phone(e, cadre, &was);
     }
+    sw_notify_leave(e, env);
     all->people |= changed.people;
     if (!changed.people && sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);

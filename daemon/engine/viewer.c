@@ -214,10 +214,6 @@ enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct 
     knows = sw_viewer_asked(e, v, c) != SW_NONE;
     if (knows && sw_case_is_asking(e, c))
         cadre = sw_viewer_asked(e, v, c);
-    else if (sw_viewer_is(e, v, c->proposer))
-        /* If the user has proposed ending this case, the user acts under the same cadre record
-         * again. A person with two cadre records then cannot approve their own proposal. */
-        cadre = c->proposer;
     *as = cadre == SW_NONE ? v->id : sw_intern_text(&r->cadre_id, cadre);
     if ((sw_viewer_permissions_in(e, v, sw_place_of(e, c->subject)) & SW_PERMISSION_WORKBENCH) !=
             0 ||

@@ -191,6 +191,14 @@ static const struct sw_field assignment_fields[] = {
     {.name = {"until", 5}, .type = SW_FDATE, .optional = true},
 };
 
+/* Returns the cadre whose account has sent the event, or SW_NONE. */
+static uint32_t author_of(const struct sw_registry_change *c)
+{
+    struct sw_str id = sw_json_text(c->in->whole, SW_AUTHOR);
+
+    return sw_str_drop_front(&id, "account/") ? sw_intern_find(&c->r->cadre_id, id) : SW_NONE;
+}
+
 /* Stores a new version of an assignment (of a cadre to a household, or of a team to an area), and
  * marks the previous version with the same id as ended. `newest` points to the head of that
  * household's or area's list of assignments. */
@@ -225,6 +233,7 @@ static enum sw_refusal apply_assignment(struct sw_registry_change *c)
     struct sw_assignment a = {
         .from = sw_change_given(c, OF_FROM) ? (sw_day)c->event.value[OF_FROM].i : c->event.day,
         .until = sw_change_given(c, OF_UNTIL) ? (sw_day)c->event.value[OF_UNTIL].i : SW_DAY_NEVER,
+        .entered_by = author_of(c),
         .of_area = sw_change_given(c, OF_AREA),
     };
     uint32_t who_field = a.of_area ? BY_TEAM : BY_CADRE;
@@ -291,6 +300,7 @@ static enum sw_refusal apply_absence(struct sw_registry_change *c)
         .from = sw_change_given(c, AWAY_FROM) ? (sw_day)c->event.value[AWAY_FROM].i : c->event.day,
         .until =
             sw_change_given(c, AWAY_UNTIL) ? (sw_day)c->event.value[AWAY_UNTIL].i : SW_DAY_NEVER,
+        .entered_by = author_of(c),
         .ended = sw_change_given(c, AWAY_CANCELLED) && c->event.value[AWAY_CANCELLED].b,
     };
 

@@ -642,6 +642,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
         sw_diag_add(diag, SW_ERROR, start->at,
                     _("start must not be the state with votes: only rules with ask begin there"));
     sw_workflow_check(l, sw_yaml_get(root, "states"), diag);
+    sw_workflow_number_approvals(l, sw_yaml_get(root, "states"), diag);
 }
 
 void sw_load_workflow(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)

@@ -20,6 +20,7 @@ enum {
     WORKFLOW_RECHECKS = 8,
     WORKFLOW_MEASURES = 64,
     WORKFLOW_KINDS = 8,
+    WORKFLOW_APPROVALS = 5, /* the most approvals in one entry or exit */
     WORKFLOW_REFUSED = WORKFLOW_STATES,
     /* the reason code of an answer that gives its reason as free text, not as one of the listed
      * reasons */
@@ -145,6 +146,16 @@ enum sw_condition {
     WORKFLOW_CONDITIONS
 };
 
+/* What a workflow event would do, as far as the engine's safeguards care. The last two change who
+ * is monitored. */
+enum sw_move_effect {
+    MOVE_ORDINARY,
+    MOVE_DENIES_ALERT, /* dismisses a new alert, and leaves the case in its state */
+    MOVE_CLOSES,
+    MOVE_CLEARS, /* declares the risk gone, which also ends monitoring */
+    MOVE_MONITORS
+};
+
 /* How the deadline is set when a case enters a state. */
 enum sw_workflow_clock {
     /* A case that enters the workflow state keeps the deadline that it already has. */
@@ -169,6 +180,9 @@ struct sw_workflow_state {
     /* for a public notice, the full calendar days after which it ends by itself; otherwise 0 */
     int32_t lasts;
     uint8_t procedure; /* an enum sw_procedure */
+    bool records;      /* this step of the procedure only records a fact, and is not an approval */
+    bool decides;      /* this step of the procedure can change who is monitored */
+    uint8_t approval;  /* the number of this approval in its procedure, from 1; otherwise 0 */
     /* the set of conditions without which no person may move a case here, or agree here */
     uint8_t required;
     /* how the deadline is set when a case enters this state: an enum sw_workflow_clock */
@@ -302,6 +316,13 @@ extern const char *const sw_workflow_condition_labels[WORKFLOW_CONDITIONS];
  * transition. `states` is the `states:` map, used for error positions. */
 void sw_workflow_check(const struct sw_workflow *l, const struct sw_yaml *states,
                        struct sw_diag *diag);
+/* Sets `decides` and `approval` of every state. Reports an error if there are too many approvals,
+ * or if a procedure could end without a person. */
+void sw_workflow_number_approvals(struct sw_workflow *l, const struct sw_yaml *states,
+                                  struct sw_diag *diag);
+/* Returns what `event` does in `state`, disregarding any branch and any new alert. */
+enum sw_move_effect sw_workflow_effect(const struct sw_workflow *l, uint8_t state,
+                                       enum sw_case_event event);
 /* Loads and checks cases.yaml into rs->workflow. If `root` is NULL, the copy of the shipped file
  * that is compiled into the program is used. Errors go to `diag`. */
 void sw_load_workflow(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);

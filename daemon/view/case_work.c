@@ -1,6 +1,7 @@
 /* case_work.c - the page of one case for one user: its subject, the request to that user, and the
  * possible answers. */
 #include "engine/cases/procedure.h"
+#include "engine/cases/safeguards.h"
 #include "view/case_internal.h"
 #include <shouwang/result/income.h>
 #include <shouwang/view/application.h>
@@ -218,19 +219,19 @@ static struct sw_str accepting_states(const struct page *p)
 
 static const struct sw_result_type request_type = {
     "CaseRequest",
-    SW_CHOICES(SW_CHOICE("vote", "这家扛得住吗？"), SW_CHOICE("name_households", "哪些户扛不住？"),
-               SW_CHOICE("voting_ended", "已经问完了，谢谢你"),
-               SW_CHOICE("await_votes", "正在问熟悉情况的人，先不用去"),
-               SW_CHOICE("visit", "请上门看一次"), SW_CHOICE("visit_area", "请去看一次"),
-               SW_CHOICE("new_alert", "这户有新的预警，请上门看一次"),
-               SW_CHOICE("new_highest_alert",
-                         "这户有新的预警，请上门看一次。不属实的，要由乡镇或县里答复"),
-               SW_CHOICE("confirm", "有人说不属实，请再核实一次"),
-               SW_CHOICE("await_confirmation", "你说了不属实，等另一个人复核"),
-               SW_CHOICE("decide", "请看看同不同意"), SW_CHOICE("help", "请落实帮扶"),
-               SW_CHOICE("recheck", "请再去看一次"),
-               SW_CHOICE("await_recheck", "已解除，到时候再回头看"),
-               SW_CHOICE("withdrawn", "原因已撤回，不用去了"), SW_CHOICE("done", "这件事办完了"))};
+    SW_CHOICES(
+        SW_CHOICE("vote", "这家扛得住吗？"), SW_CHOICE("name_households", "哪些户扛不住？"),
+        SW_CHOICE("voting_ended", "已经问完了，谢谢你"),
+        SW_CHOICE("await_votes", "正在问熟悉情况的人，先不用去"),
+        SW_CHOICE("visit", "请上门看一次"), SW_CHOICE("visit_area", "请去看一次"),
+        SW_CHOICE("new_alert", "这户有新的预警，请上门看一次"),
+        SW_CHOICE("new_highest_alert",
+                  "这户有新的预警，请上门看一次。不属实的，要两个人答复，其中有乡镇或县里的"),
+        SW_CHOICE("confirm", "有人说不属实，请再核实一次"),
+        SW_CHOICE("await_confirmation", "你说了不属实，等另一个人复核"),
+        SW_CHOICE("decide", "请看看同不同意"), SW_CHOICE("help", "请落实帮扶"),
+        SW_CHOICE("recheck", "请再去看一次"), SW_CHOICE("await_recheck", "已解除，到时候再回头看"),
+        SW_CHOICE("withdrawn", "原因已撤回，不用去了"), SW_CHOICE("done", "这件事办完了"))};
 
 /* Returns what the case's state asks of the user. States are recognised by their properties,
  * because a county may rename them. */
@@ -258,6 +259,7 @@ struct request {
 
 static struct request request_of(const struct page *p)
 {
+    const struct sw_held_move held = sw_held_move_of(p->e, p->c);
     uint32_t rule = sw_open_question(p->e, p->c->subject);
 
     if (p->is_voting)
@@ -265,6 +267,9 @@ static struct request request_of(const struct page *p)
                                 rule == SW_NONE ? SW_STR("") : p->e->rules->rule[rule].question};
     if (is_former_voter(p))
         return (struct request){.name = "voting_ended"};
+    if (held.event == ON_NOT_TRUE)
+        return (struct request){
+            .name = sw_is_same_person(p->e, p->cadre, held.by) ? "await_confirmation" : "confirm"};
     if (p->c->has_new_alert)
         return (struct request){.name = p->c->level == p->e->rules->n_levels ? "new_highest_alert"
                                                                              : "new_alert"};

@@ -30,6 +30,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"digest", "汇总"},
         {"storm", "预警激增"},
         {"drill", "演练"},
+        {"witness", "告知本人"},
         {"phone_replaced", "换号通知"},
         {"applicant", "给申报人"},
         {"reviews", "待办提醒"},

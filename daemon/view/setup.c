@@ -1,4 +1,5 @@
 /* setup.c - describes a county that is being set up. */
+#include "engine/cases/safeguards.h"
 #include "engine/notify/notify.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/setup.h>
@@ -83,6 +84,8 @@ static bool names_county(struct sw_engine *e, struct sw_str signature, uint32_t 
           "没有专干的乡镇", "TOWNSHIPS WITHOUT AN OFFICER")                                        \
     FIELD("without_informant", OBJECT(unstaffed_type), put_unstaffed(out, &villages),              \
           "没有信息员的村", "VILLAGES WITHOUT AN INFORMANT")                                       \
+    FIELD("without_approvers", OBJECT(unstaffed_type), put_unstaffed(out, &approvals),             \
+          "审批的人不齐或兼任的村", "VILLAGES WITHOUT SEPARATE APPROVERS")                         \
     FIELD("township_count", INTEGER, townships.all, NULL)                                          \
     FIELD("village_count", INTEGER, villages.all, NULL)                                            \
     FIELD("household_count", INTEGER, counts.households, NULL)                                     \
@@ -96,6 +99,7 @@ void sw_setup_put(const struct sw_result *out)
     struct sw_engine *e = out->engine;
     struct staffing townships = {OF_TOWNSHIP, .is_staffed = has_officer};
     struct staffing villages = {OF_VILLAGE, .is_staffed = has_informant};
+    struct staffing approvals = {OF_VILLAGE, .is_staffed = sw_has_separate_approvers};
     struct sw_str signature = e->rules->wording.text[TEXT_SIGNATURE];
     int year = e->today == SW_DAY_NEVER ? 0 : sw_ruleset_missing_year(e->rules, e->today);
     struct sw_engine_counts counts;

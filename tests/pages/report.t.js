@@ -36,7 +36,7 @@ function eventOf(action, household) {
   if (action === 'release') return ['registry.household', subject, { monitored: false }];
   const special = {
     measure: { measure: '临时救助' }, confirm: { act: 'not_true', by: 'deputy' }, agreed: { by: 'deputy' },
-    team: { act: 'agreed', by: 'team' }, town: { act: 'agreed', by: 'town' }, admit: { act: 'agreed', category: 'sudden' },
+    team: { act: 'agreed', by: 'team' }, town: { act: 'agreed', by: 'town' }, admit: { act: 'agreed', by: 'deputy', category: 'sudden' },
   };
   return ['case.act', `case/${county.caseOf(household)}`, { act: action, by: 'county', reason: '入户看过', ...special[action] }];
 }

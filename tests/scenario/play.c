@@ -199,8 +199,9 @@ static void count_event(struct play *p, const char *type)
 static void send_event(struct play *p, const char *type, const char *subject, struct sw_str *word,
                        size_t n)
 {
-    static const char *const envelope[] = {
-        "on", "at", "id", "reverses", "stated", "personname", "personbirth", "personarea", "file"};
+    static const char *const envelope[] = {"on",     "at",         "id",          "reverses",
+                                           "stated", "personname", "personbirth", "personarea",
+                                           "file",   "via"};
     const struct sw_stream *st = stream_named(p, sw_str(type));
     struct sw_str given[SW_COUNTOF(envelope)] = {{NULL, 0}};
     struct sw_buf data = {0};
@@ -238,7 +239,7 @@ static void send_event(struct play *p, const char *type, const char *subject, st
     snprintf(id, sizeof(id), "s%u", ++p->serial);
     sw_jw_object(&w);
     sw_jw_member(&w, "specversion", SW_STR("1.0"));
-    sw_jw_member(&w, "source", SW_STR("scenario"));
+    sw_jw_member(&w, "source", given[9].n > 0 ? given[9] : SW_STR("scenario"));
     sw_jw_member(&w, "id", given[2].n > 0 ? given[2] : sw_str(id));
     sw_jw_member(&w, "type", sw_str(type));
     sw_jw_member(&w, "subject", sw_str(subject));

@@ -64,6 +64,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_ALERT_DEADLINE] = "a new alert has a deadline",
     [INV_NOTICE_END] = "no alert prolongs a public notice",
     [INV_ENTRY_MERGE] = "entry goes on after a merge",
+    [INV_APPROVERS] = "review, audit and decision are by three people",
     [INV_STEP_ORDER] = "no step of entry or exit is skipped",
     [INV_NOTICE_DAYS] = "a public notice lasts five full days",
     [INV_APPLICATION_FOLLOWED] = "an accepted application has an open case or a result",

@@ -77,6 +77,27 @@ static void check_merge(struct checker *c, const struct sw_engine *e, const stru
         violated(c, INV_ENTRY_MERGE, "not that of case %u", now->number);
 }
 
+/* Checks the approval, if any, by which a case has just left the state `was`. */
+static void check_approver(struct checker *c, const struct sw_engine *e, const struct sw_case *now,
+                           struct progress *was)
+{
+    const struct sw_workflow_state *st = &e->rules->workflow->state[now->state];
+    const uint32_t by = now->verdict_by + 1;
+    const bool audits = sw_str_has(st->name, "decision");
+    const bool decides = strcmp(was->state, "decision") == 0
+                             ? sw_str_is(st->name, "admitted") || sw_str_is(st->name, "monitoring")
+                             : strcmp(was->state, "exit_decision") == 0 && st->cleared;
+
+    if (strstr(was->state, "review") != NULL)
+        was->reviewer = by;
+    if (was->state[0] == '\0' || !(audits || decides))
+        return;
+    c->applied[INV_APPROVERS]++;
+    if (by == now->proposer + 1 || by == was->reviewer || (decides && by == was->auditor))
+        violated(c, INV_APPROVERS, "not in case %u", now->number);
+    was->auditor = by;
+}
+
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line)
 {
     if (sw_str_starts(sw_str(line), SW_STR("restore")))
@@ -96,6 +117,7 @@ void check_procedure(struct checker *c, const struct sw_engine *e, const char *l
                      was->state, SW_STR_ARG(state));
         if (was->state[0] != '\0')
             check_merge(c, e, sw_case_at(e, i), was->is_entering);
+        check_approver(c, e, sw_case_at(e, i), was);
         was->is_entering =
             e->rules->workflow->state[sw_case_at(e, i)->state].procedure == PROCEDURE_ENTRY;
         if (strstr(was->state, "review") != NULL)

@@ -72,6 +72,7 @@ enum invariant {
     INV_NOTICE_END,
     INV_ENTRY_MERGE,
     INV_STEP_ORDER,
+    INV_APPROVERS,
     INV_NOTICE_DAYS,
     INV_APPLICATION_FOLLOWED,
     INV_APPLICANT_HEARS,
@@ -123,6 +124,7 @@ struct lived {
 
 /* Where a case stood at the last check. */
 struct progress {
+    uint32_t reviewer, auditor; /* 1 plus the index of the cadre, or 0 if not seen */
     char state[24];
     bool has_new_alert, is_entering;
     sw_day posted; /* the first day of its newest public notice; 0 if that is not known */

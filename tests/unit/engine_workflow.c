@@ -219,6 +219,8 @@ static void stand_at(struct county *c, uint8_t state)
     sw_subject_of(c->e, 0)->level = 0;
     sw_case_edit(c->e, 0)->state = state;
     sw_case_edit(c->e, 0)->proposer = 1;
+    if (c->rules->workflow->state[state].procedure == PROCEDURE_ENTRY)
+        sw_case_edit(c->e, 0)->proposal = PROPOSAL_ENTRY;
     sw_case_edit(c->e, 0)->outcome = 1;
     if (c->rules->workflow->state[state].cleared || c->rules->workflow->state[state].end)
         sw_case_edit(c->e, 0)->cleared = c->e->today;

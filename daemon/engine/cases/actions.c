@@ -47,8 +47,9 @@ static void hand_over(struct sw_engine *e, uint32_t index)
         c->notified = c->acting;
     if (!st->asks || c->acting == SW_NONE)
         return;
-    if (st->role == ROLE_OTHER && sw_is_same_person(e, c->acting, c->proposer)) {
-        sw_step(e, index, STEP_NO_OWNER, "除了提出的人没有别人可以同意，待县里指定");
+    if (sw_approver_refusal(e, c, c->acting).n > 0) {
+        sw_step(e, index, STEP_NO_OWNER, "除了%s的人没有别人可以同意，待县里指定",
+                st->approval > 0 ? "提出和办其他各步" : "提出");
         return;
     }
     sw_case_request_notice(e, index, NOTICE_ASK, NOTIFY_CADRE, c->acting);
@@ -128,6 +129,8 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     if (now->waits || now->cleared || now->end)
         c->has_new_alert = false;
     sw_procedure_follow(e, c, was, event);
+    sw_approvals_follow(e, c, before, event, who);
+    sw_effects_drop(e, c->subject, HELD_MOVE);
     if (event == ON_MERGED && !was->cleared)
         c->cleared = e->today; /* another case goes on, so the rules must see no "case.cleared" */
     else if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
@@ -163,7 +166,7 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
      * such a transition is set by sw_case_to_last(), when no informant is left. */
     if (m->outcome != WORKFLOW_OUTCOMES && m->action != DO_ASK_NEXT && !avoids_ending)
         c->outcome = m->outcome;
-    if (m->action == DO_PROPOSE)
+    if (m->action == DO_PROPOSE && c->proposal == PROPOSAL_NONE)
         c->proposer = who;
     if (m->action == DO_RETURN || event == ON_CONTRADICTED)
         c->reason = 0;
@@ -213,6 +216,10 @@ bool sw_case_due(struct sw_engine *e, uint32_t index)
 
     if (e->rules->workflow->move[c->state][ON_DUE].next == WORKFLOW_REFUSED)
         return false;
+    if (!sw_case_is_asking(e, c) && sw_move_lacks_second(e, c, ON_DUE, SW_NONE)) {
+        sw_move_hold(e, index, &(struct sw_act){.event = ON_DUE, .by = SW_NONE});
+        return false;
+    }
     sw_step(e, index, STEP_DUE, "“%.*s”时间到",
             SW_STR_ARG(e->rules->workflow->state[c->state].label));
     sw_case_by_engine(e, index, ON_DUE);
@@ -236,7 +243,8 @@ static enum sw_case_event effective_event(const struct sw_engine *e, const struc
     const struct sw_workflow *l = e->rules->workflow;
     enum sw_visit_finding said = verdict_of(a->event);
 
-    if (said == VERDICT_NONE || c->verdict == VERDICT_NONE || c->verdict == said ||
+    if (said == VERDICT_NONE || c->verdict == VERDICT_NONE ||
+        sw_move_effect(e, c, a->event) == MOVE_DENIES_ALERT || c->verdict == said ||
         c->verdict_by == a->by || sw_is_above_village(roles) ||
         l->move[c->state][ON_CONTRADICTED].next == WORKFLOW_REFUSED)
         return a->event;
@@ -320,18 +328,19 @@ static bool is_bound_by_ruling(const struct sw_engine *e, uint32_t index, uint8_
 static bool denies_new_alert(const struct sw_engine *e, const struct sw_case *c,
                              const struct sw_act *a)
 {
-    return a->event == ON_NOT_TRUE && !a->is_vote &&
-           (c->has_new_alert || sw_new_alert_is_recent(e, c));
+    return !a->is_vote && sw_move_effect(e, c, a->event) == MOVE_DENIES_ALERT;
 }
 
-/* Returns why a new alert cannot be denied with this action, or an empty string. */
-static struct sw_str why_not_deny(struct sw_engine *e, const struct sw_case *c,
-                                  const struct sw_act *a, uint8_t roles)
+/* Checks whether the transition `m` is open to the cadre `by`, who has these roles. An approval
+ * that has gone up a level is open to the person who got it, whichever roles the workflow names. */
+static bool is_admitted(const struct sw_engine *e, const struct sw_case *c,
+                        const struct sw_workflow_move *m, uint32_t by, uint8_t roles)
 {
-    if (c->level == e->rules->n_levels && !sw_is_above_village(roles))
-        return sw_arena_printf(&e->arena, "%.*s预警不属实，请报乡镇，由乡镇或县里答复",
-                               SW_STR_ARG(e->rules->level[c->level].label));
-    return sw_str(a->reason.n == 0 && a->reason_digit == 0 ? "要写明原因" : "");
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+    const bool has_gone_up = (st->approval > 0 || st->role == ROLE_OTHER) && roles > m->by;
+
+    return m->by == 0 || (m->by & roles) != 0 ||
+           (((m->by & SW_IS_OWNER) != 0 || has_gone_up) && sw_is_same_person(e, by, c->acting));
 }
 
 /* Returns a Chinese sentence that says why a person with these `roles` may not take the action `a`
@@ -342,25 +351,24 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_subject *st = sw_subject_of(e, c->subject);
-    const uint8_t as_owner = sw_is_same_person(e, a->by, c->acting) ? SW_IS_OWNER : 0;
+    const struct sw_str not_township = sw_township_refusal(e, index, event, a->by);
 
     if (denies_new_alert(e, c, a))
-        return why_not_deny(e, c, a, roles);
+        return a->reason.n == 0 && a->reason_digit == 0 ? SW_STR("要写明原因") : not_township;
     if (m->next == WORKFLOW_REFUSED)
         return not_in_this_state(e, c);
-    if (m->by != 0 && (m->by & (roles | as_owner)) == 0)
+    if (!is_admitted(e, c, m, a->by, roles))
         return sw_arena_printf(&e->arena, "要由%.*s来办", SW_STR_ARG(persons_text(e, m->by)));
     if (m->other && sw_is_same_person(e, a->by, c->proposer))
         return sw_str(event == ON_NOT_TRUE ? "您已答过不属实，要由另一个人复核"
                                            : "不能由提出的人自己同意");
+    if (sw_is_approval(e, c, event) && sw_approver_refusal(e, c, a->by).n > 0)
+        return sw_approver_refusal(e, c, a->by);
     if (m->calm && st->level > 0)
         return sw_arena_printf(&e->arena, "风险还没有消除（%.*s）",
                                SW_STR_ARG(e->rules->level[st->level].label));
-    if (sw_needs_township(e, c, event) && !sw_is_above_village(roles))
-        return !sw_level_is_serious(e, st->level)
-                   ? SW_STR("这户是监测户，要由乡镇或县里同意")
-                   : sw_arena_printf(&e->arena, "这户还是%.*s，要由乡镇或县里同意",
-                                     SW_STR_ARG(e->rules->level[st->level].label));
+    if (not_township.n > 0)
+        return not_township;
     if ((m->reason || a->event == ON_NOT_TRUE) && a->reason.n == 0 && a->reason_digit == 0)
         return SW_STR("要写明原因");
     if (verdict_of(a->event) != VERDICT_NONE && c->verdict != verdict_of(a->event) &&
@@ -437,9 +445,11 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
 
     sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by),
                logs_measure(e, c, event) ? sw_measure_text(e, c, a) : words_of(e, a));
-    if (event == ON_CONTRADICTED)
+    if (event == ON_CONTRADICTED) {
+        c->proposer = said == VERDICT_FALSE ? a->by : c->verdict_by;
         sw_step(e, index, STEP_CONTRADICTED, "和 %.*s 说的不一致，由上一级裁定",
                 SW_STR_ARG(sw_intern_text(ids, c->verdict_by)));
+    }
     if (e->rules->workflow->move[c->state][event].reason)
         c->reason = a->reason_digit > 0 ? a->reason_digit : REASON_FREE_TEXT;
     /* A cadre who repeats a ruling must not become its author, who could then reverse it. */
@@ -547,13 +557,87 @@ static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_
     sw_new_alert_end(e, index);
 }
 
+/* Records an action that needs a second person, and asks one. */
+static void await_second(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_case *c = &e->cases->at[index];
+    const uint8_t confirming = e->rules->workflow->confirming;
+    const struct sw_str words = words_of(e, a);
+
+    if (a->event == ON_NOT_TRUE && !denies_new_alert(e, c, a) && confirming != WORKFLOW_REFUSED) {
+        ask_to_confirm(e, index, a);
+        sw_record_visit(e, c->subject, c->number);
+        return;
+    }
+    sw_step_by(
+        e, index, (enum sw_step)ON_ACKNOWLEDGED, sw_intern_text(&e->registry.cadre_id, a->by),
+        sw_arena_printf(&e->arena, "答复“%s”，等另一个人复核%s%.*s", sw_case_event_label(a->event),
+                        words.n > 0 ? "：" : "", SW_STR_ARG(words)));
+    if (logs_measure(e, c, a->event))
+        sw_measure_log(e, index, a);
+    sw_move_hold(e, index, a);
+}
+
+/* Carries out an action that has passed every check. */
+static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *a,
+                      enum sw_case_event event)
+{
+    const struct sw_case *c = &e->cases->at[index];
+
+    if (denies_new_alert(e, c, a)) {
+        deny_new_alert(e, index, a);
+        return;
+    }
+    note(e, index, a, event);
+    if (verdict_of(a->event) != VERDICT_NONE)
+        sw_record_visit(e, c->subject, c->number);
+    if (logs_measure(e, c, event) && a->measure.n > 0)
+        sw_measure_log(e, index, a);
+    describe_move(e, index, a, event);
+    sw_witness_move(e, index, a);
+    move(e, index, event, a->by, sw_category_chosen(e, c, a));
+}
+
+void sw_held_move_apply(struct sw_engine *e, uint32_t index, struct sw_held_move held,
+                        uint32_t second)
+{
+    const struct sw_str name = second == SW_NONE
+                                   ? SW_STR("")
+                                   : sw_registry_text(&e->registry, e->registry.cadre[second].name);
+    const struct sw_act a = {.event = held.event,
+                             .by = held.by,
+                             .category = held.category,
+                             .text =
+                                 sw_arena_printf(&e->arena, "经%.*s复核同意", SW_STR_ARG(name))};
+
+    sw_case_changed(e, index);
+    if (held.by != SW_NONE) {
+        carry_out(e, index, &a, a.event);
+    } else if (held.event == ON_DUE) {
+        sw_step_by(e, index, STEP_DUE, SW_STR("engine"), a.text);
+        sw_case_by_engine(e, index, ON_DUE);
+    }
+}
+
+/* Checks whether the action only repeats what another person's vote has closed the case with, at
+ * today's level. */
+static bool repeats_vote(const struct sw_engine *e, const struct sw_case *c, const struct sw_act *a)
+{
+    if (a->event != ON_NOT_TRUE || !sw_case_ended_asking(e, c) ||
+        sw_subject_of(e, c->subject)->level > c->level)
+        return false;
+    for (const struct sw_asked *v = c->vote; v < c->vote + ASKED_MAX; v++) {
+        if (v->answer == VOTE_COPES && !sw_is_same_person(e, v->cadre, a->by))
+            return true;
+    }
+    return false;
+}
+
 struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     struct sw_case *c = sw_case_edit(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
-    /* True if the case was closed by the informants' votes or their silence, without a visit. An
-     * answer that the alert is not true then needs no second person to confirm it. */
-    bool was_voted_closed = sw_case_ended_asking(e, c);
+    const bool is_seconded = repeats_vote(e, c, a);
     struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
 
@@ -583,22 +667,10 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
         return refuse(e, index, a, why);
     c->asked_of = SW_NONE;
     sw_case_changed(e, index);
-    if (denies_new_alert(e, c, a)) {
-        deny_new_alert(e, index, a);
-        return SW_STR("");
-    }
-    if (event == ON_NOT_TRUE && !was_voted_closed && sw_needs_confirmation(e, c, a->by, roles)) {
-        ask_to_confirm(e, index, a);
-        sw_record_visit(e, c->subject, c->number);
-        return SW_STR("");
-    }
-    note(e, index, a, event);
-    if (verdict_of(a->event) != VERDICT_NONE)
-        sw_record_visit(e, c->subject, c->number);
-    if (logs_measure(e, c, event))
-        sw_measure_log(e, index, a);
-    describe_move(e, index, a, event);
-    move(e, index, event, a->by, sw_category_chosen(e, c, a));
+    if (!is_seconded && sw_move_lacks_second(e, c, event, a->by))
+        await_second(e, index, a);
+    else
+        carry_out(e, index, a, event);
     return SW_STR("");
 }
 
@@ -610,6 +682,17 @@ static bool is_of_clock(const struct sw_case_act_event *request)
 {
     return sw_str_is(request->act, "pause") || sw_str_is(request->act, "resume") ||
            sw_str_is(request->act, "remind");
+}
+
+/* Checks whether the input's author may act as this cadre. A feed acts as the cadre whom
+ * schema.yaml names, and the operator as anyone. */
+static bool may_act_as(const struct sw_engine *e, uint32_t cadre)
+{
+    const struct sw_author *author = &e->ctx.author;
+
+    return !author->is_guarded || sw_is_same_person(e, author->cadre, cadre) ||
+           sw_str_is(sw_registry_text(&e->registry, author->account), SW_OPERATOR) ||
+           sw_str_starts(sw_registry_text(&e->registry, author->account), SW_STR("feed/"));
 }
 
 static bool read_act(struct sw_engine *e, const struct sw_case_act_event *request, struct sw_act *a)
@@ -636,6 +719,10 @@ static bool read_act(struct sw_engine *e, const struct sw_case_act_event *reques
     }
     a->event = (enum sw_case_event)event;
     e->ctx.why = SW_REFUSED_CONFLICT;
+    if (!may_act_as(e, a->by)) {
+        sw_fail(e->ctx.err, SW_EINVALID, _("nobody may act on a case in another person's name"));
+        return false;
+    }
     if (sw_case_roles(e, index, a->by) == 0) {
         sw_fail(e->ctx.err, SW_EINVALID,
                 _("%.*s has no role in this case and does not look after the household or area"),

@@ -13,7 +13,7 @@
 #include "rules/voting.h"
 
 enum {
-    COPES_FOR_RED = 2,    /* "can cope" votes without which a red household is visited */
+    VOTES_TO_END = 2,     /* the fewest votes that end an orange, red or monitored case */
     COPES_TO_OVERRULE = 3 /* "can cope" votes that close a case against a "needs help" */
 };
 
@@ -317,7 +317,9 @@ static void end_unanswered(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
-    sw_step(e, index, STEP_CLOSED, "问过的人都没有答复，%d天后再问", SILENT_DAYS);
+    sw_step(e, index, STEP_CLOSED, "%s，%d天后再问",
+            sw_vote_count(c, VOTE_COPES) > 0 ? "只有一个人答复" : "问过的人都没有答复",
+            SILENT_DAYS);
     sw_case_to_last(e, index, ON_DUE);
     sw_coping_shorten(e, c->subject);
 }
@@ -327,8 +329,8 @@ static int32_t copes_lacking(const struct sw_engine *e, const struct sw_case *c,
 {
     if (sw_vote_count(c, VOTE_NEEDY) > 0 && close < COPES_TO_OVERRULE)
         close = COPES_TO_OVERRULE;
-    if (c->level == e->rules->n_levels && close < COPES_FOR_RED)
-        close = COPES_FOR_RED;
+    if (sw_case_is_protected(e, c) && close < VOTES_TO_END)
+        close = VOTES_TO_END;
     return close - sw_vote_count(c, VOTE_COPES);
 }
 
@@ -347,6 +349,8 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index, struct sw_quor
         int32_t ask = e->rules->rule[question].ask;
         int32_t least = policy_of(e, c)->area_ask;
 
+        if (least < VOTES_TO_END && sw_case_is_protected(e, c))
+            least = VOTES_TO_END;
         return (ask > least ? ask : least) - needy - sw_vote_count(c, VOTE_COPES);
     }
     return q.visit - needy < copes ? q.visit - needy : copes;
@@ -358,10 +362,15 @@ static bool votes_send(struct sw_quorum q, int32_t needy, int32_t copes)
     return needy >= q.visit || needy - copes >= q.rule_ask - 1;
 }
 
-/* Checks whether the case is red and has too few "can cope" votes to be closed without a visit. */
-static bool is_too_red(const struct sw_engine *e, const struct sw_case *c, int32_t copes)
+/* Checks whether the case is serious and has too few votes to be closed without a visit. */
+static bool lacks_second_vote(const struct sw_engine *e, const struct sw_case *c, int32_t copes)
 {
-    return c->level == e->rules->n_levels && copes < COPES_FOR_RED;
+    return sw_level_is_serious(e, c->level) && copes < VOTES_TO_END;
+}
+
+bool sw_votes_say_copes(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_vote_count(c, VOTE_COPES) >= (sw_case_is_protected(e, c) ? VOTES_TO_END : 1);
 }
 
 /* Adds the next informant to the case's list of voters. Returns that person, or SW_NONE. */
@@ -390,8 +399,8 @@ static bool is_settled(const struct sw_engine *e, const struct sw_case *c, struc
     if (sw_is_area(c->subject) || is_checked(e, c))
         return false;
     /* Count in further informants until their votes could change the decision. */
-    while (votes_send(q, needy, copes + left) || is_too_red(e, c, copes + left) ||
-           !(votes_send(q, needy + left, copes) || is_too_red(e, c, copes))) {
+    while (votes_send(q, needy, copes + left) || lacks_second_vote(e, c, copes + left) ||
+           !(votes_send(q, needy + left, copes) || lacks_second_vote(e, c, copes))) {
         if (add_voter(e, &trial) == SW_NONE)
             return true;
         left++;
@@ -410,27 +419,28 @@ static void decide(struct sw_engine *e, uint32_t index)
     bool of_place = sw_is_area(c->subject);
     bool sends = of_place || votes_send(q, needy, copes);
 
-    if (of_place && needed > 0 && needy + copes > 0) {
+    if (of_place && needed > 0 && needy + copes > 0 && !lacks_second_vote(e, c, needy + copes)) {
         sw_step(e, index, STEP_QUESTION, needy > 0 ? "指出的户各自入户" : "没有指出哪一户");
         sw_case_by_engine(e, index, needy > 0 ? ON_HELPED : ON_NOT_TRUE);
         return;
     }
     if (sends)
         sw_step(e, index, STEP_QUESTION,
-                needed == 0                   ? "不再问，直接入户"
-                : needy > 0                   ? "%d人说扛不住，请入户"
-                : c->vote[0].cadre == SW_NONE ? "能问的人不够，请入户"
-                                              : "没有人答复，请入户",
+                needed == 0                     ? "不再问，直接入户"
+                : of_place && needy + copes > 0 ? "答复的不到两个人，请去看一看"
+                : needy > 0                     ? "%d人说扛不住，请入户"
+                : c->vote[0].cadre == SW_NONE   ? "能问的人不够，请入户"
+                                                : "没有人答复，请入户",
                 needy);
     if (is_checked(e, c))
         sw_step(e, index, has_coped(earlier(e, c)) ? STEP_QUESTION : STEP_CHECK,
                 "核对期内，问过的都入户看一看");
     if (sends || is_checked(e, c)) {
         send_there(e, index);
-    } else if (is_too_red(e, c, copes)) {
+    } else if (lacks_second_vote(e, c, copes)) {
         sw_step(e, index, STEP_QUESTION, "说扛得住的不到两个人，请入户");
         send_there(e, index);
-    } else if (copes > 0) {
+    } else if (sw_votes_say_copes(e, c)) {
         sw_step(e, index, STEP_QUESTION, "%d人说扛得住，不入户", copes);
         sw_case_by_engine(e, index, ON_NOT_TRUE);
     } else {
@@ -505,9 +515,10 @@ bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, con
     } while (answer(ctx, added));
     copes = sw_vote_count(c, VOTE_COPES);
     if (sw_is_area(c->subject))
-        return sw_vote_count(c, VOTE_NEEDY) + copes == 0 || q.visit == 0;
+        return sw_vote_count(c, VOTE_NEEDY) + copes == 0 || q.visit == 0 ||
+               lacks_second_vote(e, c, sw_vote_count(c, VOTE_NEEDY) + copes);
     return votes_send(q, sw_vote_count(c, VOTE_NEEDY), copes) || is_checked(e, c) ||
-           is_too_red(e, c, copes);
+           lacks_second_vote(e, c, copes);
 }
 
 void sw_case_ask_others(struct sw_engine *e, uint32_t index)

@@ -154,6 +154,7 @@ static void begin(struct sw_engine *e, uint32_t index, bool keeps_answers)
     struct sw_case *c = sw_case_edit(e, index);
 
     sw_votes_clear(e, index, keeps_answers);
+    sw_approvals_reset(c, PROPOSAL_NONE);
     c->level = sw_subject_of(e, c->subject)->level;
     if (e->rules->workflow->asking != WORKFLOW_REFUSED && sw_votes_needed(e, c) > 0)
         c->state = e->rules->workflow->asking;
@@ -174,6 +175,7 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
                                           .notices = SW_NONE,
                                           .earlier = earlier,
                                           .proposer = SW_NONE,
+                                          .moved_by = SW_NONE,
                                           .verdict_by = SW_NONE,
                                           .asked_of = SW_NONE,
                                           .cleared = SW_DAY_NEVER,
@@ -708,6 +710,7 @@ static void restart_case(struct sw_engine *e, uint32_t index)
     sw_case_edit(e, index)->entry_due = SW_DAY_NEVER;
     sw_case_edit(e, index)->notice_ends = SW_DAY_NEVER;
     sw_case_edit(e, index)->has_new_alert = false;
+    sw_approvals_reset(sw_case_edit(e, index), PROPOSAL_NONE);
     sw_clock_restart(e, index);
 }
 

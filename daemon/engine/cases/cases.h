@@ -63,6 +63,9 @@ struct sw_asked {
     uint8_t pad[3];
 };
 
+/* What one person has proposed in a case, and others have yet to agree to. */
+enum sw_case_proposal { PROPOSAL_NONE, PROPOSAL_DENIAL, PROPOSAL_ENTRY, PROPOSAL_RELEASE };
+
 struct sw_case {
     sw_time opened;
     sw_time due;  /* the deadline for the next action; 0 if there is none */
@@ -88,9 +91,10 @@ struct sw_case {
     uint32_t notices; /* the index of the case's first notice, or SW_NONE */
     uint32_t steps;   /* the number of steps in the case's record */
     uint32_t earlier; /* the subject's previous case if it closed within a year, or SW_NONE */
-    /* The cadre who proposed ending the case, which another person has to approve; SW_NONE if none
-     * did. */
-    uint32_t proposer;
+    /* The cadre who made the case's last proposal, and those who have given the approvals of the
+     * present one, by sw_workflow_state.approval. Each may be SW_NONE. */
+    uint32_t proposer, approver[WORKFLOW_APPROVALS];
+    uint32_t moved_by; /* the cadre who last moved or merged the household, or SW_NONE */
     uint32_t verdict_by;
     /* The cadre who was asked to complete an answer with a reason or a measure of help, or
      * SW_NONE. */
@@ -113,6 +117,7 @@ struct sw_case {
     /* The answer (an enum sw_case_event) that the cadre `asked_of` gave on this case and was asked
      * to confirm, or to complete with a reason or a measure of help. */
     uint8_t asked;
+    uint8_t proposal; /* an enum sw_case_proposal */
     /* True while a task is open that asks the cadre to propose ending the case. */
     bool has_task;
     /* `route` is the index of the entry in people.yaml that says which roles own the case and are
@@ -185,6 +190,7 @@ struct sw_change {
  *     NOTIFY_PREVIOUS the people who were notified of the case before
  *     NOTIFY_NONE     no message: the case has reopened, and earlier recipients may answer again
  *     NOTIFY_ALERTED  the people who were alerted, except the person `to`
+ *     NOTIFY_WITNESS  the person `to`, of what the person `by` has done
  */
 enum sw_audience {
     NOTIFY_ALL,
@@ -193,7 +199,8 @@ enum sw_audience {
     NOTIFY_AREA,
     NOTIFY_PREVIOUS,
     NOTIFY_NONE,
-    NOTIFY_ALERTED
+    NOTIFY_ALERTED,
+    NOTIFY_WITNESS
 };
 
 /* A request to notify people of a case. This stage queues it, and notify/ handles it. See
@@ -203,6 +210,10 @@ struct sw_notice_request {
     /* The rule to name in the message as the reason for the alert, or SW_NONE. */
     uint32_t rule;
     uint32_t to;
+    /* For NOTIFY_WITNESS, who has acted, and with which enum sw_case_event. CASE_EVENTS means that
+     * the case was given to another owner. */
+    uint32_t by;
+    uint8_t event;
     uint8_t kind; /* what the message is about, an enum sw_notice_kind */
     uint8_t whom; /* the group of people to notify, an enum sw_audience */
     /* True if the case changed because of a new day or new rules, and not because of an event. */
@@ -264,6 +275,7 @@ enum sw_notice_kind {
     NOTICE_STORM,
     NOTICE_BACKLOG,
     NOTICE_LONG_WAIT, /* a report of red cases that have waited long for the visit budget */
+    NOTICE_WITNESS,   /* see notify/witnesses.c */
     NOTICE_OWNERS,
     NOTICE_APPLICATIONS, /* asks a cadre to speak to a family whose application was closed */
     NOTICE_FEED,
@@ -427,16 +439,6 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
 /* Checks whether the action answers "not true" on a red case as part of one reply for many cases.
  * Such an answer must be refused. */
 bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
-/* Returns true if a "not true" from the cadre `by`, who has these roles, would end the case but
- * must be confirmed by a second person first. */
-bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint32_t by,
-                           uint8_t roles);
-/* Checks whether only the township or county may trigger this workflow event, because it would end
- * the help for a household that is still orange or red. */
-bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c,
-                       enum sw_case_event event);
-/* Returns true if the case waits for a decision that only the township or county may take. */
-bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c);
 
 /* ---- asking.c ----------------------------------------------------------------------------- */
 

@@ -5,9 +5,13 @@
 
 #include "engine/cases/decisions.h"
 #include "engine/cases/procedure.h"
+#include "engine/cases/safeguards.h"
 
 /* For how many days a closed case bears on the household's next one. */
 enum { RELAPSE_DAYS = 365 };
+
+/* The most cadres to try when an absent cadre's stand-in is absent too, and so on. */
+enum { STAND_INS_MAX = 4 };
 
 struct sw_cases {
     struct sw_case *at; /* all cases ever opened, in ascending order of their numbers */

@@ -589,12 +589,10 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
 /* Reminds the household's own cadre of a new alert, if the case is with an approver. */
 static void remind_visitor(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case c = e->cases->at[index];
-    uint32_t visitor;
+    const struct sw_case *c = &e->cases->at[index];
+    uint32_t visitor = sw_nearest_other(e, c, OF_HOUSEHOLD, SW_NONE);
 
-    c.nearest = OF_HOUSEHOLD;
-    visitor = sw_charge_of(e, &c).acting;
-    if (visitor != SW_NONE && !sw_is_same_person(e, visitor, c.acting))
+    if (visitor != SW_NONE && !sw_is_same_person(e, visitor, c->acting))
         sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, visitor);
 }
 

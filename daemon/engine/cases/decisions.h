@@ -38,6 +38,8 @@ typedef bool sw_answer_fn(const void *ctx, int32_t n_asked);
 /* Chooses informants and lets `answer` vote for them, until the votes decide the case. Returns true
  * if they call for a visit. */
 bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, const void *ctx);
+/* Checks whether a case that the votes spare a visit ends as "can cope", and not as unanswered. */
+bool sw_votes_say_copes(const struct sw_engine *e, const struct sw_case *c);
 /* Makes the household's "can cope" status expire after SILENT_DAYS, by backdating it. This is for a
  * case that ended because no informant answered, which is weaker evidence than a vote. */
 void sw_coping_shorten(struct sw_engine *e, uint32_t subject);

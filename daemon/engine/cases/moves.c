@@ -159,6 +159,13 @@ static void note_move(struct sw_engine *e, uint32_t household)
         note_place(e, sw_open_case(e, household), STEP_MOVED, "户迁移");
 }
 
+/* Records in the household's open case which person has moved or merged the household. */
+static void note_mover(struct sw_engine *e, uint32_t household)
+{
+    if (sw_open_case(e, household) != SW_NONE && e->ctx.author.cadre != SW_NONE)
+        sw_case_edit(e, sw_open_case(e, household))->moved_by = e->ctx.author.cadre;
+}
+
 /* ---- following the register --------------------------------------------------------------- */
 
 static void drop_subject(struct sw_engine *e, uint32_t household)
@@ -197,8 +204,10 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
         sw_around_due(e, c->area, NULL, REMOVAL_NONE);
     if (c->area_changed || c->left != SW_NONE)
         sw_around_due(e, household[c->household].area, NULL, REMOVAL_NONE);
-    if (c->area_changed && !c->merged)
+    if (c->area_changed && !c->merged) {
         note_move(e, c->household);
+        note_mover(e, c->household);
+    }
     if (c->left == SW_NONE)
         return;
     sw_around_due(e, household[c->left].area, NULL, REMOVAL_NONE);
@@ -210,6 +219,7 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
     inherits = inherit_monitoring(e, c->left, c->household);
     sw_edits_merge(e, c->left, c->household);
     merge_cases(e, c->left, c->household);
+    note_mover(e, c->household);
     if (inherits && sw_open_case(e, c->household) != SW_NONE)
         sw_step(e, sw_open_case(e, c->household), STEP_JOINED,
                 "并来的一户是监测户，并户后继续监测");

@@ -10,9 +10,6 @@
 #include <shouwang/engine/household.h>
 #include <shouwang/rules/permission.h>
 
-/* The most cadres to try when an absent cadre's stand-in is absent too, and so on. */
-enum { STAND_INS_MAX = 4 };
-
 /* ---- finding people by role --------------------------------------------------------------- */
 
 /* Returns the kind of an area. An area below village level counts as a village. */
@@ -107,9 +104,23 @@ bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b)
     return a != SW_NONE && b != SW_NONE && e->registry.cadre[a].phone == e->registry.cadre[b].phone;
 }
 
+/* The people who are not to get a case. */
+struct exclusion {
+    uint32_t person; /* one cadre, or SW_NONE */
+    bool of_refused; /* also those who may not give the approval for which the case waits */
+};
+
+static bool is_excluded(const struct sw_engine *e, const struct sw_case *c, struct exclusion but,
+                        uint32_t cadre)
+{
+    return sw_is_same_person(e, cadre, but.person) ||
+           (but.of_refused && sw_approver_refusal(e, c, cadre).n > 0);
+}
+
 /* Returns a copy of the case with `owner`, `role` and `acting` set from people.yaml and today's
- * register. The cadre `but` is never chosen; pass SW_NONE to exclude no person. */
-static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case *c, uint32_t but)
+ * register. */
+static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case *c,
+                                 struct exclusion but)
 {
     const struct sw_role_list *roles = &sw_route_of(e, c)->owner;
     struct sw_case charge = *c;
@@ -124,8 +135,7 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
              * up to a higher administrative level than the role's. */
             continue;
         while (charge.acting == SW_NONE && sw_search_next(e, &s)) {
-            if (sw_is_same_person(e, s.cadre, but) ||
-                sw_is_same_person(e, sw_stands_in(e, s.cadre), but))
+            if (is_excluded(e, c, but, s.cadre) || is_excluded(e, c, but, sw_stands_in(e, s.cadre)))
                 continue;
             if (charge.owner == SW_NONE && s.cadre != SW_NONE) {
                 charge.owner = s.cadre;
@@ -141,12 +151,13 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
 }
 
 /* Returns a copy of the case with the owner and the acting person that it should have today. While
- * a proposal awaits approval, its author is passed over. If there is no other person, the author
- * keeps the case, because only a case with an owner is escalated until a decision is made. */
+ * a proposal awaits approval, those who may not give it are passed over. If there is no other
+ * person, one of them keeps the case, because only a case with an owner is escalated until a
+ * decision is made. */
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c)
 {
-    bool is_others = e->rules->workflow->state[c->state].role == ROLE_OTHER;
-    uint32_t but = is_others ? c->proposer : SW_NONE;
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+    const struct exclusion but = {SW_NONE, st->role == ROLE_OTHER || st->approval > 0};
     struct sw_case charge = *c;
 
     if (c->nearest < OF_TOWNSHIP && sw_waits_for_township(e, c)) {
@@ -156,7 +167,18 @@ struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c)
             return charge;
     }
     charge = charge_but(e, c, but);
-    return is_others && charge.owner == SW_NONE ? charge_but(e, c, SW_NONE) : charge;
+    return but.of_refused && charge.owner == SW_NONE
+               ? charge_but(e, c, (struct exclusion){SW_NONE, false})
+               : charge;
+}
+
+uint32_t sw_nearest_other(const struct sw_engine *e, const struct sw_case *c,
+                          enum sw_subject_kind least, uint32_t but)
+{
+    struct sw_case from = *c;
+
+    from.nearest = (uint8_t)least;
+    return charge_but(e, &from, (struct exclusion){but, false}).acting;
 }
 
 struct sw_case sw_household_charge(const struct sw_engine *e, uint32_t household)
@@ -199,10 +221,7 @@ static bool is_listed(const struct sw_role_list *list, uint8_t role)
     return memchr(list->role, role, list->n) != NULL;
 }
 
-/* Checks whether holders of the role are mere informants in this case, who may only vote. That is
- * so if the role is not the default one of its administrative level, has no workbench permissions,
- * and is not listed in people.yaml as owning or being notified of such a case. */
-static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c, uint8_t role)
+bool sw_is_informant_role(const struct sw_engine *e, const struct sw_case *c, uint8_t role)
 {
     const struct sw_role *r = sw_role_at(e, role);
     const struct sw_route *route = sw_route_of(e, c);
@@ -224,7 +243,7 @@ uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
     for (uint8_t role = 0; role < (uint8_t)e->rules->routing.n_roles; role++) {
         if (!sw_works_as(e, c->subject, role, cadre))
             continue;
-        roles |= (uint8_t)(is_informant_role(e, c, role)
+        roles |= (uint8_t)(sw_is_informant_role(e, c, role)
                                ? SW_IS_INFORMANT
                                : SW_IS(ROLE_CADRE + sw_role_at(e, role)->of - OF_HOUSEHOLD));
     }

@@ -34,6 +34,8 @@ static struct sw_str vacancy(struct sw_engine *e, const struct sw_case *c, uint8
         return SW_STR("这户还有较高的风险，要由乡镇或县里同意");
     if (e->rules->workflow->state[c->state].role == ROLE_OTHER)
         return SW_STR("要由提出的人以外的人同意");
+    if (sw_approver_refusal(e, c, sw_nearest_other(e, c, c->nearest, SW_NONE)).n > 0)
+        return SW_STR("提出和各步审批要由不同的人办");
     for (uint8_t i = 0; i < roles->n; i++) {
         enum sw_subject_kind of = e->rules->routing.role[roles->role[i]].of;
 
@@ -147,10 +149,31 @@ bool sw_assign_owner(struct sw_engine *e, uint32_t index)
 
 /* ---- changes that affect many cases ------------------------------------------------------- */
 
+/* Notifies the former owner of a serious case if one person's act has given it to another. */
+static void notify_former_owner(struct sw_engine *e, uint32_t index, uint32_t former)
+{
+    const struct sw_case *c = &e->cases->at[index];
+    struct sw_notice_request request;
+
+    if (former == SW_NONE || !sw_needs_second_person(e) || !sw_level_is_serious(e, c->level) ||
+        sw_is_same_person(e, former, c->owner) || sw_is_same_person(e, former, e->ctx.author.cadre))
+        return;
+    request = sw_notice_request_for(e, index, NOTICE_WITNESS);
+    request.whom = NOTIFY_WITNESS;
+    request.to = former;
+    request.by = e->ctx.author.cadre;
+    request.event = CASE_EVENTS;
+    *SW_ADD(e->cases->requests) = request;
+}
+
 static void reassign_one(struct sw_engine *e, uint32_t index)
 {
-    if (index != SW_NONE && sw_assign_owner(e, index))
-        sw_case_changed(e, index);
+    const uint32_t former = index == SW_NONE ? SW_NONE : e->cases->at[index].owner;
+
+    if (index == SW_NONE || !sw_assign_owner(e, index))
+        return;
+    notify_former_owner(e, index, former);
+    sw_case_changed(e, index);
 }
 
 static void reassign_all(struct sw_engine *e)

@@ -5,6 +5,7 @@
 static const char *const paces[] = {"days", "wall", "work", NULL};
 static const char *const votes[] = {"", "late", "needy", "copes", "unsure", NULL};
 static const char *const verdicts[] = {"", "true", "false", NULL};
+static const char *const proposals[] = {"", "denial", "entry", "release", NULL};
 
 #define CASE(name, m, is_) COLUMN(name, struct sw_case, m, is_)
 #define VOTE(n, i)                                                                                 \
@@ -36,6 +37,13 @@ static const struct sw_member case_columns[] = {
     CASE("steps", steps, IS_INT),
     CASE("previous", earlier, IS_CASE),
     CASE("proposer", proposer, IS_CADRE),
+    WORDS("proposal", struct sw_case, proposal, proposals),
+    CASE("approver1", approver[0], IS_CADRE),
+    CASE("approver2", approver[1], IS_CADRE),
+    CASE("approver3", approver[2], IS_CADRE),
+    CASE("approver4", approver[3], IS_CADRE),
+    CASE("approver5", approver[4], IS_CADRE),
+    CASE("moved_by", moved_by, IS_CADRE),
     WORDS("verdict", struct sw_case, verdict, verdicts),
     CASE("verdict_by", verdict_by, IS_CADRE),
     CASE("asked_of", asked_of, IS_CADRE),

@@ -5,6 +5,7 @@
  * the morning for answers that came at night. It is worded when it is sent, so it describes the
  * case as it is then. */
 #include "engine/cases/procedure.h"
+#include "engine/cases/safeguards.h"
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 
@@ -106,6 +107,8 @@ static struct sw_str state_text(struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
 
+    if (sw_held_move_of(e, c).by != SW_NONE)
+        return SW_STR("等另一个人复核");
     if (st->procedure == PROCEDURE_NONE)
         return st->label;
     return sw_arena_printf(&e->arena, st->lasts > 0 ? "%.*s中" : "待%.*s", SW_STR_ARG(st->label));

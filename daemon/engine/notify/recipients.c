@@ -279,6 +279,11 @@ static void notify_alerted(struct fanout *t)
     sw_endings_queue(t->e, &t->is);
 }
 
+static void notify_witness(struct fanout *t)
+{
+    sw_witness_queue(t->e, &t->is);
+}
+
 static void relink_only(struct fanout *t)
 {
     sw_notices_relink(t->e, t->is.index);
@@ -301,7 +306,7 @@ static void take_requests(struct sw_engine *e, bool counts)
         [NOTIFY_ALL] = notify_route,       [NOTIFY_CADRE] = notify_one,
         [NOTIFY_ROLE] = notify_owner_role, [NOTIFY_AREA] = notify_area,
         [NOTIFY_PREVIOUS] = notify_again,  [NOTIFY_NONE] = relink_only,
-        [NOTIFY_ALERTED] = notify_alerted,
+        [NOTIFY_ALERTED] = notify_alerted, [NOTIFY_WITNESS] = notify_witness,
     };
 
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {

@@ -4,12 +4,11 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-const char *const sw_notice_kinds[] = {"alert",        "rise",         "cause",     "withdrawn",
-                                       "corrected",    "remind",       "escalate",  "copy",
-                                       "handover",     "ask",          "question",  "ended",
-                                       "storm",        "backlog",      "long_wait", "owners",
-                                       "applications", "feed",         "reviews",   "review_ended",
-                                       "warning",      "confirmation", NULL};
+const char *const sw_notice_kinds[] = {
+    "alert",    "rise",    "cause",        "withdrawn", "corrected",    "remind",
+    "escalate", "copy",    "handover",     "ask",       "question",     "ended",
+    "storm",    "backlog", "long_wait",    "witness",   "owners",       "applications",
+    "feed",     "reviews", "review_ended", "warning",   "confirmation", NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",   "morning", "overdue",
                                     "storm",   "silence", "turn",  "finished", NULL};
 

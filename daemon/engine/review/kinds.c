@@ -16,6 +16,7 @@
     KIND(unowned_case) \
     KIND(long_wait) \
     KIND(effect) \
+    KIND(no_approver) \
     KIND(staff) \
     KIND(correction) \
     KIND(tuning) \
@@ -38,6 +39,7 @@
 
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT) \
+    EFFECT(case_move) \
     EFFECT(lowering) \
     EFFECT(roll) \
     EFFECT(pause) \

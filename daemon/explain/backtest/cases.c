@@ -195,7 +195,7 @@ static void estimate_visit(const struct sw_course *c, sw_day day)
 static enum sw_ending estimated_ending(const struct sw_course *c)
 {
     return c->branch->phase == PHASE_ASKING && !c->branch->will_visit &&
-                   sw_vote_count(newest_case(c), VOTE_COPES) == 0
+                   !sw_votes_say_copes(c->e, newest_case(c))
                ? ENDING_SILENT
                : ENDING_ANSWERED;
 }

@@ -368,7 +368,14 @@ CREATE TABLE cases (
     alerted_at    INTEGER, -- time of the last alert; 0 if none, or if it was retracted
     steps         INTEGER,                    -- number of steps
     previous      INTEGER,                    -- number of the case of which this one is a relapse
-    proposer      TEXT,                       -- cadre who proposed clearance
+    proposer      TEXT,                       -- cadre who made the last proposal
+    proposal      TEXT,                       -- the one that stands: denial, entry, release or empty
+    approver1     TEXT,                       -- cadre who gave the first of its approvals
+    approver2     TEXT,
+    approver3     TEXT,
+    approver4     TEXT,
+    approver5     TEXT,
+    moved_by      TEXT,                       -- cadre who last moved or merged the household
     verdict       TEXT,                       -- result of the visit: true, false or empty
     verdict_by    TEXT,                       -- cadre who reported that result
     asked_of      TEXT,                       -- cadre who was asked to explain a one-digit reply

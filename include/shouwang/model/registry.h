@@ -187,6 +187,7 @@ struct sw_assignment {
     uint32_t older;
     /* first and last day of the assignment; `until` is SW_DAY_NEVER if open-ended */
     sw_day from, until;
+    uint32_t entered_by; /* the cadre whose account sent the assignment, or SW_NONE */
     bool of_area;
     bool ended; /* superseded by a newer version of the same assignment */
     uint8_t pad[2];
@@ -205,7 +206,8 @@ struct sw_absence {
     uint32_t older;    /* the cadre's previous absence, or SW_NONE */
     /* first and last day of the absence; `until` is SW_DAY_NEVER if open-ended */
     sw_day from, until;
-    uint32_t ended; /* 1 if the absence was cancelled or superseded by a newer version */
+    uint32_t entered_by; /* the cadre whose account sent the absence, or SW_NONE */
+    uint32_t ended;      /* 1 if the absence was cancelled or superseded by a newer version */
 };
 
 /* A full list: a batch in which a department reports all rows of one stream and period (see

@@ -11,6 +11,7 @@ import { date, minute, placeName } from './format.js';
  * @type {Record<string, string>}
  */
 export const workPages = {
+  no_approver: '#staff',
   tuning: '#tune',
   storm: '#quiet',
   application: '#applications',

@@ -323,6 +323,11 @@ const checks = (s, map) => [
     lacking(s.without_officer, '个乡镇没有，超时的预警会直接报到县里。去添：'),
   ],
   [
+    '三级审批',
+    '村、乡镇、县各有其人',
+    lacking(s.without_approvers, '个村缺人或有人兼任。一个人只能批一步，其余的要由上一级办：'),
+  ],
+  [
     '帮扶责任人',
     '每户都有',
     withoutCadre(map) &&
