@@ -13,10 +13,10 @@
 static const struct sw_member county_columns[] = {
     WHICH("id", IS_INT),
     COUNTY("today", today, IS_DAY),
-    COUNTY("version", version, IS_CHARS),
+    COUNTY("version", version, IS_CHARS | IN_CLEAR),
     COUNTY("upgrade_day", upgrade_day, IS_DAY),
     COUNTY("rules_since", rules_since, IS_DAY),
-    COUNTY("shadow_digest", shadow_digest, IS_CHARS),
+    COUNTY("shadow_digest", shadow_digest, IS_CHARS | IN_CLEAR),
     COUNTY("replaced", shadow_since, IS_DAY),
     COUNTY("next_case", next_case, IS_INT),
     COUNTY("backfill", backfill, IS_INT),
@@ -27,9 +27,9 @@ static const struct sw_member county_columns[] = {
     COUNTY("spread", spread, IS_DAY),
     COUNTY("spread_is_statement", spread_is_statement, IS_INT),
     COUNTY("act", unfinished.act, IS_INT),
-    COUNTY("act_account", unfinished.account, IS_TEXT),
+    COUNTY("act_account", unfinished.account, IS_TEXT | IN_CLEAR),
     COUNTY("act_cadre", unfinished.cadre, IS_CADRE),
-    COUNTY("act_type", unfinished.type, IS_TEXT),
+    COUNTY("act_type", unfinished.type, IS_TEXT | IN_CLEAR),
     COUNTY("alerts_counted", alerts_day, IS_DAY),
     COUNTY("rules_changed", rules_changed, IS_INT),
     COUNTY("storm_review", storm_review_at, IS_TIME),
@@ -220,7 +220,8 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 
         out->column[i].name = t->column[i].name;
         out->column[i].is_there = t->column[i].is_there;
-        out->column[i].is_sealed = t->column[i].is_sealed;
+        out->column[i].is_sealed =
+            (is == IS_TEXT || kinds[is] == SW_CELL_TEXT) && !t->column[i].is_in_clear;
         out->column[i].household_prefix = is == IS_SUBJECT     ? "household/"
                                           : is == IS_HOUSEHOLD ? ""
                                                                : NULL;

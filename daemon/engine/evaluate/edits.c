@@ -364,7 +364,7 @@ static const struct sw_member columns[] = {
     WORDS("removal", struct sw_edit, removal, sw_removal_names),
     EDIT("seq", seq, IS_ORDER),
     EDIT("act", act, IS_INT),
-    EDIT("account", account, IS_TEXT),
+    EDIT("account", account, IS_TEXT | IN_CLEAR),
     EDIT("cadre", cadre, IS_CADRE),
     EDIT("item", item, IS_INT),
     EDIT("until", until, IS_DAY),

@@ -215,8 +215,12 @@ void sw_alerts_pass_day(struct sw_engine *e)
 
 #define ALERTS(name, m, is_) COLUMN(name, struct sw_alerts, m, is_)
 static const struct sw_member alerts_columns[] = {
-    ALERTS("day", day, IS_DAY), ALERTS("rule", rule, IS_TEXT), ALERTS("place", place, IS_TEXT),
-    ALERTS("n", n, IS_INT),     ALERTS("held", held, IS_INT),  ALERTS("released", released, IS_INT),
+    ALERTS("day", day, IS_DAY),
+    ALERTS("rule", rule, IS_TEXT | IN_CLEAR),
+    ALERTS("place", place, IS_TEXT | IN_CLEAR),
+    ALERTS("n", n, IS_INT),
+    ALERTS("held", held, IS_INT),
+    ALERTS("released", released, IS_INT),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t which)

@@ -62,12 +62,12 @@ void sw_refs_pass_day(struct sw_engine *e)
 
 #define REF(name, m, is_) COLUMN(name, struct sw_ref, m, is_)
 static const struct sw_member columns[] = {
-    REF("name", name, IS_CHARS),
+    REF("name", name, IS_CHARS | IN_CLEAR),
     REF("message", message, IS_ORDER),
     REF("day", day, IS_DAY),
     REF("segments", segments, IS_INT),
     WORDS("status", struct sw_ref, status, sw_delivery_status_names),
-    REF("detail", detail, IS_CHARS | SEALED),
+    REF("detail", detail, IS_CHARS),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t i)

@@ -51,10 +51,10 @@ enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *en
 
 #define PAUSE(name, m, is_) COLUMN(name, struct sw_pause, m, is_)
 static const struct sw_member columns[] = {
-    PAUSE("gateway", gateway, IS_TEXT),
+    PAUSE("gateway", gateway, IS_TEXT | IN_CLEAR),
     PAUSE("since", since, IS_TIME),
-    PAUSE("by", by, IS_TEXT | SEALED),
-    PAUSE("reason", reason, IS_TEXT | SEALED),
+    PAUSE("by", by, IS_TEXT),
+    PAUSE("reason", reason, IS_TEXT),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t i)

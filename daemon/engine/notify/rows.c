@@ -28,7 +28,7 @@ static const struct sw_member notice_columns[] = {
     NOTICE("rule", rule, IS_RULE),
     NOTICE("sent_rule", alerted, IS_RULE),
     NOTICE("place", place, IS_AREA),
-    NOTICE("text", text, IS_TEXT_OF | SEALED),
+    NOTICE("text", text, IS_TEXT_OF),
     NOTICE("by_time", by_time, IS_INT),
     NOTICE("by_standard", by_standard, IS_INT),
     NOTICE("of_disaster", of_disaster, IS_INT),
@@ -71,8 +71,9 @@ const struct sw_persisted_table sw_notice_table = {
 
 #define SENT(name, m, is_) COLUMN(name, struct sw_sent, m, is_)
 static const struct sw_member sent_columns[] = {
-    SENT("message", id, IS_ORDER),      WHICH("n", IS_INT),       SENT("number", index, IS_CASE),
-    SENT("phone", phone, IS_TEXT),      SENT("day", day, IS_DAY), SENT("rank", rank, IS_INT),
+    SENT("message", id, IS_ORDER),      WHICH("n", IS_INT),
+    SENT("number", index, IS_CASE),     SENT("phone", phone, IS_TEXT | IN_CLEAR),
+    SENT("day", day, IS_DAY),           SENT("rank", rank, IS_INT),
     SENT("segments", segments, IS_INT),
 };
 
@@ -140,12 +141,9 @@ const struct sw_persisted_table sw_receiver_table = {
 
 #define PHONE(name, m, is_) COLUMN(name, struct sw_phone, m, is_)
 static const struct sw_member phone_columns[] = {
-    PHONE("phone", phone, IS_TEXT),
-    PHONE("since", since, IS_TIME),
-    PHONE("failures", failures, IS_INT),
-    PHONE("reached", reached, IS_INT),
-    PHONE("detail", detail, IS_CHARS | SEALED),
-    PHONE("delivered", delivered, IS_INT),
+    PHONE("phone", phone, IS_TEXT | IN_CLEAR), PHONE("since", since, IS_TIME),
+    PHONE("failures", failures, IS_INT),       PHONE("reached", reached, IS_INT),
+    PHONE("detail", detail, IS_CHARS),         PHONE("delivered", delivered, IS_INT),
     PHONE("answered", answered, IS_INT),
 };
 
@@ -179,9 +177,9 @@ static const struct sw_member storm_columns[] = {
     WHICH("number", IS_INT),
     STORM("at", at, IS_TIME),
     STORM("ended", ended, IS_TIME),
-    STORM("rule", rule, IS_TEXT),
-    STORM("by", by, IS_TEXT | SEALED),
-    STORM("reason", reason, IS_TEXT | SEALED),
+    STORM("rule", rule, IS_TEXT | IN_CLEAR),
+    STORM("by", by, IS_TEXT),
+    STORM("reason", reason, IS_TEXT),
     STORM("usual", usual, IS_INT),
     STORM("bound", bound, IS_INT),
     STORM("held", held, IS_INT),
@@ -213,12 +211,12 @@ static const struct sw_member silence_columns[] = {
     WHICH("number", IS_INT),
     SILENCE("at", at, IS_TIME),
     SILENCE("ended", ended, IS_TIME),
-    SILENCE("rule", rule, IS_TEXT),
+    SILENCE("rule", rule, IS_TEXT | IN_CLEAR),
     SILENCE("area", area, IS_AREA),
     SILENCE("household", household, IS_HOUSEHOLD),
-    SILENCE("by", by, IS_TEXT | SEALED),
-    SILENCE("reason", reason, IS_TEXT | SEALED),
-    SILENCE("ended_by", ended_by, IS_TEXT | SEALED),
+    SILENCE("by", by, IS_TEXT),
+    SILENCE("reason", reason, IS_TEXT),
+    SILENCE("ended_by", ended_by, IS_TEXT),
     SILENCE("silenced", silenced, IS_INT),
     SILENCE("until", until, IS_DAY),
     SILENCE("level", level, IS_LEVEL),

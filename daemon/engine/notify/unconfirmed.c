@@ -180,9 +180,9 @@ static const char *const stages[] = {"unanswered", "answered", "ended", NULL};
 
 static const struct sw_member columns[] = {
     COLUMN("id", struct row, u.id, IS_ORDER),
-    THERE("kind", struct row, kind, IS_STR),
-    THERE("gateway", struct row, gateway, IS_STR),
-    THERE("body", struct row, body, IS_STR | SEALED),
+    THERE("kind", struct row, kind, IS_STR | IN_CLEAR),
+    THERE("gateway", struct row, gateway, IS_STR | IN_CLEAR),
+    THERE("body", struct row, body, IS_STR),
     THERE("rank", struct row, u.rank, IS_INT),
     THERE("created", struct row, u.made, IS_TIME),
     WORDS("course", struct row, u.course, courses),

@@ -211,8 +211,8 @@ void sw_effect_drop(struct sw_engine *e, uint32_t subject, const char *effect, u
 static const struct sw_member columns[] = {
     COLUMN("subject", struct sw_held_effect, subject, IS_SUBJECT),
     COLUMN("item", struct sw_held_effect, item, IS_INT),
-    COLUMN("effect", struct sw_held_effect, effect, IS_CHARS),
-    COLUMN("details", struct sw_held_effect, details, IS_CHARS | SEALED),
+    COLUMN("effect", struct sw_held_effect, effect, IS_CHARS | IN_CLEAR),
+    COLUMN("details", struct sw_held_effect, details, IS_CHARS),
 };
 
 static bool load_row(struct sw_engine *e, void *object, uint64_t which)

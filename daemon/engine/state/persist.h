@@ -107,24 +107,25 @@ struct sw_member {
     /* True if the store already writes this database column from struct sw_case_row. The engine
      * then only loads the column, and does not write it. */
     bool is_there;
-    bool is_sealed;
+    bool is_in_clear;
 };
 
-/* A flag for the type in COLUMN() and THERE(), as in IS_TEXT | SEALED: the text can hold free text
- * or personal details, so the store encrypts it. A key column cannot have it. */
-#define SEALED 0x80
+/* A flag for the type in COLUMN() and THERE(), as in IS_TEXT | IN_CLEAR: the text is an id, a code
+ * or a pseudonym, and is stored in clear. A key column needs it. Every other text is free text,
+ * which the store encrypts, and from which an erasure removes names. */
+#define IN_CLEAR 0x80
 
 enum { OF_WHICH = UINT16_MAX, SW_VERSION_MAX = 96 };
 
 #define COLUMN(name, type, m, is)                                                                  \
     {                                                                                              \
-        name, NULL, offsetof(type, m), sizeof(((type *)0)->m), (is) & ~SEALED, false,              \
-            ((is)&SEALED) != 0                                                                     \
+        name, NULL, offsetof(type, m), sizeof(((type *)0)->m), (is) & ~IN_CLEAR, false,            \
+            ((is)&IN_CLEAR) != 0                                                                   \
     }
 #define THERE(name, type, m, is)                                                                   \
     {                                                                                              \
-        name, NULL, offsetof(type, m), sizeof(((type *)0)->m), (is) & ~SEALED, true,               \
-            ((is)&SEALED) != 0                                                                     \
+        name, NULL, offsetof(type, m), sizeof(((type *)0)->m), (is) & ~IN_CLEAR, true,             \
+            ((is)&IN_CLEAR) != 0                                                                   \
     }
 #define WORDS(name, type, m, words)                                                                \
     {                                                                                              \

@@ -156,7 +156,7 @@ void sw_review_remove(struct sw_engine *e, const struct sw_review_item *item)
 #define ITEM(name, m, is_) COLUMN(name, struct sw_review_item, m, is_)
 static const struct sw_member item_columns[] = {
     ITEM("number", number, IS_INT),
-    ITEM("kind", kind, IS_CHARS),
+    ITEM("kind", kind, IS_CHARS | IN_CLEAR),
     WORDS("state", struct sw_review_item, state, sw_review_state_names),
     ITEM("key", key, IS_INT),
     ITEM("count", count, IS_INT),
@@ -165,19 +165,19 @@ static const struct sw_member item_columns[] = {
     ITEM("household", household, IS_HOUSEHOLD),
     ITEM("at", at, IS_TIME),
     ITEM("decided", decided, IS_TIME),
-    ITEM("author", author.name, IS_TEXT),
+    ITEM("author", author.name, IS_TEXT | IN_CLEAR),
     ITEM("author_cadre", author.cadre, IS_CADRE),
-    ITEM("author_phone", author.phone, IS_TEXT),
-    ITEM("approver", approver.name, IS_TEXT),
+    ITEM("author_phone", author.phone, IS_TEXT | IN_CLEAR),
+    ITEM("approver", approver.name, IS_TEXT | IN_CLEAR),
     ITEM("approver_cadre", approver.cadre, IS_CADRE),
-    ITEM("approver_phone", approver.phone, IS_TEXT),
-    ITEM("decider", decider.name, IS_TEXT),
+    ITEM("approver_phone", approver.phone, IS_TEXT | IN_CLEAR),
+    ITEM("decider", decider.name, IS_TEXT | IN_CLEAR),
     ITEM("decider_cadre", decider.cadre, IS_CADRE),
-    ITEM("decider_phone", decider.phone, IS_TEXT),
+    ITEM("decider_phone", decider.phone, IS_TEXT | IN_CLEAR),
     ITEM("against", against, IS_CADRE),
-    ITEM("details", details, IS_TEXT_OF | SEALED),
-    ITEM("text", text, IS_TEXT_OF | SEALED),
-    ITEM("answer", answer, IS_TEXT_OF | SEALED),
+    ITEM("details", details, IS_TEXT_OF),
+    ITEM("text", text, IS_TEXT_OF),
+    ITEM("answer", answer, IS_TEXT_OF),
 };
 
 static void persist_item(struct sw_engine *e, uint64_t number)
