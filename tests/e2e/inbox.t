@@ -151,9 +151,10 @@ is "$(grep -rlE '张三|李四|吴七|孙干部|欧阳修|11010519491231002X|440
     "$inbox" "$work/data/uploads" "$work"/{inbox,daemon}.log)" "" "reports, copies and logs hold no name or number"
 kept() { find "$work/data/uploads" -name "$1" | wc -l; }
 ok $(($(kept '*.file') < 10)) "the daemon keeps encrypted copies"
+november=$(upload 十一月.csv .upload) # the erasure also deletes the names of files
 shouwang household erase --yes H100422 --by 王芳 --reason 本人申请 >/dev/null 2>>"$work/setup.log"
 becomes 0 "an erasure deletes them" kept '*.[fr][ie][lf]*'
-is "$(shouwang upload show "$(upload 十一月.csv .upload)" --format json | jq -c '[.stored_count, .refusals]')" "[2,[]]" \
+is "$(shouwang upload show "$november" --format json | jq -c '[.stored_count, .refusals]')" "[2,[]]" \
     "and the reasons that quote cells, but not the counts"
 bills H >"$work/医保局2.csv"
 shouwang event import "$work/医保局2.csv" 2>/dev/null
