@@ -182,7 +182,7 @@ const workbench = await visit(county, 'county', null, { width: 1440 });
 
 await test('lowering a red level waits for a second person, also across a restart', async () => {
   await county.publish(county.bill(1004, 90000));
-  assert.match((await county.ask(as.team, '/h/H1004', { income: 900000 })).text, /另一个人/);
+  assert.match((await county.ask(as.team, '/h/H1004', { income: 900000 })).text, /批准才生效/);
   await county.stop('SIGKILL');
   fs.rmSync(`${county.work}/data/shouwang.snapshot`, { force: true });
   await county.start();
