@@ -1,6 +1,7 @@
 /* correction.c - a visitor's correction that would lower an orange or red level. It is not in force
  * until it is approved. The item's details are the new values of the facts. */
 #include "engine/review/review.h"
+#include "engine/state/audit_trail.h"
 #include "engine/submissions/fact_corrections.h"
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
@@ -20,6 +21,10 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
 static void approve(struct sw_engine *e, const struct sw_review_item *item)
 {
     sw_correction_apply(e, item->household, sw_str(item->details));
+    /* The household's page names the author in the newest record, who must be the visitor. */
+    sw_audit_change(e, (struct sw_audited_change){
+                           item->household, sw_registry_text(&e->registry, item->author.name),
+                           "更正经复核生效", .record = sw_own_facts_key(e, e->ctx.seq)});
 }
 
 const struct sw_review_kind sw_correction_review = {
