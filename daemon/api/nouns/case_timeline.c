@@ -308,7 +308,8 @@ static void put_milestones(const struct timeline *t, struct sw_str state)
     FIELD("at", INSTANT, s->at, "时间", "TIME")                                                    \
     FIELD("kind", ENUM(step_kind), s->kind, "步骤", "STEP")                                        \
     FIELD_IF(!sw_str_is(s->actor, "engine"), "by", TEXT, s->actor, "操作人", "BY")                 \
-    FIELD_IF(name.n > 0, "name", TEXT, name, "姓名", "NAME", .is_rare = true)                      \
+    FIELD_IF(name.n > 0 && !sw_str_eq(name, s->actor), "name", TEXT, name, "姓名", "NAME",         \
+             .is_rare = true)                                                                      \
     FIELD("text", TEXT, s->text, "内容", "TEXT")
 
 static const struct sw_result_type step_type = {"CaseStep", SW_FIELDS(STEP)};
@@ -316,7 +317,7 @@ static const struct sw_result_type step_type = {"CaseStep", SW_FIELDS(STEP)};
 static void put_steps(struct sw_call *call, const struct sw_step_row *steps)
 {
     for (const struct sw_step_row *s = steps; s->number != 0; s++) {
-        struct sw_str name = sw_json_text(sw_call_parse(call, s->data), "actor_name");
+        struct sw_str name = author_of(call, s);
 
         SW_PUT_OBJECT(sw_call_result(call), STEP);
     }
