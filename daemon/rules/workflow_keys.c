@@ -89,7 +89,7 @@ static const struct sw_key state_keys[] = {
      SW_INTO(sw_workflow_state, hint)},
     {"procedure", N_("marks a step of the entry into monitoring, or of the exit from it"),
      SW_WORD(procedures), SW_INTO(sw_workflow_state, procedure)},
-    {"records", N_("true: this step only records a fact, so whoever takes it may still approve"),
+    {"records", N_("true: this step only records a fact, and does not count as an approval"),
      SW_BOOL, SW_INTO(sw_workflow_state, records)},
     {"lasts", N_("for a public notice: the full calendar days before the event due"), SW_DAYS,
      SW_INTO(sw_workflow_state, lasts)},

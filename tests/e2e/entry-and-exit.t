@@ -55,4 +55,9 @@ is "$(page_values C4 /c/102 '.requirements[].is_met == true')" "false true true"
 like "$(shouwang setting set form.notice $'公示\n{{存款}}' 2>&1)" "line 2: this form cannot show {{存款}}" \
     "a county's template cannot have an unknown placeholder"
 like "$(shouwang setting set form.notice '{{户主' 2>&1)" "line 1: add the }}" "nor an unclosed one"
+
+lacks_approvers() { shouwang setup show --format json | jq '.without_approvers.first_areas | any(.code == "610999101201")'; }
+is "$(lacks_approvers)" false "setup accepts a village with three approvers"
+event same registry.cadre cadre/C3 '{"name":"赵队长","phone":"13800138002"}' | shouwang event publish - 2>>"$work/acts.log"
+is "$(lacks_approvers)" true "and warns when one person holds two of the posts"
 done_testing

@@ -459,6 +459,9 @@ static void test_files(void)
     load("deadline: alert", "deadline: rechecks", "waits for re-checks");
     load("waits: true", "cleared: true", "the event relapsed must lead on");
     load("deadline: alert", "lasts: 5d", "has lasts: say where due leads");
+    load("  - {state: any",
+         "  - {state: open, event: over, next: same, action: monitor}\n  - {state: any",
+         "must be a person's approval");
     load("reason: true", "reason: true, if: monitored", "if and then go together");
     load("reason: true", "reason: true, if: monitored, then: closed", "then cannot name a final");
     load("reason: true", "reason: true, requires: [rich]", "expected one of");
