@@ -305,6 +305,10 @@ static void propose_staff(struct generator *g)
         move_village(g);
     else
         change_staff(g);
+    /* Left to decide_proposal() alone, most proposals would expire. */
+    if (one_in(g, 2))
+        emit(g, "as account/X1 review approve staff by=X1\n"
+                "as account/X2 review approve staff by=X2\n");
 }
 
 /* Proposes a change of parameters, which no activation will carry out, and may approve it. */
@@ -1150,9 +1154,9 @@ static const struct {
     {change_names, 2},
     {merge_households, 2},
     {change_staff, 3},
-    {propose_staff, 2},
+    {propose_staff, 5},
     {propose_tuning, 1},
-    {decide_proposal, 6},
+    {decide_proposal, 3},
     {erase, 2},
     {raise_storm, 1},
     {decide_storm, 6},
