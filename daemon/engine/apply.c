@@ -361,7 +361,8 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
         return sw_pending_add(e, body, env, &ev);
     if (e->ctx.why != SW_ACCEPTED ||
-        (ev.stream->id == e->rules->assessment && sw_edits_refuse_more(e, ev.subject)))
+        (sw_needs_second_person(e) && !ev.is_area && sw_can_hide_later_alert(e, ev.stream->id) &&
+         sw_edits_refuse_more(e, ev.subject)))
         return SW_VERDICT_REJECTED;
     if (!ev.is_area)
         /* Prefetch the household's hits and level, which the evaluation below needs. */

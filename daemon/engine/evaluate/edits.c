@@ -151,14 +151,32 @@ bool sw_edits_refuse_more(struct sw_engine *e, uint32_t household)
     return true;
 }
 
+static bool restates_facts(const struct sw_engine *e, uint32_t stream)
+{
+    return stream == SW_FACTS || (stream != SW_NONE && stream == e->rules->assessment);
+}
+
+bool sw_can_hide_later_alert(const struct sw_engine *e, uint32_t stream)
+{
+    const struct sw_ruleset *rs = e->rules;
+
+    for (uint32_t i = 0; rs->schema->streams[stream].is_help && i < rs->n_rules; i++) {
+        if (sw_rules_has(&rs->by_stream[stream], i) &&
+            (rs->rule[i].is_summand || sw_level_is_serious(e, rs->rule[i].hard)))
+            return true;
+    }
+    return restates_facts(e, stream);
+}
+
 void sw_edit_note_record(struct sw_engine *e, uint32_t subject, uint32_t stream, uint64_t record)
 {
-    const bool is_facts = stream == SW_FACTS || stream == e->rules->assessment;
     const struct sw_rule_set *readers =
         sw_is_area(subject) ? e->rules->area_by_stream : e->rules->by_stream;
+    bool is_facts;
 
     if (!is_editing(e) || is_full(e, subject))
         return;
+    is_facts = sw_can_hide_later_alert(e, stream);
     if (is_facts || (sw_is_protected(e, subject) && !sw_rules_is_empty(&readers[stream])))
         add(e, (struct sw_edit){.subject = subject,
                                 .record = record,
@@ -275,6 +293,10 @@ static bool pins_any(const struct sw_engine *e, const struct sw_edit *edit)
 static bool ask(struct sw_engine *e, struct sw_edit *edit)
 {
     const struct sw_author current = act_as_author(e, edit);
+    const uint32_t stream =
+        edit->kind == EDIT_FACTS
+            ? sw_history_stream_of(sw_history_of(e, edit->subject), edit->record)
+            : SW_NONE;
     size_t before, after;
 
     sw_effects_of(e, edit->subject, &before);
@@ -282,7 +304,7 @@ static bool ask(struct sw_engine *e, struct sw_edit *edit)
     sw_effects_of(e, edit->subject, &after);
     e->ctx.author = current;
     edit->item = sw_review_find_key(e, EFFECT_REVIEW, edit->act)->number;
-    edit->until = e->today + (edit->kind == EDIT_FACTS ? FACTS_DAYS : ASK_AGAIN_DAYS);
+    edit->until = e->today + (restates_facts(e, stream) ? FACTS_DAYS : ASK_AGAIN_DAYS);
     save(e, edit);
     return after > before;
 }

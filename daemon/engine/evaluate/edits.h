@@ -10,7 +10,8 @@
 #define LOWERING_EFFECT "lowering"
 
 enum sw_edit_kind {
-    EDIT_FACTS, /* a record that restates the household's facts or income; may hide a later alert */
+    EDIT_FACTS, /* a record of the household's facts, income or help, which may hide a later alert
+                 */
     EDIT_EVENT, /* a record of any other event, added during a serious case */
     EDIT_OTHER  /* a change that cannot be left out on trial, such as a retraction or a merge */
 };
@@ -45,6 +46,8 @@ bool sw_is_protected(const struct sw_engine *e, uint32_t subject);
 /* Refuses the input and returns true if its author may not restate the household's facts, because
  * too many of its edits are unconfirmed. `household` may be SW_NONE. */
 bool sw_edits_refuse_more(struct sw_engine *e, uint32_t household);
+/* Checks whether a stream states facts or income, or help that offsets a cost or serious cause. */
+bool sw_can_hide_later_alert(const struct sw_engine *e, uint32_t stream);
 /* Notes that the current input has added a record to the subject's history, if that is an edit. */
 void sw_edit_note_record(struct sw_engine *e, uint32_t subject, uint32_t stream, uint64_t record);
 /* Returns the current act's EDIT_OTHER of the subject, which is added if necessary. Hits that end
