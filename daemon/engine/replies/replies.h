@@ -40,7 +40,7 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in);
  * and changes nothing, if the reply, household or kind of hardship is unknown, or if the report
  * would leave the household without an active case. */
 enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env);
-/* Deletes unhandled replies after 30 days, except reports, objections and calls for help.
+/* Deletes strangers' texts after 30 days, except objections and calls for help.
  * Call it daily. */
 void sw_unhandled_pass_day(struct sw_engine *e);
 /* Applies SW_LEAD_REPORT. A report that neither opens nor joins an active case is

@@ -14,8 +14,8 @@ enum {
 };
 
 /* The limits on how many replies may wait, in total and per phone. At a limit the oldest reply is
- * dropped if the matching `replaces` flag is set; otherwise the new one is refused. Replies that
- * can be replaced are also dropped after UNHANDLED_DAYS. */
+ * dropped if the matching `replaces` flag is set; otherwise the new one is refused. Strangers'
+ * texts, mostly advertisements, are also dropped after UNHANDLED_DAYS. */
 static const struct quota {
     uint32_t most, most_of_phone;
     bool replaces, replaces_of_phone;
@@ -280,9 +280,8 @@ void sw_unhandled_pass_day(struct sw_engine *e)
 {
     for (uint32_t i = e->reviews->items.n; i-- > 0;) {
         const struct sw_review_item *item = sw_review_at(e, i);
-        const struct quota *q = quota_of(item);
 
-        if (q != NULL && q->replaces &&
+        if (quota_of(item) == &strangers &&
             sw_zone_day(e->rules->schema->zone, item->at) < e->today - UNHANDLED_DAYS)
             sw_review_remove(e, item);
     }
