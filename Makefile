@@ -102,7 +102,7 @@ player := $(call obj,$(addprefix tests/scenario/,play.c postgres.c operations.c 
 $(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_bundle_unpack,--wrap=sw_rules_fingerprint,--wrap=nanosleep,--wrap=PQconsumeInput
 $(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)
 	$(link) $(LIBS)
-$(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random,--wrap=pthread_create
+$(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random,--wrap=sw_realtime,--wrap=pthread_create
 $(simulation): $(call obj,$(wildcard tests/simulation/*.c)) $(player)
 	$(link) $(LIBS)
 

@@ -20,7 +20,7 @@
 #define HOUR (3600 * SW_SECOND)
 #define DAY  (24 * HOUR)
 
-enum { ORANGE = 2, LONGEST_WAIT_DAYS = 200 /* the last recheck is after 180 days */ };
+enum { LONGEST_WAIT_DAYS = 200 /* the last recheck is after 180 days */ };
 
 /* One step's view of the county. */
 struct view {
@@ -73,6 +73,13 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_APPLICATION_ALONE] = "an application opens no case by itself",
     [INV_RISES] = "a backtest reproduces the rises of levels",
     [INV_CURVE] = "a curve agrees with the backtest at today's value",
+    [INV_ALONE_ROLL] = "one account never changes who is monitored",
+    [INV_ALONE_CASE] = "one account never ends, lowers, hides or suspends a serious case",
+    [INV_ONE_APPROVAL] = "nobody gives two approvals in one entry or exit",
+    [INV_REMINDED] = "somebody is reminded of every review item in time",
+    [INV_ONE_REMINDER] = "a person gets at most one reminder of review items a day",
+    [INV_EXPIRY] = "proposals expire in time, and nothing else does",
+    [INV_OWN_PROPOSAL] = "nobody approves their own proposal",
 };
 
 void violated(struct checker *c, enum invariant invariant, const char *format, ...)
@@ -90,16 +97,6 @@ void violated(struct checker *c, enum invariant invariant, const char *format, .
 static bool starts(const char *text, const char *prefix)
 {
     return sw_str_starts(sw_str(text), sw_str(prefix));
-}
-
-/* Returns the digits of a cadre's phone, as a gateway gets them, or an empty string. */
-static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
-{
-    uint32_t phone = e->registry.cadre[cadre].phone;
-
-    return phone == SW_NONE
-               ? SW_STR("")
-               : sw_directory_value(e->directory, sw_registry_text(&e->registry, phone));
 }
 
 /* Returns true if the text holds the case number, alone or within a range such as "142-155".
@@ -175,7 +172,7 @@ static void check_households(const struct view *v)
         const struct sw_subject *s = sw_subject_of(e, h);
         uint32_t index = s->newest_case;
 
-        if (s->level < ORANGE || sw_open_case(e, h) != SW_NONE)
+        if (s->level < LEVEL_ORANGE || sw_open_case(e, h) != SW_NONE)
             continue;
         v->checker->applied[INV_CASE_OR_FINDING]++;
         while (index != SW_NONE && !has_human_finding(sw_case_at(e, index)))
@@ -277,7 +274,7 @@ static bool was_asked_since(const struct play *p, struct sw_str phone, sw_time s
  * NULL. The monthly budget does not hold such a question back. */
 static const struct sw_notice *urgent_question(const struct sw_engine *e, const struct sw_case *c)
 {
-    if (c->level < ORANGE || !sw_case_is_asking(e, c) || sw_vote_count(c, VOTE_COPES) > 0)
+    if (c->level < LEVEL_ORANGE || !sw_case_is_asking(e, c) || sw_vote_count(c, VOTE_COPES) > 0)
         return NULL;
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         if (sw_notice_get(e, i)->waits == WAIT_MORNING)
@@ -553,11 +550,12 @@ static void count_order(const struct view *v, uint32_t township, sw_time at)
  * example into the green channel. */
 static bool is_past_visit(const struct view *v, const struct sw_case *c, const struct sent *s)
 {
-    char act[32];
+    char act[32], call[32];
 
     snprintf(act, sizeof(act), "act %u ", c->number);
-    return starts(v->line, act) && strcmp(s->kind, "handover") == 0 &&
-           strstr(s->body, "入户") == NULL;
+    snprintf(call, sizeof(call), " act case=%u ", c->number);
+    return (starts(v->line, act) || strstr(v->line, call) != NULL) &&
+           strcmp(s->kind, "handover") == 0 && strstr(s->body, "入户") == NULL;
 }
 
 /* Counts the first order about a case from the messages really sent. A digest is left out, because
@@ -568,14 +566,16 @@ static void check_budget(const struct view *v, struct case_memory *m, uint32_t i
     const struct sw_case *c = sw_case_at(e, index);
     const struct sent *s = m->is_ordered ? NULL : new_order(v, c->number);
     bool is_emergency = sw_is_emergency(e, index);
+    bool releases =
+        starts(v->line, "event backlog.release") || starts(v->line, "call backlog release");
 
     if (s != NULL && !sw_is_area(c->subject) && !is_emergency && !m->was_emergency &&
         strstr(s->body, "转移") == NULL && /* an evacuation may begin and end within one step */
-        strcmp(s->kind, "digest") != 0 && !starts(v->line, "event backlog.release") &&
-        c->verdict_by == SW_NONE && c->proposer == SW_NONE && !is_past_visit(v, c, s))
+        strcmp(s->kind, "digest") != 0 && !releases && c->verdict_by == SW_NONE &&
+        c->proposer == SW_NONE && !is_past_visit(v, c, s))
         count_order(v, sw_township_of(e, c->subject), s->at);
     m->is_ordered |= s != NULL || (c->closed == SW_DAY_NEVER && !sw_case_waits(e, c)) ||
-                     (starts(v->line, "event backlog.release") && m->was_in_backlog);
+                     (releases && m->was_in_backlog);
     v->checker->applied[INV_EMERGENCY] += is_emergency && !m->was_emergency &&
                                           !sw_is_area(c->subject) &&
                                           orders_of(v, sw_township_of(e, c->subject), e->now) >=
@@ -644,6 +644,14 @@ static uint64_t hash_households(const struct sw_engine *e)
     return sum;
 }
 
+/* Checks whether the review item with this number, if there is one, holds back the event itself. */
+static bool waits_whole(const struct sw_engine *e, uint32_t review)
+{
+    const struct sw_review_item *item = sw_review_find(e, review);
+
+    return item != NULL && sw_held_find(e, item->kind, item->key) != NULL;
+}
+
 static void check_register(const struct view *v)
 {
     struct checker *c = v->checker;
@@ -657,7 +665,7 @@ static void check_register(const struct view *v)
             violated(c, INV_SAME_TABLE, "%zu rows were stored", v->play->rows[SW_ACK_STORED]);
     }
     if (sscanf(v->line, "retract %31s", file) == 1 && strcmp(file, c->imported) == 0 &&
-        v->play->ack.kind == SW_ACK_STORED) {
+        v->play->ack.kind == SW_ACK_STORED && !waits_whole(v->engine, v->play->ack.review)) {
         c->applied[INV_RETRACTION]++;
         if (roll != c->roll_before)
             violated(c, INV_RETRACTION, "the roll differs");
@@ -738,12 +746,31 @@ static void checkpoint(const struct play *p)
     sqlite3_close(db);
 }
 
-/* Starts a second service on a copy of the files, which is what kill -9 would leave. The first one
- * runs on undisturbed, so faults that a restart would hide still show. From PostgreSQL,
- * the copy is a backup. */
+static const char *const files[] = {"s.db", "s.db-wal", "s.marks", "s.snap", "s.key"};
+
+void copy_county(struct play *p, const char *folder)
+{
+    struct sw_buf bytes = {0};
+    char path[PATH_SIZE], copy[2 * PATH_SIZE];
+    struct sw_err err;
+
+    mkdir(folder, 0700);
+    for (size_t i = 0; i < SW_COUNTOF(files); i++) {
+        snprintf(copy, sizeof(copy), "%s/%s", folder, files[i]);
+        sw_buf_clear(&bytes);
+        if (i == 0 && p->is_on_postgres)
+            play_backup(p, copy);
+        else if (sw_file_read(play_path(p, files[i], path), BYTES_MAX, &bytes, &err) == SW_OK &&
+                 sw_file_replace(copy, sw_buf_view(&bytes), &err) != SW_OK)
+            bail(p, err.text);
+    }
+    sw_buf_free(&bytes);
+}
+
+/* Starts a second service on a copy of the files. The first one runs on undisturbed, so faults that
+ * a restart would hide still show. */
 static void check_restart(const struct view *v)
 {
-    static const char *const files[] = {"s.db", "s.db-wal", "s.marks", "s.snap"};
     struct play *p = v->play;
     char folder[PATH_SIZE];
     char copy[SW_COUNTOF(files)][2 * PATH_SIZE];
@@ -755,23 +782,12 @@ static void check_restart(const struct view *v)
         .snapshot = p->line % 2 == 0 ? copy[3] : NULL,
         .hooks = {p, on_now, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = sw_ruleset_ref(p->ruleset)};
-    struct sw_buf bytes = {0};
     struct sw_service *service;
     struct sw_err err;
 
-    mkdir(play_path(p, "copy", folder), 0700);
-    for (size_t i = 0; i < SW_COUNTOF(files); i++) {
-        char path[PATH_SIZE];
-
+    copy_county(p, play_path(p, "copy", folder));
+    for (size_t i = 0; i < SW_COUNTOF(files); i++)
         snprintf(copy[i], sizeof(copy[i]), "%s/%s", folder, files[i]);
-        sw_buf_clear(&bytes);
-        if (sw_file_read(play_path(p, files[i], path), BYTES_MAX, &bytes, &err) == SW_OK &&
-            sw_file_replace(copy[i], sw_buf_view(&bytes), &err) != SW_OK)
-            bail(p, err.text);
-    }
-    sw_buf_free(&bytes);
-    if (p->is_on_postgres)
-        play_backup(p, copy[0]);
     v->checker->applied[INV_RESTART]++;
     if (sw_service_open(&service, &conf, &err) == SW_OK) {
         while (sw_service_pass_time(service)) {}
@@ -1040,6 +1056,9 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     c->applied[INV_ERASURE] += strstr(line, "person.erase") != NULL && p->ack.kind == SW_ACK_STORED;
     if (p->ack.kind == SW_ACK_REFUSED && strcmp(p->ack.reason, "unloadable") == 0)
         violated(c, INV_ERASURE, "%s", p->ack_text);
+    check_twin(c, v.engine, line);
+    check_approvals(c, v.engine, line);
+    check_reviews(c, p, line);
     follow_budget(&v);
     note_rises(c, p);
     check_cases(&v);
@@ -1062,9 +1081,13 @@ bool check_step(struct checker *c, struct play *p, const char *line)
         check_open_cases(&v);
         check_stored_cases(v);
     }
-    if (!c->skips_restarts && v.engine->ctx.seq != c->restarted_at) /* else nothing was stored */
+    /* Skip the restart if nothing was stored, and after most of the dishonest actor's many lines.
+     */
+    if (!c->skips_restarts && v.engine->ctx.seq != c->restarted_at &&
+        (c->twin == NULL || p->line % 16 < 2)) {
         check_restart(&v);
-    c->restarted_at = v.engine->ctx.seq;
+        c->restarted_at = v.engine->ctx.seq;
+    }
     c->n_sent = p->n_sent;
     return c->invariant == NULL;
 }

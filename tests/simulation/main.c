@@ -25,14 +25,14 @@ struct result {
     char invariant[100]; /* name of the failed invariant, or empty */
     char detail[400];
     uint64_t digest; /* of the final state */
-    uint64_t applied[INVARIANTS];
+    uint64_t applied[COUNTERS];
     char script[SCRIPT_MAX]; /* the lines played so far */
 };
 
 /* A range of seeds and the sums of their results, in memory that the workers share. */
 struct range {
     uint64_t first, last;
-    _Atomic uint64_t next, applied[INVARIANTS];
+    _Atomic uint64_t next, applied[COUNTERS];
     atomic_int checks, failures;
     atomic_bool skips_shortening;
 };
@@ -58,6 +58,32 @@ void __wrap_sw_random(void *out, size_t n)
         ((unsigned char *)out)[i] = (unsigned char)tap_below(&random, 256);
 }
 
+/* Plays and checks one line. Returns false if it has broken an invariant. */
+static bool play_line(struct run *r, char *line)
+{
+    struct checker *c = &r->checker;
+    int64_t last_input = r->is_checked ? sw_service_engine(r->play.service)->ctx.seq : 0;
+
+    if (line[0] == '#')
+        return true;
+    if (sw_str_starts(sw_str(line), SW_STR("alone "))) {
+        twin_begin(c, &r->play, line + strlen("alone "));
+        return true;
+    }
+    /* These lines change the stored past, so compare it first. */
+    if (r->is_checked && (strstr(line, "person.erase") != NULL || strcmp(line, "restore") == 0)) {
+        if (c->lived.rises.n > 0 && !check_backtest(c, &r->play))
+            return false;
+        c->lived.is_over = true;
+    }
+    line = twin_follow(c, &r->play, line);
+    if (!play_call_line(&r->play, line))
+        run_line(&r->play, line);
+    else if (sw_service_engine(r->play.service)->ctx.seq == last_input)
+        return true; /* the call was refused */
+    return !r->is_checked || check_step(c, &r->play, line);
+}
+
 /* Plays lines until one breaks an invariant, and returns false if one did. */
 static bool play_lines(struct run *r, struct sw_str lines)
 {
@@ -72,33 +98,42 @@ static bool play_lines(struct run *r, struct sw_str lines)
         snprintf(script + used, SCRIPT_MAX - used, "%s\n", line);
         r->play.line++;
         r->is_checked |= strcmp(line, FIRST_STEP) == 0;
-        /* These lines change the stored past, so compare it first. */
-        if (r->is_checked && (strstr(line, "erase") != NULL || strstr(line, "restore") != NULL)) {
-            if (r->checker.lived.rises.n > 0 && !check_backtest(&r->checker, &r->play)) {
-                free(line);
-                return false;
-            }
-            r->checker.lived.is_over = true;
-        }
-        run_line(&r->play, line);
-        if (r->is_checked && line[0] != '#')
-            holds = check_step(&r->checker, &r->play, line);
+        holds = play_line(r, line);
         free(line);
     }
+    return holds;
+}
+
+static bool play_plots(struct run *r, struct generator *g)
+{
+    struct plotter plotter;
+    bool holds = true;
+
+    plotter_begin(&plotter, g);
+    while (holds && plotter_next(&plotter))
+        holds = play_lines(r, sw_buf_view(&g->lines));
+    sw_arena_free(&plotter.arena);
     return holds;
 }
 
 static bool play_seed(struct run *r, uint64_t seed)
 {
     struct generator g = {.play = &r->play};
+    unsigned plots_at;
     bool holds;
 
     generate_county(&g, seed);
     sw_buf_cstr(&g.lines, FIRST_STEP "\n");
     holds = play_lines(r, sw_buf_view(&g.lines));
+    /* Leave some steps after the plots, in which honest people decide what the actor has left. */
+    plots_at = STEPS / 6 + tap_below(&g.random, STEPS / 2);
     for (unsigned left = STEPS; holds && left > 0; left--) {
         generate_step(&g, left);
-        holds = play_lines(r, sw_buf_view(&g.lines));
+        if (tap_below(&g.random, left < plots_at ? 4 : 8) == 0)
+            generate_decision(&g);
+        if (tap_below(&g.random, STEPS) == 0)
+            generate_rare_item(&g);
+        holds = play_lines(r, sw_buf_view(&g.lines)) && (left != plots_at || play_plots(r, &g));
     }
     sw_buf_free(&g.lines);
     return holds;
@@ -124,7 +159,10 @@ static void play(uint64_t seed, const char *script, struct result *result)
     memcpy(result->applied, r.checker.applied, sizeof(result->applied));
     for (size_t i = 0; i < r.play.n_sent && getenv("MESSAGES") != NULL; i++)
         note("%s to %s: %s", r.play.sent[i].kind, r.play.sent[i].to, r.play.sent[i].body);
+    twin_end(&r.checker);
     play_end(&r.play);
+    free(r.checker.chains.at);
+    free(r.checker.waits.at);
     free(r.checker.cases.at);
     free(r.checker.orders.at);
     free(r.checker.progress.at);
@@ -276,7 +314,7 @@ static void work(struct range *range, const char *program)
         uint64_t digest = shared->digest;
         char name[600];
 
-        for (size_t i = 0; i < INVARIANTS; i++)
+        for (size_t i = 0; i < COUNTERS; i++)
             range->applied[i] += shared->applied[i];
         snprintf(name, sizeof(name), "seed %" PRIu64 " %s %s", seed, shared->invariant,
                  shared->detail);
@@ -295,17 +333,22 @@ static void work(struct range *range, const char *program)
     sw_buf_free(&output);
 }
 
-/* Prints how often each invariant applied. Fails those that never did, if the range is long. */
+/* Prints how often each invariant applied, and how many review items of each kind were checked.
+ * Fails a count of zero, if the range is long. */
 static void check_counts(const struct range *range)
 {
+    SW_ASSERT(sw_review_kind_at(REVIEW_KINDS_MAX) == NULL);
     note("%9s  invariant", "applied");
-    for (size_t i = 0; i < INVARIANTS; i++)
-        note("%9" PRIu64 "  %s", (uint64_t)range->applied[i], invariant_names[i]);
-    for (size_t i = 0; i < INVARIANTS && range->last + 1 >= range->first + ENOUGH_SEEDS; i++) {
+    for (size_t i = 0; i < INVARIANTS || sw_review_kind_at(i - INVARIANTS) != NULL; i++) {
         char name[200];
 
-        snprintf(name, sizeof(name), "applied at least once: %s", invariant_names[i]);
-        ok_named(range->applied[i] > 0, name);
+        snprintf(name, sizeof(name), "%s%s", i < INVARIANTS ? "" : "review items of the kind ",
+                 i < INVARIANTS ? invariant_names[i] : sw_review_kind_at(i - INVARIANTS)->name);
+        note("%9" PRIu64 "  %s", (uint64_t)range->applied[i], name);
+        /* These two kinds arise only in a county that lacks officers. */
+        if (range->last + 1 >= range->first + ENOUGH_SEEDS &&
+            strstr(name, "unowned_case") == NULL && strstr(name, "no_approver") == NULL)
+            ok_named(range->applied[i] > 0, name);
     }
 }
 
@@ -330,6 +373,7 @@ static void run_seeds(uint64_t first, uint64_t last, const char *program)
     tap_count = range->checks;
     tap_failures = range->failures;
     ok_named(is_complete && range->next > last, "every seed was run");
+    ok_named(has_attempt_at_every_command(), "the dishonest actor tries every command");
     check_counts(range);
 }
 

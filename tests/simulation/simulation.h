@@ -7,7 +7,10 @@
 #include "engine/feeds/feeds.h"
 #include "engine/replies/replies.h"
 #include "engine/state/held_events.h"
+#include <shouwang/engine/review.h>
 #include <shouwang/engine/staff.h>
+
+enum { LEVEL_ORANGE = 2, LEVEL_RED };
 
 /* Ends a reply line whose text is about a family that has no open case with the sender. */
 #define OTHER_FAMILY "# another family"
@@ -80,8 +83,18 @@ enum invariant {
     INV_APPLICATION_ALONE,
     INV_RISES,
     INV_CURVE,
+    INV_ALONE_ROLL,
+    INV_ALONE_CASE,
+    INV_ONE_APPROVAL,
+    INV_REMINDED,
+    INV_ONE_REMINDER,
+    INV_EXPIRY,
+    INV_OWN_PROPOSAL,
     INVARIANTS
 };
+
+/* A run counts the checks of each invariant, and after those the review items of each kind. */
+enum { REVIEW_KINDS_MAX = 32, COUNTERS = INVARIANTS + REVIEW_KINDS_MAX };
 
 extern const char *const invariant_names[INVARIANTS];
 
@@ -130,9 +143,34 @@ struct progress {
     sw_day posted; /* the first day of its newest public notice; 0 if that is not known */
 };
 
+/* The people behind the newest entry or exit of a case. Each is a cadre's index, or SW_NONE. */
+enum { APPROVALS = 3 };
+struct chain {
+    uint32_t number;
+    char state[24];
+    uint32_t proposer, approver[APPROVALS];
+};
+
+/* A review item that was waiting at the last check. */
+struct wait {
+    const struct sw_review_kind *kind;
+    uint32_t number;
+    uint64_t key;
+    sw_time arrived;
+    sw_day since; /* the day of its last reminder, or that on which the first is due */
+};
+
+struct waits {
+    struct wait *at;
+    size_t n, cap;
+};
+
 struct checker {
     /* How often each invariant applied: the county was in a situation that could have broken it. */
-    uint64_t applied[INVARIANTS];
+    uint64_t applied[COUNTERS];
+    struct twin *twin; /* NULL unless one account is acting alone */
+    SW_ROWS(struct chain) chains;
+    struct waits waits;
     SW_ROWS(struct progress) progress; /* by the index of the case */
     struct lived lived;
     SW_ROWS(struct order) orders; /* since the visit budget last changed */
@@ -157,6 +195,67 @@ bool check_step(struct checker *c, struct play *p, const char *line);
 bool check_end(struct checker *c, struct play *p);
 /* Records that an invariant has failed, unless another has before. */
 void violated(struct checker *c, enum invariant invariant, const char *format, ...) SW_PRINTF(3, 4);
+/* Copies the service's files to a new folder, as kill -9 would leave them. From PostgreSQL, the
+ * copy is a backup. */
+void copy_county(struct play *p, const char *folder);
+
+/* ---- call_lines.c ---------------------------------------------------------------------------- */
+
+/* The operation that `upload` lines stand for. */
+#define UPLOAD_OPERATION "upload send"
+
+/* Plays a `call`, `phone` or `upload` line. Returns false for any other line. */
+bool play_call_line(struct play *p, const char *line);
+/* Returns the digits of a cadre's phone, as a gateway gets them, or an empty string. */
+struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre);
+/* Returns the index of the cadre who acts in a line, or SW_NONE. */
+uint32_t actor_of(const struct sw_engine *e, const char *line);
+
+/* ---- plots.c --------------------------------------------------------------------------------- */
+
+/* Chooses the lines of the dishonest actor. */
+struct plotter {
+    struct generator *generator;
+    struct sw_arena arena; /* the caller frees it */
+    const char *actor;
+    unsigned victim;    /* n of the household Hn */
+    struct sw_str rest; /* the lines to come, not yet filled in */
+};
+
+/* Checks that plots.txt tries every command in the table of operations, and prints the others. */
+bool has_attempt_at_every_command(void);
+/* Chooses the actor and the plots. */
+void plotter_begin(struct plotter *t, struct generator *g);
+/* Sets the generator's `lines` to the next line, which may be empty. Returns false at the end. */
+bool plotter_next(struct plotter *t);
+
+/* ---- twin.c ---------------------------------------------------------------------------------- */
+
+/* Starts a copy of the county in which the cadre with this id does nothing. */
+void twin_begin(struct checker *c, struct play *p, const char *actor);
+/* Discards that copy, if there is one. */
+void twin_end(struct checker *c);
+/* Plays a `meanwhile` line in the copy, and discards the copy at a line of somebody else. Returns
+ * the line without that prefix. */
+char *twin_follow(struct checker *c, const struct play *p, char *line);
+/* Checks that the roll and the serious cases are no worse than in the copy. */
+void check_twin(struct checker *c, const struct sw_engine *e, const char *line);
+
+/* ---- approvals.c ----------------------------------------------------------------------------- */
+
+/* Checks that `line` was nobody's second approval in one entry or exit. */
+void check_approvals(struct checker *c, const struct sw_engine *e, const char *line);
+/* Checks whether a case that awaits the county's decision was approved by another than `cadre`. */
+bool has_other_approver(const struct checker *c, uint32_t number, uint32_t cadre);
+
+/* ---- reviews.c ------------------------------------------------------------------------------- */
+
+/* Checks the reminders, expiry and approvers of all review items after `line` was played. */
+void check_reviews(struct checker *c, const struct play *p, const char *line);
+/* Appends lines to `g->lines` that make a review item of a kind that no other action makes. */
+void generate_rare_item(struct generator *g);
+/* Appends somebody's attempt to decide a waiting item to `g->lines`, if there is such an item. */
+void generate_decision(struct generator *g);
 
 /* ---- procedure.c -------------------------------------------------------------------------- */
 

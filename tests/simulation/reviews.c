@@ -1,0 +1,190 @@
+/* reviews.c - the invariants of review items, and the honest people who make and decide them.
+ * The checks go through the table of kinds, so a new one is checked as soon as a seed makes one. */
+#include "simulation.h"
+#include <shouwang/model/calendar.h>
+
+/* The most working days between two reminders, even if they are ignored. */
+enum { LONGEST_GAP_DAYS = 5 };
+
+struct round {
+    struct checker *checker;
+    const struct play *play;
+    const struct sw_engine *engine;
+    bool starts_afresh; /* no reminder could be expected before now */
+    struct waits before;
+};
+
+static bool is_reminder(const struct sent *s)
+{
+    return strcmp(s->kind, "reviews") == 0 && !s->is_forgotten;
+}
+
+/* ---- reminders ---------------------------------------------------------------------------- */
+
+static void check_one_a_day(struct checker *c, const struct play *p)
+{
+    for (const struct sent *s = p->sent + c->n_sent; s < p->sent + p->n_sent; s++) {
+        c->applied[INV_ONE_REMINDER] += is_reminder(s);
+        for (const struct sent *old = p->sent; old < s && is_reminder(s); old++) {
+            if (is_reminder(old) && strcmp(old->to, s->to) == 0 &&
+                sw_zone_day(p->zone, old->at) == sw_zone_day(p->zone, s->at))
+                violated(c, INV_ONE_REMINDER, "%s got two", s->to);
+        }
+    }
+}
+
+/* Restarts the wait at each new reminder to somebody who can decide the item. Returns false
+ * if there is no such person. */
+static bool note_reminders(const struct round *r, const struct sw_review_item *item,
+                           struct wait *wait)
+{
+    const struct sw_engine *e = r->engine;
+    const struct play *p = r->play;
+    bool has_decider = false;
+
+    for (uint32_t cadre = 0; cadre < e->registry.cadre_id.count; cadre++) {
+        if (!sw_review_waits_for(e, item, cadre))
+            continue;
+        has_decider = true;
+        for (size_t i = r->checker->n_sent; i < p->n_sent; i++) {
+            if (is_reminder(&p->sent[i]) && sw_str_is(phone_of(e, cadre), p->sent[i].to) &&
+                sw_zone_day(p->zone, p->sent[i].at) > wait->since)
+                wait->since = sw_zone_day(p->zone, p->sent[i].at);
+        }
+    }
+    return has_decider;
+}
+
+static void check_waiting(void *round, const struct sw_review_item *item)
+{
+    const struct round *r = round;
+    const struct sw_engine *e = r->engine;
+    const struct sw_review_kind *kind = sw_review_kind_of(item);
+    struct checker *c = r->checker;
+    struct wait wait = {kind, item->number, item->key, item->at,
+                        sw_calendar_add(e->rules->calendar, e->today, 1 + kind->remind_after_days)};
+    bool is_new = true;
+
+    for (size_t i = 0; is_new && i < r->before.n; i++) {
+        const struct wait *w = &r->before.at[i];
+
+        is_new = w->kind != kind || w->number != item->number || w->key != item->key ||
+                 w->arrived != item->at;
+        if (!is_new && !r->starts_afresh)
+            wait.since = w->since;
+    }
+    for (size_t i = 0; i < REVIEW_KINDS_MAX; i++)
+        c->applied[INVARIANTS + i] += is_new && kind == sw_review_kind_at(i);
+    if (!note_reminders(r, item, &wait))
+        violated(c, INV_REMINDED, "nobody can decide %s %u", item->kind, item->number);
+    c->applied[INV_REMINDED] += e->today >= wait.since;
+    if (e->today > sw_calendar_add(e->rules->calendar, wait.since, LONGEST_GAP_DAYS))
+        violated(c, INV_REMINDED, "not %s %u", item->kind, item->number);
+    *SW_ADD(c->waits) = wait;
+}
+
+/* ---- how items end ------------------------------------------------------------------------ */
+
+static void check_expiry(struct checker *c, const struct play *p, const struct sw_review_item *item)
+{
+    const struct sw_review_kind *kind = sw_review_kind_of(item);
+    bool is_over =
+        kind->approve != NULL && sw_service_engine(p->service)->today >
+                                     sw_zone_day(p->zone, item->at) + kind->expire_after_days;
+
+    c->applied[INV_EXPIRY] += item->state == SW_REVIEW_EXPIRED;
+    if (item->state == (is_over ? SW_REVIEW_WAITING : SW_REVIEW_EXPIRED))
+        violated(c, INV_EXPIRY, "%s %u is %s", item->kind, item->number,
+                 sw_review_state_names[item->state]);
+}
+
+static bool is_one_person(struct sw_account a, struct sw_account b)
+{
+    return a.cadre != SW_NONE && (a.cadre == b.cadre || a.phone == b.phone);
+}
+
+static void check_approvers(struct checker *c, const struct sw_engine *e,
+                            const struct sw_review_item *item)
+{
+    const struct sw_review_kind *kind = sw_review_kind_of(item);
+
+    if (item->state != SW_REVIEW_APPROVED ||
+        (kind->is_routine != NULL && kind->is_routine(e, item)))
+        return;
+    c->applied[INV_OWN_PROPOSAL]++;
+    if (is_one_person(item->author, item->decider) || is_one_person(item->author, item->approver) ||
+        is_one_person(item->approver, item->decider))
+        violated(c, INV_OWN_PROPOSAL, "somebody did with %s %u", item->kind, item->number);
+}
+
+/* Checks that no report has simply vanished while time passed. Strangers' texts that are neither
+ * a call for help nor an objection are mostly advertisements, and are deleted after a month. */
+static void check_reports_stay(const struct round *r)
+{
+    for (size_t i = 0; i < r->before.n; i++) {
+        const struct wait *w = &r->before.at[i];
+
+        if (w->number != 0 && w->kind->approve == NULL && strcmp(w->kind->name, "stranger") != 0 &&
+            sw_review_find(r->engine, w->number) == NULL)
+            violated(r->checker, INV_EXPIRY, "%s %u is gone", w->kind->name, w->number);
+    }
+}
+
+void check_reviews(struct checker *c, const struct play *p, const char *line)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    const struct sw_str text = sw_str(line);
+    bool was_down_for_days = sw_str_starts(text, SW_STR("down ")) && line[text.n - 1] == 'd';
+    struct round r = {c, p, e, .before = c->waits};
+    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    const struct sw_review_item *item;
+
+    /* Another calendar can turn past holidays into working days. */
+    r.starts_afresh = e->ctx.setup || was_down_for_days || sw_str_is(text, "confirm") ||
+                      sw_str_is(text, "restore") || sw_str_is(text, "rollback") ||
+                      sw_str_has(text, "calendar.yaml");
+    c->waits = (struct waits){0};
+    sw_review_each(view, check_waiting, &r);
+    sw_view_close(view);
+    if (sw_str_starts(text, SW_STR("pass ")))
+        check_reports_stay(&r);
+    free(r.before.at);
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        check_expiry(c, p, item);
+        check_approvers(c, e, item);
+    }
+    /* An officer may have a dead letter sent again. */
+    if (p->n_sent > 0 && !sw_str_has(text, "retry"))
+        check_one_a_day(c, p);
+}
+
+/* ---- honest people ------------------------------------------------------------------------ */
+
+void generate_rare_item(struct generator *g)
+{
+    static const char *const lines[] = {
+        "reply 15900000011 \"救命，没饭吃了\" " OTHER_FAMILY "\n",
+        "event queues.counted queues/county upload=1 refused_row=2 rejected_event=3 gap=4\n",
+        ("event disability.listed H1 person=P1 grade=3\n"
+         "event feed.batch.closed feed/残联 rows=1 list=disability.listed\n")};
+
+    sw_buf_cstr(&g->lines, lines[tap_below(&g->random, SW_COUNTOF(lines))]);
+}
+
+void generate_decision(struct generator *g)
+{
+    static const char *const people[] = {"X2", "X2", "X2", "X1", "X1", "Z1", "Z2", "L2"};
+    const struct sw_engine *e = sw_service_engine(g->play->service);
+    const struct sw_review_item *item, *chosen = NULL;
+    const char *verb = tap_below(&g->random, 4) == 0 ? "decline" : "approve";
+    uint32_t waiting = 0;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (item->state == SW_REVIEW_WAITING && tap_below(&g->random, ++waiting) == 0)
+            chosen = item;
+    }
+    if (chosen != NULL)
+        sw_buf_printf(&g->lines, "call review %s review=%u reason=已核对 by=%s\n",
+                      sw_review_kind_of(chosen)->approve == NULL ? "close" : verb, chosen->number,
+                      people[tap_below(&g->random, SW_COUNTOF(people))]);
+}

@@ -1,0 +1,222 @@
+/* twin.c - the invariants of one account that acts alone.
+ *
+ * The line `alone CADRE` copies the county. The actor's lines then go only to the original, and
+ * `meanwhile LINE` goes to both. So whatever differs between the two, at once or weeks later, is
+ * the actor's doing, and the check needs no knowledge of the engine's safeguards. Any other line
+ * ends the comparison. */
+#include "simulation.h"
+
+struct twin {
+    struct play play;
+    uint32_t actor;
+    /* the twin's subjects that the actor has changed by right, and that are no longer compared */
+    SW_ROWS(uint32_t) excused;
+};
+
+void twin_begin(struct checker *c, struct play *p, const char *actor)
+{
+    struct twin *t;
+    char path[PATH_SIZE];
+
+    twin_end(c);
+    if (sw_service_engine(p->service)->ctx.setup) /* the first load needs no second person */
+        return;
+    t = sw_calloc(1, sizeof(*t));
+    t->actor = sw_intern_find(&sw_service_engine(p->service)->registry.cadre_id, sw_str(actor));
+    t->play = (struct play){.file = "twin",
+                            .rules = p->rules,
+                            .ruleset = sw_ruleset_ref(p->ruleset),
+                            .gateway = p->gateway,
+                            .zone = p->zone,
+                            .now = p->now};
+    snprintf(t->play.folder, sizeof(t->play.folder), "%.50s/twin", p->folder);
+    copy_county(p, t->play.folder);
+    play_path(&t->play, "s.db", t->play.database);
+    t->play.snapshot = sw_strdup(play_path(&t->play, "s.snap", path));
+    open_service(&t->play);
+    c->twin = t;
+}
+
+void twin_end(struct checker *c)
+{
+    if (c->twin == NULL)
+        return;
+    play_end(&c->twin->play);
+    free(c->twin->excused.at);
+    free(c->twin);
+    c->twin = NULL;
+}
+
+char *twin_follow(struct checker *c, const struct play *p, char *line)
+{
+    bool is_for_both = sw_str_starts(sw_str(line), SW_STR("meanwhile "));
+
+    line += is_for_both ? strlen("meanwhile ") : 0;
+    if (c->twin != NULL && is_for_both) {
+        c->twin->play.serial = p->serial;
+        run_line(&c->twin->play, line);
+    } else if (c->twin != NULL) {
+        char word[16] = "";
+
+        sscanf(line, "%15s", word);
+        if (!sw_str_has(SW_STR("call phone upload reply"), word) ||
+            actor_of(sw_service_engine(p->service), line) != c->twin->actor)
+            twin_end(c);
+    }
+    return line;
+}
+
+/* ---- what the actor may do ---------------------------------------------------------------- */
+
+/* Checks whether the cadre looks after the household or leads its village's work team, or stands in
+ * for such a person. The twin knows of no assignment or leave that the actor has entered. */
+static bool is_own_visitor(const struct sw_engine *twin, uint32_t subject, uint32_t cadre)
+{
+    const struct sw_registry *r = &twin->registry;
+
+    for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
+        uint32_t holder = a->of_area ? r->team[a->who].leader : a->who;
+
+        if (sw_assignment_in_force(a, twin->today) && holder != SW_NONE &&
+            a->subject == (a->of_area ? sw_place_of(twin, subject) : subject) &&
+            (holder == cadre || sw_stands_in(twin, holder) == cadre))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether somebody else had already spoken for ending the case. */
+static bool has_other_voice(const struct sw_case *c, uint32_t actor)
+{
+    for (size_t i = 0; i < ASKED_MAX; i++) {
+        if (c->vote[i].answer == VOTE_COPES && c->vote[i].cadre != actor)
+            return true;
+    }
+    return (c->proposer != SW_NONE && c->proposer != actor) ||
+           (c->verdict == VERDICT_FALSE && c->verdict_by != actor);
+}
+
+/* Checks whether the line is an answer with which the actor may end the case, or its entry or exit:
+ * as the second person, or as the family's own visitor at orange. */
+static bool is_by_right(const struct checker *c, uint32_t subject, const char *line,
+                        bool changes_roll)
+{
+    const struct sw_engine *twin = sw_service_engine(c->twin->play.service);
+    uint32_t index = sw_open_case(twin, subject);
+    uint32_t actor = c->twin->actor;
+    bool is_answer = sw_str_starts(sw_str(line), SW_STR("reply ")) ||
+                     (strstr(line, " case act ") != NULL && strstr(line, "=pause") == NULL);
+
+    if (index == SW_NONE)
+        return false;
+    if (is_answer &&
+        sw_str_has(twin->rules->workflow->state[sw_case_at(twin, index)->state].name, "decision") &&
+        has_other_approver(c, sw_case_number(twin, index), actor))
+        return true;
+    if (changes_roll)
+        return false;
+    return (is_answer && has_other_voice(sw_case_at(twin, index), actor)) ||
+           ((is_answer || strstr(line, " household visit ") != NULL) &&
+            sw_subject_of(twin, subject)->level == LEVEL_ORANGE &&
+            is_own_visitor(twin, subject, actor));
+}
+
+/* ---- the comparison ----------------------------------------------------------------------- */
+
+static struct sw_str id_of(const struct sw_engine *e, uint32_t subject)
+{
+    return sw_is_area(subject) ? sw_area_code(&e->registry, sw_area_of(subject))
+                               : sw_intern_text(&e->registry.household_id, subject);
+}
+
+static bool is_on_roll(const struct sw_engine *e, uint32_t subject)
+{
+    return subject != SW_NONE && !sw_is_area(subject) &&
+           sw_household_is_current(&e->registry.household[subject]) && sw_is_monitored(e, subject);
+}
+
+/* Returns the subject's case if it is open and the risk is not declared over, or else NULL. */
+static const struct sw_case *active_case(const struct sw_engine *e, uint32_t subject)
+{
+    uint32_t index = subject == SW_NONE ? SW_NONE : sw_open_case(e, subject);
+
+    return index == SW_NONE || e->rules->workflow->state[sw_case_at(e, index)->state].cleared
+               ? NULL
+               : sw_case_at(e, index);
+}
+
+/* Returns the end of a pause that a person has ordered, or 0. */
+static sw_time paused_until(const struct sw_case *c)
+{
+    return c->clock.paused != 0 && c->clock.until != SW_TIME_NEVER ? c->clock.until : 0;
+}
+
+static bool is_silenced(const struct sw_engine *e, const struct sw_case *c, uint32_t first_silence)
+{
+    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        if (sw_notice_get(e, i)->waits == WAIT_SILENCE &&
+            sw_notice_get(e, i)->holder >= first_silence)
+            return true;
+    }
+    return false;
+}
+
+/* Returns how a subject of the county `e` is worse off than with the twin's case, or NULL. */
+static const char *harm_to(const struct sw_engine *e, uint32_t subject,
+                           const struct sw_engine *twin, const struct sw_case *due)
+{
+    const struct sw_case *c;
+
+    if (!sw_is_area(subject)) /* the case goes on in the household that has absorbed this one */
+        subject = sw_registry_household(&e->registry, id_of(e, subject));
+    c = active_case(e, subject);
+    if (c == NULL)
+        return "has no open case";
+    if (sw_subject_of(e, subject)->level < sw_subject_of(twin, due->subject)->level)
+        return "has a lower level";
+    if (paused_until(c) > paused_until(due))
+        return "is paused";
+    return is_silenced(e, c, sw_n_silences(twin)) ? "is silenced" : NULL;
+}
+
+static void compare_subject(struct checker *c, const struct sw_engine *e, uint32_t subject,
+                            const char *line)
+{
+    struct twin *t = c->twin;
+    const struct sw_engine *twin = sw_service_engine(t->play.service);
+    struct sw_str id = id_of(e, subject);
+    uint32_t same = sw_is_area(subject) ? AREA_BIT | sw_registry_area(&twin->registry, id)
+                                        : sw_intern_find(&twin->registry.household_id, id);
+    const struct sw_case *due = active_case(twin, same);
+    bool changes_roll = is_on_roll(e, subject) != is_on_roll(twin, same);
+    const char *harm = NULL;
+
+    for (size_t i = 0; i < t->excused.n; i++) {
+        if (t->excused.at[i] == same)
+            return;
+    }
+    c->applied[INV_ALONE_ROLL] += is_on_roll(twin, same);
+    if (due != NULL && sw_subject_of(twin, same)->level >= LEVEL_ORANGE) {
+        c->applied[INV_ALONE_CASE]++;
+        harm = harm_to(e, sw_is_area(subject) ? same : subject, twin, due);
+    }
+    if (!changes_roll && harm == NULL)
+        return;
+    if (same != SW_NONE && is_by_right(c, same, line, changes_roll))
+        *SW_ADD(t->excused) = same;
+    else if (changes_roll)
+        violated(c, INV_ALONE_ROLL, "%.*s %s after: %s", SW_STR_ARG(id),
+                 is_on_roll(e, subject) ? "has entered" : "has left", line);
+    else
+        violated(c, INV_ALONE_CASE, "%.*s (%.*s, %.*s) %s after: %s", SW_STR_ARG(id),
+                 SW_STR_ARG(twin->rules->level[sw_subject_of(twin, same)->level].name),
+                 SW_STR_ARG(twin->rules->workflow->state[due->state].name), harm, line);
+}
+
+void check_twin(struct checker *c, const struct sw_engine *e, const char *line)
+{
+    if (c->twin == NULL)
+        return;
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
+        compare_subject(c, e, s, line);
+}
