@@ -99,7 +99,8 @@ scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
 player := $(call obj,$(addprefix tests/scenario/,play.c postgres.c operations.c register_lines.c refused_lines.c review_lines.c income_lines.c identified.c program.c compiled.c) tests/crash/fault_vfs.c) \
           $(B)/libedge.a $(B)/libshouwang.a
-$(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_bundle_unpack,--wrap=sw_rules_fingerprint,--wrap=nanosleep,--wrap=PQconsumeInput
+player_wraps := -Wl,--wrap=sw_ruleset_build,--wrap=sw_bundle_unpack,--wrap=sw_rules_fingerprint,--wrap=nanosleep,--wrap=PQconsumeInput
+$(scenario) $(simulation): ALL_LDFLAGS += $(player_wraps)
 $(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)
 	$(link) $(LIBS)
 $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random,--wrap=sw_realtime,--wrap=pthread_create
@@ -261,7 +262,8 @@ help:
 	@echo 'make bench-loop   measure /-/healthy and memory during every long operation, at HOUSEHOLDS=200000'
 	@echo 'make bench-backtest compare a backtest and a curve with DuckDB, at HOUSEHOLDS=100000'
 	@echo 'make bench-standby measure ingest and a take-over on PostgreSQL, at 20 000 and 200 000 households'
-	@echo 'make bench-smoke  run bench and bench-rules at a small size, to check that they work'
+	@echo 'make bench-confirmations count what a month asks each role to confirm, at HOUSEHOLDS=20000'
+	@echo 'make bench-smoke  run bench, bench-rules and bench-confirmations at a small size, to check that they work'
 	@echo 'make deb          build a Debian package in $(B)/'
 	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (systemd/README.md)'
 	@echo 'make clean        remove $(B)/ and $(B)-*/, including the passes that check-all recorded'
@@ -517,12 +519,21 @@ bench-rules:
 	@$(MAKE) -j$$(nproc) --no-print-directory $(B)/tests/bench/run $(rules_prog)
 	$(B)/tests/bench/run $(B) $(or $(BENCH_ROWS),8 9 10 11 12 13 14 15 16)
 bench-smoke: export BENCH_SMOKE = 1
-bench-smoke: bench bench-rules
+bench-smoke: bench bench-rules bench-confirmations
 # Loads 106 000 households and a month-end list: reference scenario 10 at full size.
 bench-load:
 	@.ci/packages test
 	@$(MAKE) -s --no-print-directory all $(sql)
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/load
+confirmations := $(B)/tests/bench/confirmations
+$(confirmations): ALL_LDFLAGS += $(player_wraps) -Wl,--wrap=sw_realtime
+$(confirmations): $(call obj,tests/bench/confirmations.c tests/simulation/call_lines.c) $(player)
+	$(link) $(LIBS)
+bench-confirmations: county $(confirmations)
+	$(B)/tests/data/county/county --seed 7 --households $(or $(HOUSEHOLDS),$(if $(BENCH_SMOKE),1000,20000)) \
+	    --gateway '' $(confirmations)-county
+	$(confirmations) $(confirmations)-county
+.PHONY: bench-confirmations
 bench-grid:
 	@.ci/packages test bench
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells)
