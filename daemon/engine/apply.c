@@ -345,6 +345,24 @@ static enum sw_verdict refuse_as_too_old(struct sw_engine *e, const struct sw_en
                      SW_STR_ARG(env->type), ev->stream->retention);
 }
 
+/* Refuses an event that could hide a later alert, if it can no longer be noted as an edit. */
+static bool is_one_edit_too_many(struct sw_engine *e, const struct sw_event *ev)
+{
+    return sw_needs_second_person(e) && !ev->is_area &&
+           (ev->reverses != 0 || sw_can_hide_later_alert(e, ev->stream->id)) &&
+           sw_edits_refuse_more(e, ev->subject);
+}
+
+static void note_event_edit(struct sw_engine *e, const struct sw_event *ev, bool is_new)
+{
+    const uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+
+    if (ev->reverses != 0)
+        sw_edit_note_reversal(e, subject, ev->reverses);
+    if (is_new && ev->has_data)
+        sw_edit_note_record(e, subject, ev->stream->id, ev->key);
+}
+
 static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                                    const struct sw_envelope *env)
 {
@@ -360,9 +378,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
         return refuse_as_too_old(e, env, &ev);
     if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
         return sw_pending_add(e, body, env, &ev);
-    if (e->ctx.why != SW_ACCEPTED ||
-        (sw_needs_second_person(e) && !ev.is_area && sw_can_hide_later_alert(e, ev.stream->id) &&
-         sw_edits_refuse_more(e, ev.subject)))
+    if (e->ctx.why != SW_ACCEPTED || is_one_edit_too_many(e, &ev))
         return SW_VERDICT_REJECTED;
     if (!ev.is_area)
         /* Prefetch the household's hits and level, which the evaluation below needs. */
@@ -391,8 +407,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     }
     e->ctx.event_day = sw_event_case_day(e, &ev);
     e->ctx.is_statement = ev.stream->replaces != SW_REPLACES_NONE;
-    if (is_new && ev.has_data)
-        sw_edit_note_record(e, ev.subject | (ev.is_area ? AREA_BIT : 0), ev.stream->id, ev.key);
+    note_event_edit(e, &ev, is_new);
     if (ev.is_area) {
         follow_area_event(e, env, &ev, also, gone, is_new);
         return SW_VERDICT_ACCEPTED;

@@ -184,6 +184,17 @@ void sw_edit_note_record(struct sw_engine *e, uint32_t subject, uint32_t stream,
                                 .until = e->today + FACTS_DAYS});
 }
 
+void sw_edit_note_reversal(struct sw_engine *e, uint32_t subject, uint64_t record)
+{
+    if (is_editing(e) && !is_full(e, subject) &&
+        sw_history_stream_of(sw_history_of(e, subject), record) == SW_NONE)
+        add(e, (struct sw_edit){.subject = subject,
+                                .record = record,
+                                .kind = EDIT_AHEAD,
+                                .removal = REMOVAL_RETRACTED,
+                                .until = e->today + FACTS_DAYS});
+}
+
 struct sw_edit *sw_edit_note_other(struct sw_engine *e, uint32_t subject, enum sw_removal removal,
                                    sw_day until)
 {
@@ -267,6 +278,8 @@ void sw_edits_prune(struct sw_engine *e, uint32_t subject)
     while (n > 0) {
         struct sw_edit *edit = &edits[--n];
 
+        if (edit->kind == EDIT_AHEAD && !edit->is_confirmed)
+            continue;
         if (edit->is_confirmed ||
             (edit->kind != EDIT_FACTS && sw_open_case(e, subject) == SW_NONE) ||
             (edit->kind != EDIT_OTHER && !sw_history_has(sw_history_of(e, subject), edit->record)))
@@ -375,7 +388,7 @@ bool sw_has_confirmed_edit(const struct sw_engine *e, uint32_t subject)
 
 /* ---- saving and loading ------------------------------------------------------------------- */
 
-static const char *const kind_names[] = {"facts", "event", "other", NULL};
+static const char *const kind_names[] = {"facts", "event", "ahead", "other", NULL};
 
 #define EDIT(name, m, is_) COLUMN(name, struct sw_edit, m, is_)
 static const struct sw_member columns[] = {

@@ -134,7 +134,10 @@ static void pin_by_trials(struct pinning *p, bool only_current)
         struct sw_hit_list wanted;
 
         if (edit->kind != EDIT_OTHER && (!only_current || edit->act == p->e->ctx.author.act)) {
-            sw_history_forget(history, edit->record);
+            if (edit->kind == EDIT_AHEAD)
+                sw_history_unreverse(history, edit->record);
+            else
+                sw_history_forget(history, edit->record);
             untried = edit;
         }
         if (untried == NULL || (n > 0 && (edits[n - 1].act == edit->act || trials == TRIALS_MAX)))

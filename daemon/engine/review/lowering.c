@@ -35,7 +35,7 @@ static struct sw_str describe_edit(struct sw_engine *e, const struct sw_edit *ed
     const uint32_t stream = sw_history_stream_of(sw_history_of(e, edit->subject), edit->record);
     const struct sw_stream *st;
 
-    if (edit->kind == EDIT_OTHER || stream == SW_NONE)
+    if (edit->kind == EDIT_OTHER || edit->kind == EDIT_AHEAD || stream == SW_NONE)
         return sw_str(others[edit->removal]);
     if (stream == SW_FACTS)
         return describe_facts(e, edit);
