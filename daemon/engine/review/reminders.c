@@ -6,6 +6,7 @@
 #include "engine/review/review.h"
 
 #define MORNING (9 * 3600 * SW_SECOND)
+#define EVENING (18 * 3600 * SW_SECOND)
 enum {
     ESCALATE_AFTER_DAYS = 3, /* the working days that each level has before the next one hears */
     LONGEST_GAP_DAYS = 5     /* the most working days between two reminders */
@@ -159,8 +160,9 @@ void sw_reminders_fire(struct sw_engine *e, uint32_t unused)
 
     (void)unused;
     e->reviews->remind_at = SW_TIME_NEVER;
-    /* After an outage, skip the mornings of the days that were missed. */
-    if (sw_zone_day(e->rules->schema->zone, e->ctx.received) > e->today)
+    /* After an outage, skip the mornings of the days that were missed. So too in the evening,
+     * when quiet hours could delay the message until just before tomorrow's. */
+    if (e->ctx.received >= sw_zone_midnight(e->rules->schema->zone, e->today) + EVENING)
         return;
     r.of_cadre = SW_ARENA_ARRAY(&e->arena, struct tally, cadres + 1);
     sw_review_each(e, count_item, &r);
