@@ -679,7 +679,7 @@ static void lower_by_facts(struct generator *g)
     const unsigned route = below(g, 3);
 
     if (route == 0)
-        emit(g, "as account/X1 household H%u income_12m=900000\n", h);
+        emit(g, "as account/X1 event registry.household H%u income_12m=900000\n", h);
     emit(g, "event medical.bill H%u person=P%u kind=inpatient self_paid=90000\n", h, h);
     if (route == 1)
         emit(g, "event correction.add household/H%u by=X1 reason=入户 income_12m=900000\n", h);

@@ -79,8 +79,9 @@ static bool play_line(struct run *r, char *line)
     line = twin_follow(c, &r->play, line);
     if (!play_call_line(&r->play, line))
         run_line(&r->play, line);
-    else if (sw_service_engine(r->play.service)->ctx.seq == last_input)
-        return true; /* the call was refused */
+    else if (r->play.ack.kind == SW_ACK_REFUSED &&
+             sw_service_engine(r->play.service)->ctx.seq == last_input)
+        return true; /* the call has changed nothing */
     return !r->is_checked || check_step(c, &r->play, line);
 }
 

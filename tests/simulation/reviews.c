@@ -134,13 +134,15 @@ void check_reviews(struct checker *c, const struct play *p, const char *line)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
     const struct sw_str text = sw_str(line);
-    bool was_down_for_days = sw_str_starts(text, SW_STR("down ")) && line[text.n - 1] == 'd';
+    bool has_missed_a_day = sw_str_starts(text, SW_STR("down ")) &&
+                            (line[text.n - 1] == 'd' ||
+                             p->now - sw_zone_midnight(p->zone, e->today) >= 18 * 3600 * SW_SECOND);
     struct round r = {c, p, e, .before = c->waits};
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
     const struct sw_review_item *item;
 
     /* Another calendar can turn past holidays into working days. */
-    r.starts_afresh = e->ctx.setup || was_down_for_days || sw_str_is(text, "confirm") ||
+    r.starts_afresh = e->ctx.setup || has_missed_a_day || sw_str_is(text, "confirm") ||
                       sw_str_is(text, "restore") || sw_str_is(text, "rollback") ||
                       sw_str_has(text, "calendar.yaml");
     c->waits = (struct waits){0};
@@ -153,8 +155,10 @@ void check_reviews(struct checker *c, const struct play *p, const char *line)
         check_expiry(c, p, item);
         check_approvers(c, e, item);
     }
-    /* An officer may have a dead letter sent again. */
-    if (p->n_sent > 0 && !sw_str_has(text, "retry"))
+    /* A dead letter that an officer has sent again is not another reminder. */
+    for (size_t i = c->n_sent; i < p->n_sent && sw_str_has(text, "retry"); i++)
+        p->sent[i].is_forgotten |= is_reminder(&p->sent[i]);
+    if (p->n_sent > 0)
         check_one_a_day(c, p);
 }
 

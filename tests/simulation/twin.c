@@ -9,7 +9,7 @@
 struct twin {
     struct play play;
     uint32_t actor;
-    /* the twin's subjects that the actor has changed by right, and that are no longer compared */
+    /* the twin's subjects whose difference was permitted, and that are no longer compared */
     SW_ROWS(uint32_t) excused;
 };
 
@@ -179,6 +179,17 @@ static const char *harm_to(const struct sw_engine *e, uint32_t subject,
     return is_silenced(e, c, sw_n_silences(twin)) ? "is silenced" : NULL;
 }
 
+/* Checks whether the actor has merged a household, or moved a person into or out of it. Its later
+ * events are then judged by other means, which is a known gap (README.md). */
+static bool is_regrouped(const struct sw_registry *r, const struct sw_registry *twin, uint32_t h)
+{
+    for (uint32_t i = 0; i < twin->person_id.count; i++) {
+        if ((r->person[i].household == h) != (twin->person[i].household == h))
+            return true;
+    }
+    return !sw_is_area(h) && r->household[h].merged_into != twin->household[h].merged_into;
+}
+
 static void compare_subject(struct checker *c, const struct sw_engine *e, uint32_t subject,
                             const char *line)
 {
@@ -189,6 +200,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
                                         : sw_intern_find(&twin->registry.household_id, id);
     const struct sw_case *due = active_case(twin, same);
     bool changes_roll = is_on_roll(e, subject) != is_on_roll(twin, same);
+    bool is_news = actor_of(e, line) == SW_NONE && !sw_str_starts(sw_str(line), SW_STR("pass "));
     const char *harm = NULL;
 
     for (size_t i = 0; i < t->excused.n; i++) {
@@ -202,7 +214,8 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
     }
     if (!changes_roll && harm == NULL)
         return;
-    if (same != SW_NONE && is_by_right(c, same, line, changes_roll))
+    if (same != SW_NONE && (is_by_right(c, same, line, changes_roll) ||
+                            (is_news && is_regrouped(&e->registry, &twin->registry, same))))
         *SW_ADD(t->excused) = same;
     else if (changes_roll)
         violated(c, INV_ALONE_ROLL, "%.*s %s after: %s", SW_STR_ARG(id),
