@@ -309,10 +309,21 @@ static const char *finding_of(const struct sw_case *c)
                : "not_true reason=家里能应付";
 }
 
+/* Returns the leader of the work team in the case's village, or else the case's owner. */
+static uint32_t team_leader_of(const struct month *m, const struct sw_case *c)
+{
+    for (uint32_t cadre = 0; cadre < m->e->registry.cadre_id.count; cadre++) {
+        if (sw_case_roles(m->e, sw_case_find(m->e, c->number), cadre) & SW_IS(ROLE_TEAM))
+            return cadre;
+    }
+    return c->acting;
+}
+
 static void visit(struct month *m, const struct sw_case *c)
 {
     if (percent(m, 5)) {
-        act(m, c->number, c->acting, TEXT(m, "pause until=%s reason=外出就医", date_in(m, 14)));
+        act(m, c->number, team_leader_of(m, c),
+            TEXT(m, "pause until=%s reason=外出就医", date_in(m, 14)));
         return;
     }
     if (!sw_is_area(c->subject) && percent(m, 30))
@@ -458,7 +469,7 @@ static void print_assumptions(const struct month *m)
         "  stand-in), %d new phones, %d reassignments and %d departed households. She uploads one\n"
         "  mistaken file of %d large losses, and retracts it.\n"
         "- Cadres correct %d incomes a month on routine visits, and 30 %% of those of alerted\n"
-        "  families, each to between 15 000 and 75 000 yuan. They pause 5 %% of the cases to "
+        "  families, each to between 15 000 and 75 000 yuan. Teams pause 5 %% of the cases to "
         "visit.\n"
         "- A case moves on every second working day. The need is real for 70 %% at red, 40 %% at\n"
         "  orange and 12 %% at yellow. A quarter of the needy at orange or red apply for entry.\n"
