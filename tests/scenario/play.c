@@ -48,7 +48,9 @@ static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
     if (m->state == SW_OUT_FINAL)
         return;
     for (size_t i = 0; i < p->n_sent; i++) {
-        if (sw_str_is(m->message.id, p->sent[i].id))
+        /* After a restore, a new message can have the id of one that the backup lacks. */
+        if (sw_str_is(m->message.id, p->sent[i].id) &&
+            (!p->sent[i].is_forgotten || m->message.created == p->sent[i].at))
             return; /* the same message, offered again after a restart */
     }
     p->sent = sw_grow(p->sent, &p->cap_sent, p->n_sent + 1, sizeof(*p->sent));

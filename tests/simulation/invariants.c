@@ -708,6 +708,8 @@ static void describe_state(const struct sw_engine *e, struct sw_buf *out)
 
             if (cell->kind == SW_CELL_INT)
                 sw_buf_printf(out, " %s=%" PRId64, shape.column[i].name, cell->i);
+            else if (cell->kind == SW_CELL_REAL)
+                sw_buf_printf(out, " %s=%.17g", shape.column[i].name, cell->d);
             else if (cell->kind == SW_CELL_TEXT)
                 sw_buf_printf(out, " %s=%.*s", shape.column[i].name, SW_STR_ARG(cell->s));
         }
