@@ -118,9 +118,28 @@ static void pin(const struct pinning *p, struct sw_hit_list wanted, const struct
 
 /* ---- added records ------------------------------------------------------------------------ */
 
+/* The edits whose records a series of trials leaves out. */
+enum scope { CURRENT_ACT, ALL_RECORDS, ALL_BUT_EVENTS };
+
+static bool is_in_scope(const struct sw_engine *e, const struct sw_edit *edit, enum scope scope)
+{
+    return edit->kind != EDIT_OTHER && (scope != CURRENT_ACT || edit->act == e->ctx.author.act) &&
+           (scope != ALL_BUT_EVENTS || edit->kind != EDIT_EVENT);
+}
+
+static bool has_event_edit(const struct pinning *p)
+{
+    size_t n;
+    const struct sw_edit *edits = sw_edits_of(p->e, p->subject, &n);
+
+    while (n > 0 && edits[n - 1].kind != EDIT_EVENT)
+        n--;
+    return n > 0;
+}
+
 /* Evaluates the subject without the records of its edits, leaving out one act after the other from
- * the newest, and pins what each act has cost. With `only_current`, tries only the current act. */
-static void pin_by_trials(struct pinning *p, bool only_current)
+ * the newest, and pins what each act has cost. */
+static void pin_by_trials(struct pinning *p, enum scope scope)
 {
     struct sw_history *history = sw_history_of(p->e, p->subject);
     const struct sw_history whole = *history;
@@ -133,7 +152,7 @@ static void pin_by_trials(struct pinning *p, bool only_current)
         const struct sw_edit *edit = &edits[--n];
         struct sw_hit_list wanted;
 
-        if (edit->kind != EDIT_OTHER && (!only_current || edit->act == p->e->ctx.author.act)) {
+        if (is_in_scope(p->e, edit, scope)) {
             if (edit->kind == EDIT_AHEAD)
                 sw_history_unreverse(history, edit->record);
             else
@@ -234,10 +253,13 @@ sw_day sw_pins_update(struct sw_engine *e, uint32_t subject, const struct sw_occ
     /* The current act comes before older records. Otherwise its loss could be put down to a
      * colleague's edit, which its own author may confirm. */
     if (is_protected) {
-        pin_by_trials(&p, true);
+        pin_by_trials(&p, CURRENT_ACT);
         pin_losses(&p, hits_before(&p, 0), NULL);
     }
-    pin_by_trials(&p, false);
+    /* An event may be bad news, which has to count in the trials without the other records. */
+    if (has_event_edit(&p))
+        pin_by_trials(&p, ALL_BUT_EVENTS);
+    pin_by_trials(&p, ALL_RECORDS);
     if (is_protected) {
         pin_losses(&p, before, NULL);
         expect_delayed_loss(&p);
