@@ -86,7 +86,7 @@ static bool is_own_visitor(const struct sw_engine *twin, uint32_t subject, uint3
 }
 
 /* Checks whether somebody else had already spoken for ending the case. */
-static bool has_other_voice(const struct sw_case *c, uint32_t actor)
+static bool has_other_opinion(const struct sw_case *c, uint32_t actor)
 {
     for (size_t i = 0; i < ASKED_MAX; i++) {
         if (c->vote[i].answer == VOTE_COPES && c->vote[i].cadre != actor)
@@ -115,7 +115,7 @@ static bool is_by_right(const struct checker *c, uint32_t subject, const char *l
         return true;
     if (changes_roll)
         return false;
-    return (is_answer && has_other_voice(sw_case_at(twin, index), actor)) ||
+    return (is_answer && has_other_opinion(sw_case_at(twin, index), actor)) ||
            ((is_answer || strstr(line, " household visit ") != NULL) &&
             sw_subject_of(twin, subject)->level == LEVEL_ORANGE &&
             is_own_visitor(twin, subject, actor));
@@ -180,7 +180,7 @@ static const char *harm_to(const struct sw_engine *e, uint32_t subject,
 }
 
 /* Checks whether the actor has merged a household, or moved a person into or out of it. Its later
- * events are then judged by other means, which is a known gap (README.md). */
+ * events are then measured against other means, which is a known gap (README.md). */
 static bool is_regrouped(const struct sw_registry *r, const struct sw_registry *twin, uint32_t h)
 {
     for (uint32_t i = 0; i < twin->person_id.count; i++) {
