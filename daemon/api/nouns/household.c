@@ -11,21 +11,6 @@ static enum sw_status household_list(struct sw_call *call)
     return sw_call_list(call);
 }
 
-/* Says where the household stands, unless the change waits for a second person. */
-static enum sw_status note_standing(struct sw_call *call)
-{
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
-    const struct sw_str id = sw_arg(call, "household");
-    const uint32_t h = sw_registry_household(r, id);
-
-    if (h != SW_NONE && call->review == 0)
-        sw_call_note(call,
-                     sw_household_has_ended(&r->household[h]) ? _("%s has ended")
-                                                              : _("%s is back in the register"),
-                     id.p);
-    return SW_STATUS_OK;
-}
-
 static enum sw_status set_ended(struct sw_call *call, bool ends)
 {
     const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
@@ -50,7 +35,8 @@ static enum sw_status set_ended(struct sw_call *call, bool ends)
     data->count++;
     sw_call_submit(call, "registry.household", sw_arena_printf(&call->arena, "household/%s", id),
                    data);
-    sw_call_then(call, note_standing);
+    sw_call_note(call, ends ? _("%s has ended") : _("%s is back in the register"), id);
+    sw_call_then(call, sw_call_drop_notes_if_held);
     return SW_STATUS_OK;
 }
 

@@ -291,6 +291,9 @@ void sw_call_on_repeat(struct sw_call *call,
 /* Sets a function that runs after the queued events were committed and accepted. It may add to the
  * result, and returns the final status. */
 void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call));
+/* Removes the notes that report a command as done if it waits for a second person. Pass it to
+ * sw_call_then(). */
+enum sw_status sw_call_drop_notes_if_held(struct sw_call *call);
 
 /* Requests a change of rules (service/activate.h) and returns SW_STATUS_PENDING. The activator's
  * report becomes the result's text, or the detail of the problem. If the decision takes longer than
