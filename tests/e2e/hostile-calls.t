@@ -52,7 +52,7 @@ before=$(ticks)
 is "$(ask silence/add -d "@$work/brackets" | jq .status) $(($(ticks) - before < 200))" "400 1" \
     "an id of many brackets does not stall the loop"
 
-event early house.lost household/H9 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - >/dev/null 2>&1
+event early disaster.loss household/H9 '{"kind":"flood","loss":100}' | shouwang event publish - >/dev/null 2>&1
 id=$(items event pending | jq -r .id)
 shouwang event drop-pending --yes "$id" "$id" --reason 重复 2>/dev/null
 is "$? $(items event pending | wc -l)" "0 0" "an id that is given twice is dropped once"

@@ -202,6 +202,8 @@ uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_ev
 /* Checks whether a pending event is about a person whom the county has yet to match with the
  * register or to decline. */
 bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_event *p);
+/* Checks whether a pending event has an open task and may be an emergency, such as a fire. */
+bool sw_pending_is_emergency(struct sw_engine *e, const struct sw_pending_event *p);
 
 /* ---- imports.c ---------------------------------------------------------------------------- */
 

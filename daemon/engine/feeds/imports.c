@@ -450,7 +450,8 @@ static bool has_serious_pending(struct sw_engine *e, uint64_t import)
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         const struct sw_pending_event *p = &e->feeds->pending.at[i];
 
-        if (p->task != 0 && sw_pending_read(e, p, &env) && import_id(&env) == import)
+        if (sw_pending_is_emergency(e, p) && sw_pending_read(e, p, &env) &&
+            import_id(&env) == import)
             return true;
     }
     return false;

@@ -10,11 +10,13 @@
  * (view/match.c). */
 #include "engine/evaluate/edits.h"
 #include "engine/feeds/feeds_internal.h"
+#include "engine/state/review_items.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/model/members.h>
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
 
@@ -78,6 +80,20 @@ struct sw_str sw_pending_task_id(const struct sw_engine *e, struct sw_str subjec
         return sw_arena_str(arena, subject);
     sw_match_id_format(sw_event_key(&e->registry, kind, id), hash);
     return sw_arena_printf(arena, "pending/%s", hash);
+}
+
+bool sw_pending_is_emergency(struct sw_engine *e, const struct sw_pending_event *p)
+{
+    struct sw_envelope env;
+    const struct sw_stream *st = p->task != 0 && sw_pending_read(e, p, &env)
+                                     ? sw_schema_stream(e->rules->schema, env.type)
+                                     : NULL;
+
+    for (uint32_t r = 0; st != NULL && r < e->rules->n_rules; r++) {
+        if (e->rules->rule[r].emergency && sw_prog_reads_stream(e->rules->rule[r].when, st->id))
+            return true;
+    }
+    return false;
 }
 
 static void put_task(struct sw_engine *e, const struct sw_envelope *env, struct sw_str text,
@@ -286,6 +302,14 @@ static void adopt_author(struct sw_engine *e, const struct sw_envelope *pending)
         e->ctx.author = current;
 }
 
+/* Checks whether one account, by changing a person's details, would let a pending departure take
+ * the last member from a monitored household. A confirmed `match accept` can do that. */
+static bool would_empty_monitored(const struct sw_engine *e, const struct sw_event *ev)
+{
+    return ev->stream->leaves && sw_needs_second_person(e) &&
+           sw_members_count(&e->registry, ev->subject) == 1 && sw_is_monitored(e, ev->subject);
+}
+
 /* Tries to add a pending event to its household's history. Returns true if the event is now in the
  * history and is no longer pending. Otherwise it stays pending, and may now wait for the
  * registration of a different person or household. */
@@ -301,6 +325,8 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     if (!sw_pending_read(e, p, &env))
         return false;
     why = sw_event_read(&e->arena, e->rules->schema, r, &env, p->arrived, &ev, &err);
+    if (why == SW_ACCEPTED && would_empty_monitored(e, &ev))
+        why = SW_REFUSED_CONFLICT;
     p->refused = (uint8_t)(ev.missing.n > 0 ? SW_ACCEPTED : why);
     if (ev.missing.n > 0)
         note_missing(e, p, &ev);
@@ -324,6 +350,8 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
         sw_replace(e, &ev, &r->household[ev.subject].history, &u->gone);
     also = sw_other_stream_retracted(e, &ev, &r->household[ev.subject].history);
     sw_follow_retraction(e, ev.subject, also);
+    if (ev.stream->leaves)
+        sw_follow_members(e, ev.subject);
     u->late[u->n++] =
         (struct late){ev.subject, ev.stream, also, p->arrived, sw_event_case_day(e, &ev)};
     return true;

@@ -15,7 +15,7 @@ enum sw_undoing {
     UNDOES_MEMBER    /* a member's registration, move, end, return or identity number */
 };
 /* Receives one such change, with the record's key. The household is SW_NONE for a pending event
- * that could make a household red. Returns false to stop. */
+ * that may be an emergency. Returns false to stop. */
 typedef bool sw_undoing_visitor(void *ctx, uint32_t household, enum sw_undoing what, uint64_t key);
 
 /* Checks whether the file that an "import.retract" names can be retracted. */

@@ -292,8 +292,8 @@ bool sw_decision_names(const struct sw_engine *e, const struct sw_envelope *env,
            (p->identity == which || sw_pending_number(e, p) == which);
 }
 
-/* Checks whether a drop or a match decision would dismiss a pending event that could make a
- * household red, or would apply a pending departure to a last member. */
+/* Checks whether a drop or a match decision would dismiss a pending event that may be an
+ * emergency, or would apply a pending departure to a last member. */
 static bool decision_waits(struct sw_engine *e, const struct sw_envelope *env)
 {
     const uint32_t person = sw_registry_person(&e->registry, sw_json_word(env->data, "person"));
@@ -304,7 +304,7 @@ static bool decision_waits(struct sw_engine *e, const struct sw_envelope *env)
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {
         const struct sw_pending_event *p = sw_pending_get(e, i);
 
-        if (person == SW_NONE ? p->task != 0 && sw_decision_names(e, env, p)
+        if (person == SW_NONE ? sw_decision_names(e, env, p) && sw_pending_is_emergency(e, p)
                               : sw_decision_names(e, env, p) && sw_pending_read(e, p, &report) &&
                                     is_departure(e, &report))
             return true;
