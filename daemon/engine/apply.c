@@ -589,6 +589,7 @@ static const struct handler {
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_HELD_APPLY), sw_held_step, 0},
     {TYPE(SW_HELD_DISCARD), sw_held_step, 0},
+    {TYPE(SW_BUDGET_PROPOSE), sw_budget_propose, IS_ONCE},
     {TYPE(SW_TUNING_PROPOSE), sw_tuning_propose, IS_COMMAND},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_REVIEW_APPROVE), sw_review_decide, IS_ONCE},

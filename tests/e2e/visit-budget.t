@@ -3,6 +3,8 @@
 # its cadre's phone pages and in the metrics. The order itself is in ../scenario/visit_budget.scn.
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/pages.sh"
+. "$top/tests/e2e/two_townships.sh"
+. "$top/tests/e2e/login.sh"
 
 loss() { event "loss-$1" disaster.loss "household/$1" "{\"kind\":\"flood\",\"loss\":$2}" | shouwang event publish - >/dev/null 2>&1; }
 html() { curl -s -b "$work/C1.cookies" "$pages$1"; }
@@ -30,4 +32,15 @@ like "$(html /my)" "排队等入户名额的（2件）" "the cadre's list has th
 like "$(html /c/101)" "本乡镇排第2，等了不到1个工作日" "and a case's page has its rank and wait"
 house_lost H100422
 is "$(shouwang backlog show --cases --format json | jq -c '[.waiting_cases[].case]')" "[102]" "an emergency leaves the line"
+
+budget() { shouwang backlog show --format json | jq .per_township; }
+set_budget() { command_of C7 setting/set '{"name":"visit_budget","value":"per_township: '"$1"'"}'; }
+add_team_leader 7 冯专干 county && log_in C7 13800138007
+add_team_leader 8 陈专干 county && log_in C8 13800138008
+set_budget 9 >/dev/null
+is "$(budget)" 9 "one officer raises the budget"
+set_budget 2 >/dev/null
+item=$(jq -c '{review}' "$work/body")
+is "$(command_of C7 review/approve "$item") $(budget)" "409 9" "but cannot lower it alone"
+is "$(command_of C8 review/approve "$item") $(budget)" "200 2" "a second one does"
 done_testing

@@ -311,9 +311,11 @@ static void propose_staff(struct generator *g)
                 "as account/X2 review approve staff by=X2\n");
 }
 
-/* Proposes a change of parameters, which no activation will carry out, and may approve it. */
+/* Proposes a visit budget and parameters, which no activation will carry out, and may approve the
+ * parameters. */
 static void propose_tuning(struct generator *g)
 {
+    emit(g, "as account/X1 event budget.propose budget/county per_township=1\n");
     emit(g, "as account/X1 event tuning.propose tuning/kfhcbdnemoap by=X1 reason=问得太多 "
             "rollback=1\n");
     if (one_in(g, 2))
@@ -690,6 +692,16 @@ static void lower_by_facts(struct generator *g)
         emit(g, "review %s by=%s reason=已核对\n", one_in(g, 3) ? "decline" : "approve", by);
 }
 
+static void change_roll(struct generator *g)
+{
+    const unsigned h = any_household(g);
+
+    emit(g, "as account/X1 household H%u %s\n", h,
+         one_in(g, 4) ? "ended=true" : "monitored=true kind=edge car=false");
+    if (!one_in(g, 3))
+        emit(g, "review %s effect by=X2 reason=已核对\n", one_in(g, 3) ? "decline" : "approve");
+}
+
 static void text_from_stranger(struct generator *g)
 {
     const char *text = one_in(g, 2) ? "老伴住院了，想申请救助" : "100 32";
@@ -815,6 +827,8 @@ static void act_on_case(struct generator *g)
         if (c->clock.paused == 0)
             emit_date(g, "until", 1 + (int)below(g, 60));
         emit(g, "\n");
+        if (c->clock.paused == 0 && sw_has_serious_case(e, c->subject) && !one_in(g, 4))
+            emit(g, "review approve effect by=X2\n");
         return;
     }
     while (e->rules->workflow->move[c->state][acts[act].event].next == WORKFLOW_REFUSED &&
@@ -1186,6 +1200,7 @@ static const struct {
     {report_on_page, 2},
     {correct_household, 4},
     {lower_by_facts, 3},
+    {change_roll, 2},
     {correct_row, 3},
     {follow_procedure, 3},
     {strike_neighbours, 1},

@@ -1,6 +1,7 @@
 /* review.c - operations on everything that waits for a person. The engine decides whose approval
  * counts. */
 #include "rules.h"
+#include "setting.h"
 #include <shouwang/api/staff.h>
 #include <shouwang/view/review.h>
 
@@ -53,6 +54,8 @@ static enum sw_status review_decide(struct sw_call *call)
         return SW_STATUS_NOT_FOUND;
     if (strcmp(item->kind, SW_TUNING_REVIEW) == 0)
         return sw_tuning_decide(call);
+    if (strcmp(item->kind, SW_BUDGET_REVIEW) == 0 && item->state == SW_REVIEW_WAITING)
+        sw_call_then(call, sw_budget_set_if_approved);
     if (strcmp(item->kind, SW_STAFF_REVIEW) == 0)
         sw_call_then(call, report_staff);
     return sw_call_event_command(call);

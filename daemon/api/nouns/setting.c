@@ -1,13 +1,15 @@
 /* setting.c - lists, shows and changes settings. A kind of setting supplies only its keys and its
  * checks. Parameters are not among the kinds, because they need a second person (tuning.c).
  *
- * One person may change a setting, because no setting changes a household's level. The audit
- * records are also the setting's history, so any earlier value can be set again. */
+ * One person may change a setting, because no setting changes a household's level. Only a smaller
+ * visit budget needs a second one, unless it is the rule folder's or the operator sets it. The
+ * audit records are also the setting's history, so any earlier value can be set again. */
 #include "setting.h"
 #include "rules.h"
 #include "service/activate.h"
 #include "workbench.h"
 #include <shouwang/base/pseudonym.h>
+#include <shouwang/engine/tuning.h>
 #include <shouwang/report/result_table.h>
 
 enum {
@@ -342,6 +344,27 @@ static void print_setting(const struct sw_json *result, FILE *out)
 
 /* ---- setting set and setting reset ----------------------------------------------------------- */
 
+static enum sw_status propose_budget(struct sw_call *call, const struct sw_json *value)
+{
+    sw_call_submit(call, SW_BUDGET_PROPOSE, SW_STR("budget/county"),
+                   SW_OBJECT(call, {"per_township", sw_json_word(value, "per_township")},
+                             {"period", sw_json_word(value, "period")},
+                             {"scope", sw_json_word(value, "scope")}));
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_budget_set_if_approved(struct sw_call *call)
+{
+    const struct sw_review_item *item =
+        sw_review_find(sw_call_engine(call), sw_arg_number(call, "review", 0));
+    struct sw_setting change = {visit_budget.file, .key = sw_str(visit_budget.name)};
+
+    if (item == NULL || item->state != SW_REVIEW_APPROVED)
+        return SW_STATUS_OK;
+    change.value = sw_arena_str(&call->arena, sw_str(item->details));
+    return sw_call_change_settings(call, &change, 1, SW_STR("复核同意：调低入户名额"));
+}
+
 /* Changes the call's setting to `value`, or resets it if that is empty. */
 static enum sw_status change_named(struct sw_call *call, struct sw_str value)
 {
@@ -357,6 +380,9 @@ static enum sw_status change_named(struct sw_call *call, struct sw_str value)
         change = change_to(&s, value.n > 0 ? value : default_of(&s), &diag);
     if (sw_call_take_errors(call, &diag) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
+    if (s.kind == &visit_budget && value.n > 0 && call->caller != SW_CALLER_LOCAL &&
+        sw_budget_needs_review(sw_call_engine(call), sw_call_parse(call, change.value)))
+        return propose_budget(call, sw_call_parse(call, change.value));
     change.version = sw_arg(call, "version");
     return sw_call_change_settings(call, &change, 1,
                                    sw_arena_printf(&call->arena, "%s设置：%.*s",

@@ -12,6 +12,8 @@
  * queued are submitted after the activation, and only if it succeeds. Only in the daemon. */
 enum sw_status sw_call_change_settings(struct sw_call *call, const struct sw_setting *changes,
                                        size_t n, struct sw_str what);
+/* Continues a call that has decided the review item for a visit budget. */
+enum sw_status sw_budget_set_if_approved(struct sw_call *call);
 /* Returns `text` as a JSON string, for the value of a setting. */
 struct sw_str sw_call_json_string(struct sw_call *call, struct sw_str text);
 

@@ -19,6 +19,7 @@
     KIND(no_approver) \
     KIND(staff) \
     KIND(correction) \
+    KIND(visit_budget) \
     KIND(tuning) \
     KIND(unconfirmed_application) \
     KIND(upload) \

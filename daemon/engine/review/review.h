@@ -53,6 +53,8 @@ void sw_reminders_fire(struct sw_engine *e, uint32_t unused);
 /* Notifies the author that a proposal has expired, or that somebody else has declined it. */
 void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *item);
 
+/* Applies SW_BUDGET_PROPOSE. A new proposal replaces the one that waits. */
+enum sw_verdict sw_budget_propose(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies SW_TUNING_PROPOSE. */
 enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope *env);
 /* Ends all proposed changes of parameters after an activation that changed more than settings: the

@@ -21,4 +21,12 @@ struct sw_tuning_proposal {
 struct sw_tuning_proposal sw_tuning_proposal_of(const struct sw_review_item *item,
                                                 struct sw_arena *arena);
 
+/* The kind of review item for a smaller visit budget, and the type of the event that adds one. The
+ * event has the fields of `visit_budget` in messages.yaml. */
+#define SW_BUDGET_REVIEW  "visit_budget"
+#define SW_BUDGET_PROPOSE "budget.propose"
+
+/* Checks whether this value of `visit_budget` would make more cases wait, after go-live. */
+bool sw_budget_needs_review(const struct sw_engine *e, const struct sw_json *value);
+
 #endif

@@ -48,7 +48,10 @@ export function RateForm({ backlog, label, then }) {
   const [visits, setVisits] = useState(backlog.per_township);
   const [period, setPeriod] = useState(backlog.budget_period.name);
   return html`
-    <${Form} label=${label} run=${values => setBudget(values).then(then)}>
+    <${Form}
+      label=${label}
+      run=${values => setBudget(values).then(saved => (saved.review ? '调低名额要另一位县专干同意，已经提交。' : then()))}
+    >
       <${Field}
         label="每个乡镇入户几户"
         name="visits"

@@ -1,16 +1,7 @@
 // lists.js - the pages that show the county's lists, each with the commands for its rows.
 import { html, useState } from './view.js';
 import { act, can, download, get, link, me, useData } from './data.js';
-import {
-  Action,
-  Card,
-  Choice,
-  Pager,
-  loaded,
-  notify,
-  pageArgs,
-  table,
-} from './components.js';
+import { Action, Card, Choice, Pager, loaded, notify, pageArgs, table } from './components.js';
 import { date, minute, ownerName, placeName } from './format.js';
 import { backToList } from './reviews.js';
 
@@ -149,7 +140,10 @@ function NewSilence({ places }) {
   /** @param {string} reason */
   const add = reason => act('silence/add', { reason, ...form }).finally(() => setSeen({}));
   return html`
-    <${Card} title="新增静默" note="预警照常记录，只是先不发短信；${me.levels[0].label}不能静默，次一级要另一个人复核">
+    <${Card}
+      title="新增静默"
+      note="预警照常记录，只是先不发短信；${me.levels[0].label}不能静默，次一级要另一个人复核"
+    >
       <div class="row">
         <${Choice} label="地点" options=${places} value=${form.area} set=${set('area')} />
         <${Choice}

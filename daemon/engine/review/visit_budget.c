@@ -1,0 +1,97 @@
+/* visit_budget.c - the review item for a smaller visit budget, which makes serious cases wait
+ * longer in the backlog.
+ *
+ * The engine cannot activate rules, so the call that approves the item goes on to change the
+ * setting (api/nouns/setting.c). The item's details are the setting's value. */
+#include "engine/review/review.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/engine/tuning.h>
+
+enum { WORKDAYS = 5 };
+
+struct budget {
+    int64_t visits; /* 0 if it is not valid */
+    bool is_weekly, covers_all;
+};
+
+static struct budget read_budget(const struct sw_json *value)
+{
+    struct budget b = {.is_weekly = sw_str_is(sw_json_text(value, "period"), "week"),
+                       .covers_all = !sw_str_is(sw_json_text(value, "scope"), "held")};
+
+    if (!sw_str_int(sw_json_word(value, "per_township"), &b.visits) || b.visits < 0 ||
+        b.visits > INT32_MAX)
+        b.visits = 0;
+    return b;
+}
+
+static struct budget active_budget(const struct sw_engine *e)
+{
+    const struct sw_sending *m = &e->rules->sending;
+
+    return (struct budget){m->visits_per_township, m->visit_period == VISITS_PER_WEEK,
+                           m->visit_scope == VISITS_ALL};
+}
+
+static int64_t per_week(struct budget b)
+{
+    return b.is_weekly ? b.visits : b.visits * WORKDAYS;
+}
+
+bool sw_budget_needs_review(const struct sw_engine *e, const struct sw_json *value)
+{
+    const struct budget now = active_budget(e), wanted = read_budget(value);
+
+    return !e->ctx.backfill &&
+           (per_week(wanted) < per_week(now) || (wanted.covers_all && !now.covers_all));
+}
+
+enum sw_verdict sw_budget_propose(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_review_item *earlier = sw_review_find_key(e, SW_BUDGET_REVIEW, 0);
+    struct sw_review_item draft = sw_review_draft(e, SW_BUDGET_REVIEW);
+    const struct budget b = read_budget(env->data);
+
+    if (b.visits == 0)
+        return sw_refuse(e, SW_REFUSED_BAD_FIELD,
+                         _("per_township must be a positive whole number"));
+    if (earlier != NULL && earlier->state == SW_REVIEW_WAITING)
+        sw_review_end(e, earlier, SW_REVIEW_OBSOLETE, SW_STR(""));
+    draft.author = sw_author_account(e);
+    sw_review_add(e, draft,
+                  sw_arena_printf(&e->arena,
+                                  "{\"per_township\":%lld,\"period\":\"%s\",\"scope\":\"%s\"}",
+                                  (long long)b.visits, b.is_weekly ? "week" : "day",
+                                  b.covers_all ? "all" : "held"),
+                  SW_STR(""));
+    return SW_VERDICT_ACCEPTED;
+}
+
+static const char *words_for(struct sw_engine *e, struct budget b)
+{
+    return sw_arena_printf(&e->arena, "每%s%lld户%s", b.is_weekly ? "周" : "天",
+                           (long long)b.visits, b.covers_all ? "" : "，只管激增和存量")
+        .p;
+}
+
+static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
+{
+    return sw_arena_printf(&e->arena, "每个乡镇的入户名额改为%s（现在%s）",
+                           words_for(e, read_budget(sw_review_details(e, item->details))),
+                           words_for(e, active_budget(e)));
+}
+
+static void leave_to_caller(struct sw_engine *e, const struct sw_review_item *item)
+{
+    (void)e;
+    (void)item;
+}
+
+const struct sw_review_kind sw_visit_budget_review = {
+    .name = SW_BUDGET_REVIEW,
+    .label = "调低入户名额",
+    .permission = SW_PERMISSION_TUNE,
+    .approve = leave_to_caller,
+    .expire_after_days = 7,
+    .describe = describe,
+};
