@@ -86,7 +86,9 @@ function Dismiss({ through, places }) {
   return html`
     <details>
       <summary>有人大量乱填？</summary>
-      <p class="dim">对不上名册的可以成批搁置，不发短信，请先翻一翻。对得上的要逐户办理：直接办结一件，同村同名的一并办结，并通知责任人。</p>
+      <p class="dim">
+        对不上名册的可以成批搁置，不发短信，请先翻一翻。对得上的要逐户办理：直接办结一件，同村同名的一并办结，并通知责任人。
+      </p>
       <div class="row">
         <${Choice} label="地点" options=${places} value=${area} set=${set} />
         <${Action}
@@ -104,7 +106,8 @@ export function Applications({ at, go, map, places }) {
   const state = at.number ? '' : at.state || 'waiting';
   const trail = at.trail;
   const totals = map.data ? map.data.review_totals : [];
-  const { count: unconfirmed = 0 } = totals.find(t => t.kind.name === 'unconfirmed_application') || {};
+  const { count: unconfirmed = 0 } =
+    totals.find(t => t.kind.name === 'unconfirmed_application') || {};
   const [chosen, choose] = useState(/** @type {Schema<'Application'> | undefined} */ (undefined));
   const list = useData('application/list', {
     state,

@@ -1,7 +1,17 @@
 // reviews.js - everything that waits for a person: the list, and one proposal with its rows.
 import { html } from './view.js';
 import { act, download, link, submit, useData } from './data.js';
-import { Action, Card, Chips, Pager, Phone, loaded, pageArgs, table, toHousehold } from './components.js';
+import {
+  Action,
+  Card,
+  Chips,
+  Pager,
+  Phone,
+  loaded,
+  pageArgs,
+  table,
+  toHousehold,
+} from './components.js';
 import { date, minute, placeName } from './format.js';
 
 /** @typedef {Schema<'ReviewItem'>} ReviewItem */
@@ -45,7 +55,11 @@ const moreActions = {
   unclear: assign,
   refused: assign,
   stranger: assign,
-  full_list: ({ feed = '' }) => html`<${Action} label="导出不一致的" run=${() => download(`${feed}名单比对`, 'feed/compare', { feed }).then(() => '')} />`,
+  full_list: ({ feed = '' }) =>
+    html`<${Action}
+      label="导出不一致的"
+      run=${() => download(`${feed}名单比对`, 'feed/compare', { feed }).then(() => '')}
+    />`,
 };
 
 /** @param {{household?: Schema<'HouseholdReference'>}} row */
@@ -115,7 +129,9 @@ export function Reviews({ at: { kind = '', scope = '', trail }, go, map }) {
               '类别': item => item.kind.label,
               '时间': item => minute(item.at),
               '地点…': item => html`${placeName(item)}${' '}${familyOf(item)}`,
-              '提出人': page.items.some(item => item.by || item.phone) && (item => html`${item.by}${' '}<${Phone} number=${item.phone} />`),
+              '提出人':
+                page.items.some(item => item.by || item.phone) &&
+                (item => html`${item.by}${' '}<${Phone} number=${item.phone} />`),
               '内容…': item => html`${item.summary}${item.text && html`<p>“${item.text}”</p>`}`,
               '状态…': !!scope && stateOf,
               '办理…': actionsOf,

@@ -32,7 +32,12 @@ function useCases(filter) {
 const reviewsOf = ({ review_totals = [] }, wanted) =>
   review_totals
     .filter(wanted)
-    .map(t => [t.count, t.kind.label, workPages[t.kind.name] || link('reviews', { kind: t.kind.name }), t.is_urgent]);
+    .map(t => [
+      t.count,
+      t.kind.label,
+      workPages[t.kind.name] || link('reviews', { kind: t.kind.name }),
+      t.is_urgent,
+    ]);
 
 /**
  * The server leaves out the numbers that are not for this user.
