@@ -95,7 +95,8 @@ like "$(erase 2)" "no such application" "and is gone"
 pass 86400
 apply 田老四 13900139007 >/dev/null
 becomes 21 "the next day has a new budget" count 验证码
-is "$(db "select count(*) from message where kind = 'applicant'")" 6 "nothing else was sent to the public"
+becomes 2 "each application that was closed by its number is answered" count 申报已办理
+is "$(db "select count(*) from message where kind = 'applicant'")" 8 "nothing else was sent to the public"
 is "$(grep -rlaE '假名|13900139004' "$work/data" "$work/daemon.log")" "" "no name or phone is on disk in clear"
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"

@@ -189,7 +189,6 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await sees(page, '撤销申请');
   const deputy = await visit(county, 'deputy', '/workbench', { width: 1440 });
   await deputy.getByText('预警标准调整').click();
-  await tap(deputy, '去办理');
   await sees(deputy, '查实的困难户');
   await inspect(deputy, 'agree', [1440]);
   await tap(deputy, '同意，马上生效');
@@ -230,7 +229,7 @@ await test('a message that did not arrive is sent again', async () => {
   const number = await county.collapse('H1058');
   await until('a dead letter', async () => (await county.tool('message', 'dead')).includes('程敬堂'));
   county.refused = 'nobody';
-  await open('reviews');
+  await open('messages');
   await inspect(page, 'dead', [360, 1440]);
   await say(row(number), '重发', '交了话费');
   await until('the text', () => county.texts.some(t => t.to.endsWith(phoneOf('colleague')) && t.text.includes(number)));
@@ -272,7 +271,7 @@ await test('departments, messages, the report, who looked', async () => {
 await test('a listed reply is assigned to one of two namesakes', async () => {
   await open('todo');
   await county.reply('cadre', '隔壁陈秀英家老伴住院了');
-  await open('messages');
+  await open('reviews');
   await tap(row('老伴住院了'), '记到一户');
   const form = page.getByRole('group', { name: '记到一户' });
   const search = async text => {
