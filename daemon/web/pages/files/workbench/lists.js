@@ -474,7 +474,7 @@ function PlaceReply({ reply: { review = 0, text } }) {
     act('reply/assign', { review, household, reason }).then(backToList);
   return html`
     <div role="group" aria-label="记到一户">
-      <h3>“${text}”说的是哪一户</h3>
+      <h2>“${text}”说的是哪一户</h2>
       <form class="row" onSubmit=${search}>
         <label>
           户主全名或户号后四位${' '}
