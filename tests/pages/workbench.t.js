@@ -290,7 +290,7 @@ await test('a listed reply is assigned to one of two namesakes', async () => {
   await sees(page, '办好了1件');
   await form.waitFor({ state: 'detached' });
   assert.match(await county.tool('case', 'show', county.caseOf('H1045')), /干部排查[^]*周正 +隔壁陈秀英家老伴住院了/);
-  assert.doesNotMatch(await county.tool('reply', 'list'), /老伴住院了/);
+  assert.doesNotMatch(await county.tool('review', 'list'), /老伴住院了/);
 });
 
 await test('an export takes a fresh code, and then the page is where it was', async () => {
