@@ -153,7 +153,7 @@ await test('cadre: report a family nobody flagged, registered or not', async () 
   assert.equal(county.stateOf(county.caseOf('H1030')), 'open');
   for (const name of ['田老四', '李桂兰']) { // unregistered, and one of two namesakes
     assert.equal((await county.ask(as.cadre, '/report', { village: VILLAGE, name, text: '房子塌了', phone: '15900004321' })).status, 200);
-    assert.match(await county.tool('reply', 'list'), RegExp(`石桥村${name}：房子塌了，电话15900004321`));
+    assert.match(await county.tool('review', 'list'), RegExp(`石桥村${name}：房子塌了，电话15900004321`));
   }
   assert.equal(county.caseOf('H1043'), '');
 });
