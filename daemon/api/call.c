@@ -335,7 +335,7 @@ static bool needs_formatting(const struct sw_call *call)
            (call->is_workbook || sw_call_is_spreadsheet(call));
 }
 
-/* Tells the caller that the command has left a proposal, or clears call->review if it has not. */
+/* Reports that the command has left a proposal, or clears call->review if it has not. */
 static void note_waiting_proposal(struct sw_call *call)
 {
     const struct sw_review_item *item = sw_review_find(sw_call_engine(call), call->review);

@@ -15,7 +15,7 @@ enum { TAIL_DIGITS = 4 };
 static void add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
 {
     *SW_ADD(x->ids) = (struct identifier){kind, sw_arena_str(&x->arena, id)};
-    sw_traces_add_id(x->traces, kind, id);
+    sw_identifiers_add_id(x->identifiers, kind, id);
 }
 
 /* Adds a person's id and identity number to the identifiers to erase. An identity number that other
@@ -75,7 +75,7 @@ static void add_phone(struct sw_erasure *x, struct sw_str phone)
     if (phone.n == 0 || sw_engine_is_cadre(x->e, phone))
         return;
     *SW_ADD(x->phones) = sw_arena_str(&x->arena, phone);
-    sw_traces_add_phone(x->traces, phone);
+    sw_identifiers_add_phone(x->identifiers, phone);
 }
 
 bool sw_erasure_covers(const struct sw_erasure *x, const struct sw_application *a)
@@ -90,7 +90,7 @@ bool sw_erasure_covers(const struct sw_erasure *x, const struct sw_application *
         return sw_application_household(x->e, a) == x->household;
     return sw_form_fits_household(x->e, sw_application_area(x->e, a), sw_str(a->name),
                                   x->household) ||
-           (!sw_application_waits(a) && sw_traces_is_unique_name(x->traces, sw_str(a->name))) ||
+           (!sw_application_waits(a) && sw_identifiers_is_unique_name(x->identifiers, sw_str(a->name))) ||
            (!a->is_proxy && a->phone[0] != '\0' &&
             sw_str_is(sw_household_text(x->e, x->household, "phone"), a->phone));
 }
@@ -211,7 +211,7 @@ static struct sw_erasure *begin(const struct sw_engine *e, int64_t seq)
     x->application_numbers = SW_STR("[]");
     x->household = x->person = SW_NONE;
     snprintf(x->name, sizeof(x->name), "~%lld", (long long)seq);
-    x->traces = sw_traces_new(e, sw_str(x->name));
+    x->identifiers = sw_identifiers_new(e, sw_str(x->name));
     return x;
 }
 
@@ -221,7 +221,7 @@ void sw_erasure_free(struct sw_erasure *x)
         return;
     sw_arena_free(&x->arena);
     sw_arena_free(&x->text);
-    sw_traces_free(x->traces);
+    sw_identifiers_free(x->identifiers);
     free(x->ids.at);
     free(x->household_ids.at);
     free(x->matched.at);

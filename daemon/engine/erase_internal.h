@@ -3,7 +3,7 @@
 #define ENGINE_ERASE_INTERNAL_H
 
 #include "engine/pipeline.h"
-#include "engine/traces.h"
+#include "engine/identifiers.h"
 #include <shouwang/engine/erase.h>
 
 enum { MARK_SIZE = 24 }; /* the bytes that hold a placeholder */
@@ -49,7 +49,7 @@ struct sw_erasure {
     SW_ROWS(const struct sw_application *) applications; /* all that are erased, oldest first */
     struct sw_str application_numbers; /* their numbers, as a JSON array of strings */
     struct sw_str reports;             /* see sw_erasure_reports() */
-    struct sw_traces *traces;
+    struct sw_identifiers *identifiers;
 };
 
 /* Checks whether an application is to be erased. One that has no household is compared with the

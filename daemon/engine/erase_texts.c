@@ -51,16 +51,16 @@ static bool has_namesake(const struct sw_erasure *x, struct sw_str name)
 static void add_name(struct sw_erasure *x, struct sw_str name)
 {
     if (name.n > 0)
-        sw_traces_add_name(x->traces, name, has_namesake(x, name));
+        sw_identifiers_add_name(x->identifiers, name, has_namesake(x, name));
 }
 
 /* Checks whether a reply or report names the erased subject and no other family. A text that
  * consists only of a short id is taken for an answer digit or a case number. */
 static bool is_about_them(const struct sw_erasure *x, struct sw_str text)
 {
-    return (sw_traces_name_is_in(x->traces, text) || sw_text_has(text, x->code) ||
+    return (sw_identifiers_name_is_in(x->identifiers, text) || sw_text_has(text, x->code) ||
             (text.n >= SW_LONG_ID && sw_erasure_names(x, text))) &&
-           !sw_traces_other_name_is_in(x->traces, text);
+           !sw_identifiers_other_name_is_in(x->identifiers, text);
 }
 
 /* Checks whether a review item is a report from the subject's phone, or one about the subject that
@@ -174,7 +174,7 @@ static bool gives_only_their_name(const struct sw_erasure *x, const struct sw_en
 
     return sw_schema_stream(x->e->rules->schema, env->type) != NULL &&
            sw_str_split(&id, '/', &kind) && !is_registered(x, id) &&
-           sw_traces_name_is_in(x->traces, sw_revealed(x->e, id)) &&
+           sw_identifiers_name_is_in(x->identifiers, sw_revealed(x->e, id)) &&
            sw_match_find(&x->e->registry, identity_of(x, env)) == NULL;
 }
 
@@ -260,7 +260,7 @@ static bool is_about_their_application(const struct sw_erasure *x, const struct 
     /* A form stays in the log until the monthly purge, even if its application has been deleted. */
     return x->household != SW_NONE && sw_str_drop_front(&village, "area/") &&
            (sw_form_fits_household(x->e, sw_registry_area(r, village), name, x->household) ||
-            sw_traces_is_unique_name(x->traces, name)) &&
+            sw_identifiers_is_unique_name(x->identifiers, name)) &&
            sw_application_by_key(x->e, key) == NULL;
 }
 
@@ -383,13 +383,13 @@ static bool edit_event(struct sw_erasure *x, const struct sw_envelope *env, stru
 
     for (struct sw_json *m = event->first; m != NULL; m = m->next) {
         if (m != data && !is_identifying(x, env, m->key))
-            has_changed |= sw_traces_remove_json(x->traces, household, m, &x->text);
+            has_changed |= sw_identifiers_remove_json(x->identifiers, household, m, &x->text);
     }
     for (struct sw_json *m = data == NULL ? NULL : data->first; m != NULL; m = m->next) {
         if (is_shared && m->kind == SW_JSTRING)
             clear_member(x, env, m);
         if (!is_fact(x, env) || is_free_text(x, env, m))
-            has_changed |= sw_traces_remove_json(x->traces, household, m, &x->text);
+            has_changed |= sw_identifiers_remove_json(x->identifiers, household, m, &x->text);
     }
     return has_changed;
 }
@@ -404,7 +404,7 @@ static bool edit_reply(struct sw_erasure *x, struct sw_json *reply, bool in_case
 
     if (is_theirs)
         text->text = SW_STR("-");
-    return sw_traces_remove_json(x->traces, SW_NONE, reply, &x->text) || is_theirs;
+    return sw_identifiers_remove_json(x->identifiers, SW_NONE, reply, &x->text) || is_theirs;
 }
 
 /* Checks, without parsing it, whether a logged input may concern the household or person being
@@ -418,7 +418,7 @@ static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool i
         if (sw_text_has(body, x->household_ids.at[i]))
             return true;
     }
-    return sw_traces_may_be_in(x->traces, body);
+    return sw_identifiers_may_be_in(x->identifiers, body);
 }
 
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_case,
@@ -473,16 +473,16 @@ struct sw_str sw_erasure_scrub(const struct sw_erasure *x, struct sw_str househo
     struct sw_buf out = {0};
     struct sw_json *json;
 
-    if (!sw_traces_may_be_in(x->traces, text))
+    if (!sw_identifiers_may_be_in(x->identifiers, text))
         return text;
     if (sw_json_parse(arena, text, &json, NULL) != SW_OK || json->first == NULL) {
         struct sw_str plain = unescaped(text, arena);
         struct sw_str rest =
-            sw_traces_remove(x->traces, other_household(x, household), plain, arena);
+            sw_identifiers_remove(x->identifiers, other_household(x, household), plain, arena);
 
         return rest.p == plain.p ? text : rest;
     }
-    if (!sw_traces_remove_json(x->traces, other_household(x, household), json, arena))
+    if (!sw_identifiers_remove_json(x->identifiers, other_household(x, household), json, arena))
         return text;
     sw_jw_value(&(struct sw_jw){.out = &out}, json);
     return sw_buf_move(&out, arena);
@@ -503,7 +503,7 @@ bool sw_erasure_owns(struct sw_erasure *x, struct sw_str body)
 
         if (sw_str_has(value, "/"))
             sw_str_split(&value, '/', &kind);
-        if (sw_traces_is_unique_name(x->traces, value))
+        if (sw_identifiers_is_unique_name(x->identifiers, value))
             return true;
     }
     return false;

@@ -24,7 +24,7 @@ enum sw_review_state {
 /* The names of the states, terminated by NULL. */
 extern const char *const sw_review_state_names[];
 
-/* The account of whoever works on the machine itself. */
+/* The account of a caller on the machine itself. */
 #define SW_OPERATOR "operator"
 
 /* The author, an approver or the decider of an item. All members are SW_NONE if there is none. */

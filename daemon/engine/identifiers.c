@@ -1,5 +1,5 @@
-/* traces.c - finds and removes what identifies an erased family in free text; see traces.h. */
-#include "engine/traces.h"
+/* identifiers.c - finds and removes what identifies an erased family in free text; see identifiers.h. */
+#include "engine/identifiers.h"
 #include "engine/state/state.h"
 #include <ctype.h>
 #include <shouwang/base/directory.h>
@@ -19,7 +19,7 @@ struct trace {
     bool is_shared;          /* somebody or something else has the same name or id */
 };
 
-struct sw_traces {
+struct sw_identifiers {
     const struct sw_engine *e;
     struct sw_arena arena;
     struct sw_str mark;
@@ -29,16 +29,16 @@ struct sw_traces {
     SW_ROWS(struct sw_str) longer;
 };
 
-struct sw_traces *sw_traces_new(const struct sw_engine *e, struct sw_str mark)
+struct sw_identifiers *sw_identifiers_new(const struct sw_engine *e, struct sw_str mark)
 {
-    struct sw_traces *t = sw_calloc(1, sizeof(*t));
+    struct sw_identifiers *t = sw_calloc(1, sizeof(*t));
 
     t->e = e;
     t->mark = mark;
     return t;
 }
 
-void sw_traces_free(struct sw_traces *t)
+void sw_identifiers_free(struct sw_identifiers *t)
 {
     sw_arena_free(&t->arena);
     free(t->all.at);
@@ -63,7 +63,7 @@ static bool is_distinct(struct sw_str name)
 }
 
 /* Compares an erased name with the name of something else. */
-static void compare(struct sw_traces *t, struct trace *name, struct sw_str other)
+static void compare(struct sw_identifiers *t, struct trace *name, struct sw_str other)
 {
     if (sw_str_eq(other, name->text))
         name->is_shared = true;
@@ -73,7 +73,7 @@ static void compare(struct sw_traces *t, struct trace *name, struct sw_str other
 
 /* Compares an erased name with all others. The directory is not used as their list, because it also
  * has whatever was typed into a field for a name, such as "Zhang San's mother". */
-static void compare_with_others(struct sw_traces *t, struct trace *name)
+static void compare_with_others(struct sw_identifiers *t, struct trace *name)
 {
     const struct sw_engine *e = t->e;
     const struct sw_registry *r = &e->registry;
@@ -94,7 +94,7 @@ static void compare_with_others(struct sw_traces *t, struct trace *name)
         compare(t, name, e->rules->rule[i].label);
 }
 
-void sw_traces_add_name(struct sw_traces *t, struct sw_str pseudonym, bool has_namesake)
+void sw_identifiers_add_name(struct sw_identifiers *t, struct sw_str pseudonym, bool has_namesake)
 {
     struct trace name = {TRACE_NAME, sw_revealed(t->e, pseudonym), pseudonym,
                          .is_shared = has_namesake};
@@ -109,7 +109,7 @@ void sw_traces_add_name(struct sw_traces *t, struct sw_str pseudonym, bool has_n
     *SW_ADD(t->all) = name;
 }
 
-void sw_traces_add_id(struct sw_traces *t, struct sw_str kind, struct sw_str id)
+void sw_identifiers_add_id(struct sw_identifiers *t, struct sw_str kind, struct sw_str id)
 {
     const struct sw_registry *r = &t->e->registry;
     const struct sw_intern *const tables[] = {&r->household_id, &r->person_id, &r->cadre_id,
@@ -122,7 +122,7 @@ void sw_traces_add_id(struct sw_traces *t, struct sw_str kind, struct sw_str id)
         (struct trace){TRACE_ID, sw_arena_str(&t->arena, id), .kind = kind, .is_shared = uses > 1};
 }
 
-void sw_traces_add_phone(struct sw_traces *t, struct sw_str pseudonym)
+void sw_identifiers_add_phone(struct sw_identifiers *t, struct sw_str pseudonym)
 {
     *SW_ADD(t->all) = (struct trace){TRACE_PHONE, .text = sw_arena_str(&t->arena, pseudonym)};
 }
@@ -144,7 +144,7 @@ static bool stands_at(struct sw_str text, size_t at, struct sw_str part)
     return sw_str_starts(sw_str_sub(text, at, text.n), part);
 }
 
-static bool is_in_longer_name(const struct sw_traces *t, struct sw_str text, size_t at, size_t n)
+static bool is_in_longer_name(const struct sw_identifiers *t, struct sw_str text, size_t at, size_t n)
 {
     for (uint32_t i = 0; i < t->longer.n; i++) {
         const struct sw_str longer = t->longer.at[i];
@@ -157,7 +157,7 @@ static bool is_in_longer_name(const struct sw_traces *t, struct sw_str text, siz
     return false;
 }
 
-static bool is_trace_at(const struct sw_traces *t, const struct trace *c, struct sw_str text,
+static bool is_trace_at(const struct sw_identifiers *t, const struct trace *c, struct sw_str text,
                         size_t at)
 {
     if (!stands_at(text, at, c->text))
@@ -171,16 +171,16 @@ static bool is_trace_at(const struct sw_traces *t, const struct trace *c, struct
     return !c->is_shared && c->text.n >= SW_LONG_ID && sw_is_id_at(text, at, c->text.n);
 }
 
-bool sw_traces_may_be_in(const struct sw_traces *t, struct sw_str text)
+bool sw_identifiers_may_be_in(const struct sw_identifiers *t, struct sw_str text)
 {
     for (uint32_t i = 0; i < t->all.n; i++) {
         if (sw_text_has(text, t->all.at[i].text) || sw_text_has(text, t->all.at[i].pseudonym))
             return true;
     }
-    return sw_str_has(text, "\\"); /* a trace may be escaped */
+    return sw_str_has(text, "\\"); /* an identifier may be escaped */
 }
 
-bool sw_traces_name_is_in(const struct sw_traces *t, struct sw_str text)
+bool sw_identifiers_name_is_in(const struct sw_identifiers *t, struct sw_str text)
 {
     for (uint32_t i = 0; i < t->all.n; i++) {
         const struct trace *c = &t->all.at[i];
@@ -195,7 +195,7 @@ bool sw_traces_name_is_in(const struct sw_traces *t, struct sw_str text)
     return false;
 }
 
-bool sw_traces_is_unique_name(const struct sw_traces *t, struct sw_str value)
+bool sw_identifiers_is_unique_name(const struct sw_identifiers *t, struct sw_str value)
 {
     for (uint32_t i = 0; i < t->all.n; i++) {
         const struct trace *c = &t->all.at[i];
@@ -206,13 +206,13 @@ bool sw_traces_is_unique_name(const struct sw_traces *t, struct sw_str value)
     return false;
 }
 
-bool sw_traces_other_name_is_in(const struct sw_traces *t, struct sw_str text)
+bool sw_identifiers_other_name_is_in(const struct sw_identifiers *t, struct sw_str text)
 {
     struct sw_arena arena = {0};
     struct sw_identity known;
     bool found = false;
 
-    text = sw_traces_remove(t, SW_NONE, text, &arena);
+    text = sw_identifiers_remove(t, SW_NONE, text, &arena);
     for (uint32_t next = 0; !found && sw_directory_next(t->e->directory, &next, &known);)
         found = known.key.p[0] == SW_PERSONAL_NAME && sw_text_has(text, known.value) &&
                 is_distinct(known.value);
@@ -222,7 +222,7 @@ bool sw_traces_other_name_is_in(const struct sw_traces *t, struct sw_str text)
 
 /* ---- removing ----------------------------------------------------------------------------- */
 
-static bool means_namesake(const struct sw_traces *t, const struct trace *c, uint32_t household,
+static bool means_namesake(const struct sw_identifiers *t, const struct trace *c, uint32_t household,
                            struct sw_str text)
 {
     const struct sw_registry *r = &t->e->registry;
@@ -237,12 +237,12 @@ static bool means_namesake(const struct sw_traces *t, const struct trace *c, uin
             sw_has_member_called(r, household, sw_name_hash(r, c->pseudonym)));
 }
 
-static struct sw_str replacement(const struct sw_traces *t, const struct trace *c)
+static struct sw_str replacement(const struct sw_identifiers *t, const struct trace *c)
 {
     return c->type == TRACE_NAME ? SW_STR(NO_NAME) : c->type == TRACE_ID ? t->mark : SW_STR("-");
 }
 
-static struct sw_str remove_one(const struct sw_traces *t, const struct trace *c,
+static struct sw_str remove_one(const struct sw_identifiers *t, const struct trace *c,
                                 struct sw_str text, struct sw_arena *arena)
 {
     struct sw_buf out = {0};
@@ -261,7 +261,7 @@ static struct sw_str remove_one(const struct sw_traces *t, const struct trace *c
     return sw_buf_move(&out, arena);
 }
 
-struct sw_str sw_traces_remove(const struct sw_traces *t, uint32_t household, struct sw_str text,
+struct sw_str sw_identifiers_remove(const struct sw_identifiers *t, uint32_t household, struct sw_str text,
                                struct sw_arena *arena)
 {
     for (uint32_t i = 0; i < t->all.n; i++) {
@@ -284,21 +284,21 @@ static bool refers_to(const struct trace *c, const struct sw_json *v)
            (!c->is_shared && !sw_str_int(c->text, &number));
 }
 
-bool sw_traces_remove_json(const struct sw_traces *t, uint32_t household, struct sw_json *v,
+bool sw_identifiers_remove_json(const struct sw_identifiers *t, uint32_t household, struct sw_json *v,
                            struct sw_arena *arena)
 {
     const struct sw_json was = *v;
     bool has_changed = false;
 
     for (struct sw_json *m = v->first; m != NULL; m = m->next)
-        has_changed |= sw_traces_remove_json(t, household, m, arena);
+        has_changed |= sw_identifiers_remove_json(t, household, m, arena);
     if (v->kind == SW_JSTRING) {
         for (uint32_t i = 0; i < t->all.n; i++) {
             if (refers_to(&t->all.at[i], v))
                 v->text = replacement(t, &t->all.at[i]);
         }
-        v->text = sw_traces_remove(t, household, v->text, arena);
+        v->text = sw_identifiers_remove(t, household, v->text, arena);
     }
-    v->key = sw_traces_remove(t, household, v->key, arena);
+    v->key = sw_identifiers_remove(t, household, v->key, arena);
     return has_changed || v->text.p != was.text.p || v->key.p != was.key.p;
 }
