@@ -90,7 +90,8 @@ bool sw_erasure_covers(const struct sw_erasure *x, const struct sw_application *
         return sw_application_household(x->e, a) == x->household;
     return sw_form_fits_household(x->e, sw_application_area(x->e, a), sw_str(a->name),
                                   x->household) ||
-           (!sw_application_waits(a) && sw_identifiers_is_unique_name(x->identifiers, sw_str(a->name))) ||
+           (!sw_application_waits(a) &&
+            sw_identifiers_is_unique_name(x->identifiers, sw_str(a->name))) ||
            (!a->is_proxy && a->phone[0] != '\0' &&
             sw_str_is(sw_household_text(x->e, x->household, "phone"), a->phone));
 }

@@ -2,8 +2,8 @@
 #ifndef ENGINE_ERASE_INTERNAL_H
 #define ENGINE_ERASE_INTERNAL_H
 
-#include "engine/pipeline.h"
 #include "engine/identifiers.h"
+#include "engine/pipeline.h"
 #include <shouwang/engine/erase.h>
 
 enum { MARK_SIZE = 24 }; /* the bytes that hold a placeholder */

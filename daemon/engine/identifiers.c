@@ -1,4 +1,5 @@
-/* identifiers.c - finds and removes what identifies an erased family in free text; see identifiers.h. */
+/* identifiers.c - finds and removes what identifies an erased family in free text; see
+ * identifiers.h. */
 #include "engine/identifiers.h"
 #include "engine/state/state.h"
 #include <ctype.h>
@@ -144,7 +145,8 @@ static bool stands_at(struct sw_str text, size_t at, struct sw_str part)
     return sw_str_starts(sw_str_sub(text, at, text.n), part);
 }
 
-static bool is_in_longer_name(const struct sw_identifiers *t, struct sw_str text, size_t at, size_t n)
+static bool is_in_longer_name(const struct sw_identifiers *t, struct sw_str text, size_t at,
+                              size_t n)
 {
     for (uint32_t i = 0; i < t->longer.n; i++) {
         const struct sw_str longer = t->longer.at[i];
@@ -222,8 +224,8 @@ bool sw_identifiers_other_name_is_in(const struct sw_identifiers *t, struct sw_s
 
 /* ---- removing ----------------------------------------------------------------------------- */
 
-static bool means_namesake(const struct sw_identifiers *t, const struct trace *c, uint32_t household,
-                           struct sw_str text)
+static bool means_namesake(const struct sw_identifiers *t, const struct trace *c,
+                           uint32_t household, struct sw_str text)
 {
     const struct sw_registry *r = &t->e->registry;
 
@@ -261,8 +263,8 @@ static struct sw_str remove_one(const struct sw_identifiers *t, const struct tra
     return sw_buf_move(&out, arena);
 }
 
-struct sw_str sw_identifiers_remove(const struct sw_identifiers *t, uint32_t household, struct sw_str text,
-                               struct sw_arena *arena)
+struct sw_str sw_identifiers_remove(const struct sw_identifiers *t, uint32_t household,
+                                    struct sw_str text, struct sw_arena *arena)
 {
     for (uint32_t i = 0; i < t->all.n; i++) {
         const struct trace *c = &t->all.at[i];
@@ -284,8 +286,8 @@ static bool refers_to(const struct trace *c, const struct sw_json *v)
            (!c->is_shared && !sw_str_int(c->text, &number));
 }
 
-bool sw_identifiers_remove_json(const struct sw_identifiers *t, uint32_t household, struct sw_json *v,
-                           struct sw_arena *arena)
+bool sw_identifiers_remove_json(const struct sw_identifiers *t, uint32_t household,
+                                struct sw_json *v, struct sw_arena *arena)
 {
     const struct sw_json was = *v;
     bool has_changed = false;

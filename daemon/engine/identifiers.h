@@ -1,4 +1,5 @@
-/* identifiers.h - finds the names, ids and phones of an erased family in free text, and removes them.
+/* identifiers.h - finds the names, ids and phones of an erased family in free text, and removes
+ * them.
  *
  * Names are not unique. A name is left where it is part of a longer known name, and where it
  * evidently means a namesake: in a text about the namesake's household, or as a whole value or
@@ -33,14 +34,14 @@ bool sw_identifiers_is_unique_name(const struct sw_identifiers *t, struct sw_str
  * it is for the few texts that have an identifier. */
 bool sw_identifiers_other_name_is_in(const struct sw_identifiers *t, struct sw_str text);
 
-/* Returns a plain text without the identifiers, which is `text` itself if it has none. `household` is
- * the one that the text is about, or SW_NONE. */
-struct sw_str sw_identifiers_remove(const struct sw_identifiers *t, uint32_t household, struct sw_str text,
-                               struct sw_arena *arena);
+/* Returns a plain text without the identifiers, which is `text` itself if it has none. `household`
+ * is the one that the text is about, or SW_NONE. */
+struct sw_str sw_identifiers_remove(const struct sw_identifiers *t, uint32_t household,
+                                    struct sw_str text, struct sw_arena *arena);
 /* Does the same for every string and key of a JSON value, in place. It also replaces a string that
  * is one of the ids or phones. Returns true if anything has changed. */
-bool sw_identifiers_remove_json(const struct sw_identifiers *t, uint32_t household, struct sw_json *v,
-                           struct sw_arena *arena);
+bool sw_identifiers_remove_json(const struct sw_identifiers *t, uint32_t household,
+                                struct sw_json *v, struct sw_arena *arena);
 
 /* Checks whether a text contains `part`, unless that is empty. */
 bool sw_text_has(struct sw_str text, struct sw_str part);
