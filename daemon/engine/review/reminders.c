@@ -162,7 +162,8 @@ void sw_reminders_fire(struct sw_engine *e, uint32_t unused)
     e->reviews->remind_at = SW_TIME_NEVER;
     /* After an outage, skip the mornings of the days that were missed. So too in the evening,
      * when quiet hours could delay the message until just before tomorrow's. */
-    if (e->ctx.received >= sw_zone_midnight(e->rules->schema->zone, e->today) + EVENING)
+    if (e->ctx.outage &&
+        e->ctx.received >= sw_zone_midnight(e->rules->schema->zone, e->today) + EVENING)
         return;
     r.of_cadre = SW_ARENA_ARRAY(&e->arena, struct tally, cadres + 1);
     sw_review_each(e, count_item, &r);
