@@ -123,8 +123,9 @@ none_in() { # none_in FILE…: counts the strings that contain a number, and sho
 shouwang status --format json >>"$work/output.txt"
 curl -s "http://127.0.0.1:$http_port/metrics" >>"$work/output.txt"
 is "$(none_in "$work"/output.txt)" 0 "nothing in the answers or the metrics"
-# A dump begins with the table `identity`, one value to a line.
-sql dump "$work/data/shouwang.db" | tail -n +"$(($(db 'select count(*) from identity') + 1))" >"$work/dump.txt"
+# A dump has one value to a line. Leave out one copy of each value of the table `identity`.
+LC_ALL=C comm -23 <(sql dump "$work/data/shouwang.db" | LC_ALL=C sort) \
+    <(db 'select value from identity' | LC_ALL=C sort) >"$work/dump.txt"
 is "$(none_in "$work"/dump.txt)" 0 "nothing in any other encrypted column"
 is "$(none_in "$work"/daemon.log)" 0 "nothing in the log"
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the database and its WAL"
