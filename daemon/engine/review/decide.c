@@ -1,6 +1,6 @@
 /* decide.c - who may decide a review item, the commands that do so, and the expiry of proposals.
  *
- * The second-person rule is here and nowhere else: two people agree to a proposal, of whom its
+ * All kinds share one second-person rule: two people agree to a proposal, of whom its
  * author is the first. A token, feed or folder is not a person, since any officer may be behind it.
  */
 #include "engine/review/review.h"

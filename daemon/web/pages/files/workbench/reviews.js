@@ -171,7 +171,7 @@ const Decision = ({ item: { review = 0, revision, count, can_decide, expires_on 
     ${
       expires_on &&
       html`<${Action}
-        label=${can_decide ? '退回' : '撤回'}
+        label=${can_decide ? '退回' : '取消申请'}
         asks="原因"
         run=${reason => act('review/decline', { review, reason }).then(backToList)}
       />`
