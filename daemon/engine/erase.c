@@ -277,7 +277,8 @@ static enum sw_code check_applications(const struct sw_erasure *x, struct sw_err
     for (uint32_t i = 0; i < x->applications.n; i++) {
         /* A family that was registered after its application was dismissed has had no answer. */
         const bool is_unanswered =
-            x->applications.at[i] == x->applicant && x->applicant->state == APPLICATION_DISMISSED &&
+            x->applicant != NULL && x->applications.at[i] == x->applicant &&
+            x->applicant->state == APPLICATION_DISMISSED &&
             sw_application_next_family(x->e, x->applicant, SW_NONE) != SW_NONE;
 
         if (sw_application_waits(x->applications.at[i]) || is_unanswered)

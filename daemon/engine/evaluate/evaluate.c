@@ -689,7 +689,7 @@ struct sw_hit_list sw_evaluate_trial(struct sw_engine *e, uint32_t subject,
     st->n_hits = (uint16_t)from.n;
     st->borrows_hits = true;
     step_rules(&j, sw_subject_kind(e, subject), why->rules);
-    due_by(&j, frame.horizon);
+    due_by(&j, j.frame->horizon);
     *due = j.due;
     result.n = st->n_hits;
     *st = real;
