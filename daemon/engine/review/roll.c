@@ -181,7 +181,7 @@ static struct sw_str part_of_household(struct sw_engine *e, const struct sw_enve
         const uint32_t into = sw_registry_household(&e->registry, sw_value_text(d->after[i]));
 
         return whole_if(d->entry != SW_NONE && into != SW_NONE && into != d->entry &&
-                        (sw_is_on_roll(e, d->entry) || sw_is_on_roll(e, into)));
+                        (sw_end_needs_review(e, d->entry) || sw_end_needs_review(e, into)));
     }
     if (d->entry != SW_NONE && changes_standing(e, env, d))
         return SW_STR(HELD_WHOLE);

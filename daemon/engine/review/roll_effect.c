@@ -69,7 +69,7 @@ static void put_household(struct sw_engine *e, const struct sw_envelope *env,
     const struct sw_str into = sw_json_word(env->data, "into");
 
     if (into.n > 0)
-        PUT(out, "%s并入%s", family(e, d->id), family(e, into));
+        PUT(out, "%s并入%s，在办的预警可能降级或结束", family(e, d->id), family(e, into));
     else if (d->effect == SW_ROW_ENDS)
         PUT(out, "%s销户", sw_is_on_roll(e, d->entry) ? "监测户" : "");
     else if (d->effect == SW_ROW_RETURNS || d->effect == SW_ROW_ADDS)
