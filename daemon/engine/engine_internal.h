@@ -29,7 +29,7 @@ struct sw_replay_hooks {
     void (*feed_resumed)(struct sw_engine *e);
 };
 
-/* Whose act an input is. See state/held_effects.c. */
+/* The account that sent the current input, as sw_author_read() found it in the event. */
 struct sw_author {
     uint32_t account; /* as `name` in struct sw_account, or SW_NONE */
     uint32_t cadre;   /* the person behind the account, or SW_NONE */

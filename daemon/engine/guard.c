@@ -12,7 +12,8 @@
 
 enum { PER_HOUSEHOLD_MAX = 100 }; /* held events of one act */
 
-/* Returns the event with only the fields that wait, or with only the others. */
+/* Returns a copy of the event with only the data fields that need a second person if `is_held` is
+ * set, and otherwise with only those that take effect at once. */
 static struct sw_envelope select_fields(struct sw_engine *e, struct sw_envelope env, bool is_held)
 {
     const struct sw_str part = sw_json_text(env.whole, HELD_PART);

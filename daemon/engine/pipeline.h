@@ -61,7 +61,7 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
 /* Applies an SW_IN_BATCH input. It either puts off further evaluations of the household that was
  * evaluated last, or evaluates all households that were put off. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
-/* Applies an event that guard.c has held. */
+/* Applies an event that had to wait for a second person, who has now approved it. */
 enum sw_verdict sw_approved_event_apply(struct sw_engine *e, struct sw_str body,
                                         const struct sw_envelope *env);
 

@@ -131,7 +131,7 @@ static uint32_t area_given_code(struct sw_engine *e, const struct sw_held_batch 
     return SW_NONE;
 }
 
-/* Adds or revises the review item of a batch that has grown. */
+/* Creates or updates the review item for a batch of held staff changes, after one was added. */
 static void update_item(struct sw_engine *e, const struct sw_held_batch *batch)
 {
     const struct sw_review_item *item = sw_review_find_key(e, SW_STAFF_REVIEW, batch->key);

@@ -114,7 +114,8 @@ static struct sw_str describe_full_list(struct sw_engine *e, const struct sw_rev
                            SW_STR_ARG(feed));
 }
 
-/* The differences take too long to count, so feeds/full_lists.c adds an item for the whole list. */
+/* Asks a person to compare a department's full list with the register. Counting the differences is
+ * slow, so feeds/full_lists.c adds one item for the whole list. */
 const struct sw_review_kind sw_full_list_review = {
     .name = "full_list",
     .label = "名单比对",

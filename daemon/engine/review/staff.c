@@ -68,7 +68,7 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
     return sw_buf_move(&text, &e->arena);
 }
 
-/* Does nothing, because the steps that follow the approval apply the held events. */
+/* Does nothing. Once the item is approved, engine/held_steps.c applies the changes of staff. */
 static void approve(struct sw_engine *e, const struct sw_review_item *item)
 {
     (void)e;
