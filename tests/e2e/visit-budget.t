@@ -43,4 +43,5 @@ set_budget 2 >/dev/null
 item=$(jq -c '{review}' "$work/body")
 is "$(command_of C7 review/approve "$item") $(budget)" "409 9" "but cannot lower it alone"
 is "$(command_of C8 review/approve "$item") $(budget)" "200 2" "a second one does"
+is "$(command_of C8 review/approve "$item")" 409 "and the activation ends the proposal"
 done_testing

@@ -359,7 +359,7 @@ enum sw_status sw_budget_set_if_approved(struct sw_call *call)
         sw_review_find(sw_call_engine(call), sw_arg_number(call, "review", 0));
     struct sw_setting change = {visit_budget.file, .key = sw_str(visit_budget.name)};
 
-    if (item == NULL || item->state != SW_REVIEW_APPROVED)
+    if (item == NULL || item->state != SW_REVIEW_WAITING || item->decider.name == SW_NONE)
         return SW_STATUS_OK;
     change.value = sw_arena_str(&call->arena, sw_str(item->details));
     return sw_call_change_settings(call, &change, 1, SW_STR("复核同意：调低入户名额"));

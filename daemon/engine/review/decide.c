@@ -106,6 +106,15 @@ static void conclude(struct sw_engine *e, const struct sw_review_item *item,
     }
 }
 
+void sw_review_carried_out(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_account decider = item->decider;
+
+    sw_review_end(e, item, decider.name == SW_NONE ? SW_REVIEW_OBSOLETE : SW_REVIEW_APPROVED,
+                  SW_STR(""));
+    sw_review_edit(e, item)->decider = decider;
+}
+
 static enum sw_verdict approve(struct sw_engine *e, const struct sw_review_item *item,
                                const struct sw_envelope *env)
 {

@@ -39,6 +39,9 @@ void sw_queue_visit(const struct sw_review_item *entry, uint32_t n, sw_review_vi
 
 /* Applies SW_REVIEW_APPROVE, SW_REVIEW_DECLINE or SW_REVIEW_CLOSE. */
 enum sw_verdict sw_review_decide(struct sw_engine *e, const struct sw_envelope *env);
+/* Ends a proposal of a kind with `ends_itself` whose change has taken effect: as approved if its
+ * decider has been noted, and otherwise as obsolete. */
+void sw_review_carried_out(struct sw_engine *e, const struct sw_review_item *item);
 /* Applies SW_QUEUES_COUNTED. */
 enum sw_verdict sw_outside_counts_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Lets old proposals expire, forgets old ended items, and plans the day's reminders. */
@@ -55,6 +58,8 @@ void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *i
 
 /* Applies SW_BUDGET_PROPOSE. A new proposal replaces the one that waits. */
 enum sw_verdict sw_budget_propose(struct sw_engine *e, const struct sw_envelope *env);
+/* Ends the proposed visit budget if the rules that were just activated have it. */
+void sw_budget_follow_activation(struct sw_engine *e);
 /* Applies SW_TUNING_PROPOSE. */
 enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope *env);
 /* Ends all proposed changes of parameters after an activation that changed more than settings: the

@@ -81,16 +81,10 @@ void sw_tuning_follow_activation(struct sw_engine *e, const struct sw_ruleset *o
     if (e->ctx.replaying || active == sw_tuning_fingerprint(old, sw_bundle_tuned(old->bundle)))
         return;
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
-        const struct sw_account decider = item->decider;
-
-        if (!is_waiting(item))
-            continue;
-        if (item->key == active && decider.name != SW_NONE) {
-            sw_review_end(e, item, SW_REVIEW_APPROVED, SW_STR(""));
-            sw_review_edit(e, item)->decider = decider;
-        } else {
+        if (is_waiting(item) && item->key == active)
+            sw_review_carried_out(e, item);
+        else if (is_waiting(item))
             sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
-        }
     }
 }
 

@@ -2,7 +2,8 @@
  * longer in the backlog.
  *
  * The engine cannot activate rules, so the call that approves the item goes on to change the
- * setting (api/nouns/setting.c). The item's details are the setting's value. */
+ * setting (api/nouns/setting.c). If that fails, the item keeps waiting. Its details are the
+ * setting's value. */
 #include "engine/review/review.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/tuning.h>
@@ -81,17 +82,31 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
                            words_for(e, active_budget(e)));
 }
 
-static void leave_to_caller(struct sw_engine *e, const struct sw_review_item *item)
+static void note_approver(struct sw_engine *e, const struct sw_review_item *item)
 {
-    (void)e;
-    (void)item;
+    sw_review_edit(e, sw_review_find(e, item->number))->decider = sw_author_account(e);
+}
+
+void sw_budget_follow_activation(struct sw_engine *e)
+{
+    const struct sw_review_item *item = sw_review_find_key(e, SW_BUDGET_REVIEW, 0);
+    const struct budget now = active_budget(e);
+    struct budget wanted;
+
+    if (e->ctx.replaying || item == NULL || item->state != SW_REVIEW_WAITING)
+        return;
+    wanted = read_budget(sw_review_details(e, item->details));
+    if (wanted.visits == now.visits && wanted.is_weekly == now.is_weekly &&
+        wanted.covers_all == now.covers_all)
+        sw_review_carried_out(e, item);
 }
 
 const struct sw_review_kind sw_visit_budget_review = {
     .name = SW_BUDGET_REVIEW,
     .label = "调低入户名额",
     .permission = SW_PERMISSION_TUNE,
-    .approve = leave_to_caller,
+    .approve = note_approver,
+    .ends_itself = true,
     .expire_after_days = 7,
     .describe = describe,
 };
