@@ -149,9 +149,10 @@ bool sw_notices_are_queued(const struct sw_engine *e);
  * copied. */
 void sw_notify_county(struct sw_engine *e, enum sw_notice_kind kind, struct sw_str text,
                       struct sw_str event);
-/* Sends one person a text about such a matter. */
-void sw_notify_cadre(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind kind,
-                     struct sw_str text);
+/* Queues a copy of a text that concerns no case for the cadre or chat group `to`. Only quiet hours
+ * can delay it. For a chat group the text is a webhook body. Does nothing during backfill. */
+void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,
+                          struct sw_str text);
 /* Notifies the teams of one area, as sw_notify_county() does those of the county. */
 void sw_notify_area(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
                     struct sw_str text, struct sw_str event);

@@ -197,10 +197,6 @@ void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_re
 /* Allows replies from the cadre to count as answers on the case. It is also called for a cadre who
  * gets no message because another cadre with the same phone does. */
 void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index);
-/* Queues a copy of a text that concerns no case for the cadre or chat group `to`. Only quiet hours
- * can delay it. For a chat group the text is a webhook body. Does nothing during backfill. */
-void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,
-                          struct sw_str text);
 /* Marks a notice as changed, so that its database row is written when the engine has finished
  * applying the current input. */
 void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n);

@@ -352,12 +352,6 @@ uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)
     return SW_NONE;
 }
 
-void sw_notify_cadre(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind kind,
-                     struct sw_str text)
-{
-    sw_notice_queue_text(e, cadre, kind, text);
-}
-
 void sw_notify_area(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
                     struct sw_str text, struct sw_str event)
 {

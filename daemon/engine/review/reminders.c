@@ -182,6 +182,6 @@ void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *i
 
     if (item->author.cadre != SW_NONE && !e->ctx.backfill &&
         !sw_account_is(e, item->author, item->decider.cadre))
-        sw_notify_cadre(e, item->author.cadre, NOTICE_REVIEW_ENDED,
-                        sw_fill(e, e->rules->wording.text[text], pairs, SW_COUNTOF(pairs)));
+        sw_notice_queue_text(e, item->author.cadre, NOTICE_REVIEW_ENDED,
+                             sw_fill(e, e->rules->wording.text[text], pairs, SW_COUNTOF(pairs)));
 }

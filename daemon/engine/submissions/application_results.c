@@ -168,9 +168,9 @@ void sw_application_pass_on(struct sw_engine *e, const struct sw_application *a)
             {"tail", sw_household_tail(e, h)}};
 
         if (witness != SW_NONE)
-            sw_notify_cadre(e, witness, NOTICE_APPLICATIONS,
-                            sw_fill(e, e->rules->wording.text[TEXT_APPLICATION_CLOSED], pairs,
-                                    SW_COUNTOF(pairs)));
+            sw_notice_queue_text(e, witness, NOTICE_APPLICATIONS,
+                                 sw_fill(e, e->rules->wording.text[TEXT_APPLICATION_CLOSED], pairs,
+                                         SW_COUNTOF(pairs)));
     }
 }
 
