@@ -30,6 +30,7 @@ out=$(shouwang event retract "$bills" --by 李主任 2>&1)
 like "$out" "--reason is required" "a retraction needs a reason"
 out=$(shouwang event retract "$bills" --by 李主任 --reason 多了两个零 2>&1)
 like "$out" "is retracted: 1 events" "the table is retracted, and the command says what it did"
+like "$out" "once a second person approves" "and that a review item may follow"
 approve && wait_for has_open 0
 ok $? "its case is withdrawn once a second person approves"
 stop_daemon

@@ -448,9 +448,10 @@ const contentOf = ({ event_type, entities }) =>
 function Retraction({ imported: f }) {
   /** @param {string} reason */
   const run = reason =>
-    post('event/retract', { import: f.import, reason }).then(
-      () =>
-        '已撤回，由它引起的预警也一并撤销，橙色、红色的要另一个人在“待办”里批准。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
+    post('event/retract', { import: f.import, reason }).then(({ imported, review }) =>
+      review && !imported
+        ? `还没有撤回，要等另一位专干在“审批和来件”里批准第${review}号。`
+        : '已撤回，由它引起的预警也一并撤销。橙色、红色的随后列入“审批和来件”，要另一个人批准。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
     );
   return f.retracted_at
     ? `${minute(f.retracted_at)} 已撤回：${f.by} ${f.reason}`
