@@ -137,6 +137,7 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     if (changed.recoded != SW_NONE)
         sw_follow_recode(e, changed.recoded);
     sw_follow_moves(e, &changed);
+    sw_applications_link(e, changed.household);
     if (changed.merged)
         sw_corrections_drop(e, changed.left);
     if (changed.reverses != 0)

@@ -188,6 +188,24 @@ uint32_t sw_application_next_family(const struct sw_engine *e, const struct sw_a
     return next_called(e, sw_application_area(e, a), sw_str(a->name), after);
 }
 
+void sw_applications_link(struct sw_engine *e, uint32_t household)
+{
+    uint32_t left = e->submissions->n_unconfirmed;
+
+    if (household == SW_NONE || e->ctx.replaying || sw_place_of(e, household) == SW_NONE)
+        return;
+    for (uint32_t i = e->submissions->applications.n; left > 0 && i-- > 0;) {
+        const struct sw_application *a = &e->submissions->applications.at[i];
+
+        if (a->state != APPLICATION_UNCONFIRMED)
+            continue;
+        left--;
+        if (!a->is_name_known && a->household == SW_NONE &&
+            sw_form_fits_household(e, sw_application_area(e, a), sw_str(a->name), household))
+            sw_application_edit(e, a)->household = household;
+    }
+}
+
 bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct sw_str name,
                             uint32_t household)
 {
@@ -472,6 +490,7 @@ enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_enve
         const struct sw_application *a = &e->submissions->applications.at[i];
 
         if (a->state == APPLICATION_UNCONFIRMED && a->number <= through && !a->is_name_known &&
+            a->household == SW_NONE &&
             sw_area_within(&e->registry, sw_application_area(e, a), area))
             set_state(e, a, APPLICATION_DISMISSED);
     }

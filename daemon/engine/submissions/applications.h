@@ -69,6 +69,9 @@ static inline bool sw_application_waits(const struct sw_application *a)
 
 extern const struct sw_persisted_table sw_application_table;
 
+/* Links a household that the register has added or changed to the unconfirmed applications that
+ * name it, and that matched nobody when they arrived. */
+void sw_applications_link(struct sw_engine *e, uint32_t household);
 /* Returns all applications in order of their numbers, and stores their count in *n. The array is
  * valid until the next input. */
 const struct sw_application *sw_applications(const struct sw_engine *e, uint32_t *n);
