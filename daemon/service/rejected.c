@@ -99,6 +99,8 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
      * was not JSON is excluded, because pseudonymising may have hidden its invalid UTF-8. */
     row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
                     sw_str_eq(row->body, o->body);
+    if (row->is_whole) /* a retry trusts the stored author */
+        row->body = sw_event_stamp(row->body, o->author, arena);
     /* Store the clear values of a rejected event, which a person needs in order to correct it. Do
      * not store those of other inputs, such as replies, because anybody can send these. */
     if (o->kind == SW_IN_EVENT && row->body.n > 0 && kept.body.n <= REFUSED_BYTES)
@@ -169,6 +171,7 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
     row->text = sw_arena_str(arena, sw_json_text(notice, "why"));
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, o->feed.n > 0 ? o->feed : sw_json_text(notice, "feed"));
+    kept.body = sw_event_stamp(kept.body, o->author, arena);
     row->is_whole = why != SW_REFUSED_ERASED && kept.body.n <= ROW_BYTES;
     row->body = row->is_whole ? sw_arena_str(arena, kept.body) : SW_STR("");
     if (row->is_whole)

@@ -60,6 +60,8 @@ wait_for has_all
 kill -CONT "$daemon_pid"
 becomes 4 "four people correct one row at once" grep -c . "$work/statuses"
 is "$(grep -c 200 "$work/statuses") $(db "select count(*) from event where body like '%\"self_paid\":10%'")" "1 1" "and it counts once"
+is "$(db "select count(*) from event where body like '%\"self_paid\":10%account/C6%'")" 1 \
+    "a row that the operator sends again stays its uploader's, and so stays guarded"
 stop_daemon
 is "$daemon_status" 0 "the daemon stops cleanly"
 done_testing

@@ -57,5 +57,8 @@ bool sw_event_resubmit(struct sw_resubmission *b, const struct sw_rejected_row *
                        const struct sw_json *changes);
 /* Frees the schema and layouts, after the last outcome. */
 void sw_resubmission_free(struct sw_resubmission *b);
+/* Returns the SW_AUTHOR of a rejected input that is sent again. It stays its sender's if the
+ * operator sends it, so that it does not gain the operator's rights. */
+struct sw_str sw_event_retry_author(struct sw_call *call, const struct sw_rejected_row *r);
 
 #endif

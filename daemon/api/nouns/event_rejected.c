@@ -232,15 +232,13 @@ static struct sw_str event_to_retry(struct sw_call *call, const struct sw_reject
     return sw_buf_move(&out, arena);
 }
 
-/* Returns the author of a retried event. It stays its sender's, so that a retry of many events does
- * not give them the operator's rights. */
-static struct sw_str author_of(struct sw_call *call, const struct sw_rejected_row *r)
+struct sw_str sw_event_retry_author(struct sw_call *call, const struct sw_rejected_row *r)
 {
     const struct sw_str author = sw_json_text(sw_call_parse(call, r->body), SW_AUTHOR);
 
-    if (r->sender.n > 0)
-        return SW_STR("");
-    return author.n > 0 ? author : sw_call_author(call);
+    if (call->caller == SW_CALLER_LOCAL && (author.n > 0 || r->sender.n > 0))
+        return author;
+    return sw_call_author(call);
 }
 
 static void offer_row(void *ctx, const struct sw_rejected_row *r)
@@ -254,7 +252,7 @@ static void offer_row(void *ctx, const struct sw_rejected_row *r)
                                    .token = (uintptr_t)b,
                                    .kind = SW_IN_EVENT,
                                    .feed = r->sender,
-                                   .author = author_of(b->call, r),
+                                   .author = sw_event_retry_author(b->call, r),
                                    .rejected = r->id,
                                    .body = drops ? b->note : event_to_retry(b->call, r, &arena)};
 

@@ -11,6 +11,7 @@
 #include <shouwang/base/clock.h>
 #include <shouwang/base/directory.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/review.h>
 #include <shouwang/import/matching.h>
 #include <shouwang/import/refused.h>
 #include <shouwang/import/table.h>
@@ -163,7 +164,7 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
                              .token = (uintptr_t)a,
                              .kind = SW_IN_EVENT,
                              .feed = r->sender,
-                             .author = sw_call_author(call),
+                             .author = sw_event_retry_author(call, r),
                              .is_row = true};
     SW_ROWS(struct sw_str) events = {0};
     struct sw_buf marked = {0};
@@ -180,8 +181,8 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
             continue;
         if (row == SW_ROW_EVENT)
             why = sw_apply_objection(sw_call_engine(call),
-                                     call->caller == SW_CALLER_LOCAL && r->sender.n == 0, event,
-                                     &call->arena);
+                                     sw_str_is(offer.author, SW_OPERATOR) && r->sender.n == 0,
+                                     event, &call->arena);
         if (why != NULL)
             a->why = sw_arena_str(&call->arena, sw_str(why));
         *SW_ADD(events) = sw_arena_str(
