@@ -342,7 +342,7 @@ static void note_waiting_proposal(struct sw_call *call)
     enum sw_language before;
 
     if (item == NULL || item->state != SW_REVIEW_WAITING ||
-        sw_review_kind_of(item)->approve == NULL) {
+        (sw_review_kind_of(item)->approve == NULL && item->approver.cadre == SW_NONE)) {
         call->review = 0;
         return;
     }

@@ -144,3 +144,43 @@ bool sw_has_separate_approvers(const struct sw_engine *e, uint32_t village)
     }
     return true;
 }
+
+/* Checks whether the cadre has proposed or approved the case's entry or exit that is under way, or
+ * has proposed or decided an entry on the day `since` or later. */
+static bool has_part_in(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre,
+                        sw_day since)
+{
+    bool has_part = sw_is_same_person(e, cadre, c->proposer);
+    struct sw_value entered;
+
+    for (size_t i = 0; i < WORKFLOW_APPROVALS; i++)
+        has_part |= sw_is_same_person(e, cadre, c->approver[i]);
+    if (e->rules->workflow->state[c->state].procedure != PROCEDURE_NONE)
+        return has_part;
+    if (sw_is_area(c->subject) || !(has_part || sw_is_same_person(e, cadre, c->verdict_by)))
+        return false;
+    entered = sw_known_fact(e, c->subject, FACT_SINCE);
+    return entered.kind == SW_KDATE && entered.i >= since;
+}
+
+bool sw_objection_lacks_second(const struct sw_engine *e, const struct sw_review_item *item,
+                               uint32_t cadre)
+{
+    enum { RECENT_DAYS = 30 };
+    const sw_day since = sw_zone_day(e->rules->schema->zone, item->at) - RECENT_DAYS;
+    const uint32_t area = sw_review_area(e, item);
+
+    if (strcmp(item->kind, "objection") != 0)
+        return false;
+    if (item->approver.cadre != SW_NONE)
+        return sw_account_is(e, item->approver, cadre);
+    for (uint32_t i = 0; i < e->cases->open.n; i++) {
+        const struct sw_case *c = sw_case_at(e, e->cases->open.at[i]);
+        const uint32_t place = sw_place_of(e, c->subject);
+
+        if (has_part_in(e, c, cadre, since) &&
+            (area == SW_NONE || (place != SW_NONE && sw_area_within(&e->registry, place, area))))
+            return true;
+    }
+    return false;
+}

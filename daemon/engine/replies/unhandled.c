@@ -4,6 +4,7 @@
  * An item's details have the sender's `phone`. Anyone can write to a gateway, so each kind has a
  * quota and cannot push out another kind. Reports, objections and calls for help are never dropped.
  */
+#include "engine/cases/safeguards.h"
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
@@ -91,7 +92,8 @@ const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
     if (item == NULL || quota_of(item) == NULL)
         (void)sw_refuse(e, SW_REFUSED_CONFLICT,
                         _("this reply is not on the list of unhandled replies"));
-    else if (sw_is_same_person(e, item->against, e->ctx.author.cadre))
+    else if (sw_is_same_person(e, item->against, e->ctx.author.cadre) ||
+             sw_objection_lacks_second(e, item, e->ctx.author.cadre))
         (void)sw_refuse(e, SW_REFUSED_CONFLICT, _("somebody else has to decide this item"));
     return e->ctx.why == SW_ACCEPTED ? item : NULL;
 }

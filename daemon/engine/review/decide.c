@@ -3,6 +3,7 @@
  * All kinds share one second-person rule: two people agree to a proposal, of whom its
  * author is the first. A token, feed or folder is not a person, since any officer may be behind it.
  */
+#include "engine/cases/safeguards.h"
 #include "engine/review/review.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
@@ -72,7 +73,8 @@ bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *
                         uint32_t cadre)
 {
     if (sw_review_kind_of(item)->approve == NULL)
-        return sw_is_same_person(e, item->against, cadre);
+        return item->approver.cadre != SW_NONE ? sw_account_is(e, item->approver, cadre)
+                                               : sw_is_same_person(e, item->against, cadre);
     return (sw_account_is(e, item->author, cadre) || sw_account_is(e, item->approver, cadre)) &&
            !is_routine(e, item);
 }
@@ -157,7 +159,12 @@ static enum sw_verdict dismiss(struct sw_engine *e, const struct sw_review_item 
         return SW_VERDICT_REJECTED;
     if (!withdraws && !may_decide)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("somebody else has to decide this item"));
-    conclude(e, item, state, reason);
+    if (sw_objection_lacks_second(e, item, by.cadre)) {
+        sw_review_edit(e, item)->approver = by;
+        e->ctx.review = item->number;
+    } else {
+        conclude(e, item, state, reason);
+    }
     return SW_VERDICT_ACCEPTED;
 }
 
