@@ -51,7 +51,7 @@ phone_replaced: "{{who}}登记的手机号已改为尾号{{tail}}的号码。如
 # 别人替他登记了请假、把他的橙色或红色个案转走了、替他答复了，告诉本人：who 是谁做的
 leave_entered: "{{who}}为您登记了请假,到{{until}}为止,其间的事由别人办。如有不对,请马上联系县专班。"
 case_taken: "编号{{case}}{{place}}的{{level}}预警,经{{who}}改动,不再由您负责。如有不对请联系县专班。"
-check_answer: "编号{{case}}{{place}}的{{level}}预警,{{who}}答复“{{answer}}”,请核实。需帮扶回编号加1"
+check_answer: "编号{{case}}{{place}}的{{level}}预警,{{who}}答复“{{answer}}”,请核实。回编号加1需帮2已帮"
 backup_alert: "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。"
 login_alert: "登录异常:有人反复试验证码,已自动限制。登录过的手机不受影响。请告知管理员。"
 drill: "每月一次的通道测试,不是预警,不用回复。"

@@ -93,8 +93,8 @@ static const struct sw_key messages_file[] = {
      TEXT(CASE_TAKEN, "编号{{case}}{{place}}的{{level}}预警,经{{who}}改动,"
                       "不再由您负责。如有不对请联系县专班。")},
     {"check_answer", N_("asks to check another person's answer; {{who}}, {{answer}}"),
-     TEXT(CHECK_ANSWER,
-          "编号{{case}}{{place}}的{{level}}预警,{{who}}答复“{{answer}}”,请核实。需帮扶回编号加1")},
+     TEXT(CHECK_ANSWER, "编号{{case}}{{place}}的{{level}}预警,{{who}}答复“{{answer}}”,"
+                        "请核实。回编号加1需帮2已帮")},
     {"drill", N_("the monthly test of channels and phones"),
      TEXT(DRILL, "每月一次的通道测试,不是预警,不用回复。")},
     {"question", N_("asks an informant whether a household can cope"),

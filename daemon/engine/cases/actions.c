@@ -131,6 +131,7 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     sw_procedure_follow(e, c, was, event);
     sw_approvals_follow(e, c, before, event, who);
     sw_effects_drop(e, c->subject, HELD_MOVE);
+    sw_effects_drop(e, c->subject, HELD_EXTENSION);
     if (event == ON_MERGED && !was->cleared)
         c->cleared = e->today; /* another case goes on, so the rules must see no "case.cleared" */
     else if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
@@ -418,7 +419,8 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
     uint8_t roles = sw_case_roles(e, index, cadre);
 
     return (roles & ~SW_IS_INFORMANT) != 0 &&
-           (m->next != c->state || m->action != DO_NOTHING || c->has_new_alert) &&
+           (m->next != c->state || m->action != DO_NOTHING || c->has_new_alert ||
+            sw_extension_is_seconded(e, c, event, cadre)) &&
            why_not(e, index, &a, event, roles).n == 0;
 }
 
@@ -583,6 +585,8 @@ static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *
                       enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases->at[index];
+    const struct sw_case before = *c;
+    const bool is_seconded = sw_extension_is_seconded(e, c, event, a->by);
 
     if (denies_new_alert(e, c, a)) {
         deny_new_alert(e, index, a);
@@ -594,8 +598,11 @@ static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *
     if (logs_measure(e, c, event) && a->measure.n > 0)
         sw_measure_log(e, index, a);
     describe_move(e, index, a, event);
-    sw_witness_move(e, index, a);
     move(e, index, event, a->by, sw_category_chosen(e, c, a));
+    if (!is_seconded)
+        sw_extension_guard(e, index, a, &before);
+    else if (c->state == before.state)
+        sw_extension_grant(e, index);
 }
 
 void sw_held_move_apply(struct sw_engine *e, uint32_t index, struct sw_held_move held,

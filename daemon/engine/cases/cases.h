@@ -503,6 +503,8 @@ void sw_clock_stop(struct sw_engine *e, uint32_t index);
 /* Gives the case the deadline that a new alert on its level would get now, and schedules its
  * reminders and escalations from the beginning. */
 void sw_clock_restart(struct sw_engine *e, uint32_t index);
+/* Puts back the running clock of `before`, an earlier copy of the case, and ends any pause. */
+void sw_clock_restore(struct sw_engine *e, uint32_t index, const struct sw_case *before);
 /* Reschedules the reminders and escalations of the open cases after a change of rules. Their
  * deadlines move if the holiday calendar differs from the previous one, `was`. */
 void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was);

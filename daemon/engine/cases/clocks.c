@@ -198,6 +198,16 @@ void sw_clock_restart(struct sw_engine *e, uint32_t index)
         sw_case_deadline(e, c->subject, e->rules->workflow->start, sw_case_level(c), e->now, NULL));
 }
 
+void sw_clock_restore(struct sw_engine *e, uint32_t index, const struct sw_case *before)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+
+    c->due = before->due;
+    c->clock = before->clock;
+    if (!sw_clock_resume(e, index))
+        arm(e, index);
+}
+
 void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
 {
     struct sw_case *c = sw_case_edit(e, index);

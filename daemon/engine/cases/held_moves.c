@@ -5,12 +5,42 @@
  * approves the review item. */
 #include "engine/cases/cases_internal.h"
 
+void sw_answer_hold(struct sw_engine *e, const struct sw_case *c, uint32_t by, const char *effect,
+                    struct sw_str details)
+{
+    const struct sw_author sender = e->ctx.author;
+
+    e->ctx.author = SW_NO_AUTHOR;
+    e->ctx.author.cadre = by;
+    e->ctx.author.act = (uint64_t)c->number << 32 | c->steps;
+    if (by != SW_NONE)
+        e->ctx.author.account =
+            sw_intern_add(&e->registry.texts,
+                          sw_arena_printf(&e->arena, "account/%.*s",
+                                          SW_STR_ARG(sw_intern_text(&e->registry.cadre_id, by))));
+    sw_effect_hold(e, c->subject, effect, details);
+    e->ctx.author = sender;
+}
+
+const struct sw_held_effect *sw_answer_held(const struct sw_engine *e, const struct sw_case *c,
+                                            const char *effect)
+{
+    size_t n;
+    const struct sw_held_effect *held = sw_effects_of(e, c->subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (strcmp(held[i].effect, effect) == 0 &&
+            sw_review_find(e, held[i].item)->state == SW_REVIEW_WAITING)
+            return &held[i];
+    }
+    return NULL;
+}
+
 void sw_move_hold(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_workflow *l = e->rules->workflow;
     const struct sw_monitored_kind *kind = sw_category_chosen(e, c, a);
-    const struct sw_author sender = e->ctx.author;
     struct sw_buf details = {0};
     struct sw_jw w = {.out = &details};
 
@@ -22,17 +52,7 @@ void sw_move_hold(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     sw_jw_member(&w, "category", kind == NULL ? SW_STR("") : kind->name);
     sw_jw_end(&w);
     sw_effects_drop(e, c->subject, HELD_MOVE);
-    /* The item belongs to the cadre who answered, also by text message or through a feed. */
-    e->ctx.author = SW_NO_AUTHOR;
-    e->ctx.author.cadre = a->by;
-    e->ctx.author.act = (uint64_t)c->number << 32 | c->steps;
-    if (a->by != SW_NONE)
-        e->ctx.author.account = sw_intern_add(
-            &e->registry.texts,
-            sw_arena_printf(&e->arena, "account/%.*s",
-                            SW_STR_ARG(sw_intern_text(&e->registry.cadre_id, a->by))));
-    sw_effect_hold(e, c->subject, HELD_MOVE, sw_buf_move(&details, &e->arena));
-    e->ctx.author = sender;
+    sw_answer_hold(e, c, a->by, HELD_MOVE, sw_buf_move(&details, &e->arena));
     if (a->by != SW_NONE)
         sw_witness_request(e, index, a,
                            c->level == e->rules->n_levels &&
@@ -57,13 +77,9 @@ struct sw_held_move sw_held_move_read(struct sw_engine *e, const struct sw_held_
 
 struct sw_held_move sw_held_move_of(struct sw_engine *e, const struct sw_case *c)
 {
-    size_t n;
-    const struct sw_held_effect *held = sw_effects_of(e, c->subject, &n);
+    const struct sw_held_effect *held = sw_answer_held(e, c, HELD_MOVE);
 
-    for (size_t i = 0; i < n; i++) {
-        if (strcmp(held[i].effect, HELD_MOVE) == 0 &&
-            sw_review_find(e, held[i].item)->state == SW_REVIEW_WAITING)
-            return sw_held_move_read(e, &held[i]);
-    }
-    return (struct sw_held_move){.event = CASE_EVENTS, .by = SW_NONE};
+    if (held == NULL)
+        return (struct sw_held_move){.event = CASE_EVENTS, .by = SW_NONE};
+    return sw_held_move_read(e, held);
 }

@@ -242,6 +242,7 @@ void sw_new_alert_begin(struct sw_engine *e, uint32_t index)
     if (e->ctx.backfill || sw_is_area(c->subject) || st->waits || st->cleared)
         return;
     sw_effects_drop(e, c->subject, HELD_MOVE); /* its author did not know of this alert */
+    sw_effects_drop(e, c->subject, HELD_EXTENSION);
     due = sw_case_deadline(e, c->subject, l->start, sw_case_level(c), e->now, NULL);
     if (c->has_new_alert && sw_clock_due(c) > 0 && (due.at == 0 || c->due <= due.at))
         return;

@@ -159,18 +159,3 @@ void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act
     if (request.to != SW_NONE)
         *SW_ADD(e->cases->requests) = request;
 }
-
-void sw_witness_move(struct sw_engine *e, uint32_t index, const struct sw_act *a)
-{
-    const struct sw_case *c = &e->cases->at[index];
-    const struct sw_workflow *l = e->rules->workflow;
-    const uint8_t next = sw_case_target(e, c, &l->move[c->state][a->event]);
-    const bool is_help = a->event == ON_HELPED || a->event == ON_MEASURE || a->event == ON_GREEN;
-
-    /* A finding of need gives more time only if it answers a new alert. */
-    if (!is_serious(e, c) || next == WORKFLOW_REFUSED || l->state[next].end ||
-        !(c->has_new_alert ? is_help || a->event == ON_NEEDS_HELP : is_help && next != c->state))
-        return;
-    if (!sw_is_own_visitor(e, c, a->by))
-        sw_witness_request(e, index, a, OF_HOUSEHOLD);
-}

@@ -25,9 +25,6 @@ struct sw_str sw_township_refusal(struct sw_engine *e, uint32_t index, enum sw_c
                                   uint32_t by);
 /* Checks whether the case waits for a decision that only the township or county may take. */
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c);
-/* Notifies the family's cadre if an outsider's action would give a serious case more time. Call it
- * before the move. */
-void sw_witness_move(struct sw_engine *e, uint32_t index, const struct sw_act *a);
 /* Asks the nearest other person, at the level `least` or above, to check an action. */
 void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                         enum sw_subject_kind least);
@@ -71,12 +68,34 @@ struct sw_held_move {
     struct sw_str category;   /* in the engine's arena */
 };
 
+/* Holds an effect on the case's subject in a review item of the cadre `by`, who may have answered
+ * by text message or through a feed. */
+void sw_answer_hold(struct sw_engine *e, const struct sw_case *c, uint32_t by, const char *effect,
+                    struct sw_str details);
+/* Returns the effect of this name that waits for the case's subject, or NULL. */
+const struct sw_held_effect *sw_answer_held(const struct sw_engine *e, const struct sw_case *c,
+                                            const char *effect);
 /* Holds an action in a review item, in place of any other that waits in this case. */
 void sw_move_hold(struct sw_engine *e, uint32_t index, const struct sw_act *a);
 /* Reads a held effect. No move waits if the subject's open case is no longer as it was then. */
 struct sw_held_move sw_held_move_read(struct sw_engine *e, const struct sw_held_effect *held);
 /* Returns the move that waits in this case. */
 struct sw_held_move sw_held_move_of(struct sw_engine *e, const struct sw_case *c);
+
+/* ---- extensions.c ------------------------------------------------------------------------- */
+
+/* The name of the held effect. */
+#define HELD_EXTENSION "extension"
+
+/* Checks whether `event` from the cadre `by` confirms the help that another person has reported. */
+bool sw_extension_is_seconded(const struct sw_engine *e, const struct sw_case *c,
+                              enum sw_case_event event, uint32_t by);
+/* Takes back the time that an outsider's action has given a serious case, and asks a second person.
+ * `before` is a copy of the case from before the move. */
+void sw_extension_guard(struct sw_engine *e, uint32_t index, const struct sw_act *a,
+                        const struct sw_case *before);
+/* Gives the case the full time of its state. */
+void sw_extension_grant(struct sw_engine *e, uint32_t index);
 
 /* ---- actions.c ---------------------------------------------------------------------------- */
 

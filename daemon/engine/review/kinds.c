@@ -41,6 +41,7 @@
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT) \
     EFFECT(case_move) \
+    EFFECT(extension) \
     EFFECT(lowering) \
     EFFECT(roll) \
     EFFECT(pause) \
