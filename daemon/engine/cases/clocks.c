@@ -619,9 +619,17 @@ static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
             percent, has_owner ? "提醒责任人" : "没有责任人可提醒");
 }
 
+static bool has_other_team(const struct sw_engine *e, const struct sw_case *c, uint32_t area)
+{
+    uint32_t at = e->registry.area[area].assignment;
+
+    return sw_other_team(e, c, area, &at) != SW_NONE;
+}
+
 /* Returns the first area to try when escalating an overdue case. It lies above the area of the
- * previous escalation, and above every area whose team the case's owner leads. If there is no
- * higher area, returns the area of the previous escalation. */
+ * previous escalation, and above every area whose team the case's owner leads, except that a
+ * county officer's case goes to the other officers. If there is no higher area, returns the area of
+ * the previous escalation. */
 static uint32_t next_area(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_registry *r = &e->registry;
@@ -632,16 +640,9 @@ static uint32_t next_area(const struct sw_engine *e, const struct sw_case *c)
 
     for (uint32_t a = next; a != SW_NONE; a = r->area[a].parent) {
         if (sw_is_leader(e, c->owner, a))
-            next = r->area[a].parent;
+            next = r->area[a].parent == SW_NONE && has_other_team(e, c, a) ? a : r->area[a].parent;
     }
     return next == SW_NONE ? c->clock.escalated_to : next;
-}
-
-static bool has_other_team(const struct sw_engine *e, const struct sw_case *c, uint32_t area)
-{
-    uint32_t at = e->registry.area[area].assignment;
-
-    return sw_other_team(e, c, area, &at) != SW_NONE;
 }
 
 /* Reports an overdue case to the next higher area that has a team which the case's owner does not
