@@ -159,6 +159,24 @@ static bool resizes_deserted(const struct sw_engine *e, const struct sw_envelope
            sw_end_needs_review(e, d->entry);
 }
 
+/* Checks whether an event moves a household away from the people who follow its serious case, or
+ * out of the county, whose officers would not hear of a later one. */
+static bool moves_out_of_sight(const struct sw_engine *e, const struct sw_envelope *env,
+                               const struct sw_row_change *d)
+{
+    const struct sw_registry *r = &e->registry;
+    const struct sw_value from = d->before[SW_FACT_AREA], to = d->after[SW_FACT_AREA];
+    uint32_t county;
+
+    if (d->entry == SW_NONE || from.kind == SW_KUNKNOWN || to.kind == SW_KUNKNOWN ||
+        !records(env, d, SW_FACT_AREA) || from.i == to.i)
+        return false;
+    county = (uint32_t)from.i;
+    while (r->area[county].parent != SW_NONE)
+        county = r->area[county].parent;
+    return sw_has_serious_case(e, d->entry) || !sw_area_within(r, (uint32_t)to.i, county);
+}
+
 /* Checks whether an event ends or restores a registered household, or reverses its monitoring. */
 static bool changes_standing(const struct sw_engine *e, const struct sw_envelope *env,
                              const struct sw_row_change *d)
@@ -188,6 +206,8 @@ static struct sw_str part_of_household(struct sw_engine *e, const struct sw_enve
     add_roll_facts(e, env, d, &part);
     if (resizes_deserted(e, env, d))
         sw_buf_cstr(&part, "members_n ");
+    if (moves_out_of_sight(e, env, d))
+        sw_buf_cstr(&part, "area ");
     return sw_buf_move(&part, &e->arena);
 }
 

@@ -42,8 +42,8 @@ static const char *family(struct sw_engine *e, struct sw_str id)
         .p;
 }
 
-static void put_fact(const struct sw_envelope *env, const struct sw_row_change *d, uint32_t i,
-                     struct sw_buf *out)
+static void put_fact(struct sw_engine *e, const struct sw_envelope *env,
+                     const struct sw_row_change *d, uint32_t i, struct sw_buf *out)
 {
     const struct sw_field *f = &d->fields->fields[i];
     const struct sw_json *given = held_field(env, f->name.p);
@@ -58,9 +58,11 @@ static void put_fact(const struct sw_envelope *env, const struct sw_row_change *
                                   : given->text;
     if (sw_str_is(f->name, "monitored"))
         PUT(out, "%s", v.kind == SW_KBOOL && v.b ? "纳入监测" : "不再监测");
-    else
-        PUT(out, "%.*s改为%.*s", SW_STR_ARG(i == SW_FACT_AREA ? SW_STR("所在地") : f->label),
+    else if (i == SW_FACT_AREA && v.kind != SW_KUNKNOWN)
+        PUT(out, "迁到%.*s（%.*s）", SW_STR_ARG(sw_place_name(e, AREA_BIT | (uint32_t)v.i, true)),
             SW_STR_ARG(value));
+    else
+        PUT(out, "%.*s改为%.*s", SW_STR_ARG(f->label), SW_STR_ARG(value));
 }
 
 static void put_household(struct sw_engine *e, const struct sw_envelope *env,
@@ -75,7 +77,7 @@ static void put_household(struct sw_engine *e, const struct sw_envelope *env,
     else if (d->effect == SW_ROW_RETURNS || d->effect == SW_ROW_ADDS)
         PUT(out, "已销户的监测户恢复在册");
     for (uint32_t i = 0; i < e->rules->schema->streams[SW_FACTS].n_fields; i++)
-        put_fact(env, d, i, out);
+        put_fact(e, env, d, i, out);
 }
 
 static void put_person(struct sw_engine *e, const struct sw_envelope *env,
