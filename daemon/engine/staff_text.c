@@ -249,6 +249,26 @@ static enum sw_staff_change put_assignment(struct wording *w)
     return is_post || old->of_area ? SW_CHANGE_POST : SW_CHANGE_HOUSEHOLD;
 }
 
+/* Checks whether a cadre holds a post of the county, or stands in for somebody who does. */
+static bool works_for_county(const struct sw_engine *e, uint32_t cadre)
+{
+    const struct sw_registry *r = &e->registry;
+
+    for (uint32_t area = 0; area < sw_area_count(e); area++) {
+        uint32_t at = r->area[area].parent == SW_NONE ? r->area[area].assignment : SW_NONE;
+        uint32_t team;
+
+        while ((team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
+            if (sw_is_same_person(e, cadre, r->team[team].leader) ||
+                sw_is_same_person(e, cadre, sw_stands_in(e, r->team[team].leader)))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Describes leave. Entering it for a colleague at the county suspends a post, because no higher
+ * level would get that colleague's messages. */
 static enum sw_staff_change put_absence(struct wording *w)
 {
     struct sw_value cancelled = value_of(w, "cancelled");
@@ -263,7 +283,10 @@ static enum sw_staff_change put_absence(struct wording *w)
         return SW_CHANGE_OTHER;
     put_period(w);
     if (value_of(w, "stand_in").kind == SW_KUNKNOWN)
-        return SW_CHANGE_OTHER;
+        return works_for_county(w->e, cadre) &&
+                       !sw_is_same_person(w->e, cadre, w->e->ctx.author.cadre)
+                   ? SW_CHANGE_POST
+                   : SW_CHANGE_OTHER;
     sw_buf_printf(&w->text, "，由%.*s代办", SW_STR_ARG(person_in(w, "stand_in")));
     return SW_CHANGE_STAND_IN;
 }

@@ -86,7 +86,7 @@ const forms = {
     '请假',
     'staff/leave',
     Leave,
-    `代办人接手他的预警和权限，所以填了代办人的，${NEEDS_SECOND}`,
+    `代办人接手他的预警和权限。填了代办人的，或替县级同事请假的，${NEEDS_SECOND}`,
   ],
   handOver: [
     '转交帮扶户',
