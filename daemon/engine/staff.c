@@ -194,8 +194,8 @@ static enum sw_verdict hold(struct sw_engine *e, const struct sw_envelope *env)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* Checks whether a change has to wait for approval. `household assign` decides this itself, since
- * the answer depends on what the new cadre can already see. */
+/* Checks whether a change has to wait for approval. `household assign` sends a proposal if it does.
+ */
 static bool needs_approval(const struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_str author = sw_json_text(env->whole, SW_AUTHOR);
@@ -207,12 +207,26 @@ static bool needs_approval(const struct sw_engine *e, const struct sw_envelope *
     return author.n > 0 && !sw_is_administrator(e, author);
 }
 
+/* Checks whether an assignment that is not a proposal should have been one. It is then refused and
+ * not held, because a replay under other rules could not decide the same. */
+static bool evades_approval(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_str author = sw_json_text(env->whole, SW_AUTHOR);
+
+    return !e->ctx.replaying && author.n > 0 && sw_is_direct_assignment(env) &&
+           !sw_may_assign_alone(e, author, sw_json_word(env->data, "cadre"),
+                                sw_json_word(env->data, "household"), &e->arena);
+}
+
 enum sw_verdict sw_staff_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     const bool waits = needs_approval(e, env);
     struct sw_changed all = {.people = false};
-    enum sw_verdict verdict = waits ? hold(e, env) : change(e, env, &all);
+    enum sw_verdict verdict;
 
+    if (!waits && evades_approval(e, env))
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this assignment needs approval"));
+    verdict = waits ? hold(e, env) : change(e, env, &all);
     sw_staff_follow(e, &all);
     /* An erasure can leave a logged row with nothing to change. */
     if (e->ctx.replaying && (waits || (verdict == SW_VERDICT_DUPLICATE && sw_is_register_row(env))))

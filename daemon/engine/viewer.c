@@ -1,6 +1,8 @@
 /* viewer.c - identifies a user from today's register, and finds that user's permissions. */
 #include "engine/viewer.h"
 #include "engine/submissions/applications.h"
+#include <shouwang/engine/review.h>
+#include <shouwang/engine/staff.h>
 
 /* Returns whether the web user `v` is this cadre or stands in for that cadre today. The first such
  * match sets v->id. This matters for a shared office phone, which stays registered to cadres who
@@ -169,6 +171,27 @@ unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_vi
                                    struct sw_str subject)
 {
     return sw_viewer_permissions_in(e, v, area_of_subject(e, subject));
+}
+
+bool sw_may_assign_alone(const struct sw_engine *e, struct sw_str author, struct sw_str cadre,
+                         struct sw_str household, struct sw_arena *arena)
+{
+    const uint32_t h = sw_registry_household(&e->registry, household);
+    struct sw_viewer v;
+
+    if (sw_is_administrator(e, author))
+        return true;
+    if (!sw_str_drop_front(&author, "account/") ||
+        sw_intern_find(&e->registry.cadre_id, author) == SW_NONE || h == SW_NONE ||
+        !sw_viewer_find(e, cadre, e->now, arena, &v))
+        return false;
+    for (size_t i = 0; i < v.n_places; i++) {
+        if ((v.place[i].permissions & SW_PERMISSION_WORKBENCH) != 0 &&
+            sw_subject_kind(e, AREA_BIT | v.place[i].area) == OF_VILLAGE)
+            return true;
+    }
+    return (sw_viewer_permissions_in(e, &v, sw_place_of(e, h)) & SW_PERMISSION_WORKBENCH) != 0 ||
+           has_households(e, &v);
 }
 
 uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,

@@ -112,21 +112,9 @@ static struct sw_str assignment_id(struct sw_call *call, struct sw_str household
     return sw_call_sign(call, "assignment %.*s", SW_STR_ARG(household));
 }
 
-/* Checks whether the cadre already looks after households, or may already open this one. Any other
- * cadre would gain permissions by the assignment, and may be a phone that the caller has added. */
-static bool is_established(struct sw_call *call, struct sw_str cadre, struct sw_str household)
-{
-    const struct sw_engine *e = sw_call_engine(call);
-    struct sw_viewer v;
-
-    return sw_viewer_find(e, cadre, sw_call_viewer(call)->now, &call->arena, &v) &&
-           (sw_viewer_access(e, &v, household) == SW_ACCESS_STAFF ||
-            sw_viewer_household_count(e, &v, SW_HOUSEHOLDS_OWN) > 0);
-}
-
 /* Handles `household assign`: assigns a household to another cadre by changing its current
- * assignment, so the previous cadre loses it. Unless that cadre is established, the change is only
- * proposed. */
+ * assignment, so the previous cadre loses it. Unless the caller may do that alone, the change is
+ * only proposed. */
 enum sw_status sw_household_assign(struct sw_call *call)
 {
     struct sw_str cadre = sw_arg(call, "cadre");
@@ -153,7 +141,8 @@ enum sw_status sw_household_assign(struct sw_call *call)
         sw_arena_printf(&call->arena, "assignment/%s", assignment_id(call, row.household, until).p);
     data =
         SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)});
-    if (!sw_call_acts_alone(call) && !is_established(call, cadre, row.household)) {
+    if (!sw_may_assign_alone(sw_call_engine(call), sw_call_author(call), cadre, row.household,
+                             &call->arena)) {
         sw_call_propose(call, "registry.assignment", id, data);
         sw_call_then(call, sw_call_conclude_proposal);
         return SW_STATUS_OK;

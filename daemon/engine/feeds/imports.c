@@ -14,6 +14,8 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/engine/imports.h>
+#include <shouwang/engine/review.h>
+#include <shouwang/model/staff.h>
 
 enum { IMPORTS_MAX = 4096, UNDONE_PER_INPUT = 500 /* rows of a retracted file */ };
 
@@ -370,9 +372,11 @@ enum sw_import_standing sw_import_standing(const struct sw_engine *e, uint64_t i
 
 /* Refuses the retraction of the file with the index `i`, which may be SW_NONE, if it is not
  * possible. Returns SW_VERDICT_ACCEPTED otherwise. */
-static enum sw_verdict check_retraction(struct sw_engine *e, uint32_t i)
+static enum sw_verdict check_retraction(struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_imports *m = &e->feeds->imports;
+    const struct sw_str author = sw_json_text(env->whole, SW_AUTHOR);
+    uint32_t i = find(m, subject_id(env));
     char later[SW_MATCH_SIZE];
 
     if (i == SW_NONE)
@@ -383,6 +387,10 @@ static enum sw_verdict check_retraction(struct sw_engine *e, uint32_t i)
             IMPORT_DAYS);
     if (m->file.at[i].retracted != 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this file is retracted already"));
+    if ((m->file.at[i].entities & SW_STAFF_ENTITIES) != 0 && author.n > 0 &&
+        !sw_is_administrator(e, author))
+        return sw_refuse(e, SW_REFUSED_CONFLICT,
+                         _("only the operator can retract a list of staff"));
     i = sw_register_import_obstacle(e, i);
     if (i == SW_NONE)
         return SW_VERDICT_ACCEPTED;
@@ -406,7 +414,7 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     e->ctx.why = sw_command_read_author(env, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (!e->ctx.replaying && check_retraction(e, i) != SW_VERDICT_ACCEPTED)
+    if (!e->ctx.replaying && check_retraction(e, env) != SW_VERDICT_ACCEPTED)
         return SW_VERDICT_REJECTED;
     file = i == SW_NONE ? NULL : &m->file.at[i];
     sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
@@ -437,7 +445,7 @@ bool sw_file_retracted_after(const struct sw_engine *e, const struct sw_envelope
 
 bool sw_retraction_is_possible(struct sw_engine *e, const struct sw_envelope *env)
 {
-    const enum sw_verdict verdict = check_retraction(e, find(&e->feeds->imports, subject_id(env)));
+    const enum sw_verdict verdict = check_retraction(e, env);
 
     e->ctx.why = SW_ACCEPTED;
     return verdict == SW_VERDICT_ACCEPTED;

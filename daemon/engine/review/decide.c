@@ -7,7 +7,6 @@
 #include "engine/review/review.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/engine/setup.h>
 
 enum { ENDED_KEPT_DAYS = 31, ANSWER_CHARACTERS = 200 };
 
@@ -41,12 +40,6 @@ static bool has_permission(const struct sw_engine *e, const struct sw_review_ite
         }
     }
     return false;
-}
-
-bool sw_is_administrator(const struct sw_engine *e, struct sw_str author)
-{
-    return sw_str_is(author, SW_OPERATOR) ||
-           (e->ctx.setup && sw_str_is(author, "account/" SW_FIRST_ADMINISTRATOR));
 }
 
 static bool is_administrator(const struct sw_engine *e, struct sw_account account)

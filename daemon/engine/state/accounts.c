@@ -55,6 +55,12 @@ struct sw_str sw_account_label(const struct sw_engine *e, struct sw_str account,
     return account;
 }
 
+bool sw_is_administrator(const struct sw_engine *e, struct sw_str author)
+{
+    return sw_str_is(author, SW_OPERATOR) ||
+           (e->ctx.setup && sw_str_is(author, "account/" SW_FIRST_ADMINISTRATOR));
+}
+
 struct sw_str sw_hashed_subject(const struct sw_engine *e, struct sw_str kind, struct sw_str id,
                                 struct sw_arena *arena)
 {

@@ -14,19 +14,24 @@
 /* the attribute whose text the events of one form share, so that they join one proposal */
 #define SW_PROPOSAL_KEY "proposal"
 
-/* What a row changes. All kinds but the last grant access. */
+/* What a row changes. All kinds but the last need a second person. */
 enum sw_staff_change {
     SW_CHANGE_PHONE,     /* replaces a cadre's phone number */
-    SW_CHANGE_POST,      /* gives, changes or ends a post in an area */
+    SW_CHANGE_POST,      /* gives, changes, suspends or ends a post in an area */
     SW_CHANGE_AREA,      /* merges or moves an area, whose households come under other posts */
     SW_CHANGE_STAND_IN,  /* names a stand-in, who inherits the absent cadre's permissions */
     SW_CHANGE_HOUSEHOLD, /* makes a cadre responsible for a household */
-    SW_CHANGE_OTHER,     /* a name, a person or team without duties, or leave without a stand-in */
+    SW_CHANGE_OTHER,     /* a name, a person or team without duties, or any other leave */
     SW_STAFF_CHANGES
 };
 
 /* Returns the key of the item that holds this author's events whose SW_PROPOSAL_KEY is `form`. */
 uint64_t sw_staff_review_key(const struct sw_engine *e, struct sw_str author, struct sw_str form);
+/* Checks whether an SW_AUTHOR may assign a household to a cadre without approval. The author must
+ * be a person, and the cadre must already look after households or be able to open this one. Any
+ * other cadre would gain permissions, and may be a phone that the author has added. */
+bool sw_may_assign_alone(const struct sw_engine *e, struct sw_str author, struct sw_str cadre,
+                         struct sw_str household, struct sw_arena *arena);
 
 /* Returns the label of the i-th role of people.yaml that the area's teams can have, the default
  * role first, or an empty text after the last. */
