@@ -56,9 +56,10 @@ async function importAndRetract(name, lines) {
 
 // The retraction is over when a later command has been taken, and the households have been evaluated.
 async function retract(name, id) {
-  const fresh = await county.login('county');
+  const fresh = await county.login('county'), deputy = await county.login('deputy');
   await measure(`${name}: retracting`, async () => {
-    await call('event/retract', { import: id, reason: '测试' }, fresh);
+    const { review } = await call('event/retract', { import: id, reason: '测试' }, fresh);
+    if (review) await call('review/approve', { review }, deputy);
     await county.publish(['feed.heartbeat', 'feed/医保局', {}]);
     await until('quiet', isQuiet);
   });
