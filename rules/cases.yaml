@@ -8,6 +8,7 @@ start: open
 # procedure 属于纳入（entry）还是风险消除（exit）的程序  hint 网页上告诉办理的人做什么
 # records 这一步只记一件事实，不算审批。程序里其余各步（公示除外）都是审批，一个人只能同意其中一步
 # lasts 公示几天：按自然日，张贴当天不算，期满自动到下一步，谁也不能提前  requires 进入这一步、在这一步同意，都要满足的条件（见 moves 上面）
+# replaces 改了名或取消了的状态，它们的个案到这里接着办
 states:
   asking: {label: 先问, waits: true, votes: true, deadline: {days: 3}, reply: "回1扛不住,3扛得住,0说不准"}
   open: {label: 待核实, role: cadre, waits: true, deadline: alert}

@@ -490,10 +490,52 @@ static void put_storms(const struct comparison *c)
     }
 }
 
+/* Returns the i-th open case as it is under the new rules if their workflow moves it, or NULL. */
+static const struct sw_case *moved_case(const struct comparison *c, uint32_t i)
+{
+    const struct sw_case *was = sw_case_at(c->from, sw_open_index(c->from, i));
+    const uint32_t then = sw_open_case(c->to, was->subject);
+
+    return then != SW_NONE && sw_workflow_moves_cases(c->to->rules->workflow,
+                                                      &c->from->rules->workflow->state[was->state])
+               ? sw_case_at(c->to, then)
+               : NULL;
+}
+
+#define MOVED_CASE(FIELD, FIELD_IF)                                                                \
+    FIELD("case", INTEGER, then->number, "编号", "CASE")                                           \
+    FIELD_IF(!sw_is_area(then->subject), "household", HOUSEHOLD, then->subject, "户编号",          \
+             "HOUSEHOLD")                                                                          \
+    FIELD("old_state_label", TEXT, was->label, "现在", "NOW")                                      \
+    FIELD_IF(has_state, "state", CASE_STATE, now->state[then->state].name, "改后", "THEN",         \
+             "Without it, the rules are refused.")                                                 \
+    FIELD_IF(has_state &&sw_clock_due(then) != 0, "due", INSTANT, then->due, "办理时限", "DUE")
+
+static const struct sw_result_type moved_case_type = {"MovedCase", SW_FIELDS(MOVED_CASE)};
+
+static void put_moved_cases(const struct comparison *c, uint32_t most)
+{
+    const struct sw_workflow *now = c->to->rules->workflow;
+
+    for (uint32_t i = 0; i < sw_open_count(c->from) && most > 0; i++) {
+        const uint8_t state = sw_case_at(c->from, sw_open_index(c->from, i))->state;
+        const struct sw_workflow_state *was = &c->from->rules->workflow->state[state];
+        const bool has_state = sw_workflow_successor(now, was) != WORKFLOW_REFUSED;
+        const struct sw_case *then = moved_case(c, i);
+
+        if (then == NULL)
+            continue;
+        SW_PUT_OBJECT(c->out, MOVED_CASE);
+        most--;
+    }
+}
+
 #define CASE_EFFECT(FIELD, FIELD_IF)                                                               \
     FIELD("opened_count", INTEGER, opened, NULL)                                                   \
     FIELD("closed_count", INTEGER, opened > open ? opened - open : 0, NULL)                        \
-    FIELD("reopened_count", INTEGER, open > opened ? open - opened : 0, NULL)
+    FIELD("reopened_count", INTEGER, open > opened ? open - opened : 0, NULL)                      \
+    FIELD("moved_count", INTEGER, moved,                                                           \
+          .description = "Open cases that get another state or step.")
 
 static const struct sw_result_type cases_type = {"CaseEffect", SW_FIELDS(CASE_EFFECT)};
 
@@ -501,7 +543,10 @@ static void put_cases(const struct comparison *c)
 {
     int64_t opened = (int64_t)sw_case_count(c->to) - sw_case_count(c->from);
     int64_t open = (int64_t)sw_open_count(c->to) - sw_open_count(c->from);
+    int64_t moved = 0;
 
+    for (uint32_t i = 0; i < sw_open_count(c->from); i++)
+        moved += moved_case(c, i) != NULL;
     SW_PUT_FIELDS(c->out, CASE_EFFECT);
 }
 
@@ -539,6 +584,8 @@ static void put_tasks(const struct sw_result *out, const struct sw_preview_runs 
     FIELD("new_storms", LIST(OBJECT(storm_type)), put_storms(c), NULL)                             \
     FIELD("affected", LIST(OBJECT(affected_type)), put_list(c, runs->asked->listed), "有变化的",   \
           "AFFECTED", "Those that rise come first.")                                               \
+    FIELD("moved_cases", LIST(OBJECT(moved_case_type)), put_moved_cases(c, runs->asked->listed),   \
+          "流程调整涉及的个案", "CASES THAT THE WORKFLOW MOVES")                                   \
     FIELD("closing", OBJECT(sw_preview_ending_type), sw_preview_put_ending(c->old, c->to), NULL)
 
 const struct sw_result_type sw_preview_type = {"RulesEffect", SW_FIELDS(EFFECT)};

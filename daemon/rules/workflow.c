@@ -100,6 +100,53 @@ uint32_t sw_workflow_measure(const struct sw_workflow *l, struct sw_str name_or_
     return SW_NONE;
 }
 
+/* ---- from one workflow to the next -------------------------------------------------------- */
+
+static bool replaces(const struct sw_workflow_state *s, struct sw_str name)
+{
+    const struct sw_yaml *y = s->replaces;
+
+    while (y != NULL && !sw_str_eq(y->text, name))
+        y = y->next;
+    return y != NULL;
+}
+
+/* Checks that the move would not close or clear a case, or begin a vote or procedure for it. */
+static bool may_follow(const struct sw_workflow_state *was, const struct sw_workflow_state *now)
+{
+    if (was->end || now->end)
+        return was->end && now->end;
+    return now->cleared == was->cleared && (was->votes || !now->votes) &&
+           (now->procedure == was->procedure || now->procedure == PROCEDURE_NONE);
+}
+
+uint8_t sw_workflow_successor(const struct sw_workflow *l, const struct sw_workflow_state *was)
+{
+    uint8_t s = sw_workflow_state(l, was->name);
+
+    for (uint8_t i = 0; s == WORKFLOW_REFUSED && i < l->n_states; i++) {
+        if (replaces(&l->state[i], was->name))
+            s = i;
+    }
+    for (const struct sw_yaml *y = was->replaces; s == WORKFLOW_REFUSED && y != NULL; y = y->next)
+        s = sw_workflow_state(l, y->text);
+    return s != WORKFLOW_REFUSED && may_follow(was, &l->state[s]) ? s : WORKFLOW_REFUSED;
+}
+
+bool sw_workflow_is_same_step(const struct sw_workflow_state *a, const struct sw_workflow_state *b)
+{
+    return a->role == b->role && a->procedure == b->procedure && a->waits == b->waits &&
+           a->votes == b->votes && (a->lasts > 0) == (b->lasts > 0);
+}
+
+bool sw_workflow_moves_cases(const struct sw_workflow *l, const struct sw_workflow_state *was)
+{
+    const uint8_t s = sw_workflow_successor(l, was);
+
+    return !was->end && (s == WORKFLOW_REFUSED || !sw_str_eq(l->state[s].name, was->name) ||
+                         !sw_workflow_is_same_step(was, &l->state[s]));
+}
+
 /* ---- states ------------------------------------------------------------------------------- */
 
 static void load_times(struct sw_ruleset *rs, const struct sw_yaml *map,
@@ -137,6 +184,26 @@ static uint8_t required_by(const struct sw_yaml *map)
     return set;
 }
 
+/* Reads `replaces` of the state `s`, which is the last one loaded from the map `states`. */
+static void load_replaced(const struct sw_workflow *l, struct sw_workflow_state *s,
+                          const struct sw_yaml *list, const struct sw_yaml *states,
+                          struct sw_diag *diag)
+{
+    s->replaces = list == NULL ? NULL : list->first;
+    for (const struct sw_yaml *y = s->replaces; y != NULL; y = y->next) {
+        bool is_taken = false;
+
+        for (const struct sw_yaml *other = states->first; other != NULL; other = other->next)
+            is_taken |= sw_str_eq(other->key, y->text);
+        for (const struct sw_workflow_state *earlier = l->state; earlier < s; earlier++)
+            is_taken |= replaces(earlier, y->text);
+        if (is_taken)
+            sw_diag_add(diag, SW_ERROR, y->at,
+                        _("replaces: the state %.*s still exists, or another one replaces it"),
+                        SW_STR_ARG(y->text));
+    }
+}
+
 static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
@@ -153,6 +220,7 @@ static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct
         *s = (struct sw_workflow_state){.name = y->key, .required = required_by(y)};
         rs->workflow->n_states++;
         sw_keys_read(&sw_workflow_state_keys, y, s, diag);
+        load_replaced(rs->workflow, s, sw_yaml_get(y, "replaces"), map, diag);
         if (deadline != NULL && deadline->kind == SW_YMAP)
             load_times(rs, deadline, s, diag);
     }

@@ -177,6 +177,8 @@ struct sw_workflow_state {
      * `reply` from messages.yaml is used */
     struct sw_str reply;
     struct sw_str hint; /* what the pages ask the user to do; if empty, a general text is used */
+    /* the first name under `replaces`, a former state whose open cases move here; or NULL */
+    const struct sw_yaml *replaces;
     /* for a public notice, the full calendar days after which it ends by itself; otherwise 0 */
     int32_t lasts;
     uint8_t procedure; /* an enum sw_procedure */
@@ -328,6 +330,15 @@ enum sw_move_effect sw_workflow_effect(const struct sw_workflow *l, uint8_t stat
 void sw_load_workflow(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Returns the index of the named state, or WORKFLOW_REFUSED if it does not exist. */
 uint8_t sw_workflow_state(const struct sw_workflow *l, struct sw_str name);
+/* Returns the state of `l` for a case that is in the state `was` of another workflow, or
+ * WORKFLOW_REFUSED if there is none. That is the state of the same name, or else the one that
+ * replaces it. A rollback reads `replaces` the other way round. */
+uint8_t sw_workflow_successor(const struct sw_workflow *l, const struct sw_workflow_state *was);
+/* Checks whether two states ask the same work of the same role, so that a case can keep its owner
+ * and deadline. */
+bool sw_workflow_is_same_step(const struct sw_workflow_state *a, const struct sw_workflow_state *b);
+/* Checks whether `l` gives the open cases in the state `was` another state or another step. */
+bool sw_workflow_moves_cases(const struct sw_workflow *l, const struct sw_workflow_state *was);
 /* Returns the index of the named outcome, or WORKFLOW_OUTCOMES if it does not exist. */
 uint8_t sw_workflow_outcome(const struct sw_workflow *l, struct sw_str name);
 /* Returns the enum sw_case_event with this name, or CASE_EVENTS if there is none. */

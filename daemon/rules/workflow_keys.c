@@ -95,6 +95,8 @@ static const struct sw_key state_keys[] = {
      SW_INTO(sw_workflow_state, lasts)},
     {"requires", N_("the conditions for moving a case to this state, and for agreeing in it"),
      SW_LIST(SW_WORD(sw_workflow_conditions))},
+    {"replaces", N_("the renamed or removed states whose open cases move to this one"),
+     SW_LIST(SW_TEXT)},
     {"waits", N_("true: the alert has been neither confirmed nor denied yet"), SW_BOOL,
      SW_INTO(sw_workflow_state, waits)},
     {"votes",

@@ -240,6 +240,7 @@ static void activate(struct sw_activator *a, bool waits)
     TOTAL("closed_case_count", "case_effect", "closed_count", N_("cases closed"))                  \
     TOTAL("closed_serious_count", "closing", "count", N_("of these orange or red"))                \
     TOTAL("reopened_case_count", "case_effect", "reopened_count", N_("cases open again"))          \
+    TOTAL("moved_case_count", "case_effect", "moved_count", N_("cases moved by the workflow"))     \
     TOTAL("opened_task_count", "task_effect", "opened_count", N_("tasks"))                         \
     TOTAL("closed_task_count", "task_effect", "closed_count", N_("tasks closed"))                  \
     TOTAL("message_count", "message_effect", "more_count", N_("messages"))                         \
@@ -462,7 +463,9 @@ static void decide(struct sw_activator *a)
         a->why.preview = totals_of(a, preview);
     else
         preview = NULL;
-    if (a->current.after != 0)
+    if (!sw_engine_check_workflow(sw_service_engine(a->conf.service), a->rs, &a->text))
+        end(a, false); /* a case has moved on during the preview */
+    else if (a->current.after != 0)
         decide_tuned(a, preview);
     else
         decide_files(a, preview);
@@ -567,7 +570,7 @@ static void load_folder(struct sw_activator *a)
                       (long long)PREVIEW_SECONDS * SW_SECOND);
     sw_buf_clear(&a->held);
     a->rs = load(a);
-    if (a->rs == NULL) {
+    if (a->rs == NULL || !sw_engine_check_workflow(e, a->rs, &a->text)) {
         end(a, false);
         return;
     }

@@ -806,7 +806,8 @@ static struct sw_str amended(struct play *p, struct sw_arena *arena, struct sw_s
                            SW_STR_ARG(rest));
 }
 
-/* amend FILE "old" "new" [all]: replaces a passage of the active rules and activates the result. */
+/* amend FILE "old" "new" [all ["old" "new"]]: replaces passages of the active rules and activates
+ * the result. */
 static void do_amend(struct play *p, struct sw_str *word, size_t n)
 {
     const struct sw_bundle *active = sw_ruleset_bundle(p->ruleset);
@@ -823,6 +824,8 @@ static void do_amend(struct play *p, struct sw_str *word, size_t n)
 
         if (sw_str_eq(f.name, word[1])) {
             f.text = amended(p, &arena, f.text, word[2], with_lines(&arena, word[3]), all);
+            if (n > 6)
+                f.text = amended(p, &arena, f.text, word[5], with_lines(&arena, word[6]), false);
             found = true;
         }
         sw_jw_key_str(&w, f.name);

@@ -892,6 +892,17 @@ static void switch_rule_off(struct generator *g)
              rule[1]);
 }
 
+/* Renames a state, whose cases must go on as they were. A rollback may undo it. */
+static void rename_state(struct generator *g)
+{
+    static const char *const states[] = {"disputed", "asking"};
+    const char *name = PICK(g, states);
+
+    if (sw_workflow_state(g->play->ruleset->workflow, sw_str(name)) != WORKFLOW_REFUSED)
+        emit(g, "amend cases.yaml %s %s2 all \"  %s2: {\" \"  %s2: {replaces: [%s], \"\n", name,
+             name, name, name, name);
+}
+
 static void change_wording(struct generator *g)
 {
     static const char *const changes[] = {
@@ -1176,6 +1187,7 @@ static const struct {
     {decide_storm, 6},
     {silence, 2},
     {tune, 3},
+    {rename_state, 1},
     {switch_rule_off, 1},
     {roll_back, 2},
     {suffer_outage, 2},

@@ -86,6 +86,9 @@ static void print_work(FILE *out, const struct sw_json *root)
     if (sw_json_int(cases, "reopened_count") != 0)
         fprintf(out, "%s: %.*s\n", _("cases open again"),
                 SW_STR_ARG(sw_json_word(cases, "reopened_count")));
+    if (sw_json_int(cases, "moved_count") != 0)
+        fprintf(out, "%s: %.*s\n", _("cases moved by the workflow"),
+                SW_STR_ARG(sw_json_word(cases, "moved_count")));
     if (sw_json_int(tasks, "opened_count") != 0 || sw_json_int(tasks, "closed_count") != 0)
         fprintf(out, _("tasks: %.*s opened, %.*s closed\n"),
                 SW_STR_ARG(sw_json_word(tasks, "opened_count")),
@@ -176,19 +179,13 @@ static void print_ending(FILE *out, const struct sw_json *root)
 static bool has_effect(const struct sw_json *root)
 {
     static const char *const counts[][2] = {
-        {"household_effect", "changed_count"},
-        {"area_effect", "changed_count"},
-        {"message_effect", "more_count"},
-        {"message_effect", "fewer_count"},
-        {"message_effect", "deferred_count"},
-        {"message_effect", "held_count"},
-        {"message_effect", "silenced_count"},
-        {"case_effect", "opened_count"},
-        {"case_effect", "closed_count"},
-        {"case_effect", "reopened_count"},
-        {"task_effect", "opened_count"},
-        {"task_effect", "closed_count"},
-        {"closing", "count"},
+        {"household_effect", "changed_count"}, {"area_effect", "changed_count"},
+        {"message_effect", "more_count"},      {"message_effect", "fewer_count"},
+        {"message_effect", "deferred_count"},  {"message_effect", "held_count"},
+        {"message_effect", "silenced_count"},  {"case_effect", "opened_count"},
+        {"case_effect", "closed_count"},       {"case_effect", "reopened_count"},
+        {"case_effect", "moved_count"},        {"task_effect", "opened_count"},
+        {"task_effect", "closed_count"},       {"closing", "count"},
     };
     bool any = false;
 
@@ -374,6 +371,18 @@ static void run_tests(struct sw_call *call, struct sw_ruleset *rules, const char
     sw_buf_free(&text);
 }
 
+/* Fails the call if the daemon would refuse the rules because an open case has no state in them. */
+static void check_workflow(struct sw_call *call, const struct sw_ruleset *rules)
+{
+    struct sw_buf why = {0};
+
+    if (!sw_engine_check_workflow(sw_call_engine(call), rules, &why)) {
+        sw_call_fail(call, SW_STATUS_INVALID, "%.*s", SW_STR_ARG(sw_str_trim(sw_buf_view(&why))));
+        call->exit_code = EXIT_FAILURE;
+    }
+    sw_buf_free(&why);
+}
+
 enum sw_status sw_rules_preview_locally(struct sw_call *call)
 {
     const char *typed = sw_arg(call, "rules").p;
@@ -399,6 +408,8 @@ enum sw_status sw_rules_preview_locally(struct sw_call *call)
                          _("--date: expected a day like 2026-08-01, within a year from today"));
     else
         status = preview(call, &settings, title);
+    if (status == SW_STATUS_OK)
+        check_workflow(call, settings.rules);
     /* Run the tests only for a rule folder. The rules of an earlier activation passed theirs at
      * that time. */
     if (status == SW_STATUS_OK && !sw_is_activation_number(typed, &number))

@@ -394,16 +394,18 @@ void sw_case_close(struct sw_engine *e, uint32_t index);
 void sw_case_reopen(struct sw_engine *e, uint32_t index);
 /* Adds a case to the list of open cases, and makes it its subject's open case. */
 void sw_case_list(struct sw_engine *e, uint32_t index);
-/* Adapts every case to a new ruleset: its levels, workflow state and outcome, which are indexes
- * into the previous ruleset `old`, are looked up again by name. An open case whose state no longer
- * exists starts again like a new alert. */
-void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old);
 /* Appends a step by the engine to the case's record. The text is formatted as by printf(). */
 void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char *format, ...)
     SW_PRINTF(4, 5);
 /* Appends a step to the case's record. `actor` and `text` are copied. */
 void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
                 struct sw_str text);
+
+/* ---- new_rules.c -------------------------------------------------------------------------- */
+
+/* Adapts every case to a new ruleset: its levels, workflow state and outcome, which are indexes
+ * into the previous ruleset `old`, are looked up again by name. */
+void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old);
 
 /* ---- actions.c ---------------------------------------------------------------------------- */
 

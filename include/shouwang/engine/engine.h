@@ -147,6 +147,10 @@ struct sw_directory *sw_engine_directory(const struct sw_engine *e);
  * none while the register is empty. */
 void sw_engine_check_areas(const struct sw_engine *e, const struct sw_ruleset *rules,
                            struct sw_diag *diag);
+/* Checks whether the workflow of `rules` has a state for every open case. If not, appends lines to
+ * `why` that say what to change. */
+bool sw_engine_check_workflow(const struct sw_engine *e, const struct sw_ruleset *rules,
+                              struct sw_buf *why);
 /* Checks whether backfill is in progress. During backfill a county's past events are loaded: cases
  * open and move as they would have at the time, but no message is sent. */
 bool sw_engine_in_backfill(const struct sw_engine *e);

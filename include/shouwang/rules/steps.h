@@ -63,7 +63,7 @@ enum sw_step_response {
     STEP(CAME_BACK, "came_back", "解除后又有预警", "came back", RESPONSE_NONE)                     \
     STEP(LATE, "late", "迟到的事件", "late event", RESPONSE_NONE)                                  \
     STEP(CLOSED, "closed", "办结", "closed", RESPONSE_NONE)                                        \
-    STEP(STATE_GONE, "state_gone", "状态取消", "state no longer there", RESPONSE_NONE)             \
+    STEP(WORKFLOW, "workflow", "流程调整", "workflow changed", RESPONSE_NONE)                      \
     STEP(MOVED, "moved", "随户转移", "moved", RESPONSE_NONE)                                       \
     STEP(MEMBER_GONE, "member_gone", "成员转走", "a member moved away", RESPONSE_NONE)             \
     STEP(HOUSEHOLD_ENDED, "household_ended", "户已不在名册", "household ended", RESPONSE_NONE)     \
