@@ -325,7 +325,9 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c)
 
     if (sw_change_given(c, field_into(c)))
         return merge(c, h);
-    if (h != SW_NONE && r->household[h].standing.ended == SW_END_RETRACTED && c->is_row &&
+    /* The retraction took the household's facts away, so it cannot return without an area. */
+    if (h != SW_NONE && r->household[h].standing.ended == SW_END_RETRACTED &&
+        (c->is_row || (ended_of(c).kind == SW_KBOOL && !ended_of(c).b)) &&
         sw_json_text(c->in->data, "area").n == 0)
         return sw_change_missing(c, "area");
     if (h == SW_NONE && !sw_change_given(c, SW_FACT_AREA))
