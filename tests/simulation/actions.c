@@ -696,7 +696,7 @@ static void change_roll(struct generator *g)
 {
     const unsigned h = any_household(g);
 
-    emit(g, "as account/X1 household H%u %s\n", h,
+    emit(g, "as account/X1 event registry.household H%u %s\n", h,
          one_in(g, 4) ? "ended=true" : "monitored=true kind=edge car=false");
     if (!one_in(g, 3))
         emit(g, "review %s effect by=X2 reason=已核对\n", one_in(g, 3) ? "decline" : "approve");
