@@ -466,6 +466,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     const char *quiet = is_new ? NULL : why_quiet(e, &e->cases->at[index], f, is_known);
     bool asks = sw_case_is_asking(e, &e->cases->at[index]) || (news == NEW_QUESTION && !is_new);
     enum sw_step step = is_new ? STEP_RAISED : risen ? STEP_RISEN : STEP_CAUSE;
+    /* The last that people heard was that the earlier case had ended, so no alert is a repeat. */
+    bool comes_back = is_first && e->cases->at[index].earlier != SW_NONE;
     uint32_t rule = SW_NONE;
     bool again;
 
@@ -485,18 +487,18 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         record_rise(e, index);
     sw_step_by(e, index, step, SW_STR("engine"),
                describe_term(e, rule, describe_with_versions(e, subject)));
-    if (is_first && e->cases->at[index].earlier != SW_NONE)
+    if (comes_back)
         link_earlier(e, index);
     if (asks) {
         sw_case_mark_notified(e, index, false);
     } else if (quiet != NULL) {
         sw_step(e, index, STEP_NOT_SENT, "%s", quiet);
         sw_case_mark_notified(e, index, false);
-    } else if (loud || f->new_cause || again) {
+    } else if (loud || f->new_cause || again || comes_back) {
         if (has_serious_news(e, subject, risen) &&
             sw_case_times_new_alerts(e, &e->cases->at[index]))
             sw_new_alert_begin(e, index);
-        if (is_new && !is_first)
+        if ((is_new && !is_first) || (comes_back && !loud && !f->new_cause))
             renew_causes(e, subject);
         sw_case_request_notice(e, index,
                                is_new || again     ? NOTICE_ALERT
