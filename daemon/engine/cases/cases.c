@@ -452,6 +452,8 @@ static void renew_causes(struct sw_engine *e, uint32_t subject)
     }
 }
 
+/* Opens or updates the case for a new alert, which cancels any earlier answer that the household
+ * can cope. A case that comes back is never a repeat: people last heard that it had ended. */
 static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -466,12 +468,10 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     const char *quiet = is_new ? NULL : why_quiet(e, &e->cases->at[index], f, is_known);
     bool asks = sw_case_is_asking(e, &e->cases->at[index]) || (news == NEW_QUESTION && !is_new);
     enum sw_step step = is_new ? STEP_RAISED : risen ? STEP_RISEN : STEP_CAUSE;
-    /* The last that people heard was that the earlier case had ended, so no alert is a repeat. */
     bool comes_back = is_first && e->cases->at[index].earlier != SW_NONE;
     uint32_t rule = SW_NONE;
     bool again;
 
-    /* A new alert cancels any earlier answer that the household can cope. */
     st->coping_since = SW_DAY_NEVER;
     st->spent = 0;
     sw_case_edit(e, index)->level = st->level;
