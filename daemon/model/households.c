@@ -325,7 +325,8 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c)
 
     if (sw_change_given(c, field_into(c)))
         return merge(c, h);
-    /* The retraction took the household's facts away, so it cannot return without an area. */
+    /* Retracting the import that registered a household removes its area. An event that restores
+     * the household must therefore give one. */
     if (h != SW_NONE && r->household[h].standing.ended == SW_END_RETRACTED &&
         (c->is_row || (ended_of(c).kind == SW_KBOOL && !ended_of(c).b)) &&
         sw_json_text(c->in->data, "area").n == 0)

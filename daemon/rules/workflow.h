@@ -337,7 +337,8 @@ uint8_t sw_workflow_successor(const struct sw_workflow *l, const struct sw_workf
 /* Checks whether two states ask the same work of the same role, so that a case can keep its owner
  * and deadline. */
 bool sw_workflow_is_same_step(const struct sw_workflow_state *a, const struct sw_workflow_state *b);
-/* Checks whether `l` gives the open cases in the state `was` another state or another step. */
+/* Checks whether the new workflow `l` renames or removes the old workflow's state `was`, or changes
+ * it so that sw_workflow_is_same_step() is false. Returns false for the final state. */
 bool sw_workflow_moves_cases(const struct sw_workflow *l, const struct sw_workflow_state *was);
 /* Returns the index of the named outcome, or WORKFLOW_OUTCOMES if it does not exist. */
 uint8_t sw_workflow_outcome(const struct sw_workflow *l, struct sw_str name);

@@ -54,7 +54,8 @@ void sw_extension_guard(struct sw_engine *e, uint32_t index, const struct sw_act
     is_held = claims_help(e, a, before, c) && has_gained_time(e, before, c);
     if (is_held)
         sw_clock_restore(e, index, before);
-    /* A further measure gains no time either, but is too common to trouble anybody with. */
+    /* An answer that leaves the case as it is, such as one more measure of help, is routine. It
+     * needs no review item or message. */
     if (!has_moved && !ends_alert)
         return;
     if (is_held)

@@ -88,7 +88,8 @@ static void carry_case(struct sw_engine *e, const struct sw_workflow *old, uint3
     if (outcome == WORKFLOW_OUTCOMES)
         sw_case_edit(e, index);
     c->outcome = outcome == WORKFLOW_OUTCOMES ? 0 : outcome;
-    /* A case can reach a state without a successor between the check and the activation. */
+    /* Restart a case for which the new workflow has no state. sw_engine_check_workflow() refuses
+     * such rules, but the case may have changed its state after that check. */
     c->state = next == WORKFLOW_REFUSED ? now->start : next;
     if (!sw_workflow_moves_cases(now, was))
         return;

@@ -370,7 +370,7 @@ enum sw_import_standing sw_import_standing(const struct sw_engine *e, uint64_t i
                                                          : SW_IMPORT_RETRACTED;
 }
 
-/* Refuses the retraction of the file with the index `i`, which may be SW_NONE, if it is not
+/* Refuses the retraction of the file that the event's subject names, if it is not
  * possible. Returns SW_VERDICT_ACCEPTED otherwise. */
 static enum sw_verdict check_retraction(struct sw_engine *e, const struct sw_envelope *env)
 {

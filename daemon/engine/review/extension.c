@@ -1,4 +1,5 @@
-/* extension.c - the effect that gives a serious case the time for help (cases/extensions.c). */
+/* extension.c - extends the deadline of an orange or red case once a second person has confirmed a
+ * report of help. cases/extensions.c asks for that confirmation. */
 #include "engine/cases/safeguards.h"
 #include "engine/review/review.h"
 

@@ -14,7 +14,7 @@
 /* the attribute whose text the events of one form share, so that they join one proposal */
 #define SW_PROPOSAL_KEY "proposal"
 
-/* What a row changes. All kinds but the last need a second person. */
+/* The kinds of change to the staff list. All but SW_CHANGE_OTHER need a second person. */
 enum sw_staff_change {
     SW_CHANGE_PHONE,     /* replaces a cadre's phone number */
     SW_CHANGE_POST,      /* gives, changes, suspends or ends a post in an area */
