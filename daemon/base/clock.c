@@ -1,4 +1,4 @@
-/* clock.c - reads the system's wall clock and monotonic clock. */
+/* clock.c - reads the system's clocks. */
 #include <shouwang/base/clock.h>
 
 #include <time.h>
@@ -19,4 +19,9 @@ sw_time sw_realtime(void)
 sw_time sw_monotonic(void)
 {
     return read_clock(CLOCK_MONOTONIC);
+}
+
+sw_time sw_uptime(void)
+{
+    return read_clock(CLOCK_BOOTTIME);
 }

@@ -1,9 +1,10 @@
 /* clock.c - an LD_PRELOAD library that shifts the wall clock of one process.
  *
  * The file named by CLOCK_OFF holds an offset in seconds (an int64), which is added to the system
- * time. Changing the file while the process runs simulates setting the clock; monotonic clocks are
- * unaffected. With CLOCK_AT instead, the file holds the time itself, which stays frozen until the
- * file changes. */
+ * time and to the uptime, as if that much time had passed. An optional second int64 is added to the
+ * system time alone, as if the clock had been set. The file may change while the process runs.
+ * CLOCK_MONOTONIC is unaffected. With CLOCK_AT instead, the file holds the time itself, which stays
+ * frozen until the file changes. */
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <stdbool.h>
@@ -15,7 +16,7 @@
 #include <time.h>
 #include <unistd.h>
 
-static void bend(struct timespec *ts)
+static void bend(clockid_t clock, struct timespec *ts)
 {
     static volatile const int64_t *seconds;
     static bool stands;
@@ -29,7 +30,7 @@ static void bend(struct timespec *ts)
         if (!stands && (path = getenv("CLOCK_OFF")) == NULL)
             return;
         fd = open(path, O_RDONLY | O_CLOEXEC);
-        at = mmap(NULL, sizeof(*seconds), PROT_READ, MAP_SHARED, fd, 0);
+        at = mmap(NULL, 2 * sizeof(*seconds), PROT_READ, MAP_SHARED, fd, 0);
         close(fd);
         if (at == MAP_FAILED)
             abort();
@@ -37,7 +38,7 @@ static void bend(struct timespec *ts)
     }
     if (stands)
         *ts = (struct timespec){0, 0};
-    ts->tv_sec += *seconds;
+    ts->tv_sec += seconds[0] + (clock == CLOCK_BOOTTIME ? 0 : seconds[1]);
 }
 
 /* The C library's clock_gettime(), which needs no system call and so does not distort benchmarks.
@@ -54,8 +55,9 @@ int clock_gettime(clockid_t clock, struct timespec *ts)
     int rc =
         real_clock != NULL ? real_clock(clock, ts) : (int)syscall(SYS_clock_gettime, clock, ts);
 
-    if (rc == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE))
-        bend(ts);
+    if (rc == 0 &&
+        (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_BOOTTIME))
+        bend(clock, ts);
     return rc;
 }
 

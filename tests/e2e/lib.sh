@@ -143,6 +143,8 @@ use_postgres() { # use_postgres ROLE [TAKEOVER_SECONDS]: creates a schema, and c
 
 # clock SECONDS: shifts the clock of the daemon and the CLI, even while they run (see clock.c).
 clock() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" conv=notrunc status=none; }
+# leap SECONDS: makes the wall clock wrong by that much. Unlike `clock`, it leaves the uptime alone.
+leap() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" bs=8 seek=1 conv=notrunc status=none; }
 clock_at() { clock $(($(date -d "$1 +0800" +%s) - $(date +%s))); } # clock_at "2026-11-23 08:00": county time
 run() { # run PROGRAM…: execs the program, with the shifted clock if one is set
     # ASan insists on being loaded first, but here the clock library must be.

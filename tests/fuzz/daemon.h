@@ -58,6 +58,11 @@ sw_time sw_monotonic(void)
     return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
 }
 
+sw_time sw_uptime(void)
+{
+    return sw_realtime();
+}
+
 sw_time sw_realtime(void)
 {
     return MORNING + (county.opened == 0 ? 3600 * SW_SECOND : sw_monotonic() - county.opened);

@@ -12,5 +12,8 @@ sw_time sw_realtime(void);
 /* Returns microseconds since an arbitrary start. The value never decreases; use it for timeouts
  * and durations. */
 sw_time sw_monotonic(void);
+/* Returns the microseconds since the machine booted, including time spent suspended. Setting the
+ * system time does not affect it. Use it for periods that people experience, such as an expiry. */
+sw_time sw_uptime(void);
 
 #endif
