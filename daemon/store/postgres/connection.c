@@ -278,6 +278,8 @@ static PGconn *dial(const struct sw_pg_connection *c, const char *password)
         {"keepalives_idle", "5"},
         {"keepalives_interval", "2"},
         {"gssencmode", "disable"},
+        /* libpq would look in the home folder, and give up under ProtectHome=. */
+        {"sslcert", "/nonexistent"},
         {"dbname", c->url},
         {"target_session_attrs", "read-write"},
         {"client_encoding", "UTF8"},
