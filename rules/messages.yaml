@@ -114,6 +114,7 @@ application_closed: "{{place}}户号{{tail}}的{{application}}号申报已直接
 help_received: "来信已收到,工作人员会给这个号码回电话。没写村名、姓名的请补发一条。有生命危险先打120或110。"
 # 待办事项（news 类别，number 序号）：每个工作日上午最多提醒一次，不理会的越隔越久；被退回、过期的告诉提出人
 reviews_waiting: "有{{count}}件事等您办理,请先看“{{news}}”。登录工作台,在“我的待办”里办。"
+upload_lost: "服务换了机器,您上传的{{number}}号表格没有导完。请重新上传,不会重复计算。"
 review_declined: "您提交的{{number}}号“{{news}}”被退回,没有生效。"
 review_expired: "您提交的{{number}}号“{{news}}”到期没有人批准,没有生效。仍需办理的请重新提交。"
 reply: 回1需帮 2已帮 3不实 4未遇

@@ -17,6 +17,7 @@
 #include <shouwang/engine/household.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/engine/tuning.h>
+#include <shouwang/engine/uploads.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
 
@@ -587,6 +588,9 @@ static const struct handler {
     {TYPE(SW_QUEUES_COUNTED), sw_outside_counts_apply, 0},
     {TYPE(SW_IMPORT_BEGIN), sw_import_begin, 0},
     {TYPE(SW_IMPORT_RETRACT), apply_retraction, IS_ACT},
+    {TYPE(SW_UPLOAD_OPENED), sw_open_uploads_apply, 0},
+    {TYPE(SW_UPLOAD_CLOSED), sw_open_uploads_apply, 0},
+    {TYPE(SW_UPLOAD_LOST), sw_open_uploads_apply, 0},
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_HELD_APPLY), sw_held_step, 0},
     {TYPE(SW_HELD_DISCARD), sw_held_step, 0},

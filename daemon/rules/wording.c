@@ -173,6 +173,8 @@ static const struct sw_key messages_file[] = {
     {"reviews_waiting", N_("to officers: items wait for their review"),
      TEXT(REVIEWS_WAITING,
           "有{{count}}件事等您办理,请先看“{{news}}”。登录工作台,在“我的待办”里办。")},
+    {"upload_lost", N_("to its sender: an upload was left unfinished on another machine"),
+     TEXT(UPLOAD_LOST, "服务换了机器,您上传的{{number}}号表格没有导完。请重新上传,不会重复计算。")},
     {"review_declined", N_("to its author: a proposal was declined"),
      TEXT(REVIEW_DECLINED, "您提交的{{number}}号“{{news}}”被退回,没有生效。")},
     {"review_expired", N_("to its author: nobody approved a proposal in time"),

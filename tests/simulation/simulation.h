@@ -94,7 +94,7 @@ enum invariant {
 };
 
 /* A run counts the checks of each invariant, and after those the review items of each kind. */
-enum { REVIEW_KINDS_MAX = 32, COUNTERS = INVARIANTS + REVIEW_KINDS_MAX };
+enum { REVIEW_KINDS_MAX = 64, COUNTERS = INVARIANTS + REVIEW_KINDS_MAX };
 
 extern const char *const invariant_names[INVARIANTS];
 

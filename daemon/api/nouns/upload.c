@@ -192,10 +192,9 @@ static enum sw_status upload_send(struct sw_call *call)
 /* Returns the upload that the call names, or NULL after recording the error. */
 static struct sw_upload_job *find(struct sw_call *call)
 {
-    struct sw_upload_job *job = sw_call_uploads(call)->first;
+    struct sw_upload_job *job =
+        sw_upload_find(sw_call_uploads(call), sw_arg_number(call, "upload", 0));
 
-    while (job != NULL && job->id != sw_arg_number(call, "upload", 0))
-        job = job->next;
     if (job == NULL)
         sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no upload %s"),
                      sw_arg(call, "upload").p);

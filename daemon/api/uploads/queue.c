@@ -170,13 +170,14 @@ bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job
 }
 
 /* Starts reading or applying the oldest upload that is queued or confirmed, unless another upload
- * is in progress. It waits until all records are saved, so that a start after a crash knows about
- * all work that was begun. */
+ * is in progress. It waits until all records are saved and reported, so that a start after a crash
+ * knows about all work that was begun. */
 static void advance(struct sw_uploads *all)
 {
+    if (all->is_stopping || !sw_uploads_report(all))
+        return;
     for (struct sw_upload_job *job = all->first;
-         job != NULL && all->current == NULL && all->saving == NULL && !all->is_stopping;
-         job = job->next) {
+         job != NULL && all->current == NULL && all->saving == NULL; job = job->next) {
         bool is_due =
             job->state == SW_UPLOAD_READY && job->is_confirmed && job->not_before <= sw_monotonic();
 
@@ -321,6 +322,15 @@ struct sw_uploads *sw_call_uploads(struct sw_call *call)
     return call->api->calls->uploads;
 }
 
+struct sw_upload_job *sw_upload_find(const struct sw_uploads *all, int64_t id)
+{
+    struct sw_upload_job *job = all->first;
+
+    while (job != NULL && job->id != id)
+        job = job->next;
+    return job;
+}
+
 struct sw_upload_job *sw_upload_add(struct sw_uploads *all)
 {
     struct sw_upload_job **end = &all->first;
@@ -415,6 +425,7 @@ struct sw_uploads *sw_uploads_start(struct sw_api *api)
     all->source = sw_apply_source(all);
     sw_uploads_load(all, digest_erasures(all));
     sweep(all);
+    sw_uploads_take_over(all);
     resume(all);
     ev_timer_init(&all->tick, on_tick, 0., 1.);
     ev_timer_start(api->loop, &all->tick);

@@ -134,6 +134,8 @@ void sw_uploads_repeat_dry_run(struct sw_uploads *all);
 void sw_uploads_free(struct sw_uploads *all);
 /* Returns the daemon's uploads, after deleting what has expired or was erased. */
 struct sw_uploads *sw_call_uploads(struct sw_call *call);
+/* Returns the upload with this number, or NULL. */
+struct sw_upload_job *sw_upload_find(const struct sw_uploads *all, int64_t id);
 /* Adds a new upload in the state "receiving". The caller fills in what the sender said. */
 struct sw_upload_job *sw_upload_add(struct sw_uploads *all);
 /* Moves an upload to a new state and stores its record. After that, the calls that wait for it
@@ -153,6 +155,15 @@ void sw_upload_applied(struct sw_uploads *all, struct sw_str later);
 enum sw_status sw_upload_answer(struct sw_call *call, struct sw_upload_job *job, bool waits);
 /* Answers the calls and starts the work that have waited for records to be saved. */
 void sw_uploads_saved(struct sw_uploads *all);
+
+/* ---- takeover.c --------------------------------------------------------------------------- */
+
+/* Reports to the engine which uploads have been opened or closed, and one that is lost. Returns
+ * false if the service has no capacity for that now. */
+bool sw_uploads_report(struct sw_uploads *all);
+/* Continues the county's upload numbers at a start. Fails the unfinished uploads that another
+ * machine has reported as lost, because newer files may have been imported since. */
+void sw_uploads_take_over(struct sw_uploads *all);
 
 /* ---- resource.c --------------------------------------------------------------------------- */
 

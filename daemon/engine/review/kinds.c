@@ -22,6 +22,7 @@
     KIND(visit_budget) \
     KIND(tuning) \
     KIND(unconfirmed_application) \
+    KIND(lost_upload) \
     KIND(upload) \
     KIND(bad_phone) \
     KIND(dead_letter) \

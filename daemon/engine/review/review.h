@@ -44,6 +44,8 @@ enum sw_verdict sw_review_decide(struct sw_engine *e, const struct sw_envelope *
 void sw_review_carried_out(struct sw_engine *e, const struct sw_review_item *item);
 /* Applies SW_QUEUES_COUNTED. */
 enum sw_verdict sw_outside_counts_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies SW_UPLOAD_OPENED, SW_UPLOAD_CLOSED or SW_UPLOAD_LOST. */
+enum sw_verdict sw_open_uploads_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Lets old proposals expire, forgets old ended items, and plans the day's reminders. */
 void sw_reviews_pass_day(struct sw_engine *e);
 

@@ -258,6 +258,7 @@ void sw_reviews_free(struct sw_reviews *all)
     free(all->items.at);
     free(all->effects.at);
     free(all->reminders.at);
+    free(all->uploads.at);
     free(all);
 }
 
@@ -273,4 +274,6 @@ void sw_reviews_walk(struct sw_walk *w, struct sw_reviews *all)
     WALK_ROWS(w, all->reminders);
     WALK_FIELD(w, all->outside);
     WALK_FIELD(w, all->outside_since);
+    WALK_ROWS(w, all->uploads);
+    WALK_FIELD(w, all->last_upload);
 }

@@ -26,6 +26,12 @@ struct sw_reminder {
     sw_time oldest;   /* when the oldest of them arrived */
 };
 
+/* An upload that is unfinished; see engine/uploads.h. */
+struct sw_open_upload {
+    uint32_t number;
+    struct sw_account sender;
+};
+
 struct sw_reviews {
     SW_ROWS(struct sw_review_item) items;   /* ordered by number */
     SW_ROWS(struct sw_held_effect) effects; /* ordered by subject, item and effect */
@@ -35,6 +41,8 @@ struct sw_reviews {
      * These two are replayed from the log. */
     struct sw_outside_counts outside;
     sw_time outside_since[SW_OUTSIDE_QUEUES];
+    SW_ROWS(struct sw_open_upload) uploads; /* replayed too, like `last_upload` */
+    uint32_t last_upload;
     uint32_t last_number;
     sw_time remind_at; /* the next round of reminders, or SW_TIME_NEVER */
 };
