@@ -241,7 +241,7 @@ help:
 	@echo 'make test-scripts check the browser code with Prettier, ESLint, tsc and unit tests'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
-	@echo 'make test-boot    boot a bare Debian and follow systemd/README.md in it (needs root)'
+	@echo 'make test-boot    follow the county and city handbooks on booted Debians (needs root)'
 	@echo 'make worth        measure households reached and visits needed in four simulated counties'
 	@echo 'make soak         run for hours at full size: millions of events, hundreds of kills'
 	@echo 'make soak-city    soak only the city: TAKEOVERS=100, Patroni FAILOVERS=5 and CITY_SIZES="10 100"'
@@ -380,7 +380,7 @@ test-boot:
 	@.ci/packages deb boot
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/e2e/clock.so
 	@$(MAKE) -s --no-print-directory deb
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/boot.t
+	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/*.t
 
 soak: all county $(sql) $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants unit/year unit/store_faults \
                                    crash/kill crash/shouwangd e2e/sink e2e/clock.so)

@@ -7,9 +7,7 @@ database:
   password_file: secrets/db.password
 intake:
   router: ["ipc:///run/shouwang-610901/events"]
-  # 分发器代各部门报送时用的令牌
-  # feeds:
-  #   医保局: [{token_sha256: "令牌的摘要", until: 2027-12-31}]
+  feeds: # 分发器代各部门报送时用的令牌，由 shouwang-add-county 填写
 http:
   listen: 0.0.0.0:8001 # 不加密：用防火墙只许 HAProxy 和监控的机器连接，pages 的端口也一样
 pages:

@@ -12,5 +12,3 @@ refresh_seconds: 600 # 各县名册的摘要用多久再重取；每个令牌每
 # tokens 目录里放这个县给的令牌：一个叫 lookup，其余每个部门一个，以部门为名。换令牌不必重启。
 counties:
   "610901": {url: "https://sw.example.gov.cn:8443/610901", tokens: tokens/610901}
-  "610902": {url: "https://sw.example.gov.cn:8443/610902", tokens: tokens/610902}
-  "610903": {url: "https://sw.example.gov.cn:8443/610903", tokens: tokens/610903}

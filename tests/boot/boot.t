@@ -8,31 +8,6 @@
 guide=$top/systemd/README.md
 kannel=$top/tests/e2e/kannel.sh
 
-# passes STATUS NAME [OUTPUT]: a check that, on failure, prints the command's and the services'
-# output.
-passes() {
-    ok "$1" "$2"
-    [ "$1" -eq 0 ] || {
-        printf '%s\n' "${3:-}" | tail -n 30
-        inside 'journalctl --no-pager --no-hostname -n 20 -u "shouwang*" -u kannel'
-    } | sed 's/^/#   /'
-}
-
-block() { # block NUMBER: prints that code block of the chapter on standard input
-    awk -v n="$1" '/^```sh$/ { on = 1; at++; next } /^```$/ { on = 0 } on && at == n'
-}
-
-followed=""
-follow() { # follow CHAPTER [BLOCK]: runs the guide's commands; $output holds the last output
-    chapter=$(awk -v title="## $1、" '/^## / { on = index($0, title) == 1 } on' "$guide")
-    for n in ${2:-$(seq "$(grep -c '^```sh$' <<<"$chapter")")}; do
-        commands=$(block "$n" <<<"$chapter")
-        output=$(inside "set -e; $commands")
-        passes $? "$(sed -n '1s/^## //p' <<<"$chapter"): $(head -n 1 <<<"$commands")" "$output"
-        followed="$followed$1 $n"$'\n'
-    done
-}
-
 # ---- the machine ----------------------------------------------------------------------------------
 
 # Repacks the package as an earlier version with different defaults. The county installs this one

@@ -1,6 +1,6 @@
 # machine.sh - builds a bare Debian and boots it with its own systemd in a container. It uses the
 # host's release, mirror and architecture, and has no network except its own loopback. Sourced by
-# boot.t.
+# boot.t and city.t.
 #
 # The first run builds the root file system and downloads packages into $build/boot; later runs
 # reuse them.
@@ -45,13 +45,24 @@ make_machine() { # make_machine PACKAGE…: makes these packages installable in 
     make_bare_root && tar -C "$machine" -xf "$kept/$release.tar" && fetch_packages "$@"
 }
 
-# Boots the container. Only one may run at a time, because its control groups have fixed names. The
-# kill signal powers it off immediately.
+# Moves this process into a new group below its own in systemd's hierarchies, because the systemds
+# of two containers would otherwise take each other's services for their own.
+enter_control_group() { # enter_control_group NAME
+    local tree group
+    for tree in "$(findmnt -nfo TARGET -t cgroup2):" "$(findmnt -nfo TARGET -t cgroup -O name=systemd):name=systemd"; do
+        [ -n "${tree%:*}" ] || continue
+        group=${tree%:*}$(sed -n "s/^[0-9]*:${tree#*:}://p" /proc/self/cgroup)/$1
+        mkdir -p "$group" && echo $BASHPID >"$group/cgroup.procs" || return 1
+    done
+}
+
+# Boots the container. Only one test may run at a time, because the control groups have fixed names.
+# The kill signal powers it off immediately.
 boot_machine() {
-    exec 9>/run/lock/shouwang-boot
-    flock -w 900 9 || return 1
-    systemd-nspawn --quiet --register=no --keep-unit --private-network --console=pipe -b \
-        --kill-signal=SIGRTMIN+14 -D "$machine" >"$work/console.log" 2>&1 </dev/null 9>&- &
+    [ -n "${nspawn:-}" ] || { exec 9>/run/lock/shouwang-boot && flock -w 900 9; } || return 1
+    (enter_control_group "shouwang-${machine##*/}" &&
+        exec systemd-nspawn --quiet --register=no --keep-unit --private-network --console=pipe -b \
+            --kill-signal=SIGRTMIN+14 -D "$machine") >"$machine.log" 2>&1 </dev/null 9>&- &
     nspawn=$!
     pids="$pids $nspawn"
     wait_for is_up
@@ -70,4 +81,31 @@ inside() {
             [ ! -e ~/.terminal ] || . ~/.terminal
             trap "{ export -p; printf \"cd %q\\n\" \"\$PWD\"; } >~/.terminal" EXIT
             eval "$1"' bash "$1" </dev/null 2>&1
+}
+
+# ---- following the handbook $guide ---------------------------------------------------------------
+
+# passes STATUS NAME [OUTPUT]: a check that, on failure, prints the command's and the services'
+# output.
+passes() {
+    ok "$1" "$2"
+    [ "$1" -eq 0 ] || {
+        printf '%s\n' "${3:-}" | tail -n 30
+        inside 'journalctl --no-pager --no-hostname -n 20 -u "shouwang*" -u kannel -u haproxy'
+    } | sed 's/^/#   /'
+}
+
+block() { # block NUMBER: prints that code block of the chapter on standard input
+    awk -v n="$1" '/^```sh$/ { on = 1; at++; next } /^```$/ { on = 0 } on && at == n'
+}
+
+followed=""
+follow() { # follow CHAPTER [BLOCK]: runs the guide's commands; $output holds the last output
+    chapter=$(awk -v title="## $1、" '/^## / { on = index($0, title) == 1 } on' "$guide")
+    for n in ${2:-$(seq "$(grep -c '^```sh$' <<<"$chapter")")}; do
+        commands=$(block "$n" <<<"$chapter")
+        output=$(inside "set -e; $commands")
+        passes $? "$(sed -n '1s/^## //p' <<<"$chapter"): $(head -n 1 <<<"$commands")" "$output"
+        followed="$followed$1 $n"$'\n'
+    done
 }

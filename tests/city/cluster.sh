@@ -38,9 +38,12 @@ start_haproxy() {
     for n in 1 2 3; do
         edits+="/10.0.0.11/s/\b[89]00$n\b/${port[61090$n]:-1}/g; /10.0.0.12/s/\b[89]00$n\b/${port[61090${n}b]:-1}/g; "
     done
+    for n in 1 2 3; do
+        sed "s/610901/61090$n/; s/\b\([89]\)001\b/\100$n/g; s/127.0.0.1:7001/127.0.0.$n:7001/" "$examples/county.cfg"
+    done >counties.cfg
     sed "$edits s/10.0.0.1[12]/127.0.0.1/; s/:7490/:${port[router]}/; s/:7001/:${port[pages]}/
          s/:8443/127.0.0.1:${port[haproxy]}/; s,/etc/haproxy/shouwang.pem,server.pem,
-         /^ *\(user\|group\|maxconn\) /d" "$examples/haproxy.cfg" >haproxy.cfg
+         /^ *\(user\|group\|maxconn\) /d" "$examples/haproxy.cfg" counties.cfg >haproxy.cfg
     spawn haproxy haproxy -db -n 200 -f haproxy.cfg
     url_of() { echo "https://localhost:${port[haproxy]}/$1" | sed 's,/router$,,'; }
     export CURL_CA_BUNDLE=$work/server.crt
