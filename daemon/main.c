@@ -18,6 +18,7 @@
 #include <malloc.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
+#include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/notify.h>
 #include <shouwang/base/version.h>
@@ -31,6 +32,7 @@
 #include <shouwang/web/pages.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -80,6 +82,35 @@ static sw_time now(void *ctx)
 {
     (void)ctx;
     return sw_realtime();
+}
+
+static sw_time uptime(void *ctx)
+{
+    (void)ctx;
+    return sw_uptime();
+}
+
+/* Describes this machine. The units pass the id of the boot, because they hide /proc/sys. */
+static struct sw_machine this_machine(const struct daemon *d)
+{
+    struct sw_machine m = {.uptime = uptime,
+                           .file = d->config->boot_file,
+                           .relieved_at = sw_lock_last_busy(d->api.lock)};
+    const char *given = getenv("SHOUWANG_BOOT_ID");
+    struct sw_buf id = {0};
+    struct sw_err err;
+
+    if (given != NULL)
+        sw_buf_cstr(&id, given);
+    else if (sw_file_read("/proc/sys/kernel/random/boot_id", 64, &id, &err) != SW_OK)
+        sw_log(SW_LOG_WARN, "main", "a restart will trust a clock that has leapt", "error=\"%s\"",
+               err.text);
+    for (size_t i = 0, n = 0; i < id.n && n < SW_BOOT_ID_SIZE - 1; i++) {
+        if (id.p[i] != '-')
+            m.boot_id[n++] = id.p[i];
+    }
+    sw_buf_free(&id);
+    return m;
 }
 
 /* Sets *at to the county's time (see sw_service_clock()), which the outbox uses to send and expire
@@ -436,6 +467,7 @@ static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
         .marks = d->config->marks,
         .key_file = d->config->key_file,
         .hooks = {d, now, on_claim, on_message, on_changed, on_published, on_fatal},
+        .machine = this_machine(d),
         .earliest = (sw_time)EARLIEST * 86400 * SW_SECOND,
         .rules = sw_rules_load(d->config->rules, &diagnostics),
         .progress = on_progress,
@@ -592,7 +624,7 @@ static bool open_web(struct daemon *d)
     d->api.snapshot = d->config->snapshot;
     d->api.reload = reload;
     d->api.ctx = d;
-    d->api.started = now(d);
+    d->api.started = now(d) - sw_service_leap(d->service);
     if (!listen_http(d, &d->control, sw_str(d->config->control)) ||
         (d->config->http.n > 0 && !listen_http(d, &d->httpd, d->config->http)))
         return false;

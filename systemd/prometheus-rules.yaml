@@ -41,7 +41,7 @@ groups:
         expr: shouwang_clock_off_seconds != 0
         for: 1m
         labels: {severity: page}
-        annotations: {summary: "本机时钟和守望的时间对不上，快了就什么都不发：shouwang status"}
+        annotations: {summary: "本机时钟和守望的时间对不上：shouwang status"}
       - alert: ShouwangDiskLow
         expr: shouwang_disk_free_bytes < 2e9 or predict_linear(shouwang_disk_free_bytes[1d], 7 * 86400) < 0
         for: 1h

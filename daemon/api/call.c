@@ -5,6 +5,7 @@
 #include <shouwang/api/audit.h>
 #include <shouwang/api/totp.h>
 #include <shouwang/api/trace.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/review.h>
@@ -172,6 +173,11 @@ const struct sw_engine *sw_call_engine(struct sw_call *call)
         call->engine = NULL;
     }
     return call->engine;
+}
+
+sw_time sw_call_time(const struct sw_call *call)
+{
+    return sw_realtime() - (call->api == NULL ? 0 : sw_service_leap(call->api->service));
 }
 
 const struct sw_viewer *sw_call_viewer(struct sw_call *call)

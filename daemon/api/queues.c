@@ -27,6 +27,7 @@ struct sw_outside_counts sw_queues_count(struct sw_api *api)
     struct sw_query *q = sw_api_database(api, &err);
     int64_t rows, events;
 
+    n.of[SW_QUEUE_CLOCK] = sw_service_leap(api->service) != 0;
     n.of[SW_QUEUE_UPLOADS] = n.of[SW_QUEUE_GAPS] = 0;
     for (const struct sw_upload_job *job = api->calls->uploads->first; job != NULL; job = job->next)
         n.of[SW_QUEUE_UPLOADS] += upload_waits(job);

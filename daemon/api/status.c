@@ -156,6 +156,8 @@ static void put_intake(const struct sw_result *out, const struct sw_api *api,
     FIELD("is_damaged", BOOLEAN, c->store_damaged, NULL)                                           \
     FIELD_IF(api->lock != NULL, "is_unreplicated", BOOLEAN, !sw_lock_is_replicated(api->lock),     \
              NULL)                                                                                 \
+    FIELD_IF(c->clock_leap != 0, "clock_leap", DURATION, c->clock_leap / SW_SECOND * SW_SECOND,    \
+             .description = "A leap of the machine's clock that the county has not followed.")     \
     FIELD("clock_offset", DURATION, c->clock_off / SW_SECOND * SW_SECOND,                          \
           .description = "How far the machine's clock is ahead; 0 while it is trusted.")           \
     FIELD_IF(r.at != 0, "restored_at", INSTANT, r.at, NULL)                                        \
@@ -236,7 +238,9 @@ static void put_all(const struct sw_result *out, const struct sw_resource *r, vo
 
 #define STATUS(FIELD, FIELD_IF)                                                                    \
     FIELD("version", TEXT, sw_str(sw_version), NULL)                                               \
-    FIELD("uptime", DURATION, (time(NULL) - api->started / SW_SECOND) * SW_SECOND, NULL)           \
+    FIELD("uptime", DURATION,                                                                      \
+          (time(NULL) - (api->started + sw_service_leap(api->service)) / SW_SECOND) * SW_SECOND,   \
+          NULL)                                                                                    \
     FIELD("county", OBJECT(county_type), put_county(&out, e), NULL)                                \
     FIELD("active_rules", OBJECT(rules_type), put_rules(&out, api), NULL)                          \
     FIELD("holiday_years", LIST(INTEGER), put_holiday_years(&out), NULL)                           \

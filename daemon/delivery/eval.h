@@ -98,6 +98,8 @@ struct sw_outcome sw_classify_failure(const struct sw_gateway *gw,
                                       const struct sw_http_result *result, struct sw_arena *arena);
 /* Checks whether an outcome means that the gateway rejected the access token. */
 bool sw_is_stale_token(const struct sw_outcome *o);
+/* Checks whether an outcome means that the gateway rejected the timestamp. */
+bool sw_is_wrong_time(const struct sw_outcome *o);
 /* Returns the key by which a later delivery report is matched to a sent message (sw_outcome.ref),
  * allocated in `arena`. The key is a hash of the gateway's name and its id for the message, and of
  * `phone` if the gateway's delivery reports name the recipient. */

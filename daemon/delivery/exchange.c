@@ -3,7 +3,8 @@
  * 1. If a token is needed and none is valid, the exchange waits. The first one to wait fetches the
  * token for all, because gateways limit how often tokens may be fetched.
  * 2. If the fetch fails, all waiting exchanges end with that failure. Otherwise each is sent.
- * 3. If the gateway rejects the token as stale, the exchange starts again, but only once. */
+ * 3. If the gateway rejects the token or the timestamp, the exchange starts again, once for each.
+ */
 #include "exchange.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
@@ -82,6 +83,22 @@ static bool has_lost_token(struct exchange *t, const struct sw_http_result *resu
     return sw_is_stale_token(&o);
 }
 
+/* Switches to the sender's second clock if that differs and the response rejects the timestamp.
+ * Returns true if it did. */
+static bool correct_time(struct exchange *t, const struct sw_http_result *result)
+{
+    struct sw_outcome o;
+    sw_time now;
+
+    if (t->correction != 0 || t->sender->clock == NULL || !t->sender->clock(t->sender->ctx, &now) ||
+        llabs(now - sw_realtime()) < 60 * SW_SECOND)
+        return false;
+    o = sw_classify_failure(t->gw, result, &t->arena);
+    if (sw_is_wrong_time(&o))
+        t->correction = now - sw_realtime();
+    return t->correction != 0;
+}
+
 static void on_result(void *ctx, const struct sw_http_result *result)
 {
     struct exchange *t = ctx;
@@ -91,6 +108,8 @@ static void on_result(void *ctx, const struct sw_http_result *result)
         free_exchange(t);
     } else if (needs_token(t) && !t->had_stale_token && has_lost_token(t, result)) {
         t->had_stale_token = true;
+        exchange_begin(t);
+    } else if (correct_time(t, result)) {
         exchange_begin(t);
     } else {
         end(t, result, NULL);
@@ -128,7 +147,7 @@ static void send_request(struct exchange *t, struct sw_str token)
     struct sw_http_request r;
 
     t->attempt.token = sw_arena_str(&t->arena, token);
-    t->attempt.now = sw_realtime();
+    t->attempt.now = sw_realtime() + t->correction;
     if (t->gw->profile->needs_random)
         sw_random(t->attempt.random, sizeof(t->attempt.random));
     if (!sw_eval_request(&e, &r)) {

@@ -13,6 +13,7 @@ struct sw_sender {
     struct sw_http *http;
     struct sw_gateways *gateways;
     sw_sender_polled on_polled;
+    bool (*clock)(void *ctx, sw_time *now); /* may be NULL */
     void *ctx;
     LIST_HEAD(exchanges, exchange) exchanges;
     LIST_HEAD(tokens, token) tokens;
@@ -41,6 +42,7 @@ struct exchange {
     /* link in the queue of exchanges that wait for an access token */
     STAILQ_ENTRY(exchange) waiting;
     bool is_with_curl, had_stale_token;
+    sw_time correction; /* added to the system time after the gateway has rejected that */
     /* timer that calls the `end` callback in the next loop iteration if no HTTP request is made */
     ev_timer soon;
     /* The outcome that is passed to the `end` callback if no HTTP request is made. Despite the

@@ -386,6 +386,7 @@ struct sw_outbox *sw_outbox_new(struct ev_loop *loop, struct sw_http *http,
 
     o->loop = loop;
     o->sender = sw_sender_new(loop, http, sink.on_polled, sink.ctx);
+    sw_sender_use_clock(o->sender, sink.clock);
     o->sink = sink;
     o->seed = seed;
     o->last_run = sw_outbox_clocks(o).steady;

@@ -302,6 +302,11 @@ struct sw_outcome sw_classify_failure(const struct sw_gateway *gw,
     return failure(&a, arena);
 }
 
+bool sw_is_wrong_time(const struct sw_outcome *o)
+{
+    return o->class == sw_class_words[CLOCK];
+}
+
 bool sw_is_stale_token(const struct sw_outcome *o)
 {
     return o->class == sw_class_words[STALE_TOKEN];

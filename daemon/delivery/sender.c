@@ -75,6 +75,11 @@ void sw_sender_use(struct sw_sender *c, const struct sw_gateways *g)
     sw_polls_begin(c);
 }
 
+void sw_sender_use_clock(struct sw_sender *c, bool (*clock)(void *ctx, sw_time *now))
+{
+    c->clock = clock;
+}
+
 struct sw_sender *sw_sender_new(struct ev_loop *loop, struct sw_http *http,
                                 sw_sender_polled on_polled, void *ctx)
 {

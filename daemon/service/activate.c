@@ -12,7 +12,6 @@
 #include <errno.h>
 #include <ev.h>
 #include <fcntl.h>
-#include <shouwang/base/clock.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -106,7 +105,7 @@ static void warn_of_areas(struct sw_activator *a, const struct sw_ruleset *rules
 static void warn_of_calendar(struct sw_activator *a, const struct sw_ruleset *rules,
                              struct sw_buf *text)
 {
-    sw_day today = sw_zone_day(sw_ruleset_schema(rules)->zone, sw_realtime());
+    sw_day today = sw_zone_day(sw_ruleset_schema(rules)->zone, sw_service_now(a->conf.service));
     int32_t year = sw_ruleset_missing_year(rules, today);
 
     if (year != 0) {

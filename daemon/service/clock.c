@@ -1,8 +1,8 @@
 /* clock.c - the county's time: when the system clock is trusted, and how the engine catches up from
  * the log's last moment to the present.
  *
- * Days cannot be undone once they are in the log, and a machine may boot with any date. One rule
- * therefore applies both at a start and when the clock is set while the service runs:
+ * Days cannot be undone once they are in the log, and a machine may boot with any date. While
+ * it runs, leaps.c checks its clock against the uptime. After a boot there is only the log:
  *
  *     ───────────── log's time ──── plus AHEAD (a week) ────────────────────────►
  *     behind:            │ near:          │ far ahead:
@@ -40,7 +40,8 @@ enum { BATCH_BYTES = 2 << 20 };
 
 sw_time sw_service_clock(const struct sw_service *p, sw_time *off)
 {
-    sw_time wall = p->conf.hooks.now(p->conf.hooks.ctx);
+    sw_time leap;
+    sw_time wall = sw_service_checked_time(p, &leap);
     bool is_new = p->now == 0;
     sw_time log = is_new ? p->conf.earliest : p->now;
 
@@ -56,6 +57,7 @@ void sw_service_confirm_clock(struct sw_service *p)
 {
     sw_time wall = p->conf.hooks.now(p->conf.hooks.ctx);
 
+    sw_service_forget_boot(p);
     if (wall > p->now)
         p->now = wall;
     sw_service_more_to_do(p);
@@ -68,15 +70,29 @@ sw_time sw_service_now(const struct sw_service *p)
     return sw_service_clock(p, &off);
 }
 
+sw_time sw_service_leap(const struct sw_service *p)
+{
+    sw_time leap;
+
+    sw_service_checked_time(p, &leap);
+    return leap;
+}
+
 /* Returns true if the event confirms a clock that is far ahead: its time, which comes from a
- * department's independent clock, is within about a day of the system time. */
-static bool confirms_clock(const struct sw_service *p, const struct sw_envelope *env)
+ * department's independent clock, is within about a day of the system time. Only a feed confirms a
+ * leap, because other senders may read this machine's clock. */
+static bool confirms_clock(const struct sw_service *p, const struct sw_offer *o,
+                           const struct sw_envelope *env)
 {
     sw_time off;
     sw_time wall = sw_service_clock(p, &off) + off;
 
-    return off > 0 && env->has_time && env->time > wall - 2 * DAY && env->time < wall + DAY &&
-           sw_schema_stream(sw_ruleset_schema(sw_engine_rules(p->engine)), env->type) != NULL;
+    if (!env->has_time ||
+        sw_schema_stream(sw_ruleset_schema(sw_engine_rules(p->engine)), env->type) == NULL)
+        return false;
+    if (sw_service_leap(p) != 0)
+        return o->feed.n > 0 && !o->is_row && sw_service_confirms_leap(p, env->time);
+    return off > 0 && env->time > wall - 2 * DAY && env->time < wall + DAY;
 }
 
 /* Returns true if the system clock is currently distrusted, and the event's time is plausible as
@@ -88,6 +104,8 @@ static bool may_be_now(const struct sw_service *p, const struct sw_envelope *env
     sw_time log = sw_service_clock(p, &off);
     sw_time event_time = env->has_known && env->known > env->time ? env->known : env->time;
 
+    if (sw_service_leap(p) > 0)
+        off += sw_service_leap(p);
     return off != 0 && event_time < log + (off > 0 ? off + DAY : YEAR);
 }
 
@@ -187,6 +205,10 @@ bool sw_service_pass_time(struct sw_service *p)
         return false;
     now = sw_service_clock(p, &off);
     log_clock_state(p, off);
+    if (off == 0)
+        sw_service_watch_leaps(p);
+    else
+        sw_service_forget_boot(p);
     if (sw_engine_day(p->engine) == SW_DAY_NEVER || p->with_writer >= PIPELINE)
         return false;
     if (!sw_service_catch_up(p, now))
@@ -232,9 +254,9 @@ static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *n
                          _("this machine's clock is wrong; the county can begin when it is set"));
         return false;
     }
-    if (off > 0 && o->kind == SW_IN_EVENT &&
+    if ((off > 0 || p->boot.leap > 0) && o->kind == SW_IN_EVENT &&
         sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
-        confirms_clock(p, &env)) {
+        confirms_clock(p, o, &env)) {
         sw_service_confirm_clock(p);
         *now = sw_service_now(p);
     }

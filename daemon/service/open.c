@@ -244,8 +244,10 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     if (rc == SW_OK)
         rc = use_initial_rules(p, err);
     p->pos = p->handed_pos = p->applied_pos;
-    if (rc == SW_OK)
+    if (rc == SW_OK) {
+        sw_service_recall_boot(p);
         rc = sw_service_check_erased(p, err);
+    }
     if (rc == SW_OK)
         rc = conf->backend->read_gaps(p->handle, sw_service_gaps_load, p, err);
     /* Set *out early, because the hook that receives the unsent messages below reads the service's

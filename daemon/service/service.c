@@ -752,6 +752,7 @@ void sw_service_count(const struct sw_service *p, struct sw_service_counts *out)
     out->oldest_batch = p->rebuild != NULL ? atomic_load(&p->rebuild->progressed_at)
                                            : sw_writer_busy_since(p->writer);
     sw_service_clock(p, &out->clock_off);
+    out->clock_leap = sw_service_leap(p);
 }
 
 bool sw_service_is_stalled(const struct sw_service *p)

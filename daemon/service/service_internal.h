@@ -118,6 +118,15 @@ struct sw_rebuild {
     struct sw_arena texts; /* holds the strings of `changes` */
 };
 
+/* When the machine booted, by a clock that was trusted. */
+struct sw_boot {
+    bool is_known;
+    sw_time at;
+    sw_time slack; /* how much later it may have been; 0 except after a take-over */
+    sw_time leap;  /* the clock's leap when this was noted */
+    sw_time noted; /* the uptime then */
+};
+
 struct sw_service {
     struct sw_service_conf conf;
     void *handle; /* the backend's handle of the open database */
@@ -148,6 +157,7 @@ struct sw_service {
     /* how the system clock compared with the service's time when that was last logged: behind (-1),
      * correct (0) or far ahead (1) */
     int clock_state;
+    struct sw_boot boot;
     bool closing, dead;
     sw_day
         /* first day of the last month whose retention purge is complete; 0 before the first
@@ -209,9 +219,6 @@ struct sw_refused {
 
 /* ---- clock.c ------------------------------------------------------------------------------ */
 
-/* Returns the time at which the service applies inputs: the system clock or, while that is
- * implausible, the log's latest time. See sw_service_clock(). */
-sw_time sw_service_now(const struct sw_service *p);
 /* Sets *now to the time at which the offered input is to be applied: the county's time, or the
  * event's own time during backfill. Returns false, after rejecting the input or asking its sender
  * to retry later, if it cannot be applied now. */
@@ -225,6 +232,20 @@ bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw
  * input, results do not depend on how often the clock was polled. Returns false if it stopped early
  * so as not to block the event loop; call it again after the loop has served its sockets. */
 bool sw_service_catch_up(struct sw_service *p, sw_time now);
+
+/* ---- leaps.c ------------------------------------------------------------------------------ */
+
+/* Returns the system clock without its unconfirmed leap, which is stored in *leap. */
+sw_time sw_service_checked_time(const struct sw_service *p, sw_time *leap);
+/* Checks whether the time that a department has stated for an event confirms a lasting leap: it
+ * fits the system clock, and cannot fit the county's time. */
+bool sw_service_confirms_leap(const struct sw_service *p, sw_time stated);
+/* Finds the time of boot at a start, if anything other than the system clock gives it. */
+void sw_service_recall_boot(struct sw_service *p);
+/* Logs and saves the beginning or end of a leap. Takes an unknown time of boot from the clock. */
+void sw_service_watch_leaps(struct sw_service *p);
+/* Forgets the time of boot, and with it any leap. */
+void sw_service_forget_boot(struct sw_service *p);
 
 /* ---- feeds.c ------------------------------------------------------------------------------ */
 

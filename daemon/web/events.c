@@ -8,6 +8,7 @@
 #include <ev.h>
 #include <shouwang/api/problem.h>
 #include <shouwang/api/trace.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -229,7 +230,7 @@ static void read_alert(const struct sw_events *endpoint, struct request *r)
     r->post.schema = schema_of(endpoint);
     r->post.registry = sw_engine_registry(sw_service_engine(endpoint->conf.service));
     r->post.engine = sw_service_engine(endpoint->conf.service);
-    r->post.now = (sw_time)(ev_now(endpoint->conf.loop) * SW_SECOND);
+    r->post.now = sw_realtime() - sw_service_leap(endpoint->conf.service);
     end_reading(r, sw_cap_read(&r->post, &r->posted, &r->err));
 }
 

@@ -86,7 +86,7 @@ static void put_service(struct page *p, const struct sw_api *api)
     single(p, "shouwang_store_damaged", GAUGE, "1 if stored data cannot be read.", c.store_damaged);
     single(p, "shouwang_clock_off_seconds", GAUGE,
            "Offset of the machine's clock from the log's time, while the clock is not trusted.",
-           c.clock_off / SW_SECOND);
+           (c.clock_off + c.clock_leap) / SW_SECOND);
 }
 
 static void put_backups(struct page *p, const struct sw_api *api)

@@ -33,6 +33,21 @@ ok $? "an alert goes out"
 
 gets() { curl -s "http://127.0.0.1:$http_port$1"; }
 
+# ---- a leap that the uptime contradicts ----------------------------------------------------------
+leap $((6 * day))
+stop_daemon
+start_daemon
+like "$(shouwang status)" "LEAPT by +86" "a leap is reported, also after a restart"
+like "$(shouwang review list)" "仍按原来的时间算" "it waits for a person"
+is "$(gets /-/ready)" ready "the county is served meanwhile"
+is "$(db "select max(now) / 1000000 <= $(date +%s) from event")" 1 "at the true time"
+leap 600
+shouwang clock confirm --yes >/dev/null
+is "$(status_of .store.clock_leap)" null "the operator can confirm a leap"
+leap 0
+shouwang clock confirm --yes >/dev/null
+is "$(status_of .store.clock_leap)" null "in either direction"
+
 # ---- ten days later with the clock at 1970, corrected while the daemon runs ----------------------
 stop_daemon
 is "$daemon_status" 0 "it ends well"

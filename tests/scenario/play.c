@@ -35,9 +35,26 @@
 
 /* ---- the service's hooks ------------------------------------------------------------------ */
 
-static sw_time on_now(void *ctx)
+sw_time play_clock(void *play)
 {
-    return ((struct play *)ctx)->now;
+    const struct play *p = play;
+
+    return p->now + p->machine.leap;
+}
+
+static sw_time on_uptime(void *play)
+{
+    const struct play *p = play;
+
+    return p->now - p->machine.booted;
+}
+
+struct sw_machine play_machine(struct play *p, const char *file)
+{
+    struct sw_machine m = {on_uptime, "", file, p->machine.takes_over ? on_uptime(p) : 0};
+
+    snprintf(m.boot_id, sizeof(m.boot_id), "%u", p->machine.boots);
+    return m;
 }
 
 static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
@@ -100,7 +117,8 @@ void open_service(struct play *p)
         .marks = play_path(p, "s.marks", p->marks),
         .key_file = play_path(p, "s.key", p->key_file),
         .snapshot = is_cached ? p->snapshot : NULL,
-        .hooks = {p, on_now, claim_none, on_message, keep_change, NULL, on_fatal},
+        .machine = play_machine(p, play_path(p, "s.boot", p->boot_file)),
+        .hooks = {p, play_clock, claim_none, on_message, keep_change, NULL, on_fatal},
         .rules = sw_ruleset_ref(p->ruleset),
     };
     struct sw_err err;
@@ -740,7 +758,44 @@ static void do_reload(struct play *p, struct sw_str *word, size_t n)
     activate(p);
 }
 
-/* down 3d: kills the service and restarts it that much later. */
+static void boot(struct play *p)
+{
+    p->machine.boots++;
+    p->machine.booted = p->now - SW_SECOND;
+    open_service(p);
+}
+
+/* takeover: a standby whose clock is just as wrong takes the county over. */
+static void do_takeover(struct play *p, struct sw_str *word, size_t n)
+{
+    (void)word;
+    (void)n;
+    sw_service_close(p->service);
+    remove(p->boot_file);
+    p->machine.takes_over = true;
+    boot(p);
+    p->machine.takes_over = false;
+}
+
+/* leap 6d, leap -5h: makes the clock wrong by that much. freeze 3d: time passes, but no uptime. */
+static void do_leap(struct play *p, struct sw_str *word, size_t n)
+{
+    const bool is_behind = sw_str_drop_front(&word[1], "-");
+    sw_time length;
+
+    (void)n;
+    if (!parse_duration(word[1], &length))
+        bail(p, "a duration is wanted");
+    if (sw_str_is(word[0], "leap")) {
+        p->machine.leap = is_behind ? -length : length;
+    } else {
+        p->now += length;
+        p->machine.booted += length;
+    }
+    while (sw_service_pass_time(p->service)) {}
+}
+
+/* down 3d: switches the machine off for that long. */
 static void do_down(struct play *p, struct sw_str *word, size_t n)
 {
     sw_time length;
@@ -750,7 +805,7 @@ static void do_down(struct play *p, struct sw_str *word, size_t n)
         bail(p, "a duration is wanted");
     sw_service_close(p->service);
     p->now += length;
-    open_service(p);
+    boot(p);
 }
 
 /* confirm: confirms that the clock is right. */
@@ -1592,7 +1647,7 @@ static bool expect_calendar(struct play *p, struct sw_str *word, size_t n)
     return missing == want;
 }
 
-/* expect clock good|ahead|behind: whether the service trusts the machine's clock. */
+/* expect clock good|leapt|ahead|behind: whether the service trusts the machine's clock. */
 static bool expect_clock(struct play *p, struct sw_str *word, size_t n)
 {
     sw_time off;
@@ -1600,7 +1655,10 @@ static bool expect_clock(struct play *p, struct sw_str *word, size_t n)
 
     (void)n;
     sw_service_clock(p->service, &off);
-    is = off == 0 ? "good" : off > 0 ? "ahead" : "behind";
+    is = sw_service_leap(p->service) != 0 ? "leapt"
+         : off == 0                       ? "good"
+         : off > 0                        ? "ahead"
+                                          : "behind";
     if (!sw_str_is(word[2], is))
         note("is %s", is);
     return sw_str_is(word[2], is);
@@ -1855,6 +1913,9 @@ static const struct {
     {"expect", 2, do_expect},
     {"down", 2, do_down},
     {"back", 2, do_back},
+    {"leap", 2, do_leap},
+    {"freeze", 2, do_leap},
+    {"takeover", 1, do_takeover},
     {"amend", 4, do_amend},
     {"absence", 3, do_register},
     {"act", 4, do_act},

@@ -30,6 +30,14 @@ struct type_count {
     int64_t n;
 };
 
+/* The machine on which the service runs. */
+struct machine {
+    unsigned boots;
+    sw_time booted; /* the true time minus the uptime */
+    sw_time leap;   /* the clock minus the true time */
+    bool takes_over;
+};
+
 struct play {
     const char *file, *rules;
     char folder[64], database[256], marks[PATH_SIZE], key_file[PATH_SIZE];
@@ -45,7 +53,9 @@ struct play {
     bool is_on_faulty_disk; /* this is the child process of a `fault` line */
     struct sw_service *service;
     const struct sw_zone *zone;
-    sw_time now;
+    sw_time now; /* the true time */
+    struct machine machine;
+    char boot_file[PATH_SIZE];
     struct sent *sent;                /* every message that reached the disk */
     size_t n_sent, cap_sent, seen[4]; /* seen: counted by the four kinds of expect line */
     struct sw_ack ack;                /* the answer to the last input */
@@ -82,6 +92,10 @@ void run_command(struct play *p, struct sw_str *word, size_t n);
 /* Prints the current line's position and `why` as a TAP "Bail out!", and ends the process. */
 _Noreturn void bail(struct play *p, const char *why);
 
+/* Returns the time on the machine's clock, as a hook whose context is the play. */
+sw_time play_clock(void *play);
+/* Describes the machine to a service, which keeps the time of boot in `file`. */
+struct sw_machine play_machine(struct play *p, const char *file);
 /* Starts the service on the existing database. */
 void open_service(struct play *p);
 /* Restarts the service. Sets `p->is_another` if the state differs afterwards. */

@@ -951,8 +951,11 @@ static void pass_time(struct generator *g)
 static void suffer_outage(struct generator *g)
 {
     static const char *const lengths[] = {"30m", "5h", "15h", "3d", "12d"};
+    const char *how = one_in(g, 4) ? "freeze" : "down";
 
-    emit(g, "down %s\nconfirm\n", PICK(g, lengths));
+    if (one_in(g, 4))
+        emit(g, "takeover\n");
+    emit(g, "%s %s\nconfirm\n", how, PICK(g, lengths));
 }
 
 /* The server is switched off at 17:30 and on again at 08:30, for some days. */
@@ -964,6 +967,25 @@ static void keep_office_hours(struct generator *g)
     emit(g, "pass %dm\ndown 15h\n", 1 + (int)((17 * 60 + 29 - minute + 24 * 60) % (24 * 60)));
     for (unsigned days = 1 + below(g, 5); days > 0; days--)
         emit(g, "pass 9h\ndown 15h\n");
+}
+
+/* Makes the clock wrong from any of the step's lines to its end, unless the step has the machine
+ * off or sets the clock itself. */
+static void add_leap(struct generator *g)
+{
+    static const char *const leaps[] = {"20m", "8h", "6d", "6d", "400d", "-8h", "-6d", "-50y"};
+    struct sw_buf step = g->lines;
+    size_t at;
+
+    if (strstr(step.p, "down ") != NULL || strstr(step.p, "back 3h") != NULL ||
+        strstr(step.p, "freeze ") != NULL)
+        return;
+    at = below(g, (unsigned)step.n);
+    while (at > 0 && step.p[at - 1] != '\n')
+        at--;
+    g->lines = (struct sw_buf){0};
+    emit(g, "%.*sleap %s\n%sleap 0s\n", (int)at, step.p, PICK(g, leaps), step.p + at);
+    sw_buf_free(&step);
 }
 
 static void put_clock_back(struct generator *g)
@@ -1044,6 +1066,8 @@ static void disturb_procedure(struct generator *g, const char *state, struct sw_
         emit(g, "event house.inspect %.*s grade=D\n", SW_STR_ARG(household));
     else if (strstr(state, "notice") != NULL && one_in(g, 16))
         emit(g, "event disaster.loss %.*s kind=flood loss=45000\n", SW_STR_ARG(household));
+    else if (one_in(g, 8))
+        emit(g, "leap 6d\npass 3s\nleap 0s\n");
     else if (sw_str_has(SW_STR("checking notice audit"), state) && one_in(g, 12))
         emit(g, "event registry.household %.*s into=H%u\n", SW_STR_ARG(household),
              household_with_case(g));
@@ -1243,4 +1267,6 @@ void generate_step(struct generator *g, unsigned steps_left)
         if (i < 2 || (g->disabled >> i & 1) == 0)
             actions[i].emit(g);
     }
+    if (one_in(g, 6))
+        add_leap(g);
 }

@@ -66,6 +66,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_ENTRY_MERGE] = "entry goes on after a merge",
     [INV_APPROVERS] = "review, audit and decision are by three people",
     [INV_STEP_ORDER] = "no step of entry or exit is skipped",
+    [INV_TRUE_TIME] = "a leap of the clock neither advances nor stops the county's time",
     [INV_NOTICE_DAYS] = "a public notice lasts five full days",
     [INV_APPLICATION_FOLLOWED] = "an accepted application has an open case or a result",
     [INV_APPLICANT_HEARS] = "an applicant hears of the result",
@@ -681,11 +682,6 @@ static void check_register(const struct view *v)
 
 /* ---- a restart gives the same state ------------------------------------------------------- */
 
-static sw_time on_now(void *ctx)
-{
-    return ((struct play *)ctx)->now;
-}
-
 /* Writes the fingerprint of the facts and every persisted row, one to a line. */
 static void describe_state(const struct sw_engine *e, struct sw_buf *out)
 {
@@ -748,7 +744,7 @@ static void checkpoint(const struct play *p)
     sqlite3_close(db);
 }
 
-static const char *const files[] = {"s.db", "s.db-wal", "s.marks", "s.snap", "s.key"};
+static const char *const files[] = {"s.db", "s.db-wal", "s.marks", "s.snap", "s.boot", "s.key"};
 
 void copy_county(struct play *p, const char *folder)
 {
@@ -782,7 +778,7 @@ static void check_restart(const struct view *v)
         .marks = copy[2],
         .key_file = p->key_file,
         .snapshot = p->line % 2 == 0 ? copy[3] : NULL,
-        .hooks = {p, on_now, claim_none, keep_message, keep_change, NULL, bail_out},
+        .hooks = {p, play_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = sw_ruleset_ref(p->ruleset)};
     struct sw_service *service;
     struct sw_err err;
@@ -790,6 +786,7 @@ static void check_restart(const struct view *v)
     copy_county(p, play_path(p, "copy", folder));
     for (size_t i = 0; i < SW_COUNTOF(files); i++)
         snprintf(copy[i], sizeof(copy[i]), "%s/%s", folder, files[i]);
+    conf.machine = play_machine(p, copy[4]);
     v->checker->applied[INV_RESTART]++;
     if (sw_service_open(&service, &conf, &err) == SW_OK) {
         while (sw_service_pass_time(service)) {}
@@ -1058,6 +1055,10 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     c->applied[INV_ERASURE] += strstr(line, "person.erase") != NULL && p->ack.kind == SW_ACK_STORED;
     if (p->ack.kind == SW_ACK_REFUSED && strcmp(p->ack.reason, "unloadable") == 0)
         violated(c, INV_ERASURE, "%s", p->ack_text);
+    c->applied[INV_TRUE_TIME] += p->machine.leap != 0;
+    if (p->machine.leap != 0 && (sw_service_now(p->service) != p->now || v.engine->ctx.outage))
+        violated(c, INV_TRUE_TIME, "it is off by %lld s",
+                 (long long)((sw_service_now(p->service) - p->now) / SW_SECOND));
     check_twin(c, v.engine, line);
     check_approvals(c, v.engine, line);
     check_reviews(c, p, line);

@@ -28,6 +28,7 @@ void twin_begin(struct checker *c, struct play *p, const char *actor)
                             .ruleset = sw_ruleset_ref(p->ruleset),
                             .gateway = p->gateway,
                             .zone = p->zone,
+                            .machine = p->machine,
                             .now = p->now};
     snprintf(t->play.folder, sizeof(t->play.folder), "%.50s/twin", p->folder);
     copy_county(p, t->play.folder);

@@ -11,10 +11,12 @@ static const char profile[] =
     "token: {request: {url: \"${base}/token\"}, value: $.token, ttl: $.ttl}\n"
     "request: {url: \"${base}/send?${token}\", body: {json: {list: mobiles}}}\n"
     "response: {success: {status: 200, all: [{path: $.code, eq: 0}]}, code: $.code,\n"
-    "  message_id: $.id, classes: {stale_token: [{code: 1}], default: permanent}}\n"
+    "  message_id: $.id, classes: {stale_token: [{code: 1}], clock: [{code: 2}],\n"
+    "    default: permanent}}\n"
     "limits: {batch: 9}\n"
     "receipts: none\ninbound: none\n"
     "variants:\n"
+    "  dated: {sign: [{t: {now: unix_ms}}], request: {body: {json: [at, \"${t}\"]}}}\n"
     "  nonce: {sign: [{n: {random_hex: 16}}], request: {body: {json: [\"${n}\"]}}}\n"
     "  each: {receipts: {poll: {after_s: [1, 1], request: {url: "
     "\"${base}/${gateway_id}?${token}\"}},\n"
@@ -53,6 +55,8 @@ static void serve(void *ctx, struct sw_exchange *x, const struct sw_http_incomin
         body = server.refuses ? "{\"code\":9}" : text;
     } else if (!sw_str_int(in->query, &token) || token < server.oldest_good) {
         body = "{\"code\":1}";
+    } else if (sw_str_has(in->body, "\"at\"") && !sw_str_has(in->body, "\"1000000")) {
+        body = "{\"code\":2}";
     } else if (sw_str_is(in->path, "/g7")) {
         body = "{\"got\":[\"+8613800138000\"]}";
     } else if (sw_str_is(in->path, "/replies") && server.next_poll.n > 0) {
@@ -114,6 +118,28 @@ static void expect(int calls, const char *what, const char *name)
     help_run(loop, &is_done, 30.);
     is_str_named(sw_str_trim(sw_buf_view(&reported)), what, name);
     sw_buf_free(&reported);
+}
+
+static sw_time second_time;
+
+static bool second_clock(void *ctx, sw_time *now)
+{
+    (void)ctx;
+    *now = second_time;
+    return true;
+}
+
+static void test_second_clock(void)
+{
+    use("dated");
+    sw_sender_use_clock(sender, second_clock);
+    server.sends = 0;
+    send_times(&good, 1);
+    expect(1, "clock", "a gateway that agrees with neither clock");
+    is_int_named(server.sends, 2, "is asked once with each");
+    second_time = 1000000500 * SW_SECOND;
+    send_times(&good, 1);
+    expect(1, "accepted", "a wrong system clock stops no message");
 }
 
 static void test_tokens(void)
@@ -241,6 +267,7 @@ int main(void)
     test_tokens();
     test_batch();
     test_nonce();
+    test_second_clock();
     test_bad_polls_are_reported();
     test_polls();
     send_times(&good, 2);

@@ -3,7 +3,6 @@
 #include "api/ids.h"
 #include "case_timeline.h"
 #include <shouwang/api/pages.h>
-#include <shouwang/base/clock.h>
 #include <shouwang/report/proof.h>
 #include <shouwang/report/sample.h>
 #include <shouwang/view/case.h>
@@ -118,7 +117,7 @@ static enum sw_status case_sample(struct sw_call *call)
     sw_filter_months(call, month, month, &from, &until);
     if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
-    if (until > sw_realtime())
+    if (until > sw_call_time(call))
         sw_call_note(call, _("%s is not over, so the sample may still change"), month);
     sw_call_note(call, _("Visit: people said that these cope; do they?"));
     sw_call_note(call, _("Telephone: did somebody come, did it help, are you content?"));

@@ -18,12 +18,21 @@ static enum sw_status describe_jump(struct sw_call *call)
 {
     sw_time offset;
     sw_time now = sw_service_clock(call->api->service, &offset);
+    sw_time leap = sw_service_leap(call->api->service);
     char text[32];
 
     /* Only a county without any input can accept an earlier time. */
     if (offset < 0 && sw_engine_day(sw_call_engine(call)) != SW_DAY_NEVER)
         return fail_behind(call, now);
     SW_PUT_FIELDS(sw_call_result(call), CLOCK);
+    if (leap < 0) {
+        fprintf(call->text,
+                _("The county's time, and every deadline, would stand still until the machine's "
+                  "clock reaches %s.\n"),
+                sw_local_time(now, text));
+        return SW_STATUS_OK;
+    }
+    offset += leap;
     fprintf(call->text,
             _("The county's time would advance by %lld days, to %s. Deadlines and retention "
               "periods would pass accordingly.\n"),
@@ -33,13 +42,14 @@ static enum sw_status describe_jump(struct sw_call *call)
 
 static enum sw_status clock_confirm(struct sw_call *call)
 {
+    const bool has_leapt = sw_service_leap(call->api->service) != 0;
     char text[32];
     sw_time offset;
     sw_time now;
 
     sw_service_confirm_clock(call->api->service);
     now = sw_service_clock(call->api->service, &offset);
-    if (offset != 0)
+    if (offset != 0 && !has_leapt)
         return fail_behind(call, now);
     SW_PUT_FIELDS(sw_call_result(call), CLOCK);
     fprintf(call->text, _("the county's time is %s\n"), sw_local_time(now, text));
@@ -50,8 +60,9 @@ const struct sw_operation sw_clock_operations[] = {
     {
         .name = "clock confirm",
         .summary = N_("Confirm that the machine's clock is right after a large jump"),
-        .details = N_("While the clock is far ahead of the newest logged event, the daemon sends "
-                      "nothing. Check `date` first: the county's time never goes back."),
+        .details = N_("The county ignores a leap that the machine's uptime contradicts, and sends "
+                      "nothing after a boot more than a week ahead. Check `date` first: the "
+                      "county's time never goes back."),
         .example = "",
         .kind = SW_OP_COMMAND,
         .handler = clock_confirm,

@@ -8,7 +8,6 @@
 #include "api/uploads/uploads.h"
 #include "config/config.h"
 #include "event.h"
-#include <shouwang/base/clock.h>
 #include <shouwang/base/directory.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/review.h>
@@ -255,7 +254,7 @@ static bool open_row(struct attempt *a, const struct sw_json *record, struct sw_
         .name = sw_arena_str(arena, sw_json_text(record, "register")).p,
         .feed = layout.n > 0 ? layout.p : NULL,
         .as_of = sw_json_int(record, "asof") % (INT64_MAX / SW_SECOND) * SW_SECOND,
-        .now = sw_realtime() / SW_SECOND * SW_SECOND};
+        .now = sw_call_time(b->call) / SW_SECOND * SW_SECOND};
     struct sw_buf text = {0};
 
     sw_refused_put_header(record, &text);

@@ -5,7 +5,6 @@
 #include "api/ids.h"
 #include "feed.h"
 #include "rules.h"
-#include <shouwang/base/clock.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/rules/describe.h>
@@ -285,7 +284,7 @@ enum sw_status sw_feed_show(struct sw_call *call)
         stats->rules = rules;
         stats->schema = sw_ruleset_schema(rules);
         stats->feed = &stats->schema->feeds[feed];
-        stats->now = sw_realtime();
+        stats->now = sw_call_time(call);
         stats->since = stats->now - days * DAY;
         status = count(call, stats);
         if (status == SW_STATUS_OK)

@@ -1,7 +1,6 @@
 /* report.c - operations that produce reports, and the fields of `report stats`. */
 #include "report.h"
 #include "api/ids.h"
-#include <shouwang/base/clock.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/share.h>
 #include <shouwang/model/registry.h>
@@ -331,7 +330,7 @@ static enum sw_status read_filter(struct sw_call *call, struct sw_stats_filter *
 
 static enum sw_status report_stats(struct sw_call *call)
 {
-    struct sw_stats_filter f = {.until = INT64_MAX, .now = sw_realtime()};
+    struct sw_stats_filter f = {.until = INT64_MAX, .now = sw_call_time(call)};
     enum sw_status status = read_filter(call, &f);
     struct groups groups = {.call = call, .by = f.by};
     struct groups villages = {.call = call, .by = SW_GROUP_BY_VILLAGE};

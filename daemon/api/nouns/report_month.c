@@ -1,7 +1,6 @@
 /* report_month.c - counts the figures for a call, and handles `report month`. */
 #include "config/config.h"
 #include "report.h"
-#include <shouwang/base/clock.h>
 #include <shouwang/model/registry.h>
 
 enum { AREA_DIGITS = 12 };
@@ -13,7 +12,7 @@ static const struct sw_zone *zone_of(struct sw_call *call)
 
 static sw_day today_of(struct sw_call *call)
 {
-    return sw_zone_day(zone_of(call), sw_realtime());
+    return sw_zone_day(zone_of(call), sw_call_time(call));
 }
 
 int32_t sw_call_current_month(struct sw_call *call)

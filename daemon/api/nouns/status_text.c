@@ -12,13 +12,19 @@
  * JSON object. */
 #define WORD(object, key) SW_STR_ARG(sw_json_word(object, key))
 
-/* Prints the reasons why nothing is being sent: a clock that is not trusted, or a restore. */
+/* Prints what waits for the operator: a clock that is not trusted, or a restore. */
 static void print_holds(const struct sw_json *store, FILE *out)
 {
     sw_time backup;
     int64_t seconds = sw_json_int(store, "clock_offset");
+    int64_t leap = sw_json_int(store, "clock_leap");
     char when[32];
 
+    if (leap != 0)
+        fprintf(out,
+                _("clock       LEAPT by %+lld minutes, which the county ignores. Set it, or if "
+                  "`date` is right: shouwang clock confirm\n"),
+                (long long)(leap / 60));
     if (seconds > 0)
         fprintf(out,
                 _("clock       %lld days AHEAD of the county's time: NOTHING IS SENT. If `date` is "

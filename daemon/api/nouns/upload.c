@@ -169,7 +169,7 @@ static enum sw_status receive(struct sw_call *call, struct sw_uploads *all,
     sw_sealed_close(&file);
     if (rc != SW_OK)
         return sw_call_error(call, &err);
-    job->changed = sw_realtime();
+    job->changed = sw_call_time(call);
     if (job->received == job->size)
         sw_upload_move(all, job, SW_UPLOAD_QUEUED);
     return SW_STATUS_OK;

@@ -61,10 +61,15 @@ static void answer_waiters(struct sw_uploads *all, bool is_time_up)
 
 /* ---- states ------------------------------------------------------------------------------- */
 
+static sw_time time_of(const struct sw_uploads *all)
+{
+    return sw_realtime() - (all->api->service == NULL ? 0 : sw_service_leap(all->api->service));
+}
+
 void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_upload_state state)
 {
     job->state = state;
-    job->changed = sw_realtime();
+    job->changed = time_of(all);
     if (all->current == job) {
         sw_parsing_stop(all);
         sw_comparing_stop(all);
@@ -251,7 +256,7 @@ static bool is_abandoned(const struct sw_upload_job *job, sw_time now)
 static void sweep(struct sw_uploads *all)
 {
     int64_t erasures = all->first == NULL ? 0 : digest_erasures(all);
-    sw_time now = sw_realtime();
+    sw_time now = time_of(all);
     int64_t bytes = 0;
     int64_t n = 0;
 
@@ -339,7 +344,7 @@ struct sw_upload_job *sw_upload_add(struct sw_uploads *all)
         end = &(*end)->next;
     *end = sw_calloc(1, sizeof(**end));
     (*end)->id = ++all->last_id;
-    (*end)->created = (*end)->changed = sw_realtime();
+    (*end)->created = (*end)->changed = time_of(all);
     (*end)->erasures = digest_erasures(all);
     (*end)->has_file = true;
     return *end;

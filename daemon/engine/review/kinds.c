@@ -15,6 +15,7 @@
     KIND(application) \
     KIND(unowned_case) \
     KIND(long_wait) \
+    KIND(clock) \
     KIND(effect) \
     KIND(no_approver) \
     KIND(staff) \

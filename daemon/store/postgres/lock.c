@@ -36,6 +36,7 @@ struct sw_lock {
     sw_time deadline;
     int stop; /* an eventfd that ends the thread; -1 if there is no thread */
     pthread_t thread;
+    sw_time last_busy;
     _Atomic sw_time held_until; /* CLOCK_MONOTONIC */
     atomic_bool is_replicated;
 };
@@ -163,8 +164,10 @@ enum sw_code sw_lock_try(struct sw_lock *l, struct sw_err *err)
         (rc = sw_pg_open(&l->db, l->conf.where, PG_LOCK, &l->deadline, err)) == SW_OK)
         rc = sw_pg_check_locks(&l->db, err);
     if (rc == SW_OK && (rc = sw_pg_try_lock(&l->db, err)) == SW_EBUSY &&
-        (rc = end_silent_holder(l, err)) == SW_OK)
+        (rc = end_silent_holder(l, err)) == SW_OK) {
+        l->last_busy = sw_uptime();
         return SW_EBUSY;
+    }
     if (rc == SW_OK && (rc = beat(l, err)) == SW_OK) {
         start_thread(l);
         return SW_OK;
@@ -181,6 +184,11 @@ bool sw_lock_is_held(struct sw_lock *l)
 bool sw_lock_is_replicated(struct sw_lock *l)
 {
     return atomic_load(&l->is_replicated);
+}
+
+sw_time sw_lock_last_busy(const struct sw_lock *l)
+{
+    return l == NULL ? 0 : l->last_busy;
 }
 
 void sw_lock_free(struct sw_lock *l)

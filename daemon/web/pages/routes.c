@@ -212,6 +212,12 @@ static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_in
  * -------------------------------------------------------------------------------------
  */
 
+static bool county_clock(void *service, sw_time *now)
+{
+    *now = sw_service_now(service);
+    return true;
+}
+
 struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, struct sw_http *http,
                                   const struct sw_pages_conf *conf)
 {
@@ -226,7 +232,8 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, stru
         return NULL;
     }
     sw_policy_put(&p->policy);
-    p->sender = sw_sender_new(api->loop, http, NULL, NULL);
+    p->sender = sw_sender_new(api->loop, http, NULL, api->service);
+    sw_sender_use_clock(p->sender, county_clock);
     sw_httpd_names(own, p->conf.host);
     sw_httpd_route(own, "/", on_request, p);
     api->pages = p;

@@ -184,6 +184,8 @@ const struct sw_engine *sw_call_engine(struct sw_call *call);
  * it is first created with every permission in the whole county. sw_call_engine() must be able to
  * return an engine. */
 const struct sw_viewer *sw_call_viewer(struct sw_call *call);
+/* Returns the system time, without any leap that the daemon has not followed. */
+sw_time sw_call_time(const struct sw_call *call);
 /* Returns the caller as the author of events (SW_AUTHOR), in the call's arena. */
 struct sw_str sw_call_author(struct sw_call *call);
 /* Returns whether the caller has one of the `permissions` (enum sw_permission) for an object, such

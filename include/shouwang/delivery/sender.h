@@ -25,6 +25,9 @@ typedef bool (*sw_sender_polled)(void *ctx, enum sw_input_kind kind, struct sw_s
 /* Creates a sender. `http` must outlive it. If `on_polled` is NULL, no gateway is polled. */
 struct sw_sender *sw_sender_new(struct ev_loop *loop, struct sw_http *http,
                                 sw_sender_polled on_polled, void *ctx);
+/* Sets a second clock, which returns false if it is in doubt. A request whose timestamp a gateway
+ * rejects is repeated with that time, because after a leap either clock may be the right one. */
+void sw_sender_use_clock(struct sw_sender *c, bool (*clock)(void *ctx, sw_time *now));
 /* Frees the sender. Accepts NULL. The callbacks of requests in flight are not called. Must not be
  * called from a callback. */
 void sw_sender_free(struct sw_sender *c);

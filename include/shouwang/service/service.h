@@ -122,6 +122,17 @@ struct sw_service_hooks {
     void (*fatal)(void *ctx, const char *why);
 };
 
+enum { SW_BOOT_ID_SIZE = 33 };
+
+/* What the service checks the system clock against (leaps.c). */
+struct sw_machine {
+    sw_time (*uptime)(void *ctx);  /* gets the hooks' context; NULL disables the check */
+    char boot_id[SW_BOOT_ID_SIZE]; /* empty if unknown */
+    const char *file;              /* path of the file that keeps the time of boot */
+    /* the uptime at which another daemon was last seen running this county, or 0 */
+    sw_time relieved_at;
+};
+
 struct sw_service_conf {
     /* the event loop; if NULL, the service commits synchronously, as tests and tools need */
     struct ev_loop *loop;
@@ -133,6 +144,7 @@ struct sw_service_conf {
     /* path of the file with the pseudonym key; NULL leaves the key in the database (tests) */
     const char *key_file;
     struct sw_service_hooks hooks;
+    struct sw_machine machine;
     /* while the log is empty, a system clock before this time counts as wrong; 0 trusts any
      * clock */
     sw_time earliest;
@@ -185,14 +197,18 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
  * earlier activation that is still waiting is cancelled. */
 bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
                          const struct sw_activation *why, const struct sw_source *source);
-/* Returns the county's time in microseconds. This is the system clock, with *off set to 0, as long
- * as the clock is plausible. Otherwise it is the time of the log, and *off is the clock's distance
- * from it:
+/* Returns the county's time in microseconds. This is the system clock less sw_service_leap(), with
+ * *off set to 0, as long as that is plausible. Otherwise it is the time of the log, and *off is the
+ * clock's distance from it:
  *     *off < 0   The clock is behind. The county's time stops, and all other work continues.
  *     *off > 0   The clock is more than a week ahead. No message may be sent either, until
  *                an event with a matching time arrives or a person confirms the clock.
  */
 sw_time sw_service_clock(const struct sw_service *p, sw_time *off);
+/* Returns the county's time, like sw_service_clock(). */
+sw_time sw_service_now(const struct sw_service *p);
+/* Returns how far the system clock has leapt against the uptime without being confirmed, or 0. */
+sw_time sw_service_leap(const struct sw_service *p);
 /* Accepts the system clock as correct, on a person's confirmation, and starts catching up with
  * it. */
 void sw_service_confirm_clock(struct sw_service *p);
@@ -267,6 +283,7 @@ struct sw_service_counts {
     bool store_damaged;
     /* how far a distrusted system clock is ahead of the county's time (negative: behind), else 0 */
     sw_time clock_off;
+    sw_time clock_leap; /* see sw_service_leap() */
     /* The time (CLOCK_MONOTONIC) at which the oldest uncommitted batch went to the writer, or 0 if
      * there is none. During a rebuild, the time at which that last made progress. */
     sw_time oldest_batch;

@@ -32,6 +32,9 @@ enum sw_code sw_lock_try(struct sw_lock *l, struct sw_err *err) SW_MUST_USE;
 bool sw_lock_is_held(struct sw_lock *l);
 /* Returns true if commits waited for a synchronous replica at the last heartbeat. */
 bool sw_lock_is_replicated(struct sw_lock *l);
+/* Returns the sw_uptime() at which another process last had the lock; 0 if none did, or for NULL.
+ */
+sw_time sw_lock_last_busy(const struct sw_lock *l);
 /* Releases and frees the lock, which may be NULL. */
 void sw_lock_free(struct sw_lock *l);
 
