@@ -80,6 +80,7 @@ static void put_literal_schemas(struct sw_jw *w)
             "refused": {"type": "integer"},
             "waiting": {"type": "integer", "description": "Their subject is not registered yet."},
             "unclaimed": {"type": "integer", "description": "From a router: of no county."},
+            "queued": {"type": "integer", "description": "From a router: to be delivered later."},
             "shared": {"type": "integer", "description": "From a router: of several counties."}}});
     PUT_JSON(w, "IntakeProblem", {"type": "object", "additionalProperties": false,
         "required": ["type", "title", "status", "code", "detail"],
@@ -89,7 +90,7 @@ static void put_literal_schemas(struct sw_jw *w)
             "stored": {"type": "integer"}, "repeated": {"type": "integer"},
             "refused": {"type": "integer"}, "waiting": {"type": "integer"},
             "unclaimed": {"type": "integer"}, "shared": {"type": "integer"},
-            "county": {"type": "string", "description": "From a router: who refused an alert."},
+            "queued": {"type": "integer"},
             "errors": {"type": "array", "items": {"type": "object", "additionalProperties": false,
                 "required": ["index", "reason", "detail"],
                 "properties": {"index": {"type": "integer"}, "detail": {"type": "string"},

@@ -144,6 +144,12 @@ const struct sw_json *route_batch_add(struct route_batch *b, struct sw_str text,
     return event;
 }
 
+void route_batch_add_alert(struct route_batch *b, struct sw_str text)
+{
+    *SW_ADD(b->events) = (struct route_event){.text = text, .by = ROUTE_BY_CODE};
+    b->is_alert = true;
+}
+
 /* ---- assigning events to counties --------------------------------------------------------- */
 
 /* The counties that are found for one event, as indexes. */
@@ -152,10 +158,16 @@ struct found {
     uint32_t n;
 };
 
+/* Checks whether a decision that depends on all counties' registers has to wait. */
+static bool must_wait(const struct route_batch *b)
+{
+    return b->n_unknown > 0 || b->is_behind_undecided;
+}
+
 static void find_by_hash(const struct route_batch *b, uint64_t hash, struct found *found)
 {
     for (uint32_t i = 0; i < b->router->n_counties; i++) {
-        if (b->share[i].error.code == SW_OK && route_county_has(b->share[i].county, hash))
+        if (route_county_has(b->share[i].county, hash))
             found->county[found->n++] = i;
     }
 }
@@ -177,7 +189,7 @@ static enum route_outcome find_person(const struct route_batch *b, const struct 
 
     find_by_hash(b, e->hash, found);
     is_shared = found->n > 1;
-    if (found->n == 0 && b->n_unknown > 0)
+    if (found->n == 0 && must_wait(b))
         return ROUTE_UNDECIDED;
     if (found->n == 0 || e->is_reversal)
         find_by_hash(b, e->hash | SW_HASH_FORMER, found);
@@ -191,7 +203,7 @@ static enum route_outcome find_person(const struct route_batch *b, const struct 
 static enum route_outcome find_household(const struct route_batch *b, const struct route_event *e,
                                          struct found *found)
 {
-    if (b->n_unknown > 0)
+    if (must_wait(b))
         return ROUTE_UNDECIDED;
     find_by_hash(b, e->hash, found);
     if (found->n == 0)
@@ -199,15 +211,18 @@ static enum route_outcome find_household(const struct route_batch *b, const stru
     return found->n > 1 ? ROUTE_REFUSED : ROUTE_ASSIGNED;
 }
 
+bool route_share_has(const struct route_share *s, uint32_t index)
+{
+    return s->is_queued != NULL && (s->is_queued[index / 8] & 1U << index % 8) != 0;
+}
+
 static void enqueue(struct route_share *s, uint32_t index)
 {
-    uint8_t bit = (uint8_t)(1U << index % 8);
-
     if (s->is_queued == NULL)
         s->is_queued = sw_calloc(s->batch->events.n / 8 + 1, 1);
-    if ((s->is_queued[index / 8] & bit) == 0)
+    if (!route_share_has(s, index))
         *SW_ADD(s->queue) = index;
-    s->is_queued[index / 8] |= bit;
+    s->is_queued[index / 8] |= (uint8_t)(1U << index % 8);
 }
 
 /* Queues an event for its counties. `found` is empty, with space for each county twice. */
@@ -234,14 +249,15 @@ static void assign(struct route_batch *b, uint32_t index, struct found found)
         enqueue(&b->share[found.county[i]], index);
 }
 
-/* Assigns all events, unless no further county's hashes have arrived since the last attempt. */
-static void assign_all(struct route_batch *b)
+void route_batch_assign(struct route_batch *b)
 {
     uint32_t n_unknown = 0;
     struct found found = {0};
 
-    for (uint32_t i = 0; i < b->router->n_counties; i++)
-        n_unknown += b->share[i].error.code != SW_OK;
+    for (uint32_t i = 0; b->needs_lookup && i < b->router->n_counties; i++) {
+        n_unknown += b->share[i].county->hashes == NULL;
+        b->share[i].is_unchecked = !route_has_hashes(b->share[i].county, b->arrived);
+    }
     if (n_unknown == b->n_unknown)
         return;
     b->n_unknown = n_unknown;
@@ -301,6 +317,27 @@ static bool count_response(struct route_share *s, const struct sw_json *body)
     return true;
 }
 
+/* Counts a county's response to an alert, of which it makes any number of events. Returns false
+ * unless the response is final. */
+static bool count_alert(struct route_share *s, int status, const struct sw_json *body)
+{
+    const struct sw_json *error = sw_json_first(body, "errors");
+    struct sw_str detail = sw_json_text(error == NULL ? body : error, "detail");
+
+    if (detail.n > 0 && (status == 400 || status == 403 || status == 413 || status == 422)) {
+        refuse(
+            event_in_flight(s, 0), "bad_alert",
+            sw_arena_printf(&s->batch->arena, "%s: %.*s", s->county->code.p, SW_STR_ARG(detail)).p);
+        s->refused++;
+    } else if (status != 202 || body == NULL) {
+        return false;
+    }
+    s->stored += (uint32_t)sw_json_int(body, "stored");
+    s->repeated += (uint32_t)sw_json_int(body, "repeated");
+    s->sent++;
+    return true;
+}
+
 static void end_share(struct route_batch *b)
 {
     if (--b->n_busy == 0)
@@ -312,8 +349,9 @@ static void continue_share(struct route_share *s);
 static void on_response(void *share, const struct sw_http_result *result)
 {
     struct route_share *s = share;
+    const struct sw_json *body = route_response(result, &s->batch->scratch);
 
-    if (!count_response(s, route_response(result, &s->batch->scratch)))
+    if (s->batch->is_alert ? !count_alert(s, result->status, body) : !count_response(s, body))
         route_failure(result, &s->error);
     continue_share(s);
 }
@@ -322,10 +360,16 @@ static void on_response(void *share, const struct sw_http_result *result)
 static bool send_next(struct route_share *s)
 {
     struct route_request request = {s->batch->feed, "/events",
-                                    .content_type = SW_STR("application/cloudevents-batch+json")};
+                                    .content_type = SW_STR("application/cloudevents-batch+json"),
+                                    .timeout = s->batch->timeout};
     struct sw_buf body = {0};
     bool is_started;
 
+    if (s->batch->is_alert) {
+        request.content_type = SW_STR("application/cap+xml");
+        request.body = event_in_flight(s, 0)->text;
+        return route_send(s->county, request, on_response, s, &s->error);
+    }
     for (s->in_flight = 0; s->sent + s->in_flight < s->queue.n &&
                            s->in_flight < EVENTS_PER_REQUEST && body.n < REQUEST_BYTES;
          s->in_flight++) {
@@ -341,8 +385,15 @@ static bool send_next(struct route_share *s)
 
 static void continue_share(struct route_share *s)
 {
-    if (s->error.code != SW_OK || s->sent == s->queue.n || !send_next(s))
+    if (s->is_deferred || s->error.code != SW_OK || s->sent == s->queue.n || !send_next(s))
         end_share(s->batch);
+}
+
+void route_share_send(struct route_share *s, void (*done)(struct route_batch *batch))
+{
+    s->batch->done = done;
+    s->batch->n_busy = 1;
+    continue_share(s);
 }
 
 /* Starts the shares after the last lookup. Here and in route_batch_send(), n_busy starts one too
@@ -351,7 +402,8 @@ static void end_lookup(struct route_batch *b)
 {
     if (--b->n_busy > 0)
         return;
-    assign_all(b);
+    ev_timer_stop(b->router->loop, &b->lookup_deadline);
+    route_batch_assign(b);
     b->n_busy = b->router->n_counties + 1;
     for (uint32_t i = 0; i < b->router->n_counties; i++)
         continue_share(&b->share[i]);
@@ -366,13 +418,29 @@ static void on_lookup(struct route_waiter *waiter)
     end_lookup(s->batch);
 }
 
+/* Goes on without the counties whose hashes have not arrived in time. */
+static void on_lookup_deadline(struct ev_loop *loop, ev_timer *w, int events)
+{
+    struct route_batch *b = SW_CONTAINER(w, struct route_batch, lookup_deadline);
+
+    (void)loop;
+    (void)events;
+    for (struct route_share *s = b->share; s < b->share + b->router->n_counties; s++)
+        s->is_deferred |= route_stop_waiting(s->county, &s->waiter);
+    b->n_busy = 1;
+    end_lookup(b);
+}
+
 void route_batch_send(struct route_batch *b, void (*done)(struct route_batch *batch))
 {
     b->done = done;
     b->n_busy = 1;
+    ev_timer_init(&b->lookup_deadline, on_lookup_deadline, (double)b->timeout / SW_SECOND, 0.);
+    if (b->timeout > 0)
+        ev_timer_start(b->router->loop, &b->lookup_deadline);
     for (struct route_share *s = b->share; s < b->share + b->router->n_counties; s++) {
         s->error = (struct sw_err){.code = SW_OK};
-        if (!b->needs_lookup || route_has_hashes(s->county, b->arrived))
+        if (s->is_deferred || !b->needs_lookup || route_has_hashes(s->county, b->arrived))
             continue;
         b->n_busy++;
         s->waiter.done = on_lookup;
@@ -382,15 +450,6 @@ void route_batch_send(struct route_batch *b, void (*done)(struct route_batch *ba
 }
 
 /* ---- results ------------------------------------------------------------------------------ */
-
-const struct route_share *route_batch_failure(const struct route_batch *b)
-{
-    for (uint32_t i = 0; i < b->router->n_counties; i++) {
-        if (b->share[i].error.code != SW_OK)
-            return &b->share[i];
-    }
-    return NULL;
-}
 
 struct route_totals route_batch_totals(const struct route_batch *b)
 {

@@ -33,6 +33,12 @@ static const struct sw_key router_key[] = {
      SW_INTO(router, ca_file)},
     {"refresh_seconds", N_("how long a county's hashes are used before it is asked again"),
      SW_INT(0, 86400), SW_INTO(router, refresh_seconds), .usual = "600"},
+    {"queue", N_("the folder in which events wait for an unavailable county"), SW_FILLED,
+     SW_INTO(router, queue), .usual = "queue"},
+    {"queue_megabytes", N_("the most disk space that those events may take"), SW_INT(1, 1000000),
+     SW_INTO(router, queue_megabytes), .usual = "4096"},
+    {"key_file", N_("the key that encrypts those events; created at the first start"), SW_FILLED,
+     SW_INTO(router, key_file), .usual = "queue.key"},
 };
 static const struct sw_keys router_keys = {SW_TABLE("router", router_key)};
 
@@ -91,6 +97,8 @@ bool route_open(struct router *r, const char *path, struct sw_diag *diag)
     read_counties(r, path, sw_yaml_get(top, "counties"), diag);
     read_feeds(r, sw_yaml_get(top, "feeds"), diag);
     r->rules = resolve(r, path, r->rules);
+    r->queue = resolve(r, path, r->queue);
+    r->key_file = resolve(r, path, r->key_file);
     sw_random(random, sizeof(random));
     sw_hex_put(&hex, (struct sw_str){random, sizeof(random)});
     r->key_text = sw_buf_move(&hex, &r->arena);
@@ -132,7 +140,7 @@ bool route_send(const struct route_county *c, struct route_request request, sw_h
             .body = request.body,
             .headers = headers,
             .n_headers = is_post ? 2 : 1,
-            .timeout = TIMEOUT_SECONDS * SW_SECOND,
+            .timeout = request.timeout > 0 ? request.timeout : TIMEOUT_SECONDS * SW_SECOND,
             .answer_max = RESPONSE_MAX,
             .is_idempotent = true};
 
@@ -183,7 +191,7 @@ static uint64_t *slot_of(const struct route_county *c, uint64_t hash)
 
 bool route_county_has(const struct route_county *c, uint64_t hash)
 {
-    return *slot_of(c, hash) != 0;
+    return c->hashes != NULL && *slot_of(c, hash) != 0;
 }
 
 bool route_has_hashes(const struct route_county *c, sw_time arrived)
@@ -219,6 +227,7 @@ static void notify_waiters(struct route_county *c)
     struct route_waiter *waiter = c->waiters;
 
     c->waiters = NULL;
+    c->is_looking_up = false;
     for (struct route_waiter *next; waiter != NULL; waiter = next) {
         next = waiter->next;
         waiter->done(waiter);
@@ -249,6 +258,7 @@ static void request_hashes(struct route_county *c)
 
     snprintf(path, sizeof(path), "/api/v1/register/hashes?county=%s&key=%s", c->code.p,
              c->router->key_text.p);
+    c->is_looking_up = true;
     c->lookup_error = (struct sw_err){.code = SW_OK};
     if (!route_send(c, (struct route_request){SW_STR("lookup"), .path = path}, on_hashes, c,
                     &c->lookup_error))
@@ -259,6 +269,17 @@ void route_look_up(struct route_county *c, struct route_waiter *waiter)
 {
     waiter->next = c->waiters;
     c->waiters = waiter;
-    if (waiter->next == NULL)
+    if (!c->is_looking_up)
         request_hashes(c);
+}
+
+bool route_stop_waiting(struct route_county *c, const struct route_waiter *waiter)
+{
+    for (struct route_waiter **link = &c->waiters; *link != NULL; link = &(*link)->next) {
+        if (*link == waiter) {
+            *link = waiter->next;
+            return true;
+        }
+    }
+    return false;
 }

@@ -25,17 +25,18 @@ struct route_county {
     struct sw_str tokens; /* the folder with the file "lookup" and one file for each feed */
     uint64_t *hashes;     /* the register as an open-addressing table; 0 is a free slot */
     size_t n_slots;
-    sw_time loaded_at;            /* monotonic; meaningless while `hashes` is NULL */
-    struct sw_err lookup_error;   /* the outcome of the last lookup, as from route_failure() */
-    struct route_waiter *waiters; /* not NULL while a lookup is in progress */
+    sw_time loaded_at;          /* monotonic; meaningless while `hashes` is NULL */
+    struct sw_err lookup_error; /* the outcome of the last lookup, as from route_failure() */
+    struct route_waiter *waiters;
+    bool is_looking_up;
 };
 
 struct router {
     struct sw_arena arena;
     struct ev_loop *loop;
     struct sw_http *http;
-    struct sw_str listen, rules, ca_file;
-    int64_t refresh_seconds;
+    struct sw_str listen, rules, ca_file, queue, key_file;
+    int64_t refresh_seconds, queue_megabytes;
     struct sw_credentials credentials; /* the departments' tokens */
     struct route_county *county;
     uint32_t n_counties;
@@ -53,6 +54,7 @@ struct route_request {
     struct sw_str token;              /* the name of a file in the county's folder of tokens */
     const char *path;                 /* appended to the county's URL */
     struct sw_str content_type, body; /* both are empty for a GET */
+    sw_time timeout;                  /* 0 waits as long as a busy county may take */
 };
 
 /* Starts a request to a county. Returns false with SW_EINVALID in *err if the token cannot be read;
@@ -71,7 +73,9 @@ bool route_has_hashes(const struct route_county *c, sw_time arrived);
 /* Fetches the county's hashes, or joins the lookup in progress. Notifies `waiter` when that has
  * succeeded or failed, possibly before returning. */
 void route_look_up(struct route_county *c, struct route_waiter *waiter);
-/* Checks whether the county's hashes contain `hash`. */
+/* Withdraws a waiter, while the lookup goes on. Returns false if it was not waiting. */
+bool route_stop_waiting(struct route_county *c, const struct route_waiter *waiter);
+/* Checks whether the county's hashes are known and contain `hash`. */
 bool route_county_has(const struct route_county *c, uint64_t hash);
 
 /* ---- batch.c: the events of one request or file ------------------------------------------- */
@@ -112,6 +116,8 @@ struct route_share {
     uint8_t *is_queued; /* one bit for each event of the batch */
     int64_t stored, repeated, refused, waiting;
     struct sw_err error; /* why the last attempt failed, as from route_failure(); or SW_OK */
+    bool is_deferred;    /* the county is not contacted, because earlier events wait for it */
+    bool is_unchecked;   /* its hashes were missing or too old at the assignment */
 };
 
 struct route_batch {
@@ -122,6 +128,11 @@ struct route_batch {
     SW_ROWS(struct route_event) events;
     struct route_share *share; /* one for each county */
     bool needs_lookup;
+    bool is_alert;            /* the only event is a CAP alert */
+    bool is_behind_undecided; /* earlier events are undecided, and must not be overtaken */
+    sw_time timeout;          /* for the lookups together, and for each request; or 0 */
+    ev_timer lookup_deadline;
+    uint32_t n_queued;  /* events whose delivery is left to the queues */
     uint32_t n_unknown; /* counties without hashes at the last assignment; SW_NONE before it */
     uint32_t n_busy;    /* unfinished lookups or shares of the current attempt */
     void (*done)(struct route_batch *batch);
@@ -134,11 +145,18 @@ void route_batch_free(struct route_batch *b);
 /* Adds a CloudEvent, which is borrowed. One that cannot be routed is added as refused. Returns the
  * parsed event, valid until the next call, or NULL if it is not JSON. */
 const struct sw_json *route_batch_add(struct route_batch *b, struct sw_str text, uint32_t line);
+/* Adds a CAP alert, which is borrowed, to an empty batch. It goes to all counties. */
+void route_batch_add_alert(struct route_batch *b, struct sw_str text);
+/* Fills the shares by the hashes at hand, unless no further county's have arrived since the last
+ * call. */
+void route_batch_assign(struct route_batch *b);
+/* Checks whether an event has been assigned to a share. */
+bool route_share_has(const struct route_share *s, uint32_t index);
 /* Makes one attempt to give each county the events that it has not acknowledged yet. Calls `done`
  * at the end, possibly before returning. No event may be added after the first attempt. */
 void route_batch_send(struct route_batch *b, void (*done)(struct route_batch *batch));
-/* Returns the first share that failed in the last attempt, or NULL if the batch is complete. */
-const struct route_share *route_batch_failure(const struct route_batch *b);
+/* Makes such an attempt for one share as it is, without a lookup or an assignment. */
+void route_share_send(struct route_share *s, void (*done)(struct route_batch *batch));
 
 struct route_totals {
     int64_t stored, repeated, waiting;
@@ -146,6 +164,23 @@ struct route_totals {
 };
 /* Counts a batch's events, over all counties. */
 struct route_totals route_batch_totals(const struct route_batch *b);
+
+/* ---- queue.c: the events that wait for a county --------------------------------------------- */
+
+struct route_queues;
+
+/* Opens the queues and starts delivering. Call route_queues_close() even after a failure. */
+enum sw_code route_queues_open(struct route_queues **out, struct router *r, struct sw_err *err);
+/* Aborts all requests to counties and closes the queues. The router can send nothing afterwards. */
+void route_queues_close(struct route_queues *all);
+/* Prepares a new batch so that its attempt overtakes no queued event of the same feed. */
+void route_queues_keep_order(const struct route_queues *all, struct route_batch *b);
+/* Stores on disk the events, if any, that an attempt has left over. Returns false on failure. */
+bool route_queues_add(struct route_queues *all, struct route_batch *b);
+/* Checks that the queues are below their limit, and that the disk works. */
+bool route_queues_have_space(const struct route_queues *all);
+/* Appends the router's metrics in Prometheus's text format. */
+void route_queues_put_metrics(const struct route_queues *all, struct sw_buf *out);
 
 /* ---- server.c and table.c: the two ways in ------------------------------------------------ */
 

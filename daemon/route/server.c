@@ -14,19 +14,18 @@
  * department that sends once a month misses neither. */
 #define RESTORES_SPAN (35 * DAY)
 
-enum { CONNECTIONS = 256, REQUESTS_PER_FEED = 8 };
+enum {
+    CONNECTIONS = 256,
+    REQUESTS_PER_FEED = 8,
+    WAIT_SECONDS = 2,
+    WAIT_SECONDS_MAX = 10 /* the HTTP server gives a handler 30 seconds for all its steps */
+};
 
 struct server {
     struct router *router;
+    struct route_queues *queues;
+    sw_time timeout;          /* how long a county may take before its events are queued */
     struct request *requests; /* those that are not answered yet */
-};
-
-/* One county's response to a request that is forwarded unchanged to all counties. */
-struct forwarded {
-    struct request *request;
-    struct route_share *share;
-    int status;
-    const struct sw_json *body;
 };
 
 struct request {
@@ -35,9 +34,8 @@ struct request {
     struct sw_exchange *x;
     struct sw_posted posted;
     struct route_batch batch;
-    struct forwarded *forwarded; /* one for each county */
-    uint32_t n_forwarding;
-    void (*respond)(struct request *r); /* called after all counties have answered */
+    const struct sw_json **position; /* the counties' responses to GET /events/last */
+    uint32_t n_positions, n_asking;
 };
 
 /* ---- the life of a request ---------------------------------------------------------------- */
@@ -87,60 +85,7 @@ static void release(struct request *r)
     free(r);
 }
 
-/* Responds to a request and frees it. The reason for a county's failure goes only to the log. */
-static void finish(struct route_batch *b)
-{
-    struct request *r = SW_CONTAINER(b, struct request, batch);
-    const struct route_share *failed = route_batch_failure(b);
-    struct sw_err err;
-
-    if (failed == NULL) {
-        r->respond(r);
-    } else {
-        sw_log(SW_LOG_WARN, "route", "a county is unavailable", "county=%s feed=%.*s error=\"%s\"",
-               failed->county->code.p, SW_STR_ARG(b->feed), failed->error.text);
-        sw_fail(&err, SW_EBUSY, _("county %s is unavailable; send all of this again"),
-                failed->county->code.p);
-        sw_events_send_problem(r->x, 503, err.text);
-    }
-    release(r);
-}
-
-/* ---- forwarding to all counties ----------------------------------------------------------- */
-
-static void on_forwarded(void *ctx, const struct sw_http_result *result)
-{
-    struct forwarded *f = ctx;
-    struct request *r = f->request;
-    struct sw_http_result copy = *result;
-    bool is_refusal = result->status == 400 || result->status == 403 || result->status == 413 ||
-                      result->status == 422;
-
-    copy.body = sw_arena_str(&r->posted.arena, result->body);
-    f->status = result->status;
-    f->body = route_response(&copy, &r->posted.arena);
-    if (f->body == NULL || f->body->kind != SW_JOBJECT ||
-        (f->status >= 300 && !(is_refusal && r->posted.is_alert)))
-        route_failure(result, &f->share->error);
-    if (--r->n_forwarding == 0)
-        finish(&r->batch);
-}
-
-static void forward(struct request *r, struct route_request request)
-{
-    uint32_t n = r->batch.router->n_counties;
-
-    r->forwarded = SW_ARENA_ARRAY(&r->posted.arena, struct forwarded, n);
-    for (uint32_t i = 0; i < n; i++) {
-        struct route_share *s = &r->batch.share[i];
-
-        r->forwarded[i] = (struct forwarded){.request = r, .share = s};
-        r->n_forwarding +=
-            route_send(s->county, request, on_forwarded, &r->forwarded[i], &s->error);
-    }
-    if (r->n_forwarding == 0)
-        finish(&r->batch);
-}
+/* ---- POST /events ------------------------------------------------------------------------- */
 
 /* Writes the counts of the answer to POST /events, which begin like those of a county. */
 static void put_totals(struct route_totals all, struct sw_jw *w)
@@ -153,8 +98,6 @@ static void put_totals(struct route_totals all, struct sw_jw *w)
     sw_jw_member_int(w, "shared", all.by_outcome[ROUTE_SHARED]);
 }
 
-/* ---- POST /events ------------------------------------------------------------------------- */
-
 static void respond_to_events(struct request *r)
 {
     struct sw_buf out = {0};
@@ -163,6 +106,7 @@ static void respond_to_events(struct request *r)
 
     sw_jw_object(&w);
     put_totals(route_batch_totals(&r->batch), &w);
+    sw_jw_member_int(&w, "queued", r->batch.n_queued);
     for (uint32_t i = 0; i < r->batch.events.n; i++) {
         const struct route_event *e = &r->batch.events.at[i];
 
@@ -185,26 +129,19 @@ static void respond_to_events(struct request *r)
     sw_events_send_object(r->x, status, &w);
 }
 
-/* Responds to a CAP alert with the first county's refusal, or else with the totals. */
-static void respond_to_alert(struct request *r)
+/* Queues the events that the counties have not taken, responds, and frees the request. */
+static void finish(struct route_batch *b)
 {
-    struct sw_buf out = {0};
-    struct sw_jw w = {.out = &out};
+    struct request *r = SW_CONTAINER(b, struct request, batch);
 
-    for (uint32_t i = 0; i < r->batch.router->n_counties; i++) {
-        const struct forwarded *f = &r->forwarded[i];
-
-        if (f->status >= 300) {
-            sw_jw_object(&w);
-            sw_jw_member(&w, "county", f->share->county->code);
-            sw_jw_members(&w, f->body);
-            sw_events_send_object(r->x, f->status, &w);
-            return;
-        }
-        f->share->stored = (uint32_t)sw_json_int(f->body, "stored");
-        f->share->repeated = (uint32_t)sw_json_int(f->body, "repeated");
+    if (route_queues_add(r->server->queues, b)) {
+        respond_to_events(r);
+    } else {
+        sw_log(SW_LOG_ERROR, "route", "the queue has no space", "feed=%.*s", SW_STR_ARG(b->feed));
+        sw_events_send_problem(r->x, 503,
+                               _("more has come than can be stored now; send all of this again"));
     }
-    respond_to_events(r);
+    release(r);
 }
 
 static struct sw_str header_of(const void *x, const char *name)
@@ -231,69 +168,121 @@ static void on_events(void *server, struct sw_exchange *x, const struct sw_http_
     if (why != SW_ACCEPTED) {
         sw_events_send_problem(x, sw_events_status_of(why), err.text);
         release(r);
-    } else if (r->posted.is_alert) {
-        r->respond = respond_to_alert;
-        forward(r, (struct route_request){r->batch.feed, "/events", header_of(x, "Content-Type"),
-                                          post.body});
-    } else {
-        for (size_t i = 0; i < r->posted.n; i++)
-            route_batch_add(&r->batch, r->posted.event[i], 0);
-        r->respond = respond_to_events;
-        route_batch_send(&r->batch, finish);
+        return;
     }
+    if (r->posted.is_alert)
+        route_batch_add_alert(&r->batch, post.body);
+    for (size_t i = 0; i < r->posted.n; i++)
+        route_batch_add(&r->batch, r->posted.event[i], 0);
+    r->batch.timeout = r->server->timeout;
+    route_queues_keep_order(r->server->queues, &r->batch);
+    route_batch_send(&r->batch, finish);
 }
 
 /* ---- GET /events/last --------------------------------------------------------------------- */
 
-static sw_time time_of(const struct forwarded *f, const char *key)
+static sw_time time_of(const struct sw_json *position, const char *key)
 {
     sw_time at;
 
-    return sw_rfc3339_parse(sw_json_text(f->body, key), &at) ? at : 0;
+    return sw_rfc3339_parse(sw_json_text(position, key), &at) ? at : 0;
 }
 
 /* Reports the newest restore of any county, and the earliest time that a recent restore lost. */
 static void respond_to_last(struct request *r)
 {
-    const struct forwarded *end = r->forwarded + r->batch.router->n_counties;
     sw_time restored = 0;
     sw_time from = SW_TIME_NEVER;
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
-    for (const struct forwarded *f = r->forwarded; f < end; f++) {
-        if (time_of(f, "restored") > restored)
-            restored = time_of(f, "restored");
+    for (uint32_t i = 0; i < r->n_positions; i++) {
+        if (time_of(r->position[i], "restored") > restored)
+            restored = time_of(r->position[i], "restored");
     }
-    for (const struct forwarded *f = r->forwarded; f < end; f++) {
-        if (time_of(f, "restored") > restored - RESTORES_SPAN &&
-            time_of(f, "send_again_from") < from)
-            from = time_of(f, "send_again_from");
+    for (uint32_t i = 0; i < r->n_positions; i++) {
+        if (time_of(r->position[i], "restored") > restored - RESTORES_SPAN &&
+            time_of(r->position[i], "send_again_from") < from)
+            from = time_of(r->position[i], "send_again_from");
     }
     sw_jw_object(&w);
     sw_jw_member(&w, "feed", r->batch.feed);
-    sw_jw_member(&w, "source", sw_json_text(r->forwarded->body, "source"));
+    sw_jw_member(&w, "source", sw_json_text(r->position[0], "source"));
     sw_events_put_restore(&w, restored, from);
     sw_events_send_object(r->x, 200, &w);
+}
+
+/* Responds after the last county's turn. One that is down reports its restore when it is back. */
+static void end_asking(struct request *r)
+{
+    if (--r->n_asking > 0)
+        return;
+    if (r->n_positions > 0)
+        respond_to_last(r);
+    else
+        sw_events_send_problem(r->x, 503, _("no county is available; ask again later"));
+    release(r);
+}
+
+static void on_position(void *request, const struct sw_http_result *result)
+{
+    struct request *r = request;
+    struct sw_http_result copy = *result;
+    const struct sw_json *body;
+
+    copy.body = sw_arena_str(&r->posted.arena, result->body);
+    body = route_response(&copy, &r->posted.arena);
+    if (result->status == 200 && body != NULL)
+        r->position[r->n_positions++] = body;
+    end_asking(r);
 }
 
 static void on_last(void *server, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct request *r = admit(server, x, in->method, "GET");
+    struct sw_err err;
 
     if (r == NULL)
         return;
-    r->respond = respond_to_last;
-    forward(r, (struct route_request){r->batch.feed, .path = "/events/last"});
+    r->position =
+        SW_ARENA_ARRAY(&r->posted.arena, const struct sw_json *, r->batch.router->n_counties);
+    r->n_asking = 1;
+    for (uint32_t i = 0; i < r->batch.router->n_counties; i++) {
+        struct route_request request = {r->batch.feed, "/events/last",
+                                        .timeout = r->server->timeout};
+
+        r->n_asking += route_send(r->batch.share[i].county, request, on_position, r, &err);
+    }
+    end_asking(r);
 }
 
 /* ---- running ------------------------------------------------------------------------------ */
 
-static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
+static void on_healthy(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     (void)ctx;
     (void)in;
-    sw_exchange_answer(x, 200, "text/plain", SW_STR("ready\n"));
+    sw_exchange_answer(x, 200, "text/plain", SW_STR("healthy\n"));
+}
+
+/* Reports whether any request would be acknowledged now, even one for a county that is down. */
+static void on_ready(void *queues, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    (void)in;
+    if (route_queues_have_space(queues))
+        sw_exchange_answer(x, 200, "text/plain", SW_STR("ready\n"));
+    else
+        sw_exchange_answer(x, 503, "text/plain", SW_STR("the queue is full or not writable\n"));
+}
+
+static void on_metrics(void *queues, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    struct sw_buf out = {0};
+
+    (void)in;
+    route_queues_put_metrics(queues, &out);
+    sw_exchange_answer(x, 200, "text/plain; version=0.0.4", sw_buf_view(&out));
+    sw_buf_free(&out);
 }
 
 static void on_stop(struct ev_loop *loop, ev_signal *w, int events)
@@ -307,6 +296,7 @@ enum sw_status route_serve(struct sw_call *call, struct router *r)
 {
     static const int signals[] = {SIGTERM, SIGINT};
     ev_signal stop[SW_COUNTOF(signals)];
+    int64_t wait = sw_arg_number(call, "wait", WAIT_SECONDS);
     struct server s = {.router = r};
     struct sw_httpd *httpd;
     struct sw_err err;
@@ -314,11 +304,20 @@ enum sw_status route_serve(struct sw_call *call, struct router *r)
     if (r->credentials.n == 0)
         return sw_call_fail(call, SW_STATUS_FAILED,
                             _("name a table, or list the departments' tokens under feeds:"));
-    if (sw_httpd_start(&httpd, r->loop, r->listen, CONNECTIONS, &err) != SW_OK)
+    if (wait < 1 || wait > WAIT_SECONDS_MAX)
+        return sw_call_fail(call, SW_STATUS_FAILED, _("without a table, --wait is 1 to %d seconds"),
+                            WAIT_SECONDS_MAX);
+    s.timeout = wait * SW_SECOND;
+    if (route_queues_open(&s.queues, r, &err) != SW_OK ||
+        sw_httpd_start(&httpd, r->loop, r->listen, CONNECTIONS, &err) != SW_OK) {
+        route_queues_close(s.queues);
         return sw_call_error(call, &err);
+    }
     sw_httpd_route(httpd, "/events", on_events, &s);
     sw_httpd_route(httpd, "/events/last", on_last, &s);
-    sw_httpd_route(httpd, "/-/ready", on_ready, NULL);
+    sw_httpd_route(httpd, "/-/ready", on_ready, s.queues);
+    sw_httpd_route(httpd, "/-/healthy", on_healthy, NULL);
+    sw_httpd_route(httpd, "/metrics", on_metrics, s.queues);
     for (size_t i = 0; i < SW_COUNTOF(signals); i++) {
         ev_signal_init(&stop[i], on_stop, signals[i]);
         ev_signal_start(r->loop, &stop[i]);
@@ -332,5 +331,6 @@ enum sw_status route_serve(struct sw_call *call, struct router *r)
     sw_httpd_stop(httpd);
     while (s.requests != NULL)
         ev_run(r->loop, EVRUN_ONCE);
+    route_queues_close(s.queues);
     return SW_STATUS_OK;
 }

@@ -284,7 +284,7 @@ static void put_exceptions(const struct table *t, const struct route_batch *b, s
         for (uint32_t k = 0; e->outcome == ROUTE_SHARED && k < t->router->n_counties; k++) {
             const struct route_county *c = &t->router->county[k];
 
-            if (c->hashes != NULL && route_county_has(c, e->hash))
+            if (route_county_has(c, e->hash))
                 sw_buf_printf(out, "%s ", c->code.p);
         }
         sw_buf_cstr(out, "\r\n");

@@ -91,7 +91,13 @@ write_routes() { # write_routes CODE…
     } >route.yaml
 }
 route() { shouwang route --routes route.yaml "$@"; }
-start_router() { spawn router run "$build/shouwang" route --routes route.yaml && wait_for is_ready router; }
+start_router() { # start_router [SECONDS]: by default, a county that is merely slow gets no queue
+    spawn router run "$build/shouwang" route --routes route.yaml --wait "${1:-10}" && wait_for is_ready router
+}
+route_metric() { # route_metric PREFIX: adds up the samples of shouwang_route_PREFIX…
+    curl -s "$(url_of router)/metrics" | awk -v name="shouwang_route_$1" 'index($0, name) == 1 { n += $2 } END { print n }'
+}
+wait_for_queues() { wait_for prints 0 route_metric queued_requests; }
 
 # post FEED [TYPE]: posts stdin to the router, saves the response in `response`, and prints its status.
 post() {

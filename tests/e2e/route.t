@@ -86,6 +86,7 @@ is "$(post 气象局 application/cap+xml <<END
 <geocode><valueName>GB/T 2260</valueName><value>611000</value></geocode></area></info></alert>
 END
 ) $(holders downpour)" "202 $c" "so does a CAP alert"
+is "$(post 气象局 text/xml <<<'<alert><msgType>') $(jq -r '.errors[0].reason' response)" "422 bad_alert" "a damaged alert is refused"
 is "$(post 医保局 text/xml <<<'<bill/>')" 415 "other XML is not passed on"
 
 for code in $a $b; do event twin registry.household household/H7 "{\"area\":\"${code}101201\"}" | publish $code; done
@@ -115,11 +116,12 @@ is "$(holders linked)" $c "a number that a county has linked to a person is foun
 on $c db backup >>setup.log 2>&1
 stop $c
 outage() { for code in $a $c; do bill outage "person-idno/$(idno $code 5)"; done | from yibao | post 医保局; }
-is "$(outage) $(holders outage)" "503 $a" "a county that is down makes it 503, but delays no other"
+is "$(outage) $(holders outage)" "202 $a" "a county that is down delays no other"
 on $c db restore --yes $c/backups/*.age >>setup.log 2>&1
 start_node $c
 wait_for on $c message release --yes
-is "$(outage) $(holders outage) $(jq .repeated response)" "202 $a $c 1" "sending again completes it"
+wait_for_queues
+is "$(holders outage)" "$a $c" "and gets its event when it is back"
 last() { curl -s -H "Authorization: Bearer $(<"tokens/$1/医保局")" "$(url_of "$1")/events/last" | jq -r '.restored + .send_again_from // "none at '"$1"'"'; }
 is "$(last router)" "$(last $c)" "departments hear of the county's restore"
 

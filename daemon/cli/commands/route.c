@@ -53,14 +53,16 @@ const struct sw_operation cli_route_commands[] = {
         .name = "route",
         .summary = N_("Give each county its share of a province's table or feed"),
         .details = N_("Without a table, this serves POST /events for the departments until it is "
-                      "stopped. The router stores nothing, and sending a table again is safe."),
+                      "stopped, and queues the events of unavailable counties. A table is not "
+                      "queued, but sending it again is safe."),
         .args = SW_ARGS(
             {"table", "TABLE", N_("a department's spreadsheet"), .is_positional = true},
             {"routes", "FILE",
              .help = N_("the list of counties; by default /etc/shouwang-route/route.yaml")},
             {"feed", "NAME", .help = N_("the layout or department, if several fit the table")},
             {"as_of", "DATE", N_("the day on which the table was drawn up"), .type = SW_ARG_DATE},
-            {"wait", "SECONDS", N_("how long to wait for an unavailable county; by default 600"),
+            {"wait", "SECONDS",
+             N_("how long to wait for an unavailable county; by default 600, or 2 without a table"),
              .type = SW_ARG_NUMBER},
             {"force", NULL, N_("let a full list remove entries although some rows are unreadable"),
              .type = SW_ARG_FLAG}),
