@@ -153,6 +153,7 @@ static void put_intake(const struct sw_result *out, const struct sw_api *api,
     FIELD("slowest_commit", DURATION, c->commit_max, NULL)                                         \
     FIELD("waiting_batch_count", INTEGER, c->waiting, NULL)                                        \
     FIELD("is_full", BOOLEAN, c->store_full, NULL)                                                 \
+    FIELD("is_stalled", BOOLEAN, c->store_stalled, NULL)                                           \
     FIELD("is_damaged", BOOLEAN, c->store_damaged, NULL)                                           \
     FIELD_IF(api->lock != NULL, "is_unreplicated", BOOLEAN, !sw_lock_is_replicated(api->lock),     \
              NULL)                                                                                 \

@@ -751,6 +751,8 @@ void sw_service_count(const struct sw_service *p, struct sw_service_counts *out)
     out->snapshot_pos = p->snapshot_pos;
     out->oldest_batch = p->rebuild != NULL ? atomic_load(&p->rebuild->progressed_at)
                                            : sw_writer_busy_since(p->writer);
+    out->store_stalled = p->rebuild == NULL && !out->store_full && out->oldest_batch != 0 &&
+                         sw_monotonic() - out->oldest_batch > 5 * SW_SECOND;
     sw_service_clock(p, &out->clock_off);
     out->clock_leap = sw_service_leap(p);
 }

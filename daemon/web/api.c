@@ -88,6 +88,8 @@ static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_inco
         answer_text(x, 503, "the database server does not answer\n");
     else if (counts.store_full)
         answer_text(x, 503, "the store cannot write\n");
+    else if (counts.store_stalled)
+        answer_text(x, 503, "the store makes no progress\n");
     else if (sw_service_is_reading_log(s->api->service))
         answer_text(x, 503, "reading the log again after an erasure or purge; requests wait\n");
     else if (counts.clock_off != 0)

@@ -152,6 +152,9 @@ static void print_store(const struct sw_json *status, FILE *out)
         fprintf(
             out,
             _("store       NO SYNCHRONOUS REPLICA: losing the server loses acknowledged inputs\n"));
+    if (sw_json_is_true(store, "is_stalled"))
+        fprintf(out,
+                _("store       STALLED: nothing is acknowledged until the database answers\n"));
     if (sw_json_is_true(store, "is_full"))
         fprintf(out,
                 _("store       CANNOT WRITE: nothing is acknowledged until the disk has space\n"));

@@ -278,7 +278,8 @@ struct sw_service_counts {
     int64_t erasure_pos; /* log position of the last erasure since the start, or 0 */
     /* number of batches of inputs that the writer thread has not committed yet */
     size_t waiting;
-    bool store_full; /* the store cannot write at the moment */
+    bool store_full;    /* the store cannot write at the moment */
+    bool store_stalled; /* a batch has waited for 5 seconds, although the store reports no error */
     /* some data that was stored in the database earlier can no longer be read */
     bool store_damaged;
     /* how far a distrusted system clock is ahead of the county's time (negative: behind), else 0 */
