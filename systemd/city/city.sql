@@ -1,5 +1,6 @@
 -- city.sql - two views over all counties of one database, without personal data: city.counties and
--- city.cases. Members of the role city_viewer can read them, and nothing else.
+-- city.cases. Members of the role city_viewer can read them, and nothing else. It also lets a county
+-- end other accounts' sessions that block its tables.
 --
 -- Run this file as a superuser; running it again is safe. Then, once for each county:
 --
@@ -77,10 +78,26 @@ CREATE OR REPLACE VIEW city.counties AS
         SELECT count(l.pid) > 0 AS active, count(*) - count(l.pid) AS standbys
         FROM pg_stat_activity a
         LEFT JOIN pg_locks l ON l.pid = a.pid AND l.locktype = 'advisory' AND l.granted
-                            AND l.classid = 1398236258 -- OWNER in daemon/store/postgres/lock.c
+                            AND l.classid::bigint & 3 = 2 -- OWNER in daemon/store/postgres/lock.c
         WHERE a.usename = 'c' || m.county AND a.application_name = 'shouwang lock'
     ) daemons ON NOT pg_is_in_recovery()
     LEFT JOIN city.status_of(m.county) s ON true;
+
+-- A reader's open transaction would block a county's upgrade or restore, so a county that has waited
+-- for two seconds calls this. It ends only sessions that block one of the caller's own tables, and
+-- spares superusers and the county itself. It has its own schema, because `city` is closed to counties.
+CREATE SCHEMA IF NOT EXISTS city_locks;
+GRANT USAGE ON SCHEMA city_locks TO PUBLIC;
+CREATE OR REPLACE FUNCTION city_locks.end_blockers(waiter integer) RETURNS bigint LANGUAGE sql
+SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+    SELECT count(pg_terminate_backend(blocker.pid))
+    FROM pg_locks l
+    JOIN pg_class t ON t.oid = l.relation
+    JOIN pg_stat_activity blocker ON blocker.datid = l.database
+    WHERE l.pid = waiter AND NOT l.granted AND blocker.pid = ANY (pg_blocking_pids(waiter))
+      AND blocker.datname = current_database() AND pg_has_role(session_user, t.relowner, 'USAGE')
+      AND NOT pg_has_role(blocker.usesysid, t.relowner, 'USAGE')
+$$;
 
 -- After an upgrade, give the counties the queries of this file.
 DO $$ DECLARE m city.member; BEGIN

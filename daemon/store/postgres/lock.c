@@ -1,5 +1,10 @@
 /* lock.c - the advisory lock that decides which of a county's daemons is active (store/lock.h).
  *
+ * Any account may take any advisory lock, so a fixed key would let a stranger keep the county down.
+ * A candidate instead makes a claim: it locks a random key, and then looks for other claims of
+ * accounts that may write the county's schema. Of two candidates, at least the later one sees the
+ * other and withdraws. A claim needs no table, grant or open transaction, and so delays no vacuum.
+ *
  * The lock has a connection and a thread of its own, because a start or an erasure silences the
  * writer for longer than a standby waits. The thread's queries are the holder's heartbeat: the
  * server notes their time, so only its clock counts and nothing is written. */
@@ -15,20 +20,24 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-/* An advisory lock has two keys: one of these three, of which the first is "SWdb" in ASCII, and the
- * object id of the county's schema. */
-#define OWNER      "1398236258"
-#define WRITER     "1398236259"
-#define TRIAL      "1398236260"
-#define SCHEMA     "CAST(to_regnamespace(quote_ident(current_schema())) AS oid)"
-#define KEYS(lock) "(" lock ", CAST(" SCHEMA " AS integer))"
+/* An advisory lock has two keys. The first is random except for its two lowest bits, which give the
+ * kind of claim. The second is the object id of the county's schema. */
+#define TRIAL  "0"
+#define OWNER  "2"
+#define WRITER "3"
+#define SCHEMA "CAST(to_regnamespace(quote_ident(current_schema())) AS oid)"
+#define CLAIM(lock)                                                                                \
+    "SELECT pg_advisory_lock(CAST(random() * 5e8 AS integer) * 4 + " lock ","                      \
+    " CAST(" SCHEMA " AS integer))"
 #define HOLDERS(lock)                                                                              \
     " FROM pg_locks, pg_stat_get_activity(pg_locks.pid) AS holder WHERE locktype = 'advisory'"     \
-    " AND granted AND classid = " lock " AND objid = " SCHEMA                                      \
-    " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
+    " AND granted AND CAST(classid AS bigint) & 3 = " lock " AND objid = " SCHEMA                  \
+    " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"             \
+    " AND has_schema_privilege(holder.usesysid, " SCHEMA ", 'CREATE')"
 #define END_HOLDERS(lock) "SELECT pg_terminate_backend(holder.pid)" HOLDERS(lock)
 
 enum { BEATS = 5 }; /* heartbeats within the time after which a holder counts as silent */
+enum { ENDING_PAUSE_MS = 20, ENDING_PAUSES = 1000 }; /* the wait for a former writer to end */
 
 struct sw_lock {
     struct sw_lock_conf conf;
@@ -43,12 +52,21 @@ struct sw_lock {
 
 enum sw_code sw_pg_try_lock(struct sw_db *db, struct sw_err *err)
 {
-    int64_t is_ours = 0;
-    enum sw_code rc = sw_db_query_int(db, "SELECT pg_try_advisory_lock" KEYS(OWNER), &is_ours, err);
+    static const char count_rivals[] =
+        "SELECT count(*)" HOLDERS(OWNER) " AND holder.pid <> pg_backend_pid()";
+    int64_t rivals = 0;
+    enum sw_code rc = sw_db_query_int(db, count_rivals, &rivals, err);
 
+    if (rc == SW_OK && rivals == 0) {
+        rc = sw_db_exec(db, CLAIM(OWNER), err);
+        if (rc == SW_OK)
+            rc = sw_db_query_int(db, count_rivals, &rivals, err);
+        if (rc == SW_OK && rivals > 0)
+            rc = sw_db_exec(db, "SELECT pg_advisory_unlock_all()", err);
+    }
     if (rc != SW_OK)
         return rc == SW_EBUSY ? SW_EIO : rc;
-    return is_ours
+    return rivals == 0
                ? SW_OK
                : sw_fail(err, SW_EBUSY,
                          _("database %s is in use; stop the standby and then the active daemon"),
@@ -57,15 +75,26 @@ enum sw_code sw_pg_try_lock(struct sw_db *db, struct sw_err *err)
 
 enum sw_code sw_pg_become_writer(struct sw_db *db, struct sw_err *err)
 {
+    /* An idle process runs no further statement, even if it is slow to end. */
+    static const char count_busy[] = "SELECT count(*)" HOLDERS(WRITER) " AND state <> 'idle'";
     enum sw_code rc = sw_db_exec(db, END_HOLDERS(WRITER), err);
+    int64_t busy = 0;
 
-    return rc == SW_OK ? sw_db_exec(db, "SELECT pg_advisory_lock" KEYS(WRITER), err) : rc;
+    for (int i = 0;
+         rc == SW_OK && (rc = sw_db_query_int(db, count_busy, &busy, err)) == SW_OK && busy > 0;
+         i++) {
+        if (i == ENDING_PAUSES)
+            return sw_fail(err, SW_EBUSY, "%s: %s", db->path,
+                           _("another program is writing to it"));
+        poll(NULL, 0, ENDING_PAUSE_MS);
+    }
+    return rc == SW_OK ? sw_db_exec(db, CLAIM(WRITER), err) : rc;
 }
 
 enum sw_code sw_pg_check_locks(struct sw_db *db, struct sw_err *err)
 {
     int64_t n = 0;
-    enum sw_code rc = sw_db_exec(db, "SELECT pg_advisory_lock_shared" KEYS(TRIAL), err);
+    enum sw_code rc = sw_db_exec(db, CLAIM(TRIAL), err);
 
     if (rc == SW_OK)
         rc = sw_db_query_int(
@@ -75,8 +104,7 @@ enum sw_code sw_pg_check_locks(struct sw_db *db, struct sw_err *err)
             &n, err);
     if (rc == SW_OK && n != 1)
         rc = sw_fail(err, SW_EINVALID,
-                     _("database %s does not show who holds a lock; connect without a pooler, and "
-                       "set track_activities = on"),
+                     _("database %s does not show who holds a lock; set track_activities = on"),
                      db->path);
     return rc;
 }
