@@ -50,3 +50,15 @@ case_of() { query "SELECT number FROM cases WHERE household = '$1'"; }
 is_alerted() { # is_alerted HOUSEHOLD: the gateway has accepted a message about its case
     [ "$(query "SELECT count(*) FROM message WHERE number = $(case_of "$1") AND status = 'accepted'")" -gt 0 ]
 }
+backends() { # backends NAME [CONDITION]: prints the server's processes for this kind of connection
+    query "SELECT pid FROM pg_stat_activity WHERE application_name = 'shouwang $1' AND ${2:-true}"
+}
+cut_off() { for pid in $(backends "$1"); do kill "$pid" && wait_for has_ended "$pid"; done; }
+is_ready() { curl -fs "http://127.0.0.1:$http_port/-/ready"; }
+offer() { # offer HOUSEHOLD: works like `collapse`, in the background
+    house_lost "$1" >"$work/offer"
+    run "$build/shouwang" event publish "$work/offer" 2>"$work/offer.log" &
+    sender=$!
+    pids="$pids $!"
+}
+give_up() { kill -KILL "$sender"; wait "$sender"; } 2>/dev/null

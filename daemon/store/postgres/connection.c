@@ -1,23 +1,24 @@
-/* connection.c - connects to the server, sends statements in a pipeline, and words their errors.
+/* connection.c - sends statements in a pipeline, and words their errors.
  *
  * A batch of a thousand rows thus costs a few round trips. libpq before version 14 has no pipeline,
  * and takes one for each statement. */
 #include "connection.h"
 #include <poll.h>
 #include <shouwang/base/clock.h>
-#include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 
 #ifdef LIBPQ_HAS_PIPELINING
 enum { AHEAD = PG_PENDING_MAX };
 #else
 enum { AHEAD = 1 };
-#define PQenterPipelineMode(conn) 1
-#define PQpipelineSync(conn)      1
-#define PQsendFlushRequest(conn)  1
+#define PQpipelineSync(conn)     1
+#define PQsendFlushRequest(conn) 1
 #endif
 
-enum { OLDEST_SERVER = 120000, BINARY = 1 };
+enum { BINARY = 1 };
+/* A wait without a deadline is probed at this interval, and ends when so many probes have found
+ * that the server is waiting too. */
+enum { PROBE_MS = 2000, IDLE_PROBES_MAX = 5 };
 
 /* ---- errors ------------------------------------------------------------------------------- */
 
@@ -29,7 +30,7 @@ static const struct {
 } outcomes[] = {
     {"53", SW_EFULL, N_("the server lacks disk space or memory; free some space on it")},
     {"57014", SW_EBUSY, N_("this took too long and was stopped; ask for less")},
-    {"55P03", SW_EBUSY, N_("another program is writing to it")},
+    {"55P03", SW_EBUSY, N_("another session has locked a table; look for it in pg_locks")},
     {"40", SW_EBUSY, N_("another program is writing to it")},
     {"42501", SW_EBAD, N_("a privilege is missing; the role must own its schema and tables")},
     {"25006", SW_EIO, N_("it may only be read; look at owner and permissions")},
@@ -82,6 +83,46 @@ static void fail_result(struct sw_pg_connection *c, const PGresult *r)
                PQresultErrorField(r, PG_DIAG_MESSAGE_PRIMARY));
 }
 
+/* ---- long waits --------------------------------------------------------------------------- */
+
+/* Runs a query about the server process of `c` on the connection `other`. Returns true if it yields
+ * a row. */
+static bool ask_about(const struct sw_pg_connection *c, struct sw_pg_connection *other,
+                      const char *sql)
+{
+    PGresult *r;
+    bool has_row;
+
+    sw_pg_send(other, sql, &(struct sw_pg_values){.n = 1, .value = {c->pid}});
+    r = sw_pg_wait(other);
+    has_row = PQntuples(r) > 0;
+    PQclear(r);
+    return has_row;
+}
+
+/* Asks on a new connection why `c` gets no answer, because no time limit could separate a stalled
+ * connection from a long statement. Returns true if its server process is idle or gone. If another
+ * account's lock is the reason, it has that session ended (see systemd/city/city.sql). */
+static bool probe(const struct sw_pg_connection *c)
+{
+    static const char idle[] = "SELECT WHERE NOT EXISTS (SELECT FROM pg_stat_get_activity($1)"
+                               " WHERE wait_event_type IS DISTINCT FROM 'Client' OR state_change > "
+                               "now() - interval '1 s')";
+    /* Only a superuser's function is trusted, since it could run with the county's rights. */
+    static const char blocked[] =
+        "SELECT FROM pg_stat_get_activity($1), pg_proc JOIN pg_roles r ON r.oid = proowner"
+        " WHERE wait_event = 'relation' AND rolsuper"
+        " AND pg_proc.oid = to_regprocedure('city_locks.end_blockers(integer)')";
+    const sw_time deadline = sw_monotonic() + 10 * SW_SECOND;
+    struct sw_pg_connection other = sw_pg_open_probe(c, &deadline);
+    bool is_idle = ask_about(c, &other, idle);
+
+    if (!is_idle && ask_about(c, &other, blocked))
+        ask_about(c, &other, "SELECT city_locks.end_blockers(CAST($1 AS integer))");
+    sw_pg_disconnect(&other);
+    return is_idle;
+}
+
 /* ---- the pipeline ------------------------------------------------------------------------- */
 
 static int poll_input(const struct sw_pg_connection *c, int milliseconds)
@@ -94,19 +135,33 @@ bool sw_pg_is_lost(const struct sw_pg_connection *c)
     return c->conn == NULL || poll_input(c, 0) > 0;
 }
 
-/* Works like PQgetResult(), but closes the connection at the deadline. */
+/* Waits for input. Records a failure and returns false at the deadline, or if the connection has
+ * stalled. */
+static bool await_input(struct sw_pg_connection *c)
+{
+    if (c->deadline != NULL && *c->deadline != 0) {
+        sw_time left = *c->deadline - sw_monotonic();
+
+        if (poll_input(c, left < 0 ? 0 : (int)(left / 1000)) != 0)
+            return true;
+        sw_pg_fail(c, SW_EBUSY, "%s", _("the server did not answer in time"));
+        return false;
+    }
+    for (int idle = 0; idle < IDLE_PROBES_MAX; idle = probe(c) ? idle + 1 : 0) {
+        if (poll_input(c, PROBE_MS) != 0)
+            return true;
+    }
+    sw_pg_fail(c, SW_EIO, "%s",
+               _("the connection has stalled; check any proxy or firewall on the way"));
+    return false;
+}
+
+/* Works like PQgetResult(), but closes a connection that does not answer. */
 static PGresult *next_result(struct sw_pg_connection *c)
 {
     while (c->conn != NULL && PQisBusy(c->conn)) {
-        sw_time deadline = c->deadline == NULL ? 0 : *c->deadline;
-        sw_time left = deadline - sw_monotonic();
-
-        if (poll_input(c, deadline == 0 ? -1 : left < 0 ? 0 : (int)(left / 1000)) == 0) {
-            sw_pg_fail(c, SW_EBUSY, "%s", _("the server did not answer in time"));
-            sw_pg_disconnect(c);
-        } else if (!PQconsumeInput(c->conn)) {
+        if (!await_input(c) || !PQconsumeInput(c->conn))
             fail_lost(c);
-        }
     }
     return PQgetResult(c->conn);
 }
@@ -193,123 +248,4 @@ void sw_pg_reset(struct sw_pg_connection *c)
     sw_pg_send(c, "ROLLBACK", NULL);
     sw_pg_send(c, "DEALLOCATE ALL", NULL);
     PQclear(sw_pg_wait(c));
-}
-
-/* ---- connecting --------------------------------------------------------------------------- */
-
-/* The statements are written for indexes and nested loops, as SQLite runs them. Other plans are
- * turned off, because a plan that was made for an empty table stays in use while the table grows.
- */
-static const char session[] =
-    "SELECT current_setting('server_encoding'), CAST(current_user AS text),"
-    " CAST(current_schema() <> 'public'"
-    " AND has_schema_privilege(current_schema(), 'CREATE') AS text),"
-    " count(set_config(name, value, false)) FROM (VALUES"
-    " ('search_path', quote_ident(current_schema())), ('jit', 'off'),"
-    " ('enable_seqscan', 'off'), ('enable_bitmapscan', 'off'), ('enable_hashjoin', 'off'),"
-    " ('enable_mergejoin', 'off'), ('plan_cache_mode', 'force_generic_plan'),"
-    " ('synchronous_commit', 'on'), ('lock_timeout', '20s'), ('statement_timeout', '0'),"
-    " ('idle_in_transaction_session_timeout', '0')) AS setting (name, value)";
-
-static void ignore_notice(void *ctx, const char *text)
-{
-    (void)ctx;
-    (void)text;
-}
-
-static void set_up(struct sw_pg_connection *c)
-{
-    PGresult *r;
-
-    PQsetNoticeProcessor(c->conn, ignore_notice, NULL);
-    SW_ASSERT(PQenterPipelineMode(c->conn));
-    if (PQserverVersion(c->conn) < OLDEST_SERVER)
-        sw_pg_fail(c, SW_EINVALID, "%s", _("PostgreSQL 12 or later is needed"));
-    sw_pg_send(c, session, NULL);
-    r = sw_pg_wait(c);
-    if (r != NULL && strcmp(PQgetvalue(r, 0, 0), "UTF8") != 0)
-        sw_pg_fail(c, SW_EINVALID, _("its encoding is %s; create it with ENCODING 'UTF8'"),
-                   PQgetvalue(r, 0, 0));
-    else if (r != NULL && strcmp(PQgetvalue(r, 0, 2), "true") != 0)
-        sw_pg_fail(c, SW_EINVALID,
-                   _("the role has no schema in which it may create tables; have the administrator "
-                     "run: CREATE SCHEMA AUTHORIZATION %s"),
-                   PQgetvalue(r, 0, 1));
-    PQclear(r);
-}
-
-/* Records why connecting failed. libpq gives no SQLSTATE for that, only a line for each host. A
- * refusal in another language than English therefore counts as a server that is away. */
-static void fail_connecting(struct sw_pg_connection *c)
-{
-    static const char *const refusals[] = {"password",      "does not exist",
-                                           "pg_hba.conf",   "permission denied",
-                                           "not permitted", "authentication failed",
-                                           "certificate",   "support SSL",
-                                           "URI",           "invalid "};
-    struct sw_str rest = sw_str(PQerrorMessage(c->conn));
-    struct sw_str line;
-
-    while (sw_str_split(&rest, '\n', &line)) {
-        const char *reason = memmem(line.p, line.n, "FATAL: ", 7);
-
-        if (reason != NULL)
-            line = sw_str_trim(sw_str_sub(line, (size_t)(reason + 7 - line.p), line.n));
-        for (size_t i = 0; i < SW_COUNTOF(refusals); i++) {
-            if (sw_str_has(line, refusals[i]))
-                sw_pg_fail(c, SW_EINVALID, _("cannot log in; check url: and password_file: (%.*s)"),
-                           SW_STR_ARG(line));
-        }
-    }
-    rest = sw_str(PQerrorMessage(c->conn));
-    sw_str_split(&rest, '\n', &line);
-    sw_pg_fail(c, SW_EIO, _("no primary server answers; check the address and that it runs (%.*s)"),
-               SW_STR_ARG(line));
-}
-
-static PGconn *dial(const struct sw_pg_connection *c, const char *password)
-{
-    static const char *const names[] = {
-        [PG_WRITER] = "shouwang writer", [PG_READER] = "shouwang reader", [PG_LOCK] = PG_LOCK_NAME};
-    /* The URL may override the settings that come before it. */
-    const char *const settings[][2] = {
-        {"connect_timeout", "3"},
-        {"tcp_user_timeout", "15000"},
-        {"keepalives_idle", "5"},
-        {"keepalives_interval", "2"},
-        {"gssencmode", "disable"},
-        /* libpq would look in the home folder, and give up under ProtectHome=. */
-        {"sslcert", "/nonexistent"},
-        {"dbname", c->url},
-        {"target_session_attrs", "read-write"},
-        {"client_encoding", "UTF8"},
-        {"application_name", names[c->role]},
-        {"password", password},
-    };
-    const char *key[SW_COUNTOF(settings) + 1] = {NULL};
-    const char *value[SW_COUNTOF(settings) + 1] = {NULL};
-
-    for (size_t i = 0; i < SW_COUNTOF(settings); i++) {
-        key[i] = settings[i][0];
-        value[i] = settings[i][1];
-    }
-    return PQconnectdbParams(key, value, true);
-}
-
-void sw_pg_connect(struct sw_pg_connection *c)
-{
-    struct sw_buf password = {0};
-    struct sw_err err;
-
-    sw_pg_disconnect(c);
-    c->has_failed = false;
-    if (c->password_file != NULL && sw_file_secret(c->password_file, &password, &err) != SW_OK)
-        sw_pg_fail(c, SW_EINVALID, "password_file: %s", err.text);
-    else if (PQstatus(c->conn = dial(c, password.p)) != CONNECTION_OK)
-        fail_connecting(c);
-    else
-        set_up(c);
-    sw_buf_free(&password);
-    if (c->has_failed)
-        sw_pg_disconnect(c);
 }

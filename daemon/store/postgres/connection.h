@@ -15,6 +15,7 @@ struct sw_pg_connection {
     const char *url, *password_file;
     enum sw_pg_role role;
     const sw_time *deadline;
+    char pid[24]; /* the id of the server's process, in digits; "0" until it is known */
     bool has_failed;
     struct sw_err error;              /* the latest failure */
     int pending;                      /* statements whose results have not been read */
@@ -31,6 +32,9 @@ struct sw_pg_values {
 
 /* Connects, checks the server and sets up the session, or fails as sw_pg_open() describes. */
 void sw_pg_connect(struct sw_pg_connection *c);
+/* Returns a further connection to the database of `c`, which may have failed. *deadline must not be
+ * 0. Close it with sw_pg_disconnect(). */
+struct sw_pg_connection sw_pg_open_probe(const struct sw_pg_connection *c, const sw_time *deadline);
 /* Closes the connection, if it is open. */
 void sw_pg_disconnect(struct sw_pg_connection *c);
 /* Returns true if the connection, which must be idle, has ended. */

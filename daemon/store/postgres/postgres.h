@@ -42,13 +42,13 @@ struct sw_pg_statement sw_pg_translate(const char *sql, struct sw_arena *arena);
 /* ---- connections (driver.c) --------------------------------------------------------------- */
 
 /* The purpose of a connection. Only a reader connects again after it was cut off. */
-enum sw_pg_role { PG_WRITER, PG_READER, PG_LOCK };
+enum sw_pg_role { PG_WRITER, PG_READER, PG_LOCK, PG_PROBE };
 #define PG_LOCK_NAME "shouwang lock" /* the application_name of a connection for PG_LOCK */
 
 /* Connects to `where` (see sw_backend_for()), with the statements of that role. A wait for the
- * server ends with SW_EBUSY at *deadline (CLOCK_MONOTONIC), unless that is 0 or `deadline` is NULL.
- * Returns SW_EIO if the server cannot be reached, and SW_EINVALID if it refuses this user or is
- * unsuitable; *db is then left closed. */
+ * server ends with SW_EBUSY at *deadline (CLOCK_MONOTONIC), unless that is 0 or `deadline` is NULL;
+ * it then ends with SW_EIO only if the connection stalls. Returns SW_EIO if the server cannot be
+ * reached, and SW_EINVALID if it refuses this user or is unsuitable; *db is then left closed. */
 enum sw_code sw_pg_open(struct sw_db *db, const char *where, enum sw_pg_role role,
                         const sw_time *deadline, struct sw_err *err);
 /* Implements sw_backend.row. */
