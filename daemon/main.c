@@ -55,6 +55,7 @@ struct daemon {
     struct sw_http *http;
     struct sw_outbox *outbox;
     struct sw_service *service;
+    struct sw_replay followed; /* the county as a standby has it, until the service takes it */
     struct sw_httpd *control, *inbox, *httpd, *pages_httpd;
     struct sw_pages *pages;
     struct sw_api api;
@@ -434,19 +435,56 @@ static bool load_config(struct daemon *d, const char *path)
     return d->gateways != NULL;
 }
 
+/* Raises the limit on open files to its maximum, and returns the number of connections that one
+ * HTTP server may accept. That is at most a quarter of the limit, so that gateways, feeds and
+ * the store never run out of descriptors. */
+static unsigned int most_connections(const struct sw_config *c)
+{
+    struct rlimit files;
+    rlim_t wanted = (rlim_t)c->http_connections;
+
+    if (getrlimit(RLIMIT_NOFILE, &files) != 0)
+        return (unsigned int)wanted;
+    files.rlim_cur = files.rlim_max;
+    setrlimit(RLIMIT_NOFILE, &files);
+    return (unsigned int)(wanted < files.rlim_cur / 4 ? wanted : files.rlim_cur / 4);
+}
+
+static bool listen_http(struct daemon *d, struct sw_httpd **out, struct sw_str where)
+{
+    struct sw_err err;
+
+    if (sw_httpd_start(out, d->loop, where, most_connections(d->config), &err) == SW_OK)
+        return true;
+    sw_log(SW_LOG_ERROR, "web", "cannot listen", "error=\"%s\"", err.text);
+    return false;
+}
+
 /* Waits for the lock of a shared database. A standby may wait for months, so it then reads the
  * configuration again, lest a revoked credential come back. */
 static bool stand_by(struct daemon *d)
 {
     const struct sw_config *c = d->config;
-    const struct sw_service_conf conf = {
-        .where = c->database, .key_file = c->key_file, .snapshot = c->snapshot};
+    const struct sw_service_conf conf = {.loop = d->loop,
+                                         .where = c->database,
+                                         .key_file = c->key_file,
+                                         .snapshot = c->snapshot,
+                                         .followed = &d->followed};
+    struct sw_httpd *monitoring = NULL;
+    int64_t warm_pos = 0;
     struct sw_diag diag = {0};
 
     if (c->database_url == NULL)
         return true;
     signal(SIGHUP, SIG_IGN);
-    d->api.lock = sw_stand_by(&conf, c->takeover_seconds * SW_SECOND);
+    signal(SIGPIPE, SIG_IGN);
+    if (c->http.n > 0 && listen_http(d, &monitoring, c->http)) {
+        sw_httpd_names(monitoring, c->http_name);
+        sw_api_install_standby(monitoring, &warm_pos);
+    }
+    d->api.lock = sw_stand_by(&conf, c->takeover_seconds * SW_SECOND, &warm_pos);
+    sw_httpd_stop(monitoring);
+    ev_now_update(d->loop);
     if (d->api.lock != NULL && !reload_gateways(d, &diag))
         sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
@@ -470,6 +508,7 @@ static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
         .machine = this_machine(d),
         .earliest = (sw_time)EARLIEST * 86400 * SW_SECOND,
         .rules = sw_rules_load(d->config->rules, &diagnostics),
+        .followed = d->api.lock == NULL ? NULL : &d->followed,
         .progress = on_progress,
         .rebuilding = on_rebuilding,
     };
@@ -585,31 +624,6 @@ static bool open_delivery(struct daemon *d)
     d->http = sw_http_new(d->loop, d->config->ca_file);
     d->outbox = sw_outbox_new(d->loop, d->http, d->gateways, sink, seed);
     return true;
-}
-
-/* Raises the limit on open files to its maximum, and returns the number of connections that one
- * HTTP server may accept. That is at most a quarter of the limit, so that gateways, feeds and
- * the store never run out of descriptors. */
-static unsigned int most_connections(const struct sw_config *c)
-{
-    struct rlimit files;
-    rlim_t wanted = (rlim_t)c->http_connections;
-
-    if (getrlimit(RLIMIT_NOFILE, &files) != 0)
-        return (unsigned int)wanted;
-    files.rlim_cur = files.rlim_max;
-    setrlimit(RLIMIT_NOFILE, &files);
-    return (unsigned int)(wanted < files.rlim_cur / 4 ? wanted : files.rlim_cur / 4);
-}
-
-static bool listen_http(struct daemon *d, struct sw_httpd **out, struct sw_str where)
-{
-    struct sw_err err;
-
-    if (sw_httpd_start(out, d->loop, where, most_connections(d->config), &err) == SW_OK)
-        return true;
-    sw_log(SW_LOG_ERROR, "web", "cannot listen", "error=\"%s\"", err.text);
-    return false;
 }
 
 static bool open_web(struct daemon *d)
@@ -741,6 +755,7 @@ static void shut_down(struct daemon *d)
         sw_http_free(d->http);
     sw_gateways_free(d->gateways);
     sw_pages_free(d->pages);
+    sw_engine_free(d->followed.engine);
     sw_lock_free(d->api.lock);
     sw_config_free(d->config);
 }
@@ -755,9 +770,9 @@ static int run(struct daemon *d)
      * default glibc raises this threshold up to 32 MB, and growing arrays then leave holes. */
     mallopt(M_MMAP_THRESHOLD, 2 << 20);
     mallopt(M_TRIM_THRESHOLD, 8 << 20);
+    d->loop = ev_default_loop(EVFLAG_AUTO);
     if (!stand_by(d))
         return 1;
-    d->loop = ev_default_loop(EVFLAG_AUTO);
     if (!open_delivery(d) || !open_service(d) || !open_endpoints(d) || !open_web(d) ||
         !open_inbox(d) || !open_pages(d))
         return 1;

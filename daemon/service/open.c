@@ -12,7 +12,6 @@
 struct opening {
     struct sw_service *p;
     int64_t done;
-    uint64_t refused;
 };
 
 /* ---- loading the engine ------------------------------------------------------------------- */
@@ -21,8 +20,8 @@ static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
 {
     struct opening *o = ctx;
 
+    (void)accepted;
     (void)fx;
-    o->refused += !accepted;
     o->done++;
     if (o->p->conf.progress != NULL && o->done % PROGRESS_EVERY == 0)
         o->p->conf.progress(o->p->conf.hooks.ctx, o->done, o->p->lease.pos);
@@ -34,23 +33,38 @@ static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
 static enum sw_code read_county(struct sw_service *p, struct sw_err *err)
 {
     struct opening o = {.p = p};
-    struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
-    enum sw_code rc = sw_query_open(&r.q, p->conf.where, err);
+    struct sw_replay r = {0};
+    struct sw_query *q;
+    enum sw_code rc = sw_query_open(&q, p->conf.where, err);
 
     if (rc != SW_OK)
         return rc;
+    if (p->conf.followed != NULL) {
+        r = *p->conf.followed;
+        *p->conf.followed = (struct sw_replay){0};
+    }
+    r.q = q;
+    r.err = err;
+    r.each = on_input;
+    r.ctx = &o;
     sw_query_key_file(r.q, p->conf.key_file);
     rc = sw_replay_county(&r, p->conf.snapshot);
     sw_query_close(r.q);
     p->engine = r.engine;
     p->applied_pos = r.pos;
     p->snapshot_pos = r.from;
+    if (rc == SW_OK && p->conf.followed != NULL)
+        sw_log(SW_LOG_INFO, "store", "the rest of the log is read", "inputs=%lld",
+               (long long)o.done);
+    /* A restart of the server ends this daemon, so let the next commit start a missing snapshot. */
+    if (p->conf.backend->is_shared && r.from == 0)
+        p->snapshot_at = 1;
     if (p->engine != NULL)
         /* Continue from the log's latest time, even if the system clock has been set back. */
         p->now = sw_engine_now(p->engine);
-    if (o.refused > 0)
+    if (r.refused > 0)
         sw_log(SW_LOG_ERROR, "store", "inputs of the log are no longer accepted", "count=%llu",
-               (unsigned long long)o.refused);
+               (unsigned long long)r.refused);
     return rc;
 }
 

@@ -4,10 +4,14 @@
 
 #include <shouwang/service/service.h>
 #include <shouwang/store/lock.h>
+#include <shouwang/store/replay.h>
 
-/* Blocks until the county's lock is taken, and returns it. From then on, losing the lock ends the
- * process. Of `conf`, only the database, key file and snapshot are used; for `silence` see struct
- * sw_lock_conf. Logs the reason and returns NULL if this daemon could not run the county. */
-struct sw_lock *sw_stand_by(const struct sw_service_conf *conf, sw_time silence);
+/* Follows the log in *conf->followed until the county's lock is taken, and returns the lock. From
+ * then on, losing it ends the process. Meanwhile it runs conf->loop, and keeps *warm_pos at the log
+ * position from which it would take over, which is 0 while it is loading or cannot follow.
+ *
+ * Of the rest of `conf`, only the database, key file and snapshot are used; for `silence` see
+ * struct sw_lock_conf. Logs the reason and returns NULL if this daemon could not run the county. */
+struct sw_lock *sw_stand_by(const struct sw_service_conf *conf, sw_time silence, int64_t *warm_pos);
 
 #endif

@@ -606,23 +606,3 @@ enum sw_code sw_query_backup(struct sw_query *q, const char *to, struct sw_err *
 {
     return q->backend->copy(q->reader, to, 0, err);
 }
-
-/* ---- identities --------------------------------------------------------------------------- */
-
-enum sw_code sw_query_identities(struct sw_query *q, struct sw_directory *d, int64_t *last,
-                                 struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_query_scan(q, QUERY_IDENTITIES);
-
-    sw_put_int(&u, *last);
-    while (sw_cursor_next(&u)) {
-        struct sw_identity row;
-
-        *last = sw_get_int(&u);
-        row.key = sw_get_str(&u);
-        row.value = sw_get_str(&u);
-        if (row.key.n == SW_IDENTITY_KEY)
-            sw_directory_add(d, row);
-    }
-    return sw_cursor_end(&u, err);
-}

@@ -1,4 +1,4 @@
-/* replay.c - builds an engine from a database, for the service's start and for read-only tools. It
+/* replay.c - builds an engine from a database, for a start, a standby and read-only tools. It
  * never writes to the database.
  *
  * Facts are replayed from the log, for which the snapshot is a cache. Decisions are loaded from
@@ -117,12 +117,52 @@ static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, i
 
 /* ---- identities --------------------------------------------------------------------------- */
 
+static enum sw_code read_identities(struct sw_query *q, struct sw_directory *d, int64_t *last,
+                                    char last_key[SW_IDENTITY_KEY], struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_IDENTITIES);
+
+    sw_put_int(&u, *last);
+    while (sw_cursor_next(&u)) {
+        const int64_t id = sw_get_int(&u);
+        struct sw_identity row = {.key = sw_get_str(&u)};
+
+        row.value = sw_get_str(&u);
+        if (row.key.n != SW_IDENTITY_KEY)
+            continue;
+        sw_directory_add(d, row);
+        *last = id;
+        memcpy(last_key, row.key.p, row.key.n);
+    }
+    return sw_cursor_end(&u, err);
+}
+
+enum sw_code sw_query_identities(struct sw_query *q, struct sw_directory *d, int64_t *last,
+                                 struct sw_err *err)
+{
+    char last_key[SW_IDENTITY_KEY];
+
+    return read_identities(q, d, last, last_key, err);
+}
+
 /* Adds the values that were stored since the last call to the engine's directory. */
 static enum sw_code load_identities(struct sw_replay *r)
 {
     return r->engine == NULL ? SW_OK
-                             : sw_query_identities(r->q, sw_engine_directory(r->engine),
-                                                   &r->last_identity, r->err);
+                             : read_identities(r->q, sw_engine_directory(r->engine),
+                                               &r->last_identity, r->last_key, r->err);
+}
+
+/* Sets *is_ours to false if the last value that was loaded is no longer stored under its id. The
+ * log cannot show that, because a rejected input stores values too. */
+static enum sw_code check_identities(struct sw_replay *r, bool *is_ours)
+{
+    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_IDENTITIES);
+
+    sw_put_int(&u, r->last_identity - 1);
+    *is_ours = sw_cursor_next(&u) && sw_get_int(&u) == r->last_identity &&
+               sw_str_eq(sw_get_str(&u), (struct sw_str){r->last_key, SW_IDENTITY_KEY});
+    return sw_cursor_end(&u, r->err);
 }
 
 static void mark_identities(const struct sw_replay *r, struct sw_str text)
@@ -208,6 +248,7 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
         accepted = sw_engine_apply(r->engine, in, &r->fx, &why, &refused) == SW_VERDICT_ACCEPTED;
     }
     r->pos = in->seq;
+    r->refused += !accepted;
     *more = r->each == NULL || r->each(r->ctx, accepted, &r->fx);
     sw_effects_reset(&r->fx);
     return SW_OK;
@@ -250,6 +291,7 @@ enum sw_code sw_query_log_end(struct sw_query *q, struct sw_hash_key *key, struc
 enum sw_code sw_replay_run(struct sw_replay *r)
 {
     struct sw_store_cursor u = sw_query_scan(r->q, QUERY_LOG);
+    const int64_t from = r->pos;
     enum sw_code rc = SW_OK;
     bool more = true;
     struct sw_input in;
@@ -257,6 +299,7 @@ enum sw_code sw_replay_run(struct sw_replay *r)
     sw_put_int(&u, r->pos);
     if (r->facts_only) {
         r->events = sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + SW_PERSISTED_EVENTS));
+        sw_put_int(&r->events, r->pos);
         r->has_event = sw_cursor_next(&r->events);
     }
     while (rc == SW_OK && more && sw_cursor_next(&u)) {
@@ -267,8 +310,10 @@ enum sw_code sw_replay_run(struct sw_replay *r)
             rc = apply(r, &in, &more);
     }
     rc = sw_cursor_finish(&u, rc, r->err);
-    if (r->facts_only)
-        rc = sw_cursor_finish(&r->events, rc, r->err);
+    if (r->facts_only && sw_cursor_end(&r->events, rc == SW_OK ? r->err : NULL) != SW_OK) {
+        rc = rc == SW_OK ? r->err->code : rc;
+        r->is_whole &= r->pos == from; /* the last input may lack some of its own events */
+    }
     sw_effects_free(&r->fx);
     return rc;
 }
@@ -345,7 +390,7 @@ enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_
 /* ---- loading the county ------------------------------------------------------------------- */
 
 /* Loads the snapshot file into r->engine and sets r->pos to its log position. Whether the snapshot
- * matches the log is checked later, by check_snapshot(). Returns SW_EBUSY if loading fails after
+ * matches the log is checked later, by check_engine(). Returns SW_EBUSY if loading fails after
  * the header was accepted, as happens when the file has just been replaced. */
 static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
 {
@@ -374,21 +419,27 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
         sw_ruleset_free(rules);
         return rc;
     }
-    r->pos = seq;
+    r->from = r->pos = seq;
+    r->has_decisions = true;
     return SW_OK;
 }
 
-/* Sets *is_ours to false, marking the loaded snapshot as unusable, if rows were purged from the log
- * after it was made. The snapshot would still hold their data. */
-static enum sw_code check_not_purged(struct sw_replay *r, bool *is_ours)
+/* Reads the log position that QUERY_END or QUERY_LAST_PURGE selects. */
+static enum sw_code read_position(struct sw_replay *r, enum sw_query_id query, int64_t *pos)
 {
-    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_LAST_PURGE);
-    int64_t pos = 0;
+    struct sw_store_cursor u = sw_query_scan(r->q, query);
 
+    *pos = 0;
     while (sw_cursor_next(&u))
-        pos = sw_get_int(&u);
-    *is_ours = *is_ours && (pos == 0 || r->pos > pos);
+        *pos = sw_get_int(&u);
     return sw_cursor_end(&u, r->err);
+}
+
+static void discard_engine(struct sw_replay *r)
+{
+    sw_engine_free(r->engine);
+    *r = (struct sw_replay){
+        .q = r->q, .each = r->each, .ctx = r->ctx, .err = r->err, .unused = r->unused};
 }
 
 static void on_erased(void *ctx, const struct sw_erased_row *r)
@@ -397,68 +448,85 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
     *(bool *)ctx = false;
 }
 
-/* Sets *end to the log's last position, and discards the loaded snapshot unless it matches this
- * log. A snapshot does not match if an older database was restored and has since received different
- * inputs, or if it predates a purge or an erasure. */
-static enum sw_code check_snapshot(struct sw_replay *r, int64_t *end)
+/* Discards the engine of a snapshot or of an earlier call unless it matches this log. It does not
+ * if the database was restored or has lost commits, or if the engine still holds data that an
+ * erasure, or the purge at position `purged`, has removed. */
+static enum sw_code check_engine(struct sw_replay *r, int64_t purged)
 {
-    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_END);
+    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_INPUT);
     bool is_ours = false;
     enum sw_code rc;
 
-    *end = 0;
-    while (sw_cursor_next(&u))
-        *end = sw_get_int(&u);
-    rc = sw_cursor_end(&u, r->err);
-    if (rc != SW_OK || r->engine == NULL)
-        return rc;
-    u = sw_query_scan(r->q, QUERY_INPUT);
     sw_put_int(&u, r->pos);
     while (sw_cursor_next(&u)) {
         struct sw_input in = sw_get_input(&u);
 
-        is_ours = sw_engine_ends_with(r->engine, &in);
+        is_ours = r->pos > purged && sw_engine_ends_with(r->engine, &in);
     }
     rc = sw_cursor_end(&u, r->err);
-    if (rc == SW_OK)
-        rc = check_not_purged(r, &is_ours);
+    if (rc == SW_OK && is_ours && r->last_identity > 0)
+        rc = check_identities(r, &is_ours);
     if (rc == SW_OK && is_ours)
         rc = sw_query_erased(r->q, r->pos, on_erased, &is_ours, r->err);
-    if (!is_ours) {
-        sw_engine_free(r->engine);
-        r->engine = NULL;
-        r->pos = 0;
-    }
+    if (rc == SW_OK && !is_ours)
+        discard_engine(r);
     return rc;
 }
 
-static enum sw_code replay_to_end(struct sw_replay *r)
+static enum sw_code replay_to_end(struct sw_replay *r, bool is_following)
 {
     int64_t end;
-    enum sw_code rc = check_snapshot(r, &end);
+    int64_t purged = 0;
+    enum sw_code rc = read_position(r, QUERY_END, &end);
 
-    r->from = r->pos;
-    r->facts_only = true;
+    if (rc == SW_OK)
+        rc = read_position(r, QUERY_LAST_PURGE, &purged);
+    if (rc == SW_OK && r->engine != NULL)
+        rc = check_engine(r, purged);
     if (rc == SW_OK)
         rc = load_identities(r);
-    if (rc != SW_OK || (r->engine != NULL && r->pos == end))
-        return rc; /* Stop on an error, or if the snapshot already covers the whole log. */
-    if (r->engine != NULL)
+    /* A follower waits for the input that ends a purge, or it would only have to start again. */
+    if (rc != SW_OK || (r->engine != NULL && r->pos == end) || (is_following && purged == end))
+        return rc;
+    if (r->has_decisions)
         sw_engine_clear_decisions(r->engine);
-    rc = sw_replay_run(r);
-    return rc == SW_OK && r->engine != NULL ? load_decisions(r) : rc;
+    r->has_decisions = false;
+    r->facts_only = true;
+    return sw_replay_run(r);
+}
+
+static enum sw_code load(struct sw_replay *r, const char *snapshot, bool is_following)
+{
+    enum sw_code rc = r->engine == NULL && snapshot != NULL ? SW_EBUSY : SW_OK;
+
+    for (int i = 0; i < SNAPSHOT_ATTEMPTS && rc == SW_EBUSY; i++)
+        rc = load_snapshot(r, snapshot);
+    rc = sw_query_begin(r->q, r->err);
+    if (rc != SW_OK)
+        return rc;
+    rc = replay_to_end(r, is_following);
+    if (rc == SW_OK && !is_following && r->engine != NULL && !r->has_decisions)
+        rc = load_decisions(r);
+    sw_query_end(r->q);
+    return rc;
 }
 
 enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot)
 {
-    enum sw_code rc = SW_EBUSY;
+    return load(r, snapshot, false);
+}
 
-    for (int i = 0; i < SNAPSHOT_ATTEMPTS && rc == SW_EBUSY && snapshot != NULL; i++)
-        rc = load_snapshot(r, snapshot);
-    rc = sw_query_begin(r->q, r->err);
+enum sw_code sw_replay_follow(struct sw_replay *r, const char *snapshot)
+{
+    int64_t end;
+    enum sw_code rc = read_position(r, QUERY_END, &end);
+
+    if (rc == SW_OK && end != r->pos)
+        rc = load(r, snapshot, true);
     if (rc == SW_OK)
-        rc = replay_to_end(r);
-    sw_query_end(r->q);
+        r->is_whole = r->engine != NULL;
+    else if (!r->is_whole || (rc != SW_EIO && rc != SW_EBUSY && rc != SW_EFULL))
+        discard_engine(r);
     return rc;
 }
 

@@ -139,9 +139,9 @@ static void on_status(void *ctx, struct sw_exchange *x, const struct sw_http_inc
     sw_buf_free(&out);
 }
 
-static void on_metrics(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
+static void answer_metrics(const struct sw_api *api, int64_t warm_pos, struct sw_exchange *x,
+                           const struct sw_http_incoming *in)
 {
-    struct sw_api_state *s = ctx;
     struct sw_str accept = sw_exchange_get(x, "Accept");
     bool is_openmetrics =
         accept.p != NULL && strstr(accept.p, "application/openmetrics-text") != NULL;
@@ -149,12 +149,27 @@ static void on_metrics(void *ctx, struct sw_exchange *x, const struct sw_http_in
 
     if (!is_method(x, in, "GET"))
         return;
-    sw_api_metrics(s->api, is_openmetrics, &out);
+    sw_api_metrics(api, warm_pos, is_openmetrics, &out);
     sw_exchange_answer(x, 200,
                        is_openmetrics ? "application/openmetrics-text; version=1.0.0; charset=utf-8"
                                       : "text/plain; version=0.0.4; charset=utf-8",
                        sw_buf_view(&out));
     sw_buf_free(&out);
+}
+
+static void on_metrics(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    const struct sw_api_state *s = ctx;
+
+    answer_metrics(s->api, 0, x, in);
+}
+
+static void on_standby(void *warm_pos, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    if (sw_str_is(in->path, "/metrics"))
+        answer_metrics(NULL, *(const int64_t *)warm_pos, x, in);
+    else
+        answer_text(x, 503, "standing by\n");
 }
 
 /* ---- delivery reports and replies --------------------------------------------------------- */
@@ -325,6 +340,11 @@ struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *o
             sw_httpd_route(open, routes[i].path, routes[i].handler, s);
     }
     return s;
+}
+
+void sw_api_install_standby(struct sw_httpd *open, int64_t *warm_pos)
+{
+    sw_httpd_route(open, "/", on_standby, warm_pos);
 }
 
 void sw_api_free(struct sw_api_state *s)

@@ -352,13 +352,11 @@ static void put_gateways(struct page *p, const struct sw_api *api)
 
 /* ---- the whole page ----------------------------------------------------------------------- */
 
-/* Writes the use of disk and memory. A value that cannot be read is left out. */
-static void put_machine(struct page *p, const struct sw_api *api)
+/* Writes the use of the disk. A value that cannot be read is left out. */
+static void put_disk(struct page *p, const struct sw_api *api)
 {
     struct stat file;
     struct statvfs disk;
-    long pages = 0;
-    FILE *f = fopen("/proc/self/statm", "re");
 
     if (stat(api->database, &file) == 0)
         single(p, "shouwang_database_bytes", GAUGE, "Size of the database file.", file.st_size);
@@ -368,6 +366,13 @@ static void put_machine(struct page *p, const struct sw_api *api)
     if (stat(api->snapshot, &file) == 0)
         single(p, "shouwang_snapshot_timestamp_seconds", GAUGE,
                "Time of the newest snapshot, from which a start replays the log.", file.st_mtime);
+}
+
+static void put_memory(struct page *p)
+{
+    long pages = 0;
+    FILE *f = fopen("/proc/self/statm", "re");
+
     if (f != NULL && fscanf(f, "%*d %ld", &pages) == 1)
         single(p, "process_resident_memory_bytes", GAUGE, "Resident memory.",
                pages * sysconf(_SC_PAGESIZE));
@@ -375,22 +380,34 @@ static void put_machine(struct page *p, const struct sw_api *api)
         fclose(f);
 }
 
-void sw_api_metrics(const struct sw_api *api, bool is_openmetrics, struct sw_buf *out)
+static void put_active(struct page *p, const struct sw_api *api)
+{
+    single(p, "shouwang_config_last_reload_successful", GAUGE, "1 if the last reload succeeded.",
+           api->last_reload_good);
+    put_service(p, api);
+    put_backups(p, api);
+    put_access(p, &api->access);
+    put_intake(p, api);
+    put_county(p, sw_service_engine(api->service));
+    put_feeds(p, sw_service_engine(api->service));
+    put_gateways(p, api);
+    put_disk(p, api);
+}
+
+void sw_api_metrics(const struct sw_api *api, int64_t warm_pos, bool is_openmetrics,
+                    struct sw_buf *out)
 {
     struct page p = {.out = out, .is_openmetrics = is_openmetrics};
 
     family(&p, "shouwang_build", INFO, "Version.");
     sample(&p, "version", sw_str(sw_version), 1);
-    single(&p, "shouwang_config_last_reload_successful", GAUGE, "1 if the last reload succeeded.",
-           api->last_reload_good);
-    put_service(&p, api);
-    put_backups(&p, api);
-    put_access(&p, &api->access);
-    put_intake(&p, api);
-    put_county(&p, sw_service_engine(api->service));
-    put_feeds(&p, sw_service_engine(api->service));
-    put_gateways(&p, api);
-    put_machine(&p, api);
+    put_memory(&p);
+    single(&p, "shouwang_standby", GAUGE, "1 while the daemon waits to take over.", api == NULL);
+    single(&p, "shouwang_standby_position", GAUGE,
+           "Log position that a standby has in memory; 0 while it loads or cannot follow.",
+           warm_pos);
+    if (api != NULL)
+        put_active(&p, api);
     if (is_openmetrics)
         sw_buf_cstr(out, "# EOF\n");
 }

@@ -51,7 +51,7 @@ unblock
 wait $eraser && ! grep -q "taking over" "$work/a.log"
 ok $? "an erasure that is slower than the silence keeps its owner"
 
-block identity
+block hit
 halt b KILL
 logs a "taking over"
 stand_by b

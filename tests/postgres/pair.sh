@@ -2,7 +2,7 @@
 # can run it. Sourced after ../e2e/lib.sh and start_postgres.
 
 # set_up_pair [TAKEOVER_SECONDS]: writes both configurations, and starts and fills the county on `a`.
-# The machines use the same ports, which only the active one opens.
+# The machines use the same ports, so a standby has no metrics unless a test gives it its own.
 set_up_pair() {
     start_sink
     (umask 077 && echo pw >"$work/password")

@@ -765,8 +765,21 @@ void copy_county(struct play *p, const char *folder)
     sw_buf_free(&bytes);
 }
 
+/* Lets the standby follow the log, as it would between two inputs. */
+static void follow_log(struct checker *c, const struct sw_service_conf *conf)
+{
+    static struct sw_err err;
+    struct sw_replay *r = &c->standby;
+
+    r->err = &err;
+    if (sw_query_open(&r->q, conf->where, &err) != SW_OK ||
+        sw_replay_follow(r, conf->snapshot) != SW_OK)
+        violated(c, INV_RESTART, "the standby: %s", err.text);
+    sw_query_close(r->q);
+}
+
 /* Starts a second service on a copy of the files. The first one runs on undisturbed, so faults that
- * a restart would hide still show. */
+ * a restart would hide still show. Now and then, the second is a standby that takes over. */
 static void check_restart(const struct view *v)
 {
     struct play *p = v->play;
@@ -787,7 +800,10 @@ static void check_restart(const struct view *v)
     for (size_t i = 0; i < SW_COUNTOF(files); i++)
         snprintf(copy[i], sizeof(copy[i]), "%s/%s", folder, files[i]);
     conf.machine = play_machine(p, copy[4]);
-    v->checker->applied[INV_RESTART]++;
+    if (++v->checker->applied[INV_RESTART] % 23 == 0)
+        conf.followed = &v->checker->standby;
+    else if (v->checker->applied[INV_RESTART] % 3 == 0)
+        follow_log(v->checker, &conf);
     if (sw_service_open(&service, &conf, &err) == SW_OK) {
         while (sw_service_pass_time(service)) {}
         v->checker->applied[INV_SAME_STATE]++;

@@ -162,6 +162,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
         note("%s to %s: %s", r.play.sent[i].kind, r.play.sent[i].to, r.play.sent[i].body);
     twin_end(&r.checker);
     play_end(&r.play);
+    sw_engine_free(r.checker.standby.engine);
     free(r.checker.chains.at);
     free(r.checker.waits.at);
     free(r.checker.cases.at);

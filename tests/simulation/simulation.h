@@ -9,6 +9,7 @@
 #include "engine/state/held_events.h"
 #include <shouwang/engine/review.h>
 #include <shouwang/engine/staff.h>
+#include <shouwang/store/replay.h>
 
 enum { LEVEL_ORANGE = 2, LEVEL_RED };
 
@@ -181,6 +182,7 @@ struct checker {
     uint32_t n_cases;      /* cases before the current step */
     const char *invariant; /* name of the first that failed; NULL: all hold */
     char detail[400];
+    struct sw_replay standby;
     int64_t restarted_at; /* the last input before the newest restart check */
     /* hashes of the last line, and of the roll after it and before it */
     uint64_t line, roll, roll_before;

@@ -5,6 +5,7 @@
 #include "service_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/date.h>
+#include <shouwang/store/replay.h>
 
 enum { HOUSEHOLDS = 40, A_DAY = 12, YEARS = 3 };
 
@@ -168,6 +169,22 @@ static void test_scrub(void)
     is_int_named(scrub(), SW_EUNKNOWN, "damage in a table of a later version is found");
 }
 
+static void test_standby(struct sw_service *p, uint32_t *serial)
+{
+    struct sw_err err;
+    struct sw_replay r = {.err = &err};
+
+    is_int(sw_query_open(&r.q, db_path, &err), SW_OK);
+    is_int(sw_replay_follow(&r, NULL), SW_OK);
+    live(p, 31, serial);
+    is_int(sw_replay_follow(&r, NULL), SW_OK);
+    is_int(sw_replay_county(&r, NULL), SW_OK);
+    ok_named(sw_engine_digest(r.engine) == sw_engine_digest(sw_service_engine(p)),
+             "purged events leave a standby's memory too");
+    sw_engine_free(r.engine);
+    sw_query_close(r.q);
+}
+
 int main(void)
 {
     struct sw_diag diag = {0};
@@ -201,6 +218,7 @@ int main(void)
         p = begin(sw_ruleset_ref(rules));
         same &= digest == sw_engine_digest(sw_service_engine(p));
     }
+    test_standby(p, &serial);
     sw_service_close(p);
     sw_ruleset_free(rules);
     ok_named(rows[1] > A_DAY * 366 && rows[2] <= rows[1] + rows[1] / 50,

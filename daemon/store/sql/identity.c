@@ -1,11 +1,14 @@
 /* identity.c - writes the table `identity`. */
 #include "store.h"
 
-enum statements { KEYS, DROP, STATEMENTS };
+enum statements { KEYS, DROP, EXTEND_PURGE, STATEMENTS };
 
 static const char *const statements[STATEMENTS] = {
     [KEYS] = "SELECT id, token FROM identity",
     [DROP] = "DELETE FROM identity WHERE id = ?1",
+    /* Values go some time after their purge, and a standby may have loaded them in between. */
+    [EXTEND_PURGE] = ("UPDATE purge SET pos = (SELECT pos FROM service)"
+                      " WHERE month = (SELECT max(month) FROM purge)"),
 };
 const struct sw_statements sw_identity_statements = {statements, STATEMENTS};
 
@@ -43,6 +46,10 @@ enum sw_code sw_store_drop_identities(struct sw_db *db, struct sw_str keys, stru
             rc = drop(&own, id, err);
     }
     rc = sw_cursor_finish(&u, rc, err);
+    if (rc == SW_OK && keys.n > 0) {
+        u = sw_db_cursor(&own, EXTEND_PURGE);
+        rc = sw_cursor_run(&u, err);
+    }
     sw_db_end_view(&own);
     sw_intern_free(&unused);
     return rc;

@@ -111,6 +111,8 @@ static void read_text(struct sw_buf *out, const struct sw_persisted_shape *s)
     sw_buf_cstr(out, "SELECT ");
     each(out, s, 0, s->n, true, "$", ", ");
     sw_buf_printf(out, " FROM %s", s->name);
+    if (strcmp(s->name, "own_event") == 0)
+        sw_buf_cstr(out, " WHERE seq > ?1");
     if (s->journal_rows > 0) {
         /* With NOT IN, SQLite would search the whole journal for a NULL key, once for each row. */
         sw_buf_cstr(out, " WHERE CASE WHEN (");

@@ -24,6 +24,7 @@
 #define SW_BATCH_INPUTS 1000
 
 struct sw_new_identity;
+struct sw_replay;
 struct sw_service;
 
 /* The outcome of an offered input. */
@@ -151,6 +152,8 @@ struct sw_service_conf {
     /* The initial ruleset, used only if the log is empty. The service takes ownership of it in any
      * case. May be NULL if the log is not empty. */
     struct sw_ruleset *rules;
+    /* What sw_replay_follow() has loaded, or NULL. It is zeroed if the service takes its engine. */
+    struct sw_replay *followed;
     /* Called periodically while the log is replayed at a start, with the number of inputs read and
      * the length of the log, for sd_notify. May be NULL. */
     void (*progress)(void *ctx, int64_t done, int64_t total);

@@ -111,7 +111,8 @@ enum sw_query_id {
     /* Checks all pages, rows and foreign keys, and selects one text for each problem found. */
     QUERY_INTEGRITY,
     /* QUERY_PERSISTED + t selects all rows, ordered by key, of table number t among those in which
-     * the engine stores its state. sw_persisted_shape() describes these tables. The ids after them
+     * the engine stores its state. sw_persisted_shape() describes these tables. For
+     * SW_PERSISTED_EVENTS it takes the log position after which to begin. The ids after them
      * each select all values of one encrypted column. */
     QUERY_PERSISTED
 };

@@ -29,7 +29,11 @@ struct sw_replay {
     /* If this is set and no snapshot is used, the engine's directory loses the values to which no
      * logged or rejected input and no listed reply refers. Their keys are appended here. */
     struct sw_buf *unused;
-    int64_t last_identity; /* id of the last row of the table `identity` that was loaded */
+    int64_t last_identity;          /* id of the last row of the table `identity` that was loaded */
+    char last_key[SW_IDENTITY_KEY]; /* that row's key */
+    uint64_t refused;               /* logged inputs that the engine no longer accepts */
+    bool has_decisions;             /* the engine is exactly that of the snapshot */
+    bool is_whole; /* sw_replay_follow() has reached the end once, and can go on from `pos` */
     /* the rows (cases, steps, messages …) that the engine produced for the current input */
     struct sw_effects fx;
     struct sw_store_cursor events;
@@ -49,11 +53,17 @@ enum sw_code sw_query_log_end(struct sw_query *q, struct sw_hash_key *key, struc
  * is new. */
 enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_err *err);
 /* Loads the county's state at the end of the log, within one read transaction. `snapshot` is the
- * path of a snapshot to start from if it is usable, or NULL.
+ * path of a snapshot to start from if it is usable, or NULL. If sw_replay_follow() has left an
+ * engine in `r`, only the rest of the log and the decisions are read.
  *
  * Afterwards `r->engine` is NULL if the log is empty. Returns the errors of
  * sw_replay_run(), and SW_EBAD if a stored row refers to an unknown object. */
 enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot);
+/* Brings the facts in `r->engine` to the end of a log that another process writes, and loads no
+ * decisions. Call it repeatedly. It starts afresh after an erasure, a purge, a restore or lost
+ * commits; `r->engine` is NULL while a purge is running. After SW_EIO, SW_EBUSY or SW_EFULL the
+ * engine is kept if it can go on later, and after any other failure it is freed. */
+enum sw_code sw_replay_follow(struct sw_replay *r, const char *snapshot);
 /* Loads the county like sw_replay_county() without a snapshot, but through an open `reader` of
  * `backend` instead of `r->q`. This lets an erasure be checked before it is committed. `path` is
  * used only in error messages. */
