@@ -4,15 +4,29 @@
 #     - job_name: shouwang
 #       static_configs: [{targets: ["127.0.0.1:7480"]}]
 #
+# 有备机的县，两台都要抓取，并加上同一个 county 标签；没有备机的县不要加：
+#
+#       static_configs: [{targets: ["10.0.0.11:8001", "10.0.0.12:8001"], labels: {county: "610901"}}]
+#
 # severity: page 要马上有人看；ticket 当天处理。各指标的意思见 daemon/web/metrics.md，或 /metrics 里的 HELP。
 groups:
   - name: shouwang
     rules:
       - alert: ShouwangDown
-        expr: up{job="shouwang"} == 0
+        expr: up{job="shouwang"} == 0 unless on (county) shouwang_standby{county!=""} == 0
         for: 2m
         labels: {severity: page}
         annotations: {summary: "守望没有应答：systemctl status shouwangd"}
+      - alert: ShouwangNoneActive
+        expr: min by (county) (shouwang_standby{county!=""}) == 1 or shouwang_standby{county=""} == 1
+        for: 2m
+        labels: {severity: page}
+        annotations: {summary: "没有一台在当班，多半是连不上数据库：shouwang db check"}
+      - alert: ShouwangStandbyMissing
+        expr: min by (county) (shouwang_standby{county!=""}) == 0 unless on (county) shouwang_standby_position > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations: {summary: "{{ $labels.county }} 没有能马上接班的备机：看另一台机器上守望的日志"}
       - alert: ShouwangStoreFull
         expr: shouwang_store_full == 1
         for: 1m
