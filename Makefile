@@ -421,8 +421,8 @@ soak-city: city-programs
 	@.ci/packages patroni
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --verbose --exec tests/tap tests/city/*.t
 bench-standby: city-programs
-	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/standby
-	[ -n "$(HOUSEHOLDS)" ] || HOUSEHOLDS=200000 ENGINES=postgres SHOUWANG_BUILD=$(abspath $(B)) tests/bench/standby
+	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/postgres
+	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/takeover
 .PHONY: city-programs demo-city soak-city bench-standby
 
 .PHONY: soak-queue bench-queue

@@ -16,7 +16,7 @@ static const char usage[] =
     "usage: county --seed N [options] OUTDIR\n"
     "  --seed N             the same number gives the same bytes\n"
     "  --start YYYY-MM-DD   the live day (2026-11-21); the history ends the day before\n"
-    "  --days N             length of the history in days, 30 to 1000 (365)\n"
+    "  --days N             length of the history in days, 30 to 1096 (365)\n"
     "  --households N       size of the county, 20 to 500000 (18490)\n"
     "  --scale X            the same as a multiple: 0.1 is 1849 households\n"
     "  --outpatient N       ordinary outpatient bills per person and year, 0 to 20 (0)\n"
@@ -57,7 +57,7 @@ static bool read_option(struct options *o, int letter, const char *value, bool *
         break;
     case 'b': good = sw_date_parse(sw_str(value), &o->start); break;
     case 'd':
-        good = read_number(value, 30, 1000, &n);
+        good = read_number(value, 30, 1096, &n);
         o->days = (int32_t)n;
         break;
     case 'h':
