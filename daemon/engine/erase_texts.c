@@ -9,6 +9,7 @@
  * A new field, or a new argument of a command, therefore needs no change here. */
 #include "engine/erase_internal.h"
 #include <shouwang/base/directory.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/engine/review.h>
 #include <shouwang/model/cloudevent.h>
 
@@ -382,8 +383,12 @@ static bool edit_event(struct sw_erasure *x, const struct sw_envelope *env, stru
     bool has_changed = is_shared;
 
     for (struct sw_json *m = event->first; m != NULL; m = m->next) {
-        if (m != data && !is_identifying(x, env, m->key))
-            has_changed |= sw_identifiers_remove_json(x->identifiers, household, m, &x->text);
+        if (m == data || is_identifying(x, env, m->key))
+            continue;
+        has_changed |= sw_identifiers_remove_json(x->identifiers, household, m, &x->text);
+        /* A placeholder may be longer than what it replaces, and the event must still replay. */
+        m->key = sw_utf8_cut(m->key, SW_ATTRIBUTE_NAME_MAX);
+        m->text = sw_utf8_cut(m->text, SW_ATTRIBUTE_BYTES_MAX);
     }
     for (struct sw_json *m = data == NULL ? NULL : data->first; m != NULL; m = m->next) {
         if (is_shared && m->kind == SW_JSTRING)

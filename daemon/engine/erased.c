@@ -7,8 +7,6 @@
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/engine/erase.h>
 
-enum { ID_MAX = 256 };
-
 /* Checks whether an event must be refused because it names an erased id. That is so if the event
  * dates from before the erasure, or if the id has not been registered again. `registers` means that
  * this very event registers the id. */
@@ -17,12 +15,9 @@ static bool is_of_erased(const struct sw_engine *e, const struct sw_envelope *en
 {
     const struct sw_registry *r = &e->registry;
     sw_time stated = env->has_known ? env->known : env->has_time ? env->time : e->now;
+    sw_time at = sw_registry_erased(r, sw_event_key(r, kind, id));
     uint32_t n;
-    sw_time at;
 
-    if (id.n > ID_MAX || kind.n > ID_MAX)
-        return false;
-    at = sw_registry_erased(r, sw_event_key(r, kind, id));
     if (at == 0 || registers)
         return at != 0 && stated < at + SW_SECOND;
     return stated < at + SW_SECOND ||

@@ -9,8 +9,6 @@ enum {
     /* the most proposals of one author that may wait, and the most bytes of their events */
     WAITING_MAX = 50,
     WAITING_BYTES_MAX = 128 << 20,
-    /* the most bytes of an author's or a form's name that are hashed into an item's key */
-    NAME_BYTES = 400,
     PHONE_TAIL = 4
 };
 
@@ -72,8 +70,7 @@ void sw_staff_follow(struct sw_engine *e, const struct sw_changed *all)
 
 uint64_t sw_staff_review_key(const struct sw_engine *e, struct sw_str author, struct sw_str form)
 {
-    return sw_event_key(&e->registry, sw_utf8_cut(author, NAME_BYTES),
-                        sw_utf8_cut(form, NAME_BYTES));
+    return sw_event_key(&e->registry, author, form);
 }
 
 static uint64_t key_of_event(struct sw_engine *e, const struct sw_envelope *env)

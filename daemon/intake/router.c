@@ -288,6 +288,9 @@ static const char *dispatch(struct sw_router *r, const struct zframes *m, struct
         if (feed.n == 0)
             return err->text;
     }
+    /* libzmq limits the routing id that it sends, but not one that it receives. */
+    if (zframes_at(m, AT_IDENTITY).n > PEER_IDENTITY)
+        return "a routing id has at most 255 bytes";
     if (!sw_str_is(zframes_at(m, AT_VERSION), "SW1") || m->n <= AT_COMMAND)
         return "a message begins with SW1 and a command";
     for (size_t i = 0; i < SW_COUNTOF(commands); i++) {

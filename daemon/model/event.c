@@ -111,6 +111,27 @@ static bool read_data(const struct sw_json *event, struct sw_envelope *out, stru
     return true;
 }
 
+/* Checks the number and size of all attributes, so that no reader of an extension has to. */
+static bool check_sizes(const struct sw_json *event, const struct sw_json *data, struct sw_err *err)
+{
+    for (const struct sw_json *m = event->first; m != NULL; m = m->next) {
+        if (event->count > SW_ATTRIBUTES_MAX || m->key.n > SW_ATTRIBUTE_NAME_MAX) {
+            sw_fail(err, SW_EINVALID,
+                    _("an event may have %d attributes, with names of at most %d bytes"),
+                    SW_ATTRIBUTES_MAX, SW_ATTRIBUTE_NAME_MAX);
+            return false;
+        }
+        if (m != data &&
+            (m->kind == SW_JOBJECT || m->kind == SW_JARRAY || m->text.n > SW_ATTRIBUTE_BYTES_MAX)) {
+            sw_fail(err, SW_EINVALID,
+                    _("the attribute %.*s must be a single value of at most %d bytes"),
+                    SW_STR_ARG(m->key), SW_ATTRIBUTE_BYTES_MAX);
+            return false;
+        }
+    }
+    return true;
+}
+
 enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
                                  struct sw_envelope *out, struct sw_err *err)
 {
@@ -139,7 +160,8 @@ enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
         !read_attribute(event, "reverses", SW_ID_MAX, false, &out->reverses, err) ||
         !read_instant(event, "time", &out->time, &out->has_time, err) ||
         !read_instant(event, "recordedtime", &out->known, &out->has_known, err) ||
-        !read_who(event, &out->who, err) || !read_data(event, out, err))
+        !read_who(event, &out->who, err) || !read_data(event, out, err) ||
+        !check_sizes(event, out->data, err))
         return SW_REFUSED_ENVELOPE;
     if (!sw_str_is(version, "1.0")) {
         sw_fail(err, SW_EINVALID, _("specversion must be 1.0"));

@@ -566,6 +566,13 @@ static void put_envelope(struct sw_jw *w, const struct sw_schema *s)
     sw_jw_end(w);
     put_typed(w, "data_base64", "null");
     sw_jw_end(w);
+    sw_jw_member_int(w, "maxProperties", SW_ATTRIBUTES_MAX);
+    sw_jw_map(w, "additionalProperties");
+    sw_jw_member_int(w, "maxLength", SW_ATTRIBUTE_BYTES_MAX);
+    sw_jw_map(w, "not");
+    put_types(w, "object", "array", false);
+    sw_jw_end(w);
+    sw_jw_end(w);
 }
 
 void sw_events_schema(const struct sw_schema *schema, struct sw_buf *out)

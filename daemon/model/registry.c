@@ -73,17 +73,21 @@ void sw_event_keyed_id(const struct sw_registry *r, struct sw_str source, struct
 uint64_t sw_event_key(const struct sw_registry *r, struct sw_str source, struct sw_str id)
 {
     struct sw_str letters = id;
-    unsigned char text[1024];
+    const size_t n = source.n + 1 + id.n;
+    unsigned char small[1024];
+    unsigned char *text;
     uint64_t key;
 
     if (sw_str_drop_front(&letters, KEYED_ID) && sw_match_id_parse(letters, &key))
         return key == mask_of(r, source) ? 1 : key ^ mask_of(r, source);
-    SW_ASSERT(source.n + id.n + 1 <= sizeof(text));
+    text = n <= sizeof(small) ? small : sw_malloc(n);
     memcpy(text, source.p, source.n);
     text[source.n] = '\0'; /* a separator, so that ("a", "bc") and ("ab", "c") differ */
     if (id.n > 0)          /* id.p may be NULL if the id is empty */
         memcpy(text + source.n + 1, id.p, id.n);
-    key = sw_siphash(r->key, text, source.n + 1 + id.n) & SW_KEY_MASK;
+    key = sw_siphash(r->key, text, n) & SW_KEY_MASK;
+    if (text != small)
+        free(text);
     return key == 0 ? 1 : key;
 }
 

@@ -4,8 +4,6 @@
 #include "engine/state/review_items.h"
 #include <shouwang/base/utf8.h>
 
-enum { KEY_PART_BYTES = 400 }; /* the most bytes of each text that is hashed into an act's key */
-
 /* ---- the author --------------------------------------------------------------------------- */
 
 /* Returns the cadre with this id, or SW_NONE. The id of a token has a slash, and never counts as a
@@ -41,8 +39,7 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
     else if (sw_str_drop_front(&id, "account/"))
         author->cadre = person_of(e, id);
     author->is_guarded = is_command || (is_operator ? file.n == 0 : !is_department(account));
-    author->act = sw_event_key(&e->registry, sw_utf8_cut(account, KEY_PART_BYTES),
-                               sw_utf8_cut(file.n > 0 ? file : env->id, KEY_PART_BYTES));
+    author->act = sw_event_key(&e->registry, account, file.n > 0 ? file : env->id);
     author->type = file.n > 0 ? SW_STR("import") : sw_arena_str(&e->ctx.fx->arena, env->type);
     if (file.n == 0)
         author->reason = sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->data, "reason"));

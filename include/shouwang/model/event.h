@@ -15,7 +15,10 @@
 struct sw_registry;
 
 #define SW_EVENT_BYTES_MAX 65536
-#define SW_HEARTBEAT       "feed.heartbeat" /* event type: a feed is alive but has no news */
+/* the most attributes of an event, and the most bytes of the name and the value of each */
+enum { SW_ATTRIBUTES_MAX = 64, SW_ATTRIBUTE_NAME_MAX = 64, SW_ATTRIBUTE_BYTES_MAX = 1000 };
+
+#define SW_HEARTBEAT "feed.heartbeat" /* event type: a feed is alive but has no news */
 /* event type: a feed has sent all rows of a batch */
 #define SW_BATCH_CLOSED "feed.batch.closed"
 /* The prefix of the attribute `source` in events that were made from the rows of an imported
