@@ -7,11 +7,14 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
+#include <stdlib.h>
 #include <yajl/yajl_parse.h>
 
-/* The maximum number of members in one JSON object. It is limited because the check for duplicate
- * keys takes quadratic time. */
-enum { MEMBERS_MAX = 1024 };
+enum {
+    MEMBERS_MAX = 1024, /* in one object */
+    /* Up to this many keys are compared in pairs to find a duplicate. More are sorted. */
+    FEW_MEMBERS = 32
+};
 
 struct builder {
     struct sw_arena *arena;
@@ -116,12 +119,39 @@ static int on_array(void *ctx)
     return open_container(ctx, SW_JARRAY);
 }
 
+static void check_distinct(struct builder *b, struct sw_str key, struct sw_str other)
+{
+    if (is_same_key(key, other)) {
+        b->fault = "a key twice in one object";
+        b->fault_key = key;
+    }
+}
+
+static int by_text(const void *a, const void *b)
+{
+    return sw_str_cmp(*(const struct sw_str *)a, *(const struct sw_str *)b);
+}
+
+static void check_many_keys(struct builder *b, const struct sw_json *object)
+{
+    struct sw_str *keys = SW_ARENA_ARRAY(b->arena, struct sw_str, object->count);
+    size_t n = 0;
+
+    for (const struct sw_json *m = object->first; m != NULL; m = m->next)
+        keys[n++] = m->key;
+    qsort(keys, n, sizeof(*keys), by_text);
+    for (size_t i = 1; i < n; i++)
+        check_distinct(b, keys[i - 1], keys[i]);
+}
+
 static int on_close(void *ctx)
 {
     struct builder *b = ctx;
+    const struct sw_json *closed = b->open[--b->depth];
 
-    b->depth--;
-    return 1;
+    if (closed->kind == SW_JOBJECT && closed->count > FEW_MEMBERS)
+        check_many_keys(b, closed);
+    return b->fault == NULL;
 }
 
 static int on_key(void *ctx, const unsigned char *p, size_t n)
@@ -132,11 +162,9 @@ static int on_key(void *ctx, const unsigned char *p, size_t n)
     b->key = retain_string(b, p, n);
     if (object->count == MEMBERS_MAX)
         b->fault = "an object with too many members";
-    for (const struct sw_json *m = object->first; m != NULL; m = m->next) {
-        if (is_same_key(m->key, b->key)) {
-            b->fault = "a key twice in one object";
-            b->fault_key = b->key;
-        }
+    if (object->count < FEW_MEMBERS) {
+        for (const struct sw_json *m = object->first; m != NULL; m = m->next)
+            check_distinct(b, b->key, m->key);
     }
     return b->fault == NULL;
 }

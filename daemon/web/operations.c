@@ -135,8 +135,8 @@ static enum sw_status read_query(struct sw_call *call, struct sw_str rest)
     return SW_STATUS_OK;
 }
 
-static enum sw_status read_request(struct sw_call *call, struct sw_exchange *x,
-                                   const struct sw_http_incoming *in)
+static enum sw_status check_operation(struct sw_call *call, struct sw_exchange *x,
+                                      const struct sw_http_incoming *in)
 {
     const char *method;
 
@@ -149,10 +149,20 @@ static enum sw_status read_request(struct sw_call *call, struct sw_exchange *x,
         sw_exchange_set(x, "Allow", method);
         return sw_call_fail(call, SW_STATUS_WRONG_METHOD, _("use the method %s"), method);
     }
-    if (in->body.n > 0 && !sw_call_add_json(call, in->body))
-        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
-                            _("the body must be a JSON object with one member per argument"));
-    return read_query(call, in->query);
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_http_read_args(struct sw_call *call, const struct sw_http_incoming *in)
+{
+    enum sw_language before = sw_language_use(call->language);
+    enum sw_status status =
+        in->body.n == 0 || sw_call_add_json(call, in->body)
+            ? read_query(call, in->query)
+            : sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                           _("the body must be a JSON object with one member per argument"));
+
+    sw_language_use(before);
+    return status;
 }
 
 struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
@@ -171,7 +181,7 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
         call->language =
             sw_str_starts(language, SW_STR("zh")) ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH;
     before = sw_language_use(call->language);
-    status = read_request(call, x, in);
+    status = check_operation(call, x, in);
     sw_language_use(before);
     if (status != SW_STATUS_OK) {
         sw_call_finish(call, status);
@@ -188,6 +198,10 @@ struct sw_call *sw_control_call_new(struct sw_api *api, struct sw_exchange *x,
 
     if (call == NULL)
         return NULL;
+    if (sw_http_read_args(call, in) != SW_STATUS_OK) {
+        sw_call_finish(call, SW_STATUS_BAD_ARGUMENTS);
+        return NULL;
+    }
     call->account =
         sw_audit_local_account(call, sw_exchange_uid(x), sw_exchange_get(x, "X-Sudo-User"));
     /* The CLI prints a result itself, but the handler has to know the format (api/client.c). */
@@ -227,11 +241,17 @@ void sw_api_install_inbox(struct sw_httpd *inbox, struct sw_api *api)
     sw_httpd_route(inbox, "/api/v1/", on_inbox_request, api);
 }
 
-enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x)
+enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x,
+                                   const struct sw_http_incoming *in)
 {
     enum sw_language before = sw_language_use(call->language);
-    enum sw_status status = sw_token_authenticate(call, sw_exchange_bearer(x));
+    struct sw_token_grant grant = {0};
+    enum sw_status status = sw_token_authenticate(call, sw_exchange_bearer(x), &grant);
 
+    if (status == SW_STATUS_OK)
+        status = sw_http_read_args(call, in);
+    if (status == SW_STATUS_OK)
+        status = sw_token_authorize(call, grant);
     sw_language_use(before);
     /* A 401 response must name the authentication scheme (RFC 6750, section 3). */
     if (status == SW_STATUS_UNAUTHORIZED)
@@ -248,7 +268,7 @@ static void on_token_request(void *api, struct sw_exchange *x, const struct sw_h
     if (call == NULL)
         return;
     call->address = sw_arena_str(&call->arena, sw_exchange_from(x, address));
-    status = sw_http_admit_token(call, x);
+    status = sw_http_admit_token(call, x, in);
     if (status == SW_STATUS_OK)
         sw_call_run(call);
     else

@@ -43,6 +43,18 @@ hello_as() { # hello_as ROUTING_ID: speaks ZMTP 3.0, since libzmq would not send
 }
 is "$(hello_as "$(repeat a 255)"), $(hello_as "$(repeat b 256)")" "CREDIT, at most 255" "a long routing id is refused"
 
+# ---- bodies --------------------------------------------------------------------------------------
+sign_in chief 4
+malformed() { visit "$1" /api/v1/silence/add -d '{' "${@:2}"; }
+is "$(malformed stranger) $(malformed stranger -H 'Authorization: Bearer x') $(malformed chief)" "401 401 400" \
+    "a body is parsed only after the login is checked"
+is "$(pages=http://127.0.0.1:$http_port malformed stranger)" 401 "also on the monitoring port"
+is "$(for path in login setup apply apply/x; do visit stranger /$path -d "$(repeat '&' 9000)"; done | xargs)" \
+    "400 400 400 400" "a long public form is not read"
+is "$(for n in 31 32 33 1000; do
+    event wide$n water.restored area/610999101201 "{$(seq -s, -f '"k%g":1' $n),\"k7\":2}"
+done | publish | grep -c 'a key twice')" 4 "a duplicate key is found in an object of any width"
+
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
 done_testing

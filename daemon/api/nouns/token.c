@@ -126,27 +126,28 @@ static struct token find_token(struct sw_call *call, struct sw_str name)
 
 /* ---- authentication ----------------------------------------------------------------------- */
 
-/* Makes the API token `t` the call's viewer, which determines what the call may see and do. It gets
+/* Makes the calling token the call's viewer, which determines what the call may see and do. It gets
  * the permission that this operation needs, and only in the token's area. A token for part of the
  * county can get no permissions other than to use the workbench, manage and export. Returns false
  * if the area does not exist. */
-static bool set_viewer(struct sw_call *call, const struct token *t)
+static bool set_viewer(struct sw_call *call, struct sw_str area)
 {
     struct sw_viewer viewer;
 
-    if (!sw_viewer_screen(sw_call_engine(call), t->area, sw_call_viewer(call)->now, &viewer))
+    if (!sw_viewer_screen(sw_call_engine(call), area, sw_call_viewer(call)->now, &viewer))
         return false;
     viewer.permissions = SW_PERMISSION_WORKBENCH | call->op->permission | sw_call_permission(call);
     if (sw_viewer_permissions(sw_call_engine(call), &viewer, SW_STR("")) == 0)
         viewer.permissions &= SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT;
     viewer.place[0].permissions = viewer.permissions;
-    viewer.id = viewer.name = subject_of(call, t->name);
+    viewer.id = viewer.name = call->account;
     viewer.number = SW_NONE;
     sw_call_set_viewer(call, &viewer);
     return true;
 }
 
-enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text)
+enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text,
+                                     struct sw_token_grant *grant)
 {
     struct sw_str secret = sw_str_sub(text, strlen(PREFIX), text.n);
     struct token t = {.state = NULL};
@@ -172,9 +173,14 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text)
     if (sw_call_rate_limit(call, subject_of(call, t.name), REQUESTS_PER_MINUTE,
                            call->op->kind == SW_OP_COMMAND) != SW_STATUS_OK)
         return SW_STATUS_TOO_MANY_REQUESTS;
-    if (!allows_call(call, t.allow) || !set_viewer(call, &t))
-        return sw_call_forbid(call);
+    *grant = (struct sw_token_grant){t.area, t.allow};
     return SW_STATUS_OK;
+}
+
+enum sw_status sw_token_authorize(struct sw_call *call, struct sw_token_grant grant)
+{
+    return allows_call(call, grant.allow) && set_viewer(call, grant.area) ? SW_STATUS_OK
+                                                                          : sw_call_forbid(call);
 }
 
 /* ---- the list: an item is a struct token, and the context is the call --------------------- */

@@ -6,11 +6,17 @@
 /* Identifies the logged-in user who makes an API call, and fails the call if there is none or the
  * login is too old. A call that changes data must also carry the session's CSRF token in the header
  * X-CSRF-Token, which a page of another site cannot do. */
-static enum sw_status authenticate(struct sw_request *r, struct sw_call *call)
+static enum sw_status admit_user(struct sw_request *r, const struct sw_http_incoming *in)
 {
+    struct sw_call *call = r->call;
+
     sw_session_read(r);
     if (r->viewer.id.n == 0)
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("log in first"));
+    if (sw_rate_limit(r, false) != SW_STATUS_OK)
+        return SW_STATUS_TOO_MANY_REQUESTS;
+    if (sw_http_read_args(call, in) != SW_STATUS_OK)
+        return SW_STATUS_BAD_ARGUMENTS;
     if (r->login_age > WORKBENCH_SESSION)
         return sw_call_refuse(call, "fresh_login_required",
                               _("verify your phone again to do this"));
@@ -31,15 +37,15 @@ enum sw_status sw_rate_limit(struct sw_request *r, bool is_form)
     return status;
 }
 
-enum sw_status sw_api_admit(struct sw_request *r)
+enum sw_status sw_api_admit(struct sw_request *r, const struct sw_http_incoming *in)
 {
     enum sw_status status;
 
     if (sw_exchange_bearer(r->x).n > 0)
-        return sw_http_admit_token(r->call, r->x);
-    status = authenticate(r, r->call);
+        return sw_http_admit_token(r->call, r->x, in);
+    status = admit_user(r, in);
     /* A 401 response must name an authentication scheme (RFC 9110, section 11.6.1). */
     if (status == SW_STATUS_UNAUTHORIZED)
         sw_exchange_set(r->x, "WWW-Authenticate", "Bearer");
-    return status == SW_STATUS_OK ? sw_rate_limit(r, false) : status;
+    return status;
 }

@@ -147,9 +147,9 @@ enum sw_status sw_rate_limit(struct sw_request *r, bool is_form);
 
 /* ---- api.c -------------------------------------------------------------------------------- */
 
-/* Authenticates the caller of an operation and applies the rate limit. If this returns
- * SW_STATUS_OK, the call may be run. */
-enum sw_status sw_api_admit(struct sw_request *r);
+/* Authenticates the caller of an operation, applies the rate limit, and only then reads the
+ * arguments. If this returns SW_STATUS_OK, the call may be run. */
+enum sw_status sw_api_admit(struct sw_request *r, const struct sw_http_incoming *in);
 
 /* ---- codes.c ------------------------------------------------------------------------------ */
 

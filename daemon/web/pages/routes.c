@@ -7,6 +7,8 @@
 #include <shouwang/delivery/sender.h>
 #include <stdlib.h>
 
+enum { PUBLIC_FORM_BYTES = 8 << 10 }; /* the longest form that is read without a login */
+
 static enum sw_status get_workbench(struct sw_request *r)
 {
     return sw_send_file(r, SW_STR("workbench.html"));
@@ -143,6 +145,8 @@ static enum sw_status serve_page(struct sw_request *r, const struct route *route
         sw_arg_set(call, "household", r->rest);
     else if (sw_number(r->rest) > 0)
         sw_arg_set(call, "case", r->rest);
+    if (route->login_age == PUBLIC && r->form.n > PUBLIC_FORM_BYTES)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "填的内容太长");
     if (route->login_age == PUBLIC)
         return route->handler(r);
     sw_session_read(r);
@@ -200,7 +204,7 @@ static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_in
     previous = sw_language_use(call->language);
     status = check_server(r);
     if (status == SW_STATUS_OK)
-        status = is_operation ? sw_api_admit(r) : serve_page(r, route);
+        status = is_operation ? sw_api_admit(r, in) : serve_page(r, route);
     sw_language_use(previous);
     if (is_operation && status == SW_STATUS_OK && !call->has_store_failed)
         sw_call_run(call);

@@ -17,9 +17,18 @@ enum sw_token_access {
 /* Returns whether API tokens may call the operation: never, only if their list of allowed
  * operations names it exactly, or also through a wildcard. */
 enum sw_token_access sw_token_access(const struct sw_operation *op);
-/* Makes the token `text` the caller of a call in the daemon, and checks its list of operations and
- * its rate limit. Returns SW_STATUS_OK if the call may be passed to sw_call_run(), which checks the
- * area. Any other status must be passed to sw_call_finish(). */
-enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text);
+
+/* The area of a token, and its comma-separated patterns of operations. */
+struct sw_token_grant {
+    struct sw_str area, allow;
+};
+
+/* Makes the token `text` the caller of a call in the daemon, checks its rate limit, and sets
+ * *grant. The call needs no arguments yet. Pass a failure to sw_call_finish(). */
+enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text,
+                                     struct sw_token_grant *grant);
+/* Checks a call, with its arguments, against the token's operations. Returns SW_STATUS_OK if the
+ * call may be passed to sw_call_run(), which checks the area. */
+enum sw_status sw_token_authorize(struct sw_call *call, struct sw_token_grant grant);
 
 #endif

@@ -34,13 +34,17 @@ void sw_api_install_standby(struct sw_httpd *open, int64_t *warm_pos);
 void sw_api_free(struct sw_api_state *s);
 
 /* Creates the call that a request under /api/v1 asks for, with `x` as its client. Set its caller
- * and pass it to sw_call_run(). Returns NULL after answering a request that is malformed. */
+ * and arguments, and pass it to sw_call_run(). Returns NULL after answering a request whose path or
+ * method is wrong. */
 struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
                                  const struct sw_http_incoming *in);
+/* Adds the arguments in a request's body and query string to the call, or fails it. Parsing is
+ * costly, so authenticate the caller first. */
+enum sw_status sw_http_read_args(struct sw_call *call, const struct sw_http_incoming *in);
 
-/* Authenticates an API call by the bearer token of the HTTP request `x`, and returns the status of
- * sw_token_authenticate(). Adds the response header WWW-Authenticate if the token is rejected, and
- * Retry-After if its rate limit is exceeded. */
-enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x);
+/* Authenticates an API call by the request's bearer token, reads its arguments, and checks that the
+ * token allows it. Adds the response header WWW-Authenticate if the token is rejected. */
+enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x,
+                                   const struct sw_http_incoming *in);
 
 #endif
