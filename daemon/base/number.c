@@ -141,7 +141,14 @@ char *sw_double_format(double d, char out[SW_DOUBLE_SIZE])
 
 /* ---- numbers typed by people -------------------------------------------------------------- */
 
-struct sw_str sw_number_normalise(struct sw_str text, char scratch[SW_NUMBER_SIZE])
+/* Checks for a hyphen, a space of any width, or an invisible mark that comes with pasted text. */
+static bool is_separator(int32_t c)
+{
+    return c == ' ' || c == '-' || c == 0xa0 || c == 0x3000 || (c >= 0x2000 && c <= 0x2013) ||
+           (c >= 0x202a && c <= 0x202f);
+}
+
+static struct sw_str normalise(struct sw_str text, bool is_grouped, char scratch[SW_NUMBER_SIZE])
 {
     enum { FULL_WIDTH = 0xff01 - '!' }; /* distance from ASCII to the full-width forms */
     size_t n = 0;
@@ -152,11 +159,23 @@ struct sw_str sw_number_normalise(struct sw_str text, char scratch[SW_NUMBER_SIZ
 
         if (c >= FULL_WIDTH + '!' && c <= FULL_WIDTH + '~')
             c -= FULL_WIDTH;
+        if (is_grouped && is_separator(c))
+            continue;
         if (c <= 0 || c > '~' || n == SW_NUMBER_SIZE)
             return text;
         scratch[n++] = (char)c;
     }
     return (struct sw_str){scratch, n};
+}
+
+struct sw_str sw_number_normalise(struct sw_str text, char scratch[SW_NUMBER_SIZE])
+{
+    return normalise(text, false, scratch);
+}
+
+struct sw_str sw_digits_normalise(struct sw_str text, char scratch[SW_NUMBER_SIZE])
+{
+    return normalise(text, true, scratch);
 }
 
 const char *sw_number_hint(struct sw_str text, bool is_money)

@@ -55,6 +55,21 @@ is "$(for n in 31 32 33 1000; do
     event wide$n water.restored area/610999101201 "{$(seq -s, -f '"k%g":1' $n),\"k7\":2}"
 done | publish | grep -c 'a key twice')" 4 "a duplicate key is found in an object of any width"
 
+# ---- forms as people fill them -------------------------------------------------------------------
+lines() { echo "$(repeat "$(repeat 旱 9)%0D%0A" $(($1 / 10 - 1)))$(repeat 涝 $((10 + $1 % 10)))"; } # lines CHARACTERS
+apply() { visit family /apply -D "$work/head" -d "village=610999101201&kind=ill&name=田老四&$1"; }
+is "$(apply "text=$(lines 100)") $(apply "text=$(lines 101)")" "303 422" "a line break counts once in an application"
+is "$(submit chief /opinion "text=$(lines 500)") $(submit chief /opinion "text=$(lines 501)")" "200 422" "and in an opinion"
+is "$(apply "text=$(repeat 13912340001， 8)") $(submit chief /opinion "text=$(repeat 13912340001， 41)")" "303 200" \
+    "pseudonyms do not make a full box too long"
+is "$(apply phone=１３８　００１３　８００９)" 303 "a phone number may have full-width digits and spaces"
+wait_for codes_to 9
+code=$(codes_to 9 | tail -1)
+is "$(visit family "$(grep -oP '/apply/\S+' "$work/head")" -d "code=${code:0:2}+${code:2:2}+${code:4}")" 303 \
+    "an application's code may be typed in groups"
+code=$(ask_code cadre 1)
+is "$(visit cadre /login -d "phone=138%C2%A00013%C2%A08001&code=${code:0:3}　-${code:3}")" 303 "and so may a login code"
+
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
 done_testing

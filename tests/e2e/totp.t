@@ -26,7 +26,8 @@ secret=$(grep -oP 'id="secret">\K[A-Z2-7]{32}' "$work/body")
 ticket=$(grep -oP 'name="ticket" value="\K[^"]+' "$work/body" | jq -Rr @uri)
 is "$(submit chief /totp "ticket=$ticket&code=1") $(grep -c "$secret<" "$work/body")" "422 1" "after a wrong code the page shows the same secret"
 first=$(app "$secret")
-is "$(submit chief /totp "ticket=$ticket&code=$first") $(exports chief)" "303 200" "a code of oathtool completes the enrolment"
+is "$(submit chief /totp "ticket=$ticket&code=${first:0:3}+${first:3}") $(exports chief)" "303 200" \
+    "a code of oathtool, grouped as apps show it, completes the enrolment"
 is "$(command_of chief tuning/propose '{}')" 400 "tuning now gets as far as its arguments"
 is "$(visit chief /totp) $(grep -c "$secret" "$work/body") $(command_of chief totp/enrol '{}')" "200 0 409" \
     "the secret is neither shown again nor replaced"

@@ -6,7 +6,7 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/accounts.h>
 
-enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_BYTES = 20 };
+enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_CHARACTERS = 20 };
 enum { CHANGES_SEARCHED = 500 };
 enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4 };
 
@@ -201,7 +201,7 @@ enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report
     if (village.n == 0)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("choose one of your own villages"));
     if (r.name.n == 0 || r.text.n == 0 || sw_utf8_length(r.name) > NAME_CHARACTERS ||
-        sw_utf8_length(r.text) > REPORT_CHARACTERS || r.phone.n > PHONE_BYTES)
+        sw_utf8_length(r.text) > REPORT_CHARACTERS || sw_utf8_length(r.phone) > PHONE_CHARACTERS)
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("give the head's name, and the difficulty in at most %d characters"),
                             REPORT_CHARACTERS);

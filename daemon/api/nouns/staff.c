@@ -5,6 +5,7 @@
 #include <shouwang/api/audit.h>
 #include <shouwang/api/staff.h>
 #include <shouwang/base/directory.h>
+#include <shouwang/base/number.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/view/staff.h>
@@ -207,10 +208,11 @@ static uint32_t open_cadre(struct form *f)
 static struct sw_str read_person(struct form *f, struct sw_str name, struct sw_str phone)
 {
     char digits[SW_PHONE_SIZE] = "";
+    char scratch[SW_NUMBER_SIZE];
 
     if (name.n == 0 || sw_utf8_length(name) > NAME_CHARACTERS || sw_str_has(name, "~"))
         FAIL(f, SW_STATUS_INVALID, _("give a name of at most %d characters"), NAME_CHARACTERS);
-    if (!sw_phone_read(phone, digits))
+    if (!sw_phone_read(sw_digits_normalise(phone, scratch), digits))
         FAIL(f, SW_STATUS_INVALID, _("%.*s needs a mobile number of 11 digits"), SW_STR_ARG(name));
     return sw_arena_str(&f->call->arena, sw_str(digits));
 }

@@ -179,7 +179,7 @@ static int64_t find_step(struct sw_call *call, struct sw_str secret, struct sw_s
     int64_t reset = last_reset(call);
     int64_t now = call->viewer->now / STEP;
     char digits[SW_NUMBER_SIZE];
-    struct sw_str code = sw_number_normalise(typed, digits);
+    struct sw_str code = sw_digits_normalise(typed, digits);
     int64_t used = 0;
 
     if (use->seq > reset)

@@ -100,7 +100,7 @@ enum sw_status sw_post_apply(struct sw_request *r)
 {
     const struct sw_application_form form = {sw_field(r, "village"), typed(r, "name"),
                                              sw_field(r, "kind"),    typed(r, "text"),
-                                             sw_field(r, "phone"),   sw_field(r, "proxy").n > 0};
+                                             sw_phone_field(r),      sw_field(r, "proxy").n > 0};
     struct sw_str answer;
 
     if (sw_applications_per_network(sw_call_engine(r->call)) == 0)

@@ -154,7 +154,7 @@ enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struc
 
     if (c == NULL || !is_valid(c, now))
         return SW_GUESS_NO_CODE;
-    if (!sw_is_same_secret(sw_number_normalise(typed, digits), sw_str(c->digits))) {
+    if (!sw_is_same_secret(sw_digits_normalise(typed, digits), sw_str(c->digits))) {
         c->tries--;
         return SW_GUESS_WRONG;
     }

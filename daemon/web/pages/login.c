@@ -244,7 +244,7 @@ enum sw_status sw_post_login(struct sw_request *r)
     struct attempt a = {.r = r, .call = r->call, .browser = sw_cookie(r, "sw-browser")};
     struct sw_str code = sw_field(r, "code");
 
-    if (!sw_phone_read(sw_field(r, "phone"), a.phone))
+    if (!sw_phone_read(sw_phone_field(r), a.phone))
         return show_form(r, 422, "手机号是11位数字，请再看一看。", sw_field(r, "to"), "");
     if (a.browser.n == 0)
         a.browser = sw_cookie_secret(r);

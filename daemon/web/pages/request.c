@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/log.h>
+#include <shouwang/base/number.h>
 #include <shouwang/base/url.h>
 #include <shouwang/base/utf8.h>
 
@@ -74,12 +75,25 @@ struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, stru
     return r;
 }
 
+/* Replaces each CR LF by LF. A browser counts a line break as one character, but sends two. */
+static void normalise_line_breaks(struct sw_buf *text)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < text->n; i++) {
+        if (text->p[i] != '\r' || i + 1 == text->n || text->p[i + 1] != '\n')
+            text->p[n++] = text->p[i];
+    }
+    text->n = n;
+}
+
 struct sw_str sw_field_next(struct sw_request *r, struct sw_str *rest, const char *name)
 {
     struct sw_buf value = {0};
     struct sw_str text;
 
     while (sw_str_split(rest, '&', &text) && !sw_query_get(text, name, &value)) {}
+    normalise_line_breaks(&value);
     text = text_of(r, sw_str_trim(sw_buf_view(&value)));
     sw_buf_free(&value);
     return text;
@@ -90,6 +104,13 @@ struct sw_str sw_field(struct sw_request *r, const char *name)
     struct sw_str rest = r->form;
 
     return sw_field_next(r, &rest, name);
+}
+
+struct sw_str sw_phone_field(struct sw_request *r)
+{
+    char digits[SW_NUMBER_SIZE];
+
+    return sw_arena_str(&r->call->arena, sw_digits_normalise(sw_field(r, "phone"), digits));
 }
 
 static bool has_tls(const struct sw_request *r)

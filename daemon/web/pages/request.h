@@ -95,6 +95,8 @@ struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, stru
                                   const struct sw_http_incoming *in);
 /* Returns a form field, trimmed and NUL-terminated. It is empty if absent or not UTF-8 text. */
 struct sw_str sw_field(struct sw_request *r, const char *name);
+/* Returns the form field "phone" in ASCII, without spaces and hyphens. */
+struct sw_str sw_phone_field(struct sw_request *r);
 /* Returns the next value of the form field `name`, which may occur several times in the request.
  * Advances *rest, the unread part of the form, which must start as r->form. Returns an empty string
  * after the last value. */

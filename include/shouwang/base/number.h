@@ -20,6 +20,9 @@ char *sw_fen_format(int64_t fen, char out[SW_FEN_SIZE]);
  * The result points into `scratch`. A text that is too long or has other non-ASCII characters is
  * only trimmed. */
 struct sw_str sw_number_normalise(struct sw_str text, char scratch[SW_NUMBER_SIZE]);
+/* Normalises a typed code or phone number in the same way, and also drops the spaces and hyphens
+ * that group its digits. */
+struct sw_str sw_digits_normalise(struct sw_str text, char scratch[SW_NUMBER_SIZE]);
 /* Returns a translated hint to append to an error about a malformed number, such as advice to leave
  * out thousands separators. Returns "" if no hint applies. The string is static. */
 const char *sw_number_hint(struct sw_str text, bool is_money);
