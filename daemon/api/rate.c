@@ -76,8 +76,7 @@ static bool take(struct sw_allowances *table, struct sw_limit limit, int uses, s
     return true;
 }
 
-/* Counts a request against the caller's rate limit, and fails the call if the limit is exceeded. It
- * uses the monotonic clock, because the county's time may stand still. */
+/* Counts a request against the caller's rate limit, and fails the call if the limit is exceeded. */
 enum sw_status sw_call_rate_limit(struct sw_call *call, struct sw_str caller, int64_t per_minute,
                                   bool is_costly)
 {
@@ -87,13 +86,6 @@ enum sw_status sw_call_rate_limit(struct sw_call *call, struct sw_str caller, in
                ? SW_STATUS_OK
                : sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
                               _("too many requests; try again in a minute"));
-}
-
-static sw_time county_time(const struct sw_call *call)
-{
-    sw_time offset;
-
-    return sw_service_clock(call->api->service, &offset);
 }
 
 struct sw_limit sw_limit(struct sw_call *call, int64_t count, sw_time span, const char *format, ...)
@@ -110,6 +102,7 @@ struct sw_limit sw_limit(struct sw_call *call, int64_t count, sw_time span, cons
 /* ---- allowances that outlast a restart -------------------------------------------------------
  *
  * Each use appends a line with the key and its due time to the file `limits`; the last one counts.
+ * The uptime means nothing after a boot, so the file has the county's time instead.
  * The file is not synced, so a power failure may forget some uses. While it cannot be written, the
  * allowances still hold in memory. */
 
@@ -120,16 +113,18 @@ static const char *saved_path(struct sw_call *call)
 
 /* Appends the line of allowance `i` to `out`. The line break comes first, so that the line is never
  * joined to a partly written one. */
-static void put_line(struct sw_buf *out, const struct sw_allowances *table, uint32_t i)
+static void put_line(struct sw_buf *out, const struct sw_allowances *table, uint32_t i,
+                     sw_time boot)
 {
     sw_buf_printf(out, "\n%.*s %lld", SW_STR_ARG(sw_intern_text(&table->keys, i)),
-                  (long long)table->due.at[i]);
+                  (long long)boot + table->due.at[i]);
 }
 
 static void load_saved(struct sw_call *call)
 {
     struct sw_calls *calls = call->api->calls;
-    sw_time latest = county_time(call) + SW_DAY;
+    const sw_time now = sw_service_now(call->api->service);
+    const sw_time boot = now - sw_uptime();
     struct sw_buf text = {0};
     struct sw_str line, key;
     sw_time due;
@@ -139,10 +134,11 @@ static void load_saved(struct sw_call *call)
         sw_buf_clear(&text);
     for (struct sw_str rest = sw_buf_view(&text); sw_str_split(&rest, '\n', &line);) {
         calls->saved_lines++;
-        /* Ignore a due time more than a day ahead. It was written with a wrong clock, and would
+        /* Ignore a due time well over a day ahead. It was written with a wrong clock, and would
          * lock a user out. */
-        if (sw_str_split(&line, ' ', &key) && sw_str_int(line, &due) && due <= latest)
-            set_due(&calls->saved_limits, key, due);
+        if (sw_str_split(&line, ' ', &key) && sw_str_int(line, &due) &&
+            due <= now + SW_DAY + SW_HOUR)
+            set_due(&calls->saved_limits, key, due > now ? due - boot : now - boot);
     }
     sw_buf_free(&text);
 }
@@ -152,6 +148,7 @@ static void save(struct sw_call *call, struct sw_str key)
 {
     struct sw_calls *calls = call->api->calls;
     const struct sw_allowances *table = &calls->saved_limits;
+    const sw_time boot = sw_service_now(call->api->service) - sw_uptime();
     bool is_rewritten = ++calls->saved_lines > 2 * table->due.n + PRUNE_MIN;
     int fd = open(saved_path(call),
                   O_WRONLY | O_CREAT | O_CLOEXEC | (is_rewritten ? O_TRUNC : O_APPEND), 0600);
@@ -160,8 +157,8 @@ static void save(struct sw_call *call, struct sw_str key)
     if (fd < 0)
         return;
     for (uint32_t i = 0; is_rewritten && i < table->due.n; i++)
-        put_line(&text, table, i);
-    put_line(&text, table, sw_intern_find(&table->keys, key));
+        put_line(&text, table, i, boot);
+    put_line(&text, table, sw_intern_find(&table->keys, key), boot);
     if (sw_file_write_all(fd, text.p, text.n, NULL) == SW_OK && is_rewritten)
         calls->saved_lines = table->due.n;
     close(fd);
@@ -187,7 +184,7 @@ static struct sw_allowances *table_of(struct sw_call *call, struct sw_limit limi
 
 static bool use(struct sw_call *call, struct sw_limit limit, int uses)
 {
-    bool is_taken = take(table_of(call, limit), limit, uses, county_time(call));
+    bool is_taken = take(table_of(call, limit), limit, uses, sw_uptime());
 
     if (is_taken && limit.is_saved)
         save(call, limit.key);
@@ -196,7 +193,7 @@ static bool use(struct sw_call *call, struct sw_limit limit, int uses)
 
 bool sw_limit_allows(struct sw_call *call, struct sw_limit limit)
 {
-    sw_time now = county_time(call);
+    sw_time now = sw_uptime();
 
     return due_after(table_of(call, limit), limit, 1, now) <= now + limit.span;
 }
@@ -209,6 +206,12 @@ bool sw_limit_take(struct sw_call *call, struct sw_limit limit)
 void sw_limit_refund(struct sw_call *call, struct sw_limit limit)
 {
     use(call, limit, -1);
+}
+
+bool sw_nonce_take(struct sw_call *call, struct sw_str nonce, sw_time span)
+{
+    return take(&call->api->calls->nonces, (struct sw_limit){nonce, 1, span, false}, 1,
+                sw_service_now(call->api->service));
 }
 
 const char *sw_limit_network(struct sw_call *call)

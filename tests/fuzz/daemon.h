@@ -196,9 +196,8 @@ static struct login *log_in(struct sw_str user)
     if (l->cookie[0] != '\0')
         return l;
     phone = TEXT("1380013800%c", user.p[1]);
-    r = request(
-        "pages", SW_STR("POST /login"), SW_STR(""),
-        TEXT("phone=%s&code=%s", phone.p, api->issue_login_code(api->pages, phone, sw_realtime())));
+    r = request("pages", SW_STR("POST /login"), SW_STR(""),
+                TEXT("phone=%s&code=%s", phone.p, api->issue_login_code(api->pages, phone)));
     cookie = strstr(r.head, " sw=");
     if (cookie == NULL || sscanf(cookie, " %63[^;]", l->cookie) != 1)
         return NULL;

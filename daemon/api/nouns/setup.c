@@ -55,12 +55,19 @@ static struct sw_str link_record(struct sw_call *call, struct sw_str key, struct
             .p);
 }
 
+/* Returns the allowance that a link takes, so that setting the clock back does not prolong it. */
+static struct sw_limit link_timer(struct sw_call *call, struct sw_str record, sw_time lifetime)
+{
+    return sw_limit_saved(call, sw_limit(call, 1, lifetime, "setup link %.*s", SW_STR_ARG(record)));
+}
+
 static enum sw_status store_link(struct sw_call *call, struct sw_str key, struct sw_str browser,
                                  sw_time lifetime)
 {
     struct sw_str record = link_record(call, key, browser, wall_time(call) + lifetime);
     struct sw_err err;
 
+    sw_limit_take(call, link_timer(call, record, lifetime));
     return sw_file_replace(link_path(call), record, &err) == SW_OK ? SW_STATUS_OK
                                                                    : sw_call_error(call, &err);
 }
@@ -76,6 +83,7 @@ bool sw_setup_link_is_valid(struct sw_call *call, struct sw_str key, struct sw_s
 
     return is_read && sw_engine_may_set_up(sw_call_engine(call)) &&
            sw_str_split(&rest, ' ', &digits) && sw_str_int(digits, &end) && wall_time(call) < end &&
+           !sw_limit_allows(call, link_timer(call, record, LINK_LIFETIME)) &&
            (sw_is_same_secret(record, link_record(call, key, SW_STR(""), end)) ||
             sw_is_same_secret(record, link_record(call, key, browser, end)));
 }
@@ -194,7 +202,7 @@ static enum sw_status send_test(struct sw_call *call, const struct sw_viewer *to
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("no gateway for text messages is configured"));
     if (!sw_limit_take(call, sw_limit(call, TESTS_PER_HOUR, SW_HOUR, "test messages")) ||
-        !call->api->test_login_code(call->api->pages, to->phone, SW_STR(""), to->now))
+        !call->api->test_login_code(call->api->pages, to->phone, SW_STR("")))
         return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
                             _("a test message has just been sent; wait a few minutes"));
     return SW_STATUS_OK;
@@ -215,7 +223,7 @@ static enum sw_status setup_test(struct sw_call *call)
                             SW_STR_ARG(sw_arg(call, "cadre")));
     if (code.n == 0)
         return send_test(call, to);
-    if (!call->api->test_login_code(call->api->pages, to->phone, code, to->now))
+    if (!call->api->test_login_code(call->api->pages, to->phone, code))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("this code is wrong or has expired; check it, or send another"));
     sw_audit_add(call, "phone_tested", sw_audit_phone(call, to->phone),

@@ -35,7 +35,7 @@ static enum sw_status staff_login_code(struct sw_call *call)
 
     if (status != SW_STATUS_OK)
         return status;
-    code = call->api->issue_login_code(call->api->pages, cadre->phone, cadre->now);
+    code = call->api->issue_login_code(call->api->pages, cadre->phone);
     sw_audit_add(call, "code", sw_audit_phone(call, cadre->phone),
                  SW_OBJECT(call, {"cadre", cadre->id}));
     SW_PUT_FIELDS(sw_call_result(call), CODE);

@@ -115,14 +115,24 @@ static struct sw_str proof_of(struct sw_call *call, struct sw_str step)
     return sw_call_sign(call, "totp %.*s %.*s", SW_STR_ARG(step), SW_STR_ARG(call->session));
 }
 
+/* Returns the allowance that the code of a time step takes, for as long as that code counts. */
+static struct sw_limit timer_of(struct sw_call *call, int64_t step, int64_t reset)
+{
+    return sw_limit_saved(call, sw_limit(call, 1, VERIFIED, "totp step %lld %lld %s",
+                                         (long long)step, (long long)reset, call->viewer->id.p));
+}
+
 enum sw_status sw_totp_require(struct sw_call *call)
 {
     int64_t reset = last_reset(call);
 
     for (const struct sw_audit_row *use = newest(call, "totp_used", USES_SEARCHED);
-         use->seq > reset && use->at > call->viewer->now - VERIFIED; use++) {
-        if (sw_is_same_secret(member_of(call, use, "proof"),
-                              proof_of(call, member_of(call, use, "step"))))
+         use->seq > reset; use++) {
+        const struct sw_str text = member_of(call, use, "step");
+        int64_t step;
+
+        if (sw_is_same_secret(member_of(call, use, "proof"), proof_of(call, text)) &&
+            sw_str_int(text, &step) && !sw_limit_allows(call, timer_of(call, step, reset)))
             return SW_STATUS_OK;
     }
     return sw_call_refuse(call, "totp_required",
@@ -177,7 +187,9 @@ static int64_t find_step(struct sw_call *call, struct sw_str secret, struct sw_s
 {
     const struct sw_audit_row *use = newest(call, "totp_used", 1);
     int64_t reset = last_reset(call);
-    int64_t now = call->viewer->now / STEP;
+    sw_time offset;
+    const sw_time county = sw_service_clock(call->api->service, &offset);
+    int64_t now = (county + offset) / STEP; /* the county's time alone may stand still */
     char digits[SW_NUMBER_SIZE];
     struct sw_str code = sw_digits_normalise(typed, digits);
     int64_t used = 0;
@@ -186,11 +198,7 @@ static int64_t find_step(struct sw_call *call, struct sw_str secret, struct sw_s
         sw_str_int(member_of(call, use, "step"), &used);
     for (int64_t step = now + DRIFT_STEPS; step >= now - DRIFT_STEPS && step > used; step--) {
         if (secret.n > 0 && sw_is_same_secret(code, code_at(call, secret, step)))
-            return sw_limit_take(call,
-                                 sw_limit(call, 1, VERIFIED, "totp step %lld %lld %s",
-                                          (long long)step, (long long)reset, call->viewer->id.p))
-                       ? step
-                       : 0;
+            return sw_limit_take(call, timer_of(call, step, reset)) ? step : 0;
     }
     return 0;
 }

@@ -92,7 +92,7 @@ static enum sw_status send_code(struct sw_call *call)
     if (awaits_code(r, &receipt) && !r->pages->is_stopping &&
         sw_limit_take(call, sw_limit_saved(call, sw_limit(call, 1, SW_DAY, "code %s", r->rest.p))))
         sw_login_code_send(r->pages, sw_directory_value(sw_call_directory(call), receipt.phone),
-                           receipt_path(r), r->now);
+                           receipt_path(r));
     return sw_redirect(r, receipt_path(r).p);
 }
 
@@ -143,7 +143,7 @@ enum sw_status sw_post_receipt(struct sw_request *r)
     if (!awaits_code(r, &receipt))
         return sw_get_receipt(r);
     if (sw_login_code_check(r->pages, sw_directory_value(sw_call_directory(call), receipt.phone),
-                            receipt_path(r), sw_field(r, "code"), r->now) != SW_GUESS_RIGHT) {
+                            receipt_path(r), sw_field(r, "code")) != SW_GUESS_RIGHT) {
         r->status = 422;
         sw_jw_member(&call->w, "says", SW_STR("验证码不对，或者已经失效。"));
         return sw_get_receipt(r);

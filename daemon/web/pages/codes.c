@@ -4,6 +4,7 @@
  * administrator issues works in any browser. Codes are kept only in memory and bypass the log and
  * the outbox. */
 #include "request.h"
+#include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/number.h>
@@ -19,7 +20,7 @@ struct sw_login_code {
     char *
         browser; /* the secret in the browser's cookie; empty if an administrator issued the code */
     char digits[8];
-    sw_time made;
+    sw_time made;   /* by the uptime */
     int tries;      /* how many more attempts to enter the code are allowed */
     size_t channel; /* index of the SMS channel over which the code was last sent */
     /* the SMS with the code while it is being sent; `text` is otherwise empty */
@@ -28,9 +29,9 @@ struct sw_login_code {
     char id[16];
 };
 
-static bool is_valid(const struct sw_login_code *c, sw_time now)
+static bool is_valid(const struct sw_login_code *c)
 {
-    return c->tries > 0 && now - c->made < CODE_LIFETIME && c->made - now < CODE_LIFETIME;
+    return c->tries > 0 && sw_uptime() - c->made < CODE_LIFETIME;
 }
 
 static void remove_code(struct sw_login_code **link)
@@ -53,14 +54,14 @@ void sw_login_codes_free(struct sw_pages *p)
 /* Returns the code of a phone and a browser that is valid or still being sent, or NULL. Frees all
  * other codes that are neither. */
 static struct sw_login_code *find_code(struct sw_pages *p, struct sw_str phone,
-                                       struct sw_str browser, sw_time now)
+                                       struct sw_str browser)
 {
     struct sw_login_code *found = NULL;
 
     for (struct sw_login_code **link = &p->codes; *link != NULL;) {
         struct sw_login_code *c = *link;
 
-        if (!is_valid(c, now) && c->text.n == 0) {
+        if (!is_valid(c) && c->text.n == 0) {
             remove_code(link);
             continue;
         }
@@ -73,9 +74,9 @@ static struct sw_login_code *find_code(struct sw_pages *p, struct sw_str phone,
 
 /* Creates a code, or extends one that is still valid, because the first SMS may only be delayed. */
 static struct sw_login_code *make_code(struct sw_pages *p, struct sw_str phone,
-                                       struct sw_str browser, sw_time now)
+                                       struct sw_str browser)
 {
-    struct sw_login_code *c = find_code(p, phone, browser, now);
+    struct sw_login_code *c = find_code(p, phone, browser);
     uint64_t dice;
 
     if (c == NULL) {
@@ -85,12 +86,12 @@ static struct sw_login_code *make_code(struct sw_pages *p, struct sw_str phone,
         c->next = p->codes;
         p->codes = c;
     }
-    if (!is_valid(c, now)) {
+    if (!is_valid(c)) {
         sw_random(&dice, sizeof(dice));
         snprintf(c->digits, sizeof(c->digits), "%06u", (unsigned int)(dice % 1000000));
         c->tries = TRIES;
     }
-    c->made = now;
+    c->made = sw_uptime();
     return c;
 }
 
@@ -106,11 +107,11 @@ static void on_sent(void *ctx, const struct sw_outcome *outcome)
     sw_buf_free(&c->text);
 }
 
-bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str browser, sw_time now)
+bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str browser)
 {
     const struct sw_engine *engine = sw_service_engine(p->api->service);
     const struct sw_ruleset *rules = sw_engine_rules(engine);
-    struct sw_login_code *c = find_code(p, phone, browser, now);
+    struct sw_login_code *c = find_code(p, phone, browser);
     /* A second request while the code is valid means that the first SMS did not arrive, so the next
      * channel is used. */
     size_t channel =
@@ -118,6 +119,7 @@ bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str b
     const struct sw_gateway *gw =
         sw_gateway_find(p->api->gateways, sw_ruleset_channel(rules, channel)->gateway);
     const struct sw_message_row *message;
+    const sw_time now = sw_service_now(p->api->service);
     uint32_t dice;
 
     if (c != NULL && c->text.n > 0)
@@ -126,7 +128,7 @@ bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str b
         c->channel = channel;
     if (gw == NULL)
         return false;
-    c = make_code(p, phone, browser, now);
+    c = make_code(p, phone, browser);
     sw_login_text(engine, sw_str(c->digits), &c->text);
     sw_random(&dice, sizeof(dice));
     /* Give the SMS a random id that no stored message has, so that its delivery report matches
@@ -147,12 +149,12 @@ bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str b
 }
 
 enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struct sw_str browser,
-                                  struct sw_str typed, sw_time now)
+                                  struct sw_str typed)
 {
-    struct sw_login_code *c = find_code(p, phone, browser, now);
+    struct sw_login_code *c = find_code(p, phone, browser);
     char digits[SW_NUMBER_SIZE];
 
-    if (c == NULL || !is_valid(c, now))
+    if (c == NULL || !is_valid(c))
         return SW_GUESS_NO_CODE;
     if (!sw_is_same_secret(sw_digits_normalise(typed, digits), sw_str(c->digits))) {
         c->tries--;
@@ -162,18 +164,18 @@ enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struc
     return SW_GUESS_RIGHT;
 }
 
-bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str typed, sw_time now)
+bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str typed)
 {
     /* No cookie can hold this text, so the code opens no session. */
     const struct sw_str browser = SW_STR("test");
 
-    return typed.n == 0 ? sw_login_code_send(p, phone, browser, now)
-                        : sw_login_code_check(p, phone, browser, typed, now) == SW_GUESS_RIGHT;
+    return typed.n == 0 ? sw_login_code_send(p, phone, browser)
+                        : sw_login_code_check(p, phone, browser, typed) == SW_GUESS_RIGHT;
 }
 
-const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now)
+const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone)
 {
-    struct sw_login_code *c = make_code(p, phone, SW_STR(""), now);
+    struct sw_login_code *c = make_code(p, phone, SW_STR(""));
 
     c->tries = TRIES;
     return c->digits;

@@ -139,7 +139,7 @@ static void send_code(struct attempt *a)
 
     if (!sw_limit_allows(a->call, hourly) || !sw_limit_allows(a->call, daily)) {
         report_limit(a, SW_LIMIT_PHONE);
-    } else if (sw_login_code_send(a->r->pages, a->user.phone, a->browser, a->r->now)) {
+    } else if (sw_login_code_send(a->r->pages, a->user.phone, a->browser)) {
         sw_limit_take(a->call, hourly);
         sw_limit_take(a->call, daily);
         count_shared(a, SW_LIMIT_COUNTY, true);
@@ -190,7 +190,7 @@ static enum sw_guess check_sent_code(struct attempt *a, struct sw_str code)
         report_limit(a, SW_LIMIT_PHONE);
         return SW_GUESS_NO_CODE;
     }
-    guess = sw_login_code_check(a->r->pages, a->user.phone, a->browser, code, a->r->now);
+    guess = sw_login_code_check(a->r->pages, a->user.phone, a->browser, code);
     if (guess == SW_GUESS_WRONG) {
         sw_limit_take(a->call, failures);
         count_shared(a, SW_LIMIT_COUNTY, false);
@@ -230,7 +230,7 @@ static enum sw_status enter_code(struct attempt *a, struct sw_str code)
         return refuse(a, false);
     /* An administrator's code works while the county's limit is reached, because it is then the
      * only way in for a new device. */
-    issued = sw_login_code_check(a->r->pages, a->user.phone, SW_STR(""), code, a->r->now);
+    issued = sw_login_code_check(a->r->pages, a->user.phone, SW_STR(""), code);
     if (issued == SW_GUESS_RIGHT)
         return admit(a, "issued");
     sent = check_sent_code(a, code);

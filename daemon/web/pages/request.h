@@ -60,8 +60,9 @@ typedef enum sw_status sw_page_handler(struct sw_request *r);
 
 /* The part of a session's state that changes while it is used. */
 struct sw_session {
-    sw_time used, stored; /* the time of its last use, and of the last record of a use */
-    bool was_idle;        /* it was unused for so long that it no longer opens the workbench */
+    /* the uptime at its login, at its last use, and at the last record of a use */
+    sw_time began, used, stored;
+    bool was_idle; /* it was unused for so long that it no longer opens the workbench */
     bool has_ended;
 };
 
@@ -69,6 +70,7 @@ struct sw_pages {
     struct sw_pages_conf conf;
     struct sw_api *api;
     struct sw_http *http;
+    sw_time started; /* by the uptime */
     bool is_stopping;
     struct sw_buf policy; /* the Content-Security-Policy header */
     /* the secret with which an external login platform signs the HTTP headers that identify a user;
@@ -159,20 +161,19 @@ enum sw_guess { SW_GUESS_NO_CODE, SW_GUESS_WRONG, SW_GUESS_RIGHT };
 
 /* Sends a login code to `phone` that works only with the secret `browser`. Returns false if there
  * is no gateway, or if the previous SMS is still being sent. */
-bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str browser,
-                        sw_time now);
+bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str browser);
 /* Compares `typed` with the valid code of a phone and browser. An empty `browser` selects the code
  * that an administrator has issued. A right guess, or the fifth wrong one, uses the code up. */
 enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struct sw_str browser,
-                                  struct sw_str typed, sw_time now);
-/* Returns a six-digit login code for the phone and any browser, valid for 10 minutes from `now`.
+                                  struct sw_str typed);
+/* Returns a six-digit login code for the phone and any browser, valid for 10 minutes.
  * `p` owns the string. This is the hook issue_login_code of struct sw_api. */
-const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now);
+const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone);
 /* Invalidates all login codes of the phone. This is the hook revoke_login_code of struct sw_api. */
 void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone);
 /* Sends a test code to the phone if `typed` is empty, and otherwise checks it. This is the hook
  * test_login_code of struct sw_api. */
-bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str typed, sw_time now);
+bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str typed);
 /* Frees the login codes that have been issued to users of the web pages. */
 void sw_login_codes_free(struct sw_pages *p);
 

@@ -1,6 +1,7 @@
 /* routes.c - the paths of the pages' server, and the checks that every request passes. Paths under
  * /api/v1 that are not listed here belong to the operation table. */
 #include "request.h"
+#include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
@@ -228,7 +229,7 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, stru
     struct sw_pages *p = sw_calloc(1, sizeof(*p));
     struct sw_err err;
 
-    *p = (struct sw_pages){.conf = *conf, .api = api, .http = http};
+    *p = (struct sw_pages){.conf = *conf, .api = api, .http = http, .started = sw_uptime()};
     if ((conf->platform != NULL && sw_file_secret(conf->platform, &p->platform, &err) != SW_OK) ||
         sw_counties_load(p, &err) != SW_OK) {
         sw_log(SW_LOG_ERROR, "pages", "cannot open", "error=\"%s\"", err.text);

@@ -5,6 +5,9 @@
  * "session_ended" ends it. The exact time of its last use is only in memory, so after a restart a
  * session may count as idle a little early, and never late.
  *
+ * Periods are measured by the uptime. Only the age of a record from before the daemon's start has
+ * to be taken from the county's time. If that is in doubt, the session counts as idle.
+ *
  * A session ends at log-out, after 30 days, after the configured idle time, when the user's phone
  * number changes or a permission is lost, and at an audit record "logout" about the phone. A
  * restore ends all sessions, because the backup does not know which of them ended later.
@@ -13,6 +16,7 @@
  * counts as fresh, and ends at go-live or after a day without use. */
 #include "request.h"
 #include <ctype.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/engine/setup.h>
 
@@ -58,6 +62,23 @@ static struct sw_str subject_of(struct sw_request *r, struct sw_str secret)
                            sw_call_sign(r->call, "session-id %.*s", SW_STR_ARG(secret)).p);
 }
 
+static struct sw_session *add_session(struct sw_pages *p, struct sw_str subject,
+                                      struct sw_session s)
+{
+    const uint32_t i = sw_intern_add(&p->session_ids, subject);
+
+    *SW_ADD(p->sessions) = s;
+    return &p->sessions.at[i];
+}
+
+/* Returns the uptime at which a record from before the daemon's start was made. */
+static sw_time uptime_of(const struct sw_request *r, const struct sw_audit_row *record)
+{
+    const sw_time at = sw_uptime() - (r->now - record->at);
+
+    return at < r->pages->started ? at : r->pages->started;
+}
+
 /* Returns the state of the session that the record `login` began, loading it on first use. Returns
  * NULL if the store does not answer. */
 static struct sw_session *session_of(struct sw_request *r, const struct sw_audit_row *login)
@@ -66,18 +87,17 @@ static struct sw_session *session_of(struct sw_request *r, const struct sw_audit
     uint32_t i = sw_intern_find(&p->session_ids, login->subject);
     const struct sw_audit_row *active;
     struct sw_session s;
+    sw_time offset;
 
     if (i != SW_NONE)
         return &p->sessions.at[i];
     active = sw_audit_find(r->call, "active", login->subject, 0, 1);
-    s.used = s.stored = active->seq != 0 ? active->at : login->at;
-    s.was_idle = sw_json_text(sw_call_parse(r->call, active->data), "idle").n > 0;
+    sw_service_clock(p->api->service, &offset);
+    s.began = uptime_of(r, login);
+    s.used = s.stored = uptime_of(r, active->seq != 0 ? active : login);
+    s.was_idle = offset != 0 || sw_json_text(sw_call_parse(r->call, active->data), "idle").n > 0;
     s.has_ended = sw_audit_find(r->call, "session_ended", login->subject, 0, 1)->seq != 0;
-    if (r->call->has_store_failed)
-        return NULL;
-    i = sw_intern_add(&p->session_ids, login->subject);
-    *SW_ADD(p->sessions) = s;
-    return &p->sessions.at[i];
+    return r->call->has_store_failed ? NULL : add_session(p, login->subject, s);
 }
 
 /* Returns the time of the last restore of a backup as a text, which is empty if there was none. */
@@ -99,10 +119,10 @@ static const char *reason_to_end(struct sw_request *r, const struct sw_audit_row
     int64_t permissions = 0;
 
     sw_str_int(sw_json_text(data, "permissions"), &permissions);
-    if (r->now - login->at > SESSION ||
+    if (sw_uptime() - s->began > SESSION ||
         !sw_str_eq(sw_json_text(data, "restored"), last_restore(r->call)))
         return "expired";
-    if (r->now - s->used > (is_first ? SW_DAY : r->pages->conf.phone_idle_hours * SW_HOUR))
+    if (sw_uptime() - s->used > (is_first ? SW_DAY : r->pages->conf.phone_idle_hours * SW_HOUR))
         return "idle";
     if (!(is_first ? sw_viewer_first_administrator(e, r->now, &r->viewer)
                    : find_user(r, login->by, &r->viewer)) ||
@@ -119,17 +139,17 @@ static const char *reason_to_end(struct sw_request *r, const struct sw_audit_row
 static void touch(struct sw_request *r, struct sw_session *s)
 {
     const struct sw_pages_conf *conf = &r->pages->conf;
-    bool becomes_idle = !s->was_idle && r->now - s->used > conf->idle_minutes * SW_MINUTE;
+    bool becomes_idle = !s->was_idle && sw_uptime() - s->used > conf->idle_minutes * SW_MINUTE;
     sw_time idle_time = s->was_idle || r->viewer.permissions == 0 ? conf->phone_idle_hours * SW_HOUR
                                                                   : conf->idle_minutes * SW_MINUTE;
 
     s->was_idle |= becomes_idle;
     if (sw_exchange_get(r->x, "X-Background").n > 0)
         return;
-    s->used = r->now;
-    if (r->now - s->stored < idle_time / RECORDS_PER_IDLE_TIME)
+    s->used = sw_uptime();
+    if (s->used - s->stored < idle_time / RECORDS_PER_IDLE_TIME)
         return;
-    s->stored = r->now;
+    s->stored = s->used;
     sw_audit_note(r->call, "active", r->call->session,
                   SW_OBJECT(r->call, {"idle", sw_str(s->was_idle ? "true" : "")}));
 }
@@ -157,7 +177,7 @@ static bool read_cookie(struct sw_request *r)
     }
     call->session = login->subject;
     touch(r, s);
-    r->login_age = r->now - login->at;
+    r->login_age = sw_uptime() - s->began;
     if (s->was_idle && r->login_age <= WORKBENCH_SESSION)
         r->login_age = WORKBENCH_SESSION + 1;
     if (sw_is_first_administrator(sw_call_engine(call), login->by))
@@ -180,12 +200,15 @@ void sw_session_begin(struct sw_request *r, const struct sw_viewer *user, const 
 {
     struct sw_call *call = r->call;
     struct sw_str secret = sw_cookie_secret(r);
+    const sw_time now = sw_uptime();
 
     if (read_cookie(r))
         sw_session_end(r, "replaced");
     r->viewer = *user;
     call->account = user->id;
     call->api->access.logins++;
+    add_session(r->pages, subject_of(r, secret),
+                (struct sw_session){.began = now, .used = now, .stored = now});
     sw_audit_add(call, "login", subject_of(r, secret),
                  SW_OBJECT(call, {"method", sw_str(method)}, {"address", call->address},
                            {"permissions", sw_arena_printf(&call->arena, "%u", user->permissions)},
@@ -247,9 +270,8 @@ static bool use_nonce(struct sw_request *r, int64_t at)
         sw_str_int(sw_json_text(sw_call_parse(call, known->data), "lead"), &p->platform_lead);
         p->platform_since = p->api->started / SW_SECOND + p->platform_lead;
     }
-    if (at <= p->platform_since ||
-        !sw_limit_take(call, sw_limit(call, 1, (2 * PLATFORM_SECONDS + 1) * SW_SECOND, "nonce %s",
-                                      header(r, "x-tif-nonce"))))
+    if (at <= p->platform_since || !sw_nonce_take(call, sw_str(header(r, "x-tif-nonce")),
+                                                  (2 * PLATFORM_SECONDS + 1) * SW_SECOND))
         return false;
     if (at - r->now / SW_SECOND > p->platform_lead) {
         p->platform_lead = at - r->now / SW_SECOND;

@@ -54,15 +54,14 @@ struct sw_api {
     /* Stores the last totals received from the i-th other county, and requests fresh ones in the
      * background. Returns false after the last county. */
     bool (*poll_county)(struct sw_pages *pages, size_t i, struct sw_str *totals, bool *is_silent);
-    /* Returns a phone's six-digit login code, valid for 10 minutes from `now`. `pages` owns it. */
-    const char *(*issue_login_code)(struct sw_pages *pages, struct sw_str phone, sw_time now);
+    /* Returns a phone's six-digit login code, valid for 10 minutes. `pages` owns it. */
+    const char *(*issue_login_code)(struct sw_pages *pages, struct sw_str phone);
     /* Invalidates a phone's login code, if it has one. */
     void (*revoke_login_code)(struct sw_pages *pages, struct sw_str phone);
     /* Tests whether login codes reach a phone. If `typed` is empty, sends a code that opens no
      * session, and returns false if that is impossible now. Otherwise returns whether `typed` is
      * that code. */
-    bool (*test_login_code)(struct sw_pages *pages, struct sw_str phone, struct sw_str typed,
-                            sw_time now);
+    bool (*test_login_code)(struct sw_pages *pages, struct sw_str phone, struct sw_str typed);
 };
 
 #endif
