@@ -20,7 +20,7 @@ pages_county() {
 
 log_in() { # log_in CADRE PHONE
     local code
-    code=$(shouwang staff login-code "$1" | grep -oP '\b\d{6}\b')
+    code=$(shouwang staff login-code "$1" | grep -oP '\d{4}-\d{4}-\d{4}')
     curl -s -o /dev/null -c "$work/$1.cookies" -d "phone=$2&code=$code" "$pages/login"
     curl -s -b "$work/$1.cookies" "$pages/my" | grep -oP 'data-token="\K\w+' >"$work/$1.token"
 }

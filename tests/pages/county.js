@@ -209,7 +209,7 @@ gateways:
     }).on('error', bad).end(form && (isApi ? JSON.stringify(form) : String(new URLSearchParams({ token, ...form })))));
   }
 
-  async codeFor(who) { return (await this.tool('staff', 'login-code', who)).match(/验证码 (\d{6})/)[1]; }
+  async codeFor(who) { return (await this.tool('staff', 'login-code', who)).match(/验证码 ([\d-]{14})/)[1]; }
 
   async login(who) { // returns a session for ask()
     const answer = await this.ask({}, '/login', { phone: phoneOf(who), code: await this.codeFor(who) });

@@ -217,7 +217,7 @@ await test('what takes long is asked for again, and only by who asked first', as
   assert.deepEqual([await status(as.town, url), await status(as.town, url)], [500, 200]);
 });
 
-await test('a code: once, five tries, ten minutes, three an hour; strangers read the same', async () => {
+await test('a code: once, despite wrong guesses, ten minutes, three an hour; strangers read the same', async () => {
   const phone = phoneOf('deputy'), attempt = (code, to = '') => county.ask({}, '/login', { phone, code, to });
   let code = await county.codeFor('deputy');
   const { headers } = await attempt(code, '//evil.example');
@@ -226,7 +226,7 @@ await test('a code: once, five tries, ten minutes, three an hour; strangers read
   assert.equal((await attempt(code)).status, 403);
   code = await county.codeFor('deputy');
   for (let i = 0; i < 5; i++) await attempt('1');
-  assert.equal((await attempt(code)).status, 403);
+  assert.equal((await attempt(code)).status, 303);
   code = await county.codeFor('deputy');
   county.pass(601);
   assert.equal((await attempt(code)).status, 403);

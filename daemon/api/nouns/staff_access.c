@@ -40,7 +40,8 @@ static enum sw_status staff_login_code(struct sw_call *call)
                  SW_OBJECT(call, {"cadre", cadre->id}));
     SW_PUT_FIELDS(sw_call_result(call), CODE);
     fprintf(call->text, _("%.*s/  %s, phone %s, code %s (for 10 minutes)\n"),
-            SW_STR_ARG(call->api->config->pages.address), cadre->name.p, cadre->phone.p, code);
+            SW_STR_ARG(call->api->config->pages.address), cadre->name.p, cadre->phone.p,
+            sw_arena_printf(&call->arena, "%.4s-%.4s-%.4s", code, code + 4, code + 8).p);
     return SW_STATUS_OK;
 }
 

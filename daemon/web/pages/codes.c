@@ -1,8 +1,11 @@
-/* codes.c - six-digit login codes: creating, sending and checking them.
+/* codes.c - login codes: creating, sending and checking them.
  *
- * A code belongs to one phone and to the browser that asked for it. Only a code that an
- * administrator issues works in any browser. Codes are kept only in memory and bypass the log and
- * the outbox. */
+ * A code belongs to one phone and to the browser that asked for it. It has six digits and allows
+ * five guesses. Codes are kept only in memory and bypass the log and the outbox.
+ *
+ * A code that an administrator issues works in any browser, so a stranger could use up any number
+ * of guesses. It has twelve digits and no such limit. Guessing 10 000 times a second for its whole
+ * life succeeds about as rarely as five guesses at six digits. */
 #include "request.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
@@ -12,14 +15,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { TRIES = 5 };
+enum { TRIES = 5, SENT_DIGITS = 6, ISSUED_DIGITS = 12 };
 
 struct sw_login_code {
     struct sw_login_code *next;
     char *phone;
     char *
         browser; /* the secret in the browser's cookie; empty if an administrator issued the code */
-    char digits[8];
+    char digits[ISSUED_DIGITS + 1];
     sw_time made;   /* by the uptime */
     int tries;      /* how many more attempts to enter the code are allowed */
     size_t channel; /* index of the SMS channel over which the code was last sent */
@@ -88,7 +91,8 @@ static struct sw_login_code *make_code(struct sw_pages *p, struct sw_str phone,
     }
     if (!is_valid(c)) {
         sw_random(&dice, sizeof(dice));
-        snprintf(c->digits, sizeof(c->digits), "%06u", (unsigned int)(dice % 1000000));
+        for (int i = 0; i < (browser.n > 0 ? SENT_DIGITS : ISSUED_DIGITS); i++, dice /= 10)
+            c->digits[i] = (char)('0' + dice % 10);
         c->tries = TRIES;
     }
     c->made = sw_uptime();
@@ -157,7 +161,8 @@ enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struc
     if (c == NULL || !is_valid(c))
         return SW_GUESS_NO_CODE;
     if (!sw_is_same_secret(sw_digits_normalise(typed, digits), sw_str(c->digits))) {
-        c->tries--;
+        if (browser.n > 0)
+            c->tries--;
         return SW_GUESS_WRONG;
     }
     c->tries = 0;
@@ -175,10 +180,7 @@ bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str t
 
 const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone)
 {
-    struct sw_login_code *c = make_code(p, phone, SW_STR(""));
-
-    c->tries = TRIES;
-    return c->digits;
+    return make_code(p, phone, SW_STR(""))->digits;
 }
 
 void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone)

@@ -13,9 +13,12 @@
 
 #define DEVICE_LIFETIME (365 * SW_DAY)
 enum { TEXTS_PER_HOUR = 3, TEXTS_PER_DAY = 10, FAILURES_PER_DAY = 10 };
-/* The daily limit on login codes that are sent but never used, for a network or the county, is this
- * multiple of its limit on failed logins. */
-enum { TEXTS_PER_FAILURE = 2 };
+/* The limits on codes that are sent but never used are percentages of the limits on failed logins.
+ * The county has separate ones for a phone's first unused code and for further ones, so requests
+ * for a few numbers cannot use up the codes of all others. By default the two allow 210 texts at
+ * once and 280 in four hours. */
+enum { NETWORK_TEXTS_PERCENT = 200, FIRST_TEXTS_PERCENT = 50, FURTHER_TEXTS_PERCENT = 20 };
+#define COUNTY_TEXTS_SPAN (12 * SW_HOUR)
 
 /* One posted login form. */
 struct attempt {
@@ -70,7 +73,22 @@ static struct sw_limit of_phone(struct attempt *a, const char *name, int64_t cou
                                             a->is_known ? a->browser.p : ""));
 }
 
-/* Returns the daily allowance of the request's network or of the county, for unused codes if
+static struct sw_limit county_texts(struct attempt *a, bool is_first)
+{
+    const int64_t percent = is_first ? FIRST_TEXTS_PERCENT : FURTHER_TEXTS_PERCENT;
+
+    return sw_limit_saved(a->call,
+                          sw_limit(a->call, a->r->pages->conf.failures_per_county * percent / 100,
+                                   COUNTY_TEXTS_SPAN, "%s texts", is_first ? "first" : "further"));
+}
+
+/* Returns the allowance that a phone's first unused code takes. */
+static struct sw_limit first_text(struct attempt *a)
+{
+    return of_phone(a, "first text", 1, COUNTY_TEXTS_SPAN);
+}
+
+/* Returns the allowance of the request's network or of the county, for unused codes if
  * `is_for_texts`, and otherwise for failures. */
 static struct sw_limit shared(struct attempt *a, enum sw_login_limit scope, bool is_for_texts)
 {
@@ -78,9 +96,11 @@ static struct sw_limit shared(struct attempt *a, enum sw_login_limit scope, bool
     int64_t failures =
         scope == SW_LIMIT_COUNTY ? conf->failures_per_county : conf->failures_per_address;
 
+    if (scope == SW_LIMIT_COUNTY && is_for_texts)
+        return county_texts(a, true);
     return sw_limit_saved(
-        a->call, sw_limit(a->call, is_for_texts ? TEXTS_PER_FAILURE * failures : failures, SW_DAY,
-                          "%s %s", is_for_texts ? "texts" : "failures",
+        a->call, sw_limit(a->call, is_for_texts ? failures * NETWORK_TEXTS_PERCENT / 100 : failures,
+                          SW_DAY, "%s %s", is_for_texts ? "texts" : "failures",
                           scope == SW_LIMIT_COUNTY ? "county" : sw_limit_network(a->call)));
 }
 
@@ -136,13 +156,19 @@ static void send_code(struct attempt *a)
 {
     struct sw_limit hourly = of_phone(a, "hourly texts", TEXTS_PER_HOUR, SW_HOUR);
     struct sw_limit daily = of_phone(a, "daily texts", TEXTS_PER_DAY, SW_DAY);
+    struct sw_limit county = county_texts(a, sw_limit_allows(a->call, first_text(a)));
 
     if (!sw_limit_allows(a->call, hourly) || !sw_limit_allows(a->call, daily)) {
         report_limit(a, SW_LIMIT_PHONE);
+    } else if (!a->is_known && !sw_limit_allows(a->call, county)) {
+        report_limit(a, SW_LIMIT_COUNTY);
     } else if (sw_login_code_send(a->r->pages, a->user.phone, a->browser)) {
         sw_limit_take(a->call, hourly);
         sw_limit_take(a->call, daily);
-        count_shared(a, SW_LIMIT_COUNTY, true);
+        if (!a->is_known) {
+            sw_limit_take(a->call, county);
+            sw_limit_take(a->call, first_text(a));
+        }
         a->call->api->access.codes_sent++;
     }
 }
@@ -197,12 +223,13 @@ static enum sw_guess check_sent_code(struct attempt *a, struct sw_str code)
     } else if (guess == SW_GUESS_RIGHT && !a->is_known) {
         sw_limit_refund(a->call, shared(a, SW_LIMIT_ADDRESS, true));
         sw_limit_refund(a->call, shared(a, SW_LIMIT_COUNTY, true));
+        sw_limit_refund(a->call, first_text(a));
     }
     return guess;
 }
 
-/* Counts and records a failed login. A guess at a valid code is always recorded, since the limits
- * bound their number. */
+/* Counts and records a failed login. A guess at a code that was sent is always recorded, since the
+ * limits bound their number. */
 static enum sw_status refuse(struct attempt *a, bool had_code)
 {
     struct sw_call *call = a->call;
@@ -222,21 +249,16 @@ static enum sw_status refuse(struct attempt *a, bool had_code)
 static enum sw_status enter_code(struct attempt *a, struct sw_str code)
 {
     enum sw_guess sent;
-    enum sw_guess issued;
 
+    /* No limit stops an administrator's code, because it is then the only way in for a new device.
+     */
+    if (a->is_registered &&
+        sw_login_code_check(a->r->pages, a->user.phone, SW_STR(""), code) == SW_GUESS_RIGHT)
+        return admit(a, "issued");
     if (is_stopped(a, SW_LIMIT_ADDRESS, false))
         return show_limit(a);
-    if (!a->is_registered)
-        return refuse(a, false);
-    /* An administrator's code works while the county's limit is reached, because it is then the
-     * only way in for a new device. */
-    issued = sw_login_code_check(a->r->pages, a->user.phone, SW_STR(""), code);
-    if (issued == SW_GUESS_RIGHT)
-        return admit(a, "issued");
-    sent = check_sent_code(a, code);
-    if (sent == SW_GUESS_RIGHT)
-        return admit(a, "sms");
-    return refuse(a, sent == SW_GUESS_WRONG || issued == SW_GUESS_WRONG);
+    sent = a->is_registered ? check_sent_code(a, code) : SW_GUESS_NO_CODE;
+    return sent == SW_GUESS_RIGHT ? admit(a, "sms") : refuse(a, sent == SW_GUESS_WRONG);
 }
 
 enum sw_status sw_post_login(struct sw_request *r)

@@ -163,10 +163,11 @@ enum sw_guess { SW_GUESS_NO_CODE, SW_GUESS_WRONG, SW_GUESS_RIGHT };
  * is no gateway, or if the previous SMS is still being sent. */
 bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str browser);
 /* Compares `typed` with the valid code of a phone and browser. An empty `browser` selects the code
- * that an administrator has issued. A right guess, or the fifth wrong one, uses the code up. */
+ * that an administrator has issued. A right guess uses a code up, and so does the fifth wrong guess
+ * at one that was sent. */
 enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struct sw_str browser,
                                   struct sw_str typed);
-/* Returns a six-digit login code for the phone and any browser, valid for 10 minutes.
+/* Returns a twelve-digit login code for the phone and any browser, valid for 10 minutes.
  * `p` owns the string. This is the hook issue_login_code of struct sw_api. */
 const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone);
 /* Invalidates all login codes of the phone. This is the hook revoke_login_code of struct sw_api. */

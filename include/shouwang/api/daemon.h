@@ -54,7 +54,7 @@ struct sw_api {
     /* Stores the last totals received from the i-th other county, and requests fresh ones in the
      * background. Returns false after the last county. */
     bool (*poll_county)(struct sw_pages *pages, size_t i, struct sw_str *totals, bool *is_silent);
-    /* Returns a phone's six-digit login code, valid for 10 minutes. `pages` owns it. */
+    /* Returns a phone's twelve-digit login code, valid for 10 minutes. `pages` owns it. */
     const char *(*issue_login_code)(struct sw_pages *pages, struct sw_str phone);
     /* Invalidates a phone's login code, if it has one. */
     void (*revoke_login_code)(struct sw_pages *pages, struct sw_str phone);
