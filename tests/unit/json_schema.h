@@ -248,6 +248,10 @@ static inline bool check_word(const struct sw_json *root, const struct sw_json *
         return v->kind != SW_JSTRING || check_length(word, v, sw_str_is(w, "minLength"));
     if (sw_str_is(w, "maxItems"))
         return v->kind != SW_JARRAY || check_length(word, v, false);
+    if (sw_str_is(w, "maxProperties"))
+        return v->kind != SW_JOBJECT || check_length(word, v, false);
+    if (sw_str_is(w, "not"))
+        return !validate(root, word, v);
     if (sw_str_is(w, "required"))
         return v->kind != SW_JOBJECT || check_required(word, v);
     if (sw_str_is(w, "items"))
