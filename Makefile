@@ -160,8 +160,10 @@ $(B)/tests/peers/%: $(B)/tests/peers/%.o $(B)/libedge.a $(B)/libshouwang.a
 $(B)/tests/bench/webhooks: $(B)/tests/bench/webhooks.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# A daemon whose disk fails on demand (SW_FAULT), and the test that kills it.
-$(B)/tests/crash/shouwangd: $(B)/daemon/main.o $(B)/tests/crash/fault_vfs.o \
+# A daemon whose disk fails on demand (SW_FAULT) or that crashes (SW_POISON), and the test that
+# kills it.
+$(B)/tests/crash/shouwangd: ALL_LDFLAGS += -Wl,--wrap=sw_engine_apply,--wrap=sw_cap_read,--wrap=sw_assess_due,--wrap=sw_clock_fire
+$(B)/tests/crash/shouwangd: $(B)/daemon/main.o $(B)/tests/crash/fault_vfs.o $(B)/tests/crash/poison.o \
                             $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 

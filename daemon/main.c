@@ -12,6 +12,7 @@
 #include "api/backups.h"
 #include "config/config.h"
 #include "service/activate.h"
+#include "service/crashes.h"
 #include "service/rulecheck.h"
 #include "service/standby.h"
 #include <ev.h>
@@ -482,6 +483,7 @@ static bool stand_by(struct daemon *d)
         sw_httpd_names(monitoring, c->http_name);
         sw_api_install_standby(monitoring, &warm_pos);
     }
+    sw_crashes_report(c->crashes, c->database);
     d->api.lock = sw_stand_by(&conf, c->takeover_seconds * SW_SECOND, &warm_pos);
     sw_httpd_stop(monitoring);
     ev_now_update(d->loop);
@@ -503,6 +505,7 @@ static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
         .where = d->config->database,
         .snapshot = d->config->snapshot,
         .marks = d->config->marks,
+        .crashes = d->config->crashes,
         .key_file = d->config->key_file,
         .hooks = {d, now, on_claim, on_message, on_changed, on_published, on_fatal},
         .machine = this_machine(d),

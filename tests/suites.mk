@@ -13,7 +13,7 @@ suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 suite_long := $(patsubst %,tests/e2e/%.t,worth help versions roles feeds install installed vendors \
                                          schema pasted recovery authors free-text) \
               $(patsubst %,tests/e2e/%.t,sizes login-clock login-nuisance) \
-              $(patsubst %,tests/crash/%.t,kill disk endpoints) tests/scenario/clues.scn \
+              $(patsubst %,tests/crash/%.t,kill disk endpoints fatal) tests/scenario/clues.scn \
               tests/e2e/route-queue.t \
               $(addprefix $(B)/tests/unit/,year store_faults engine_rule_pruning engine_arrival_order \
                   rule_rollback engine_ruletests engine_explain engine_notices restart_from_store)

@@ -30,6 +30,7 @@ const struct sw_problem sw_problems[] = {
     {422, "too_large", "A text is too long."},
     {422, "too_many", "The subject cannot take more events."},
     {422, "erased", "The household or person was erased. Do not send this again."},
+    {422, "fatal", "The request has crashed the service twice, and is set aside."},
     {422, "key_reused", "The Idempotency-Key was already used for another request."},
     {429, "rate_limited", "Wait for the seconds in Retry-After."},
     {500, "internal", "The reason is in the service's log."},

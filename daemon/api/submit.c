@@ -17,7 +17,7 @@ enum { WAITING_MAX = 200 };
 struct queued_event {
     struct queued_event *next;
     struct sw_submission *submission;
-    struct sw_str id, subject, body, author;
+    struct sw_str id, subject, body, without_id, author;
     bool has_pseudonyms;
 };
 
@@ -183,6 +183,7 @@ static struct queued_event *queue_event(struct sw_call *call, const char *type,
     event->author = sw_call_author(call);
     event->subject = sw_arena_str(&call->arena, subject);
     event->body = sw_call_event(call, type, subject, data, &event->id);
+    event->without_id = sw_str_sub(event->body, 0, event->body.n - event->id.n - strlen("\"}"));
     *s->end = event;
     s->end = &event->next;
     return event;
@@ -366,6 +367,7 @@ static bool offer_events(struct sw_api *api, struct sw_submission *s)
                                        .token = (uintptr_t)s->unsent,
                                        .kind = SW_IN_EVENT,
                                        .body = s->unsent->body,
+                                       .without_id = s->unsent->without_id,
                                        .author = s->unsent->author,
                                        .has_pseudonyms = s->unsent->has_pseudonyms};
 

@@ -460,6 +460,7 @@ static void derive(struct sw_config *c)
         c->database = c->database_file;
     c->snapshot = sw_arena_printf(&c->arena, "%s/shouwang.snapshot", c->data).p;
     c->boot_file = sw_arena_printf(&c->arena, "%s/shouwang.boot", c->data).p;
+    c->crashes = sw_arena_printf(&c->arena, "%s/shouwang.crashes", c->data).p;
     c->marks = sw_arena_printf(&c->arena, "%s/shouwang.marks", c->data).p;
     if (credential(c, KEY_NAME) != NULL)
         c->key_file = credential(c, KEY_NAME);

@@ -35,7 +35,7 @@ struct sw_config {
     int64_t takeover_seconds; /* silence of the active daemon after which a standby takes over */
     /* paths of the SQLite database, the snapshot and the file of used case numbers, all in `data`
      */
-    const char *database_file, *snapshot, *boot_file, *marks;
+    const char *database_file, *snapshot, *boot_file, *marks, *crashes;
     /* file with the secret key for pseudonyms; by default in the folder `data` */
     const char *key_file;
     const char *rules, *profiles; /* folders of the rule files and of the gateway profiles */

@@ -249,10 +249,12 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
         return SW_VERDICT_ACCEPTED;
     }
     for (uint32_t i = 0; i < e->pipeline->deferred.n; i++) {
-        if (e->pipeline->deferred.at[i].n_streams == 0)
+        if (e->pipeline->deferred.at[i].n_streams == 0 ||
+            !sw_work_begin(e, WORK_EVALUATION, e->pipeline->deferred.at[i].household))
             continue;
         evaluate(e, &e->pipeline->deferred.at[i]);
         sw_notify_take_requests(e);
+        sw_work_end(e);
         sw_arena_reset(&e->arena);
     }
     e->pipeline->deferred.n = 0;

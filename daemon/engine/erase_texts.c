@@ -12,6 +12,7 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/review.h>
 #include <shouwang/model/cloudevent.h>
+#include <stdlib.h>
 
 /* ---- names and reports -------------------------------------------------------------------- */
 
@@ -493,6 +494,25 @@ struct sw_str sw_erasure_scrub(const struct sw_erasure *x, struct sw_str househo
     return sw_buf_move(&out, arena);
 }
 
+/* Checks whether a rejected reply or command comes from the family's phone, or gives the number of
+ * its case. Unlike a logged one, it has no step that would show this. */
+static bool is_their_answer(struct sw_erasure *x, struct sw_str body)
+{
+    struct sw_json *input;
+    struct sw_str about;
+    uint32_t index;
+
+    if (sw_json_parse(&x->text, body, &input, NULL) != SW_OK || input->kind != SW_JOBJECT)
+        return false;
+    about = sw_json_text(input, "subject");
+    if (!sw_str_drop_front(&about, "case/"))
+        about = sw_json_text(input, "text");
+    index = sw_case_find(x->e, strtoll(sw_arena_str(&x->text, about).p, NULL, 10));
+    return is_their_phone(x, sw_json_text(input, "from")) ||
+           (index != SW_NONE && !sw_is_area(sw_case_at(x->e, index)->subject) &&
+            is_their_household(x, sw_case_at(x->e, index)->subject));
+}
+
 bool sw_erasure_owns(struct sw_erasure *x, struct sw_str body)
 {
     struct sw_str rest;
@@ -501,7 +521,7 @@ bool sw_erasure_owns(struct sw_erasure *x, struct sw_str body)
     sw_arena_reset(&x->text);
     rest =
         sw_directory_reveal(x->e->directory, SW_SHOWN_CONTACT, unescaped(body, &x->text), &x->text);
-    if (sw_erasure_names(x, body) || sw_erasure_names(x, rest))
+    if (sw_erasure_names(x, body) || sw_erasure_names(x, rest) || is_their_answer(x, body))
         return true;
     while (sw_str_split(&rest, '"', &value)) {
         struct sw_str kind;

@@ -22,6 +22,8 @@ bool sw_flush_cases(struct sw_engine *e)
 
 void sw_flush_input(struct sw_engine *e, enum sw_input_kind kind)
 {
+    if (kind == SW_IN_SET_ASIDE) /* the next input may have to set a waiting notice aside too */
+        return;
     if (kind != SW_IN_DELIVERY_REPORT || !sw_notices_are_queued(e)) {
         sw_flush_cases(e);
         return;

@@ -51,7 +51,9 @@ struct sw_str sw_held_next_step(struct sw_engine *e, struct sw_arena *arena)
     struct sw_held_events *all = e->reviews->held;
 
     for (uint32_t i = 0; !all->is_idle && i < all->open.n; i++) {
-        if (step_of(e, &all->open.at[i]).n > 0)
+        const struct sw_work work = {WORK_HELD, all->open.at[i].key};
+
+        if (step_of(e, &all->open.at[i]).n > 0 && !sw_work_is_set_aside(e, sw_work_key(e, work)))
             return step_event(e, &all->open.at[i], arena);
     }
     all->is_idle = true;
@@ -112,9 +114,11 @@ enum sw_verdict sw_held_step(struct sw_engine *e, const struct sw_envelope *env)
     if (batch == NULL)
         return SW_VERDICT_ACCEPTED;
     batch->item = (uint32_t)item;
+    sw_work_begin(e, WORK_HELD, batch->key);
     if (applies)
         apply_some(e, batch);
     if (!applies || batch->done == batch->events.n)
         sw_held_end(e, batch);
+    sw_work_end(e);
     return SW_VERDICT_ACCEPTED;
 }

@@ -288,13 +288,9 @@ static void rebuild_schedule(struct sw_engine *e)
 
 void sw_engine_load_done(struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < sw_open_count(e); i++)
-        sw_timer_set(e, sw_case_at(e, sw_open_index(e, i))->wake, SW_TIMER_CASE,
-                     sw_open_index(e, i));
+    sw_timers_restore(e);
     sw_expiries_plan(e);
     sw_notify_loaded(e);
-    sw_timer_set(e, sw_applications_wanted(e, 0), SW_TIMER_APPLICATIONS, 0);
-    sw_timer_set(e, sw_reminders_wanted(e, 0), SW_TIMER_REVIEWS, 0);
     rebuild_schedule(e);
     sw_upgrade_hold(e);
     sw_timers_drop_stale(e);

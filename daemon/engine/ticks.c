@@ -69,6 +69,26 @@ static bool advance_to(struct sw_engine *e, sw_time when)
     return true;
 }
 
+/* Fires a timer that has left the queue, unless its work is set aside. */
+static void fire(struct sw_engine *e, uint64_t timer)
+{
+    const uint32_t index = (uint32_t)timer;
+    bool begins;
+
+    switch (timer >> 32) {
+    case SW_TIMER_CASE:
+        begins = sw_work_begin(e, WORK_DEADLINE, sw_case_at(e, index)->subject);
+        break;
+    case SW_TIMER_NOTICE: begins = sw_notice_begin_work(e, sw_notice_get(e, index)); break;
+    default: begins = sw_work_begin(e, WORK_TIMER, timer); break;
+    }
+    if (!begins)
+        return;
+    timers[timer >> 32].fire(e, index);
+    sw_notify_take_requests(e);
+    sw_work_end(e);
+}
+
 /* Fires the timers that are due before `end`, in order. Returns false if another tick is needed to
  * finish. */
 static bool fire_before(struct sw_engine *e, sw_time end)
@@ -100,8 +120,7 @@ static bool fire_before(struct sw_engine *e, sw_time end)
          * Clear it before firing a timer, so that the timer's work is not attributed to an
          * evaluation earlier in this tick. */
         e->ctx.by_time = false;
-        timers[due.who >> 32].fire(e, (uint32_t)due.who);
-        sw_notify_take_requests(e);
+        fire(e, due.who);
         sw_arena_reset(&e->arena);
         if (due.who >> 32 == SW_TIMER_EXPIRY && sw_engine_due(e) <= e->today)
             /* This timer marked the expiry of an event about an area, which has made subjects due
@@ -116,6 +135,15 @@ static bool fire_before(struct sw_engine *e, sw_time end)
 
 /* ---- days --------------------------------------------------------------------------------- */
 
+/* Runs a job of the new day, unless the job with this number is set aside. A job that a replay
+ * repeats must not be skipped, and is called directly. */
+static void run_daily(struct sw_engine *e, uint32_t number, void (*job)(struct sw_engine *e))
+{
+    if (sw_work_begin(e, WORK_DAILY, number))
+        job(e);
+    sw_work_end(e);
+}
+
 static bool begin_day(struct sw_engine *e, sw_day day)
 {
     uint32_t area;
@@ -127,19 +155,19 @@ static bool begin_day(struct sw_engine *e, sw_day day)
         sw_follow_recode(e, area);
     if (sw_people_pass_day(e))
         sw_owners_mark_changed(e);
-    sw_owners_pass_day(e);
+    run_daily(e, 0, sw_owners_pass_day);
     /* Save the changed rows before sw_alerts_pass_day() starts the new day, because the changed
      * counts of alerts have to be saved under the day that is ending. */
     sw_persist_dirty(e);
     sw_alerts_pass_day(e);
-    sw_storm_review_plan(e);
+    run_daily(e, 1, sw_storm_review_plan);
     sw_feeds_pass_day(e);
     sw_feeds_notify(e);
-    sw_messages_pass_day(e);
-    sw_reviews_pass_day(e);
-    sw_drill_pass_day(e);
-    sw_unhandled_pass_day(e);
-    sw_applications_pass_day(e);
+    run_daily(e, 2, sw_messages_pass_day);
+    run_daily(e, 3, sw_reviews_pass_day);
+    run_daily(e, 4, sw_drill_pass_day);
+    run_daily(e, 5, sw_unhandled_pass_day);
+    run_daily(e, 6, sw_applications_pass_day);
     return true;
 }
 
@@ -153,8 +181,11 @@ static bool evaluate_due(struct sw_engine *e)
     for (int n = 0; n < DUE_PER_TICK && e->ctx.fx->steps.n - steps < STEPS_PER_TICK &&
                     (subject = sw_take_due(e)) != SW_NONE;
          n += sw_is_area(subject) ? AREA_WEIGHS : 1) {
+        if (!sw_work_begin(e, WORK_EVALUATION, subject))
+            continue;
         sw_assess_due(e, subject);
         sw_notify_take_requests(e);
+        sw_work_end(e);
         sw_arena_reset(&e->arena);
     }
     return sw_engine_due(e) > e->today;

@@ -60,6 +60,7 @@ enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)
     memcpy(e->pipeline->version, in->body.p, in->body.n);
     if (!is_same && e->today != SW_DAY_NEVER)
         e->ctx.upgrade_day = UPGRADE_PENDING;
+    sw_set_aside_resume_all(e);
     sw_upgrade_hold(e);
     return SW_VERDICT_ACCEPTED;
 }

@@ -1,4 +1,5 @@
 /* open.c - opens the service (takes over the database and loads the engine) and shuts it down. */
+#include "crashes.h"
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -276,6 +277,7 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     }
     p->open = sw_service_new_batch(p);
     p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
+    sw_service_watch_crashes(p);
     /* Only a snapshot records which households still await today's evaluation of the rules. If the
      * snapshot is missing or older than the log, log a "restart" input, which makes the engine
      * evaluate all households again. */

@@ -12,7 +12,7 @@
 
 enum {
     REFUSED_BYTES = 4096, /* the most bytes of a rejected input that are stored */
-    ROW_BYTES = 60000,    /* the same for the record of a table's row */
+    ROW_BYTES = 60000,    /* the same for the record of a table's row, and for a fatal input */
     NOTE_BYTES = 40,
     /* A feed is reported as faulty when at least MANY of its last 64 events were rejected, and as
      * recovered when at most FEW were. With a normal rate of three rejections per hundred, the
@@ -68,12 +68,49 @@ static struct sw_str shorten(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){p, head.n};
 }
 
+/* Fills in the body of a newly rejected input's row, and stores the values of its pseudonyms. */
+static void keep_body(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why,
+                      struct sw_rejected_row *row)
+{
+    struct sw_arena *arena = &p->open->arena;
+    struct sw_offer kept = *o;
+
+    sw_service_pseudonymise_offer(p, &kept, arena);
+    /* Do not store the body of an input that was rejected for naming an erased person. */
+    row->body =
+        why == SW_REFUSED_ERASED
+            ? SW_STR("")
+            : shorten(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, kept.body, arena));
+    /* The input can be retried only if it is an event whose body is stored unchanged. Input that
+     * was not JSON is excluded, because pseudonymising may have hidden its invalid UTF-8. */
+    row->is_whole =
+        o->kind == SW_IN_EVENT && why != SW_REFUSED_NOT_JSON && sw_str_eq(row->body, o->body);
+    if (row->is_whole) /* a retry trusts the stored author */
+        row->body = sw_event_stamp(row->body, o->author, arena);
+    /* Store the clear values of a rejected event, which a person needs in order to correct it. Do
+     * not store those of other inputs, such as replies, because anybody can send these. */
+    if (o->kind == SW_IN_EVENT && row->body.n > 0 && kept.body.n <= REFUSED_BYTES)
+        sw_service_keep_identities(p, &kept);
+}
+
+/* Does the same for a fatal input of any kind. The fault is not its sender's, so it is kept as the
+ * log would have kept it. */
+static void keep_whole_body(struct sw_service *p, const struct sw_offer *o,
+                            struct sw_rejected_row *row)
+{
+    struct sw_arena *arena = &p->open->arena;
+
+    row->is_whole = true;
+    row->body = sw_arena_str(
+        arena, o->kind == SW_IN_EVENT ? sw_event_stamp(o->body, o->author, arena) : o->body);
+    sw_service_keep_identities(p, o);
+}
+
 struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_offer *o,
                                         const struct sw_refused *refused)
 {
     struct sw_arena *arena = &p->open->arena;
     struct sw_rejected_row *row = SW_ADD(p->open->rejected);
-    struct sw_offer kept = *o;
 
     *row = (struct sw_rejected_row){
         .id = o->rejected,
@@ -89,22 +126,11 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     row->endpoint = sw_str(o->source == NULL ? "" : o->source->name);
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, feed_of(p, o));
-    sw_service_pseudonymise_offer(p, &kept, arena);
-    /* Do not store the body of an input that was rejected for naming an erased person. */
-    row->body =
-        refused->why == SW_REFUSED_ERASED
-            ? SW_STR("")
-            : shorten(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, kept.body, arena));
-    /* The input can be retried only if it is an event whose body is stored unchanged. Input that
-     * was not JSON is excluded, because pseudonymising may have hidden its invalid UTF-8. */
-    row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
-                    sw_str_eq(row->body, o->body);
-    if (row->is_whole) /* a retry trusts the stored author */
-        row->body = sw_event_stamp(row->body, o->author, arena);
-    /* Store the clear values of a rejected event, which a person needs in order to correct it. Do
-     * not store those of other inputs, such as replies, because anybody can send these. */
-    if (o->kind == SW_IN_EVENT && row->body.n > 0 && kept.body.n <= REFUSED_BYTES)
-        sw_service_keep_identities(p, &kept);
+    row->kind = o->kind;
+    if (refused->why == SW_REFUSED_FATAL && o->has_pseudonyms && o->body.n <= ROW_BYTES)
+        keep_whole_body(p, o, row);
+    else
+        keep_body(p, o, refused->why, row);
     p->counts.rejected++;
     sw_service_feed(p, o->feed)->rejected++;
     p->counts.by_reason[refused->why]++;

@@ -6,6 +6,7 @@
  * offers are turned away, so no input is lost and none is acknowledged. It is harmless that memory
  * is ahead of the disk meanwhile, because acknowledgements and messages leave only after the
  * commit. */
+#include "crashes.h"
 #include "service_internal.h"
 #include <malloc.h>
 #include <shouwang/base/clock.h>
@@ -25,6 +26,9 @@
 /* A batch with more effects than this, as from a change of rules, returns its memory to the system.
  */
 enum { LARGE_BATCH_BYTES = 4 << 20 };
+/* After this many crashes, even preparing an input for storage must be what crashes, so its text is
+ * not kept. Fewer could be two on each of two machines that failed to share them. */
+enum { UNREADABLE_CRASHES = 2 * SW_FATAL_CRASHES + 1 };
 
 /* ---- batches ------------------------------------------------------------------------------ */
 
@@ -335,9 +339,12 @@ static enum sw_verdict apply_input(struct sw_service *p, enum sw_input_kind kind
 void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time now,
                           struct sw_str body)
 {
+    struct sw_input_attempt attempt = {.engine = p->engine};
     struct sw_refused refused;
 
+    sw_attempt_begin(&attempt);
     SW_ASSERT(apply_input(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
+    sw_attempt_end(&attempt);
 }
 
 /* ---- many events of one household --------------------------------------------------------- */
@@ -395,6 +402,25 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
         o->is_row ? sw_str(refused->err.text) : sw_service_store_rejected(p, o, refused);
 
     wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);
+    if (refused->why == SW_REFUSED_FATAL)
+        sw_service_report_fatal(p, o);
+}
+
+/* Rejects an input if it has crashed the daemon too often, and then returns true. */
+static bool reject_if_fatal(struct sw_service *p, const struct sw_offer *o, unsigned int crashes)
+{
+    struct sw_refused refused;
+    struct sw_offer kept;
+
+    if (crashes < SW_FATAL_CRASHES)
+        return false;
+    kept = *o;
+    if (crashes >= UNREADABLE_CRASHES)
+        kept.body = SW_STR("");
+    refused.why = SW_REFUSED_FATAL;
+    sw_fail(&refused.err, SW_EINVALID, "%s", sw_fatal_text());
+    sw_service_reject(p, &kept, &refused);
+    return true;
 }
 
 /* Answers a reply or delivery report without logging it, if it cannot change any state. The log is
@@ -568,7 +594,8 @@ static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_ar
 
 /* Processes one incoming input: pseudonymises it, checks that its feed may send it, applies it and
  * records its sequence number. Returns false if the service cannot take it yet. */
-static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
+static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsigned int crashes,
+                          struct sw_arena *arena)
 {
     struct sw_envelope env = {.whole = NULL};
     struct sw_offer pseudonymised = *o;
@@ -579,6 +606,8 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
     const uint64_t *unresolved = has_no_ack(o) ? &p->counts.rejected : &p->counts.later;
     uint64_t before = *unresolved;
 
+    if (crashes >= UNREADABLE_CRASHES)
+        return reject_if_fatal(p, o, crashes);
     sw_service_pseudonymise_offer(p, &pseudonymised, arena);
     if (!is_text(o, &pseudonymised)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_JSON};
@@ -587,13 +616,14 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
         sw_service_reject(p, &pseudonymised, &refused);
         return true;
     }
-    pseudonymised.body =
-        sw_with_keyed_ids(sw_engine_registry(p->engine), o->kind, pseudonymised.body, arena);
-    if (o->kind == SW_IN_REPLY)
+    if (o->kind == SW_IN_EVENT || !o->is_retry)
+        pseudonymised.body =
+            sw_with_keyed_ids(sw_engine_registry(p->engine), o->kind, pseudonymised.body, arena);
+    if (o->kind == SW_IN_REPLY && !o->is_retry)
         pseudonymised.body = sw_service_replace_names(p, pseudonymised.body, arena);
     if (resolve_names(p, &pseudonymised, arena) &&
         sw_service_admits(p, &pseudonymised, &env, arena) &&
-        !answer_if_ineffective(p, &pseudonymised)) {
+        !reject_if_fatal(p, &pseudonymised, crashes) && !answer_if_ineffective(p, &pseudonymised)) {
         if (o->kind == SW_IN_EVENT)
             pseudonymised.body = sw_event_stamp(pseudonymised.body, pseudonymised.author, arena);
         if (!take(p, &pseudonymised))
@@ -650,12 +680,16 @@ bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
     /* Take the scratch arena out of the service while it is in use, because a callback may call
      * this function again. */
     struct sw_arena arena = p->offer;
+    struct sw_input_attempt attempt = {.feed = o->feed,
+                                       .text = o->without_id.n > 0 ? o->without_id : o->body,
+                                       .stage = o->is_retry ? SW_RETRYING : SW_APPLYING};
     bool taken;
 
     if (!has_capacity(p, o))
         return false;
     p->offer = (struct sw_arena){0};
-    taken = process_offer(p, o, &arena);
+    taken = process_offer(p, o, sw_attempt_begin(&attempt), &arena);
+    sw_attempt_end(&attempt);
     sw_arena_reset(&arena);
     sw_arena_free(&p->offer);
     p->offer = arena;
@@ -703,22 +737,35 @@ bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o)
     return true;
 }
 
+/* Applies the outbox's own result for a message. A crash is blamed on the message's id, because the
+ * gateway's answer differs each time that it is sent. */
+static void apply_status(struct sw_service *p, struct sw_str message, struct sw_str status)
+{
+    static const struct sw_source source = {.name = "outbox"};
+    struct sw_offer o = {.source = &source, .kind = SW_IN_DELIVERY_REPORT, .has_pseudonyms = true};
+    struct sw_arena *arena = &p->open->arena;
+    struct sw_input_attempt attempt = {.text = message};
+    struct sw_refused refused;
+
+    o.body = sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, arena);
+    o.body = sw_with_keyed_ids(sw_engine_registry(p->engine), o.kind, o.body, arena);
+    if (!reject_if_fatal(p, &o, sw_attempt_begin(&attempt)))
+        apply_input(p, o.kind, sw_service_now(p), o.body, &refused);
+    sw_attempt_end(&attempt);
+}
+
 void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, uint64_t token,
                        struct sw_str status)
 {
     struct batch *b = p->open;
     struct sw_outbox_change *row;
-    struct sw_refused refused;
 
     if (p->rebuild != NULL) {
         sw_rebuild_postpone_change(p->rebuild, c, token, status);
         return;
     }
     if (status.n > 0 && !p->dead) {
-        status = sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, &b->arena);
-        status = sw_with_keyed_ids(sw_engine_registry(p->engine), SW_IN_DELIVERY_REPORT, status,
-                                   &b->arena);
-        apply_input(p, SW_IN_DELIVERY_REPORT, sw_service_now(p), status, &refused);
+        apply_status(p, c->message, status);
         b = p->open;
     }
     row = SW_ADD(b->outbox);

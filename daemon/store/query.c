@@ -517,6 +517,7 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
         r.id = sw_get_int(&u);
         r.ended = sw_get_int(&u);
         r.note = sw_get_str(&u);
+        r.kind = (enum sw_input_kind)sw_get_int(&u);
         row(ctx, &r);
     }
     return sw_cursor_end(&u, err);

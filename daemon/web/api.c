@@ -221,7 +221,9 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     struct sw_api_state *s = ctx;
     struct callback *p = s->callbacks[token];
 
-    p->taken += a->kind != SW_ACK_REFUSED;
+    /* A fatal input is kept, so the gateway need not send it again. */
+    p->taken +=
+        a->kind != SW_ACK_REFUSED || strcmp(a->reason, sw_refusal_name(SW_REFUSED_FATAL)) == 0;
     p->is_deferred |= a->kind == SW_ACK_LATER;
     count_down(s, p);
 }

@@ -5,6 +5,7 @@
  * submits its events, and then the oldest large request of every feed submits some. A fresh event
  * therefore never waits behind a month-end batch. Resending is always safe, so a request that
  * cannot be completed gets "try again later", even if some of its events were stored. */
+#include "service/crashes.h"
 #include <ev.h>
 #include <shouwang/api/problem.h>
 #include <shouwang/api/trace.h>
@@ -207,10 +208,22 @@ static const struct sw_schema *schema_of(const struct sw_events *endpoint)
     return sw_ruleset_schema(sw_engine_rules(sw_service_engine(endpoint->conf.service)));
 }
 
-static void end_reading(struct request *r, enum sw_refusal why)
+/* Converts a request's body to events with `parse`, unless that has crashed the daemon before. */
+static void read_body(struct request *r,
+                      enum sw_refusal (*parse)(const struct sw_post *post, struct sw_posted *out,
+                                               struct sw_err *err))
 {
-    r->why = why;
-    if (why != SW_ACCEPTED) {
+    struct sw_input_attempt attempt = {
+        .feed = r->post.feed, .text = r->post.body, .stage = SW_PARSING};
+
+    if (sw_attempt_begin(&attempt) < SW_FATAL_CRASHES) {
+        r->why = parse(&r->post, &r->posted, &r->err);
+    } else {
+        r->why = SW_REFUSED_FATAL;
+        sw_fail(&r->err, SW_EINVALID, "%s", sw_fatal_text());
+    }
+    sw_attempt_end(&attempt);
+    if (r->why != SW_ACCEPTED) {
         /* A rejected body is stored only if it looks like a hazard warning in the Common Alerting
          * Protocol (CAP), because those are public. Any other is dropped, because names in it could
          * not be found and pseudonymised. */
@@ -231,7 +244,7 @@ static void read_alert(const struct sw_events *endpoint, struct request *r)
     r->post.registry = sw_engine_registry(sw_service_engine(endpoint->conf.service));
     r->post.engine = sw_service_engine(endpoint->conf.service);
     r->post.now = sw_realtime() - sw_service_leap(endpoint->conf.service);
-    end_reading(r, sw_cap_read(&r->post, &r->posted, &r->err));
+    read_body(r, sw_cap_read);
 }
 
 static void offer_some(struct sw_events *endpoint, struct request *r)
@@ -391,7 +404,7 @@ static void read_events(struct request *r, const struct sw_feed *feed, struct sw
                                .ctx = r->x,
                                .feed = sw_arena_str(arena, feed->name),
                                .source = sw_arena_str(arena, feed->source)};
-    end_reading(r, sw_post_read(&r->post, &r->posted, &r->err));
+    read_body(r, sw_post_read);
     r->is_small = body.n <= SMALL || r->posted.is_alert;
 }
 

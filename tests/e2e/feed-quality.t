@@ -36,7 +36,7 @@ stop_daemon KILL
 start_daemon
 is "$(ids) $(db 'select sum(n) from refusal')" "c1 e1 t1 =cmd|x 6" "no feed gained a right, no old order was carried out, nothing is counted twice"
 is "$(bill d1 dental | post yibao) $(answer .repeated)" "202 1" "what was taken counts once"
-is "$(db "select count(*) from event, rejected r where r.id = 1 and kind = 1 and event.body ->> 'id' = 'd1'
+is "$(db "select count(*) from event, rejected r where r.id = 1 and event.kind = 1 and event.body ->> 'id' = 'd1'
     and unixepoch(substr(event.body ->> 'time', 1, 19)) = r.at / 1000000")" 1 "at the time when it first came"
 is "$(shouwang event drop --yes 2 3 --by 小李 --reason 已退回) $(ids)" "2 dropped c1 e1" "dropped"
 like "$(shouwang event rejected --all)" "小李: 已退回" "by whom and why is kept"

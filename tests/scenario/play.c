@@ -1932,6 +1932,7 @@ static const struct {
     {"register", 4, do_register_table},
     {"as", 3, do_as},
     {"review", 3, do_review},
+    {"set_aside", 3, do_set_aside},
 };
 
 /* ---- lines -------------------------------------------------------------------------------- */

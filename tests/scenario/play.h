@@ -168,6 +168,8 @@ bool expect_identified(struct play *p, struct sw_str *word, size_t n);
 
 /* Plays the scenario line `review`. */
 void do_review(struct play *p, struct sw_str *word, size_t n);
+/* Plays the scenario line `set_aside`. */
+void do_set_aside(struct play *p, struct sw_str *word, size_t n);
 /* Checks the scenario line `expect review`. */
 bool expect_review(struct play *p, struct sw_str *word, size_t n);
 

@@ -1,6 +1,7 @@
 /* review_lines.c - the scenario lines about review items. */
 #include "engine/state/review_items.h"
 #include "play.h"
+#include "service/crashes.h"
 #include <stdio.h>
 
 /* Returns the newest waiting item of a kind, or else its newest of all, or NULL. An empty `kind`
@@ -34,6 +35,18 @@ void do_review(struct play *p, struct sw_str *word, size_t n)
         line[length++] = word[i];
     run_command(p, line, length);
     sw_arena_free(&arena);
+}
+
+void do_set_aside(struct play *p, struct sw_str *word, size_t n)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    const struct sw_work work = {sw_str_is(word[1], "evaluation") ? WORK_EVALUATION
+                                 : sw_str_is(word[1], "deadline") ? WORK_DEADLINE
+                                                                  : WORK_NOTICE,
+                                 sw_intern_find(&e->registry.household_id, word[n - 1])};
+
+    sw_service_set_aside(p->service, work.which == SW_NONE ? SW_WORK_INPUTS : sw_work_key(e, work));
+    sw_service_flush(p->service);
 }
 
 /* The text that an `expect review` line searches. */

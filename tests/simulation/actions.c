@@ -768,6 +768,16 @@ static void follow_application(struct generator *g)
     }
 }
 
+/* Sets work aside and takes it up again at once, since the invariants cannot hold without it. */
+static void set_work_aside(struct generator *g)
+{
+    static const char *const kinds[] = {"evaluation", "deadline", "notice"};
+    const char *kind = kinds[below(g, SW_COUNTOF(kinds))];
+
+    emit(g, "set_aside %s H%u\nas operator review close set_aside by=X1 reason=已修好\n", kind,
+         any_household(g));
+}
+
 static void handle_listed_reply(struct generator *g)
 {
     uint32_t newest = engine(g)->reviews->last_number;
@@ -1190,6 +1200,7 @@ static const struct {
     {act_on_case, 16},
     {report_other_family, 4},
     {text_from_stranger, 1},
+    {set_work_aside, 1},
     {handle_listed_reply, 1},
     {follow_application, 8},
     {retract_event, 4},

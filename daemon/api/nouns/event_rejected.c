@@ -211,6 +211,14 @@ static bool is_fact(struct sw_call *call, const struct sw_rejected_row *r, struc
            sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_TYPE));
 }
 
+/* Checks whether the caller may retry a command or reply, which acts in its first sender's name.
+ * Only the operator may, and only if it was rejected through the program's own fault. */
+static bool may_repeat_act(const struct sw_call *call, const struct sw_rejected_row *r)
+{
+    return call->caller == SW_CALLER_LOCAL &&
+           sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_FATAL));
+}
+
 /* Returns the JSON of a rejected event, ready to be submitted again, or an empty string if the
  * input cannot be retried. An event without a time gets the time at which it first arrived. */
 static struct sw_str event_to_retry(struct sw_call *call, const struct sw_rejected_row *r,
@@ -221,9 +229,11 @@ static struct sw_str event_to_retry(struct sw_call *call, const struct sw_reject
     struct sw_envelope env;
     struct sw_err err;
 
-    if (!r->is_whole || sw_envelope_read(arena, r->body, &env, &err) != SW_ACCEPTED ||
-        !is_fact(call, r, env.type))
+    if (!r->is_whole)
         return SW_STR("");
+    if (r->kind != SW_IN_EVENT || sw_envelope_read(arena, r->body, &env, &err) != SW_ACCEPTED ||
+        !is_fact(call, r, env.type))
+        return may_repeat_act(call, r) ? r->body : SW_STR("");
     sw_jw_object(&w);
     sw_jw_members(&w, env.whole);
     if (!env.has_time)
@@ -250,7 +260,8 @@ static void offer_row(void *ctx, const struct sw_rejected_row *r)
     bool drops = b->note.n > 0;
     const struct sw_offer offer = {.source = &source,
                                    .token = (uintptr_t)b,
-                                   .kind = SW_IN_EVENT,
+                                   .kind = r->kind,
+                                   .is_retry = true,
                                    .feed = r->sender,
                                    .author = sw_event_retry_author(b->call, r),
                                    .rejected = r->id,

@@ -164,7 +164,8 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
                              .kind = SW_IN_EVENT,
                              .feed = r->sender,
                              .author = sw_event_retry_author(call, r),
-                             .is_row = true};
+                             .is_row = true,
+                             .is_retry = true};
     SW_ROWS(struct sw_str) events = {0};
     struct sw_buf marked = {0};
     struct sw_buf text = {0};

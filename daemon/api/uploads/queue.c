@@ -379,7 +379,8 @@ static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
 
 /* Queues the uploads that the last run left unfinished; rows that were already stored are detected
  * as duplicates. The upload that was in progress fails after STARTS_MAX restarts, because it may be
- * what crashes the daemon. */
+ * what crashes the daemon. The service sets single rows aside, but not a file full of them, nor one
+ * that crashes its comparison with the register. */
 static void resume(struct sw_uploads *all)
 {
     struct sw_upload_job *suspect = NULL;

@@ -8,6 +8,7 @@
  * When only the points move, there is no step. Only the score is stored, in a table of its own,
  * and the causes are put into words when they are shown. */
 #include "engine/cases/cases_internal.h"
+#include "engine/state/work.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
 
@@ -351,8 +352,13 @@ void sw_case_write(struct sw_engine *e, struct sw_change *c)
 void sw_cases_write(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < e->cases->changes.n; i++) {
-        if (e->cases->changes.at[i].is_due)
-            sw_case_write(e, &e->cases->changes.at[i]);
+        struct sw_change *c = &e->cases->changes.at[i];
+
+        if (!c->is_due)
+            continue;
+        sw_work_begin(e, WORK_RECORD, e->cases->at[c->index].subject);
+        sw_case_write(e, c);
+        sw_work_end(e);
     }
 }
 
@@ -364,8 +370,10 @@ void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish)
         const struct sw_change c = e->cases->changes.at[i];
 
         e->cases->at[c.index].change = 0;
+        sw_work_begin(e, WORK_RECORD, e->cases->at[c.index].subject);
         if (c.row != SW_NONE)
             publish(e, c.index, &e->ctx.fx->steps.at[c.evidence], &e->ctx.fx->cases.at[c.row]);
+        sw_work_end(e);
     }
     e->cases->changes.n = 0;
 }

@@ -133,7 +133,7 @@ void sw_notify_clear(struct sw_engine *e)
                             .owners_changed = m->owners_changed};
 }
 
-void sw_notify_loaded(struct sw_engine *e)
+void sw_notify_restore_timers(struct sw_engine *e)
 {
     const struct sw_notify *m = e->notify;
 
@@ -142,6 +142,12 @@ void sw_notify_loaded(struct sw_engine *e)
     sw_timer_set(e, sw_channel_wanted(e, 0), SW_TIMER_CHANNEL, 0);
     sw_timer_set(e, m->drill_at, SW_TIMER_DRILL, 0);
     sw_timer_set(e, m->review_at, SW_TIMER_STORMS, 0);
+    for (uint32_t i = 0; i < m->notices.n; i++)
+        sw_timer_set(e, sw_notice_wanted(e, i), SW_TIMER_NOTICE, i);
+}
+
+void sw_notify_loaded(struct sw_engine *e)
+{
     sw_storms_loaded(e);
     sw_send_queue_rebuild(e);
 }

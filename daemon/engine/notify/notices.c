@@ -531,8 +531,6 @@ void sw_notice_loaded(struct sw_engine *e, uint32_t i)
     link_notice(e, i);
     if (n->waits == WAIT_NOTHING)
         sw_notice_renew(e, n);
-    else if (n->waits != WAIT_FINISHED && n->waits != WAIT_TURN)
-        sw_timer_set(e, n->until, SW_TIMER_NOTICE, i);
 }
 
 /* ---- new rules ---------------------------------------------------------------------------- */

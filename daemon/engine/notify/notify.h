@@ -622,9 +622,13 @@ void sw_notify_persist_all(struct sw_engine *e);
 /* Removes all notices, message records, storms, silences and other notification state from memory,
  * before they are loaded from the database. */
 void sw_notify_clear(struct sw_engine *e);
-/* Restarts the timers for notices and messages, and recounts the cases that each storm holds. Call
+/* Builds the send queue, and recounts the cases that each storm holds. Call
  * it after all database rows have been loaded. */
 void sw_notify_loaded(struct sw_engine *e);
+/* Queues the timers of the notices, and the other timers of notify/. */
+void sw_notify_restore_timers(struct sw_engine *e);
+/* Calls sw_work_begin() for the handling of a notice. */
+bool sw_notice_begin_work(struct sw_engine *e, const struct sw_notice *n);
 /* Writes the notification state (notices, messages, storms and so on) to a snapshot of the engine,
  * or reads it from one into an empty `m`. `w` sets the direction. */
 void sw_notify_walk(struct sw_walk *w, struct sw_notify *m);

@@ -10,6 +10,7 @@
  * One input handles a limited number of notices, the most urgent first. Ticks follow at once for
  * the rest. */
 #include "engine/notify/notify_internal.h"
+#include "engine/state/work.h"
 #include <shouwang/engine/accounts.h>
 
 enum { DECIDED_AT_ONCE = 500 };
@@ -283,16 +284,25 @@ bool sw_notices_flush(struct sw_engine *e)
             /* Skip this stale entry of the send queue. Since its notice was queued, the notice has
              * been sent together with another one, or has changed state. */
             continue;
+        if (!sw_notice_begin_work(e, next))
+            continue;
         if (is_held)
             sw_storm_handle_notice(e, next);
         else
             schedule(e, next);
+        sw_work_end(e);
     }
     sw_storms_end(e);
     return m->queue.n == 0;
 }
 
 /* ---- timers ------------------------------------------------------------------------------- */
+
+bool sw_notice_begin_work(struct sw_engine *e, const struct sw_notice *n)
+{
+    return n->index == SW_NONE ? sw_work_begin(e, WORK_TEXT, n->kind)
+                               : sw_work_begin(e, WORK_NOTICE, sw_case_at(e, n->index)->subject);
+}
 
 sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i)
 {

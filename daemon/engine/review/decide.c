@@ -94,8 +94,9 @@ static void conclude(struct sw_engine *e, const struct sw_review_item *item,
     if (state == SW_REVIEW_APPROVED) {
         e->ctx.author.is_guarded = false;
         kind->approve(e, &ended);
-    } else if (kind->approve != NULL) {
-        sw_review_notify_author(e, &ended);
+    } else {
+        if (kind->approve != NULL)
+            sw_review_notify_author(e, &ended);
         if (kind->decline != NULL)
             kind->decline(e, &ended);
     }

@@ -9,6 +9,7 @@
     KIND(help) \
     KIND(warning) \
     KIND(storm) \
+    KIND(set_aside) \
     KIND(objection) \
     KIND(report) \
     KIND(lead) \

@@ -68,4 +68,14 @@ enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope 
  * one that it carried out as approved, and the others as obsolete. */
 void sw_tuning_follow_activation(struct sw_engine *e, const struct sw_ruleset *old);
 
+/* ---- set_aside.c -------------------------------------------------------------------------- */
+
+/* Applies an SW_IN_SET_ASIDE input. */
+enum sw_verdict sw_set_aside_apply(struct sw_engine *e, const struct sw_input *in);
+/* Takes up all work that is set aside, because a new program may have the fix. */
+void sw_set_aside_resume_all(struct sw_engine *e);
+/* Queues a timer for every instant that a module has stored. One that is queued twice fires once.
+ */
+void sw_timers_restore(struct sw_engine *e);
+
 #endif

@@ -98,6 +98,7 @@ const struct sw_review_item *sw_review_add(struct sw_engine *e, struct sw_review
     item->number = ++e->reviews->last_number;
     item->details = copy_of(details);
     item->text = copy_of(text);
+    sw_work_follow(e->reviews, item);
     return sw_review_revise(e, item);
 }
 
@@ -130,6 +131,7 @@ void sw_review_end(struct sw_engine *e, const struct sw_review_item *item,
     if (state != SW_REVIEW_EXPIRED && state != SW_REVIEW_OBSOLETE)
         ended->decider = sw_author_account(e);
     e->reviews->held->is_idle = false;
+    sw_work_follow(e->reviews, ended);
 }
 
 void sw_review_remove(struct sw_engine *e, const struct sw_review_item *item)
@@ -192,6 +194,7 @@ static bool load_item(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
     *SW_ADD(e->reviews->items) = *(const struct sw_review_item *)object;
+    sw_work_follow(e->reviews, object);
     return true;
 }
 
@@ -248,7 +251,7 @@ void sw_reviews_clear(struct sw_reviews *all)
 {
     for (uint32_t i = 0; i < all->items.n && all->items.at != NULL; i++)
         free_texts(&all->items.at[i]);
-    all->items.n = all->effects.n = all->reminders.n = 0;
+    all->items.n = all->effects.n = all->reminders.n = all->set_aside.n = 0;
 }
 
 void sw_reviews_free(struct sw_reviews *all)
@@ -258,6 +261,7 @@ void sw_reviews_free(struct sw_reviews *all)
     free(all->items.at);
     free(all->effects.at);
     free(all->reminders.at);
+    free(all->set_aside.at);
     free(all->uploads.at);
     free(all);
 }
@@ -269,6 +273,7 @@ void sw_reviews_walk(struct sw_walk *w, struct sw_reviews *all)
         sw_walk_text(w, &all->items.at[i].details);
         sw_walk_text(w, &all->items.at[i].text);
         sw_walk_text(w, &all->items.at[i].answer);
+        sw_work_follow(all, &all->items.at[i]);
     }
     WALK_ROWS(w, all->effects);
     WALK_ROWS(w, all->reminders);

@@ -6,6 +6,7 @@
 #define ENGINE_STATE_REVIEW_ITEMS_H
 
 #include "engine/state/persist.h"
+#include "engine/state/work.h"
 #include <shouwang/engine/outside_queues.h>
 #include <shouwang/engine/review.h>
 
@@ -43,6 +44,8 @@ struct sw_reviews {
     sw_time outside_since[SW_OUTSIDE_QUEUES];
     SW_ROWS(struct sw_open_upload) uploads; /* replayed too, like `last_upload` */
     uint32_t last_upload;
+    SW_ROWS(struct sw_work_item) set_aside; /* derived from `items` */
+    volatile struct sw_work work;           /* the piece of work in progress */
     uint32_t last_number;
     sw_time remind_at; /* the next round of reminders, or SW_TIME_NEVER */
 };

@@ -176,6 +176,7 @@ static enum sw_code add_rejected(struct sw_db *db, const struct sw_rejected_row 
     sw_put_int(&u, r->is_whole);
     sw_put_int(&u, r->row_key);
     sw_put_int(&u, r->import);
+    sw_put_int(&u, r->kind);
     rc = sw_cursor_run(&u, err);
     if (rc != SW_OK)
         return rc;
@@ -305,9 +306,8 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
     sw_put_int(&u, c->old_pos);
     sw_put_int(&u, c->new_pos);
     for (size_t kind = SW_IN_EVENT; kind < SW_INPUTS; kind++) {
-        /* Bind the number of new inputs of each kind, except SW_IN_BATCH, for which the database
-         * has no counter. */
-        if (kind != SW_IN_BATCH)
+        /* Bind the number of new inputs of each kind, if the database has a counter for it. */
+        if (kind != SW_IN_BATCH && kind != SW_IN_SET_ASIDE)
             sw_put_int(&u, count[kind]);
     }
     rc = sw_cursor_run(&u, err);

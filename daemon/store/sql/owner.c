@@ -85,8 +85,8 @@ static const char *const texts[STORE_TEXTS] = {
                     " ELSE coalesce(seal('message.detail', ?5), detail) END WHERE id = ?1",
     [TEXT_REJECTED] =
         "INSERT INTO rejected (id, at, endpoint, reason, text, body, sender, feed, is_whole,"
-        " row_key, import) VALUES (" NEXT_REJECTED ", ?1, ?2, ?3, seal('rejected.text', ?4),"
-        " seal('rejected.body', ?5), ?6, ?7, ?8, ?9, ?10)"
+        " row_key, import, kind) VALUES (" NEXT_REJECTED ", ?1, ?2, ?3,"
+        " seal('rejected.text', ?4), seal('rejected.body', ?5), ?6, ?7, ?8, ?9, ?10, ?11)"
         " ON CONFLICT (row_key) WHERE row_key <> 0 AND ended = 0 DO UPDATE"
         " SET reason = excluded.reason, text = excluded.text, body = excluded.body,"
         " is_whole = excluded.is_whole,"

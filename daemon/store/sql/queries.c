@@ -62,7 +62,7 @@ static const char *const texts[QUERY_PERSISTED] = {
          " (SELECT count(*) FROM rejected WHERE row_key = 0 AND ended = 0 AND feed <> '')"),
     [QUERY_REJECTED] =
         "SELECT at, endpoint, reason, unseal('rejected.text', text), unseal('rejected.body', body),"
-        " sender, feed, is_whole, id, ended, unseal('rejected.note', note) FROM rejected"
+        " sender, feed, is_whole, id, ended, unseal('rejected.note', note), kind FROM rejected"
         " WHERE id BETWEEN ?2 AND ?3 AND (?4 = '' OR feed = ?4) AND (?5 = '' OR reason = ?5)"
         " AND at >= ?6 AND (?7 = 0 OR ended = 0) ORDER BY id DESC LIMIT ?1",
     [QUERY_TASKS] = TASK_COLUMNS " WHERE id < ?1 AND unseen = 0 ORDER BY id DESC",

@@ -160,6 +160,7 @@ CREATE TABLE rejected (
     sender   TEXT NOT NULL DEFAULT '',   -- the authenticated feed, if any
     feed     TEXT NOT NULL DEFAULT '',   -- the sender, or else the feed of the event's type
     is_whole INTEGER NOT NULL DEFAULT 0, -- flag: `body` is complete and can be retried
+    kind     INTEGER NOT NULL DEFAULT 1, -- enum sw_input_kind; 0 for a table's row
     ended    INTEGER NOT NULL DEFAULT 0, -- time of the successful retry or the drop; 0 while open
     note     ANY NOT NULL DEFAULT '',    -- the person who dropped it, and the reason
     row_key  INTEGER NOT NULL DEFAULT 0, -- of a table's row: a keyed hash of its cells
@@ -168,6 +169,13 @@ CREATE TABLE rejected (
 CREATE INDEX rejected_feed ON rejected(feed);
 CREATE INDEX rejected_event ON rejected(ended) WHERE row_key = 0 AND ended = 0 AND feed <> '';
 CREATE UNIQUE INDEX rejected_row ON rejected(row_key) WHERE row_key <> 0 AND ended = 0;
+
+-- The last week's crashes of the county's daemons (service/crashes.c). Only PostgreSQL uses it.
+CREATE TABLE crash (
+    at          INTEGER PRIMARY KEY,
+    fingerprint INTEGER NOT NULL, -- a keyed hash of what the daemon was doing
+    work        INTEGER NOT NULL  -- the key of a piece of the engine's work; 0 for an input
+) STRICT;
 
 -- The number of inputs ever rejected, by reason code.
 CREATE TABLE refusal (

@@ -49,6 +49,8 @@ enum sw_input_kind {
      * only recorded. With "evaluate", all households that were put off in this way are evaluated
      * now. Both inputs belong to one commit. */
     SW_IN_BATCH,
+    /* A piece of work has crashed the daemon twice. The body is its key; see set_aside.h. */
+    SW_IN_SET_ASIDE,
     SW_INPUTS
 };
 

@@ -78,7 +78,7 @@ struct sw_review_kind {
     /* Carries out a proposal. A kind that has this function needs a second person, and one that
      * lacks it is a report, which is closed instead. */
     void (*approve)(struct sw_engine *e, const struct sw_review_item *item);
-    /* If set, is called when a proposal has been declined or has expired. */
+    /* If set, is called when a proposal has been declined or has expired, or a report closed. */
     void (*decline)(struct sw_engine *e, const struct sw_review_item *item);
     int32_t expire_after_days; /* calendar days; only a proposal has them */
     /* The operator on the machine may approve alone, so that a county without officers can get

@@ -85,6 +85,7 @@ enum sw_refusal {
     SW_REFUSED_FOREIGN_TYPE, /* the feed may not send this event type */
     /* The event is refused because its subject is outside the areas that the feed may report on. */
     SW_REFUSED_FOREIGN_AREA,
+    SW_REFUSED_FATAL, /* the input has crashed the daemon twice */
     SW_REFUSALS
 };
 

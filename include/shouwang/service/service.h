@@ -86,6 +86,10 @@ struct sw_offer {
      * retried input. Otherwise sw_pseudonyms_disarm() invalidates them, so that a sender cannot
      * submit a pseudonym and read back its value. */
     bool has_pseudonyms;
+    /* If the daemon has given the event a random id, the part of `body` without it, by which a
+     * repeat is recognised after a crash. */
+    struct sw_str without_id;
+    bool is_retry; /* a person submits a rejected input or a refused row again */
     /* private to the service: the values that pseudonymising has taken out of the body */
     const struct sw_new_identity *identities;
     /* The feed that the endpoint has authenticated. The event is accepted only if the schema
@@ -142,6 +146,8 @@ struct sw_service_conf {
     const char *snapshot; /* path of the snapshot; NULL disables snapshots */
     /* path of the file that records used case numbers across restores (marks.c), or NULL */
     const char *marks;
+    /* path of the file that records crashes (crashes.c); NULL leaves signals alone */
+    const char *crashes;
     /* path of the file with the pseudonym key; NULL leaves the key in the database (tests) */
     const char *key_file;
     struct sw_service_hooks hooks;

@@ -59,6 +59,7 @@ struct sw_rejected_row {
     /* the stored `body` of this rejected input is the complete, unchanged event, so it can be
      * retried */
     bool is_whole;
+    enum sw_input_kind kind; /* as what a whole `body` is retried */
     /* The rejected input's row number, from 1. In a commit, 0 inserts a new row. Any other id
      * updates `ended` and `note` of that row, and also `reason` and `text` unless they are
      * empty. */
