@@ -263,7 +263,7 @@ help:
 	@echo 'make bench-upload measure how long uploads of ROWS=100000 hold the loop, at HOUSEHOLDS=200000'
 	@echo 'make bench-loop   measure /-/healthy and memory during every long operation, at HOUSEHOLDS=200000'
 	@echo 'make bench-backtest compare a backtest and a curve with DuckDB, at HOUSEHOLDS=100000'
-	@echo 'make bench-standby measure ingest and a take-over on PostgreSQL, at 20 000 and 200 000 households'
+	@echo 'make bench-standby measure ingest on PostgreSQL, and a take-over at 200 000 households'
 	@echo 'make bench-confirmations count what a month asks each role to confirm, at HOUSEHOLDS=20000'
 	@echo 'make bench-smoke  run bench, bench-rules and bench-confirmations at a small size, to check that they work'
 	@echo 'make deb          build a Debian package in $(B)/'
