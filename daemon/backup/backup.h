@@ -56,10 +56,14 @@ enum sw_code sw_backups_lock(const char *folder, int *lock, struct sw_err *err) 
 enum sw_code sw_backups_add(const char *path,
                             enum sw_code (*fill)(const void *ctx, int fd, struct sw_err *err),
                             const void *ctx, struct sw_err *err) SW_MUST_USE;
+/* Returns the generation in a backup's name, which is 0 until a clock has been wrong. */
+long sw_backup_generation(const char *path);
+/* Checks by their names whether one backup was made after another. NULL is older than any. */
+bool sw_backup_is_newer(const char *path, const char *than);
 /* Returns the path of the newest backup in `folder`, or NULL. */
 const char *sw_backups_newest(const char *folder, struct sw_arena *arena);
 /* Deletes all but the newest `keep` backups; 0 keeps all. The backup `spare` is never deleted, even
- * if a wrong clock gave the others later names. */
+ * if another machine has just added newer ones. */
 enum sw_code sw_backups_prune(const char *folder, int64_t keep, const char *spare,
                               struct sw_err *err) SW_MUST_USE;
 /* Copies the encrypted backups of `folder` that `offsite` lacks, newest first. */
@@ -124,8 +128,8 @@ enum sw_code sw_backup_state_update(const struct sw_config *config, struct sw_ar
 
 enum sw_backup_trouble {
     SW_BACKUP_FINE,
-    SW_BACKUP_FAILED,  /* the last backup failed */
-    SW_BACKUP_STALE,   /* the last good backup is older than `stale_hours` */
+    SW_BACKUP_FAILED, /* the last backup failed */
+    SW_BACKUP_STALE,  /* the last good backup is older than `stale_hours`, or dated in the future */
     SW_BACKUP_OFFSITE, /* the last backup could not be copied off site */
     SW_BACKUP_MARKS,   /* an erasure's marks have not reached every backup folder */
     SW_BACKUP_TROUBLES

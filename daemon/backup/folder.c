@@ -1,7 +1,10 @@
 /* folder.c - lists, adds, copies and deletes the backups in a folder.
  *
- * A backup is named after the minute in which it was made, so the order of names is the order of
- * time. Its name ends in ".unfinished" until it is complete, so the remains of a killed run or a
+ * A backup is named after the minute in which it was made. If that would put it before an existing
+ * one, some clock was wrong, and a new generation begins: this name and all later ones have "_1"
+ * after the time, then "_2" and so on. The order of backups thus never depends on a clock.
+ *
+ * A name ends in ".unfinished" until it is complete, so the remains of a killed run or a
  * full disk are never mistaken for a backup. Files with other names are left alone. */
 #include "backup.h"
 #include <errno.h>
@@ -13,7 +16,7 @@
 #include <unistd.h>
 
 struct path_list {
-    char **path; /* sorted by name, which for backups puts the oldest first */
+    char **path; /* the oldest backup first */
     size_t n;
 };
 
@@ -45,6 +48,48 @@ static bool is_unfinished(const char *path)
     return sw_str_ends(sw_str(path), SW_STR(SW_BACKUP_UNFINISHED));
 }
 
+long sw_backup_generation(const char *path)
+{
+    const char *mark = strrchr(sw_file_name(path), '_');
+    char *end;
+    long generation;
+
+    if (mark == NULL)
+        return 0;
+    generation = strtol(mark + 1, &end, 10);
+    return generation > 0 && generation < INT32_MAX && *end == '.' ? generation : 0;
+}
+
+/* Returns the time in a backup's name as the number YYYYMMDDhhmmss. */
+static int64_t time_of(const char *path)
+{
+    const char *c = sw_file_name(path);
+    int64_t digits = 0;
+
+    for (size_t i = 0; i < strlen("YYYYMMDDhhmmss"); i++) {
+        c += strspn(c, "-T");
+        digits = digits * 10 + (*c >= '0' && *c <= '9' ? *c++ - '0' : 0);
+    }
+    return digits;
+}
+
+bool sw_backup_is_newer(const char *path, const char *than)
+{
+    if (path == NULL || than == NULL)
+        return path != NULL;
+    if (sw_backup_generation(path) != sw_backup_generation(than))
+        return sw_backup_generation(path) > sw_backup_generation(than);
+    return time_of(path) > time_of(than);
+}
+
+static int by_age(const void *a, const void *b)
+{
+    const char *const *x = a;
+    const char *const *y = b;
+
+    return sw_backup_is_newer(*x, *y) - sw_backup_is_newer(*y, *x);
+}
+
 /* Lists the entries of `folder` that are named by a time and for which `is_wanted` is true. */
 static enum sw_code list(const char *folder, bool (*is_wanted)(const char *path),
                          struct path_list *out, struct sw_err *err)
@@ -59,6 +104,8 @@ static enum sw_code list(const char *folder, bool (*is_wanted)(const char *path)
             free(out->path[i]);
     }
     out->n = n;
+    if (n > 1)
+        qsort(out->path, n, sizeof(*out->path), by_age);
     return rc;
 }
 

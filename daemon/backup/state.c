@@ -8,6 +8,7 @@
 #include <shouwang/base/clock.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/json.h>
+#include <stdlib.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -113,7 +114,7 @@ struct sw_backup_health sw_backup_health(const struct sw_config *config, sw_time
 
     if (s.failed_at != 0)
         h.trouble = SW_BACKUP_FAILED;
-    else if (last != 0 && now - last > config->backup.stale_hours * HOUR)
+    else if (last != 0 && llabs(now - last) > config->backup.stale_hours * HOUR)
         h.trouble = SW_BACKUP_STALE;
     else if (s.offsite_failed_at != 0)
         h.trouble = SW_BACKUP_OFFSITE;

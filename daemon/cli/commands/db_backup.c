@@ -44,20 +44,37 @@ struct backup {
     enum sw_code result; /* of the step that is being recorded in the state */
 };
 
-/* Names the backup after the current minute. If that name is taken, seconds are added, and
- * increased until the name is free. */
-static void name_backup(struct backup *b)
+static const char *path_for(const struct backup *b, sw_time at, bool has_seconds, long generation)
 {
-    int length = (int)strlen("2026-12-18T2015");
-    char name[SW_DB_STAMP_SIZE];
+    struct sw_arena *arena = &b->call->arena;
+    char stamp[SW_DB_STAMP_SIZE];
 
-    for (sw_time at = sw_realtime();; at += SW_SECOND, length = SW_DB_STAMP_SIZE) {
-        sw_db_stamp(at, name);
-        b->path =
-            sw_arena_printf(&b->call->arena, "%s/%.*s" SW_BACKUP_SUFFIX, b->folder, length, name).p;
-        if (access(b->path, F_OK) != 0)
-            return;
+    sw_db_stamp(at, stamp);
+    if (!has_seconds)
+        stamp[strlen("2026-12-18T2015")] = '\0';
+    return sw_arena_printf(arena, "%s/%s%s" SW_BACKUP_SUFFIX, b->folder, stamp,
+                           generation == 0 ? "" : sw_arena_printf(arena, "_%ld", generation).p)
+        .p;
+}
+
+/* Returns a path that makes the backup the newest, here and off site. It has the current minute,
+ * and also seconds if that is enough. Otherwise it begins a new generation (backup/folder.c). */
+static const char *choose_path(const struct backup *b)
+{
+    const char *offsite = b->config->backup.offsite;
+    const char *here = sw_backups_newest(b->folder, &b->call->arena);
+    const char *there = offsite == NULL ? NULL : sw_backups_newest(offsite, &b->call->arena);
+    const char *newest = sw_backup_is_newer(there, here) ? there : here;
+    const long generation = newest == NULL ? 0 : sw_backup_generation(newest);
+    const sw_time now = sw_realtime();
+
+    for (int seconds = 0; seconds < 60; seconds++) {
+        const char *path = path_for(b, now + seconds * SW_SECOND, seconds > 0, generation);
+
+        if (sw_backup_is_newer(path, newest))
+            return path;
     }
+    return path_for(b, now, false, generation + 1);
 }
 
 /* Finds the key to encrypt to. An installation that has just been upgraded may have no recovery kit
@@ -87,7 +104,7 @@ static enum sw_code write_archive(struct backup *b, struct sw_err *err)
     const char *copy = sw_arena_printf(arena, "%s/" SW_BACKUP_DATABASE, b->scratch.path).p;
     enum sw_code rc = sw_backup_copy(b->config->database, copy, err);
 
-    name_backup(b);
+    b->path = choose_path(b);
     if (rc == SW_OK)
         rc = sw_backup_check(copy, &b->until, err);
     if (rc == SW_OK)
