@@ -53,6 +53,7 @@ leave_entered: "{{who}}为您登记了请假,到{{until}}为止,其间的事由�
 case_taken: "编号{{case}}{{place}}的{{level}}预警,经{{who}}改动,不再由您负责。如有不对请联系县专班。"
 check_answer: "编号{{case}}{{place}}的{{level}}预警,{{who}}答复“{{answer}}”,请核实。回编号加1需帮2已帮"
 backup_alert: "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。"
+restored: "系统恢复了备份,{{period}}的答复、异议和登记请重办,短信要带编号。"
 login_alert: "登录异常:有人反复试验证码,已自动限制。登录过的手机不受影响。请告知管理员。"
 drill: "每月一次的通道测试,不是预警,不用回复。"
 # 发到群里的：news 是预警、升级、催办等；只能用 level place cause count until case，写不进姓名和户号。链接由网关加在后面

@@ -159,8 +159,8 @@ enum sw_code sw_marks_restore(const struct sw_config *config, const char *beside
     if (rc != SW_OK)
         return rc;
     *are_missing = read_marks(config, &m, arena, NULL) != SW_OK || !sw_str_is(m.id, id);
-    if (*are_missing) /* The zeros say that the used case numbers are not known. */
-        m = (struct marks){sw_arena_printf(arena, "%s 0 0 0", id), sw_str(id), SW_STR("")};
+    if (*are_missing) /* The zeros say that the used numbers are not known. */
+        m = (struct marks){sw_arena_printf(arena, "%s 0 0 0 0 0 0", id), sw_str(id), SW_STR("")};
     for (size_t i = 0; i < SW_COUNTOF(folders); i++) {
         struct sw_str lines;
 

@@ -24,6 +24,7 @@ static const struct sw_member county_columns[] = {
     COUNTY("restored", restored.at, IS_TIME),
     COUNTY("restored_from", restored.from, IS_TIME),
     COUNTY("restored_holds", restored.holds, IS_INT),
+    COUNTY("message_offset", restored.message_offset, IS_INT),
     COUNTY("spread", spread, IS_DAY),
     COUNTY("spread_is_statement", spread_is_statement, IS_INT),
     COUNTY("act", unfinished.act, IS_INT),

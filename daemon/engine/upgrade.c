@@ -1,5 +1,4 @@
-/* upgrade.c - handles a new version of the program taking over a county, and the restore of a
- * backup.
+/* upgrade.c - handles a new version of the program taking over a county.
  *
  * An upgrade keeps all decisions: cases, their numbers and their notifications. Like a new ruleset,
  * the new program re-evaluates every subject from today on, under the storm guard, and the
@@ -62,34 +61,5 @@ enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)
         e->ctx.upgrade_day = UPGRADE_PENDING;
     sw_set_aside_resume_all(e);
     sw_upgrade_hold(e);
-    return SW_VERDICT_ACCEPTED;
-}
-
-/* ---- restoring a backup ------------------------------------------------------------------- */
-
-enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in)
-{
-    struct sw_str rest = in->body;
-    struct sw_str word;
-    int64_t n[3] = {0};
-    struct sw_restored now;
-    size_t i = 0;
-
-    if (sw_str_is(in->body, "release")) {
-        now = sw_engine_restored(e);
-        now.holds = false;
-        sw_notify_set_restored(e, now);
-        return SW_VERDICT_ACCEPTED;
-    }
-    while (i < SW_COUNTOF(n) && sw_str_split(&rest, ' ', &word) && sw_str_int(word, &n[i]))
-        i++;
-    if (i < SW_COUNTOF(n) || n[2] < 0 || n[2] > UINT32_MAX)
-        return sw_refuse(
-            e, SW_REFUSED_ENVELOPE,
-            _("a restore input must give its time, the backup's time and the next case number"));
-    now = (struct sw_restored){.at = n[0], .from = n[1], .holds = true};
-    sw_feeds_restored(e, &now);
-    sw_notify_set_restored(e, now);
-    sw_cases_continue_at(e, (uint32_t)n[2]);
     return SW_VERDICT_ACCEPTED;
 }

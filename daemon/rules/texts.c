@@ -160,12 +160,18 @@ static void use_ordinary_names(struct sw_buf *out, size_t at)
 
 /* Appends a template filled in with sample values. If the result exceeds one SMS, the township's
  * name is dropped, as it is in real messages. */
+static struct sw_str reply_hint(const struct sw_ruleset *rs, enum sw_template text,
+                                const struct sw_workflow_state *state)
+{
+    return sw_str_has(rs->wording.text[text], "{{state}}") ? state->reply
+                                                           : rs->wording.text[TEXT_REPLY];
+}
+
 void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool is_longest,
                         struct sw_buf *out)
 {
     static const char *const place[] = {TOWN VILLAGE, VILLAGE};
     struct longest l = find_longest(rs, text);
-    bool shows_state = sw_str_has(rs->wording.text[text], "{{state}}");
     const struct sw_workflow_move *not_true = &rs->workflow->move[rs->workflow->start][ON_NOT_TRUE];
     size_t before = out->n;
     struct sw_buf reasons = {0};
@@ -185,7 +191,7 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
             {"question", l.question},
             {"deadline", l.deadline},
             {"case", SW_STR("12345")},
-            {"reply", shows_state ? l.state->reply : rs->wording.text[TEXT_REPLY]},
+            {"reply", reply_hint(rs, text, l.state)},
             {"left", SW_STR("已超时限18个工作小时")},
             {"state", l.state->label},
             {"until", SW_STR("12月31日前")},
@@ -209,6 +215,7 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
             {"red", SW_STR("12")},
             {"number", SW_STR("12")},
             {"feed", SW_STR("县医疗保障局")},
+            {"period", SW_STR("12月28日2:30至12月28日15:30")},
             {"trouble", SW_STR("应有的医疗费结算已晚3天")},
         };
 

@@ -149,6 +149,8 @@ static const struct sw_key messages_file[] = {
      TEXT(WARNING, "预警信号待核对:{{feed}}{{trouble}}。请登录,在部门一页处理。")},
     {"backup_alert", N_("a backup has failed or is too old; {{trouble}}"),
      TEXT(BACKUP, "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。")},
+    {"restored", N_("to all staff: a restore has lost what was entered in some hours"),
+     TEXT(RESTORED, "系统恢复了备份,{{period}}的答复、异议和登记请重办,短信要带编号。")},
     {"login", N_("the login code for the web pages; {{code}}: six digits"),
      TEXT(LOGIN, "验证码{{code}},10分钟内有效,不要告诉别人。")},
     {"login_alert", N_("to the county: a network or the county has reached its limit of logins"),

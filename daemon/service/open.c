@@ -62,7 +62,7 @@ static enum sw_code read_county(struct sw_service *p, struct sw_err *err)
         p->snapshot_at = 1;
     if (p->engine != NULL)
         /* Continue from the log's latest time, even if the system clock has been set back. */
-        p->now = sw_engine_now(p->engine);
+        p->now = p->loaded_until = sw_engine_now(p->engine);
     if (r.refused > 0)
         sw_log(SW_LOG_ERROR, "store", "inputs of the log are no longer accepted", "count=%llu",
                (unsigned long long)r.refused);

@@ -104,7 +104,7 @@ static void recycle_batch(struct sw_service *p, struct batch *b)
     sw_effects_reset(&b->fx);
     b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
     b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = b->identities.n = 0;
-    b->reserves = 0;
+    b->reserves = false;
     b->fills_until = 0;
     b->purges = b->has_gaps = b->rotates = false;
     b->next = p->spare;

@@ -6,6 +6,7 @@
 #include <ev.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/ranges.h>
+#include <shouwang/engine/restore.h>
 #include <shouwang/service/service.h>
 #include <stdatomic.h>
 
@@ -58,11 +59,9 @@ struct batch {
     /* true if this batch changed which sequence numbers are missing from a sender that numbers its
      * events */
     bool has_gaps;
-    int64_t
-        /* If not 0, case numbers below this one must be recorded as used before this batch is
-         * committed. They are recorded in a file beside the database (marks.c), so that a restore
-         * cannot reuse them. */
-        reserves;
+    /* If `reserves` is set, the marks file must record `reserved` before the commit (marks.c). */
+    bool reserves;
+    struct sw_numbers reserved;
 };
 
 /* The sequence numbers that have not arrived from one publisher, that is, a sender that numbers its
@@ -151,9 +150,9 @@ struct sw_service {
     /* the log position to write to a file beside the database (marks.c); a database that later has
      * a shorter log is recognised as an older copy */
     int64_t marked_pos;
-    /* case numbers below this one are recorded as used, so that a restore cannot reuse them
-     * (marks.c) */
-    int64_t reserved;
+    /* numbers below these are recorded as used, so that a restore cannot reuse them (marks.c) */
+    struct sw_numbers reserved;
+    sw_time loaded_until; /* the time of the log's last input when the database was opened */
     /* how the system clock compared with the service's time when that was last logged: behind (-1),
      * correct (0) or far ahead (1) */
     int clock_state;
@@ -326,18 +325,18 @@ void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, b
 /* ---- marks.c ------------------------------------------------------------------------------ */
 
 /* Detects at a start whether an older database has been restored, by comparing it with the marks
- * file (marks.c). If so, notifies the engine, which skips the case numbers that may have been used
- * and holds messages. Then rewrites the file. */
+ * file (marks.c). If so, notifies the engine, which skips the numbers that may have been used and
+ * holds messages, and salvages what people said. Then rewrites the file. */
 void sw_service_check_marks(struct sw_service *p);
 /* Writes the log position `pos` and the erasures that `e` knows to the marks file (marks.c), which
  * outlives a restore of the database. The writer thread must have no batch to commit. */
 void sw_service_save_marks(struct sw_service *p, const struct sw_engine *e, int64_t pos);
-/* Reserves another block of case numbers if the engine has used up the previous one. Reserved
+/* Reserves another block of numbers if the engine has used up the previous one. Reserved
  * numbers are recorded in a file beside the database (marks.c), so that a restore cannot reuse
  * them. This function only notes the block in the batch; the writer thread updates the file,
  * because that waits for the disk. */
 void sw_service_reserve(struct sw_service *p, struct batch *b);
-/* Writes the case numbers that sw_service_reserve() reserved for the batch `job`, if any, to the
+/* Writes the numbers that sw_service_reserve() reserved for the batch `job`, if any, to the
  * file that prevents their reuse after a restore (marks.c). The writer thread calls this before
  * each commit. */
 void sw_service_before_commit(void *ctx, void *job);

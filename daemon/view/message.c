@@ -35,6 +35,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"applicant", "给申报人"},
         {"reviews", "待办提醒"},
         {"review_ended", "未获批准"},
+        {"restored", "恢复备份"},
         {"applications", "申报已办结"},
         {"introduction", "首次说明"},
     };

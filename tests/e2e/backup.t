@@ -7,6 +7,7 @@ use_plain_rules # messages must go out at once, at any hour
 
 write_config
 sed -i 's,^rules: rules$,&/,' "$SHOUWANG_CONFIG" # with a trailing slash, as users often write it
+grep ^applications: "$top/rules/messages.yaml" >>"$work/rules/messages.yaml"
 small_county
 data=$work/data
 export TMPDIR=$work/tmp
@@ -56,6 +57,23 @@ rm -r "$work"/backups/{2099*,2025*,photos}
 mkdir "$work/often"
 for _ in 1 2 3; do shouwang db backup "$work/often/" >/dev/null; done
 is "$(find "$work/often" -name "*.tar.zst.age" | wc -l)" 3 "several within a second have names of their own"
+
+# ---- a wrong clock -------------------------------------------------------------------------------
+mkdir "$work/dates"
+back_up_in() { # back_up_in DAYS: makes a backup with the clock that far off, and prints its path
+    clock $(($1 * 86400))
+    shouwang db backup --keep 2 "$work/dates" --format json | jq -r .file
+    rm "$work/off"
+}
+chosen() { shouwang db restore --dry-run "$work/dates" 2>&1; }
+back_up_in 200 >/dev/null
+becomes stale "a backup from the future does not count as fresh" status_of .backup.trouble.name
+like "$(chosen)" "is dated in the future" "and is restored only by name"
+right=$(back_up_in 0)
+like "$(chosen)" "$right is intact" "a later backup wins over it"
+behind=$(back_up_in -30)
+like "$(chosen)" "$behind is intact" "and so does one whose clock was behind"
+is "$(echo "$work"/dates/*.age)" "$behind $right" "the backup that was made first is deleted first"
 
 # ---- failed backups ------------------------------------------------------------------------------
 before=$(backups)
@@ -109,6 +127,7 @@ refused() { # refused SUBSTRING NAME ARGUMENT…
 refused "is in use by process $daemon_pid" "no restore while the service runs" "$first"
 event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' | shouwang event publish -
 is "$(db 'select count(*) from cases')" 2 "after the backup there is another case"
+event e3 application.add area/610999101201 '{"name":"田老四","kind":"ill"}' | shouwang event publish -
 stop_daemon KILL
 inputs=$(db 'select count(*) from event')
 head -c -1 "$first" >"$work/cut"
@@ -157,8 +176,15 @@ is "$(sqlite3 "$(ls "$data"/shouwang.db.20* | head -n 1)" 'select count(*) from 
 marked=$(db "select value from meta where name = 'restored'")
 [ $((marked / 1000000)) -ge "$began" ]
 ok $? "the database knows that it was restored"
+# Damage the replaced database's table of steps, and repeat the restore before the service starts.
+replaced=$(ls "$data"/shouwang.db.20* | head -n 1)
+page=$(sqlite3 "$replaced" "select rootpage from sqlite_schema where name = 'step'")
+dd if=/dev/zero of="$replaced" bs="$(sqlite3 "$replaced" 'pragma page_size')" seek=$((page - 1)) count=1 conv=notrunc status=none
+shouwang db restore --yes "$first" >/dev/null
 start_daemon
 ok $? "the service goes on"
+is "$(items application list --state unconfirmed | jq -r .name)" 田老四 "with the application that the backup lacks"
+like "$(cat "$work/daemon.log")" "since the backup may be lost" "and says that not all could be salvaged"
 is "$(db 'select count(*) from cases')" 1 "where the backup ended"
 stop_daemon
 

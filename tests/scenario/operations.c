@@ -102,7 +102,7 @@ void do_restore(struct play *p, struct sw_str *word, size_t n)
 
     (void)word;
     (void)n;
-    snprintf(suffix, sizeof(suffix), "before-line-%u", p->line);
+    snprintf(suffix, sizeof(suffix), "%04u", p->line);
     sw_service_close(p->service);
     if (sw_restore(&r, &done, &err) != SW_OK)
         bail(p, err.text);

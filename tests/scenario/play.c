@@ -65,10 +65,11 @@ static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
     if (m->state == SW_OUT_FINAL)
         return;
     for (size_t i = 0; i < p->n_sent; i++) {
-        /* After a restore, a new message can have the id of one that the backup lacks. */
-        if (sw_str_is(m->message.id, p->sent[i].id) &&
-            (!p->sent[i].is_forgotten || m->message.created == p->sent[i].at))
-            return; /* the same message, offered again after a restart */
+        if (!sw_str_is(m->message.id, p->sent[i].id))
+            continue;
+        if (m->message.created != p->sent[i].at || m->message.number != p->sent[i].number)
+            bail(p, "two messages have one id");
+        return; /* the same message, offered again after a restart */
     }
     p->sent = sw_grow(p->sent, &p->cap_sent, p->n_sent + 1, sizeof(*p->sent));
     p->sent[p->n_sent++] = (struct sent){sw_str_dup(m->message.id),
@@ -115,6 +116,7 @@ void open_service(struct play *p)
         .backend = sw_backend_for(p->database),
         .where = p->database,
         .marks = play_path(p, "s.marks", p->marks),
+        .database_file = play_path(p, "s.db", p->database_file),
         .key_file = play_path(p, "s.key", p->key_file),
         .snapshot = is_cached ? p->snapshot : NULL,
         .machine = play_machine(p, play_path(p, "s.boot", p->boot_file)),

@@ -980,7 +980,7 @@ static void keep_office_hours(struct generator *g)
 }
 
 /* Makes the clock wrong from any of the step's lines to its end, unless the step has the machine
- * off or sets the clock itself. */
+ * off or sets or confirms the clock itself. */
 static void add_leap(struct generator *g)
 {
     static const char *const leaps[] = {"20m", "8h", "6d", "6d", "400d", "-8h", "-6d", "-50y"};
@@ -988,7 +988,7 @@ static void add_leap(struct generator *g)
     size_t at;
 
     if (strstr(step.p, "down ") != NULL || strstr(step.p, "back 3h") != NULL ||
-        strstr(step.p, "freeze ") != NULL)
+        strstr(step.p, "freeze ") != NULL || strstr(step.p, "\nconfirm\n") != NULL)
         return;
     at = below(g, (unsigned)step.n);
     while (at > 0 && step.p[at - 1] != '\n')
@@ -1083,6 +1083,24 @@ static void disturb_procedure(struct generator *g, const char *state, struct sw_
              household_with_case(g));
 }
 
+/* Emits a backup, some hours in which people speak, and a restore that loses them. `by` disagrees
+ * with the step at which the case stands, which during a public notice is an objection. */
+static void lose_hours(struct generator *g, uint32_t number, const char *state, const char *by)
+{
+    emit(g, "backup\npass %um\nact %u disagreed reason=有人反映 by=%s\n", 1 + below(g, 300), number,
+         by);
+    if (one_in(g, 2))
+        apply_for_help(g);
+    else
+        emit(g, "reply 15900000012 \"我对公示有异议\" " OTHER_FAMILY "\n");
+    emit(g, "restore\nrelease\n");
+    if (strstr(state, "notice") != NULL || strstr(state, "objection") != NULL)
+        emit(g, "pass %ud\n", 4 + below(g, 5));
+    if (!one_in(g, 6))
+        emit(g, "review close public_notice reason=问过了 by=X1\n");
+    g->has_backup = true;
+}
+
 /* Takes a case some steps towards entry into monitoring, or towards exit. Single random actions
  * would hardly ever reach the end of these procedures. */
 static void follow_procedure(struct generator *g)
@@ -1128,7 +1146,13 @@ static void follow_procedure(struct generator *g)
         emit(g, "event house.lost %.*s cause=wind damage=collapsed\n", SW_STR_ARG(household));
     for (size_t end = one_in(g, 2) ? SW_COUNTOF(path) : at + 2 + below(g, 14);
          at < end && at < SW_COUNTOF(path); at++) {
+        char by[8];
+
+        snprintf(by, sizeof(by), "%c%u", path[at].by == 0 ? 'Z' : path[at].by,
+                 1 + (path[at].by == 'L' ? village : village / 2));
         disturb_procedure(g, path[at].state, household);
+        if (one_in(g, path[at].by == 0 ? 2 : 16))
+            lose_hours(g, c->number, path[at].state, by);
         /* Let the register backdate the monitoring, because half a year is slow to simulate. */
         if (strcmp(path[at].state, "monitoring") == 0 && !one_in(g, 4))
             emit(g, "event registry.household %.*s monitored_since=2025-01-01 income_12m=200000\n",
@@ -1136,8 +1160,7 @@ static void follow_procedure(struct generator *g)
         if (path[at].by == 0)
             emit(g, "%s\n", path[at].words);
         else
-            emit(g, "act %u %s reason=核实过了 by=%c%u\n", c->number, path[at].words, path[at].by,
-                 1 + (path[at].by == 'L' ? village : village / 2));
+            emit(g, "act %u %s reason=核实过了 by=%s\n", c->number, path[at].words, by);
     }
 }
 

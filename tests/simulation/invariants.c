@@ -72,6 +72,9 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_APPLICANT_HEARS] = "an applicant hears of the result",
     [INV_CONFIRMED_PHONE] = "a result goes only to the family's confirmed phone",
     [INV_APPLICATION_ALONE] = "an application opens no case by itself",
+    [INV_NUMBERS] = "no number is given twice",
+    [INV_SALVAGE] = "a restore keeps applications, calls for help and objections",
+    [INV_NOTICE_CONFIRMED] = "a restored notice ends only after a person has confirmed it",
     [INV_RISES] = "a backtest reproduces the rises of levels",
     [INV_CURVE] = "a curve agrees with the backtest at today's value",
     [INV_ALONE_ROLL] = "one account never changes who is monitored",
@@ -1082,6 +1085,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     note_rises(c, p);
     check_cases(&v);
     check_procedure(c, v.engine, line);
+    check_restores(c, v.engine, line);
     check_rows(&v);
     check_refused_rows(&v);
     check_identities(&v);

@@ -1,5 +1,6 @@
 /* procedure.c - the invariants of entry into monitoring and exit from it. The order of the steps is
  * written out here, so that a mistake in cases.yaml is found too. */
+#include "engine/cases/procedure.h"
 #include "simulation.h"
 
 enum { NOTICE_DAYS = 5 };
@@ -48,7 +49,8 @@ static void check_new_alert(struct checker *c, const struct sw_engine *e, const 
     if (now->has_new_alert && !now->clock.runs)
         violated(c, INV_ALERT_DEADLINE, "not in case %u", now->number);
     /* No timer runs before go-live. A notice that is over by then ends at once. */
-    if (!e->ctx.backfill && e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now) {
+    if (!e->ctx.backfill && e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now &&
+        !sw_public_notice_is_held(e, now)) {
         c->applied[INV_NOTICE_END] += now->has_new_alert;
         if (now->wake > sw_day_end(e->rules->schema->zone, now->notice_ends))
             violated(c, INV_NOTICE_END, "one did in case %u", now->number);

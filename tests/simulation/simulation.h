@@ -7,6 +7,7 @@
 #include "engine/feeds/feeds.h"
 #include "engine/replies/replies.h"
 #include "engine/state/held_events.h"
+#include <shouwang/engine/restore.h>
 #include <shouwang/engine/review.h>
 #include <shouwang/engine/staff.h>
 #include <shouwang/store/replay.h>
@@ -83,6 +84,9 @@ enum invariant {
     INV_APPLICANT_HEARS,
     INV_CONFIRMED_PHONE,
     INV_APPLICATION_ALONE,
+    INV_NUMBERS,
+    INV_SALVAGE,
+    INV_NOTICE_CONFIRMED,
     INV_RISES,
     INV_CURVE,
     INV_ALONE_ROLL,
@@ -167,6 +171,14 @@ struct waits {
     size_t n, cap;
 };
 
+/* What a restore must account for, as of the last check. */
+struct before_restore {
+    struct sw_numbers next;
+    SW_ROWS(uint64_t) waiting;  /* hashes of the waiting applications, calls and objections */
+    SW_ROWS(uint32_t) objected; /* numbers of the cases in which an objection is being examined */
+    SW_ROWS(uint32_t) unconfirmed; /* numbers of the cases that were restored during their notice */
+};
+
 struct checker {
     /* How often each invariant applied: the county was in a situation that could have broken it. */
     uint64_t applied[COUNTERS];
@@ -175,6 +187,7 @@ struct checker {
     struct waits waits;
     SW_ROWS(struct progress) progress; /* by the index of the case */
     struct lived lived;
+    struct before_restore restore;
     SW_ROWS(struct order) orders; /* since the visit budget last changed */
     struct sw_sending sending;    /* the settings under which `orders` were counted */
     SW_ROWS(struct case_memory) cases;
@@ -270,6 +283,11 @@ void check_procedure(struct checker *c, const struct sw_engine *e, const char *l
 
 /* Checks the invariants of families' applications after `line` was played. */
 void check_applications(struct checker *c, const struct play *p, const char *line);
+
+/* ---- restores.c --------------------------------------------------------------------------- */
+
+/* Checks that a restore has reused no number, forgotten nobody, and let no notice run out. */
+void check_restores(struct checker *c, const struct sw_engine *e, const char *line);
 
 /* ---- backtest.c --------------------------------------------------------------------------- */
 

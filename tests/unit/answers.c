@@ -78,7 +78,7 @@ static void begin(struct county *c, struct sw_ruleset *rules)
         send_event(c, "registry.person", subject[1], data[1]);
         send_event(c, "registry.assignment", subject[2], data[2]);
     }
-    snprintf(from, sizeof(from), "%lld %lld %d", (long long)c->now, (long long)c->now, FIRST);
+    snprintf(from, sizeof(from), "%lld %lld %d 1 1 1", (long long)c->now, (long long)c->now, FIRST);
     feed(c, SW_IN_RESTORED, sw_str(from));
     feed(c, SW_IN_RESTORED, SW_STR("release"));
 }

@@ -47,6 +47,15 @@ static const char *find_backup(const struct restoring *s, const char *named)
     return sw_backups_newest(named, s->arena);
 }
 
+/* Checks whether a backup's name is more than a day ahead of the clock. */
+static bool is_from_future(const char *backup)
+{
+    char tomorrow[SW_DB_STAMP_SIZE];
+
+    sw_db_stamp(sw_realtime() + 86400 * SW_SECOND, tomorrow);
+    return strcmp(sw_file_name(backup), tomorrow) > 0;
+}
+
 /* ---- opening the backup ------------------------------------------------------------------- */
 
 static enum sw_code read_kits(struct restoring *s, struct sw_err *err)
@@ -244,7 +253,8 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
             s->config->database_url != NULL ? s->config->database_url : r->file, until, s->backup);
     if (s->done.kept)
         fprintf(out,
-                _("What was there is kept as %s.%s; remove it when nobody needs it any more.\n"),
+                _("What was there is kept as %s.%s. Start the service on this machine first: it "
+                  "salvages applications and answers from that file. Remove it afterwards.\n"),
                 r->file, r->suffix);
     if (s->done.kept_key)
         fprintf(out, _("The key that was there is kept as %s.%s.\n"), r->key_file, r->suffix);
@@ -270,6 +280,9 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
               "after %s; repeated events count once.\n     shouwang feed list shows the "
               "departments; the inbox imports its files again by itself.\n"),
             until);
+    fprintf(out, _("  4. shouwang review list    what people said since then, and the public "
+                   "notices to confirm again.\n     Staff get a text about the lost hours when "
+                   "messages are released.\n"));
 }
 
 static enum sw_status describe_restore(const struct restoring *s, FILE *out)
@@ -328,6 +341,11 @@ enum sw_status sw_db_restore_command(struct sw_call *call)
     s.backup = find_backup(&s, sw_db_without_slash(call, named));
     if (s.backup == NULL)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no backup in %s"), named);
+    if (sw_file_is_folder(named) && is_from_future(s.backup))
+        return sw_call_fail(call, SW_STATUS_FAILED,
+                            _("%s is dated in the future and may not be the newest; check the "
+                              "clock, or name the file to restore"),
+                            s.backup);
     status = run_restore(&s);
     if (s.restored_path != NULL)
         unlink(s.restored_path);

@@ -129,6 +129,8 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     if (now->waits || now->cleared || now->end)
         c->has_new_alert = false;
     sw_procedure_follow(e, c, was, event);
+    if (now->procedure != was->procedure)
+        sw_public_notice_drop_hold(e, c);
     sw_approvals_follow(e, c, before, event, who);
     sw_effects_drop(e, c->subject, HELD_MOVE);
     sw_effects_drop(e, c->subject, HELD_EXTENSION);
@@ -215,7 +217,8 @@ bool sw_case_due(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
-    if (e->rules->workflow->move[c->state][ON_DUE].next == WORKFLOW_REFUSED)
+    if (e->rules->workflow->move[c->state][ON_DUE].next == WORKFLOW_REFUSED ||
+        sw_public_notice_is_held(e, c))
         return false;
     if (!sw_case_is_asking(e, c) && sw_move_lacks_second(e, c, ON_DUE, SW_NONE)) {
         sw_move_hold(e, index, &(struct sw_act){.event = ON_DUE, .by = SW_NONE});

@@ -281,6 +281,7 @@ enum sw_notice_kind {
     NOTICE_FEED,
     NOTICE_REVIEWS,      /* the daily reminder of review items */
     NOTICE_REVIEW_ENDED, /* to the author of a proposal that was declined or has expired */
+    NOTICE_RESTORED,     /* to all staff, about the hours that a restore has lost */
     /* A notice that alerts the county to a hazard warning. It is sent even during the quiet
      * hours. */
     NOTICE_WARNING,
@@ -561,6 +562,8 @@ sw_time sw_clock_wanted(const struct sw_engine *e, uint32_t index);
  * to its next state. `is_withheld` means that a storm or silence holds back the case's first
  * message; no message is then sent for the end of a pause or for a long wait. */
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld);
+/* Lets a public notice that is no longer held run out, or ends it if its days are over. */
+void sw_clock_resume_notice(struct sw_engine *e, uint32_t index);
 /* Returns when a person is next due to get a reminder, escalation or similar message about the
  * case, or SW_TIME_NEVER if there is no person to notify. */
 sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index);

@@ -152,7 +152,7 @@ static sw_time next_stage(const struct sw_engine *e, const struct sw_case *c)
     sw_time at = percent > 0 && !passes_by_itself(e, c) ? moment_of(e, c, percent) : due;
     sw_time notice_end = sw_public_notice_end(e, c);
 
-    if (c->has_new_alert && notice_end < due)
+    if (c->has_new_alert && notice_end < due && !sw_public_notice_is_held(e, c))
         due = notice_end > e->now ? notice_end : e->now;
     return at < due ? at : due;
 }
@@ -707,7 +707,7 @@ static uint32_t area_with_team(const struct sw_engine *e, const struct sw_case *
  * last_day()), rather than a deadline, a reminder, an escalation or the end of a pause. */
 static bool waits_for_last_day(const struct sw_engine *e, const struct sw_case *c)
 {
-    if (sw_case_is_on_notice(e, c))
+    if (sw_case_is_on_notice(e, c) && !sw_public_notice_is_held(e, c))
         return false;
     if (c->clock.paused > 0)
         return sw_clock_is_held(c);
@@ -792,6 +792,14 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
         run_stages(e, index, percent);
     arm(e, index);
     sw_case_changed(e, index);
+}
+
+void sw_clock_resume_notice(struct sw_engine *e, uint32_t index)
+{
+    const sw_time end = sw_public_notice_end(e, sw_case_at(e, index));
+
+    if (end != SW_TIME_NEVER && !e->ctx.backfill && (end > e->now || !sw_case_due(e, index)))
+        arm(e, index);
 }
 
 /* ---- texts -------------------------------------------------------------------------------- */

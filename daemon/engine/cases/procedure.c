@@ -206,6 +206,39 @@ struct sw_until sw_procedure_deadline(const struct sw_engine *e, const struct sw
     return from < end && end < due.at ? (struct sw_until){end, PACE_WALL} : due;
 }
 
+/* ---- held public notices ------------------------------------------------------------------ */
+
+static const struct sw_review_item *hold_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_review_item *item = sw_review_find_key(e, PUBLIC_NOTICE_REVIEW, c->number);
+
+    return item != NULL && item->state == SW_REVIEW_WAITING ? item : NULL;
+}
+
+void sw_public_notice_hold(struct sw_engine *e, const struct sw_case *c)
+{
+    struct sw_review_item draft = sw_review_draft(e, PUBLIC_NOTICE_REVIEW);
+
+    draft.key = c->number;
+    draft.area = sw_place_of(e, c->subject);
+    draft.household = sw_is_area(c->subject) ? SW_NONE : c->subject;
+    if (hold_of(e, c) == NULL)
+        sw_review_add(e, draft, SW_STR(""), SW_STR(""));
+}
+
+bool sw_public_notice_is_held(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_case_is_on_notice(e, c) && hold_of(e, c) != NULL;
+}
+
+void sw_public_notice_drop_hold(struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_review_item *item = hold_of(e, c);
+
+    if (item != NULL)
+        sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
+}
+
 /* ---- new alerts --------------------------------------------------------------------------- */
 
 bool sw_case_times_new_alerts(const struct sw_engine *e, const struct sw_case *c)

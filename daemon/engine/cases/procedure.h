@@ -41,6 +41,16 @@ void sw_procedure_follow(const struct sw_engine *e, struct sw_case *c,
 bool sw_case_is_on_notice(const struct sw_engine *e, const struct sw_case *c);
 /* Returns the instant at which the case's public notice ends, or SW_TIME_NEVER if it is in none. */
 sw_time sw_public_notice_end(const struct sw_engine *e, const struct sw_case *c);
+
+/* The kind of review item that holds a public notice. Its key is the case's number. */
+#define PUBLIC_NOTICE_REVIEW "public_notice"
+/* Keeps the case's present or coming public notice from ending until a person confirms it. */
+void sw_public_notice_hold(struct sw_engine *e, const struct sw_case *c);
+/* Checks whether the case is in a public notice that waits for that confirmation. */
+bool sw_public_notice_is_held(const struct sw_engine *e, const struct sw_case *c);
+/* Withdraws any such request, because the case has left its procedure. */
+void sw_public_notice_drop_hold(struct sw_engine *e, const struct sw_case *c);
+
 /* Returns the deadline of a step that begins at `from` and would otherwise end at `due`. That is
  * the end of a public notice, or the overall deadline if it lies between the two. The deadline of a
  * new alert is returned unchanged. */

@@ -7,19 +7,9 @@
 
 enum { SENT_RETENTION_DAYS = 60, SENT_ID_BITS = 20 };
 
-/* Returns the first part of the id "seq-n" of the messages that the current input creates. It is
- * normally the input's position in the log.
- *
- * After a restore from a backup, the log would issue ids again that messages have already used. The
- * number of milliseconds between 2026-01-01, an arbitrary origin, and the restore is therefore
- * added. That suffices because no county's log grows by more than one input per millisecond. */
 int64_t sw_message_number(const struct sw_engine *e)
 {
-    /* 2026-01-01T00:00:00Z, the origin from which the time of a restore is measured */
-    const sw_time since = INT64_C(1767225600) * SW_SECOND;
-
-    return e->notify->restored.at > since ? e->ctx.seq + (e->notify->restored.at - since) / 1000
-                                          : e->ctx.seq;
+    return e->ctx.seq + e->notify->restored.message_offset;
 }
 
 int64_t sw_sent_id(struct sw_str id)

@@ -322,10 +322,10 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
  * their case is red. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
-    static const char *const later[] = {"remind",       "escalate", "copy",        "handover",
-                                        "digest",       "owners",   "feed",        "ended",
-                                        "overdue",      "backlog",  "long_wait",   "applicant",
-                                        "applications", "reviews",  "review_ended"};
+    static const char *const later[] = {"remind",       "escalate", "copy",         "handover",
+                                        "digest",       "owners",   "feed",         "ended",
+                                        "overdue",      "backlog",  "long_wait",    "applicant",
+                                        "applications", "reviews",  "review_ended", "restored"};
 
     for (size_t i = 0; i < SW_COUNTOF(later); i++) {
         if (sw_str_is(kind, later[i]))

@@ -11,6 +11,8 @@
     KIND(storm) \
     KIND(set_aside) \
     KIND(objection) \
+    KIND(lost_answer) \
+    KIND(public_notice) \
     KIND(report) \
     KIND(lead) \
     KIND(application) \

@@ -6,6 +6,9 @@
 #include "engine/notify/notify.h"
 #include "engine/state/review_items.h"
 
+/* The kind of item that lists an answer which a restore has taken out of its case. */
+#define LOST_ANSWER "lost_answer"
+
 /* One way in which an act can end, lower, hide or suspend a serious case, or change who is
  * monitored. The functions must expect that the subject has changed since the act. */
 struct sw_effect_kind {

@@ -65,13 +65,14 @@ static struct sw_application *set_state(struct sw_engine *e, const struct sw_app
     return changed;
 }
 
-/* Adds an unconfirmed application with the next number. */
-static struct sw_application *add(struct sw_engine *e, uint32_t village, struct sw_str kind)
+/* Adds an unconfirmed application with a number above all others. */
+static struct sw_application *add(struct sw_engine *e, uint32_t number, uint32_t village,
+                                  struct sw_str kind)
 {
     struct sw_application *a = SW_ADD(e->submissions->applications);
 
     *a = (struct sw_application){.at = e->now,
-                                 .number = ++e->submissions->last_application,
+                                 .number = number,
                                  .village = village,
                                  .index = SW_NONE,
                                  .decided_by = SW_NONE};
@@ -275,6 +276,16 @@ static enum sw_verdict refuse_unknown(struct sw_engine *e, const struct sw_envel
                      SW_STR_ARG(env->subject));
 }
 
+/* Copies what the applicant wrote, and looks for the household. */
+static void copy_form(const struct sw_engine *e, struct sw_application *a,
+                      const struct sw_json *form)
+{
+    a->household = match_household(e, a->village, sw_json_text(form, "name"), &a->is_name_known);
+    sw_utf8_copy(a->name, sizeof(a->name), sw_json_text(form, "name"));
+    sw_utf8_copy(a->phone, sizeof(a->phone), sw_json_text(form, "phone"));
+    sw_utf8_copy(a->text, sizeof(a->text), sw_json_text(form, "text"));
+}
+
 enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope *env)
 {
     const uint32_t village = area_of(e, env->subject);
@@ -288,13 +299,10 @@ enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope
     if (sw_applications_per_network(e) == 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("no application can be taken now; please ask a village cadre"));
-    a = add(e, village, sw_json_text(env->data, "kind"));
+    a = add(e, ++e->submissions->last_application, village, sw_json_text(env->data, "kind"));
     a->key = sw_event_key(&e->registry, env->source, env->id);
-    a->household = match_household(e, village, sw_json_text(env->data, "name"), &a->is_name_known);
     a->is_proxy = sw_json_get(env->data, "proxy") != NULL;
-    sw_utf8_copy(a->name, sizeof(a->name), sw_json_text(env->data, "name"));
-    sw_utf8_copy(a->phone, sizeof(a->phone), sw_json_text(env->data, "phone"));
-    sw_utf8_copy(a->text, sizeof(a->text), sw_json_text(env->data, "text"));
+    copy_form(e, a, env->data);
     a->has_code = a->phone[0] != '\0' && take_code(e, a->phone);
     return SW_VERDICT_ACCEPTED;
 }
@@ -311,6 +319,13 @@ struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,
                                            a->is_verified};
 }
 
+static void mark_verified(struct sw_engine *e, const struct sw_application *a)
+{
+    if (a->state == APPLICATION_UNCONFIRMED || a->state == APPLICATION_DISMISSED)
+        set_state(e, a, APPLICATION_WAITING);
+    sw_application_edit(e, a)->is_verified = true;
+}
+
 enum sw_verdict sw_application_verify(struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_application *a = sw_application_by_subject(e, env->subject);
@@ -319,9 +334,7 @@ enum sw_verdict sw_application_verify(struct sw_engine *e, const struct sw_envel
         return refuse_unknown(e, env);
     if (a->is_verified)
         return SW_VERDICT_DUPLICATE;
-    if (a->state == APPLICATION_UNCONFIRMED || a->state == APPLICATION_DISMISSED)
-        set_state(e, a, APPLICATION_WAITING);
-    sw_application_edit(e, a)->is_verified = true;
+    mark_verified(e, a);
     sw_application_send(e, a, TEXT_APPLICATION_RECEIPT);
     return SW_VERDICT_ACCEPTED;
 }
@@ -411,7 +424,7 @@ bool sw_application_from_reply(struct sw_engine *e, struct sw_str phone, struct 
 
     if (!can_accept(e, household, kind))
         return false;
-    a = add(e, sw_place_of(e, household), kind);
+    a = add(e, ++e->submissions->last_application, sw_place_of(e, household), kind);
     a->household = household;
     a->is_verified = true;
     sw_utf8_copy(a->name, sizeof(a->name), sw_head_pseudonym(e, household));
@@ -495,4 +508,71 @@ enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_enve
             set_state(e, a, APPLICATION_DISMISSED);
     }
     return SW_VERDICT_ACCEPTED;
+}
+
+/* ---- after a restore ---------------------------------------------------------------------- */
+
+void sw_applications_continue_at(struct sw_engine *e, uint32_t number)
+{
+    if (number > e->submissions->last_application)
+        e->submissions->last_application = number - 1;
+}
+
+sw_time sw_salvaged_time(const struct sw_engine *e, const struct sw_json *row)
+{
+    const sw_time at = sw_json_int(row, "at");
+
+    return at < sw_engine_restored(e).at ? at : sw_engine_restored(e).at;
+}
+
+bool sw_application_is_lost(const struct sw_engine *e, const struct sw_json *row)
+{
+    const struct sw_application *a = sw_application_find(e, sw_json_int(row, "number"));
+    const struct sw_str state = sw_json_text(row, "state");
+    const uint64_t key = (uint64_t)sw_json_int(row, "event_key");
+
+    if (a != NULL)
+        return a->key == key && !a->is_verified && sw_json_int(row, "verified") != 0;
+    /* An application without a key was made from a text message, which is listed again itself. */
+    return sw_json_int(row, "number") > sw_last_application(e) && key != 0 &&
+           !sw_str_is(state, "dismissed") && !sw_str_is(state, "expired") && sw_area_count(e) > 0;
+}
+
+/* Returns the area with this code or, if the backup lacks it, the county. */
+static uint32_t village_or_county(const struct sw_registry *r, struct sw_str code)
+{
+    const uint32_t village = sw_registry_area(r, code);
+    uint32_t county = r->area[0].is;
+
+    while (r->area[county].parent != SW_NONE)
+        county = r->area[county].parent;
+    return village != SW_NONE ? village : county;
+}
+
+static const struct sw_application *add_salvaged(struct sw_engine *e, const struct sw_json *row)
+{
+    const uint32_t household = sw_registry_household(&e->registry, sw_json_text(row, "household"));
+    struct sw_application *a = add(e, (uint32_t)sw_json_int(row, "number"),
+                                   village_or_county(&e->registry, sw_json_text(row, "village")),
+                                   sw_json_text(row, "kind"));
+
+    sw_applications_continue_at(e, a->number + 1);
+    copy_form(e, a, row);
+    a->key = (uint64_t)sw_json_int(row, "event_key");
+    a->at = sw_salvaged_time(e, row);
+    a->is_proxy = sw_json_int(row, "proxy") != 0;
+    a->has_code = sw_json_int(row, "has_code") != 0;
+    if (household != SW_NONE && sw_place_of(e, household) != SW_NONE)
+        a->household = household;
+    return a;
+}
+
+void sw_application_salvage(struct sw_engine *e, const struct sw_json *row)
+{
+    const struct sw_application *a = sw_application_find(e, sw_json_int(row, "number"));
+
+    if (a == NULL)
+        a = add_salvaged(e, row);
+    if (sw_json_int(row, "verified") != 0)
+        mark_verified(e, a);
 }

@@ -99,6 +99,15 @@ bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct 
 bool sw_application_from_reply(struct sw_engine *e, struct sw_str phone, struct sw_str text,
                                uint32_t household, struct sw_str kind, struct sw_str by);
 
+/* Makes `number` the lowest number for new applications. */
+void sw_applications_continue_at(struct sw_engine *e, uint32_t number);
+/* Returns the time of a salvaged row, or that of the restore if a wrong clock has put it later. */
+sw_time sw_salvaged_time(const struct sw_engine *e, const struct sw_json *row);
+/* Checks whether a salvaged row is a form that a restore has lost, or whose code it has lost. */
+bool sw_application_is_lost(const struct sw_engine *e, const struct sw_json *row);
+/* Lets such an application wait again, under its old number and receipt. */
+void sw_application_salvage(struct sw_engine *e, const struct sw_json *row);
+
 /* These apply the events of the same names. */
 enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope *env);
 enum sw_verdict sw_application_verify(struct sw_engine *e, const struct sw_envelope *env);

@@ -4,6 +4,7 @@
  * arrived, so the daemon exits and its successor reads what is there. */
 #include "postgres.h"
 #include <shouwang/base/clock.h>
+#include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <stdatomic.h>
@@ -264,6 +265,7 @@ static enum sw_code replace(const char *where, const char *file, const char *suf
 {
     struct sw_arena arena = {0};
     const char *scratch = sw_arena_printf(&arena, "%s.restoring", file).p;
+    const char *aside = sw_arena_printf(&arena, "%s.%s", file, suffix).p;
     struct sw_db db;
     enum sw_code rc = sw_pg_open(&db, where, PG_WRITER, NULL, err);
 
@@ -275,11 +277,12 @@ static enum sw_code replace(const char *where, const char *file, const char *suf
         unlink(scratch); /* remove any copy left by an interrupted restore */
         rc = make(ctx, scratch, err);
         *kept = rc == SW_OK && !is_missing(where);
-        if (*kept && (rc = sw_pg_export(&db, sw_arena_printf(&arena, "%s.%s", file, suffix).p,
-                                        err)) != SW_OK)
+        if (*kept && (rc = sw_pg_export(&db, aside, err)) != SW_OK)
             sw_fail_prefix(
                 err, "%s",
                 _("the present county cannot be kept; rename its schema and create an empty one"));
+        if (rc == SW_OK && *kept) /* the daemon salvages from it */
+            rc = sw_file_inherit_owner(aside, 0640, file, err);
         if (rc == SW_OK)
             rc = sw_pg_import(&db, scratch, err);
         unlink(scratch);

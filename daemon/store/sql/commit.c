@@ -305,11 +305,9 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
     sw_put_int(&u, c->epoch);
     sw_put_int(&u, c->old_pos);
     sw_put_int(&u, c->new_pos);
-    for (size_t kind = SW_IN_EVENT; kind < SW_INPUTS; kind++) {
-        /* Bind the number of new inputs of each kind, if the database has a counter for it. */
-        if (kind != SW_IN_BATCH && kind != SW_IN_SET_ASIDE)
-            sw_put_int(&u, count[kind]);
-    }
+    /* The database has no counters for SW_IN_BATCH and the kinds after it. */
+    for (size_t kind = SW_IN_EVENT; kind < SW_IN_BATCH; kind++)
+        sw_put_int(&u, count[kind]);
     rc = sw_cursor_run(&u, err);
     if (rc == SW_OK && !db->driver->expect_one_row(db, true))
         rc = fail_fenced(db, c, err);

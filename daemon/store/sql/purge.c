@@ -55,7 +55,7 @@ static const char *const statements[STATEMENTS] = {
         "SELECT seq, now, kind, " EVENT_BODY ", CASE"
         " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'delivery_report' WHEN kind = 4 AND seq <>"
         " (SELECT seq FROM event WHERE kind = 4 ORDER BY seq LIMIT 1) THEN 'tick'"
-        " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch'"
+        " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch' WHEN kind = 12 THEN 'reply'"
         " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
     [DROP] = "DELETE FROM event WHERE seq = ?1",
     [DROP_APPLICATION] = drop_expired_application,
@@ -99,15 +99,12 @@ static enum sw_code run_and_count(struct sw_store_cursor *u, int64_t *n, struct 
     return sw_cursor_end(u, err);
 }
 
-/* Deletes the application that `event` brought if it has expired, and counts it in *n. */
-static enum sw_code drop_application(struct sw_db *db, const struct sw_purge *w,
-                                     const struct sw_json *event, int64_t *n, struct sw_err *err)
+/* Deletes the application with this event key if it has expired, and counts it in *n. */
+static enum sw_code drop_application(struct sw_db *db, int64_t key, int64_t *n, struct sw_err *err)
 {
-    const struct sw_registry registry = {.key = w->key};
     struct sw_store_cursor u = sw_db_cursor(db, DROP_APPLICATION);
 
-    sw_put_int(&u, (int64_t)sw_event_key(&registry, sw_json_text(event, "source"),
-                                         sw_json_text(event, "id")));
+    sw_put_int(&u, key);
     return run_and_count(&u, n, err);
 }
 
@@ -123,6 +120,7 @@ static sw_time newest_of(const struct sw_purge *w)
 
 static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
+    const struct sw_registry registry = {.key = w->key};
     struct sw_store_cursor u = sw_db_cursor(db, OLD);
     sw_time newest = newest_of(w);
     struct sw_arena arena = {0};
@@ -136,6 +134,7 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
         struct sw_input in = sw_get_input(&u);
         struct sw_str type = sw_get_str(&u);
         int64_t applications = 0;
+        int64_t key = 0; /* of the application that the input brought */
 
         if (in.now >= newest && in.now >= w->applications) {
             n = 0;
@@ -149,8 +148,13 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
 
             type = sw_json_text(event, "type");
             if (in.now < w->applications && sw_str_is(type, SW_APPLICATION_ADD))
-                rc = drop_application(db, w, event, &applications, err);
+                key = (int64_t)sw_event_key(&registry, sw_json_text(event, "source"),
+                                            sw_json_text(event, "id"));
+        } else if (in.kind == SW_IN_SALVAGED && in.now < w->applications) {
+            key = sw_json_int(sw_stored_json(in.body, &arena), "event_key");
         }
+        if (key != 0)
+            rc = drop_application(db, key, &applications, err);
         if (rc == SW_OK && (applications > 0 || in.now < cutoff_of(w, type))) {
             rc = drop(db, in.seq, err);
             w->deleted++;

@@ -97,7 +97,8 @@ enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_tim
 }
 
 /* Writes the time `restored` into the database file `copy`, so that the daemon that opens it knows
- * that it comes from a backup and may lack later cases and messages. */
+ * that it comes from a backup and may lack later cases and messages. The time is raised above
+ * those in the copy, so that no wrong clock can make this restore pass for an earlier one. */
 static enum sw_code mark(const char *copy, sw_time restored, struct sw_err *err)
 {
     struct sw_db db;
@@ -106,7 +107,10 @@ static enum sw_code mark(const char *copy, sw_time restored, struct sw_err *err)
 
     if (rc != SW_OK)
         return rc;
-    sw_buf_printf(&sql, "INSERT OR REPLACE INTO meta (name, value) VALUES ('restored', '%lld')",
+    sw_buf_printf(&sql,
+                  "INSERT OR REPLACE INTO meta (name, value) VALUES ('restored', CAST(max(%lld,"
+                  " coalesce((SELECT restored + 1 FROM county), 0),"
+                  " coalesce((SELECT now FROM event ORDER BY seq DESC LIMIT 1), 0)) AS TEXT))",
                   (long long)restored);
     rc = sw_db_exec(&db, sql.p, err);
     sw_buf_free(&sql);

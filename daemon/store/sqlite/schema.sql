@@ -119,6 +119,7 @@ CREATE TABLE county (
     restored             INTEGER, -- time of the latest restore
     restored_from        INTEGER, -- inputs after this time were lost by the restore
     restored_holds       INTEGER, -- flag: messages are held until a person releases them
+    message_offset       INTEGER, -- is added to the ids of messages; rises with each restore
     spread               INTEGER, -- day of an area event whose households are still being evaluated
     spread_is_statement  INTEGER, -- flag: that event is a statement
     act                  INTEGER, -- key of a person's act whose subjects are being evaluated, or 0

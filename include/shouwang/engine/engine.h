@@ -34,9 +34,9 @@ enum sw_input_kind {
      * "begin" or "end". The body "restart" instead schedules every household for evaluation today,
      * because the schedule was lost. */
     SW_IN_OUTAGE,
-    /* A backup was restored. The body is "AT FROM NUMBER": at the instant AT, the state of the
-     * instant FROM was restored (both in µs since 1970), and case numbers continue at NUMBER.
-     * Messages are then held until an input with the body "release". */
+    /* A backup was restored. The body is "AT FROM NUMBER…": at the instant AT, the state of the
+     * instant FROM was restored (both in µs since 1970), and each enum sw_series continues at or
+     * above its NUMBER. Messages are then held until an input with the body "release". */
     SW_IN_RESTORED,
     /* Another version of the program takes over. The body is sw_code_fingerprint and sw_version,
      * separated by a space. */
@@ -49,6 +49,9 @@ enum sw_input_kind {
      * only recorded. With "evaluate", all households that were put off in this way are evaluated
      * now. Both inputs belong to one commit. */
     SW_IN_BATCH,
+    /* A row was salvaged from the database that a restore has replaced. The body is a JSON object
+     * with its columns and its "table". A replay does not need it, so any erasure redacts it. */
+    SW_IN_SALVAGED,
     /* A piece of work has crashed the daemon twice. The body is its key; see set_aside.h. */
     SW_IN_SET_ASIDE,
     SW_INPUTS
@@ -165,6 +168,7 @@ struct sw_restored {
     sw_time at; /* when the backup was restored; 0 if no backup ever was */
     /* The instant whose state the backup holds. Later events were lost and must be resent. */
     sw_time from;
+    int64_t message_offset; /* is added to an input's position to give its messages' ids */
     /* True while messages are held back after the restore, until an operator releases them. */
     bool holds;
     uint8_t pad[7];

@@ -144,10 +144,12 @@ struct sw_service_conf {
     const struct sw_backend *backend;
     const char *where;    /* path of the database */
     const char *snapshot; /* path of the snapshot; NULL disables snapshots */
-    /* path of the file that records used case numbers across restores (marks.c), or NULL */
+    /* path of the file that records used numbers across restores (marks.c), or NULL */
     const char *marks;
     /* path of the file that records crashes (crashes.c); NULL leaves signals alone */
     const char *crashes;
+    /* the `file` of struct sw_restore, beside which replaced databases are kept; or NULL */
+    const char *database_file;
     /* path of the file with the pseudonym key; NULL leaves the key in the database (tests) */
     const char *key_file;
     struct sw_service_hooks hooks;
