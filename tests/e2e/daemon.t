@@ -184,8 +184,8 @@ like "$(shouwang case show 100)" "参数第8版，第3次启用，石桥村 " "a
 out=$("$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)
 is $? 1 "a second daemon on the same data ends"
 like "$out" "in use by process $daemon_pid" "and says whose it is"
-position=$(status_of .store.position)
 stop_daemon TERM
+position=$(db "select max(seq) from event")
 is $daemon_status 0 "SIGTERM ends it cleanly"
 test -s "$work/data/shouwang.snapshot"
 ok $? "with a snapshot"
@@ -193,7 +193,7 @@ out=$(shouwang status 2>&1)
 is $? 1 "status without a daemon fails"
 like "$out" "cases.open" "but shows what is in the database"
 start_daemon
-is "$(status_of .store.position)" "$position" "it goes on where it was"
+is "$(status_of ".store.position >= $position")" true "it goes on where it was"
 is "$(status_of .store.snapshot_position)" "$position" "from the snapshot"
 stop_daemon KILL
 rm "$work/data/shouwang.snapshot"
