@@ -199,6 +199,13 @@ bool sw_area_within(const struct sw_registry *r, uint32_t area, uint32_t of)
     return area == of;
 }
 
+uint32_t sw_area_county(const struct sw_registry *r, uint32_t area)
+{
+    while (area != SW_NONE && r->area[area].parent != SW_NONE)
+        area = r->area[area].parent;
+    return area;
+}
+
 uint32_t sw_area_next_any(const struct sw_registry *r, uint32_t area, uint32_t household)
 {
     uint32_t a = household == SW_NONE ? area : r->household[household].area;

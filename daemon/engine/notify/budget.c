@@ -8,12 +8,7 @@
  * the notice has no area. */
 static uint32_t county_of(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_registry *r = &e->registry;
-    uint32_t a = n->place;
-
-    while (a != SW_NONE && r->area[a].parent != SW_NONE)
-        a = r->area[a].parent;
-    return a;
+    return sw_area_county(&e->registry, n->place);
 }
 
 static const struct sw_quiet_hours *hours_of(const struct sw_engine *e, const struct sw_notice *n)

@@ -342,8 +342,7 @@ uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)
 
     if (area >= r->area_code.count)
         return SW_NONE;
-    while (r->area[area].parent != SW_NONE)
-        area = r->area[area].parent;
+    area = sw_area_county(r, area);
     for (uint32_t at = r->area[area].assignment;
          (team = sw_assigned_next(r, e->today, &at)) != SW_NONE;) {
         if (sw_is_usual(e, area, team) && r->team[team].leader != SW_NONE)

@@ -14,12 +14,16 @@ enum { ENDED_KEPT_DAYS = 31, ANSWER_CHARACTERS = 200 };
 
 uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_review_item *item)
 {
-    uint32_t area = sw_review_area(e, item);
+    const struct sw_registry *r = &e->registry;
+    const uint32_t area = sw_review_area(e, item);
 
-    for (uint32_t a = 0; area == SW_NONE && a < sw_area_count(e); a++) {
-        if (e->registry.area[a].is == a && e->registry.area[a].parent == SW_NONE &&
-            e->registry.area[a].assignment != SW_NONE)
-            area = a;
+    for (uint32_t a = area; a != SW_NONE; a = r->area[a].parent) {
+        if (r->area[a].assignment != SW_NONE)
+            return area;
+    }
+    for (uint32_t a = 0; a < sw_area_count(e); a++) {
+        if (r->area[a].is == a && r->area[a].parent == SW_NONE && r->area[a].assignment != SW_NONE)
+            return a;
     }
     return area;
 }

@@ -166,15 +166,12 @@ static bool moves_out_of_sight(const struct sw_engine *e, const struct sw_envelo
 {
     const struct sw_registry *r = &e->registry;
     const struct sw_value from = d->before[SW_FACT_AREA], to = d->after[SW_FACT_AREA];
-    uint32_t county;
 
     if (d->entry == SW_NONE || from.kind == SW_KUNKNOWN || to.kind == SW_KUNKNOWN ||
         !records(env, d, SW_FACT_AREA) || from.i == to.i)
         return false;
-    county = (uint32_t)from.i;
-    while (r->area[county].parent != SW_NONE)
-        county = r->area[county].parent;
-    return sw_has_serious_case(e, d->entry) || !sw_area_within(r, (uint32_t)to.i, county);
+    return sw_has_serious_case(e, d->entry) ||
+           sw_area_county(r, (uint32_t)to.i) != sw_area_county(r, (uint32_t)from.i);
 }
 
 /* Checks whether an event ends or restores a registered household, or reverses its monitoring. */

@@ -150,11 +150,7 @@ static uint32_t common_area(const struct sw_registry *r, uint32_t a, uint32_t b)
 
 uint32_t sw_county_subject(const struct sw_engine *e)
 {
-    uint32_t area = e->registry.area[0].is;
-
-    while (e->registry.area[area].parent != SW_NONE)
-        area = e->registry.area[area].parent;
-    return AREA_BIT | area;
+    return AREA_BIT | sw_area_county(&e->registry, e->registry.area[0].is);
 }
 
 void sw_effect_hold(struct sw_engine *e, uint32_t subject, const char *effect,

@@ -542,11 +542,8 @@ bool sw_application_is_lost(const struct sw_engine *e, const struct sw_json *row
 static uint32_t village_or_county(const struct sw_registry *r, struct sw_str code)
 {
     const uint32_t village = sw_registry_area(r, code);
-    uint32_t county = r->area[0].is;
 
-    while (r->area[county].parent != SW_NONE)
-        county = r->area[county].parent;
-    return village != SW_NONE ? village : county;
+    return village != SW_NONE ? village : sw_area_county(r, r->area[0].is);
 }
 
 static const struct sw_application *add_salvaged(struct sw_engine *e, const struct sw_json *row)

@@ -459,6 +459,8 @@ bool sw_area_is_called(const struct sw_registry *r, uint32_t area, struct sw_str
 uint32_t sw_registry_recode(struct sw_registry *r, sw_day day);
 /* Checks whether `area` is the area `of` or lies within it. */
 bool sw_area_within(const struct sw_registry *r, uint32_t area, uint32_t of);
+/* Returns the area at the top of the tree that holds `area`, or SW_NONE if `area` is. */
+uint32_t sw_area_county(const struct sw_registry *r, uint32_t area);
 /* Iterates over the households of an area and its subareas that have not ended, area by area.
  * Pass SW_NONE as
  * `household` to get the first, and the previous result to get the next. Returns SW_NONE at the
