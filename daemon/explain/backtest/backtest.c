@@ -392,6 +392,7 @@ static void on_own_event(struct sw_engine *e, uint32_t household, const struct s
         !(st->facts || bears_on_levels(b, &e->rules->by_stream[st->id])))
         return;
     sw_set_due(e, household, e->today);
+    track_of(b, household)->is_deferred = false; /* the county has acted on it already */
     if (!st->facts && st->id == e->rules->decision[FAMILY_NAMED]) {
         uint32_t named = values_that_name(b, household);
 
