@@ -257,7 +257,8 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
     int64_t at;
 
     while (rc == SW_OK && sw_str_split(&marked, '\n', &line)) {
-        struct sw_rebuild r = {.service = p, .engine = p->engine, .now = sw_service_now(p)};
+        /* Use the log's time, so that the days since the backup still count as an outage. */
+        struct sw_rebuild r = {.service = p, .engine = p->engine, .now = p->now};
 
         if (!sw_str_split(&line, ' ', &letters) || !sw_match_id_parse(letters, &key) ||
             !sw_str_int(line, &at) || is_known(p, key, at * SW_SECOND))

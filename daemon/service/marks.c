@@ -207,10 +207,13 @@ static void log_restore(struct sw_service *p, sw_time at)
     struct sw_buf body = {0};
     struct sw_err err;
     size_t salvaged;
+    sw_time leap;
 
     if (s.file != NULL && sw_salvage(&s, &err) != SW_OK)
         sw_log(SW_LOG_WARN, "store", "applications and answers since the backup may be lost",
                "error=\"%s\"", err.text);
+    if (p->boot.is_known) /* the uptime vouches for the date, however old the backup is */
+        p->now = larger(p->now, sw_service_checked_time(p, &leap));
     sw_buf_printf(&body, "%lld %lld", (long long)at, (long long)p->loaded_until);
     put_numbers(&first, &body);
     sw_service_apply_own(p, SW_IN_RESTORED, sw_service_now(p), sw_buf_view(&body));

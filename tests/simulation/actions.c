@@ -980,7 +980,7 @@ static void keep_office_hours(struct generator *g)
 }
 
 /* Makes the clock wrong from any of the step's lines to its end, unless the step has the machine
- * off or sets or confirms the clock itself. */
+ * off or sets the clock itself. */
 static void add_leap(struct generator *g)
 {
     static const char *const leaps[] = {"20m", "8h", "6d", "6d", "400d", "-8h", "-6d", "-50y"};
@@ -988,7 +988,7 @@ static void add_leap(struct generator *g)
     size_t at;
 
     if (strstr(step.p, "down ") != NULL || strstr(step.p, "back 3h") != NULL ||
-        strstr(step.p, "freeze ") != NULL || strstr(step.p, "\nconfirm\n") != NULL)
+        strstr(step.p, "freeze ") != NULL)
         return;
     at = below(g, (unsigned)step.n);
     while (at > 0 && step.p[at - 1] != '\n')
@@ -1028,7 +1028,7 @@ static void upgrade(struct generator *g)
 static void back_up_or_restore(struct generator *g)
 {
     if (g->has_backup && one_in(g, 2))
-        emit(g, "restore\nconfirm\nrelease\n");
+        emit(g, "restore\nrelease\n");
     else
         emit(g, "backup\n");
     g->has_backup = true;
