@@ -36,7 +36,7 @@ static uint32_t cadre_of(const struct sw_engine *e, const struct sw_viewer *v)
 static bool has_permission(const struct sw_engine *e, const struct sw_viewer *v,
                            const struct sw_review_item *item)
 {
-    return (sw_viewer_permissions_in(e, v, sw_review_area(e, item)) &
+    return (sw_viewer_permissions_in(e, v, sw_review_nearest_area(e, item)) &
             sw_review_kind_of(item)->permission) != 0;
 }
 
@@ -45,7 +45,7 @@ bool sw_review_is_visible(const struct sw_engine *e, const struct sw_viewer *v,
 {
     return v == NULL || has_permission(e, v, item) ||
            (sw_account_is(e, item->author, cadre_of(e, v)) &&
-            sw_viewer_permissions_in(e, v, sw_review_area(e, item)) != 0);
+            sw_viewer_permissions_in(e, v, sw_review_nearest_area(e, item)) != 0);
 }
 
 static bool can_decide(const struct sw_result *out, const struct sw_review_item *item)

@@ -24,9 +24,6 @@ struct sw_effect_kind {
 /* Returns the kind of a held effect, or NULL if this program has none of that name. */
 const struct sw_effect_kind *sw_effect_kind_of(const struct sw_held_effect *held);
 
-/* Returns the item's area. If it has none, or nobody works in or above it, returns the county that
- * has officers. The result is SW_NONE if there is neither. */
-uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_review_item *item);
 /* Checks whether the item needs somebody other than this cadre, whatever their permissions. */
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre);

@@ -108,6 +108,10 @@ size_t sw_review_kind_index(const struct sw_review_item *item);
 /* Returns an item's kind. */
 const struct sw_review_kind *sw_review_kind_of(const struct sw_review_item *item);
 
+/* Returns the item's area. If it has none, or nobody works in or above it, returns the county that
+ * has officers. The result is SW_NONE if there is neither. */
+uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_review_item *item);
+
 /* Returns the i-th stored item, oldest first, or NULL after the last. Ended items are kept for a
  * month. */
 const struct sw_review_item *sw_review_at(const struct sw_engine *e, uint32_t i);
