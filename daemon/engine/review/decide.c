@@ -69,6 +69,7 @@ uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item 
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre)
 {
+    /* The person objected to may second a colleague, or two officers could never close it. */
     if (sw_review_kind_of(item)->approve == NULL)
         return item->approver.cadre != SW_NONE ? sw_account_is(e, item->approver, cadre)
                                                : sw_is_same_person(e, item->against, cadre);
@@ -147,6 +148,7 @@ static enum sw_verdict dismiss(struct sw_engine *e, const struct sw_review_item 
                                const struct sw_envelope *env, enum sw_review_state state)
 {
     const struct sw_account by = sw_author_account(e);
+    const struct sw_review_kind *kind = sw_review_kind_of(item);
     const bool withdraws = state == SW_REVIEW_DECLINED && sw_review_excludes(e, item, by.cadre);
     const bool may_decide = is_administrator(e, by) ? !sw_review_excludes(e, item, by.cadre)
                                                     : sw_review_waits_for(e, item, by.cadre);
@@ -157,7 +159,7 @@ static enum sw_verdict dismiss(struct sw_engine *e, const struct sw_review_item 
         return SW_VERDICT_REJECTED;
     if (!withdraws && !may_decide)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("somebody else has to decide this item"));
-    if (sw_objection_lacks_second(e, item, by.cadre)) {
+    if (kind->lacks_second != NULL && kind->lacks_second(e, item, by.cadre)) {
         sw_review_edit(e, item)->approver = by;
         e->ctx.review = item->number;
     } else {

@@ -7,17 +7,15 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_held_effect *
 {
     const struct sw_str number = sw_json_word(sw_review_details(e, held->details), "case");
 
-    return sw_arena_printf(&e->arena, "个案%.*s已在帮扶，延长办理时限", SW_STR_ARG(number));
+    return sw_arena_printf(&e->arena, "个案%.*s已在帮扶，延长办理时限%s", SW_STR_ARG(number),
+                           sw_effect_case(e, held) == SW_NONE ? CASE_HAS_MOVED_ON : "");
 }
 
-/* Extends the deadline, unless the case has ended or its level has risen since the answer. */
 static void approve(struct sw_engine *e, const struct sw_held_effect *held)
 {
-    const struct sw_json *details = sw_review_details(e, held->details);
-    const uint32_t index = sw_open_case(e, held->subject);
+    const uint32_t index = sw_effect_case(e, held);
 
-    if (index == SW_NONE || sw_case_number(e, index) != sw_json_int(details, "case") ||
-        sw_case_at(e, index)->level > sw_json_int(details, "level"))
+    if (index == SW_NONE)
         return;
     sw_step_by(e, index, STEP_DUE_MOVED, sw_intern_text(&e->registry.cadre_id, e->ctx.author.cadre),
                SW_STR("复核同意，延长办理时限"));

@@ -97,6 +97,17 @@ const struct sw_review_kind *sw_review_kind_of(const struct sw_review_item *item
     return kind != NULL ? kind : &unknown;
 }
 
+uint32_t sw_effect_case(struct sw_engine *e, const struct sw_held_effect *held)
+{
+    const struct sw_json *details = sw_review_details(e, held->details);
+    const uint32_t index = sw_open_case(e, held->subject);
+
+    if (index == SW_NONE || sw_case_number(e, index) != sw_json_int(details, "case") ||
+        sw_case_at(e, index)->level > sw_json_int(details, "level"))
+        return SW_NONE;
+    return index;
+}
+
 const struct sw_effect_kind *sw_effect_kind_of(const struct sw_held_effect *held)
 {
     const struct sw_effect_kind *const *kind = effects;

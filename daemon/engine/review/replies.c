@@ -1,4 +1,5 @@
 /* replies.c - text messages that a person has to read. replies/unhandled.c adds the items. */
+#include "engine/cases/safeguards.h"
 #include "engine/review/review.h"
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
@@ -23,6 +24,7 @@ const struct sw_review_kind sw_help_review = {
 const struct sw_review_kind sw_objection_review = {
     .name = "objection",
     .label = "异议",
+    .lacks_second = sw_objection_lacks_second,
     .permission = SW_PERMISSION_MANAGE,
     .is_urgent = true,
     .describe = describe_call,

@@ -24,6 +24,11 @@ struct sw_effect_kind {
 /* Returns the kind of a held effect, or NULL if this program has none of that name. */
 const struct sw_effect_kind *sw_effect_kind_of(const struct sw_held_effect *held);
 
+/* Returns the case that a held effect names by `case` and `level`, or SW_NONE if it has ended or
+ * its level has risen since. A description then ends with CASE_HAS_MOVED_ON. */
+uint32_t sw_effect_case(struct sw_engine *e, const struct sw_held_effect *held);
+#define CASE_HAS_MOVED_ON "（个案已升级或办结，不再适用）"
+
 /* Checks whether the item needs somebody other than this cadre, whatever their permissions. */
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre);

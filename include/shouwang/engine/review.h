@@ -86,6 +86,9 @@ struct sw_review_kind {
     bool trusts_operator;
     /* If set, checks whether one person is enough for this proposal, who may be its author. */
     bool (*is_routine)(const struct sw_engine *e, const struct sw_review_item *item);
+    /* If set, checks whether this cadre needs a second person to close the report. */
+    bool (*lacks_second)(const struct sw_engine *e, const struct sw_review_item *item,
+                         uint32_t cadre);
     /* The proposal is carried out outside the engine, which can fail. It therefore keeps waiting
      * when `approve` is called, until its kind ends it. */
     bool ends_itself;
