@@ -1146,7 +1146,7 @@ static void follow_procedure(struct generator *g)
         emit(g, "event house.lost %.*s cause=wind damage=collapsed\n", SW_STR_ARG(household));
     for (size_t end = one_in(g, 2) ? SW_COUNTOF(path) : at + 2 + below(g, 14);
          at < end && at < SW_COUNTOF(path); at++) {
-        char by[8];
+        char by[16];
 
         snprintf(by, sizeof(by), "%c%u", path[at].by == 0 ? 'Z' : path[at].by,
                  1 + (path[at].by == 'L' ? village : village / 2));
