@@ -158,8 +158,6 @@ static void use_ordinary_names(struct sw_buf *out, size_t at)
     out->n = n;
 }
 
-/* Appends a template filled in with sample values. If the result exceeds one SMS, the township's
- * name is dropped, as it is in real messages. */
 static struct sw_str reply_hint(const struct sw_ruleset *rs, enum sw_template text,
                                 const struct sw_workflow_state *state)
 {
@@ -167,6 +165,8 @@ static struct sw_str reply_hint(const struct sw_ruleset *rs, enum sw_template te
                                                            : rs->wording.text[TEXT_REPLY];
 }
 
+/* Appends a template filled in with sample values. If the result exceeds one SMS, the township's
+ * name is dropped, as it is in real messages. */
 void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool is_longest,
                         struct sw_buf *out)
 {
