@@ -100,12 +100,14 @@ void sw_service_watch_leaps(struct sw_service *p)
 }
 
 /* Bounds the time by the log. The previous daemon was running at `relieved_at`, and would have
- * logged the engine's next moment if that had come. */
+ * logged the engine's next moment if that had come. It may have gone on until just now, if this
+ * machine was cut off, so the time since then raises only the upper bound. */
 static void continue_from_log(struct sw_service *p)
 {
     const sw_time next = sw_engine_next_moment(p->engine);
+    const sw_time unseen = uptime(p) - p->conf.machine.relieved_at;
 
-    note_boot(p, p->now - p->conf.machine.relieved_at, next > p->now ? next - p->now : 1, 0);
+    note_boot(p, p->now - uptime(p), unseen + (next > p->now ? next - p->now : 1), 0);
 }
 
 static void continue_from_file(struct sw_service *p)
