@@ -165,6 +165,8 @@ static void salvage_item(struct sw_engine *e, const struct sw_json *row)
         draft_of_kind(e, has(row, "kind", "lead") ? SW_STR("report") : sw_json_text(row, "kind"));
 
     draft.against = sw_intern_find(&e->registry.cadre_id, sw_json_text(row, "against"));
+    if (has(row, "kind", LOST_ANSWER))
+        draft.key = (uint64_t)sw_json_int(row, "key");
     add_item(e, draft, row, sw_json_text(row, "author_cadre"), sw_json_text(row, "text"));
 }
 
@@ -186,6 +188,7 @@ static void salvage_step(struct sw_engine *e, const struct sw_json *row)
     const int64_t number = sw_json_int(row, "number");
     const uint32_t index = sw_case_find(e, number);
     struct sw_str words = sw_json_text(row, "text");
+    struct sw_review_item draft = sw_review_draft(e, LOST_ANSWER);
     struct sw_json *data;
 
     if (!wants_step(e, row))
@@ -193,14 +196,16 @@ static void salvage_step(struct sw_engine *e, const struct sw_json *row)
     /* A step that has lost an erased neighbour's name keeps its other words in its data. */
     if (words.n == 0 && sw_json_parse(&e->arena, sw_json_text(row, "data"), &data, NULL) == SW_OK)
         words = sw_json_text(data, "edited");
-    add_item(e, sw_review_draft(e, LOST_ANSWER), row, sw_json_text(row, "actor"),
+    /* This may object to a notice that was posted only after the backup. */
+    if (kind == STEP_DISAGREED && index != SW_NONE &&
+        e->rules->workflow->state[sw_case_at(e, index)->state].procedure != PROCEDURE_NONE) {
+        sw_public_notice_hold(e, sw_case_at(e, index));
+        draft.key = (uint64_t)number;
+    }
+    add_item(e, draft, row, sw_json_text(row, "actor"),
              sw_arena_printf(&e->arena, "个案%lld%s“%s”%s%.*s", (long long)number,
                              index == SW_NONE ? "（备份里没有）" : "", sw_step_kinds[kind].chinese,
                              words.n > 0 ? "：" : "", SW_STR_ARG(words)));
-    /* This may object to a notice that was posted only after the backup. */
-    if (kind == STEP_DISAGREED && index != SW_NONE &&
-        e->rules->workflow->state[sw_case_at(e, index)->state].procedure != PROCEDURE_NONE)
-        sw_public_notice_hold(e, sw_case_at(e, index));
 }
 
 /* ---- salvaged rows ------------------------------------------------------------------------ */

@@ -170,8 +170,6 @@ bool sw_objection_lacks_second(const struct sw_engine *e, const struct sw_review
     const sw_day since = sw_zone_day(e->rules->schema->zone, item->at) - RECENT_DAYS;
     const uint32_t area = sw_review_area(e, item);
 
-    if (strcmp(item->kind, "objection") != 0)
-        return false;
     if (item->approver.cadre != SW_NONE)
         return sw_account_is(e, item->approver, cadre);
     for (uint32_t i = 0; i < e->cases->open.n; i++) {

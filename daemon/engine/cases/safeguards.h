@@ -51,7 +51,7 @@ void sw_approvals_follow(const struct sw_engine *e, struct sw_case *c, uint8_t b
 bool sw_case_lacks_approver(const struct sw_engine *e, const struct sw_case *c);
 /* Checks whether each approval of an entry in this village has its own person at its own level. */
 bool sw_has_separate_approvers(const struct sw_engine *e, uint32_t village);
-/* Checks whether the item is an objection that this cadre may not end alone. A text does not say
+/* Checks whether this cadre needs a second person to end an objection. A text does not say
  * which case it means, so a part in any current entry or exit of the item's area counts. */
 bool sw_objection_lacks_second(const struct sw_engine *e, const struct sw_review_item *item,
                                uint32_t cadre);

@@ -1,5 +1,6 @@
 /* lost_hours.c - what a person has to check after a restore. ../restore.c adds the items. */
 #include "engine/cases/procedure.h"
+#include "engine/cases/safeguards.h"
 #include "engine/review/review.h"
 
 static struct sw_str describe_answer(struct sw_engine *e, const struct sw_review_item *item)
@@ -9,11 +10,19 @@ static struct sw_str describe_answer(struct sw_engine *e, const struct sw_review
     return SW_STR("恢复备份后，个案里没有这条答复了，请让本人重办一次");
 }
 
+/* Treats a lost "no" to an entry or exit as an objection. Only that has a key: its case. */
+static bool lacks_second(const struct sw_engine *e, const struct sw_review_item *item,
+                         uint32_t cadre)
+{
+    return item->key != 0 && sw_objection_lacks_second(e, item, cadre);
+}
+
 const struct sw_review_kind sw_lost_answer_review = {
     .name = LOST_ANSWER,
     .label = "要重办的答复",
     .permission = SW_PERMISSION_MANAGE,
     .is_urgent = true,
+    .lacks_second = lacks_second,
     .describe = describe_answer,
 };
 
