@@ -162,9 +162,6 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in);
 
 /* ---- erased.c ----------------------------------------------------------------------------- */
 
-/* Checks whether an event must be refused because it names an erased household or person: it dates
- * from before the erasure, or the id has not been registered again. */
-bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env);
 /* Prepares for replaying an event. Erased households appear in the log under placeholder ids such
  * as "~412", and each one that the event names is registered. If the event is itself an erasure,
  * the hashes of the erased ids are recorded. */

@@ -6,6 +6,7 @@
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/erase.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
 #include <stdio.h>
@@ -68,6 +69,17 @@ static struct sw_str shorten(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){p, head.n};
 }
 
+/* Checks whether an input is about an erased person, even if it was rejected for another reason. */
+static bool is_about_erased(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why)
+{
+    struct sw_envelope env;
+    struct sw_err err;
+
+    return why == SW_REFUSED_ERASED ||
+           (sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
+            sw_is_about_erased(p->engine, &env));
+}
+
 /* Fills in the body of a newly rejected input's row, and stores the values of its pseudonyms. */
 static void keep_body(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why,
                       struct sw_rejected_row *row)
@@ -76,11 +88,7 @@ static void keep_body(struct sw_service *p, const struct sw_offer *o, enum sw_re
     struct sw_offer kept = *o;
 
     sw_service_pseudonymise_offer(p, &kept, arena);
-    /* Do not store the body of an input that was rejected for naming an erased person. */
-    row->body =
-        why == SW_REFUSED_ERASED
-            ? SW_STR("")
-            : shorten(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, kept.body, arena));
+    row->body = shorten(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, kept.body, arena));
     /* The input can be retried only if it is an event whose body is stored unchanged. Input that
      * was not JSON is excluded, because pseudonymising may have hidden its invalid UTF-8. */
     row->is_whole =
@@ -127,7 +135,9 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, feed_of(p, o));
     row->kind = o->kind;
-    if (refused->why == SW_REFUSED_FATAL && o->has_pseudonyms && o->body.n <= ROW_BYTES)
+    if (is_about_erased(p, o, refused->why))
+        row->body = SW_STR("");
+    else if (refused->why == SW_REFUSED_FATAL && o->has_pseudonyms && o->body.n <= ROW_BYTES)
         keep_whole_body(p, o, row);
     else
         keep_body(p, o, refused->why, row);

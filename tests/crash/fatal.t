@@ -110,7 +110,7 @@ is "$(items review list --kind help | wc -l)" 1 "and the call for help is heard"
 survives "CAP parser" alert POISON-parser
 
 # ---- ticks ---------------------------------------------------------------------------------------
-steps() { db "select count(*) > 0 from step where number = $1 and at > $(date -d 2026-11-24 +%s)000000"; }
+steps() { db "select count(*) > 0 from step where number = $1 and kind <> 'receipt' and at > $(date -d 2026-11-24 +%s)000000"; }
 with_bug deadline abort H100421
 crashes listed clock_at "2026-11-26 10:00"
 is "$deaths" 2 "a case's timer is set aside after two crashes"
@@ -131,7 +131,10 @@ like "$(shouwang db verify --log)" "as it was written" "the log explains every s
 
 with_bug engine abort POISON
 survives "a cadre's answer" curl -s "$mo?id=last&from=13800138001&text=101%201%20POISON-words"
+to_erased() { post yibao json "$(bills POISON-words 1 | jq -c '.subject = "person/Q0"')"; }
+survives "the family's bill" to_erased
 event undo house.lost household/H100422 null ',"reverses":"H100422"' | shouwang event publish - 2>>"$work/import.log"
 shouwang household erase H100422 --by 王干部 --reason 本人申请 --yes >"$work/erase.log" 2>&1
 is "$? $(files_with POISON-words)" "0 " "an erasure reaches it, in a family whose work is set aside"
+is "$(to_erased | jq .refused) $(files_with POISON-words)" "1 " "the bill is not kept when it is sent again"
 done_testing

@@ -93,6 +93,9 @@ int64_t sw_erasure_seq(const struct sw_erasure *x);
 /* Iterates over the hashes of erased ids and the instants of their erasure, so that the list can be
  * stored outside the database. *at must start at 0. Returns false at the end. */
 bool sw_engine_erased(const struct sw_engine *e, uint32_t *at, uint64_t *key, sw_time *when);
+/* Checks whether an event must be refused because it names an erased household or person: it dates
+ * from before the erasure, or the id has not been registered again. */
+bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env);
 
 /* Creates an engine with the rules, time and modes of `e`, and nothing about any
  * person. It answers queries about those while `e` is being replaced, and must get no input. */
