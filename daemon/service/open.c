@@ -277,13 +277,14 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     }
     p->open = sw_service_new_batch(p);
     p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
+    /* A restore comes first, or another input could take a number from the lost hours. */
+    sw_service_check_marks(p);
     sw_service_watch_crashes(p);
     /* Only a snapshot records which households still await today's evaluation of the rules. If the
      * snapshot is missing or older than the log, log a "restart" input, which makes the engine
      * evaluate all households again. */
     if (p->snapshot_pos < p->applied_pos)
         sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
-    sw_service_check_marks(p);
     log_upgrade(p);
     if (conf->loop != NULL)
         start_watchers(p);

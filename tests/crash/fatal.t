@@ -109,6 +109,9 @@ like "$(shouwang application list --state unconfirmed)" 欧阳雪梅 "the applic
 is "$(items review list --kind help | wc -l)" 1 "and the call for help is heard"
 survives "CAP parser" alert POISON-parser
 
+mkdir "$work/backups" && shouwang db backup "$work/backups" >"$work/backup.log" 2>&1
+curl -s -o /dev/null "$mo?id=later&from=13987654321&text=%E6%B1%82%E5%8A%A9"
+
 # ---- ticks ---------------------------------------------------------------------------------------
 steps() { db "select count(*) > 0 from step where number = $1 and kind <> 'receipt' and at > $(date -d 2026-11-24 +%s)000000"; }
 with_bug deadline abort H100421
@@ -137,4 +140,10 @@ event undo house.lost household/H100422 null ',"reverses":"H100422"' | shouwang 
 shouwang household erase H100422 --by 王干部 --reason 本人申请 --yes >"$work/erase.log" 2>&1
 is "$? $(files_with POISON-words)" "0 " "an erasure reaches it, in a family whose work is set aside"
 is "$(to_erased | jq .refused) $(files_with POISON-words)" "1 " "the bill is not kept when it is sent again"
+
+stop_daemon
+shouwang db restore --yes "$work/backups" >>"$work/backup.log" 2>&1
+start_daemon
+becomes 2 "work that a restored county sets aside displaces no salvaged call for help" \
+    db "select count(*) from review_item where kind = 'help'"
 done_testing
