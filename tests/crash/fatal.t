@@ -121,6 +121,7 @@ becomes 1 "time goes on for the neighbour" steps 101
 item=$(db "select number from review_item where household = 'H100421' and kind = 'set_aside'")
 shouwang review list --kind set_aside | grep -q "张三.*催办"
 ok $? "the family is listed"
+like "$(shouwang review show "$item")" 办结本项就会重试 "its item says what to do"
 
 echo evaluation segfault H100422 >"$SW_POISON"
 stop_daemon KILL # the next start evaluates every household

@@ -3,6 +3,7 @@
 #include "rules.h"
 #include "setting.h"
 #include <shouwang/api/staff.h>
+#include <shouwang/report/result_table.h>
 #include <shouwang/view/review.h>
 
 /* Returns the item that the argument names, or NULL after recording the error. */
@@ -34,6 +35,17 @@ static enum sw_status put_item(struct sw_call *call)
 static enum sw_status review_show(struct sw_call *call)
 {
     return find_item(call) == NULL ? SW_STATUS_NOT_FOUND : sw_call_in_child(call, put_item);
+}
+
+static void print_item(const struct sw_json *result, FILE *out)
+{
+    const struct sw_json *rows = sw_json_get(result, "items");
+
+    sw_result_print(&sw_review_type, sw_json_get(result, "review_item"), out);
+    if (rows != NULL && rows->count > 0) {
+        fputc('\n', out);
+        sw_text_table_print(sw_result_table(sw_review_row_resource.type, rows, false), out);
+    }
 }
 
 static enum sw_status report_staff(struct sw_call *call)
@@ -94,6 +106,7 @@ const struct sw_operation sw_review_operations[] = {
         .handler = review_show,
         .resource = &sw_review_row_resource,
         .result = SW_RESULT(SHOWN),
+        .render = print_item,
     },
     {
         .name = "review approve",
