@@ -78,6 +78,9 @@ is "$(cd "$root/usr/share/doc/shouwang" && grep -o -r -h --include=README.md '](
 manual=$(gzip -dc "$root/usr/share/man/zh_CN/man1/shouwang.1.gz")
 is "$(printf '%s\n' "$manual" | grep '^\.SS ')" "$(shouwang help --man | grep '^\.SS ')" "the manual has every command"
 like "$manual" ".SH 名称" "in Chinese"
+is "$(for program in $(ls "$root/usr/bin"); do
+    zgrep -qs 用法 "$root/usr/share/man/zh_CN"/man?/"$program".?.gz || echo "$program"
+done)" "" "every program has a page"
 is "$(PATH=$build:$PATH bash -c '. "$0" && COMP_WORDS=(shouwang case "") COMP_CWORD=2 && _shouwang && echo ${COMPREPLY[*]}' \
     "$root/usr/share/bash-completion/completions/shouwang")" "list show act proof sample" "the shell completes them"
 
