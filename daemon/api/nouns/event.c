@@ -240,9 +240,11 @@ const struct sw_operation sw_event_operations[] = {
     {
         .name = "event retry",
         .summary = N_("Retry rejected events after fixing the schema or the register"),
-        .details = N_("Commands are never retried. An event that its sender has corrected since is "
-                      "retried only by its number. The HTTP API takes numbers only, at most 200 "
-                      "per call, and returns how many of them are done."),
+        .details =
+            N_("An input rejected as `fatal` crashes the service again unless the program "
+               "was fixed. Commands rejected for other reasons are never retried. An event that "
+               "its sender has corrected since is retried only by its number. The HTTP API takes "
+               "numbers only, at most 200 per call, and returns how many of them are done."),
         .args = SW_ARGS(REJECTED_SELECTION),
         .example = "--feed 医保局 --for bad_field",
         .kind = SW_OP_COMMAND,

@@ -274,7 +274,8 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
                   "restore again, or erase those families again.\n"),
                 until);
     fprintf(out,
-            _("What to do now:\n  1. systemctl start shouwangd\n  2. shouwang message list "
+            _("What to do now:\n  1. systemctl start shouwangd    for a hosted county: "
+              "shouwangd@CODE\n  2. shouwang message list "
               "--waiting    these messages may have been sent already; nothing is sent before:\n   "
               "  shouwang message release\n  3. Ask the departments to send again what they sent "
               "after %s; repeated events count once.\n     shouwang feed list shows the "
