@@ -81,6 +81,9 @@ household: # 户的当前状态，规则里用 hh. 读取
   members_n: {type: int, min: 0, max: 40, label: 家庭人口}
   labor_n: {type: int, min: 0, max: 40, optional: true, label: 劳动力人数}
   income_12m: {type: money, optional: true, label: 近12个月家庭总收入, source: 入户核实}
+  wages_12m: {type: money, optional: true, label: 其中工资性收入}
+  business_12m: {type: money, optional: true, label: 其中生产经营性收入} # 扣除生产经营性支出以后的，亏了是负数
+  property_12m: {type: money, optional: true, label: 其中财产性收入}
   transfers_12m: {type: money, optional: true, label: 其中转移性收入} # 全家的低保金、养老金、各项补贴
   land_mu: {type: number, min: 0, max: 10000, optional: true, label: 种植面积(亩)}
   house_lived: {type: bool, label: 唯一住房且在住}
