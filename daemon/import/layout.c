@@ -348,11 +348,11 @@ static void read_staff(struct layout_loader *r, const struct sw_yaml *root)
 static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
 {
     static const char *const foreign[] = {
-        [SW_LAYOUT_EVENTS] = " member members head whole staff roles ",
+        [SW_LAYOUT_EVENTS] = " member members head staff roles ",
         [SW_LAYOUT_RESIDENTS] = " who time undated stated key reverses refunds cancelled batch "
                                 "staff roles ",
         [SW_LAYOUT_STAFF] = " subject who time undated stated key reverses refunds cancelled "
-                            "batch fields member members head whole "};
+                            "batch fields member members head "};
 
     for (const struct sw_yaml *y = root->first; y != NULL; y = y->next) {
         if (strstr(foreign[r->l->kind],
@@ -377,7 +377,6 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->feed = file.feed;
     l->header_rows = file.header_rows;
     l->batch = file.batch;
-    l->is_whole = file.whole;
     l->has_refunds = file.refunds;
     l->is_undated = file.undated;
     l->has_months = file.months;

@@ -14,7 +14,7 @@ struct layout_field {
 struct layout_file {
     struct sw_str feed, event;
     int64_t header_rows;
-    bool batch, whole, refunds, undated, months;
+    bool batch, refunds, undated, months;
 };
 
 struct layout_loader {

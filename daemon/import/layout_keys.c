@@ -139,8 +139,6 @@ static const struct sw_key file[] = {
     {"member", N_("the column with the person's number"), HEADERS},
     {"members", N_("a person's fields and the columns they come from"), SW_MAP(fields)},
     {"head", N_("conditions that mark the row of a household's head"), CONDITIONS},
-    {"whole", N_("true: a file lists all households of the villages in it"), SW_BOOL,
-     SW_INTO(layout_file, whole)},
     {"staff", N_("the columns of a staff list"), SW_MAP(staff_map)},
     {"roles", N_("job titles and the role each stands for"), SW_LIST_TO(50, SW_MAP(role_map))},
     {"ignore", N_("titles of columns that are known and not read"),

@@ -135,7 +135,8 @@ static void emit_refused_table(struct reader *r)
 
 /* Returns the event that marks the end of a department's delivery, or an empty text if the table is
  * not a whole delivery. The event's id is a hash of the file, so importing the same file again does
- * not count as another delivery. */
+ * not count as another delivery. A list is closed as a part, since no file shows that it is
+ * the whole list. */
 static struct sw_str closing_event(struct reader *r, const struct sw_table_facts *facts)
 {
     const struct sw_stream *stream = facts->layout->stream;
@@ -146,12 +147,8 @@ static struct sw_str closing_event(struct reader *r, const struct sw_table_facts
 
     if (!facts->layout->batch || facts->is_rest || is_backfill(r) || facts->rows == 0)
         return SW_STR("");
-    if (is_list && !facts->one_list) {
-        sw_buf_cstr(&r->remarks,
-                    _("rows were stated at different times or are about different periods: they "
-                      "are no whole list, and nobody is taken away by it\n"));
+    if (is_list && !facts->one_list)
         return SW_STR("");
-    }
     sw_buf_printf(
         &text, "batch-%016llx",
         (unsigned long long)sw_siphash((struct sw_hash_key){1, 2}, r->in->bytes.p, r->in->bytes.n));
@@ -173,6 +170,7 @@ static struct sw_str closing_event(struct reader *r, const struct sw_table_facts
     sw_jw_member_int(&w, "rows", (int64_t)(facts->rows - facts->repeats));
     if (is_list)
         sw_jw_member(&w, "list", stream->name);
+    sw_jw_flag(&w, "part", is_list);
     sw_cloudevent_end(&w);
     return sw_buf_move(&text, &r->arena);
 }
@@ -184,7 +182,6 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
     struct sw_buf names = {0};
     struct sw_buf text = {0};
     bool is_register = false;
-    bool is_whole = false;
     uint64_t skipped = 0;
 
     sw_jw_list(w, "closings");
@@ -196,12 +193,10 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
         if (f->layout != NULL)
             sw_buf_printf(&names, "%s%.*s", names.n == 0 ? "" : "、", SW_STR_ARG(f->layout->name));
         is_register |= f->is_register;
-        is_whole |= f->is_whole;
         skipped += f->skipped;
     }
     sw_jw_end(w);
     sw_jw_flag(w, "is_register", is_register);
-    sw_jw_flag(w, "is_whole", is_whole);
     sw_jw_member_int(w, "skipped", (int64_t)skipped);
     sw_jw_member(w, "layout", sw_buf_view(&names));
     if (first != NULL && first->kind == SW_LAYOUT_EVENTS)

@@ -143,7 +143,6 @@ static struct table_part *add_part(struct sw_table *file, const struct table_she
                                        .kind = t->kind,
                                        .is_register = l == NULL ? t->kind != SW_REGISTER_EVENTS
                                                                 : l->kind != SW_LAYOUT_EVENTS,
-                                       .is_whole = l != NULL && l->is_whole,
                                        .encoding = sw_grid_facts(file->grid)->format,
                                        .sheet = t->name,
                                        .header_line = t->top[t->head_to - 1].line,
@@ -167,7 +166,6 @@ static void add_sheet(struct sw_table *file, struct table_sheet *t)
     if (t->part == NULL)
         t->part = add_part(file, t);
     t->part->facts.is_rest |= t->is_rest;
-    t->part->facts.is_whole &= !t->is_rest;
     t->part->facts.is_other_unit |= t->is_other_unit;
     t->base = file->sheets.n << SW_LINE_BITS;
     *SW_ADD(file->sheets) = t;

@@ -4,7 +4,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>
 
-enum { BATCH_PERIOD, BATCH_ROWS, BATCH_KNOWN, BATCH_SUM, BATCH_LIST };
+enum { BATCH_PERIOD, BATCH_ROWS, BATCH_KNOWN, BATCH_SUM, BATCH_LIST, BATCH_PART };
 
 const struct sw_field sw_batch_fields[SW_BATCH_FIELDS] = {
     [BATCH_PERIOD] = {.name = {"period", 6}, .type = SW_FSTRING, .optional = true},
@@ -19,6 +19,7 @@ const struct sw_field sw_batch_fields[SW_BATCH_FIELDS] = {
                      .max = {.kind = SW_KINT, .i = INT32_MAX}},
     [BATCH_SUM] = {.name = {"sum", 3}, .type = SW_FMONEY, .optional = true},
     [BATCH_LIST] = {.name = {"list", 4}, .type = SW_FSTRING, .optional = true},
+    [BATCH_PART] = {.name = {"part", 4}, .type = SW_FBOOL, .optional = true},
 };
 
 uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, struct sw_err *err)
@@ -112,6 +113,7 @@ enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *sc
     out->key = sw_event_key(registry, in->source, in->id);
     out->rows = (uint32_t)value[BATCH_ROWS].i;
     out->known = value[BATCH_KNOWN].kind == SW_KUNKNOWN ? 0 : (uint32_t)value[BATCH_KNOWN].i;
+    out->is_part = value[BATCH_PART].kind == SW_KBOOL && value[BATCH_PART].b;
     out->has_sum = value[BATCH_SUM].kind != SW_KUNKNOWN;
     out->sum = out->has_sum ? value[BATCH_SUM].i : 0;
     if (value[BATCH_PERIOD].kind != SW_KUNKNOWN && value[BATCH_PERIOD].n > 0)

@@ -16,7 +16,7 @@ enum { SW_ID_MAX = 256, SW_STRING_MAX = 1000 };
 
 /* The number of data fields, and their declarations, of the event "feed.batch.closed", by which a
  * feed says that it has sent all rows of a batch. */
-enum { SW_BATCH_FIELDS = 5 };
+enum { SW_BATCH_FIELDS = 6 };
 extern const struct sw_field sw_batch_fields[SW_BATCH_FIELDS];
 
 /* The number of data fields, and their declarations, of the event "case.act", by which a person

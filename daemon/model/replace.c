@@ -181,17 +181,25 @@ static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
 
 /* ---- full lists --------------------------------------------------------------------------- */
 
-/* Returns the index in the sorted array r->full_list at which the full list for this stream and
+/* Returns the first key by which r->full_list is sorted. Parts have their own series, so that they
+ * never take the place of a full list. */
+static uint32_t series_of(uint32_t stream, bool is_part)
+{
+    return 2 * stream + is_part;
+}
+
+/* Returns the index in the sorted array r->full_list at which the full list for this series and
  * period, drawn up at the time `stated`, is stored or would be inserted. */
-static uint32_t place_of(const struct sw_registry *r, uint32_t stream, sw_day period,
+static uint32_t place_of(const struct sw_registry *r, uint32_t series, sw_day period,
                          uint32_t stated)
 {
     uint32_t i = 0;
 
     for (; i < r->full_lists; i++) {
         const struct sw_full_list *l = &r->full_list[i];
+        const uint32_t its = series_of(l->stream, l->is_part);
 
-        if (l->stream != stream   ? l->stream > stream
+        if (its != series         ? its > series
             : l->period != period ? l->period > period
                                   : l->stated >= stated)
             break;
@@ -199,19 +207,19 @@ static uint32_t place_of(const struct sw_registry *r, uint32_t stream, sw_day pe
     return i;
 }
 
-static bool is_of(const struct sw_full_list *l, uint32_t stream, sw_day period)
+static bool is_of(const struct sw_full_list *l, uint32_t series, sw_day period)
 {
-    return l->stream == stream && l->period == period;
+    return series_of(l->stream, l->is_part) == series && l->period == period;
 }
 
-/* Returns the index in r->full_list of the full list for this stream and period that was drawn up
+/* Returns the index in r->full_list of the full list for this series and period that was drawn up
  * at the time `stated`, or SW_NONE. */
-static uint32_t find_list(const struct sw_registry *r, uint32_t stream, sw_day period,
+static uint32_t find_list(const struct sw_registry *r, uint32_t series, sw_day period,
                           uint32_t stated)
 {
-    uint32_t i = place_of(r, stream, period, stated);
+    uint32_t i = place_of(r, series, period, stated);
 
-    return i < r->full_lists && is_of(&r->full_list[i], stream, period) &&
+    return i < r->full_lists && is_of(&r->full_list[i], series, period) &&
                    r->full_list[i].stated == stated
                ? i
                : SW_NONE;
@@ -220,11 +228,11 @@ static uint32_t find_list(const struct sw_registry *r, uint32_t stream, sw_day p
 /* Returns when the stream's complete full list for this period was drawn up, or 0 if there is none.
  * A full list is a batch that supersedes older rows, and is complete once enough of its rows have
  * arrived. A complete list is always the first entry of its period in r->full_list. */
-static uint32_t listed_since(const struct sw_registry *r, uint32_t stream, sw_day period)
+static uint32_t listed_since(const struct sw_registry *r, uint32_t series, sw_day period)
 {
-    uint32_t i = place_of(r, stream, period, 0);
+    uint32_t i = place_of(r, series, period, 0);
 
-    return i < r->full_lists && is_of(&r->full_list[i], stream, period) && r->full_list[i].whole
+    return i < r->full_lists && is_of(&r->full_list[i], series, period) && r->full_list[i].whole
                ? r->full_list[i].stated
                : 0;
 }
@@ -240,7 +248,8 @@ static void remove_lists(struct sw_registry *r, uint32_t from, uint32_t n)
  * its period and returns its new index. */
 static uint32_t mark_complete(struct sw_registry *r, uint32_t i)
 {
-    uint32_t first = place_of(r, r->full_list[i].stream, r->full_list[i].period, 0);
+    uint32_t first = place_of(r, series_of(r->full_list[i].stream, r->full_list[i].is_part),
+                              r->full_list[i].period, 0);
 
     r->full_list[i].whole = true;
     remove_lists(r, first, i - first);
@@ -291,18 +300,20 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
 {
     const struct sw_stream *st = batch->full_list;
     sw_day period = sw_period_start(s, st, batch->day);
-    uint32_t i = find_list(r, st->id, period, batch->stated);
+    uint32_t series = series_of(st->id, batch->is_part);
+    uint32_t i = find_list(r, series, period, batch->stated);
     struct sw_full_list *l;
 
     *news = false;
-    if (batch->stated < listed_since(r, st->id, period))
+    if (batch->stated < listed_since(r, series, period))
         /* Ignore this batch, because a newer full list of the same period is already complete. */
         return SW_NONE;
     if (i == SW_NONE) {
-        i = place_of(r, st->id, period, batch->stated);
+        i = place_of(r, series, period, batch->stated);
         insert_list(
             r, i,
             (struct sw_full_list){.stream = st->id,
+                                  .is_part = batch->is_part,
                                   .period = period,
                                   .stated = batch->stated,
                                   .needed = UINT32_MAX,
@@ -320,12 +331,13 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
 }
 
 uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
-                              const struct sw_event *e)
+                              const struct sw_event *e, bool is_part)
 {
     uint32_t i = SW_NONE;
 
     if (r->full_lists > 0 && e->has_data)
-        i = find_list(r, e->stream->id, sw_period_start(s, e->stream, e->day), e->stated);
+        i = find_list(r, series_of(e->stream->id, is_part), sw_period_start(s, e->stream, e->day),
+                      e->stated);
     if (i == SW_NONE)
         return SW_NONE;
     r->full_list[i].arrived++;
@@ -337,7 +349,7 @@ uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
                            const struct sw_batch_report *batch)
 {
-    uint32_t i = find_list(r, batch->full_list->id,
+    uint32_t i = find_list(r, series_of(batch->full_list->id, batch->is_part),
                            sw_period_start(s, batch->full_list, batch->day), batch->stated);
 
     return i == SW_NONE ? SW_NONE : r->full_list[i].arrived;
@@ -349,15 +361,15 @@ struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const str
     const struct sw_stream *st = batch->full_list;
     sw_day period = st == NULL ? 0 : sw_period_start(s, st, batch->day);
 
-    if (st == NULL || listed_since(r, st->id, period) == 0)
-        return (struct sw_full_list){.whole = false};
-    return r->full_list[place_of(r, st->id, period, 0)];
+    if (st == NULL || listed_since(r, series_of(st->id, batch->is_part), period) == 0)
+        return (struct sw_full_list){.is_part = batch->is_part};
+    return r->full_list[place_of(r, series_of(st->id, batch->is_part), period, 0)];
 }
 
 bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
                           uint32_t stated, const struct sw_full_list *before)
 {
-    uint32_t i = find_list(r, st->id, period, stated);
+    uint32_t i = find_list(r, series_of(st->id, before->is_part), period, stated);
 
     if (i == SW_NONE)
         return false;
@@ -424,7 +436,7 @@ struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const s
         if (st == NULL || st->replaces == SW_REPLACES_NONE)
             continue;
         read_statement(s, st, record, &one);
-        resolve(s, st, h, &one, listed_since(r, st->id, one.period), &others);
+        resolve(s, st, h, &one, listed_since(r, series_of(st->id, false), one.period), &others);
         out.replaced |= i == 0 && others;
         if (i == 0 && (others || !sw_has_flag(record, FLAGS)))
             out.silent = false;
@@ -443,7 +455,8 @@ bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_sche
         return false;
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
         read_statement(s, st, p, &one);
-        changed |= resolve(s, st, h, &one, listed_since(r, st->id, one.period), &others);
+        changed |=
+            resolve(s, st, h, &one, listed_since(r, series_of(st->id, false), one.period), &others);
     }
     return changed;
 }
@@ -532,7 +545,7 @@ void sw_full_lists_convert(struct sw_registry *r, const struct sw_schema *from,
         if (st == NULL || !sw_replaces_alike(from, to, old[i].stream))
             continue;
         old[i].stream = st->id;
-        at = place_of(r, st->id, old[i].period, old[i].stated);
+        at = place_of(r, series_of(st->id, old[i].is_part), old[i].period, old[i].stated);
         insert_list(r, at, old[i]);
     }
     free(old);

@@ -226,6 +226,7 @@ static enum sw_refusal check_feed_event(const struct sw_feed *f, const struct sw
         return SW_REFUSED_FOREIGN_SOURCE;
     }
     if (f->areas == NULL || !sw_str_is(in->type, SW_BATCH_CLOSED) ||
+        sw_json_is_true(in->data, "part") ||
         (!f->cumulative && sw_json_text(in->data, "list").n == 0))
         return SW_ACCEPTED;
     sw_fail(err, SW_EINVALID, _("a whole list is about every area, and %.*s has only some"),

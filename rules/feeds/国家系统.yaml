@@ -11,7 +11,6 @@
 # 表里的说法，有出处的只有“脱贫户”和劳动技能的五种，其余都是假定的。
 feed: 农业农村局
 event: registry.household
-whole: true # 表里出现的村、户类型，以这张表为准；表上没有了的户会先列出来
 months: true # 202306 是 2023 年 6 月
 needs: [与户主关系]
 subject: {household: [户编号, 户编码]}

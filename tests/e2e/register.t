@@ -99,11 +99,11 @@ silence=(--household $number --until "$(county_date -d '3 days' +%F)" --format j
 is "$(shouwang silence preview "${silence[@]}" | jq .household_count) $(shouwang silence add "${silence[@]}" --by 王芳 --reason 已核实 2>/dev/null | jq .silence)" \
     "1 1" "and a silence is previewed and added"
 
-# The national export is a whole list by itself, of its own villages only.
+# The national export ends nobody unless it is said to be a whole list.
 cp "$top/tests/data/layouts/国家系统.csv" "$work/一月.csv"
 load 一月.csv >/dev/null
 grep -v 5700001013 "$work/一月.csv" >"$work/二月.csv"
-like "$(load 二月.csv)" "gone from the register: 5700001013" "a member whom the next export omits is gone"
+like "$(load 二月.csv --whole ,)" "gone from the register: 5700001013" "a member whom the next export omits is gone"
 shouwang upload confirm "$(newest_upload)" >/dev/null 2>&1
 becomes "2 2" "and stops counting" fact 5700000101 '.person_count, .facts.members_n.integer'
 is "$(fact H1 .person_count)" 1 "while other villages stay as they are"

@@ -37,11 +37,13 @@ like "$(route password 2>&1)" "password: " "and so is a file that is no table"
 
 closed_with() { for code in $a $b $c; do logged $code batch.closed | jq .data.rows; done | xargs; }
 { echo 户主身份证号,低保类别; { idno $a 1 3 3; idno $b 1; idno 0 1; echo 6109; } | sed 's/$/,A/'; } >dibao.csv
-is "$(route_table dibao.csv)" "1: 3 stored, 0 repeated, 1 refused, 1 unclaimed" "a full list has a damaged number"
+is "$(route_table --whole dibao.csv)" "1: 3 stored, 0 repeated, 1 refused, 1 unclaimed" "a full list has a damaged number"
 like "$(<dibao.csv.report.csv)" ",7,refused," "the report has its line"
 is "$(closed_with)" "" "the list is not closed, because that would remove the family"
-route_table --force dibao.csv >/dev/null
+route_table --whole --force dibao.csv >/dev/null
 is "$(closed_with)" "2 1 0" "with --force, each county's share is closed with its own number of rows"
+route_table dibao.csv >/dev/null
+is "$(logged $a batch.closed | jq .data.part | xargs)" "null true" "without --whole, a list is only a part"
 
 # ---- events --------------------------------------------------------------------------------------
 

@@ -180,9 +180,8 @@ void sw_comparing_finish(struct sw_uploads *all,
         done(all, SW_STR(""));
         return;
     }
-    if (sw_json_parse(&c->scratch, c->job->summary, &summary, NULL) == SW_OK &&
-        sw_json_is_true(summary, "is_whole"))
-        sw_register_diff_cover(c->diff, engine_of(c), SW_STR(""), &c->refusal);
+    if (sw_json_parse(&c->scratch, c->job->summary, &summary, NULL) != SW_OK)
+        summary = NULL;
     c->import = sw_arena_str(&c->scratch, sw_json_text(summary, "import")).p;
     c->done = done;
     ev_timer_init(&c->slice, on_slice, 0., 0.);

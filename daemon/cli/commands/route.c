@@ -64,6 +64,8 @@ const struct sw_operation cli_route_commands[] = {
             {"wait", "SECONDS",
              N_("how long to wait for an unavailable county; by default 600, or 2 without a table"),
              .type = SW_ARG_NUMBER},
+            {"whole", NULL, N_("the table is the whole list of all counties: what it omits ends"),
+             .type = SW_ARG_FLAG},
             {"force", NULL, N_("let a full list remove entries although some rows are unreadable"),
              .type = SW_ARG_FLAG}),
         .example = "--routes route.yaml 医保局10月.csv",

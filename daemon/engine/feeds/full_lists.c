@@ -44,11 +44,10 @@ static void request_comparison(struct sw_engine *e, struct sw_str feed)
     sw_review_add(e, draft, sw_buf_move(&details, &e->arena), SW_STR(""));
 }
 
-static void take_effect(struct sw_engine *e, uint32_t number)
+static void end_omitted(struct sw_engine *e, const struct sw_full_list *full_list)
 {
     const struct sw_registry *r = &e->registry;
     const struct sw_schema *s = e->rules->schema;
-    const struct sw_full_list *full_list = &r->full_list[number];
     const struct sw_stream *st = &s->streams[full_list->stream];
 
     if (st->scope == SW_AREA) {
@@ -62,6 +61,16 @@ static void take_effect(struct sw_engine *e, uint32_t number)
                 household_lost(e, h, st->id);
         }
     }
+}
+
+static void take_effect(struct sw_engine *e, uint32_t number)
+{
+    const struct sw_schema *s = e->rules->schema;
+    const struct sw_full_list *full_list = &e->registry.full_list[number];
+    const struct sw_stream *st = &s->streams[full_list->stream];
+
+    if (!full_list->is_part)
+        end_omitted(e, full_list);
     if (!e->ctx.backfill)
         sw_feed_check_short(e, st->feed_number);
     if (st->compare.facts != NULL && !e->ctx.backfill && !e->ctx.replaying)
@@ -70,12 +79,12 @@ static void take_effect(struct sw_engine *e, uint32_t number)
 
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)
 {
-    uint32_t whole = ev->stream->replaces == SW_REPLACES_NONE
-                         ? SW_NONE
-                         : sw_full_list_arrived(&e->registry, e->rules->schema, ev);
+    for (int is_part = 0; is_part <= 1 && ev->stream->replaces != SW_REPLACES_NONE; is_part++) {
+        uint32_t whole = sw_full_list_arrived(&e->registry, e->rules->schema, ev, is_part);
 
-    if (whole != SW_NONE)
-        take_effect(e, whole);
+        if (whole != SW_NONE)
+            take_effect(e, whole);
+    }
 }
 
 /* Returns how many rows of the full list that `declared` describes have arrived but are pending,

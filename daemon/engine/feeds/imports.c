@@ -270,7 +270,7 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
         struct sw_import_list *later = &e->feeds->imports.list.at[i];
 
         if (later->type == list->type && later->period == list->period &&
-            later->before.stated == list->stated)
+            later->before.is_part == list->before.is_part && later->before.stated == list->stated)
             later->before = list->before;
     }
     if (st == NULL ||

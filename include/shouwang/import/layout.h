@@ -106,7 +106,6 @@ struct sw_layout {
     int64_t header_rows;
     /* each file is a complete batch, so a `feed.batch.closed` event is sent after its rows */
     bool batch;
-    bool is_whole;    /* a file lists all households of the villages that occur in it */
     bool has_refunds; /* a row with negative amounts retracts the row with the opposite amounts */
     bool is_undated;  /* a table may lack the time column; its rows then have the import's day */
     bool has_months;  /* a month, such as 202306, stands for its first day */

@@ -40,7 +40,7 @@ enum sw_packet_kind {
     /* A JSON object. `import` is the id by which the file can be retracted, `layout` and `feed` say
      * what was recognised, `is_register` is true for a table of the register, `remarks` are lines
      * for the report, `skipped` counts the rows that hold no data, `sheets` names the sheets that
-     * are read, `is_whole` is as in table.h, and `closings` are the events that end a department's
+     * are read, and `closings` are the events that end a department's
      * delivery. Each may be absent. */
     SW_PACKET_SUMMARY,
     SW_PACKET_FAILURE /* why the file as a whole cannot be used */

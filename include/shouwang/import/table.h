@@ -75,7 +75,6 @@ struct sw_table_facts {
     const struct sw_layout *layout;    /* NULL for a register table with field names as titles */
     int kind;                          /* the kind of that register table, if `layout` is NULL */
     bool is_register;                  /* the rows change the register */
-    bool is_whole;                     /* the rows are all households of their villages */
     const char *encoding;              /* as `format` in grid.h */
     struct sw_str sheet;               /* name of the first of the sheets; empty for a text file */
     uint32_t header_line;              /* number of the last row of that sheet's header */

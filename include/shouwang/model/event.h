@@ -241,6 +241,7 @@ struct sw_batch_report {
     uint64_t period;
     int64_t sum; /* total of the amounts in the batch's rows, in fen (0.01 yuan) */
     bool has_sum;
+    bool is_part; /* the list may have other parts, so it supersedes nothing that it omits */
     /* if the batch is a full list, which supersedes all older rows of one event type, that type;
      * otherwise NULL */
     const struct sw_stream *full_list;

@@ -217,7 +217,8 @@ struct sw_absence {
 struct sw_full_list {
     uint16_t stream;
     bool whole;
-    uint8_t pad;
+    /* Parts of a list are counted in the same way, in a series of their own, but end no rows. */
+    bool is_part;
     /* first day of the period, such as a year or month, that the full list covers */
     sw_day period;
     /* when the office drew up the full list, in seconds since 1970; the list's rows carry the same

@@ -57,18 +57,18 @@ bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_sche
 uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
                             const struct sw_batch_report *batch, uint32_t needed, uint32_t pending,
                             bool *news);
-/* Counts a newly arrived row towards the full list that it belongs to, if the sender has already
- * announced the end of that list. Returns the list's index in r->full_list if enough of its rows
- * have now arrived to make it complete, and SW_NONE otherwise. */
+/* Counts a newly arrived row towards the full list, or the part, that it belongs to, if the sender
+ * has already announced the end of that list. Returns the list's index in r->full_list if enough of
+ * its rows have now arrived to make it complete, and SW_NONE otherwise. */
 uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
-                              const struct sw_event *e);
+                              const struct sw_event *e, bool is_part);
 /* Returns how many rows have arrived of a full list whose end the sender has announced, or SW_NONE
  * if a newer list has superseded it. */
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
                            const struct sw_batch_report *batch);
 /* Returns a copy of the complete full list (a batch that supersedes older rows) that is in force
- * for the period of a batch. The result is all zero if there is none, or if the batch is not a full
- * list. */
+ * for the period of a batch. The result is not `whole` if there is none, or if the batch is not a
+ * full list. */
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
                                           const struct sw_batch_report *batch);
 /* Removes a retracted full list from the registry. If it was complete, the list that was in force
