@@ -58,6 +58,7 @@ static bool open_table(struct reader *r)
         .feed = feed.n > 0 ? feed.p : NULL,
         .as_of = sw_json_int(in->request, "as_of"),
         .now = sw_json_int(in->request, "received") / SW_SECOND * SW_SECOND,
+        .puts_reversed_last = !is_backfill(r),
         .backfill = is_backfill(r)};
     struct sw_err err;
     enum sw_code rc = sw_table_choose(&r->table, &request, in->bytes, &err);

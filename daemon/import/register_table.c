@@ -318,5 +318,13 @@ void table_convert_register(struct table_sheet *t)
             put_cell(t, &w, f, i);
     }
     sw_cloudevent_end(&w);
-    table_emit(t, true);
+    table_emit_reversible(t, column(t, &t->row, "id"));
+}
+
+void table_survey_listed_event(struct table_sheet *t)
+{
+    const struct sw_str id = column(t, &t->row, "reverses");
+
+    if (id.n > 0)
+        sw_intern_add(&t->file->reversed, id);
 }

@@ -119,6 +119,17 @@ void table_emit(struct table_sheet *t, bool is_of_row)
     add_result(t, SW_ROW_EVENT, is_of_row, &t->file->text);
 }
 
+void table_emit_reversible(struct table_sheet *t, struct sw_str id)
+{
+    struct sw_table *file = t->file;
+
+    if (file->request.puts_reversed_last && sw_intern_find(&file->reversed, id) != SW_NONE)
+        *SW_ADD(file->postponed) = (struct table_result){SW_ROW_EVENT, t->base + t->row.line,
+                                                         sw_buf_move(&file->text, &file->arena)};
+    else
+        table_emit(t, true);
+}
+
 void table_skip(struct table_sheet *t, const struct sw_layout_condition *condition, const char *why)
 {
     size_t i = 0;
@@ -216,8 +227,12 @@ enum sw_row sw_table_next(struct sw_table *t, uint32_t *line, struct sw_buf *tex
 
     while (t->next_result == t->results.n) {
         t->next_result = t->results.n = 0;
-        if (!advance(t))
+        if (advance(t))
+            continue;
+        if (t->postponed.n == 0)
             return SW_ROW_END;
+        /* Take the last first, because it may be a correction that reverses an earlier one. */
+        *SW_ADD(t->results) = t->postponed.at[--t->postponed.n];
     }
     result = &t->results.at[t->next_result++];
     *line = result->line;

@@ -235,8 +235,10 @@ static bool needs_survey(const struct table_sheet *t)
 {
     const struct sw_layout *l = t->layout;
 
-    return l != NULL && (l->kind == SW_LAYOUT_RESIDENTS || l->has_refunds || l->n_cancelled > 0 ||
-                         l->reverses_column != SIZE_MAX);
+    if (l == NULL)
+        return t->kind == SW_REGISTER_EVENTS && t->file->request.puts_reversed_last;
+    return l->kind == SW_LAYOUT_RESIDENTS || l->has_refunds || l->n_cancelled > 0 ||
+           l->reverses_column != SIZE_MAX;
 }
 
 static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
@@ -245,10 +247,12 @@ static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
     enum sw_code rc = table_rewind(t, err);
 
     while (rc == SW_OK && table_next_row(t)) {
-        if (table_why_no_data(t) != NULL || table_shape_fault(t) != NULL ||
-            table_meets(t, l->skip, l->n_skip) != NULL)
+        if (table_why_no_data(t) != NULL || table_shape_fault(t) != NULL)
             continue;
-        (l->kind == SW_LAYOUT_RESIDENTS ? table_survey_resident : table_survey_event)(t);
+        if (l == NULL)
+            table_survey_listed_event(t);
+        else if (table_meets(t, l->skip, l->n_skip) == NULL)
+            (l->kind == SW_LAYOUT_RESIDENTS ? table_survey_resident : table_survey_event)(t);
     }
     return rc == SW_OK ? sw_grid_status(t->file->grid, err) : rc;
 }
@@ -265,7 +269,7 @@ enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_reques
     for (size_t i = 0; rc == SW_OK && i < t->sheets.n; i++)
         rc = needs_survey(t->sheets.at[i]) ? survey(t->sheets.at[i], err) : SW_OK;
     for (size_t i = 0; rc == SW_OK && i < t->parts.n; i++)
-        table_pair_refunds(t->parts.at[i]);
+        table_pair_refunds(t->parts.at[i], &t->reversed);
     if (rc == SW_OK)
         rc = sw_table_status(t, err);
     *out = rc == SW_OK ? t : NULL;
@@ -293,6 +297,8 @@ void sw_table_close(struct sw_table *t)
     free(t->parts.at);
     free(t->unread.at);
     free(t->results.at);
+    free(t->postponed.at);
+    sw_intern_free(&t->reversed);
     sw_buf_free(&t->why);
     sw_buf_free(&t->data);
     sw_buf_free(&t->text);

@@ -429,8 +429,10 @@ void table_survey_event(struct table_sheet *t)
     struct row r;
 
     begin_row(&r, t, &b);
-    if (r.reverses[0] != '\0')
+    if (r.reverses[0] != '\0') {
+        sw_intern_add(&t->file->reversed, sw_str(r.reverses));
         return;
+    }
     read_key(&r);
     if (r.why->n == 0)
         table_note_bill(t, &b);
@@ -475,6 +477,6 @@ bool table_convert_event(struct table_sheet *t)
     if (r.l->stream->replaces != SW_REPLACES_NONE)
         check_list(&r);
     put_event(&r, &t->file->text);
-    table_emit(t, true);
+    table_emit_reversible(t, sw_str(r.id));
     return true;
 }

@@ -134,6 +134,8 @@ struct sw_table {
     bool has_started;                     /* the grid is positioned in that sheet */
     SW_ROWS(struct table_result) results; /* of the current row; the texts are in its arena */
     size_t next_result;
+    struct sw_intern reversed; /* the ids of the events that rows of this file reverse */
+    SW_ROWS(struct table_result) postponed; /* those events; the texts are in `arena` */
     struct sw_buf why;  /* the reasons for refusing the current row, separated by semicolons */
     struct sw_buf data; /* scratch space for the data of an event */
     struct sw_buf text; /* scratch space for an event */
@@ -222,6 +224,11 @@ static inline sw_time table_time(const struct table_sheet *t)
 void table_id(struct sw_str text, char id[TABLE_ID_SIZE]);
 /* Moves the event in t->file->text to the results, for the current row if `is_of_row`. */
 void table_emit(struct table_sheet *t, bool is_of_row);
+/* Does the same for the current row's event with this id, unless it has to follow its reversal; see
+ * sw_table_request.puts_reversed_last. */
+void table_emit_reversible(struct table_sheet *t, struct sw_str id);
+/* Notes what the current row of events.csv reverses, during the survey. */
+void table_survey_listed_event(struct table_sheet *t);
 /* Counts the current row as skipped, because `condition` holds or, if that is NULL, for `why`. */
 void table_skip(struct table_sheet *t, const struct sw_layout_condition *condition,
                 const char *why);
@@ -306,8 +313,8 @@ struct table_bill {
 
 /* Records the current row as a bill or refund during the survey, the first pass over all rows. */
 void table_note_bill(struct table_sheet *t, const struct table_bill *b);
-/* Pairs each refund with a bill, after the survey. */
-void table_pair_refunds(struct table_part *p);
+/* Pairs each refund with a bill, after the survey, and adds the bills' ids to `reversed`. */
+void table_pair_refunds(struct table_part *p, struct sw_intern *reversed);
 /* Frees the recorded bills and refunds. Accepts NULL. */
 void table_refunds_free(struct table_refunds *r);
 /* Checks whether the file has a bill with this id. *is_valid is set if one is not cancelled. */

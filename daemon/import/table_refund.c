@@ -88,7 +88,7 @@ static void pair_all(struct entry *e, size_t n, const struct key *keys)
     }
 }
 
-void table_pair_refunds(struct table_part *p)
+void table_pair_refunds(struct table_part *p, struct sw_intern *reversed)
 {
     struct entry *e = p->refunds == NULL ? NULL : p->refunds->rows.at;
     uint32_t n = 0;
@@ -102,6 +102,8 @@ void table_pair_refunds(struct table_part *p)
         pair_all(e + from, to - from, p->groups);
     }
     for (size_t i = 0; i < p->refunds->rows.n; i++) {
+        if (e[i].bill != SW_NONE)
+            sw_intern_add(reversed, sw_intern_text(&p->names, e[i].bill));
         if (e[i].is_refund)
             e[n++] = e[i];
     }

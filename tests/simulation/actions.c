@@ -497,6 +497,7 @@ static void import_table(struct generator *g)
 {
     char today[SW_DATE_SIZE];
     unsigned table = ++g->tables;
+    unsigned person = 0, amount = 0;
 
     sw_date_format(engine(g)->today, today);
     emit(g, "table 医保局%u.csv 身份证号,医疗类别,结算日期,个人负担,结算单号,家庭住址", table);
@@ -504,13 +505,18 @@ static void import_table(struct generator *g)
     for (unsigned rows = 2 + below(g, 14), line = 2; rows > 0; rows--, line++) {
         bool has_bad_kind = one_in(g, 10);
         bool has_bad_amount = one_in(g, 10);
+        bool is_refund = line > 2 && !has_bad_kind && one_in(g, 8);
 
         if (has_bad_kind || has_bad_amount)
             g->refused_line = line;
+        if (!is_refund) {
+            person = 1 + below(g, HOUSEHOLDS + 1);
+            amount = any_amount(g);
+        }
         emit(g, " ");
-        emit_identity_number(g, 1 + below(g, HOUSEHOLDS + 1));
+        emit_identity_number(g, person);
         emit(g, ",%s,%s,", has_bad_kind ? "不详" : "普通住院", today);
-        emit(g, has_bad_amount ? "约%u" : "%u", any_amount(g));
+        emit(g, "%s%u", has_bad_amount ? "约" : is_refund ? "-" : "", amount);
         emit(g, ",JS%u-%u,槐树巷%u号", table, rows + one_in(g, 15), line);
     }
     emit(g, "\n");

@@ -168,13 +168,31 @@ bool sw_can_hide_later_alert(const struct sw_engine *e, uint32_t stream)
     return restates_facts(e, stream);
 }
 
+/* Forgets that the current act has reversed a record in advance, now that it brings that record
+ * itself. A file with a bill and its refund takes nothing away. */
+static void forget_own_reversal(struct sw_engine *e, uint32_t subject, uint64_t record)
+{
+    size_t n;
+    struct sw_edit *edits = sw_edits_of(e, subject, &n);
+
+    while (n > 0) {
+        struct sw_edit *edit = &edits[--n];
+
+        if (edit->kind == EDIT_AHEAD && edit->record == record && edit->act == e->ctx.author.act)
+            forget(e, edit);
+    }
+}
+
 void sw_edit_note_record(struct sw_engine *e, uint32_t subject, uint32_t stream, uint64_t record)
 {
     const struct sw_rule_set *readers =
         sw_is_area(subject) ? e->rules->area_by_stream : e->rules->by_stream;
     bool is_facts;
 
-    if (!is_editing(e) || is_full(e, subject))
+    if (!is_editing(e))
+        return;
+    forget_own_reversal(e, subject, record);
+    if (is_full(e, subject))
         return;
     is_facts = sw_can_hide_later_alert(e, stream);
     if (is_facts || (sw_is_protected(e, subject) && !sw_rules_is_empty(&readers[stream])))

@@ -179,6 +179,20 @@ static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
     detach_task(e, p);
 }
 
+/* Checks whether the reversal of a pending event has arrived before it, and waits too. */
+static bool has_reversal(struct sw_engine *e, const struct sw_pending_event *p)
+{
+    for (const struct sw_pending_event *other = e->feeds->pending.at; other < p; other++) {
+        struct sw_envelope env;
+
+        if (other->subject == p->subject && strstr(other->body, "\"reverses\"") != NULL &&
+            sw_pending_read(e, other, &env) &&
+            sw_event_key(&e->registry, env.source, env.reverses) == p->key)
+            return true;
+    }
+    return false;
+}
+
 void sw_pending_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses)
 {
     if (e->feeds->pending.n > 0)
@@ -253,7 +267,9 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
         sw_batch_count(e, ev);
     sw_full_list_row(e, ev);
     withdraw(e, ev->reverses, subject);
-    ask_the_county(e, p, env, ev);
+    p->withdrawn = sw_json_get(env->whole, SW_IMPORT_ID) != NULL && has_reversal(e, p);
+    if (!p->withdrawn)
+        ask_the_county(e, p, env, ev);
     return SW_VERDICT_ACCEPTED;
 }
 

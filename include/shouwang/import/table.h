@@ -44,6 +44,9 @@ struct sw_table_request {
     sw_time as_of;
     sw_time now;   /* the time of rows that have none, unless `as_of` is set */
     bool backfill; /* a register row's time is also given as the time at which it was recorded */
+    /* A row that another row reverses comes after all others. It is then stored as reversed, and
+     * never raises an alert. */
+    bool puts_reversed_last;
 };
 
 struct sw_table;
