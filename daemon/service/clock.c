@@ -204,6 +204,8 @@ bool sw_service_pass_time(struct sw_service *p)
     if (p->closing || p->dead || sw_service_awaits_rebuild(p) || sw_engine_in_backfill(p->engine))
         return false;
     now = sw_service_clock(p, &off);
+    if (p->is_rehearsal)
+        return sw_engine_day(p->engine) != SW_DAY_NEVER && !sw_service_catch_up(p, now);
     log_clock_state(p, off);
     if (off == 0)
         sw_service_watch_leaps(p);

@@ -71,7 +71,7 @@ static void note_boot(struct sw_service *p, sw_time at, sw_time slack, sw_time l
 
 void sw_service_forget_boot(struct sw_service *p)
 {
-    if (p->boot.is_known)
+    if (p->boot.is_known && !p->is_rehearsal)
         unlink(p->conf.machine.file);
     p->boot = (struct sw_boot){.is_known = false};
 }

@@ -19,6 +19,7 @@
 #include <shouwang/engine/review.h>
 #include <shouwang/model/references.h>
 #include <shouwang/rules/steps.h>
+#include <shouwang/service/rehearsal.h>
 #include <stdlib.h>
 
 /* The longest time, in seconds, that a batch waits for the inputs that sw_offer.more announces. */
@@ -120,14 +121,11 @@ static void acknowledge(struct batch *b)
     }
 }
 
-/* Acknowledges an open batch that holds only duplicates and so has nothing to write. This waits
- * until the writer is idle, because only then are the originals certain to be on disk. */
-static void answer_repeats(struct sw_service *p)
+/* Acknowledges the open batch and discards it. */
+static void answer_without_commit(struct sw_service *p)
 {
     struct batch *b = p->open;
 
-    if (b->waiters.n == 0 || p->with_writer > 0)
-        return;
     p->open = sw_service_new_batch(p);
     acknowledge(b);
     recycle_batch(p, b);
@@ -140,10 +138,17 @@ void sw_service_flush(struct sw_service *p)
     if (p->with_writer >= PIPELINE || p->dead)
         return;
     if (!has_rows(b)) {
-        answer_repeats(p);
+        /* The batch holds only duplicates. Their originals are certain to be on disk only when the
+         * writer is idle. */
+        if (b->waiters.n > 0 && p->with_writer == 0)
+            answer_without_commit(p);
         return;
     }
     sw_service_evaluate_deferred(p);
+    if (p->is_rehearsal) {
+        answer_without_commit(p);
+        return;
+    }
     sw_service_reserve(p, b);
     sw_service_gaps_put(p, b);
     b->commit = (struct sw_commit){
@@ -312,7 +317,8 @@ void sw_service_add_input(struct sw_service *p, struct sw_input in)
     p->applied_pos++;
     in.body = sw_arena_str(&p->open->arena, in.body);
     *SW_ADD(p->open->inputs) = in;
-    claim_messages(p);
+    if (!p->is_rehearsal)
+        claim_messages(p);
 }
 
 /* Applies an input to the engine at time `now` and returns the engine's verdict. An accepted input
@@ -557,6 +563,8 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
         p->counts.duplicates++;
         sw_service_feed(p, o->feed)->duplicates++;
         wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
+    } else if (verdict == SW_VERDICT_ERASES && p->is_rehearsal) {
+        wait_for_commit(p, o, SW_ACK_STORED, "", SW_STR(""));
     } else if (verdict == SW_VERDICT_ERASES) {
         sw_service_erase_soon(p, o);
     } else if (sw_service_is_ahead(p, o, refused.why)) {
@@ -783,6 +791,20 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
 struct sw_writer_events sw_service_writer_events(struct sw_service *p)
 {
     return (struct sw_writer_events){p, on_committed, on_trouble, sw_service_before_commit};
+}
+
+void sw_service_rehearse(struct sw_service *p)
+{
+    p->is_rehearsal = true;
+    p->conf.loop = NULL;
+    /* The work that is under way, and the senders who wait for it, are the parent's. */
+    p->with_writer = 0;
+    p->open->waiters.n = 0;
+    p->next_source = NULL;
+    p->erase_order = NULL;
+    p->must_rebuild = p->must_activate = false;
+    sw_service_flush(p);
+    sw_service_pass_time(p);
 }
 
 const struct sw_engine *sw_service_engine(const struct sw_service *p)

@@ -158,6 +158,7 @@ struct sw_service {
     int clock_state;
     struct sw_boot boot;
     bool closing, dead;
+    bool is_rehearsal; /* see rehearsal.h */
     sw_day
         /* first day of the last month whose retention purge is complete; 0 before the first
          * purge */

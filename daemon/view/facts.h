@@ -30,5 +30,7 @@ const struct sw_choice *sw_savings_of(struct sw_named_fact fact);
 /* Returns a fact's value as people read it, or an empty text if the value is unknown. The text lies
  * in the engine's arena or in the rules. */
 struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v);
+/* Returns the Chinese name of a field. The built-in fields have no label in schema.yaml. */
+struct sw_str sw_field_label(const struct sw_field *f);
 
 #endif

@@ -164,6 +164,7 @@ upload() { # upload [OPTION]: sends a list with a bad row, and makes it the exam
     shouwang event import "$@" 医保局11月.csv 2>>setup.log
     last_upload
 }
+before_upload_preview() { upload --dry-run; }
 before_upload_confirm() { upload --dry-run; }
 before_upload_cancel() { upload --dry-run; }
 before_upload_retry() { upload --feed 没有; }

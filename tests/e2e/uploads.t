@@ -43,11 +43,11 @@ send k "$list" 100 1000 >/dev/null
 
 # ---- dry run and confirmation --------------------------------------------------------------------
 
-becomes "ready 4 = 0 + 0 + 1" "the whole file is read" show "$counts"
-is "$(show '"\(.layout) \(.refusals[0].line)"') $(bills)" "医保局 5 0" "the dry run shows layout and refusals, and stores nothing"
+becomes "ready 4 = 0 + 0 + 2" "the whole file is read" show "$counts"
+is "$(show '"\(.layout) \([.refusals[].line])"') $(bills)" "医保局 [4,5] 0" "the dry run shows layout and refusals, and stores nothing"
 stop_daemon KILL
 start_daemon
-becomes "ready 4 = 0 + 0 + 1" "it survives a kill" show "$counts"
+becomes "ready 4 = 0 + 0 + 2" "it survives a kill" show "$counts"
 post confirm "{\"upload\": $id}" >/dev/null &
 post confirm "{\"upload\": $id}" >/dev/null
 wait $!

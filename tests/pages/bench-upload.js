@@ -39,13 +39,16 @@ async function follow(record) {
 
 async function importAndRetract(name, lines) {
   const bytes = Buffer.from(lines.join('\n'));
-  const { upload } = await measure(`${name}: sending ${lines.length - 1} rows, and the dry run`, async () => {
+  const { upload } = await measure(`${name}: sending ${lines.length - 1} rows, the dry run and the preview`, async () => {
     let record = { state: { name: 'receiving' }, received_bytes: 0 };
     while (record.state.name === 'receiving') {
       const data = bytes.subarray(record.received_bytes, record.received_bytes + PIECE).toString('base64');
       record = await call('upload/send', { key: name, name, size: bytes.length, offset: record.received_bytes, data });
     }
     return follow(record);
+  });
+  await measure(`${name}: listing the preview`, async () => {
+    if ((await call(`upload/preview?upload=${upload}`)).total === 0) throw new Error('the preview lists no family');
   });
   const record = await measure(`${name}: importing`, async () => follow(await call('upload/confirm', { upload })));
   console.log(`${''.padStart(31)}${record.stored_count} stored, ${record.repeated_count} repeated, ${record.refused_count} refused`);

@@ -36,6 +36,8 @@ await test('clerk: load the national export as it is', async () => {
   const it = section('监测对象信息.csv');
   await sees(it, '还没有存入');
   assert.match(await it.innerText(), /认出是国家系统[^]*新增 ?3/);
+  await tap(it, '新增 3户');
+  await sees(it.getByRole('row').filter({ hasText: '罗长贵' }), '新增');
   assert.equal(stored('5700000101'), 0);
   await inspect(page, 'upload-dry-run', WIDTHS);
   assert.equal(await confirm(it), '5 0 0');

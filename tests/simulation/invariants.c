@@ -57,6 +57,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_INCOMES] = "the income list is sorted and agrees with each household",
     [INV_TWO_PEOPLE] = "a proposed change of staff waits for two people",
     [INV_PREVIEW] = "a change of rules comes out as its preview",
+    [INV_IMPORT_PREVIEW] = "each preview equals its import",
     [INV_ERASURE] = "an erasure leaves a county that loads",
     [INV_GO_LIVE] = "nothing is sent before go-live",
     [INV_RECORD] = "the record verifies",

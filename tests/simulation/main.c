@@ -77,6 +77,8 @@ static bool play_line(struct run *r, char *line)
         c->lived.is_over = true;
     }
     line = twin_follow(c, &r->play, line);
+    if (r->is_checked && play_previewed(c, &r->play, line))
+        return check_step(c, &r->play, line);
     if (!play_call_line(&r->play, line))
         run_line(&r->play, line);
     else if (r->play.ack.kind == SW_ACK_REFUSED &&

@@ -69,6 +69,7 @@ enum invariant {
     INV_INCOMES,
     INV_TWO_PEOPLE,
     INV_PREVIEW,
+    INV_IMPORT_PREVIEW,
     INV_ERASURE,
     INV_GO_LIVE,
     INV_RECORD,
@@ -256,6 +257,12 @@ void twin_end(struct checker *c);
 char *twin_follow(struct checker *c, const struct play *p, char *line);
 /* Checks that the roll and the serious cases are no worse than in the copy. */
 void check_twin(struct checker *c, const struct sw_engine *e, const char *line);
+
+/* ---- previews.c ------------------------------------------------------------------------------ */
+
+/* Plays a line that imports a table, and checks it against its preview. Returns false, and does
+ * nothing, for any other line. */
+bool play_previewed(struct checker *c, struct play *p, const char *line);
 
 /* ---- approvals.c ----------------------------------------------------------------------------- */
 

@@ -17,6 +17,7 @@
 #include <shouwang/import/table.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/report/local_time.h>
+#include <shouwang/view/consequence.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -214,6 +215,33 @@ static enum sw_status upload_show(struct sw_call *call)
     return sw_upload_answer(call, job, sw_arg_flag(call, "wait"));
 }
 
+static enum sw_status list_consequences(struct sw_call *call)
+{
+    struct sw_buf entries = {0};
+    enum sw_status status =
+        sw_upload_read_preview(call->api->calls->uploads, sw_arg_number(call, "upload", 0),
+                               &entries)
+            ? sw_call_list_from(call, &entries)
+            : sw_call_fail(call, SW_STATUS_NOT_FOUND, "%s", call->child_input.p);
+
+    sw_buf_free(&entries);
+    return status;
+}
+
+static enum sw_status upload_preview(struct sw_call *call)
+{
+    const struct sw_upload_job *job = find(call);
+
+    if (job == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (!sw_call_may_read_rows(call))
+        return sw_fail_without_details(call);
+    call->child_input = sw_str(_("this upload has no preview"));
+    if (job->preview.n == 0)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, "%s", call->child_input.p);
+    return sw_call_in_child(call, list_consequences);
+}
+
 static enum sw_status upload_list(struct sw_call *call)
 {
     if (call->api == NULL)
@@ -245,7 +273,7 @@ static enum sw_status upload_confirm(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("only an upload whose dry run is complete can be confirmed"));
     if (!job->is_confirmed &&
-        sw_arg_number(call, "version", job->register_version) != job->register_version)
+        sw_arg_number(call, "version", sw_upload_version(job)) != sw_upload_version(job))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the dry run was repeated; look at its new result first"));
     if (!job->is_confirmed) {
@@ -573,6 +601,17 @@ const struct sw_operation sw_upload_operations[] = {
         .audit = "list/imports",
         .handler = upload_show,
         .result = &sw_upload_type,
+    },
+    {
+        .name = "upload preview",
+        .summary = N_("List what an upload will do to each family, the worst first"),
+        .args = SW_ARGS(UPLOAD),
+        .example = "1 --kind rises",
+        .permission = SW_PERMISSION_RESOLVE,
+        .audit = "list/imports",
+        .handler = upload_preview,
+        .resource = &sw_consequence_resource,
+        .default_limit = 50,
     },
     {
         .name = "upload confirm",

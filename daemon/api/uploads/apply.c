@@ -346,6 +346,13 @@ void sw_apply_start(struct sw_uploads *all)
     schedule(a);
 }
 
+bool sw_apply_at_once(struct sw_uploads *all)
+{
+    sw_apply_start(all);
+    while (!offer_slice(all->apply)) {}
+    return all->apply->later.n == 0;
+}
+
 void sw_apply_records(struct sw_uploads *all)
 {
     struct sw_apply *a = sw_calloc(1, sizeof(*a));

@@ -73,6 +73,7 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
     if (all->current == job) {
         sw_parsing_stop(all);
         sw_comparing_stop(all);
+        sw_previewing_stop(all);
         all->current = NULL;
     }
     if (state >= SW_UPLOAD_DONE) {
@@ -84,8 +85,9 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
     }
     if (state == SW_UPLOAD_CANCELLED) {
         sw_sealed_delete(all, job->id, SW_PART_FILE);
+        sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
         job->has_file = false;
-        job->refusals = job->changes = job->error = job->sample = SW_STR("");
+        job->preview = job->refusals = job->changes = job->error = job->sample = SW_STR("");
         /* Release the key of a file that never arrived, so that its sender can start again. */
         if (job->received < job->size)
             job->key = SW_STR("");
@@ -112,7 +114,7 @@ static void forget_rows(struct sw_upload_job *job)
     job->rows = 0;
     memset(job->count, 0, sizeof(job->count));
     sw_buf_free(&job->refused);
-    job->refusals = SW_STR("");
+    job->preview = job->refusals = SW_STR("");
 }
 
 static void on_dry_run_done(struct sw_uploads *all, struct sw_str error)
@@ -126,7 +128,10 @@ static void on_dry_run_done(struct sw_uploads *all, struct sw_str error)
     }
     job->parser_refused_bytes = job->refused.n;
     sw_upload_list_refusals(job);
-    sw_upload_move(all, job, SW_UPLOAD_READY);
+    if (job->is_confirmed)
+        sw_upload_move(all, job, SW_UPLOAD_READY);
+    else
+        sw_previewing_start(all);
 }
 
 static void on_rows_read(struct sw_uploads *all, struct sw_str error)
@@ -199,6 +204,10 @@ static void advance(struct sw_uploads *all)
             forget_rows(job);
             sw_comparing_start(all);
             sw_parsing_start(all, SW_PART_ROWS, on_rows_read);
+        } else if (is_due && job->needs_recheck) {
+            all->current = job;
+            job->state = SW_UPLOAD_READING;
+            sw_previewing_start(all);
         } else if (is_due) {
             all->current = job;
             job->state = SW_UPLOAD_APPLYING;
@@ -240,6 +249,7 @@ static void erase_contents(struct sw_uploads *all, struct sw_upload_job *job, in
         sw_upload_move(all, job, SW_UPLOAD_CANCELLED);
     sw_sealed_delete(all, job->id, SW_PART_FILE);
     sw_sealed_delete(all, job->id, SW_PART_REFUSED);
+    sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
     job->has_file = false;
     job->erasures = erasures;
     sw_upload_clear_texts(job);
@@ -450,6 +460,7 @@ void sw_uploads_stop(struct sw_uploads *all)
     ev_timer_stop(all->api->loop, &all->tick);
     sw_parsing_stop(all);
     sw_comparing_stop(all);
+    sw_previewing_stop(all);
     sw_apply_stop(all);
     note_retractions(all);
     sw_saving_finish(all);

@@ -70,34 +70,62 @@ static void put_line(struct sw_jw *w, const struct sw_json *sheet, uint32_t line
     sw_jw_member_int(w, "line", SW_LINE_ROW(line));
 }
 
-void sw_upload_list_refusals(struct sw_upload_job *job)
+void sw_upload_each_refusal(const struct sw_upload_job *job, size_t most,
+                            bool (*take)(void *ctx, struct sw_str row), void *ctx)
 {
-    struct sw_packet *rows = sw_calloc(REFUSALS_LISTED, sizeof(*rows));
+    SW_ROWS(struct sw_packet) rows = {0};
     struct sw_str rest = sw_buf_view(&job->refused);
     struct sw_buf text = {0};
-    struct sw_jw w = {.out = &text};
     struct sw_arena arena = {0};
     struct sw_json *summary = NULL;
     const struct sw_json *sheets = sw_json_parse(&arena, job->summary, &summary, NULL) == SW_OK
                                        ? sw_json_first(summary, "sheets")
                                        : NULL;
-    size_t n = 0;
+    struct sw_packet packet;
 
-    while (n < REFUSALS_LISTED && sw_packet_take(&rest, &rows[n]) == SW_OK)
-        n++;
-    qsort(rows, n, sizeof(*rows), by_line);
-    sw_jw_array(&w);
-    for (size_t i = 0; i < n && text.n < SW_PACKET_MAX / 2; i++) {
+    while (rows.n < most && sw_packet_take(&rest, &packet) == SW_OK)
+        *SW_ADD(rows) = packet;
+    if (rows.n > 0)
+        qsort(rows.at, rows.n, sizeof(packet), by_line);
+    for (uint32_t i = 0; i < rows.n; i++) {
+        struct sw_jw w = {.out = &text};
+
+        sw_buf_clear(&text);
         sw_jw_object(&w);
-        sw_packet_take_code(&rows[i]);
-        put_line(&w, sheets, rows[i].line);
-        sw_jw_member(&w, "reason", rows[i].text);
+        sw_packet_take_code(&rows.at[i]);
+        put_line(&w, sheets, rows.at[i].line);
+        sw_jw_member(&w, "reason", rows.at[i].text);
         sw_jw_end(&w);
+        if (!take(ctx, sw_buf_view(&text)))
+            break;
     }
+    sw_buf_free(&text);
+    sw_arena_free(&arena);
+    free(rows.at);
+}
+
+static bool list_refusal(void *writer, struct sw_str row)
+{
+    struct sw_jw *w = writer;
+
+    sw_jw_raw(w, row);
+    return w->out->n < SW_PACKET_MAX / 2;
+}
+
+void sw_upload_list_refusals(struct sw_upload_job *job)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    sw_jw_array(&w);
+    sw_upload_each_refusal(job, REFUSALS_LISTED, list_refusal, &w);
     sw_jw_end(&w);
     job->refusals = sw_buf_move(&text, &job->arena);
-    sw_arena_free(&arena);
-    free(rows);
+}
+
+int64_t sw_upload_version(const struct sw_upload_job *job)
+{
+    return job->register_version + job->losses;
 }
 
 /* ---- on disk ------------------------------------------------------------------------------ */
@@ -113,13 +141,13 @@ struct member {
 #define OUTCOME(key, name)   {key, offsetof(struct sw_upload_job, count[SW_OUTCOME_##name]), false}
 static const struct member texts[] = {
     KEPT(sender), KEPT(key), KEPT(author), MEMBER(name), KEPT(feed), KEPT(folder),
-    MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample),
+    MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample), MEMBER(preview),
     MEMBER(whole), MEMBER(changes),
 };
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),
     MEMBER(is_backfill), MEMBER(is_confirmed), MEMBER(is_reviewed), MEMBER(register_version),
-    MEMBER(created), MEMBER(changed), MEMBER(is_retracted),
+    MEMBER(created), MEMBER(changed), MEMBER(is_retracted), MEMBER(losses), MEMBER(needs_recheck),
     MEMBER(first_imported), MEMBER(starts), MEMBER(erasures), MEMBER(has_file), MEMBER(rows),
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
     OUTCOME("held", HELD), OUTCOME("refused", REFUSED),

@@ -111,24 +111,6 @@ static struct sw_str value_text(struct sw_engine *view, const struct sw_field *f
     return v.kind == SW_KSTRING ? sw_value_text(v) : sw_fact_text(view, f, v);
 }
 
-/* Returns the Chinese name of a field. The built-in fields have no label in schema.yaml. */
-static struct sw_str label_of(const struct sw_field *f)
-{
-    static const char *const labels[][2] = {
-        {"area", "所在地"},     {"household", "户号"}, {"name", "姓名或名称"},
-        {"idno", "证件号码"},   {"phone", "电话"},     {"parent", "上级"},
-        {"leader", "队长"},     {"role", "角色"},      {"gateway", "群"},
-        {"cadre", "干部"},      {"team", "工作队"},    {"from", "开始"},
-        {"until", "结束"},      {"into", "并入"},      {"replaces", "原代码"},
-        {"stand_in", "代办人"}, {"birth", "出生日期"}, {"cancelled", "取消"}};
-
-    for (size_t i = 0; i < SW_COUNTOF(labels) && f->label.n == 0; i++) {
-        if (sw_str_is(f->name, labels[i][0]))
-            return sw_str(labels[i][1]);
-    }
-    return f->label.n > 0 ? f->label : f->name;
-}
-
 /* Describes the row's fields that have this effect, with the values in force and in the row. */
 static struct sw_str describe_fields(struct sw_register_diff *d, const struct row *row,
                                      enum sw_field_effect effect)
@@ -144,10 +126,11 @@ static struct sw_str describe_fields(struct sw_register_diff *d, const struct ro
             continue;
         before = value_text(row->view, f, c->before[i]);
         after = value_text(row->view, f, c->after[i]);
-        sw_buf_printf(
-            &out,
-            effect == SW_FIELD_KEPT ? "%s%.*s：仍是 %.*s，表里是 %.*s" : "%s%.*s：%.*s → %.*s",
-            out.n == 0 ? "" : "；", SW_STR_ARG(label_of(f)), SW_STR_ARG(before), SW_STR_ARG(after));
+        sw_buf_printf(&out,
+                      effect == SW_FIELD_KEPT ? "%s%.*s：仍是 %.*s，表里是 %.*s"
+                                              : "%s%.*s：%.*s → %.*s",
+                      out.n == 0 ? "" : "；", SW_STR_ARG(sw_field_label(f)), SW_STR_ARG(before),
+                      SW_STR_ARG(after));
     }
     return sw_buf_move(&out, &d->arena);
 }

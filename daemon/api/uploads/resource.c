@@ -64,10 +64,12 @@ static void put_remarks(struct sw_jw *w, const struct sw_json *summary,
     put_lines(w, sw_json_text(changes, "remarks"));
 }
 
-static void put_comparison(struct sw_jw *w, const struct sw_json *changes, bool has_examples)
+/* Copies the members from `m` on. Those about families are left out unless `has_examples`. */
+static void put_members(struct sw_jw *w, const struct sw_json *m, bool has_examples)
 {
-    for (const struct sw_json *m = sw_json_first(changes, "register"); m != NULL; m = m->next) {
-        if (!has_examples && sw_str_is(m->key, "example_rows"))
+    for (; m != NULL; m = m->next) {
+        if (!has_examples &&
+            (sw_str_is(m->key, "example_rows") || sw_str_is(m->key, "consequence_counts")))
             continue;
         sw_jw_key_str(w, m->key);
         sw_jw_value(w, m);
@@ -89,10 +91,14 @@ static void put_comparison(struct sw_jw *w, const struct sw_json *changes, bool 
           job->state == SW_UPLOAD_FAILED && job->sample.n > strlen("[]"), NULL)                    \
     FIELD("has_saved_layout", BOOLEAN, saved != NULL, NULL)                                        \
     FIELD("remarks", LIST(TEXT), put_remarks(&call->w, summary, changes), "说明", "REMARKS")       \
-    FIELD_IF(changes != NULL, "register_version", INTEGER, job->register_version, "试读版本",      \
-             "VERSION", "The `version` for `upload confirm`.")                                     \
+    FIELD_IF(changes != NULL || preview != NULL, "register_version", INTEGER,                      \
+             sw_upload_version(job), "试读版本", "VERSION", "The `version` for `upload confirm`.") \
     FIELD_IF(changes != NULL, "register_diff", OBJECT(sw_register_diff_type),                      \
-             put_comparison(&call->w, changes, has_examples), NULL)                                \
+             put_members(&call->w, sw_json_first(changes, "register"), has_examples), NULL)        \
+    FIELD_IF(preview != NULL, "preview", OBJECT(sw_upload_preview_type),                           \
+             put_members(&call->w, sw_json_first(preview, "counts"), has_examples),                \
+             .description =                                                                        \
+                 "What the import will do. A file that is confirmed in advance has none.")         \
     FIELD_IF(has_examples, "example_lines", LIST(TEXT),                                            \
              put_lines(&call->w, sw_json_text(changes, "examples")), NULL)                         \
     FIELD("refusals", LIST(OBJECT(refusal_type)), put_refusals(call, job), "拒收的行",             \
@@ -104,6 +110,7 @@ void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job)
 {
     const struct sw_json *changes = sw_call_parse(call, job->changes);
     const struct sw_json *summary = sw_call_parse(call, job->summary);
+    const struct sw_json *preview = sw_call_parse(call, job->preview);
     const struct sw_yaml *saved = sw_saved_layouts(call->api);
     /* Examples show what the register holds now, so having sent the file is not enough. */
     bool has_examples = sw_upload_may_read_cells(call, job) && sw_call_may_read_rows(call);

@@ -19,7 +19,7 @@
 enum sw_upload_state {
     SW_UPLOAD_RECEIVING,
     SW_UPLOAD_QUEUED,
-    SW_UPLOAD_READING, /* the parser is reading the file; nothing is stored yet */
+    SW_UPLOAD_READING, /* the file is being read or previewed; nothing is stored yet */
     SW_UPLOAD_READY,   /* the dry run is complete; the rows are stored once somebody confirms */
     SW_UPLOAD_APPLYING,
     SW_UPLOAD_DONE, /* this state and those after it are final */
@@ -78,6 +78,11 @@ struct sw_upload_job {
     /* JSON with the members `remarks`, `examples` and `register`: what the file changes in the
      * register. Empty if it has no rows of the register. */
     struct sw_str changes;
+    /* JSON whose member `counts` is an sw_upload_preview_type; empty if there is no preview */
+    struct sw_str preview;
+    int64_t losses; /* a hash of the families that fall, end or move in the preview, or 0 */
+    int64_t
+        needs_recheck; /* the preview was made before the confirmation, and may be out of date */
     /* The remaining members are not stored. */
     bool is_unreadable; /* the stored record could not be read, so the sender is unknown */
     uint64_t import;    /* the keyed import id of a finished upload; 0 until it is needed */
@@ -107,6 +112,7 @@ struct sw_uploads {
     struct sw_source source;
     SW_ROWS(struct sw_upload_waiter) waiters;
     SW_ROWS(int64_t) correcting; /* the numbers of the refused rows that are being corrected now */
+    ev_child previewer; /* active while a child process makes the current upload's preview */
     ev_timer tick;
     bool is_stopping;
 };
@@ -189,6 +195,12 @@ bool sw_call_may_read_rows(struct sw_call *call);
 /* Checks whether the caller may read an upload's sample and its reasons, which quote cells.
  * The operator, the sender and a person with the permission `details` may; the inbox may not. */
 bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *job);
+/* Passes the first `most` rows of job->refused to `take` as JSON objects, ordered by line, for as
+ * long as it returns true. */
+void sw_upload_each_refusal(const struct sw_upload_job *job, size_t most,
+                            bool (*take)(void *ctx, struct sw_str row), void *ctx);
+/* Returns the number by which a confirmation names the dry run that was looked at. */
+int64_t sw_upload_version(const struct sw_upload_job *job);
 /* Lists the first refused rows of job->refused in job->refusals, by line. */
 void sw_upload_list_refusals(struct sw_upload_job *job);
 /* Deletes the free text of an upload's record, which includes the file's name. */
@@ -219,6 +231,7 @@ enum sw_upload_part {
     SW_PART_FILE,    /* the bytes as they were sent */
     SW_PART_ROWS,    /* the packets of the dry run, until they are applied */
     SW_PART_REFUSED, /* the table of refused rows */
+    SW_PART_PREVIEW, /* see preview.c */
     SW_PARTS
 };
 
@@ -297,7 +310,22 @@ const char *sw_apply_objection(const struct sw_engine *engine, bool is_operator,
 void sw_apply_records(struct sw_uploads *all);
 /* Starts storing the rows of the current upload. sw_upload_applied() is called at the end. */
 void sw_apply_start(struct sw_uploads *all);
+/* Offers all rows of the current upload to a service that rehearses (service/rehearsal.h). Returns
+ * false if it cannot take them now. */
+bool sw_apply_at_once(struct sw_uploads *all);
 /* Stops storing rows, if that is in progress. Later acknowledgements are ignored. */
 void sw_apply_stop(struct sw_uploads *all);
+
+/* ---- preview.c ---------------------------------------------------------------------------- */
+
+extern const struct sw_result_type sw_upload_preview_type;
+
+/* Starts the preview of the current upload, whose rows have been read. It is ready afterwards. */
+void sw_previewing_start(struct sw_uploads *all);
+/* Kills the process that makes a preview, if there is one. */
+void sw_previewing_stop(struct sw_uploads *all);
+/* Appends the entries of an upload's preview (view/consequence.h), with names in clear. Returns
+ * false if they cannot be read. They may be many, so call it in a child process. */
+bool sw_upload_read_preview(struct sw_uploads *all, int64_t id, struct sw_buf *entries);
 
 #endif

@@ -55,6 +55,50 @@ static void save_refused(struct sw_call *call, const char *path, const struct sw
                       SW_STR_ARG(id));
 }
 
+/* Appends a value of an enumeration in the current language. */
+static void put_choice(struct sw_buf *report, const char *before, const struct sw_json *value)
+{
+    sw_buf_cstr(report, before);
+    sw_buf_str(report, sw_json_text(value, sw_speaks_chinese() ? "label" : "name"));
+}
+
+static void put_family(struct sw_buf *report, const struct sw_json *entry)
+{
+    const struct sw_json *household = sw_json_get(entry, "household");
+
+    sw_buf_printf(report, "  %.*s %.*s %.*s", SW_STR_ARG(sw_json_text(household, "id")),
+                  SW_STR_ARG(sw_json_text(household, "name")),
+                  SW_STR_ARG(sw_json_text(sw_json_get(entry, "area"), "full_name")));
+    for (const struct sw_json *c = sw_json_first(entry, "consequences"); c != NULL; c = c->next)
+        put_choice(report, "  ", c);
+    if (sw_json_get(entry, "level") != NULL) {
+        put_choice(report, "  ", sw_json_get(entry, "level_before"));
+        put_choice(report, " → ", sw_json_get(entry, "level"));
+    }
+    sw_buf_printf(report, "  %.*s\n", SW_STR_ARG(sw_json_text(entry, "detail")));
+}
+
+/* Appends the families that a waiting upload affects most. */
+static void put_preview(struct sw_call *call, const char *path, const struct sw_json *record,
+                        struct sw_buf *report)
+{
+    const struct sw_str id = sw_json_word(record, "upload");
+    struct sw_json *page;
+    struct sw_err err;
+
+    if (sw_call_daemon(call, "upload preview",
+                       SW_OBJECT(call, {"upload", id}, {"limit", SW_STR("20")}), &page,
+                       &err) != SW_STATUS_OK) {
+        sw_buf_printf(report, "%s: %s\n", path, err.text);
+        return;
+    }
+    sw_buf_printf(report,
+                  _("%s: %lld families would change; to list all: shouwang upload preview %.*s\n"),
+                  path, (long long)sw_json_int(page, "total"), SW_STR_ARG(id));
+    for (const struct sw_json *e = sw_json_first(page, "items"); e != NULL; e = e->next)
+        put_family(report, e);
+}
+
 static void put_report(struct sw_call *call, const char *path, const struct sw_json *record,
                        struct sw_buf *report)
 {
@@ -75,8 +119,9 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
     if (unlisted > 0)
         sw_buf_printf(report, _("%s: … and %zu more\n"), path, (size_t)unlisted);
     if (sw_str_is(sw_transfer_state(record), "ready")) {
+        put_preview(call, path, record, report);
         sw_buf_printf(report,
-                      _("%s: %lld rows, of which %lld cannot be read. Nothing is stored yet; to "
+                      _("%s: %lld rows, of which %lld will be refused. Nothing is stored yet; to "
                         "import them: shouwang upload confirm %lld\n"),
                       path, (long long)sw_json_int(record, "row_count"),
                       (long long)sw_json_int(record, "refused_count"),

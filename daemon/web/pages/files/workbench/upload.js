@@ -3,6 +3,7 @@
 import { html, useEffect, useState } from './view.js';
 import { get, post, refresh, useData } from './data.js';
 import { Action, Card, Figure, LogIn, Pager, loaded, pageOf, table } from './components.js';
+import { Consequences, PreviewList, refusalTable } from './consequences.js';
 import { minute } from './format.js';
 import { Matching, SavedLayouts, forget } from './matching.js';
 import { RefusedRows } from './refused.js';
@@ -60,6 +61,8 @@ function Progress({ record }) {
 /** @param {{record: Result<'upload/show'>, command: Command}} props */
 function DryRun({ record, command }) {
   const doubts = record.register_diff ? record.register_diff.doubts : [];
+  const { upload, preview } = record;
+  const isListed = !!preview && !!preview.consequence_counts;
   const examples = record.example_lines || [];
   return html`
     <p>
@@ -71,7 +74,7 @@ function DryRun({ record, command }) {
     </p>
     <div class="figures">
       <${Figure} n=${record.row_count} label="总行数" />
-      <${Figure} n=${record.row_count - record.refused_count} label="读得懂" />
+      ${preview && html`<${Figure} n=${preview.stored_count} label="将存入" /><${Figure} n=${preview.repeated_count} label="已经有" />`}
       <${Figure} n=${record.refused_count} label="有问题" calls />
     </div>
     <ul>
@@ -81,26 +84,21 @@ function DryRun({ record, command }) {
       examples.length > 0 &&
       html`
         <details>
-          <summary>看看变了哪些</summary>
+          <summary>按行看一些例子</summary>
           <ul>
             ${examples.map(line => html`<li>${line}</li>`)}
           </ul>
         </details>
       `
     }
+    <${Consequences} upload=${upload} preview=${preview} />
     ${
       record.refused_count > 0 &&
       html`
-        ${table({
-          label: '有问题的行',
-          rows: record.refusals.slice(0, REFUSALS_SHOWN),
-          columns: {
-            '位置': r => `${r.sheet || ''}第${r.line}行`,
-            '问题…': r => r.reason || '你没有查看的权限',
-          },
-        })}
+        <h4>有问题的行</h4>
+        ${isListed ? html`<${PreviewList} upload=${upload} kind="refused" />` : refusalTable(record.refusals.slice(0, REFUSALS_SHOWN))}
         <p class="dim">
-          ${record.refused_count > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。
+          ${!isListed && record.refused_count > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。
         </p>
       `
     }
@@ -180,7 +178,8 @@ const Failed = ({ record, command }) => html`
 
 /** @param {{record: Result<'upload/show'>, command: Command, isSending?: boolean}} props */
 function Stage({ record, command, isSending }) {
-  if (awaitsConfirmation(record)) return html`<${DryRun} ...${{ record, command }} />`;
+  if (awaitsConfirmation(record))
+    return html`<${DryRun} key=${record.register_version} ...${{ record, command }} />`;
   if (record.state.name === 'done') return html`<${Outcome} record=${record} />`;
   if (record.is_unknown_table)
     return html`
@@ -207,7 +206,7 @@ const overtaken = record =>
   record.state.name === 'cancelled'
     ? '这份文件刚刚已经被别人取消了。'
     : awaitsConfirmation(record)
-      ? '名册刚刚被别的文件改过，所以重新试读了一遍。请看过新的结果再确认。'
+      ? '名册或各户的情况刚刚变过，所以重新试读了一遍。请看过新的结果再确认。'
       : '这份文件刚刚已经有人办了，下面是现在的情况。';
 
 /**
