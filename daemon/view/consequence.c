@@ -26,7 +26,7 @@ struct family {
     bool is_current;
 };
 
-struct sw_families {
+struct sw_family_states {
     struct sw_arena arena;
     SW_ROWS(struct family) all; /* indexed like the households */
     uint32_t last_review;       /* the number of the newest review item */
@@ -94,9 +94,9 @@ static struct family family_of(struct sw_engine *e, uint32_t household, struct s
     };
 }
 
-struct sw_families *sw_families_record(const struct sw_engine *e)
+struct sw_family_states *sw_families_record(const struct sw_engine *e)
 {
-    struct sw_families *f = sw_calloc(1, sizeof(*f));
+    struct sw_family_states *f = sw_calloc(1, sizeof(*f));
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
 
     f->last_review = e->reviews->last_number;
@@ -284,7 +284,8 @@ static void count(struct sw_consequences *all, const struct change *c)
         all->losses += sw_siphash((struct sw_hash_key){losses, c->before.level}, id.p, id.n);
 }
 
-struct sw_consequences sw_families_compare(struct sw_families *before, const struct sw_engine *e)
+struct sw_consequences sw_families_compare(struct sw_family_states *before,
+                                           const struct sw_engine *e)
 {
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
     struct sw_consequences all = {0};

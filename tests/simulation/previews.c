@@ -29,7 +29,7 @@ static struct seen see(const struct sw_engine *e, uint32_t h)
 static void import(struct import *im)
 {
     struct play *p = im->play;
-    struct sw_families *before = sw_families_record(sw_service_engine(p->service));
+    struct sw_family_states *before = sw_families_record(sw_service_engine(p->service));
     char *line = sw_str_dup(sw_str(im->line));
 
     if (!play_call_line(p, line))

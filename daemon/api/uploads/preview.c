@@ -76,7 +76,7 @@ static int rehearse(void *uploads)
     struct sw_sealed_file file = {all, job->id, SW_PART_PREVIEW, STDOUT_FILENO, 0};
     const struct sw_engine *e = sw_service_engine(all->api->service);
     struct sw_consequences found;
-    struct sw_families *before;
+    struct sw_family_states *before;
     struct sw_str entries;
     struct sw_err err;
     bool good;

@@ -22,7 +22,7 @@ enum sw_consequence_kind {
 extern const struct sw_result_type sw_consequence_kind_type;
 
 /* The families at one moment. */
-struct sw_families;
+struct sw_family_states;
 
 struct sw_consequences {
     struct sw_buf entries; /* the worst first, one per line, with pseudonyms */
@@ -32,10 +32,11 @@ struct sw_consequences {
 };
 
 /* Records the present state of all families, for one call of sw_families_compare(). */
-struct sw_families *sw_families_record(const struct sw_engine *e);
+struct sw_family_states *sw_families_record(const struct sw_engine *e);
 /* Returns what has happened to the families since `before`, which is freed. The caller frees the
  * result's `entries`. */
-struct sw_consequences sw_families_compare(struct sw_families *before, const struct sw_engine *e);
+struct sw_consequences sw_families_compare(struct sw_family_states *before,
+                                           const struct sw_engine *e);
 /* Appends a refused row, given as a JSON object with `line`, `reason` and perhaps `sheet`. */
 void sw_consequences_add_refusal(struct sw_consequences *all, struct sw_str row);
 

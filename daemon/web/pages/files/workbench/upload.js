@@ -68,15 +68,15 @@ function DryRun({ record, command }) {
     <p>
       认出是
       <b>${record.layout || '名册'}</b>
-      的表。下面是试读的结果，
+      的表，共${record.row_count}行。下面是试读的结果，
       <b>还没有存入</b>
       。
     </p>
     <div class="figures">
-      <${Figure} n=${record.row_count} label="总行数" />
       ${preview && html`<${Figure} n=${preview.stored_count} label="将存入" /><${Figure} n=${preview.repeated_count} label="已经有" />`}
       <${Figure} n=${record.refused_count} label="有问题" calls />
     </div>
+    <${Consequences} upload=${upload} preview=${preview} />
     <ul>
       ${record.remarks.filter(line => !doubts.includes(line)).map(line => html`<li>${line}</li>`)}
     </ul>
@@ -91,7 +91,6 @@ function DryRun({ record, command }) {
         </details>
       `
     }
-    <${Consequences} upload=${upload} preview=${preview} />
     ${
       record.refused_count > 0 &&
       html`
