@@ -150,7 +150,7 @@ static void put_fields(struct sw_jw *w, const char *section, const struct sw_fie
         [SW_FBOOL] = "bool",     [SW_FDATE] = "date", [SW_FSTRING] = "string",
         [SW_FPERSON] = "person", [SW_FAREA] = "area", [SW_FENUM] = "enum"};
     /* The fields that the subject or the place fills, and those that merge or split households. */
-    static const char implied[] = " person household area into from ";
+    static const char implied[] = " person household area into from national_id ";
     struct sw_arena arena = {0};
 
     for (; n > 0; n--, f++) {

@@ -222,19 +222,19 @@ static void begin_entry(struct table_sheet *t, struct sw_jw *w, const char *even
 }
 
 void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str id,
-                      struct sw_str data, struct sw_str head, struct sw_str village)
+                      struct sw_str data, struct sw_str who, struct sw_str village)
 {
     struct sw_jw w = {.out = &t->file->text};
     char event_id[TABLE_ID_SIZE];
 
     table_id(sw_arena_printf(&t->row_arena, "%s %.*s %.*s %.*s %.*s %lld", entity, SW_STR_ARG(id),
-                             SW_STR_ARG(data), SW_STR_ARG(head), SW_STR_ARG(village),
+                             SW_STR_ARG(data), SW_STR_ARG(who), SW_STR_ARG(village),
                              (long long)(table_time(t) / SW_SECOND / 86400)),
              event_id);
     begin_entry(t, &w, event_id, entity, id, SW_STR(""));
     sw_jw_member_bool(&w, SW_BY_NAMES, true);
-    if (head.n > 0)
-        sw_jw_member(&w, "personname", head);
+    if (who.n > 0)
+        sw_jw_member(&w, strcmp(entity, "household") == 0 ? SW_MEMBER_IDNOS : "personname", who);
     if (village.n > 0)
         sw_jw_member(&w, "personarea", village);
     sw_jw_key(&w, "data");

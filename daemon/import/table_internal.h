@@ -337,10 +337,10 @@ const char *table_register_lacks(const struct table_sheet *t, int kind);
  * SW_REGISTER_KINDS. */
 int table_register_kind(const struct table_sheet *t);
 /* Emits an event for the current row that sets the JSON object `data` on an entity ("household" …)
- * with this id. Its references may be names (model/references.h). `head` and `village` identify a
- * household by its head, and may be empty. */
+ * with this id. Its references may be names (model/references.h). `who` and `village` identify a
+ * household by its head, and may be empty. For a household itself, `who` is SW_MEMBER_IDNOS. */
 void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str id,
-                      struct sw_str data, struct sw_str head, struct sw_str village);
+                      struct sw_str data, struct sw_str who, struct sw_str village);
 
 /* Appends a cell value that a layout accepts, such as "*脱贫*", to an error message. Each wildcard
  * becomes an ellipsis, which a clerk understands. */

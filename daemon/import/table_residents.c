@@ -8,6 +8,13 @@
 #include <shouwang/base/number.h>
 #include <shouwang/model/event.h>
 
+enum { IDNOS_MAX = 40 }; /* the identity numbers that are sent with a household */
+
+struct member {
+    const struct member *next;
+    char idno[SW_IDNO_SIZE];
+};
+
 /* The element of the part's `groups` for one household number. */
 struct household {
     /* The facts as a JSON object, with amounts still per head. If `is_refused`, the reasons
@@ -18,6 +25,7 @@ struct household {
     uint32_t place;       /* index of that row's place in the part's `places` */
     uint32_t second_head; /* line of another family's head with the same number, or 0 */
     uint32_t members;
+    const struct member *identified; /* those with a valid identity number */
     uint64_t per_head; /* a bit for each member of `facts` that is an amount per head */
     bool has_head, is_refused, is_registered;
 };
@@ -165,6 +173,19 @@ static void read_household(struct table_sheet *t, struct household *h)
     h->facts = sw_arena_str(&file->arena, sw_buf_view(h->is_refused ? &file->why : &file->data));
 }
 
+/* Notes the current row's identity number. A bad one is reported when the row is converted. */
+static void note_idno(struct table_sheet *t, struct household *h)
+{
+    struct sw_str cell = table_filled(t, column_of(t->layout, "idno", true));
+    struct member m = {.next = h->identified};
+    struct sw_err why;
+
+    if (cell.n > 0 && h->members <= IDNOS_MAX &&
+        table_code(&t->row_arena, SW_FPERSON, cell, &cell, &why) &&
+        sw_idno_read(sw_str_sub(cell, 0, SW_IDNO_SIZE - 1), SW_DAY_NEVER, m.idno) == SW_IDNO_GOOD)
+        h->identified = memcpy(SW_ARENA_NEW(&t->file->arena, struct member), &m, sizeof(m));
+}
+
 void table_survey_resident(struct table_sheet *t)
 {
     struct sw_str number = table_number(t, t->layout->subject_column, SW_FSTRING);
@@ -181,6 +202,7 @@ void table_survey_resident(struct table_sheet *t)
         return;
     }
     h->members++;
+    note_idno(t, h);
     if (h->line == 0 || is_head(t))
         read_household(t, h);
 }
@@ -252,7 +274,10 @@ static void emit_household(struct table_sheet *t, struct sw_str number, struct h
     bool has_place = t->layout->place_column[SW_AT_VILLAGE] != SIZE_MAX;
     struct sw_str place = sw_intern_text(&t->part->places, h->place);
     struct sw_jw w = {.out = &t->file->data};
+    struct sw_buf idnos = {0};
 
+    for (const struct member *m = h->identified; m != NULL; m = m->next)
+        sw_buf_printf(&idnos, "%s%s", m->idno, m->next != NULL ? "," : "");
     h->is_registered = true;
     if (has_place)
         emit_places(t, place);
@@ -262,7 +287,8 @@ static void emit_household(struct table_sheet *t, struct sw_str number, struct h
     if (has_place)
         sw_jw_member(&w, "area", place);
     sw_jw_end(&w);
-    table_emit_entry(t, "household", number, sw_buf_view(w.out), SW_STR(""), SW_STR(""));
+    table_emit_entry(t, "household", number, sw_buf_view(w.out), sw_buf_move(&idnos, &t->row_arena),
+                     SW_STR(""));
 }
 
 /* Emits the row's person. A person without a number of their own is identified by identity number.

@@ -7,6 +7,7 @@
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/model/members.h>
 #include <shouwang/model/replace.h>
 
 /* ---- the area of a household -------------------------------------------------------------- */
@@ -284,6 +285,8 @@ static enum sw_refusal merge(struct sw_registry_change *c, uint32_t h)
     if (!sw_history_move(&r->household[h].history, &r->household[into].history, c->schema, SW_NONE))
         return full(c);
     sw_history_note(&r->household[into].history, c->event.key, c->event.content);
+    if (sw_household_is_local(r, h))
+        sw_local_before_merge(c, h, into);
     while (r->household[h].first_person != SW_NONE) {
         uint32_t person = r->household[h].first_person;
 
@@ -340,6 +343,8 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c)
         sw_history_is_note(&r->household[h].history, c->event.reverses))
         return sw_change_conflict(
             c, _("only facts of households can be taken back; send the right values"));
+    if (sw_local_check_join(c, h) != SW_ACCEPTED)
+        return SW_REFUSED_CONFLICT;
     if (h == SW_NONE)
         h = sw_add_household(r, c->id);
     facts.stream = &c->schema->streams[SW_FACTS];
@@ -354,6 +359,7 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c)
     }
     if (sw_may_replace(c->schema, &facts))
         sw_replace_resolve(r, c->schema, &r->household[h].history, &facts);
+    sw_local_join(c, h);
     sw_change_standing(c, &r->household[h].standing);
     update_area(r, c->schema, h, c->now, &c->changed);
     c->changed.household = h;

@@ -35,6 +35,14 @@ static void note_departures(struct sw_registry *r, const struct sw_stream *st, u
     }
 }
 
+struct sw_str sw_member_key(const struct sw_registry *r, uint32_t person,
+                            char letters[SW_MATCH_SIZE])
+{
+    sw_match_id_format(sw_event_key(r, SW_STR("member"), sw_intern_text(&r->person_id, person)),
+                       letters);
+    return sw_str(letters);
+}
+
 uint32_t sw_members_count(const struct sw_registry *r, uint32_t household)
 {
     uint32_t n = 0;

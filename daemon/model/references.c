@@ -1,4 +1,5 @@
 /* references.c - finds places, cadres, households and persons by the names that offices use. */
+#include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/references.h>
@@ -181,7 +182,13 @@ static bool resolve_area(struct rewrite *w)
 static bool resolve_household(struct rewrite *w)
 {
     struct sw_str area = sw_json_text(w->data, "area");
+    uint32_t local =
+        sw_local_household_of(w->r, w->id, sw_json_text(w->in->whole, SW_MEMBER_IDNOS));
 
+    if (local != SW_NONE) {
+        set(w, SW_NATIONAL_ID, w->id);
+        w->id = sw_intern_text(&w->r->household_id, local);
+    }
     if (area.n == 0 || !sw_str_has(area, "/"))
         return true;
     if (!code_of(w, area, true, &area))
@@ -194,7 +201,11 @@ static bool resolve_person(struct rewrite *w)
 {
     uint32_t n;
     uint32_t person = sw_registry_idno(w->r, sw_json_text(w->data, "idno"), &n);
+    uint32_t household = sw_registry_household(w->r, sw_json_text(w->data, "household"));
 
+    if (n == 0 && household != SW_NONE)
+        person = sw_local_member_called(w->r, household,
+                                        sw_name_hash(w->r, sw_json_text(w->data, "name")));
     if (person != SW_NONE && sw_registry_person(w->r, w->id) == SW_NONE)
         w->id = sw_intern_text(&w->r->person_id, person);
     return true;

@@ -61,12 +61,12 @@ static uint64_t mask_of(const struct sw_registry *r, struct sw_str source)
     return sw_siphash(r->key, source.p, source.n) & SW_KEY_MASK;
 }
 
-void sw_event_keyed_id(const struct sw_registry *r, struct sw_str source, struct sw_str id,
+void sw_event_keyed_id(const struct sw_registry *r, struct sw_str source, uint64_t key,
                        struct sw_buf *out)
 {
     char letters[SW_MATCH_SIZE];
 
-    sw_match_id_format(sw_event_key(r, source, id) ^ mask_of(r, source), letters);
+    sw_match_id_format(key ^ mask_of(r, source), letters);
     sw_buf_printf(out, KEYED_ID "%s", letters);
 }
 

@@ -3,6 +3,7 @@
 #ifndef MODEL_REGISTRY_INTERNAL_H
 #define MODEL_REGISTRY_INTERNAL_H
 
+#include <shouwang/model/imported.h>
 #include <shouwang/model/register_rows.h>
 
 /* The context in which one registry event is applied. */
@@ -141,10 +142,31 @@ bool sw_person_move(struct sw_registry *r, const struct sw_schema *schema, uint3
  * one. */
 void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *s);
 
+/* ---- local.c ------------------------------------------------------------------------------ */
+
+/* Returns the locally numbered household that a table lists under the new `number` with these
+ * members (SW_MEMBER_IDNOS), or SW_NONE. */
+uint32_t sw_local_household_of(const struct sw_registry *r, struct sw_str number,
+                               struct sw_str idnos);
+/* Returns the only person of a household with this sw_name_hash() who was added by hand and has no
+ * identity number, or SW_NONE. */
+uint32_t sw_local_member_called(const struct sw_registry *r, uint32_t household, uint64_t name);
+/* Checks the event's field SW_NATIONAL_ID, if it has one. `household` may be SW_NONE. */
+enum sw_refusal sw_local_check_join(struct sw_registry_change *c, uint32_t household);
+/* Makes that number an alias of the household. The array of households may move. */
+void sw_local_join(struct sw_registry_change *c, uint32_t household);
+/* Undoes sw_local_join(). */
+void sw_local_release(struct sw_registry *r, uint32_t household);
+/* Prepares the merge of a locally numbered household: removes the members whom `into` has too, and
+ * passes on its cadres unless `into` has one. */
+void sw_local_before_merge(struct sw_registry_change *c, uint32_t from, uint32_t into);
+
 /* ---- row_compare.c and row_apply.c -------------------------------------------------------- */
 
 /* Returns the index of the entry of this kind and id, following merges, or SW_NONE. */
 uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struct sw_str id);
+/* Takes a person out of the register as if never added. `at` is from sw_stamp(). */
+void sw_person_retract(struct sw_registry *r, uint32_t person, uint32_t at);
 /* Compares the imported row in *c with the registry. */
 void sw_change_compare(const struct sw_registry_change *c, struct sw_row_change *d);
 /* Applies the imported row in *c through the handler `apply`, unless it changes nothing, which

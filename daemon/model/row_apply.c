@@ -189,6 +189,9 @@ static void restore_version(struct sw_registry *r, const struct sw_row_undo *u)
 static void restore(struct sw_registry *r, const struct sw_schema *schema,
                     const struct sw_row_undo *u, struct sw_changed *changed)
 {
+    if (u->entity == SW_EHOUSEHOLD && u->after.household.is_joined &&
+        !u->before.household.is_joined)
+        sw_local_release(r, u->entry);
     if (u->entity == SW_EHOUSEHOLD)
         restore_standing(&r->household[u->entry].standing, &u->before.household,
                          &u->after.household);
@@ -209,20 +212,25 @@ static void end_as_retracted(struct sw_standing *s, uint32_t at)
     s->ended_at = at;
 }
 
+void sw_person_retract(struct sw_registry *r, uint32_t person, uint32_t at)
+{
+    struct sw_person *p = &r->person[person];
+
+    end_as_retracted(&p->standing, at);
+    sw_person_set_idno(r, person, SW_NONE);
+    p->listed_in = p->shown = SW_NONE;
+    p->name = 0;
+    p->birth = SW_DAY_NEVER;
+    p->since = 0; /* so that a file of any date can register the person again */
+}
+
 /* Takes an entry that a row added out of the register, as far as that is possible. */
 static void remove_added(struct sw_registry *r, const struct sw_row_undo *u, uint32_t at)
 {
     if (u->entity == SW_EHOUSEHOLD) {
         end_as_retracted(&r->household[u->entry].standing, at);
     } else if (u->entity == SW_EPERSON) {
-        struct sw_person *p = &r->person[u->entry];
-
-        end_as_retracted(&p->standing, at);
-        sw_person_set_idno(r, u->entry, SW_NONE);
-        p->listed_in = p->shown = SW_NONE;
-        p->name = 0;
-        p->birth = SW_DAY_NEVER;
-        p->since = 0; /* so that a file of any date can register the person again */
+        sw_person_retract(r, u->entry, at);
     } else if (u->entity == SW_ECADRE) {
         sw_cadre_set_phone(r, u->entry, r->cadre[u->entry].phone, true);
     } else if (u->entity == SW_ETEAM) {

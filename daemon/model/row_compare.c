@@ -102,11 +102,14 @@ static void compare_household(const struct sw_registry_change *c, struct sw_row_
 {
     const struct sw_household *h = &c->r->household[d->entry];
 
-    if (sw_intern_find(&c->r->household_id, c->id) != d->entry)
+    if (sw_intern_find(&c->r->household_id, c->id) != d->entry &&
+        !sw_str_eq(c->id, sw_household_number(c->r, d->entry)))
         return; /* This number was merged into another household, whose facts it must not set. */
     compare_facts(c, &c->schema->streams[SW_FACTS], d->entry, SW_NONE, d);
     compare_standing(c, &h->standing, d);
     d->stays_ended |= h->is_empty;
+    compare_given(d, SW_NATIONAL_ID,
+                  text_value(&c->r->household_id, h->standing.is_joined ? h->alias : SW_NONE));
     if (sw_change_is_permanent(c))
         d->field[index_of(d, "into")] = SW_FIELD_CHANGED;
 }

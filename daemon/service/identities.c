@@ -18,6 +18,26 @@ void sw_service_keep_identities(struct sw_service *p, const struct sw_offer *o)
     }
 }
 
+void sw_offer_prune_identities(struct sw_offer *o, struct sw_arena *arena)
+{
+    const struct sw_new_identity *all = o->identities;
+    struct sw_pseudonym found;
+
+    o->identities = NULL;
+    for (struct sw_str rest = o->body; all != NULL && sw_pseudonym_next(&rest, &found);) {
+        const struct sw_new_identity *i = all;
+        struct sw_new_identity *copy;
+
+        while (i != NULL && !sw_str_eq(i->row.key, (struct sw_str){found.key, sizeof(found.key)}))
+            i = i->next;
+        if (i == NULL)
+            continue;
+        copy = SW_ARENA_NEW(arena, struct sw_new_identity);
+        *copy = (struct sw_new_identity){.row = i->row, .next = o->identities};
+        o->identities = copy;
+    }
+}
+
 void sw_service_drop_identities(struct sw_service *p, uint32_t from)
 {
     struct batch *b = p->open;
@@ -99,7 +119,7 @@ static bool put_keyed(const struct sw_registry *r, enum sw_input_kind kind, stru
     if (sw_str_is(m->key, SW_IMPORT_ID) || sw_str_is(m->key, "subject"))
         return put_keyed_import(r, sw_str_is(m->key, "subject") ? "import/" : "", m->text, out);
     if ((sw_str_is(m->key, "id") || sw_str_is(m->key, "reverses")) && is_hashed_id(kind, m->text))
-        sw_event_keyed_id(r, source, m->text, out);
+        sw_event_keyed_id(r, source, sw_event_key(r, source, m->text), out);
     return out->n > 0;
 }
 

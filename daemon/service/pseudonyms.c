@@ -77,7 +77,7 @@ static bool has_pseudonymous_household(const struct scan *s, struct sw_str numbe
  * identity or phone number. A registered household keeps the form in which it was first stored. */
 static bool is_household_id(const struct scan *s, const struct sw_phone_candidate *f)
 {
-    static const char *const keys[] = {"household", "from", "into"};
+    static const char *const keys[] = {"household", "from", "into", SW_NATIONAL_ID};
     bool is_id_field = s->what == SW_TEXT_HOUSEHOLD_ID && f->before.p == NULL && f->key.n == 0;
 
     if (f->before.p != NULL && sw_str_is(f->key, "subject"))

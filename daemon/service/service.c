@@ -17,6 +17,7 @@
 #include <shouwang/engine/delivery_status.h>
 #include <shouwang/engine/held_events.h>
 #include <shouwang/engine/review.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/references.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/service/rehearsal.h>
@@ -590,6 +591,7 @@ static bool is_text(const struct sw_offer *original, const struct sw_offer *pseu
 static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
+    const bool has_members = o->is_row && sw_str_has(o->body, SW_MEMBER_IDNOS);
 
     if (o->is_row)
         refused.why = sw_registry_resolve(sw_engine_registry(p->engine), arena,
@@ -597,6 +599,8 @@ static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_ar
                                           &refused.err);
     if (refused.why != SW_ACCEPTED)
         sw_service_reject(p, o, &refused);
+    else if (has_members) /* their own rows may yet be refused, as after an erasure */
+        sw_offer_prune_identities(o, arena);
     return refused.why == SW_ACCEPTED;
 }
 

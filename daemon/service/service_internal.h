@@ -312,6 +312,8 @@ struct sw_new_identity {
 
 /* Adds the values of the pseudonymised offer `o` to the engine's directory and the open batch. */
 void sw_service_keep_identities(struct sw_service *p, const struct sw_offer *o);
+/* Removes from an offer's new values those whose pseudonyms its body no longer has. */
+void sw_offer_prune_identities(struct sw_offer *o, struct sw_arena *arena);
 /* Removes the open batch's identities from index `from` on, both from the batch and from the
  * engine's directory. */
 void sw_service_drop_identities(struct sw_service *p, uint32_t from);

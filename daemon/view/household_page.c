@@ -1,6 +1,7 @@
 /* household_page.c - the document of one household, which the phone and the workbench share. */
 #include "engine/submissions/fact_corrections.h"
 #include <shouwang/engine/accounts.h>
+#include <shouwang/model/members.h>
 #include <shouwang/view/case.h>
 #include <shouwang/view/correction.h>
 #include <shouwang/view/household.h>
@@ -216,6 +217,9 @@ void sw_savings_choices_put(const struct sw_result *out)
 #define PAGE(FIELD, FIELD_IF)                                                                      \
     FIELD("revision", INTEGER, sw_household_revision(out->engine, household),                      \
           .description = "The number to give to `household visit`.")                               \
+    FIELD_IF(!sw_household_is_local(&out->engine->registry, household), "national_id", TEXT,       \
+             sw_household_number(&out->engine->registry, household), "户编号", "NUMBER",           \
+             "Absent while the household has only the county's own number.")                       \
     FIELD("means", OBJECT(sw_means_type), sw_means_put(out, household, false), "家庭情况",         \
           "MEANS")                                                                                 \
     FIELD("recent_cases", LIST(OBJECT(sw_case_type)), put_cases(out, household), "预警", "CASES")  \

@@ -102,8 +102,7 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     ALWAYS(FIELD, "乡(镇)", area_above(r, h, 1))                                                   \
     ALWAYS(FIELD, "行政村", area_above(r, h, 0))                                                   \
     TEXT_IF_ANY(FIELD_IF, "自然村", text_of(e, &family, "group"))                                  \
-    FIELD("户编号", OBJECT(id_type), put_id(out, sw_intern_text(&r->household_id, h)), "户编号",   \
-          "户编号")                                                                                \
+    FIELD("户编号", OBJECT(id_type), put_id(out, sw_household_number(r, h)), "户编号", "户编号")   \
     IF_ANY(FIELD_IF, "人编号", !sw_str_eq(id, idno), OBJECT(id_type), put_id(out, id))             \
     ALWAYS(FIELD, "姓名", p == NULL ? sw_head_pseudonym(e, h) : sw_registry_text(r, p->shown))     \
     ALWAYS(FIELD, "证件号码", idno)                                                                \

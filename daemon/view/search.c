@@ -9,6 +9,7 @@
 #include "engine/state/state.h"
 #include "engine/viewer.h"
 #include <shouwang/base/utf8.h>
+#include <shouwang/model/members.h>
 #include <shouwang/view/household.h>
 
 enum { TAIL_MIN = 4 /* bytes */, FORMS = 2 };
@@ -187,6 +188,8 @@ static enum match examine(struct search *s, struct sw_found *found)
                                                                           : MATCH_NONE;
     enum match match;
 
+    if (sw_str_eq(sw_household_number(r, found->household), s->text))
+        best = MATCH_WHOLE;
     if (access != ACCESS_DETAILS)
         return access == ACCESS_IDS ? best : MATCH_NONE;
     if (s->has_digits &&
@@ -251,7 +254,7 @@ uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer 
 {
     /* A whole id is looked up in the register. As an index term, a text such as 张 would make a
      * candidate of every household with that character in a name. */
-    const uint32_t by_id = sw_intern_find(&e->registry.household_id, text);
+    const uint32_t by_id = sw_registry_household(&e->registry, text);
     struct search s = {.e = e, .viewer = v, .text = text};
     uint32_t n = 0;
 

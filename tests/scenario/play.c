@@ -628,6 +628,7 @@ static void do_import(struct play *p, struct sw_str *word, size_t n)
                         &(struct sw_table_request){.schema = sw_ruleset_schema(p->ruleset),
                                                    .layouts = &all,
                                                    .puts_reversed_last = true,
+                                                   .now = p->now,
                                                    .name = strrchr(path.p, '/') + 1},
                         sw_buf_view(&bytes), &err) != SW_OK)
         bail(p, err.text);

@@ -6,6 +6,7 @@
 #include "view/facts.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/cloudevent.h>
+#include <shouwang/model/members.h>
 #include <stdlib.h>
 
 enum {
@@ -477,7 +478,8 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
         search_members(d, view, household);
     if (!sw_household_is_current(h) || h->area == SW_NONE)
         return;
-    if (is_covered && d->rows[SW_EHOUSEHOLD] > 0 && is_omitted(&h->standing, mark)) {
+    if (is_covered && d->rows[SW_EHOUSEHOLD] > 0 && is_omitted(&h->standing, mark) &&
+        !sw_household_is_local(&view->registry, household)) {
         if (!is_of_covered_type(d, view, household)) {
             d->outside++;
             return;

@@ -16,6 +16,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/members.h>
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
@@ -474,6 +475,8 @@ void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32
     u.name[n++] = hash_of(e, env->subject, SW_STR(""));
     if (sw_str_split(&id, '/', &kind) && sw_str_is(kind, "person"))
         person = sw_registry_person(r, id);
+    else if (sw_json_text(env->data, SW_NATIONAL_ID).n > 0)
+        u.name[n++] = hash_of(e, SW_STR("household"), sw_json_text(env->data, SW_NATIONAL_ID));
     if (before != SW_NONE)
         u.name[n++] = hash_of(e, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, before));
     if (person != SW_NONE && r->person[person].idno != SW_NONE)

@@ -8,6 +8,11 @@
 /* A boolean attribute of an event: the event refers to places, cadres and households by name
  * instead of by id (references.h). */
 #define SW_BY_NAMES "bynames"
+/* An attribute of such an event about a household: its members' identity numbers, separated by
+ * commas. It is not logged. */
+#define SW_MEMBER_IDNOS "personnumbers"
+/* The field of a household's row that gives a locally numbered household its national number. */
+#define SW_NATIONAL_ID "national_id"
 /* A boolean attribute of a reversal: the event that it reverses should have arrived before. If it
  * has not, the reversal is stored all the same, and is also listed with the refused rows. */
 #define SW_NEEDS_ORIGINAL "needsoriginal"

@@ -13,6 +13,9 @@ void sw_members_update(struct sw_registry *r, const struct sw_schema *schema, ui
  * household. A departure has no effect if the person joined that household after `day`. */
 bool sw_departure_applies(const struct sw_registry *r, const struct sw_stream *st, uint32_t person,
                           sw_day day);
+/* Returns a key by which forms name a member, in `letters`. The id may be an identity number. */
+struct sw_str sw_member_key(const struct sw_registry *r, uint32_t person,
+                            char letters[SW_MATCH_SIZE]);
 /* Returns the number of the household's registered persons who still count. */
 uint32_t sw_members_count(const struct sw_registry *r, uint32_t household);
 /* Computes a household's facts on `day` like sw_history_facts(), but lowers the fact `members_n` by
@@ -23,6 +26,14 @@ bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *sch
  * registered. Such a size is taken to leave out a member who had died or left by then. */
 bool sw_size_is_newer(const struct sw_registry *r, const struct sw_schema *schema,
                       const struct sw_person *p);
+
+/* The beginning of the ids that the county gives to households and persons itself. */
+#define SW_LOCAL_PREFIX "LS"
+/* Checks whether the county has numbered a household itself, and no import has brought its national
+ * number yet. */
+bool sw_household_is_local(const struct sw_registry *r, uint32_t household);
+/* Returns the number that the national system has for a household, or else its id. */
+struct sw_str sw_household_number(const struct sw_registry *r, uint32_t household);
 
 /* Iterates over the households of an area like sw_area_next(), but includes those that have ended.
  */

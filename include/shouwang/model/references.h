@@ -7,7 +7,9 @@
  *     place      a path of names, such as 平川县/大溪镇/石桥村; * stands for the only county
  *     cadre      the mobile number
  *     household  the attributes `personname` and `personarea`, in an assignment without `household`
- *     person     `idno`, if the id in the subject is not registered
+ *                or SW_MEMBER_IDNOS, if its number is new and the county has numbered it itself
+ *     person     `idno`, if the id in the subject is not registered; or the name within the
+ *                household, if the person was added by hand without one
  *     @          in the id of a team or assignment: the id of its place or household
  *     N?PHONE    at the end of such an id, after a dash: the position that this cadre holds, or
  * else the first vacant one from N on

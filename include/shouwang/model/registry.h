@@ -28,7 +28,7 @@ struct sw_standing {
     /* The household or person is excluded from lists and statistics, for any reason. Set by
      * sw_members_update(). */
     bool is_left_out;
-    uint8_t pad;
+    bool is_joined; /* an import has given this locally numbered household its national number */
 };
 
 struct sw_household {
@@ -50,7 +50,8 @@ struct sw_household {
     bool needs_head;         /* the head has died or left, and the register names no new one */
     bool has_former_members; /* some of its persons no longer count */
     bool is_empty;           /* all its members have died or left */
-    uint8_t pad[5];
+    uint8_t pad;
+    uint32_t alias; /* the entry of its national number, if `standing.is_joined` is set */
 };
 
 /* Checks whether a household has ended: the register says so, or it has no member left. */
@@ -293,9 +294,9 @@ void sw_registry_free(struct sw_registry *r);
 /* Returns an event's key: a non-zero hash of (source, id) within SW_KEY_MASK. The two strings
  * together must be shorter than 1024 bytes. */
 uint64_t sw_event_key(const struct sw_registry *r, struct sw_str source, struct sw_str id);
-/* Appends an id for which sw_event_key() returns the same as for `id`, but which cannot be computed
+/* Appends an id for which sw_event_key() returns `key`, but which cannot be computed
  * without the secret key. It is stored in place of an id that is a plain hash of personal data. */
-void sw_event_keyed_id(const struct sw_registry *r, struct sw_str source, struct sw_str id,
+void sw_event_keyed_id(const struct sw_registry *r, struct sw_str source, uint64_t key,
                        struct sw_buf *out);
 
 /* Returns a non-zero hash of an event's type, subject, `reverses` and data. Timestamps are
