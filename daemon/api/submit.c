@@ -147,11 +147,12 @@ struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text
     return object;
 }
 
+static const char *const sources[] = {
+    [SW_CALLER_LOCAL] = "shouwang", [SW_CALLER_PERSON] = "pages", [SW_CALLER_TOKEN] = "api"};
+
 struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_str subject,
                             const struct sw_json *data, struct sw_str *id)
 {
-    static const char *const sources[] = {
-        [SW_CALLER_LOCAL] = "shouwang", [SW_CALLER_PERSON] = "pages", [SW_CALLER_TOKEN] = "api"};
     struct sw_buf body = {0};
     struct sw_jw w = {.out = &body};
     struct sw_str own_id;
@@ -161,7 +162,8 @@ struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_st
     sw_jw_member(&w, "source", sw_str(sources[call->caller]));
     sw_jw_member(&w, "type", sw_str(type));
     sw_jw_member(&w, "subject", subject);
-    sw_jw_key(&w, "data");
+    /* A string in place of the data is the id of an event to reverse. */
+    sw_jw_key(&w, data->kind == SW_JSTRING ? "reverses" : "data");
     sw_jw_value(&w, data);
     own_id = event_id(call, sw_buf_view(&body));
     sw_jw_member(&w, "id", own_id);
@@ -193,6 +195,16 @@ struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_s
                              const struct sw_json *data)
 {
     return queue_event(call, type, subject, data)->id;
+}
+
+void sw_call_reverse(struct sw_call *call, const char *type, struct sw_str subject, uint64_t key)
+{
+    struct sw_buf id = {0};
+
+    sw_event_keyed_id(sw_engine_registry(sw_call_engine(call)), sw_str(sources[call->caller]), key,
+                      &id);
+    queue_event(call, type, subject,
+                &(struct sw_json){.kind = SW_JSTRING, .text = sw_buf_move(&id, &call->arena)});
 }
 
 /* Returns the text that the events of the call's proposal share. It is derived from the idempotency

@@ -10,6 +10,7 @@
     NOUN(review)                                                                                   \
     NOUN(reply)                                                                                    \
     NOUN(household_page)                                                                           \
+    NOUN(family)                                                                                   \
     NOUN(household)                                                                                \
     NOUN(form)                                                                                     \
     NOUN(task)                                                                                     \

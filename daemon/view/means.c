@@ -32,6 +32,7 @@ static void put_member_facts(const struct sw_result *out, uint32_t person)
 }
 
 #define MEMBER(FIELD, FIELD_IF)                                                                    \
+    FIELD("id", TEXT, sw_member_key(r, i, key), "编号", "ID", "For `household set-member`.")       \
     FIELD("name", TEXT, sw_registry_text(r, p->shown), "姓名", "NAME")                             \
     FIELD_IF(with_idno && p->idno != SW_NONE, "idno", IDNO, sw_intern_text(&r->idno, p->idno),     \
              NULL)                                                                                 \
@@ -45,6 +46,7 @@ static const struct sw_result_type member_type = {"FamilyMember", SW_FIELDS(MEMB
 static void put_members(const struct sw_result *out, uint32_t household, bool with_idno)
 {
     const struct sw_registry *r = &out->engine->registry;
+    char key[SW_MATCH_SIZE];
 
     for (uint32_t i = r->household[household].first_person; i != SW_NONE;
          i = r->person[i].next_in_household) {

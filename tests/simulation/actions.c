@@ -233,6 +233,27 @@ static void import_register(struct generator *g)
     sw_buf_free(&line);
 }
 
+/* Takes the one locally numbered household a step further: it is added, edited, joined or merged.
+ */
+static void keep_local_household(struct generator *g)
+{
+    if (sw_registry_household(&engine(g)->registry, SW_STR("LS7001")) == SW_NONE) {
+        emit(g, "event registry.household LS7001 area=%s name=覃补登 kind=none\n",
+             PICK(g, villages));
+        emit(g, "call household set-member household=LS7001 name=覃补登 relation=户主 by=X1\n");
+        emit(g, "event house.lost LS7001 cause=wind damage=collapsed\n");
+    } else if (one_in(g, 4)) {
+        emit(g, "call household set household=LS7001 into=H%u by=X1\n", any_household(g));
+    } else {
+        unsigned file = below(g, 1000000);
+
+        emit(g, "register 编号%u household,national_id LS7001,N7001\n", file);
+        if (one_in(g, 2))
+            emit(g, "retract 编号%u by=X1 reason=导错了\n", file);
+        emit(g, "event house.lost N7001 cause=flood damage=collapsed\n");
+    }
+}
+
 static void end_or_restore(struct generator *g)
 {
     unsigned h = any_household(g);
@@ -1269,6 +1290,7 @@ static const struct {
     {import_register, 5},
     {retract_list, 2},
     {end_or_restore, 2},
+    {keep_local_household, 3},
     {change_wording, 1},
     {enter_holidays, 1},
     {close_task, 2},

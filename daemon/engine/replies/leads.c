@@ -319,5 +319,7 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
                          _("too many reports are waiting; please telephone the county office"));
     if (household != SW_NONE)
         listed->area = sw_place_of(e, household);
+    else if (sw_str_drop_front(&id, "area/") && sw_registry_area(&e->registry, id) != SW_NONE)
+        listed->area = sw_registry_area(&e->registry, id);
     return SW_VERDICT_ACCEPTED;
 }

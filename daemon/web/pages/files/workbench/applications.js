@@ -14,6 +14,7 @@ import {
   toHousehold,
 } from './components.js';
 import { FindHousehold } from './staff.js';
+import { AddHousehold } from './register.js';
 import { placeName } from './format.js';
 
 const states = {
@@ -25,7 +26,7 @@ const states = {
 };
 /** @type {Record<string, string>} */
 const hints = {
-  waiting: '受理以后，责任人会收到短信去入户。名册里没有的户，先补进名册再受理。',
+  waiting: '受理以后，责任人会收到短信去入户。名册里没有的户，点“补登”。',
   unconfirmed: '没有手机，或者没有填验证码，谁都可能填。请先打电话或问村里。对得上名册的排在前面。',
   accepted: '入户时确认了手机是这户的，结果和原因才用短信告知；别的手机只收到“已办理”。',
   closed: '办错了，还可以受理。',
@@ -41,7 +42,9 @@ const accept = (a, household) =>
     () => `${a.application}号申报已受理。`
   );
 
-/** @param {{a: Schema<'Application'>, choose: (a: Schema<'Application'>) => void}} props */
+/** @typedef {Schema<'Application'> & {isNew?: boolean}} Chosen */
+
+/** @param {{a: Schema<'Application'>, choose: (a: Chosen) => void}} props */
 const Buttons = ({ a, a: { state }, choose }) => html`
   <div class="row">
     ${
@@ -53,6 +56,7 @@ const Buttons = ({ a, a: { state }, choose }) => html`
       state.name !== 'accepted' &&
       html`<button onClick=${() => choose(a)}>${a.household ? '换一户' : '查找是哪户'}</button>`
     }
+    ${state.name !== 'accepted' && !a.household && html`<button onClick=${() => choose({ ...a, isNew: true })}>补登</button>`}
     ${
       !a.outcome &&
       html`
@@ -108,13 +112,26 @@ export function Applications({ at, go, map, places }) {
   const totals = map.data ? map.data.review_totals : [];
   const { count: unconfirmed = 0 } =
     totals.find(t => t.kind.name === 'unconfirmed_application') || {};
-  const [chosen, choose] = useState(/** @type {Schema<'Application'> | undefined} */ (undefined));
+  const [chosen, choose] = useState(/** @type {Chosen | undefined} */ (undefined));
   const list = useData('application/list', {
     state,
     number: at.number,
     sort: 'priority',
     ...pageArgs(trail),
   });
+  if (chosen && chosen.isNew) {
+    // The applicant's phone is left out, because only a visit shows that it is the family's.
+    return html`
+      <${Card} title="补登${chosen.application}号申报的户" note=${chosen.text}>
+        <${AddHousehold}
+          label="补登并受理"
+          initial=${{ name: chosen.name, area: chosen.area && chosen.area.code }}
+          added=${id => accept(chosen, id)}
+          close=${() => choose(undefined)}
+        />
+      <//>
+    `;
+  }
   if (chosen) {
     return html`
       <${Card}
@@ -131,6 +148,7 @@ export function Applications({ at, go, map, places }) {
             />
           `}
         />
+        <p><button onClick=${() => choose({ ...chosen, isNew: true })}>名册里没有，补登</button></p>
       <//>
     `;
   }

@@ -18,6 +18,7 @@ import {
   toHousehold,
 } from './components.js';
 import { amount, factValue, ownerName, placeName } from './format.js';
+import { AddHousehold, EditHousehold } from './register.js';
 
 /** @param {number} [n] */
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>`;
@@ -103,12 +104,23 @@ const Roll = ({ filter, trail, go }) =>
 /** @param {PageProps} props */
 export function Households({ at, go, places }) {
   const [text, setText] = useSearchText();
+  const [isAdding, setAdding] = useState(false);
   const filter = { area: at.area, monitored: at.monitored };
   const save = () =>
     download(`名册-${me.name}-${me.today}`, 'household/export', {
       ...filter,
       area: at.area || me.places[0].name,
     }).then(() => '导出了，已记下是你导出的。');
+  /** @param {string} id */
+  const show = async id => {
+    location.hash = `#household/${encodeURIComponent(id)}`;
+    return '';
+  };
+  if (isAdding) {
+    return html`<${Card} title="新增一户" note="请先查一查，名册里确实没有"
+      ><${AddHousehold} initial=${{ area: at.area }} added=${show} close=${() => setAdding(false)}
+    /><//>`;
+  }
   return html`
     <${Card}>
       <form
@@ -143,6 +155,7 @@ export function Households({ at, go, places }) {
             </button>
           `
         }
+        ${can('manage') && html`<button type="button" onClick=${() => setAdding(true)}>新增一户</button>`}
       </form>
       ${
         text
@@ -237,6 +250,7 @@ export const Household = ({ id }) =>
         <p>
           ${[labelIn(h.kind), h.is_monitored && '监测对象', `责任人：${ownerName(h) || '没有'}`, factValue(h.facts.address)].filter(Boolean).join(' · ')}
         </p>
+        <p>户编号：${h.national_id || '还没有全国系统的。以后导入时，按身份证号自动对上'}</p>
         <p>联系电话：${tel(factValue(h.facts.phone)) || '名册里没有'}</p>
         <${Income} income=${h.means.income} />
         ${!h.has_ended && html`<${Visit} h=${h} />`}
@@ -255,6 +269,7 @@ export const Household = ({ id }) =>
         h.fact_corrections.length > 0 &&
         html`<${Card} title="待复核的更正"><${CorrectionRows} rows=${h.fact_corrections} /><//>`
       }
+      ${can('manage') && html`<${Card} title="修改名册"><${EditHousehold} h=${h} /><//>`}
       <div class="beside">
         <div>
           <${Card} title="待办">

@@ -3,6 +3,7 @@ import { html, useState } from './view.js';
 import { act, can, download, get, link, me, useData } from './data.js';
 import { Action, Card, Choice, Pager, loaded, notify, pageArgs, table } from './components.js';
 import { date, minute, ownerName, placeName } from './format.js';
+import { AddHousehold } from './register.js';
 import { backToList } from './reviews.js';
 
 /** @param {number} [n] */
@@ -458,7 +459,8 @@ export const Feeds = () => html`
  * The clerk picks from search results, because namesakes are common and nobody knows ids by heart.
  * @param {{reply: Schema<'ReviewItem'>}} props
  */
-function PlaceReply({ reply: { review = 0, text } }) {
+function PlaceReply({ reply: { review = 0, text, area } }) {
+  const [isAdding, setAdding] = useState(false);
   const [found, setFound] = useState(
     /** @type {Result<'household/list'> | undefined} */ (undefined)
   );
@@ -472,6 +474,19 @@ function PlaceReply({ reply: { review = 0, text } }) {
   /** @type {(household: string) => (reason: string) => Promise<string>} */
   const place = household => reason =>
     act('reply/assign', { review, household, reason }).then(backToList);
+  if (isAdding) {
+    // A report from a cadre's page begins with the village and the head's name.
+    const [, name] = (area && (text || '').replace(area.full_name, '\n').match(/^\n(.+?)：/)) || [];
+    return html`
+      <h2>补登“${text}”说的户</h2>
+      <${AddHousehold}
+        label="补登并记到这户"
+        initial=${{ name, area: area && area.code }}
+        added=${id => place(id)('补登')}
+        close=${() => setAdding(false)}
+      />
+    `;
+  }
   return html`
     <div role="group" aria-label="记到一户">
       <h2>“${text}”说的是哪一户</h2>
@@ -481,6 +496,7 @@ function PlaceReply({ reply: { review = 0, text } }) {
           <input name="search" required maxlength="60" />
         </label>
         <button class="main">查找</button>
+        <button type="button" onClick=${() => setAdding(true)}>名册里没有，补登</button>
         <a href="#reviews">返回列表</a>
       </form>
       ${

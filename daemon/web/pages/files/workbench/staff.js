@@ -354,7 +354,7 @@ export function FindHousehold({ initial, action }) {
             label: '找到的户',
             id: h => h.household.id,
             rows,
-            none: '名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。',
+            none: '名册里没有找到。请换一位家庭成员的姓名，或者在“农户名册”里新增一户。',
             columns: {
               '地点…': placeName,
               '户主': h => h.household.name,

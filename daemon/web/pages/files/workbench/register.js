@@ -1,0 +1,295 @@
+// register.js - the forms that add and edit a household and its members.
+import { html, useState } from './view.js';
+import { me, post, useData } from './data.js';
+import { Action, Chips, Field, Form, loaded, options } from './components.js';
+import { factValue } from './format.js';
+import { FindHousehold } from './staff.js';
+
+/**
+ * @typedef {{name?: string, idno?: string, area?: string, phone?: string}} Known
+ * @typedef {{h: Result<'household/show'>, close: () => void}} EditProps
+ */
+
+/** @param {string} words */
+const choices = words => words.split(' ').map(name => ({ name, label: name }));
+const relations = choices('户主 配偶 之子 之女 之儿媳 之女婿 之孙子 之孙女 之父 之母 其他');
+const departures = options({
+  died: '死亡',
+  married: '婚嫁迁出',
+  moved: '户口迁出',
+  jailed: '服刑',
+  enlisted: '参军',
+  other: '其他',
+});
+
+/** @param {{notes?: string[]}} result */
+const saved = ({ notes = [] }) => notes.join('') || '记下了。';
+
+// A user who may not read details gets masks, which must not be saved as values.
+const unmasked = (text = '') => (text.includes('*') ? '' : text);
+
+/** @param {{initial?: string}} props */
+const Village = ({ initial }) =>
+  loaded(useData('workbench/map', {}, { live: false }), ({ area_totals: areas }) => {
+    const names = new Map(areas.map(a => [a.code, a.name]));
+    const parents = new Set(areas.map(a => a.parent));
+    const villages = areas
+      .filter(a => !parents.has(a.code))
+      .map(({ code, name, parent = '' }) => ({
+        name: code,
+        label: (names.get(parent) || '') + name,
+      }));
+    return html`<${Field}
+      label="所在村"
+      name="area"
+      required
+      any="请选择"
+      options=${villages}
+      initial=${initial}
+    />`;
+  });
+
+/** @param {{required?: boolean}} props */
+const IncomeParts = ({ required }) =>
+  [
+    ['wages', '工资性', '全家一年的，没有写0'],
+    ['business', '生产经营性', '扣除成本，亏损写负数'],
+    ['property', '财产性', '租金、分红、土地流转'],
+    ['transfers', '转移性', '低保金、养老金、补贴'],
+  ].map(
+    ([name, label, hint]) =>
+      html`<${Field}
+        label="${label}收入，元"
+        type="number"
+        step="0.01"
+        ...${{ name, hint, required }}
+      />`
+  );
+
+/** @param {{initial?: number, hint?: string}} props */
+const Size = props =>
+  html`<${Field} label="家庭人口" name="members" type="number" min="1" max="40" ...${props} />`;
+
+/** @param {{label: string, known?: Known, required?: boolean}} props */
+const Identity = ({ label, known = {}, required }) => html`
+  <${Field}
+    label=${label}
+    name="name"
+    maxlength="20"
+    autocomplete="off"
+    required=${required}
+    initial=${unmasked(known.name)}
+  />
+  <${Field}
+    label="身份证号"
+    name="idno"
+    autocomplete="off"
+    initial=${unmasked(known.idno)}
+    hint="靠它对上部门数据和全国系统"
+  />
+  <${Field}
+    label="手机号"
+    name="phone"
+    type="tel"
+    autocomplete="off"
+    initial=${unmasked(known.phone)}
+  />
+`;
+
+/** @param {{any: string}} props */
+const Details = ({ any }) => html`
+  <${Field} label="与户主关系" name="relation" any=${any} options=${relations} />
+  <${Field} label="性别" name="sex" any=${any} options=${choices('男 女')} />
+  <${Field} label="出生日期" name="birth" type="date" max=${me.today} hint="写了身份证号就不用填" />
+`;
+
+/**
+ * @param {{h: {household: {id: string}, member_count?: number}, known?: Known, close: () => void,
+ *   added?: (household: string) => Promise<string>}} props
+ */
+function AddMember({ h: { household, member_count = 0 }, known, added, close }) {
+  /** @param {FormValues} values */
+  async function run(values) {
+    const result = await post('household/set-member', { household: household.id, ...values });
+    return added && !result.review ? added(household.id) : saved(result);
+  }
+  return html`
+    <${Form} label="添加成员" run=${run} close=${close}>
+      <${Identity} label="姓名" required known=${known} />
+      <${Details} any="不详" />
+      <${Size} initial=${member_count + 1} hint="添加以后的。原来是${member_count}人" />
+    <//>
+  `;
+}
+
+/**
+ * Registers a person as the head of a new household, or as a member of a registered one. `added`
+ * gets the household's id, and returns the message to show.
+ * @param {{initial?: Known, label?: string, added: (household: string) => Promise<string>,
+ *   close: () => void}} props
+ */
+export function AddHousehold({ initial = {}, label = '加入名册', added, close }) {
+  const [way, setWay] = useState('new');
+  const [family, choose] = useState(/** @type {Item<'household/list'> | undefined} */ (undefined));
+  /** @param {FormValues} values */
+  const run = values => post('household/set', values).then(({ id = '' }) => added(id));
+  return html`
+    <${Chips}
+      labels=${{ new: '新的一户', member: '是名册里某户的人' }}
+      value=${way}
+      set=${to => {
+        choose(undefined);
+        setWay(to);
+      }}
+    />
+    ${
+      way === 'new' &&
+      html` <${Form} label=${label} run=${run} close=${close}>
+        <${Village} initial=${initial.area} />
+        <${Identity} label="户主姓名" required known=${initial} />
+        <${Field} label="村民小组" name="group" maxlength="20" />
+        <${Size} />
+        <details class="wide">
+          <summary>年收入（可以入户以后再填）</summary>
+          <div class="fields"><${IncomeParts} /></div>
+        </details>
+      <//>`
+    }
+    ${way === 'member' && !family && html`<${FindHousehold} action=${h => html`<button onClick=${() => choose(h)}>加到这户</button>`} />`}
+    ${
+      family &&
+      html`<p>加到${family.household.name}家</p>
+        <${AddMember} h=${family} known=${initial} added=${added} close=${close} />`
+    }
+  `;
+}
+
+/** @param {EditProps & {children?: Content}} props */
+const Facts = ({ h, close, children }) => html`
+  <${Form}
+    label="保存"
+    close=${close}
+    run=${values => post('household/set', { household: h.household.id, ...values }).then(saved)}
+    >${children}<//
+  >
+`;
+
+/** @param {EditProps & {children?: Content}} props */
+const Member = ({ h, close, children }) => html`
+  <${Form}
+    label="保存"
+    close=${close}
+    run=${values => post('household/set-member', { household: h.household.id, ...values }).then(saved)}
+  >
+    <${Field}
+      label="哪位成员"
+      name="member"
+      required
+      any="请选择"
+      options=${h.means.family_members.map(p => ({ name: p.id, label: `${p.name} ${factValue(p.facts.relation)}`.trim() }))}
+    />
+    ${children}
+  <//>
+`;
+
+/**
+ * Lets the user find another household, and then draws `form` for it.
+ * @param {{h: EditProps['h'], initial?: string, form: (other: Schema<'HouseholdReference'>) => Content}} props
+ */
+function WithOther({ h, initial, form }) {
+  const [other, choose] = useState(
+    /** @type {Schema<'HouseholdReference'> | undefined} */ (undefined)
+  );
+  return other
+    ? form(other)
+    : html`<${FindHousehold}
+        initial=${initial}
+        action=${({ household }) => (household.id === h.household.id ? '本户' : html`<button onClick=${() => choose(household)}>就是这户</button>`)}
+      />`;
+}
+
+const MERGE = '并入已有的户';
+
+/** @type {Record<string, (props: EditProps) => Content>} */
+const forms = {
+  '电话、人口': props => html`
+    <${Facts} ...${props}>
+      <${Field} label="新的手机号" name="phone" type="tel" autocomplete="off" />
+      <${Size} />
+    <//>
+  `,
+  '年收入': props => html`
+    <${Facts} ...${props}>
+      <${IncomeParts} required />
+    <//>
+  `,
+  '出生、迁入': AddMember,
+  '死亡、迁出': props => html`
+    <${Member} ...${props}>
+      <${Field}
+        label="原因"
+        name="left"
+        required
+        any="请选择"
+        options=${departures}
+        hint="记错了，在“出生、迁入”里加回来"
+      />
+    <//>
+  `,
+  '成员信息、换户主': props => html`
+    <p class="dim">只写要改的。</p>
+    <${Member} ...${props}>
+      <${Identity} label="姓名" />
+      <${Details} any="不改" />
+    <//>
+  `,
+  '成员转到别户': props =>
+    html`<${WithOther}
+      h=${props.h}
+      form=${to => html`
+        <${Member} ...${props}>
+          <input type="hidden" name="to" value=${to.id} />
+          <${Field}
+            label="与新户主${to.name}的关系"
+            name="relation"
+            any="不详"
+            options=${relations.slice(1)}
+          />
+        <//>
+      `}
+    />`,
+  '县内搬迁': props => html`
+    <${Facts} ...${props}>
+      <${Village} />
+      <${Field} label="村民小组" name="group" maxlength="20" />
+    <//>
+  `,
+  [MERGE]: ({ h, close }) =>
+    html`<${WithOther}
+      h=${h}
+      initial=${h.means.family_members.map(p => p.name)[0]}
+      form=${into =>
+        html` <p>
+            并入${into.name}家（户尾号${into.tail}）。记录和在办的预警随着过去，同名的成员算一个人，收入、人口以那一户为准。并了不能撤销。
+          </p>
+          <${Action}
+            main
+            label="是同一户，合并"
+            run=${() => post('household/set', { household: h.household.id, into: into.id }).then(saved).finally(close)}
+          />`}
+    />`,
+};
+
+/** @param {{h: EditProps['h']}} props */
+export function EditHousehold({ h }) {
+  const [chosen, choose] = useState('');
+  const titles = Object.keys(forms).filter(title => title !== MERGE || !h.national_id);
+  return html`
+    <${Chips}
+      labels=${Object.fromEntries(titles.map(t => [t, t]))}
+      value=${chosen}
+      set=${to => choose(to === chosen ? '' : to)}
+    />
+    ${chosen && html`<${forms[chosen]} h=${h} close=${() => choose('')} />`}
+  `;
+}
