@@ -100,7 +100,7 @@ await test('supervisor: log in by phone, and see a backlog and no storm', async 
   await page.getByLabel('收预警短信的手机号').fill(SUPERVISOR);
   await tap(page, '给我发验证码');
   const { text } = await until('the code', () => county.texts.slice(before).find(t => /验证码/.test(t.text)));
-  await page.getByLabel('短信里的6位验证码').fill(text.match(/\d{6}/)[0]);
+  await page.getByLabel('短信里的或管理员给的验证码').fill(text.match(/\d{6}/)[0]);
   await page.getByRole('button', { name: '登录' }).click();
   await screen('backlog', '各乡镇');
   assert.doesNotMatch(county.texts.map(t => t.text).join() + await page.innerText('main'), /激增/);
