@@ -305,8 +305,10 @@ static enum sw_refusal merge(struct sw_registry_change *c, uint32_t h)
 
 uint32_t sw_add_household(struct sw_registry *r, struct sw_str id)
 {
+    uint32_t known = r->household_id.count;
     uint32_t h = sw_intern_add(&r->household_id, id);
 
+    r->ended_households -= h < known && sw_household_has_ended(&r->household[h]);
     r->household = sw_grow(r->household, &r->household_cap, h + 1, sizeof(*r->household));
     r->household[h] = (struct sw_household){.area = SW_NONE,
                                             .next_in_area = SW_NONE,
@@ -314,6 +316,7 @@ uint32_t sw_add_household(struct sw_registry *r, struct sw_str id)
                                             .first_person = SW_NONE,
                                             .merged_into = SW_NONE,
                                             .split_from = SW_NONE,
+                                            .alias = SW_NONE,
                                             .successor = SW_NONE};
     return h;
 }

@@ -1,7 +1,8 @@
 /* local.c - households that the county has numbered itself, and their national numbers.
  *
  * Such a household keeps its entry and its id for good, so nothing that refers to it has to move.
- * Its national number is an alias: an empty entry that is merged into it. */
+ * Its national number is an alias: an empty entry that is merged into it. A released alias is
+ * merged into itself, and counts as not registered. */
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/members.h>
@@ -21,16 +22,10 @@ struct sw_str sw_household_number(const struct sw_registry *r, uint32_t househol
 
 /* ---- joining a national number ------------------------------------------------------------ */
 
-/* Checks whether a national number is unused, or is an alias that a retraction has released. */
 static bool is_free(const struct sw_registry *r, struct sw_str number)
 {
-    const uint32_t i = sw_intern_find(&r->household_id, number);
-
-    if (i == SW_NONE)
-        return number.n > 0 && !sw_str_starts(number, SW_STR(SW_LOCAL_PREFIX));
-    return r->household[i].merged_into == SW_NONE && r->household[i].area == SW_NONE &&
-           r->household[i].standing.ended == SW_END_RETRACTED &&
-           sw_history_length(&r->household[i].history) == 0;
+    return !sw_str_starts(number, SW_STR(SW_LOCAL_PREFIX)) &&
+           sw_registry_household(r, number) == SW_NONE;
 }
 
 /* Returns the household's first member who has an identity number, or SW_NONE. */
@@ -83,19 +78,19 @@ void sw_local_join(struct sw_registry_change *c, uint32_t household)
 
     if (number.n == 0 || !sw_household_is_local(r, household))
         return;
-    alias = sw_intern_find(&r->household_id, number);
-    if (alias == SW_NONE)
-        alias = sw_add_household(r, number);
+    alias = sw_add_household(r, number);
     r->household[alias].standing.ended = SW_END_RETRACTED; /* so that no figure counts it */
     sw_members_update(r, c->schema, alias);
     r->household[alias].merged_into = household;
-    r->household[household].alias = alias;
+    r->household[household].alias = r->household[alias].alias = alias;
     r->household[household].standing.is_joined = true;
 }
 
 void sw_local_release(struct sw_registry *r, uint32_t household)
 {
-    r->household[r->household[household].alias].merged_into = SW_NONE;
+    const uint32_t alias = r->household[household].alias;
+
+    r->household[alias].merged_into = alias;
     r->household[household].standing.is_joined = false;
 }
 

@@ -118,9 +118,11 @@ uint32_t sw_registry_household(const struct sw_registry *r, struct sw_str id)
 {
     uint32_t h = sw_intern_find(&r->household_id, id);
 
-    while (h != SW_NONE && r->household[h].merged_into != SW_NONE &&
-           r->household[h].merged_into != h)
+    while (h != SW_NONE && r->household[h].merged_into != SW_NONE) {
+        if (r->household[h].merged_into == h) /* a released alias (local.c), or a placeholder */
+            return r->household[h].alias == h ? SW_NONE : h;
         h = r->household[h].merged_into;
+    }
     return h;
 }
 

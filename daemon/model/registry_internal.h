@@ -125,7 +125,8 @@ bool sw_area_is_joining(const struct sw_registry *r, uint32_t place, uint32_t wh
 
 /* ---- households.c ------------------------------------------------------------------------- */
 
-/* Adds a household without an area or members and returns its index. The id must be new. */
+/* Adds a household without an area or members and returns its index. The id must be new, or a
+ * released alias. */
 uint32_t sw_add_household(struct sw_registry *r, struct sw_str id);
 /* Applies a registry.household event, which adds a household, changes its facts or merges it.
  * Returns SW_ACCEPTED or the reason for refusal. */
