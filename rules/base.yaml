@@ -5,15 +5,15 @@ ruleset: 防止返贫监测预警规则
 version: 2027.1
 effective: {from: 2023-01-01}
 
-categories: # 一户为什么难
-  health: {label: 因病}
-  school: {label: 因学}
-  disaster: {label: 因灾}
-  work: {label: 务工}
-  accident: {label: 意外}
+categories: # 一户为什么难。risk：纳入监测时记哪种致贫返贫风险，取分数最高的原因；都没有写的，照农户申报的，再没有记“其他”
+  health: {label: 因病, risk: ill}
+  school: {label: 因学, risk: school}
+  disaster: {label: 因灾, risk: disaster}
+  work: {label: 务工, risk: jobless}
+  accident: {label: 意外, risk: accident}
   policy: {label: 待遇}
-  disabled: {label: 因残}
-  housing: {label: 住房饮水}
+  disabled: {label: 因残, risk: disabled}
+  housing: {label: 住房饮水, risk: housing}
   support: {label: 赡养}
   report: {label: 申报}
   income: {label: 收支}

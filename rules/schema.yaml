@@ -62,7 +62,7 @@ enums:
   skill: {skilled: 技能劳动力, ordinary: 普通劳动力, weak: 弱劳动力或半劳动力, lost: 丧失劳动力, none: 无劳动力}
   health: {well: 健康, chronic: 长期慢性病, severe: 患有大病, disabled: 残疾}
   risk: {ill: 因病, school: 因学, disabled: 因残, disaster: 因自然灾害, accident: 因意外事故, farm: 因产业项目失败, jobless: 因务工就业不稳,
-         labor: 缺劳动力, housing: 因住房, water: 因饮水, other: 其他}
+         labor: 缺劳动力, housing: 因安全住房, water: 因安全饮水, other: 其他}
   job: {none: 没有工作, local: 本地务工, away: 外出务工, welfare: 公益岗, farm: 务农, other: 其他}
   level: {none: 无, yellow: 黄色, orange: 橙色, red: 红色}
   case_outcome: {needs_help: 需帮扶, helped: 已帮扶, not_true: 不属实, cleared: 风险消除, merged: 并户, discarded: 预警作废, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户}

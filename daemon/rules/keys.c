@@ -10,6 +10,8 @@ static const struct sw_key category[] = {
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_category, label), SW_MUST},
     {"cap", N_("maximum total points from the rules of this category"), SW_NUMBER(0, 1000),
      SW_INTO(sw_category, cap)},
+    {"risk", N_("the fact risk of a household that enters monitoring for such a cause"), SW_TEXT,
+     SW_INTO(sw_category, risk)},
 };
 const struct sw_keys sw_category_keys = {SW_TABLE("category", category)};
 

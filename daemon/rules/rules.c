@@ -9,10 +9,16 @@
 static void load_category(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
 {
     struct sw_category *c = &rs->category[rs->n_categories];
+    const struct sw_field *facts = rs->schema->streams[SW_FACTS].fields;
+    const uint32_t risk = rs->fact[FACT_RISK];
 
     *c = (struct sw_category){.name = y->key, .cap = INFINITY};
-    if (sw_keys_read(&sw_category_keys, y, c, diag))
-        rs->n_categories++;
+    if (!sw_keys_read(&sw_category_keys, y, c, diag))
+        return;
+    rs->n_categories++;
+    if (c->risk.n > 0 && risk != SW_NONE && sw_enum_find(facts[risk].of, c->risk) < 0)
+        sw_diag_add(diag, SW_ERROR, y->at, _("%.*s has no value \"%.*s\" in schema.yaml"),
+                    SW_STR_ARG(facts[risk].name), SW_STR_ARG(c->risk));
 }
 
 static void load_level(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)

@@ -127,6 +127,8 @@ static inline struct sw_str sw_override_text(const struct sw_override *o, const 
 
 struct sw_category {
     struct sw_str name, label;
+    /* the fact `risk` of a household that enters monitoring for such a cause; may be empty */
+    struct sw_str risk;
     /* the most points that the rules of this category can add to a score; INFINITY for no limit */
     double cap;
 };
@@ -294,7 +296,17 @@ struct sw_routing {
 };
 
 /* The household facts that the engine itself uses. Indexes into sw_ruleset.fact. */
-enum { FACT_NAME, FACT_TOWNSHIP, FACT_VILLAGE, FACT_KIND, FACT_MONITORED, FACT_SINCE, KNOWN_FACTS };
+enum {
+    FACT_NAME,
+    FACT_TOWNSHIP,
+    FACT_VILLAGE,
+    FACT_KIND,
+    FACT_MONITORED,
+    FACT_SINCE,
+    FACT_RISK,
+    FACT_CLEARED,
+    KNOWN_FACTS
+};
 
 /* The macros and parameters that the engine reads by name, for a household's page and for the
  * income list. Indexes into sw_ruleset.figure; figures.c has their names. */

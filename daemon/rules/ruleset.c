@@ -348,6 +348,8 @@ static void declare_names(struct sw_ruleset *rs)
     rs->fact[FACT_KIND] = fact_named(facts, "kind", SW_FENUM);
     rs->fact[FACT_MONITORED] = fact_named(facts, "monitored", SW_FBOOL);
     rs->fact[FACT_SINCE] = fact_named(facts, "monitored_since", SW_FDATE);
+    rs->fact[FACT_RISK] = fact_named(facts, "risk", SW_FENUM);
+    rs->fact[FACT_CLEARED] = fact_named(facts, "risk_cleared", SW_FDATE);
 }
 
 /* ---- building a ruleset ------------------------------------------------------------------- */

@@ -70,6 +70,48 @@ static bool hand_up(struct sw_engine *e, uint32_t index)
     return true;
 }
 
+/* Returns the kind of hardship that a family last reported, or "other" if it has reported none. */
+static struct sw_str reported_risk(const struct sw_engine *e, uint32_t household)
+{
+    const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("self.report"));
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.buffer = value, .need = UINT64_MAX};
+    struct sw_str risk = SW_STR("other");
+    uint32_t i;
+
+    if (st == NULL || sw_stream_field(st, SW_STR("kind"), &i) == NULL)
+        return risk;
+    c.stream = st->id;
+    sw_history_open(sw_history_of(e, household), &c);
+    while (sw_history_next(st, &c)) {
+        if (value[i].kind == SW_KENUM)
+            risk = st->fields[i].of->items[value[i].i].name;
+    }
+    return risk;
+}
+
+/* Returns the risk for which a case's household enters monitoring: that of the strongest cause
+ * whose category has one, or else what the family has reported. */
+static struct sw_str risk_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    const sw_day opened = sw_zone_day(e->rules->schema->zone, c->opened);
+    struct sw_str risk = reported_risk(e, c->subject);
+    double most = -1;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_rule *rule = &e->rules->rule[hits[i].rule];
+
+        if (!rule->task && sw_hit_counted(&hits[i], opened) && hits[i].score > most &&
+            e->rules->category[rule->category].risk.n > 0) {
+            risk = e->rules->category[rule->category].risk;
+            most = hits[i].score;
+        }
+    }
+    return risk;
+}
+
 /* Starts or stops monitoring the case's household, and adds a step if that is a change. `kind` is
  * the category that the county has chosen, or NULL. */
 static void monitor(struct sw_engine *e, uint32_t index, bool on,
@@ -77,7 +119,8 @@ static void monitor(struct sw_engine *e, uint32_t index, bool on,
 {
     uint32_t subject = e->cases->at[index].subject;
 
-    if (sw_is_area(subject) || !sw_monitor(e, subject, on, kind == NULL ? SW_STR("") : kind->name))
+    if (sw_is_area(subject) || !sw_monitor(e, subject, on, kind == NULL ? SW_STR("") : kind->name,
+                                           on ? risk_of(e, &e->cases->at[index]) : SW_STR("")))
         return;
     if (kind != NULL)
         sw_step(e, index, STEP_MONITORED, "登记为监测户：%.*s", SW_STR_ARG(kind->label));

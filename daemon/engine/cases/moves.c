@@ -111,21 +111,24 @@ static void inherit_start(struct sw_engine *e, uint32_t from, uint32_t into)
                                         sw_date_format((sw_day)theirs.i, date)));
 }
 
+/* Returns the name of the value of an enumerated fact, or an empty string if it is unknown. */
+static struct sw_str fact_word(const struct sw_engine *e, uint32_t household, uint32_t which)
+{
+    const struct sw_field *fields = e->rules->schema->streams[SW_FACTS].fields;
+    struct sw_value v = sw_known_fact(e, household, which);
+
+    return v.kind == SW_KENUM ? fields[e->rules->fact[which]].of->items[v.i].name : SW_STR("");
+}
+
 /* Makes `into` a monitored household if `from` was one, because a merge must not take the place of
  * the exit procedure. Returns true if that is a change. */
 static bool inherit_monitoring(struct sw_engine *e, uint32_t from, uint32_t into)
 {
-    const struct sw_field *fields = e->rules->schema->streams[SW_FACTS].fields;
-    struct sw_value kind = sw_known_fact(e, from, FACT_KIND);
-
     if (e->ctx.replaying || !sw_is_monitored(e, from))
         return false;
     if (sw_is_monitored(e, into))
         inherit_start(e, from, into);
-    return sw_monitor(e, into, true,
-                      kind.kind == SW_KENUM
-                          ? fields[e->rules->fact[FACT_KIND]].of->items[kind.i].name
-                          : SW_STR(""));
+    return sw_monitor(e, into, true, fact_word(e, from, FACT_KIND), fact_word(e, from, FACT_RISK));
 }
 
 /* ---- moved and recoded areas -------------------------------------------------------------- */

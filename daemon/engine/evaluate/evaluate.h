@@ -310,8 +310,9 @@ void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *val
 /* Records the county's decision to start or stop monitoring the household, as a fact dated today.
  * The fact holds until the register reports another value. Returns false if the fact has that value
  * already or is not in the schema. `kind` names the household's new category; if it is empty,
- * the category stays. */
-bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind);
+ * the category stays. The same goes for `risk`. */
+bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind,
+                struct sw_str risk);
 /* Returns today's value of one of the household facts that the engine knows by name, such as
  * FACT_KIND. The value is unknown if the schema does not declare that fact. */
 struct sw_value sw_known_fact(const struct sw_engine *e, uint32_t household, uint32_t which);

@@ -38,20 +38,28 @@ void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *val
 }
 
 /* Fills `ev` with the household facts that change when the county starts or stops monitoring a
- * household: whether it is monitored, since when, and its kind. All other facts are left
- * unknown. */
+ * household: whether it is monitored, since or until when, and the kind and risk that the row's
+ * value gives as "KIND RISK". All other facts are left unknown. */
 static void read_facts(const struct sw_engine *e, const struct sw_own_event *row,
                        struct sw_event *ev)
 {
     const uint32_t *fact = e->rules->fact;
     bool on = row->score > 0;
+    struct sw_str rest = row->value;
+    struct sw_str word;
 
     if (fact[FACT_MONITORED] != SW_NONE)
         ev->value[fact[FACT_MONITORED]] = sw_value_bool(on);
     if (fact[FACT_SINCE] != SW_NONE && on)
         ev->value[fact[FACT_SINCE]] = sw_value_date(ev->day);
-    if (fact[FACT_KIND] != SW_NONE && row->value.n > 0)
-        ev->value[fact[FACT_KIND]] = word_of(&ev->stream->fields[fact[FACT_KIND]], row->value);
+    if (fact[FACT_CLEARED] != SW_NONE && on)
+        ev->cleared = UINT64_C(1) << fact[FACT_CLEARED];
+    else if (fact[FACT_CLEARED] != SW_NONE)
+        ev->value[fact[FACT_CLEARED]] = sw_value_date(ev->day);
+    if (sw_str_split(&rest, ' ', &word) && fact[FACT_KIND] != SW_NONE)
+        ev->value[fact[FACT_KIND]] = word_of(&ev->stream->fields[fact[FACT_KIND]], word);
+    if (sw_str_split(&rest, ' ', &word) && fact[FACT_RISK] != SW_NONE)
+        ev->value[fact[FACT_RISK]] = word_of(&ev->stream->fields[fact[FACT_RISK]], word);
 }
 
 static uint64_t key_of(struct sw_engine *e, const struct sw_stream *st, struct sw_str id)
@@ -295,13 +303,16 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
     return v.kind == SW_KBOOL && v.b;
 }
 
-bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind)
+bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind,
+                struct sw_str risk)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
     struct sw_own_event row = {.score = on, .value = kind};
 
     if (e->rules->fact[FACT_MONITORED] == SW_NONE || sw_is_monitored(e, household) == on)
         return false;
+    if (risk.n > 0)
+        row.value = sw_arena_printf(&e->arena, "%.*s %.*s", SW_STR_ARG(kind), SW_STR_ARG(risk));
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
     record_and_persist(e, household, facts, &row);
     return true;
