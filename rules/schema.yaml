@@ -18,7 +18,7 @@
 #   key:      与 replaces 一起写：还有哪些字段不同就各算各的，如 [kind]；人不同的总是各算各的
 #   cap:      CAP 1.2 预警报文记成这种事件：每个字段取自 <info> 的哪一项（from），其中有哪个词算哪个值（words），都没有算什么（else）
 #   compare:  它的全名单同台账的哪一项（fact）比：比名单的哪个字段（field，不写就是“在名单上即是”），台账写着哪些值的人应在名单上（all），
-#             台账没登记算不算不一致（unregistered）
+#             台账上这一项不详的不算不一致，除非另一项说明他不该在名单上（denied_by）
 #   不用标个人信息：身份证号、姓名、农户的电话在入口就换成代号，不管写在哪里；随意填写的文字（走访备注）要标 personal: text。
 #   不用标能不能撤回：每种事件都能撤回、更正（reverses），也不用标敏感：短信和推送里从来没有金额、病种和全名。
 #   keep:     来了以后留多久，如 3y、400d，每月第一夜清理；不写就一直留。往回看得更远的规则会被拒绝，比它更旧的事件也不收。
@@ -559,25 +559,31 @@ events:
     label: 低保名单
     feed: 民政局
     replaces: all
-    compare: {fact: dibao, all: [true], unregistered: true}
+    compare: {fact: dibao, all: [true]}
   disability.listed:
     label: 持证残疾人名单
     feed: 残联
     replaces: all
     fields: {person: {type: person}, grade: {type: int, min: 1, max: 4, label: 残疾等级}}
-    compare: {fact: disabled, field: grade, all: [1, 2, 3, 4], unregistered: true}
+    compare: {fact: disabled, field: grade, all: [1, 2, 3, 4], denied_by: {fact: health, is: [well, chronic]}}
   edu.listed:
     label: 学籍名单
     feed: 教育局
     replaces: all
     fields: {person: {type: person}, stage: {type: enum(student), label: 在学阶段}}
     compare: {fact: student, field: stage, all: [primary, senior]} # 大学生的学籍不在县里
+  work.listed:
+    label: 务工名单
+    feed: 农业农村局
+    replaces: all
+    fields: {person: {type: person}, kind: {type: enum(job), label: 就业渠道}}
+    compare: {fact: job, field: kind, denied_by: {fact: labor, is: [false]}} # 名单上只有脱贫人口和监测对象，所以不写 all
   house.listed:
     label: 危房名单
     feed: 住建局
     replaces: all
     fields: {grade: {type: enum(grade), label: 鉴定等级}}
-    compare: {fact: house_grade, field: grade, all: [C, D], unregistered: true}
+    compare: {fact: house_grade, field: grade, all: [C, D], denied_by: {fact: unsafe_house, is: [false]}}
 
   # ---- 系统自己的决定：只能由系统产生，规则里照样读
   alert.raised:

@@ -55,6 +55,10 @@ static void read_unit(struct layout_loader *r, struct sw_layout_column *c,
     if (!sw_keys_read(&sw_layout_field_keys, map, &read, r->diag))
         return;
     c->is_per_head = read.per_head;
+    c->is_of_anyone = read.any_member;
+    if (read.any_member && (c->field->type != SW_FBOOL || r->l->kind != SW_LAYOUT_RESIDENTS))
+        sw_diag_add(r->diag, SW_ERROR, map->at, _("%.*s: does not apply here"),
+                    SW_STR_ARG(SW_STR("any_member")));
     if (y == NULL)
         return;
     if (!is_money && (c->field->type != SW_FNUMBER || read.unit != UNIT_PERCENT))

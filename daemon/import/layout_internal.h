@@ -8,7 +8,7 @@ enum layout_unit { UNIT_YUAN, UNIT_THOUSAND, UNIT_TEN_THOUSAND, UNIT_PERCENT };
 
 struct layout_field {
     enum layout_unit unit;
-    bool per_head;
+    bool per_head, any_member;
 };
 
 struct layout_file {

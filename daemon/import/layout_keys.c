@@ -21,6 +21,8 @@ static const struct sw_key field[] = {
     {"empty", N_("the value of a blank cell"), SW_SCALAR},
     {"per_head", N_("true: the amount is multiplied by the number of members"), SW_BOOL,
      SW_INTO(layout_field, per_head)},
+    {"any_member", N_("true: the household's fact is true if the row of any member says so"),
+     SW_BOOL, SW_INTO(layout_field, any_member)},
     {"unit", N_("the unit of the table's numbers; amounts are stored in yuan"), SW_WORD(units),
      SW_INTO(layout_field, unit)},
     {"words",

@@ -27,6 +27,7 @@ struct household {
     uint32_t members;
     const struct member *identified; /* those with a valid identity number */
     uint64_t per_head; /* a bit for each member of `facts` that is an amount per head */
+    uint64_t affirmed; /* the fact_bit() of each `any_member` fact that some row makes true */
     bool has_head, is_refused, is_registered;
 };
 
@@ -128,6 +129,18 @@ static void put_implied(struct table_sheet *t, struct sw_jw *w, struct sw_str id
         sw_jw_member(w, "sex", sw_str((n[SEX] - '0') % 2 == 1 ? "男" : "女"));
 }
 
+/* Writes the grade of disability if the table has no column for it, but identifies the person by a
+ * disability card, whose twentieth digit is the grade. */
+static void put_card_grade(struct table_sheet *t, struct sw_jw *w)
+{
+    enum { GRADE = 19 };
+    struct sw_str card = table_number(t, column_of(t->layout, "idno", true), SW_FPERSON);
+
+    if (card.n > GRADE && card.p[GRADE] >= '1' && card.p[GRADE] <= '4' &&
+        lacks_column(t, "disabled"))
+        sw_jw_member_int(w, "disabled", card.p[GRADE] - '0');
+}
+
 /* Returns the index of the current row's place in the part's `places`. */
 static uint32_t place_of(struct table_sheet *t)
 {
@@ -186,6 +199,28 @@ static void note_idno(struct table_sheet *t, struct household *h)
         h->identified = memcpy(SW_ARENA_NEW(&t->file->arena, struct member), &m, sizeof(m));
 }
 
+/* Returns the bit that stands for a household's fact in a set, or 0 if there is no such fact. */
+static uint64_t fact_bit(const struct sw_layout *l, struct sw_str name)
+{
+    uint32_t i;
+
+    return sw_stream_field(&l->schema->streams[SW_FACTS], name, &i) == NULL ? 0 : UINT64_C(1) << i;
+}
+
+static void note_affirmed(struct table_sheet *t, struct household *h)
+{
+    for (size_t i = 0; i < t->layout->n_columns; i++) {
+        const struct sw_layout_column *c = &t->layout->column[i];
+        struct sw_json v;
+        struct sw_err why;
+
+        if (c->is_of_anyone &&
+            table_value(&t->row_arena, t->layout, c, table_cell(t, i), &v, &why) &&
+            v.kind == SW_JTRUE)
+            h->affirmed |= fact_bit(t->layout, c->field->name);
+    }
+}
+
 void table_survey_resident(struct table_sheet *t)
 {
     struct sw_str number = table_number(t, t->layout->subject_column, SW_FSTRING);
@@ -203,6 +238,7 @@ void table_survey_resident(struct table_sheet *t)
     }
     h->members++;
     note_idno(t, h);
+    note_affirmed(t, h);
     if (h->line == 0 || is_head(t))
         read_household(t, h);
 }
@@ -264,6 +300,8 @@ static void put_facts(struct table_sheet *t, const struct household *h, struct s
         sw_jw_key_str(w, m->key);
         if (is_multiplied)
             sw_jw_raw(w, sw_str(sw_fen_format(fen * (members < 1000 ? members : 1000), text)));
+        else if (h->affirmed != 0 && (h->affirmed & fact_bit(t->layout, m->key)) != 0)
+            sw_jw_bool(w, true);
         else
             sw_jw_value(w, m);
     }
@@ -311,6 +349,8 @@ static void emit_person(struct table_sheet *t, struct sw_str number)
         sw_jw_member(&w, "idno", idno);
     put_fields(t, &w, true, "idno");
     put_implied(t, &w, idno);
+    if (idno.n > 0)
+        put_card_grade(t, &w);
     sw_jw_end(&w);
     if (idno.n > 0 && t->file->why.n == 0)
         before = table_seen(t, idno, member_key(t, number), &is_same);

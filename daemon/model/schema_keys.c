@@ -57,6 +57,12 @@ static const struct sw_keys cap_keys = {SW_EACH("cap", SW_MAP(cap_field_keys)),
 static const struct sw_keys review_keys = {SW_EACH("review", SW_LIST(SW_SCALAR)),
                                            .names = SW_NAMES_WORDS};
 
+static const struct sw_key denial[] = {
+    {"fact", N_("another fact of the same household or person"), SW_TEXT, SW_MUST},
+    {"is", N_("the values with which nobody belongs on the list"), SW_LIST(SW_SCALAR), SW_MUST},
+};
+static const struct sw_keys denial_keys = {SW_TABLE("denied_by", denial)};
+
 static const struct sw_key compare[] = {
     {"fact",
      N_("what the register calls it, under household: or, where rows name a person, person:"),
@@ -65,8 +71,8 @@ static const struct sw_key compare[] = {
      SW_TEXT},
     {"all", N_("every subject registered with one of these values must be on the list"),
      SW_LIST(SW_SCALAR)},
-    {"unregistered", N_("true: a row also contradicts a register that says nothing"), SW_BOOL,
-     SW_INTO(sw_stream, compare.unregistered)},
+    {"denied_by", N_("what contradicts a row if the compared fact is unknown"),
+     SW_MAP(denial_keys)},
 };
 static const struct sw_keys compare_keys = {SW_TABLE("compare", compare)};
 

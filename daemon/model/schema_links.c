@@ -118,6 +118,15 @@ static void check_review(const struct sw_stream *st, struct sw_diag *diag)
 
 /* ---- compare: ----------------------------------------------------------------------------- */
 
+static void read_denial(struct sw_compare *c, const struct sw_yaml *y, struct sw_diag *diag)
+{
+    const struct sw_yaml *fact = sw_yaml_get(y, "fact");
+    const struct sw_field *f = field_named(c->facts, fact->text, fact->at, &c->denier, diag);
+
+    for (const struct sw_yaml *v = sw_yaml_get(y, "is")->first; f != NULL && v != NULL; v = v->next)
+        c->denials |= UINT64_C(1) << value_named(f, v, VALUES, diag);
+}
+
 static void read_compare(const struct sw_schema *s, struct sw_stream *st, const struct sw_yaml *y,
                          struct sw_diag *diag)
 {
@@ -143,6 +152,8 @@ static void read_compare(const struct sw_schema *s, struct sw_stream *st, const 
                     _("compare: fact and field must be the same enum, or both int or bool"));
     for (const struct sw_yaml *v = all == NULL ? NULL : all->first; v != NULL; v = v->next)
         c->all |= UINT64_C(1) << value_named(ours, v, VALUES, diag);
+    if (sw_yaml_get(y, "denied_by") != NULL)
+        read_denial(c, sw_yaml_get(y, "denied_by"), diag);
 }
 
 void sw_schema_read_links(struct sw_schema *s, const struct sw_yaml *events, struct sw_diag *diag)

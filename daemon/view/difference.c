@@ -78,17 +78,30 @@ static bool has_left(const struct comparison *c)
     return c->person != SW_NONE && !sw_person_is_member(&c->view->registry.person[c->person]);
 }
 
+/* Checks whether a side has a value whose bit is set in `values`. */
+static bool is_among(struct side s, uint64_t values)
+{
+    uint64_t value = (uint64_t)number_of(s.value);
+
+    return s.day != 0 && value < 64 && (values >> value & 1) != 0;
+}
+
+/* Checks whether the register, which lacks the compared fact, rules out the listed value. */
+static bool is_denied(const struct comparison *c)
+{
+    const struct sw_compare *how = &c->st->compare;
+
+    return how->denials != 0 && (how->all == 0 || is_among(c->theirs, how->all)) &&
+           is_among(newest(c, how->facts, how->denier), how->denials);
+}
+
 static bool contradict(const struct comparison *c, struct side theirs, struct side ours)
 {
-    uint64_t value = (uint64_t)number_of(ours.value);
-
     if (theirs.day == 0)
-        return ours.day != 0 && value < 64 && (c->st->compare.all >> value & 1) != 0 &&
-               !has_left(c);
+        return is_among(ours, c->st->compare.all) && !has_left(c);
     if (theirs.value.kind == SW_KUNKNOWN)
         return false;
-    return ours.day == 0 ? c->st->compare.unregistered
-                         : number_of(theirs.value) != number_of(ours.value);
+    return ours.day == 0 ? is_denied(c) : number_of(theirs.value) != number_of(ours.value);
 }
 
 /* ---- finding them ------------------------------------------------------------------------- */
@@ -143,11 +156,13 @@ static void compare(struct comparison *c, uint32_t household, uint32_t person)
     c->next = found;
 }
 
-static void compare_all(struct comparison *c)
+/* Compares one household, or all if `only` is SW_NONE. */
+static void compare_all(struct comparison *c, uint32_t only)
 {
     const struct sw_registry *r = &c->view->registry;
+    const uint32_t end = only == SW_NONE ? r->household_id.count : only + 1;
 
-    for (uint32_t h = 0; h < r->household_id.count; h++) {
+    for (uint32_t h = only == SW_NONE ? 0 : only; h < end; h++) {
         if (!sw_household_is_current(&r->household[h]))
             continue;
         if (c->st->compare.facts->id == SW_FACTS) {
@@ -165,7 +180,7 @@ static void compare_all(struct comparison *c)
 static const struct sw_full_list *newest_list(const struct sw_registry *r,
                                               const struct sw_stream *st, uint32_t feed)
 {
-    if (st->feed_number != feed || st->compare.facts == NULL)
+    if ((feed != SW_NONE && st->feed_number != feed) || st->compare.facts == NULL)
         return NULL;
     for (uint32_t i = r->full_lists; i-- > 0;) {
         if (r->full_list[i].stream == st->id && r->full_list[i].whole)
@@ -184,7 +199,7 @@ bool sw_feed_can_be_compared(const struct sw_engine *e, uint32_t feed)
 }
 
 /* Returns the first of a feed's unresolved differences, which lie in the view, or NULL. */
-static const struct comparison *find_all(struct sw_engine *view, uint32_t feed)
+static const struct comparison *find_all(struct sw_engine *view, uint32_t feed, uint32_t household)
 {
     struct comparison c = {.view = view};
 
@@ -192,15 +207,15 @@ static const struct comparison *find_all(struct sw_engine *view, uint32_t feed)
         c.st = &view->rules->schema->streams[i];
         c.list = newest_list(&view->registry, c.st, feed);
         if (c.list != NULL)
-            compare_all(&c);
+            compare_all(&c, household);
     }
     return c.next;
 }
 
 const struct sw_json *sw_first_unknown_difference(struct sw_engine *view, uint32_t feed,
-                                                  const struct sw_json *id)
+                                                  uint32_t household, const struct sw_json *id)
 {
-    const struct comparison *all = find_all(view, feed);
+    const struct comparison *all = find_all(view, feed, household);
 
     for (; id != NULL; id = id->next) {
         const struct comparison *c = all;
@@ -220,6 +235,20 @@ static const struct sw_result_type difference_kind = {
     SW_CHOICES(SW_CHOICE("differs", "不一致"), SW_CHOICE("unlisted", "不在名单上"),
                SW_CHOICE("unregistered", "未登记"))};
 
+/* Returns the register's value or, if it has none, the other fact that denies the listed one. */
+static struct sw_str registered_text(const struct comparison *c)
+{
+    const struct sw_compare *how = &c->st->compare;
+    const struct sw_field *other = &how->facts->fields[how->denier];
+    struct sw_str text;
+
+    if (c->ours.day != 0)
+        return sw_fact_text(c->view, fact_of(c), c->ours.value);
+    text = sw_fact_text(c->view, other, newest(c, how->facts, how->denier).value);
+    return sw_arena_printf(&c->view->arena, "%.*s：%.*s", SW_STR_ARG(other->label),
+                           SW_STR_ARG(text));
+}
+
 #define DIFFERENCE(FIELD, FIELD_IF)                                                                \
     FIELD("id", TEXT, sw_str(c->id), "编号", "ID")                                                 \
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
@@ -228,6 +257,7 @@ static const struct sw_result_type difference_kind = {
              "人员编号", "PERSON", .is_wide = true)                                                \
     FIELD_IF(c->person != SW_NONE, "name", TEXT, sw_registry_text(r, r->person[c->person].shown),  \
              "姓名", "MEMBER", .is_rare = true)                                                    \
+    FIELD("feed", TEXT, l->out.rules->schema->feeds[c->st->feed_number].name, NULL)                \
     FIELD("event_type", ENUM(sw_event_type_type), c->st->name, NULL)                               \
     FIELD("fact_name", TEXT, f->name, NULL)                                                        \
     FIELD("label", TEXT, f->label.n > 0 ? f->label : f->name, "项目", "FACT")                      \
@@ -235,8 +265,7 @@ static const struct sw_result_type difference_kind = {
     FIELD_IF(c->theirs.day != 0, "listed_value", TEXT, sw_fact_text(c->view, f, c->theirs.value),  \
              "部门名单", "LIST")                                                                   \
     FIELD("listed_on", DATE, c->theirs.day == 0 ? drawn_up : c->theirs.day, "名单日期", "OF")      \
-    FIELD_IF(c->ours.day != 0, "registered_value", TEXT, sw_fact_text(c->view, f, c->ours.value),  \
-             "台账", "REGISTER")                                                                   \
+    FIELD("registered_value", TEXT, registered_text(c), "台账", "REGISTER")                        \
     FIELD_IF(c->ours.day != 0, "registered_on", DATE, c->ours.day, "登记日期", "SINCE")
 
 static void put_difference(struct sw_listing *l, const void *item)
@@ -257,8 +286,14 @@ static void each_difference(struct sw_listing *l)
 {
     const uint32_t *feed = l->context;
 
-    for (const struct comparison *c = find_all(l->out.engine, *feed); c != NULL; c = c->next)
+    for (const struct comparison *c = find_all(l->out.engine, *feed, SW_NONE); c != NULL;
+         c = c->next)
         sw_listing_offer(l, c);
+}
+
+static uint32_t area_of(const struct sw_listing *l, const void *item)
+{
+    return sw_place_of(l->out.engine, ((const struct comparison *)item)->household);
 }
 
 static struct sw_sort_key by_household(const struct sw_listing *l, const void *item)
@@ -274,6 +309,7 @@ const struct sw_resource sw_difference_resource = {
     .type = &(const struct sw_result_type){"Difference", SW_FIELDS(DIFFERENCE)},
     .put = put_difference,
     .each = each_difference,
+    .area_of = area_of,
     .item_size = sizeof(struct comparison),
     SW_ORDERS({"household", .key = by_household}),
 };

@@ -46,6 +46,10 @@ fields:
   land_mu: {header: "耕地面积(亩)"}
   unsafe_house: {header: [是否危房户, 危房户]}
   safe_water: {header: 是否解决安全饮用水}
+  dibao: # 按人填的：有一个人享受，就是低保户。第一个表头和“农村低保、城市低保、未享受”出自 Gzuwkj/fuping，其余是假定的
+    header: [享受低保政策情况, 是否享受低保]
+    words: {"未*": false, "不享受*": false, "非*": false, "*退出*": false, "*低保*": true, 享受: true, 已享受: true}
+    any_member: true
 members:
   name: {header: 姓名}
   idno: {header: [证件号码, 身份证号]} # 残疾人证号取前 18 位
@@ -65,6 +69,9 @@ members:
     words: {"*文盲*": none, "学*前*": preschool, "小学*": primary, "初中*": junior, "高中*": senior, "中*": senior, "*专*": college,
             "*本科*": degree, "*研究生*": degree}
   health: {header: 健康状况, words: {"*大病*": severe, "*残疾*": disabled, "*慢性病*": chronic}} # 写了几种的，取排在前面的
+  disabled: # 表头是假定的；没有这一列，就取残疾人证号的第 20 位
+    header: 残疾等级
+    words: {"*一级": 1, "*二级": 2, "*三级": 3, "*四级": 4, "*1级": 1, "*2级": 2, "*3级": 3, "*4级": 4}
   work_months: {header: "务工时间(月)"}
   insured: {header: 是否参加城乡居民基本医疗保险, words: {是: paid, 否: unpaid}}
 ignore: ["*"] # 其余各列都不用

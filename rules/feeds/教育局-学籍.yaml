@@ -1,8 +1,8 @@
 # 教育局的在校学生名单。一张表就是一份全名单，只同台账比对（shouwang feed compare 教育局）。
-# 没有找到公开的样表：所有表头和说法都是假定的。
+# 有出处的表头（读这种表的公开程序）：学生姓名、身份证件号、学校名称、年级、班级、全国学籍号。其余表头和所有说法都是假定的。
 feed: 教育局
 event: edu.listed
-needs: [[学籍号, 学籍状态]]
+needs: [[全国学籍号, 学籍号, 学籍状态]]
 subject: {idno: [身份证件号, 学生身份证号, 身份证号, 身份证号码, 证件号码, 公民身份号码]}
 time: [统计日期, 统计月份]
 undated: true # 表里没有日期的，算导入那天的
@@ -12,6 +12,9 @@ batch: true
 skip: [{header: 学籍状态, is: ["*毕业*", "*退学*", "*辍学*", "*转出*", "*注销*"]}]
 fields:
   stage:
-    header: [学段, 教育阶段]
-    words: {"学前*": none, "幼儿*": none, "小学*": primary, "初中*": primary, "*高中*": senior, "中职*": senior, "*专*": college, "本科*": college}
-ignore: [序号, 姓名, 学生姓名, 性别, 学校, 学校名称, 年级, 班级, 备注]
+    - header: [学段, 教育阶段]
+      words: {"学前*": none, "幼儿*": none, "小学*": primary, "初中*": primary, "*高中*": senior, "中职*": senior, "*专*": college, "本科*": college}
+    - header: 年级 # 如“小学2021级”“七年级”“高一”；只写“一年级”的算小学
+      words: {"*学前*": none, "*幼儿*": none, 小班: none, 中班: none, 大班: none, "*高职*": college, "*高*": senior, "*中职*": senior, "*中专*": senior,
+              "*小学*": primary, "*初*": primary, "*年级*": primary}
+ignore: [序号, 学籍号, 姓名, 学生姓名, 性别, 学校, 学校名称, 年级, 班级, 备注]

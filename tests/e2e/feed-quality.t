@@ -100,7 +100,7 @@ differ() { items feed compare "$1" | jq -r '"\(.household.id[-1:])\(.person // "
     fact household/H100422 '{"dibao":false,"house_grade":"A"}'
     fact household/H100423 '{"dibao":true}'
     fact person/P1 '{"household":"H100421","disabled":2,"insured":"paid","student":"college"}'
-    fact person/P2 '{"household":"H100422","student":"primary"}'
+    fact person/P2 '{"household":"H100422","student":"primary","health":"well"}'
     fact person/P9 '{"household":"H100422","disabled":1}'
     event gone person.left person/P9 '{"why":"moved"}' "$(at 15)"
     list 民政局 dibao.listed 10 3 household/H100421 {}
@@ -109,7 +109,7 @@ like "$(shouwang feed compare 民政局 2>&1)" "no whole list" "half a list cont
 cases=$(db 'select count(*) from cases')
 {
     list 民政局 dibao.listed 9 2 household/H100422 {} household/H100423 {}
-    list 残联 disability.listed 9 2 person/P1 '{"grade":3}' person/P2 '{"grade":1}'
+    list 残联 disability.listed 9 3 person/P3 '{"grade":2}' person/P1 '{"grade":3}' person/P2 '{"grade":1}'
     list 教育局 edu.listed 9 1 person/P3 '{"stage":"senior"}'
     list 住建局 house.listed 9 1 household/H100421 '{"grade":"D"}'
 } | own
@@ -119,7 +119,7 @@ is "$(db 'select count(*) from cases')" "$cases" "lists alert nobody"
     event later insured.status person/P1 '{"status":"unpaid"}'
 } | own
 is "$(differ 民政局)" "1:不在名单上/是 2:是/否" "低保, both ways"
-is "$(differ 残联)" "1P1:3/2 2P2:1/未登记" "残疾, but for who has left"
+is "$(differ 残联)" "1P1:3/2 2P2:1/健康状况：健康" "残疾, but for who has left or of whom nothing is known"
 is "$(differ 医保局), $(differ 教育局), $(differ 住建局)" "1P1:暂停参保/已参保, 2P2:不在名单上/义务教育, 1:D级危房/B级" "参保, 在学, 危房"
 like "$(shouwang feed compare 残联 --format csv)" "P1,张三,残疾等级,differs,3,$(ago 9),2,$(ago 20)" "a table with both values and dates"
 shouwang feed resolve 残联 "$(items feed compare 残联 | jq -rs '.[0].id')" --reason 换证中 2>/dev/null

@@ -42,8 +42,9 @@ static enum sw_status find_compared_feed(struct sw_call *call, uint32_t *feed)
 
 static enum sw_status feed_compare(struct sw_call *call)
 {
-    uint32_t feed;
-    enum sw_status status = find_compared_feed(call, &feed);
+    uint32_t feed = SW_NONE;
+    enum sw_status status =
+        sw_arg(call, "feed").n == 0 ? SW_STATUS_OK : find_compared_feed(call, &feed);
 
     return status == SW_STATUS_OK ? sw_call_list_from(call, &feed) : status;
 }
@@ -52,12 +53,16 @@ static enum sw_status feed_resolve(struct sw_call *call)
 {
     const struct sw_json *id = sw_arg_values(call, "ids");
     const struct sw_json *unknown;
-    uint32_t feed;
+    uint32_t feed, household;
     enum sw_status status = find_compared_feed(call, &feed);
 
     if (status != SW_STATUS_OK)
         return status;
-    unknown = sw_first_unknown_difference(sw_call_result(call)->engine, feed, id);
+    household = sw_registry_household(&sw_call_engine(call)->registry, sw_arg(call, "household"));
+    /* Comparing the whole county holds the loop, so only the operator may ask for that. */
+    if (household == SW_NONE && call->caller != SW_CALLER_LOCAL)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("name the household that differs"));
+    unknown = sw_first_unknown_difference(sw_call_result(call)->engine, feed, household, id);
     if (unknown != NULL)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("no difference %s is open; see `shouwang feed compare %s`"),
@@ -186,9 +191,10 @@ const struct sw_operation sw_feed_operations[] = {
     {
         .name = "feed compare",
         .summary = N_("List where a feed's newest full list contradicts the register"),
-        .args = SW_ARGS(FEED),
+        .args = SW_ARGS({"feed", "FEED", N_("the feed's name in schema.yaml"), .kind = "feed",
+                         .is_positional = true}),
         .example = "残联 --format csv",
-        .place = SW_RUNS_ON_DATABASE,
+        .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = feed_compare,
         .audit = "list/differences",
@@ -200,9 +206,12 @@ const struct sw_operation sw_feed_operations[] = {
         .args = SW_ARGS(FEED,
                         {"ids", "ID", N_("an id in `feed compare`"), .is_required = true,
                          .is_positional = true, .is_repeated = true},
+                        {"household", "HOUSEHOLD",
+                         N_("the household that differs; required over HTTP"), .kind = "household"},
                         SW_ARG_BY(false), SW_ARG_REASON(true)),
         .example = "残联 kfhcbdnemoap --reason 正在换证",
         .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
         .handler = feed_resolve,
     },
     {

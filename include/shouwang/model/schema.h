@@ -77,9 +77,10 @@ struct sw_compare {
     /* bit v is set if every subject whose registered fact has the value v (0 to 63) must appear in
      * the department's list */
     uint64_t all;
-    /* a row in the department's list also counts as a difference if the register has no value for
-     * the compared fact */
-    bool unregistered;
+    /* If the register lacks the compared fact, a row still differs if the fact with the index
+     * `denier` has a value v whose bit is set in `denials`. */
+    uint32_t denier;
+    uint64_t denials;
 };
 
 #define SW_STREAMS_MAX 250
