@@ -129,9 +129,12 @@ static void compare_membership(const struct sw_registry_change *c, const struct 
         d->field[0] = is_in_force ? SW_FIELD_NOTED : SW_FIELD_CHANGED;
     else if (!is_in_force)
         d->field[0] = SW_FIELD_KEPT;
-    /* A table that still lists a member who has died or left also counts them in a new size. */
-    else if (p->left_at != 0 && sw_change_stamp(c) > sw_stamp(p->since, p->moment) &&
-             sw_size_is_newer(r, c->schema, p))
+    /* The table may have followed a merge. If it still lists a member who has died or left, it also
+     * counts them in a new size. */
+    else if ((p->listed_in != p->household &&
+              sw_str_eq(sw_change_text(c, 0), sw_intern_text(&r->household_id, p->household))) ||
+             (p->left_at != 0 && sw_change_stamp(c) > sw_stamp(p->since, p->moment) &&
+              sw_size_is_newer(r, c->schema, p)))
         d->field[0] = SW_FIELD_NOTED;
 }
 

@@ -39,12 +39,13 @@ void sw_delivered_measure_put(const struct sw_result *out, const struct sw_deliv
     SW_PUT_FIELDS(out, MEASURE);
 }
 
-static struct sw_str kind_of(const struct sw_stream *st, const struct sw_value *value)
+static struct sw_enum_item kind_of(const struct sw_stream *st, const struct sw_value *value)
 {
     uint32_t i;
     const struct sw_enum *kinds = kinds_of(st, &i);
 
-    return kinds != NULL && value[i].kind == SW_KENUM ? kinds->items[value[i].i].name : SW_STR("");
+    return kinds != NULL && value[i].kind == SW_KENUM ? kinds->items[value[i].i]
+                                                      : (struct sw_enum_item){.name = SW_STR("")};
 }
 
 /* Returns the first day, from the measure's own on, when help of its kind was reported to end. */
@@ -60,7 +61,7 @@ static sw_day end_of(const struct sw_engine *e, const struct sw_delivered_measur
     c.stream = st->id;
     sw_history_open(&e->registry.household[m->household].history, &c);
     while (sw_history_next(st, &c)) {
-        if (c.day >= m->day && c.day < end && sw_str_eq(kind_of(st, value), m->kind))
+        if (c.day >= m->day && c.day < end && sw_str_eq(kind_of(st, value).name, m->kind))
             end = c.day;
     }
     return end;
@@ -77,7 +78,8 @@ void sw_delivered_measures(const struct sw_engine *e, uint32_t household,
         return;
     sw_history_open(&e->registry.household[household].history, &c);
     for (uint32_t n = 0, i; sw_history_next(st, &c); n++) {
-        struct sw_delivered_measure m = {household, n, kind_of(st, value), .day = c.day};
+        const struct sw_enum_item kind = kind_of(st, value);
+        struct sw_delivered_measure m = {household, n, kind.name, kind.label, .day = c.day};
 
         if (sw_stream_field(st, SW_STR("amount"), &i) != NULL && value[i].kind == SW_KMONEY)
             m.amount = value[i].i;

@@ -1,9 +1,10 @@
 /* resident.c - the roll in the fixed columns of the national system's export, with one row for each
  * person. The layout rules/feeds/国家系统.yaml reads it back. */
+#include "view/resident.h"
 #include "engine/notify/notify.h"
-#include "view/facts.h"
 #include <shouwang/model/members.h>
 #include <shouwang/view/household.h>
+#include <shouwang/view/measure.h>
 
 struct resident {
     uint32_t household;
@@ -13,11 +14,9 @@ struct resident {
 
 /* ---- values --------------------------------------------------------------------------------- */
 
-/* Returns the name of the area `steps` levels above a household's village, or an empty text. */
-static struct sw_str area_above(const struct sw_registry *r, uint32_t household, int steps)
+/* Returns the name of the area `steps` levels above a village, or an empty text. */
+static struct sw_str area_above(const struct sw_registry *r, uint32_t area, int steps)
 {
-    uint32_t area = r->household[household].area;
-
     while (steps-- > 0 && area != SW_NONE)
         area = r->area[area].parent;
     return area == SW_NONE ? SW_STR("") : sw_area_name(r, area);
@@ -74,6 +73,48 @@ static struct sw_str insurance(struct sw_str state)
     return sw_str(sw_str_has(state, "未") ? "否" : "是");
 }
 
+/* ---- measures ------------------------------------------------------------------------------- */
+
+/* The national system's groups of measures, in the order of their columns. */
+enum { INDUSTRY, JOB, HOUSING, HEALTH, SCHOOL, WELFARE, OTHER, GROUPS };
+
+struct measures {
+    const struct sw_result *out;
+    sw_day since; /* measures that ended before this day are left out */
+    struct sw_str labels[GROUPS];
+};
+
+static int group_of(struct sw_str kind)
+{
+    static const struct {
+        const char *kind;
+        int group;
+    } groups[] = {{"industry", INDUSTRY}, {"job", JOB},          {"housing", HOUSING},
+                  {"medical", HEALTH},    {"school", SCHOOL},    {"dibao", WELFARE},
+                  {"relief", WELFARE},    {"insurance", WELFARE}};
+
+    for (size_t i = 0; i < SW_COUNTOF(groups); i++) {
+        if (sw_str_is(kind, groups[i].kind))
+            return groups[i].group;
+    }
+    return OTHER;
+}
+
+static void add_measure(void *ctx, const struct sw_delivered_measure *m)
+{
+    struct measures *all = ctx;
+    struct sw_arena *arena = &all->out->engine->arena;
+    struct sw_str *labels = &all->labels[group_of(m->kind)];
+    struct sw_str label = m->label.n > 0 ? sw_arena_str(arena, m->label) : SW_STR("其他");
+
+    if (m->ended < all->since)
+        return;
+    if (labels->n == 0)
+        *labels = label;
+    else if (!sw_str_has(*labels, label.p))
+        *labels = sw_arena_printf(arena, "%s,%s", labels->p, label.p);
+}
+
 /* ---- columns -------------------------------------------------------------------------------- */
 
 /* An id is an object, so that it is never masked and the file can be imported again. */
@@ -98,13 +139,13 @@ static void put_id(const struct sw_result *out, struct sw_str id)
 /* The national system lacks the column of income_12m. It is added because a visit may have
  * corrected the total income but not the income per head. */
 #define RESIDENT(FIELD, FIELD_IF)                                                                  \
-    ALWAYS(FIELD, "县(市、区、旗)", area_above(r, h, 2))                                           \
-    ALWAYS(FIELD, "乡(镇)", area_above(r, h, 1))                                                   \
-    ALWAYS(FIELD, "行政村", area_above(r, h, 0))                                                   \
+    ALWAYS(FIELD, "县(市、区、旗)", area_above(r, row->area, 2))                                   \
+    ALWAYS(FIELD, "乡(镇)", area_above(r, row->area, 1))                                           \
+    ALWAYS(FIELD, "行政村", area_above(r, row->area, 0))                                           \
     TEXT_IF_ANY(FIELD_IF, "自然村", text_of(e, &family, "group"))                                  \
     FIELD("户编号", OBJECT(id_type), put_id(out, sw_household_number(r, h)), "户编号", "户编号")   \
     IF_ANY(FIELD_IF, "人编号", !sw_str_eq(id, idno), OBJECT(id_type), put_id(out, id))             \
-    ALWAYS(FIELD, "姓名", p == NULL ? sw_head_pseudonym(e, h) : sw_registry_text(r, p->shown))     \
+    ALWAYS(FIELD, "姓名", row->name)                                                               \
     ALWAYS(FIELD, "证件号码", idno)                                                                \
     IF_ANY(FIELD_IF, "人数", has(&family, "members_n", SW_KINT, &v), INTEGER, v.i)                 \
     ALWAYS(FIELD, "与户主关系", p == NULL ? SW_STR("户主") : text_of(e, &own, "relation"))         \
@@ -113,14 +154,24 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     TEXT_IF_ANY(FIELD_IF, "文化程度", text_of(e, &own, "schooling"))                               \
     TEXT_IF_ANY(FIELD_IF, "在校生状况", text_of(e, &own, "student"))                               \
     TEXT_IF_ANY(FIELD_IF, "健康状况", text_of(e, &own, "health"))                                  \
+    IF_ANY(FIELD_IF, "残疾等级", has(&own, "disabled", SW_KINT, &v), INTEGER, v.i)                 \
     TEXT_IF_ANY(FIELD_IF, "劳动技能", text_of(e, &own, "skill"))                                   \
     IF_ANY(FIELD_IF, "务工时间(月)", has(&own, "work_months", SW_KINT, &v), INTEGER, v.i)          \
     TEXT_IF_ANY(FIELD_IF, "是否参加城乡居民基本医疗保险", insurance(text_of(e, &own, "insured")))  \
+    IF_ANY(FIELD_IF, "享受低保政策情况", has(&family, "dibao", SW_KBOOL, &v), TEXT,                \
+           sw_str(v.b ? "农村低保" : "未享受"))                                                    \
     TEXT_IF_ANY(FIELD_IF, "户类型", origin(e, &family))                                            \
     TEXT_IF_ANY(FIELD_IF, "监测对象类别", category(e, &family))                                    \
     TEXT_IF_ANY(FIELD_IF, "致贫/返贫风险1", text_of(e, &family, "risk"))                           \
     IF_ANY(FIELD_IF, "识别监测时间", has(&family, "monitored_since", SW_KDATE, &v), DATE,          \
            (sw_day)v.i)                                                                            \
+    TEXT_IF_ANY(FIELD_IF, "产业帮扶", measures.labels[INDUSTRY])                                   \
+    TEXT_IF_ANY(FIELD_IF, "就业帮扶", measures.labels[JOB])                                        \
+    TEXT_IF_ANY(FIELD_IF, "住房安全保障", measures.labels[HOUSING])                                \
+    TEXT_IF_ANY(FIELD_IF, "健康帮扶", measures.labels[HEALTH])                                     \
+    TEXT_IF_ANY(FIELD_IF, "教育帮扶", measures.labels[SCHOOL])                                     \
+    TEXT_IF_ANY(FIELD_IF, "综合保障", measures.labels[WELFARE])                                    \
+    TEXT_IF_ANY(FIELD_IF, "其他帮扶", measures.labels[OTHER])                                      \
     TEXT_IF_ANY(FIELD_IF, "风险是否已消除", clearance(e, &family))                                 \
     IF_ANY(FIELD_IF, "消除监测时间", has(&family, "risk_cleared", SW_KDATE, &v), DATE,             \
            (sw_day)v.i)                                                                            \
@@ -134,25 +185,42 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     TEXT_IF_ANY(FIELD_IF, "户联系电话", text_of(e, &family, "phone"))                              \
     TEXT_IF_ANY(FIELD_IF, "人联系电话", text_of(e, &own, "phone"))
 
-static void put_resident(struct sw_listing *l, const void *item)
+void sw_national_row_put(const struct sw_result *out, const struct sw_national_row *row)
 {
-    const struct sw_result *out = &l->out;
     struct sw_engine *e = out->engine;
     const struct sw_registry *r = &e->registry;
-    const struct resident *resident = item;
-    const uint32_t h = resident->household;
-    const struct sw_person *p = resident->person == SW_NONE ? NULL : &r->person[resident->person];
-    struct sw_str id = p == NULL ? SW_STR("") : sw_intern_text(&r->person_id, resident->person);
+    const uint32_t h = row->household;
+    const struct sw_person *p = row->person == SW_NONE ? NULL : &r->person[row->person];
+    struct sw_str id = p == NULL ? SW_STR("") : sw_intern_text(&r->person_id, row->person);
     struct sw_str idno =
         p == NULL || p->idno == SW_NONE ? SW_STR("") : sw_intern_text(&r->idno, p->idno);
-    struct sw_facts family, own = {.stream = NULL};
+    const struct sw_facts family = row->family, own = row->own;
+    struct measures measures = {.out = out};
     struct sw_str text;
     struct sw_value v;
 
-    sw_facts_of_household(e, h, &family);
-    if (p != NULL)
-        sw_facts_of_person(e, resident->person, &own);
+    if (has(&family, "monitored_since", SW_KDATE, &v))
+        measures.since = (sw_day)v.i;
+    if (row->has_measures)
+        sw_delivered_measures(e, h, add_measure, &measures);
     SW_PUT_FIELDS(out, RESIDENT);
+}
+
+static void put_resident(struct sw_listing *l, const void *item)
+{
+    const struct sw_engine *e = l->out.engine;
+    const struct resident *it = item;
+    struct sw_national_row row = {it->household, sw_place_of(e, it->household), it->person,
+                                  .has_measures = true};
+
+    sw_facts_of_household(e, it->household, &row.family);
+    if (it->person == SW_NONE) {
+        row.name = sw_head_pseudonym(e, it->household);
+    } else {
+        row.name = sw_registry_text(&e->registry, e->registry.person[it->person].shown);
+        sw_facts_of_person(e, it->person, &row.own);
+    }
+    sw_national_row_put(&l->out, &row);
 }
 
 /* ---- the list ------------------------------------------------------------------------------- */

@@ -14,6 +14,16 @@ cat >national.csv <<END
 END
 shouwang event import national.csv 2>import.log
 ok $? "a national export is imported"
+cat >aid.csv <<END
+县,乡,村,户编号,人编号,姓名,证件号码,与户主关系,享受低保政策情况
+平川县,大溪镇,石桥村,100000123456,200000000001,张三,61099919500101001442,户主,未享受
+平川县,大溪镇,石桥村,100000123456,200000000002,王芳,610999194803120026,配偶,农村低保
+END
+printf 'type,subject,kind\nmeasure.logged,household/100000123456,medical\n' >events.csv
+shouwang event import aid.csv events.csv 2>>import.log
+is "$(items household export | jq -rs '.[0] | [.["享受低保政策情况", "残疾等级", "健康帮扶"]] | join(" ")')" "农村低保 2 医疗救助" \
+    "the roll has any member's 低保, the grade on a disability card, and measures"
+is "$(items household to-enter)" "" "what was imported need not be typed in"
 
 shouwang household export --format xlsx >roll.xlsx
 cells() { "$build/tests/e2e/cells" "$1"; }
@@ -38,6 +48,10 @@ for format in xlsx csv; do
 done
 shouwang household export --format xlsx >after.xlsx
 is "$(cells after.xlsx)" "$before" "and the roll is unchanged"
+
+printf 'type,subject,address,phone\nregistry.household,household/000421,桥头,13900000007\n' >events.csv
+shouwang event import events.csv 2>>import.log
+like "$(shouwang household to-enter --format csv)" "家庭住址 桥头, 户联系电话 13900000007" "corrected facts have to be"
 
 # The daemon prints a long roll in batches. Without the daemon, the tool prints it at once.
 {

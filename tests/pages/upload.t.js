@@ -44,6 +44,25 @@ await test('clerk: load the national export as it is', async () => {
   assert.match(await county.tool('household', 'list'), /5700000101/);
 });
 
+await test('clerk: see what to type into the national system, and where a list disagrees', async () => {
+  await county.tool('event', 'import', file('残联.csv', '身份证号,残疾等级', '610999195804120110,三级', '610999197011080154,四级'));
+  await other.goto('/workbench#differences');
+  const row = other.getByRole('row').filter({ hasText: '唐有福' });
+  await sees(row, '健康状况：健康');
+  assert.equal(await other.getByRole('row').filter({ hasText: '罗长贵' }).count(), 0);
+  await inspect(other, 'differences', [1440]);
+  await tap(row, '核实过，不用改');
+  await row.getByLabel('原因').fill('正在换证');
+  await row.getByLabel('原因').press('Enter');
+  await row.waitFor({ state: 'detached' });
+  await county.tool('event', 'import', file('events.csv', 'type,subject,phone', 'registry.household,household/5700000102,13900000777'));
+  await other.goto('/workbench#national?kind=corrected');
+  await sees(row, '13900000777');
+  await inspect(other, 'to-enter', [1440]);
+  await Promise.all([other.waitForEvent('download'), tap(other, '导出待录清单')]);
+  await other.goto('/workbench#upload');
+});
+
 await test('clerk: load the cadre list as it is', async () => {
   const it = await choose(sample('干部名单'));
   const isListed = async () => /马立新/.test(await county.tool('staff', 'list'));

@@ -1864,6 +1864,7 @@ static const struct {
     {"register", expect_register},
     {"review", expect_review},
     {"identified", expect_identified},
+    {"to-enter", expect_to_enter},
     {"incomes", expect_incomes},
     {"week", expect_week},
 };

@@ -148,6 +148,8 @@ void plan_connection_fault(uint64_t waits, bool kills);
 void do_register_table(struct play *p, struct sw_str *word, size_t n);
 /* Checks the scenario line `expect register`. */
 bool expect_register(struct play *p, struct sw_str *word, size_t n);
+/* Checks the scenario line `expect to-enter`. */
+bool expect_to_enter(struct play *p, struct sw_str *word, size_t n);
 
 /* ---- refused_lines.c ---------------------------------------------------------------------- */
 

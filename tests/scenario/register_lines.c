@@ -1,9 +1,12 @@
 /* register_lines.c - the scenario line `register`, which imports a table of the register in the
  * steps that an upload takes, and `expect register`, which checks its dry run. */
+#include "../listing.h"
+#include "../tap.h"
 #include "play.h"
 #include <shouwang/api/register_diff.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/registry.h>
+#include <shouwang/view/household.h>
 #include <stdlib.h>
 
 struct table {
@@ -176,4 +179,30 @@ bool expect_register(struct play *p, struct sw_str *word, size_t n)
         printf("# %.*s\n", SW_STR_ARG(sw_buf_view(&p->register_diff)));
     sw_arena_free(&arena);
     return good;
+}
+
+bool expect_to_enter(struct play *p, struct sw_str *word, size_t n)
+{
+    struct sw_arena arena = {0};
+    const struct sw_json *rows =
+        read_listing(&sw_to_enter_resource, sw_service_engine(p->service), "{}", &arena);
+    bool is_same = true;
+    size_t i = 2;
+
+    for (const struct sw_json *row = rows->first; row != NULL; row = row->next, i++) {
+        struct sw_str got =
+            sw_arena_printf(&arena, "%.*s %.*s", SW_STR_ARG(household_in(row)),
+                            SW_STR_ARG(sw_json_text(sw_json_get(row, "kind"), "name")));
+
+        for (const struct sw_json *c = sw_json_first(row, "cells_to_enter"); c != NULL; c = c->next)
+            got =
+                sw_arena_printf(&arena, "%s %.*s=%.*s", got.p, SW_STR_ARG(sw_json_text(c, "label")),
+                                SW_STR_ARG(sw_json_text(c, "registered_value")));
+        if (i >= n || !sw_str_eq(got, word[i])) {
+            note("got \"%s\"", got.p);
+            is_same = false;
+        }
+    }
+    sw_arena_free(&arena);
+    return is_same && (i >= n || sw_str_is(word[i], "none"));
 }

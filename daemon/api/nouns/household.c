@@ -84,6 +84,19 @@ const struct sw_operation sw_household_operations[] = {
         .omits_empty_columns = true,
     },
     {
+        .name = "household to-enter",
+        .summary = N_("List what still has to be typed into the national system"),
+        .details = N_("A row leaves the list when an imported register has the same values."),
+        .example = "--format csv",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_EXPORT,
+        .scope = "area",
+        .filters_by_area = true,
+        .audit = "list/to-enter",
+        .handler = sw_call_list,
+        .resource = &sw_to_enter_resource,
+    },
+    {
         .name = "household end",
         .summary = N_("Take a household off the roll, and keep its history"),
         .details = N_("An orange or red case stays open until a person closes it. An import that "

@@ -476,6 +476,11 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
 
     if (lists_members)
         search_members(d, view, household);
+    /* Note that the source has dropped a household which had already ended here. */
+    if (sw_household_has_ended(h) && h->merged_into == SW_NONE && is_covered &&
+        d->rows[SW_EHOUSEHOLD] > 0 && is_omitted(&h->standing, mark) &&
+        is_of_covered_type(d, view, household))
+        *SW_ADD(d->gone_households) = household;
     if (!sw_household_is_current(h) || h->area == SW_NONE)
         return;
     if (is_covered && d->rows[SW_EHOUSEHOLD] > 0 && is_omitted(&h->standing, mark) &&

@@ -48,6 +48,11 @@ void sw_savings_choices_put(const struct sw_result *out);
 /* The members of all households, in the columns of the national system. */
 extern const struct sw_resource sw_resident_resource;
 
+/* ---- to_enter.c ----------------------------------------------------------------------------- */
+
+/* What has changed here since the last import, and so must be typed into the national system. */
+extern const struct sw_resource sw_to_enter_resource;
+
 /* ---- own_households.c ----------------------------------------------------------------------- */
 
 /* Returns what the viewer may do with the household `id`; SW_ACCESS_NONE if it does not exist. */

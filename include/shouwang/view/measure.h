@@ -9,7 +9,8 @@ struct sw_delivered_measure {
     uint32_t household;
     uint32_t ordinal;   /* its position among the household's measures */
     struct sw_str kind; /* empty if the measure is not in the county's catalogue */
-    int64_t amount;     /* in fen, or 0 if it is unknown */
+    struct sw_str label;
+    int64_t amount; /* in fen, or 0 if it is unknown */
     sw_day day;
     sw_day ended; /* SW_DAY_NEVER unless its end was reported */
 };

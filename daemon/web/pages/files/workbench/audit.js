@@ -51,6 +51,7 @@ const lists = {
   roll: '名册',
   incomes: '收入排队',
   applications: '农户申报',
+  'to-enter': '待录国家系统的事项',
   differences: '与名册不一致的数据',
   changes: '同步给其他系统的变更',
   hashes: '分发数据用的名册摘要',

@@ -1,0 +1,146 @@
+// books.js - where the register differs from the national system, and from departments' lists.
+import { html } from './view.js';
+import { act, can, download, me, useData } from './data.js';
+import {
+  Action,
+  Card,
+  Choice,
+  Pager,
+  loaded,
+  options,
+  pageArgs,
+  table,
+  toHousehold,
+} from './components.js';
+
+const KINDS = options({
+  entry: '新识别监测对象',
+  exit: '风险消除',
+  added: '新增农户',
+  ended: '整户减少',
+  moved: '整户迁移',
+  joined: '人员自然增加',
+  died: '人员自然减少(死亡)',
+  left: '人员自然减少(迁出等)',
+  regrouped: '分户并户',
+  corrected: '信息变更',
+});
+
+const exported = () => '导出了，已记下是你导出的。';
+
+/** @param {Item<'household/to-enter'> | Item<'feed/compare'>} row */
+const family = row =>
+  html`${toHousehold(row)}<small class="below">${row.area && row.area.full_name}</small>`;
+
+/** @param {Schema<'CellToEnter'>} c */
+const cell = c =>
+  html`<div>
+    ${c.label}：<b>${c.registered_value}</b>${c.imported_value && html`<span class="dim">（原为${c.imported_value}）</span>`}
+  </div>`;
+
+/** @param {PageProps} props */
+export function ToEnter({ at, go, places }) {
+  const filter = { area: at.area, kind: at.kind };
+  const list = useData('household/to-enter', { ...filter, ...pageArgs(at.trail) }, { live: false });
+  const save = () =>
+    download(`待录国家系统-${me.name}-${me.today}`, 'household/to-enter', {
+      ...filter,
+      area: at.area || me.places[0].name,
+    }).then(exported);
+  return html`
+    <${Card}>
+      <div class="row filters">
+        <${Choice}
+          label="地点"
+          any="全部"
+          options=${places}
+          value=${at.area}
+          set=${area => go({ area })}
+        />
+        <${Choice}
+          label="事项"
+          any="全部"
+          options=${KINDS}
+          value=${at.kind}
+          set=${kind => go({ kind })}
+        />
+        <${Action} label="导出待录清单" run=${save} />
+      </div>
+      <p class="dim">
+        照着录入国家系统，再从国家系统导出名册、导入守望，录好的就自动销号。不要拿守望自己导出的名册来导入，那样没录的也会销号。
+      </p>
+      ${loaded(
+        list,
+        page => html`
+          ${table({
+            label: '待录国家系统',
+            rows: page.items,
+            none: '没有要录入的。',
+            columns: {
+              '农户…': family,
+              '户编号': r => r.national_id || '还没有',
+              '事项': r => r.kind.label,
+              '成员…': r => html`${r.name}<small class="below">${r.idno}</small>`,
+              '要录入的内容…': r =>
+                r.ended_on ? `减少时间：${r.ended_on}` : r.cells_to_enter.map(cell),
+            },
+          })}
+          <${Pager} page=${page} trail=${at.trail} go=${trail => go({ trail })} />
+        `
+      )}
+    <//>
+  `;
+}
+
+/** @param {PageProps} props */
+export function Differences({ at, go, places }) {
+  const list = useData('feed/compare', { area: at.area, ...pageArgs(at.trail) }, { seconds: 600 });
+  const save = () =>
+    download(`名单比对-${me.name}-${me.today}`, 'feed/compare', { area: at.area }).then(exported);
+  /** @type {(text: string, day?: string) => Content} */
+  const dated = (text, day) => html`${text}<small class="below">${day}</small>`;
+  /** @type {(d: Item<'feed/compare'>) => (reason: string) => Promise<string>} */
+  const resolve = d => reason =>
+    act('feed/resolve', { feed: d.feed, ids: [d.id], household: d.household.id, reason }).then(
+      () => '已记下，不再列出。'
+    );
+  return html`
+    <${Card}>
+      <div class="row filters">
+        <${Choice}
+          label="地点"
+          any="全部"
+          options=${places}
+          value=${at.area}
+          set=${area => go({ area })}
+        />
+        ${can('export') && html`<${Action} label="导出不一致的" run=${save} />`}
+      </div>
+      <p class="dim">
+        各部门最新的名单同名册不一致的地方。哪一边改对了，这一行自己消失；名册上不详的不算。
+      </p>
+      ${loaded(
+        list,
+        page => html`
+          ${table({
+            label: '名单比对',
+            id: 'id',
+            rows: page.items,
+            none: '没有发现不一致。还没有导入的名单不在比对之内。',
+            columns: {
+              '农户…': family,
+              '成员': 'name',
+              '部门': 'feed',
+              '项目': 'label',
+              '部门名单上…': d => dated(d.listed_value || d.kind.label, d.listed_on),
+              '名册上…': d => dated(d.registered_value, d.registered_on),
+              '办理…': d =>
+                html`<${Action} label="核实过，不用改" asks="原因" run=${resolve(d)} />`,
+            },
+          })}
+          <${Pager} page=${page} trail=${at.trail} go=${trail => go({ trail })} />
+        `
+      )}
+    <//>
+  `;
+}
