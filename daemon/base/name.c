@@ -1,4 +1,4 @@
-/* name.c - normalises personal names for comparison. */
+/* name.c - normalises the names of persons and places for comparison. */
 #include <shouwang/base/name.h>
 #include <shouwang/base/utf8.h>
 
@@ -59,4 +59,49 @@ void sw_name_normalise(struct sw_str name, struct sw_buf *out)
         if (c >= 0 && !is_ignored(c))
             sw_buf_put(out, bytes, sw_utf8_put(bytes, (uint32_t)c));
     }
+}
+
+/* ---- places ------------------------------------------------------------------------------- */
+
+enum { RURAL = 1, URBAN = 2 };
+
+/* An ending comes before any shorter one that it ends with. */
+static const struct {
+    const char *word;
+    unsigned int kind;
+} endings[] = {
+    {"村民委员会", RURAL}, {"牧民委员会", RURAL}, {"居民委员会", URBAN}, {"委员会", 0},
+    {"村委会", RURAL},     {"牧委会", RURAL},     {"居委会", URBAN},     {"村委", RURAL},
+    {"居委", URBAN},       {"行政村", RURAL},     {"村", RURAL},         {"嘎查", RURAL},
+    {"社区", URBAN},
+};
+
+/* Removes all endings from a name, and returns the kinds of place that they stand for. */
+static unsigned int drop_endings(struct sw_str *name)
+{
+    unsigned int kinds = 0;
+
+    for (size_t i = 0; i < SW_COUNTOF(endings);) {
+        if (name->n > strlen(endings[i].word) && sw_str_drop_end(name, endings[i].word)) {
+            kinds |= endings[i].kind;
+            i = 0;
+        } else {
+            i++;
+        }
+    }
+    return kinds;
+}
+
+struct sw_str sw_place_stem(struct sw_str name)
+{
+    drop_endings(&name);
+    return name;
+}
+
+bool sw_place_is_same(struct sw_str a, struct sw_str b)
+{
+    const unsigned int x = drop_endings(&a);
+    const unsigned int y = drop_endings(&b);
+
+    return sw_str_eq(a, b) && (x == 0 || y == 0 || (x & y) != 0);
 }

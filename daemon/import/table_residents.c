@@ -5,6 +5,7 @@
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/idno.h>
+#include <shouwang/base/name.h>
 #include <shouwang/base/number.h>
 #include <shouwang/model/event.h>
 
@@ -147,6 +148,14 @@ static uint32_t place_of(struct table_sheet *t)
     return sw_intern_add(&t->part->places, table_place(t, SW_AT_VILLAGE, SW_STR("")));
 }
 
+static bool is_elsewhere(struct table_sheet *t, const struct household *h)
+{
+    const uint32_t place = place_of(t);
+
+    return place != h->place && !sw_place_is_same(sw_intern_text(&t->part->places, place),
+                                                  sw_intern_text(&t->part->places, h->place));
+}
+
 static bool is_head(struct table_sheet *t)
 {
     const struct sw_layout *l = t->layout;
@@ -230,7 +239,7 @@ void table_survey_resident(struct table_sheet *t)
     if (number.n == 0 || table_seen(t, member_key(t, number), SW_STR(""), &is_same) != 0)
         return;
     h = table_group(t, number, sizeof(*h));
-    if (h->line != 0 && (h->second_head != 0 || h->place != place_of(t)))
+    if (h->line != 0 && (h->second_head != 0 || is_elsewhere(t, h)))
         return;
     if (h->has_head && is_head(t)) {
         h->second_head = t->base + t->row.line;
@@ -371,7 +380,7 @@ void table_convert_resident(struct table_sheet *t)
     if (number.n == 0)
         return;
     h = table_group(t, number, sizeof(*h));
-    if (h->place != place_of(t) || (h->second_head != 0 && line >= h->second_head)) {
+    if (is_elsewhere(t, h) || (h->second_head != 0 && line >= h->second_head)) {
         table_refuse(t, column,
                      _("line %s has the same number, but another village or another head"),
                      table_line_text(t, h->line));

@@ -5,6 +5,7 @@
  * next list replaces their holders. */
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/name.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/registry.h>
 
@@ -74,8 +75,8 @@ static void emit_post(struct table_sheet *t, const struct sw_layout_role *role, 
 {
     struct sw_arena *arena = &t->row_arena;
     struct sw_str place = table_place(t, role->level, name);
-    struct sw_str post =
-        sw_arena_printf(arena, "%.*s-%.*s", SW_STR_ARG(place), SW_STR_ARG(role->role));
+    struct sw_str post = sw_arena_printf(arena, "%.*s-%.*s", SW_STR_ARG(sw_place_stem(place)),
+                                         SW_STR_ARG(role->role));
     struct sw_str title =
         sw_arena_printf(arena, "%.*s%.*s", SW_STR_ARG(name), SW_STR_ARG(role->role));
     struct sw_str id =
@@ -140,7 +141,7 @@ static void emit_assignment(struct table_sheet *t, struct sw_str phone, struct s
                             struct sw_str head, struct sw_str village)
 {
     struct sw_str household = sw_arena_printf(&t->row_arena, "%.*s %.*s %.*s", SW_STR_ARG(number),
-                                              SW_STR_ARG(head), SW_STR_ARG(village));
+                                              SW_STR_ARG(head), SW_STR_ARG(sw_place_stem(village)));
     struct sw_str id = sw_arena_printf(&t->row_arena, "@-%s", position_of(t, household, phone).p);
 
     table_emit_entry(t, "assignment", id, OBJECT(t, {"household", number}, {"cadre", phone}), head,

@@ -13,6 +13,7 @@
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/name.h>
 #include <shouwang/base/pseudonym.h>
 
 enum { MATCH_BITS = 48, LETTERS = MATCH_BITS / 4 };
@@ -248,7 +249,10 @@ enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person,
     if (who->area.n == 0 || area == SW_NONE)
         return SW_FIT_UNKNOWN;
     for (; area != SW_NONE && r->area[area].parent != SW_NONE; area = r->area[area].parent) {
-        if (sw_area_is_called(r, area, who->area) || ends_with(who->area, sw_area_name(r, area)))
+        const struct sw_str name = sw_area_name(r, area);
+
+        if (sw_area_is_called(r, area, who->area) || sw_place_is_same(who->area, name) ||
+            ends_with(who->area, name) || ends_with(sw_place_stem(who->area), sw_place_stem(name)))
             return SW_FITS;
     }
     return SW_FIT_NOT;

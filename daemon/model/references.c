@@ -1,46 +1,39 @@
 /* references.c - finds places, cadres, households and persons by the names that offices use. */
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/name.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/references.h>
-#include <stdio.h>
 
 enum { POSITION_DIGITS = 3 }; /* the most digits of a position among the holders of a post */
 
 /* ---- places ------------------------------------------------------------------------------- */
 
-/* The endings of a village's name that different offices use for the same village, longest first.
- */
-static const char *const endings[] = {"村村民委员会", "村民委员会", "村村委会", "村委会", "村"};
-
-/* The ids in the registry's texts of all spellings of a name; SW_NONE for those that do not occur.
- */
-struct spellings {
-    uint32_t text[SW_COUNTOF(endings) + 1];
-};
-
-static struct spellings spellings_of(const struct sw_registry *r, struct sw_str name)
+/* Checks whether an area beside `entry` has exactly this name. */
+static bool has_neighbour(const struct sw_registry *r, uint32_t entry, struct sw_str name)
 {
-    struct spellings s = {{sw_intern_find(&r->texts, name)}};
-    bool is_village = false;
-    char text[200];
+    const uint32_t text = sw_intern_find(&r->texts, name);
 
-    for (size_t i = 0; i < SW_COUNTOF(endings) && !is_village; i++)
-        is_village = sw_str_drop_end(&name, endings[i]);
-    for (size_t i = 0; i < SW_COUNTOF(endings); i++) {
-        snprintf(text, sizeof(text), "%.*s%s", SW_STR_ARG(name), endings[i]);
-        s.text[i + 1] = is_village ? sw_intern_find(&r->texts, sw_str(text)) : SW_NONE;
+    for (uint32_t a = 0; text != SW_NONE && a < r->area_code.count; a++) {
+        if (r->area[a].name == text &&
+            r->area[r->area[a].is].parent == r->area[r->area[entry].is].parent)
+            return true;
     }
-    return s;
+    return false;
 }
 
-static bool is_spelt(const struct spellings *s, uint32_t text)
+/* Checks whether `name`, which follows `path`, is a spelling of an entry's name. A bare stem may be
+ * a township, so it stands for a village only if the path has named the township. */
+static bool is_spelt(const struct sw_registry *r, uint32_t entry, struct sw_str path,
+                     struct sw_str name)
 {
-    bool found = false;
+    const struct sw_str own = sw_registry_text(r, r->area[entry].name);
+    const size_t stem = sw_place_stem(name).n;
 
-    for (size_t i = 0; i < SW_COUNTOF(s->text); i++)
-        found |= s->text[i] == text;
-    return found && text != SW_NONE;
+    if (sw_str_eq(own, name))
+        return true;
+    return sw_place_is_same(own, name) && !has_neighbour(r, entry, name) &&
+           ((name.n > stem && own.n > stem) || sw_str_has(path, "/"));
 }
 
 /* Removes the last name from a path and returns it. */
@@ -73,7 +66,8 @@ static bool lies_in(const struct sw_registry *r, uint32_t area, struct sw_str pa
 static uint32_t find_place(const struct sw_registry *r, struct sw_str path, bool *is_ambiguous)
 {
     bool is_county = sw_str_is(path, "*");
-    const struct spellings name = spellings_of(r, take_last(&path));
+    const struct sw_str name = take_last(&path);
+    const struct sw_str stem = sw_place_stem(name);
     uint32_t found = SW_NONE;
 
     *is_ambiguous = false;
@@ -81,7 +75,9 @@ static uint32_t find_place(const struct sw_registry *r, struct sw_str path, bool
         uint32_t area = r->area[a].is;
 
         if (is_county ? r->area[area].parent != SW_NONE
-                      : !is_spelt(&name, r->area[a].name) || !lies_in(r, area, path))
+                      : r->area[a].name == SW_NONE ||
+                            !sw_str_starts(sw_registry_text(r, r->area[a].name), stem) ||
+                            !is_spelt(r, a, path, name) || !lies_in(r, area, path))
             continue;
         /* If a village was merged into another with the same name, the name refers to the merged
          * village. */

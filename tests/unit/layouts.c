@@ -2,6 +2,7 @@
  * one field: sums, skipped rows, refunds, households, staff, and the cells of workbooks. */
 #include "../tap.h"
 #include <shouwang/base/file.h>
+#include <shouwang/base/name.h>
 #include <shouwang/import/matching.h>
 #include <shouwang/import/refused.h>
 #include <shouwang/import/table.h>
@@ -310,6 +311,28 @@ static void test_patterns(void)
              "a reason shows no pattern");
 }
 
+static void test_place_names(void)
+{
+    struct sw_str rest = file(".", SW_STR("place-names"), ".txt");
+    struct sw_str line, a, sign;
+
+    while (rest.n > 0 && sw_str_split(&rest, '\n', &line)) {
+        const char *title = sw_arena_str(&arena, line).p;
+
+        ok_named(sw_str_split(&line, ' ', &a) && sw_str_split(&line, ' ', &sign) &&
+                     sw_place_is_same(a, line) == sw_str_is(sign, "="),
+                 title);
+    }
+    has(import(SW_STR("姓名,手机号,角色,村\n甲,13900000201,信息员,丙村\n"
+                      "乙,13900000202,信息员,丙村委会\n"),
+               NULL),
+        "信息员-2");
+    has(import(SW_STR("村,户编号,姓名,证件号码,与户主关系\n丙社区,H1,张三," A ",户主\n"
+                      "丙居委会,H1,李四," B ",配偶\n"),
+               NULL),
+        "3 registry.person");
+}
+
 static void test_matching(void)
 {
     const struct sw_str table =
@@ -369,6 +392,7 @@ int main(int argc, char **argv)
         test_whose_phone();
         test_recognition();
         test_patterns();
+        test_place_names();
         test_matching();
     }
     sw_layouts_free(&layouts);

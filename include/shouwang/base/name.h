@@ -1,4 +1,4 @@
-/* name.h - normalises personal names, so that different spellings of one name compare equal.
+/* name.h - compares the names of persons and places, which offices spell in different ways.
  * Layer: base. Pure. The normalised form is only for matching, not for display. */
 #ifndef SHOUWANG_BASE_NAME_H
 #define SHOUWANG_BASE_NAME_H
@@ -10,5 +10,13 @@
  * or omit. Converts Latin letters, including full-width ones, to upper-case ASCII. Maps rare
  * characters that GB18030 once placed in the Private Use Area to their standard code points. */
 void sw_name_normalise(struct sw_str name, struct sw_buf *out);
+
+/* Returns a place's name without the words for a village and its committee: 新民 for
+ * 新民社区居委会. */
+struct sw_str sw_place_stem(struct sw_str name);
+/* Checks whether two names have one stem and can mean the same kind of place. 新民居委会 is
+ * 新民社区 and 新民, but not 新民村. workbench/geojson.js has the same rule, and the same test
+ * data. */
+bool sw_place_is_same(struct sw_str a, struct sw_str b);
 
 #endif

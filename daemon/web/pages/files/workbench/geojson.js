@@ -4,10 +4,41 @@ import { PER_DEGREE } from './outlines.js';
 
 /**
  * @typedef {import('./outlines.js').Ring} Ring
- * @typedef {{properties?: object, geometry?: {type: string, coordinates: any[]}}} Feature
+ * @typedef {{type: string, coordinates?: any[], geometries?: Geometry[]}} Geometry
+ * @typedef {{properties?: object, geometry?: Geometry}} Feature
  */
 
 const BYTES = 60000; // a setting may have 64 KiB
+const ENDINGS = /^(.+?)(([村牧居]民委员会|委员会|[村牧居]委会|[村居]委|行政村|村|嘎查|社区)*)$/;
+
+/**
+ * Checks whether two names mean one place, by the rule of sw_place_is_same().
+ * @param {string[]} names
+ */
+export function isSamePlace(...names) {
+  const [a, b] = names.map(name => {
+    const [, stem = name, ending = ''] = ENDINGS.exec(name) || [];
+    return { stem, kinds: [/[村牧嘎]/, /[居社]/].map(kind => kind.test(ending)) };
+  });
+  return (
+    a.stem === b.stem &&
+    ([a, b].some(n => !n.kinds.includes(true)) || a.kinds.some((is, i) => is && b.kinds[i]))
+  );
+}
+
+/**
+ * Checks whether a word names an area, and is neither its neighbour's name nor short for a township.
+ * @type {(word: string, area: MapArea, areas: MapArea[]) => boolean}
+ */
+const isNameOf = (word, area, areas) =>
+  word === area.name ||
+  (word[0] === area.name[0] &&
+    isSamePlace(word, area.name) &&
+    !areas.some(
+      other =>
+        (other.name === word && other.parent === area.parent) ||
+        (other.name !== word && other.name.replace(/(镇|乡|街道|苏木|县)$/, '') === word)
+    ));
 
 /**
  * Returns the smallest area whose code or name is among a feature's properties, whatever those are
@@ -21,7 +52,7 @@ function areaOf(feature, areas) {
   const codes = words
     .filter(word => /^\d{6,}$/.test(word))
     .map(code => code.padEnd(12, '0').slice(0, 12));
-  const named = areas.filter(a => codes.includes(a.code) || words.includes(a.name));
+  const named = areas.filter(a => codes.includes(a.code) || words.some(word => isNameOf(word, a, areas)));
   /** @type {(area?: MapArea) => number} */
   const depth = area => (area ? 1 + depth(areas.find(a => a.code === area.parent)) : 0);
   /** @param {MapArea} a */
@@ -33,10 +64,19 @@ function areaOf(feature, areas) {
   return next && weight(next) === weight(best) ? undefined : best;
 }
 
-/** @type {(feature: Feature) => Ring[]} */
-function ringsOf({ geometry }) {
-  const { type, coordinates = [] } = geometry || {};
-  return type === 'Polygon' ? coordinates : type === 'MultiPolygon' ? coordinates.flat() : [];
+/**
+ * Returns a geometry's polygons. A part that is no polygon gives one without rings.
+ * @type {(geometry?: Geometry) => Ring[][]}
+ */
+function polygonsOf(geometry) {
+  const { type, coordinates, geometries } = geometry || {};
+  if (Array.isArray(geometries)) return geometries.flatMap(polygonsOf);
+  const parts = type === 'MultiPolygon' && Array.isArray(coordinates) ? coordinates : [coordinates];
+  /** @param {Ring} ring */
+  const isRing = ring => Array.isArray(ring) && ring.length > 3 && ring.every(Array.isArray);
+  return parts.map(rings =>
+    /Polygon$/.test(type || '') && Array.isArray(rings) && isRing(rings[0]) ? rings.filter(isRing) : []
+  );
 }
 
 /** @param {number[]} point */
@@ -83,58 +123,53 @@ const encode = (code, points) =>
 
 /** @param {string} text */
 function featuresOf(text) {
+  /** @type {(node: any) => Feature[]} */
+  const within = node =>
+    Array.isArray(node) ? node.flatMap(within) : node && node.features ? within(node.features) : [node || {}];
   try {
-    const file = JSON.parse(text);
-    /** @type {Feature[]} */
-    const features = file.features || [file];
-    return features.filter(
-      feature =>
-        ringsOf(feature)
-          .flat()
-          .filter(([x]) => x !== undefined).length > 0
-    );
+    return within(JSON.parse(text));
   } catch (e) {
     return [];
   }
 }
 
+/** @type {(feature: Feature, i: number) => string} */
+const labelOf = ({ properties }, i) =>
+  Object.values(properties || {}).filter(value => /[一-龥]/.test(value)).slice(0, 5).join(' ') || `第${i + 1}块`;
+
 /**
- * Returns the `outlines` of the file's features, and the names of those that are `unmatched` among
- * `areas`. Throws an Error whose message is meant for the user.
+ * Returns the `outlines` of the file's features. Each feature that is not drawn in full is named:
+ * as `unmatched` among `areas`, or as `incomplete` if a part is no polygon or is too small. Throws
+ * an Error whose message is meant for the user.
  * @param {string} text
  * @param {MapArea[]} areas
  */
 export function readGeoJson(text, areas) {
-  const features = featuresOf(text);
-  /** @type {string[]} */
-  const unmatched = [];
-  /** @type {{code: string, ring: Ring}[]} */
-  const rings = [];
-  if (features.length === 0)
+  const features = featuresOf(text).map((feature, i) => ({
+    label: labelOf(feature, i),
+    area: areaOf(feature, areas),
+    polygons: polygonsOf(feature.geometry),
+  }));
+  if (features.every(f => f.polygons.flat().length === 0))
     throw new Error('这个文件里没有面状的边界。请让提供单位导出成 .geojson 文件。');
-  features.forEach((feature, i) => {
-    const area = areaOf(feature, areas);
-    if (area)
-      rings.push(
-        ...ringsOf(feature)
-          .filter(ring => ring.length > 3)
-          .map(ring => ({ code: area.code, ring: ring.map(toGrid) }))
-      );
-    else
-      unmatched.push(
-        Object.values(feature.properties || {}).find(value => /[一-龥]/.test(value)) ||
-          `第${i + 1}块`
-      );
-  });
-  if (rings.length === 0)
+  const unmatched = features.filter(f => !f.area).map(f => f.label);
+  const matched = features.flatMap(({ label, area, polygons }) =>
+    area ? [{ label, area, polygons: polygons.map(p => p.map(ring => ring.map(toGrid))) }] : []
+  );
+  if (matched.length === 0)
     throw new Error(
       `没有一块边界和名册对得上。每块的属性里要有区划代码或名称，比如 ${areas[0].code} 或“${areas[0].name}”。`
     );
   for (let tolerance = 2; ; tolerance *= 1.5) {
-    const outlines = rings
-      .map(({ code, ring }) => ({ code, ring: simplify(ring, tolerance) }))
-      .filter(({ ring }) => ring.length >= 3)
-      .map(({ code, ring }) => encode(code, ring));
-    if (JSON.stringify(outlines).length <= BYTES) return { outlines, unmatched };
+    const outlines = [];
+    const incomplete = [];
+    for (const { label, area, polygons } of matched) {
+      const drawn = polygons.map(rings =>
+        rings.map(ring => simplify(ring, tolerance)).filter(ring => ring.length >= 3)
+      );
+      outlines.push(...drawn.flat().map(ring => encode(area.code, ring)));
+      if (drawn.length === 0 || drawn.some(rings => rings.length === 0)) incomplete.push(label);
+    }
+    if (JSON.stringify(outlines).length <= BYTES) return { outlines, unmatched, incomplete };
   }
 }

@@ -7,10 +7,14 @@ import { readGeoJson } from './geojson.js';
 import { outermost } from './map.js';
 import { Outlines } from './outlines.js';
 
+/** @type {(names: string[], why: string) => Content} */
+const notDrawn = (names, why) =>
+  names.length > 0 && html`<p class="doubts">有${names.length}块${why}：${names.join('、')}</p>`;
+
 /** @param {{areas: Schema<'AreaTotals'>[]}} props */
 function MapFile({ areas }) {
-  const [{ outlines, unmatched = [], error }, set] = useState(
-    /** @type {{outlines?: string[], unmatched?: string[], error?: Error}} */ ({})
+  const [{ outlines, unmatched = [], incomplete = [], error }, set] = useState(
+    /** @type {Partial<ReturnType<typeof readGeoJson>> & {error?: Error}} */ ({})
   );
   /** @param {{target: {files: FileList}}} event */
   async function read({ target }) {
@@ -51,14 +55,8 @@ function MapFile({ areas }) {
       ${
         outlines &&
         html`
-          ${
-            unmatched.length > 0 &&
-            html`
-              <p class="doubts">
-                有${unmatched.length}块和名册对不上或者重名，没有画：${unmatched.slice(0, 10).join('、')}
-              </p>
-            `
-          }
+          ${notDrawn(unmatched, '和名册对不上或者重名，没有画')}
+          ${notDrawn(incomplete, '太小或者不是面状的，没有画全')}
           <div class="map">
             <${Outlines}
               ...${{ areas, outlines }}
