@@ -5,6 +5,7 @@
 #             person 人员编号  area 地区编码  enum(名) 取值见 enums
 #   min、max: 允许的范围，超出的事件会被拒绝（多半是录错或单位错，如把元当万元）
 #   optional: true 可以没有；没有时按“不详”处理，不当作 0
+#   strict:   true 这一项决定报不报警、是不是监测对象：表里写了认不出的说法就拒收这一行，等人改正；不写则只把这一格当作不详
 #   personal: name 姓名  phone 电话  text 住址等：文字字段是个人信息，加密保存，只给有权限的人看；规则里读到的是假名
 #   scope:    area 表示按地区发生（一条覆盖整个村或乡镇），不写则按户
 #   leaves:   true 表示从这天起这个人不再算家庭成员（撤销后恢复）
@@ -74,10 +75,10 @@ household: # 户的当前状态，规则里用 hh. 读取
   name: {type: string, optional: true, personal: name, label: 户主姓名}
   township: {type: string, optional: true, label: 乡镇}
   village: {type: string, optional: true, label: 村}
-  kind: {type: enum(hh_kind), label: 户类型}
+  kind: {type: enum(hh_kind), strict: true, label: 户类型}
   dibao: {type: bool, label: 享受低保}
-  monitored: {type: bool, label: 已纳入监测}
-  monitored_since: {type: date, optional: true, label: 纳入监测日期}
+  monitored: {type: bool, strict: true, label: 已纳入监测}
+  monitored_since: {type: date, optional: true, strict: true, label: 纳入监测日期}
   members_n: {type: int, min: 0, max: 40, label: 家庭人口}
   labor_n: {type: int, min: 0, max: 40, optional: true, label: 劳动力人数}
   income_12m: {type: money, optional: true, label: 近12个月家庭总收入, source: 入户核实}
@@ -91,7 +92,7 @@ household: # 户的当前状态，规则里用 hh. 读取
   house_grade: {type: enum(grade), optional: true, label: 住房鉴定等级}
   product: {type: enum(product), optional: true, label: 主要农产品}
   product_share: {type: number, min: 0, max: 1, optional: true, label: 主要农产品占收入的比例}
-  hazard_site: {type: bool, optional: true, label: 在地质灾害隐患点名单上}
+  hazard_site: {type: bool, optional: true, strict: true, label: 在地质灾害隐患点名单上}
   # 家底：公安、住建、市监、财政的名单上有没有这一户；积蓄和亲戚能借的，由村级信息员每年估一次
   car: {type: bool, optional: true, label: 有小汽车}
   town_house: {type: bool, optional: true, label: 在城镇有住房}
@@ -104,7 +105,7 @@ household: # 户的当前状态，规则里用 hh. 读取
   phone: {type: string, optional: true, personal: phone, label: 户联系电话}
   lifted: {type: bool, optional: true, label: 是脱贫户} # 纳入监测以后，kind 写监测对象类别，原来是不是脱贫户看这一项
   risk: {type: enum(risk), optional: true, label: 致贫返贫风险}
-  risk_cleared: {type: date, optional: true, label: 风险消除日期}
+  risk_cleared: {type: date, optional: true, strict: true, label: 风险消除日期}
   income_per_head: {type: money, optional: true, label: 人均纯收入}
   unsafe_house: {type: bool, optional: true, label: 危房户}
   safe_water: {type: bool, optional: true, label: 已解决安全饮用水}
@@ -403,17 +404,17 @@ events:
       person: {type: person}
       outcome: {type: enum(outcome), label: 后果}
       kind: {type: enum(accident), optional: true, label: 事故种类}
-      main_earner: {type: bool, optional: true, label: 是主要劳动力}
+      main_earner: {type: bool, optional: true, strict: true, label: 是主要劳动力}
   accident.fire:
     label: 住房火灾
     feed: 消防队
     retention: 3y
-    fields: {loss: {type: money, optional: true, min: 0, max: 10000000, label: 损失金额}}
+    fields: {loss: {type: money, optional: true, strict: true, min: 0, max: 10000000, label: 损失金额}}
   crime.victim:
     label: 刑事案件被害
     feed: 公安局
     retention: 3y
-    fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果}, main_earner: {type: bool, optional: true, label: 是主要劳动力}}
+    fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果}, main_earner: {type: bool, optional: true, strict: true, label: 是主要劳动力}}
   person.death:
     label: 死亡登记
     feed: 公安局
@@ -421,7 +422,7 @@ events:
     fields:
       person: {type: person}
       cause: {type: enum(death_cause), optional: true, label: 死亡原因}
-      main_earner: {type: bool, optional: true, label: 是主要劳动力}
+      main_earner: {type: bool, optional: true, strict: true, label: 是主要劳动力}
 
   person.left: # 出嫁、迁走、服刑、参军；又回来的，撤销这一条
     label: 离开家庭
@@ -475,7 +476,7 @@ events:
     feed: 农业农村局
     retention: 3y
     fields:
-      amount: {type: money, optional: true, min: 0, max: 1000000, label: 每年少得}
+      amount: {type: money, optional: true, min: 0, max: 1000000, strict: true, label: 每年少得}
       kind: {type: enum(asset), optional: true, label: 哪种收益}
   loan.issued:
     label: 小额信贷发放
@@ -500,7 +501,7 @@ events:
     label: 待遇批准
     feed: 民政局
     help: true
-    fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, label: 每月金额}}
+    fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, strict: true, label: 每月金额}}
   aid.stopped:
     label: 待遇停发(渐退期满)
     feed: 民政局
@@ -515,7 +516,7 @@ events:
     label: 待遇应发未发
     feed: 民政局
     retention: 3y
-    fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, label: 每月金额}}
+    fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, strict: true, label: 每月金额}}
   insurance.paid:
     label: 保险赔付
     feed: 保险公司

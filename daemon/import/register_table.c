@@ -143,7 +143,7 @@ struct sw_json table_cleared(const struct sw_field *f, struct sw_str cell)
 
 /* Writes cell `i` as a member of the event's data. Dates, booleans and numbers may have the forms
  * that Excel gives them. A cell that cannot be converted is sent as text, so that the daemon
- * reports it. */
+ * reports it, unless it is dispensable. */
 static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_field *f, size_t i)
 {
     const struct sw_layout bare = {.schema = t->file->request.schema};
@@ -152,6 +152,7 @@ static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_fie
     struct sw_str cell = t->row.field[i];
     struct sw_json v = text;
     struct sw_err why;
+    bool has_facts = entity == SW_EHOUSEHOLD || entity == SW_EPERSON;
     bool is_read;
 
     if (f != NULL && f->type == SW_FMONEY)
@@ -161,11 +162,16 @@ static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_fie
         table_value(&t->row_arena, &bare, &(struct sw_layout_column){.field = f}, cell, &v, &why);
     if (!is_read)
         v = text;
-    if (f != NULL && (entity == SW_EHOUSEHOLD || entity == SW_EPERSON) &&
-        (!is_read || v.kind == SW_JNULL) && table_is_blank(&bare, &t->row_arena, text.text))
+    if (f != NULL && has_facts && (!is_read || v.kind == SW_JNULL) &&
+        table_is_blank(&bare, &t->row_arena, text.text))
         v = table_cleared(f, text.text);
     else if (v.kind == SW_JNULL)
         return;
+    if (!is_read && f != NULL && (has_facts || entity == SW_ENTITIES) &&
+        !table_is_blank(&bare, &t->row_arena, text.text) && table_is_dispensable(f, text.text)) {
+        table_note_unread(t, i);
+        v = (struct sw_json){.kind = SW_JNULL};
+    }
     sw_jw_key_str(w, t->top[0].field[i]);
     sw_jw_value(w, &v);
 }

@@ -143,6 +143,25 @@ void table_skip(struct table_sheet *t, const struct sw_layout_condition *conditi
     t->part->facts.skipped++;
 }
 
+void table_note_unread(struct table_sheet *t, size_t cell)
+{
+    struct table_unread *u;
+    size_t i = 0;
+
+    while (i < t->unread.n && t->unread.at[i].cell != cell)
+        i++;
+    if (i == t->unread.n)
+        *SW_ADD(t->unread) = (struct table_unread){.cell = cell};
+    u = &t->unread.at[i];
+    /* Several fields may read the same cell. */
+    if (u->last == t->row.line)
+        return;
+    u->last = t->row.line;
+    if (u->count < SW_COUNTOF(u->line))
+        u->line[u->count] = t->row.line;
+    u->count++;
+}
+
 /* If the current row comes from a table of refused rows, emits the notice that closes its entry in
  * the daemon's list. A row that is refused again gets a new entry. */
 static void close_refusal(struct table_sheet *t)

@@ -508,3 +508,20 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
     return c->field->type == SW_FPERSON || c->field->type == SW_FAREA ||
            sw_field_read(arena, &labelled, NULL, out, &typed, why) == SW_ACCEPTED;
 }
+
+bool table_is_dispensable(const struct sw_field *f, struct sw_str cell)
+{
+    char buffer[SW_NUMBER_SIZE];
+
+    if (!f->optional || f->is_strict || f->type == SW_FSTRING || f->type == SW_FPERSON ||
+        f->type == SW_FAREA || sw_str_is(f->name, "ended"))
+        return false;
+    if (f->type == SW_FENUM || f->type == SW_FBOOL)
+        return true;
+    cell = narrow(cell, buffer, sizeof(buffer));
+    for (size_t i = 0; i < cell.n; i++) {
+        if (is_digit(cell.p[i]))
+            return false;
+    }
+    return !is_error(cell);
+}

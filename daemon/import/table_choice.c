@@ -131,6 +131,7 @@ static void free_sheet(struct table_sheet *t)
     sw_arena_free(&t->head_arena);
     sw_arena_free(&t->row_arena);
     free(t->skipped.at);
+    free(t->unread.at);
     free(t);
 }
 

@@ -159,6 +159,11 @@ bool table_field(struct table_sheet *t, size_t column, struct sw_json *out)
     }
     if (table_value(&t->row_arena, t->layout, &c, cell, out, &why))
         return true;
+    if (table_has(t, column) && table_is_dispensable(c.field, cell)) {
+        table_note_unread(t, t->cell[column]);
+        *out = (struct sw_json){.kind = SW_JNULL};
+        return true;
+    }
     table_refuse(t, column, "%s", why.text);
     return false;
 }

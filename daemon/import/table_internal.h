@@ -28,6 +28,9 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 bool table_value(struct sw_arena *arena, const struct sw_layout *l,
                  const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
                  struct sw_err *why);
+/* Checks whether a cell that table_value() has refused is only an unknown word in a field that can
+ * do without it. A damaged number or date is not, because somebody has to correct it. */
+bool table_is_dispensable(const struct sw_field *f, struct sw_str cell);
 /* Converts a cell to fen, with any sign and size; `shift` is as in struct sw_layout_column. Returns
  * false with the reason in *why. */
 bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *why);
@@ -78,6 +81,13 @@ struct table_skipped {
     uint32_t first;
 };
 
+/* The cells of one column whose words are not understood. */
+struct table_unread {
+    size_t cell;
+    uint32_t count, last;
+    uint32_t line[20]; /* of the first ones */
+};
+
 struct table_sheet {
     struct sw_table *file;
     struct table_part *part;
@@ -114,6 +124,7 @@ struct table_sheet {
     uint64_t hidden;
     uint32_t first_hidden;
     SW_ROWS(struct table_skipped) skipped;
+    SW_ROWS(struct table_unread) unread;
 };
 
 /* One result of sw_table_next(). */
@@ -205,7 +216,7 @@ size_t table_source(struct table_sheet *t, size_t column);
  * refuses the row, if a cell is not an amount. */
 bool table_sum(struct table_sheet *t, size_t column, int64_t *fen);
 /* Converts the column that table_source() returned to a JSON value, which is SW_JNULL if it is
- * blank. Returns false, and refuses the row, if the value does not fit the field. */
+ * blank or dispensable. Returns false, and refuses the row, if the value does not fit the field. */
 bool table_field(struct table_sheet *t, size_t column, struct sw_json *out);
 /* Returns the path of names of the current row's place, from the county to `level`, such as
  * 平川县/大溪镇. An unnamed county is *. Unless `last` is empty, it is the name at `level`. */
@@ -232,6 +243,8 @@ void table_survey_listed_event(struct table_sheet *t);
 /* Counts the current row as skipped, because `condition` holds or, if that is NULL, for `why`. */
 void table_skip(struct table_sheet *t, const struct sw_layout_condition *condition,
                 const char *why);
+/* Notes for the report that the current row's cell at this position is read as unknown. */
+void table_note_unread(struct table_sheet *t, size_t cell);
 /* Records that the current row has this key and content. If an earlier row had the key, returns its
  * line and sets *is_same to whether it had the content too. Otherwise returns 0. */
 uint32_t table_seen(struct table_sheet *t, struct sw_str key, struct sw_str content, bool *is_same);

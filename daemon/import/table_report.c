@@ -61,6 +61,21 @@ static void describe_skipped(const struct table_sheet *t, const struct table_ski
     sw_buf_char(out, '\n');
 }
 
+/* Names the lines but not the words, because the inbox writes its reports in clear. */
+static void describe_unread(const struct table_sheet *t, const struct table_unread *u,
+                            struct sw_buf *out)
+{
+    struct sw_buf lines = {0};
+
+    for (size_t i = 0; i < u->count && i < SW_COUNTOF(u->line); i++)
+        sw_buf_printf(&lines, "%s%u", i == 0 ? "" : ", ", u->line[i]);
+    sw_buf_cstr(&lines, u->count > SW_COUNTOF(u->line) ? " …" : "");
+    sw_buf_printf(
+        out, _("column %.*s: %u cells are not understood and are read as unknown; lines: %s\n"),
+        SW_STR_ARG(t->title[u->cell]), u->count, lines.p);
+    sw_buf_free(&lines);
+}
+
 void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
 {
     for (size_t i = 0; i < t->sheets.n; i++) {
@@ -79,6 +94,8 @@ void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
                           (unsigned long long)sheet->hidden, sheet->first_hidden);
         for (size_t k = 0; k < sheet->skipped.n; k++)
             describe_skipped(sheet, &sheet->skipped.at[k], out);
+        for (size_t k = 0; k < sheet->unread.n; k++)
+            describe_unread(sheet, &sheet->unread.at[k], out);
     }
     for (size_t i = 0; i < t->unread.n; i++)
         sw_buf_printf(out, "%s\n", t->unread.at[i].p);

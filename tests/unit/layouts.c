@@ -306,9 +306,29 @@ static void test_patterns(void)
                         ",户主,别的,\n丙村,H2,李四," B ",户主,脱贫户,会开车\n"),
                  NULL);
     has(got, "2 refused: column 户类型: one of these is expected");
-    has(got, "3 refused: column 劳动技能: one of these is expected: 无劳动…、丧失…、…劳动力");
+    has(got, "\"labor\":null,\"skill\":null");
+    has(got, "column 劳动技能: 1 cells are not understood and are read as unknown; lines: 3\n");
     ok_named(!sw_str_has(sw_str_sub(got, 0, (size_t)(strchr(got.p, '\n') - got.p)), "*"),
              "a reason shows no pattern");
+}
+
+static void test_unknown_words(void)
+{
+    struct sw_str got =
+        import(SW_STR("村,户编号,证件号码,与户主关系,危房户,人均纯收入,风险是否消除\n"
+                      "丙村,H1," A ",户主,鉴定中,待核,否\n"
+                      "丙村,H2," B ",户主,否,9000,部分\n"
+                      "丙村,H3," B ",户主,否,9o00,否\n"),
+               NULL);
+
+    has(got, "2 registry.person");
+    has(got, "column 危房户: 1 cells");
+    has(got, "column 人均纯收入: 1 cells");
+    has(got, "3 refused: column 风险是否消除");
+    has(got, "4 refused: column 人均纯收入");
+    got = import(SW_STR("id,household,health,ended\nP1,H1,欠佳,也许\n"), NULL);
+    has(got, "\"health\":null,\"ended\":\"也许\"");
+    has(got, "column health: 1 cells");
 }
 
 static void test_place_names(void)
@@ -392,6 +412,7 @@ int main(int argc, char **argv)
         test_whose_phone();
         test_recognition();
         test_patterns();
+        test_unknown_words();
         test_place_names();
         test_matching();
     }
