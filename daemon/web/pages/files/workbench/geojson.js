@@ -52,7 +52,9 @@ function areaOf(feature, areas) {
   const codes = words
     .filter(word => /^\d{6,}$/.test(word))
     .map(code => code.padEnd(12, '0').slice(0, 12));
-  const named = areas.filter(a => codes.includes(a.code) || words.some(word => isNameOf(word, a, areas)));
+  const named = areas.filter(
+    a => codes.includes(a.code) || words.some(word => isNameOf(word, a, areas))
+  );
   /** @type {(area?: MapArea) => number} */
   const depth = area => (area ? 1 + depth(areas.find(a => a.code === area.parent)) : 0);
   /** @param {MapArea} a */
@@ -75,7 +77,9 @@ function polygonsOf(geometry) {
   /** @param {Ring} ring */
   const isRing = ring => Array.isArray(ring) && ring.length > 3 && ring.every(Array.isArray);
   return parts.map(rings =>
-    /Polygon$/.test(type || '') && Array.isArray(rings) && isRing(rings[0]) ? rings.filter(isRing) : []
+    /Polygon$/.test(type || '') && Array.isArray(rings) && isRing(rings[0])
+      ? rings.filter(isRing)
+      : []
   );
 }
 
@@ -125,7 +129,11 @@ const encode = (code, points) =>
 function featuresOf(text) {
   /** @type {(node: any) => Feature[]} */
   const within = node =>
-    Array.isArray(node) ? node.flatMap(within) : node && node.features ? within(node.features) : [node || {}];
+    Array.isArray(node)
+      ? node.flatMap(within)
+      : node && node.features
+        ? within(node.features)
+        : [node || {}];
   try {
     return within(JSON.parse(text));
   } catch (e) {
@@ -135,7 +143,10 @@ function featuresOf(text) {
 
 /** @type {(feature: Feature, i: number) => string} */
 const labelOf = ({ properties }, i) =>
-  Object.values(properties || {}).filter(value => /[一-龥]/.test(value)).slice(0, 5).join(' ') || `第${i + 1}块`;
+  Object.values(properties || {})
+    .filter(value => /[一-龥]/.test(value))
+    .slice(0, 5)
+    .join(' ') || `第${i + 1}块`;
 
 /**
  * Returns the `outlines` of the file's features. Each feature that is not drawn in full is named:
