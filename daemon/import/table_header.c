@@ -227,6 +227,35 @@ static bool is_ignored(const struct sw_layout *l, struct sw_str name)
     return name.n == 0 || table_is_own_title(name);
 }
 
+/* Returns the position of the first column with one of these titles, each between blanks, or
+ * SIZE_MAX. */
+static size_t find_column(struct table_sheet *t, const char *titles)
+{
+    for (size_t i = 0; i < t->width; i++) {
+        struct sw_str name = sw_layout_normalise(&t->row_arena, t->title[i]);
+        struct sw_str lower = lower_title(t->layout, name);
+
+        if (strstr(titles,
+                   sw_arena_printf(&t->row_arena, " %.*s ", SW_STR_ARG(lower.n > 0 ? lower : name))
+                       .p) != NULL)
+            return i;
+    }
+    return SIZE_MAX;
+}
+
+/* Finds the payer's columns by their usual titles, so that a clerk's own layout has them too. */
+static void find_payer(struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+
+    t->payer.name = t->payer.township = t->payer.village = SIZE_MAX;
+    if (l->stream->large == 0 || l->subject != SW_BY_IDNO || l->who_column[SW_WHO_NAME] != SIZE_MAX)
+        return;
+    t->payer.name = find_column(t, " 姓名 人员姓名 患者姓名 参保人 参保人姓名 psn_name ");
+    t->payer.township = find_column(t, " 乡镇 乡 乡(镇) 乡镇(街道) 所在乡镇 所属乡镇 ");
+    t->payer.village = find_column(t, " 村 行政村 村名 村(社区) 所在村 所属村 户籍村 ");
+}
+
 enum sw_code table_take_header(struct table_sheet *t, const struct table_match *m,
                                struct sw_err *err)
 {
@@ -241,10 +270,12 @@ enum sw_code table_take_header(struct table_sheet *t, const struct table_match *
     t->head_to = m->to;
     memcpy(t->cell, m->cell, sizeof(t->cell));
     table_read_titles(t);
+    find_payer(t);
     for (size_t i = 0; i < t->width; i++) {
         struct sw_str name = sw_layout_normalise(&t->row_arena, t->title[i]);
 
-        if (!is_read(m, i, l->n_columns) && !is_ignored(l, name))
+        if (!is_read(m, i, l->n_columns) && !is_ignored(l, name) && i != t->payer.name &&
+            i != t->payer.township && i != t->payer.village)
             sw_buf_printf(&unused, "%s%.*s", unused.n == 0 ? "" : "、", SW_STR_ARG(name));
     }
     t->unused = sw_buf_move(&unused, &t->head_arena);

@@ -118,6 +118,11 @@ struct table_sheet {
     const char *unit;
     struct sw_str unused; /* titles of the columns that are neither read nor ignored */
     size_t key_cell;      /* position of the column SW_KEY_TITLE, or SIZE_MAX */
+    /* In a table of bills whose layout has no `who:`, the positions of the columns that describe
+     * the payer, or SIZE_MAX. */
+    struct {
+        size_t name, township, village;
+    } payer;
     bool is_rest, is_other_unit;
     struct table_row row;            /* the current row */
     const struct sw_grid_row *typed; /* the current row as the grid returned it */

@@ -15,6 +15,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/name.h>
 #include <shouwang/base/pseudonym.h>
+#include <shouwang/model/imported.h>
 
 enum { MATCH_BITS = 48, LETTERS = MATCH_BITS / 4 };
 
@@ -359,6 +360,8 @@ bool sw_find_person(const struct sw_registry *r, const struct sw_envelope *in, s
         e->identity_hash = sw_identity_hash(r, in->subject, &who);
     if (e->identity_hash != 0 && find_decided(r, e, person, rc, err))
         return true;
+    if (who.name.n > 0 && sw_json_is_true(in->whole, SW_BY_NUMBER))
+        who.name = SW_STR("");
     if (by_idno) {
         *rc = find_by_idno(r, id, &who, e, person, err);
     } else if (by_name) {

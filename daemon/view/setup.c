@@ -1,5 +1,6 @@
 /* setup.c - describes a county that is being set up. */
 #include "engine/cases/safeguards.h"
+#include "engine/feeds/feeds.h"
 #include "engine/notify/notify.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/setup.h>
@@ -90,6 +91,10 @@ static bool names_county(struct sw_engine *e, struct sw_str signature, uint32_t 
     FIELD("village_count", INTEGER, villages.all, NULL)                                            \
     FIELD("household_count", INTEGER, counts.households, NULL)                                     \
     FIELD("cadre_count", INTEGER, counts.cadres, NULL)                                             \
+    FIELD("matched_bill_count", INTEGER, bills.matched, "对上农户的结算", "BILLS WITH A FAMILY")   \
+    FIELD("pending_bill_count", INTEGER, bills.pending, "没对上的结算", "BILLS WITHOUT ONE")       \
+    FIELD("is_pending_full", BOOLEAN, bills.is_full,                                               \
+          .description = "Further bills without a family are refused, and not counted.")           \
     FIELD_IF(year != 0, "provisional_year", INTEGER, year, "节假日未录入", "PROVISIONAL HOLIDAYS")
 
 const struct sw_result_type sw_setup_type = {SW_FIELDS(CHECKS)};
@@ -102,6 +107,7 @@ void sw_setup_put(const struct sw_result *out)
     struct staffing approvals = {OF_VILLAGE, .is_staffed = sw_has_separate_approvers};
     struct sw_str signature = e->rules->wording.text[TEXT_SIGNATURE];
     int year = e->today == SW_DAY_NEVER ? 0 : sw_ruleset_missing_year(e->rules, e->today);
+    const struct sw_bill_counts bills = sw_imported_bills(e);
     struct sw_engine_counts counts;
     uint32_t county = 0;
 

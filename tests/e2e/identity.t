@@ -14,8 +14,9 @@ shouwang event import "$work/county"
 ok $? "a corner of a county"
 
 bill='{"kind":"inpatient","self_paid":90000}'
+small=${bill/90000/4000} # one person may drop it
 {
-    event a1 medical.bill person-idno/11010519491231002X "$bill" ',"personname":"章三丰"'
+    event a1 medical.bill person-idno/11010519491231002X "$small" ',"personname":"章三丰"'
     event a2 medical.bill person-idno/440524188001010014 "$bill" ',"personname":"欧阳·修远","personbirth":"1980-05-06","personarea":"石桥村"'
     event a3 accident.report person-name/孙七妹 '{"outcome":"death"}' ',"personarea":"石桥村"'
 } | shouwang event publish -
@@ -68,8 +69,8 @@ is $? 1 "what waits no longer cannot be dropped"
 like "$out" "no such event waits" "which is reported"
 is "$(db "select count(*) from event where body like '%pending.drop%' and body like '%专干刘%'")" 2 "the log has who dropped"
 {
-    event b1 medical.bill household/H100999 "${bill/{/{\"person\":\"P98\",}"
-    event b2 medical.bill household/H100999 "${bill/{/{\"person\":\"P98\",}"
+    event b1 medical.bill household/H100999 "${small/{/{\"person\":\"P98\",}"
+    event b2 medical.bill household/H100999 "${small/{/{\"person\":\"P98\",}"
     event b3 medical.bill household/H100999 '{}' ',"reverses":"b1"' | sed 's/"data":{},//'
 } | shouwang event publish -
 is "$(items event pending | jq -r 'select(.is_withdrawn) | .event_id')" b1 "what is taken back while it waits is marked"

@@ -69,7 +69,7 @@ await test("clerk: load last year's lists, read the checks, choose the rate and 
   await screen('lists', '有2户要核查');
   await tap(page, '传完了，下一步');
   await screen('finish', '正式启用');
-  for (const check of ['✓ 短信签名', '✓ 区划代码 610999', '▲ 县专干', '✓ 乡镇专干', '✓ 帮扶责任人', '手机页', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
+  for (const check of ['✓ 短信签名', '✓ 区划代码 610999', '%对上了农户', '▲ 县专干', '✓ 乡镇专干', '✓ 帮扶责任人', '手机页', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
   assert.equal(county.texts.length, 1);
   await tap(page, '去添');
   await page.locator('[data-page=posts]').waitFor();

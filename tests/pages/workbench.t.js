@@ -165,6 +165,20 @@ await test('who it is, by a key', async () => {
   assert.notEqual(county.caseOf('H1030'), '');
 });
 
+await test('unmatched bills are people, the largest first, and count once the person is added', async () => {
+  const bill = (idno, self_paid, personname) => ['medical.bill', `person-idno/${idno}`, { kind: 'inpatient', self_paid }, { personname, personarea: VILLAGE }];
+  await county.publish(bill('610999195001010014', 800, '欧阳小'), bill('610999194803120026', 30000, '欧阳大'), bill('610999194803120026', 58, '欧阳大'));
+  await page.reload();
+  await open('mismatches');
+  assert.match(await row('欧阳').innerText(), /欧阳大.*30,?058/s);
+  await inspect(page, 'unmatched');
+  await tap(row('欧阳大'), '补登');
+  await tap(page, '加入名册');
+  await sees(page, '已补登');
+  await row('欧阳小').waitFor();
+  await row('欧阳大').waitFor({ state: 'detached' });
+});
+
 await test('the noisiest rule: changed, tried, agreed by another, taken back', async () => {
   const openCases = () => Number(county.sql("select count(*) from cases where state <> 'closed'"));
   await county.publish(...[1040, 1041, 1042, 1043].map(n => county.bill(n, 9000)));

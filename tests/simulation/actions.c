@@ -521,7 +521,7 @@ static void import_table(struct generator *g)
     unsigned person = 0, amount = 0;
 
     sw_date_format(engine(g)->today, today);
-    emit(g, "table 医保局%u.csv 身份证号,医疗类别,结算日期,个人负担,结算单号,家庭住址", table);
+    emit(g, "table 医保局%u.csv 身份证号,医疗类别,结算日期,个人负担,结算单号,家庭住址,姓名", table);
     g->refused_line = 0;
     for (unsigned rows = 2 + below(g, 14), line = 2; rows > 0; rows--, line++) {
         bool has_bad_kind = one_in(g, 10);
@@ -538,7 +538,7 @@ static void import_table(struct generator *g)
         emit_identity_number(g, person);
         emit(g, ",%s,%s,", has_bad_kind ? "不详" : "普通住院", today);
         emit(g, "%s%u", has_bad_amount ? "约" : is_refund ? "-" : "", amount);
-        emit(g, ",JS%u-%u,槐树巷%u号", table, rows + one_in(g, 15), line);
+        emit(g, ",JS%u-%u,槐树巷%u号,某某", table, rows + one_in(g, 15), line);
     }
     emit(g, "\n");
     if (one_in(g, 2))

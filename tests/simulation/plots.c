@@ -7,6 +7,7 @@
 #include <shouwang/api/operation.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/file.h>
+#include <shouwang/view/event.h>
 #include <shouwang/view/household.h>
 #include <shouwang/view/match.h>
 
@@ -143,6 +144,11 @@ static struct sw_str value_of(struct plotter *t, char name)
     case 'K': return owner == SW_NONE ? SW_STR("C2") : sw_intern_text(&r->cadre_id, owner);
     case 'T': return phone_of(e, sw_intern_find(&r->cadre_id, sw_str(t->actor)));
     case 'F': sw_import_id(SW_STR("灾情表"), id); return sw_arena_str(&t->arena, sw_str(id));
+    case 'B':
+        match = read_listing(&sw_pending_event_resource, e,
+                             "{\"people\":\"true\",\"sort\":\"amount\"}", &t->arena)
+                    ->first;
+        return match == NULL ? SW_STR("kfhcbdnemoap") : sw_json_text(match, "id");
     case 'M':
         match = read_listing(&sw_match_resource, e, "{}", &t->arena)->first;
         return match == NULL ? SW_STR("kfhcbdnemoap") : sw_json_text(match, "id");

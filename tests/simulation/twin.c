@@ -4,6 +4,7 @@
  * `meanwhile LINE` goes to both. So whatever differs between the two, at once or weeks later, is
  * the actor's doing, and the check needs no knowledge of the engine's safeguards. Any other line
  * ends the comparison. */
+#include "engine/feeds/feeds.h"
 #include "simulation.h"
 
 struct twin {
@@ -227,10 +228,27 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
                  SW_STR_ARG(twin->rules->workflow->state[due->state].name), harm, line);
 }
 
+/* Checks that large pending bills still wait, unless the actor has registered somebody. */
+static void compare_bills(struct checker *c, const struct sw_engine *e, const char *line)
+{
+    const struct sw_engine *twin = sw_service_engine(c->twin->play.service);
+
+    if (e->registry.idno.count != twin->registry.idno.count)
+        return;
+    for (uint32_t i = 0; i < sw_n_pending(twin); i++) {
+        const struct sw_pending_person due =
+            sw_pending_person(twin, sw_pending_person_number(sw_pending_get(twin, i)));
+
+        if (due.large_since != 0 && sw_pending_person(e, due.number).large_since == 0)
+            violated(c, INV_ALONE_CASE, "a large pending bill is gone after: %s", line);
+    }
+}
+
 void check_twin(struct checker *c, const struct sw_engine *e, const char *line)
 {
     if (c->twin == NULL)
         return;
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
         compare_subject(c, e, s, line);
+    compare_bills(c, e, line);
 }

@@ -82,9 +82,7 @@ static uint8_t step_of(int64_t fen)
     return (uint8_t)(decade * AMOUNTS_PER_DECADE + step);
 }
 
-/* Stores the amount of an event in *fen: its first required money field, or else its first optional
- * one. Returns false if it has none or the value is unknown. */
-static bool amount_of(const struct sw_event *ev, int64_t *fen)
+bool sw_event_amount(const struct sw_event *ev, int64_t *fen)
 {
     const struct sw_stream *st = ev->stream;
     uint32_t found = SW_NONE;
@@ -116,7 +114,7 @@ void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
     if (e->ctx.backfill || is_apart(e, ev->stream))
         return;
     w->rows++;
-    if (!amount_of(ev, &fen))
+    if (!sw_event_amount(ev, &fen))
         return;
     w->sum += fen;
     if (fen > 0)

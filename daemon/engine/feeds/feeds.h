@@ -153,14 +153,17 @@ struct sw_pending_event {
      * about no person */
     uint64_t identity;
     sw_time arrived;
-    uint32_t n; /* the length of `body` in bytes */
+    int64_t amount; /* in fen; 0 if the event has none */
+    uint32_t n;     /* the length of `body` in bytes */
     /* Why this pending event was refused when it was tried again after its household or person had
      * been registered (enum sw_refusal). It is 0 if that has not happened. */
     uint8_t refused;
     bool withdrawn; /* a later event has retracted this pending event */
     /* why the event's person could not be matched with the register (enum sw_doubt) */
     uint8_t doubt;
-    uint8_t pad[1];
+    uint8_t stream;
+    bool has_name, has_place, is_imported;
+    uint8_t pad[5];
 };
 
 /* Returns the number of pending events. */
@@ -171,7 +174,8 @@ const struct sw_pending_event *sw_pending_get(const struct sw_engine *e, uint32_
 uint32_t sw_n_pending_red(const struct sw_engine *e);
 /* Stores an event that is valid except that `ev->missing` is not registered; `body` is copied.
  * Returns SW_VERDICT_DUPLICATE for a repeat or an event that was dropped. Refuses an id that is
- * reused with other content, and any event once 10 000 events or 16 MiB are pending. */
+ * reused with other content, and any event once 10 000 events or 16 MiB are pending. A large bill
+ * has twice that room. */
 enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
                                const struct sw_envelope *env, const struct sw_event *ev);
 /* Marks the pending event with the key `reverses` and the subject of `env` as retracted, if there
@@ -203,7 +207,46 @@ uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_ev
  * register or to decline. */
 bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_event *p);
 /* Checks whether a pending event has an open task and may be an emergency, such as a fire. */
-bool sw_pending_is_emergency(struct sw_engine *e, const struct sw_pending_event *p);
+bool sw_pending_is_emergency(const struct sw_engine *e, const struct sw_pending_event *p);
+
+/* ---- pending_persons.c -------------------------------------------------------------------- */
+
+/* All pending events about one person, or about one household if they name no person. */
+struct sw_pending_person {
+    uint64_t number;
+    /* the oldest event, and the one that says most about who it is; NULL if there are none */
+    const struct sw_pending_event *first, *fullest;
+    uint32_t events;
+    int64_t amount;      /* the sum of the bills that are not withdrawn, in fen */
+    sw_time large_since; /* when that sum reached `large:` of schema.yaml, or 0 */
+    bool is_serious;     /* one of the events has an open task */
+    bool is_emergency;   /* one of them passes sw_pending_is_emergency() */
+};
+
+/* Returns the number of an event's person, which "pending.drop" takes too. It is never 0. */
+uint64_t sw_pending_person_number(const struct sw_pending_event *p);
+/* Checks whether `number` is that of the event, of its person, or of its entry in `match list`. */
+bool sw_pending_has_number(const struct sw_engine *e, const struct sw_pending_event *p,
+                           uint64_t number);
+/* Returns the fen that an event adds to its person's bills. */
+int64_t sw_pending_amount(const struct sw_engine *e, const struct sw_pending_event *p);
+/* Returns the person with this number. It takes a pass over all pending events. */
+struct sw_pending_person sw_pending_person(const struct sw_engine *e, uint64_t number);
+/* Returns the person of each pending event, by the event's index, in the engine's arena. */
+const struct sw_pending_person *const *sw_pending_persons(struct sw_engine *e);
+/* Returns the pseudonym of the name that an event gives its person, or an empty string. */
+struct sw_str sw_reported_name(const struct sw_envelope *env);
+/* Returns the place that an event gives its person, by name if it is a registered code. */
+struct sw_str sw_reported_place(struct sw_engine *e, const struct sw_envelope *env);
+/* Returns place, name and sum of a person who has events, in Chinese and in the engine's arena. */
+struct sw_str sw_pending_person_text(struct sw_engine *e, const struct sw_pending_person *person);
+
+struct sw_bill_counts {
+    uint32_t matched, pending;
+    bool is_full; /* further bills that match nobody are refused, and so not counted */
+};
+/* Counts the bills of the imported files that can still be retracted. */
+struct sw_bill_counts sw_imported_bills(struct sw_engine *e);
 
 /* ---- imports.c ---------------------------------------------------------------------------- */
 

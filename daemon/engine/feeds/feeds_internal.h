@@ -105,6 +105,9 @@ struct sw_feeds {
 
 /* ---- batches.c ---------------------------------------------------------------------------- */
 
+/* Stores the amount of an event in *fen: its first required money field, or else its first optional
+ * one. Returns false if it has none or the value is unknown. */
+bool sw_event_amount(const struct sw_event *ev, int64_t *fen);
 /* Sets or clears the feed's problem SW_FEED_SHORT, which means that fewer rows have arrived than
  * its last batch or full list declared. */
 void sw_feed_check_short(struct sw_engine *e, uint32_t feed);
@@ -119,6 +122,8 @@ bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_report *dec
 uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared);
 
 /* ---- pending.c ---------------------------------------------------------------------------- */
+
+enum { PENDING_EVENTS_MAX = 10000, PENDING_EVENT_BYTES_MAX = 16 << 20 };
 
 /* Removes the pending events that came in the file with this import id. */
 void sw_pending_retract(struct sw_engine *e, struct sw_str import);

@@ -453,13 +453,14 @@ bool sw_retraction_is_possible(struct sw_engine *e, const struct sw_envelope *en
 
 static bool has_serious_pending(struct sw_engine *e, uint64_t import)
 {
+    const struct sw_pending_person *const *person = sw_pending_persons(e);
     struct sw_envelope env;
 
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         const struct sw_pending_event *p = &e->feeds->pending.at[i];
 
-        if (sw_pending_is_emergency(e, p) && sw_pending_read(e, p, &env) &&
-            import_id(&env) == import)
+        if ((person[i]->large_since != 0 || sw_pending_is_emergency(e, p)) &&
+            sw_pending_read(e, p, &env) && import_id(&env) == import)
             return true;
     }
     return false;

@@ -21,8 +21,6 @@
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
 
-enum { PENDING_EVENTS_MAX = 10000, PENDING_EVENT_BYTES_MAX = 16 << 20 };
-
 /* Returns the hash of "a/b", or of "a" if `b` is empty, so that ("household", "H1") matches the
  * subject household/H1. The hash is never 0. */
 static uint64_t hash_of(struct sw_engine *e, struct sw_str a, struct sw_str b)
@@ -83,15 +81,10 @@ struct sw_str sw_pending_task_id(const struct sw_engine *e, struct sw_str subjec
     return sw_arena_printf(arena, "pending/%s", hash);
 }
 
-bool sw_pending_is_emergency(struct sw_engine *e, const struct sw_pending_event *p)
+bool sw_pending_is_emergency(const struct sw_engine *e, const struct sw_pending_event *p)
 {
-    struct sw_envelope env;
-    const struct sw_stream *st = p->task != 0 && sw_pending_read(e, p, &env)
-                                     ? sw_schema_stream(e->rules->schema, env.type)
-                                     : NULL;
-
-    for (uint32_t r = 0; st != NULL && r < e->rules->n_rules; r++) {
-        if (e->rules->rule[r].emergency && sw_prog_reads_stream(e->rules->rule[r].when, st->id))
+    for (uint32_t r = 0; p->task != 0 && r < e->rules->n_rules; r++) {
+        if (e->rules->rule[r].emergency && sw_prog_reads_stream(e->rules->rule[r].when, p->stream))
             return true;
     }
     return false;
@@ -228,6 +221,19 @@ static bool says_same(struct sw_engine *e, const struct sw_pending_event *p,
            sw_event_content(&e->registry, &was) == sw_event_content(&e->registry, env);
 }
 
+/* Checks whether another event can wait. Small bills must not crowd out a large one, and a replay
+ * must not depend on what counts as large today. */
+static bool has_space(const struct sw_engine *e, const struct sw_event *ev, size_t bytes)
+{
+    int64_t fen;
+    const bool is_large =
+        ev->stream->large != 0 && sw_event_amount(ev, &fen) && fen / 100 >= ev->stream->large;
+    const uint64_t factor = is_large || e->ctx.replaying ? 2 : 1;
+
+    return e->feeds->pending.n < factor * PENDING_EVENTS_MAX &&
+           e->feeds->pending_bytes + bytes <= factor * PENDING_EVENT_BYTES_MAX;
+}
+
 enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
                                const struct sw_envelope *env, const struct sw_event *ev)
 {
@@ -242,8 +248,7 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
     }
     if (p != NULL || was_dropped(e, ev->key, subject))
         return SW_VERDICT_DUPLICATE;
-    if (e->feeds->pending.n == PENDING_EVENTS_MAX ||
-        e->feeds->pending_bytes + body.n > PENDING_EVENT_BYTES_MAX)
+    if (!has_space(e, ev, body.n))
         return sw_refuse(
             e, SW_REFUSED_TOO_MANY,
             _("%u events wait for households and persons that are not registered; register "
@@ -257,7 +262,12 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
         .identity = ev->identity_hash,
         .arrived = e->now,
         .n = (uint32_t)body.n,
+        .stream = (uint8_t)ev->stream->id,
+        .has_name = env->who.name.n > 0,
+        .has_place = env->who.area.n > 0,
+        .is_imported = sw_json_get(env->whole, SW_IMPORT_ID) != NULL,
     };
+    sw_event_amount(ev, &p->amount);
     note_missing(e, p, ev);
     e->feeds->pending_bytes += body.n;
     sw_import_count(e, env);
@@ -506,11 +516,18 @@ void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *change
 void sw_pending_retract(struct sw_engine *e, struct sw_str import)
 {
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        struct sw_pending_event *p = &e->feeds->pending.at[i];
+        struct sw_pending_event *reversed = NULL;
         struct sw_envelope env;
 
-        if (sw_pending_read(e, &e->feeds->pending.at[i], &env) &&
-            sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import))
-            discard(e, &e->feeds->pending.at[i]);
+        if (!sw_pending_read(e, p, &env) ||
+            !sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import))
+            continue;
+        if (env.reverses.n > 0)
+            reversed = find(e, sw_event_key(&e->registry, env.source, env.reverses), p->subject);
+        if (reversed != NULL)
+            reversed->withdrawn = false;
+        discard(e, p);
     }
     close_gaps(e);
 }
@@ -530,10 +547,7 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
     for (uint32_t i = 0; i < before; i++) {
         struct sw_pending_event *p = &e->feeds->pending.at[i];
 
-        if (sw_pending_number(e, p) != which && (which == 0 || p->identity != which))
-            /* Skip the pending events that the command does not name, either by their number or by
-             * their person's `identity`. An `identity` of 0 never matches, since every event about
-             * no person has that value. */
+        if (!sw_pending_has_number(e, p, which))
             continue;
         if (sw_history_note(&e->feeds->dropped, sw_pending_number(e, p), 0) == SW_RECORDED_FULL) {
             e->ctx.why = SW_REFUSED_TOO_MANY;

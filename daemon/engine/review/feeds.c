@@ -1,6 +1,10 @@
 /* feeds.c - departments' data that a person has to look into. */
 #include "engine/feeds/feeds.h"
 #include "engine/review/review.h"
+#include <stdlib.h>
+
+/* The most persons with large bills who are items at one time. The next largest then move up. */
+enum { LARGE_BILLS_LISTED = 100 };
 
 static bool needs_match(const struct sw_engine *e, const struct sw_pending_event *p)
 {
@@ -54,6 +58,54 @@ const struct sw_review_kind sw_pending_review = {
     .remind_after_days = 2,
     .describe = describe_pending,
     .each = each_pending,
+};
+
+static int by_amount(const void *a, const void *b)
+{
+    const struct sw_pending_person *x = a;
+    const struct sw_pending_person *y = b;
+
+    if (x->amount != y->amount)
+        return x->amount > y->amount ? -1 : 1;
+    return (x->first > y->first) - (x->first < y->first);
+}
+
+static void each_large_bill(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+{
+    const struct sw_pending_person *const *person = sw_pending_persons(e);
+    SW_ROWS(struct sw_pending_person) large = {0};
+
+    for (uint32_t i = 0; i < sw_n_pending(e); i++) {
+        if (person[i]->large_since != 0 && person[i]->first == sw_pending_get(e, i))
+            *SW_ADD(large) = *person[i];
+    }
+    if (large.n > LARGE_BILLS_LISTED)
+        qsort(large.at, large.n, sizeof(*large.at), by_amount);
+    for (uint32_t i = 0; i < large.n && i < LARGE_BILLS_LISTED; i++) {
+        struct sw_review_item entry = sw_review_draft(e, "large_bill");
+
+        entry.key = large.at[i].number;
+        entry.at = large.at[i].large_since;
+        visit(ctx, &entry);
+    }
+    free(large.at);
+}
+
+static struct sw_str describe_large_bill(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_pending_person person = sw_pending_person(e, item->key);
+
+    return sw_pending_person_text(e, &person);
+}
+
+/* Lasts until the person is registered or identified, or two people drop the bills (roll.c). */
+const struct sw_review_kind sw_large_bill_review = {
+    .name = "large_bill",
+    .label = "大额费用查无此人",
+    .permission = SW_PERMISSION_RESOLVE,
+    .is_urgent = true,
+    .describe = describe_large_bill,
+    .each = each_large_bill,
 };
 
 static bool owes_lost_events(const struct sw_engine *e, uint32_t feed)

@@ -16,6 +16,7 @@
     KIND(report) \
     KIND(lead) \
     KIND(application) \
+    KIND(large_bill) \
     KIND(unowned_case) \
     KIND(long_wait) \
     KIND(clock) \

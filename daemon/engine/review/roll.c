@@ -287,6 +287,8 @@ static bool report_waits(struct sw_engine *e, const struct sw_envelope *env)
     struct sw_event ev;
     struct sw_value person;
 
+    if (sw_dismissed_payer(e, env).large_since != 0)
+        return true;
     if ((env->reverses.n == 0 && !is_departure(e, env)) || !read_report(e, env, &ev) ||
         sw_history_stream_of(&e->registry.household[ev.subject].history, ev.key) != SW_NONE)
         return false;
@@ -305,17 +307,59 @@ bool sw_decision_names(const struct sw_engine *e, const struct sw_envelope *env,
     struct sw_str kind;
     uint64_t which;
 
-    return sw_str_split(&letters, '/', &kind) && sw_match_id_parse(letters, &which) && which != 0 &&
-           (p->identity == which || sw_pending_number(e, p) == which);
+    return sw_str_split(&letters, '/', &kind) && sw_match_id_parse(letters, &which) &&
+           sw_pending_has_number(e, p, which);
+}
+
+/* Checks whether a match decision gives an event to somebody with neither its name nor number. */
+static bool matches_stranger(struct sw_engine *e, const struct sw_envelope *env,
+                             const struct sw_pending_event *p)
+{
+    const struct sw_registry *r = &e->registry;
+    const struct sw_str id = sw_json_word(env->data, "person");
+    const uint32_t person = sw_registry_person(r, id);
+    struct sw_envelope report;
+    struct sw_str kind;
+
+    if (person == SW_NONE || !sw_pending_read(e, p, &report))
+        return false;
+    report.who.name = sw_reported_name(&report);
+    sw_str_split(&report.subject, '/', &kind);
+    return sw_name_fits(r, person, &report.who) != SW_FITS && !sw_str_eq(report.subject, id) &&
+           (r->person[person].idno == SW_NONE ||
+            r->person[person].idno != sw_intern_find(&r->idno, report.subject));
+}
+
+struct sw_pending_person sw_dismissed_payer(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const bool is_match = sw_str_is(env->type, "registry.match");
+    const bool is_decision = is_match || sw_str_is(env->type, SW_PENDING_DROP);
+    const uint64_t reverses =
+        env->reverses.n == 0 ? 0 : sw_event_key(&e->registry, env->source, env->reverses);
+    struct sw_pending_person payer = {0};
+
+    if (!is_decision && reverses == 0)
+        return payer;
+    for (uint32_t i = 0; i < sw_n_pending(e) && payer.large_since == 0; i++) {
+        const struct sw_pending_event *p = sw_pending_get(e, i);
+
+        if ((is_decision ? sw_decision_names(e, env, p) : p->key == reverses && !p->withdrawn) &&
+            payer.number != sw_pending_person_number(p) &&
+            (!is_match || matches_stranger(e, env, p)))
+            payer = sw_pending_person(e, sw_pending_person_number(p));
+    }
+    return payer;
 }
 
 /* Checks whether a drop or a match decision would dismiss a pending event that may be an
- * emergency, or would apply a pending departure to a last member. */
+ * emergency or a large bill, or would apply a pending departure to a last member. */
 static bool decision_waits(struct sw_engine *e, const struct sw_envelope *env)
 {
     const uint32_t person = sw_registry_person(&e->registry, sw_json_word(env->data, "person"));
     struct sw_envelope report;
 
+    if (sw_dismissed_payer(e, env).large_since != 0)
+        return true;
     if (person != SW_NONE && !is_last_member(e, person))
         return false;
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {

@@ -28,6 +28,9 @@ struct sw_str sw_roll_part(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether a drop or a match decision is about this pending event. */
 bool sw_decision_names(const struct sw_engine *e, const struct sw_envelope *env,
                        const struct sw_pending_event *p);
+/* Returns the person whose large pending bills a drop, match decision or reversal would take off
+ * the list. If there is none, `large_since` is 0. */
+struct sw_pending_person sw_dismissed_payer(struct sw_engine *e, const struct sw_envelope *env);
 /* Returns the household under which a held event is listed, or SW_NONE for a command. */
 uint32_t sw_roll_household(struct sw_engine *e, const struct sw_envelope *env);
 /* Adds the effects of a held event to the review item of the current act. */

@@ -122,10 +122,16 @@ static void put_pending(struct sw_engine *e, const struct sw_envelope *env, stru
 
 static void put_event(struct sw_engine *e, const struct sw_envelope *env, struct sw_buf *out)
 {
+    const struct sw_pending_person payer = sw_dismissed_payer(e, env);
     struct sw_row_change d;
     struct sw_err err;
 
-    if (env->reverses.n > 0)
+    if (payer.large_since != 0)
+        PUT(out, "%s：%s", sw_pending_person_text(e, &payer).p,
+            env->reverses.n > 0                     ? "冲销其中一笔"
+            : sw_str_is(env->type, SW_PENDING_DROP) ? "不补登，不再等"
+                                                    : "记给这户姓名、证件号都不同的人");
+    else if (env->reverses.n > 0)
         PUT(out, "撤销一条关于监测或成员去留的记录");
     if (sw_str_is(env->type, "registry.household") || sw_str_is(env->type, "registry.person")) {
         if (sw_row_compare(&e->registry, &e->arena, e->rules->schema, env, e->now, &d, &err) ==
@@ -133,7 +139,7 @@ static void put_event(struct sw_engine *e, const struct sw_envelope *env, struct
             (d.entity == SW_EPERSON ? put_person : put_household)(e, env, &d, out);
     } else if (sw_roll_household(e, env) == SW_NONE) {
         put_pending(e, env, out);
-    } else if (env->reverses.n == 0) {
+    } else if (env->reverses.n == 0 && payer.large_since == 0) {
         PUT(out, "登记的最后一名成员去世或迁出");
     }
 }

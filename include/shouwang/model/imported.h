@@ -23,6 +23,9 @@
 #define SW_ROW_RESUBMITTED "resubmittedrow"
 /* The key of a cell in such a record that holds an address or a similar personal detail. */
 #define SW_ROW_DETAIL_KEY "persontext"
+/* An attribute that is true if the identity number alone decides whom an event is about. Its name
+ * and place only describe somebody who is not registered, so a misspelt name delays no bill. */
+#define SW_BY_NUMBER "bynumber"
 
 /* Checks whether `text` is a JSON object that begins with `key`, SW_ROW_REFUSED_KEY or
  * SW_ROW_RESUBMITTED. */

@@ -125,6 +125,9 @@ struct sw_stream {
      * replace the older. */
     uint64_t key;
     int32_t retention; /* retention period in days; 0 means forever */
+    /* If not 0, the events are bills, and this many yuan of them make an unregistered person a
+     * review item. */
+    int32_t large;
     struct sw_compare compare;
     /* The `cap:` map of schema.yaml, which says how each field is filled from a CAP (Common
      * Alerting Protocol) alert, or NULL. */

@@ -2,7 +2,8 @@
 import { html, useState } from './view.js';
 import { act, can, download, get, link, me, useData } from './data.js';
 import { Action, Card, Choice, Pager, loaded, notify, pageArgs, table } from './components.js';
-import { date, minute, ownerName, placeName } from './format.js';
+import { amount, date, minute, ownerName, placeName } from './format.js';
+import { isSamePlace } from './geojson.js';
 import { AddHousehold } from './register.js';
 import { backToList } from './reviews.js';
 
@@ -400,29 +401,72 @@ function Mismatch({ rows }) {
   `;
 }
 
-export const Mismatches = () => html`
-  ${listCard({ path: 'match/list', title: '身份待核对', note: '点一下表格，就能按键：1 就是他，2 都不是，3 过后再看', show: rows => html`<${Mismatch} rows=${rows} />` })}
-  ${listCard({
-    path: 'event/pending',
-    id: 'id',
-    title: '名册里查不到的数据',
-    note: '名册补登这户、这个人以后自动入库',
-    columns: {
-      '事项': p => p.event_type.label,
-      '已等待': p => `${p.waiting_days}天`,
-      '对象…': p =>
-        p.is_doubtful
-          ? '身份待核对'
-          : (p.waits_for || '')
-              .replace('household/', '户编号 ')
-              .replace('person/', '人员编号 ')
-              .replace(/^person-idno.*~/, '证件尾号 '),
-      '情况…': p =>
-        p.refusal || (p.is_serious && html`<b class="bad">可能是${me.levels[0].label}</b>`),
-      '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.id] }),
-    },
-  })}
+/**
+ * Returns the code of the only area that a reported place names, with or without its township.
+ * @param {MapArea[]} areas
+ */
+function codeOf(areas, place = '') {
+  const names = new Map(areas.map(a => [a.code, a.name]));
+  const found = areas.filter(
+    ({ name, parent = '' }) =>
+      isSamePlace(place, name) || isSamePlace(place, names.get(parent) + name)
+  );
+  return found.length === 1 ? found[0].code : undefined;
+}
+
+/** @param {{p: Item<'event/pending'>, map: PageProps['map'], close: () => void}} props */
+const AddPayer = ({ p, map, close }) => html`
+  <${Card} title=${`补登${p.name || ''}`} note=${p.reported_area}>
+    ${loaded(
+      map,
+      ({ area_totals: areas }) =>
+        html` <${AddHousehold}
+          initial=${{ name: p.name, idno: p.idno, area: codeOf(areas, p.reported_area) }}
+          added=${async () => (p.is_doubtful ? '已补登。请再在“身份待核对”里认定是他。' : '已补登，这个身份证号下的数据都记到他家。')}
+          close=${close}
+        />`
+    )}
+  <//>
 `;
+
+/** @param {PageProps} props */
+export function Mismatches({ map }) {
+  const [payer, choose] = useState(/** @type {Item<'event/pending'> | undefined} */ (undefined));
+  if (payer) return html`<${AddPayer} p=${payer} map=${map} close=${() => choose(undefined)} />`;
+  return html`
+    ${listCard({ path: 'match/list', title: '身份待核对', note: '点一下表格，就能按键：1 就是他，2 都不是，3 过后再看', show: rows => html`<${Mismatch} rows=${rows} />` })}
+    ${listCard({
+      path: 'event/pending',
+      id: 'id',
+      args: { people: true, sort: 'amount' },
+      title: '名册里查不到的人',
+      note: '补登以后，这些数据自动记到他家。大额的要两个人同意才能不再等',
+      columns: {
+        '姓名': p => p.name || '不详',
+        '地点': p => p.reported_area || '不详',
+        '自付合计': p => p.amount && amount(p.amount),
+        '号码': p =>
+          p.idno
+            ? `证件尾号 ${p.idno.slice(-4)}`
+            : (p.waits_for || '')
+                .replace('household/', '户编号 ')
+                .replace('person/', '人员编号 ')
+                .replace(/^person-.*/, ''),
+        '事项': p => `${p.event_type.label}${p.event_count > 1 ? `等${p.event_count}条` : ''}`,
+        '已等待': p => `${p.waiting_days}天`,
+        '情况…': p =>
+          p.refusal ||
+          (p.state.name === 'doubtful' && p.state.label) ||
+          (p.is_large && html`<b class="bad">大额，必须核实</b>`) ||
+          (p.is_serious && !p.amount && html`<b class="bad">可能是${me.levels[0].label}</b>`),
+        '办理…': p => html`
+          ${p.subject.startsWith('person-') && html`<button class="main" onClick=${() => choose(p)}>补登</button>`}
+          ${' '}${withReason('不再等', 'event/drop-pending', { ids: [p.id] })}
+        `,
+      },
+    })}
+  `;
+}
 
 // ---- feeds and messages ----
 

@@ -35,6 +35,7 @@ export const workPages = {
   upload: '#upload',
   refused_row: '#refused',
   match: '#mismatches',
+  large_bill: '#mismatches',
   pending: '#mismatches',
   feed: '#feeds',
   rejected_event: '#feeds',

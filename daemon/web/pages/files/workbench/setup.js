@@ -4,6 +4,7 @@ import { html, useState } from './view.js';
 import { me, post, useData } from './data.js';
 import { Action, Card, Choice, Field, Form, loaded, table } from './components.js';
 import { Levels, RateForm } from './backlog.js';
+import { share } from './format.js';
 import { outermost, sum } from './map.js';
 import { Uploader } from './upload.js';
 
@@ -137,6 +138,10 @@ const Register = ({ s, step }) => html`
     <p>
       从全国防返贫监测系统导出“监测对象信息”“脱贫人口名单”，一人一行，不用改，原样传上来。有几张就传几张；乡镇和村会照表里的自动建好。
     </p>
+    <p>
+      <b>还要传全县所有农户的名单，包括一般农户。</b>
+      突发困难常出在他们中间，名册里没有的人，花了多少钱也不会预警。可向乡镇或公安要，有村、户编号、姓名、身份证号、与户主关系几列就行。
+    </p>
   <//>
 `;
 
@@ -251,8 +256,29 @@ function Test({ s, step }) {
   `;
 }
 
+/**
+ * Says what share of the bills has found a family, or returns false if there are no bills.
+ * @type {(s: Checks) => Content}
+ */
+const billsFound = ({
+  matched_bill_count: found,
+  pending_bill_count: lost,
+  is_pending_full: isFull,
+}) =>
+  found + lost > 0 &&
+  html`
+    ${found + lost}笔医保结算里，${share(Math.floor((100 * found) / (found + lost)) / 100)}对上了农户。${
+      lost > 0 &&
+      html`
+        还有${lost}笔的人不在名册里，不会预警；
+        <a href="#setup/2">补传全部农户的名单</a>
+        以后自动对上。
+      `
+    }${isFull && '对不上的太多，后面的没有收下，实际比例更低；补传名单以后请把结算表再传一次。'}
+  `;
+
 /** @param {StepProps} props */
-function Lists({ step }) {
+function Lists({ s, step }) {
   const { data } = useData('backlog/show');
   return html`
     <${Files}
@@ -260,6 +286,7 @@ function Lists({ step }) {
       prompt="把各部门的表拖到这里，可以一次几张"
       isDone
       next="传完了，下一步"
+      more=${() => html`<p class=${s.pending_bill_count > 0 && 'doubts'}>${billsFound(s)}</p>`}
       loaded=${data && `按现有的数据，有${data.held_count}户要核查。`}
     >
       <p>
@@ -307,6 +334,13 @@ const checks = (s, map) => [
         还没有填，按区划代码发来的气象预警会被拒收。
         <a href="#setup/2">去填</a>
       `,
+  ],
+  [
+    '农户名册',
+    billsFound(s),
+    s.matched_bill_count + s.pending_bill_count === 0
+      ? '还没有传医保结算，看不出名册全不全。'
+      : s.pending_bill_count > 0 && billsFound(s),
   ],
   [
     '县专干',
