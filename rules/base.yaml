@@ -36,9 +36,8 @@ macros:
   # 家底 = 一年收入的四分之一（按名单上的车、房、生意、财政工资调整）+ 积蓄和能借到的钱，最少算 means_floor
   adults: members.filter(m, known(m.birth) && years_since(m.birth) >= 18 && years_since(m.birth) < 60).size()
   elders: members.filter(m, known(m.birth) && years_since(m.birth) >= 60).size()
-  # 一年收入：登记的；没登记，用最近一次年度核定的；也没有，按家里几个劳动力、几个老人估
-  assessed: income.year.within(days(730)).latest(amount)
-  income: hh.income_12m.orValue(assessed.orValue((p.worker_income * adults + p.elder_income * elders).orValue(0)))
+  # 一年收入：名册、走访、年度核定里最新的那个数；都没有，按家里几个劳动力、几个老人估
+  income: hh.income_12m.orValue((p.worker_income * adults + p.elder_income * elders).orValue(0))
   # 登记的收入常常偏低，名单上有的东西说明实际过得更好；名单没有送来的不调整
   assets: "(known(hh.car) ? (hh.car ? 1.4 : 0.9) : 1.0) * (hh.town_house.orValue(false) ? 1.7 : 1.0) * (hh.business.orValue(false) ? 1.7 : 1.0) * (hh.public_salary.orValue(false) ? 1.8 : 1.0)"
   # 积蓄和能借到的：村级信息员每年估一次，五档，约是一万元的 0.4、1、2、5、12 倍；没估过的，当作一年收入的六成，最多五万。
@@ -47,7 +46,7 @@ macros:
   means: math.greatest(p.means_floor, income * assets * 0.25 + savings)
 
   # 说原因时，估出来的数写明是估的
-  income_is: 'known(hh.income_12m) || known(assessed) ? "" : "估算"'
+  income_is: 'known(hh.income_12m) ? "" : "估算"'
   savings_is: 'known(hh.cushion) ? "约" : "估算"'
   floor_is: 'means > p.means_floor ? "" : "，太少，按最低数算"'
 

@@ -26,15 +26,13 @@ names:
 macros:
   heads: math.greatest(1, hh.members_n.orValue(members.size()))
   # 收入只认登记的、核定的，哪个新用哪个。都没有就是不详，不估
-  income_filed: hh.income_12m.orValue(hh.income_per_head * heads)
-  income_known: "assessed_is_newer && known(income_filed) ? income.year.latest(amount) : income_filed.orValue(assessed)"
+  income_known: hh.income_12m
   # base.yaml 的全部花销，加上走访时记下的、部门没有报的刚性支出
   rigid: costs + spend.record.within(days(365)).where(kind == "rigid").sum(amount).orValue(0)
   left: (income_known - rigid) / heads
   # 不算低保金、养老金、补贴还剩多少：帮扶一停谁会掉下去。没登记转移性收入的，只扣得了民政发放的救助；那也没有，就是不详
-  transfers_filed: "assessed_is_newer ? income.year.latest(transfers).orValue(hh.transfers_12m) : hh.transfers_12m"
-  transfers: "aid.paid.within(days(365)).count() == 0 ? transfers_filed : transfers_filed.orValue(aid.paid.within(days(365)).sum(amount))"
-  transfers_is: 'known(transfers_filed) ? "" : "只扣了民政发放的救助"'
+  transfers: "aid.paid.within(days(365)).count() == 0 ? hh.transfers_12m : hh.transfers_12m.orValue(aid.paid.within(days(365)).sum(amount))"
+  transfers_is: 'known(hh.transfers_12m) ? "" : "只扣了民政发放的救助"'
   left_own: (math.greatest(0, income_known - transfers) - rigid) / heads
   # 已经有人管的排在后面，免得把没有人知道的户挤下去。只是名单上有、半年没有人去过的，不算有人管
   supported: (hh.monitored.orValue(false) || hh.dibao.orValue(false)) && visit.done.within(days(p.income_visit_days)).count() > 0
@@ -49,7 +47,7 @@ rules:
     source: 自拟：最容易悄悄沉下去的户，不能因为没登记收入就没有人看
     let:
       no_labor: "known(hh.labor_n) ? hh.labor_n == 0 : members.size() >= heads && members.all(m, !m.labor)"
-      severe: members.exists(m, m.disabled <= 2) || new_disabled.count() >= 1
+      severe: members.exists(m, m.disabled <= 2)
       only_old: members.size() >= heads && members.all(m, years_since(m.birth) >= p.elder_age)
     when: "!known(income_known) && (no_labor || severe || only_old)"
     unknown: "false"
@@ -61,11 +59,11 @@ rules:
         household: {kind: none, members_n: 2, labor_n: 0}
         events: [{on: 2024-04-01, household: {income_12m: 9000}}]
         expect: {2024-03-01: {truth: true, task: true, alert: none, level: none}, 2024-04-01: {truth: "false"}}
-      - name: 独居老人满65岁列入；核定了收入就划掉，核定满两年又列入
+      - name: 独居老人满65岁列入；核定了收入就划掉
         household: {kind: none, members_n: 1, labor_n: 1}
         members: {张三: {birth: 1959-03-01}}
         events: [{on: 2024-12-31, income.year: {amount: 5000}}]
-        expect: {2024-02-29: off, 2024-03-01: on, 2024-12-31: {truth: "false"}, 2026-12-30: off, 2026-12-31: on}
+        expect: {2024-02-29: off, 2024-03-01: on, 2024-12-31: {truth: "false"}}
       - name: 有二级残疾人的列入
         household: {kind: none, members_n: 3, labor_n: 2}
         members: {张三: {disabled: 2}}
@@ -76,7 +74,8 @@ rules:
         members: {张三: {birth: 1950-03-01, labor: false, disabled: 3}}
         events: []
         expect: {2024-03-01: {truth: "false", task: false}}
-      - name: 只登记了人均纯收入的，不算不详
-        household: {kind: none, members_n: 2, labor_n: 0, income_per_head: 4000}
-        events: []
-        expect: {2024-03-01: {truth: "false", task: false}}
+      - name: 新评二级残疾的列入，残疾证注销就划掉
+        household: {kind: none, members_n: 3, labor_n: 2}
+        members: {张三: {disabled: 4}}
+        events: [{on: 2024-04-01, disability.granted: {person: 张三, grade: 2}}, {on: 2024-06-01, disability.expired: {person: 张三}}]
+        expect: {2024-03-31: off, 2024-04-01: on, 2024-06-01: off}

@@ -19,6 +19,8 @@
 #             哪一行算新，看 recordedtime（没有就看 time），不看谁先到；撤回一行，就回到它前面的那一行
 #   key:      与 replaces 一起写：还有哪些字段不同就各算各的，如 [kind]；人不同的总是各算各的
 #   cap:      CAP 1.2 预警报文记成这种事件：每个字段取自 <info> 的哪一项（from），其中有哪个词算哪个值（words），都没有算什么（else）
+#   sets:     这种事件说出了户或人的哪一项（fact）：取哪个字段（field）或固定的值（value），都不写就是变成不详；when 限定哪些事件。
+#             名册、走访和这些事件，哪个日期新用哪个；规则、名单、表格和导出用的都是这一个值
 #   compare:  它的全名单同台账的哪一项（fact）比：比名单的哪个字段（field，不写就是“在名单上即是”），台账写着哪些值的人应在名单上（all），
 #             台账上这一项不详的不算不一致，除非另一项说明他不该在名单上（denied_by）
 #   不用标个人信息：身份证号、姓名、农户的电话在入口就换成代号，不管写在哪里；随意填写的文字（走访备注）要标 personal: text。
@@ -82,7 +84,7 @@ household: # 户的当前状态，规则里用 hh. 读取
   monitored_since: {type: date, optional: true, strict: true, label: 纳入监测日期}
   members_n: {type: int, min: 0, max: 40, label: 家庭人口}
   labor_n: {type: int, min: 0, max: 40, optional: true, label: 劳动力人数}
-  income_12m: {type: money, optional: true, label: 近12个月家庭总收入, source: 入户核实}
+  income_12m: {type: money, optional: true, label: 近12个月家庭总收入, source: 入户核实} # 只报下面四项的，就是四项之和；人均收入由它算出
   wages_12m: {type: money, optional: true, label: 其中工资性收入}
   business_12m: {type: money, optional: true, label: 其中生产经营性收入} # 扣除生产经营性支出以后的，亏了是负数
   property_12m: {type: money, optional: true, label: 其中财产性收入}
@@ -107,7 +109,6 @@ household: # 户的当前状态，规则里用 hh. 读取
   lifted: {type: bool, optional: true, label: 是脱贫户} # 纳入监测以后，kind 写监测对象类别，原来是不是脱贫户看这一项
   risk: {type: enum(risk), optional: true, label: 致贫返贫风险}
   risk_cleared: {type: date, optional: true, strict: true, label: 风险消除日期}
-  income_per_head: {type: money, optional: true, label: 人均纯收入}
   unsafe_house: {type: bool, optional: true, label: 危房户}
   safe_water: {type: bool, optional: true, label: 已解决安全饮用水}
 
@@ -192,6 +193,7 @@ events:
     label: 确诊大病
     feed: 卫健局
     fields: {person: {type: person}, illness: {type: enum(illness), label: 病种大类}}
+    sets: [{fact: health, value: severe}]
   health.chronic:
     label: 认定慢特病
     feed: 卫健局
@@ -214,10 +216,12 @@ events:
       person: {type: person}
       kind: {type: enum(disability), optional: true, label: 残疾类别}
       grade: {type: int, min: 1, max: 4, label: 残疾等级}
+    sets: [{fact: disabled, field: grade}]
   disability.expired:
     label: 残疾证注销
     feed: 残联
     fields: {person: {type: person}}
+    sets: [{fact: disabled}]
   complaint:
     label: 信访或投诉
     feed: 信访局
@@ -271,7 +275,16 @@ events:
     coverage: partial
     fields: # 发生日写那一年的12月31日
       amount: {type: money, label: 全年家庭收入}
+      wages: {type: money, optional: true, label: 其中工资性收入}
+      business: {type: money, optional: true, label: 其中生产经营性收入}
+      property: {type: money, optional: true, label: 其中财产性收入}
       transfers: {type: money, optional: true, label: 其中转移性收入}
+    sets:
+      - {fact: income_12m, field: amount}
+      - {fact: wages_12m, field: wages}
+      - {fact: business_12m, field: business}
+      - {fact: property_12m, field: property}
+      - {fact: transfers_12m, field: transfers}
   spend.record:
     label: 支出记账
     feed: 入户核实
@@ -319,10 +332,15 @@ events:
     label: 房屋鉴定
     feed: 住建局
     fields: {grade: {type: enum(grade), label: 鉴定等级}}
+    sets:
+      - {fact: house_grade, field: grade}
+      - {fact: unsafe_house, value: true, when: {grade: [C, D]}}
+      - {fact: unsafe_house, value: false, when: {grade: [A, B]}}
   house.repaired:
     label: 危房改造完成
     feed: 住建局
     help: true
+    sets: [{fact: house_grade}, {fact: unsafe_house, value: false}]
   house.lost:
     label: 住房损毁
     feed: 应急局
@@ -504,10 +522,12 @@ events:
     feed: 民政局
     help: true
     fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, strict: true, label: 每月金额}}
+    sets: [{fact: dibao, value: true, when: {kind: [dibao]}}]
   aid.stopped:
     label: 待遇停发(渐退期满)
     feed: 民政局
     fields: {kind: {type: enum(aid_kind), label: 待遇}}
+    sets: [{fact: dibao, value: false, when: {kind: [dibao]}}]
   aid.paid:
     label: 救助发放
     feed: 民政局

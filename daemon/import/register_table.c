@@ -41,6 +41,13 @@ const char *table_register_name(int kind)
     return kinds[kind].name;
 }
 
+bool table_has_residents(const struct table_sheet *t)
+{
+    return t->layout != NULL
+               ? t->layout->kind == SW_LAYOUT_RESIDENTS
+               : kinds[t->kind].entity == SW_EHOUSEHOLD || kinds[t->kind].entity == SW_EPERSON;
+}
+
 /* ---- columns ------------------------------------------------------------------------------ */
 
 /* Returns the cell of `row` below the title `name`, or an empty string. */
@@ -215,6 +222,7 @@ static void row_id(struct table_sheet *t, struct sw_str day, char id[TABLE_ID_SI
 static void begin_entry(struct table_sheet *t, struct sw_jw *w, const char *event_id,
                         const char *entity, struct sw_str id, struct sw_str time)
 {
+    const bool may_be_older = time.n == 0 && t->not_before != 0 && t->not_before < table_time(t);
     char now[SW_RFC3339_SIZE];
 
     if (time.n == 0)
@@ -225,6 +233,8 @@ static void begin_entry(struct table_sheet *t, struct sw_jw *w, const char *even
     sw_jw_member(w, "time", time);
     if (t->file->request.backfill)
         sw_jw_member(w, "recordedtime", time);
+    if (may_be_older)
+        sw_cloudevent_time(w, SW_NOT_BEFORE, t->not_before, 0);
 }
 
 void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str id,
@@ -241,6 +251,9 @@ void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str i
     sw_jw_member_bool(&w, SW_BY_NAMES, true);
     if (who.n > 0)
         sw_jw_member(&w, strcmp(entity, "household") == 0 ? SW_MEMBER_IDNOS : "personname", who);
+    if (t->inferred.n > 0)
+        sw_jw_member(&w, SW_INFERRED, t->inferred);
+    t->inferred = SW_STR("");
     if (village.n > 0)
         sw_jw_member(&w, "personarea", village);
     sw_jw_key(&w, "data");

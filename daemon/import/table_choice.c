@@ -169,6 +169,7 @@ static void add_sheet(struct sw_table *file, struct table_sheet *t)
     t->part->facts.is_rest |= t->is_rest;
     t->part->facts.is_other_unit |= t->is_other_unit;
     t->base = file->sheets.n << SW_LINE_BITS;
+    table_find_date(t);
     *SW_ADD(file->sheets) = t;
 }
 

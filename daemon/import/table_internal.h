@@ -124,7 +124,11 @@ struct table_sheet {
         size_t name, township, village;
     } payer;
     bool is_rest, is_other_unit;
-    struct table_row row;            /* the current row */
+    sw_time as_of;          /* when the sheet was drawn up, or 0 if that is unknown */
+    sw_time not_before;     /* the earliest that this can be; 0 unless the sheet has residents */
+    bool is_of_today;       /* `as_of` is today, without a time of day */
+    struct sw_str inferred; /* the attribute SW_INFERRED of the next entry, in `row_arena` */
+    struct table_row row;   /* the current row */
     const struct sw_grid_row *typed; /* the current row as the grid returned it */
     uint64_t hidden;
     uint32_t first_hidden;
@@ -227,12 +231,21 @@ bool table_field(struct table_sheet *t, size_t column, struct sw_json *out);
  * 平川县/大溪镇. An unnamed county is *. Unless `last` is empty, it is the name at `level`. */
 struct sw_str table_place(struct table_sheet *t, enum sw_layout_level level, struct sw_str last);
 
+/* ---- the date of a sheet (table_dating.c) ------------------------------------------------- */
+
+/* Checks whether the sheet's rows are households or persons of the register. */
+bool table_has_residents(const struct table_sheet *t);
+/* Sets `as_of`, `not_before` and `is_of_today` of a recognised sheet. */
+void table_find_date(struct table_sheet *t);
+/* Appends a line with the date of a sheet of residents, if it has one. */
+void table_describe_date(const struct table_sheet *t, struct sw_buf *out);
+
 /* ---- results (table.c) -------------------------------------------------------------------- */
 
 /* Returns the time of rows that have none. */
 static inline sw_time table_time(const struct table_sheet *t)
 {
-    return t->file->request.as_of != 0 ? t->file->request.as_of : t->file->request.now;
+    return t->as_of != 0 && !t->is_of_today ? t->as_of : t->file->request.now;
 }
 
 /* Writes an event's id, a 128-bit hash of `text`. The hash function must never change, or rows that

@@ -88,6 +88,7 @@ void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
                           sheet->part->facts.encoding);
             sw_buf_char(out, '\n');
         }
+        table_describe_date(sheet, out);
         if (sheet->hidden > 0)
             sw_buf_printf(out,
                           _("%llu rows are hidden, the first in line %u; they are imported too\n"),
@@ -341,8 +342,8 @@ static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct
         sw_jw_member(&w, "feed", l->feed);
     if (l != NULL && l->kind == SW_LAYOUT_EVENTS)
         sw_jw_member(&w, "type", l->stream->name);
-    if (rq->as_of != 0)
-        sw_jw_member_int(&w, "asof", rq->as_of / SW_SECOND);
+    if (t->as_of != 0)
+        sw_jw_member_int(&w, "asof", t->as_of / SW_SECOND);
     put_pairs(&w, p, n);
     sw_jw_end(&w);
     sw_buf_char(out, '\n');

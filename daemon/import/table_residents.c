@@ -55,6 +55,14 @@ static size_t column_of(const struct sw_layout *l, const char *field, bool is_of
 
 /* ---- fields ------------------------------------------------------------------------------- */
 
+/* Notes that the next entry has a fact for which the table has no column of its own. */
+static void note_inferred(struct table_sheet *t, struct sw_str field)
+{
+    t->inferred = t->inferred.n == 0 ? field
+                                     : sw_arena_printf(&t->row_arena, "%.*s %.*s",
+                                                       SW_STR_ARG(t->inferred), SW_STR_ARG(field));
+}
+
 /* Writes the fields of the current row's person or household as members of the open object, except
  * the one called `but`. Returns a bit for each written member that is an amount per head. */
 static uint64_t put_fields(struct table_sheet *t, struct sw_jw *w, bool is_of_member,
@@ -76,6 +84,9 @@ static uint64_t put_fields(struct table_sheet *t, struct sw_jw *w, bool is_of_me
             continue;
         if (v.kind == SW_JNULL)
             v = table_cleared(c->field, table_cell(t, source));
+        /* The blank cell refers to an alternative column, which this table lacks. */
+        if (v.kind == SW_JNULL && t->layout->column[source].alternative != 0)
+            continue;
         /* If the size of the household is blank, its rows are counted instead. */
         if (v.kind == SW_JNULL && sw_str_is(c->field->name, "members_n"))
             continue;
@@ -285,6 +296,15 @@ static void emit_places(struct table_sheet *t, struct sw_str path)
     }
 }
 
+/* Checks whether the table lacks the first of the columns from which a choice or flag is read. */
+static bool is_fallback(struct table_sheet *t, struct sw_str field)
+{
+    size_t column = column_of(t->layout, sw_arena_str(&t->row_arena, field).p, false);
+
+    return column != SIZE_MAX && table_has_words(t->layout->column[column].field) &&
+           !table_is_complete(t->layout, t->cell, column);
+}
+
 /* Writes the household's facts as members of the open object, with amounts per head multiplied. */
 static void put_facts(struct table_sheet *t, const struct household *h, struct sw_jw *w)
 {
@@ -297,15 +317,19 @@ static void put_facts(struct table_sheet *t, const struct household *h, struct s
 
     if (sw_json_parse(&t->row_arena, h->facts, &facts, NULL) != SW_OK)
         return;
-    if (sw_json_get(facts, "members_n") != NULL)
+    if (sw_json_get(facts, "members_n") != NULL) {
         members = sw_json_int(facts, "members_n");
-    else if (is_counted && column_of(t->layout, "members_n", false) != SIZE_MAX)
+    } else if (is_counted && column_of(t->layout, "members_n", false) != SIZE_MAX) {
         sw_jw_member_int(w, "members_n", members);
+        note_inferred(t, SW_STR("members_n"));
+    }
     for (const struct sw_json *m = facts->first; m != NULL; m = m->next, per_head >>= 1) {
         bool is_multiplied = (per_head & 1) != 0 && sw_fen_parse(m->text, &fen);
 
         if (is_multiplied && members < 0)
             continue;
+        if (is_multiplied || is_fallback(t, m->key))
+            note_inferred(t, m->key);
         sw_jw_key_str(w, m->key);
         if (is_multiplied)
             sw_jw_raw(w, sw_str(sw_fen_format(fen * (members < 1000 ? members : 1000), text)));
@@ -366,8 +390,13 @@ static void emit_person(struct table_sheet *t, struct sw_str number)
     if (!is_same)
         table_refuse(t, column_of(t->layout, "idno", true), _("line %s has the same number"),
                      table_line_text(t, before));
-    if (t->file->why.n == 0)
-        table_emit_entry(t, "person", id, sw_buf_view(w.out), SW_STR(""), SW_STR(""));
+    if (t->file->why.n > 0)
+        return;
+    if (lacks_column(t, "birth"))
+        note_inferred(t, SW_STR("birth"));
+    if (lacks_column(t, "sex"))
+        note_inferred(t, SW_STR("sex"));
+    table_emit_entry(t, "person", id, sw_buf_view(w.out), SW_STR(""), SW_STR(""));
 }
 
 void table_convert_resident(struct table_sheet *t)

@@ -615,28 +615,6 @@ bool sw_history_next_facts(const struct sw_stream *facts, struct sw_cursor *c, u
     return true;
 }
 
-void sw_history_stated(const struct sw_history *h, const struct sw_stream *facts,
-                       struct sw_fact_filter filter, struct sw_value *value)
-{
-    struct sw_value buffer[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = facts->id, .buffer = buffer, .need = UINT64_MAX};
-    struct sw_record_marks marks;
-
-    buffer[SW_FACT_PERSON] = sw_value_unknown(SW_FACT_PERSON);
-    for (uint32_t i = 0; i < facts->n_fields; i++)
-        value[i] = sw_value_unknown(i);
-    sw_history_open(h, &c);
-    while (sw_history_next_marked(facts, &c, &marks) && marks.at <= filter.last) {
-        if ((filter.only_imported && !marks.is_imported) ||
-            (filter.person != SW_NONE && buffer[SW_FACT_PERSON].i != filter.person))
-            continue;
-        for (uint32_t i = 0; i < facts->n_fields; i++) {
-            if (buffer[i].kind != SW_KUNKNOWN || (marks.cleared >> i & 1) != 0)
-                value[i] = buffer[i];
-        }
-    }
-}
-
 bool sw_history_facts(const struct sw_history *h, const struct sw_stream *facts, sw_day day,
                       struct sw_value *value, sw_day *until)
 {

@@ -34,12 +34,22 @@ static bool is_of_facts(const unsigned char *record, const struct sw_schema *s)
     return record[AT_STREAM] != NO_STREAM && s->streams[record[AT_STREAM]].facts;
 }
 
+/* Checks whether a record describes the household as a whole, as its yearly income does. */
+static bool describes_household(const unsigned char *record, const struct sw_schema *s)
+{
+    const struct sw_stream *st =
+        record[AT_STREAM] == NO_STREAM ? NULL : &s->streams[record[AT_STREAM]];
+
+    return st != NULL && (st->id == SW_FACTS ||
+                          (st->sets == &s->streams[SW_FACTS] && st->replaces != SW_REPLACES_NONE));
+}
+
 static bool is_moved(const unsigned char *record, const struct sw_schema *s, uint32_t person)
 {
     /* If no person is given, two households are merging. All records then move to the remaining
      * household, except the facts about the old household itself. */
     if (person == SW_NONE)
-        return record[AT_STREAM] != SW_FACTS;
+        return !describes_household(record, s);
     return record[AT_STREAM] != SW_FACTS && record[AT_STREAM] != NO_STREAM &&
            is_about(record, s, person);
 }

@@ -2,6 +2,7 @@
  *
  * Many registers state a household's size (`members_n`) but list only some of its persons. A
  * household therefore ends by itself only if that size is known and has fallen to zero. */
+#include <shouwang/model/facts.h>
 #include <shouwang/model/members.h>
 
 enum { ADULT_DAYS = 18 * 365 + 4 };
@@ -103,8 +104,8 @@ bool sw_size_is_newer(const struct sw_registry *r, const struct sw_schema *schem
     return size.is_imported && size.at > sw_stamp(p->since, p->moment);
 }
 
-bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
-                        uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
+bool sw_registered_facts(const struct sw_registry *r, const struct sw_schema *schema,
+                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
 {
     const struct sw_stream *facts = &schema->streams[SW_FACTS];
     const struct sw_household *h = &r->household[household];
@@ -127,6 +128,24 @@ bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *sch
     }
     value[field].i = size > least ? size : least;
     return changes;
+}
+
+bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
+                        uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
+{
+    const struct sw_stream *facts = &schema->streams[SW_FACTS];
+    const struct sw_fact_filter filter = {.person = SW_NONE, .last = sw_stamp(day, UINT16_MAX)};
+    const bool changes = sw_registered_facts(r, schema, household, day, value, until);
+    struct sw_fact_source source[SW_FIELDS_MAX];
+    struct sw_value newest[SW_FIELDS_MAX];
+    const sw_day next =
+        sw_facts_trace(&r->household[household].history, facts, filter, newest, source);
+
+    for (const struct sw_setter *s = facts->setters; s != NULL; s = s->next) {
+        value[s->fact] = newest[s->fact];
+        until[s->fact] = next < until[s->fact] ? next : until[s->fact];
+    }
+    return changes || next != SW_DAY_NEVER;
 }
 
 /* ---- the head ----------------------------------------------------------------------------- */
@@ -216,7 +235,7 @@ static void follow_losses(struct sw_registry *r, const struct sw_schema *schema,
     uint32_t field;
     uint32_t head;
 
-    sw_household_facts(r, schema, household, UINT16_MAX, value, until);
+    sw_registered_facts(r, schema, household, UINT16_MAX, value, until);
     r->household[household].is_empty = has_departures && sw_members_count(r, household) == 0 &&
                                        size_field(facts, &field) != NULL &&
                                        value[field].kind == SW_KINT && value[field].i == 0;

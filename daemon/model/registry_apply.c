@@ -398,6 +398,8 @@ static enum sw_refusal read_data(struct sw_registry_change *c)
         rc = sw_event_read_fields(c->arena, st, c->r, c->in->data, c->event.value, c->err);
     if (rc == SW_ACCEPTED && c->in->data != NULL && sw_is_register_row(c->in))
         read_cleared(c);
+    if (rc == SW_ACCEPTED && (c->entity == SW_EHOUSEHOLD || c->entity == SW_EPERSON))
+        sw_change_derive(c);
     return rc;
 }
 

@@ -63,7 +63,7 @@ static void reduce(struct sw_registry_change *c, const struct sw_row_change *d)
     c->keeps_household =
         is_person && d->field[0] != SW_FIELD_NOTED && d->field[0] != SW_FIELD_CHANGED;
     for (uint32_t i = is_person ? 1 : 0; i < n; i++) {
-        if (d->field[i] == SW_FIELD_NOTED || d->field[i] == SW_FIELD_CHANGED) {
+        if (sw_field_is_recorded(d->field[i])) {
             c->has_no_facts = false;
             continue;
         }

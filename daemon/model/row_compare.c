@@ -3,6 +3,8 @@
  * The facts of households and persons, a person's household, and whether an entry is listed are
  * compared with what was last imported. Everything else is compared with what is in force. */
 #include "registry_internal.h"
+#include <shouwang/model/facts.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/members.h>
 
 bool sw_is_register_row(const struct sw_envelope *in)
@@ -11,7 +13,7 @@ bool sw_is_register_row(const struct sw_envelope *in)
            sw_str_starts(in->type, SW_STR("registry.")) && !sw_str_is(in->type, "registry.match");
 }
 
-static bool is_equal(struct sw_value a, struct sw_value b)
+bool sw_is_same_fact(struct sw_value a, struct sw_value b)
 {
     if (a.kind != b.kind || a.kind == SW_KUNKNOWN)
         return a.kind == b.kind;
@@ -45,7 +47,7 @@ static void compare_field(struct sw_row_change *d, const char *name, struct sw_v
     uint32_t i = index_of(d, name);
 
     d->before[i] = before;
-    if (!is_equal(before, d->after[i]))
+    if (!sw_is_same_fact(before, d->after[i]))
         d->field[i] = SW_FIELD_CHANGED;
 }
 
@@ -58,6 +60,23 @@ static void compare_given(struct sw_row_change *d, const char *name, struct sw_v
 
 /* ---- households and persons --------------------------------------------------------------- */
 
+/* Checks whether another source has stated fact `i` since the earliest day on which the row's table
+ * may have been drawn up. A household is added by hand as an ordinary one, which is a default
+ * and not a finding. */
+static bool may_be_newer(const struct sw_registry_change *c, uint32_t i, struct sw_value value,
+                         const struct sw_fact_source *source)
+{
+    const struct sw_field *f = &c->event.stream->fields[i];
+    sw_time earliest;
+
+    if (source->stream == NULL || source->is_imported || i == SW_FACT_AREA ||
+        (sw_str_is(f->name, "kind") && value.kind == SW_KENUM &&
+         sw_str_is(f->of->items[value.i].name, "none")))
+        return false;
+    return sw_rfc3339_parse(sw_json_text(c->in->whole, SW_NOT_BEFORE), &earliest) &&
+           sw_stamp_day(source->at) >= sw_zone_day(c->schema->zone, earliest);
+}
+
 /* Compares the row's facts, which have the same indexes as in the stream `facts`, with the history
  * of `household`. `person` is SW_NONE for the household's own facts. */
 static void compare_facts(const struct sw_registry_change *c, const struct sw_stream *facts,
@@ -67,20 +86,36 @@ static void compare_facts(const struct sw_registry_change *c, const struct sw_st
     struct sw_fact_filter filter = {.person = person, .last = sw_change_stamp(c)};
     struct sw_value imported[SW_FIELDS_MAX];
     struct sw_value before[SW_FIELDS_MAX];
+    struct sw_value newest[SW_FIELDS_MAX];
+    struct sw_fact_source source[SW_FIELDS_MAX];
+    const struct sw_fact_source row = {facts, 0, filter.last, true};
 
+    sw_facts_trace(h, facts, (struct sw_fact_filter){person, UINT32_MAX, false}, newest, source);
     sw_history_stated(h, facts, filter, before);
     filter.only_imported = true;
     sw_history_stated(h, facts, filter, imported);
     for (uint32_t i = person == SW_NONE ? 0 : 1; i < facts->n_fields; i++) {
-        bool is_in_force = is_equal(d->after[i], before[i]);
+        const bool is_in_force = sw_is_same_fact(d->after[i], before[i]);
 
         d->before[i] = before[i];
         if (!sw_change_given(c, i) && (c->event.cleared >> i & 1) == 0)
             continue;
-        if (!is_equal(d->after[i], imported[i]))
-            d->field[i] = is_in_force ? SW_FIELD_NOTED : SW_FIELD_CHANGED;
-        else if (!is_in_force && d->after[i].kind != SW_KUNKNOWN)
+        if (sw_is_same_fact(d->after[i], imported[i])) {
+            if (!is_in_force && d->after[i].kind != SW_KUNKNOWN)
+                d->field[i] = SW_FIELD_KEPT;
+        } else if (is_in_force) {
+            d->field[i] = SW_FIELD_NOTED;
+        } else if (may_be_newer(c, i, newest[i], &source[i])) {
             d->field[i] = SW_FIELD_KEPT;
+        } else if (!c->event.is_imported || !sw_source_is_newer(&source[i], &row) ||
+                   sw_stamp_day(source[i].at) > sw_zone_day(c->schema->zone, c->now)) {
+            d->field[i] = SW_FIELD_CHANGED;
+        } else if (sw_is_same_fact(d->after[i], newest[i])) {
+            d->field[i] = SW_FIELD_NOTED;
+        } else {
+            d->field[i] = SW_FIELD_OUTDATED;
+            d->before[i] = newest[i];
+        }
     }
 }
 
@@ -286,7 +321,7 @@ void sw_change_compare(const struct sw_registry_change *c, struct sw_row_change 
     else
         compare[c->entity](c, d);
     for (uint32_t i = 0; i < n; i++) {
-        d->is_news |= d->field[i] == SW_FIELD_NOTED;
+        d->is_news |= sw_field_is_recorded(d->field[i]);
         if (d->field[i] == SW_FIELD_CHANGED && d->effect == SW_ROW_SAME)
             d->effect = SW_ROW_CHANGES;
     }

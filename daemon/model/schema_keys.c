@@ -79,6 +79,17 @@ static const struct sw_key compare[] = {
 };
 static const struct sw_keys compare_keys = {SW_TABLE("compare", compare)};
 
+static const struct sw_key setter[] = {
+    {"fact",
+     N_("what the register calls it, under household: or, where rows name a person, person:"),
+     SW_TEXT, SW_MUST},
+    {"field", N_("the field of the event that holds the value"), SW_TEXT},
+    {"value", N_("a fixed value; without field and value, the fact becomes unknown"), SW_SCALAR},
+    {"when", N_("one enum field, and the values with which the event sets the fact"),
+     SW_MAP(review_keys)},
+};
+static const struct sw_keys setter_keys = {SW_TABLE("setter", setter)};
+
 static const struct sw_key stream[] = {
     {"label", N_("what people read"), SW_TEXT, SW_INTO(sw_stream, label)},
     {"feed", N_("the department that reports it"), SW_TEXT, SW_INTO(sw_stream, feed)},
@@ -117,6 +128,8 @@ static const struct sw_key stream[] = {
      SW_MAP(cap_keys), SW_INTO(sw_stream, cap)},
     {"compare", N_("its whole lists are compared with the register by `shouwang feed compare`"),
      SW_MAP(compare_keys)},
+    {"sets", N_("the facts that such an event states; the newest statement is in force"),
+     SW_LIST(SW_MAP(setter_keys))},
 };
 const struct sw_keys sw_stream_keys = {SW_TABLE("event", stream)};
 

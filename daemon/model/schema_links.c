@@ -1,8 +1,10 @@
 /* schema_links.c - reads the stream settings that refer to fields by name: `cap:` (how CAP alerts
- * become events), `compare:` (the registry fact to compare lists with), `review:` and `end_hour:`.
- * The tables in schema_keys.c have checked their structure; this file checks names and values. */
+ * become events), `compare:` (the registry fact to compare lists with), `sets:`, `review:` and
+ * `end_hour:`. The tables in schema_keys.c have checked their structure; this file checks names and
+ * values. */
 #include "schema_internal.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/model/facts.h>
 
 /* In schema.yaml, `compare.all` lists the values of a registered fact that oblige a household or
  * person to appear in a department's list. Only the values 0 to 63 can be listed, because they are
@@ -156,10 +158,71 @@ static void read_compare(const struct sw_schema *s, struct sw_stream *st, const 
         read_denial(c, sw_yaml_get(y, "denied_by"), diag);
 }
 
+/* ---- sets: -------------------------------------------------------------------------------- */
+
+/* Checks whether events may set a fact. Who is monitored, and who belongs where, is changed only
+ * through the register, where a second person is asked. */
+static bool is_settable(const struct sw_field *fact)
+{
+    return (is_discrete(fact) || fact->type == SW_FMONEY || fact->type == SW_FNUMBER) &&
+           !sw_str_is(fact->name, "monitored") && !sw_str_is(fact->name, "kind") &&
+           !sw_str_is(fact->name, "members_n");
+}
+
+/* Reads a setter's `when:`. Returns false unless it names exactly one enum field. */
+static bool read_when(struct sw_setter *s, const struct sw_yaml *when, struct sw_diag *diag)
+{
+    const struct sw_field *f =
+        when->count == 1 ? sw_stream_field(s->events, when->first->key, &s->when) : NULL;
+
+    if (f == NULL || f->type != SW_FENUM)
+        return false;
+    for (const struct sw_yaml *v = when->first->first; v != NULL; v = v->next)
+        s->among |= UINT64_C(1) << value_named(f, v, VALUES, diag);
+    return true;
+}
+
+static void read_setter(struct sw_schema *schema, struct sw_stream *st, const struct sw_yaml *y,
+                        struct sw_diag *diag)
+{
+    const struct sw_yaml *fact = sw_yaml_get(y, "fact");
+    const struct sw_yaml *field = sw_yaml_get(y, "field");
+    const struct sw_yaml *value = sw_yaml_get(y, "value");
+    const struct sw_yaml *when = sw_yaml_get(y, "when");
+    struct sw_setter *s = SW_ARENA_NEW(&schema->arena, struct sw_setter);
+    const struct sw_field *ours, *theirs;
+
+    *s = (struct sw_setter){.events = st, .field = SW_NONE, .when = SW_NONE};
+    st->sets = sw_stream_person(st) == SW_NONE ? &schema->streams[SW_FACTS] : schema->persons;
+    ours = field_named(st->sets, fact->text, fact->at, &s->fact, diag);
+    theirs = field == NULL ? ours : field_named(st, field->text, field->at, &s->field, diag);
+    if (ours == NULL || theirs == NULL)
+        return;
+    if (!is_settable(ours) || ours->type != theirs->type || ours->of != theirs->of)
+        sw_diag_add(diag, SW_ERROR, y->at, _("sets: this event cannot set %.*s"),
+                    SW_STR_ARG(ours->name));
+    if (st->scope == SW_AREA || st->retention > 0)
+        sw_diag_add(diag, SW_ERROR, y->at,
+                    _("sets: is not for types with retention: or scope: area"));
+    if (when != NULL && !read_when(s, when, diag))
+        sw_diag_add(diag, SW_ERROR, when->at, _("when: takes one enum field of the event"));
+    s->value = sw_value_unknown(s->fact);
+    if (value != NULL) {
+        const int64_t i = value_named(ours, value, INT64_MAX, diag);
+
+        s->value = ours->type == SW_FBOOL  ? sw_value_bool(i != 0)
+                   : ours->type == SW_FINT ? sw_value_int(i)
+                                           : (struct sw_value){.kind = SW_KENUM, .i = i};
+    }
+    s->next = st->sets->setters;
+    schema->streams[st->sets->id].setters = s;
+}
+
 void sw_schema_read_links(struct sw_schema *s, const struct sw_yaml *events, struct sw_diag *diag)
 {
     for (const struct sw_yaml *y = events == NULL ? NULL : events->first; y != NULL; y = y->next) {
         const struct sw_stream *st = sw_schema_stream(s, y->key);
+        const struct sw_yaml *sets = st == NULL ? NULL : sw_yaml_get(y, "sets");
 
         if (st != NULL && sw_yaml_get(y, "end_hour") != NULL)
             read_end_hour(&s->streams[st->id], sw_yaml_get(y, "end_hour"), diag);
@@ -169,5 +232,7 @@ void sw_schema_read_links(struct sw_schema *s, const struct sw_yaml *events, str
             check_cap(st, diag);
         if (st != NULL && sw_yaml_get(y, "compare") != NULL)
             read_compare(s, &s->streams[st->id], sw_yaml_get(y, "compare"), diag);
+        for (const struct sw_yaml *v = sets == NULL ? NULL : sets->first; v != NULL; v = v->next)
+            read_setter(s, &s->streams[st->id], v, diag);
     }
 }

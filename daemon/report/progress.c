@@ -191,7 +191,7 @@ static void read_size_and_kind(const struct sw_progress *p, uint32_t household,
     struct sw_value fact[SW_FIELDS_MAX];
     sw_day until[SW_FIELDS_MAX];
 
-    sw_household_facts(p->registry, p->schema, household, p->last_day[SW_THIS_MONTH], fact, until);
+    sw_registered_facts(p->registry, p->schema, household, p->last_day[SW_THIS_MONTH], fact, until);
     c->persons = p->size_fact != SW_NONE && fact[p->size_fact].kind == SW_KINT
                      ? (uint32_t)fact[p->size_fact].i
                      : sw_members_count(p->registry, household);

@@ -19,7 +19,6 @@ static const char *const sources[FIGURES] = {
 
 void sw_compile_figures(struct sw_ruleset *rs)
 {
-    const struct sw_stream *assessment = sw_schema_stream(rs->schema, SW_STR("income.year"));
     struct sw_diag ignored = {0};
 
     for (size_t i = 0; i < FIGURES; i++) {
@@ -30,5 +29,4 @@ void sw_compile_figures(struct sw_ruleset *rs)
         rs->uses_members |= sw_prog_reads_var(rs->figure[i], BANK_HOUSEHOLD, SLOT_MEMBERS);
     }
     sw_diag_free(&ignored);
-    rs->assessment = assessment == NULL || assessment->scope == SW_AREA ? 0 : assessment->id;
 }

@@ -24,10 +24,7 @@ enum {
     RULE_WORDS = RULES_MAX / 64,
     BANK_HOUSEHOLD = 0,
     BANK_PARAMS = 1,
-    /* The slots of BANK_HOUSEHOLD that follow the facts: the variables `members` and
-     * `assessed_is_newer`. */
-    SLOT_MEMBERS = SW_FIELDS_MAX,
-    SLOT_ASSESSED_IS_NEWER,
+    SLOT_MEMBERS = SW_FIELDS_MAX, /* the slot of `members`, after the facts in BANK_HOUSEHOLD */
     HOUSEHOLD_SLOTS,
     SMS_CAUSE_MAX = 10,
     QUESTION_MAX = 30,
@@ -389,8 +386,8 @@ struct sw_ruleset {
     /* The ids of the event streams that record assistance measures (measure.logged) and visits to
      * households (visit.done). Each is 0 if schema.yaml does not declare the stream. */
     uint16_t measure, visit;
-    /* The id of the event stream of assessed incomes (income.year), or 0 if there is none. */
-    uint16_t assessment;
+    /* for each stream: its events set a household fact on which a level can depend */
+    bool *sets_scored_fact;
     bool uses_members;
     /* For FACT_NAME and the other facts that the engine uses, the index of the household field that
      * holds it, or SW_NONE if schema.yaml does not declare it. */
@@ -494,7 +491,7 @@ void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *roo
  * variables, such as a household's facts (BANK_HOUSEHOLD) or the parameters (BANK_PARAMS), and
  * `slot` is the index in it. Returns false if `p` is NULL. */
 bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
-/* Fills rs->figure and rs->assessment. */
+/* Fills rs->figure. */
 void sw_compile_figures(struct sw_ruleset *rs);
 /* Warns about each parameter and each event type that no rule or figure reads. */
 void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag);

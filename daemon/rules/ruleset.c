@@ -330,9 +330,6 @@ static void declare_names(struct sw_ruleset *rs)
                     type_of(rs->lang, &facts->fields[i]), BANK_HOUSEHOLD, i, true,
                     facts->fields[i].label, (struct sw_str){NULL, 0});
     declare_members(rs);
-    sw_lang_var(rs->lang, SW_STR("assessed_is_newer"), sw_type_of(rs->lang, SW_KBOOL),
-                BANK_HOUSEHOLD, SLOT_ASSESSED_IS_NEWER, false, SW_STR("核定的收入比登记的新"),
-                SW_STR(""));
     sw_lang_var(rs->area_lang, SW_STR("area.name"), sw_type_of(rs->area_lang, SW_KSTRING),
                 BANK_HOUSEHOLD, AREA_NAME, false, SW_STR("地区"), SW_STR(""));
     sw_lang_var(rs->area_lang, SW_STR("area.households"), sw_type_of(rs->area_lang, SW_KINT),

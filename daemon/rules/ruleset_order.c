@@ -2,6 +2,7 @@
  * builds the index from streams to rules. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/model/facts.h>
 
 enum mark { UNSEEN, UNDER_WAY, PLACED };
 
@@ -117,14 +118,14 @@ bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot)
     return false;
 }
 
-/* Returns true if any household expression of the rule reads `members`. */
-static bool reads_members(const struct sw_rule *r)
+/* Returns true if any household expression of the rule reads this fact, or `members`. */
+static bool reads_slot(const struct sw_rule *r, uint32_t slot)
 {
     const struct sw_prog *progs[] = {r->list, r->when, r->clear, r->score, r->again, r->message};
     size_t n_progs = r->subject == OF_HOUSEHOLD ? SW_COUNTOF(progs) : 1;
 
     for (size_t p = 0; p < n_progs; p++) {
-        if (sw_prog_reads_var(progs[p], BANK_HOUSEHOLD, SLOT_MEMBERS))
+        if (sw_prog_reads_var(progs[p], BANK_HOUSEHOLD, slot))
             return true;
     }
     return false;
@@ -154,18 +155,33 @@ static void find_feeds(struct sw_ruleset *rs, struct sw_rule *r)
 }
 
 /* Arranges for a rule that reads a household's list of `members` to be evaluated again after each
- * event that removes a member, such as a death. */
+ * event that removes a member, such as a death, or sets a member's fact. */
 static void index_members(struct sw_ruleset *rs, uint32_t rule)
 {
     rs->uses_members = true;
     for (size_t st = 1; st < rs->schema->n_streams; st++) {
-        if (rs->schema->streams[st].leaves)
+        if (rs->schema->streams[st].leaves || rs->schema->streams[st].sets == rs->schema->persons)
             sw_rules_add_all(&rs->by_stream[st], &rs->askers[rule]);
+    }
+}
+
+/* Arranges for a rule to be evaluated again after each event that sets a fact which it reads. */
+static void index_setters(struct sw_ruleset *rs, uint32_t rule)
+{
+    const struct sw_rule *r = &rs->rule[rule];
+
+    for (const struct sw_setter *s = rs->schema->streams[SW_FACTS].setters; s != NULL;
+         s = s->next) {
+        if (r->subject != OF_HOUSEHOLD || !reads_slot(r, s->fact))
+            continue;
+        sw_rules_add_all(&rs->by_stream[s->events->id], &rs->askers[rule]);
+        rs->sets_scored_fact[s->events->id] |= !r->task;
     }
 }
 
 void sw_index_rules(struct sw_ruleset *rs)
 {
+    rs->sets_scored_fact = SW_ARENA_ARRAY(&rs->arena, bool, rs->schema->n_streams);
     rs->by_stream = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->schema->n_streams);
     rs->area_by_stream = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->schema->n_streams);
     for (uint32_t i = 0; i < rs->n_rules; i++) {
@@ -180,7 +196,8 @@ void sw_index_rules(struct sw_ruleset *rs)
         for (uint32_t k = 0; k < rs->n_rules; k++)
             r->is_summand |= k != i && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);
         r->needs_events = r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_events(r->when);
-        if (reads_members(r))
+        index_setters(rs, i);
+        if (reads_slot(r, SLOT_MEMBERS))
             index_members(rs, i);
     }
 }

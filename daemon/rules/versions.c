@@ -123,7 +123,8 @@ static void check_events(const struct sw_ruleset *rs, struct sw_diag *diag)
     for (size_t s = 0; s < rs->schema->n_streams; s++) {
         const struct sw_stream *st = &rs->schema->streams[s];
 
-        if (!read[s] && !st->of_engine && !st->facts && !st->leaves && st->compare.facts == NULL)
+        if (!read[s] && !st->of_engine && !st->facts && !st->leaves && st->sets == NULL &&
+            st->compare.facts == NULL)
             sw_diag_add(diag, SW_WARNING, st->at, _("no rule reads the events %.*s"),
                         SW_STR_ARG(st->name));
     }

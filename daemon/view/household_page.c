@@ -1,6 +1,8 @@
 /* household_page.c - the document of one household, which the phone and the workbench share. */
 #include "engine/submissions/fact_corrections.h"
+#include "view/facts.h"
 #include <shouwang/engine/accounts.h>
+#include <shouwang/model/facts.h>
 #include <shouwang/model/members.h>
 #include <shouwang/view/case.h>
 #include <shouwang/view/correction.h>
@@ -191,6 +193,79 @@ static void put_events(const struct sw_result *out, uint32_t household, bool of_
     free(list.all.at);
 }
 
+/* ---- current facts -------------------------------------------------------------------------- */
+
+/* Names the kind of record that a value comes from. `is_adjusted` says that members have left
+ * since. */
+static void put_origin(const struct sw_result *out, const struct sw_fact_source *source,
+                       bool is_adjusted)
+{
+    if (is_adjusted)
+        sw_labelled_put(out, SW_STR("adjusted"), SW_STR("登记后有成员变动"));
+    else if (!source->stream->facts)
+        sw_labelled_put(out, source->stream->name, source->stream->label);
+    else if (source->is_imported)
+        sw_labelled_put(out, SW_STR("imported"), SW_STR("导入的名册"));
+    else
+        sw_labelled_put(out, SW_STR("entered"), SW_STR("走访或登记"));
+}
+
+#define CURRENT(FIELD, FIELD_IF)                                                                   \
+    FIELD_IF(person != SW_NONE, "person_name", TEXT,                                               \
+             sw_registry_text(&e->registry, e->registry.person[person].shown), "成员", "MEMBER",   \
+             .is_rare = true)                                                                      \
+    FIELD("name", TEXT, f->name, NULL)                                                             \
+    FIELD("label", TEXT, f->label, "项目", "FIELD")                                                \
+    FIELD("stated", OBJECT(sw_fact_value_type), sw_fact_value_put(out, f, v), "内容", "VALUE")     \
+    FIELD("day", DATE, sw_stamp_day(source[i].at), "日期", "DAY")                                  \
+    FIELD("fact_source", OBJECT(sw_labelled_type),                                                 \
+          put_origin(out, &source[i], v.kind == SW_KINT && v.i != stated[i].i), "来源", "SOURCE")  \
+    FIELD_IF(by.n > 0, "by", ACCOUNT, by, "填报人", "BY", .is_rare = true)
+
+static const struct sw_result_type current_type = {"CurrentFact", SW_FIELDS(CURRENT)};
+
+/* Writes the known facts of a member or, if `person` is SW_NONE, of the household itself. A date of
+ * birth is left out, because it is part of the identity number, which this page does not show. */
+static void put_facts_of(const struct sw_result *out, uint32_t household, uint32_t person,
+                         const struct sw_record_author *authors)
+{
+    const struct sw_engine *e = out->engine;
+    struct sw_fact_source source[SW_FIELDS_MAX];
+    struct sw_value stated[SW_FIELDS_MAX];
+    struct sw_facts all;
+
+    if (person == SW_NONE)
+        sw_facts_of_household(e, household, &all);
+    else
+        sw_facts_of_person(e, person, &all);
+    if (all.stream == NULL)
+        return;
+    sw_facts_trace(&e->registry.household[household].history, all.stream,
+                   (struct sw_fact_filter){person, sw_stamp(e->today, UINT16_MAX), false}, stated,
+                   source);
+    for (uint32_t i = 1; i < all.stream->n_fields; i++) {
+        const struct sw_field *f = &all.stream->fields[i];
+        const struct sw_value v = all.value[i];
+        const struct sw_str by = author_of(authors, source[i].key);
+
+        if (v.kind != SW_KUNKNOWN && source[i].stream != NULL && !sw_str_is(f->name, "birth"))
+            SW_PUT_OBJECT(out, CURRENT);
+    }
+}
+
+static void put_current_facts(const struct sw_result *out, uint32_t household,
+                              const struct sw_record_author *authors)
+{
+    const struct sw_registry *r = &out->engine->registry;
+
+    put_facts_of(out, household, SW_NONE, authors);
+    for (uint32_t p = r->household[household].first_person; p != SW_NONE;
+         p = r->person[p].next_in_household) {
+        if (sw_person_is_member(&r->person[p]))
+            put_facts_of(out, household, p, authors);
+    }
+}
+
 /* ---- the document --------------------------------------------------------------------------- */
 
 static void put_cases(const struct sw_result *out, uint32_t household)
@@ -222,6 +297,8 @@ void sw_savings_choices_put(const struct sw_result *out)
              "Absent while the household has only the county's own number.")                       \
     FIELD("means", OBJECT(sw_means_type), sw_means_put(out, household, false), "家庭情况",         \
           "MEANS")                                                                                 \
+    FIELD("current_facts", LIST(OBJECT(current_type)), put_current_facts(out, household, authors), \
+          "现在的情况", "CURRENT FACTS")                                                           \
     FIELD("recent_cases", LIST(OBJECT(sw_case_type)), put_cases(out, household), "预警", "CASES")  \
     FIELD("open_tasks", LIST(OBJECT(sw_task_type)), sw_tasks_of_household_put(out, household),     \
           "待办", "TASKS")                                                                         \

@@ -73,6 +73,11 @@ static struct sw_str insurance(struct sw_str state)
     return sw_str(sw_str_has(state, "未") ? "否" : "是");
 }
 
+static int64_t per_head(int64_t fen, int64_t members)
+{
+    return members > 1 ? (fen + (fen < 0 ? -members : members) / 2) / members : fen;
+}
+
 /* ---- measures ------------------------------------------------------------------------------- */
 
 /* The national system's groups of measures, in the order of their columns. */
@@ -136,8 +141,8 @@ static void put_id(const struct sw_result *out, struct sw_str id)
 #define TEXT_IF_ANY(FIELD_IF, title, value)                                                        \
     IF_ANY(FIELD_IF, title, (text = (value)).n > 0, TEXT, text)
 
-/* The national system lacks the column of income_12m. It is added because a visit may have
- * corrected the total income but not the income per head. */
+/* The national system lacks the column of income_12m. It is added because the income per head is
+ * rounded, and importing the roll must not change the total. */
 #define RESIDENT(FIELD, FIELD_IF)                                                                  \
     ALWAYS(FIELD, "县(市、区、旗)", area_above(r, row->area, 2))                                   \
     ALWAYS(FIELD, "乡(镇)", area_above(r, row->area, 1))                                           \
@@ -178,8 +183,12 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     TEXT_IF_ANY(FIELD_IF, "是否危房户", text_of(e, &family, "unsafe_house"))                       \
     TEXT_IF_ANY(FIELD_IF, "是否解决安全饮用水", text_of(e, &family, "safe_water"))                 \
     IF_ANY(FIELD_IF, "耕地面积(亩)", has(&family, "land_mu", SW_KDOUBLE, &v), NUMBER, v.d)         \
-    IF_ANY(FIELD_IF, "人均纯收入", has(&family, "income_per_head", SW_KMONEY, &v), AMOUNT, v.i)    \
+    IF_ANY(FIELD_IF, "人均纯收入", has(&family, "income_12m", SW_KMONEY, &v), AMOUNT,              \
+           per_head(v.i, sw_member_count(e, h, &family)))                                          \
     IF_ANY(FIELD_IF, "近12个月家庭总收入", has(&family, "income_12m", SW_KMONEY, &v), AMOUNT, v.i) \
+    IF_ANY(FIELD_IF, "工资性收入", has(&family, "wages_12m", SW_KMONEY, &v), AMOUNT, v.i)          \
+    IF_ANY(FIELD_IF, "生产经营性收入", has(&family, "business_12m", SW_KMONEY, &v), AMOUNT, v.i)   \
+    IF_ANY(FIELD_IF, "财产性收入", has(&family, "property_12m", SW_KMONEY, &v), AMOUNT, v.i)       \
     IF_ANY(FIELD_IF, "转移性收入", has(&family, "transfers_12m", SW_KMONEY, &v), AMOUNT, v.i)      \
     TEXT_IF_ANY(FIELD_IF, "家庭住址", text_of(e, &family, "address"))                              \
     TEXT_IF_ANY(FIELD_IF, "户联系电话", text_of(e, &family, "phone"))                              \

@@ -7,7 +7,7 @@
 #     是否解决安全饮用水、耕地面积（亩）、人均纯收入（元）
 #   xiaoxinllleee/idap-service：自然村、人编号、姓名、人数、务工时间（月）、危房户、人均纯收入、户联系电话、人联系电话、
 #     易返贫致贫户(监测对象)类型、风险是否消除、风险识别时间、风险消除时间
-# 假定的表头：户编码、人员编号、身份证号、家庭人口数、村民小组、家庭住址、转移性收入。
+# 假定的表头：户编码、人员编号、身份证号、家庭人口数、村民小组、家庭住址、四项收入、生产经营性支出。
 # 表里的说法，有出处的只有“脱贫户”和劳动技能的五种，其余都是假定的。
 feed: 农业农村局
 event: registry.household
@@ -38,10 +38,14 @@ fields:
     header: 致贫/返贫风险1
     words: {"*病*": ill, "*学*": school, "*残*": disabled, "*灾*": disaster, "*意外*": accident, "*产业*": farm, "*务工*": jobless,
             "*就业*": jobless, "*劳动力*": labor, "*住房*": housing, "*饮水*": water, "*": other}
-  income_per_head: {header: 人均纯收入, unit: 元}
   income_12m:
     - {header: 近12个月家庭总收入, unit: 元} # 只有本系统导出的名册才有这一列
     - {header: 人均纯收入, unit: 元, per_head: true} # 乘以家庭人口
+  wages_12m: {header: 工资性收入, unit: 元}
+  business_12m:
+    - {header: 生产经营性收入, subtract: [生产经营性支出], unit: 元}
+    - {header: 生产经营性收入, unit: 元}
+  property_12m: {header: 财产性收入, unit: 元}
   transfers_12m: {header: 转移性收入, unit: 元} # 全家的，不是人均的
   land_mu: {header: "耕地面积(亩)"}
   unsafe_house: {header: [是否危房户, 危房户]}

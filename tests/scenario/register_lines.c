@@ -5,6 +5,7 @@
 #include "play.h"
 #include <shouwang/api/register_diff.h>
 #include <shouwang/model/cloudevent.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/view/household.h>
 #include <stdlib.h>
@@ -15,6 +16,8 @@ struct table {
     struct sw_register_diff *diff;
     char import[SW_MATCH_SIZE];
     sw_time time;
+    bool is_undated;
+    struct sw_str inferred;
     struct sw_str event[WORDS_MAX]; /* one for each row; empty if the dry run refused it */
     size_t n;
 };
@@ -52,6 +55,10 @@ static struct sw_str event_of(struct table *t, enum sw_entity entity, struct sw_
                         SW_STR(SW_REGISTER_SOURCE), sw_arena_printf(&t->arena, "registry.%s", kind),
                         sw_arena_printf(&t->arena, "%s/%.*s", kind, SW_STR_ARG(cell)));
     sw_cloudevent_time(&w, "time", t->time, 0);
+    if (t->is_undated)
+        sw_cloudevent_time(&w, SW_NOT_BEFORE, t->time - SW_SECOND * 86400 * 365, 0);
+    if (t->inferred.n > 0)
+        sw_jw_member(&w, SW_INFERRED, t->inferred);
     sw_cloudevent_data(&w);
     while (sw_str_split(&head, ',', &name) && sw_str_split(&row, ',', &cell)) {
         if (cell.n > 0)
@@ -97,6 +104,10 @@ static void dry_run(struct table *t, struct sw_str *word, size_t n)
                 continue;
             t->event[t->n - 1].n = 0;
             refuse(p, t->n, err.text);
+        } else if (sw_str_is(value, "undated")) {
+            t->is_undated = true;
+        } else if (sw_str_drop_front(&value, "inferred=")) {
+            t->inferred = value;
         } else if (sw_str_drop_front(&value, "on=") && sw_date_parse(value, &day)) {
             t->time = sw_zone_midnight(p->zone, day);
         } else if (!(sw_str_drop_front(&value, "whole=") || sw_str_drop_front(&value, "whole")) ||

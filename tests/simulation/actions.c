@@ -184,7 +184,8 @@ static void emit_list(struct generator *g, unsigned list)
     unsigned step = one_in(g, 2) ? 1 : VILLAGES;
     unsigned first = 1 + below(g, step);
 
-    emit(g, "register 名册%u %s household,area,name,kind,income_12m,car", list,
+    emit(g, "register 名册%u %s%s household,area,name,kind,income_12m,car", list,
+         list % 2 == 0 ? "undated inferred=kind " : "",
          one_in(g, 4)   ? ""
          : one_in(g, 3) ? "whole=平川县"
                         : "whole");

@@ -230,13 +230,12 @@ static void test_residents(void)
     has(got, "3 refused: column 户编号: line 2 has the same number, but another village");
     has(got, "4 refused: column 证件号码: line 2 has the same number");
     has(got, "household/H3 2026-12-21 "
-             "{\"members_n\":2,\"name\":\"赵六\",\"income_per_head\":100,\"income_12m\":200,");
+             "{\"members_n\":2,\"name\":\"赵六\",\"income_12m\":200,");
     has(got, "5 refused: the person has neither");
     has(got, "7 refused: the household's facts in line 8 are refused: column 人均纯收入");
     /* The head's row comes back alone, and must not make a household of one. */
-    has(import(rest, NULL),
-        "household/H3 2026-12-21 "
-        "{\"name\":\"赵六\",\"members_n\":2,\"income_per_head\":100,\"income_12m\":200,");
+    has(import(rest, NULL), "household/H3 2026-12-21 "
+                            "{\"name\":\"赵六\",\"members_n\":2,\"income_12m\":200,");
 }
 
 static void test_staff(void)

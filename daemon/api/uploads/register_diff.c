@@ -123,7 +123,7 @@ static struct sw_str describe_fields(struct sw_register_diff *d, const struct ro
         const struct sw_field *f = &c->fields->fields[i];
         struct sw_str before, after;
 
-        if (c->field[i] != effect)
+        if ((c->field[i] == SW_FIELD_OUTDATED ? SW_FIELD_KEPT : c->field[i]) != effect)
             continue;
         before = value_text(row->view, f, c->before[i]);
         after = value_text(row->view, f, c->after[i]);
@@ -173,7 +173,7 @@ static void count_change(struct sw_register_diff *d, const struct row *row)
 
     for (uint32_t i = 0; i < c->fields->n_fields; i++) {
         overwrites |= c->field[i] == SW_FIELD_CHANGED && c->before[i].kind != SW_KUNKNOWN;
-        keeps |= c->field[i] == SW_FIELD_KEPT;
+        keeps |= c->field[i] == SW_FIELD_KEPT || c->field[i] == SW_FIELD_OUTDATED;
     }
     if (sw_roll_part_of_change(row->view, &row->env, c).n > 0)
         note_held(d, c->entity, c->id, row->line);

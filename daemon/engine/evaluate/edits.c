@@ -153,7 +153,7 @@ bool sw_edits_refuse_more(struct sw_engine *e, uint32_t household)
 
 static bool restates_facts(const struct sw_engine *e, uint32_t stream)
 {
-    return stream == SW_FACTS || (stream != SW_NONE && stream == e->rules->assessment);
+    return stream == SW_FACTS || (stream != SW_NONE && e->rules->sets_scored_fact[stream]);
 }
 
 bool sw_can_hide_later_alert(const struct sw_engine *e, uint32_t stream)

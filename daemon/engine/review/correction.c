@@ -3,6 +3,7 @@
 #include "engine/review/review.h"
 #include "engine/state/audit_trail.h"
 #include "engine/submissions/fact_corrections.h"
+#include <shouwang/model/members.h>
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
@@ -11,7 +12,7 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
     sw_day until[SW_FIELDS_MAX];
     struct sw_str changes;
 
-    sw_history_facts(sw_history_of(e, item->household), facts, e->today, before, until);
+    sw_household_facts(&e->registry, e->rules->schema, item->household, e->today, before, until);
     memcpy(after, before, facts->n_fields * sizeof(*after));
     sw_facts_read(e, sw_str(item->details), after);
     changes = sw_fact_changes_text(e, before, after);

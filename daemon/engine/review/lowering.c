@@ -9,7 +9,7 @@ static struct sw_str describe_facts(struct sw_engine *e, const struct sw_edit *e
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
     struct sw_history without = sw_history_copy(sw_history_of(e, edit->subject));
     struct sw_value before[SW_FIELDS_MAX], after[SW_FIELDS_MAX];
-    sw_day until[SW_FIELDS_MAX];
+    const struct sw_fact_filter today = {.person = SW_NONE, .last = sw_stamp(e->today, UINT16_MAX)};
     struct sw_str text;
     size_t n;
     const struct sw_edit *edits = sw_edits_of(e, edit->subject, &n);
@@ -18,8 +18,8 @@ static struct sw_str describe_facts(struct sw_engine *e, const struct sw_edit *e
         if (later->kind == EDIT_FACTS)
             sw_history_forget(&without, later->record);
     }
-    sw_history_facts(&without, facts, e->today, before, until);
-    sw_history_facts(sw_history_of(e, edit->subject), facts, e->today, after, until);
+    sw_history_stated(&without, facts, today, before);
+    sw_history_stated(sw_history_of(e, edit->subject), facts, today, after);
     text = sw_fact_changes_text(e, before, after);
     sw_history_free(&without);
     return text;

@@ -103,7 +103,7 @@ static bool records(const struct sw_envelope *env, const struct sw_row_change *d
 {
     if (d->entry == SW_NONE || !sw_is_register_row(env))
         return d->after[i].kind != SW_KUNKNOWN;
-    return d->field[i] == SW_FIELD_CHANGED || d->field[i] == SW_FIELD_NOTED;
+    return sw_field_is_recorded(d->field[i]);
 }
 
 /* Checks whether a flag, number, date or choice changes. An unknown flag counts as false. */

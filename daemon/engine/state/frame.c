@@ -6,6 +6,7 @@
 #include "engine/state/frame_internal.h"
 #include <math.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/model/facts.h>
 #include <shouwang/model/members.h>
 #include <stdlib.h>
 
@@ -260,6 +261,16 @@ static struct household *household_of(struct sw_engine *e, uint32_t household,
     return s;
 }
 
+/* Checks whether the household has events that set any of these facts. Most have none. */
+static bool has_setting_events(const struct household *h, const struct sw_stream *facts)
+{
+    for (size_t i = 0; i < h->n_own; i++) {
+        if (h->of.e->rules->schema->streams[h->own[i].stream].sets == facts)
+            return true;
+    }
+    return false;
+}
+
 /* ---- members ------------------------------------------------------------------------------ */
 
 static struct sw_value *member_of(const struct sw_list *members, struct sw_value *record,
@@ -335,6 +346,30 @@ static void leave_out(const struct household *h, const struct sw_stream *st,
     }
 }
 
+/* Gives the members the facts that newer events have set, and lowers *until to the day of the next.
+ */
+static void update_members(const struct household *h, const struct sw_list *members,
+                           struct sw_value *record, sw_day *until)
+{
+    const struct sw_engine *e = h->of.e;
+    const struct sw_stream *facts = e->rules->schema->persons;
+    struct sw_fact_source source[SW_FIELDS_MAX];
+    struct sw_value newest[SW_FIELDS_MAX];
+
+    for (uint32_t i = 0; i < members->n; i++) {
+        const struct sw_fact_filter filter = {.person =
+                                                  (uint32_t)record[i].record[SW_FACT_PERSON].i,
+                                              .last = sw_stamp(e->today, UINT16_MAX)};
+        const sw_day next = sw_facts_trace(&e->registry.household[h->of.number].history, facts,
+                                           filter, newest, source);
+        struct sw_value *field = member_of(members, record, filter.person);
+
+        for (const struct sw_setter *s = facts->setters; s != NULL && field != NULL; s = s->next)
+            field[s->fact] = newest[s->fact];
+        *until = next < *until ? next : *until;
+    }
+}
+
 /* Sets the fact `members` to the household's members and their facts as of today. The fact is
  * unknown if no person is registered. */
 static void fill_members(struct sw_engine *e, const struct household *h)
@@ -369,6 +404,8 @@ static void fill_members(struct sw_engine *e, const struct household *h)
         for (; field != NULL && stated != 0; stated &= stated - 1)
             field[__builtin_ctzll(stated)] = fields[__builtin_ctzll(stated)];
     }
+    if (has_setting_events(h, facts))
+        update_members(h, members, record, until);
     for (size_t i = 0; i < h->n_own; i++) {
         const struct sw_stream *st = &e->rules->schema->streams[h->own[i].stream];
 
@@ -389,53 +426,6 @@ static void fetch_members(struct sw_frame *f)
     f->fetch_lists = NULL;
 }
 
-/* ---- the newest income -------------------------------------------------------------------- */
-
-/* Returns the day of the household's newest record of the stream `st`, up to today, that has a
- * value for the field `name`. Returns 0 if there is none. Lowers *until to the day of the next. */
-static sw_day last_stated_on(const struct household *h, const struct sw_stream *st,
-                             const char *name, sw_day *until)
-{
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = st->id, .buffer = value};
-    sw_day last = 0;
-    uint32_t field;
-
-    if (sw_stream_field(st, sw_str(name), &field) == NULL)
-        return 0;
-    c.need = UINT64_C(1) << field;
-    open_own(h, &c);
-    while (sw_history_next(st, &c)) {
-        if (value[field].kind == SW_KUNKNOWN)
-            continue;
-        if (c.day <= h->of.e->today)
-            last = c.day;
-        else if (c.day < *until)
-            *until = c.day;
-    }
-    return last;
-}
-
-/* Sets the variable `assessed_is_newer`, which is true if the household has an assessed income and
- * none was registered on a later day. Rules cannot work this out, because they see facts without
- * their dates. */
-static void fill_assessed_is_newer(struct sw_engine *e, const struct household *h)
-{
-    const struct sw_stream *streams = e->rules->schema->streams;
-    sw_day *until = &e->frames->facts_until[SLOT_ASSESSED_IS_NEWER];
-    bool is_newer = false;
-
-    *until = SW_DAY_NEVER;
-    if (h->present[e->rules->assessment]) {
-        sw_day assessed = last_stated_on(h, &streams[e->rules->assessment], "amount", until);
-        sw_day total = last_stated_on(h, &streams[SW_FACTS], "income_12m", until);
-        sw_day per_head = last_stated_on(h, &streams[SW_FACTS], "income_per_head", until);
-
-        is_newer = assessed > 0 && assessed >= (total > 0 ? total : per_head);
-    }
-    e->frames->facts[SLOT_ASSESSED_IS_NEWER] = sw_value_bool(is_newer);
-}
-
 /* ---- the frame ---------------------------------------------------------------------------- */
 
 /* Uses an area's name for the fact `village` or `township` if no source has reported that fact. */
@@ -454,8 +444,9 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     const struct sw_ruleset *rs = e->rules;
     uint32_t area = r->household[household].area;
     uint32_t up = area == SW_NONE ? SW_NONE : r->area[area].parent;
-    bool changes = sw_household_facts(r, rs->schema, household, e->today, e->frames->facts,
-                                      e->frames->facts_until);
+    bool changes = (has_setting_events(h, &rs->schema->streams[SW_FACTS]) ? sw_household_facts
+                                                                          : sw_registered_facts)(
+        r, rs->schema, household, e->today, e->frames->facts, e->frames->facts_until);
 
     /* Take the village's and township's names from the register. An area that is two levels below
      * the county is a village, and an area one level below is a township. */
@@ -468,9 +459,7 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     e->frames->facts_until[SLOT_MEMBERS] = SW_DAY_NEVER;
     if (e->ctx.backtest == NULL)
         fill_members(e, h);
-    fill_assessed_is_newer(e, h);
-    return changes ||
-           any_change(e->frames->facts_until + SLOT_MEMBERS, HOUSEHOLD_SLOTS - SLOT_MEMBERS);
+    return changes || e->frames->facts_until[SLOT_MEMBERS] != SW_DAY_NEVER;
 }
 
 /* Fills in the two facts of an area, `area.name` and `area.households`. */

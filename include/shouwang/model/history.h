@@ -142,13 +142,13 @@ struct sw_fact_filter {
 };
 
 /* Sets value[i], for each field of the stream `facts`, to its newest value among the selected
- * records, or to unknown. Strings point into the history. */
+ * records and the events that set it (facts.h), or to unknown. Strings point into the history. */
 void sw_history_stated(const struct sw_history *h, const struct sw_stream *facts,
                        struct sw_fact_filter filter, struct sw_value *value);
 /* Computes a household's facts on `day`. For each field i of the stream `facts`, value[i] receives
  * its value (SW_KUNKNOWN if unknown), and until[i] the first later day for which the history holds
  * a new value, or SW_DAY_NEVER. Strings point into the history. Returns true if any fact changes on
- * a later day. */
+ * a later day. Ignores events, so use it only for facts that they cannot set, such as the area. */
 bool sw_history_facts(const struct sw_history *h, const struct sw_stream *facts, sw_day day,
                       struct sw_value *value, sw_day *until);
 

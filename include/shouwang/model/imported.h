@@ -16,6 +16,13 @@
 /* A boolean attribute of a reversal: the event that it reverses should have arrived before. If it
  * has not, the reversal is stored all the same, and is also listed with the refused rows. */
 #define SW_NEEDS_ORIGINAL "needsoriginal"
+/* An attribute of a register row whose `time` is only that of its import: the earliest time at
+ * which the table may have been drawn up. The row does not replace what others have stated since.
+ */
+#define SW_NOT_BEFORE "notbefore"
+/* An attribute of a register row: the names, separated by spaces, of the facts for which the table
+ * has no column of their own. */
+#define SW_INFERRED "inferred"
 
 /* The first keys of two JSON objects that are not events. One is the record of a refused row
  * (import/refused.h). The other says that the row with this key has been submitted again. */

@@ -20,6 +20,9 @@ struct sw_str sw_member_key(const struct sw_registry *r, uint32_t person,
 uint32_t sw_members_count(const struct sw_registry *r, uint32_t household);
 /* Computes a household's facts on `day` like sw_history_facts(), but lowers the fact `members_n` by
  * the members who have died or left since it was stated. */
+bool sw_registered_facts(const struct sw_registry *r, const struct sw_schema *schema,
+                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until);
+/* Computes the facts in force: those of sw_registered_facts(), unless a newer event sets them. */
 bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until);
 /* Checks whether the size of a person's household was imported after the person was last

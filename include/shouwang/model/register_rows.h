@@ -21,10 +21,17 @@ enum sw_row_effect {
 /* What a row does to one field. */
 enum sw_field_effect {
     SW_FIELD_SAME,
-    SW_FIELD_NOTED,   /* the imported value is new, but another source has stated it already */
-    SW_FIELD_CHANGED, /* the row's value, or its lack of one, replaces the value in force */
-    SW_FIELD_KEPT     /* the imported value is unchanged, so another source's value stays */
+    SW_FIELD_NOTED,    /* the imported value is new, but another source has stated it already */
+    SW_FIELD_CHANGED,  /* the row's value, or its lack of one, replaces the value in force */
+    SW_FIELD_OUTDATED, /* the row's value is recorded under its date, but a newer one stays */
+    SW_FIELD_KEPT /* the imported value is unchanged or may be older, so another source's stays */
 };
+
+/* Checks whether a field with this enum sw_field_effect is recorded in the history. */
+static inline bool sw_field_is_recorded(uint8_t effect)
+{
+    return effect != SW_FIELD_SAME && effect != SW_FIELD_KEPT;
+}
 
 struct sw_row_change {
     enum sw_entity entity; /* SW_ENTITIES if the event is about no kind of entry */

@@ -129,6 +129,8 @@ struct sw_stream {
      * review item. */
     int32_t large;
     struct sw_compare compare;
+    const struct sw_stream *sets;    /* the stream of the facts that these events set, or NULL */
+    const struct sw_setter *setters; /* in a stream of facts: the events that set them (facts.h) */
     /* The `cap:` map of schema.yaml, which says how each field is filled from a CAP (Common
      * Alerting Protocol) alert, or NULL. */
     const struct sw_yaml *cap;

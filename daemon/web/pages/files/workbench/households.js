@@ -238,6 +238,33 @@ const Events = ({ title, rows, older }) => html`
   <//>
 `;
 
+/** @param {{h: Result<'household/show'>}} props */
+function CurrentFacts({ h }) {
+  /** @type {(label: string, ofMembers: boolean) => unknown} */
+  const list = (label, ofMembers) =>
+    table({
+      label,
+      rows: h.current_facts.filter(f => (f.person_name !== undefined) === ofMembers),
+      none: '没有登记。',
+      columns: {
+        '项目': f => [f.person_name, f.label].filter(Boolean).join('：'),
+        '内容…': f => (f.name === 'cushion' ? labelIn(h.means.savings) : factValue(f.stated)),
+        '日期': 'day',
+        '来源': f => f.fact_source.label,
+        '填报人': 'by',
+      },
+    });
+  return html`
+    <${Card} title="现在的情况" note="每一项以最新的为准">
+      ${list('现在的情况', false)}
+      <details>
+        <summary>各成员的情况</summary>
+        ${list('各成员的情况', true)}
+      </details>
+    <//>
+  `;
+}
+
 /** @param {PageProps} props */
 export const Household = ({ id }) =>
   loaded(
@@ -288,6 +315,7 @@ export const Household = ({ id }) =>
             })}
           <//>
           <${Events} title="得到的帮扶" rows=${h.help_events} older=${h.older_help_count} />
+          <${CurrentFacts} h=${h} />
         </div>
         <div>
           <${Card} title="家庭成员">

@@ -10,7 +10,7 @@ import { RefusedRows } from './refused.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
 
 /** @typedef {(verb: 'confirm' | 'retry' | 'cancel', more?: {version?: number}) => Promise<void>} Command */
-/** @typedef {{key: number, name: string, file?: File, upload?: number, record?: Result<'upload/show'>}} Section */
+/** @typedef {{key: number, name: string, file?: File, date?: string, upload?: number, record?: Result<'upload/show'>}} Section */
 /** @typedef {{record?: Result<'upload/show'>, delay?: Error, error?: Failure, note?: string, isBusy?: boolean}} Status */
 /** @typedef {ReturnType<typeof useData<'upload/list'>>} Uploads */
 /** @typedef {(upload: Item<'upload/list'>) => void} Open */
@@ -334,7 +334,7 @@ function DropArea({ prompt, isMain, add }) {
     const types = /** @type {const} */ (['dragover', 'dragleave', 'drop']);
     types.forEach(type => addEventListener(type, onDrag));
     return () => types.forEach(type => removeEventListener(type, onDrag));
-  }, []);
+  }, [add]);
   /** @param {{target: HTMLInputElement & {files: FileList}}} e */
   const choose = e => {
     add([...e.target.files]);
@@ -372,10 +372,13 @@ export function Uploader({
   children,
 }) {
   const [files, setFiles] = useState(/** @type {Section[]} */ ([])); // the newest first
+  const [date, setDate] = useState('');
   const uploads = useData('upload/list', { limit: 400 });
   /** @param {File[]} chosen */
-  const add = chosen =>
-    setFiles(old => [...chosen.map(file => ({ key: ++lastKey, name: file.name, file })), ...old]);
+  const add = chosen => {
+    setFiles(old => [...chosen.map(file => ({ key: ++lastKey, name: file.name, file, date })), ...old]);
+    setDate(''); // a date that was left there would misdate the next file
+  };
   /** @type {Open} */
   const open = ({ upload, name }) => {
     setFiles(old => [
@@ -403,12 +406,19 @@ export function Uploader({
     if (onBusy) onBusy(isBusy);
   }, [isBusy]);
   return html`
+    <p class="dim">
+      <label>
+        表是哪天导出的（先填，再选文件）
+        <input type="date" value=${date} onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ e) => setDate(e.currentTarget.value)} />
+      </label>
+      名册的表头上方或文件名里有日期的不用填。不知道日期的名册，不改动一年内走访、核定过的内容。
+    </p>
     <${DropArea} prompt=${prompt} isMain=${files.length === 0} add=${add} />
     ${files.map(
       f => html`
         <${Upload}
           ...${f}
-          args=${args}
+          args=${f.date ? { ...args, as_of: f.date } : args}
           report=${report(f)}
           close=${() => setFiles(old => old.filter(g => g.key !== f.key))}
         />
