@@ -90,9 +90,13 @@ struct sw_str sw_subject_hashes(struct sw_call *call, struct sw_hash_key key)
     struct hashes h = {.key = key, .registry = r, .directory = sw_call_directory(call)};
     struct sw_buf text = {0};
 
-    for (uint32_t i = 0; i < r->household_id.count; i++)
-        add(&h, SW_HASHED_HOUSEHOLD, sw_intern_text(&r->household_id, i),
-            !sw_household_has_ended(&r->household[i]));
+    for (uint32_t i = 0; i < r->household_id.count; i++) {
+        const struct sw_str id = sw_intern_text(&r->household_id, i);
+        const uint32_t household = sw_registry_household(r, id);
+
+        if (household != SW_NONE)
+            add(&h, SW_HASHED_HOUSEHOLD, id, !sw_household_has_ended(&r->household[household]));
+    }
     for (uint32_t i = 0; i < r->person_id.count; i++) {
         if (r->person[i].idno != SW_NONE)
             add_person(&h, i, sw_intern_text(&r->idno, r->person[i].idno));
