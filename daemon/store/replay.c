@@ -424,7 +424,7 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
     return SW_OK;
 }
 
-/* Reads the log position that QUERY_END or QUERY_LAST_PURGE selects. */
+/* Reads the first number that a query selects, such as a log position, or 0 if it has no row. */
 static enum sw_code read_position(struct sw_replay *r, enum sw_query_id query, int64_t *pos)
 {
     struct sw_store_cursor u = sw_query_scan(r->q, query);
@@ -473,6 +473,21 @@ static enum sw_code check_engine(struct sw_replay *r, int64_t purged)
     return rc;
 }
 
+/* Discards a follower's engine if the database has been restored since the last call. While the
+ * county's time stands still, the new log can have the same input at the same position. */
+static enum sw_code check_restores(struct sw_replay *r)
+{
+    int64_t offset;
+    const enum sw_code rc = read_position(r, QUERY_PROGRESS, &offset);
+
+    if (rc != SW_OK)
+        return rc;
+    if (r->is_whole && offset != r->message_offset)
+        discard_engine(r);
+    r->message_offset = offset;
+    return SW_OK;
+}
+
 static enum sw_code replay_to_end(struct sw_replay *r, bool is_following)
 {
     int64_t end;
@@ -483,6 +498,8 @@ static enum sw_code replay_to_end(struct sw_replay *r, bool is_following)
         rc = read_position(r, QUERY_LAST_PURGE, &purged);
     if (rc == SW_OK && r->engine != NULL)
         rc = check_engine(r, purged);
+    if (rc == SW_OK && (is_following || r->is_whole))
+        rc = check_restores(r);
     if (rc == SW_OK)
         rc = load_identities(r);
     /* A follower waits for the input that ends a purge, or it would only have to start again. */

@@ -52,9 +52,11 @@ static struct progress progress_of(const struct sw_salvage *s, const char *path)
         sw_query_open(&q, path, &err) != SW_OK)
         return found;
     u = sw_query_scan(q, QUERY_PROGRESS);
-    if (sw_cursor_next(&u) && !has_erasure_after(s->engine, sw_get_int(&u))) {
+    if (sw_cursor_next(&u)) {
         found.message_offset = sw_get_int(&u);
         found.pos = sw_get_int(&u);
+        if (has_erasure_after(s->engine, sw_get_int(&u)))
+            found = (struct progress){0};
     }
     (void)sw_cursor_end(&u, NULL);
     sw_query_close(q);

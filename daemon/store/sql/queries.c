@@ -104,7 +104,7 @@ static const char *const texts[QUERY_PERSISTED] = {
          " WHERE id > coalesce((SELECT id FROM step WHERE seq <= ?1 AND at <= ?2"
          " ORDER BY id DESC LIMIT 1), 0) ORDER BY id"),
     [QUERY_PROGRESS] =
-        "SELECT (SELECT now FROM event WHERE seq = pos), message_offset, pos FROM service, county",
+        "SELECT message_offset, pos, (SELECT now FROM event WHERE seq = pos) FROM service, county",
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
     [QUERY_COPING_CASES] = "SELECT number FROM cases WHERE outcome = 'copes' AND closed < ?1",
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",

@@ -32,6 +32,7 @@ struct sw_replay {
     int64_t last_identity;          /* id of the last row of the table `identity` that was loaded */
     char last_key[SW_IDENTITY_KEY]; /* that row's key */
     uint64_t refused;               /* logged inputs that the engine no longer accepts */
+    int64_t message_offset;         /* the database's at the last load; each restore raises it */
     bool has_decisions;             /* the engine is exactly that of the snapshot */
     bool is_whole; /* sw_replay_follow() has reached the end once, and can go on from `pos` */
     /* the rows (cases, steps, messages …) that the engine produced for the current input */
