@@ -175,7 +175,7 @@ uint32_t sw_n_pending_red(const struct sw_engine *e);
 /* Stores an event that is valid except that `ev->missing` is not registered; `body` is copied.
  * Returns SW_VERDICT_DUPLICATE for a repeat or an event that was dropped. Refuses an id that is
  * reused with other content, and any event once 10 000 events or 16 MiB are pending. A large bill
- * has twice that room. */
+ * has twice those limits. */
 enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
                                const struct sw_envelope *env, const struct sw_event *ev);
 /* Marks the pending event with the key `reverses` and the subject of `env` as retracted, if there
