@@ -12,7 +12,7 @@ suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
 suite_long := $(patsubst %,tests/e2e/%.t,worth help versions roles feeds install installed vendors \
                                          schema pasted recovery authors free-text) \
-              $(patsubst %,tests/e2e/%.t,sizes login-clock login-nuisance) \
+              $(patsubst %,tests/e2e/%.t,sizes login-clock login-nuisance handover) \
               $(patsubst %,tests/crash/%.t,kill disk endpoints fatal) tests/scenario/clues.scn \
               tests/e2e/route-queue.t tests/e2e/upload-preview.t \
               $(addprefix $(B)/tests/unit/,year store_faults engine_rule_pruning engine_arrival_order \

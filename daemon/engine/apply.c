@@ -9,6 +9,7 @@
 #include "engine/feeds/retraction.h"
 #include "engine/pipeline.h"
 #include "engine/state/audit_trail.h"
+#include "engine/state/departures.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -300,6 +301,8 @@ static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
 {
     uint32_t feed = sw_feed_of_event(e->rules->schema, ev->stream, env->source);
 
+    if (sw_str_is(env->source, SW_HANDOVER_SOURCE))
+        return;
     sw_feed_heard(e, feed);
     sw_feed_note_resent(e, feed, env);
     if (feed == ev->stream->feed_number && !sw_str_is(env->source, "pages"))
@@ -420,8 +423,10 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
         follow_reversal(e, env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
     follow_register(e, &ev, also);
-    if (is_new)
+    if (is_new) {
+        sw_departure_follow_event(e, env, ev.subject);
         follow_event(e, &ev, also, gone);
+    }
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -590,6 +595,7 @@ static const struct handler {
     {TYPE(SW_QUEUES_COUNTED), sw_outside_counts_apply, 0},
     {TYPE(SW_IMPORT_BEGIN), sw_import_begin, 0},
     {TYPE(SW_IMPORT_RETRACT), apply_retraction, IS_ACT},
+    {TYPE(SW_HANDOVER), sw_departure_apply, IS_ACT},
     {TYPE(SW_UPLOAD_OPENED), sw_open_uploads_apply, 0},
     {TYPE(SW_UPLOAD_CLOSED), sw_open_uploads_apply, 0},
     {TYPE(SW_UPLOAD_LOST), sw_open_uploads_apply, 0},

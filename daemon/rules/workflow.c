@@ -593,8 +593,9 @@ static const struct sw_workflow_move *find_denial(const struct sw_workflow *l)
  * the alert lead to the same states as they do from the start state. */
 static void add_confirming(struct sw_ruleset *rs)
 {
-    static const enum sw_case_event as_at_start[] = {
-        ON_NEEDS_HELP, ON_HELPED, ON_GREEN, ON_APPLIED, ON_MERGED, ON_WITHDRAWN, ON_PAST, ON_OVER};
+    static const enum sw_case_event as_at_start[] = {ON_NEEDS_HELP, ON_HELPED, ON_GREEN,
+                                                     ON_APPLIED,    ON_MERGED, ON_WITHDRAWN,
+                                                     ON_PAST,       ON_OVER,   ON_MOVED_AWAY};
     struct sw_workflow *l = rs->workflow;
     const struct sw_workflow_move *denial = find_denial(l);
     const uint8_t s = (uint8_t)l->n_states;

@@ -78,6 +78,8 @@ enum sw_case_event {
     /* Workflow event, raised by the engine: a later report ended the case's risk before anyone
      * visited the household. */
     ON_OVER,
+    /* Workflow event, raised by the engine: another county has taken over the household. */
+    ON_MOVED_AWAY,
     CASE_EVENTS
 };
 

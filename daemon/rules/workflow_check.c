@@ -12,7 +12,7 @@ static bool leads_on(const struct sw_workflow *l, size_t state, const bool *good
         const struct sw_workflow_move *m = &l->move[state][v];
 
         if (v == ON_MERGED || v == ON_DISCARDED || v == ON_WITHDRAWN || v == ON_PAST ||
-            v == ON_OVER || m->next == WORKFLOW_REFUSED)
+            v == ON_OVER || v == ON_MOVED_AWAY || m->next == WORKFLOW_REFUSED)
             continue;
         if (good[m->next] || (m->has_branch && good[m->then]) ||
             (m->last != WORKFLOW_REFUSED && good[m->last]))
@@ -90,6 +90,7 @@ void sw_workflow_check(const struct sw_workflow *l, const struct sw_yaml *states
         check_time(l, s, y->key_at, diag);
         check_always(l, s, ON_MERGED, y->key_at, diag);
         check_always(l, s, ON_PAST, y->key_at, diag);
+        check_always(l, s, ON_MOVED_AWAY, y->key_at, diag);
         if (s == l->start)
             check_always(l, s, ON_WITHDRAWN, y->key_at, diag);
     }

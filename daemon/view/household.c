@@ -18,13 +18,14 @@ static const struct sw_result_type end_reason = {
     "HouseholdEndReason",
     SW_CHOICES(SW_CHOICE("unlisted", "不在新名册里"), SW_CHOICE("by_hand", "手工销户"),
                SW_CHOICE("retracted", "导入已撤回"), SW_CHOICE("empty", "成员都已去世或迁出"),
-               SW_CHOICE("merged", "已并户"))};
+               SW_CHOICE("merged", "已并户"), SW_CHOICE("handed_over", "已移交外县"))};
 
 static struct sw_str why_ended(const struct sw_household *h)
 {
     static const char *const names[] = {[SW_END_NONE] = "",
                                         [SW_END_UNLISTED] = "unlisted",
                                         [SW_END_BY_HAND] = "by_hand",
+                                        [SW_END_HANDED_OVER] = "handed_over",
                                         [SW_END_RETRACTED] = "retracted"};
 
     if (h->merged_into != SW_NONE)

@@ -228,5 +228,32 @@ await test('an import is retracted, and its file can be imported again', async (
 });
 
 await test('no page complained', async () => assert.deepEqual(complaints, []));
+await test('clerk: hand a family over, and take one in', async () => {
+  await county.publish(['registry.household', 'household/H1040', { kind: 'edge', monitored: true }]);
+  await page.goto('/workbench#household/H1040');
+  await tap(page, '迁出本县，办移交');
+  await page.getByLabel('迁往哪个县').fill('青山县');
+  await inspect(page, 'handover-export', [1440]);
+  const [saved] = await Promise.all([page.waitForEvent('download'), tap(page, '导出移交文件')]);
+  await other.goto('/workbench#reviews?kind=handover');
+  await tap(other, '去审批');
+  await tap(other, '批准');
+  await until('the end', async () => /H1040/.test(await county.tool('household', 'list', '--ended')));
+
+  const family = JSON.parse(fs.readFileSync(await saved.path(), 'utf8'));
+  await page.goto('/workbench#upload');
+  await reload(page);
+  const it = await choose(file('迁出移交', JSON.stringify({ ...family, id: 'abcdabcdabcd' })));
+  await it.getByLabel('迁入哪个村').selectOption('610999900201');
+  await inspect(page, 'handover-village', [1440]);
+  await tap(it, '试读');
+  await sees(it, '移交来的一户');
+  await inspect(page, 'handover-preview', [1440]);
+  await confirm(it);
+  await sees(it, '要另一个人同意才生效');
+  assert.match(await county.tool('household', 'list'), /LS\d{9}/);
+  assert.doesNotMatch(await county.tool('household', 'list', '--monitored'), /LS\d{9}|H1040/);
+});
+
 await browser.close();
 await done(county, /.*the clock is more than a week ahead.*/);

@@ -369,6 +369,19 @@ static unsigned household_with_case(struct generator *g)
                : any_household(g);
 }
 
+/* Exports a family, of which a bill may be late. A second officer often confirms at once. */
+static void hand_over(struct generator *g)
+{
+    const unsigned h = household_with_case(g);
+
+    emit(g, "call household hand-over household=H%u to=青山县 by=X1\n", h);
+    if (!one_in(g, 3))
+        emit(g, "as account/X2 review approve handover by=X2 reason=已接收\n");
+    if (one_in(g, 2))
+        emit(g, "event medical.bill H%u person=P%u kind=inpatient self_paid=%u\n", h, h,
+             1 + below(g, 60000));
+}
+
 /* An erasure is refused while a case is open, so the supervisors usually end that first. `prefix`
  * goes before the line of the erasure. */
 static void emit_erasure(struct generator *g, const char *prefix)
@@ -1252,6 +1265,7 @@ static const struct {
     {report_other_family, 4},
     {text_from_stranger, 1},
     {set_work_aside, 1},
+    {hand_over, 1},
     {handle_listed_reply, 1},
     {follow_application, 8},
     {retract_event, 4},

@@ -24,8 +24,8 @@ static const struct {
 #define ANSWERS                                                                                    \
     [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",                 \
     [ON_PASSED_UP] = "passed_up", [ON_GREEN] = "green", [ON_MERGED] = "closed",                    \
-    [ON_PAST] = "closed"
-#define ENDS [ON_MERGED] = "closed", [ON_PAST] = "closed"
+    [ON_PAST] = "closed", [ON_MOVED_AWAY] = "closed"
+#define ENDS [ON_MERGED] = "closed", [ON_PAST] = "closed", [ON_MOVED_AWAY] = "closed"
     {"asking", /* actions by a person who was not asked but has visited */
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_HELPED] = "helped",
       [ON_DUE] = "open", [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed",
@@ -395,18 +395,19 @@ static void test_races(void)
 
 /* ---- invalid workflow files --------------------------------------------------------------- */
 
-static const char good_table[] = "start: open\n"
-                                 "states:\n"
-                                 "  open: {label: 待核实, waits: true, deadline: alert}\n"
-                                 "  closed: {label: 已办结, end: true}\n"
-                                 "outcomes: {not_true: 不属实, other: 其他}\n"
-                                 "answers: {3: not_true}\n"
-                                 "words: {not_true: [不实]}\n"
-                                 "moves:\n"
-                                 "  - {state: open, event: not_true, next: closed, reason: true, "
-                                 "outcome: not_true}\n"
-                                 "  - {state: any, event: [merged, past, withdrawn], next: closed, "
-                                 "outcome: other}\n";
+static const char good_table[] =
+    "start: open\n"
+    "states:\n"
+    "  open: {label: 待核实, waits: true, deadline: alert}\n"
+    "  closed: {label: 已办结, end: true}\n"
+    "outcomes: {not_true: 不属实, other: 其他}\n"
+    "answers: {3: not_true}\n"
+    "words: {not_true: [不实]}\n"
+    "moves:\n"
+    "  - {state: open, event: not_true, next: closed, reason: true, "
+    "outcome: not_true}\n"
+    "  - {state: any, event: [merged, past, withdrawn, moved_away], next: closed, "
+    "outcome: other}\n";
 
 static void load(const char *from, const char *to, const char *says)
 {
@@ -609,7 +610,7 @@ static const char *flaw(const struct county *c, uint32_t index)
     bool moves = false;
 
     for (size_t v = 0; v < CASE_EVENTS; v++)
-        moves |= v != ON_MERGED && v != ON_DISCARDED && v != ON_PAST &&
+        moves |= v != ON_MERGED && v != ON_DISCARDED && v != ON_PAST && v != ON_MOVED_AWAY &&
                  l->move[x->state][v].next != WORKFLOW_REFUSED;
     if (st->end)
         return x->outcome == 0             ? "an end without outcome"

@@ -1,4 +1,5 @@
 /* household.c - operations on registered households: listing and ending them. */
+#include "engine/review/roll.h"
 #include "workbench.h"
 #include <shouwang/model/registry.h>
 #include <shouwang/view/household.h>
@@ -23,6 +24,13 @@ static enum sw_status set_ended(struct sw_call *call, bool ends)
 
     if (h == SW_NONE)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s: no such household"), id);
+    if (ends && !sw_arg_flag(call, "no_handover") &&
+        (sw_open_case(sw_call_engine(call), h) != SW_NONE ||
+         sw_is_on_roll(sw_call_engine(call), h)))
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("%s is monitored or has an open case. If it has moved to another "
+                              "county, use `household hand-over`; otherwise add --no-handover"),
+                            id);
     if (!ends && r->household[h].is_empty)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("%s has no member left: register one, or reverse the report of the "
@@ -35,7 +43,11 @@ static enum sw_status set_ended(struct sw_call *call, bool ends)
     data->count++;
     sw_call_submit(call, "registry.household", sw_arena_printf(&call->arena, "household/%s", id),
                    data);
-    sw_call_note(call, ends ? _("%s has ended") : _("%s is back in the register"), id);
+    sw_call_note(call,
+                 ends ? _("%s has ended. If it has moved to another county, send its records there "
+                          "with `household hand-over`")
+                      : _("%s is back in the register"),
+                 id);
     sw_call_then(call, sw_call_drop_notes_if_held);
     return SW_STATUS_OK;
 }
@@ -101,13 +113,36 @@ const struct sw_operation sw_household_operations[] = {
         .summary = N_("Take a household off the roll, and keep its history"),
         .details = N_("An orange or red case stays open until a person closes it. An import that "
                       "still lists the household does not bring it back."),
-        .args = SW_ARGS(HOUSEHOLD, SW_ARGS_SIGNED),
+        .args =
+            SW_ARGS(HOUSEHOLD,
+                    {"no_handover", NULL, N_("no other county takes over its case or monitoring"),
+                     .type = SW_ARG_FLAG},
+                    SW_ARGS_SIGNED),
         .scope = "household",
-        .example = "H100007 --by 王芳 --reason 整户迁出本县",
+        .example = "H100007 --by 王芳 --reason 重复登记",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
         .handler = household_end,
+    },
+    {
+        .name = "household hand-over",
+        .summary = N_("Export a family that moves to another county"),
+        .details =
+            N_("Save the output as a file, which the other county imports with `event import "
+               "--village`. The household, its case and its monitoring end here when a second "
+               "person confirms that in `review list`. Repeat it if records arrive later."),
+        .args =
+            SW_ARGS(HOUSEHOLD, {"to", "COUNTY", N_("the other county's name"), .is_required = true},
+                    SW_ARG_BY(true)),
+        .scope = "household",
+        .example = "H100007 --to 青山县 --by 王芳",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_EXPORT,
+        .needs_fresh_login = true,
+        .refuses_tokens = true,
+        .audit = "export/handover",
+        .handler = sw_household_hand_over,
     },
     {
         .name = "household restore",

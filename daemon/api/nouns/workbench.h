@@ -14,4 +14,7 @@ const struct sw_step_row *sw_case_steps(struct sw_call *call, int64_t number, ui
 /* Handles `household assign`: makes another cadre responsible for a household. */
 enum sw_status sw_household_assign(struct sw_call *call);
 
+/* Handles `household hand-over`. */
+enum sw_status sw_household_hand_over(struct sw_call *call);
+
 #endif

@@ -197,6 +197,7 @@ static bool import_file(struct importer *im, const char *path)
                           {"name", sw_charset_file_name(path, &call->arena)},
                           {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
                           {"backfill", sw_arg(call, "backfill")}, {"whole", sw_arg(call, "whole")},
+                          {"village", sw_arg(call, "village")},
                           {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
         .patience = PATIENCE_SECONDS,
         .progress = isatty(STDERR_FILENO) != 0 ? draw_progress : NULL};

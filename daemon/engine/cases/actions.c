@@ -177,7 +177,7 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     sw_approvals_follow(e, c, before, event, who);
     sw_effects_drop(e, c->subject, HELD_MOVE);
     sw_effects_drop(e, c->subject, HELD_EXTENSION);
-    if (event == ON_MERGED && !was->cleared)
+    if ((event == ON_MERGED || event == ON_MOVED_AWAY) && !was->cleared)
         c->cleared = e->today; /* another case goes on, so the rules must see no "case.cleared" */
     else if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
         mark_cleared(e, c, event < ON_BY_ENGINE || event == ON_DUE);

@@ -675,6 +675,8 @@ void sw_follow_recode(struct sw_engine *e, uint32_t area);
 /* Recomputes the household's members, and updates its case and tasks if the household has ended,
  * come back or lost its head. Call it before the household is evaluated. */
 void sw_follow_members(struct sw_engine *e, uint32_t household);
+/* Closes any open case of a household that another county has taken over. */
+void sw_case_end_by_handover(struct sw_engine *e, uint32_t household, struct sw_str where);
 /* Checks whether an open case would stay open, and wait for a person, if its household ended. */
 bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index);
 

@@ -6,6 +6,7 @@
  * members, it also gets a new case when it reaches orange or red, since the list that dropped it
  * may have been wrong. */
 #include "engine/cases/cases_internal.h"
+#include "engine/state/departures.h"
 #include "engine/state/search_index.h"
 #include <shouwang/model/members.h>
 
@@ -14,10 +15,11 @@
 /* Returns, in Chinese, why the household has ended. */
 static const char *why_ended(const struct sw_household *h)
 {
-    return h->is_empty                             ? "全户成员都已去世或迁出"
-           : h->standing.ended == SW_END_UNLISTED  ? "新导入的名册里已没有这户"
-           : h->standing.ended == SW_END_RETRACTED ? "登记这户的那次导入已撤回"
-                                                   : "这户已销户";
+    return h->is_empty                               ? "全户成员都已去世或迁出"
+           : h->standing.ended == SW_END_UNLISTED    ? "新导入的名册里已没有这户"
+           : h->standing.ended == SW_END_HANDED_OVER ? "这户已移交外县"
+           : h->standing.ended == SW_END_RETRACTED   ? "登记这户的那次导入已撤回"
+                                                     : "这户已销户";
 }
 
 bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index)
@@ -26,7 +28,8 @@ bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index)
 
     return sw_level_is_serious(e, c->level) || sw_level_is_serious(e, c->alerted_level) ||
            c->verdict_by != SW_NONE || sw_vote_count(c, VOTE_NEEDY) > 0 || !sw_case_waits(e, c) ||
-           e->rules->workflow->move[c->state][ON_WITHDRAWN].next == WORKFLOW_REFUSED;
+           e->rules->workflow->move[c->state][ON_WITHDRAWN].next == WORKFLOW_REFUSED ||
+           sw_departure_find(e, c->subject) != NULL;
 }
 
 void sw_case_note_ended(struct sw_engine *e, uint32_t index)
@@ -58,6 +61,26 @@ static void follow_return(struct sw_engine *e, uint32_t index)
     sw_case_changed(e, index);
 }
 
+void sw_case_end_by_handover(struct sw_engine *e, uint32_t household, struct sw_str where)
+{
+    const uint32_t index = sw_open_case(e, household);
+
+    if (index == SW_NONE)
+        return;
+    sw_step(e, index, STEP_MOVED_AWAY, "整户%.*s，已确认对方接收", SW_STR_ARG(where));
+    sw_case_by_engine(e, index, ON_MOVED_AWAY);
+    sw_case_changed(e, index);
+}
+
+/* Lets the causes of a case that ended with a hand-over raise an alert again. */
+static void renew_alert(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+
+    if (index != SW_NONE && e->cases->at[index].outcome == l->move[l->start][ON_MOVED_AWAY].outcome)
+        sw_case_forget_notified(e, index);
+}
+
 void sw_follow_members(struct sw_engine *e, uint32_t household)
 {
     const struct sw_household *h = &e->registry.household[household];
@@ -79,4 +102,6 @@ void sw_follow_members(struct sw_engine *e, uint32_t household)
     sw_around_due(e, h->area, NULL, REMOVAL_NONE);
     if (index != SW_NONE)
         (sw_household_has_ended(h) ? follow_end : follow_return)(e, index);
+    else if (!sw_household_has_ended(h))
+        renew_alert(e, sw_subject_of(e, household)->newest_case);
 }

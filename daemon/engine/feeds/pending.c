@@ -10,6 +10,7 @@
  * (view/match.c). */
 #include "engine/evaluate/edits.h"
 #include "engine/feeds/feeds_internal.h"
+#include "engine/state/departures.h"
 #include "engine/state/review_items.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -371,6 +372,7 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     adopt_author(e, &env);
     sw_edit_note_record(e, ev.subject, ev.stream->id, ev.key);
     sw_seen_add(e, ev.stream->id, ev.subject);
+    sw_departure_follow_event(e, &env, ev.subject);
     if (ev.reverses != 0)
         u->gone = REMOVAL_RETRACTED;
     if (sw_may_replace(e->rules->schema, &ev))

@@ -21,6 +21,7 @@
     KIND(long_wait) \
     KIND(clock) \
     KIND(effect) \
+    KIND(handover) \
     KIND(no_approver) \
     KIND(staff) \
     KIND(correction) \

@@ -77,7 +77,8 @@ static bool results_from(const struct sw_workflow *w, uint8_t outcome, uint8_t s
 
 static enum sw_ending ending_of(const struct sw_workflow *w, uint8_t outcome)
 {
-    static const enum sw_case_event by_engine[] = {ON_MERGED, ON_DISCARDED, ON_PAST, ON_OVER};
+    static const enum sw_case_event by_engine[] = {ON_MERGED, ON_DISCARDED, ON_PAST, ON_OVER,
+                                                   ON_MOVED_AWAY};
 
     if (results_from(w, outcome, w->start, ON_WITHDRAWN))
         return ENDING_WITHDRAWN;

@@ -15,9 +15,10 @@ enum sw_listed { SW_NEVER_LISTED, SW_LISTED, SW_UNLISTED };
 /* Why the register has ended a household or person. */
 enum sw_end {
     SW_END_NONE,
-    SW_END_UNLISTED, /* an import said so, usually by leaving it out of a whole list */
-    SW_END_BY_HAND,  /* another source said so, such as an operator or a visit */
-    SW_END_RETRACTED /* the import that added it was retracted */
+    SW_END_UNLISTED,    /* an import said so, usually by leaving it out of a whole list */
+    SW_END_BY_HAND,     /* another source said so, such as an operator or a visit */
+    SW_END_HANDED_OVER, /* another county has taken over the household */
+    SW_END_RETRACTED    /* the import that added it was retracted */
 };
 
 /* Whether a household or person is still in the register. */

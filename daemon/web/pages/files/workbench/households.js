@@ -19,6 +19,7 @@ import {
 } from './components.js';
 import { amount, factValue, ownerName, placeName } from './format.js';
 import { AddHousehold, EditHousehold } from './register.js';
+import { HandOver } from './handover.js';
 
 /** @param {number} [n] */
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>`;
@@ -281,6 +282,7 @@ export const Household = ({ id }) =>
         <p>联系电话：${tel(factValue(h.facts.phone)) || '名册里没有'}</p>
         <${Income} income=${h.means.income} />
         ${!h.has_ended && html`<${Visit} h=${h} />`}
+        ${can('export') && html`<${HandOver} h=${h} />`}
       <//>
       <div class="figures">
         ${Object.entries({
