@@ -60,6 +60,20 @@ static void compare_given(struct sw_row_change *d, const char *name, struct sw_v
 
 /* ---- households and persons --------------------------------------------------------------- */
 
+/* Checks whether a fact says who makes up a locally numbered household, in the table that brings
+ * its national number. Whatever its date, that table is newer than the household's first form. */
+static bool is_settled_by_join(const struct sw_registry_change *c, const struct sw_field *f)
+{
+    const struct sw_person *p;
+
+    if (c->entity == SW_EHOUSEHOLD)
+        return sw_json_text(c->in->data, SW_NATIONAL_ID).n > 0 &&
+               (sw_str_is(f->name, "name") || sw_str_is(f->name, "members_n"));
+    p = &c->r->person[sw_registry_person(c->r, c->id)];
+    return sw_str_is(f->name, "relation") && p->standing.listed == SW_NEVER_LISTED &&
+           c->r->household[p->household].standing.is_joined;
+}
+
 /* Checks whether another source has stated fact `i` since the earliest day on which the row's table
  * may have been drawn up. A household is added by hand as an ordinary one, which is a default
  * and not a finding. */
@@ -70,6 +84,7 @@ static bool may_be_newer(const struct sw_registry_change *c, uint32_t i, struct 
     sw_time earliest;
 
     if (source->stream == NULL || source->is_imported || i == SW_FACT_AREA ||
+        is_settled_by_join(c, f) ||
         (sw_str_is(f->name, "kind") && value.kind == SW_KENUM &&
          sw_str_is(f->of->items[value.i].name, "none")))
         return false;
