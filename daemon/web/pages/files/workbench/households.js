@@ -248,10 +248,10 @@ function CurrentFacts({ h }) {
       rows: h.current_facts.filter(f => (f.person_name !== undefined) === ofMembers),
       none: '没有登记。',
       columns: {
-        '项目': f => [f.person_name, f.label].filter(Boolean).join('：'),
+        '项目…': f => [f.person_name, f.label].filter(Boolean).join('：'),
         '内容…': f => (f.name === 'cushion' ? labelIn(h.means.savings) : factValue(f.stated)),
         '日期': 'day',
-        '来源': f => f.fact_source.label,
+        '来源…': f => f.fact_source.label,
         '填报人': 'by',
       },
     });

@@ -29,7 +29,7 @@ const saved = ({ notes = [] }) => notes.join('') || '记下了。';
 const unmasked = (text = '') => (text.includes('*') ? '' : text);
 
 /** @param {{initial?: string}} props */
-const Village = ({ initial }) =>
+const Village = ({ initial } = {}) =>
   loaded(useData('workbench/map', {}, { live: false }), ({ area_totals: areas }) => {
     const names = new Map(areas.map(a => [a.code, a.name]));
     const parents = new Set(areas.map(a => a.parent));
@@ -50,7 +50,7 @@ const Village = ({ initial }) =>
   });
 
 /** @param {{required?: boolean}} props */
-const IncomeParts = ({ required }) =>
+const IncomeParts = ({ required } = {}) =>
   [
     ['wages', '工资性', '全家一年的，没有写0'],
     ['business', '生产经营性', '扣除成本，亏损写负数'],
@@ -67,7 +67,7 @@ const IncomeParts = ({ required }) =>
   );
 
 /** @param {{initial?: number, hint?: string}} props */
-const Size = props =>
+const Size = (props = {}) =>
   html`<${Field} label="家庭人口" name="members" type="number" min="1" max="40" ...${props} />`;
 
 /** @param {{label: string, known?: Known, required?: boolean}} props */
