@@ -6,6 +6,7 @@
  * changes. */
 #include "engine/feeds/feeds.h"
 #include "view/facts.h"
+#include <shouwang/model/facts.h>
 #include <shouwang/view/event.h>
 #include <shouwang/view/feed.h>
 
@@ -31,39 +32,38 @@ struct comparison {
 
 /* ---- reading and comparing the values ----------------------------------------------------- */
 
-/* Returns whether an event of type `st` dated `day` takes part in comparing a department's list
- * with the register. An event of the list's own type must lie in the list's period, and any other
- * must not lie in the future. */
-static bool is_relevant(const struct comparison *c, const struct sw_stream *st, sw_day day)
+/* Returns the value in the newest row of the list's period about the household or person being
+ * compared. If the list has no field for it, the value is true if any such row exists. */
+static struct side in_list(const struct comparison *c)
 {
-    return st == c->st ? sw_period_start(c->view->rules->schema, st, day) == c->list->period
-                       : day <= c->view->today;
-}
-
-/* Returns a field's value in the newest event of type `st` about the household or person being
- * compared, among those that is_relevant() accepts. If `field` is SW_NONE, the value is true if any
- * such event exists. */
-static struct side newest(const struct comparison *c, const struct sw_stream *st, uint32_t field)
-{
+    const uint32_t field = c->st->compare.field;
+    const uint32_t person = sw_stream_person(c->st);
     struct sw_value values[SW_FIELDS_MAX];
-    struct sw_cursor at = {.stream = st->id, .buffer = values, .need = UINT64_MAX};
+    struct sw_cursor at = {.stream = c->st->id, .buffer = values, .need = UINT64_MAX};
     struct side found = {sw_value_unknown(0), 0};
-    uint32_t person = sw_stream_person(st);
-    struct sw_record_marks marks;
 
-    sw_history_open(&c->view->registry.household[c->household].history, &at);
-    while (sw_history_next_marked(st, &at, &marks)) {
-        if (!is_relevant(c, st, at.day))
-            continue;
-        if (c->person != SW_NONE &&
-            (values[person].kind == SW_KUNKNOWN || values[person].i != c->person))
-            continue;
-        if (field == SW_NONE || values[field].kind != SW_KUNKNOWN || !st->facts)
+    sw_history_open(sw_history_of(c->view, c->household), &at);
+    while (sw_history_next(c->st, &at)) {
+        if (sw_period_start(c->view->rules->schema, c->st, at.day) == c->list->period &&
+            (c->person == SW_NONE ||
+             (values[person].kind != SW_KUNKNOWN && values[person].i == c->person)))
             found = (struct side){field == SW_NONE ? sw_value_bool(true) : values[field], at.day};
-        else if ((marks.cleared >> field & 1) != 0)
-            found = (struct side){sw_value_unknown(0), 0};
     }
     return found;
+}
+
+/* Returns the current value of a fact of the household or person being compared. */
+static struct side in_register(const struct comparison *c, uint32_t fact)
+{
+    const struct sw_fact_filter filter = {.person = c->person,
+                                          .last = sw_stamp(c->view->today, UINT16_MAX)};
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_fact_source source[SW_FIELDS_MAX];
+
+    sw_facts_trace(sw_history_of(c->view, c->household), c->st->compare.facts, filter, value,
+                   source);
+    return (struct side){value[fact],
+                         value[fact].kind == SW_KUNKNOWN ? 0 : sw_stamp_day(source[fact].at)};
 }
 
 static int64_t number_of(struct sw_value v)
@@ -92,7 +92,7 @@ static bool is_denied(const struct comparison *c)
     const struct sw_compare *how = &c->st->compare;
 
     return how->denials != 0 && (how->all == 0 || is_among(c->theirs, how->all)) &&
-           is_among(newest(c, how->facts, how->denier), how->denials);
+           is_among(in_register(c, how->denier), how->denials);
 }
 
 static bool contradict(const struct comparison *c, struct side theirs, struct side ours)
@@ -143,8 +143,8 @@ static void compare(struct comparison *c, uint32_t household, uint32_t person)
 
     c->household = household;
     c->person = person;
-    c->theirs = newest(c, c->st, c->st->compare.field);
-    c->ours = newest(c, c->st->compare.facts, c->st->compare.fact);
+    c->theirs = in_list(c);
+    c->ours = in_register(c, c->st->compare.fact);
     if (!contradict(c, c->theirs, c->ours))
         return;
     key = key_of(c, fact_of(c), c->theirs, c->ours);
@@ -244,7 +244,7 @@ static struct sw_str registered_text(const struct comparison *c)
 
     if (c->ours.day != 0)
         return sw_fact_text(c->view, fact_of(c), c->ours.value);
-    text = sw_fact_text(c->view, other, newest(c, how->facts, how->denier).value);
+    text = sw_fact_text(c->view, other, in_register(c, how->denier).value);
     return sw_arena_printf(&c->view->arena, "%.*s：%.*s", SW_STR_ARG(other->label),
                            SW_STR_ARG(text));
 }

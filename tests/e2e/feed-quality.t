@@ -127,6 +127,8 @@ shouwang feed resolve 残联 "$(items feed compare 残联 | jq -rs '.[0].id')" -
 is "$(differ 残联)" "" "what was settled or corrected does not come back with the next list"
 list 残联 disability.listed 4 2 person/P1 '{"grade":4}' person/P2 '{"grade":1}' | own
 is "$(differ 残联)" "1P1:4/2" "another value does"
+event regraded disability.granted person/P1 '{"grade":4}' | own
+is "$(differ 残联)" "" "a list is compared with the current value, whatever its source"
 block=$(sed -n '/^    feed: 民政局/,/^$/s/^    //p' "$top/rules/feeds/README.md")
 echo "$block" >"$work/rules/feeds/低保.yaml"
 printf '户编号,统计日期\nH100421,%s\n' "$(ago 2)" >"$work/低保名单.csv"

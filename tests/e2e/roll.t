@@ -49,9 +49,23 @@ done
 shouwang household export --format xlsx >after.xlsx
 is "$(cells after.xlsx)" "$before" "and the roll is unchanged"
 
-printf 'type,subject,address,phone\nregistry.household,household/000421,桥头,13900000007\n' >events.csv
+printf 'type,subject,group,phone\nregistry.household,household/000421,桥头,13900000007\n' >events.csv
 shouwang event import events.csv 2>>import.log
-like "$(shouwang household to-enter --format csv)" "家庭住址 桥头, 户联系电话 13900000007" "corrected facts have to be"
+like "$(shouwang household to-enter --format csv)" "自然村 桥头, 户联系电话 13900000007" "corrected facts have to be"
+{
+    shouwang household set 000421 --wages 7000 --business 0 --property 0 --transfers 500
+    shouwang household set-member 100000123456 --member 200000000002 --left died
+    shouwang household set --area 柳湾村 --name 唐有福 --idno 610999197011080154
+} >>import.log 2>&1
+is "$(items household to-enter | jq -r .kind.name | xargs)" "died corrected added joined" "and so has what the forms record"
+cat >typed.csv <<END
+县,乡,村,户编号,人编号,姓名,证件号码,与户主关系,户类型,监测对象类别,人均纯收入,工资性收入,生产经营性收入,财产性收入,转移性收入,自然村,户联系电话
+平川县,大溪镇,石桥村,100000123456,200000000001,张三,610999195001010014,户主,脱贫户,脱贫不稳定户,8123.45,,,,,,13900000001
+平川县,大溪镇,柳湾村,000421,,李四,610999198001010018,户主,一般农户,边缘易致贫户,7500,7000,0,0,500,桥头,13900000007
+平川县,大溪镇,柳湾村,000423,200000000005,唐有福,610999197011080154,户主,一般农户,,,,,,,,
+END
+shouwang event import typed.csv 2>>import.log
+is "$(items household to-enter)" "" "the next national export ticks it all off"
 
 # The daemon prints a long roll in batches. Without the daemon, the tool prints it at once.
 {

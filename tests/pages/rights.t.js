@@ -48,7 +48,7 @@ const table = [
     [HERE]: ['household/show?household=H1040', `household/list?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `case/show?case=${N}`, `task/list?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
     [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['token/list'],
-    county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'message/dead',
+    county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'feed/compare', 'household/to-enter?area=610999000000', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`,
       'setting/list', 'setting/show?name=text.alert', 'opinion/list', 'tuning/show', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'task/history', 'nothing', 'case/show?case=99999'],

@@ -28,13 +28,13 @@ const pages = {
 
   households: ['农户名册', 'workbench', 'households.Households', '监测对象'],
   incomes: ['收入排队', 'workbench', 'income.Incomes', '监测对象'],
+  national: ['待录国家系统', 'export', 'books.ToEnter', '监测对象'],
   household: ['农户详情', 'workbench', 'households.Household'],
 
   upload: ['导入表格', 'resolve', 'upload.Import', '数据比对'],
   refused: ['没收下的行', 'resolve', 'refused.Refused', '数据比对'],
   mismatches: ['人员核对', 'resolve', 'lists.Mismatches', '数据比对'],
   differences: ['名单比对', 'resolve', 'books.Differences', '数据比对'],
-  national: ['待录国家系统', 'export', 'books.ToEnter', '数据比对'],
   feeds: ['部门报送', 'resolve', 'lists.Feeds', '数据比对'],
 
   overview: ['预警分布', 'workbench', 'overview.Overview', '统计分析'],
