@@ -1,6 +1,8 @@
 /* case.c - cases. An item is the index of a case; the engine keeps closed ones for ever. */
+#include "engine/cases/checkpoints.h"
 #include "view/case_internal.h"
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/imports.h>
 #include <shouwang/view/case.h>
 
 /* ---- fields ------------------------------------------------------------------------------- */
@@ -164,8 +166,23 @@ static struct turn turn_of(struct sw_engine *e, struct backlog *b, uint32_t inde
     return b->turn[index];
 }
 
+static const struct sw_result_type exception_type = {
+    "RetractionException",
+    SW_CHOICES([EXCEPTION_NONE] = SW_CHOICE("none", "已恢复"),
+               [EXCEPTION_PENDING] = SW_CHOICE("pending", "正在恢复，请稍后再看"),
+               [EXCEPTION_UNCONFIRMED] = SW_CHOICE("unconfirmed", "要另一个人批准才恢复"),
+               [EXCEPTION_RESTARTED] = SW_CHOICE("restarted", "已恢复，但这一步的时限重新算"),
+               [EXCEPTION_OTHER_CAUSE] = SW_CHOICE("other_cause", "除了这份文件，另有原因或变化"),
+               [EXCEPTION_MOVED_ON] =
+                   SW_CHOICE("moved_on", "导入以后已到期转入下一步，或流程、时限调整过"),
+               [EXCEPTION_ACTED] = SW_CHOICE("acted", "导入以后有人办理过"),
+               [EXCEPTION_MERGED] = SW_CHOICE("merged", "已经并户，撤不回"))};
+
 #define LISTED_CASE(FIELD, FIELD_IF)                                                               \
     FIELD("step_count", INTEGER, c->steps, NULL)                                                   \
+    FIELD_IF(exception != EXCEPTION_NONE, "exception", CHOICE(exception_type), exception,          \
+             "没有恢复的原因", "NOT RESTORED", "Only with the filter `retracted`.",                \
+             .is_rare = true)                                                                      \
     FIELD("is_new", BOOLEAN, c->state == e->rules->workflow->start, NULL)                          \
     FIELD_IF(sw_clock_due(c) != 0, "time_left", OBJECT(time_left_type), put_time_left(out, c),     \
              NULL)                                                                                 \
@@ -177,7 +194,8 @@ static struct turn turn_of(struct sw_engine *e, struct backlog *b, uint32_t inde
 const struct sw_result_type sw_listed_case_type = {"ListedCase", .base = &sw_case_type,
                                                    SW_FIELDS(LISTED_CASE)};
 
-static void put_listed(const struct sw_result *out, uint32_t index, struct turn turn)
+static void put_listed(const struct sw_result *out, uint32_t index, struct turn turn,
+                       enum sw_exception exception)
 {
     const struct sw_engine *e = out->engine;
     const struct sw_case *c = sw_case_at(e, index);
@@ -191,7 +209,8 @@ void sw_listed_case_put(const struct sw_result *out, uint32_t index)
     struct sw_engine *e = out->engine;
 
     put_listed(out, index,
-               sw_is_held(e, index) ? turn_of(e, new_backlog(e), index) : (struct turn){0});
+               sw_is_held(e, index) ? turn_of(e, new_backlog(e), index) : (struct turn){0},
+               EXCEPTION_NONE);
 }
 
 /* ---- filters ------------------------------------------------------------------------------ */
@@ -281,6 +300,38 @@ static bool is_in_storm(const struct sw_listing *l, const void *item, struct sw_
     return sw_case_waits_for(l->out.engine, case_of(l, item), WAIT_STORM, (uint32_t)wanted.number);
 }
 
+/* Returns why the file that the filter "retracted" names has left its mark on a case, if it has. */
+static enum sw_exception exception_of(const struct sw_listing *l, const void *item)
+{
+    uint64_t import;
+
+    return sw_match_id_parse(sw_json_text(l->args, "retracted"), &import)
+               ? sw_case_exception(l->out.engine, sw_item_index(item), import)
+               : EXCEPTION_NONE;
+}
+
+static bool is_exception(const struct sw_listing *l, const void *item,
+                         struct sw_filter_value wanted)
+{
+    (void)wanted;
+    return exception_of(l, item) != EXCEPTION_NONE;
+}
+
+/* Fails the listing, which would be believed if empty, unless that filter can be answered. */
+static bool check_retracted(struct sw_listing *l)
+{
+    const struct sw_str id = sw_listing_filter(l, "retracted").text;
+    const struct sw_engine *e = l->out.engine;
+    uint64_t import;
+
+    if (id.n == 0 ||
+        (sw_match_id_parse(id, &import) && sw_import_standing(e, import) == SW_IMPORT_RETRACTED))
+        return true;
+    sw_fail(&l->err, SW_EINVALID, _("%.*s is not the id of a retracted import in `upload list`"),
+            SW_STR_ARG(id));
+    return false;
+}
+
 /* Returns whether the case belongs on the to-do list of the web user `v`. A case whose alert is
  * held by a storm or silence is left out, so that the page causes no visit that the SMS would not.
  * It appears again once the need has been confirmed. */
@@ -349,8 +400,8 @@ static struct sw_sort_key by_rank(const struct sw_listing *l, const void *item)
 
 static void put_case(struct sw_listing *l, const void *item)
 {
-    put_listed(&l->out, sw_item_index(item),
-               turn_of(l->out.engine, l->shared, sw_item_index(item)));
+    put_listed(&l->out, sw_item_index(item), turn_of(l->out.engine, l->shared, sw_item_index(item)),
+               exception_of(l, item));
 }
 
 static bool includes_closed(const struct sw_listing *l)
@@ -360,7 +411,8 @@ static bool includes_closed(const struct sw_listing *l)
     if (state.text.n > 0)
         return l->out.rules->workflow->state[state.number].end;
     return sw_listing_filter(l, "all").text.n > 0 || sw_listing_filter(l, "month").text.n > 0 ||
-           sw_listing_filter(l, "outcome").text.n > 0;
+           sw_listing_filter(l, "outcome").text.n > 0 ||
+           sw_listing_filter(l, "retracted").text.n > 0;
 }
 
 static void each_case(struct sw_listing *l)
@@ -369,6 +421,8 @@ static void each_case(struct sw_listing *l)
     bool with_closed = includes_closed(l);
     uint32_t n = with_closed ? sw_case_count(e) : sw_open_count(e);
 
+    if (!check_retracted(l))
+        return;
     l->shared = new_backlog(e);
     /* The other orders favour old cases, and need less sorting if those are offered first. */
     for (uint32_t i = 0; i < n; i++) {
@@ -412,6 +466,9 @@ const struct sw_resource sw_case_resource = {
          .values = &rule_or_category},
         {{"storm", "STORM", N_("only cases that this storm holds"), .type = SW_ARG_NUMBER},
          .matches = is_in_storm},
+        {{"retracted", "IMPORT",
+          .help = N_("only cases that this import's retraction has not restored")},
+         .matches = is_exception},
         {{"only", "KIND",
           .help = N_("only cases of this kind; mine and approval wait for the caller")},
          .matches = is_in_group,

@@ -6,6 +6,7 @@
 #include "../stat_names.h"
 #include "../tap.h"
 #include "../unit/service_help.h"
+#include "engine/cases/checkpoints.h"
 #include "warning.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>
@@ -987,6 +988,35 @@ static bool expect_case(struct play *p, struct sw_str *word, size_t n)
     return f.found && good;
 }
 
+/* expect exceptions FILE H1=acted …: the rows of `case list --retracted`, in any order */
+static bool expect_exceptions(struct play *p, struct sw_str *word, size_t n)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    char id[SW_MATCH_SIZE];
+    uint64_t import = 0;
+    size_t listed = 0, found = 0;
+
+    sw_import_id(word[2], id);
+    sw_import_id_key(&e->registry, id);
+    SW_ASSERT(sw_match_id_parse(sw_str(id), &import));
+    for (uint32_t i = 0; i < sw_case_count(e); i++) {
+        const enum sw_exception why = sw_case_exception(e, i, import);
+        const size_t before = found;
+        struct sw_case_row row;
+        char text[100];
+
+        if (why == EXCEPTION_NONE || !sw_engine_case(e, sw_case_number(e, i), &row))
+            continue;
+        listed++;
+        snprintf(text, sizeof(text), "%.*s=%s", SW_STR_ARG(row.household), sw_exception_names[why]);
+        for (size_t k = 3; k < n; k++)
+            found += sw_str_is(word[k], text);
+        if (found == before)
+            note("also %s", text);
+    }
+    return found == listed && found == n - 3;
+}
+
 /* expect next H1 2026-03-09T08:30: the time of the next notice about the household's newest
  * case. */
 static bool expect_next(struct play *p, struct sw_str *word, size_t n)
@@ -1840,6 +1870,7 @@ static const struct {
     {"reached", expect_reached},
     {"notified", expect_sent_to},
     {"ownerless", expect_ownerless},
+    {"exceptions", expect_exceptions},
     {"facts", expect_facts},
     {"statistics", expect_figures},
     {"mismatch", expect_mismatch},

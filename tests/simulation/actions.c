@@ -177,9 +177,7 @@ static void change_names(struct generator *g)
              names[(h - 1 + VILLAGES) % HOUSEHOLDS]);
 }
 
-/* Emits a table of the households, and often the persons, of one village or of all. It leaves a few
- * out, changes a few, and sometimes adds one or has a number twice. */
-static void emit_list(struct generator *g, unsigned list)
+void emit_list(struct generator *g, unsigned list)
 {
     unsigned step = one_in(g, 2) ? 1 : VILLAGES;
     unsigned first = 1 + below(g, step);
@@ -353,9 +351,7 @@ static void decide_proposal(struct generator *g)
              one_in(g, 6) ? "decline" : "approve", officer);
 }
 
-/* Returns one of the households H1, H2 … that has had a case, or any if the choice falls on none.
- */
-static unsigned household_with_case(struct generator *g)
+unsigned household_with_case(struct generator *g)
 {
     const struct sw_engine *e = engine(g);
     uint32_t subject =

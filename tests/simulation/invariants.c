@@ -47,6 +47,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_WAITING_VISIT] = "no deadline runs while a visit waits",
     [INV_SAME_TABLE] = "the same table twice changes nothing",
     [INV_RETRACTION] = "a retraction restores the register",
+    [INV_RETRACTED_CASES] = "an import and its retraction change no case",
     [INV_RESTART] = "a restart succeeds",
     [INV_SAME_STATE] = "a restart gives the same state",
     [INV_POWER_CUT] = "an acknowledged input survives a power cut",

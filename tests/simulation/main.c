@@ -77,6 +77,7 @@ static bool play_line(struct run *r, char *line)
         c->lived.is_over = true;
     }
     line = twin_follow(c, &r->play, line);
+    line = mistake_follow(c, &r->play, line);
     if (r->is_checked && play_previewed(c, &r->play, line))
         return check_step(c, &r->play, line);
     if (!play_call_line(&r->play, line))
@@ -137,6 +138,10 @@ static bool play_seed(struct run *r, uint64_t seed)
         if (tap_below(&g.random, STEPS) == 0)
             generate_rare_item(&g);
         holds = play_lines(r, sw_buf_view(&g.lines)) && (left != plots_at || play_plots(r, &g));
+        if (holds && left == plots_at + 1) {
+            generate_mistake(&g);
+            holds = play_lines(r, sw_buf_view(&g.lines));
+        }
     }
     sw_buf_free(&g.lines);
     return holds;
@@ -163,6 +168,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     for (size_t i = 0; i < r.play.n_sent && getenv("MESSAGES") != NULL; i++)
         note("%s to %s: %s", r.play.sent[i].kind, r.play.sent[i].to, r.play.sent[i].body);
     twin_end(&r.checker);
+    mistake_end(&r.checker);
     play_end(&r.play);
     sw_engine_free(r.checker.standby.engine);
     free(r.checker.chains.at);

@@ -39,6 +39,12 @@ struct generator {
 void generate_county(struct generator *g, uint64_t seed);
 /* Sets `g->lines` to the next step. `steps_left` includes this one. */
 void generate_step(struct generator *g, unsigned steps_left);
+/* Emits a table of the households, and often the persons, of one village or of all. It leaves a few
+ * out, changes a few, and sometimes adds one or has a number twice. */
+void emit_list(struct generator *g, unsigned list);
+/* Returns one of the households H1, H2 … that has had a case, or any if the choice falls on none.
+ */
+unsigned household_with_case(struct generator *g);
 
 /* ---- invariants.c ------------------------------------------------------------------------- */
 
@@ -59,6 +65,7 @@ enum invariant {
     INV_WAITING_VISIT,
     INV_SAME_TABLE,
     INV_RETRACTION,
+    INV_RETRACTED_CASES,
     INV_RESTART,
     INV_SAME_STATE,
     INV_POWER_CUT,
@@ -183,7 +190,8 @@ struct before_restore {
 struct checker {
     /* How often each invariant applied: the county was in a situation that could have broken it. */
     uint64_t applied[COUNTERS];
-    struct twin *twin; /* NULL unless one account is acting alone */
+    struct twin *twin;       /* NULL unless one account is acting alone */
+    struct mistake *mistake; /* NULL unless a wrong file is in effect */
     SW_ROWS(struct chain) chains;
     struct waits waits;
     SW_ROWS(struct progress) progress; /* by the index of the case */
@@ -248,6 +256,10 @@ bool plotter_next(struct plotter *t);
 
 /* ---- twin.c ---------------------------------------------------------------------------------- */
 
+/* Starts a service on a copy of the county, in a subfolder of this name. */
+void open_copy(struct play *p, const char *name, struct play *copy);
+/* Returns a household's id or an area's code. */
+struct sw_str subject_id(const struct sw_engine *e, uint32_t subject);
 /* Starts a copy of the county in which the cadre with this id does nothing. */
 void twin_begin(struct checker *c, struct play *p, const char *actor);
 /* Discards that copy, if there is one. */
@@ -257,6 +269,21 @@ void twin_end(struct checker *c);
 char *twin_follow(struct checker *c, const struct play *p, char *line);
 /* Checks that the roll and the serious cases are no worse than in the copy. */
 void check_twin(struct checker *c, const struct sw_engine *e, const char *line);
+
+/* ---- retraction.c ---------------------------------------------------------------------------- */
+
+struct mistake {
+    struct play twin;     /* the county without the wrong file */
+    sw_time at;           /* when the file came */
+    uint32_t last_review; /* the newest review item before its retraction */
+};
+
+/* Sets `g->lines` to the import of a wrong file and its retraction, at once or days later. */
+void generate_mistake(struct generator *g);
+/* Handles `wrongly` and `undone`, and plays others in the twin. Returns the line to play. */
+char *mistake_follow(struct checker *c, struct play *p, char *line);
+/* Discards that twin, if there is one. */
+void mistake_end(struct checker *c);
 
 /* ---- previews.c ------------------------------------------------------------------------------ */
 

@@ -14,28 +14,34 @@ struct twin {
     SW_ROWS(uint32_t) excused;
 };
 
+void open_copy(struct play *p, const char *name, struct play *copy)
+{
+    char path[PATH_SIZE];
+
+    *copy = (struct play){.file = name,
+                          .rules = p->rules,
+                          .ruleset = sw_ruleset_ref(p->ruleset),
+                          .gateway = p->gateway,
+                          .zone = p->zone,
+                          .machine = p->machine,
+                          .now = p->now};
+    snprintf(copy->folder, sizeof(copy->folder), "%.50s/%.8s", p->folder, name);
+    copy_county(p, copy->folder);
+    play_path(copy, "s.db", copy->database);
+    copy->snapshot = sw_strdup(play_path(copy, "s.snap", path));
+    open_service(copy);
+}
+
 void twin_begin(struct checker *c, struct play *p, const char *actor)
 {
     struct twin *t;
-    char path[PATH_SIZE];
 
     twin_end(c);
     if (sw_service_engine(p->service)->ctx.setup) /* the first load needs no second person */
         return;
     t = sw_calloc(1, sizeof(*t));
     t->actor = sw_intern_find(&sw_service_engine(p->service)->registry.cadre_id, sw_str(actor));
-    t->play = (struct play){.file = "twin",
-                            .rules = p->rules,
-                            .ruleset = sw_ruleset_ref(p->ruleset),
-                            .gateway = p->gateway,
-                            .zone = p->zone,
-                            .machine = p->machine,
-                            .now = p->now};
-    snprintf(t->play.folder, sizeof(t->play.folder), "%.50s/twin", p->folder);
-    copy_county(p, t->play.folder);
-    play_path(&t->play, "s.db", t->play.database);
-    t->play.snapshot = sw_strdup(play_path(&t->play, "s.snap", path));
-    open_service(&t->play);
+    open_copy(p, "twin", &t->play);
     c->twin = t;
 }
 
@@ -125,7 +131,7 @@ static bool is_by_right(const struct checker *c, uint32_t subject, const char *l
 
 /* ---- the comparison ----------------------------------------------------------------------- */
 
-static struct sw_str id_of(const struct sw_engine *e, uint32_t subject)
+struct sw_str subject_id(const struct sw_engine *e, uint32_t subject)
 {
     return sw_is_area(subject) ? sw_area_code(&e->registry, sw_area_of(subject))
                                : sw_intern_text(&e->registry.household_id, subject);
@@ -170,7 +176,7 @@ static const char *harm_to(const struct sw_engine *e, uint32_t subject,
     const struct sw_case *c;
 
     if (!sw_is_area(subject)) /* the case goes on in the household that has absorbed this one */
-        subject = sw_registry_household(&e->registry, id_of(e, subject));
+        subject = sw_registry_household(&e->registry, subject_id(e, subject));
     c = active_case(e, subject);
     if (c == NULL)
         return "has no open case";
@@ -197,7 +203,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
 {
     struct twin *t = c->twin;
     const struct sw_engine *twin = sw_service_engine(t->play.service);
-    struct sw_str id = id_of(e, subject);
+    struct sw_str id = subject_id(e, subject);
     uint32_t same = sw_is_area(subject) ? AREA_BIT | sw_registry_area(&twin->registry, id)
                                         : sw_intern_find(&twin->registry.household_id, id);
     const struct sw_case *due = active_case(twin, same);

@@ -1,5 +1,5 @@
 /* assess.c - evaluates a household or area and then updates its case. */
-#include "engine/cases/cases.h"
+#include "engine/cases/checkpoints.h"
 #include "engine/evaluate/edits.h"
 
 void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
@@ -22,7 +22,8 @@ void sw_assess_due(struct sw_engine *e, uint32_t subject)
 
     sw_subject_mark_dirty(e, subject);
     st->removal = REMOVAL_NONE;
-    sw_assess(e, subject, &why);
+    if (!sw_rewind(e, subject, &why))
+        sw_assess(e, subject, &why);
     if (why.removal != REMOVAL_NONE && !sw_is_area(subject))
         sw_evaluate_lists(e, subject);
 }

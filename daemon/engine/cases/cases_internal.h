@@ -3,6 +3,7 @@
 #ifndef ENGINE_CASES_INTERNAL_H
 #define ENGINE_CASES_INTERNAL_H
 
+#include "engine/cases/checkpoints.h"
 #include "engine/cases/decisions.h"
 #include "engine/cases/procedure.h"
 #include "engine/cases/safeguards.h"
@@ -24,6 +25,7 @@ struct sw_cases {
     uint32_t unstarted;
     SW_ROWS(uint32_t) open; /* the indexes of the open cases, ascending */
     sw_time handover_at;    /* when new owners are notified of their cases, or SW_TIME_NEVER */
+    SW_ROWS(struct sw_checkpoint_list) checkpoints[2]; /* of each household, and of each area */
 
     /* The cases that the current input has changed. The list is empty between inputs. */
     SW_ROWS(struct sw_change) changes;
@@ -50,5 +52,10 @@ void sw_case_update_score(struct sw_engine *e, uint32_t index);
 void sw_case_task_open(struct sw_engine *e, uint32_t index, const char *what);
 /* Records in an open case, and in a task, that its household has ended. */
 void sw_case_note_ended(struct sw_engine *e, uint32_t index);
+/* Checks whether a retraction has ended a hit whose rule was named in an earlier message. Clears
+ * `is_named` on each such hit, so that it is corrected only once. */
+bool sw_clear_wrong_names(struct sw_engine *e, uint32_t subject);
+/* Puts back the deadline and clock of `before`, an earlier copy of the case, with any pause. */
+void sw_clock_put_back(struct sw_engine *e, uint32_t index, const struct sw_case *before);
 
 #endif

@@ -20,21 +20,20 @@ static uint8_t true_level(const struct sw_engine *e, const struct sw_case *c)
 void sw_case_forget_notified(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_subject *st = sw_subject_of(e, c->subject);
     size_t n;
     struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
     sw_subject_mark_dirty(e, c->subject);
-    for (size_t i = 0; i < n && sw_subject_of(e, c->subject)->newest_case == index; i++)
-        /* Record that people have not been notified of this hit, so that it can raise a new alert.
-         * Hits are left alone if the subject has had a later case. */
+    /* Let the hits raise a new alert, unless the subject has had a later case, or an earlier
+     * finding covers them again. */
+    for (size_t i = 0; i < n && st->newest_case == index && st->coping_since == SW_DAY_NEVER; i++)
         hits[i].noted = 0;
     c->alerted_level = 0;
     c->alerted_at = 0;
 }
 
-/* Checks whether a retraction has ended a hit whose rule was named in an earlier message. Clears
- * `is_named` on each such hit, so that it is corrected only once. */
-static bool was_named(struct sw_engine *e, uint32_t subject)
+bool sw_clear_wrong_names(struct sw_engine *e, uint32_t subject)
 {
     size_t n;
     struct sw_hit *hits = sw_hits(e, subject, &n);
@@ -86,7 +85,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone)
     uint8_t level = true_level(e, c);
     bool ends = e->rules->workflow->move[c->state][ON_WITHDRAWN].next != WORKFLOW_REFUSED;
 
-    bool was_wrong = was_named(e, c->subject);
+    bool was_wrong = sw_clear_wrong_names(e, c->subject);
 
     sw_step_by(e, index, steps[gone].step, SW_STR("engine"), sw_str(steps[gone].text));
     if (!sw_level_is_serious(e, c->level))

@@ -75,12 +75,14 @@ static void persist_case(struct sw_engine *e, uint64_t index)
 
 /* Checks whether the closed case `c` ended after `other`, a case of the same subject with a lower
  * number. On the same day the higher number counts as later, unless that case was merged into
- * another one, which went on after it. */
+ * another one, which went on after it, or gave way to it in a retraction. */
 static bool is_newer(const struct sw_engine *e, const struct sw_case *c,
                      const struct sw_case *other)
 {
     if (c->closed != other->closed)
         return c->closed > other->closed;
+    if (c->earlier == SW_NONE && sw_case_is_withdrawn(c))
+        return false;
     return c->outcome >= e->rules->workflow->n_outcomes ||
            !sw_str_is(e->rules->workflow->outcome[c->outcome].name, "merged");
 }
@@ -139,3 +141,54 @@ static bool load_score(struct sw_engine *e, void *object, uint64_t which)
 const struct sw_persisted_table sw_case_score_table = {
     TABLE("case_score", TABLE_CASE_SCORE, score_columns, 1, sizeof(struct sw_case)), persist_score,
     load_score, SCORE_JOURNAL};
+
+/* ---- checkpoints -------------------------------------------------------------------------- */
+
+static const char *const stages[] = {"stands", "retracted", "waits", "approved", "done", NULL};
+const char *const sw_exception_names[] = {
+    "", "pending", "unconfirmed", "restarted", "other_cause", "moved_on", "acted", "merged", NULL};
+
+#define CHECKPOINT(name, m, is_) COLUMN(name, struct sw_checkpoint, m, is_)
+static const struct sw_member checkpoint_columns[] = {
+    CHECKPOINT("subject", subject, IS_SUBJECT),
+    CHECKPOINT("import", import, IS_INT),
+    CHECKPOINT("number", number, IS_INT),
+    CHECKPOINT("at", at, IS_TIME),
+    WORDS("stage", struct sw_checkpoint, stage, stages),
+    WORDS("obstacle", struct sw_checkpoint, exception, sw_exception_names),
+    CHECKPOINT("changed", has_changed, IS_INT),
+    CHECKPOINT("repeated", has_repeat, IS_INT),
+    CHECKPOINT("retracted", retracted, IS_DAY),
+    CHECKPOINT("act", act, IS_INT),
+    CHECKPOINT("causes", causes, IS_TEXT_OF | IN_CLEAR),
+    CHECKPOINT("level", was.level, IS_LEVEL),
+    CHECKPOINT("coping_since", coping_since, IS_DAY),
+    CHECKPOINT("spent", spent, IS_INT),
+    CHECKPOINT("newest_case", index, IS_CASE),
+    CHECKPOINT("state", was.state, IS_STATE),
+    CHECKPOINT("outcome", was.outcome, IS_OUTCOME),
+    WORDS("verdict", struct sw_checkpoint, was.verdict, verdicts),
+    CHECKPOINT("reason", was.reason, IS_INT),
+    CHECKPOINT("cleared", was.cleared, IS_DAY),
+    CHECKPOINT("closed", was.closed, IS_DAY),
+    CHECKPOINT("checks", was.checks, IS_INT),
+    WORDS("nearest", struct sw_checkpoint, was.nearest, sw_subject_names),
+    CHECKPOINT("alerted_level", was.alerted_level, IS_LEVEL),
+    CHECKPOINT("alerted_at", was.alerted_at, IS_TIME),
+    CHECKPOINT("visit_wanted", was.visit_wanted, IS_TIME),
+    CHECKPOINT("new_alert", was.has_new_alert, IS_INT),
+    CHECKPOINT("deadline", was.due, IS_TIME),
+    CHECKPOINT("clock_began", was.clock.began, IS_TIME),
+    CHECKPOINT("clock_spent", was.clock.spent, IS_TIME),
+    CHECKPOINT("clock_paused", was.clock.paused, IS_TIME),
+    CHECKPOINT("clock_until", was.clock.until, IS_TIME),
+    CHECKPOINT("clock_runs", was.clock.runs, IS_INT),
+    WORDS("clock_pace", struct sw_checkpoint, was.clock.pace, paces),
+    CHECKPOINT("stages_done", was.clock.done, IS_INT),
+    CHECKPOINT("escalated_to", was.clock.escalated_to, IS_AREA),
+    CHECKPOINT("late", was.clock.late, IS_INT),
+};
+
+const struct sw_persisted_table sw_checkpoint_table = {
+    TABLE("case_checkpoint", TABLE_CHECKPOINT, checkpoint_columns, 2, sizeof(struct sw_checkpoint)),
+    NULL, sw_checkpoint_load};

@@ -696,6 +696,26 @@ struct sw_hit_list sw_evaluate_trial(struct sw_engine *e, uint32_t subject,
     return result;
 }
 
+bool sw_evaluate_state(struct sw_engine *e, uint32_t subject, struct sw_subject *state)
+{
+    struct sw_subject *st = sw_subject_of(e, subject);
+    const struct sw_subject real = *st;
+    struct sw_frame frame;
+    struct evaluation j = {
+        .e = e, .subject = subject, .frame = &frame, .is_trial = true, .due = SW_DAY_NEVER};
+    int32_t before;
+
+    *st = *state;
+    st->borrows_hits = true;
+    before = hundredths(e, subject);
+    step_rules(&j, sw_subject_kind(e, subject), NULL);
+    note_spent(&j, &(struct sw_occasion){.removal = REMOVAL_NONE}, before);
+    find_news(&j, false);
+    *state = *st;
+    *st = real;
+    return j.found.new_cause;
+}
+
 /* Evaluates the rules, and then pins the hits that unconfirmed edits have cost. */
 static void step_and_pin(struct evaluation *j, struct sw_occasion why, bool is_protected)
 {

@@ -99,6 +99,7 @@ struct sw_feeds {
     struct sw_history dropped;
 
     struct sw_imports imports;
+    uint64_t current_import; /* the file of the event that is being applied, or 0; not saved */
 
     SW_ROWS(struct sw_warning) warnings; /* the recent hazard warnings, the oldest first */
 };

@@ -8,6 +8,7 @@
  * All of this is derived from the log. The retraction is an event of the log as well. It undoes a
  * bounded number of rows, and each following tick undoes as many more. No other event is applied
  * and no rule is evaluated until all are undone. */
+#include "engine/cases/checkpoints.h"
 #include "engine/feeds/feeds_internal.h"
 #include "engine/feeds/retraction.h"
 #include "engine/state/audit_trail.h"
@@ -15,6 +16,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/engine/imports.h>
 #include <shouwang/engine/review.h>
+#include <shouwang/model/members.h>
 #include <shouwang/model/staff.h>
 
 enum { IMPORTS_MAX = 4096, UNDONE_PER_INPUT = 500 /* rows of a retracted file */ };
@@ -156,13 +158,54 @@ enum sw_verdict sw_import_begin(struct sw_engine *e, const struct sw_envelope *e
     return e->ctx.replaying ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
 }
 
+/* Calls `visit` for the subject, the areas around it and, if it is an area, all that it contains.
+ */
+static void each_affected(struct sw_engine *e, uint32_t subject, const struct sw_import *import,
+                          void (*visit)(struct sw_engine *, uint32_t, struct sw_checkpoint_file))
+{
+    const struct sw_registry *r = &e->registry;
+    const struct sw_checkpoint_file file = {import->id, import->at};
+    const uint32_t place = sw_place_of(e, subject);
+
+    for (uint32_t a = place; a != SW_NONE; a = r->area[a].parent)
+        visit(e, AREA_BIT | a, file);
+    if (!sw_is_area(subject)) {
+        visit(e, subject, file);
+        return;
+    }
+    for (uint32_t a = 0; a < sw_area_count(e); a++) {
+        if (sw_area_within(r, a, place))
+            visit(e, AREA_BIT | a, file);
+    }
+    for (uint32_t h = sw_area_next_any(r, place, SW_NONE); h != SW_NONE;
+         h = sw_area_next_any(r, place, h))
+        visit(e, h, file);
+}
+
+void sw_import_enter(struct sw_engine *e, const struct sw_envelope *env)
+{
+    e->feeds->current_import = import_id(env);
+}
+
+void sw_import_reach(struct sw_engine *e, uint32_t subject)
+{
+    const uint32_t file = find(&e->feeds->imports, e->feeds->current_import);
+
+    if (file != SW_NONE && subject != SW_NONE && !e->ctx.replaying)
+        each_affected(e, subject, &e->feeds->imports.file.at[file], sw_checkpoint_take);
+}
+
 void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
 {
-    uint32_t file = find(&e->feeds->imports, import_id(env));
     uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+    uint32_t file;
 
+    sw_import_enter(e, env);
+    sw_checkpoints_note_event(e, subject, ev->stream->id, e->feeds->current_import);
+    file = find(&e->feeds->imports, e->feeds->current_import);
     if (file == SW_NONE)
         return;
+    sw_import_reach(e, subject);
     add_row(&e->feeds->imports, file, IMPORT_ADDED, subject, ev->key);
     if (ev->reverses != 0 && ev->reverses != ev->key)
         add_row(&e->feeds->imports, file, IMPORT_REVERSED, subject, ev->reverses);
@@ -192,10 +235,19 @@ void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
 
 /* ---- retracting --------------------------------------------------------------------------- */
 
+void sw_retraction_reach(struct sw_engine *e, uint32_t subject)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+
+    if (!e->ctx.replaying)
+        each_affected(e, subject, &m->file.at[m->retraction.file], sw_checkpoint_retract);
+}
+
 /* Marks a subject that has lost an event of the type `st`, and the enclosing areas whose rules read
  * that type, for evaluation by the next ticks. */
 static void mark_changed(struct sw_engine *e, uint32_t subject, const struct sw_stream *st)
 {
+    sw_retraction_reach(e, subject);
     if (sw_is_area(subject)) {
         sw_area_due(e, sw_area_of(subject), st->id, REMOVAL_RETRACTED);
         return;

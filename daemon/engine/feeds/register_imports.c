@@ -5,6 +5,7 @@
  * the values of an earlier one. A table can therefore be retracted only while no later one has
  * changed any of the same entries. */
 #include "engine/feeds/feeds_internal.h"
+#include "engine/feeds/retraction.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */
 
@@ -81,6 +82,7 @@ static void follow_household(struct sw_engine *e, uint32_t household)
 {
     if (household == SW_NONE)
         return;
+    sw_retraction_reach(e, household);
     sw_follow_members(e, household);
     sw_check_missed(e, household, true);
     sw_due_today(e, household, REMOVAL_RETRACTED);

@@ -386,7 +386,8 @@ static bool replaces_kind(enum sw_notice_kind old, enum sw_notice_kind now)
     if (old == NOTICE_ALERT)
         return false;
     return now == NOTICE_RISE || old == NOTICE_COPY ||
-           (old == NOTICE_WITHDRAWN && (now == NOTICE_CAUSE || now == NOTICE_HANDOVER));
+           (old == NOTICE_WITHDRAWN &&
+            (now == NOTICE_CAUSE || now == NOTICE_HANDOVER || now == NOTICE_QUESTION));
 }
 
 /* Checks whether the last alert that the receiver got needs a correction: its cause was wrong or no

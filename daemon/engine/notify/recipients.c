@@ -254,6 +254,8 @@ static void notify_area(struct fanout *t)
 static void notify_again(struct fanout *t)
 {
     struct sw_engine *e = t->e;
+    const bool is_still_asking =
+        t->is.kind == NOTICE_WITHDRAWN && sw_case_is_asking(e, sw_case_at(e, t->is.index));
     uint32_t next;
 
     if (t->is.kind == NOTICE_WITHDRAWN)
@@ -263,10 +265,9 @@ static void notify_again(struct fanout *t)
         const struct sw_asked *vote = sw_vote_of(sw_case_at(e, t->is.index), to);
 
         next = e->notify->notices.at[i].next;
-        if (vote != NULL && vote->answer > VOTE_LATE &&
+        if (vote != NULL && (vote->answer > VOTE_LATE || is_still_asking) &&
             e->notify->notices.at[i].kind == NOTICE_QUESTION)
-            /* This informant has voted and was not sent on a visit, so needs no further news of the
-             * case. */
+            /* This informant was not sent on a visit, and has voted or is still to vote. */
             continue;
         if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
                                      is_new(t, e->registry.cadre[to].phone)))

@@ -415,6 +415,48 @@ CREATE TABLE cases (
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
 
+-- A subject and its case before an imported file reached them (engine/cases/checkpoints.h).
+CREATE TABLE case_checkpoint (
+    subject       TEXT NOT NULL,
+    import        INTEGER NOT NULL, -- id of the file
+    number        INTEGER,          -- counts within the subject
+    at            INTEGER,
+    stage         TEXT,             -- stands, retracted, waits, approved or done
+    obstacle      TEXT,             -- why the case cannot return, or empty
+    changed       INTEGER,          -- flag: an evaluation has changed the case since
+    repeated      INTEGER,          -- flag: another source has sent an event that alerts each time
+    retracted     INTEGER,          -- day of the retraction, or 0
+    act           INTEGER,          -- key of the retraction that waits for a second person
+    causes        TEXT,             -- the hits that counted, one per line
+    level         TEXT,             -- this and the next two are as in `subject`
+    coping_since  INTEGER,
+    spent         INTEGER,
+    newest_case   INTEGER,          -- its number; the rest is as in `cases`
+    state         TEXT,
+    outcome       TEXT,
+    verdict       TEXT,
+    reason        INTEGER,
+    cleared       INTEGER,
+    closed        INTEGER,
+    checks        INTEGER,
+    nearest       TEXT,
+    alerted_level TEXT,
+    alerted_at    INTEGER,
+    visit_wanted  INTEGER,
+    new_alert     INTEGER,
+    deadline      INTEGER,
+    clock_began   INTEGER,
+    clock_spent   INTEGER,
+    clock_paused  INTEGER,
+    clock_until   INTEGER,
+    clock_runs    INTEGER,
+    clock_pace    TEXT,
+    stages_done   INTEGER,
+    escalated_to  TEXT,
+    late          INTEGER,
+    PRIMARY KEY (subject, import)
+) STRICT, WITHOUT ROWID;
+
 -- Today's score of a case, which lists show in place of `cases.score`. It can move without a step,
 -- so no step vouches for it. The journal works like that of `hit`.
 CREATE TABLE case_score (

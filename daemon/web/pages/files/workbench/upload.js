@@ -2,7 +2,17 @@
 // earlier files.
 import { html, useEffect, useState } from './view.js';
 import { get, post, refresh, useData } from './data.js';
-import { Action, Card, Figure, LogIn, Pager, loaded, pageOf, table } from './components.js';
+import {
+  Action,
+  Card,
+  Figure,
+  LogIn,
+  Pager,
+  loaded,
+  pageArgs,
+  pageOf,
+  table,
+} from './components.js';
 import { Consequences, PreviewList, refusalTable } from './consequences.js';
 import { minute } from './format.js';
 import { NewVillage } from './handover.js';
@@ -462,7 +472,7 @@ function Retraction({ imported: f }) {
     post('event/retract', { import: f.import, reason }).then(({ imported, review }) =>
       review && !imported
         ? `还没有撤回，要等另一位专干在“审批和来件”里批准第${review}号。`
-        : '已撤回，由它引起的预警也一并撤销。橙色、红色的随后列入“审批和来件”，要另一个人批准。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
+        : '已撤回。个案和时限恢复到导入以前，例外的见“没有恢复的个案”；橙色、红色的要另一个人在“审批和来件”里批准。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
     );
   return f.retracted_at
     ? `${minute(f.retracted_at)} 已撤回：${f.by} ${f.reason}`
@@ -471,10 +481,41 @@ function Retraction({ imported: f }) {
       : html`<${Action} label="撤回这份文件" asks="原因" run=${run} />`;
 }
 
+/** @param {HTMLElement | null} heading */
+const reveal = heading => void (heading && heading.scrollIntoView({ block: 'center' }));
+
+/** @param {{upload: Item<'upload/list'>}} props */
+function Exceptions({ upload }) {
+  const [trail, go] = useState('');
+  const args = { retracted: upload.import, ...pageArgs(trail) };
+  return html`
+    <h3 ref=${reveal}>撤回“${upload.name || minute(upload.at)}”后没有恢复的个案</h3>
+    ${loaded(
+      useData('case/list', args, { seconds: 5 }),
+      page => html`
+        ${table({
+          label: '没有恢复的个案',
+          rows: page.items,
+          none: '没有，都已恢复。',
+          columns: {
+            '编号': c => html`<a href="#case/${c.case}">${c.case}</a>`,
+            '农户': c => `${c.area ? c.area.name : ''} ${c.household ? c.household.name : ''}`,
+            '现在': c => `${c.level.label} ${c.state.label}`,
+            '为什么': c => c.exception && c.exception.label,
+          },
+        })}
+        <${Pager} page=${page} trail=${trail} go=${go} />
+      `
+    )}
+  `;
+}
+
 /** @param {{uploads: Uploads, open: Open}} props */
 function History({ uploads, open }) {
+  const [retracted, show] = useState(/** @type {Item<'upload/list'> | undefined} */ (undefined));
   const [trail, go] = useState('');
   return html`
+    ${retracted && html`<${Exceptions} key=${retracted.import} upload=${retracted} />`}
     <h3>
       导入过的文件${' '}
       <small>导错了就撤回，90天内都可以</small>
@@ -504,6 +545,11 @@ function History({ uploads, open }) {
               ${
                 u.imported &&
                 html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`
+              }
+              ${
+                u.imported &&
+                u.imported.retracted_at &&
+                html`${' '}<button onClick=${() => show(u)}>没有恢复的个案</button>`
               }
             `,
           },

@@ -1,0 +1,174 @@
+/* retraction.c - the property that an import followed by its retraction changes no case.
+ *
+ * The first line `wrongly LINE` copies the county. Such lines go only to the original, and all
+ * others to both. `undone FILE` compares the two, and discards the copy. */
+#include "engine/cases/checkpoints.h"
+#include "engine/evaluate/edits.h"
+#include "simulation.h"
+#include <shouwang/engine/imports.h>
+
+/* ---- the lines ---------------------------------------------------------------------------- */
+
+static void emit_wrong_events(struct generator *g, const char *file)
+{
+    static const char *const rows[] = {"medical.bill kind=inpatient self_paid=3000",
+                                       "medical.bill kind=inpatient self_paid=16000",
+                                       "medical.bill kind=inpatient self_paid=90000",
+                                       "medical.refund payer=relief amount=40000",
+                                       "house.lost cause=flood damage=collapsed",
+                                       "house.repaired",
+                                       "insurance.paid amount=50000",
+                                       "income.year amount=300000"};
+
+    for (unsigned i = 0; i < 4; i++) {
+        const char *row = rows[tap_below(&g->random, SW_COUNTOF(rows))];
+        const int type = (int)strcspn(row, " ");
+        const unsigned h = household_with_case(g);
+
+        sw_buf_printf(&g->lines, "wrongly event %.*s H%u%s file=%s", type, row, h, row + type,
+                      file);
+        if (strstr(row, "medical") != NULL)
+            sw_buf_printf(&g->lines, " person=P%u", h);
+        sw_buf_cstr(&g->lines, "\n");
+    }
+}
+
+void generate_mistake(struct generator *g)
+{
+    char file[32];
+
+    snprintf(file, sizeof(file), "名册%u", ++g->lists);
+    sw_buf_clear(&g->lines);
+    /* A lossy gateway would lose other messages in the twin. */
+    sw_buf_printf(&g->lines, "%spass 1m\n",
+                  g->play->gateway == GATEWAY_LOSSY ? "gateway delivers\n" : "");
+    if (tap_below(&g->random, 3) == 0) {
+        sw_buf_cstr(&g->lines, "wrongly ");
+        emit_list(g, g->lists);
+    } else {
+        emit_wrong_events(g, file);
+    }
+    if (tap_below(&g->random, 2) == 0)
+        sw_buf_printf(&g->lines, "pass %ud\n", 1 + tap_below(&g->random, 6));
+    sw_buf_printf(&g->lines, "wrongly retract %s by=X1 reason=导错了\nundone %s\n", file, file);
+}
+
+/* ---- the comparison ----------------------------------------------------------------------- */
+
+static void describe(const struct sw_engine *e, uint32_t subject, char out[120])
+{
+    const uint32_t index = sw_open_case(e, subject);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    snprintf(out, 120, "no case");
+    if (c != NULL)
+        snprintf(out, 120, "%.*s, level %u, finding %u, owner %d, due %lld%s",
+                 SW_STR_ARG(e->rules->workflow->state[c->state].name), c->level, c->verdict,
+                 (int)c->owner, (long long)(sw_clock_due(c) / SW_SECOND),
+                 sw_clock_is_late(c) ? ", late" : "");
+}
+
+/* Checks whether a case waited for its message when the file came, or has come about since. Its
+ * deadline then depends on budgets and storms that it shares with the file's alerts. */
+static bool shares_budget(const struct mistake *m, uint32_t subject)
+{
+    const struct sw_engine *twin = sw_service_engine(m->twin.service);
+    const uint32_t index = sw_open_case(twin, subject);
+
+    return index != SW_NONE && twin->now > m->at && sw_case_waits(twin, sw_case_at(twin, index)) &&
+           (sw_case_at(twin, index)->clock.began > m->at ||
+            sw_clock_is_held(sw_case_at(twin, index)));
+}
+
+static void compare(struct checker *c, const struct sw_engine *e, uint64_t import)
+{
+    const struct sw_engine *twin = sw_service_engine(c->mistake->twin.service);
+
+    for (uint32_t s = sw_subject_next(twin, SW_NONE); s != SW_NONE; s = sw_subject_next(twin, s)) {
+        const uint32_t index = sw_subject_of(e, s)->newest_case;
+        const enum sw_exception why =
+            index == SW_NONE ? EXCEPTION_NONE : sw_case_exception(e, index, import);
+        char is[120], wanted[120];
+
+        /* Nobody has acted, and the retraction is approved. Only time can excuse more, or an
+         * earlier change that the approval has confirmed as well. */
+        if (sw_has_pins(twin, s) || why == EXCEPTION_RESTARTED ||
+            (twin->now > c->mistake->at &&
+             (why == EXCEPTION_OTHER_CAUSE || why == EXCEPTION_MOVED_ON)))
+            continue;
+        /* A household that only retracted files have registered has no place to return to. */
+        if (!sw_is_area(s) && twin->registry.household[s].standing.ended == SW_END_RETRACTED)
+            continue;
+        describe(e, s, is);
+        describe(twin, s, wanted);
+        if (shares_budget(c->mistake, s) && strstr(is, ", due") != NULL)
+            *strstr(is, ", due") = *strstr(wanted, ", due") = '\0';
+        c->applied[INV_RETRACTED_CASES] += index != SW_NONE;
+        if (strcmp(is, wanted) != 0)
+            violated(c, INV_RETRACTED_CASES, "%.*s (exception %d) has %s, instead of %s",
+                     SW_STR_ARG(subject_id(e, s)), why, is, wanted);
+    }
+}
+
+/* Lets a second person approve the retraction as a whole, and then what it does to cases. */
+static void approve(const struct mistake *m, struct play *p)
+{
+    for (uint32_t n = m->last_review + 1; n <= sw_service_engine(p->service)->reviews->last_number;
+         n++) {
+        const struct sw_review_item *item = sw_review_find(sw_service_engine(p->service), n);
+        char line[100];
+
+        snprintf(line, sizeof(line), "event review.approve review/%u by=X2", n);
+        if (item != NULL && item->state == SW_REVIEW_WAITING &&
+            strcmp(item->kind, EFFECT_REVIEW) == 0)
+            run_line(p, line);
+    }
+}
+
+void mistake_end(struct checker *c)
+{
+    if (c->mistake != NULL)
+        play_end(&c->mistake->twin);
+    free(c->mistake);
+    c->mistake = NULL;
+}
+
+static void check_undone(struct checker *c, struct play *p, struct sw_str file)
+{
+    char id[SW_MATCH_SIZE];
+    uint64_t import;
+
+    approve(c->mistake, p);
+    sw_import_id(file, id);
+    sw_import_id_key(&sw_service_engine(p->service)->registry, id);
+    if (sw_match_id_parse(sw_str(id), &import) &&
+        sw_import_standing(sw_service_engine(p->service), import) == SW_IMPORT_RETRACTED)
+        compare(c, sw_service_engine(p->service), import);
+    mistake_end(c);
+}
+
+char *mistake_follow(struct checker *c, struct play *p, char *line)
+{
+    static char nothing[] = "pass 0s";
+    struct sw_str rest = sw_str(line);
+
+    if (sw_str_drop_front(&rest, "undone ")) {
+        if (c->mistake != NULL)
+            check_undone(c, p, rest);
+        return nothing;
+    }
+    if (!sw_str_drop_front(&rest, "wrongly ")) {
+        if (c->mistake != NULL)
+            run_line(&c->mistake->twin, line);
+        return line;
+    }
+    /* Before go-live, no case has an answer or a deadline to return to. */
+    if (c->mistake == NULL && !sw_service_engine(p->service)->ctx.setup) {
+        c->mistake = sw_calloc(1, sizeof(*c->mistake));
+        c->mistake->at = p->now;
+        open_copy(p, "right", &c->mistake->twin);
+    }
+    if (c->mistake != NULL)
+        c->mistake->last_review = sw_service_engine(p->service)->reviews->last_number;
+    return line + strlen("wrongly ");
+}
