@@ -241,7 +241,7 @@ const Events = ({ title, rows, older }) => html`
 
 /** @param {{h: Result<'household/show'>}} props */
 function CurrentFacts({ h }) {
-  /** @type {(label: string, ofMembers: boolean) => unknown} */
+  /** @type {(label: string, ofMembers: boolean) => ReturnType<typeof table>} */
   const list = (label, ofMembers) =>
     table({
       label,

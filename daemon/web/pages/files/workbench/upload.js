@@ -389,7 +389,10 @@ export function Uploader({
   const uploads = useData('upload/list', { limit: 400 });
   /** @param {File[]} chosen */
   const add = chosen => {
-    setFiles(old => [...chosen.map(file => ({ key: ++lastKey, name: file.name, file, date })), ...old]);
+    setFiles(old => [
+      ...chosen.map(file => ({ key: ++lastKey, name: file.name, file, date })),
+      ...old,
+    ]);
     setDate(''); // a date that was left there would misdate the next file
   };
   /** @type {Open} */
@@ -422,7 +425,11 @@ export function Uploader({
     <p class="dim">
       <label>
         表是哪天导出的（先填，再选文件）
-        <input type="date" value=${date} onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ e) => setDate(e.currentTarget.value)} />
+        <input
+          type="date"
+          value=${date}
+          onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ e) => setDate(e.currentTarget.value)}
+        />
       </label>
       名册的表头上方或文件名里有日期的不用填。不知道日期的名册，不改动一年内走访、核定过的内容。
     </p>
