@@ -35,6 +35,7 @@ periods: {school_year: 09-01} # 规则里写 this("school_year")：从最近的�
 
 enums:
   hh_kind: {none: 一般农户, out: 已脱贫户, unstable: 脱贫不稳定户, edge: 边缘易致贫户, sudden: 突发严重困难户}
+  dibao_kind: {rural: 农村低保, urban: 城镇低保}
   bill_kind: {inpatient: 住院, outpatient: 门诊, chronic: 门诊慢特病}
   payer: {serious: 大病保险, relief: 医疗救助, commercial: 商业保险, manual: 手工零星报销}
   hazard: {hail: 冰雹, flood: 洪涝, drought: 干旱, wind: 大风, frost: 低温冻害, quake: 地震, fire: 火灾}
@@ -582,6 +583,7 @@ events:
     label: 低保名单
     feed: 民政局
     replaces: all
+    fields: {kind: {type: enum(dibao_kind), optional: true, label: 城乡类别}}
     compare: {fact: dibao, all: [true]}
   disability.listed:
     label: 持证残疾人名单

@@ -312,6 +312,7 @@ static void put_remainder(struct sw_erasure *x, const struct sw_envelope *env, i
         sw_cloudevent_time(&w, "time", env->time, 0);
     if (st->replaces != SW_REPLACES_NONE && env->has_known)
         sw_cloudevent_time(&w, "recordedtime", env->known, 0);
+    sw_jw_flag(&w, SW_ENDS_ENTRY, sw_json_is_true(env->whole, SW_ENDS_ENTRY));
     if (env->data == NULL && env->reverses.n > 0)
         sw_jw_member(&w, "reverses", sw_str(id));
     if (sw_json_text(env->whole, SW_IMPORT_ID).n > 0)

@@ -120,18 +120,20 @@ static struct sw_layout_column *read_source(struct layout_loader *r, const struc
 {
     const struct sw_yaml *header = sw_yaml_get(y, "header");
     const struct sw_yaml *value = sw_yaml_get(y, "value");
+    const struct sw_yaml *file = sw_yaml_get(y, "file");
     struct sw_layout_column *c;
 
-    if (y->kind != SW_YMAP || (header == NULL) == (value == NULL)) {
+    if (y->kind != SW_YMAP || (header != NULL) + (value != NULL) + (file != NULL) != 1) {
         sw_keys_read(&sw_layout_field_keys, y, NULL, r->diag);
         return NULL;
     }
-    c = layout_add_column(r, header == NULL ? value : header);
+    c = layout_add_column(r, header != NULL ? header : value != NULL ? value : file);
     c->field = f;
-    if (value != NULL)
+    c->is_file_name = file != NULL;
+    if (header == NULL)
         c->n_headers = 0;
     read_unit(r, c, y);
-    read_words(r, c, sw_yaml_get(y, "words"));
+    read_words(r, c, file != NULL ? file : sw_yaml_get(y, "words"));
     c->constant = read_constant(r, c, value);
     c->if_blank = read_constant(r, c, sw_yaml_get(y, "empty"));
     read_terms(r, c, y);

@@ -15,6 +15,8 @@ static const char *const units[] = {"元", "千元", "万元", "%", NULL};
 static const struct sw_key field[] = {
     {"header", N_("the column's title, or a list of the spellings it has"), HEADERS, SW_ONE_OF},
     {"value", N_("the same for every row; the table has no such column"), SW_SCALAR, SW_ONE_OF},
+    {"file", N_("patterns of the file's name, and the value each stands for"), SW_MAP(words),
+     SW_ONE_OF},
     /* cppcheck-suppress unknownMacro ; it cannot expand SW_LIST_TO within SW_LIST_TO */
     {"add", N_("columns whose amounts are added"), COLUMNS},
     {"subtract", N_("columns whose amounts are subtracted"), COLUMNS},

@@ -177,6 +177,18 @@ static struct sw_str closing_event(struct reader *r, const struct sw_table_facts
     return sw_buf_move(&text, &r->arena);
 }
 
+static bool is_list_of_families(const struct sw_table_facts *facts)
+{
+    const struct sw_layout *l = facts->layout;
+
+    if (l == NULL)
+        return facts->kind == sw_register_kind("households.csv") ||
+               facts->kind == sw_register_kind("persons.csv");
+    return l->kind == SW_LAYOUT_RESIDENTS ||
+           (l->kind == SW_LAYOUT_EVENTS && l->stream->replaces != SW_REPLACES_NONE &&
+            l->stream->scope != SW_AREA);
+}
+
 /* Writes the members of the summary that come from the layouts of all sheets. */
 static void summarise_layouts(struct reader *r, struct sw_jw *w)
 {
@@ -184,6 +196,7 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
     struct sw_buf names = {0};
     struct sw_buf text = {0};
     bool is_register = false;
+    bool is_list = false;
     uint64_t skipped = 0;
 
     sw_jw_list(w, "closings");
@@ -195,10 +208,12 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
         if (f->layout != NULL)
             sw_buf_printf(&names, "%s%.*s", names.n == 0 ? "" : "、", SW_STR_ARG(f->layout->name));
         is_register |= f->is_register;
+        is_list |= is_list_of_families(f);
         skipped += f->skipped;
     }
     sw_jw_end(w);
     sw_jw_flag(w, "is_register", is_register);
+    sw_jw_flag(w, "is_list", is_list);
     sw_jw_member_int(w, "skipped", (int64_t)skipped);
     sw_jw_member(w, "layout", sw_buf_view(&names));
     if (first != NULL && first->kind == SW_LAYOUT_EVENTS)

@@ -139,6 +139,19 @@ bool table_sum(struct table_sheet *t, size_t column, int64_t *fen)
     return good;
 }
 
+/* Returns the file's name if one of the column's words matches it, or else an empty text. */
+static struct sw_str known_file_name(struct table_sheet *t, const struct sw_layout_column *c)
+{
+    const char *name = t->file->request.name;
+    struct sw_str plain = sw_layout_normalise(&t->row_arena, sw_str(name == NULL ? "" : name));
+
+    for (size_t i = 0; i < c->n_words; i++) {
+        if (sw_layout_matches(c->word[i].word, plain))
+            return plain;
+    }
+    return SW_STR("");
+}
+
 bool table_field(struct table_sheet *t, size_t column, struct sw_json *out)
 {
     struct sw_layout_column c = t->layout->column[column];
@@ -148,6 +161,8 @@ bool table_field(struct table_sheet *t, size_t column, struct sw_json *out)
     int64_t fen;
 
     c.shift = t->shift[column];
+    if (c.is_file_name)
+        cell = known_file_name(t, &c);
     if (c.if_blank.n > 0 && !is_filled(t, column)) {
         c = (struct sw_layout_column){.field = c.field};
         cell = t->layout->column[column].if_blank;

@@ -41,6 +41,13 @@ static bool has_members(const struct sw_layout *l)
     return found;
 }
 
+static bool is_head(struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+
+    return !has_members(l) || table_meets(t, l->head, l->n_head) != NULL;
+}
+
 /* Returns the layout column that fills a field of the household or person, or SIZE_MAX. */
 static size_t column_of(const struct sw_layout *l, const char *field, bool is_of_member)
 {
@@ -80,6 +87,11 @@ static uint64_t put_fields(struct table_sheet *t, struct sw_jw *w, bool is_of_me
             sw_str_is(c->field->name, but))
             continue;
         source = table_source(t, i);
+        /* The head's row may be in another file, and may be the only one with the family's facts.
+         */
+        if (source != SIZE_MAX && !is_of_member && !is_head(t) && table_has(t, source) &&
+            table_filled(t, source).n == 0)
+            continue;
         if (source == SIZE_MAX || !table_field(t, source, &v))
             continue;
         if (v.kind == SW_JNULL)
@@ -165,13 +177,6 @@ static bool is_elsewhere(struct table_sheet *t, const struct household *h)
 
     return place != h->place && !sw_place_is_same(sw_intern_text(&t->part->places, place),
                                                   sw_intern_text(&t->part->places, h->place));
-}
-
-static bool is_head(struct table_sheet *t)
-{
-    const struct sw_layout *l = t->layout;
-
-    return !has_members(l) || table_meets(t, l->head, l->n_head) != NULL;
 }
 
 /* Returns the text that distinguishes the current row's person from the other members. */

@@ -9,6 +9,7 @@
 #include <shouwang/model/event.h>
 #include <shouwang/model/handover.h>
 #include <shouwang/model/registry.h>
+#include <shouwang/model/replace.h>
 
 enum {
     TYPE_MAX = 64,
@@ -568,6 +569,14 @@ static enum sw_refusal check_pending(struct sw_arena *arena, const struct sw_reg
     return SW_REFUSED_UNKNOWN_SUBJECT;
 }
 
+static enum sw_refusal read_statement(const struct sw_envelope *in, sw_time now,
+                                      struct sw_event *out, struct sw_err *err)
+{
+    if (sw_json_is_true(in->whole, SW_ENDS_ENTRY))
+        out->moment = SW_UNLISTED_MOMENT;
+    return sw_event_stated(in, now, &out->stated, err);
+}
+
 enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *schema,
                               const struct sw_registry *registry, const struct sw_envelope *in,
                               sw_time now, struct sw_event *out, struct sw_err *err)
@@ -587,7 +596,7 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
     }
     r = sw_event_when(schema, in, now, out, err);
     if (r == SW_ACCEPTED && out->stream->replaces != SW_REPLACES_NONE)
-        r = sw_event_stated(in, now, &out->stated, err);
+        r = read_statement(in, now, out, err);
     if (r == SW_ACCEPTED && out->stream->scope == SW_AREA)
         r = find_area(registry, in->subject, out, err);
     else if (r == SW_ACCEPTED)
@@ -611,7 +620,7 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
     if (r == SW_ACCEPTED && out->has_data)
         r = check_persons(registry, out, person, err);
     if (r == SW_ACCEPTED && out->has_data && !registry->lenient && !registry->skips_bad_fields &&
-        !is_erased(in))
+        !is_erased(in) && out->moment != SW_UNLISTED_MOMENT)
         r = require_fields(out->stream, out->value, err);
     return r;
 }

@@ -707,7 +707,8 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
     uint32_t length;
 
     *facts = e.stream != NULL && e.stream->facts;
-    if (e.stream == NULL) {
+    if (e.stream == NULL || (e.stream->replaces == SW_REPLACES_NONE &&
+                             sw_get16(record + AT_MOMENT) == SW_UNLISTED_MOMENT)) {
         pack_note(out, e.key, 0, 0);
         return HEADER;
     }

@@ -67,6 +67,16 @@ static void read_statement(const struct sw_schema *s, const struct sw_stream *st
     out->stated = sw_stated_of(record);
 }
 
+uint32_t sw_statement_time(const struct sw_history *h, uint64_t key)
+{
+    return sw_stated_of(sw_history_find(h, key));
+}
+
+static bool is_ending(const unsigned char *record)
+{
+    return sw_get16(record + AT_MOMENT) == SW_UNLISTED_MOMENT;
+}
+
 static bool same_value(struct sw_value a, struct sw_value b)
 {
     if (a.kind != b.kind)
@@ -122,6 +132,11 @@ static unsigned char *next_record(const struct sw_history *h, const struct sw_st
     return NULL;
 }
 
+bool sw_has_statements(const struct sw_history *h, const struct sw_stream *st)
+{
+    return next_record(h, st, NULL) != NULL;
+}
+
 /* Sets or clears the flag REPLACED, which says that a newer row supersedes this record. A reversed
  * record never gets the flag. Returns true if the flag changed. */
 static bool mark(unsigned char *record, bool replaced)
@@ -136,9 +151,9 @@ static bool mark(unsigned char *record, bool replaced)
 }
 
 /* Returns the row that rules should see out of `one` and the rows that can replace it or be
- * replaced by it: the newest that is not reversed. Returns NULL if there is none. Also returns NULL
- * if all of these rows were recorded before `since`, the time of the latest complete full list,
- * because that list then omits them. */
+ * replaced by it: the newest that is not reversed. Returns NULL if there is none, or if it is
+ * SW_ENDS_ENTRY. Also returns NULL if all of these rows were recorded before `since`, the time of
+ * the latest complete full list, because that list then omits them. */
 static unsigned char *find_effective(const struct sw_schema *s, const struct sw_stream *st,
                                      const struct sw_history *h, const struct statement *one,
                                      uint32_t since)
@@ -155,7 +170,7 @@ static unsigned char *find_effective(const struct sw_schema *s, const struct sw_
         if (!sw_has_flag(p, DEAD) && (best == NULL || is_newer(p, best)))
             best = p;
     }
-    return listed ? best : NULL;
+    return listed && best != NULL && !is_ending(best) ? best : NULL;
 }
 
 /* Marks as replaced all but the row in effect, out of `one` and the rows that can replace it or be
@@ -262,7 +277,8 @@ static uint32_t count_rows(const struct sw_schema *s, const struct sw_stream *st
     uint32_t n = 0;
 
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p))
-        n += sw_stated_of(p) == stated && sw_period_start(s, st, sw_get16(p + AT_DAY)) == period;
+        n += !is_ending(p) && sw_stated_of(p) == stated &&
+             sw_period_start(s, st, sw_get16(p + AT_DAY)) == period;
     return n;
 }
 
@@ -335,7 +351,7 @@ uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
 {
     uint32_t i = SW_NONE;
 
-    if (r->full_lists > 0 && e->has_data)
+    if (r->full_lists > 0 && e->has_data && e->moment != SW_UNLISTED_MOMENT)
         i = find_list(r, series_of(e->stream->id, is_part), sw_period_start(s, e->stream, e->day),
                       e->stated);
     if (i == SW_NONE)

@@ -22,6 +22,8 @@ struct comparison {
     struct sw_engine *view;
     const struct sw_stream *st;
     const struct sw_full_list *list;
+    /* For a list that comes in parts: whether each township has had any rows. Otherwise NULL. */
+    bool *has_rows;
     /* The household and person being compared. `person` is SW_NONE if the value belongs to the
      * whole household. */
     uint32_t household, person;
@@ -135,6 +137,23 @@ static const struct sw_field *fact_of(const struct comparison *c)
     return &c->st->compare.facts->fields[c->st->compare.fact];
 }
 
+/* Returns the element of c->has_rows for the area around a household's village. */
+static bool *township_mark(const struct comparison *c, uint32_t household)
+{
+    const uint32_t village = sw_place_of(c->view, household);
+    const uint32_t township = village == SW_NONE ? SW_NONE : c->view->registry.area[village].parent;
+
+    return &c->has_rows[township == SW_NONE ? sw_area_count(c->view) : township];
+}
+
+/* Fills c->has_rows. Nobody is missing from the list of a township whose file has never come. */
+static void find_townships(struct comparison *c)
+{
+    c->has_rows = SW_ARENA_ARRAY(&c->view->arena, bool, sw_area_count(c->view) + 1);
+    for (uint32_t h = 0; h < sw_household_count(c->view); h++)
+        *township_mark(c, h) |= sw_has_statements(&c->view->registry.household[h].history, c->st);
+}
+
 /* Compares one household or person, and links a copy of `c` behind it if they differ. */
 static void compare(struct comparison *c, uint32_t household, uint32_t person)
 {
@@ -145,7 +164,8 @@ static void compare(struct comparison *c, uint32_t household, uint32_t person)
     c->person = person;
     c->theirs = in_list(c);
     c->ours = in_register(c, c->st->compare.fact);
-    if (!contradict(c, c->theirs, c->ours))
+    if (!contradict(c, c->theirs, c->ours) ||
+        (c->has_rows != NULL && !*township_mark(c, household)))
         return;
     key = key_of(c, fact_of(c), c->theirs, c->ours);
     if (sw_difference_is_resolved(c->view, key))
@@ -175,18 +195,24 @@ static void compare_all(struct comparison *c, uint32_t only)
     }
 }
 
-/* Returns the newest whole list of a type, if that is the feed's and is compared; otherwise NULL.
+/* Returns the newest list or part of a type, if that is the feed's and is compared; otherwise NULL.
  */
 static const struct sw_full_list *newest_list(const struct sw_registry *r,
                                               const struct sw_stream *st, uint32_t feed)
 {
+    const struct sw_full_list *found = NULL;
+
     if ((feed != SW_NONE && st->feed_number != feed) || st->compare.facts == NULL)
         return NULL;
     for (uint32_t i = r->full_lists; i-- > 0;) {
-        if (r->full_list[i].stream == st->id && r->full_list[i].whole)
-            return &r->full_list[i];
+        const struct sw_full_list *l = &r->full_list[i];
+
+        if (l->stream == st->id && l->whole &&
+            (found == NULL ||
+             (l->period != found->period ? l->period > found->period : l->stated >= found->stated)))
+            found = l;
     }
-    return NULL;
+    return found;
 }
 
 bool sw_feed_can_be_compared(const struct sw_engine *e, uint32_t feed)
@@ -206,6 +232,9 @@ static const struct comparison *find_all(struct sw_engine *view, uint32_t feed, 
     for (size_t i = 1; i < view->rules->schema->n_streams; i++) {
         c.st = &view->rules->schema->streams[i];
         c.list = newest_list(&view->registry, c.st, feed);
+        c.has_rows = NULL;
+        if (c.list != NULL && c.list->is_part && household == SW_NONE)
+            find_townships(&c);
         if (c.list != NULL)
             compare_all(&c, household);
     }

@@ -132,8 +132,9 @@ is "$(differ 残联)" "" "a list is compared with the current value, whatever it
 block=$(sed -n '/^    feed: 民政局/,/^$/s/^    //p' "$top/rules/feeds/README.md")
 echo "$block" >"$work/rules/feeds/低保.yaml"
 printf '户编号,统计日期\nH100421,%s\n' "$(ago 2)" >"$work/低保名单.csv"
-shouwang event import --quiet "$work/低保名单.csv" >>"$work/import.log" 2>&1
-is "$(differ 民政局)" "3:不在名单上/是" "a list that came as a table, by the handbook's layout"
+shouwang event import --quiet "$work/低保名单.csv" --whole 610999000000 >>"$work/import.log" 2>&1
+shouwang upload confirm "$(items upload list | jq -s '.[0].upload')" >>"$work/import.log" 2>&1
+becomes "3:不在名单上/是" "a list that came as a table, by the handbook's layout" differ 民政局
 like "$(shouwang feed resolve 残联 aaaaaaaaaaaa --reason x 2>&1)" "no difference" "only what is there is settled"
 cp -r "$work/rules" "$work/wrong"
 sed -i 's/fact: disabled/fact: labor/; s/Extreme: red/Extreme: black/' "$work/wrong/schema.yaml"

@@ -154,8 +154,11 @@ year_list 03-31 Q301,21000
 is "$(case_of H9301)" "28.0" "March replaces February: 21 000, not 39 000"
 is "$(shouwang case show "$(stored_case H9301 case)" --format json | jq '.causes[0].points')" 28 \
     "the cause is shown with today's points, though no step records them"
+is "$(case_of H9302)" 25.33 "a file takes nobody away by itself"
+shouwang event import --feed 累计 "$work/page/累计03-31.csv" --whole villages 2>/dev/null
+shouwang upload confirm "$(items upload list | jq -s '.[0].upload')" >/dev/null 2>&1
 wait_for sh -c "[ \"\$(sqlite3 -readonly '$work/data/shouwang.db' \"select score from cases where household = 'H9302'\")\" = 0.0 ]"
-ok $? "who is not in it any more is taken away"
+ok $? "who is not in the whole list is taken away"
 like "$(db "select group_concat(kind) from step where number = (select number from cases where household = 'H9302')")" "unlisted" "with the reason in the case"
 year_list 02-28 Q301,18000 Q302,19000
 is "$(sums "$work/import.txt")" "0 stored, 2 known already, 0 refused" "February again is known already"

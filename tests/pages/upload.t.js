@@ -227,6 +227,22 @@ await test('an import is retracted, and its file can be imported again', async (
   assert.equal(await rows.filter({ hasText: '已撤回' }).count(), 1);
 });
 
+await test('clerk: files end nobody until they are said to be the whole list', async () => {
+  const part = (name, ...ids) => file(name, '乡,村,户编号,人编号,姓名,与户主关系,户类型', ...ids.map(n => `南坪乡,柳树村,88${n},99${n},何${n},户主,脱贫户`));
+  for (const path of [part('去年.csv', 1, 2, 3), part('上册.csv', 1), part('下册.csv', 2)]) await confirm(await choose(path));
+  await reload(page);
+  await tap(page, '这几份是完整名单');
+  for (const name of ['上册.csv', '下册.csv']) await page.getByRole('checkbox', { name }).check();
+  await inspect(page, 'upload-whole', WIDTHS);
+  await tap(page, '看看要撤下谁');
+  const it = section('完整名单：下册.csv 等2份');
+  await sees(it, '将有 1 户销户');
+  await inspect(page, 'upload-whole-dry-run', WIDTHS);
+  await tap(it, '确认撤下');
+  await sees(it, '已按完整名单');
+  assert.deepEqual((await county.tool('household', 'list', '--ended')).match(/\b88\d\b/g), ['883']);
+});
+
 await test('no page complained', async () => assert.deepEqual(complaints, []));
 await test('clerk: hand a family over, and take one in', async () => {
   await county.publish(['registry.household', 'household/H1040', { kind: 'edge', monitored: true }]);

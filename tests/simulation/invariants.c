@@ -45,6 +45,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_BUDGET] = "no township is ordered more visits than its budget",
     [INV_EMERGENCY] = "an emergency never waits for the budget",
     [INV_WAITING_VISIT] = "no deadline runs while a visit waits",
+    [INV_PARTS] = "a list in parts gives the same register",
     [INV_SAME_TABLE] = "the same table twice changes nothing",
     [INV_RETRACTION] = "a retraction restores the register",
     [INV_RETRACTED_CASES] = "an import and its retraction change no case",

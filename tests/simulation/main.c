@@ -66,6 +66,8 @@ static bool play_line(struct run *r, char *line)
 
     if (line[0] == '#')
         return true;
+    if (sw_str_starts(sw_str(line), SW_STR("parts ")))
+        return check_parts(c, &r->play, strtoull(line + strlen("parts "), NULL, 10));
     if (sw_str_starts(sw_str(line), SW_STR("alone "))) {
         twin_begin(c, &r->play, line + strlen("alone "));
         return true;
@@ -143,6 +145,9 @@ static bool play_seed(struct run *r, uint64_t seed)
             holds = play_lines(r, sw_buf_view(&g.lines));
         }
     }
+    sw_buf_clear(&g.lines);
+    sw_buf_printf(&g.lines, "parts %llu\n", (unsigned long long)seed);
+    holds = holds && play_lines(r, sw_buf_view(&g.lines));
     sw_buf_free(&g.lines);
     return holds;
 }

@@ -63,6 +63,7 @@ enum invariant {
     INV_BUDGET,
     INV_EMERGENCY,
     INV_WAITING_VISIT,
+    INV_PARTS,
     INV_SAME_TABLE,
     INV_RETRACTION,
     INV_RETRACTED_CASES,
@@ -290,6 +291,11 @@ void mistake_end(struct checker *c);
 /* Plays a line that imports a table, and checks it against its preview. Returns false, and does
  * nothing, for any other line. */
 bool play_previewed(struct checker *c, struct play *p, const char *line);
+
+/* ---- parts.c --------------------------------------------------------------------------------- */
+
+/* Plays the line `parts SEED`. Returns false as check_step() does. */
+bool check_parts(struct checker *c, struct play *p, uint64_t seed);
 
 /* ---- approvals.c ----------------------------------------------------------------------------- */
 

@@ -23,6 +23,7 @@
 #include <unistd.h>
 
 enum { UNFINISHED_MAX = 20 /* per sender */, TEXT_MAX = 1024 /* bytes of a name or key */ };
+enum { PARTS_BYTES = 4000 /* of the argument "with": enough for one file from each village */ };
 /* All saved layouts together must fit into one packet for the parser. */
 enum { LAYOUTS_MAX = 50, LAYOUT_BYTES = 8000, NAME_BYTES = 90 };
 
@@ -86,7 +87,8 @@ static enum sw_status check_new_file(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* Checks that each area in the argument "whole" is registered and unambiguous. */
+/* Checks that each area in the argument "whole" is registered and unambiguous, and that the other
+ * parts can be read. */
 static enum sw_status check_whole(struct sw_call *call)
 {
     struct sw_register_diff *trial = sw_register_diff_new(sw_call_engine(call), SW_STR(""));
@@ -98,6 +100,14 @@ static enum sw_status check_whole(struct sw_call *call)
     while (good && rest.n > 0 && sw_str_split(&rest, ',', &area))
         good = sw_register_diff_cover(trial, sw_call_engine(call), area, &err);
     sw_register_diff_free(trial);
+    rest = sw_arg(call, "with");
+    if (sw_arg(call, "whole").n > 0 ? sw_arg(call, "folder").n > 0 : rest.n > 0)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("--with needs --whole, which the inbox cannot give"));
+    if (rest.n > PARTS_BYTES)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("the list has too many parts"));
+    for (struct sw_str number; good && rest.n > 0 && sw_str_split(&rest, ',', &number);)
+        good = sw_upload_as_part(call->api->calls->uploads, number, &err) != NULL;
     return good ? SW_STATUS_OK : sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
 }
 
@@ -165,6 +175,7 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
     job->size = sw_arg_number(call, "size", 0);
     job->as_of = as_of;
     job->whole = sw_arena_str(&job->arena, sw_arg(call, "whole"));
+    job->parts = sw_arena_str(&job->arena, sw_arg(call, "with"));
     job->is_backfill = sw_arg_flag(call, "backfill");
     job->is_confirmed = sw_arg_flag(call, "confirm");
     return SW_STATUS_OK;
@@ -604,7 +615,11 @@ const struct sw_operation sw_upload_operations[] = {
             VILLAGE,
             {"as_of", "DATE", N_("the date of register rows and full lists"), .type = SW_ARG_TEXT},
             {"whole", "AREAS",
-             N_("the file is the whole register of these areas, with commas: what it omits ends"),
+             N_("the files are the whole list of these areas (with commas), or of their own "
+                "`villages`: what they omit ends"),
+             .type = SW_ARG_TEXT},
+            {"with", "UPLOADS",
+             N_("earlier uploads, with commas, that are other parts of the whole list"),
              .type = SW_ARG_TEXT},
             {"backfill", NULL,
              N_("load past data: each event counts at its own time, nothing is sent"),

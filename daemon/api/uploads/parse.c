@@ -224,7 +224,8 @@ static void take_packets(struct sw_parsing *p)
     p->unread.n = rest.n;
     if (rc != SW_ENOTFOUND || p->allowance < 0)
         finish(p, too_much(p));
-    else if (keep.n > 0 && sw_sealed_append(&p->output, sw_buf_view(&keep), &err) != SW_OK)
+    else if (keep.n > 0 && p->output.fd >= 0 &&
+             sw_sealed_append(&p->output, sw_buf_view(&keep), &err) != SW_OK)
         finish(p, sw_str(err.text));
     sw_buf_free(&keep);
 }
@@ -379,10 +380,9 @@ static enum sw_code spawn(struct sw_parsing *p, struct sw_err *err)
     return SW_OK;
 }
 
-void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
-                      void (*done)(struct sw_uploads *all, struct sw_str error))
+static void start(struct sw_uploads *all, struct sw_upload_job *job, enum sw_upload_part output,
+                  void (*done)(struct sw_uploads *all, struct sw_str error))
 {
-    struct sw_upload_job *job = all->current;
     struct sw_parsing *p = sw_calloc(1, sizeof(*p));
     int64_t allowance = OUTPUT_BASE + OUTPUT_PER_BYTE * job->size;
     struct sw_err err;
@@ -390,14 +390,28 @@ void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
     *p = (struct sw_parsing){.all = all,
                              .job = job,
                              .done = done,
+                             .output = {.part = output, .fd = -1},
                              .allowance = allowance < OUTPUT_MAX ? allowance : OUTPUT_MAX};
     all->parse = p;
     put_request(p);
     sw_buf_clear(&job->refused);
     if (sw_sealed_open(&p->input, all, job->id, SW_PART_FILE, O_RDONLY, &err) != SW_OK ||
-        sw_sealed_open(&p->output, all, job->id, output, O_WRONLY | O_TRUNC, &err) != SW_OK ||
+        (job == all->current &&
+         sw_sealed_open(&p->output, all, job->id, output, O_WRONLY | O_TRUNC, &err) != SW_OK) ||
         spawn(p, &err) != SW_OK)
         p->error = sw_arena_str(&job->arena, sw_str(err.text));
     ev_timer_init(&p->deadline, on_deadline, p->error.n > 0 ? 0 : WAIT_SECONDS, 0.);
     ev_timer_start(all->api->loop, &p->deadline);
+}
+
+void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
+                      void (*done)(struct sw_uploads *all, struct sw_str error))
+{
+    start(all, all->current, output, done);
+}
+
+void sw_parsing_start_part(struct sw_uploads *all, struct sw_upload_job *copy,
+                           void (*done)(struct sw_uploads *all, struct sw_str error))
+{
+    start(all, copy, SW_PART_ROWS, done);
 }

@@ -142,6 +142,24 @@ static void on_rows_read(struct sw_uploads *all, struct sw_str error)
         sw_comparing_finish(all, on_dry_run_done);
 }
 
+/* Starts the parser, unless the upload only declares earlier ones to be a whole list. That gets an
+ * import id of its own, by which its endings can be retracted. */
+static void read_rows(struct sw_uploads *all, struct sw_upload_job *job)
+{
+    char import[SW_MATCH_SIZE];
+
+    if (job->size > 0 || job->parts.n == 0) {
+        sw_parsing_start(all, SW_PART_ROWS, on_rows_read);
+        return;
+    }
+    sw_import_id(
+        sw_arena_printf(&job->arena, "%lld %lld", (long long)job->id, (long long)job->created),
+        import);
+    job->summary = sw_arena_printf(&job->arena, "{\"import\":\"%s\"}", import);
+    sw_sealed_delete(all, job->id, SW_PART_ROWS);
+    on_rows_read(all, SW_STR(""));
+}
+
 static void on_refused_table_done(struct sw_uploads *all, struct sw_str error)
 {
     if (error.n > 0)
@@ -203,7 +221,7 @@ static void advance(struct sw_uploads *all)
             job->sample = job->summary = SW_STR("");
             forget_rows(job);
             sw_comparing_start(all);
-            sw_parsing_start(all, SW_PART_ROWS, on_rows_read);
+            read_rows(all, job);
         } else if (is_due && job->needs_recheck) {
             all->current = job;
             job->state = SW_UPLOAD_READING;

@@ -1,9 +1,10 @@
 /* register.c - the part of a dry run that compares a table with the register. It refuses duplicate
- * ids, adds events that end the households and persons which a full list omits, and makes a
+ * ids, adds events that end what a whole list omits, and makes a
  * suspicious change wait for a person's confirmation. */
 #include "uploads.h"
 #include <fcntl.h>
 #include <shouwang/api/register_diff.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/import/inbox.h>
 #include <shouwang/import/table.h>
 #include <shouwang/model/references.h>
@@ -18,7 +19,10 @@ struct sw_comparing {
     struct sw_register_diff *diff;
     struct sw_arena scratch;
     struct sw_err refusal;
-    uint32_t duplicates; /* rows that the comparison itself has refused */
+    uint32_t duplicates;       /* rows that the comparison itself has refused */
+    struct sw_str parts;       /* the numbers of the other parts that have yet to be read */
+    struct sw_upload_job part; /* a copy of the one that is being read */
+    int64_t unread;            /* refused rows of those that were read */
     const char *import;
     uint32_t closed; /* closing events that have been appended to the rows */
     void (*done)(struct sw_uploads *all, struct sw_str error);
@@ -41,11 +45,18 @@ void sw_comparing_start(struct sw_uploads *all)
     if (job->folder.n > 0 && !sw_str_is(job->folder, SW_INBOX_COUNTY))
         return;
     all->compare = c = sw_calloc(1, sizeof(*c));
-    *c = (struct sw_comparing){.all = all, .job = job};
+    *c = (struct sw_comparing){.all = all, .job = job, .parts = job->parts};
     c->diff = sw_register_diff_new(engine_of(c), job->author);
     job->register_version = sw_register_version(engine_of(c));
     for (struct sw_str rest = job->whole; rest.n > 0 && sw_str_split(&rest, ',', &area);)
         sw_register_diff_cover(c->diff, engine_of(c), area, &c->refusal);
+}
+
+static void forget_part(struct sw_comparing *c)
+{
+    sw_arena_free(&c->part.arena);
+    sw_buf_free(&c->part.refused);
+    c->part = (struct sw_upload_job){0};
 }
 
 void sw_comparing_stop(struct sw_uploads *all)
@@ -57,6 +68,7 @@ void sw_comparing_stop(struct sw_uploads *all)
     ev_timer_stop(all->api->loop, &c->slice);
     sw_register_diff_free(c->diff);
     sw_arena_free(&c->scratch);
+    forget_part(c);
     free(c);
     all->compare = NULL;
 }
@@ -68,7 +80,7 @@ struct sw_packet sw_comparing_add(struct sw_uploads *all, struct sw_packet packe
     struct sw_str event;
     bool has_id;
 
-    if (c == NULL || packet.kind != SW_PACKET_EVENT || !sw_str_has(packet.text, SW_REGISTER_SOURCE))
+    if (c == NULL || packet.kind != SW_PACKET_EVENT || !sw_register_diff_wants(packet.text))
         return packet;
     before = sw_language_use((enum sw_language)c->job->language);
     event = sw_service_pseudonymise_event(all->api->service, packet.text, &c->scratch);
@@ -148,7 +160,7 @@ static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
 {
     struct sw_comparing *c = SW_CONTAINER(w, struct sw_comparing, slice);
     void (*done)(struct sw_uploads *, struct sw_str) = c->done;
-    int64_t unread = c->job->count[SW_OUTCOME_REFUSED] - c->duplicates;
+    int64_t unread = c->job->count[SW_OUTCOME_REFUSED] - c->duplicates + c->unread;
     struct sw_uploads *all = c->all;
     enum sw_language before;
     enum sw_code rc = SW_OK;
@@ -170,6 +182,60 @@ static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
     done(all, rc == SW_OK ? SW_STR("") : sw_str(err.text));
 }
 
+const struct sw_upload_job *sw_upload_as_part(const struct sw_uploads *all, struct sw_str number,
+                                              struct sw_err *err)
+{
+    int64_t id;
+    const struct sw_upload_job *part = sw_str_int(number, &id) ? sw_upload_find(all, id) : NULL;
+
+    if (part != NULL && part->state == SW_UPLOAD_DONE && part->size > 0 && part->has_file &&
+        !part->is_retracted)
+        return part;
+    sw_fail(err, SW_EINVALID,
+            _("upload %.*s is not imported, or its file is no longer kept; import it again"),
+            SW_STR_ARG(sw_utf8_cut(number, 20)));
+    return NULL;
+}
+
+/* Starts reading the list's next other part or, after the last, the search for what they omit.
+ * `error` says why the previous part could not be read. */
+static void read_next_part(struct sw_uploads *all, struct sw_str error)
+{
+    struct sw_comparing *c = all->compare;
+    const struct sw_upload_job *part;
+    enum sw_language before;
+    struct sw_str number;
+
+    if (error.n > 0) {
+        c->done(all, error);
+        return;
+    }
+    c->unread += c->part.count[SW_OUTCOME_REFUSED];
+    forget_part(c);
+    if (c->parts.n == 0 || !sw_str_split(&c->parts, ',', &number)) {
+        ev_timer_start(all->api->loop, &c->slice);
+        return;
+    }
+    before = sw_language_use((enum sw_language)c->job->language);
+    part = sw_upload_as_part(all, number, &c->refusal);
+    sw_language_use(before);
+    if (part == NULL) {
+        c->done(all, sw_str(c->refusal.text));
+        return;
+    }
+    c->part = (struct sw_upload_job){.id = part->id,
+                                     .name = part->name,
+                                     .feed = part->feed,
+                                     .village = part->village,
+                                     .size = part->size,
+                                     .as_of = part->as_of,
+                                     .created = part->created,
+                                     .is_backfill = part->is_backfill,
+                                     .language = c->job->language};
+    sw_register_diff_other_parts(c->diff);
+    sw_parsing_start_part(all, &c->part, read_next_part);
+}
+
 void sw_comparing_finish(struct sw_uploads *all,
                          void (*done)(struct sw_uploads *all, struct sw_str error))
 {
@@ -182,8 +248,8 @@ void sw_comparing_finish(struct sw_uploads *all,
     }
     if (sw_json_parse(&c->scratch, c->job->summary, &summary, NULL) != SW_OK)
         summary = NULL;
-    c->import = sw_arena_str(&c->scratch, sw_json_text(summary, "import")).p;
+    c->import = sw_arena_str(&c->job->arena, sw_json_text(summary, "import")).p;
     c->done = done;
     ev_timer_init(&c->slice, on_slice, 0., 0.);
-    ev_timer_start(all->api->loop, &c->slice);
+    read_next_part(all, SW_STR(""));
 }

@@ -10,8 +10,8 @@
 #include <stdlib.h>
 
 enum {
-    EXAMPLES_MAX = 100,  /* for each kind of entry and finding */
-    SEARCH_SLICE = 2000, /* households that one call of sw_register_diff_finish() looks at */
+    EXAMPLES_MAX = 100, /* for each kind of entry and finding */
+    SEARCH_SLICE = 500, /* households that one call of sw_register_diff_finish() looks at */
 };
 
 void *sw_diff_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size)
@@ -51,6 +51,10 @@ void sw_register_diff_free(struct sw_register_diff *d)
     free(d->assignment_mark.at);
     free(d->gone_households.at);
     free(d->gone_persons.at);
+    free(d->closings.at);
+    free(d->size.at);
+    free(d->lists.at);
+    sw_intern_free(&d->entries);
     free(d);
 }
 
@@ -61,6 +65,8 @@ bool sw_register_diff_cover(struct sw_register_diff *d, const struct sw_engine *
     uint32_t found = sw_registry_area(r, area);
     uint32_t named = 0;
 
+    if (sw_str_is(area, "villages"))
+        area.n = 0;
     for (uint32_t a = 0; area.n > 0 && a < r->area_code.count && named <= 1; a++) {
         if (r->area[a].is == a && !r->area[a].is_part && sw_area_has_name(r, a, area)) {
             found = a;
@@ -80,6 +86,11 @@ bool sw_register_diff_cover(struct sw_register_diff *d, const struct sw_engine *
     return true;
 }
 
+void sw_register_diff_other_parts(struct sw_register_diff *d)
+{
+    d->is_other_part = true;
+}
+
 struct sw_diff_example *sw_diff_add_finding(struct sw_register_diff *d, enum sw_entity entity,
                                             enum sw_finding finding, struct sw_str id,
                                             uint32_t line)
@@ -89,6 +100,19 @@ struct sw_diff_example *sw_diff_add_finding(struct sw_register_diff *d, enum sw_
     *SW_ADD(d->examples) = (struct sw_diff_example){
         .finding = finding, .entity = entity, .line = line, .id = sw_arena_str(&d->arena, id)};
     return &d->examples.at[d->examples.n - 1];
+}
+
+void sw_diff_add_household(struct sw_register_diff *d, struct sw_engine *view,
+                           enum sw_finding finding, uint32_t household, uint32_t line)
+{
+    const struct sw_registry *r = &view->registry;
+    struct sw_diff_example *x = sw_diff_add_finding(
+        d, SW_EHOUSEHOLD, finding, sw_intern_text(&r->household_id, household), line);
+
+    if (x != NULL)
+        x->detail = sw_arena_printf(&d->arena, "%.*s%.*s",
+                                    SW_STR_ARG(sw_area_name(r, r->household[household].area)),
+                                    SW_STR_ARG(sw_head_pseudonym(view, household)));
 }
 
 /* ---- rows --------------------------------------------------------------------------------- */
@@ -147,16 +171,13 @@ static void note_gone(struct sw_register_diff *d, struct sw_engine *view, uint32
                       uint32_t line)
 {
     struct sw_str id = sw_intern_text(&view->registry.household_id, household);
-    struct sw_diff_example *x = sw_diff_add_finding(d, SW_EHOUSEHOLD, FINDING_GONE, id, line);
+    struct sw_diff_example *x;
     uint32_t index = sw_open_case(view, household);
     uint32_t area = view->registry.household[household].area;
 
     if (area != SW_NONE)
         DIFF_ELEMENT(d->area, area)->gone++;
-    if (x != NULL)
-        x->detail =
-            sw_arena_printf(&d->arena, "%.*s%.*s", SW_STR_ARG(sw_area_name(&view->registry, area)),
-                            SW_STR_ARG(sw_head_pseudonym(view, household)));
+    sw_diff_add_household(d, view, FINDING_GONE, household, line);
     if (index == SW_NONE || !sw_case_outlasts_household(view, index))
         return;
     x = sw_diff_add_finding(d, SW_EHOUSEHOLD, FINDING_OPEN_CASE, id, line);
@@ -226,6 +247,7 @@ static uint32_t note_type(struct sw_register_diff *d, const struct row *row)
                        ? c->after[i]
                        : c->before[i];
     *type_of(d, row->view, value, &is_monitored) = true;
+    d->has_kinds |= sw_json_text(row->env.data, "kind").n > 0;
     d->has_unmonitored |= !is_monitored;
     return value[SW_FACT_AREA].kind == SW_KUNKNOWN ? SW_NONE : (uint32_t)value[SW_FACT_AREA].i;
 }
@@ -278,6 +300,8 @@ static void mark_seen(struct sw_register_diff *d, const struct row *row)
 
     if (c->entity == SW_EHOUSEHOLD && c->entry != SW_NONE)
         *DIFF_ELEMENT(d->household_mark, c->entry) |= MARK_SEEN;
+    if (c->entity == SW_EPERSON && c->entry != SW_NONE && household < d->size.n)
+        d->size.at[household].persons += (*DIFF_ELEMENT(d->person_mark, c->entry) & MARK_SEEN) == 0;
     if (c->entity == SW_EPERSON && c->entry != SW_NONE)
         *DIFF_ELEMENT(d->person_mark, c->entry) |= MARK_SEEN;
     if (c->entity == SW_EPERSON && household != SW_NONE)
@@ -331,6 +355,8 @@ static void add_row(struct sw_register_diff *d, const struct row *row, enum sw_r
     bool is_in_new_area = rc == SW_REFUSED_UNKNOWN_SUBJECT && d->count[SW_EAREA][FINDING_ADDED] > 0;
 
     d->rows[c->entity]++;
+    if (c->entity == SW_EPERSON && c->entry == SW_NONE && c->household < d->size.n)
+        d->size.at[c->household].persons++;
     check_idno(d, row);
     if (rc == SW_ACCEPTED)
         count_change(d, row);
@@ -343,6 +369,19 @@ static void add_row(struct sw_register_diff *d, const struct row *row, enum sw_r
         note_coverage(d, row);
     else if (is_in_new_area && c->entity == SW_EHOUSEHOLD)
         note_coverage_of_new_area(d, *row);
+}
+
+/* Notes a row that was imported before, with another part of the list. */
+static void add_imported_row(struct sw_register_diff *d, const struct row *row, enum sw_refusal rc)
+{
+    uint32_t id;
+
+    if (first_with(d, row->env.subject, (struct sw_diff_first){0}, &id) == NULL) {
+        d->rows[row->change.entity]++;
+        d->count[row->change.entity][FINDING_SAME]++;
+    }
+    if (rc == SW_ACCEPTED && row->change.entity == SW_EHOUSEHOLD)
+        note_coverage(d, row);
 }
 
 /* Reports a row as a duplicate of the one in line `first`, and returns false. */
@@ -374,6 +413,10 @@ static bool compare_row(struct sw_register_diff *d, struct row *row, struct sw_e
         return true;
     mark_seen(d, row);
     sw_diff_note_staff(d, &e->registry, &row->change, row->env.data);
+    if (d->is_other_part) {
+        add_imported_row(d, row, rc);
+        return true;
+    }
     if (row->change.entity == SW_EHOUSEHOLD)
         d->refused_line = 0;
     if (d->refused_line != 0 &&
@@ -390,6 +433,11 @@ static bool compare_row(struct sw_register_diff *d, struct row *row, struct sw_e
            refuse_duplicate(d, row, first->line, err);
 }
 
+bool sw_register_diff_wants(struct sw_str event)
+{
+    return sw_str_has(event, SW_REGISTER_SOURCE) || sw_str_has(event, "\"recordedtime\"");
+}
+
 bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
                           struct sw_str event, uint32_t line, struct sw_err *err)
 {
@@ -398,16 +446,18 @@ bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
     struct row row = {.view = &view, .line = line};
     bool good = true;
 
-    if (!sw_str_has(event, SW_REGISTER_SOURCE))
-        return true;
     view.arena = d->scratch;
-    d->keys.key = e->registry.key;
-    if (sw_envelope_read(&view.arena, event, &row.env, err) == SW_ACCEPTED &&
-        sw_is_register_row(&row.env)) {
+    d->keys.key = d->entries.key = e->registry.key;
+    if (sw_envelope_read(&view.arena, event, &row.env, err) == SW_ACCEPTED) {
         /* The engine's time stands still between inputs, so the row's own time may be later. */
         row.at = row.env.time > e->ctx.received ? row.env.time : e->ctx.received;
         view.now = row.at;
-        good = compare_row(d, &row, err);
+        if (sw_is_register_row(&row.env)) {
+            sw_diff_note_size(d, &view, &row.env);
+            good = compare_row(d, &row, err);
+        } else {
+            sw_diff_note_entry(d, &view, &row.env);
+        }
     }
     sw_arena_reset(&view.arena);
     d->scratch = view.arena;
@@ -417,8 +467,8 @@ bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
 /* ---- what a whole list omits -------------------------------------------------------------- */
 
 /* Checks whether the table is expected to list households of this household's type. If the covered
- * areas were named, it is expected to list every type, unless all households in the table are
- * monitored. */
+ * areas were named and the table gives no types, it is expected to list every type, unless all
+ * households in the table are monitored. */
 static bool is_of_covered_type(struct sw_register_diff *d, const struct sw_engine *e,
                                uint32_t household)
 {
@@ -433,7 +483,7 @@ static bool is_of_covered_type(struct sw_register_diff *d, const struct sw_engin
         (struct sw_fact_filter){.person = SW_NONE, .last = UINT32_MAX, .only_imported = true},
         value);
     has_type = *type_of(d, e, value, &is_monitored);
-    return d->covered.n == 0 ? has_type : is_monitored || d->has_unmonitored;
+    return d->covered.n == 0 || d->has_kinds ? has_type : is_monitored || d->has_unmonitored;
 }
 
 static bool is_omitted(const struct sw_standing *s, uint8_t mark)
@@ -454,6 +504,7 @@ static void search_members(struct sw_register_diff *d, const struct sw_engine *e
             !is_omitted(&r->person[p].standing, *DIFF_ELEMENT(d->person_mark, p)))
             continue;
         *SW_ADD(d->gone_persons) = p;
+        d->person_mark.at[p] |= MARK_GONE;
         if (sw_is_on_roll(e, household))
             note_held(d, SW_EPERSON, sw_intern_text(&r->person_id, p), 0);
         x = sw_diff_add_finding(d, SW_EPERSON, FINDING_GONE, sw_intern_text(&r->person_id, p), 0);
@@ -501,15 +552,32 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
         search_members(d, view, household);
 }
 
+static void search_lists(struct sw_register_diff *d, struct sw_engine *view, uint32_t household)
+{
+    const uint32_t area = sw_place_of(view, household);
+
+    if (area == SW_NONE || !(d->covered.n == 0 ? DIFF_ELEMENT(d->area, area)->is_in_list
+                                               : is_in_covered_area(d, &view->registry, area)))
+        return;
+    for (uint32_t i = 0; i < d->lists.n; i++)
+        sw_diff_search_list(d, view, &d->lists.at[i], household);
+}
+
 bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine *e, uint32_t unread)
 {
     struct sw_engine view = *e;
-    uint32_t end = d->is_whole ? sw_household_count(e) : 0;
+    uint32_t end = d->is_whole ? sw_household_count(e) : d->size.n;
 
-    d->unread = unread;
+    d->unread = unread + d->unread_entries;
     view.arena = d->scratch;
-    for (uint32_t n = 0; n < SEARCH_SLICE && d->searched < end; n++)
-        search_household(d, &view, d->searched++);
+    for (uint32_t n = 0; n < SEARCH_SLICE && d->searched < end; n++, d->searched++) {
+        if (d->is_whole) {
+            search_household(d, &view, d->searched);
+            search_lists(d, &view, d->searched);
+        }
+        if (d->searched < d->size.n)
+            sw_diff_correct_size(d, &view, d->searched);
+    }
     sw_arena_reset(&view.arena);
     d->scratch = view.arena;
     return d->searched < end || sw_diff_search_staff(d, e);
@@ -546,18 +614,23 @@ bool sw_register_diff_closing(const struct sw_register_diff *d, const struct sw_
                               uint32_t i, sw_time time, struct sw_buf *out)
 {
     const struct sw_registry *r = &e->registry;
+    const uint32_t gone = d->gone_households.n + d->gone_persons.n;
     bool is_household = i < d->gone_households.n;
     struct sw_jw w = {.out = out};
     struct sw_buf subject = {0};
 
-    if (i >= d->gone_households.n + d->gone_persons.n)
+    if (i >= gone + d->closings.n)
         return false;
+    sw_buf_clear(out);
+    if (i >= gone) {
+        sw_buf_str(out, d->closings.at[i - gone]);
+        return true;
+    }
     sw_buf_cstr(&subject, is_household ? "household/" : "person/");
     sw_buf_str(&subject,
                is_household
                    ? sw_intern_text(&r->household_id, d->gone_households.at[i])
                    : sw_intern_text(&r->person_id, d->gone_persons.at[i - d->gone_households.n]));
-    sw_buf_clear(out);
     sw_cloudevent_begin(&w, SW_STR("gone"), SW_STR(SW_REGISTER_SOURCE),
                         sw_str(is_household ? "registry.household" : "registry.person"),
                         sw_buf_view(&subject));

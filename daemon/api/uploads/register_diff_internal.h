@@ -1,6 +1,5 @@
 /* register_diff_internal.h - the state of a comparison between a table and the register. Shared by
- * register_diff.c and register_diff_staff.c, which compute it, and register_diff_report.c, which
- * writes it out. */
+ * the files register_diff*.c. */
 #ifndef ENGINE_REGISTER_DIFF_INTERNAL_H
 #define ENGINE_REGISTER_DIFF_INTERNAL_H
 
@@ -21,6 +20,7 @@ enum sw_finding {
     FINDING_OPEN_CASE,   /* an omitted household has a case that stays open */
     FINDING_OMITTED,     /* the table lacks a cadre who stays responsible in its area */
     FINDING_HELD,        /* the change, or a part of it, will wait for a second person */
+    FINDING_UNLISTED,    /* a department's whole list no longer has the household, or a member */
     FINDINGS
 };
 
@@ -37,13 +37,32 @@ struct sw_diff_example {
 enum sw_diff_mark {
     MARK_SEEN = 1,        /* the table has it */
     MARK_HAS_PERSONS = 2, /* the table has persons of this household */
-    MARK_COVERED = 4      /* the table puts this household into an area whose whole list it is */
+    MARK_COVERED = 4,     /* the table puts this household into an area whose whole list it is */
+    MARK_GONE = 8         /* the whole list omits this person */
 };
 
 /* The households of one area, not counting those in its subareas. */
 struct sw_diff_area {
     uint32_t staying, gone; /* registered households that the table lists, and omits */
     bool is_in_table;       /* a row puts a household there */
+    bool is_in_list;        /* a row of a department's list is about a household there */
+};
+
+/* A department's list of one event type and period, as far as the files have it. */
+struct sw_diff_list {
+    struct sw_str type;
+    sw_day period;
+    uint32_t first, last; /* the earliest and the latest time at which a row was stated */
+    uint64_t kinds;       /* a bit for each value of the field `kind` that its rows may have */
+};
+
+/* What the files say about the size of a registered household. */
+struct sw_diff_size {
+    struct sw_str row; /* JSON: the counted fields of its row; empty if the size was not counted */
+    sw_time time;      /* the time of its latest row */
+    uint32_t fields;   /* the number of those fields */
+    uint32_t counted;  /* the most rows that it has in one file */
+    uint32_t persons;  /* the different persons whom the files put into it */
 };
 
 /* The first row that had a subject or an identity number. */
@@ -67,10 +86,12 @@ struct sw_register_diff {
 
     bool is_guarded; /* see sw_register_diff_new() */
     bool is_whole;
+    bool is_other_part;        /* see sw_register_diff_other_parts() */
     SW_ROWS(uint32_t) covered; /* the areas of a whole list; if none, those in the table */
     /* which types of household the table has, by whether they are monitored and by `kind` */
     bool has_type[2][DIFF_KINDS];
     bool has_unmonitored;
+    bool has_kinds;   /* a row gives a household's `kind` */
     uint32_t outside; /* households in the covered areas that stay, being of another type */
 
     struct sw_intern keys; /* the subjects and identity numbers of the rows so far */
@@ -87,6 +108,13 @@ struct sw_register_diff {
     uint32_t searched; /* the next household that sw_register_diff_finish() looks at */
     SW_ROWS(uint32_t) gone_households;
     SW_ROWS(uint32_t) gone_persons;
+    SW_ROWS(struct sw_str) closings; /* the events that follow the ends of those */
+
+    SW_ROWS(struct sw_diff_size) size; /* indexed like the registry's households */
+
+    SW_ROWS(struct sw_diff_list) lists;
+    struct sw_intern entries; /* the identities of their rows */
+    uint32_t unread_entries;  /* their rows that the engine refuses */
 
     /* The smallest area that contains all assignments of the table, or SW_NONE. */
     uint32_t staff_area;
@@ -111,6 +139,20 @@ void *sw_diff_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size
 struct sw_diff_example *sw_diff_add_finding(struct sw_register_diff *d, enum sw_entity entity,
                                             enum sw_finding finding, struct sw_str id,
                                             uint32_t line);
+/* Counts a finding about a registered household, with its village and head as the detail. */
+void sw_diff_add_household(struct sw_register_diff *d, struct sw_engine *view,
+                           enum sw_finding finding, uint32_t household, uint32_t line);
+/* Notes a row of a department's list. Ignores other events. */
+void sw_diff_note_entry(struct sw_register_diff *d, struct sw_engine *view,
+                        const struct sw_envelope *env);
+/* Adds a finding and a closing event for each entry of the household that a whole list omits. */
+void sw_diff_search_list(struct sw_register_diff *d, struct sw_engine *view,
+                         const struct sw_diff_list *list, uint32_t household);
+/* Notes a household's row whose size was counted. Ignores other rows. */
+void sw_diff_note_size(struct sw_register_diff *d, struct sw_engine *view,
+                       const struct sw_envelope *env);
+/* Adds a closing event if the household, which d->size must have, may have got a wrong size. */
+void sw_diff_correct_size(struct sw_register_diff *d, struct sw_engine *view, uint32_t household);
 /* Notes the cadre, role or assignment of a row, whose event has this `data`. Ignores other rows. */
 void sw_diff_note_staff(struct sw_register_diff *d, const struct sw_registry *r,
                         const struct sw_row_change *change, const struct sw_json *data);

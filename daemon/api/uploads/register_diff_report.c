@@ -29,7 +29,8 @@ static const struct sw_result_type finding_type = {
         SW_CHOICE("shared_idno", "身份证号重复", "duplicate identity number"),
         SW_CHOICE("open_case", "要销户，个案还没办结", "gone with a case that stays open"),
         SW_CHOICE("omitted", "不在这张表里，但仍有职责", "not in the table, but still responsible"),
-        SW_CHOICE("held", "要另一个人复核", "waits for a second person"))};
+        SW_CHOICE("held", "要另一个人复核", "waits for a second person"),
+        SW_CHOICE("unlisted", "不再列入部门名单", "no longer on the list"))};
 
 static const char *const entity_labels[SW_ENTITIES] = {
     [SW_EAREA] = N_("areas"),       [SW_EHOUSEHOLD] = N_("households"),
@@ -75,7 +76,12 @@ static void put_doubts(const struct sw_register_diff *d, struct sw_buf *out)
     if (households[FINDING_OPEN_CASE] > 0)
         sw_buf_printf(out, _("%u of the households that would end have an open case\n"),
                       households[FINDING_OPEN_CASE]);
-    if (d->unread > 0 && d->gone_households.n + d->gone_persons.n > 0)
+    if ((uint64_t)households[FINDING_UNLISTED] * 100 >
+        (uint64_t)d->entries.count * GONE_PERSONS_PERCENT)
+        sw_buf_printf(out, _("%u entries would end; is this really the whole list?\n"),
+                      households[FINDING_UNLISTED]);
+    if (d->unread > 0 &&
+        d->gone_households.n + d->gone_persons.n + households[FINDING_UNLISTED] > 0)
         sw_buf_printf(out, _("%u rows could not be read, and may be among those that seem gone\n"),
                       d->unread);
     if (d->renamed > 0)
@@ -217,6 +223,10 @@ void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, 
                       _("%u changes affect who is monitored or a serious case, and wait for a "
                         "second person; the rest takes effect at once\n"),
                       held);
+    if (d->lists.n > 0)
+        sw_buf_printf(out,
+                      _("the whole list has %u entries of registered households; %u others end\n"),
+                      d->entries.count, d->count[SW_EHOUSEHOLD][FINDING_UNLISTED]);
     if (d->outside > 0)
         sw_buf_printf(out, _("%u households stay, because the table has none of their type\n"),
                       d->outside);

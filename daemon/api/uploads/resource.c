@@ -135,6 +135,8 @@ struct entry {
 #define ENTRY(FIELD, FIELD_IF)                                                                     \
     FIELD_IF(job->id > 0, "upload", INTEGER, job->id, "编号", "UPLOAD")                            \
     PROGRESS(FIELD, FIELD_IF)                                                                      \
+    FIELD_IF(job->state == SW_UPLOAD_DONE && job->has_file && !job->is_retracted, "is_list_part",  \
+             BOOLEAN, sw_json_is_true(summary, "is_list"), NULL)                                   \
     FIELD_IF(t->imported != NULL, "imported", OBJECT(sw_import_type),                              \
              sw_import_put(&l->out, t->imported), "内容", "CONTENT")
 
@@ -158,7 +160,8 @@ static void put_entry(struct sw_listing *l, const void *item)
 /* Offers an upload with the newest import of the same file that no later upload has taken. */
 static void offer_upload(struct sw_listing *l, const struct sw_upload_job *job, bool *is_taken)
 {
-    bool has_stored = COUNT(STORED) + COUNT(PENDING) + COUNT(HELD) > 0;
+    bool has_stored = COUNT(STORED) + COUNT(PENDING) + COUNT(HELD) > 0 ||
+                      (job->whole.n > 0 && job->state == SW_UPLOAD_DONE);
     struct entry t = {.job = job};
     uint64_t id = job->import;
     char letters[SW_MATCH_SIZE];

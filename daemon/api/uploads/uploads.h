@@ -59,8 +59,11 @@ struct sw_upload_job {
     int64_t state;            /* an enum sw_upload_state */
     int64_t as_of;            /* when the table was drawn up; 0 if the sender did not say */
     int64_t is_backfill;
-    /* comma-separated codes or names of the areas for which the file is the complete register */
+    /* comma-separated codes or names of the areas for which the file is the whole list */
     struct sw_str whole;
+    /* comma-separated numbers of the uploads that are the other parts of that list. If they are all
+     * of it, this upload has the size 0. */
+    struct sw_str parts;
     int64_t is_confirmed;
     int64_t is_reviewed;      /* the confirmation was given after the dry run */
     int64_t register_version; /* sw_register_version() at the dry run */
@@ -282,18 +285,26 @@ const struct sw_yaml *sw_saved_layouts(const struct sw_api *api);
  * `done` is called later with the reason of a failure, or with an empty text. */
 void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
                       void (*done)(struct sw_uploads *all, struct sw_str error));
+/* Starts the parser process for a copy of an earlier upload, whose rows only go to
+ * sw_comparing_add(). Counts them in the copy, and calls `done` like sw_parsing_start(). */
+void sw_parsing_start_part(struct sw_uploads *all, struct sw_upload_job *copy,
+                           void (*done)(struct sw_uploads *all, struct sw_str error));
 /* Kills the parser process, if there is one, without calling `done`. */
 void sw_parsing_stop(struct sw_uploads *all);
 
 /* ---- register.c --------------------------------------------------------------------------- */
 
+/* Returns the upload with this number if it can be a part of a whole list: it is imported, and its
+ * file is still kept. Otherwise returns NULL and sets *err. */
+const struct sw_upload_job *sw_upload_as_part(const struct sw_uploads *all, struct sw_str number,
+                                              struct sw_err *err);
 /* Starts comparing the current upload with the register, as part of its dry run. */
 void sw_comparing_start(struct sw_uploads *all);
 /* Compares one packet from the parser. Returns it, or a refusal in its place that is valid until
  * the next call. */
 struct sw_packet sw_comparing_add(struct sw_uploads *all, struct sw_packet packet);
-/* Completes the comparison after the last packet, in short slices of the loop. Then calls `done`
- * with the reason of a failure, or with an empty text. */
+/* Reads the list's other parts after the last packet, and completes the comparison in short slices
+ * of the loop. Then calls `done` with the reason of a failure, or with an empty text. */
 void sw_comparing_finish(struct sw_uploads *all,
                          void (*done)(struct sw_uploads *all, struct sw_str error));
 /* Abandons the comparison, if there is one, without calling `done`. */

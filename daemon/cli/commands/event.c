@@ -71,7 +71,11 @@ const struct sw_operation cli_event_commands[] = {
             {"village", "VILLAGE", N_("the new village of a family that is handed over"),
              .type = SW_ARG_TEXT},
             {"whole", "AREAS",
-             N_("the file is the whole register of these areas, with commas: what it omits ends"),
+             N_("the files are the whole list of these areas (with commas), or of their own "
+                "`villages`: what they omit ends"),
+             .type = SW_ARG_TEXT},
+            {"with", "UPLOADS",
+             N_("earlier uploads, with commas, that are other parts of the whole list"),
              .type = SW_ARG_TEXT},
             UPLOAD_OPTIONS,
             {"dry_run", NULL, N_("only read the file and report; `upload confirm` then stores it"),

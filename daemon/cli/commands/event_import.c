@@ -18,6 +18,8 @@ enum { PATIENCE_SECONDS = 60 };
 struct importer {
     struct sw_call *call;
     struct sw_publisher_counts total;
+    struct sw_str parts; /* the numbers of the uploads so far, with commas */
+    bool is_whole;       /* the next upload completes the whole list */
 };
 
 /* ---- the report --------------------------------------------------------------------------- */
@@ -129,7 +131,8 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
         return;
     }
     sw_transfer_put_counts(report, path, record);
-    save_refused(call, path, record, report);
+    if (sw_json_int(record, "size_bytes") > 0)
+        save_refused(call, path, record, report);
 }
 
 /* Prints what became of a file and adds it to the totals. Returns false if it was not imported. */
@@ -152,6 +155,9 @@ static bool report(struct importer *im, const char *path, const struct sw_json *
     im->total.waiting += (uint64_t)sw_json_int(record, "pending_count");
     im->total.repeated += (uint64_t)sw_json_int(record, "repeated_count");
     im->total.refused += (uint64_t)sw_json_int(record, "refused_count");
+    im->parts =
+        sw_arena_printf(&call->arena, "%.*s%s%lld", SW_STR_ARG(im->parts),
+                        im->parts.n > 0 ? "," : "", (long long)sw_json_int(record, "upload"));
     is_done |= sw_str_is(state, "ready") && sw_arg_flag(call, "dry_run");
     if (!is_done)
         call->exit_code = 1;
@@ -187,21 +193,25 @@ static struct sw_str random_key(struct sw_call *call)
     return sw_buf_move(&key, &call->arena);
 }
 
-/* Imports one file. Returns false if the remaining files should not be tried: after an error, or
- * after a register table that was not imported, because later tables refer to its rows. */
-static bool import_file(struct importer *im, const char *path)
+/* Imports one file, or an empty one if `file` is NULL. Returns false if the remaining files should
+ * not be tried: after an error, or after a register table that was not imported, because later
+ * tables refer to its rows. */
+static bool import_file(struct importer *im, const char *file)
 {
+    const char *path = file != NULL ? file : _("the whole list");
     struct sw_call *call = im->call;
     struct sw_transfer t = {
-        .args = SW_OBJECT(call, {"key", random_key(call)},
-                          {"name", sw_charset_file_name(path, &call->arena)},
-                          {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
-                          {"backfill", sw_arg(call, "backfill")}, {"whole", sw_arg(call, "whole")},
-                          {"village", sw_arg(call, "village")},
-                          {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
+        .args = SW_OBJECT(
+            call, {"key", random_key(call)}, {"name", sw_charset_file_name(path, &call->arena)},
+            {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
+            {"backfill", sw_arg(call, "backfill")},
+            {"whole", im->is_whole ? sw_arg(call, "whole") : SW_STR("")},
+            {"with", im->is_whole ? im->parts : SW_STR("")}, {"village", sw_arg(call, "village")},
+            {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
         .patience = PATIENCE_SECONDS,
         .progress = isatty(STDERR_FILENO) != 0 ? draw_progress : NULL};
-    bool good = open_file(path, &t) == SW_OK && sw_transfer_run(call, &t) == SW_STATUS_OK;
+    bool good = open_file(file != NULL ? file : "/dev/null", &t) == SW_OK &&
+                sw_transfer_run(call, &t) == SW_STATUS_OK;
 
     if (t.fd >= 0)
         close(t.fd);
@@ -251,28 +261,50 @@ static bool import_folder(struct importer *im, const char *dir)
     return good && any;
 }
 
+/* Declares that the uploads so far are the whole list, if all of them are imported. */
+static bool close_list(struct importer *im)
+{
+    struct sw_call *call = im->call;
+
+    im->is_whole = true;
+    if (sw_arg_values(call, "paths") == NULL ||
+        (call->exit_code == 0 && !sw_arg_flag(call, "dry_run")))
+        return import_file(im, NULL);
+    sw_call_note(call,
+                 _("nothing ends yet; once all parts are imported: shouwang event import --whole "
+                   "%s --with %s"),
+                 sw_arg(call, "whole").p, im->parts.p);
+    return true;
+}
+
 enum sw_status sw_event_import(struct sw_call *call)
 {
     const struct sw_json *path = sw_arg_values(call, "paths");
     bool watches = sw_arg_flag(call, "watch");
-    struct importer im = {.call = call};
+    struct importer im = {.call = call, .parts = sw_arg(call, "with")};
     bool good = true;
 
-    if (watches ? path != NULL && path->next != NULL : path == NULL)
+    if (watches ? path != NULL && path->next != NULL : path == NULL && im.parts.n == 0)
         return sw_call_fail(
             call, SW_STATUS_BAD_ARGUMENTS,
             _("name at least one file or folder, or --watch and at most one folder"));
+    if (sw_arg(call, "whole").n > 0 ? watches : im.parts.n > 0)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("--with needs --whole, which the inbox cannot give"));
     if (watches) {
         sw_sent_events_put(call, &im.total); /* the inbox has a report for each file instead */
         return sw_event_watch_inbox(call, path == NULL ? NULL : path->text.p);
     }
     if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;
+    im.is_whole = path != NULL && path->next == NULL && !sw_file_is_folder(path->text.p);
     for (; good && path != NULL; path = path->next) {
         bool is_folder = sw_arg(call, "feed").n == 0 && sw_file_is_folder(path->text.p);
 
         good = (is_folder ? import_folder : import_file)(&im, path->text.p);
     }
+    if (good && !im.is_whole && sw_arg(call, "whole").n > 0)
+        good = close_list(&im);
     sw_upload_summarise(call, &im.total);
     return good ? SW_STATUS_OK : SW_STATUS_FAILED;
 }

@@ -111,7 +111,7 @@ void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
     struct sw_feed_watch *w = &e->feeds->watch[ev->stream->feed_number];
     int64_t fen;
 
-    if (e->ctx.backfill || is_apart(e, ev->stream))
+    if (e->ctx.backfill || is_apart(e, ev->stream) || ev->moment == SW_UNLISTED_MOMENT)
         return;
     w->rows++;
     if (!sw_event_amount(ev, &fen))

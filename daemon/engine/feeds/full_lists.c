@@ -172,6 +172,6 @@ bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_histor
     struct sw_replace_result settled = sw_replace_resolve(&e->registry, e->rules->schema, h, ev);
 
     if (settled.replaced && *removal == REMOVAL_NONE)
-        *removal = REMOVAL_REPLACED;
+        *removal = ev->moment == SW_UNLISTED_MOMENT ? REMOVAL_UNLISTED : REMOVAL_REPLACED;
     return !settled.silent;
 }

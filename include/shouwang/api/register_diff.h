@@ -4,7 +4,8 @@
  * Layer: api. The engine is only read. It may apply other inputs between two calls, and no call
  * takes longer than a few milliseconds, so a large table can be compared on the event loop.
  *
- *     call order: new, [cover…], add per row, finish until false, put or describe, is_suspicious
+ *     call order: new, [cover…], add per row, [other_parts, add per row],
+ *     finish until false, put or describe, is_suspicious
  *     then submit the opening event, the rows accepted by add, and the closing events */
 #ifndef SHOUWANG_ENGINE_REGISTER_DIFF_H
 #define SHOUWANG_ENGINE_REGISTER_DIFF_H
@@ -22,15 +23,20 @@ struct sw_register_diff *sw_register_diff_new(const struct sw_engine *e, struct 
 /* Frees a comparison. Accepts NULL. */
 void sw_register_diff_free(struct sw_register_diff *d);
 
-/* Declares that the table is the whole register of `area`, given by code or name, so that imported
- * households and persons there which the table omits are to be ended. May be called for several
- * areas. An empty `area` stands for the villages and household types that occur in the table; it is
- * ignored if an area is named too. Returns false and sets *err if `area` matches no area, or more
- * than one. */
+/* Declares that the table is the whole list of `area`, given by code or name, so that imported
+ * households and persons, or entries of a department's list, of the table's kinds which the table
+ * omits are to be ended. May be called for several areas. An empty `area`, or "villages", stands
+ * for the villages that occur in the table; it is ignored if an area is named too. Returns false
+ * and sets *err if `area` matches no area, or more than one. */
 bool sw_register_diff_cover(struct sw_register_diff *d, const struct sw_engine *e,
                             struct sw_str area, struct sw_err *err);
+/* Declares that the following rows are from the list's other files, which were imported before.
+ * They only count as listed, and are not to be sent again. */
+void sw_register_diff_other_parts(struct sw_register_diff *d);
+/* Checks cheaply whether an event may be a row of the register or of a department's list. */
+bool sw_register_diff_wants(struct sw_str event);
 /* Compares one pseudonymised event, which comes from this line of the table. Events that are not
- * rows of the register are ignored. Returns false and sets *err if the row must not be sent,
+ * such rows are ignored. Returns false and sets *err if the row must not be sent,
  * because an earlier line has different values for the same household or person id. */
 bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
                           struct sw_str event, uint32_t line, struct sw_err *err);
@@ -56,10 +62,10 @@ int64_t sw_register_version(const struct sw_engine *e);
  * id. With this event, a table that is loaded again after another table counts as a new import and
  * not as a duplicate. */
 void sw_register_opening(const char *import, struct sw_buf *out);
-/* Replaces the contents of `out` by the event that ends the i-th household or person (from 0) that
- * the table no longer lists. Returns false if there are no more. `time` dates the event, unless it
- * is 0. The event is pseudonymised already. The caller marks the event with the import id, like a
- * row. */
+/* Replaces the contents of `out` by the i-th event (from 0) that follows the rows. These end what
+ * a whole list omits, and correct households' sizes. Returns false if there are no more. `time`
+ * dates the end of a household or person, unless it is 0. The event is pseudonymised already. The
+ * caller marks the event with the import id, like a row. */
 bool sw_register_diff_closing(const struct sw_register_diff *d, const struct sw_engine *e,
                               uint32_t i, sw_time time, struct sw_buf *out);
 

@@ -47,6 +47,7 @@ struct sw_layout_column {
      * and is read only as a part of that column. */
     bool is_auxiliary;
     bool is_subtracted;
+    bool is_file_name; /* the value is the one that `word` gives for the file's name */
     bool is_of_member; /* in a table of residents: the field is a person's, not a household's */
     bool is_of_anyone; /* the household's fact is true if it is true in any member's row */
     bool is_per_head;  /* the amount is multiplied by the number of the household's members */

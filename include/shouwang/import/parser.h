@@ -40,8 +40,8 @@ enum sw_packet_kind {
     /* A JSON object. `import` is the id by which the file can be retracted, `layout` and `feed` say
      * what was recognised, `is_register` is true for a table of the register, `remarks` are lines
      * for the report, `skipped` counts the rows that hold no data, `sheets` names the sheets that
-     * are read, and `closings` are the events that end a department's
-     * delivery. Each may be absent. */
+     * are read, `is_list` is true if the file can be a part of a whole list, and `closings` are the
+     * events that end a department's delivery. Each may be absent. */
     SW_PACKET_SUMMARY,
     SW_PACKET_FAILURE /* why the file as a whole cannot be used */
 };

@@ -17,6 +17,17 @@
 
 #include <shouwang/model/registry.h>
 
+/* A boolean attribute of a statement: the entry is no longer listed. Such a statement needs only
+ * its key fields. While it is the newest, neither it nor any that compete with it are in effect. */
+#define SW_ENDS_ENTRY "unlisted"
+/* The `moment` that marks such a statement. It is later than any time of day. */
+enum { SW_UNLISTED_MOMENT = UINT16_MAX };
+
+/* Checks whether a history has any statement of a stream, even one that is not in effect. */
+bool sw_has_statements(const struct sw_history *h, const struct sw_stream *st);
+/* Returns when the statement with this key, which `h` must hold, was stated, in seconds. */
+uint32_t sw_statement_time(const struct sw_history *h, uint64_t key);
+
 /* Returns the first day of the period, such as the year or month, that contains `day` and within
  * which newer rows of the stream replace older ones. Returns 0 if the stream's `replaces:` setting
  * in schema.yaml does not divide time into periods. */

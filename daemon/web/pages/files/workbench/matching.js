@@ -6,6 +6,10 @@ import { Action, Card, Choice, Field, Form, loaded, options, table } from './com
 
 const TODAY = 'today'; // the choice for a list without a date
 const RECOGNISED_BY = 6; // unmatched columns that a later table must have too, so that no other table is taken for it
+
+/** @param {{targets: Schema<'LayoutTarget'>[]}} type */
+const isListType = type => type.targets.some(t => t.name === 'key' && t.is_required);
+
 /** @type {Record<string, RegExp>} */
 const usualTitles = {
   'subject.idno': /身份证|证件号/,
@@ -87,7 +91,7 @@ function matchingOf(type, sheet, choices, values) {
       sheet.titles.filter(t => t === title).length === 1
   );
   if (needs.length > 0) columns.needs = needs.slice(0, RECOGNISED_BY);
-  if (values.batch) columns.batch = true;
+  if (isListType(type)) columns.batch = true;
   return JSON.stringify({ event: type.name, columns });
 }
 
@@ -168,7 +172,7 @@ function Columns({ type, sheet, name, save }) {
   );
   const [choices, setChoices] = useState(guessed);
   const subjects = type.targets.filter(t => t.is_subject);
-  const isList = type.targets.some(t => t.name === 'key' && t.is_required);
+  const isList = isListType(type);
   /** @param {Schema<'LayoutTarget'>} t */
   const isUsual = t => t.is_required || t.is_subject || t.name === 'key' || guessed[t.name];
   const rare = type.targets.filter(t => !isUsual(t));
@@ -197,15 +201,6 @@ function Columns({ type, sheet, name, save }) {
             <summary>还可以对应${rare.length}项</summary>
             <div class="fields">${rare.map(question)}</div>
           </details>
-        `
-      }
-      ${
-        isList &&
-        html`
-          <div class="wide">
-            <input type="checkbox" name="batch" aria-label="每份都是完整的名单" />
-            ${' '}每份都是完整的名单，不在表里的就算退出了
-          </div>
         `
       }
       <${Field} label="给这种表起个名字" name="name" required maxlength="30" initial=${name} />

@@ -19,6 +19,7 @@ import { NewVillage } from './handover.js';
 import { Matching, SavedLayouts, forget } from './matching.js';
 import { RefusedRows } from './refused.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
+import { WholeList } from './whole.js';
 
 /** @typedef {(verb: 'confirm' | 'retry' | 'cancel', more?: {version?: number, village?: string}) => Promise<void>} Command */
 /** @typedef {{key: number, name: string, file?: File, date?: string, upload?: number, record?: Result<'upload/show'>}} Section */
@@ -43,6 +44,12 @@ const stateOf = record =>
       }[record.state.name];
 
 // ---- one file ----
+
+/**
+ * Checks whether an upload only declares earlier ones to be a whole list.
+ * @param {Result<'upload/show'>} record
+ */
+const hasNoFile = record => record.size_bytes === 0;
 
 /** @param {{record: Result<'upload/show'>}} props */
 function Progress({ record }) {
@@ -76,17 +83,23 @@ function DryRun({ record, command }) {
   const isListed = !!preview && !!preview.consequence_counts;
   const examples = record.example_lines || [];
   return html`
-    <p>
-      认出是
-      <b>${record.layout || '名册'}</b>
-      的表，共${record.row_count}行。下面是试读的结果，
-      <b>还没有存入</b>
-      。
-    </p>
-    <div class="figures">
-      ${preview && html`<${Figure} n=${preview.stored_count} label="将存入" /><${Figure} n=${preview.repeated_count} label="已经有" />`}
-      <${Figure} n=${record.refused_count} label="有问题" calls />
-    </div>
+    ${
+      hasNoFile(record)
+        ? html`<p>下面是同这份完整名单核对的结果，<b>还没有撤下</b>。</p>`
+        : html`
+            <p>
+              认出是
+              <b>${record.layout || '名册'}</b>
+              的表，共${record.row_count}行。下面是试读的结果，
+              <b>还没有存入</b>
+              。
+            </p>
+            <div class="figures">
+              ${preview && html`<${Figure} n=${preview.stored_count} label="将存入" /><${Figure} n=${preview.repeated_count} label="已经有" />`}
+              <${Figure} n=${record.refused_count} label="有问题" calls />
+            </div>
+          `
+    }
     <${Consequences} upload=${upload} preview=${preview} />
     <ul>
       ${record.remarks.filter(line => !doubts.includes(line)).map(line => html`<li>${line}</li>`)}
@@ -126,7 +139,7 @@ function DryRun({ record, command }) {
         class="main"
         onClick=${() => command('confirm', { version: record.register_version })}
       >
-        确认导入
+        ${hasNoFile(record) ? '确认撤下' : '确认导入'}
       </button>
       ${
         record.has_saved_layout &&
@@ -190,6 +203,11 @@ const Failed = ({ record, command }) => html`
 function Stage({ record, command, isSending }) {
   if (awaitsConfirmation(record))
     return html`<${DryRun} key=${record.register_version} ...${{ record, command }} />`;
+  if (record.state.name === 'done' && hasNoFile(record))
+    return html`<p role="status">
+        已按完整名单办完。涉及监测对象或橙色、红色预警的，要另一个人同意才生效。
+      </p>
+      ${record.refusals.length > 0 && refusalTable(record.refusals)}`;
   if (record.state.name === 'done') return html`<${Outcome} record=${record} />`;
   if (record.is_unknown_table)
     return html`
@@ -540,7 +558,7 @@ function History({ uploads, open }) {
             '内容…': u => (u.imported ? contentOf(u.imported) : u.layout),
             '谁传的': 'by',
             '结果…': u =>
-              u.state.name !== 'done'
+              u.state.name !== 'done' || u.row_count === 0
                 ? stateOf(u)
                 : `存入${u.stored_count}行${u.refused_count > 0 ? `，没收下${u.refused_count}行` : ''}`,
             '办理…': u => html`
@@ -567,12 +585,20 @@ function History({ uploads, open }) {
   `;
 }
 
-export const Import = () => html`
+/** @param {PageProps} props */
+export const Import = ({ places }) => html`
   <${Card}
     title="导入表格"
     note="国家系统导出的名册、干部名单，医保、民政、残联、教育、人社等部门的表，外县的移交文件"
   >
-    <${Uploader}> ${(uploads, open) => html`<${History} uploads=${uploads} open=${open} />`} <//>
+    <${Uploader}>
+      ${(uploads, open) =>
+        html`<${WholeList}
+            uploads=${uploads.data ? uploads.data.items : []}
+            ...${{ places, open }}
+          />
+          <${History} uploads=${uploads} open=${open} />`}
+    <//>
   <//>
   <${SavedLayouts} />
 `;

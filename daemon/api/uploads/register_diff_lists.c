@@ -1,0 +1,204 @@
+/* register_diff_lists.c - finds the entries that a department's whole list omits, and writes the
+ * statements that end them (SW_ENDS_ENTRY in model/replace.h). */
+#include "register_diff_internal.h"
+#include <shouwang/model/cloudevent.h>
+
+/* One entry of a list, as a row or a stored record gives it. */
+struct entry {
+    const struct sw_stream *stream;
+    uint32_t household;
+    sw_day day;
+    uint32_t stated;
+    const struct sw_value *value;
+};
+
+/* Writes the fields that distinguish an entry from the household's others, as an object. */
+static void put_key(struct sw_jw *w, const struct sw_registry *r, const struct entry *x)
+{
+    char date[SW_DATE_SIZE];
+
+    sw_jw_object(w);
+    for (uint32_t i = 0; i < x->stream->n_fields; i++) {
+        const struct sw_field *f = &x->stream->fields[i];
+        const struct sw_value v = x->value[i];
+
+        if ((x->stream->key >> i & 1) == 0 || v.kind == SW_KUNKNOWN)
+            continue;
+        sw_jw_key_str(w, f->name);
+        switch (f->type) {
+        case SW_FPERSON: sw_jw_str(w, sw_intern_text(&r->person_id, (uint32_t)v.i)); break;
+        case SW_FAREA: sw_jw_str(w, sw_intern_text(&r->area_code, (uint32_t)v.i)); break;
+        case SW_FENUM: sw_jw_str(w, f->of->items[v.i].name); break;
+        case SW_FSTRING: sw_jw_str(w, sw_value_text(v)); break;
+        case SW_FDATE: sw_jw_cstr(w, sw_date_format((sw_day)v.i, date)); break;
+        case SW_FBOOL: sw_jw_bool(w, v.b); break;
+        case SW_FMONEY: /* the schema allows neither this nor a fraction in a key */
+        case SW_FNUMBER:
+        case SW_FINT: sw_jw_int(w, v.i); break;
+        }
+    }
+    sw_jw_end(w);
+}
+
+/* Returns a keyed hash, as text, that all statements about the same entry share. */
+static struct sw_str identity_of(struct sw_engine *view, const struct entry *x)
+{
+    struct sw_buf text = {0};
+    uint64_t hash;
+
+    sw_buf_printf(&text, "%.*s %u %d ", SW_STR_ARG(x->stream->name), x->household,
+                  sw_period_start(view->rules->schema, x->stream, x->day));
+    put_key(&(struct sw_jw){.out = &text}, &view->registry, x);
+    hash = sw_siphash(view->registry.key, text.p, text.n);
+    sw_buf_free(&text);
+    return sw_arena_printf(&view->arena, "%016llx", (unsigned long long)hash);
+}
+
+/* Returns the bit of an entry's field `kind`, or all bits if the kind is not known. An entry of
+ * unknown kind thus ends only with a list of all kinds. */
+static uint64_t kinds_of(const struct entry *x)
+{
+    uint32_t i;
+    const struct sw_field *f = sw_stream_field(x->stream, SW_STR("kind"), &i);
+
+    if (f == NULL || f->type != SW_FENUM || f->of->n >= 64)
+        return 1;
+    return x->value[i].kind == SW_KENUM ? UINT64_C(1) << x->value[i].i
+                                        : (UINT64_C(1) << f->of->n) - 1;
+}
+
+/* ---- ending an entry, and taking that back ------------------------------------------------ */
+
+static struct sw_str source_of(struct sw_engine *view, const struct entry *x)
+{
+    return sw_arena_printf(&view->arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(x->stream->feed));
+}
+
+static bool is_stored(struct sw_engine *view, const struct entry *x, struct sw_str id)
+{
+    return sw_history_has(&view->registry.household[x->household].history,
+                          sw_event_key(&view->registry, source_of(view, x), id));
+}
+
+static struct sw_str reversal_id(struct sw_engine *view, struct sw_str ending)
+{
+    return sw_arena_printf(&view->arena, "%s-back", ending.p);
+}
+
+/* Returns the id of the statement that ends an entry as of x->stated, whether or not it is stored.
+ * Ids that were reversed are passed over. */
+static struct sw_str ending_id(struct sw_engine *view, const struct entry *x)
+{
+    for (uint32_t n = 0;; n++) {
+        struct sw_str id =
+            sw_arena_printf(&view->arena, "gone-%s-%x-%u", identity_of(view, x).p, x->stated, n);
+
+        if (!is_stored(view, x, reversal_id(view, id)))
+            return id;
+    }
+}
+
+/* Adds the closing event that ends an entry, or the one that reverses its end. */
+static void add_closing(struct sw_register_diff *d, struct sw_engine *view, const struct entry *x,
+                        bool is_reversal)
+{
+    const struct sw_str household = sw_intern_text(&view->registry.household_id, x->household);
+    const struct sw_str id = ending_id(view, x);
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    sw_cloudevent_begin(&w, is_reversal ? reversal_id(view, id) : id, source_of(view, x),
+                        x->stream->name,
+                        sw_arena_printf(&view->arena, "household/%.*s", SW_STR_ARG(household)));
+    sw_cloudevent_time(&w, "time", sw_zone_midnight(view->rules->schema->zone, x->day), 0);
+    sw_cloudevent_time(&w, "recordedtime", x->stated * SW_SECOND, 0);
+    if (is_reversal) {
+        sw_jw_member(&w, "reverses", id);
+    } else {
+        sw_jw_member_bool(&w, SW_ENDS_ENTRY, true);
+        sw_jw_key(&w, "data");
+        put_key(&w, &view->registry, x);
+    }
+    sw_jw_end(&w);
+    *SW_ADD(d->closings) = sw_buf_move(&text, &d->arena);
+}
+
+/* ---- rows --------------------------------------------------------------------------------- */
+
+static struct sw_diff_list *list_of(struct sw_register_diff *d, const struct sw_schema *s,
+                                    const struct entry *x)
+{
+    const sw_day period = sw_period_start(s, x->stream, x->day);
+
+    for (uint32_t i = 0; i < d->lists.n; i++) {
+        if (d->lists.at[i].period == period && sw_str_eq(d->lists.at[i].type, x->stream->name))
+            return &d->lists.at[i];
+    }
+    *SW_ADD(d->lists) = (struct sw_diff_list){
+        .type = sw_arena_str(&d->arena, x->stream->name), .period = period, .first = x->stated};
+    return &d->lists.at[d->lists.n - 1];
+}
+
+void sw_diff_note_entry(struct sw_register_diff *d, struct sw_engine *view,
+                        const struct sw_envelope *env)
+{
+    const struct sw_schema *s = view->rules->schema;
+    const struct sw_stream *st = sw_schema_stream(s, env->type);
+    struct sw_diff_list *list;
+    struct sw_event ev;
+    struct sw_err err;
+    struct entry x;
+
+    if (st == NULL || st->replaces == SW_REPLACES_NONE || st->scope == SW_AREA || env->data == NULL)
+        return;
+    if (sw_event_read(&view->arena, s, &view->registry, env,
+                      env->known > view->now ? env->known : view->now, &ev, &err) != SW_ACCEPTED) {
+        d->unread_entries += ev.missing.n == 0;
+        return;
+    }
+    x = (struct entry){st, ev.subject, ev.day, ev.stated, ev.value};
+    /* A row prevails by itself only over an ending of an earlier date. */
+    if (is_stored(view, &x, ending_id(view, &x)))
+        add_closing(d, view, &x, true);
+    if (!d->is_whole)
+        return;
+    sw_intern_add(&d->entries, identity_of(view, &x));
+    list = list_of(d, s, &x);
+    list->kinds |= kinds_of(&x);
+    list->first = x.stated < list->first ? x.stated : list->first;
+    list->last = x.stated > list->last ? x.stated : list->last;
+    if (sw_place_of(view, x.household) != SW_NONE)
+        DIFF_ELEMENT(d->area, sw_place_of(view, x.household))->is_in_list = true;
+}
+
+/* ---- what the list omits ------------------------------------------------------------------ */
+
+void sw_diff_search_list(struct sw_register_diff *d, struct sw_engine *view,
+                         const struct sw_diff_list *list, uint32_t household)
+{
+    const struct sw_history *h = &view->registry.household[household].history;
+    const struct sw_stream *st = sw_schema_stream(view->rules->schema, list->type);
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.buffer = value, .need = UINT64_MAX};
+    struct sw_record_marks marks;
+
+    if (st == NULL || st->replaces == SW_REPLACES_NONE) /* the rules have changed meanwhile */
+        return;
+    c.stream = st->id;
+    sw_history_open(h, &c);
+    while (sw_history_next_marked(st, &c, &marks)) {
+        struct entry x = {st, household, c.day, sw_statement_time(h, marks.key), value};
+
+        if (sw_period_start(view->rules->schema, st, c.day) != list->period ||
+            x.stated > list->last || sw_intern_find(&d->entries, identity_of(view, &x)) != SW_NONE)
+            continue;
+        if ((kinds_of(&x) & ~list->kinds) != 0) {
+            d->outside++;
+            continue;
+        }
+        /* End it just before the list, so that a part which was forgotten can still be added. */
+        x.stated = x.stated < list->first ? list->first - 1 : x.stated;
+        add_closing(d, view, &x, false);
+        sw_diff_add_household(d, view, FINDING_UNLISTED, household, 0);
+    }
+}
