@@ -130,9 +130,8 @@ static void send(struct table *t, struct sw_str event)
 void do_register_table(struct play *p, struct sw_str *word, size_t n)
 {
     sw_time now = sw_engine_now(sw_service_engine(p->service));
-    struct table t = {.play = p,
-                      .diff = sw_register_diff_new(sw_service_engine(p->service), p->author),
-                      .time = p->now > now ? p->now : now};
+    struct table t = {
+        .play = p, .diff = sw_register_diff_new(), .time = p->now > now ? p->now : now};
     struct sw_buf text = {0};
 
     memset(p->rows, 0, sizeof(p->rows));

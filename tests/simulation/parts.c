@@ -149,7 +149,7 @@ static void import(const struct trial *t, struct play *p, const struct file *fil
                    const struct file *parts, size_t n)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
-    struct upload u = {.play = p, .diff = sw_register_diff_new(e, SW_STR(""))};
+    struct upload u = {.play = p, .diff = sw_register_diff_new()};
     struct sw_buf text = {0};
     struct sw_err err;
     uint32_t own;

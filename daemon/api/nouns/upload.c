@@ -91,7 +91,7 @@ static enum sw_status check_new_file(struct sw_call *call)
  * parts can be read. */
 static enum sw_status check_whole(struct sw_call *call)
 {
-    struct sw_register_diff *trial = sw_register_diff_new(sw_call_engine(call), SW_STR(""));
+    struct sw_register_diff *trial = sw_register_diff_new();
     struct sw_str rest = sw_arg(call, "whole");
     struct sw_str area;
     struct sw_err err;

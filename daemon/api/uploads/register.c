@@ -46,7 +46,7 @@ void sw_comparing_start(struct sw_uploads *all)
         return;
     all->compare = c = sw_calloc(1, sizeof(*c));
     *c = (struct sw_comparing){.all = all, .job = job, .parts = job->parts};
-    c->diff = sw_register_diff_new(engine_of(c), job->author);
+    c->diff = sw_register_diff_new();
     job->register_version = sw_register_version(engine_of(c));
     for (struct sw_str rest = job->whole; rest.n > 0 && sw_str_split(&rest, ',', &area);)
         sw_register_diff_cover(c->diff, engine_of(c), area, &c->refusal);

@@ -1,7 +1,6 @@
 /* register_diff.c - compares the rows of a table with the register, and finds the households and
  * persons that a whole list omits. See <shouwang/api/register_diff.h>. */
 #include "engine/feeds/retraction.h"
-#include "engine/review/roll.h"
 #include "register_diff_internal.h"
 #include "view/facts.h"
 #include <shouwang/base/i18n.h>
@@ -24,11 +23,10 @@ void *sw_diff_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size
     return at;
 }
 
-struct sw_register_diff *sw_register_diff_new(const struct sw_engine *e, struct sw_str author)
+struct sw_register_diff *sw_register_diff_new(void)
 {
     struct sw_register_diff *d = sw_calloc(1, sizeof(*d));
 
-    d->is_guarded = author.n > 0 && !sw_str_is(author, SW_OPERATOR) && !e->ctx.backfill;
     d->staff_area = SW_NONE;
     return d;
 }
@@ -160,13 +158,6 @@ static struct sw_str describe_fields(struct sw_register_diff *d, const struct ro
     return sw_buf_move(&out, &d->arena);
 }
 
-static void note_held(struct sw_register_diff *d, enum sw_entity entity, struct sw_str id,
-                      uint32_t line)
-{
-    if (d->is_guarded)
-        sw_diff_add_finding(d, entity, FINDING_HELD, id, line);
-}
-
 static void note_gone(struct sw_register_diff *d, struct sw_engine *view, uint32_t household,
                       uint32_t line)
 {
@@ -196,8 +187,6 @@ static void count_change(struct sw_register_diff *d, const struct row *row)
         overwrites |= c->field[i] == SW_FIELD_CHANGED && c->before[i].kind != SW_KUNKNOWN;
         keeps |= c->field[i] == SW_FIELD_KEPT || c->field[i] == SW_FIELD_OUTDATED;
     }
-    if (sw_roll_part_of_change(row->view, &row->env, c).n > 0)
-        note_held(d, c->entity, c->id, row->line);
     d->overwritten[c->entity] += overwrites && c->effect != SW_ROW_ADDS;
     if (c->entity == SW_EHOUSEHOLD && c->effect == SW_ROW_ENDS)
         note_gone(d, row->view, c->entry, row->line);
@@ -363,8 +352,6 @@ static void add_row(struct sw_register_diff *d, const struct row *row, enum sw_r
     else if (is_in_new_area)
         sw_diff_add_finding(d, c->entity, c->entry == SW_NONE ? FINDING_ADDED : FINDING_CHANGED,
                             c->id, row->line);
-    else
-        d->faulty++;
     if (rc == SW_ACCEPTED && c->entity == SW_EHOUSEHOLD)
         note_coverage(d, row);
     else if (is_in_new_area && c->entity == SW_EHOUSEHOLD)
@@ -505,8 +492,6 @@ static void search_members(struct sw_register_diff *d, const struct sw_engine *e
             continue;
         *SW_ADD(d->gone_persons) = p;
         d->person_mark.at[p] |= MARK_GONE;
-        if (sw_is_on_roll(e, household))
-            note_held(d, SW_EPERSON, sw_intern_text(&r->person_id, p), 0);
         x = sw_diff_add_finding(d, SW_EPERSON, FINDING_GONE, sw_intern_text(&r->person_id, p), 0);
         if (x != NULL)
             x->detail = sw_arena_printf(&d->arena, "%.*s，户号 %.*s",
@@ -542,8 +527,6 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
         }
         *SW_ADD(d->gone_households) = household;
         note_gone(d, view, household, 0);
-        if (sw_end_needs_review(view, household))
-            note_held(d, SW_EHOUSEHOLD, sw_intern_text(&view->registry.household_id, household), 0);
         return;
     }
     DIFF_ELEMENT(d->area, h->area)->staying += (mark & MARK_SEEN) != 0;

@@ -19,7 +19,6 @@ enum sw_finding {
     FINDING_SHARED_IDNO, /* another person has the same identity number */
     FINDING_OPEN_CASE,   /* an omitted household has a case that stays open */
     FINDING_OMITTED,     /* the table lacks a cadre who stays responsible in its area */
-    FINDING_HELD,        /* the change, or a part of it, will wait for a second person */
     FINDING_UNLISTED,    /* a department's whole list no longer has the household, or a member */
     FINDINGS
 };
@@ -80,11 +79,9 @@ struct sw_register_diff {
     uint32_t count[SW_ENTITIES][FINDINGS];
     uint32_t rows[SW_ENTITIES];
     uint32_t overwritten[SW_ENTITIES]; /* changed rows that replace a known value */
-    uint32_t faulty;                   /* rows whose data the engine will refuse */
     uint32_t unread;                   /* rows that gave no event */
     SW_ROWS(struct sw_diff_example) examples;
 
-    bool is_guarded; /* see sw_register_diff_new() */
     bool is_whole;
     bool is_other_part;        /* see sw_register_diff_other_parts() */
     SW_ROWS(uint32_t) covered; /* the areas of a whole list; if none, those in the table */

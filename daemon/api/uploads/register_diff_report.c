@@ -29,7 +29,6 @@ static const struct sw_result_type finding_type = {
         SW_CHOICE("shared_idno", "身份证号重复", "duplicate identity number"),
         SW_CHOICE("open_case", "要销户，个案还没办结", "gone with a case that stays open"),
         SW_CHOICE("omitted", "不在这张表里，但仍有职责", "not in the table, but still responsible"),
-        SW_CHOICE("held", "要另一个人复核", "waits for a second person"),
         SW_CHOICE("unlisted", "不再列入部门名单", "no longer on the list"))};
 
 static const char *const entity_labels[SW_ENTITIES] = {
@@ -158,7 +157,6 @@ static void list_doubts(struct sw_jw *w, const struct sw_register_diff *d)
     FIELD("is_whole", BOOLEAN, d->is_whole, NULL)                                                  \
     FIELD("finding_counts", MAP(OBJECT(counts_type)), put_counts(w, d),                            \
           .description = "The counts by RegisterEntity and RegisterFinding.")                      \
-    FIELD("faulty_count", INTEGER, d->faulty, NULL)                                                \
     FIELD("other_type_count", INTEGER, d->outside, NULL)                                           \
     FIELD("doubts", LIST(TEXT), list_doubts(w, d), NULL)                                           \
     FIELD_IF(d->examples.n > 0, "example_rows", LIST(OBJECT(example_type)), put_examples(&out, d), \
@@ -201,9 +199,6 @@ static void describe_examples(const struct sw_register_diff *d, enum sw_entity e
 
 void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, struct sw_buf *out)
 {
-    const uint32_t held =
-        d->count[SW_EHOUSEHOLD][FINDING_HELD] + d->count[SW_EPERSON][FINDING_HELD];
-
     for (enum sw_entity i = 0; i < SW_ENTITIES; i++) {
         const uint32_t *n = d->count[i];
 
@@ -218,11 +213,6 @@ void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, 
     }
     if (examples)
         return;
-    if (held > 0)
-        sw_buf_printf(out,
-                      _("%u changes affect who is monitored or a serious case, and wait for a "
-                        "second person; the rest takes effect at once\n"),
-                      held);
     if (d->lists.n > 0)
         sw_buf_printf(out,
                       _("the whole list has %u entries of registered households; %u others end\n"),

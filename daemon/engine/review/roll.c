@@ -57,7 +57,8 @@ bool sw_is_on_roll(const struct sw_engine *e, uint32_t household)
            monitoring_in(e, &e->registry.household[household].history).is_current;
 }
 
-bool sw_end_needs_review(const struct sw_engine *e, uint32_t household)
+/* Checks whether ending a household needs a second person. */
+static bool end_needs_review(const struct sw_engine *e, uint32_t household)
 {
     return sw_has_serious_case(e, household) || sw_is_on_roll(e, household);
 }
@@ -68,7 +69,7 @@ static bool is_last_member(const struct sw_engine *e, uint32_t person)
     const struct sw_person *p = &e->registry.person[person];
 
     return sw_person_is_member(p) && sw_members_count(&e->registry, p->household) == 1 &&
-           sw_end_needs_review(e, p->household);
+           end_needs_review(e, p->household);
 }
 
 /* Checks whether the roll depends on the record with this key, which may be a reversed one. */
@@ -156,7 +157,7 @@ static bool resizes_deserted(const struct sw_engine *e, const struct sw_envelope
     return d->entry != SW_NONE && e->registry.household[d->entry].has_former_members &&
            sw_members_count(&e->registry, d->entry) == 0 &&
            sw_stream_field(d->fields, SW_STR("members_n"), &i) != NULL && records(env, d, i) &&
-           sw_end_needs_review(e, d->entry);
+           end_needs_review(e, d->entry);
 }
 
 /* Checks whether an event moves a household away from the people who follow its serious case, or
@@ -182,7 +183,7 @@ static bool changes_standing(const struct sw_engine *e, const struct sw_envelope
         is_roll_record(e, d->entry, sw_event_key(&e->registry, env->source, env->reverses)))
         return true;
     if (d->effect == SW_ROW_ENDS)
-        return sw_end_needs_review(e, d->entry);
+        return end_needs_review(e, d->entry);
     return (d->effect == SW_ROW_RETURNS || d->effect == SW_ROW_ADDS) && sw_is_on_roll(e, d->entry);
 }
 
@@ -196,7 +197,7 @@ static struct sw_str part_of_household(struct sw_engine *e, const struct sw_enve
         const uint32_t into = sw_registry_household(&e->registry, sw_value_text(d->after[i]));
 
         return whole_if(d->entry != SW_NONE && into != SW_NONE && into != d->entry &&
-                        (sw_end_needs_review(e, d->entry) || sw_end_needs_review(e, into)));
+                        (end_needs_review(e, d->entry) || end_needs_review(e, into)));
     }
     if (d->entry != SW_NONE && changes_standing(e, env, d))
         return SW_STR(HELD_WHOLE);
@@ -236,8 +237,10 @@ static struct sw_str part_of_person(struct sw_engine *e, const struct sw_envelop
                            replaces_identity(d) ? "idno name birth " : "");
 }
 
-struct sw_str sw_roll_part_of_change(struct sw_engine *e, const struct sw_envelope *env,
-                                     const struct sw_row_change *change)
+/* Returns the part of a register event that needs a second person, given its comparison with the
+ * register. */
+static struct sw_str part_of_change(struct sw_engine *e, const struct sw_envelope *env,
+                                    const struct sw_row_change *change)
 {
     if (!change->is_news && sw_is_register_row(env))
         return SW_STR("");
@@ -261,7 +264,7 @@ static struct sw_str part_of_entry(struct sw_engine *e, struct sw_envelope env)
                                       SW_STR_ARG(sw_intern_text(&r->household_id, household)));
     if (sw_row_compare(r, &e->arena, e->rules->schema, &env, e->now, &change, &err) != SW_ACCEPTED)
         return SW_STR("");
-    return sw_roll_part_of_change(e, &env, &change);
+    return part_of_change(e, &env, &change);
 }
 
 /* ---- reports ------------------------------------------------------------------------------ */

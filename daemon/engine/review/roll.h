@@ -17,13 +17,8 @@
 /* Checks whether a household is monitored today, or will be by a record dated tomorrow. SW_NONE is
  * not. */
 bool sw_is_on_roll(const struct sw_engine *e, uint32_t household);
-/* Checks whether ending a household needs a second person. */
-bool sw_end_needs_review(const struct sw_engine *e, uint32_t household);
-/* Returns the part of a register event that needs a second person, or an empty text. `change` is
- * the event's comparison with the register. */
-struct sw_str sw_roll_part_of_change(struct sw_engine *e, const struct sw_envelope *env,
-                                     const struct sw_row_change *change);
-/* Does the same for any event. One that will be refused needs nobody. */
+/* Returns the part of an event that needs a second person, or an empty text. An event that will be
+ * refused needs nobody. */
 struct sw_str sw_roll_part(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether a drop or a match decision is about this pending event. */
 bool sw_decision_names(const struct sw_engine *e, const struct sw_envelope *env,

@@ -17,9 +17,8 @@ struct sw_register_diff;
 
 extern const struct sw_result_type sw_register_diff_type;
 
-/* Creates the comparison of one table. Its SW_AUTHOR decides whether changes of who is monitored
- * will wait for a second person. Free it with sw_register_diff_free(). */
-struct sw_register_diff *sw_register_diff_new(const struct sw_engine *e, struct sw_str author);
+/* Creates the comparison of one table. Free it with sw_register_diff_free(). */
+struct sw_register_diff *sw_register_diff_new(void);
 /* Frees a comparison. Accepts NULL. */
 void sw_register_diff_free(struct sw_register_diff *d);
 
