@@ -371,6 +371,8 @@ static void note_event_edit(struct sw_engine *e, const struct sw_event *ev, bool
         sw_edit_note_reversal(e, subject, ev->reverses);
     if (is_new && ev->has_data)
         sw_edit_note_record(e, subject, ev->stream->id, ev->key);
+    else if (!is_new && !e->ctx.replaying && sw_has_edits(e, subject))
+        sw_due_today(e, subject, REMOVAL_NONE); /* the newer statement may be one of the edits */
 }
 
 static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,

@@ -5,6 +5,7 @@
  * record, those hits come from a trial without it. For any other edit they are the hits from
  * before, which stay as they were. */
 #include "engine/evaluate/evaluate_internal.h"
+#include <shouwang/model/replace.h>
 
 enum {
     /* The newest acts get a trial each, and all older ones share one. */
@@ -137,6 +138,21 @@ static bool has_event_edit(const struct pinning *p)
     return n > 0;
 }
 
+/* Undoes an edit in a history, which puts a statement that it has replaced in force again. */
+static void leave_out(const struct sw_engine *e, struct sw_history *history,
+                      const struct sw_edit *edit)
+{
+    const struct sw_schema *schema = e->rules->schema;
+    const uint32_t stream = sw_history_stream_of(history, edit->record);
+
+    if (edit->kind == EDIT_AHEAD)
+        sw_history_unreverse(history, edit->record);
+    else
+        sw_history_forget(history, edit->record);
+    if (stream != SW_NONE)
+        sw_replace_resolve_stream(&e->registry, schema, &schema->streams[stream], history);
+}
+
 /* Evaluates the subject without the records of its edits, leaving out one act after the other from
  * the newest, and pins what each act has cost. */
 static void pin_by_trials(struct pinning *p, enum scope scope)
@@ -153,10 +169,7 @@ static void pin_by_trials(struct pinning *p, enum scope scope)
         struct sw_hit_list wanted;
 
         if (is_in_scope(p->e, edit, scope)) {
-            if (edit->kind == EDIT_AHEAD)
-                sw_history_unreverse(history, edit->record);
-            else
-                sw_history_forget(history, edit->record);
+            leave_out(p->e, history, edit);
             untried = edit;
         }
         if (untried == NULL || (n > 0 && (edits[n - 1].act == edit->act || trials == TRIALS_MAX)))
