@@ -367,12 +367,29 @@ static void note_event_edit(struct sw_engine *e, const struct sw_event *ev, bool
 {
     const uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
 
-    if (ev->reverses != 0)
-        sw_edit_note_reversal(e, subject, ev->reverses);
+    sw_edits_follow_event(e, ev);
     if (is_new && ev->has_data)
         sw_edit_note_record(e, subject, ev->stream->id, ev->key);
     else if (!is_new && !e->ctx.replaying && sw_has_edits(e, subject))
         sw_due_today(e, subject, REMOVAL_NONE); /* the newer statement may be one of the edits */
+}
+
+/* Accepts a repeat, so that it is logged, only if it bears on one account's reversal. A replay has
+ * no edits, and accepts every repeat that could have done so. */
+static enum sw_verdict apply_repeat(struct sw_engine *e, const struct sw_history *history,
+                                    const struct sw_event *ev)
+{
+    bool matters = e->ctx.replaying ? ev->reverses != 0 : sw_edits_follow_repeat(e, ev);
+    struct sw_record record;
+
+    for (uint32_t at = 0;
+         e->ctx.replaying && sw_record_next(history, e->rules->schema, &at, &record);)
+        matters |= record.key == ev->key && record.is_reversed;
+    if (matters && ev->has_data && !ev->is_area) {
+        e->ctx.event_day = sw_event_case_day(e, ev);
+        follow_event(e, ev, NULL, REMOVAL_NONE);
+    }
+    return matters ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
 }
 
 static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
@@ -398,7 +415,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     history = ev.is_area ? &r->area[ev.subject].history : &r->household[ev.subject].history;
     ev.is_row = sw_str_starts(env->source, SW_STR(SW_TABLE_SOURCE));
     switch (sw_history_add(history, &ev)) {
-    case SW_RECORDED_REPEAT: return SW_VERDICT_DUPLICATE;
+    case SW_RECORDED_REPEAT: return apply_repeat(e, history, &ev);
     case SW_RECORDED_REUSED:
         e->ctx.why = sw_event_reused(env, e->ctx.err);
         return SW_VERDICT_REJECTED;

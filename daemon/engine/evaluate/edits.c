@@ -168,31 +168,13 @@ bool sw_can_hide_later_alert(const struct sw_engine *e, uint32_t stream)
     return restates_facts(e, stream);
 }
 
-/* Forgets that the current act has reversed a record in advance, now that it brings that record
- * itself. A file with a bill and its refund takes nothing away. */
-static void forget_own_reversal(struct sw_engine *e, uint32_t subject, uint64_t record)
-{
-    size_t n;
-    struct sw_edit *edits = sw_edits_of(e, subject, &n);
-
-    while (n > 0) {
-        struct sw_edit *edit = &edits[--n];
-
-        if (edit->kind == EDIT_AHEAD && edit->record == record && edit->act == e->ctx.author.act)
-            forget(e, edit);
-    }
-}
-
 void sw_edit_note_record(struct sw_engine *e, uint32_t subject, uint32_t stream, uint64_t record)
 {
     const struct sw_rule_set *readers =
         sw_is_area(subject) ? e->rules->area_by_stream : e->rules->by_stream;
     bool is_facts;
 
-    if (!is_editing(e))
-        return;
-    forget_own_reversal(e, subject, record);
-    if (is_full(e, subject))
+    if (!is_editing(e) || is_full(e, subject))
         return;
     is_facts = sw_can_hide_later_alert(e, stream);
     if (is_facts || (sw_is_protected(e, subject) && !sw_rules_is_empty(&readers[stream])))
@@ -202,12 +184,61 @@ void sw_edit_note_record(struct sw_engine *e, uint32_t subject, uint32_t stream,
                                 .until = e->today + FACTS_DAYS});
 }
 
-void sw_edit_note_reversal(struct sw_engine *e, uint32_t subject, uint64_t record)
+/* Updates an unconfirmed reversal if `ev` is its event, or reverses that too. A file with a bill
+ * and its refund takes nothing away, until another sender brings the bill alone. */
+static bool follow_reversal(struct sw_engine *e, struct sw_edit *edit, const struct sw_event *ev,
+                            bool is_new)
 {
-    if (is_editing(e) && !is_full(e, subject) &&
-        sw_history_stream_of(sw_history_of(e, subject), record) == SW_NONE)
+    const struct sw_author *author = &e->ctx.author;
+    const bool is_others_pair = edit->kind == EDIT_PAIRED && edit->account != author->account;
+
+    if (edit->record == ev->key && is_new && edit->act == author->act) {
+        edit->kind = EDIT_PAIRED;
+    } else if (edit->record == ev->key && is_others_pair) {
+        edit->kind = EDIT_AHEAD;
+        sw_due_today(e, edit->subject, REMOVAL_NONE);
+    } else if (edit->record == ev->reverses && !sw_needs_second_person(e)) {
+        edit->is_confirmed = true;
+        sw_due_today(e, edit->subject, REMOVAL_RETRACTED);
+    } else if (edit->record == ev->reverses && is_others_pair) {
+        /* This confirms nothing, because one person can have an account and a token. */
+        edit->act = author->act;
+        edit->account = author->account;
+        edit->cadre = author->cadre;
+    } else {
+        return false;
+    }
+    save(e, edit);
+    return true;
+}
+
+static bool follow_reversals(struct sw_engine *e, const struct sw_event *ev, bool is_new)
+{
+    size_t n;
+    struct sw_edit *edits = sw_edits_of(e, ev->subject | (ev->is_area ? AREA_BIT : 0), &n);
+    bool has_changed = false;
+
+    for (size_t i = 0; i < n && !e->ctx.replaying; i++) {
+        if ((edits[i].kind == EDIT_AHEAD || edits[i].kind == EDIT_PAIRED) && !edits[i].is_confirmed)
+            has_changed |= follow_reversal(e, &edits[i], ev, is_new);
+    }
+    return has_changed;
+}
+
+bool sw_edits_follow_repeat(struct sw_engine *e, const struct sw_event *ev)
+{
+    return follow_reversals(e, ev, false);
+}
+
+void sw_edits_follow_event(struct sw_engine *e, const struct sw_event *ev)
+{
+    const uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+
+    follow_reversals(e, ev, true);
+    if (ev->reverses != 0 && is_editing(e) && !is_full(e, subject) &&
+        sw_history_stream_of(sw_history_of(e, subject), ev->reverses) == SW_NONE)
         add(e, (struct sw_edit){.subject = subject,
-                                .record = record,
+                                .record = ev->reverses,
                                 .kind = EDIT_AHEAD,
                                 .removal = REMOVAL_RETRACTED,
                                 .until = e->today + FACTS_DAYS});
@@ -299,7 +330,8 @@ void sw_edits_prune(struct sw_engine *e, uint32_t subject)
         if (edit->kind == EDIT_AHEAD && !edit->is_confirmed)
             continue;
         if (edit->is_confirmed ||
-            (edit->kind != EDIT_FACTS && sw_open_case(e, subject) == SW_NONE) ||
+            (edit->kind != EDIT_FACTS && edit->kind != EDIT_PAIRED &&
+             sw_open_case(e, subject) == SW_NONE) ||
             (edit->kind != EDIT_OTHER && !sw_history_has(sw_history_of(e, subject), edit->record)))
             forget(e, edit);
     }
@@ -361,7 +393,7 @@ sw_day sw_edits_settle(struct sw_engine *e, uint32_t subject, struct sw_evaluati
     while (n > 0) {
         struct sw_edit *edit = &edits[--n];
 
-        if (!pins_any(e, edit)) {
+        if (edit->kind == EDIT_PAIRED || !pins_any(e, edit)) {
             if (is_spent(e, edit)) {
                 forget(e, edit);
                 continue;
@@ -406,7 +438,7 @@ bool sw_has_confirmed_edit(const struct sw_engine *e, uint32_t subject)
 
 /* ---- saving and loading ------------------------------------------------------------------- */
 
-static const char *const kind_names[] = {"facts", "event", "ahead", "other", NULL};
+static const char *const kind_names[] = {"facts", "event", "ahead", "paired", "other", NULL};
 
 #define EDIT(name, m, is_) COLUMN(name, struct sw_edit, m, is_)
 static const struct sw_member columns[] = {

@@ -10,11 +10,12 @@
 #define LOWERING_EFFECT "lowering"
 
 enum sw_edit_kind {
-    EDIT_FACTS, /* a record of the household's facts, income or help, which may hide a later alert
-                 */
-    EDIT_EVENT, /* a record of any other event, added during a serious case */
-    EDIT_AHEAD, /* the reversal of an event that had not arrived; `record` is that event */
-    EDIT_OTHER  /* a change that cannot be left out on trial, such as a retraction or a merge */
+    EDIT_FACTS,  /* a record of the household's facts, income or help, which may hide a later alert
+                  */
+    EDIT_EVENT,  /* a record of any other event, added during a serious case */
+    EDIT_AHEAD,  /* the reversal of an event that had not arrived; `record` is that event */
+    EDIT_PAIRED, /* an EDIT_AHEAD whose event no other sender has brought; it pins nothing */
+    EDIT_OTHER   /* a change that cannot be left out on trial, such as a retraction or a merge */
 };
 
 /* An unconfirmed change that one act has made to the data of one subject. */
@@ -51,8 +52,10 @@ bool sw_edits_refuse_more(struct sw_engine *e, uint32_t household);
 bool sw_can_hide_later_alert(const struct sw_engine *e, uint32_t stream);
 /* Notes that the current input has added a record to the subject's history, if that is an edit. */
 void sw_edit_note_record(struct sw_engine *e, uint32_t subject, uint32_t stream, uint64_t record);
-/* Notes that the current input reverses a record, if that is an edit and has yet to arrive. */
-void sw_edit_note_reversal(struct sw_engine *e, uint32_t subject, uint64_t record);
+/* Updates the edits that are reversals, after the current author's event was added to a history. */
+void sw_edits_follow_event(struct sw_engine *e, const struct sw_event *ev);
+/* Does the same for an event that is a repeat. Returns true if an edit has changed. */
+bool sw_edits_follow_repeat(struct sw_engine *e, const struct sw_event *ev);
 /* Returns the current act's EDIT_OTHER of the subject, which is added if necessary. Hits that end
  * by time alone before the day `until` are put down to it. */
 struct sw_edit *sw_edit_note_other(struct sw_engine *e, uint32_t subject, enum sw_removal removal,

@@ -124,7 +124,8 @@ enum scope { CURRENT_ACT, ALL_RECORDS, ALL_BUT_EVENTS };
 
 static bool is_in_scope(const struct sw_engine *e, const struct sw_edit *edit, enum scope scope)
 {
-    return edit->kind != EDIT_OTHER && (scope != CURRENT_ACT || edit->act == e->ctx.author.act) &&
+    return edit->kind != EDIT_OTHER && edit->kind != EDIT_PAIRED &&
+           (scope != CURRENT_ACT || edit->act == e->ctx.author.act) &&
            (scope != ALL_BUT_EVENTS || edit->kind != EDIT_EVENT);
 }
 

@@ -174,7 +174,36 @@ static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
     detach_task(e, p);
 }
 
-/* Checks whether the reversal of a pending event has arrived before it, and waits too. */
+static struct sw_author author_of(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_author current = e->ctx.author;
+    struct sw_author author;
+
+    sw_author_read(e, env, false);
+    author = e->ctx.author;
+    e->ctx.author = current;
+    return author;
+}
+
+/* Checks whether an event rests on the word of one account, which is not the current sender. */
+static bool is_of_other_account(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_author author = author_of(e, env);
+
+    return author.is_guarded && author.account != e->ctx.author.account;
+}
+
+/* Checks whether a repeat takes the place of a pending event. Otherwise one account could hide a
+ * bill by sending it first, with a reversal. */
+static bool yields_to_repeat(struct sw_engine *e, const struct sw_pending_event *p)
+{
+    struct sw_envelope was;
+
+    return sw_pending_read(e, p, &was) && (p->withdrawn || was.reverses.n > 0) &&
+           is_of_other_account(e, &was);
+}
+
+/* Checks whether a department or the current sender has reversed a pending event in advance. */
 static bool has_reversal(struct sw_engine *e, const struct sw_pending_event *p)
 {
     for (const struct sw_pending_event *other = e->feeds->pending.at; other < p; other++) {
@@ -182,7 +211,8 @@ static bool has_reversal(struct sw_engine *e, const struct sw_pending_event *p)
 
         if (other->subject == p->subject && strstr(other->body, "\"reverses\"") != NULL &&
             sw_pending_read(e, other, &env) &&
-            sw_event_key(&e->registry, env.source, env.reverses) == p->key)
+            sw_event_key(&e->registry, env.source, env.reverses) == p->key &&
+            !is_of_other_account(e, &env))
             return true;
     }
     return false;
@@ -235,6 +265,29 @@ static bool has_space(const struct sw_engine *e, const struct sw_event *ev, size
            e->feeds->pending_bytes + bytes <= factor * PENDING_EVENT_BYTES_MAX;
 }
 
+static void discard(struct sw_engine *e, struct sw_pending_event *p)
+{
+    detach_task(e, p);
+    e->feeds->pending_bytes -= p->n;
+    free(p->body);
+    /* No event has the key 0, so it marks this entry for removal by close_gaps(). */
+    p->key = 0;
+}
+
+/* Removes the entries that discard() has marked from the list of pending events, keeping the others
+ * in order. */
+static void close_gaps(struct sw_engine *e)
+{
+    struct sw_pending_event *at = e->feeds->pending.at;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        if (at[i].key != 0)
+            at[n++] = at[i];
+    }
+    e->feeds->pending.n = n;
+}
+
 enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
                                const struct sw_envelope *env, const struct sw_event *ev)
 {
@@ -247,7 +300,7 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
         e->ctx.why = sw_event_reused(env, e->ctx.err);
         return SW_VERDICT_REJECTED;
     }
-    if (p != NULL || was_dropped(e, ev->key, subject))
+    if ((p != NULL && !yields_to_repeat(e, p)) || was_dropped(e, ev->key, subject))
         return SW_VERDICT_DUPLICATE;
     if (!has_space(e, ev, body.n))
         return sw_refuse(
@@ -255,6 +308,10 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
             _("%u events wait for households and persons that are not registered; register "
               "them first"),
             e->feeds->pending.n);
+    if (p != NULL) {
+        discard(e, p);
+        close_gaps(e);
+    }
     p = SW_ADD(e->feeds->pending);
     *p = (struct sw_pending_event){
         .body = sw_str_dup(body),
@@ -317,17 +374,19 @@ static bool is_awaited(const struct retry *u, const struct sw_pending_event *p)
     return u->identity != 0 && u->identity == p->identity;
 }
 
-/* Makes the rest of the input the act of a pending event's author, if only that one needs a second
- * person. A department that registers somebody does not vouch for the rows that waited. */
-static void adopt_author(struct sw_engine *e, const struct sw_envelope *pending)
+/* Notes the edits of a formerly pending event. The rest of the input becomes its author's act, if
+ * only that one needs a second person: a department that registers somebody does not vouch for the
+ * rows that waited. */
+static void note_edits(struct sw_engine *e, const struct sw_envelope *pending,
+                       const struct sw_event *ev)
 {
     const struct sw_author current = e->ctx.author;
 
-    if (current.is_guarded)
-        return;
     sw_author_read(e, pending, false);
-    if (!e->ctx.author.is_guarded)
+    sw_edits_follow_event(e, ev);
+    if (current.is_guarded || !e->ctx.author.is_guarded)
         e->ctx.author = current;
+    sw_edit_note_record(e, ev->subject, ev->stream->id, ev->key);
 }
 
 /* Checks whether one account, by changing a person's details, would let a pending departure take
@@ -369,8 +428,7 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     case SW_RECORDED: break;
     }
     sw_import_record(e, &env, &ev);
-    adopt_author(e, &env);
-    sw_edit_note_record(e, ev.subject, ev.stream->id, ev.key);
+    note_edits(e, &env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
     sw_departure_follow_event(e, &env, ev.subject);
     if (ev.reverses != 0)
@@ -384,29 +442,6 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     u->late[u->n++] =
         (struct late){ev.subject, ev.stream, also, p->arrived, sw_event_case_day(e, &ev)};
     return true;
-}
-
-static void discard(struct sw_engine *e, struct sw_pending_event *p)
-{
-    detach_task(e, p);
-    e->feeds->pending_bytes -= p->n;
-    free(p->body);
-    /* No event has the key 0, so it marks this entry for removal by close_gaps(). */
-    p->key = 0;
-}
-
-/* Removes the entries that discard() has marked from the list of pending events, keeping the others
- * in order. */
-static void close_gaps(struct sw_engine *e)
-{
-    struct sw_pending_event *at = e->feeds->pending.at;
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        if (at[i].key != 0)
-            at[n++] = at[i];
-    }
-    e->feeds->pending.n = n;
 }
 
 static void retry_matching(struct sw_engine *e, struct retry *u)
