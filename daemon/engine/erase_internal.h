@@ -30,6 +30,9 @@ struct sw_erasure {
     /* A JSON array with the ids of the household and of all households that were merged into it. */
     struct sw_str households;
     SW_ROWS(struct sw_str) household_ids; /* the elements of that array */
+    /* The national number that the household had at the input being rewritten, and the subject of
+     * a retraction that releases it. Afterwards the number may be another family's. */
+    struct sw_str number, numbered_by;
     SW_ROWS(uint32_t) persons;
     /* The village and the masked name of the head of the household being erased, as messages show
      * them, such as "石桥村刘*" (Shiqiao village, Liu *). Like `code`, it is empty unless a whole

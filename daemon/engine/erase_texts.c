@@ -12,6 +12,7 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/review.h>
 #include <shouwang/model/cloudevent.h>
+#include <shouwang/model/imported.h>
 #include <stdlib.h>
 
 /* ---- names and reports -------------------------------------------------------------------- */
@@ -124,7 +125,21 @@ static bool has_id(const struct sw_erasure *x, struct sw_str kind, struct sw_str
         if (sw_str_eq(x->ids.at[i].kind, kind) && sw_str_eq(x->ids.at[i].id, id))
             return true;
     }
-    return false;
+    return id.n > 0 && sw_str_is(kind, "household") && sw_str_eq(id, x->number);
+}
+
+/* Updates x->number. Inputs are rewritten in the order of the log. */
+static void follow_number(struct sw_erasure *x, const struct sw_envelope *env, bool is_theirs)
+{
+    const struct sw_str number = sw_json_text(env->data, SW_NATIONAL_ID);
+
+    if (is_theirs && number.n > 0 && sw_str_is(env->type, "registry.household")) {
+        x->number = sw_arena_str(&x->arena, number);
+        x->numbered_by = sw_arena_printf(&x->arena, "import/%.*s",
+                                         SW_STR_ARG(sw_json_text(env->whole, SW_IMPORT_ID)));
+    } else if (sw_str_is(env->type, SW_IMPORT_RETRACT) && sw_str_eq(env->subject, x->numbered_by)) {
+        x->number = SW_STR("");
+    }
 }
 
 /* Checks whether an event is a department's report or a change of the register. */
@@ -427,7 +442,7 @@ static bool edit_reply(struct sw_erasure *x, struct sw_json *reply, bool in_case
 static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool in_case)
 {
     if (in_case || x->matched.n > 0 || sw_str_has(body, "\"reason\"") ||
-        sw_str_has(body, SW_APPLICATION_ADD))
+        sw_str_has(body, SW_APPLICATION_ADD) || sw_text_has(body, x->number))
         return true;
     for (uint32_t i = 0; i < x->household_ids.n; i++) {
         if (sw_text_has(body, x->household_ids.at[i]))
@@ -469,6 +484,7 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
         const bool is_by_name = gives_only_their_name(x, &env);
         const enum whose is = is_by_name ? THEIRS : about(x, &env);
 
+        follow_number(x, &env, is == THEIRS);
         if (is_by_name)
             note_task(x, env.subject);
         if (is == THEIRS) {
