@@ -5,6 +5,7 @@
  * and the facts that are unknown, and moves nobody out of a current household. */
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/handover.h>
 #include <shouwang/model/members.h>
 
@@ -69,6 +70,17 @@ static uint32_t find_member(const struct arrival *a)
             break;
     }
     return p;
+}
+
+/* Checks whether the first of these numbers was erased, and has not been registered again. */
+static bool is_erased(const struct sw_registry *r, struct sw_str numbers)
+{
+    struct sw_str number;
+    uint32_t n = 0;
+
+    return numbers.n > 0 && sw_str_split(&numbers, ',', &number) &&
+           sw_registry_erased(r, sw_event_key(r, SW_STR(SW_IDNO_SUBJECT), number)) != 0 &&
+           sw_registry_idno(r, number, &n) == SW_NONE && n == 0;
 }
 
 /* ---- what the file may change ------------------------------------------------------------- */
@@ -187,6 +199,12 @@ bool sw_arrival_resolve(const struct sw_registry *r, struct sw_arena *arena,
     uint64_t key;
 
     sw_str_split(&numbers, ',', &family);
+    if (is_erased(r, numbers) || is_erased(r, sw_json_text(in->whole, SW_MEMBER_KEY))) {
+        sw_fail(err, SW_EINVALID,
+                _("this event is about a person who was erased on request; to admit the "
+                  "person again, register them with today's date"));
+        return false;
+    }
     a.id = sw_arena_printf(arena, SW_LOCAL_PREFIX "%09u",
                            (unsigned int)(sw_event_key(r, SW_STR("family"), family) % 1000000000));
     a.household = sw_registry_household(r, a.id);

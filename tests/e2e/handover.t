@@ -116,6 +116,10 @@ jq '.data += {into: "H100421", ended: true} | .events[0].type = "person.erase"' 
 like "$(new import forged.json)" "3: person.erase is no report" "a file holds no commands"
 is "$(new households)" 3 "and neither merges nor ends a household"
 
+new shouwang household erase H100422 --by C4 --reason 本人申请 --yes >>"$work/import.log" 2>&1
+new import 4.json >>"$work/import.log"
+is "$(new households) $(new items event pending | wc -l)" "2 0" "a file does not bring an erased family back"
+
 # ---- the way back ----
 
 new hand_over "$family" 5.json
