@@ -116,6 +116,13 @@ await test('each form of the entry fills one page, and the notice has no private
   assert.ok((await own.content()).includes(HEAD) && !(await own.content()).includes(idOf(0)));
 });
 
+await test('a notice names the committee once, however the register spells the place', async () => {
+  for (const [name, committee] of [['石桥村委会', '石桥村民委员会'], ['石桥社区', '石桥社区居民委员会'], ['石桥嘎查委员会', '石桥嘎查委员会'], ['石桥村', '石桥村村民委员会']]) {
+    await county.publish(['registry.area', `area/${VILLAGE}`, { name }]);
+    assert.match(await county.tool('form', 'fill', N, '公示'), new RegExp(`${committee}（盖章）`));
+  }
+});
+
 await test('the county edits a template, but cannot put private details or markup on a notice', async () => {
   const page = await visit(county, 'county', '/workbench#forms?name=notice', { width: 1440 });
   await inspect(page, 'templates', [360, 1440]);

@@ -11,6 +11,7 @@ const struct sw_placeholder sw_placeholders[] = {
     {"县", "county", .is_public = true},
     {"乡镇", "township", .is_public = true},
     {"村", "village", .is_public = true},
+    {"村委会", "committee", .is_public = true},
     {"组", "group", .is_public = true},
     {"户主", "head", .is_public = true},
     {"家庭人口", "size", .is_public = true},
@@ -225,6 +226,23 @@ static struct sw_str fact_text(struct values *v, const struct sw_json *value)
     return sw_buf_move(&text, v->arena);
 }
 
+/* Returns the full name of a village's committee. The village's name may already include it. */
+static struct sw_str committee_of(struct values *v, struct sw_str village)
+{
+    static const struct {
+        const char *ending, *in_full;
+    } names[] = {
+        {"委员会", "委员会"},       {"委会", "民委员会"},   {"委", "民委员会"},
+        {"社区", "社区居民委员会"}, {"嘎查", "嘎查委员会"},
+    };
+
+    for (size_t i = 0; i < SW_COUNTOF(names); i++) {
+        if (sw_str_drop_end(&village, names[i].ending))
+            return sw_arena_printf(v->arena, "%.*s%s", SW_STR_ARG(village), names[i].in_full);
+    }
+    return sw_arena_printf(v->arena, "%.*s村民委员会", SW_STR_ARG(village));
+}
+
 static void put_members(struct values *v, const struct sw_json *first)
 {
     sw_jw_list(&v->w, "members");
@@ -433,6 +451,7 @@ const struct sw_json *sw_form_values(struct sw_call *call, const struct sw_form 
         sw_jw_member(&v.w, "outcome", label_of(page, "outcome"));
     put_application(&v, page, family, proposal);
     sw_jw_members(&v.w, family);
+    sw_jw_member(&v.w, "committee", committee_of(&v, sw_json_text(family, "village")));
     put_means(&v, sw_json_get(family, "means"));
     put_causes(&v, page);
     put_decisions(&v, proposal);
