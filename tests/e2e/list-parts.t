@@ -40,6 +40,7 @@ is "$(unlisted)" "" "a department's files of different days add up"
 dibao 新农村低保.csv 1
 load 新农村低保.csv >/dev/null
 part=$(newest)
+like "$(load --whole 柳树村委会 --with "$part" --dry-run)" "1 entries stay" "any spelling names the area, and other kinds are counted"
 like "$(load --whole 南坪乡 --with "$part")" "1 entries would end" "a file is declared whole afterwards"
 confirm
 is "$(unlisted)" H2 "which ends entries only of its kind and area"

@@ -6,6 +6,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/members.h>
+#include <shouwang/model/references.h>
 #include <stdlib.h>
 
 enum {
@@ -71,6 +72,8 @@ bool sw_register_diff_cover(struct sw_register_diff *d, const struct sw_engine *
             named++;
         }
     }
+    if (area.n > 0 && found == SW_NONE)
+        found = sw_registry_place(r, area);
     if (area.n > 0 && (found == SW_NONE || named > 1)) {
         sw_fail(err, SW_EINVALID,
                 named > 1 ? _("several areas are called %.*s; give its code")

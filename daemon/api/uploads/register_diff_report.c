@@ -218,7 +218,10 @@ void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, 
                       _("the whole list has %u entries of registered households; %u others end\n"),
                       d->entries.count, d->count[SW_EHOUSEHOLD][FINDING_UNLISTED]);
     if (d->outside > 0)
-        sw_buf_printf(out, _("%u households stay, because the table has none of their type\n"),
+        sw_buf_printf(out,
+                      d->lists.n > 0
+                          ? _("%u entries stay, because the list has none of their kind\n")
+                          : _("%u households stay, because the table has none of their type\n"),
                       d->outside);
     if (d->count[SW_ECADRE][FINDING_OMITTED] > 0)
         sw_buf_printf(out,
