@@ -38,3 +38,13 @@ test('every feature is drawn or named', () => {
   assert.deepEqual(unmatched, ['白水', '第6块']);
   assert.deepEqual(incomplete, ['白水镇', '白水村']);
 });
+
+test('an unknown village is not drawn as its township', () => {
+  const file = ['白水村', '黑水村', ''].map((village, i) => ({
+    properties: { township: '白水镇', village },
+    geometry: square(100 + i),
+  }));
+  const { outlines, unmatched } = readGeoJson(JSON.stringify(file), areas);
+  assert.equal(outlines.map(outline => outline[0]).join(), '2,1');
+  assert.deepEqual(unmatched, ['白水镇 黑水村']);
+});

@@ -40,6 +40,12 @@ const isNameOf = (word, area, areas) =>
         (other.name !== word && other.name.replace(/(镇|乡|街道|苏木|县)$/, '') === word)
     ));
 
+/** @type {(area: MapArea | undefined, areas: MapArea[]) => number} */
+function depthOf(area, areas) {
+  const parent = area && areas.find(a => a.code === area.parent);
+  return parent ? 1 + depthOf(parent, areas) : 0;
+}
+
 /**
  * Returns the smallest area whose code or name is among a feature's properties, whatever those are
  * called. Among namesakes it takes the one whose code or parent is given too. Returns nothing if
@@ -55,15 +61,32 @@ function areaOf(feature, areas) {
   const named = areas.filter(
     a => codes.includes(a.code) || words.some(word => isNameOf(word, a, areas))
   );
-  /** @type {(area?: MapArea) => number} */
-  const depth = area => (area ? 1 + depth(areas.find(a => a.code === area.parent)) : 0);
   /** @param {MapArea} a */
   const weight = a =>
-    4 * depth(a) +
+    4 * depthOf(a, areas) +
     2 * Number(codes.includes(a.code)) +
     Number(named.some(b => b.code === a.parent));
   const [best, next] = named.sort((a, b) => weight(b) - weight(a));
   return next && weight(next) === weight(best) ? undefined : best;
+}
+
+/**
+ * Returns each feature's area. A feature has none if it has only unknown words in the properties
+ * that name smaller areas in other features: an unknown village is not its township.
+ * @param {Feature[]} features
+ * @param {MapArea[]} areas
+ */
+function areasOf(features, areas) {
+  const found = features.map(feature => {
+    const area = areaOf(feature, areas);
+    const filled = Object.entries(feature.properties || {}).filter(([, word]) => word);
+    const naming = filled.filter(([, word]) => area && areaOf({ properties: { word } }, [area]));
+    return { area, depth: depthOf(area, areas), filled, naming: new Map(naming) };
+  });
+  return found.map(({ area, depth, filled, naming }) => {
+    const finer = filled.filter(([key]) => found.some(f => f.depth > depth && f.naming.has(key)));
+    return finer.length === 0 || finer.some(([key]) => naming.has(key)) ? area : undefined;
+  });
 }
 
 /**
@@ -156,9 +179,11 @@ const labelOf = ({ properties }, i) =>
  * @param {MapArea[]} areas
  */
 export function readGeoJson(text, areas) {
-  const features = featuresOf(text).map((feature, i) => ({
+  const all = featuresOf(text);
+  const found = areasOf(all, areas);
+  const features = all.map((feature, i) => ({
     label: labelOf(feature, i),
-    area: areaOf(feature, areas),
+    area: found[i],
     polygons: polygonsOf(feature.geometry),
   }));
   if (features.every(f => f.polygons.flat().length === 0))
