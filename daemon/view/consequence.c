@@ -35,7 +35,7 @@ struct sw_family_states {
 static struct sw_str texts_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
 {
     const struct sw_subject *st = sw_subject_of(e, household);
-    const char *separator = "";
+    bool has_cause = false;
     struct sw_buf text = {0};
     struct sw_facts facts;
 
@@ -51,11 +51,10 @@ static struct sw_str texts_of(struct sw_engine *e, uint32_t household, struct sw
     for (size_t i = 0; i < st->n_hits; i++) {
         if (!sw_is_cause(e, &st->hits[i]))
             continue;
-        sw_buf_printf(&text, "%s%.*s", separator,
-                      SW_STR_ARG(e->rules->rule[st->hits[i].rule].label));
-        separator = "、";
+        sw_buf_printf(&text, "“%.*s”", SW_STR_ARG(e->rules->rule[st->hits[i].rule].label));
+        has_cause = true;
     }
-    sw_buf_cstr(&text, separator[0] == '\0' ? "无" : "");
+    sw_buf_cstr(&text, has_cause ? "" : "无");
     sw_buf_char(&text, '\0');
     return sw_buf_move(&text, arena);
 }

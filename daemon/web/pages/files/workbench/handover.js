@@ -1,11 +1,10 @@
 // handover.js - a family that crosses the county line: the export here, and its village there.
-import { html, useState } from './view.js';
+import { html } from './view.js';
 import { me, post, save, useData } from './data.js';
 import { Field, Form, loaded } from './components.js';
 
-/** @param {{h: Result<'household/show'>}} props */
-export function HandOver({ h }) {
-  const [isOpen, open] = useState(false);
+/** @param {{h: Result<'household/show'>, close: () => void}} props */
+export function HandOver({ h, close }) {
   /** @param {FormValues} values */
   async function run({ to, once }) {
     const { text = '' } = await post('household/hand-over', {
@@ -16,16 +15,14 @@ export function HandOver({ h }) {
     save(`迁出移交-${h.household.tail}-${me.today}.json`, new Blob([text]));
     return '移交文件已下载，请发给对方县专班。对方导入以后，由另一位专干在“审批和来件”里批准。';
   }
-  return !isOpen
-    ? html`<p class="row"><button onClick=${() => open(true)}>迁出本县，办移交</button></p>`
-    : html`
-        <p class="dim">
-          文件里有全家的姓名、身份证号、户类型、花销和帮扶记录，请走内部渠道发送。另一位专干确认对方已导入以前，个案和监测照旧。
-        </p>
-        <${Form} label="导出移交文件" run=${run} close=${() => open(false)}>
-          <${Field} label="迁往哪个县" name="to" required maxlength="30" />
-        <//>
-      `;
+  return html`
+    <p class="dim">
+      文件里有全家的姓名、身份证号、户类型、花销和帮扶记录，请走内部渠道发送。另一位专干确认对方已导入以前，个案和监测照旧。
+    </p>
+    <${Form} label="导出移交文件" run=${run} close=${close}>
+      <${Field} label="迁往哪个县" name="to" required maxlength="30" />
+    <//>
+  `;
 }
 
 /** @param {{choose: (village: string) => Promise<void>}} props */

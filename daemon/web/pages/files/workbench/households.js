@@ -19,7 +19,6 @@ import {
 } from './components.js';
 import { amount, factValue, ownerName, placeName } from './format.js';
 import { AddHousehold, EditHousehold } from './register.js';
-import { HandOver } from './handover.js';
 
 /** @param {number} [n] */
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>`;
@@ -273,16 +272,16 @@ export const Household = ({ id }) =>
     h => html`
       <${Card}
         title=${html`${level(h)} ${placeName(h)} ${h.household.name}`}
-        note="户尾号${h.household.tail}${h.has_ended ? ' · 已不在名册里' : ''}"
+        note="户尾号${h.household.tail}"
       >
+        ${h.has_ended && html`<p class="doubts">这户已不在名册里，下面是留存的记录。</p>`}
         <p>
           ${[labelIn(h.kind), h.is_monitored && '监测对象', `责任人：${ownerName(h) || '没有'}`, factValue(h.facts.address)].filter(Boolean).join(' · ')}
         </p>
-        <p>户编号：${h.national_id || '还没有全国系统的。以后导入时，按身份证号自动对上'}</p>
+        <p>户编号：${h.national_id || '还没有。以后导入国家系统的名册时，按身份证号自动对上'}</p>
         <p>联系电话：${tel(factValue(h.facts.phone)) || '名册里没有'}</p>
         <${Income} income=${h.means.income} />
         ${!h.has_ended && html`<${Visit} h=${h} />`}
-        ${can('export') && html`<${HandOver} h=${h} />`}
       <//>
       <div class="figures">
         ${Object.entries({
@@ -298,7 +297,7 @@ export const Household = ({ id }) =>
         h.fact_corrections.length > 0 &&
         html`<${Card} title="待复核的更正"><${CorrectionRows} rows=${h.fact_corrections} /><//>`
       }
-      ${can('manage') && html`<${Card} title="修改名册"><${EditHousehold} h=${h} /><//>`}
+      ${(can('manage') || can('export')) && html`<${Card} title="修改名册"><${EditHousehold} h=${h} /><//>`}
       <div class="beside">
         <div>
           <${Card} title="待办">
@@ -317,7 +316,6 @@ export const Household = ({ id }) =>
             })}
           <//>
           <${Events} title="得到的帮扶" rows=${h.help_events} older=${h.older_help_count} />
-          <${CurrentFacts} h=${h} />
         </div>
         <div>
           <${Card} title="家庭成员">
@@ -340,6 +338,7 @@ export const Household = ({ id }) =>
             })}
           <//>
           <${Events} title="发生过的事" rows=${h.other_events} older=${h.older_event_count} />
+          <${CurrentFacts} h=${h} />
         </div>
       </div>
     `

@@ -440,7 +440,7 @@ export function Mismatches({ map }) {
       id: 'id',
       args: { people: true, sort: 'amount' },
       title: '名册里查不到的人',
-      note: '补登以后，这些数据自动记到他家。大额的要两个人同意才能不再等',
+      note: '补登以后，这些数据自动记到他家。大额的点“不再等”，要另一个人批准',
       columns: {
         '姓名': p => p.name || '不详',
         '地点': p => p.reported_area || '不详',

@@ -1,8 +1,9 @@
 // register.js - the forms that add and edit a household and its members.
 import { html, useState } from './view.js';
-import { me, post, useData } from './data.js';
+import { can, me, post, useData } from './data.js';
 import { Action, Chips, Field, Form, loaded, options } from './components.js';
 import { factValue } from './format.js';
+import { HandOver } from './handover.js';
 import { FindHousehold } from './staff.js';
 
 /**
@@ -85,7 +86,7 @@ const Identity = ({ label, known = {}, required }) => html`
     name="idno"
     autocomplete="off"
     initial=${unmasked(known.idno)}
-    hint="靠它对上部门数据和全国系统"
+    hint="靠它对上部门数据和国家系统"
   />
   <${Field}
     label="手机号"
@@ -208,6 +209,7 @@ function WithOther({ h, initial, form }) {
       />`;
 }
 
+const HAND_OVER = '迁出本县，办移交';
 const MERGE = '并入已有的户';
 
 /** @type {Record<string, (props: EditProps) => Content>} */
@@ -264,6 +266,7 @@ const forms = {
       <${Field} label="村民小组" name="group" maxlength="20" />
     <//>
   `,
+  [HAND_OVER]: HandOver,
   [MERGE]: ({ h, close }) =>
     html`<${WithOther}
       h=${h}
@@ -283,7 +286,9 @@ const forms = {
 /** @param {{h: EditProps['h']}} props */
 export function EditHousehold({ h }) {
   const [chosen, choose] = useState('');
-  const titles = Object.keys(forms).filter(title => title !== MERGE || !h.national_id);
+  const titles = Object.keys(forms)
+    .filter(title => can(title === HAND_OVER ? 'export' : 'manage'))
+    .filter(title => title !== MERGE || !h.national_id);
   return html`
     <${Chips}
       labels=${Object.fromEntries(titles.map(t => [t, t]))}

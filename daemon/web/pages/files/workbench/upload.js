@@ -107,7 +107,7 @@ function DryRun({ record, command }) {
     ${
       examples.length > 0 &&
       html`
-        <details>
+        <details open=${hasNoFile(record)}>
           <summary>按行看一些例子</summary>
           <ul>
             ${examples.map(line => html`<li>${line}</li>`)}
@@ -153,7 +153,9 @@ function DryRun({ record, command }) {
           />
         `
       }
-      <button onClick=${() => command('cancel')}>不导入了</button>
+      <button onClick=${() => command('cancel')}>
+        ${hasNoFile(record) ? '不撤了' : '不导入了'}
+      </button>
     </div>
   `;
 }
@@ -440,16 +442,18 @@ export function Uploader({
     if (onBusy) onBusy(isBusy);
   }, [isBusy]);
   return html`
-    <p class="dim">
+    <p class="row">
       <label>
-        表是哪天导出的（先填，再选文件）
+        表的导出日期（选填，选文件以前填）
         <input
           type="date"
           value=${date}
           onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ e) => setDate(e.currentTarget.value)}
         />
       </label>
-      名册的表头上方或文件名里有日期的不用填。不知道日期的名册，不改动一年内走访、核定过的内容。
+      <span class="dim"
+        >名册的文件名或表头上方有日期的不用填。没有日期的名册，不改动一年内走访、核定过的内容。</span
+      >
     </p>
     <${DropArea} prompt=${prompt} isMain=${files.length === 0} add=${add} />
     ${files.map(
@@ -560,7 +564,7 @@ function History({ uploads, open }) {
             '结果…': u =>
               u.state.name !== 'done' || u.row_count === 0
                 ? stateOf(u)
-                : `存入${u.stored_count}行${u.refused_count > 0 ? `，没收下${u.refused_count}行` : ''}`,
+                : `存入${u.stored_count}行${u.repeated_count > 0 ? `，已经有${u.repeated_count}行` : ''}${u.refused_count > 0 ? `，没收下${u.refused_count}行` : ''}`,
             '办理…': u => html`
               ${
                 u.upload &&

@@ -29,7 +29,7 @@ export function WholeList({ uploads, places, open }) {
   }
   if (parts.length === 0) return null;
   return html`
-    <h3>撤下名单上没有了的</h3>
+    <h3>按完整名单销户、减人</h3>
     <p class="dim">
       导入只新增和更新。一份名册或部门名单都导入以后，在这里说明哪几份合起来是完整的，才撤下上面没有的户和人。别的类别、别的地方不动。
     </p>
