@@ -63,13 +63,13 @@ static bool end_needs_review(const struct sw_engine *e, uint32_t household)
     return sw_has_serious_case(e, household) || sw_is_on_roll(e, household);
 }
 
-/* Checks whether the person is the last member of a household whose end needs a second person. */
+/* Checks whether nobody is left without this person. That needs a second person in any household,
+ * because an empty one gets no more cases. */
 static bool is_last_member(const struct sw_engine *e, uint32_t person)
 {
     const struct sw_person *p = &e->registry.person[person];
 
-    return sw_person_is_member(p) && sw_members_count(&e->registry, p->household) == 1 &&
-           end_needs_review(e, p->household);
+    return sw_person_is_member(p) && sw_members_count(&e->registry, p->household) == 1;
 }
 
 /* Checks whether the roll depends on the record with this key, which may be a reversed one. */
@@ -157,7 +157,7 @@ static bool resizes_deserted(const struct sw_engine *e, const struct sw_envelope
     return d->entry != SW_NONE && e->registry.household[d->entry].has_former_members &&
            sw_members_count(&e->registry, d->entry) == 0 &&
            sw_stream_field(d->fields, SW_STR("members_n"), &i) != NULL && records(env, d, i) &&
-           end_needs_review(e, d->entry);
+           (!e->registry.household[d->entry].is_empty || end_needs_review(e, d->entry));
 }
 
 /* Checks whether an event moves a household away from the people who follow its serious case, or
