@@ -233,6 +233,7 @@ static void begin_entry(struct table_sheet *t, struct sw_jw *w, const char *even
     sw_jw_member(w, "time", time);
     if (t->file->request.backfill)
         sw_jw_member(w, "recordedtime", time);
+    sw_jw_flag(w, SW_EDITED, t->exported_cell != SIZE_MAX);
     if (may_be_older)
         sw_cloudevent_time(w, SW_NOT_BEFORE, t->not_before, 0);
 }

@@ -106,6 +106,17 @@ const char *table_line_text(struct table_sheet *t, uint32_t line)
 
 /* ---- results ------------------------------------------------------------------------------ */
 
+sw_time table_time(const struct table_sheet *t)
+{
+    sw_time exported;
+
+    if (table_has_residents(t) &&
+        sw_rfc3339_parse(sw_cell_clean(table_at(&t->row, t->exported_cell)), &exported) &&
+        exported < t->file->request.now)
+        return exported;
+    return t->as_of != 0 && !t->is_of_today ? t->as_of : t->file->request.now;
+}
+
 static void add_result(struct table_sheet *t, enum sw_row kind, bool is_of_row, struct sw_buf *text)
 {
     *SW_ADD(t->file->results) =

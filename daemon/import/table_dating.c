@@ -59,7 +59,8 @@ void table_find_date(struct table_sheet *t)
     sw_day today, day = 0;
 
     t->as_of = rq->as_of;
-    if (rq->schema == NULL || rq->backfill || !table_has_residents(t))
+    if (rq->schema == NULL || rq->backfill || !table_has_residents(t) ||
+        t->exported_cell != SIZE_MAX)
         return;
     zone = rq->schema->zone;
     today = sw_zone_day(zone, rq->now);

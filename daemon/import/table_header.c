@@ -4,6 +4,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/import/refused.h>
+#include <shouwang/model/imported.h>
 
 /* ---- titles ------------------------------------------------------------------------------- */
 
@@ -205,7 +206,7 @@ void table_read_titles(struct table_sheet *t)
     struct sw_str upper = SW_STR("");
 
     t->title = SW_ARENA_ARRAY(&t->head_arena, struct sw_str, n + 1);
-    t->key_cell = SIZE_MAX;
+    t->key_cell = t->exported_cell = SIZE_MAX;
     for (size_t i = 0; i < n; i++) {
         t->title[i] = title_of(&t->head_arena, t->top, t->head_from, t->head_to, i, &upper);
         t->is_rest |= table_is_own_title(t->title[i]);
@@ -213,6 +214,8 @@ void table_read_titles(struct table_sheet *t)
             t->width = i + 1;
         if (sw_str_is(t->title[i], SW_KEY_TITLE))
             t->key_cell = i;
+        if (sw_str_is(t->title[i], SW_EXPORTED_TITLE))
+            t->exported_cell = i;
     }
 }
 

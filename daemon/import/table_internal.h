@@ -118,6 +118,7 @@ struct table_sheet {
     const char *unit;
     struct sw_str unused; /* titles of the columns that are neither read nor ignored */
     size_t key_cell;      /* position of the column SW_KEY_TITLE, or SIZE_MAX */
+    size_t exported_cell; /* the same for SW_EXPORTED_TITLE */
     /* In a table of bills whose layout has no `who:`, the positions of the columns that describe
      * the payer, or SIZE_MAX. */
     struct {
@@ -242,11 +243,8 @@ void table_describe_date(const struct table_sheet *t, struct sw_buf *out);
 
 /* ---- results (table.c) -------------------------------------------------------------------- */
 
-/* Returns the time of rows that have none. */
-static inline sw_time table_time(const struct table_sheet *t)
-{
-    return t->as_of != 0 && !t->is_of_today ? t->as_of : t->file->request.now;
-}
+/* Returns the time of the current row, if it has none of its own. */
+sw_time table_time(const struct table_sheet *t);
 
 /* Writes an event's id, a 128-bit hash of `text`. The hash function must never change, or rows that
  * were imported before would no longer be detected as duplicates. */

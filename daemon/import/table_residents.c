@@ -92,6 +92,10 @@ static uint64_t put_fields(struct table_sheet *t, struct sw_jw *w, bool is_of_me
         if (source != SIZE_MAX && !is_of_member && !is_head(t) && table_has(t, source) &&
             table_filled(t, source).n == 0)
             continue;
+        /* The county's own export leaves a cell blank if its fact is unknown. */
+        if (source != SIZE_MAX && t->exported_cell != SIZE_MAX &&
+            t->layout->column[source].if_blank.n > 0 && table_cell(t, source).n == 0)
+            continue;
         if (source == SIZE_MAX || !table_field(t, source, &v))
             continue;
         if (v.kind == SW_JNULL)

@@ -140,7 +140,7 @@ void sw_change_derive(struct sw_registry_change *c)
     sw_day until[SW_FIELDS_MAX];
     uint32_t entry = SW_NONE;
 
-    if (c->event.is_imported && sw_json_text(c->in->whole, SW_INFERRED).n > 0)
+    if (sw_is_register_row(c->in) && sw_json_text(c->in->whole, SW_INFERRED).n > 0)
         entry = sw_entry_find(c->r, c->entity, c->id);
     if (entry != SW_NONE && c->entity == SW_EPERSON)
         settle_person(c, entry);

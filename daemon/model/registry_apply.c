@@ -9,6 +9,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/staff.h>
 
 enum sw_refusal sw_change_conflict(struct sw_registry_change *c, const char *why)
@@ -382,7 +383,8 @@ static enum sw_refusal read_data(struct sw_registry_change *c)
     st->fields = SW_ARENA_ARRAY(c->arena, struct sw_field, n);
     memcpy(st->fields, field, n * sizeof(*field));
     c->event = (struct sw_event){.stream = st, .has_data = true};
-    c->event.is_imported = sw_str_is(c->in->source, SW_REGISTER_SOURCE);
+    c->event.is_imported =
+        sw_str_is(c->in->source, SW_REGISTER_SOURCE) && !sw_json_is_true(c->in->whole, SW_EDITED);
     c->event.key = sw_event_key(c->r, c->in->source, c->in->id);
     c->event.content = sw_event_content(c->r, c->in);
     if (c->in->reverses.n > 0 && c->entity != SW_EHOUSEHOLD)

@@ -60,6 +60,11 @@ static void compare_given(struct sw_row_change *d, const char *name, struct sw_v
 
 /* ---- households and persons --------------------------------------------------------------- */
 
+static bool is_edited(const struct sw_registry_change *c)
+{
+    return !c->event.is_imported && sw_is_register_row(c->in);
+}
+
 /* Checks whether a fact says who makes up a locally numbered household, in the table that brings
  * its national number. Whatever its date, that table is newer than the household's first form. */
 static bool is_settled_by_join(const struct sw_registry_change *c, const struct sw_field *f)
@@ -103,7 +108,8 @@ static void compare_facts(const struct sw_registry_change *c, const struct sw_st
     struct sw_value before[SW_FIELDS_MAX];
     struct sw_value newest[SW_FIELDS_MAX];
     struct sw_fact_source source[SW_FIELDS_MAX];
-    const struct sw_fact_source row = {facts, 0, filter.last, true};
+    const struct sw_fact_source row = {facts, 0, filter.last, c->event.is_imported};
+    const bool is_edit = is_edited(c);
 
     sw_facts_trace(h, facts, (struct sw_fact_filter){person, UINT32_MAX, false}, newest, source);
     sw_history_stated(h, facts, filter, before);
@@ -115,14 +121,18 @@ static void compare_facts(const struct sw_registry_change *c, const struct sw_st
         d->before[i] = before[i];
         if (!sw_change_given(c, i) && (c->event.cleared >> i & 1) == 0)
             continue;
-        if (sw_is_same_fact(d->after[i], imported[i])) {
+        if (is_edit && is_in_force)
+            continue;
+        /* An edit may restore the imported value, but not against an event, which may have arrived
+         * after the export. */
+        if (sw_is_same_fact(d->after[i], imported[i]) && !(is_edit && source[i].stream == facts)) {
             if (!is_in_force && d->after[i].kind != SW_KUNKNOWN)
                 d->field[i] = SW_FIELD_KEPT;
         } else if (is_in_force) {
             d->field[i] = SW_FIELD_NOTED;
         } else if (may_be_newer(c, i, newest[i], &source[i])) {
             d->field[i] = SW_FIELD_KEPT;
-        } else if (!c->event.is_imported || !sw_source_is_newer(&source[i], &row) ||
+        } else if (!sw_is_register_row(c->in) || !sw_source_is_newer(&source[i], &row) ||
                    sw_stamp_day(source[i].at) > sw_zone_day(c->schema->zone, c->now)) {
             d->field[i] = SW_FIELD_CHANGED;
         } else if (sw_is_same_fact(d->after[i], newest[i])) {
@@ -174,8 +184,11 @@ static void compare_membership(const struct sw_registry_change *c, const struct 
     d->before[0] = text_value(&r->household_id, p->household);
     if (!sw_change_given(c, 0) || sw_change_stamp(c) < sw_stamp(p->since, p->moment))
         return;
-    if (p->listed_in == SW_NONE ||
-        sw_registry_household(r, sw_intern_text(&r->household_id, p->listed_in)) != d->household)
+    if (is_edited(c))
+        d->field[0] = is_in_force ? SW_FIELD_SAME : SW_FIELD_CHANGED;
+    else if (p->listed_in == SW_NONE ||
+             sw_registry_household(r, sw_intern_text(&r->household_id, p->listed_in)) !=
+                 d->household)
         d->field[0] = is_in_force ? SW_FIELD_NOTED : SW_FIELD_CHANGED;
     else if (!is_in_force)
         d->field[0] = SW_FIELD_KEPT;

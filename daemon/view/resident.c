@@ -2,6 +2,7 @@
  * person. The layout rules/feeds/国家系统.yaml reads it back. */
 #include "view/resident.h"
 #include "engine/notify/notify.h"
+#include <shouwang/model/imported.h>
 #include <shouwang/model/members.h>
 #include <shouwang/view/household.h>
 #include <shouwang/view/measure.h>
@@ -192,7 +193,9 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     IF_ANY(FIELD_IF, "转移性收入", has(&family, "transfers_12m", SW_KMONEY, &v), AMOUNT, v.i)      \
     TEXT_IF_ANY(FIELD_IF, "家庭住址", text_of(e, &family, "address"))                              \
     TEXT_IF_ANY(FIELD_IF, "户联系电话", text_of(e, &family, "phone"))                              \
-    TEXT_IF_ANY(FIELD_IF, "人联系电话", text_of(e, &own, "phone"))
+    TEXT_IF_ANY(FIELD_IF, "人联系电话", text_of(e, &own, "phone"))                                 \
+    ALWAYS(FIELD, SW_EXPORTED_TITLE,                                                               \
+           sw_str(sw_rfc3339_format(now, sw_zone_offset(e->rules->schema->zone, now), time)))
 
 void sw_national_row_put(const struct sw_result *out, const struct sw_national_row *row)
 {
@@ -205,6 +208,8 @@ void sw_national_row_put(const struct sw_result *out, const struct sw_national_r
         p == NULL || p->idno == SW_NONE ? SW_STR("") : sw_intern_text(&r->idno, p->idno);
     const struct sw_facts family = row->family, own = row->own;
     struct measures measures = {.out = out};
+    const sw_time now = e->now / SW_SECOND * SW_SECOND;
+    char time[SW_RFC3339_SIZE];
     struct sw_str text;
     struct sw_value v;
 

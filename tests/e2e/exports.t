@@ -70,7 +70,7 @@ shouwang event import households.csv 2>>import.log
 wait_for prints 200 control -o long.csv -w '%{http_code}' 'http://localhost/api/v1/household/export?format=csv'
 is "$(grep -oP 'L\d+(?=,王五,)' long.csv)" "$(seq -f L%g 1000 1999)" "a long export has every row once, with its name"
 is "$(grep -n 户编号 long.csv | cut -d: -f1)" 1 "under one heading"
-is "$(sed -n '1p;$p' long.csv | tr -d '\r' | sed 's/.*,//' | xargs)" "家庭住址 槐树巷七号" "which has a column that only the last row fills"
+is "$(sed -n '1p;$p' long.csv | tr -d '\r' | awk -F, '{ print $(NF - 1) }' | xargs)" "家庭住址 槐树巷七号" "which has a column that only the last row fills"
 is "$(awk -F, '{ print NF }' long.csv | uniq | wc -l)" 1 "and all rows have the same columns"
 
 # ---- a list as a spreadsheet is an export --------------------------------------------------------

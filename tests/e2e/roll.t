@@ -26,7 +26,8 @@ is "$(items household export | jq -rs '.[0] | [.["享受低保政策情况", "�
 is "$(items household to-enter)" "" "what was imported need not be typed in"
 
 shouwang household export --format xlsx >roll.xlsx
-cells() { "$build/tests/e2e/cells" "$1"; }
+timeless() { sed -E 's/[0-9-]{10}T[0-9:]{8}//'; }
+cells() { "$build/tests/e2e/cells" "$1" | timeless; }
 before=$(cells roll.xlsx)
 like "$before" '[0,1,"县(市、区、旗)","乡(镇)","行政村","自然村","户编号","人编号","姓名","证件号码"' "the roll has the national headings"
 like "$before" '"石桥村","三组","100000123456","200000000001","张三","610999195001010014",2,"户主"' "and whole names and numbers"
@@ -58,6 +59,13 @@ like "$(shouwang household to-enter --format csv)" "自然村 桥头, 户联系�
     shouwang household set --area 柳湾村 --name 唐有福 --idno 610999197011080154
 } >>import.log 2>&1
 is "$(items household to-enter | jq -r .kind.name | xargs)" "died corrected added joined" "and so has what the forms record"
+shouwang household export --format csv >own.csv
+sed '/赵五/s/柳湾村,/&河东/' own.csv >edited.csv
+shouwang event import edited.csv 2>>import.log
+is "$(items household to-enter | jq -r .kind.name | xargs)" "died corrected corrected added joined" \
+    "our own export ticks nothing off, and a cell that was edited in it has to be typed in too"
+shouwang event import own.csv 2>>import.log
+is "$(items household to-enter | jq -r .kind.name | xargs)" "died corrected added joined" "unless it is changed back"
 cat >typed.csv <<END
 县,乡,村,户编号,人编号,姓名,证件号码,与户主关系,户类型,监测对象类别,人均纯收入,工资性收入,生产经营性收入,财产性收入,转移性收入,自然村,户联系电话
 平川县,大溪镇,石桥村,100000123456,200000000001,张三,610999195001010014,户主,脱贫户,脱贫不稳定户,8123.45,,,,,,13900000001
@@ -79,7 +87,7 @@ shouwang household export --format xlsx >long.xlsx
 is "$(wc -l <long.csv)" 1006 "a long roll has one heading and every person"
 like "$(head -1 long.csv)" 家庭住址 "and a column that only its last row fills"
 stop_daemon
-is "$(shouwang household export --format csv | cksum)" "$(cksum <long.csv)" "it is the same in batches"
+is "$(shouwang household export --format csv | timeless | cksum)" "$(timeless <long.csv | cksum)" "it is the same in batches"
 shouwang household export --format xlsx >whole.xlsx
 is "$(cells long.xlsx | cksum)" "$(cells whole.xlsx | cksum)" "also as a workbook"
 done_testing

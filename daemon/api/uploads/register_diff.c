@@ -5,6 +5,7 @@
 #include "view/facts.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/cloudevent.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/members.h>
 #include <shouwang/model/references.h>
 #include <stdlib.h>
@@ -443,6 +444,7 @@ bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
         row.at = row.env.time > e->ctx.received ? row.env.time : e->ctx.received;
         view.now = row.at;
         if (sw_is_register_row(&row.env)) {
+            d->is_edited |= sw_json_is_true(row.env.whole, SW_EDITED);
             sw_diff_note_size(d, &view, &row.env);
             good = compare_row(d, &row, err);
         } else {
@@ -620,6 +622,7 @@ bool sw_register_diff_closing(const struct sw_register_diff *d, const struct sw_
     sw_cloudevent_begin(&w, SW_STR("gone"), SW_STR(SW_REGISTER_SOURCE),
                         sw_str(is_household ? "registry.household" : "registry.person"),
                         sw_buf_view(&subject));
+    sw_jw_flag(&w, SW_EDITED, d->is_edited);
     if (time != 0) {
         sw_cloudevent_time(&w, "time", time, 0);
         sw_cloudevent_time(&w, "recordedtime", time, 0);

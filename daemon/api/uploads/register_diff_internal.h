@@ -83,6 +83,7 @@ struct sw_register_diff {
     SW_ROWS(struct sw_diff_example) examples;
 
     bool is_whole;
+    bool is_edited;            /* a row has the attribute SW_EDITED */
     bool is_other_part;        /* see sw_register_diff_other_parts() */
     SW_ROWS(uint32_t) covered; /* the areas of a whole list; if none, those in the table */
     /* which types of household the table has, by whether they are monitored and by `kind` */

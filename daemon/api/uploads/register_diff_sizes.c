@@ -67,6 +67,7 @@ static void keep_row(struct sw_register_diff *d, struct sw_diff_size *size,
 
     sw_jw_object(&w);
     sw_jw_member(&w, SW_INFERRED, sw_json_text(env->whole, SW_INFERRED));
+    sw_jw_flag(&w, SW_EDITED, sw_json_is_true(env->whole, SW_EDITED));
     if (sw_json_get(env->whole, SW_NOT_BEFORE) != NULL)
         sw_jw_member(&w, SW_NOT_BEFORE, sw_json_text(env->whole, SW_NOT_BEFORE));
     sw_jw_map(&w, "data");

@@ -23,6 +23,10 @@
 /* An attribute of a register row: the names, separated by spaces, of the facts for which the table
  * has no column of their own. */
 #define SW_INFERRED "inferred"
+/* A boolean attribute of a register row from this county's own export, which is recognised by the
+ * column SW_EXPORTED_TITLE. What the row changes counts as edited here, and not as imported. */
+#define SW_EDITED         "edited"
+#define SW_EXPORTED_TITLE "守望导出时间(勿删)"
 
 /* The first keys of two JSON objects that are not events. One is the record of a refused row
  * (import/refused.h). The other says that the row with this key has been submitted again. */
