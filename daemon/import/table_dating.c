@@ -5,9 +5,6 @@
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
 
-/* The register is exported at least once a year, so a table without a date may be this old. */
-enum { UNDATED_DAYS = 365 };
-
 static bool is_digit(char c)
 {
     return c >= '0' && c <= '9';
@@ -71,7 +68,8 @@ void table_find_date(struct table_sheet *t)
         day = date_in(sw_str(rq->name), zone, today);
     if (t->as_of == 0 && day != 0)
         t->as_of = sw_zone_midnight(zone, day);
-    t->not_before = t->as_of != 0 ? t->as_of : sw_zone_midnight(zone, today - UNDATED_DAYS);
+    t->not_before =
+        t->as_of != 0 ? t->as_of : sw_zone_midnight(zone, today - rq->schema->undated_days);
     t->is_of_today = t->as_of == sw_zone_midnight(zone, today);
 }
 

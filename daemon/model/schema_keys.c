@@ -202,6 +202,11 @@ static const struct sw_key file[] = {
      N_("pending: events about households and persons that are not registered wait for them; "
         "refuse: they are refused"),
      SW_WORD(unknown_words), SW_INTO(sw_schema, refuse_unknown)},
+    {"undated_tables", N_("how old a table of the register may be if it has no date, such as 365d"),
+     SW_DAYS, SW_INTO(sw_schema, undated_days)},
+    {"moving_together",
+     N_("a member who moved away at most so long before a hand-over goes with the family"), SW_DAYS,
+     SW_INTO(sw_schema, move_days)},
     {"enums", N_("lists of values, each with its label, for type: enum(NAME)"), SW_MAP(enums)},
     {"household", N_("facts of a household, hh.NAME in rules"), SW_MAP(fields)},
     {"events", N_("types of events"), SW_MAP(events), SW_MUST},

@@ -8,9 +8,6 @@
 #include <shouwang/model/members.h>
 #include <stdlib.h>
 
-/* A member who moved away at most so many days before the hand-over has moved with the family. */
-enum { MOVE_DAYS = 183 };
-
 struct file {
     struct sw_engine *e;
     uint32_t household;
@@ -94,7 +91,8 @@ static bool reports_move(const struct file *f, const struct sw_record *record)
 
     return record->stream->leaves && why != NULL && record->value[i].kind == SW_KENUM &&
            sw_str_is(why->of->items[record->value[i].i].name, "moved") &&
-           sw_zone_day(f->e->rules->schema->zone, record->at) >= day - MOVE_DAYS;
+           sw_zone_day(f->e->rules->schema->zone, record->at) >=
+               day - f->e->rules->schema->move_days;
 }
 
 static bool is_moving(const struct file *f, uint32_t person)
