@@ -8,6 +8,7 @@ struct trace {
     struct sw_fact_filter filter;
     struct sw_value *value;
     struct sw_fact_source *source;
+    struct sw_fact_source *dated; /* like `source`, but without the rows of undated tables */
     sw_day next;
 };
 
@@ -35,6 +36,8 @@ static void read_register(const struct sw_history *h, const struct sw_stream *fa
                 continue;
             t->value[i] = field[i];
             t->source[i] = (struct sw_fact_source){facts, marks.key, marks.at, marks.is_imported};
+            if (!marks.is_undated)
+                t->dated[i] = t->source[i];
         }
     }
 }
@@ -53,6 +56,15 @@ static bool applies(const struct sw_setter *s, const struct sw_value *field, uin
                                   (s->among >> field[s->when].i & 1) != 0);
 }
 
+/* Checks whether an event prevails over every dated statement, and may be newer than an undated
+ * table that was imported after those. */
+static bool prevails(const struct sw_fact_source *event, const struct sw_setter *s,
+                     const struct trace *t)
+{
+    return sw_source_is_newer(event, &t->dated[s->fact]) &&
+           sw_stamp_day(event->at) + s->undated_days >= sw_stamp_day(t->source[s->fact].at);
+}
+
 static void read_events(const struct sw_stream_span *span, const struct sw_setter *s,
                         struct trace *t)
 {
@@ -67,9 +79,9 @@ static void read_events(const struct sw_stream_span *span, const struct sw_sette
             continue;
         if (marks.at > t->filter.last) {
             t->next = c.day < t->next ? c.day : t->next;
-        } else if (sw_source_is_newer(&source, &t->source[s->fact])) {
+        } else if (prevails(&source, s, t)) {
             t->value[s->fact] = s->field == SW_NONE ? s->value : field[s->field];
-            t->source[s->fact] = source;
+            t->source[s->fact] = t->dated[s->fact] = source;
         }
     }
 }
@@ -78,13 +90,14 @@ sw_day sw_facts_trace(const struct sw_history *h, const struct sw_stream *facts,
                       struct sw_fact_filter filter, struct sw_value *value,
                       struct sw_fact_source *source)
 {
-    struct trace t = {filter, value, source, SW_DAY_NEVER};
+    struct sw_fact_source dated[SW_FIELDS_MAX];
+    struct trace t = {filter, value, source, dated, SW_DAY_NEVER};
     struct sw_stream_span spans[SW_STREAMS_MAX + 1];
     const size_t n = filter.only_imported ? 0 : sw_history_index(h, spans);
 
     for (uint32_t i = 0; i < facts->n_fields; i++) {
         value[i] = sw_value_unknown(i);
-        source[i] = (struct sw_fact_source){.stream = NULL};
+        source[i] = dated[i] = (struct sw_fact_source){.stream = NULL};
     }
     read_register(h, facts, &t);
     for (size_t i = 0; i < n; i++) {

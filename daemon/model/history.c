@@ -114,6 +114,12 @@ static inline const unsigned char *skip_field(const unsigned char *p, const stru
     return p;
 }
 
+/* Returns those of a record's marks that stand for cleared facts. */
+static uint64_t cleared_of(const struct sw_stream *facts, uint64_t marks)
+{
+    return marks & ~(1 | UINT64_C(1) << facts->n_fields);
+}
+
 static uint32_t pack(unsigned char record[RECORD_MAX], const struct sw_event *e)
 {
     const struct sw_stream *st = e->stream;
@@ -129,7 +135,8 @@ static uint32_t pack(unsigned char record[RECORD_MAX], const struct sw_event *e)
         p = put_field(p, &st->fields[i], e->value[i]);
     }
     if (st->facts) {
-        uint64_t marks = (e->cleared & ~UINT64_C(1)) | e->is_imported;
+        uint64_t marks =
+            cleared_of(st, e->cleared) | e->is_imported | (uint64_t)e->is_undated << st->n_fields;
 
         memcpy(bits + st->presence / 2, &marks, st->presence / 2);
     }
@@ -603,7 +610,8 @@ bool sw_history_next_marked(const struct sw_stream *st, struct sw_cursor *c,
         memcpy(&bits, sw_content_of(record) + st->presence / 2, st->presence / 2);
     *marks = (struct sw_record_marks){.at = sw_stamp(c->day, sw_get16(record + AT_MOMENT)),
                                       .is_imported = (bits & 1) != 0,
-                                      .cleared = bits & ~UINT64_C(1),
+                                      .is_undated = (bits >> st->n_fields & 1) != 0,
+                                      .cleared = cleared_of(st, bits),
                                       .key = sw_key_of(record)};
     return true;
 }
@@ -624,7 +632,7 @@ bool sw_history_next_facts(const struct sw_stream *facts, struct sw_cursor *c, u
         marks = marks << 8 | p[half + i];
     }
     p += facts->presence;
-    *stated = present | (marks & ~UINT64_C(1));
+    *stated = present | cleared_of(facts, marks);
     for (uint64_t left = *stated; left != 0; left &= left - 1) {
         int i = __builtin_ctzll(left);
 
@@ -726,6 +734,7 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
         e.cleared |= f == NULL ? 0 : (marks.cleared >> there & 1) << i;
     }
     e.is_imported = marks.is_imported;
+    e.is_undated = marks.is_undated;
     e.day = c.day;
     e.moment = sw_get16(live + AT_MOMENT);
     e.stated = sw_convert_stated(st, live, to);

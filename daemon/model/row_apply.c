@@ -4,6 +4,7 @@
  * event. Its facts are undone by removing their record from the history. The rest of an entry is
  * undone from copies of its state before and after. */
 #include "registry_internal.h"
+#include <shouwang/model/imported.h>
 
 static union sw_entry_state state_of(const struct sw_registry *r, enum sw_entity entity,
                                      uint32_t entry)
@@ -78,6 +79,7 @@ enum sw_refusal sw_row_apply(struct sw_registry_change *c,
     struct sw_row_undo *undo = SW_ARENA_NEW(c->arena, struct sw_row_undo);
     struct sw_row_change d;
     enum sw_refusal rc;
+    sw_time earliest;
 
     sw_change_compare(c, &d);
     c->changed.repeat = !d.is_news;
@@ -86,6 +88,8 @@ enum sw_refusal sw_row_apply(struct sw_registry_change *c,
     if (sw_change_is_permanent(c))
         return apply(c);
     c->is_row = true;
+    c->event.is_undated = sw_rfc3339_parse(sw_json_text(c->in->whole, SW_NOT_BEFORE), &earliest) &&
+                          sw_zone_day(c->schema->zone, earliest) < c->event.day;
     if (has_facts(c->entity))
         reduce(c, &d);
     if (d.entry != SW_NONE)

@@ -156,7 +156,7 @@ static void load_fields(struct loader *l, const struct sw_yaml *y, struct sw_str
                 load_field(l, f, st);
         }
     }
-    st->presence = (uint8_t)((st->n_fields + 7) / 8 * (st->facts ? 2 : 1));
+    st->presence = (uint8_t)(st->facts ? (st->n_fields / 8 + 1) * 2 : (st->n_fields + 7) / 8);
 }
 
 static void load_facts(struct loader *l, const struct sw_yaml *y)

@@ -192,7 +192,8 @@ static void read_setter(struct sw_schema *schema, struct sw_stream *st, const st
     struct sw_setter *s = SW_ARENA_NEW(&schema->arena, struct sw_setter);
     const struct sw_field *ours, *theirs;
 
-    *s = (struct sw_setter){.events = st, .field = SW_NONE, .when = SW_NONE};
+    *s = (struct sw_setter){
+        .events = st, .field = SW_NONE, .when = SW_NONE, .undated_days = schema->undated_days};
     st->sets = sw_stream_person(st) == SW_NONE ? &schema->streams[SW_FACTS] : schema->persons;
     ours = field_named(st->sets, fact->text, fact->at, &s->fact, diag);
     theirs = field == NULL ? ours : field_named(st, field->text, field->at, &s->field, diag);

@@ -182,6 +182,7 @@ struct sw_event {
      * as a harmless repeat only if its date is equal too. */
     bool is_row;
     bool is_imported; /* the event holds facts from an imported table of the register */
+    bool is_undated;  /* that table has no date, so `day` is only that of its import */
     bool has_data;    /* false if the event only reverses another event */
     sw_day day;       /* local day on which the event happened */
     uint16_t moment;  /* The time of day at which the event happened, in units of two seconds. */

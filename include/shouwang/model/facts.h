@@ -17,6 +17,7 @@ struct sw_setter {
      * values whose bits are set in `among`. */
     uint32_t when;
     uint64_t among;
+    int32_t undated_days; /* as in struct sw_schema */
 };
 
 /* The record that gave a fact its value. */

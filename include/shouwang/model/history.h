@@ -123,6 +123,7 @@ static inline sw_day sw_stamp_day(uint32_t stamp)
 struct sw_record_marks {
     uint32_t at;           /* its day and moment, from sw_stamp() */
     bool is_imported;      /* the record came from an imported table of the register */
+    bool is_undated;       /* that table had no date; stored in the bit after those of the fields */
     uint64_t cleared, key; /* as in struct sw_event */
 };
 
