@@ -8,7 +8,20 @@
 #include <shouwang/model/members.h>
 #include <shouwang/view/household.h>
 
-enum kind { ENTRY, EXIT, ADDED, ENDED, MOVED, JOINED, DIED, LEFT, REGROUPED, CORRECTED, NOTHING };
+enum kind {
+    ENTRY,
+    EXIT,
+    ADDED,
+    ENDED,
+    MOVED,
+    JOINED,
+    DIED,
+    LEFT,
+    REGROUPED,
+    CORRECTED,
+    TWICE,
+    NOTHING
+};
 
 static const struct sw_result_type kind_type = {
     "ToEnterKind",
@@ -16,7 +29,8 @@ static const struct sw_result_type kind_type = {
                SW_CHOICE("added", "新增农户"), SW_CHOICE("ended", "整户减少"),
                SW_CHOICE("moved", "整户迁移"), SW_CHOICE("joined", "人员自然增加"),
                SW_CHOICE("died", "人员自然减少(死亡)"), SW_CHOICE("left", "人员自然减少(迁出等)"),
-               SW_CHOICE("regrouped", "分户并户"), SW_CHOICE("corrected", "信息变更"))};
+               SW_CHOICE("regrouped", "分户并户"), SW_CHOICE("corrected", "信息变更"),
+               SW_CHOICE("twice", "可能重复，先核对合并"))};
 
 /* One household, or one person. A person's rows have none of the household's facts. */
 struct item {
@@ -261,6 +275,38 @@ static enum kind household_change(const struct sw_result *out, struct item *it)
     return was->area == it->today.area ? CORRECTED : MOVED;
 }
 
+/* Returns a national household that has somebody with this person's identity number, or SW_NONE. */
+static uint32_t national_home(const struct sw_registry *r, uint32_t person)
+{
+    if (person == SW_NONE || r->person[person].idno == SW_NONE)
+        return SW_NONE;
+    for (uint32_t p = r->person_of_idno[r->person[person].idno]; p != SW_NONE;
+         p = r->person[p].next_same_idno) {
+        if (!r->person[p].standing.is_left_out && r->person[p].standing.listed == SW_LISTED &&
+            is_national(r, r->person[p].household))
+            return r->person[p].household;
+    }
+    return SW_NONE;
+}
+
+/* Offers a local household that the national system seems to have under another number. Its first
+ * head has the household's id, and an import may have moved that person there. */
+static void offer_duplicate(struct sw_listing *l, uint32_t household)
+{
+    const struct sw_registry *r = &l->out.engine->registry;
+    uint32_t other =
+        national_home(r, sw_registry_person(r, sw_intern_text(&r->household_id, household)));
+
+    for (uint32_t p = r->household[household].first_person; p != SW_NONE && other == SW_NONE;
+         p = r->person[p].next_in_household)
+        other = sw_person_is_member(&r->person[p]) ? national_home(r, p) : SW_NONE;
+    if (other != SW_NONE)
+        sw_listing_offer(l, &(struct item){TWICE,
+                                           UINT16_MAX,
+                                           {household, SW_NONE, SW_NONE, .name = SW_STR("")},
+                                           {other, SW_NONE, SW_NONE, .name = SW_STR("")}});
+}
+
 static void offer_household(struct sw_listing *l, uint32_t household)
 {
     const struct sw_engine *e = l->out.engine;
@@ -302,8 +348,15 @@ static void each_item(struct sw_listing *l)
         for (uint32_t p = h->first_person, n = 1; p != SW_NONE && !sw_household_has_ended(h);
              p = r->person[p].next_in_household)
             offer_person(l, p, n++);
+        if (sw_household_is_local(r, i) && !sw_household_has_ended(h))
+            offer_duplicate(l, i);
         sw_arena_rewind(&e->arena, &checkpoint);
     }
+}
+
+static uint32_t household_of(const struct item *it)
+{
+    return it->kind == TWICE ? it->imported.household : it->today.household;
 }
 
 #define ITEM(FIELD, FIELD_IF)                                                                      \
@@ -325,7 +378,7 @@ static void put_item(struct sw_listing *l, const void *item)
     const struct sw_registry *r = &l->out.engine->registry;
     const struct item *it = item;
     const struct sw_person *p = it->today.person == SW_NONE ? NULL : &r->person[it->today.person];
-    const uint32_t h = it->today.household;
+    const uint32_t h = household_of(it);
     const uint32_t area = r->household[h].area;
     const uint32_t gone = p == NULL         ? r->household[h].standing.ended_at
                           : p->left_at != 0 ? p->left_at
@@ -336,7 +389,7 @@ static void put_item(struct sw_listing *l, const void *item)
 
 static uint32_t area_of(const struct sw_listing *l, const void *item)
 {
-    return sw_place_of(l->out.engine, ((const struct item *)item)->today.household);
+    return sw_place_of(l->out.engine, household_of(item));
 }
 
 static bool is_of_kind(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
@@ -349,8 +402,8 @@ static struct sw_sort_key by_household(const struct sw_listing *l, const void *i
 {
     const struct item *it = item;
 
-    return SW_SORT_KEY(it->today.household, it->position,
-                       sw_intern_text(&l->out.engine->registry.household_id, it->today.household));
+    return SW_SORT_KEY(household_of(it), it->position,
+                       sw_intern_text(&l->out.engine->registry.household_id, household_of(it)));
 }
 
 const struct sw_resource sw_to_enter_resource = {

@@ -340,6 +340,21 @@ static void check_idno(struct sw_register_diff *d, const struct row *row)
                                     SW_STR_ARG(sw_intern_text(&r->person_id, other)));
 }
 
+/* Reports a person of a locally numbered household whom the table puts into another household,
+ * without joining the two. */
+static void check_local(struct sw_register_diff *d, const struct row *row)
+{
+    const struct sw_registry *r = &row->view->registry;
+    const uint32_t p = sw_registry_idno(r, sw_json_text(row->env.data, "idno"), &(uint32_t){0});
+    const uint32_t h = p == SW_NONE ? SW_NONE : r->person[p].household;
+
+    if (h == SW_NONE || !sw_household_is_local(r, h) || r->person[p].standing.is_left_out ||
+        (*DIFF_ELEMENT(d->household_mark, h) & MARK_SEEN) != 0)
+        return;
+    sw_diff_add_household(d, row->view, FINDING_ADDED_HERE, h, row->line);
+    d->household_mark.at[h] |= MARK_SEEN;
+}
+
 /* Compares a row whose subject no earlier row had. `rc` says whether its data could be read. */
 static void add_row(struct sw_register_diff *d, const struct row *row, enum sw_refusal rc)
 {
@@ -351,6 +366,7 @@ static void add_row(struct sw_register_diff *d, const struct row *row, enum sw_r
     if (c->entity == SW_EPERSON && c->entry == SW_NONE && c->household < d->size.n)
         d->size.at[c->household].persons++;
     check_idno(d, row);
+    check_local(d, row);
     if (rc == SW_ACCEPTED)
         count_change(d, row);
     else if (is_in_new_area)

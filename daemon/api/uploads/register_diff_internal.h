@@ -20,6 +20,7 @@ enum sw_finding {
     FINDING_OPEN_CASE,   /* an omitted household has a case that stays open */
     FINDING_OMITTED,     /* the table lacks a cadre who stays responsible in its area */
     FINDING_UNLISTED,    /* a department's whole list no longer has the household, or a member */
+    FINDING_ADDED_HERE,  /* a member of this local household is listed under another number */
     FINDINGS
 };
 

@@ -29,7 +29,9 @@ static const struct sw_result_type finding_type = {
         SW_CHOICE("shared_idno", "身份证号重复", "duplicate identity number"),
         SW_CHOICE("open_case", "要销户，个案还没办结", "gone with a case that stays open"),
         SW_CHOICE("omitted", "不在这张表里，但仍有职责", "not in the table, but still responsible"),
-        SW_CHOICE("unlisted", "不再列入部门名单", "no longer on the list"))};
+        SW_CHOICE("unlisted", "不再列入部门名单", "no longer on the list"),
+        SW_CHOICE("added_here", "补登过，是同一户的请合并",
+                  "added here; merge it if it is the same"))};
 
 static const char *const entity_labels[SW_ENTITIES] = {
     [SW_EAREA] = N_("areas"),       [SW_EHOUSEHOLD] = N_("households"),
@@ -133,7 +135,7 @@ static const struct sw_result_type counts_type = {.kind = SW_RESULT_MAP,
 static void put_counts(struct sw_jw *w, const struct sw_register_diff *d)
 {
     for (enum sw_entity i = 0; i < SW_ENTITIES; i++) {
-        if (d->rows[i] == 0)
+        if (d->rows[i] == 0 && d->count[i][FINDING_ADDED_HERE] == 0)
             continue;
         sw_jw_map(w, sw_entity_name(i));
         for (size_t f = 0; f < FINDINGS; f++)

@@ -24,6 +24,7 @@ const KINDS = options({
   left: '人员自然减少(迁出等)',
   regrouped: '分户并户',
   corrected: '信息变更',
+  twice: '可能重复，先核对合并',
 });
 
 const exported = () => '导出了，已记下是你导出的。';
