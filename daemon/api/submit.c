@@ -224,15 +224,27 @@ const struct sw_review_item *sw_call_proposal(struct sw_call *call)
                               sw_staff_review_key(e, sw_call_author(call), proposal_key(call)));
 }
 
-void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subject,
-                     const struct sw_json *data)
+static struct queued_event *queue_part(struct sw_call *call, const char *type,
+                                       struct sw_str subject, const struct sw_json *data)
 {
     struct sw_str key = proposal_key(call);
     struct queued_event *event = queue_event(call, type, subject, data);
 
-    event->has_pseudonyms = true;
     event->body = sw_arena_printf(&call->arena, "{\"" SW_PROPOSAL_KEY "\":\"%s\",%s", key.p,
                                   event->body.p + 1);
+    return event;
+}
+
+void sw_call_submit_part(struct sw_call *call, const char *type, struct sw_str subject,
+                         const struct sw_json *data)
+{
+    queue_part(call, type, subject, data);
+}
+
+void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subject,
+                     const struct sw_json *data)
+{
+    queue_part(call, type, subject, data)->has_pseudonyms = true;
 }
 
 void sw_call_on_repeat(struct sw_call *call,

@@ -120,6 +120,17 @@ new shouwang household erase H100422 --by C4 --reason 本人申请 --yes >>"$wor
 new import 4.json >>"$work/import.log"
 is "$(new households) $(new items event pending | wc -l)" "2 0" "a file does not bring an erased family back"
 
+# ---- a new member of the monitored family, who waits for a second person ----
+
+add_head() { # add_head DECISION
+    shouwang household set-member "$family" --name 罗有田 --relation 户主
+    shouwang review "$1" "$(items review list --kind effect | jq -s 'map(.review) | max')" --by C5 --reason 问过了
+} >>"$work/import.log" 2>&1
+new add_head decline
+is "$(new show "$family" '.member_count, .household.name')" "2 罗长贵" "a declined member changes neither size nor head"
+new add_head approve
+becomes "3 罗有田" "an approved one changes both" new show "$family" '.member_count, .household.name'
+
 # ---- the way back ----
 
 new hand_over "$family" 5.json

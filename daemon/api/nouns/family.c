@@ -168,8 +168,8 @@ static void set_entry(const struct form *f, const char *entity, struct sw_str id
                       const struct sw_json *data)
 {
     if (data->count > 0)
-        sw_call_submit(f->call, sw_arena_printf(&f->call->arena, "registry.%s", entity).p,
-                       subject_of(f, entity, id), data);
+        sw_call_submit_part(f->call, sw_arena_printf(&f->call->arena, "registry.%s", entity).p,
+                            subject_of(f, entity, id), data);
 }
 
 /* Adds the typed identity number to a person's data, with the date of birth and the sex that it

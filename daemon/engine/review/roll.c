@@ -4,6 +4,8 @@
  */
 #include "engine/review/roll.h"
 #include "engine/feeds/retraction.h"
+#include "engine/state/held_events.h"
+#include <shouwang/engine/staff.h>
 #include <shouwang/model/members.h>
 
 /* Bounds on the work for a retraction: the histories that are read, and the families that are
@@ -187,6 +189,26 @@ static bool changes_standing(const struct sw_engine *e, const struct sw_envelope
     return (d->effect == SW_ROW_RETURNS || d->effect == SW_ROW_ADDS) && sw_is_on_roll(e, d->entry);
 }
 
+/* Checks whether an event gives the field `name` after a change of the household's members in the
+ * same act has been held. A form's new size and head depend on that change. */
+static bool follows_held_member(struct sw_engine *e, const struct sw_envelope *env,
+                                uint32_t household, const char *name)
+{
+    const struct sw_held_batch *batch = sw_held_find(e, EFFECT_REVIEW, e->ctx.author.act);
+    struct sw_envelope first;
+    struct sw_err err;
+    uint32_t i;
+
+    if (batch == NULL || household == SW_NONE || sw_json_get(env->whole, SW_PROPOSAL_KEY) == NULL ||
+        sw_json_get(env->data, name) == NULL)
+        return false;
+    i = sw_intern_find(&batch->subjects, sw_roll_entry(e, household, 0));
+    return i != SW_NONE &&
+           sw_envelope_read(&e->arena, sw_intern_text(&batch->bodies, i), &first, &err) ==
+               SW_ACCEPTED &&
+           sw_str_is(first.type, "registry.person");
+}
+
 static struct sw_str part_of_household(struct sw_engine *e, const struct sw_envelope *env,
                                        const struct sw_row_change *d)
 {
@@ -202,7 +224,9 @@ static struct sw_str part_of_household(struct sw_engine *e, const struct sw_enve
     if (d->entry != SW_NONE && changes_standing(e, env, d))
         return SW_STR(HELD_WHOLE);
     add_roll_facts(e, env, d, &part);
-    if (resizes_deserted(e, env, d))
+    if (follows_held_member(e, env, d->entry, "name"))
+        sw_buf_cstr(&part, "name ");
+    if (resizes_deserted(e, env, d) || follows_held_member(e, env, d->entry, "members_n"))
         sw_buf_cstr(&part, "members_n ");
     if (moves_out_of_sight(e, env, d))
         sw_buf_cstr(&part, "area ");
@@ -225,6 +249,8 @@ static struct sw_str part_of_person(struct sw_engine *e, const struct sw_envelop
     const bool moves = records(env, d, 0) && d->household != p->household;
     const bool joins_or_leaves = d->effect != SW_ROW_SAME && d->effect != SW_ROW_CHANGES;
 
+    if (follows_held_member(e, env, p->household, "relation"))
+        return SW_STR(HELD_WHOLE);
     if (moves ? d->household == SW_NONE
               : p->left_at != 0 || !(joins_or_leaves || replaces_identity(d)))
         return SW_STR("");

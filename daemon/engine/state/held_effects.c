@@ -3,6 +3,7 @@
 #include "engine/state/audit_trail.h"
 #include "engine/state/review_items.h"
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/staff.h>
 
 /* ---- the author --------------------------------------------------------------------------- */
 
@@ -24,7 +25,7 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
     struct sw_author *author = &e->ctx.author;
     struct sw_str account = sw_json_text(env->whole, SW_AUTHOR);
     struct sw_str id = account;
-    struct sw_str file;
+    struct sw_str file, form;
     bool is_operator;
 
     *author = SW_NO_AUTHOR;
@@ -33,13 +34,17 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
     account = account.n > 0 ? account : SW_STR(SW_OPERATOR);
     is_operator = sw_str_is(account, SW_OPERATOR);
     file = sw_json_text(env->whole, SW_IMPORT_ID);
+    form = sw_json_text(env->whole, SW_PROPOSAL_KEY);
     author->account = sw_intern_add(&e->registry.texts, account);
     if (is_operator)
         author->cadre = person_of(e, sw_json_text(env->data, "by"));
     else if (sw_str_drop_front(&id, "account/"))
         author->cadre = person_of(e, id);
     author->is_guarded = is_command || (is_operator ? file.n == 0 : !is_department(account));
-    author->act = sw_event_key(&e->registry, account, file.n > 0 ? file : env->id);
+    author->act = sw_event_key(&e->registry, account,
+                               file.n > 0   ? file
+                               : form.n > 0 ? form
+                                            : env->id);
     author->type = file.n > 0 ? SW_STR("import") : sw_arena_str(&e->ctx.fx->arena, env->type);
     if (file.n == 0)
         author->reason = sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->data, "reason"));

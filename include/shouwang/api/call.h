@@ -284,6 +284,9 @@ struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text
  * engine's reason. Returns the event's id. Only in the daemon. */
 struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
                              const struct sw_json *data);
+/* Does the same for one of several events that a second person would decide together. */
+void sw_call_submit_part(struct sw_call *call, const char *type, struct sw_str subject,
+                         const struct sw_json *data);
 /* Queues the reversal of the record with this key in a history, whatever its source. */
 void sw_call_reverse(struct sw_call *call, const char *type, struct sw_str subject, uint64_t key);
 /* Sets a callback for events from sw_call_submit() that turn out to repeat an earlier event. The
