@@ -313,6 +313,23 @@ static const char *cell_fault(const struct table_sheet *t)
     return NULL;
 }
 
+/* Checks whether the current row reports an amount: of help if `is_help`, or else of a cost. */
+static bool has_amount(const struct table_sheet *t, bool is_help)
+{
+    const struct sw_schema *schema = t->file->request.schema;
+    const struct sw_stream *st =
+        schema == NULL ? NULL : sw_schema_stream(schema, column(t, &t->row, "type"));
+
+    if (st == NULL || st->is_help != is_help || st->facts || st->sets != NULL ||
+        st->replaces != SW_REPLACES_NONE || column(t, &t->row, "reverses").n > 0)
+        return false;
+    for (uint32_t i = 0; i < st->n_fields; i++) {
+        if (st->fields[i].type == SW_FMONEY)
+            return true;
+    }
+    return false;
+}
+
 void table_convert_register(struct table_sheet *t)
 {
     struct sw_str type = column(t, &t->row, "type");
@@ -338,7 +355,11 @@ void table_convert_register(struct table_sheet *t)
             put_cell(t, &w, f, i);
     }
     sw_cloudevent_end(&w);
-    table_emit_reversible(t, column(t, &t->row, "id"));
+    if (sw_intern_find(&t->file->repaid, column(t, &t->row, "subject")) != SW_NONE &&
+        has_amount(t, false))
+        table_postpone(t);
+    else
+        table_emit_reversible(t, column(t, &t->row, "id"));
 }
 
 void table_survey_listed_event(struct table_sheet *t)
@@ -347,4 +368,6 @@ void table_survey_listed_event(struct table_sheet *t)
 
     if (id.n > 0)
         sw_intern_add(&t->file->reversed, id);
+    if (has_amount(t, true))
+        sw_intern_add(&t->file->repaid, column(t, &t->row, "subject"));
 }

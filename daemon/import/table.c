@@ -130,13 +130,18 @@ void table_emit(struct table_sheet *t, bool is_of_row)
     add_result(t, SW_ROW_EVENT, is_of_row, &t->file->text);
 }
 
+void table_postpone(struct table_sheet *t)
+{
+    *SW_ADD(t->file->postponed) = (struct table_result){
+        SW_ROW_EVENT, t->base + t->row.line, sw_buf_move(&t->file->text, &t->file->arena)};
+}
+
 void table_emit_reversible(struct table_sheet *t, struct sw_str id)
 {
-    struct sw_table *file = t->file;
+    const struct sw_table *file = t->file;
 
     if (file->request.puts_reversed_last && sw_intern_find(&file->reversed, id) != SW_NONE)
-        *SW_ADD(file->postponed) = (struct table_result){SW_ROW_EVENT, t->base + t->row.line,
-                                                         sw_buf_move(&file->text, &file->arena)};
+        table_postpone(t);
     else
         table_emit(t, true);
 }

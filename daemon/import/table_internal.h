@@ -156,7 +156,8 @@ struct sw_table {
     SW_ROWS(struct table_result) results; /* of the current row; the texts are in its arena */
     size_t next_result;
     struct sw_intern reversed; /* the ids of the events that rows of this file reverse */
-    SW_ROWS(struct table_result) postponed; /* those events; the texts are in `arena` */
+    struct sw_intern repaid;   /* the subjects to which a row of events.csv pays help */
+    SW_ROWS(struct table_result) postponed; /* the texts are in `arena` */
     struct sw_buf why;  /* the reasons for refusing the current row, separated by semicolons */
     struct sw_buf data; /* scratch space for the data of an event */
     struct sw_buf text; /* scratch space for an event */
@@ -254,7 +255,9 @@ void table_emit(struct table_sheet *t, bool is_of_row);
 /* Does the same for the current row's event with this id, unless it has to follow its reversal; see
  * sw_table_request.puts_reversed_last. */
 void table_emit_reversible(struct table_sheet *t, struct sw_str id);
-/* Notes what the current row of events.csv reverses, during the survey. */
+/* Moves the current row's event behind the rows that are not postponed. */
+void table_postpone(struct table_sheet *t);
+/* Notes what the current row of events.csv reverses or repays, during the survey. */
 void table_survey_listed_event(struct table_sheet *t);
 /* Counts the current row as skipped, because `condition` holds or, if that is NULL, for `why`. */
 void table_skip(struct table_sheet *t, const struct sw_layout_condition *condition,
