@@ -144,14 +144,10 @@ static void emit_household(struct reader *r)
     r->row++;
     begin(r, id, SW_REGISTER_SOURCE, SW_STR("registry.household"), NULL);
     sw_cloudevent_time(&r->w, "time", r->exported, 0);
+    sw_cloudevent_time(&r->w, SW_ARRIVED, r->exported, 0);
     sw_cloudevent_data(&r->w);
     sw_jw_member(&r->w, "area", sw_json_text(r->in->request, "village"));
     put_data(r, r->file, facts->fields, facts->n_fields);
-    end(r);
-    /* A row alone would not bring back a family that once left this county. */
-    begin(r, id, SW_HANDOVER_SOURCE, SW_STR("registry.household"), NULL);
-    sw_cloudevent_data(&r->w);
-    sw_jw_member_bool(&r->w, "ended", false);
     end(r);
 }
 

@@ -7,6 +7,7 @@
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/members.h>
 #include <shouwang/model/replace.h>
 
@@ -78,13 +79,22 @@ static struct sw_value ended_of(const struct sw_registry_change *c)
     return i < facts ? sw_value_unknown(0) : c->event.value[i];
 }
 
+static bool has_returned(const struct sw_registry_change *c, const struct sw_standing *s)
+{
+    sw_time at;
+
+    return s->ended != SW_END_NONE &&
+           sw_rfc3339_parse(sw_json_text(c->in->whole, SW_ARRIVED), &at) &&
+           sw_zone_day(c->schema->zone, at) >= sw_stamp_day(s->ended_at);
+}
+
 void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *s)
 {
     struct sw_value ended = ended_of(c);
     bool ends = ended.kind == SW_KBOOL && ended.b;
 
     if (c->event.is_imported) {
-        if (s->listed == (ends ? SW_UNLISTED : SW_LISTED))
+        if (s->listed == (ends ? SW_UNLISTED : SW_LISTED) && !has_returned(c, s))
             return;
         s->listed = ends ? SW_UNLISTED : SW_LISTED;
     } else if (ended.kind == SW_KUNKNOWN &&

@@ -137,4 +137,7 @@ new hand_over "$family" 5.json
 old import 5.json >>"$work/import.log"
 is "$(old show H100421 .has_ended) $(old costs H100421)" "false 19800" "a family that returns has each bill once"
 becomes 1 "and a case again" old show H100421 '[.recent_cases[] | select(.closed_on | not)] | length'
+old shouwang event retract "$work/5.json" --by C1 --reason 没有迁回 >>"$work/import.log" 2>&1
+old shouwang review approve "$(old items review list --kind effect | jq .review)" --by C4 >>"$work/import.log" 2>&1
+becomes true "retracting its file ends it again" old show H100421 .has_ended
 done_testing
