@@ -200,6 +200,19 @@ static void check_households(const struct view *v)
     }
 }
 
+/* Checks whether a person is asked to forward the late records of a family that was handed over. */
+static bool awaits_forwarding(const struct sw_engine *e, uint32_t household)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (item->household == household && item->state == SW_REVIEW_WAITING &&
+            strcmp(item->kind, "handover") == 0)
+            return e->registry.household[household].standing.ended == SW_END_HANDED_OVER;
+    }
+    return false;
+}
+
 /* A rule that is already true keeps its start date, so latest_cause() misses a second event of the
  * same kind. A heavy event of today, which is newer than any finding, must therefore leave an open
  * case. */
@@ -225,7 +238,8 @@ static void check_heavy_event(const struct view *v)
                          sw_str_is(rule, "health_cost") && hit->score >= 100);
 
         v->checker->applied[INV_HEAVY_EVENT] += is_heavy && sw_hit_counts(hit);
-        if (is_heavy && sw_hit_counts(hit) && sw_open_case(e, h) == SW_NONE)
+        if (is_heavy && sw_hit_counts(hit) && sw_open_case(e, h) == SW_NONE &&
+            !awaits_forwarding(e, h))
             violated(v->checker, INV_HEAVY_EVENT, "%s has none", id);
     }
 }

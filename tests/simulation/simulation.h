@@ -155,7 +155,8 @@ struct progress {
     uint32_t reviewer, auditor; /* 1 plus the index of the cadre, or 0 if not seen */
     char state[24];
     bool has_new_alert, is_entering;
-    sw_day posted; /* the first day of its newest public notice; 0 if that is not known */
+    sw_day cleared; /* the day of its last clearance, to which a retraction may return it; or 0 */
+    sw_day posted;  /* the first day of its newest public notice; 0 if that is not known */
 };
 
 /* The people behind the newest entry or exit of a case. Each is a cadre's index, or SW_NONE. */
