@@ -12,11 +12,12 @@ suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
 suite_long := $(patsubst %,tests/e2e/%.t,list-parts worth help versions roles feeds install installed vendors \
                                          schema pasted recovery authors free-text) \
-              $(patsubst %,tests/e2e/%.t,sizes login-clock login-nuisance handover) \
+              $(patsubst %,tests/e2e/%.t,record settings sizes login-clock login-nuisance handover) \
               $(patsubst %,tests/crash/%.t,kill disk endpoints fatal) tests/scenario/clues.scn \
               tests/e2e/route-queue.t tests/e2e/upload-preview.t \
               $(addprefix $(B)/tests/unit/,year store_faults engine_rule_pruning engine_arrival_order \
-                  rule_rollback engine_ruletests engine_explain engine_notices restart_from_store)
+                  rule_rollback engine_ruletests engine_explain engine_notices restart_from_store \
+                  record store_migration)
 suite_quick := $(filter-out $(suite_long),$(suite_all))
 
 # CI runs `scenario`, `unit` and `input` under ASan, and `make check-all` adds `rest`. A test may be in
