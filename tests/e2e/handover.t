@@ -140,4 +140,16 @@ becomes 1 "and a case again" old show H100421 '[.recent_cases[] | select(.closed
 old shouwang event retract "$work/5.json" --by C1 --reason 没有迁回 >>"$work/import.log" 2>&1
 old shouwang review approve "$(old items review list --kind effect | jq .review)" --by C4 >>"$work/import.log" 2>&1
 becomes true "retracting its file ends it again" old show H100421 .has_ended
+
+# ---- a national number that is released before the confirmation ----
+
+printf 'id,national_id\n%s,N4711\n' "$family" >"$work/households.csv"
+{
+    new shouwang review decline "$(new waiting)" --by C5 --reason 没有迁出
+    new shouwang event import "$work/households.csv"
+    new hand_over N4711 6.json
+    new shouwang event retract "$work/households.csv" --by C1 --reason 编号错了
+    new approve C5
+} >>"$work/import.log" 2>&1
+becomes true "a hand-over outlasts the number by which it was asked for" new show "$family" .has_ended
 done_testing

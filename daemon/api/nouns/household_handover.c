@@ -261,11 +261,16 @@ static enum sw_status put_file(struct sw_call *call)
 
 enum sw_status sw_household_hand_over(struct sw_call *call)
 {
-    const struct sw_str id = sw_arg(call, "household");
+    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const uint32_t h = sw_registry_household(r, sw_arg(call, "household"));
+    /* Use the household's own id, because a retraction can release its national number. */
+    const struct sw_str id =
+        h == SW_NONE ? sw_arg(call, "household") : sw_intern_text(&r->household_id, h);
 
     if (!sw_call_may(call, SW_PERMISSION_DETAILS, "household", id))
         return sw_fail_without_details(call);
-    sw_call_submit(call, SW_HANDOVER, sw_arena_printf(&call->arena, "household/%s", id.p),
+    sw_call_submit(call, SW_HANDOVER,
+                   sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(id)),
                    SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "to")}));
     sw_call_then(call, put_file);
     return SW_STATUS_OK;
