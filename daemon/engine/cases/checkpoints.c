@@ -300,6 +300,7 @@ void sw_checkpoints_note_merge(struct sw_engine *e, uint32_t from, uint32_t into
 void sw_checkpoint_retract(struct sw_engine *e, uint32_t subject, struct sw_checkpoint_file file)
 {
     struct sw_checkpoint *p = find(e, subject, file.import);
+    struct sw_checkpoint_list list;
 
     if (!is_live(e))
         return;
@@ -310,7 +311,10 @@ void sw_checkpoint_retract(struct sw_engine *e, uint32_t subject, struct sw_chec
     if (p == NULL || p->stage != CHECKPOINT_STANDS)
         return;
     /* This file may be the other cause that has kept an earlier one from being undone. */
-    for (struct sw_checkpoint *q = sw_checkpoints_of(e, subject).at; q <= p; q++) {
+    list = sw_checkpoints_of(e, subject);
+    for (uint32_t i = 0; i < list.n && &list.at[i] <= p; i++) {
+        struct sw_checkpoint *q = &list.at[i];
+
         if (q == p || (q->stage == CHECKPOINT_DONE && is_in_use(q) &&
                        q->retracted >= sw_zone_day(e->rules->schema->zone, p->at))) {
             q->retracted = e->today;
