@@ -43,7 +43,10 @@ static bool is_waiting(const struct sw_engine *e, uint64_t key)
         if (call_key(e, item) == key)
             return true;
     }
-    return a != NULL && sw_application_waits(a);
+    /* The backup may be from before an accepted application lost its case and waited again. */
+    return a != NULL &&
+           (sw_application_waits(a) || (a->state == APPLICATION_ACCEPTED && a->index != SW_NONE &&
+                                        sw_case_at(e, a->index)->closed == SW_DAY_NEVER));
 }
 
 static bool lists_objection(const struct sw_engine *e, uint32_t number)

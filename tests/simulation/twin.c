@@ -198,6 +198,14 @@ static bool is_regrouped(const struct sw_registry *r, const struct sw_registry *
     return !sw_is_area(h) && r->household[h].merged_into != twin->household[h].merged_into;
 }
 
+/* Checks whether an honest source has entered a family that the actor had only put back into the
+ * register. The twin has the same fact, but the household is still ended there. */
+static bool is_entered_by_news(const struct sw_engine *twin, uint32_t h, const char *line)
+{
+    return strstr(line, "monitored=true") != NULL && sw_subject_has_ended(twin, h) &&
+           sw_is_monitored(twin, h);
+}
+
 static void compare_subject(struct checker *c, const struct sw_engine *e, uint32_t subject,
                             const char *line)
 {
@@ -223,6 +231,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
     if (!changes_roll && harm == NULL)
         return;
     if (same != SW_NONE && (is_by_right(c, same, line, changes_roll) ||
+                            (is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
                             (is_news && is_regrouped(&e->registry, &twin->registry, same))))
         *SW_ADD(t->excused) = same;
     else if (changes_roll)
