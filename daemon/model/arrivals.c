@@ -52,8 +52,8 @@ static uint32_t find_family(const struct sw_registry *r, struct sw_str numbers)
     return SW_NONE;
 }
 
-/* Returns the event's person, or SW_NONE. A name counts within the family, if a number is missing.
- */
+/* Returns the event's person, or SW_NONE. If the event or a member lacks an identity number, the
+ * name is compared instead, but only within the family. */
 static uint32_t find_member(const struct arrival *a)
 {
     const struct sw_registry *r = a->r;

@@ -114,7 +114,8 @@ static inline const unsigned char *skip_field(const unsigned char *p, const stru
     return p;
 }
 
-/* Returns those of a record's marks that stand for cleared facts. */
+/* Returns the bits of `marks` for the facts that a record resets to unknown; bit i is field i.
+ * Leaves out the two flags in the same word: bit 0 (imported) and bit n_fields (undated). */
 static uint64_t cleared_of(const struct sw_stream *facts, uint64_t marks)
 {
     return marks & ~(1 | UINT64_C(1) << facts->n_fields);

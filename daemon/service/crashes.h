@@ -9,14 +9,16 @@
 /* The number of crashes after which an input or a piece of work is set aside. */
 enum { SW_FATAL_CRASHES = 2 };
 
-/* The crashes of one text are counted separately for each of these. */
+/* What the daemon is doing with an input. Each stage counts its own crashes, so an input that was
+ * set aside can still be retried. */
 enum sw_attempt_stage { SW_APPLYING, SW_PARSING, SW_RETRYING };
 
 /* An attempt to handle one input. Attempts may nest, and a crash is blamed on the innermost. */
 struct sw_input_attempt {
     struct sw_str feed, text;
     enum sw_attempt_stage stage;
-    /* For an input of the service itself, the engine, whose piece of work is blamed instead. */
+    /* Is set for the service's own inputs, such as ticks. A crash is then blamed on the engine's
+     * current piece of work, and not on the input. */
     const struct sw_engine *engine;
     const struct sw_input_attempt *outer; /* set by sw_attempt_begin() */
 };

@@ -533,7 +533,8 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
 
     if (lists_members)
         search_members(d, view, household);
-    /* Note that the source has dropped a household which had already ended here. */
+    /* A household that has already ended here gets an ending event too if the list omits it. That
+     * records that the national system has removed it, and takes it off `household to-enter`. */
     if (sw_household_has_ended(h) && h->merged_into == SW_NONE && is_covered &&
         d->rows[SW_EHOUSEHOLD] > 0 && is_omitted(&h->standing, mark) &&
         is_of_covered_type(d, view, household))

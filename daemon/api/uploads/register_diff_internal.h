@@ -144,7 +144,8 @@ void sw_diff_add_household(struct sw_register_diff *d, struct sw_engine *view,
 /* Notes a row of a department's list. Ignores other events. */
 void sw_diff_note_entry(struct sw_register_diff *d, struct sw_engine *view,
                         const struct sw_envelope *env);
-/* Adds a finding and a closing event for each entry of the household that a whole list omits. */
+/* Finds the household's stored entries on a department's list that the new whole list omits.
+ * Reports each in the dry run, and adds the event that will end it to d->closings. */
 void sw_diff_search_list(struct sw_register_diff *d, struct sw_engine *view,
                          const struct sw_diff_list *list, uint32_t household);
 /* Notes a household's row whose size was counted. Ignores other rows. */

@@ -10,7 +10,8 @@ static struct sw_str describe_answer(struct sw_engine *e, const struct sw_review
     return SW_STR("恢复备份后，个案里没有这条答复了，请让本人重办一次");
 }
 
-/* Treats a lost "no" to an entry or exit as an objection. Only that has a key: its case. */
+/* Treats a lost "no" to an entry or exit as an objection. Only such an item has a `key`, which is
+ * the number of its case. */
 static bool lacks_second(const struct sw_engine *e, const struct sw_review_item *item,
                          uint32_t cadre)
 {
