@@ -77,6 +77,8 @@ enums:
   asset: {solar: 光伏, coop: 合作社分红, land: 土地流转, other: 其他}
   report_kind: {ill: 因病, school: 因学, disabled: 因残, disaster: 因灾, jobless: 失业, other: 其他}
   referral: {referred: 已转介, refused: 未获批准}
+  visit_route: {alert: 预警入户, list: 收入排队, survey: 集中排查, other: 日常走访}
+  stratum: {warned: 有预警, at_risk: 重点户, other: 其他农户}
 
 household: # 户的当前状态，规则里用 hh. 读取
   name: {type: string, optional: true, personal: name, label: 户主姓名}
@@ -582,6 +584,8 @@ events:
       visitor: {type: string, optional: true, label: 走访人} # 在页面上记的走访，由系统填
       income_12m: {type: money, optional: true, min: 0, max: 10000000, label: 问到的年收入} # 同上
       note: {type: string, optional: true, personal: text, label: 备注}
+      kind: {type: enum(visit_route), optional: true, label: 走访来由} # 由系统填
+      needy: {type: bool, optional: true, label: 确有困难}
   measure.logged:
     label: 帮扶措施落实
     feed: 乡镇
@@ -711,3 +715,25 @@ events:
       basis: {type: int, optional: true} # 未获批准时这户情况的指纹，由系统填
       recorder: {type: string, optional: true, label: 经办人}
       note: {type: string, optional: true, personal: text, label: 原因}
+  survey.round:
+    label: 开始排查
+    feed: 县专班
+    scope: area
+    retention: 3y
+    fields:
+      percent: {type: int, min: 1, max: 100, label: 抽样比例}
+      until: {type: date, label: 截止日期}
+  survey.frozen:
+    label: 排查前的情况
+    feed: 县专班
+    retention: 3y
+    fields:
+      round: {type: string, label: 排查批次}
+      stratum: {type: enum(stratum), label: 分组}
+      drawn: {type: bool, optional: true, label: 已抽中}
+      visited: {type: bool, optional: true, label: 预警后已入户}
+      listed: {type: bool, optional: true, label: 收入接近监测线}
+      registered: {type: bool, optional: true, label: 曾建档立卡}
+      income_known: {type: bool, optional: true, label: 收入已知}
+      elderly: {type: bool, optional: true, label: 有老人}
+      disabled: {type: bool, optional: true, label: 有残疾人}

@@ -79,6 +79,10 @@ void sw_check_decisions(struct sw_ruleset *rs, struct sw_diag *diag)
             rs->referral = st->id;
         if (sw_str_is(st->name, "list.whole") && st->scope != SW_HOUSEHOLD)
             rs->whole_list = st->id;
+        if (sw_str_is(st->name, "survey.round") && st->scope != SW_HOUSEHOLD)
+            rs->survey_round = st->id;
+        if (sw_str_is(st->name, "survey.frozen") && st->scope == SW_HOUSEHOLD)
+            rs->survey_frozen = st->id;
         if (!st->of_engine)
             continue;
         while (what < DECISIONS && !sw_str_is(st->name, decisions[what]))

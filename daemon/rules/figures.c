@@ -20,6 +20,10 @@ static const char *const sources[FIGURES] = {
     [FIGURE_TRANSFERS] = "transfers",
     [FIGURE_FORMER] = "is_former ? 1 : 0",
     [FIGURE_NEEDS_HELP] = "still_needs_help ? 1 : 0",
+    [FIGURE_FALL] = "p.income_fall",
+    [FIGURE_WORTH_VISIT] = "worth_visit ? 1 : 0",
+    [FIGURE_ELDERLY] = "has_elder ? 1 : 0",
+    [FIGURE_DISABLED] = "has_disabled ? 1 : 0",
 };
 
 void sw_compile_figures(struct sw_ruleset *rs)

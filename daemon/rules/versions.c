@@ -122,6 +122,7 @@ static void check_events(const struct sw_ruleset *rs, struct sw_diag *diag)
     for (size_t i = 0; i < rs->workflow->n_conditions; i++)
         mark_streams(rs->workflow->condition[i].when, read);
     read[rs->referral] = read[rs->whole_list] = true;
+    read[rs->survey_round] = read[rs->survey_frozen] = true;
     mark_streams(rs->routing.needs_owner, read);
     for (size_t i = 0; i < FIGURES; i++)
         mark_streams(rs->figure[i], read);

@@ -336,7 +336,7 @@ static enum sw_status household_visit(struct sw_call *call)
                               (struct sw_visit){sw_arg(call, "income"), sw_arg(call, "spent"),
                                                 sw_arg(call, "members"), sw_arg(call, "savings"),
                                                 sw_arg(call, "note"), sw_arg(call, "revision"),
-                                                sw_arg(call, "facts")});
+                                                sw_arg(call, "facts"), sw_str("")});
 }
 
 #define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))

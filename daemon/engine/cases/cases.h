@@ -105,6 +105,7 @@ struct sw_case {
     uint32_t proposer, approver[WORKFLOW_APPROVALS];
     uint32_t moved_by; /* the cadre who last moved or merged the household, or SW_NONE */
     uint32_t verdict_by;
+    int32_t seen_points; /* the weighted score, in hundredths, when a visit last gave its finding */
     /* The cadre who was asked to complete an answer with a reason or a measure of help, or
      * SW_NONE. */
     uint32_t asked_of;

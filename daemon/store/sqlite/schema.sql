@@ -387,6 +387,7 @@ CREATE TABLE cases (
     moved_by      TEXT,                       -- cadre who last moved or merged the household
     verdict       TEXT,                       -- result of the visit: true, false or empty
     verdict_by    TEXT,                       -- cadre who reported that result
+    seen_points   INTEGER,                    -- weighted score at that visit, in hundredths
     asked_of      TEXT,                       -- cadre who was asked to explain a one-digit reply
     asked         INTEGER,                    -- the workflow event of that digit
     cleared       INTEGER,                    -- day of clearance
@@ -440,6 +441,7 @@ CREATE TABLE case_checkpoint (
     state         TEXT,
     outcome       TEXT,
     verdict       TEXT,
+    seen_points   INTEGER,
     reason        INTEGER,
     cleared       INTEGER,
     closed        INTEGER,

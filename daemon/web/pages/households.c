@@ -179,7 +179,7 @@ enum sw_status sw_post_household(struct sw_request *r)
                               (struct sw_visit){sw_field(r, "income"), sw_field(r, "spent"),
                                                 sw_field(r, "members"), sw_field(r, "savings"),
                                                 sw_field(r, "note"), sw_field(r, "revision"),
-                                                sw_answered_facts(r)});
+                                                sw_answered_facts(r), sw_field(r, "needy")});
 }
 
 /* ---- reports ------------------------------------------------------------------------------ */

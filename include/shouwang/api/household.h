@@ -23,6 +23,7 @@ struct sw_visit {
     struct sw_str note;
     struct sw_str revision; /* the "revision" of the page on which the form was filled in */
     struct sw_str facts;    /* other facts, such as "safe_water=true,disabled@MEMBER=2" */
+    struct sw_str needy;    /* whether the family is in need: "true", "false" or empty */
 };
 /* Queues a logged-in person's visit to the household `id`, its spending and the correction of its
  * facts. The result's "notes" say if the correction waits for approval, or overwrites a recent
