@@ -15,14 +15,14 @@ params:
       - {from: 2024-01-01, value: 8300, source: 示例：内蒙古2024年的线，请换成本省的数}
       - {from: 2025-01-01, value: 8700, source: 示例：云南2025年的线（云农办通〔2025〕1号），请换成本省的数}
   income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, source: 自拟：登记的收入有出入，略高于线的也去看看}
-  income_week: {label: 每村每周按收入排队走访几户, unit: 户, value: 3, min: 0, max: 20, source: 自拟：工作队顺路看得过来；写0就不列入“本周”}
-  income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 180, min: 30, max: 365, source: 自拟：半年看一次，不重复入户}
-  income_worse: {label: 走访后人均又少了多少就再列入, unit: 元, value: 500, min: 100, max: 10000, source: 自拟：几十元的药费不值得再跑一趟}
+  income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, source: 自拟：工作队顺路看得过来；写0就不列入“本周”}
+  income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, source: 自拟：没有变化的一年看一次，不重复入户}
+  income_fall: {label: 人均结余少了多少算明显下降, unit: "%", value: 25, min: 5, max: 100, source: 自拟：小的起落不值得跑一趟}
 
 names:
   {heads: 家里的人数, income_known: 登记或核定的收入, rigid: 刚性支出, net_income: 人均收入减刚性支出, losses: 估算的支出和损失, transfers: 转移性收入,
    left: 人均收入减估算的支出和损失, left_own: 不算转移性收入的人均结余, supported: 已有帮扶, is_well_off: 人均收入远在监测线以上,
-   is_former: 原建档立卡脱贫户, still_needs_help: 还需要继续帮扶}
+   is_former: 原建档立卡脱贫户, still_needs_help: 还需要继续帮扶, worth_visit: 没有变化也值得走访}
 
 macros:
   heads: math.greatest(1, hh.members_n.orValue(members.size()))
@@ -50,7 +50,9 @@ macros:
     known(hh.continued_help) ? hh.continued_help
     : (income_known - transfers.orValue(0)) / heads < p.income_line || (income_known - hh.transfers_12m) / heads < p.income_line
   # 已经有人管的排在后面，免得把没有人知道的户挤下去。只是名单上有、半年没有人去过的，不算有人管
-  supported: (hh.monitored.orValue(false) || hh.dibao.orValue(false)) && visit.done.within(days(p.income_visit_days)).count() > 0
+  supported: (hh.monitored.orValue(false) || hh.dibao.orValue(false)) && visit.done.within(days(180)).count() > 0
+  # 结余没有明显下降的户，符合这一条才列入“本周”，每村每周至多一户。只在接近监测线的和 income_unknown 列出的户里挑
+  worth_visit: (left < p.income_line).orValue(true) && !supported
   # cost.yaml 不问这样的户。收入或人口不详的，照样问；花销到了橙色的线，也不看这一条
   is_well_off: (income_known > p.income_line * p.well_off * hh.members_n).orValue(false)
 
@@ -94,6 +96,26 @@ rules:
         members: {张三: {disabled: 4}}
         events: [{on: 2024-04-01, disability.granted: {person: 张三, grade: 2}}, {on: 2024-06-01, disability.expired: {person: 张三}}]
         expect: {2024-03-31: off, 2024-04-01: on, 2024-06-01: off}
+
+  # 先问熟人再入户。会多出不少询问，所以默认不开
+  - rule: income_ask
+    enabled: false
+    label: 收入低，先问熟人
+    source: 自拟：问一句比跑一趟省事
+    category: income
+    sms: 收入低
+    when: left < p.income_line && !supported && visit.done.within(days(p.income_visit_days)).count() == 0
+    score: 0
+    hard: yellow
+    ask: 2
+    again: {after: 365d}
+    unknown: "false"
+    message: "人均收入减估算的支出和损失{{left}}元，低于监测线{{p.income_line}}元"
+    tests:
+      - name: 低于监测线的问；有人去过就不问
+        household: {kind: none, members_n: 2, income_12m: 16600}
+        events: [{on: 2024-04-01, household: {income_12m: 16000}}, {on: 2024-05-01, visit.done: {}}]
+        expect: {2024-03-31: off, 2024-04-01: {truth: true, level: yellow}, 2024-05-01: {truth: "false"}}
 
   # 户的页面上“收入变化”的后两行：只认那一天前后60天内填的收入
   - rule: income_after_exit

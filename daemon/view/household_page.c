@@ -7,6 +7,7 @@
 #include "view/facts.h"
 #include "view/income_course.h"
 #include "view/missing.h"
+#include "view/visit_plan.h"
 #include <shouwang/engine/accounts.h>
 #include <shouwang/model/facts.h>
 #include <shouwang/model/members.h>
@@ -330,6 +331,8 @@ void sw_savings_choices_put(const struct sw_result *out)
           "CLAIMS")                                                                                \
     FIELD("questions", LIST(OBJECT(sw_missing_type)), sw_questions_put(out, household),            \
           "还要问清", "QUESTIONS")                                                                 \
+    FIELD_IF(purpose != PURPOSE_NONE, "purpose_text", TEXT,                                        \
+             sw_purpose_text(out->engine, household, purpose), "本周走访", "PURPOSE")              \
     FIELD("help_events", LIST(OBJECT(event_type)),                                                 \
           put_events(out, household, true, authors, &n_older), "得到的帮扶", "HELP")               \
     FIELD("older_help_count", INTEGER, n_older, NULL)                                              \
@@ -344,6 +347,7 @@ const struct sw_result_type sw_household_page_type = {
 void sw_household_document_put(const struct sw_result *out, uint32_t household,
                                const struct sw_record_author *authors)
 {
+    const enum sw_purpose purpose = sw_suggested_purpose(out->engine, household);
     uint32_t n_older;
 
     sw_household_record_put(out, household);

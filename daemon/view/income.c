@@ -1,12 +1,12 @@
 /* income.c - what is left of a household's income per head, each village's ranking by it, and the
  * visits that the ranking suggests.
  *
- * A household is suggested if it is near the line, has no open case, and was not visited recently
- * or has got worse since. A village gets a fixed number of suggestions a week, from the top of its
- * list. A household that was visited this week keeps its place until Monday, so that the work
- * shortens as it is done. */
+ * A household is suggested if it has no open case and there is a purpose (visit_purpose.c). A
+ * village has as many places a week as the alerts leave it (visits.c). A suggested visit that was
+ * made keeps its place until Monday, so that the work shortens as it is done. */
 #include "engine/notify/notify.h"
 #include "view/facts.h"
+#include "view/visit_plan.h"
 #include <math.h>
 #include <shouwang/result/income.h>
 #include <shouwang/view/household.h>
@@ -14,37 +14,6 @@
 #include <stdlib.h>
 
 enum { WEEK_HOUSEHOLDS_MAX = 2000 };
-
-/* ---- visits ------------------------------------------------------------------------------- */
-
-/* Checks whether a visit on the day `visited` is still recent for the household with frame `f`. */
-static bool is_recent(const struct sw_engine *e, sw_day visited, struct sw_frame *f)
-{
-    return visited != 0 && e->today - visited < sw_figure(e, FIGURE_VISIT_DAYS, f);
-}
-
-static bool is_this_week(const struct sw_engine *e, sw_day day)
-{
-    return day != 0 && day >= sw_monday(e->today);
-}
-
-/* Checks whether the household has no recent visit, or has much less left than on the day of that
- * visit. An income that was unknown on that day has not been seen, and so counts as less. */
-static bool needs_visit(struct sw_engine *view, uint32_t household, sw_day visited)
-{
-    const sw_day today = view->today;
-    struct sw_frame f;
-    struct sw_income now = sw_income_left(view, household, &f);
-    double worse = sw_figure(view, FIGURE_WORSE, &f);
-    struct sw_income then;
-
-    if (!is_recent(view, visited, &f))
-        return true;
-    view->today = visited;
-    then = sw_income_left(view, household, &f);
-    view->today = today;
-    return !then.is_known || (double)(then.left - now.left) >= worse;
-}
 
 /* ---- one village -------------------------------------------------------------------------- */
 
@@ -80,12 +49,13 @@ struct entry {
     bool is_help_decided;
     enum help_need help_need;
     bool is_near, is_below;
-    bool is_due;       /* the village's team is asked to visit the household this week */
+    enum sw_purpose purpose; /* why the team is asked to visit the household this week */
     uint32_t rank, of; /* its place in the village, from 1, and the number of households there */
 };
 
 struct ranking {
     SW_ROWS(struct entry) all;
+    struct sw_visit_room room;
 };
 
 static int in_list_order(const void *a, const void *b)
@@ -108,19 +78,57 @@ static void assign_ranks(struct ranking *r)
     }
 }
 
-static void mark_due(struct sw_engine *view, struct ranking *r)
+static bool has_purpose(struct sw_engine *view, uint32_t household, enum sw_purpose purpose)
 {
-    int64_t places = sw_income_weekly_visits(view, r->all.at[0].household);
+    sw_arena_reset(&view->arena);
+    return sw_purpose_text(view, household, purpose).n > 0;
+}
 
-    for (struct entry *x = r->all.at; x < r->all.at + r->all.n && places > 0; x++) {
-        sw_day visited;
+static bool had_fallen(struct sw_engine *view, uint32_t household, sw_day day)
+{
+    const sw_day today = view->today;
+    bool fell;
 
-        if (!x->is_near || sw_open_case(view, x->household) != SW_NONE)
-            continue;
-        visited = sw_last_visit(view, x->household);
-        x->is_due = needs_visit(view, x->household, visited);
-        places -= x->is_due || is_this_week(view, visited);
+    view->today = day;
+    fell = has_purpose(view, household, PURPOSE_FELL);
+    view->today = today;
+    return fell;
+}
+
+/* Gives up to `places` households this purpose, by rank. Returns their number. */
+static int64_t suggest(struct sw_engine *view, struct ranking *r, enum sw_purpose purpose,
+                       int64_t places)
+{
+    int64_t n = 0;
+
+    for (struct entry *x = r->all.at; x < r->all.at + r->all.n && n < places; x++) {
+        if (x->purpose == PURPOSE_NONE && (x->is_near || x->group == GROUP_WANTED) &&
+            sw_open_case(view, x->household) == SW_NONE &&
+            has_purpose(view, x->household, purpose)) {
+            x->purpose = purpose;
+            n++;
+        }
     }
+    return n;
+}
+
+/* Fills the village's places. Only one a week goes to a household whose income has not fallen. */
+static void mark_due(struct sw_engine *view, uint32_t area, struct ranking *r)
+{
+    const int64_t most = sw_income_weekly_visits(view, r->all.at[0].household);
+    const int64_t share = sw_visit_share(view, area, &r->room);
+    int64_t places = share < most ? share : most;
+    bool has_unchanged = false;
+
+    for (const struct entry *x = r->all.at; x < r->all.at + r->all.n; x++) {
+        const sw_day visited = sw_list_visit_this_week(view, x->household);
+
+        places -= visited != 0;
+        has_unchanged |= visited != 0 && !had_fallen(view, x->household, visited - 1);
+    }
+    places -= suggest(view, r, PURPOSE_FELL, places);
+    for (unsigned int p = PURPOSE_CLAIM; p < PURPOSE_NONE && places > 0 && !has_unchanged; p++)
+        has_unchanged = suggest(view, r, (enum sw_purpose)p, 1) > 0;
 }
 
 static bool has_task(const struct sw_engine *e, uint32_t household, uint32_t rule)
@@ -143,7 +151,8 @@ static void rank_village(struct sw_engine *view, uint32_t area, struct ranking *
     r->all.n = 0;
     for (uint32_t h = reg->area[area].first_household; h != SW_NONE;
          h = reg->household[h].next_in_area) {
-        struct entry x = {.household = h, .id = sw_intern_text(&reg->household_id, h)};
+        struct entry x = {
+            .household = h, .id = sw_intern_text(&reg->household_id, h), .purpose = PURPOSE_NONE};
         struct sw_income income;
         struct sw_frame f;
 
@@ -163,7 +172,28 @@ static void rank_village(struct sw_engine *view, uint32_t area, struct ranking *
     }
     assign_ranks(r);
     if (r->all.n > 0)
-        mark_due(view, r);
+        mark_due(view, area, r);
+}
+
+enum sw_purpose sw_suggested_purpose(const struct sw_engine *e, uint32_t household)
+{
+    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    enum sw_purpose purpose = PURPOSE_NONE;
+    struct ranking r = {0};
+    struct sw_frame f;
+
+    /* Most households are no candidates, and then their village need not be ranked. */
+    if (sw_has_income(e, household) && sw_place_of(e, household) != SW_NONE &&
+        (sw_income_left(view, household, &f).is_near ||
+         has_task(e, household, sw_rule_find(e->rules, SW_STR(SW_INCOME_UNKNOWN_RULE)))))
+        rank_village(view, sw_place_of(e, household), &r);
+    for (uint32_t i = 0; i < r.all.n; i++) {
+        if (r.all.at[i].household == household)
+            purpose = r.all.at[i].purpose;
+    }
+    free(r.all.at);
+    sw_view_close(view);
+    return purpose;
 }
 
 /* Reduces a village's ranking to the formerly registered households, and ranks those by their
@@ -245,7 +275,10 @@ static struct village *villages_of(const struct sw_engine *e)
           .is_wide = true)                                                                         \
     FIELD_IF(open != SW_NONE, "case", INTEGER, sw_case_number(e, open), "个案", "CASE")            \
     FIELD_IF(visited != 0, "visited_on", DATE, visited, "最近走访", "VISITED", .is_wide = true)    \
-    FIELD("is_visit_due", BOOLEAN, x->is_due, "本周走访", "THIS WEEK")
+    FIELD("is_visit_due", BOOLEAN, is_due, "本周走访", "THIS WEEK")                                \
+    FIELD_IF(is_due, "purpose", CHOICE(sw_purpose_type), x->purpose, NULL)                         \
+    FIELD_IF(is_due, "purpose_text", TEXT, sw_purpose_text(e, x->household, x->purpose),           \
+             "去做什么", "PURPOSE", .is_rare = true)
 
 static const struct sw_result_type entry_type = {"RankedIncome", SW_FIELDS(INCOME)};
 
@@ -255,6 +288,7 @@ static void put_entry(const struct sw_result *out, const struct entry *x)
     const struct sw_income income = sw_income_of(e, x->household);
     const uint32_t open = sw_open_case(e, x->household);
     const sw_day visited = sw_last_visit(e, x->household);
+    const bool is_due = x->purpose != PURPOSE_NONE;
 
     SW_PUT_FIELDS(out, INCOME);
 }
@@ -294,6 +328,14 @@ static bool is_below(const struct sw_listing *l, const void *item, struct sw_fil
     return ((const struct entry *)item)->is_below;
 }
 
+static bool is_suggested(const struct sw_listing *l, const void *item,
+                         struct sw_filter_value wanted)
+{
+    (void)l;
+    (void)wanted;
+    return ((const struct entry *)item)->purpose != PURPOSE_NONE;
+}
+
 /* Sorts by village and then like in_list_order(), so that only a household whose own income changes
  * can move to another page. The key is a text, because an area's code need not be a number. */
 static struct sw_sort_key by_rank(const struct sw_listing *l, const void *item)
@@ -316,6 +358,8 @@ const struct sw_resource sw_income_resource = {
     SW_FILTERS(
         {{"below", NULL, N_("only households below the income line"), .type = SW_ARG_FLAG},
          .matches = is_below},
+        {{"due", NULL, N_("only households to visit this week"), .type = SW_ARG_FLAG},
+         .matches = is_suggested},
         {{"former", NULL, N_("only formerly registered households, by income without transfers"),
           .type = SW_ARG_FLAG},
          .matches = NULL}),
@@ -336,31 +380,8 @@ static bool has_any(const struct sw_engine *e, uint32_t area, const uint8_t *own
 static void put_due(const struct sw_result *out, const struct ranking *r, const uint8_t *own)
 {
     for (uint32_t i = 0; i < r->all.n; i++) {
-        if (r->all.at[i].is_due && own[r->all.at[i].household] != 0)
+        if (r->all.at[i].purpose != PURPOSE_NONE && own[r->all.at[i].household] != 0)
             SW_PUT(out, OBJECT(entry_type), put_entry(out, &r->all.at[i]));
-    }
-}
-
-/* Writes the first few of the viewer's households in one village whose income has to be found out,
- * except those visited recently. */
-static void put_unknown(const struct sw_result *out, uint32_t area, const uint8_t *own)
-{
-    struct sw_engine *view = out->engine;
-    const struct sw_registry *r = &view->registry;
-    const uint32_t rule = sw_rule_find(view->rules, SW_STR(SW_INCOME_UNKNOWN_RULE));
-    uint32_t h = r->area[area].first_household;
-
-    for (int64_t wanted = sw_income_weekly_visits(view, h); h != SW_NONE && wanted > 0;
-         h = r->household[h].next_in_area) {
-        struct sw_frame f;
-
-        if (own[h] == 0 || !has_task(view, h, rule))
-            continue;
-        sw_frame_for(view, h, &f);
-        if (is_recent(view, sw_last_visit(view, h), &f))
-            continue;
-        wanted--;
-        SW_PUT(out, OBJECT(sw_household_row_type), sw_household_put(out, h));
     }
 }
 
@@ -387,12 +408,6 @@ void sw_income_week_put(const struct sw_result *out)
     }
     sw_jw_end(w);
     sw_jw_flag(w, "more_villages", has_more);
-    sw_jw_list(w, "unknown_incomes");
-    for (const struct village *in = villages; in->area != SW_NONE; in++) {
-        if (has_any(e, in->area, own))
-            put_unknown(out, in->area, own);
-    }
-    sw_jw_end(w);
     free(r.all.at);
     free(own);
     free(villages);

@@ -50,7 +50,6 @@ bool expect_incomes(struct play *p, struct sw_str *word, size_t n)
 
 bool expect_week(struct play *p, struct sw_str *word, size_t n)
 {
-    static const char *const lists[][2] = {{"low_incomes", ""}, {"unknown_incomes", "?"}};
     const struct sw_engine *e = sw_service_engine(p->service);
     struct sw_arena arena = {0};
     struct sw_buf text = {0};
@@ -62,7 +61,7 @@ bool expect_week(struct play *p, struct sw_str *word, size_t n)
     struct sw_err err;
 
     if (n < 4 || !sw_viewer_find(e, word[2], e->now, &arena, &cadre))
-        bail(p, "expect week CADRE HOUSEHOLD…");
+        bail(p, "expect week CADRE HOUSEHOLD=PURPOSE…");
     sw_jw_object(&w);
     out = sw_result_open(e, &cadre, &w);
     sw_income_week_put(&out);
@@ -70,10 +69,9 @@ bool expect_week(struct play *p, struct sw_str *word, size_t n)
     sw_jw_end(&w);
     if (sw_json_parse(&arena, sw_buf_view(&text), &week, &err) != SW_OK)
         bail(p, err.text);
-    for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
-        for (const struct sw_json *h = sw_json_first(week, lists[i][0]); h != NULL; h = h->next)
-            sw_buf_printf(&got, " %.*s%s", SW_STR_ARG(household_in(h)), lists[i][1]);
-    }
+    for (const struct sw_json *h = sw_json_first(week, "low_incomes"); h != NULL; h = h->next)
+        sw_buf_printf(&got, " %.*s=%.*s", SW_STR_ARG(household_in(h)),
+                      SW_STR_ARG(sw_json_text(sw_json_get(h, "purpose"), "name")));
     sw_buf_free(&text);
     sw_arena_free(&arena);
     return is_listed(&got, word, n);

@@ -1012,7 +1012,8 @@ static bool agrees_with_household(struct sw_engine *view, const struct sw_json *
     return own.is_known == (sw_json_get(row, "left_income") != NULL) &&
            own.left == sw_json_int(row, "left_income") &&
            (!sw_json_is_true(row, "is_visit_due") ||
-            (own.is_near && sw_json_get(row, "case") == NULL));
+            ((own.is_near || !own.is_known) && sw_json_text(row, "purpose_text").n > 0 &&
+             sw_json_get(row, "case") == NULL));
 }
 
 /* Checks the income list after the lines that can change incomes or the register. */

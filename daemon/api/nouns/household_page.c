@@ -7,6 +7,7 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/accounts.h>
 #include <shouwang/model/members.h>
+#include <shouwang/view/visits.h>
 
 enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_CHARACTERS = 20 };
 enum { CHANGES_SEARCHED = 500 };
@@ -50,6 +51,8 @@ static bool can_record_visits(struct sw_call *call)
 
     return visit != NULL && sw_stream_field(visit, SW_STR("note"), NULL) != NULL &&
            sw_stream_field(visit, SW_STR("income_12m"), NULL) != NULL &&
+           sw_stream_field(visit, SW_STR("kind"), NULL) != NULL &&
+           sw_stream_field(visit, SW_STR("needy"), NULL) != NULL &&
            sw_stream_field(visit, SW_STR("visitor"), NULL) != NULL;
 }
 
@@ -113,6 +116,9 @@ static enum sw_status check_visit(struct sw_call *call, struct sw_visit *v)
                             MEMBERS_MAX);
     if (!read_number(call, &v->savings, 0, SAVINGS_MAX))
         return sw_call_fail(call, SW_STATUS_INVALID, _("choose one of the estimates of savings"));
+    if (v->needy.n > 0 && !sw_str_is(v->needy, "true") && !sw_str_is(v->needy, "false"))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("say whether the family is in need: true or false"));
     if (sw_utf8_length(v->note) > NOTE_CHARACTERS)
         return sw_call_fail(call, SW_STATUS_INVALID, _("a note has at most %d characters"),
                             NOTE_CHARACTERS);
@@ -227,6 +233,24 @@ enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
     return submit_facts(call, id, &(struct sw_visit){.facts = facts}, reason);
 }
 
+/* Queues the visit itself. Need that is news is also reported, so that it leads to help. */
+static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw_visit *v)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const bool is_needy = sw_str_is(v->needy, "true");
+    struct sw_json *data =
+        SW_OBJECT(call, {"needy", v->needy}, {"kind", sw_visit_route_now(e, index_of(call, id))},
+                  {"note", v->note}, {"income_12m", v->income}, {"visitor", call->viewer->id});
+
+    if (v->needy.n > 0)
+        data->first->kind = is_needy ? SW_JTRUE : SW_JFALSE;
+    sw_call_submit(call, "visit.done", subject_of(call, id), data);
+    if (is_needy && !sw_need_is_known(e, index_of(call, id)))
+        sw_call_submit(
+            call, SW_LEAD_REPORT, subject_of(call, id),
+            SW_OBJECT(call, {"by", call->viewer->id}, {"reason", SW_STR("走访时发现有困难")}));
+}
+
 enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct sw_visit visit)
 {
     const struct sw_household *h = find_household(call, &id, SW_ACCESS_STAFF);
@@ -256,9 +280,7 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
             call, "spend.record", subject_of(call, id),
             sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
                                                 visit.spent.p)));
-    sw_call_submit(call, "visit.done", subject_of(call, id),
-                   SW_OBJECT(call, {"note", visit.note}, {"income_12m", visit.income},
-                             {"visitor", call->viewer->id}));
+    submit_visit(call, id, &visit);
     return SW_STATUS_OK;
 }
 
@@ -336,7 +358,7 @@ static enum sw_status household_visit(struct sw_call *call)
                               (struct sw_visit){sw_arg(call, "income"), sw_arg(call, "spent"),
                                                 sw_arg(call, "members"), sw_arg(call, "savings"),
                                                 sw_arg(call, "note"), sw_arg(call, "revision"),
-                                                sw_arg(call, "facts"), sw_str("")});
+                                                sw_arg(call, "facts"), sw_arg(call, "needy")});
 }
 
 #define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
@@ -360,6 +382,8 @@ const struct sw_operation sw_household_page_operations[] = {
         .details = N_("A correction that lowers an orange or red level waits for a second person."),
         .args = SW_ARGS(
             HOUSEHOLD,
+            {"needy", "ANSWER", N_("whether the family is in need; true also reports it"),
+             .choices = "true|false"},
             {"income", "YUAN", N_("the income of the last 12 months"), .type = SW_ARG_NUMBER},
             {"spent", "YUAN", N_("necessary spending that is not yet on record"),
              .type = SW_ARG_NUMBER},

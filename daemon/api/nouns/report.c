@@ -6,6 +6,7 @@
 #include <shouwang/model/registry.h>
 #include <shouwang/report/result_table.h>
 #include <shouwang/report/scorecard.h>
+#include <shouwang/view/visits.h>
 #include <stdlib.h>
 
 /* The statistics of a report, with one row for each group, such as a month or a township. Their
@@ -399,6 +400,18 @@ const struct sw_operation sw_report_operations[] = {
         .item = &statistics_type,
         .result = SW_RESULT(WORTH),
         .render = print_stats,
+    },
+    {
+        .name = "report visits",
+        .summary = N_("Count all visits, and the families in need that they found, by route"),
+        .details = N_("A household counts as visited at most once a day. A confirmed case is the "
+                      "alert's find, unless another visit found the family in the 30 days before."),
+        .example = "--from 2026-01-01",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "area",
+        .handler = sw_call_list,
+        .resource = &sw_visit_route_resource,
     },
     {0},
 };

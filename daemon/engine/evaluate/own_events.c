@@ -236,7 +236,7 @@ void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level)
 void sw_record_visit(struct sw_engine *e, uint32_t subject, uint32_t number)
 {
     struct sw_own_event row = {.id = sw_arena_printf(&e->arena, "%u/%d", number, e->today),
-                               .value = SW_STR("")};
+                               .value = SW_STR("alert")};
 
     if (e->rules->visit != 0 && !sw_is_area(subject))
         record_and_persist(e, subject, &e->rules->schema->streams[e->rules->visit], &row);

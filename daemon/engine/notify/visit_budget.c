@@ -1,5 +1,6 @@
 /* visit_budget.c - counts the visits that each township was ordered in the current day or week
  * (`visit_budget:` in messages.yaml). visit_order.c decides which cases get them. */
+#include "engine/notify/visit_budget.h"
 #include "engine/notify/notify_internal.h"
 #include <shouwang/engine/setup.h>
 
@@ -28,8 +29,22 @@ uint32_t sw_visits_per_day(const struct sw_engine *e)
                                                              : budget;
 }
 
+/* Returns a period's budget without the third of one day's that is reserved for red cases. */
+static uint32_t unreserved(const struct sw_engine *e)
+{
+    const struct sw_sending *m = &e->rules->sending;
+
+    return (uint32_t)m->visits_per_township -
+           (m->visit_scope == VISITS_ALL ? (sw_visits_per_day(e) + 1) / 3 : 0);
+}
+
+uint32_t sw_visits_per_week(const struct sw_engine *e)
+{
+    return unreserved(e) * (e->rules->sending.visit_period == VISITS_PER_WEEK ? 1 : WORKDAYS);
+}
+
 /* Returns how many visits of the current period may have been used by today. Red cases may use all.
- * The others must leave some for a red case that comes later: a third of one day's budget, and the
+ * The others must leave some for a red case that comes later: the reserve, and the
  * days of a weekly budget that have not begun. */
 static uint32_t allowed(const struct sw_engine *e, bool is_red)
 {
@@ -38,7 +53,7 @@ static uint32_t allowed(const struct sw_engine *e, bool is_red)
     uint32_t days = (uint32_t)(e->today - sw_monday(e->today) + 1);
     uint32_t so_far =
         m->visit_period == VISITS_PER_WEEK ? (budget * days + WORKDAYS - 1) / WORKDAYS : budget;
-    uint32_t most = budget - (m->visit_scope == VISITS_ALL ? (sw_visits_per_day(e) + 1) / 3 : 0);
+    uint32_t most = unreserved(e);
 
     return is_red ? budget : so_far < most ? so_far : most;
 }

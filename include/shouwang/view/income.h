@@ -10,9 +10,8 @@
 extern const struct sw_resource sw_income_resource;
 
 /* Adds this week's work from the income list, among the viewer's own households, to the open
- * object. "low_incomes" has the rows of those to visit, and "unknown_incomes" the households whose
- * income has to be found out. To stay quick it stops after the village in which it has seen 2 000
- * households, and then sets "more_villages". */
+ * object. "low_incomes" has the rows of those to visit. To stay quick it stops after the village in
+ * which it has seen 2 000 households, and then sets "more_villages". */
 void sw_income_week_put(const struct sw_result *out);
 
 #endif

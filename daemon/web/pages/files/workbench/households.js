@@ -202,6 +202,11 @@ const CorrectionRows = ({ rows }) =>
     },
   });
 
+const NEED_CHOICES = [
+  { name: 'true', label: '有困难，需要帮扶' },
+  { name: 'false', label: '没有困难' },
+];
+
 /** @param {{h: Result<'household/show'>}} props */
 function Visit({ h }) {
   // The form remembers the revision at which it was opened, because `h` is reloaded meanwhile.
@@ -218,8 +223,10 @@ function Visit({ h }) {
         </p>
       `
     : html`
+        ${h.purpose_text && html`<p>这次去看：${h.purpose_text}</p>`}
         <p class="dim">只写变了的。会让橙色、红色降级的更正，要另一个人复核。</p>
         <${Form} label="记下这次走访" run=${run} close=${() => open(null)}>
+          <${Field} label="这户眼下有没有困难" name="needy" any="请选" options=${NEED_CHOICES} />
           <${Field} label="全家近12个月收入，元" name="income" type="number" min="0" />
           <${Field} label="其中低保金、养老金、补贴，元" name="fact.transfers_12m" type="number" />
           <${Field}

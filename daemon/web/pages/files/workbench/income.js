@@ -29,11 +29,11 @@ const LEFT_COLUMNS = {
   `,
   '监测线': h => html`${yuan(h.income_line)}${h.is_line_example && '（示例）'}`,
   '最近走访': h => h.visited_on,
-  '安排': h =>
+  '安排…': h =>
     h.case
       ? html`<a href="#case/${h.case}">预警${h.case}</a>`
       : h.is_visit_due
-        ? '本周走访'
+        ? html`本周走访<small class="below">${h.purpose_text}</small>`
         : h.income_group.name === 'wanted' && '要问清收入',
 };
 

@@ -88,6 +88,28 @@ function Scorecard({ area }) {
   `;
 }
 
+/** @param {{area: string}} props */
+function Routes({ area }) {
+  const state = useData('report/visits', { from: `${monthsAgo(11)}-01`, area }, { live: false });
+  return html`
+    <${Card} title="各种走访找到多少困难户" note="近12个月；一户一天算一次；最后一列不算没记的">
+      ${loaded(state, ({ items }) =>
+        table({
+          label: '各种走访',
+          rows: items,
+          columns: {
+            '走访来由…': r => r.route.label,
+            '走访户次': 'visit_count',
+            '确有困难': 'found_count',
+            '没记有无困难': 'unrated_count',
+            '几次找到一户': r => (r.visits_per_find ? r.visits_per_find.toFixed(1) : '—'),
+          },
+        })
+      )}
+    <//>
+  `;
+}
+
 /** @param {PageProps} props */
 export function Statistics({ at, go, places }) {
   const by = at.by || 'rule';
@@ -136,6 +158,7 @@ export function Statistics({ at, go, places }) {
         })
       )}
     <//>
+    <${Routes} area=${area} />
     <${Scorecard} area=${area} />
   `;
 }
