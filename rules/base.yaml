@@ -21,7 +21,7 @@ categories: # 一户为什么难。risk：纳入监测时记哪种致贫返贫�
 levels: # 等级由规则的 hard 定，各是什么意思；cooldown 这么多天内同一级不重复通知
   yellow: {label: 黄色, cooldown: 30d} # 先问熟悉他家的人；问几个、几票算数见 voting.yaml
   orange: {label: 橙色, cooldown: 30d} # 照表决办法，不问就去，或者一个人说扛不住就去
-  red: {label: 红色, cooldown: 15d} # 不问，直接入户；入户看过没事的，还是先问
+  red: {label: 红色, cooldown: 15d} # 不问，直接入户；以前看过没事的也一样
 
 lists:
   poor_kinds: [out, unstable, edge, sudden] # 已脱贫户和三类监测对象；其余是一般农户

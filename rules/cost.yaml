@@ -6,6 +6,7 @@ test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_inco
 
 params:
   well_off: {label: 人均收入超过监测线几倍就不问, unit: 倍, value: 4.5, min: 1.0, max: 100.0, source: 模拟测算：这样的人家很少扛不住；再往低定，漏掉的很快多起来}
+  go_more: {label: 红色户再入户的线, unit: '%', value: 50, min: 1, max: 500, source: 自拟：红色的不问就去，不能每来一张账单就跑一趟}
 
 rules:
   - rule: health_cost
@@ -169,7 +170,7 @@ rules:
 
   # ---- 六类合起来：花了家底的多少
   # clear：降到线的八成才算过去，免得在线上来回跳
-  # again：有人说过扛得住的，又花了家底的百分之七，或者过了这么久，才再问一次
+  # again：有人说过扛得住的，又花了家底的百分之七，或者过了这么久，才再问一次；过了几条线的，照最高的那条
   - rule: burden_ask
     label: 花销较大，先问熟人
     source: 模拟测算；头一个月核对以后按本县结果调
@@ -254,7 +255,7 @@ rules:
     score: 0
     hard: red
     ask: 0
-    again: {more: p.ask_more, after: 120d}
+    again: {more: p.go_more, after: 120d}
     unknown: "false"
     message: "近12个月花销共{{costs}}元，是家底{{means}}元的{{int(burden)}}%"
     tests:

@@ -9,11 +9,14 @@ params:
 #                 after 以前的结论：copes 有人说过扛得住，visit 入户看过没事、此后只是花销又多了
 #   怎么定：ask 一起问几个人  visit 几个人说扛不住就入户（0 是不问就去）  close 几个人说扛得住就办结
 # again：黄色的户说过扛得住，再花到“再问的线”的几倍才再问（也乘上 weights）
+# outgrown：分数（乘上 weights）到了上次入户时的 times 倍，而且多了 points 分，以前的结论都不算，和头一回一样
+# 红色的户不表决：不论这里怎么写，都直接入户
 # area_ask：停水、受灾时问全村“哪些户”，至少问几个人；各人知道的户不一样
 voting:
   - policy: one_vote
     label: 一人说了算
     again: 2.5 # 同样几个人，隔不久再问，答的还是一样
+    outgrown: {times: 1.5, points: 20}
     area_ask: 4
     weights: {work: 0.3, disaster: 0.3} # 少挣的、损失的是估的，不像账单那样马上要掏钱
     votes:
@@ -26,6 +29,7 @@ voting:
       - {ask: 3, visit: 1, close: 3}
   - policy: majority
     label: 多数说了算
+    outgrown: {times: 1.5, points: 20}
     votes:
       - {rule_ask: 1, after: copes, visit: 2, close: 3}
       - {rule_ask: 1, visit: 1, close: 3}

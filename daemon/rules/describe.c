@@ -150,7 +150,11 @@ static void put_votes(struct description *r, const struct sw_voting *policy)
     int32_t visit[EARLIER_VISIT + 1];
 
     for (enum sw_earlier_finding f = 0; f <= EARLIER_VISIT; f++) {
-        const struct sw_voting_case c = {r->rule->ask, f, r->rule->again_after > 0, INFINITY};
+        const struct sw_voting_case c = {.rule_ask = r->rule->ask,
+                                         .earlier = f,
+                                         .has_only_sums = r->rule->again_after > 0,
+                                         .points = INFINITY,
+                                         .is_red = r->rule->hard == r->rs->n_levels};
 
         visit[f] = sw_quorum_for(policy, &c).visit;
     }
@@ -162,6 +166,10 @@ static void put_votes(struct description *r, const struct sw_voting *policy)
         sw_buf_printf(r->out, "；有人说过扛得住的，要%d人", visit[EARLIER_COPES]);
     if (visit[EARLIER_VISIT] != visit[EARLIER_COPES] && r->rule->again_after > 0)
         sw_buf_printf(r->out, "；入户看过没事的，要%d人说扛不住", visit[EARLIER_VISIT]);
+    if (visit[EARLIER_VISIT] != visit[EARLIER_NOTHING] && r->rule->again_after > 0 &&
+        policy->outgrown_times > 0)
+        sw_buf_printf(r->out, "；分数到了入户时的%g倍、又多了%g分的，以前的结论不算",
+                      policy->outgrown_times, policy->outgrown_points);
     if (r->rs->n_voting > 0)
         sw_buf_printf(r->out, "（表决办法：%.*s）", SW_STR_ARG(policy->label));
     sw_buf_char(r->out, '\n');

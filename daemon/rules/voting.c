@@ -32,11 +32,21 @@ static const struct sw_keys row_keys = {SW_TABLE("voting_row", row)};
 
 static const struct sw_keys weights = {SW_EACH("voting_weights", SW_NUMBER(0, 10))};
 
+static const struct sw_key growth[] = {
+    {"times", N_("at least this many times the weighted points at the visit"), SW_NUMBER(1, 100),
+     SW_INTO(sw_voting, outgrown_times), SW_MUST},
+    {"points", N_("and at least this many weighted points more"), SW_NUMBER(1, 1000),
+     SW_INTO(sw_voting, outgrown_points), SW_MUST},
+};
+static const struct sw_keys outgrown = {SW_TABLE("voting_outgrown", growth)};
+
 static const struct sw_key policy_keys[] = {
     {"policy", N_("the name of the policy"), SW_FILLED, SW_INTO(sw_voting, name), SW_MUST},
     {"label", N_("the name shown to users"), SW_FILLED, SW_INTO(sw_voting, label), SW_MUST},
     {"again", N_("at the lowest level, multiplies the points after which a rule asks again"),
      SW_NUMBER(0.1, 100), SW_INTO(sw_voting, again), .usual = "1"},
+    {"outgrown", N_("the growth since the last visit after which earlier findings no longer count"),
+     SW_MAP(outgrown)},
     {"area_ask", N_("the least number of informants who are asked to name an area's households"),
      SW_INT(1, ASKED_MAX), SW_INTO(sw_voting, area_ask)},
     {"weights", N_("factors for the points of some categories, as `below` counts them"),
@@ -123,16 +133,28 @@ const struct sw_voting *sw_voting_at(const struct sw_ruleset *rs, const struct s
     return &rs->voting[choice.i - 1];
 }
 
+bool sw_has_outgrown_visit(const struct sw_voting *policy, const struct sw_voting_case *c)
+{
+    return policy != NULL && policy->outgrown_times > 0 && c->was_seen &&
+           c->points >= c->seen_points * policy->outgrown_times &&
+           c->points >= c->seen_points + policy->outgrown_points;
+}
+
 struct sw_quorum sw_quorum_for(const struct sw_voting *policy, const struct sw_voting_case *c)
 {
+    enum sw_earlier_finding earlier =
+        sw_has_outgrown_visit(policy, c) ? EARLIER_NOTHING : c->earlier;
+
+    if (c->is_red)
+        return (struct sw_quorum){.visit = 0};
     for (size_t i = 0; policy != NULL && c->rule_ask > 0 && i < policy->n; i++) {
         const struct sw_quorum *q = &policy->row[i];
 
-        if ((q->rule_ask == 0 || q->rule_ask == c->rule_ask) && q->after <= c->earlier &&
+        if ((q->rule_ask == 0 || q->rule_ask == c->rule_ask) && q->after <= earlier &&
             (!q->only_sums || c->has_only_sums) && (q->below == 0 || c->points < q->below))
             return *q;
     }
     return (struct sw_quorum){.visit =
-                                  c->rule_ask + (c->rule_ask == 1 && c->earlier != EARLIER_NOTHING),
+                                  c->rule_ask + (c->rule_ask == 1 && earlier != EARLIER_NOTHING),
                               .close = c->rule_ask < 2 ? 3 : 2};
 }

@@ -22,6 +22,9 @@ struct sw_voting_case {
     /* its only new causes are rules with `again`, such as the lines for the sum of costs */
     bool has_only_sums;
     double points; /* the points of its hits, multiplied by the policy's weights */
+    bool is_red;   /* a household at the highest level, on which no policy lets informants vote */
+    bool was_seen; /* the last visit found that the household can cope */
+    double seen_points; /* its points at that visit */
 };
 
 /* One row of a policy: four conditions, and the numbers for a case that meets them all. */
@@ -41,6 +44,9 @@ struct sw_voting {
     /* At the lowest level, multiplies the further points (`again.more` of a rule) after which a
      * household that was found to cope is asked about again. */
     double again;
+    /* Earlier findings no longer count once the points are this many times those at the last visit,
+     * and also this many points more. With 0 times they always count. */
+    double outgrown_times, outgrown_points;
     /* the least number of informants who are asked to name the needy households of an area */
     int32_t area_ask;
     /* the factor for the points of each category, by its index; NULL if all are 1 */
@@ -58,6 +64,9 @@ void sw_load_voting(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
  * may be NULL. Rules without policies have a built-in one, named "majority", without rows. */
 const struct sw_voting *sw_voting_at(const struct sw_ruleset *rs, const struct sw_registry *r,
                                      uint32_t area, sw_day day);
+/* Checks whether the burden has grown well beyond what the last visitor saw. `policy` may be NULL.
+ */
+bool sw_has_outgrown_visit(const struct sw_voting *policy, const struct sw_voting_case *c);
 /* Returns the numbers that decide a case. If `policy` is NULL or
  * none of its rows matches, they are those of a majority vote. */
 struct sw_quorum sw_quorum_for(const struct sw_voting *policy, const struct sw_voting_case *c);

@@ -40,6 +40,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_OWNER] = "an open case has an owner",
     [INV_DATE] = "an open case has a date",
     [INV_QUESTION_BOUND] = "no question waits without bound",
+    [INV_RED_VISITED] = "informants never decide on a red household",
     [INV_END_NOTICE] = "everybody alerted hears of the end",
     [INV_OTHER_FAMILY] = "a reply about another family changes no case",
     [INV_REPLY_REFERS] = "a reply changes only a case it refers to",
@@ -345,6 +346,23 @@ static void check_question(const struct view *v, struct case_memory *m, const st
         violated(v->checker, INV_QUESTION_BOUND, "%.*s has still not been asked about case %u",
                  SW_STR_ARG(phone), c->number);
     }
+}
+
+/* Checks that a red household's case neither waits for votes, nor has just been ended by them. */
+static void check_red(const struct view *v, const struct case_memory *m, const struct sw_case *c)
+{
+    const struct sw_ruleset *rs = v->engine->rules;
+    struct sw_str outcome = rs->workflow->outcome[c->outcome].name;
+
+    if (!m->is_open || sw_is_area(c->subject) || c->level != rs->n_levels)
+        return;
+    v->checker->applied[INV_RED_VISITED]++;
+    if (sw_case_is_asking(v->engine, c))
+        violated(v->checker, INV_RED_VISITED, "case %u waits for votes", c->number);
+    else if (c->closed != SW_DAY_NEVER &&
+             (sw_str_is(outcome, "copes") || sw_str_is(outcome, "unanswered")))
+        violated(v->checker, INV_RED_VISITED, "case %u ended as %.*s", c->number,
+                 SW_STR_ARG(outcome));
 }
 
 /* ---- 3. Everybody who was alerted about a case is notified when it ends ------------------- */
@@ -888,6 +906,7 @@ static void check_cases(const struct view *v)
             check_reply(v, m, c);
         }
         check_question(v, m, c);
+        check_red(v, m, c);
         check_budget(v, m, i);
         if (m->is_open && c->closed != SW_DAY_NEVER && !starts(v->line, "restore")) {
             m->closed_at = v->checker->n_sent;

@@ -57,6 +57,7 @@ enum invariant {
     INV_OWNER,
     INV_DATE,
     INV_QUESTION_BOUND,
+    INV_RED_VISITED,
     INV_END_NOTICE,
     INV_OTHER_FAMILY,
     INV_REPLY_REFERS,

@@ -496,7 +496,7 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
         is_bound_by_ruling(e, index, sw_case_roles(e, index, a->by)))
         return;
     if (said != VERDICT_NONE) {
-        c->verdict = (uint8_t)said;
+        sw_case_set_finding(e, index, said);
         c->verdict_by = a->by;
     }
 }

@@ -8,12 +8,13 @@
  * votes close the case, and that answer is remembered (evaluate/evaluate.c).
  *
  * When no informant is left, the difference between the votes for and against decides, so silence
- * about a heavy burden leads to a visit. */
+ * about a heavy burden leads to a visit. A red household is always visited without asking. */
 #include "engine/cases/cases_internal.h"
 #include "rules/voting.h"
+#include <math.h>
 
 enum {
-    VOTES_TO_END = 2,     /* the fewest votes that end an orange, red or monitored case */
+    VOTES_TO_END = 2,     /* the fewest votes that end a serious or monitored case */
     COPES_TO_OVERRULE = 3 /* "can cope" votes that close a case against a "needs help" */
 };
 
@@ -72,12 +73,9 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
 }
 
 /* Returns the smallest `ask` setting among the rules that cause the case. A rule that
- * already held in the household's previous case is used only if there is no other. A rule with
- * `ask: 0` and `again` requires one vote if the previous case found that the household can cope,
- * either by a visit or although it was above the lowest level. */
+ * already held in the household's previous case is used only if there is no other. */
 static int32_t rule_ask(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_case *was = earlier(e, c);
     int32_t needed = INT32_MAX;
     int32_t otherwise = 0;
     size_t n;
@@ -89,15 +87,13 @@ static int32_t rule_ask(const struct sw_engine *e, const struct sw_case *c)
         return 0;
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
-        int32_t ask = r->ask + (r->ask == 0 && r->again != NULL && has_coped(was) &&
-                                (was->level > 1 || was->verdict == VERDICT_FALSE));
 
         if (!sw_is_cause(e, &hits[i]) || (r->hard == 0 && r->ask == 0))
             continue;
         if (sw_is_dealt_with(e, c, &hits[i]))
-            otherwise = ask;
-        else if (ask < needed)
-            needed = ask;
+            otherwise = r->ask;
+        else if (r->ask < needed)
+            needed = r->ask;
     }
     return needed == INT32_MAX ? otherwise : needed;
 }
@@ -119,21 +115,35 @@ static bool has_only_grown(const struct sw_engine *e, const struct sw_case *c)
     return true;
 }
 
+void sw_case_set_finding(struct sw_engine *e, uint32_t index, enum sw_visit_finding finding)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+
+    c->verdict = (uint8_t)finding;
+    c->seen_points = (int32_t)lround(fmin(sw_weighted_score(e, c->subject), 1e6) * 100);
+}
+
+/* Returns the earlier case with the household's last visit, if that visit is recent and found that
+ * it can cope. Otherwise returns NULL. */
+static const struct sw_case *seen_coping(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_case *was = earlier(e, c);
+
+    while (was != NULL && was->verdict == VERDICT_NONE)
+        was = earlier(e, was);
+    return was != NULL && was->verdict == VERDICT_FALSE && e->today - was->closed <= RELAPSE_DAYS
+               ? was
+               : NULL;
+}
+
 /* Returns what was found earlier about the household. `only_grown` is the result of
  * has_only_grown(). */
 static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const struct sw_case *c,
                                                bool only_grown)
 {
-    const struct sw_case *visited = earlier(e, c);
-
-    if (!has_coped(visited) && sw_vote_count(c, VOTE_COPES) == 0)
+    if (!has_coped(earlier(e, c)) && sw_vote_count(c, VOTE_COPES) == 0)
         return EARLIER_NOTHING;
-    while (visited != NULL && visited->verdict == VERDICT_NONE)
-        visited = earlier(e, visited);
-    return visited != NULL && visited->verdict == VERDICT_FALSE &&
-                   e->today - visited->closed <= RELAPSE_DAYS && only_grown
-               ? EARLIER_VISIT
-               : EARLIER_COPES;
+    return only_grown && seen_coping(e, c) != NULL ? EARLIER_VISIT : EARLIER_COPES;
 }
 
 /* Checks whether the case falls in the county's calibration period. In that period, typically the
@@ -153,14 +163,30 @@ static const struct sw_voting *policy_of(const struct sw_engine *e, const struct
     return sw_voting_at(e->rules, &e->registry, sw_place_of(e, c->subject), e->today);
 }
 
+static bool is_red(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c->level == e->rules->n_levels;
+}
+
 struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw_case *c)
 {
     bool only_grown = has_only_grown(e, c);
+    const struct sw_case *seen = seen_coping(e, c);
 
     return (struct sw_voting_case){.rule_ask = rule_ask(e, c),
                                    .earlier = earlier_finding(e, c, only_grown),
                                    .has_only_sums = only_grown,
-                                   .points = sw_weighted_score(e, c->subject)};
+                                   .points = sw_weighted_score(e, c->subject),
+                                   .is_red = is_red(e, c) && !sw_is_area(c->subject),
+                                   .was_seen = seen != NULL,
+                                   .seen_points = seen == NULL ? 0 : seen->seen_points / 100.0};
+}
+
+bool sw_case_has_outgrown_visit(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_voting_case facts = sw_voting_facts(e, c);
+
+    return !sw_is_area(c->subject) && sw_has_outgrown_visit(policy_of(e, c), &facts);
 }
 
 /* Returns the votes that decide a case with these facts, with the case's own `rule_ask`. The
@@ -368,6 +394,17 @@ static bool lacks_second_vote(const struct sw_engine *e, const struct sw_case *c
     return sw_level_is_serious(e, c->level) && copes < VOTES_TO_END;
 }
 
+/* Checks whether the answers about an area end its case. If no household is named in a red area,
+ * somebody still goes to look. */
+static bool answers_end_area_case(const struct sw_engine *e, const struct sw_case *c,
+                                  struct sw_quorum q)
+{
+    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
+    int32_t answers = needy + sw_vote_count(c, VOTE_COPES);
+
+    return q.visit > 0 && (is_red(e, c) ? needy : answers) > 0 && !lacks_second_vote(e, c, answers);
+}
+
 bool sw_votes_say_copes(const struct sw_engine *e, const struct sw_case *c)
 {
     return sw_vote_count(c, VOTE_COPES) >= (sw_case_is_protected(e, c) ? VOTES_TO_END : 1);
@@ -419,18 +456,19 @@ static void decide(struct sw_engine *e, uint32_t index)
     bool of_place = sw_is_area(c->subject);
     bool sends = of_place || votes_send(q, needy, copes);
 
-    if (of_place && needed > 0 && needy + copes > 0 && !lacks_second_vote(e, c, needy + copes)) {
+    if (of_place && answers_end_area_case(e, c, q)) {
         sw_step(e, index, STEP_QUESTION, needy > 0 ? "指出的户各自入户" : "没有指出哪一户");
         sw_case_by_engine(e, index, needy > 0 ? ON_HELPED : ON_NOT_TRUE);
         return;
     }
     if (sends)
         sw_step(e, index, STEP_QUESTION,
-                needed == 0                     ? "不再问，直接入户"
-                : of_place && needy + copes > 0 ? "答复的不到两个人，请去看一看"
-                : needy > 0                     ? "%d人说扛不住，请入户"
-                : c->vote[0].cadre == SW_NONE   ? "能问的人不够，请入户"
-                                                : "没有人答复，请入户",
+                needed == 0                         ? "不再问，直接入户"
+                : of_place && copes >= VOTES_TO_END ? "没有指出哪一户，请去看一看"
+                : of_place && needy + copes > 0     ? "答复的不到两个人，请去看一看"
+                : needy > 0                         ? "%d人说扛不住，请入户"
+                : c->vote[0].cadre == SW_NONE       ? "能问的人不够，请入户"
+                                                    : "没有人答复，请入户",
                 needy);
     if (is_checked(e, c))
         sw_step(e, index, has_coped(earlier(e, c)) ? STEP_QUESTION : STEP_CHECK,
@@ -515,8 +553,7 @@ bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, con
     } while (answer(ctx, added));
     copes = sw_vote_count(c, VOTE_COPES);
     if (sw_is_area(c->subject))
-        return sw_vote_count(c, VOTE_NEEDY) + copes == 0 || q.visit == 0 ||
-               lacks_second_vote(e, c, sw_vote_count(c, VOTE_NEEDY) + copes);
+        return !answers_end_area_case(e, c, q);
     return votes_send(q, sw_vote_count(c, VOTE_NEEDY), copes) || is_checked(e, c) ||
            lacks_second_vote(e, c, copes);
 }

@@ -242,9 +242,10 @@ static void link_earlier(struct sw_engine *e, uint32_t index)
     const struct sw_case *was = &e->cases->at[c->earlier];
     char day[SW_DATE_SIZE];
 
-    sw_step(e, index, STEP_AGAIN, "个案%u于%s办结（%.*s），一年内再次预警",
+    sw_step(e, index, STEP_AGAIN, "个案%u于%s办结（%.*s），一年内再次预警%s",
             sw_case_number(e, c->earlier), sw_date_format(was->closed, day),
-            SW_STR_ARG(e->rules->workflow->outcome[was->outcome].label));
+            SW_STR_ARG(e->rules->workflow->outcome[was->outcome].label),
+            sw_case_has_outgrown_visit(e, c) ? "。负担比上次入户时多了很多，以前的结论不算" : "");
     sw_step(e, c->earlier, STEP_CAME_BACK, "又成为个案%u", sw_case_number(e, index));
 }
 
@@ -640,6 +641,8 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");
         sw_case_by_engine(e, index, ON_PAST);
     }
+    if (sw_case_is_asking(e, c) && sw_voting_facts(e, c).is_red)
+        follow_question(e, index, false);
     sw_change_of(e, index)->has_new_grounds = true;
     sw_case_changed(e, index);
 }
@@ -659,7 +662,8 @@ static void follow_score(struct sw_engine *e, uint32_t subject, const struct sw_
 }
 
 /* Checks whether a cause forces a higher level than the one at which the subject's last case ended.
- * That case did not cover the cause, for example because its rule was switched off at the time. */
+ * That case did not cover the cause, for example because its rule was switched off at the time.
+ * Nor does a case without a visit cover a red level that points have reached since. */
 static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
@@ -668,6 +672,9 @@ static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
 
     if (st->has_open_case || st->newest_case == SW_NONE)
         return false;
+    if (st->level == e->rules->n_levels && st->level > e->cases->at[st->newest_case].level &&
+        e->cases->at[st->newest_case].verdict == VERDICT_NONE)
+        return true;
     for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]) &&
             e->rules->rule[hits[i].rule].hard > e->cases->at[st->newest_case].level)

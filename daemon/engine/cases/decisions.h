@@ -32,6 +32,10 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject);
 uint32_t sw_case_copy(struct sw_engine *e, uint32_t index);
 /* Returns the facts about a case by which a row of the voting policy is chosen. */
 struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw_case *c);
+/* Gives the case the finding of a visit, and notes the burden that the visitor saw. */
+void sw_case_set_finding(struct sw_engine *e, uint32_t index, enum sw_visit_finding finding);
+/* Checks whether a household's burden has grown so much that its last visit no longer counts. */
+bool sw_case_has_outgrown_visit(const struct sw_engine *e, const struct sw_case *c);
 /* A callback that stores answers in a case's votes, after `n_asked` informants were added to them.
  * It returns false if no informant is left to answer. */
 typedef bool sw_answer_fn(const void *ctx, int32_t n_asked);
@@ -48,8 +52,6 @@ void sw_coping_shorten(struct sw_engine *e, uint32_t subject);
 
 /* Gives the case a level. */
 void sw_case_assume_level(struct sw_engine *e, uint32_t index, uint8_t level);
-/* Gives the case the finding of a visit. */
-void sw_case_assume_finding(struct sw_engine *e, uint32_t index, enum sw_visit_finding finding);
 /* Stores an informant and a vote in one of the ASKED_MAX slots. */
 void sw_case_assume_vote(struct sw_engine *e, uint32_t index, size_t slot, struct sw_asked vote);
 /* Sets the days on which the case was cleared and closed. Either may be SW_DAY_NEVER. */

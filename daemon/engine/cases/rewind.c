@@ -363,6 +363,7 @@ static enum sw_exception restore_case(const struct rewind *r)
     c->state = was->state;
     c->outcome = was->outcome;
     c->verdict = was->verdict;
+    c->seen_points = was->seen_points;
     c->reason = was->reason;
     c->cleared = was->cleared;
     c->checks = was->checks;

@@ -49,11 +49,6 @@ void sw_case_assume_level(struct sw_engine *e, uint32_t index, uint8_t level)
     sw_case_edit(e, index)->level = level;
 }
 
-void sw_case_assume_finding(struct sw_engine *e, uint32_t index, enum sw_visit_finding finding)
-{
-    sw_case_edit(e, index)->verdict = (uint8_t)finding;
-}
-
 void sw_case_assume_vote(struct sw_engine *e, uint32_t index, size_t slot, struct sw_asked vote)
 {
     sw_case_edit(e, index)->vote[slot] = vote;

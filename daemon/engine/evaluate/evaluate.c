@@ -470,6 +470,23 @@ static void note_spent(struct evaluation *j, const struct sw_occasion *why, int3
         st->spent = (int32_t)fmin(fmax(0, st->spent + more), 1e8);
 }
 
+/* Checks whether people were alerted to a higher line than that of `r`, which also has
+ * `again.more`. The highest line alone then says when an answer expires. */
+static bool has_higher_line(const struct evaluation *j, const struct sw_rule *r)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(j->e, j->subject, &n);
+
+    for (size_t i = 0; i < n && r->again != NULL; i++) {
+        const struct sw_rule *other = &j->e->rules->rule[hits[i].rule];
+
+        if (sw_is_cause(j->e, &hits[i]) && hits[i].since <= hits[i].noted && other->again != NULL &&
+            other->hard > r->hard)
+            return true;
+    }
+    return false;
+}
+
 /* Checks whether a hit calls for a new alert: it is in effect, and people have not been notified of
  * it. A hit that ended and began again does so once the level's `cooldown` days have passed.
  * `copes` means that an answer that the household can cope is still on record. */
@@ -488,7 +505,7 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
     if (r->each_time && sw_rules_has(&j->begun, h->rule))
         return true;
     if (copes && r->again_after > 0)
-        return is_more(j, st, r);
+        return !has_higher_line(j, r) && is_more(j, st, r);
     /* A supervisor discarded this hit's alert. Raise it again if the subject is above the lowest
      * level and has no open case. */
     if (h->noted == SW_DAY_NEVER)

@@ -178,7 +178,7 @@ static void estimate_visit(const struct sw_course *c, sw_day day)
 
     count_new_visits(c, day, sw_mean_or(c->b->outcomes->visits[is_highest], 1));
     if (need != NULL || is_monitored) {
-        sw_case_assume_finding(c->e, c->state->newest_case, VERDICT_TRUE);
+        sw_case_set_finding(c->e, c->state->newest_case, VERDICT_TRUE);
         note_detection(c, day, true);
         enter_for(c, PHASE_HELPING, day, need != NULL ? need->until - day : HELP_DAYS);
         return;
@@ -187,7 +187,7 @@ static void estimate_visit(const struct sw_course *c, sw_day day)
         c->branch->visited = day;
         c->branch->visit_alerted = c->branch->alerted;
     }
-    sw_case_assume_finding(c->e, c->state->newest_case, VERDICT_FALSE);
+    sw_case_set_finding(c->e, c->state->newest_case, VERDICT_FALSE);
     enter(c, PHASE_CLOSED, day, ENDING_ANSWERED);
 }
 
@@ -255,7 +255,7 @@ static void apply_entry(const struct sw_course *c, const struct sw_entry *x)
     } else if (x->kind == ENTRY_VISIT) {
         sw_course_count(c, SW_TALLY_VISITS, x->day, 1);
         if (x->value != VERDICT_NONE)
-            sw_case_assume_finding(c->e, c->state->newest_case, (enum sw_visit_finding)x->value);
+            sw_case_set_finding(c->e, c->state->newest_case, (enum sw_visit_finding)x->value);
         if (x->value == VERDICT_TRUE)
             note_detection(c, x->day, true);
     } else if (outlasts_record(c, x)) {
