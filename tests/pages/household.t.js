@@ -58,18 +58,21 @@ await test('cadre: see his households and his week', async () => {
   await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }],
     ['registry.household', 'household/H1041', { income_12m: null, labor_n: 0 }, { source: 'import/register' }]);
   await tap(page, '本周');
-  for (const text of ['最晚11月19日', '已脱贫户，系统里没有近365天的走访记录', '5000元，低于监测线8700元', '收入不详，请问清楚']) await sees(page, text);
-  assert.equal(await page.getByText('收入不详').count(), 1);
+  for (const text of ['最晚11月19日', '已脱贫户，系统里没有近365天的走访记录', '5000元，低于监测线8700元']) await sees(page, text);
+  assert.equal(await page.getByText('收入不详').count(), 0, 'the poorer household has the one place');
   await inspect(page, 'week', WIDTHS);
 });
 
 await test('cadre: find out an unknown income; the household is ranked, and leaves his week', async () => {
+  await county.publish(['registry.household', 'household/H1040', { income_12m: 60000 }]);
+  await page.reload();
   await page.getByText('收入不详，请问清楚').click();
   await sees(page, '人均收入不详，监测线8700元');
   await county.ask(as.cadre, '/h/H1041', { income: 16000 });
+  await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }]);
   const { items, total } = (await api('team', `income/list?area=${VILLAGE}&limit=3`)).json;
   assert.deepEqual([total, ...items.map(h => [h.rank, h.household.id, h.left_income, h.is_visit_due, h.case])],
-    [60, [1, 'H1041', 4000, false, undefined], [2, 'H1040', 5000, true, undefined], [3, 'H1000', 7750, false, Number(number)]]);
+    [60, [1, 'H1041', 4000, false, undefined], [2, 'H1040', 5000, false, undefined], [3, 'H1000', 7750, false, Number(number)]]);
   assert.doesNotMatch((await county.ask(as.cadre, '/week')).text, /收入不详|4000元/);
   assert.doesNotMatch((await county.ask(as.neighbour, '/week')).text, /监测线/);
   for (const command of [['case', 'show', number], ['why', number], ['explain', 'H1000'], ['household', 'show', 'H1000']]) {
@@ -84,6 +87,7 @@ await test('cadre: record income, spending and a note without network; it counts
   await page.goto('/h/H1001');
   await page.context().setOffline(true);
   await tap(page, '记一次走访');
+  await page.getByLabel('有没有困难').selectOption('没有困难');
   await page.getByLabel('收入').fill('12000');
   await page.getByLabel('支出').fill('2500');
   await page.getByLabel('几口人').fill('3');
@@ -95,8 +99,8 @@ await test('cadre: record income, spending and a note without network; it counts
   await page.context().setOffline(false);
   await sees(page, '县里已收到');
   const h = await show('H1001');
-  assert.deepEqual([h.means.income_per_head, h.means.savings.label, h.level.label, h.open_tasks, h.other_events.find(e => e.event_type.label === '入户走访').reported_facts.map(f => f.stated.text ?? f.stated.amount)],
-    [4000, '几千元', '黄色', [], ['王建国', 12000, '老伴常年吃药']]);
+  assert.deepEqual([h.means.income_per_head, h.means.savings.label, h.level.label, h.open_tasks, h.other_events.find(e => e.event_type.label === '入户走访').reported_facts.map(f => Object.values(f.stated)[0]).map(v => v.label ?? v)],
+    [4000, '几千元', '黄色', [], ['王建国', 12000, '老伴常年吃药', '日常走访', false]]);
   const { text } = await county.ask(as.cadre, '/events/H1001');
   assert.match(text, /走访人：王建国，[^，]*12000元，备注：老伴常年吃药/);
   assert.match(text, /刚性支出[^<]*2500元/);

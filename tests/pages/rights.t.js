@@ -47,7 +47,7 @@ const table = [
     auditor: ['audit/list?kind=viewed', 'audit/list?from=2026-01-01&format=csv'],
     [WORKBENCH]: ['household/list', 'income/list', 'benefit/list', 'review/list', 'workbench/map', 'task/list', 'case/list', 'household/list?search=张德福', 'household/list?unowned=true', 'staff/list?unreachable=true', 'silence/list'],
     [HERE]: ['household/show?household=H1040', `household/list?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `benefit/list?area=${VILLAGE}`, `case/show?case=${N}`, `task/list?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `form/print?forms=all&cases=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
-    [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
+    [MANAGE]: [`report/visits?area=${TOWN}`, `report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'feed/compare', 'household/to-enter?area=610999000000', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`,

@@ -738,7 +738,7 @@ static void correct_household(struct generator *g)
     emit(g, "event correction.add household/H%u by=%s reason=入户 %s\n", h, by, PICK(g, facts));
     if (one_in(g, 2)) {
         emit(g, "event spend.record H%u kind=rigid amount=2500\n", h);
-        emit(g, "event visit.done H%u note=老伴常年吃药\n", h);
+        emit(g, "event visit.done H%u note=老伴常年吃药%s\n", h, h % 2 == 0 ? " kind=list" : "");
     }
 }
 
@@ -751,7 +751,8 @@ static void enter_facts(struct generator *g)
     static const char *const of_member[] = {"labor", "certified", "other_insurance"};
     const unsigned h = household_with_case(g);
 
-    emit(g, "call household visit household=H%u facts=%s", h, PICK(g, of_household));
+    emit(g, "call household visit household=H%u needy=%s facts=%s", h,
+         h % 3 == 0 ? "true" : "false", PICK(g, of_household));
     emit(g, "=%s", one_in(g, 2) ? "true" : "false");
     if (one_in(g, 2)) {
         emit(g, ",%s@P%u", PICK(g, of_member), h);
