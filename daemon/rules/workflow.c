@@ -697,6 +697,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
     load_answers(rs, sw_yaml_get(root, "answers"), diag);
     load_reasons(rs, sw_yaml_get(root, "reasons"), diag);
     load_words(rs, sw_yaml_get(root, "words"), diag);
+    l->objection_words = sw_yaml_get(root, "objection_words");
     load_checks(rs, sw_yaml_get(root, "rechecks"), diag);
     load_measures(rs, sw_yaml_get(root, "measures"), diag);
     load_monitored_kinds(rs, sw_yaml_get(root, "monitored_kinds"), diag);

@@ -304,6 +304,7 @@ struct sw_workflow {
     int32_t retention; /* days to retain the free text of a closed case; 0 for no limit */
     /* the keywords recognised in replies, including the labels of reasons */
     struct sw_workflow_keyword *word;
+    const struct sw_yaml *objection_words; /* lists of words, by their key in cases.yaml */
     size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_monitored_kinds;
     uint8_t start;
     /* the state in which informants vote; WORKFLOW_REFUSED if they are never asked */

@@ -109,6 +109,22 @@ static const struct sw_keys digits = {SW_EACH("answers", SW_WORD(sw_workflow_eve
 static const struct sw_keys monitored_kinds = {SW_EACH("monitored_kinds", SW_LIST(SW_TEXT)),
                                                .names = SW_NAMES_WORDS};
 
+#define WORDS SW_LIST(SW_FILLED_TO(LABEL_MAX)), SW_MUST
+static const struct sw_key objection_word_keys[] = {
+    {"plain", N_("words that make any text an objection"), WORDS},
+    {"deniable", N_("words that make an objection unless a denial precedes them"), WORDS},
+    {"talk", N_("words that only talk about objections"), WORDS},
+    {"weak", N_("words that make a villager's text an objection unless it asks for help"), WORDS},
+    {"opening", N_("words that begin a cadre's objection to a notice"), WORDS},
+    {"notice", N_("words that refer to a public notice"), WORDS},
+    {"procedure", N_("words that refer to an entry or exit"), WORDS},
+    {"plea", N_("words that always ask for help"), WORDS},
+    {"relief", N_("words that ask for help, or dispute another family's"), WORDS},
+    {"sender", N_("words that precede the sender's own name"), WORDS},
+    {"except", N_("phrases within which the other words do not count"), WORDS},
+};
+static const struct sw_keys objection_words = {SW_TABLE("objection_words", objection_word_keys)};
+
 static const struct sw_key measure_keys[] = {
     {"label", N_("the name shown to users, also accepted in SMS replies"), SW_FILLED_TO(LABEL_MAX),
      SW_INTO(sw_workflow_measure, label), SW_MUST},
@@ -179,6 +195,8 @@ static const struct sw_key file_keys[] = {
      N_("keywords accepted instead of a digit, by answer; a keyword ending in ? only prompts a "
         "confirmation"),
      SW_MAP(words), SW_MUST},
+    {"objection_words", N_("the words that distinguish objections from calls for help"),
+     SW_MAP(objection_words), SW_MUST},
     {"rechecks", N_("recheck dates in days after clearance, ascending"),
      SW_LIST_TO(WORKFLOW_RECHECKS, SW_DAYS)},
     {"measures", N_("the assistance measures and the causes that they address"), SW_MAP(measures)},

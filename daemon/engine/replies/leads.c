@@ -259,6 +259,17 @@ static bool place(struct sw_engine *e, const struct sw_review_item *item,
     return true;
 }
 
+void sw_report_if_leaving(struct sw_engine *e, uint32_t household)
+{
+    const struct sw_case *c = household == SW_NONE ? NULL : sw_posted_case(e, household);
+
+    if (c == NULL || e->rules->workflow->state[c->state].procedure != PROCEDURE_EXIT ||
+        e->rules->decision[FAMILY_NAMED] == 0)
+        return;
+    sw_record_decision(e, household, FAMILY_NAMED, 0, SW_STR(""));
+    sw_assess(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
+}
+
 enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_str id = sw_json_text(env->data, "household");
@@ -273,10 +284,11 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
         return SW_VERDICT_REJECTED;
     if (report.household == SW_NONE)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("no household %.*s"), SW_STR_ARG(id));
-    /* An objection to a family is no report of its hardship, and still needs an answer. */
+    /* An objection to a family is no application, and still needs an answer. */
     if (sw_is_notice_objection(item) &&
         (item->household == report.household || sw_posted_case(e, report.household) != NULL)) {
         sw_objection_assign(e, item, report.household);
+        sw_report_if_leaving(e, report.household);
         return SW_VERDICT_ACCEPTED;
     }
     number = item->number;
@@ -296,13 +308,6 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
 }
 
 /* ---- a cadre reports a family on a page --------------------------------------------------- */
-
-static bool is_leaving(const struct sw_engine *e, uint32_t household)
-{
-    const struct sw_case *c = household == SW_NONE ? NULL : sw_posted_case(e, household);
-
-    return c != NULL && e->rules->workflow->state[c->state].procedure == PROCEDURE_EXIT;
-}
 
 enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *env)
 {
@@ -333,17 +338,13 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
                                SW_STR_ARG(sw_household_tail(e, household)), SW_STR_ARG(text));
     if (sw_utf8_length(text) > UNHANDLED_CHARACTERS)
         return sw_refuse(e, SW_REFUSED_BAD_FIELD, _("the report is too long; please shorten it"));
-    listed = objects ? sw_unhandled_add_objection(e, phone_of(e, cadre), text, &draft)
-                     : sw_unhandled_add(e, phone_of(e, cadre), text, UNHANDLED_OTHER);
+    if (objects && sw_unhandled_add_objection(e, phone_of(e, cadre), text, &draft, true))
+        return SW_VERDICT_ACCEPTED;
+    listed = objects ? NULL : sw_unhandled_add(e, phone_of(e, cadre), text, UNHANDLED_OTHER);
     if (listed == NULL)
         return sw_refuse(e, SW_REFUSED_TOO_MANY,
                          _("too many reports are waiting; please telephone the county office"));
-    if (!objects && area != SW_NONE)
+    if (area != SW_NONE)
         listed->area = area;
-    /* Objecting to an exit also reports need. No step may name the objector. */
-    if (objects && is_leaving(e, household) && e->rules->decision[FAMILY_NAMED] != 0) {
-        record_report(e, &report);
-        sw_assess(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
-    }
     return SW_VERDICT_ACCEPTED;
 }

@@ -11,10 +11,14 @@ static bool has_capacity(const struct sw_engine *e, struct sw_arena *arena, stru
                          struct sw_str text)
 {
     const enum sw_unhandled_reason why = sw_classify_stranger(e, arena, from, text);
-    struct sw_review_item draft;
+    struct sw_review_item draft, other;
 
     if (!sw_stranger_objects(e, from, text, why, &draft))
         return sw_unhandled_has_capacity(e, from, why);
+    for (uint32_t position = 0; sw_objection_next(e, text, &draft, &position, &other);) {
+        if (sw_objection_is_first(e, &other))
+            return true;
+    }
     return sw_objection_is_first(e, &draft) ||
            sw_unhandled_has_capacity(e, from, UNHANDLED_OBJECTION);
 }

@@ -42,8 +42,16 @@ bool sw_report_objects(const struct sw_engine *e, struct sw_str text, uint32_t h
                        uint32_t area, struct sw_review_item *draft);
 /* Returns the draft of an objection to the notice of this household, which may be SW_NONE. */
 struct sw_review_item sw_objection_draft(const struct sw_engine *e, uint32_t household);
-/* Checks whether the text has a word such as "不同意" (I disagree). */
-bool sw_has_objection_word(struct sw_str text);
+/* Drafts an objection for the next family on notice that the text names and that `first` does not
+ * concern. Start with *position at 0. Returns false after the last. */
+bool sw_objection_next(const struct sw_engine *e, struct sw_str text,
+                       const struct sw_review_item *first, uint32_t *position,
+                       struct sw_review_item *draft);
+/* Checks whether the text has a word of this list under `objection_words:` in cases.yaml. */
+bool sw_has_listed_word(const struct sw_engine *e, struct sw_str text, const char *list);
+/* Classifies a text as sw_classify_stranger() does, but only by those lists. */
+enum sw_unhandled_reason sw_classify_words(const struct sw_engine *e, struct sw_str phone,
+                                           struct sw_str text);
 /* Checks whether the phone was sent a message about the result of an application: as the family of
  * the case `index`, or in any role if that is SW_NONE. */
 bool sw_phone_got_result(const struct sw_engine *e, struct sw_str phone, uint32_t index);
@@ -80,11 +88,14 @@ bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,
  * is used up, either drops an older reply or returns NULL. */
 struct sw_review_item *sw_unhandled_add(struct sw_engine *e, struct sw_str phone,
                                         struct sw_str text, enum sw_unhandled_reason why);
-/* Does the same for the draft of an objection to a notice, and adds the steps to its cases. The
- * first objection of a case is exempt from the quota. */
-struct sw_review_item *sw_unhandled_add_objection(struct sw_engine *e, struct sw_str phone,
-                                                  struct sw_str text,
-                                                  const struct sw_review_item *draft);
+/* Lists the draft of an objection to a notice, and one for each other family on notice that the
+ * text names. The first objection of a case is exempt from the quota. Returns false if none fits.
+ */
+bool sw_unhandled_add_objection(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                                const struct sw_review_item *draft, bool is_from_cadre);
+/* Lists only the objections to those other families. */
+bool sw_unhandled_add_other_objections(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                                       const struct sw_review_item *first, bool is_from_cadre);
 /* Checks whether this text from this phone is already on the list of unhandled replies. */
 bool sw_unhandled_is_listed(struct sw_engine *e, struct sw_str phone, struct sw_str text);
 /* Checks whether a reply came from the phone with this pseudonym. */
@@ -246,6 +257,9 @@ struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct 
 
 /* ---- leads.c ------------------------------------------------------------------------------ */
 
+/* Takes an objection as a report of need if the household, which may be SW_NONE, is on notice for
+ * an exit. No step names the objector. */
+void sw_report_if_leaving(struct sw_engine *e, uint32_t household);
 /* Whether the sender's previous reply was set aside because it may be about another family. */
 enum sw_aside {
     ASIDE_NONE,

@@ -237,13 +237,13 @@ static void list_refused(const struct dialogue *t, uint32_t index,
     struct sw_review_item *item;
 
     if (objects && sw_case_is_posted(e, sw_case_at(e, index))) {
-        const struct sw_review_item draft = sw_objection_draft(e, sw_case_at(e, index)->subject);
+        struct sw_review_item draft = sw_objection_draft(e, sw_case_at(e, index)->subject);
 
-        item = sw_unhandled_add_objection(e, phone, t->text, &draft);
-    } else {
-        item =
-            sw_unhandled_add(e, phone, t->text, objects ? UNHANDLED_OBJECTION : UNHANDLED_REFUSED);
+        draft.against = sw_case_at(e, index)->verdict_by;
+        sw_unhandled_add_objection(e, phone, t->text, &draft, true);
+        return;
     }
+    item = sw_unhandled_add(e, phone, t->text, objects ? UNHANDLED_OBJECTION : UNHANDLED_REFUSED);
     if (item == NULL)
         return;
     item->area = sw_place_of(e, sw_case_at(e, index)->subject);
@@ -543,6 +543,7 @@ static bool object_to_notice(const struct dialogue *t, const struct sw_mentions 
     struct sw_reply_answer objection;
     const uint32_t index = sw_notice_objection_read(e, t->phone, t->text, m->has_other, &objection);
     bool names_other_case = false;
+    struct sw_review_item first;
 
     if (index == SW_NONE)
         return false;
@@ -556,6 +557,10 @@ static bool object_to_notice(const struct dialogue *t, const struct sw_mentions 
     if (names_other_case && !m->has_other && m->n_own == 0)
         return false; /* The reply is a plain list of answers by case number. */
     apply_answer(t, index, &objection);
+    first = sw_objection_draft(e, sw_case_at(e, index)->subject);
+    if (!sw_unhandled_is_listed(e, sw_registry_text(&e->registry, t->phone), t->text))
+        sw_unhandled_add_other_objections(e, sw_registry_text(&e->registry, t->phone), t->text,
+                                          &first, true);
     if (m->has_other || names_other_case)
         sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_OTHER);
     return true;
@@ -578,16 +583,16 @@ static bool list_objection(const struct dialogue *t, const struct sw_mentions *m
 {
     struct sw_engine *e = t->e;
     const struct sw_str phone = sw_arena_str(&e->arena, sw_registry_text(&e->registry, t->phone));
+    const bool has_called = sw_calls_for_help(e, phone) > 0;
     struct sw_review_item draft;
 
     if (!sw_cadre_objects(e, t->cadre, t->text, &draft) || (!m->has_other && is_answer(t, first)))
         return false;
     /* A family that is not on notice may itself disagree with something, and still need help. */
     if (draft.household == SW_NONE && m->households == 1 &&
-        sw_posted_case(e, m->household) == NULL && !sw_has_word(t->text, "公示 纳入 消除"))
+        sw_posted_case(e, m->household) == NULL && !sw_has_listed_word(e, t->text, "procedure"))
         return false;
-    if (sw_unhandled_add_objection(e, phone, t->text, &draft) != NULL &&
-        sw_calls_for_help(e, phone) <= 1)
+    if (sw_unhandled_add_objection(e, phone, t->text, &draft, true) && !has_called)
         respond(t, SW_NONE, sw_fill(e, e->rules->wording.text[TEXT_HELP_RECEIVED], NULL, 0));
     note_stage(t, DIALOGUE_SET_ASIDE);
     return true;
@@ -647,10 +652,10 @@ static void handle_stranger(struct sw_engine *e, struct sw_str from, struct sw_s
     struct sw_review_item draft;
     const bool objects = sw_stranger_objects(e, from, text, why, &draft);
 
-    if (!objects || why == UNHANDLED_HELP)
-        sw_unhandled_add(e, from, text, why);
+    if (!objects || why == UNHANDLED_HELP || sw_has_listed_word(e, text, "plea"))
+        sw_unhandled_add(e, from, text, objects ? UNHANDLED_HELP : why);
     if (objects)
-        sw_unhandled_add_objection(e, from, text, &draft);
+        sw_unhandled_add_objection(e, from, text, &draft, false);
     if (!has_called && sw_calls_for_help(e, from) > 0)
         sw_call_for_help_answer(e, from);
 }

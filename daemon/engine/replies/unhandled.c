@@ -119,12 +119,10 @@ enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct 
                                               struct sw_str phone, struct sw_str text)
 {
     struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
+    const enum sw_unhandled_reason why = sw_classify_words(e, phone, text);
 
-    if (sw_has_objection_word(text))
-        return UNHANDLED_OBJECTION;
-    /* The poster asks for the word "求助" (help). */
-    if (sw_has_word(text, "求助 申报 救助"))
-        return UNHANDLED_HELP;
+    if (why != UNHANDLED_STRANGER)
+        return why;
     sw_reply_parse(arena, e->rules, text, sw_no_own_cases, NULL, answer);
     /* After a result, anything but thanks may be an objection. */
     if (answer[0].means != ON_ACKNOWLEDGED && sw_phone_got_result(e, phone, SW_NONE))
@@ -292,9 +290,8 @@ static bool was_heard(const struct sw_engine *e, struct sw_str phone, uint32_t h
     return false;
 }
 
-struct sw_review_item *sw_unhandled_add_objection(struct sw_engine *e, struct sw_str phone,
-                                                  struct sw_str text,
-                                                  const struct sw_review_item *draft)
+static bool add_objection(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                          const struct sw_review_item *draft, bool is_from_cadre)
 {
     const bool is_repeat = was_heard(e, phone, draft->household);
     struct sw_review_item *item = sw_objection_is_first(e, draft)
@@ -302,12 +299,38 @@ struct sw_review_item *sw_unhandled_add_objection(struct sw_engine *e, struct sw
                                       : sw_unhandled_add(e, phone, text, UNHANDLED_OBJECTION);
 
     if (item == NULL)
-        return NULL;
+        return false;
     item->key = is_repeat ? OBJECTION_REPEATED : OBJECTION_TO_NOTICE;
     item->household = draft->household;
     item->area = draft->area;
+    if (draft->against != SW_NONE)
+        item->against = draft->against;
     sw_objection_note(e, item);
-    return item;
+    if (is_from_cadre)
+        sw_report_if_leaving(e, draft->household);
+    return true;
+}
+
+bool sw_unhandled_add_other_objections(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                                       const struct sw_review_item *first, bool is_from_cadre)
+{
+    const struct sw_str revealed = sw_revealed(e, text);
+    struct sw_review_item draft;
+    bool is_listed = false;
+
+    phone = sw_arena_str(&e->arena, phone);
+    for (uint32_t position = 0; sw_objection_next(e, revealed, first, &position, &draft);)
+        is_listed |= add_objection(e, phone, text, &draft, is_from_cadre);
+    return is_listed;
+}
+
+bool sw_unhandled_add_objection(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                                const struct sw_review_item *draft, bool is_from_cadre)
+{
+    const struct sw_str sender = sw_arena_str(&e->arena, phone);
+    const bool is_listed = add_objection(e, sender, text, draft, is_from_cadre);
+
+    return sw_unhandled_add_other_objections(e, sender, text, draft, is_from_cadre) || is_listed;
 }
 
 void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone)
