@@ -1,5 +1,6 @@
 /* review.c - review items, and the rows of one item. An item is a struct sw_review_item. */
 #include "engine/review/review.h"
+#include "engine/cases/objections.h"
 #include "engine/viewer.h"
 #include <shouwang/engine/tuning.h>
 #include <shouwang/view/review.h>
@@ -89,9 +90,9 @@ static void put_tuning(const struct sw_result *out, const struct sw_review_item 
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE", .is_wide = true)                \
     FIELD_IF(item->household != SW_NONE, "household", HOUSEHOLD, item->household, "户",            \
              "HOUSEHOLD", .is_rare = true)                                                         \
-    FIELD_IF(item->author.name != SW_NONE, "by", ACCOUNT, id_of(e, item->author), "提出人", "BY",  \
-             .is_rare = true)                                                                      \
-    FIELD_IF(phone.n > 0, "phone", PHONE, phone, "手机号", "PHONE",                                \
+    FIELD_IF(!is_anonymous && item->author.name != SW_NONE, "by", ACCOUNT, id_of(e, item->author), \
+             "提出人", "BY", .is_rare = true)                                                      \
+    FIELD_IF(!is_anonymous && phone.n > 0, "phone", PHONE, phone, "手机号", "PHONE",               \
              "The sender of a text message.", .is_rare = true)                                     \
     FIELD_IF(feed.n > 0, "feed", TEXT, feed, NULL)                                                 \
     FIELD("count", INTEGER, item->count, "数量", "COUNT", .is_wide = true)                         \
@@ -126,6 +127,9 @@ void sw_review_put(const struct sw_result *out, const struct sw_review_item *ite
     const struct sw_json *details = sw_review_details(e, item->details);
     const struct sw_str phone = sw_json_text(details, "phone");
     const struct sw_str feed = sw_json_text(details, "feed");
+    const uint32_t reader = out->viewer == NULL ? SW_NONE : cadre_of(e, out->viewer);
+    const bool is_anonymous =
+        phone.n > 0 && reader != SW_NONE && sw_objector_is_hidden(e, item, reader);
     const bool awaits_approval = kind->approve != NULL && item->state == SW_REVIEW_WAITING;
 
     SW_PUT_FIELDS(out, REVIEW);

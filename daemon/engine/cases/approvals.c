@@ -5,6 +5,7 @@
  * people who are refused here, so the step goes to a colleague or up a level. Turning a proposal
  * down, and a step that only records a fact, are open to everybody whom the workflow admits. */
 #include "engine/cases/cases_internal.h"
+#include "engine/cases/objections.h"
 
 /* Returns a refusal if the cadre's earlier part in the case rules out an approval in state `st`. */
 static struct sw_str earlier_part(const struct sw_engine *e, const struct sw_case *c,
@@ -163,11 +164,48 @@ static bool has_part_in(const struct sw_engine *e, const struct sw_case *c, uint
     return entered.kind == SW_KDATE && entered.i >= since;
 }
 
+/* Returns the first day on which a completed entry may be the subject of an objection. */
+static sw_day disputed_since(const struct sw_engine *e, const struct sw_review_item *item)
+{
+    enum { RECENT_DAYS = 30 };
+
+    return sw_zone_day(e->rules->schema->zone, item->at) - RECENT_DAYS;
+}
+
+/* Checks whether the cadre has visited, proposed or approved in a case that is objected to. */
+static bool is_objected_to(const struct sw_engine *e, const struct sw_review_item *item,
+                           uint32_t cadre)
+{
+    for (uint32_t i = 0; i < e->cases->open.n; i++) {
+        const struct sw_case *c = sw_case_at(e, e->cases->open.at[i]);
+
+        if ((item->household == c->subject || sw_objection_concerns(e, item, c)) &&
+            (sw_is_same_person(e, cadre, c->verdict_by) ||
+             has_part_in(e, c, cadre, disputed_since(e, item))))
+            return true;
+    }
+    return false;
+}
+
+bool sw_objector_is_hidden(const struct sw_engine *e, const struct sw_review_item *item,
+                           uint32_t cadre)
+{
+    const struct sw_review_item *copy;
+
+    /* One text may be listed for several families, and as a call for help. */
+    for (uint32_t i = 0; item->details != NULL && (copy = sw_review_at(e, i)) != NULL; i++) {
+        if (copy->at == item->at && sw_is_notice_objection(copy) && copy->details != NULL &&
+            strcmp(copy->details, item->details) == 0 &&
+            (item->state != SW_REVIEW_WAITING || is_objected_to(e, copy, cadre)))
+            return true;
+    }
+    return false;
+}
+
 bool sw_objection_lacks_second(const struct sw_engine *e, const struct sw_review_item *item,
                                uint32_t cadre)
 {
-    enum { RECENT_DAYS = 30 };
-    const sw_day since = sw_zone_day(e->rules->schema->zone, item->at) - RECENT_DAYS;
+    const sw_day since = disputed_since(e, item);
     const uint32_t area = sw_review_area(e, item);
 
     if (item->approver.cadre != SW_NONE)
