@@ -26,7 +26,7 @@ struct queued_event {
 struct sw_submission {
     struct sw_submission *next;
     struct sw_call *call;
-    struct queued_event *unsent, **end;
+    struct queued_event *unsent, *deferred, **end;
     size_t unacknowledged;
     enum sw_status status;
     enum sw_status (*then)(struct sw_call *call);
@@ -255,6 +255,14 @@ void sw_call_on_repeat(struct sw_call *call,
     submission_of(call)->first_refusal = first_refusal;
 }
 
+void sw_call_defer_next(struct sw_call *call)
+{
+    struct sw_submission *s = submission_of(call);
+
+    if (s->unsent != NULL)
+        s->end = &s->deferred;
+}
+
 void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call))
 {
     submission_of(call)->then = then;
@@ -313,6 +321,8 @@ enum sw_status sw_call_fail_unavailable(struct sw_call *call)
                         _("the daemon is busy; try again in a moment"));
 }
 
+static void resume(void *ctx);
+
 /* Completes an API call that has submitted events, provided that all of them have been passed to
  * the service and acknowledged. Otherwise does nothing. */
 static void finish_if_done(struct sw_submission *s)
@@ -324,6 +334,13 @@ static void finish_if_done(struct sw_submission *s)
 
     if (s->unsent != NULL || s->unacknowledged > 0)
         return;
+    if (status == SW_STATUS_OK && s->deferred != NULL) {
+        /* The call keeps its place in the queue, so a full disk only delays the rest. */
+        s->unsent = s->deferred;
+        s->deferred = NULL;
+        resume(call->api);
+        return;
+    }
     while (*link != NULL && *link != s)
         link = &(*link)->next;
     if (*link != NULL)

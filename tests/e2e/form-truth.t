@@ -54,7 +54,7 @@ like "$(try entered C3 helped --facts car=true)" "only when agreeing" "so are as
 like "$(try entered C1 agreed --facts car=false)" 要由 "and from a cadre who may not check them"
 keep entered unchecked
 post entered --facts car=false,business=false
-like "$(try entered C2 disagreed --facts car=true)" 个案已经是 "and after the check"
+like "$(try entered C2 disagreed --facts car=true --reason 有车)" 个案已经是 "and after the check"
 keep entered running
 
 alerted green 吴急

@@ -47,7 +47,7 @@ static enum sw_status finish_act(struct sw_call *call)
 
     sw_engine_case(sw_call_engine(call), sw_arg_number(call, "case", 0), &row);
     SW_PUT_FIELDS(sw_call_result(call), NEW_STATE);
-    return sw_asset_check_submit(call, row.number, sw_arg(call, "facts"));
+    return SW_STATUS_OK;
 }
 
 static enum sw_status case_act(struct sw_call *call)
@@ -82,7 +82,7 @@ static enum sw_status case_act(struct sw_call *call)
     sw_arg_set(call, "case", id);
     sw_arg_set(call, "facts", facts);
     sw_call_then(call, finish_act);
-    return status;
+    return status == SW_STATUS_OK ? sw_asset_check_submit(call, number, facts) : status;
 }
 
 /* ---- case sample -------------------------------------------------------------------------- */

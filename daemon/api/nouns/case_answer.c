@@ -1,5 +1,7 @@
 /* case_answer.c - the commands of a logged-in person on a case: answering it, and assigning its
  * household to another cadre. The server sets the author; a client never names one. */
+#include "rules/rules.h"
+#include "rules/workflow.h"
 #include "workbench.h"
 #include <shouwang/api/staff.h>
 #include <shouwang/model/registry.h>
@@ -112,6 +114,17 @@ static bool read_assets(struct sw_str facts, const char *found[SW_ASSETS])
     return true;
 }
 
+/* Checks whether the workflow wants a reason that the person has not given. The engine misses that
+ * once the results have been added. */
+static bool lacks_reason(struct sw_call *call, const struct sw_asset_answer *answer)
+{
+    const struct sw_workflow *l = sw_call_rules(call)->workflow;
+    const size_t state = (size_t)sw_workflow_state(l, answer->if_state);
+
+    return sw_str_trim(answer->reason).n == 0 && state < l->n_states &&
+           l->move[state][sw_str_is(answer->act, "agreed") ? ON_AGREED : ON_DISAGREED].reason;
+}
+
 enum sw_status sw_asset_check_describe(struct sw_call *call, struct sw_str facts,
                                        struct sw_asset_answer *answer)
 {
@@ -129,6 +142,8 @@ enum sw_status sw_asset_check_describe(struct sw_call *call, struct sw_str facts
     if (!read_assets(facts, found))
         return sw_call_fail(call, SW_STATUS_INVALID, _("give each checked asset once, as in %s"),
                             "car=false,town_house=true,business=false,public_salary=false");
+    if (lacks_reason(call, answer))
+        return sw_call_fail(call, SW_STATUS_INVALID, _("the reason must not be blank"));
     /* The person's own words come first, because a declined family gets the reason by SMS. */
     if (answer->reason.n > 0)
         sw_buf_printf(&text, "%.*s。", SW_STR_ARG(answer->reason));
@@ -143,9 +158,10 @@ enum sw_status sw_asset_check_submit(struct sw_call *call, int64_t number, struc
 {
     struct sw_case_row row;
 
-    if (facts.n > 0 && sw_engine_case(sw_call_engine(call), number, &row) && row.household.n > 0)
-        return sw_household_facts_submit(call, row.household, facts, SW_STR("信息比对"));
-    return SW_STATUS_OK;
+    if (facts.n == 0 || !sw_engine_case(sw_call_engine(call), number, &row) || row.household.n == 0)
+        return SW_STATUS_OK;
+    sw_call_defer_next(call);
+    return sw_household_facts_submit(call, row.household, facts, SW_STR("信息比对"));
 }
 
 /* ---- assignment --------------------------------------------------------------------------- */

@@ -230,6 +230,8 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id, const
 enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
                                          struct sw_str facts, struct sw_str reason)
 {
+    if (index_of(call, id) == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
     return submit_facts(call, id, &(struct sw_visit){.facts = facts}, reason);
 }
 

@@ -147,13 +147,6 @@ static enum sw_status confirm(const struct answers *a)
     return SW_STATUS_OK;
 }
 
-static enum sw_status submit_assets(struct sw_call *call)
-{
-    struct sw_request *r = call->client;
-
-    return sw_asset_check_submit(call, sw_number(r->rest), sw_answered_facts(r));
-}
-
 enum sw_status sw_post_case(struct sw_request *r)
 {
     struct sw_asset_answer given = {sw_field(r, "act"), sw_field(r, "reason"),
@@ -165,7 +158,6 @@ enum sw_status sw_post_case(struct sw_request *r)
 
     if (sw_asset_check_describe(r->call, sw_answered_facts(r), &given) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
-    sw_call_then(r->call, submit_assets);
     while ((id = sw_field_next(r, &rest, "household")).n > 0) {
         if (r->n_answers == ANSWERS_MAX) {
             /* The form names too many households. The call fails, so none of the answers queued so
@@ -183,6 +175,9 @@ enum sw_status sw_post_case(struct sw_request *r)
                          {"amount", sw_field(r, "amount")}, {"delivered", sw_field(r, "delivered")},
                          {"category", sw_field(r, "category")}, {"if_state", given.if_state}),
                seen);
+    if (a.n_queued == r->n_answers &&
+        sw_asset_check_submit(r->call, sw_number(r->rest), sw_answered_facts(r)) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
     return confirm(&a);
 }
 

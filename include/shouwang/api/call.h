@@ -295,6 +295,9 @@ void sw_call_reverse(struct sw_call *call, const char *type, struct sw_str subje
 void sw_call_on_repeat(struct sw_call *call,
                        struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject,
                                                       struct sw_str event_id));
+/* Holds back the events that are queued from now on until the earlier ones have been accepted, and
+ * drops them if one is refused. They are submitted even if the client has gone. */
+void sw_call_defer_next(struct sw_call *call);
 /* Sets a function that runs after the queued events were committed and accepted. It may add to the
  * result, and returns the final status. */
 void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call));

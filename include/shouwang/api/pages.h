@@ -43,7 +43,8 @@ struct sw_asset_answer {
  * the asset check. Does nothing if `facts` is empty. Returns SW_STATUS_INVALID for a bad value. */
 enum sw_status sw_asset_check_describe(struct sw_call *call, struct sw_str facts,
                                        struct sw_asset_answer *answer);
-/* Queues the same facts for the register. Call it once the case has accepted the answer. */
+/* Queues the same facts for the register. Call it after queuing the answer; they are
+ * recorded only if the case accepts that. */
 enum sw_status sw_asset_check_submit(struct sw_call *call, int64_t number, struct sw_str facts);
 
 #endif
