@@ -1314,6 +1314,9 @@ static void follow_procedure(struct generator *g)
             pass_notice_with_objection(g, c->number, by);
         else if (path[at].by == 0)
             emit(g, "%s\n", path[at].words);
+        else if (strcmp(path[at].state, "checking") == 0 && c->number % 3 != 0)
+            emit(g, "call case act case=%u act=agreed facts=car=%s,business=false by=%s\n",
+                 c->number, c->number % 3 == 1 ? "true" : "false", by);
         else
             emit(g, "act %u %s reason=核实过了 by=%s\n", c->number, path[at].words, by);
     }
