@@ -249,7 +249,8 @@ static void put_all(const struct sw_result *out, const struct sw_resource *r, vo
     FIELD_IF(missing != 0, "missing_year", INTEGER, missing,                                       \
              .description =                                                                        \
                  "A year whose holidays are needed but unknown, so deadlines are provisional.")    \
-    FIELD("is_line_outdated", BOOLEAN, sw_line_is_outdated(out.rules, sw_engine_day(e)),           \
+    FIELD("is_line_outdated", BOOLEAN,                                                             \
+          sw_any_line_is_outdated(out.rules, sw_engine_registry(e), sw_engine_day(e)),             \
           .description = "The income line is an example, or dates from an earlier year.")          \
     FIELD("feeds", LIST(OBJECT(sw_feed_type)), put_all(&out, &sw_feed_resource, NULL), NULL)       \
     FIELD("intake", OBJECT(intake_type), put_intake(&out, api, &counts), NULL)                     \

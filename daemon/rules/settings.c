@@ -167,6 +167,26 @@ bool sw_line_is_outdated(const struct sw_ruleset *rs, sw_day today)
     return d != NULL && (sw_param_is_example(d) || d->from != change_begins(&rs->param[i], today));
 }
 
+bool sw_any_line_is_outdated(const struct sw_ruleset *rs, const struct sw_registry *r, sw_day today)
+{
+    const int64_t line = sw_param_find(rs, SW_STR(SW_INCOME_LINE));
+    const bool is_county_outdated = sw_line_is_outdated(rs, today);
+    bool has_households = false;
+
+    for (uint32_t area = 0; line >= 0 && today != SW_DAY_NEVER && area < r->area_code.count;
+         area++) {
+        const struct sw_override *o;
+
+        if (r->area[area].first_household == SW_NONE)
+            continue;
+        has_households = true;
+        o = sw_override_at(rs, r, area, today, (uint32_t)line);
+        if (o == NULL ? is_county_outdated : o->from < sw_day_of(sw_civil_of(today).year, 1, 1))
+            return true;
+    }
+    return !has_households && is_county_outdated;
+}
+
 static struct sw_value filed_value(const struct sw_dated *d)
 {
     return d->file_value == NULL ? d->value : *d->file_value;
@@ -384,12 +404,24 @@ struct sw_setting_state sw_setting_state(const struct sw_ruleset *rs, const char
                                      member(section_of(tuned_of(rs), file), key) != NULL};
 }
 
-bool sw_feed_is_absent(const struct sw_ruleset *rs, struct sw_str feed)
+struct sw_str sw_absent_feed_read(struct sw_str entry, sw_day *heard)
+{
+    struct sw_str date = entry, name;
+
+    if (sw_str_split(&date, '@', &name) && sw_date_parse(date, heard))
+        return name;
+    *heard = 0;
+    return entry;
+}
+
+bool sw_feed_is_absent(const struct sw_ruleset *rs, struct sw_str feed, sw_day heard)
 {
     const struct sw_yaml *list = sw_yaml_get(sw_settings_of(rs, SW_SOURCES), SW_ABSENT_FEEDS);
 
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
-        if (sw_str_eq(y->text, feed))
+        sw_day listed;
+
+        if (sw_str_eq(sw_absent_feed_read(y->text, &listed), feed) && heard <= listed)
             return true;
     }
     return false;

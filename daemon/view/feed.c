@@ -80,8 +80,8 @@ static void put_feed(struct sw_listing *l, const void *item)
     const struct sw_feed_watch *watch = sw_feed_get(e, i);
     const struct sw_batch *b = &watch->batch[(watch->n + BATCH_RING_SIZE - 1) % BATCH_RING_SIZE];
     const uint64_t *held = l->shared;
-    const bool is_absent = sw_feed_is_absent(e->rules, f->name);
-    sw_day heard = sw_feed_last_heard(e, i);
+    const sw_day heard = sw_feed_last_heard(e, i);
+    const bool is_absent = sw_feed_is_absent(e->rules, f->name, heard);
 
     SW_PUT_FIELDS(&l->out, FEED);
 }

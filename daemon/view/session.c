@@ -71,7 +71,8 @@ static void put_hardships(const struct sw_result *out)
     FIELD("is_in_setup", BOOLEAN, sw_engine_in_setup(out->engine), NULL)                           \
     FIELD_IF(year != 0, "provisional_year", INTEGER, year,                                         \
              .description = "A year whose holidays have yet to be entered.")                       \
-    FIELD("is_line_outdated", BOOLEAN, sw_line_is_outdated(out->rules, out->engine->today), NULL)  \
+    FIELD("is_line_outdated", BOOLEAN,                                                             \
+          sw_any_line_is_outdated(out->rules, &out->engine->registry, out->engine->today), NULL)   \
     FIELD("permissions", LIST(TEXT), put_permissions(out), "权限", "PERMISSIONS")                  \
     FIELD("places", LIST(OBJECT(place_type)), put_places(out), "辖区", "AREAS")                    \
     FIELD("levels", LIST(LEVEL), put_levels(out), .description = "The highest comes first.")       \

@@ -204,7 +204,7 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
     print_rules(sw_json_get(status, "active_rules"), config, out);
     if (sw_json_is_true(status, "is_line_outdated"))
         fprintf(out, _("income line an example, or from an earlier year: enter this year's in the "
-                       "workbench\n"));
+                       "workbench, and check areas.yaml\n"));
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
     sw_api_backups_print(sw_json_get(status, "backup"), out);

@@ -343,7 +343,9 @@ void sw_feeds_pass_day(struct sw_engine *e)
         return;
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         struct sw_feed_watch *w = &e->feeds->watch[i];
-        int32_t period = sw_feed_is_absent(e->rules, s->feeds[i].name) ? 0 : s->feeds[i].period;
+        int32_t period = sw_feed_is_absent(e->rules, s->feeds[i].name, sw_feed_last_heard(e, i))
+                             ? 0
+                             : s->feeds[i].period;
 
         if (w->known == 0)
             w->known = e->today;

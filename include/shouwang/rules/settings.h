@@ -19,6 +19,7 @@
 
 #include <shouwang/base/json.h>
 #include <shouwang/base/yaml.h>
+#include <shouwang/model/registry.h>
 #include <shouwang/rules/ruleset.h>
 
 #define SW_INCOME_LINE   "income_line" /* the parameter that changes every year */
@@ -54,6 +55,9 @@ void sw_tuning_put(const struct sw_ruleset *rs, const struct sw_json *changes, s
  * an example or dates from an earlier year. A change of an earlier year's line begins on 1 January.
  */
 bool sw_line_is_outdated(const struct sw_ruleset *rs, sw_day today);
+/* Checks the same for the line in force, with areas.yaml, in every area that has households. */
+bool sw_any_line_is_outdated(const struct sw_ruleset *rs, const struct sw_registry *r,
+                             sw_day today);
 /* Returns the first name in `changes` that is no parameter or rule of `rs`, or an empty string. */
 struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_json *changes);
 /* Appends a Chinese description of `changes` (see sw_tuning_put()) to `out`. Each change is
@@ -108,9 +112,13 @@ void sw_settings_put(const struct sw_ruleset *rs, const struct sw_setting *chang
 /* The section and key of the list of feeds that the county does not have. */
 #define SW_SOURCES      "sources"
 #define SW_ABSENT_FEEDS "absent_feeds"
-/* Checks whether a feed is in that list. Its silence then raises no alarm, but still holds back the
- * rules that it could mislead. */
-bool sw_feed_is_absent(const struct sw_ruleset *rs, struct sw_str feed);
+/* Returns the name in an entry of that list, "NAME" or "NAME@DATE". Stores the date, on which the
+ * feed last sent data before it was listed, or 0. */
+struct sw_str sw_absent_feed_read(struct sw_str entry, sw_day *heard);
+/* Checks whether a feed is in that list and has sent nothing since. `heard` is the day of its last
+ * data, or 0. Its silence then raises no alarm, but still holds back the rules that it could
+ * mislead. */
+bool sw_feed_is_absent(const struct sw_ruleset *rs, struct sw_str feed, sw_day heard);
 
 /* ---- message texts ------------------------------------------------------------------------ */
 

@@ -352,11 +352,12 @@ export function FeedChoice({ label, then }) {
   const has = f => (f.feed in ticks ? ticks[f.feed] : !f.is_absent);
   return loaded(useData('feed/list'), ({ items }) => {
     const feeds = items.filter(f => f.period_days > 0);
-    const value = JSON.stringify(feeds.filter(f => !has(f)).map(f => f.feed));
+    const absent = feeds.filter(f => !has(f));
+    const value = JSON.stringify(absent.map(f => f.feed + (f.heard_on ? `@${f.heard_on}` : '')));
     const save = () => post('setting/set', { name: 'absent_feeds', value }).then(then);
     return html`
       <p>
-        勾上会定期给数据的部门，过期没给就提醒县里。没勾的不提醒，给了照样收；要等它的数据才能判断的预警不会发。
+        勾上会定期给数据的部门，过期没给就提醒县里。没勾的不提醒，给了照样收，并从此算作勾上；要等它的数据才能判断的预警不会发。
       </p>
       ${feeds.map(
         f => html`

@@ -142,7 +142,8 @@ function OutdatedLine() {
     data.is_line_outdated &&
     html`
       <p class="card dim">
-        收入监测线还是示例或往年的数。 ${can('tune') && html`<a href="#tune">填今年的</a>`}
+        收入监测线还是示例或往年的数（按地区另定的，请管机器的人改）。
+        ${can('tune') && html`<a href="#tune">填今年的</a>`}
       </p>
     `
   );
