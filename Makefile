@@ -239,7 +239,7 @@ help:
 	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit, scenario, input or rest'
 	@echo 'make coverage     report the lines and branches that the tests run, by folder'
 	@echo 'make test-client  lint the OpenAPI document, and run a TypeScript client generated from it'
-	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java)'
+	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java, R)'
 	@echo 'make test-scripts check the browser code with Prettier, ESLint, tsc and unit tests'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
@@ -346,7 +346,8 @@ test-client:
 
 test-peers:
 	@.ci/packages test peers
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells) $(sql) $(B)/tests/peers/post_webhook
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells) $(sql) $(B)/tests/peers/post_webhook \
+	    $(B)/tests/peers/miss_rate
 	cd tests/peers && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer tests/peers/*.t
 

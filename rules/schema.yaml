@@ -723,9 +723,9 @@ events:
     fields:
       percent: {type: int, min: 1, max: 100, label: 抽样比例}
       until: {type: date, label: 截止日期}
-  survey.frozen:
+  survey.frozen: # 排查开始那天，系统给每户记一条
     label: 排查前的情况
-    feed: 县专班
+    feed: engine
     retention: 3y
     fields:
       round: {type: string, label: 排查批次}
@@ -733,7 +733,7 @@ events:
       drawn: {type: bool, optional: true, label: 已抽中}
       visited: {type: bool, optional: true, label: 预警后已入户}
       listed: {type: bool, optional: true, label: 收入接近监测线}
-      registered: {type: bool, optional: true, label: 曾建档立卡}
+      registered: {type: bool, optional: true, label: 脱贫户或监测对象}
       income_known: {type: bool, optional: true, label: 收入已知}
       elderly: {type: bool, optional: true, label: 有老人}
       disabled: {type: bool, optional: true, label: 有残疾人}

@@ -6,6 +6,7 @@
     NOUN(overview)                                                                                 \
     NOUN(report)                                                                                   \
     NOUN(income)                                                                                   \
+    NOUN(survey)                                                                                   \
     NOUN(benefit)                                                                                  \
     NOUN(case)                                                                                     \
     NOUN(review)                                                                                   \

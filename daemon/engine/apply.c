@@ -4,6 +4,7 @@
  * event can affect many households, so it only makes them due. Ticks then evaluate a bounded number
  * each, and no single input takes long. The table `handlers` at the end lists the event types that
  * the engine handles itself. */
+#include "engine/cases/survey.h"
 #include "engine/evaluate/edits.h"
 #include "engine/evaluate/tasks.h"
 #include "engine/feeds/retraction.h"
@@ -99,6 +100,7 @@ static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool
         sw_follow_members(e, c->left);
     sw_follow_members(e, c->household);
     sw_check_missed(e, c->household, is_new);
+    sw_survey_freeze(e, c->household);
     sw_assess(e, c->household, &occasion);
     if (c->left != SW_NONE && !c->merged) {
         sw_assess(e, c->left, &occasion);
@@ -288,6 +290,7 @@ static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env
         sw_expiry_plan(e, ev->stream, ev->value);
         sw_warning_arrived(e, env, ev);
     }
+    sw_survey_follow(e, ev);
     spread(e);
 }
 
@@ -335,6 +338,8 @@ static void follow_register(struct sw_engine *e, const struct sw_event *ev,
     sw_follow_retraction(e, ev->subject, also);
     if (ev->stream->leaves)
         sw_follow_members(e, ev->subject);
+    if (ev->reverses != 0) /* the household may have come back */
+        sw_survey_freeze(e, ev->subject);
 }
 
 /* Reads an event into *ev, with the outcome in e->ctx.why, and announces whose data it may change.
@@ -346,6 +351,7 @@ static void read_event(struct sw_engine *e, const struct sw_envelope *env, struc
     if (sw_referral_is_forged(e, env, ev->stream))
         (void)sw_refuse(e, SW_REFUSED_BAD_FIELD,
                         _("recorder must be the person who sends this event; leave it out"));
+    sw_survey_check(e, ev);
     if (e->ctx.why == SW_ACCEPTED && !ev->is_area && ev->stream->replaces == SW_REPLACES_NONE)
         sw_before_change(e, ev->subject);
     else

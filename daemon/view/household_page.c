@@ -9,6 +9,7 @@
 #include "view/missing.h"
 #include "view/visit_plan.h"
 #include <shouwang/engine/accounts.h>
+#include <shouwang/engine/survey.h>
 #include <shouwang/model/facts.h>
 #include <shouwang/model/members.h>
 #include <shouwang/view/case.h>
@@ -331,6 +332,8 @@ void sw_savings_choices_put(const struct sw_result *out)
           "CLAIMS")                                                                                \
     FIELD("questions", LIST(OBJECT(sw_missing_type)), sw_questions_put(out, household),            \
           "还要问清", "QUESTIONS")                                                                 \
+    FIELD("is_survey_due", BOOLEAN, sw_survey_awaits(out->engine, household),                      \
+          .description = "A survey round awaits a visit that gives `needy`.")                      \
     FIELD_IF(purpose != PURPOSE_NONE, "purpose_text", TEXT,                                        \
              sw_purpose_text(out->engine, household, purpose), "本周走访", "PURPOSE")              \
     FIELD("help_events", LIST(OBJECT(event_type)),                                                 \

@@ -2,6 +2,7 @@
  * they have found. Nothing is stored or charged, so the income list can never delay an alert. */
 #include "engine/notify/visit_budget.h"
 #include "view/visit_plan.h"
+#include <shouwang/engine/survey.h>
 #include <shouwang/view/visits.h>
 
 /* A case that opens within this many days after a visit found need is that visit's find. */
@@ -94,7 +95,9 @@ struct sw_str sw_visit_route_now(const struct sw_engine *e, uint32_t household)
 {
     enum route route = BY_OTHER;
 
-    if (awaits_alert_visit(e, household))
+    if (sw_survey_awaits(e, household))
+        route = BY_SURVEY;
+    else if (awaits_alert_visit(e, household))
         route = BY_ALERT;
     else if (sw_suggested_purpose(e, household) != PURPOSE_NONE)
         route = BY_LIST;

@@ -716,10 +716,23 @@ static void report_other_family(struct generator *g)
         emit(g, "reply %s \"是\"\n", s->to);
 }
 
+/* Starts a round, which may overlap a running one, and records a visit. */
+static void start_round(struct generator *g)
+{
+    const unsigned h = any_household(g);
+
+    emit(g, "event survey.round area/%s percent=%d", villages[h % VILLAGES],
+         one_in(g, 2) ? 100 : 20);
+    emit_date(g, "until", (int)below(g, 30));
+    emit(g, "\nevent visit.done H%u kind=survey needy=%s\n", h, one_in(g, 2) ? "true" : "false");
+}
+
 static void report_on_page(struct generator *g)
 {
     const char *by = PICK(g, staff);
 
+    if (one_in(g, 2))
+        start_round(g);
     if (one_in(g, 3))
         emit(g, "event lead.report area/%s by=%s reason=田老四房子塌了\n", PICK(g, villages), by);
     else

@@ -52,6 +52,7 @@ enum invariant {
     INV_CASE_OR_FINDING,
     INV_MONITORED_CASE,
     INV_ROUTINE_QUIET,
+    INV_FROZEN,
     INV_HEAVY_EVENT,
     INV_POINTS,
     INV_OWNER,
@@ -328,6 +329,8 @@ void generate_decision(struct generator *g);
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line);
 /* Checks the cases of monitored households (routine.c). */
 void check_routine(struct checker *c, const struct sw_engine *e);
+/* Checks the survey rounds that have started today (survey.c). */
+void check_survey(struct checker *c, const struct sw_engine *e);
 
 /* ---- applications.c ----------------------------------------------------------------------- */
 

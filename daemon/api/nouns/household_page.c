@@ -6,6 +6,7 @@
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/accounts.h>
+#include <shouwang/engine/survey.h>
 #include <shouwang/model/members.h>
 #include <shouwang/view/visits.h>
 
@@ -246,6 +247,10 @@ static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw
 
     if (v->needy.n > 0)
         data->first->kind = is_needy ? SW_JTRUE : SW_JFALSE;
+    else if (sw_survey_awaits(
+                 e, index_of(call, id))) /* no error: the form may be older than the round */
+        sw_call_note(call, _("This household stays on the survey's list until a visit says whether "
+                             "it is in need."));
     sw_call_submit(call, "visit.done", subject_of(call, id), data);
     if (is_needy && !sw_need_is_known(e, index_of(call, id)))
         sw_call_submit(

@@ -1,6 +1,7 @@
 /* assess.c - evaluates a household or area and then updates its case. */
 #include "engine/cases/checkpoints.h"
 #include "engine/cases/routine.h"
+#include "engine/cases/survey.h"
 #include "engine/evaluate/edits.h"
 
 void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
@@ -22,6 +23,7 @@ void sw_assess_due(struct sw_engine *e, uint32_t subject)
     const struct sw_occasion why = {.by_time = !has_new_data,
                                     .removal = (enum sw_removal)st->removal};
 
+    sw_survey_freeze(e, subject);
     sw_subject_mark_dirty(e, subject);
     st->removal = REMOVAL_NONE;
     if (sw_rewind(e, subject, &why))

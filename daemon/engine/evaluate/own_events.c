@@ -6,6 +6,7 @@
  * at the house becomes a visit.done event. Departments may send both types as well. The county's
  * decision to monitor a household becomes a fact of the household, as if the register had reported
  * it. */
+#include "engine/evaluate/own_events.h"
 #include "engine/evaluate/evaluate.h"
 #include "engine/state/audit_trail.h"
 #include "rules/workflow.h"
@@ -19,15 +20,15 @@ static struct sw_value word_of(const struct sw_field *f, struct sw_str word)
     return i < 0 ? sw_value_unknown(0) : (struct sw_value){.kind = SW_KENUM, .i = i};
 }
 
-void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *value)
+static void read_fields(struct sw_engine *e, const struct sw_stream *stream, struct sw_str text,
+                        struct sw_value *value)
 {
-    const struct sw_stream *stream = &e->rules->schema->streams[SW_FACTS];
-    struct sw_json *facts;
+    struct sw_json *fields;
     struct sw_err err;
 
-    if (sw_json_parse(&e->arena, text, &facts, &err) != SW_OK)
+    if (sw_json_parse(&e->arena, text, &fields, &err) != SW_OK)
         return;
-    for (const struct sw_json *m = facts->first; m != NULL; m = m->next) {
+    for (const struct sw_json *m = fields->first; m != NULL; m = m->next) {
         uint32_t i;
         const struct sw_field *f = sw_stream_field(stream, m->key, &i);
         struct sw_value v;
@@ -35,6 +36,11 @@ void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *val
         if (f != NULL && sw_field_read(&e->arena, f, &e->registry, m, &v, &err) == SW_ACCEPTED)
             value[i] = v;
     }
+}
+
+void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *value)
+{
+    read_fields(e, &e->rules->schema->streams[SW_FACTS], text, value);
 }
 
 /* Fills `ev` with the household facts that change when the county starts or stops monitoring a
@@ -86,9 +92,11 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st,
     ev->moment = (uint16_t)((row->at - sw_zone_midnight(zone, ev->day)) / (2 * SW_SECOND));
     for (uint32_t i = 0; i < st->n_fields; i++)
         ev->value[i] = sw_value_unknown(0);
-    if (st->facts && sw_str_starts(row->value, SW_STR("{")))
-        sw_facts_read(e, row->value, ev->value);
-    else if (st->facts)
+    if (sw_str_starts(row->value, SW_STR("{"))) {
+        read_fields(e, st, row->value, ev->value);
+        return;
+    }
+    if (st->facts)
         read_facts(e, row, ev);
     for (uint32_t i = 0; i < st->n_fields && !st->facts; i++) {
         const struct sw_field *f = &st->fields[i];
@@ -153,6 +161,12 @@ static void record_and_persist(struct sw_engine *e, uint32_t household, const st
     /* Evaluate the household again today, because rules may read the new event. */
     sw_set_due(e, household, e->today);
     sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], REMOVAL_NONE);
+}
+
+void sw_record_event(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                     struct sw_str id, struct sw_str fields)
+{
+    record_and_persist(e, household, st, &(struct sw_own_event){.id = id, .value = fields});
 }
 
 void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision what, uint8_t level,

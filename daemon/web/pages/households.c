@@ -5,6 +5,7 @@
 #include <shouwang/api/household.h>
 #include <shouwang/api/referral.h>
 #include <shouwang/view/income.h>
+#include <shouwang/view/survey.h>
 #include <shouwang/view/task.h>
 
 enum { PER_PAGE = 30 };
@@ -114,6 +115,7 @@ enum sw_status sw_get_week(struct sw_request *r)
     sw_put_own_cases(r, "cases", SW_CASES_TO_ANSWER, SW_STR(""));
     sw_income_week_put(sw_call_result(call));
     put_tasks(call);
+    sw_own_sample_put(sw_call_result(call), (uint32_t)sw_number(sw_field(r, "sample")));
     sw_audit_view(call, SW_STR("list/households"));
     call->is_responsible = true;
     r->page = "phone/week.html";

@@ -226,7 +226,13 @@ function Visit({ h }) {
         ${h.purpose_text && html`<p>这次去看：${h.purpose_text}</p>`}
         <p class="dim">只写变了的。会让橙色、红色降级的更正，要另一个人复核。</p>
         <${Form} label="记下这次走访" run=${run} close=${() => open(null)}>
-          <${Field} label="这户眼下有没有困难" name="needy" any="请选" options=${NEED_CHOICES} />
+          <${Field}
+            label="这户眼下有没有困难"
+            name="needy"
+            required=${h.is_survey_due}
+            any="请选"
+            options=${NEED_CHOICES}
+          />
           <${Field} label="全家近12个月收入，元" name="income" type="number" min="0" />
           <${Field} label="其中低保金、养老金、补贴，元" name="fact.transfers_12m" type="number" />
           <${Field}

@@ -40,6 +40,8 @@ const pages = {
 
   overview: ['预警分布', 'workbench', 'overview.Overview', '统计分析'],
   statistics: ['核查成效', 'workbench', 'reports.Statistics', '统计分析'],
+  surveys: ['集中排查', 'workbench', 'survey.Surveys', '统计分析'],
+  survey: ['排查结果', 'workbench', 'survey.Survey'],
   report: ['月报', 'workbench', 'monthly.Report', '统计分析'],
   passes: ['大屏', 'manage', 'passes.Passes', '统计分析'],
 
@@ -68,6 +70,7 @@ const parents = {
   household: 'households',
   review: 'reviews',
   assign: 'reviews',
+  survey: 'surveys',
 };
 
 // Until go-live is finished, the menu of those who set the county up has only the guide.
