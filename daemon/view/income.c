@@ -55,7 +55,7 @@ struct entry {
 
 struct ranking {
     SW_ROWS(struct entry) all;
-    struct sw_visit_room room;
+    struct sw_visit_capacity capacity;
 };
 
 static int in_list_order(const void *a, const void *b)
@@ -116,7 +116,7 @@ static int64_t suggest(struct sw_engine *view, struct ranking *r, enum sw_purpos
 static void mark_due(struct sw_engine *view, uint32_t area, struct ranking *r)
 {
     const int64_t most = sw_income_weekly_visits(view, r->all.at[0].household);
-    const int64_t share = sw_visit_share(view, area, &r->room);
+    const int64_t share = sw_visit_share(view, area, &r->capacity);
     int64_t places = share < most ? share : most;
     bool has_unchanged = false;
 

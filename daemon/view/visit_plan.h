@@ -10,15 +10,17 @@
 sw_day sw_list_visit_this_week(const struct sw_engine *e, uint32_t household);
 
 /* What a township's visit budget leaves for the income list this week. */
-struct sw_visit_room {
+struct sw_visit_capacity {
     uint32_t township;
     uint32_t n_villages; /* 0 until it has been computed */
     uint32_t visits;
 };
 
-/* Returns a village's part of its township's room, including list visits that were already made.
- * Households must live in the village. *room caches the last township, and begins as zeros. */
-uint32_t sw_visit_share(const struct sw_engine *e, uint32_t village, struct sw_visit_room *room);
+/* Returns a village's part of its township's capacity, including list visits that were already
+ * made. Households must live in the village. *capacity caches the last township, and begins as
+ * zeros. */
+uint32_t sw_visit_share(const struct sw_engine *e, uint32_t village,
+                        struct sw_visit_capacity *capacity);
 
 /* ---- visit_purpose.c ---------------------------------------------------------------------- */
 

@@ -141,17 +141,17 @@ static bool is_village_of(const struct sw_engine *e, uint32_t area, uint32_t tow
     return first != SW_NONE && sw_township_of(e, first) == township;
 }
 
-/* Computes a township's room. It expects at least as many alert visits as last week had. */
-static struct sw_visit_room room_of(const struct sw_engine *e, uint32_t township)
+/* Computes a township's capacity. It expects at least as many alert visits as last week had. */
+static struct sw_visit_capacity capacity_of(const struct sw_engine *e, uint32_t township)
 {
-    struct sw_visit_room room = {.township = township};
+    struct sw_visit_capacity capacity = {.township = township};
     struct workload w = {.has_backlog = false};
     uint32_t taken;
 
     for (uint32_t area = 0; area < sw_area_count(e); area++) {
         if (!is_village_of(e, area, township))
             continue;
-        room.n_villages++;
+        capacity.n_villages++;
         for (uint32_t h = e->registry.area[area].first_household; h != SW_NONE;
              h = e->registry.household[h].next_in_area)
             add_workload(e, h, &w);
@@ -160,22 +160,23 @@ static struct sw_visit_room room_of(const struct sw_engine *e, uint32_t township
                                                           : w.last_week[BY_ALERT];
     taken += w.this_week[BY_OTHER];
     if (!w.has_backlog && taken < sw_visits_per_week(e))
-        room.visits = sw_visits_per_week(e) - taken;
-    return room;
+        capacity.visits = sw_visits_per_week(e) - taken;
+    return capacity;
 }
 
-uint32_t sw_visit_share(const struct sw_engine *e, uint32_t village, struct sw_visit_room *room)
+uint32_t sw_visit_share(const struct sw_engine *e, uint32_t village,
+                        struct sw_visit_capacity *capacity)
 {
     const uint32_t township = sw_township_of(e, e->registry.area[village].first_household);
     uint32_t turn = (uint32_t)sw_monday(e->today) / 7;
 
-    if (room->n_villages == 0 || room->township != township)
-        *room = room_of(e, township);
-    SW_ASSERT(room->n_villages > 0);
+    if (capacity->n_villages == 0 || capacity->township != township)
+        *capacity = capacity_of(e, township);
+    SW_ASSERT(capacity->n_villages > 0);
     for (uint32_t area = 0; area < village; area++)
         turn += is_village_of(e, area, township);
     /* The remainder goes to other villages each week. */
-    return (room->visits + turn % room->n_villages) / room->n_villages;
+    return (capacity->visits + turn % capacity->n_villages) / capacity->n_villages;
 }
 
 /* ---- visits and finds by route ------------------------------------------------------------ */

@@ -1,4 +1,4 @@
-/* visits.h - visits by their route, which is what sent somebody to the door. Layer: view. */
+/* visits.h - visits by their route, which is what sent somebody to the house. Layer: view. */
 #ifndef SHOUWANG_VIEW_VISITS_H
 #define SHOUWANG_VIEW_VISITS_H
 
