@@ -242,6 +242,12 @@ await test("clerk: read a village's income list, and export it with real names",
   await sees(workbench, '现在人均收入减估算的支出和损失7750元');
 });
 
+await test('clerk: see the visits by route', async () => {
+  await workbench.goto('/workbench?#statistics');
+  await workbench.getByRole('row', { name: /收入排队\D*1\D*0\D*1\D*—/ }).scrollIntoViewIfNeeded();
+  await inspect(workbench, 'routes', WIDTHS);
+});
+
 await test('a search follows changes of the register, and a household number may be an identity number', async () => {
   const found = async text => (await api('town', `household/list?search=${text}`)).json.items.map(h => h.household.id).join();
   const id = '11010519491231002X';
