@@ -206,15 +206,20 @@ $(B)/daemon/import/grid/html.o $(B)/libraries: ALL_CFLAGS += \
 $(call obj,$(call src,store/postgres) tests/scenario/postgres.c) $(B)/libraries: ALL_CFLAGS += \
     -isystem $(shell $(CC) -print-sysroot 2>/dev/null)/usr/include/postgresql
 
-# The web pages' files are embedded, so there is no build step and none can go missing. Every phone
-# page includes phone.js and phone.css, so these two lose their indentation and comment lines.
+# The web pages' files are embedded in the daemon, so that none can go missing. Every phone
+# page includes phone.js, so it loses its indentation and comment lines. ICONS is the folder with
+# the SVG files of Bootstrap Icons; if it is empty, the pages have no icons.
+ICONS ?= /usr/share/bootstrap-icons/svg
+embed := daemon/web/pages/embed.awk
 strip_comments := s,^ *,,; \,^//,d; \,^/\*.*\*/$$,d; \,^/\*\*$$,,\,^\*/$$,d; /^$$/d
 page_files := $(sort $(wildcard $(addprefix daemon/web/pages/files/,*.html */*.html */*.css */*.js)))
-$(B)/daemon/web/pages/files.inc: $(page_files)
+$(B)/daemon/web/pages/files.inc: $(page_files) $(wildcard daemon/web/pages/files/*.css) $(embed)
 	@mkdir -p $(@D)
-	$(call q,GEN,$@) for f in $^; do echo "{\"$${f#*/files/}\", (const unsigned char[]){"; \
-	    case $$f in */phone/phone.*) sed '$(strip_comments)' $$f ;; *) cat $$f ;; esac >$@.part; \
-	    od -An -v -tu1 $@.part | sed 's/[0-9][0-9]*/&,/g'; echo "}, $$(wc -c <$@.part)},"; done >$@
+	$(call q,GEN,$@) for f in $(page_files); do echo "{\"$${f#*/files/}\", (const unsigned char[]){"; \
+	    case $$f in *.css | */phone/*.html) awk -v icons='$(ICONS)' -f $(embed) $$f ;; \
+	    */phone/phone.js) sed '$(strip_comments)' $$f ;; *) cat $$f ;; esac >$@.part || exit 1; \
+	    od -An -v -tu1 $@.part | sed 's/[0-9][0-9]*/&,/g'; echo "}, $$(wc -c <$@.part)},"; done >$@.new
+	@mv $@.new $@
 
 $(B)/daemon/web/pages/response.o: $(B)/daemon/web/pages/files.inc
 $(B)/daemon/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
