@@ -126,12 +126,14 @@ export function CaseRows({ filter, go, ticks }) {
     setTicked({ ...ticked, ...Object.fromEntries(cases.map(c => [c.case, is])) });
   /** @param {ListedCase} c */
   const box = c => html`
-    <input
-      type="checkbox"
-      aria-label="选${c.case}"
-      checked=${!!ticked[c.case]}
-      onChange=${e => tick([c], e.target.checked)}
-    />
+    <label class="tick">
+      <input
+        type="checkbox"
+        aria-label="选${c.case}"
+        checked=${!!ticked[c.case]}
+        onChange=${e => tick([c], e.target.checked)}
+      />
+    </label>
   `;
   return loaded(
     useData('case/list', { ...filtersOf(filter), ...pageArgs(filter.trail) }),

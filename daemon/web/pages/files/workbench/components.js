@@ -30,8 +30,7 @@ export const toneOf = level => me.levels.findIndex(l => l.name === level.name);
 
 /** @param {{level?: Labelled}} props */
 export const Level = ({ level }) =>
-  level &&
-  html`<b class="level t${toneOf(level)}">${'■▲'[toneOf(level)] || '●'} ${level.label}</b>`;
+  level && html`<b class="level t${toneOf(level)}">${level.label}</b>`;
 
 /**
  * Shows a case's level. Only the case of a monitored household without an alert has none.

@@ -58,11 +58,21 @@ const pages = {
   setup: ['启用守望', 'resolve', 'setup.Setup', '启用向导'],
 };
 
+/** @type {Record<string, string>} */
+const SECTION_ICONS = {
+  '待办': 'i-todo',
+  '预警核查': 'i-alert',
+  '监测对象': 'i-home',
+  '数据比对': 'i-table',
+  '统计分析': 'i-chart',
+  '系统管理': 'i-settings',
+};
+
 // The pages that quote the names and columns of imported files, which must not be reworded.
 const QUOTING = ['upload', 'refused'];
 
 /**
- * The page whose section of the menu is marked while a page without a section is open.
+ * The page that the menu marks, and the breadcrumb leads to, on a page without a section.
  * @type {Record<string, string>}
  */
 const parents = {
@@ -103,6 +113,15 @@ function Page({ component, ...props }) {
     ? html`<${module.data[name]} ...${props} />`
     : loaded({ ...module, isLoading: !module.error }, () => null);
 }
+
+/** @param {{name: string}} props */
+const Breadcrumb = ({ name }) => html`
+  <nav class="breadcrumb" aria-label="当前位置">
+    <a href="#${parents[name]}">${pages[parents[name]][0]}</a>
+    <span aria-hidden="true">/</span>
+    ${pages[name][0]}
+  </nav>
+`;
 
 function Shell() {
   const [hash, setHash] = useState(location.hash);
@@ -147,6 +166,7 @@ function Shell() {
         ${sections().map(
           label => html`
             <a
+              class=${SECTION_ICONS[label]}
               href="#${permitted(label)[0]}"
               aria-current=${label === pages[parents[name] || name][3] ? 'true' : undefined}
             >
@@ -173,6 +193,7 @@ function Shell() {
       `
     }
     <main data-page=${name} translate=${QUOTING.includes(name) && 'no'}>
+      ${parents[name] && html`<${Breadcrumb} name=${name} />`}
       <h1>${title}</h1>
       ${isSettingUp() && name !== 'setup' && html`<p><a href="#setup">← 办完了，接着启用</a></p>`}
       ${
