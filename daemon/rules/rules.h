@@ -95,6 +95,7 @@ struct sw_dated {
 struct sw_param {
     struct sw_place at;
     struct sw_str name, label, unit;
+    struct sw_str group; /* the heading under which the workbench lists it; may be empty */
     /* the official document or decision that set this parameter; a dated value may name its own
      * instead */
     struct sw_str source;
