@@ -14,7 +14,6 @@ static const char *const sources[FIGURES] = {
     [FIGURE_NEAR] = "p.income_line * p.income_near",
     [FIGURE_PLAN_DAYS] = "p.visit_monitored_days",
     [FIGURE_VISIT_DAYS] = "p.income_visit_days",
-    [FIGURE_WORSE] = "p.income_worse",
     [FIGURE_WEEK] = "p.income_week",
     [FIGURE_RIGID] = "rigid",
     [FIGURE_TRANSFERS] = "transfers",

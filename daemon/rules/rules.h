@@ -343,7 +343,6 @@ enum sw_rule_figure {
     FIGURE_NEAR,         /* a household with less left than this is near the line */
     FIGURE_PLAN_DAYS,    /* the days between visits to a monitored household */
     FIGURE_VISIT_DAYS,   /* the days for which a visit is recent */
-    FIGURE_WORSE,        /* the fall in yuan per head that makes a recent visit out of date */
     FIGURE_WEEK,         /* the visits that the income list suggests per village and week */
     FIGURE_RIGID,        /* the recorded rigid costs of a year, in yuan */
     FIGURE_TRANSFERS,    /* the transfer income of a year, in yuan */
