@@ -42,6 +42,8 @@ static const struct sw_member county_columns[] = {
     COUNTY("owners_changed", owners_changed, IS_INT),
     COUNTY("owners_missing_since", ownerless_since, IS_TIME),
     COUNTY("drill", drill_at, IS_TIME),
+    COUNTY("weekly_at", weekly_at, IS_TIME),
+    COUNTY("weekly_area", weekly_area, IS_INT),
     COUNTY("unstarted_case", unstarted_case, IS_INT),
     COUNTY("review_part", review_part, IS_INT),
     COUNTY("applications_at", applications_at, IS_TIME),

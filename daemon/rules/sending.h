@@ -43,6 +43,12 @@ struct sw_sending {
     int32_t questions;
     /* the most households that one SMS may ask an informant about; 0 means BUNDLE_MAX */
     int32_t bundle;
+    /* The weekly text: its day (1 is Monday, 0 means none), the most families that it names, and
+     * the stages of a deadline that it precedes, or NULL if they are the usual ones. */
+    struct {
+        int32_t day, families;
+        const struct sw_stage *stages;
+    } week;
     /* new cases with the same cause and village within this many minutes share one message; 0
      * disables this */
     int32_t group_minutes;
@@ -72,11 +78,13 @@ struct sw_sending {
 };
 
 struct sw_ruleset;
-extern const struct sw_keys sw_quiet_keys, sw_budget_keys, sw_group_keys, sw_storm_keys,
-    sw_visit_budget_keys, sw_applications_keys, sw_silence_keys, sw_limits_keys;
+extern const struct sw_keys sw_quiet_keys, sw_budget_keys, sw_week_keys, sw_group_keys,
+    sw_storm_keys, sw_visit_budget_keys, sw_applications_keys, sw_silence_keys, sw_limits_keys;
 /* Loads `quiet:` and `budget:` from messages.yaml and sets the default visit budget. `root` may be
  * NULL. */
 void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Returns when the weekly text goes out on this day, or SW_TIME_NEVER if it does not. */
+sw_time sw_weekly_time(const struct sw_ruleset *rs, sw_day day);
 
 /* The message templates of messages.yaml; wording.c describes each. TEXT_AREA_* are the variants
  * for cases about an area. */
@@ -115,6 +123,7 @@ enum sw_template {
     TEXT_TEAM_OVER,
     TEXT_MANY,
     TEXT_DIGEST,
+    TEXT_WEEKLY,
     TEXT_ENDED,
     TEXT_OVERDUE,
     TEXT_HANDOVER_MANY,

@@ -130,6 +130,8 @@ static const struct sw_key messages_file[] = {
          "{{level}}预警{{count}}户:{{place}}{{cause}},请{{deadline}}入户:{{cases}}。回编号加数字")},
     {"digest", N_("the morning digest of messages that exceeded the budget; {{count}}, {{cases}}"),
      TEXT(DIGEST, "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,回编号加数字")},
+    {"weekly", N_("the weekly text about the families to see; {{count}}, {{cases}}"),
+     TEXT(WEEKLY, "本周{{count}}户要看:{{cases}}。有编号的回编号加数字")},
     {"ended", N_("to everybody who was alerted: these cases have ended; {{count}}, {{cases}}"),
      TEXT(ENDED, "预警了结{{count}}件,{{cases}}。有异议请找乡镇。")},
     {"overdue",

@@ -22,18 +22,6 @@ void sw_member_reference_put(const struct sw_result *out, uint32_t person)
 
 /* ---- the input of the visit form ---------------------------------------------------------- */
 
-const struct sw_field *sw_missing_field(const struct sw_engine *e, const struct sw_missing *m)
-{
-    const struct sw_schema *s = e->rules->schema;
-    const struct sw_field *f = NULL;
-
-    if (m->kind == MISSING_HOUSEHOLD_FACT)
-        f = sw_stream_field(&s->streams[SW_FACTS], m->name, NULL);
-    else if (m->kind == MISSING_MEMBER_FACT)
-        f = sw_stream_field(s->persons, m->name, NULL);
-    return f != NULL && sw_fact_is_correctable(f) ? f : NULL;
-}
-
 static struct sw_str input_name(struct sw_engine *e, const struct sw_missing *m)
 {
     char key[SW_MATCH_SIZE];

@@ -9,7 +9,7 @@ struct sw_notify *sw_notify_new(void)
     struct sw_notify *m = sw_calloc(1, sizeof(*m));
 
     m->review_at = m->count_at = SW_TIME_NEVER;
-    m->drill_at = SW_TIME_NEVER;
+    m->drill_at = m->weekly_at = SW_TIME_NEVER;
     return m;
 }
 
@@ -111,6 +111,8 @@ void sw_notify_copy_county_row(struct sw_notify *m, struct sw_county_row *row, b
     COUNTY_COPY(is_load, row->count_at, m->count_at);
     COUNTY_COPY(is_load, row->ownerless_since, m->ownerless_since);
     COUNTY_COPY(is_load, row->drill_at, m->drill_at);
+    COUNTY_COPY(is_load, row->weekly_at, m->weekly_at);
+    COUNTY_COPY(is_load, row->weekly_area, m->weekly_area);
     COUNTY_COPY(is_load, row->storms_reviewed, m->reviewed);
     COUNTY_COPY(is_load, row->review_part, m->review_part);
     COUNTY_COPY(is_load, row->alerts_day, m->alerts_day);
@@ -129,6 +131,8 @@ void sw_notify_clear(struct sw_engine *e)
                             .count_at = m->count_at,
                             .ownerless_since = m->ownerless_since,
                             .drill_at = m->drill_at,
+                            .weekly_at = m->weekly_at,
+                            .weekly_area = m->weekly_area,
                             .ownerless = m->ownerless,
                             .owners_changed = m->owners_changed};
 }

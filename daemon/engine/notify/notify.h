@@ -233,6 +233,8 @@ struct sw_sent {
     /* How far the message's delivery has got, as the rank of its delivery status in
      * sw_delivery_statuses[]. It is 0 until a gateway has reported on the message. */
     uint8_t rank;
+    /* a reply must say which case it means; set only in the first sw_sent of a message */
+    bool needs_number;
     /* one bit for each SMS segment that was delivered; set only in the first sw_sent of a
      * message */
     uint16_t segments;

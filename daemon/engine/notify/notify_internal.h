@@ -26,6 +26,7 @@ struct sw_receiver {
     bool had_questions;
     /* the receiver has been sent the daily digest of overdue cases on `day` */
     bool had_overdue;
+    sw_day weekly_on; /* the day of the last weekly text; 0 if there was none */
     /* the state of the SMS dialogue that clears up this cadre's unclear replies (DIALOGUE_* in
      * replies/reply.c) */
     uint8_t dialogue_stage;
@@ -107,6 +108,9 @@ struct sw_notify {
     /* when to send the test messages that check unused gateways and phones once a month
      * (drill.c) */
     sw_time drill_at;
+    /* when the next part of this week's texts is due, and the area at which it begins */
+    sw_time weekly_at;
+    uint32_t weekly_area;
     /* the day on which the county was last reminded of storms that no supervisor has released or
      * discarded */
     sw_day reviewed;

@@ -75,7 +75,7 @@ static const struct sw_member sent_columns[] = {
     SENT("message", id, IS_ORDER),      WHICH("n", IS_INT),
     SENT("number", index, IS_CASE),     SENT("phone", phone, IS_TEXT | IN_CLEAR),
     SENT("day", day, IS_DAY),           SENT("rank", rank, IS_INT),
-    SENT("segments", segments, IS_INT),
+    SENT("segments", segments, IS_INT), SENT("needs_number", needs_number, IS_INT),
 };
 
 void sw_persist_sent(struct sw_engine *e, uint32_t i, bool deleted)
@@ -113,6 +113,7 @@ static const struct sw_member receiver_columns[] = {
     RECEIVER("digests", digests, IS_INT),
     RECEIVER("had_questions", had_questions, IS_INT),
     RECEIVER("had_overdue", had_overdue, IS_INT),
+    RECEIVER("weekly_on", weekly_on, IS_DAY),
     RECEIVER("asked_back", dialogue_stage, IS_INT),
 };
 

@@ -27,6 +27,11 @@ struct sw_missing_list {
     uint32_t n;
 };
 
+/* Checks whether a visitor may enter this fact of a household or person. Texts and the facts that
+ * an office decides are excluded. */
+bool sw_fact_is_correctable(const struct sw_field *f);
+/* Returns the fact that is missing if a visitor may enter it, and otherwise NULL. */
+const struct sw_field *sw_missing_field(const struct sw_engine *e, const struct sw_missing *m);
 /* Adds f->missing to *out without repeats. A field of `members` gives one entry per member for
  * whom it was needed. */
 void sw_missing_collect(const struct sw_engine *e, const struct sw_frame *f,

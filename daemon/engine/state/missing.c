@@ -171,3 +171,21 @@ void sw_deciding_household_facts(struct sw_engine *e, const struct sw_prog *when
                 out, (struct sw_missing){MISSING_HOUSEHOLD_FACT, fact->name, fact->label, SW_NONE});
     }
 }
+
+bool sw_fact_is_correctable(const struct sw_field *f)
+{
+    return f->type != SW_FSTRING && f->type != SW_FPERSON && f->type != SW_FAREA && !f->is_strict &&
+           !sw_str_is(f->name, "dibao") && !sw_str_is(f->name, "risk");
+}
+
+const struct sw_field *sw_missing_field(const struct sw_engine *e, const struct sw_missing *m)
+{
+    const struct sw_schema *s = e->rules->schema;
+    const struct sw_field *f = NULL;
+
+    if (m->kind == MISSING_HOUSEHOLD_FACT)
+        f = sw_stream_field(&s->streams[SW_FACTS], m->name, NULL);
+    else if (m->kind == MISSING_MEMBER_FACT)
+        f = sw_stream_field(s->persons, m->name, NULL);
+    return f != NULL && sw_fact_is_correctable(f) ? f : NULL;
+}

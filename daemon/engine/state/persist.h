@@ -195,9 +195,9 @@ struct sw_county_row {
     uint32_t next_case, unstarted_case;
     struct sw_restored restored;
     struct sw_unfinished_act unfinished;
-    sw_time storm_review_at, handover_at, count_at, ownerless_since, drill_at;
+    sw_time storm_review_at, handover_at, count_at, ownerless_since, drill_at, weekly_at;
     sw_day alerts_day, storms_reviewed;
-    uint32_t ownerless, review_part;
+    uint32_t ownerless, review_part, weekly_area;
     sw_time applications_at, remind_at;
     uint32_t last_application, last_review;
     int32_t codes_today, answers_today;

@@ -10,12 +10,6 @@
 
 /* ---- what may be corrected ---------------------------------------------------------------- */
 
-bool sw_fact_is_correctable(const struct sw_field *f)
-{
-    return f->type != SW_FSTRING && f->type != SW_FPERSON && f->type != SW_FAREA && !f->is_strict &&
-           !sw_str_is(f->name, "dibao") && !sw_str_is(f->name, "risk");
-}
-
 enum sw_refusal sw_typed_fact_put(struct sw_jw *w, const struct sw_field *f, struct sw_str text,
                                   struct sw_err *err)
 {

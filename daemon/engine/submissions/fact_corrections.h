@@ -4,15 +4,13 @@
 #define ENGINE_SUBMISSIONS_FACT_CORRECTIONS_H
 
 #include "engine/notify/notify.h"
+#include "engine/state/claims.h"
 #include "engine/state/review_items.h"
 #include <shouwang/engine/household.h>
 
 /* The kind of review item for a correction that would lower an orange or red level. */
 #define CORRECTION_REVIEW "correction"
 
-/* Checks whether a visitor may enter this fact of a household or person. Texts and the facts that
- * an office decides are excluded. */
-bool sw_fact_is_correctable(const struct sw_field *f);
 /* Reads the `text` that a visitor typed for a correctable fact, and writes it as a member of an
  * open object. If it is not a valid value, writes nothing and explains that in *err. */
 enum sw_refusal sw_typed_fact_put(struct sw_jw *w, const struct sw_field *f, struct sw_str text,

@@ -136,6 +136,8 @@ CREATE TABLE county (
     owners_changed       INTEGER, -- flag: owners have changed since that count
     owners_missing_since INTEGER, -- since when some households have had no owner
     drill                INTEGER, -- time of today's drill
+    weekly_at            INTEGER, -- when the next part of this week's texts is due
+    weekly_area          INTEGER, -- areas whose weekly texts are done
     unstarted_case       INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
     review_part          INTEGER, -- parts of the running review of storms that are done
     remind_at            INTEGER, -- when today's reminders of review items are due
@@ -566,6 +568,7 @@ CREATE TABLE receiver (
     digests       INTEGER, -- digests on that day
     had_questions INTEGER, -- flag: was sent questions that day
     had_overdue   INTEGER, -- flag: was sent the digest of overdue cases that day
+    weekly_on     INTEGER, -- day of the last weekly text
     asked_back    INTEGER, -- consecutive replies that were not understood
     PRIMARY KEY (cadre)
 ) STRICT, WITHOUT ROWID;
@@ -656,6 +659,7 @@ CREATE TABLE sent (
     day      INTEGER,
     rank     INTEGER,          -- how far its delivery status has advanced; 0 if not yet sent
     segments INTEGER,          -- bit set of the SMS segments that have arrived
+    needs_number INTEGER,      -- flag: a reply to it must say which case it means
     PRIMARY KEY (message, n)
 ) STRICT, WITHOUT ROWID;
 
