@@ -11,7 +11,7 @@ export const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM || String(execSync('command -v chromium-headless-shell || command -v chromium')).trim(),
   args: ['--disable-gpu', '--ignore-certificate-errors'],
 });
-const heights = { 360: 740, 768: 1024, 1440: 900, 1920: 1080 };
+const heights = { 360: 740, 768: 1024, 1366: 768, 1440: 900, 1920: 1080 };
 export const complaints = []; // console errors, except refusals that tests provoke
 
 // Opens a page in a separate browser context, in a time zone whose date differs from the county's.
@@ -37,25 +37,64 @@ export const sees = (within, text) => within.getByText(text).filter({ visible: t
 // Polls by a timer, because the default of every animation frame makes the browser draw all the time.
 export const settled = page => page.waitForFunction(() => document.querySelector('main') && !document.querySelector('[aria-busy=true]'), null, { polling: 40 });
 
-// At each width, checks for overflow and, unless SCREENSHOTS is 0, takes a screenshot. Also checks
-// that axe reports nothing, that no word is English, and that no value is missing or unformatted.
-export async function inspect(page, name, widths = Object.keys(heights).map(Number)) {
-  const own = page.viewportSize();
+export const resize = (page, width) => page.setViewportSize({ width, height: heights[width] });
+
+// Runs in the page. Returns what is cut off at the present width.
+function overflows() {
+  const isCut = [...document.querySelectorAll('html, .scrolls')].some(e => e.scrollWidth > e.clientWidth);
+  return isCut ? ['the page or a table is too wide'] : [];
+}
+
+// Runs in the page. Returns the targets that are too small for a finger, one of each kind. A control
+// may be tapped by its label, and a link within a sentence is exempt, as in WCAG 2.5.5.
+function smallTargets() {
+  const isLarge = e => Math.round(Math.min(e.getBoundingClientRect().width, e.getBoundingClientRect().height)) >= 44;
+  const isInSentence = e => e.matches('a') && getComputedStyle(e).display.startsWith('inline')
+    && [...e.parentNode.childNodes].some(node => node.nodeType === Node.TEXT_NODE && /\p{L}/u.test(node.data));
+  const nameOf = e => [e.localName, ...e.classList].join('.');
+  const small = [...document.querySelectorAll('a[href], button, input, select, textarea, summary')]
+    .filter(e => e.checkVisibility() && e.getBoundingClientRect().right > 0 && !isInSentence(e) && ![e, ...e.labels ?? []].some(isLarge));
+  return [...new Map(small.map(e => [`${nameOf(e.parentNode)} > ${nameOf(e)}`, e]))]
+    .map(([kind, e]) => `small target: ${kind} "${e.innerText.slice(0, 12) || e.name}", ${e.offsetWidth}×${e.offsetHeight}`);
+}
+
+// Runs in the page. Returns English words, missing or unformatted values, and levels without a word.
+// The name EVIL, as the daemon stores it, is no fault of a page.
+function wrongWords() {
+  const text = document.body.innerText.replace(/本机账号 [^\t\n]*|＜\/?script＞(alert)?|Excel|[\w-]*\.(xlsx?|csv|geojson)/g, '');
+  const markup = document.body.innerHTML.replace(/<script.*?<\/script>/gs, ''); // it also has links, labels and folded sections
+  return [
+    ...text.match(/.*([a-z]{3}|NaN|\dT\d\d:|没有取到数据).*/g) ?? [],
+    ...markup.match(/.{0,60}(\bundefined\b|\bNaN\b|\[object )/g) ?? [],
+    ...[...document.querySelectorAll('.level')].filter(e => !/\p{L}/u.test(e.textContent)).map(e => e.outerHTML),
+  ].map(words => `wrong words: ${words}`);
+}
+
+async function axeViolations(page) {
+  if (await page.evaluate(() => !window.axe)) await page.evaluate(axeSource);
+  return page.evaluate(() => axe.run({ preload: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })
+    .then(({ violations }) => violations.map(v => `${v.id}: ${v.nodes[0].html}`)));
+}
+
+// Returns the faults of a page. At each width it checks the layout and, unless SCREENSHOTS is 0,
+// takes a screenshot. At the page's own width it checks the words and runs axe.
+export async function faultsOf(page, name, widths, { withAxe = true, withTargets = false, fullPage = false } = {}) {
+  const own = page.viewportSize(), faults = [];
   await settled(page);
   for (const width of widths) {
-    await page.setViewportSize({ width, height: heights[width] });
-    if (process.env.SCREENSHOTS !== '0') await page.screenshot({ path: `${build}/pages/${name}-${width}.png`, caret: 'initial' });
-    assert.ok(await page.evaluate(() => [...document.querySelectorAll('html, .scrolls')].every(e => e.scrollWidth <= e.clientWidth)), `${name} is cut at ${width}`);
+    await resize(page, width);
+    if (process.env.SCREENSHOTS !== '0') await page.screenshot({ path: `${build}/pages/${name}-${width}.png`, caret: 'initial', fullPage });
+    for (const check of withTargets && width <= 768 ? [overflows, smallTargets] : [overflows]) {
+      faults.push(...(await page.evaluate(check)).map(fault => `at ${width}, ${fault}`));
+    }
   }
   await page.setViewportSize(own);
-  if (await page.evaluate(() => !window.axe)) await page.evaluate(axeSource);
-  const found = await page.evaluate(() => axe.run({ preload: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })
-    .then(({ violations }) => violations.map(v => `${v.id}: ${v.nodes[0].html}`)));
-  assert.deepEqual(found, [], `${name}: ${found}`);
-  assert.deepEqual((await page.innerText('body')).replace(/本机账号 [^\t\n]*|Excel|[\w-]*\.(xlsx?|csv|geojson)/g, '').match(/.*([a-z]{3}|NaN|\dT\d\d:|没有取到数据).*/g), null);
-  // The markup also has links, labels and folded sections.
-  const markup = (await page.innerHTML('body')).replace(/<script.*?<\/script>/gs, '');
-  assert.deepEqual(markup.match(/.{0,60}(\bundefined\b|\bNaN\b|\[object )/g), null);
+  return [...faults, ...await page.evaluate(wrongWords), ...withAxe ? await axeViolations(page) : []];
+}
+
+export async function inspect(page, name, widths = [360, 768, 1440, 1920]) {
+  const faults = await faultsOf(page, name, widths);
+  assert.deepEqual(faults, [], `${name}: ${faults.join('\n')}`);
 }
 
 // Throttles the network, and returns a function that counts the traffic since. For the timings that

@@ -65,7 +65,8 @@ export class County {
   };
 
   // With `majority`, the county has chosen the voting policy that asks about orange households too.
-  async open({ households = 500, days = 0, majority = false } = {}) {
+  // `saved` is a folder that save() has written, and the county continues from there.
+  async open({ households = 500, days = 0, majority = false, saved } = {}) {
     const [own, proxy, gateways] = String(execFileSync(`${top}/tests/e2e/free-ports`, ['3'])).split('\n');
     const gateway = http.createServer((request, answer) => {
       if (request.url.includes(this.refused)) return answer.writeHead(400).end('Number denied');
@@ -99,10 +100,21 @@ gateways:
   sms: {profile: kannel, params: {base: "http://127.0.0.1:${gateway.address().port}", our_base: "http://127.0.0.1:${gateways}"}, secrets: {password_file: secret}}
 `);
     this.setClock(`${this.today}T10:30`);
+    if (saved) {
+      fs.cpSync(`${saved}/data`, `${this.work}/data`, { recursive: true });
+      this.pass(Number(fs.readFileSync(`${saved}/time`)) - this.now);
+    }
     this.#startProxy(own, proxy);
     await this.start();
-    if (households > 0) await this.#fill(households, days);
+    if (households > 0 && !saved) await this.#fill(households, days);
     return this;
+  }
+
+  async save(folder) { // copies the data and the county's time, but not the rules
+    await this.stop();
+    fs.cpSync(`${this.work}/data`, `${folder}/data`, { recursive: true, filter: file => !fs.statSync(file).isSocket() });
+    fs.writeFileSync(`${folder}/time`, String(this.now + 1));
+    await this.start();
   }
 
   #startProxy(own, proxy) {
