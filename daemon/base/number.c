@@ -105,6 +105,27 @@ char *sw_fen_format(int64_t fen, char out[SW_FEN_SIZE])
     return out;
 }
 
+char *sw_fen_about(int64_t fen, int64_t line, char out[SW_ABOUT_SIZE])
+{
+    const long long yuan = fen / 100;
+    const long long step = yuan < 1000 ? 10 : yuan < 10000 ? 100 : 1000;
+    const long long rounded = (yuan + step / 2) / step * step;
+    const bool reaches_line =
+        ((double)fen - (double)line) * (100 * (double)rounded - (double)line) <= 0;
+
+    if (fen < 0)
+        snprintf(out, SW_ABOUT_SIZE, "支出超过收入");
+    else if (yuan < 100 || reaches_line)
+        snprintf(out, SW_ABOUT_SIZE, "%lld元", yuan);
+    else if (rounded < 10000)
+        snprintf(out, SW_ABOUT_SIZE, "约%lld元", rounded);
+    else if (rounded % 10000 == 0)
+        snprintf(out, SW_ABOUT_SIZE, "约%lld万元", rounded / 10000);
+    else
+        snprintf(out, SW_ABOUT_SIZE, "约%lld.%lld万元", rounded / 10000, rounded / 1000 % 10);
+    return out;
+}
+
 bool sw_double_parse(struct sw_str s, double *out)
 {
     struct decimal d;

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
@@ -73,6 +74,21 @@ struct sw_value sw_fn_string(struct native *c, const struct sw_value *arg, uint3
     case SW_KPERSON: sw_value_put(c->lang, v, &text); break;
     default: return out;
     }
+    out = string_in(c, &text);
+    sw_buf_free(&text);
+    return out;
+}
+
+/* Implements about(amount) and about(amount, line), which word an estimate for a message. */
+struct sw_value sw_fn_about(struct native *c, const struct sw_value *arg, uint32_t n)
+{
+    char words[SW_ABOUT_SIZE];
+    struct sw_buf text = {0};
+    struct sw_value out;
+
+    if (arg[0].kind != SW_KMONEY || arg[n - 1].kind != SW_KMONEY)
+        return sw_value_error(sw_no_overload);
+    sw_buf_cstr(&text, sw_fen_about(arg[0].i, n > 1 ? arg[1].i : 0, words));
     out = string_in(c, &text);
     sw_buf_free(&text);
     return out;

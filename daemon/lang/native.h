@@ -75,6 +75,8 @@ void sw_time_put(struct sw_value v, struct sw_buf *out);
  * ramp() and count_fired(). sw_fn_text_of renders a text template. Defined and documented in
  * fn_rules.c. */
 sw_native sw_fn_days, sw_fn_date, sw_fn_years_since, sw_fn_ramp, sw_fn_count_fired, sw_fn_text_of;
+/* about(), which words an estimate. Defined in fn_text.c. */
+sw_native sw_fn_about;
 /* The functions optional.of(), optional.none(), optional.ofNonZeroValue(), hasValue(), value(),
  * or() and orValue(), and the [?] operator. Defined in fn_optional.c. */
 sw_native sw_fn_opt_of, sw_fn_opt_none, sw_fn_opt_non_zero, sw_fn_opt_has_value, sw_fn_opt_value;

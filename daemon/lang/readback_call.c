@@ -21,6 +21,8 @@ static const struct wording {
     {"int", 1, "$0取整", NULL},
     {"double", 1, "$0", NULL},
     {"string", 1, "$0", NULL},
+    {"about", 1, "$0的约数", NULL},
+    {"about", 2, "$0的约数", NULL},
     {"date", 1, "$0", NULL},
     {"getFullYear", 1, "$0的年份", NULL},
     {"getMonth", 1, "$0的月份（从0数起）", NULL},

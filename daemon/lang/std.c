@@ -144,6 +144,7 @@ static const struct function functions[] = {
     {SW_OPTIONAL_LIST, sw_fn_opt_list, SET({"optional_list", "[A?A"}), true},
     {"@first", sw_fn_opt_first, SET({"list_first", "?A[A"}), true},
     {"@flat", sw_fn_opt_flat, SET({"list_flat", "?A[?A"}), true},
+    {"about", sw_fn_about, SET({"about_money", "+sm"}, {"about_money_line", "+smm"}), true},
     {"days", sw_fn_days, SET({"days_int64", "+ri"}, {"days_double", "+rd"}), true},
     {"years_since", sw_fn_years_since, SET({"years_since_date", "+iz"}), false},
     {"date", sw_fn_date, SET({"date_string", "+zs"}, {"date_timestamp", "+zt"}), false},

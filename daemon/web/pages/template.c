@@ -2,6 +2,7 @@
  * section ({{#name}}…{{/name}}) that is not shown is still parsed, but writes nothing. */
 #include "template.h"
 #include <shouwang/base/date.h>
+#include <shouwang/base/number.h>
 
 enum { DEPTH_MAX = 12 };
 
@@ -48,6 +49,20 @@ static struct sw_str format_time(struct sw_arena *arena, struct sw_str time, str
     return sw_str_is(format, "date") ? date : SW_STR("");
 }
 
+static struct sw_str format_estimate(struct sw_arena *arena, struct sw_str yuan,
+                                     const struct sw_json *line)
+{
+    char text[SW_ABOUT_SIZE];
+    int64_t fen;
+    int64_t line_fen;
+
+    if (!sw_fen_parse(yuan, &fen))
+        return SW_STR("");
+    if (line == NULL || !sw_fen_parse(line->text, &line_fen))
+        line_fen = 0;
+    return sw_arena_str(arena, sw_str(sw_fen_about(fen, line_fen, text)));
+}
+
 static struct sw_str formatted(struct filling f, const struct sw_section *s,
                                const struct sw_json *v, struct sw_str format)
 {
@@ -61,6 +76,8 @@ static struct sw_str formatted(struct filling f, const struct sw_section *s,
         return v->kind == SW_JTRUE ? SW_STR("是") : SW_STR("否");
     if (sw_str_is(format, "yuan"))
         return sw_arena_printf(f.arena, "%.*s元", SW_STR_ARG(v->text));
+    if (sw_str_is(format, "about"))
+        return format_estimate(f.arena, v->text, look_up(s, SW_STR("income_line")));
     if (!sw_str_is(format, "tone"))
         return format_time(f.arena, v->text, format);
     entry = sw_json_get_str(look_up(s, SW_STR("tones")), sw_json_text(v, "name"));

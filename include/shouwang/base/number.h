@@ -14,6 +14,11 @@ bool sw_fen_parse(struct sw_str s, int64_t *fen);
 /* Formats fen as yuan without trailing zeros, and returns `out`. For example, 1200000 gives "12000"
  * and 950050 gives "9500.5". */
 char *sw_fen_format(int64_t fen, char out[SW_FEN_SIZE]);
+#define SW_ABOUT_SIZE 40
+/* Words an estimate as "85元", "约6800元" or "约4.4万元", and a negative one as a deficit. Gives
+ * whole yuan if rounding would reach or cross `line`, which is in fen, or 0 for none. Returns
+ * `out`. */
+char *sw_fen_about(int64_t fen, int64_t line, char out[SW_ABOUT_SIZE]);
 
 #define SW_NUMBER_SIZE 64
 /* Normalises a typed number: trims white space and converts full-width digits and signs to ASCII.

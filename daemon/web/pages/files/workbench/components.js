@@ -1,7 +1,7 @@
 // components.js - the components that all workbench pages share.
-import { html, useState } from './view.js';
+import { html, useEffect, useState } from './view.js';
 import { me, refresh } from './data.js';
-import { amount } from './format.js';
+import { about, amount } from './format.js';
 
 /**
  * `actions` are links or buttons beside the title. A card that fills its page needs no title.
@@ -45,14 +45,14 @@ export const caseLevel = ({ level }) =>
  */
 export function Income({ income }) {
   if (!income) return null;
-  const [left, own, line] = [income.left_income, income.left_own_income, income.income_line].map(
-    amount
-  );
+  const left = about(income.left_income, income.income_line);
+  const own = about(income.left_own_income, income.income_line);
+  const line = amount(income.income_line);
   const text = [
-    left ? `减估算的支出和损失${left}` : '不详',
+    left ? `减估算的支出和损失：${left}` : '不详',
     line &&
       `，${income.is_below_line ? '低于' : ''}监测线${line}${income.is_line_example ? '（示例）' : ''}`,
-    own ? `；不算转移性收入是${own}` : left && '；转移性收入不详',
+    own ? `；不算转移性收入：${own}` : left && '；转移性收入不详',
     income.remark && `（${income.remark}）`,
   ].join('');
   return html`<p class=${income.is_below_line && 'bad'}>现在人均收入${text}</p>`;
@@ -96,6 +96,33 @@ export const LogIn = ({ error }) => html`
 `;
 
 /**
+ * Shows that a job is running, and for how long. The bar has a value only if `total` is known.
+ * `isDelayed` hides it for the first second, in which most requests end.
+ * @param {{label: string, done?: number, total?: number, isDelayed?: boolean}} props
+ */
+export function Progress({ label, done = 0, total, isDelayed }) {
+  const [seconds, set] = useState(0);
+  useEffect(() => {
+    const start = performance.now();
+    const timer = setInterval(() => set(Math.round((performance.now() - start) / 1000)), 1000);
+    return () => clearInterval(timer);
+  }, []);
+  if (isDelayed && seconds === 0) return null;
+  const minutes = Math.floor(seconds / 60);
+  return html`
+    <span class="progress">
+      <progress
+        key=${total}
+        aria-label="进度"
+        ...${total && { max: total, value: done }}
+      ></progress>
+      <span role=${!isDelayed && 'status'}>${label}……</span>
+      ${seconds > 0 && html`<small role="timer">已用${minutes > 0 && `${minutes}分`}${seconds % 60}秒</small>`}
+    </span>
+  `;
+}
+
+/**
  * Shows the state of useData(): a progress note, an error, or the data as drawn by `show`.
  * @template T
  * @param {Loading<T>} state
@@ -116,7 +143,8 @@ export const loaded = ({ data, error, reload, isLoading }, show) => html`
     `
   }
   <div class=${error && 'stale'} aria-busy=${isLoading}>
-    ${data === undefined ? !error && html`<p class="loading">正在加载……</p>` : show(data)}
+    ${!error && (isLoading || data === undefined) && html`<${Progress} label="正在加载" isDelayed />`}
+    ${data !== undefined && show(data)}
   </div>
 `;
 
@@ -229,6 +257,24 @@ export const Choice = ({ label, name, options, any, value, set }) => html`
   </label>
 `;
 
+/**
+ * A field that filters a list as the user types.
+ * @param {{label: string, value: string, set: (text: string) => void}} props
+ */
+export const Search = ({ label, value, set }) => html`
+  <label class="i-search search">
+    ${label}
+    <input type="search" value=${value} onInput=${e => set(e.target.value)} />
+  </label>
+`;
+
+/**
+ * Checks whether each word of a search occurs in one of the texts.
+ * @type {(search: string, ...texts: (string | undefined)[]) => boolean}
+ */
+export const matches = (search, ...texts) =>
+  search.split(/\s+/).every(word => texts.join(' ').includes(word));
+
 /** @param {Record<string, string>} labels */
 export const options = labels => Object.entries(labels).map(([name, label]) => ({ name, label }));
 
@@ -278,6 +324,7 @@ export function Action({ label, asks, choices = [], run, main, disabled }) {
       >
         ${label}${state === 'busy' && '……'}
       </button>
+      ${state === 'busy' && html`<${Progress} label="正在办理" isDelayed />`}
     `;
   }
   return html`
@@ -381,6 +428,7 @@ export function Form({ label, run, close, children }) {
       <div class="row">
         <button class="main" disabled=${isBusy}>${label}</button>
         ${close && html`<button type="button" onClick=${close}>取消</button>`}
+        ${isBusy && html`<${Progress} label="正在办理" isDelayed />`}
       </div>
     </form>
   `;

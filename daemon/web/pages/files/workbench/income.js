@@ -13,19 +13,24 @@ import {
   table,
   toHousehold,
 } from './components.js';
-import { amount } from './format.js';
+import { about, amount } from './format.js';
 
 /** @param {number} [n] */
 const yuan = n => amount(n) || '不详';
+
+/** @type {(n?: number, line?: number) => string} */
+const estimate = (n, line) => about(n, line) || '不详';
 
 /** @typedef {Item<'income/list'>} Row */
 
 /** @type {Record<string, (h: Row) => Content>} */
 const LEFT_COLUMNS = {
   '估算结余': h =>
-    h.is_below_line ? html`<b class="bad">${yuan(h.left_income)}，低于线</b>` : yuan(h.left_income),
+    h.is_below_line
+      ? html`<b class="bad">${estimate(h.left_income, h.income_line)}，低于线</b>`
+      : estimate(h.left_income, h.income_line),
   '再减转移性收入…': h => html`
-    ${yuan(h.left_own_income)}${h.remark && html`<small class="below">${h.remark}</small>`}
+    ${estimate(h.left_own_income, h.income_line)}${h.remark && html`<small class="below">${h.remark}</small>`}
   `,
   '监测线': h => html`${yuan(h.income_line)}${h.is_line_example && '（示例）'}`,
   '最近走访': h => h.visited_on,
