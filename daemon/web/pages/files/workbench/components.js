@@ -110,7 +110,7 @@ export function Progress({ label, done = 0, total, isDelayed }) {
   if (isDelayed && seconds === 0) return null;
   const minutes = Math.floor(seconds / 60);
   return html`
-    <span class="progress">
+    <span class="running">
       <progress
         key=${total}
         aria-label="进度"
