@@ -154,6 +154,7 @@ static void fill_template(struct sw_request *r, struct sw_call *call)
             {"token", sw_call_csrf_token(call)}, {"today", sw_call_local_date(call, r->now)},
             {"workbench",
              sw_str((r->viewer.permissions & SW_PERMISSION_WORKBENCH) != 0 ? "/workbench" : "")},
+            {"has_failed", sw_str(call->status != SW_STATUS_OK ? "true" : "")},
             {"reply_to", r->pages->conf.reply_to}),
         &tones};
     const struct sw_section own = {sw_call_parse(call, sw_buf_view(&call->out)), &common};

@@ -4,7 +4,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/number.h>
 
-enum { DEPTH_MAX = 12 };
+enum { DEPTH_MAX = 16 };
 
 struct filling {
     struct sw_str (*file)(struct sw_str name);

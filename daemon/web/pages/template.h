@@ -32,7 +32,7 @@ struct sw_section {
 
 /* Appends the filled template `text` to `out`. `file` returns an included template by name, or
  * {NULL, 0} if there is none. Returns false if a tag is not closed, a file is missing, or sections
- * and includes nest deeper than 12. */
+ * and includes nest deeper than 16. */
 bool sw_template_put(struct sw_str text, const struct sw_section *scope,
                      struct sw_str (*file)(struct sw_str name), struct sw_buf *out);
 

@@ -4,10 +4,11 @@
   /**
    * @typedef {object} Answer
    * @property {string} to the path that it is posted to
+   * @property {string} page the path of the page on which it was given
    * @property {string} body
    * @property {string} says its words for the user
    * @property {string | null} sms the same answer as a text message, if there is one
-   * @property {boolean} plain it is an ordinary form, and answers no case
+   * @property {boolean} stays its page remains open for further answers
    */
   /** @typedef {[string, string | (() => void)]} Way a label, and a link or a button's action */
 
@@ -23,9 +24,21 @@
   function each(list, f) {
     [].forEach.call(list, f);
   }
+  /** @type {(parent: Element, tag: string, text: string, className?: string) => any} */
+  function add(parent, tag, text, className) {
+    var e = parent.appendChild(document.createElement(tag));
+    e.textContent = text;
+    if (className) e.className = className;
+    return e;
+  }
 
   var token = data(document.body, 'token') || '';
   var bar = $('bar');
+  var main = document.getElementsByTagName('main')[0];
+  var sizeButton = add(document.getElementsByTagName('header')[0], 'button', '');
+  /** @type {string[]} remarks on delivered answers that the user has not been shown yet */
+  var notes = [];
+  var isDismissed = false;
   /** @type {Answer[]} those that the phone could not store */
   var unsaved = [];
   /** @type {EventTarget | null} */
@@ -71,21 +84,65 @@
       })
     );
   }
-  /** @param {boolean} is */
-  function offer(is) {
-    if ($('acts')) $('acts').hidden = !is;
+  /**
+   * Shows or hides the page's answers, if this answer is one of them.
+   * @type {(a: Answer, is: boolean) => void}
+   */
+  function offer(a, is) {
+    if (endsPage(a)) main.className = is ? '' : 'answered';
+  }
+  /** @param {Answer} a */
+  function endsPage(a) {
+    return a.page === location.pathname && !a.stays;
   }
 
   /** @type {(text: string, ways?: Way[]) => void} */
   function say(text, ways) {
+    isDismissed = false;
     bar.textContent = '';
-    bar.appendChild(document.createElement('p')).textContent = text;
+    add(bar, 'p', text);
     each(ways || [], function (way) {
       var isButton = typeof way[1] === 'function';
-      var e = bar.appendChild(document.createElement(isButton ? 'button' : 'a'));
-      e.textContent = way[0];
-      e[isButton ? 'onclick' : 'href'] = way[1];
+      add(bar, isButton ? 'button' : 'a', way[0])[isButton ? 'onclick' : 'href'] = way[1];
     });
+    if (busy) return;
+    add(bar, 'button', '知道了').onclick = function () {
+      isDismissed = true;
+      bar.textContent = '';
+    };
+  }
+
+  /**
+   * Replaces the page by the outcome of its answer, as says.html shows it.
+   * @type {(title: string, lines: string[]) => void}
+   */
+  function showResult(title, lines) {
+    bar.textContent = main.textContent = '';
+    var result = add(main, 'div', '', 'i-done result');
+    add(result, 'h1', title);
+    each(lines, function (line) {
+      add(result, 'p', line, 'dim');
+    });
+    add(main, 'a', '看下一户', 'button primary').href = '/my';
+    if (/^\/[ch]\//.test(location.pathname))
+      add(main, 'a', '看最新情况', 'button').href = location.pathname;
+    result.tabIndex = -1;
+    result.focus();
+    scrollTo(0, 0);
+  }
+
+  /** @type {(a: Answer, says: string, remarks: string[]) => void} */
+  function reportDelivery(a, says, remarks) {
+    notes = notes.concat(remarks);
+    if (endsPage(a)) showResult(says, [a.says].concat(notes.splice(0)));
+    else if (!stored().length) report(a, says + '：' + [a.says].concat(notes.splice(0)).join('。'));
+    send();
+  }
+  /** @type {(a: Answer, text: string) => void} */
+  function report(a, text) {
+    var number = a.page.split('/c/')[1];
+    var earlier = number ? '先前答的' + number + '，' : '先前填的，';
+    say((a.page === location.pathname ? '' : earlier) + text, [['看最新情况', a.page]]);
   }
 
   /** @type {(a: Answer, why: string) => void} */
@@ -93,6 +150,8 @@
     /** @type {Way[]} */
     var ways = [['再试', send]];
     var to = data(document.body, 'reply');
+    timer = setTimeout(send, 15000);
+    if (isDismissed) return;
     if (to && a.sms)
       ways.push([
         '改发短信',
@@ -107,10 +166,10 @@
         (unsaved.length ? '先别关这一页' : '已记在手机里') +
         (stored().length > 1 ? stored().length + '条' : '') +
         '，通了会自动送出：' +
-        a.says,
+        a.says +
+        (to && a.sms && a.to !== a.page ? '。短信只带结论，别的等有网再送。' : ''),
       ways
     );
-    timer = setTimeout(send, 15000);
   }
 
   function send() {
@@ -119,13 +178,13 @@
     if (!a || busy) return;
     busy = true;
     clearTimeout(timer);
-    say('正在送出……');
+    if (!isDismissed) say('正在送出……');
     x.open('POST', a.to);
     x.timeout = 35000;
     x.setRequestHeader('Content-Type', 'application/x-www-form-urlencoded');
     x.setRequestHeader('Accept', 'application/json');
     x.onreadystatechange = function () {
-      /** @type {{says?: string, notes?: string[], back?: string}} */
+      /** @type {{says?: string, notes?: string[]}} */
       var reply = {};
       if (x.readyState < 4) return;
       busy = false;
@@ -135,17 +194,13 @@
         /* e.g. a proxy error page */
       }
       if (x.status === 403 && reply.says)
-        return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.to]]);
+        return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.page]]);
       if (!reply.says || x.status > 499 || x.status === 429)
         return wait(a, reply.says || (x.status ? '系统忙。' : '现在没有网络。'));
       drop(a);
-      if (x.status === 422) offer(true);
-      if (x.status === 200 && stored().length) return send();
-      var earlier = a.plain ? '先前填的，' : '先前答的' + a.to.replace(/\D/g, '') + '，';
-      var text = (a.to === location.pathname ? '' : earlier) + reply.says;
-      if (x.status === 200) text += '：' + [a.says].concat(reply.notes || []).join('。');
-      else if (!a.plain) text += '要是已经用短信答过，就不用再办。';
-      say(text, [['看最新情况', reply.back || a.to]]);
+      if (x.status === 200) return reportDelivery(a, reply.says, reply.notes || []);
+      offer(a, true);
+      report(a, reply.says + (a.sms && x.status === 409 ? '要是已经用短信答过，就不用再办。' : ''));
     };
     x.send(a.body);
   }
@@ -155,24 +210,53 @@
     /** @type {string[]} */
     var pairs = [];
     var words = '';
+    var choices = '';
     var sms = data(form, 'sms');
     var plain = data(form, 'plain') !== null;
     each(form.elements, function (element) {
       var e = /** @type {HTMLInputElement} */ (element);
-      if (!e.name || (e.type === 'submit' && e !== tapped) || (e.type === 'checkbox' && !e.checked))
-        return;
+      if (!e.name || (e.type === 'submit' && e !== tapped)) return;
+      if (/checkbox|radio/.test(e.type) && !e.checked) return;
       pairs.push(e.name + '=' + encodeURIComponent(e.value));
+      if (e.type === 'radio') {
+        // A choice is followed by its label, which is hidden if the choice no longer applies.
+        var label = /** @type {HTMLElement} */ (e.nextElementSibling);
+        if (!label || !label.offsetParent) return;
+        choices += '，' + label.textContent;
+        sms = data(e, 'sms') || (sms && e.name === 'reason' ? sms + ' ' + e.value : sms);
+      }
       if (plain) return;
       if (e.type === 'checkbox')
         sms = (sms || form.action.split('/').pop()) + ' 户号' + e.value.slice(-4);
       else if (e.type !== 'hidden' && !words) words = ' ' + e.value;
     });
     return {
-      plain: plain,
+      stays: data(form, 'stays') !== null,
+      page: location.pathname,
       to: form.getAttribute('action') || '',
       body: pairs.join('&'),
       sms: sms && sms + words,
-      says: (data(form, 'says') || form.querySelectorAll('button')[0].textContent) + words,
+      says:
+        (data(form, 'says') || form.querySelectorAll('button')[0].textContent) + words + choices,
+    };
+  }
+
+  /**
+   * Returns a function that gives a form its present values again.
+   * @param {HTMLFormElement} form
+   */
+  function remember(form) {
+    /** @type {[HTMLInputElement, string, boolean][]} */
+    var fields = [];
+    each(form.elements, function (element) {
+      var e = /** @type {HTMLInputElement} */ (element);
+      fields.push([e, e.value, e.checked]);
+    });
+    return function () {
+      each(fields, function (field) {
+        field[0].value = field[1];
+        field[0].checked = field[2];
+      });
     };
   }
 
@@ -205,12 +289,14 @@
     }
     if (data(form, 'says') === null) return;
     var a = answer(form);
+    var refill = remember(form);
     answered = Date.now();
     e.preventDefault();
     // Store it now, since the page may close during the undo delay.
     store(stored().concat(a));
-    if (form.id === 'again') form.reset();
-    if (a.to !== '/applicant') offer(false);
+    if (a.stays) form.reset();
+    offer(a, false);
+    isDismissed = false;
     if (busy) return;
     busy = true;
     clearTimeout(timer);
@@ -225,7 +311,8 @@
           clearTimeout(timer);
           busy = false;
           drop(a);
-          offer(true);
+          refill();
+          offer(a, true);
           say('已撤回，没有送出。');
           send();
         },
@@ -237,13 +324,12 @@
   /** @param {boolean} large */
   function size(large) {
     document.documentElement.className = large ? 'large' : '';
-    $('large').textContent = large ? '小字' : '大字';
-    $('large').onclick = function () {
+    sizeButton.textContent = large ? '小字' : '大字';
+    sizeButton.onclick = function () {
       save('large', !large);
       size(!large);
     };
   }
-  $('large').hidden = false;
   size(load('large'));
   if ($('to')) $('to').value += location.hash;
   if ($('find')) {
@@ -257,7 +343,7 @@
     };
   }
   each(stored(), function (a) {
-    if (a.to === location.pathname) offer(false);
+    offer(a, false);
   });
   addEventListener('online', send);
   send();
