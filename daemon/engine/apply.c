@@ -5,6 +5,7 @@
  * each, and no single input takes long. The table `handlers` at the end lists the event types that
  * the engine handles itself. */
 #include "engine/cases/survey.h"
+#include "engine/cases/visits.h"
 #include "engine/evaluate/edits.h"
 #include "engine/evaluate/tasks.h"
 #include "engine/feeds/retraction.h"
@@ -462,6 +463,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     if (is_new) {
         sw_departure_follow_event(e, env, ev.subject);
         follow_event(e, &ev, also, gone);
+        sw_visit_follow(e, env, &ev);
     }
     return SW_VERDICT_ACCEPTED;
 }

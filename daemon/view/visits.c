@@ -1,5 +1,6 @@
 /* visits.c - counts the visit.done events by route: what they leave of this week's budget, and whom
  * they have found. Nothing is stored or charged, so the income list can never delay an alert. */
+#include "engine/cases/visits.h"
 #include "engine/notify/visit_budget.h"
 #include "view/visit_plan.h"
 #include <shouwang/engine/survey.h>
@@ -34,21 +35,14 @@ static enum route route_named(struct sw_str name)
 
 /* Adds a record to its day's visit. A visit that had a purpose or found need keeps its route, even
  * if the case that followed is answered on the same day. */
-static void add_record(struct visit *v, const struct sw_stream *st, const struct sw_value *value)
+static void add_record(struct visit *v, struct sw_visit_record record)
 {
-    uint32_t i;
-    const struct sw_field *kind = sw_stream_field(st, SW_STR("kind"), &i);
-    const enum route route = kind != NULL && value[i].kind == SW_KENUM
-                                 ? route_named(kind->of->items[value[i].i].name)
-                                 : BY_OTHER;
-    const bool is_rated =
-        sw_stream_field(st, SW_STR("needy"), &i) != NULL && value[i].kind == SW_KBOOL;
-    const bool is_needy = is_rated && value[i].b;
+    const enum route route = route_named(record.route);
 
     if (route == BY_LIST || route == BY_SURVEY || (v->route == BY_OTHER && !v->is_needy))
         v->route = route;
-    v->is_rated |= is_rated;
-    v->is_needy |= is_needy;
+    v->is_rated |= record.is_rated;
+    v->is_needy |= record.is_needy;
 }
 
 /* Replaces *v by the household's first visit after v->day. Returns false if none is up to `last`.
@@ -66,7 +60,7 @@ static bool next_visit(const struct sw_engine *e, uint32_t household, sw_day las
     sw_history_open(sw_history_of(e, household), &c);
     while (sw_history_next(st, &c) && c.day <= last) {
         last = v->day = c.day;
-        add_record(v, st, value);
+        add_record(v, sw_visit_record_of(e, value));
     }
     return v->day != 0;
 }
@@ -85,10 +79,8 @@ sw_day sw_list_visit_this_week(const struct sw_engine *e, uint32_t household)
 static bool awaits_alert_visit(const struct sw_engine *e, uint32_t household)
 {
     const uint32_t open = sw_open_case(e, household);
-    const struct sw_case *c = open != SW_NONE ? sw_case_at(e, open) : NULL;
 
-    return c != NULL &&
-           (c->has_new_alert || (sw_case_waits(e, c) && !e->rules->workflow->state[c->state].asks));
+    return open != SW_NONE && sw_case_awaits_visit(e, sw_case_at(e, open));
 }
 
 struct sw_str sw_visit_route_now(const struct sw_engine *e, uint32_t household)
@@ -102,15 +94,6 @@ struct sw_str sw_visit_route_now(const struct sw_engine *e, uint32_t household)
     else if (sw_suggested_purpose(e, household) != PURPOSE_NONE)
         route = BY_LIST;
     return sw_str(route_type.choices[route].name);
-}
-
-bool sw_need_is_known(const struct sw_engine *e, uint32_t household)
-{
-    const uint32_t open = sw_open_case(e, household);
-    const struct sw_case *c = open != SW_NONE ? sw_case_at(e, open) : NULL;
-
-    return sw_is_monitored(e, household) || (c != NULL && c->verdict == VERDICT_TRUE &&
-                                             !e->rules->workflow->state[c->state].cleared);
 }
 
 /* ---- what is left for the income list ----------------------------------------------------- */

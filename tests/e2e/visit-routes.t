@@ -40,9 +40,22 @@ stop_daemon
 clock_at "2026-03-03 10:00"
 start_daemon || exit 1
 confirm 102
-is "$(routes)" "2/1/0 1/1/0 0/0/0 3/1/1" "the case that the list's find opened is not the alert's find"
+is "$(routes)" "1/1/0 1/1/0 0/0/0 3/1/1" "answering a day after the form is no second visit"
+shouwang case act 103 needs_help --by C3 >>"$work/act.log"
+is "$(routes)" "2/1/0 1/1/0 0/0/0 3/1/1" "another person's is, but the family is not the alert's find"
 is "$(routes --from 2026-03-03)" "1/0/0 0/0/0 0/0/0 0/0/0" "--from leaves out earlier visits"
 is "$(routes --until 2026-03-02 --area 大溪镇)" "1/1/0 1/1/0 0/0/0 3/1/1" "--until leaves out later ones"
 is "$(routes --area 远山镇)" "0/0/0 0/0/0 0/0/0 0/0/0" "the other township has made none"
 like "$(shouwang report visits --from 2026-03-03 --until 2026-03-02 2>&1)" "must not be after" "a reversed period is refused"
+
+deny() { shouwang case act 101 not_true --reason 已有保障 --by "$1" >>"$work/act.log"; }
+deny C5
+clock_at "2026-03-10 10:00"
+deny C4
+is "$(routes --area 远山镇)" "1/0/0 0/0/0 0/0/0 0/0/0" "confirming a denial is no visit"
+confirm 100
+is "$(routes --from 2026-03-10 --area 大溪镇)" "0/0/0 0/0/0 0/0/0 1/0/1" "a later answer is a routine visit"
+
+event sent visit.done household/N1 '{"needy":true}' | shouwang event publish - 2>>"$work/publish.log"
+is "$(cases_of N1)" 104 "need opens a case also if the visit comes from a feed"
 done_testing

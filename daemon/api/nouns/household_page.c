@@ -1,5 +1,6 @@
 /* household_page.c - the page of one household, visits and reports, which the phone and the
  * workbench share. */
+#include "engine/cases/visits.h"
 #include "engine/submissions/fact_corrections.h"
 #include "workbench.h"
 #include <shouwang/api/household.h>
@@ -247,8 +248,8 @@ static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw
 
     if (v->needy.n > 0)
         data->first->kind = is_needy ? SW_JTRUE : SW_JFALSE;
-    else if (sw_survey_awaits(
-                 e, index_of(call, id))) /* no error: the form may be older than the round */
+    else if (sw_survey_awaits(e, index_of(call, id)))
+        /* This is no error, because the form may be older than the round. */
         sw_call_note(call, _("This household stays on the survey's list until a visit says whether "
                              "it is in need."));
     sw_call_submit(call, "visit.done", subject_of(call, id), data);

@@ -7,6 +7,7 @@
  * area decides. */
 #include "engine/cases/cases_internal.h"
 #include "engine/cases/conditions.h"
+#include "engine/cases/visits.h"
 #include <shouwang/base/i18n.h>
 
 static enum sw_visit_finding verdict_of(enum sw_case_event event)
@@ -604,8 +605,8 @@ static void await_second(struct sw_engine *e, uint32_t index, const struct sw_ac
     const struct sw_str words = words_of(e, a);
 
     if (a->event == ON_NOT_TRUE && !denies_new_alert(e, c, a) && confirming != WORKFLOW_REFUSED) {
+        sw_case_record_visit(e, c, a->by);
         ask_to_confirm(e, index, a);
-        sw_record_visit(e, c->subject, c->number);
         return;
     }
     sw_step_by(
@@ -625,13 +626,13 @@ static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *
     const struct sw_case before = *c;
     const bool is_seconded = sw_extension_is_seconded(e, c, event, a->by);
 
+    if (verdict_of(a->event) != VERDICT_NONE)
+        sw_case_record_visit(e, c, a->by);
     if (denies_new_alert(e, c, a)) {
         deny_new_alert(e, index, a);
         return;
     }
     note(e, index, a, event);
-    if (verdict_of(a->event) != VERDICT_NONE)
-        sw_record_visit(e, c->subject, c->number);
     if (logs_measure(e, c, event) && a->measure.n > 0)
         sw_measure_log(e, index, a);
     describe_move(e, index, a, event);

@@ -9,7 +9,5 @@ extern const struct sw_resource sw_visit_route_resource;
 
 /* Returns the name of the route that a visit to the household would have now. */
 struct sw_str sw_visit_route_now(const struct sw_engine *e, uint32_t household);
-/* Checks whether the household is monitored, or has a confirmed case that is still being helped. */
-bool sw_need_is_known(const struct sw_engine *e, uint32_t household);
 
 #endif

@@ -1,0 +1,86 @@
+/* visits.c - decides which answers on a case are visits, and which visits lead to a case. */
+#include "engine/cases/visits.h"
+#include "engine/evaluate/own_events.h"
+
+enum {
+    ANSWER_DAYS = 7, /* an answer so soon after its author's visit form is about that visit */
+    NEED_DAYS = 90   /* an older visit says too little about today's need */
+};
+
+struct sw_visit_record sw_visit_record_of(const struct sw_engine *e, const struct sw_value *value)
+{
+    const struct sw_stream *st = &e->rules->schema->streams[e->rules->visit];
+    struct sw_visit_record v = {.route = SW_STR(""), .visitor = SW_STR("")};
+    uint32_t i;
+    const struct sw_field *kind = sw_stream_field(st, SW_STR("kind"), &i);
+
+    if (kind != NULL && value[i].kind == SW_KENUM)
+        v.route = kind->of->items[value[i].i].name;
+    if (sw_stream_field(st, SW_STR("visitor"), &i) != NULL && value[i].kind == SW_KSTRING)
+        v.visitor = sw_value_text(value[i]);
+    v.is_rated = sw_stream_field(st, SW_STR("needy"), &i) != NULL && value[i].kind == SW_KBOOL;
+    v.is_needy = v.is_rated && value[i].b;
+    return v;
+}
+
+bool sw_case_awaits_visit(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c->has_new_alert || (sw_case_waits(e, c) && !e->rules->workflow->state[c->state].asks);
+}
+
+/* Checks whether the history already has the visit that the cadre's answer is about. */
+static bool is_recorded(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
+{
+    const sw_day alerted =
+        sw_zone_day(e->rules->schema->zone, c->has_new_alert ? c->clock.began : c->opened);
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor record = {.stream = e->rules->visit,
+                               .buffer = value,
+                               .need = UINT64_MAX,
+                               .since = e->today - ANSWER_DAYS};
+
+    sw_history_open(sw_history_of(e, c->subject), &record);
+    while (sw_history_next(&e->rules->schema->streams[record.stream], &record)) {
+        const struct sw_visit_record v = sw_visit_record_of(e, value);
+        const bool is_own = sw_str_eq(v.visitor, sw_intern_text(&e->registry.cadre_id, cadre));
+
+        if (record.day >= alerted && (is_own || record.day == e->today) &&
+            (v.is_needy || sw_str_is(v.route, "alert")))
+            return true;
+    }
+    return false;
+}
+
+void sw_case_record_visit(struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
+{
+    if (e->rules->visit == 0 || sw_is_area(c->subject) || is_recorded(e, c, cadre))
+        return;
+    /* A second opinion or a ruling is no visit. Any later answer is a routine one. */
+    if (sw_case_awaits_visit(e, c))
+        sw_record_visit(e, c->subject, c->number);
+    else if (!sw_case_waits(e, c))
+        sw_record_event(e, c->subject, &e->rules->schema->streams[e->rules->visit],
+                        sw_arena_printf(&e->arena, "%d", e->today), SW_STR("{}"));
+}
+
+bool sw_need_is_known(const struct sw_engine *e, uint32_t household)
+{
+    const uint32_t open = sw_open_case(e, household);
+    const struct sw_case *c = open != SW_NONE ? sw_case_at(e, open) : NULL;
+    const struct sw_workflow_state *st = c != NULL ? &e->rules->workflow->state[c->state] : NULL;
+
+    if (st != NULL && (st->cleared || st->procedure == PROCEDURE_EXIT || st->role == ROLE_OTHER))
+        return false;
+    return sw_is_monitored(e, household) || (c != NULL && c->verdict == VERDICT_TRUE);
+}
+
+void sw_visit_follow(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
+{
+    /* The visit form sends a report of its own, in the visitor's name. */
+    if (e->ctx.replaying || e->ctx.is_shadow || e->rules->visit == 0 || !ev->has_data ||
+        ev->stream->id != e->rules->visit || sw_str_is(env->source, "pages"))
+        return;
+    if (e->today - ev->day <= NEED_DAYS && sw_visit_record_of(e, ev->value).is_needy &&
+        !sw_need_is_known(e, ev->subject))
+        sw_record_decision(e, ev->subject, FAMILY_NAMED, 0, SW_STR(""));
+}
