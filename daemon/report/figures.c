@@ -80,7 +80,8 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
                                   SW_FIGURE_CONFIRMED, SW_FIGURE_VISITED, 100},
     [SW_FIGURE_WARNED_RATE] = {"warned_rate", "已知困难户中有预警的比例", "%",
                                "确有困难÷近12个月确有困难或纳入前没有预警的户（启用前纳入的不计）。"
-                               "没有人发现的困难户不在其中。",
+                               "走访、排查发现的和自己申报的也算有预警，没有人发现的不在其中；"
+                               "漏报率请看集中排查。",
                                SW_FIGURE_CONFIRMED, SW_FIGURE_IN_NEED, 100},
     [SW_FIGURE_NO_RELAPSE_RATE] = {"no_relapse_rate", "消除后未再预警的比例", "%",
                                    "已办风险消除÷已登记措施的户中办过风险消除的户。",
