@@ -291,12 +291,22 @@ static void put_miss_rates(const struct sw_result *out, const struct tally *t)
     }
 }
 
+/* Checks each stratum, because the many visits of one could hide that another was left out. */
+static bool is_incomplete(const struct tally *t)
+{
+    for (const struct progress *p = t->stratum; p < t->stratum + STRATA; p++) {
+        if (100 * p->seen < SEEN_PERCENT_LEAST * p->drawn)
+            return true;
+    }
+    return false;
+}
+
 #define SURVEY(FIELD, FIELD_IF)                                                                    \
     ROUND(FIELD, FIELD_IF)                                                                         \
     FIELD("is_partial", BOOLEAN, t.is_partial, "只算你负责的地方", "ONLY YOUR AREAS")              \
     PROGRESS(FIELD, t.whole)                                                                       \
-    FIELD("is_incomplete", BOOLEAN, 100 * t.whole.seen < SEEN_PERCENT_LEAST * t.whole.drawn,       \
-          "入户不到八成，结果可能有偏差", "UNDER 80% SEEN, MAY BE BIASED")                         \
+    FIELD("is_incomplete", BOOLEAN, is_incomplete(&t), "有的层入户不到八成，结果可能有偏差",       \
+          "A STRATUM UNDER 80% SEEN, MAY BE BIASED")                                               \
     FIELD("strata", LIST(OBJECT(stratum_count_type)), put_strata(out, &t), "各层", "STRATA")       \
     FIELD("miss_rates", LIST(OBJECT(miss_rate_type)), put_miss_rates(out, &t), "漏报率",           \
           "MISS RATES", .is_sheet = true)

@@ -44,7 +44,9 @@ is "$(own_sample)" "H100421 H100422" "a cadre's phone has the cadre's own househ
 like "$(page C1 /h/H100422 note=在家)" 集中排查 "a visit that does not rate the need gets a reminder"
 is "$(own_sample)" "H100421 H100422" "and leaves the household on the list"
 send house.lost household/H100422 '{"cause":"flood","damage":"collapsed"}' ',"time":"2026-02-20T09:00:00+08:00"'
+clock_at "2026-03-02 11:10"
 for one in H100421=true H100422=true H3=true H4=true H5=false; do
+    [ $one = H5=false ] && is "$(show .is_incomplete)" true "four of five are too few if a stratum lacks half"
     like "$(page C2 "/h/${one%=*}" "needy=${one#*=}")" status=200 "the team records $one"
 done
 is "$(own_sample)$(sample)" "" "no household is left"
@@ -58,14 +60,16 @@ is "$(show '.miss_rates[0] | .percent, .low_percent, .high_percent, .is_too_few,
 
 clock_at "2026-03-03 10:00"
 send visit.done household/H3 '{"needy":false}'
+send visit.done household/H4 '{"needy":false}' ',"time":"2026-03-02T11:05:00+08:00"'
 register H6
 stop_daemon KILL
 start_daemon
-is "$(show .household_count) $(missed)" "5 $expected" "a second visit, a new household and a crash change nothing"
+is "$(show .household_count) $(missed)" "5 $expected" "a second or backdated visit, a new household and a crash change nothing"
 send registry.household household/H100421 '{"into":"H100422"}'
-is "$(show '.strata[].household_count')" "1 2 1" "merged households count once, as warned if one was"
+is "$(show '.strata[].household_count')" "0 2 2" "merged households count once"
+is "$(show '.miss_rates[0].missed_count')" 3 "and a merge hides no miss"
 shouwang household erase H5 --by 吴专干 --reason 本人要求 --yes >>"$work/erase.log" 2>&1
-becomes "1 2 0" "an erased household leaves the round" show '.strata[].household_count'
+becomes "0 2 1" "an erased household leaves the round" show '.strata[].household_count'
 
 # ---- a sample that takes several ticks to freeze -------------------------------------------------
 
@@ -87,4 +91,8 @@ is "$(show .seen_count)" 0 "a visit after the last day does not count"
 log_in C3 13800138003
 is "$(page_values C3 "/api/v1/survey/show?round=$round" '.household_count, .is_partial')" "4 true" \
     "a township sees only its part of the county's round"
+
+send survey.round area/610999101201 '{"percent":100,"until":"2026-03-20"}'
+like "$(event undo survey.round area/610999101201 null ',"reverses":"e'$sent'"' | publish)" "cannot be taken back" \
+    "an unwelcome round cannot be reversed"
 done_testing

@@ -4,8 +4,9 @@
  * a `survey.frozen` event to each household there, so that no later or backdated record can turn a
  * miss into a warning. An ordinary visit then says whether the family is in need. */
 #include "engine/cases/survey.h"
-#include "engine/cases/cases.h"
+#include "engine/cases/visits.h"
 #include "engine/evaluate/own_events.h"
+#include "rules/workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/income.h>
 #include <shouwang/engine/setup.h>
@@ -168,10 +169,23 @@ static void refuse_overlap(struct sw_engine *e, uint32_t area)
     free(rounds.all.at);
 }
 
+/* Checks whether the event would take back a round, or what a round has frozen. */
+static bool reverses_survey(const struct sw_engine *e, const struct sw_event *ev)
+{
+    const uint32_t stream = ev->is_area ? e->rules->survey_round : e->rules->survey_frozen;
+    const uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+
+    return ev->reverses != 0 && stream != 0 && !e->ctx.replaying &&
+           sw_history_stream_of(sw_history_of(e, subject), ev->reverses) == stream;
+}
+
 void sw_survey_check(struct sw_engine *e, const struct sw_event *ev)
 {
     struct sw_round round;
 
+    if (e->ctx.why == SW_ACCEPTED && reverses_survey(e, ev))
+        (void)sw_refuse(e, SW_REFUSED_CONFLICT,
+                        _("a round cannot be taken back; start another when it has ended"));
     if (e->ctx.why != SW_ACCEPTED || !starts_round(e, ev) ||
         sw_history_has(&e->registry.area[ev->subject].history, ev->key))
         return;
@@ -198,7 +212,8 @@ void sw_survey_follow(struct sw_engine *e, const struct sw_event *ev)
 
 /* ---- households --------------------------------------------------------------------------- */
 
-/* Reads the first visit of the round, from the moment `frozen` on, that has rated the need. */
+/* Reads the first visit of the round, from the moment `frozen` on, that has rated the need. Need
+ * that a visit of the survey found stands, even if a backdated or merged visit precedes it. */
 static void read_visit(const struct sw_engine *e, const struct sw_round *round, uint32_t frozen,
                        struct sw_surveyed *one)
 {
@@ -206,12 +221,12 @@ static void read_visit(const struct sw_engine *e, const struct sw_round *round, 
 
     open_events(&r, e, &e->registry.household[one->household].history, e->rules->visit, round->day);
     while (next_event(&r) && r.cursor.day <= round->until && r.cursor.day <= e->today) {
-        const struct sw_value needy = field_of(r.stream, r.value, "needy", SW_KBOOL);
+        const struct sw_visit_record v = sw_visit_record_of(e, r.value);
 
-        if (r.marks.at >= frozen && needy.kind == SW_KBOOL) {
+        if (r.marks.at >= frozen && v.is_rated &&
+            (one->seen_on == 0 || (v.is_needy && sw_str_is(v.route, "survey")))) {
             one->seen_on = r.cursor.day;
-            one->is_needy = needy.b;
-            return;
+            one->is_needy = v.is_needy;
         }
     }
 }
@@ -230,6 +245,7 @@ bool sw_surveyed_read(const struct sw_engine *e, const struct sw_round *round, u
 {
     const struct sw_household *h = &e->registry.household[household];
     uint32_t frozen = 0;
+    int best = -1;
     struct reader r;
     sw_day day;
 
@@ -237,12 +253,16 @@ bool sw_surveyed_read(const struct sw_engine *e, const struct sw_round *round, u
     if (h->merged_into != SW_NONE)
         return false;
     open_events(&r, e, &h->history, e->rules->survey_frozen, round->day);
-    /* After a merge there are several events. The family was warned if any part of it was. */
+    /* After a merge there are several events. So that it cannot hide a miss, a drawn part counts
+     * before the others, and then the part in the last stratum. */
     while (next_event(&r) && r.cursor.day == round->day) {
         const enum sw_survey_stratum stratum = stratum_named(text_of(&r, "stratum"));
+        const int rank = (is_true(&r, flag_names[FROZEN_DRAWN]) ? STRATA : 0) + (int)stratum;
 
-        if (stratum >= one->stratum || parse_id(e, text_of(&r, "round"), &day) != round->area)
+        if (stratum == STRATA || rank <= best ||
+            parse_id(e, text_of(&r, "round"), &day) != round->area)
             continue;
+        best = rank;
         frozen = r.marks.at;
         one->stratum = stratum;
         for (size_t i = 0; i < FROZEN_FLAGS; i++)
@@ -290,6 +310,17 @@ static void note_situation(struct sw_engine *e, struct sw_surveyed *one)
             : STRATUM_OTHER;
 }
 
+/* Checks whether the case was withdrawn, or ended before anybody could hear of it: during a
+ * backfill, or because a supervisor discarded its alert. */
+static bool warned_nobody(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_workflow_move *move = e->rules->workflow->move[e->rules->workflow->start];
+
+    return sw_case_is_withdrawn(c) ||
+           (c->closed != SW_DAY_NEVER && c->verdict == VERDICT_NONE &&
+            (c->outcome == move[ON_PAST].outcome || c->outcome == move[ON_DISCARDED].outcome));
+}
+
 static void note_warnings(const struct sw_engine *e, const struct sw_round *round,
                           struct sw_surveyed *one)
 {
@@ -301,7 +332,7 @@ static void note_warnings(const struct sw_engine *e, const struct sw_round *roun
          i = sw_case_at(e, i)->earlier) {
         const struct sw_case *c = sw_case_at(e, i);
 
-        if (c->opened >= round->began || sw_case_is_withdrawn(c) ||
+        if (c->opened >= round->began || warned_nobody(e, c) ||
             (c->closed != SW_DAY_NEVER && c->closed < round->day - WARNING_DAYS))
             continue;
         one->stratum = STRATUM_WARNED;

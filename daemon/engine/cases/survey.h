@@ -40,7 +40,8 @@ struct sw_surveyed {
     bool is_needy;
 };
 
-/* Refuses an accepted event, through the context, if it is a round that cannot start. */
+/* Refuses an accepted event, through the context, if it is a round that cannot start, or reverses
+ * a round. */
 void sw_survey_check(struct sw_engine *e, const struct sw_event *ev);
 /* Makes the households of the event's area due if it starts a round, so that ticks freeze them. */
 void sw_survey_follow(struct sw_engine *e, const struct sw_event *ev);

@@ -95,7 +95,7 @@ const findings = survey => html`
     title="困难户里，事先没有预警的有多少"
     note=${`${survey.area.full_name}${survey.is_partial ? '（只算你负责的地方）' : ''} ${survey.started_on}至${survey.until}`}
   >
-    ${survey.is_incomplete && html`<p class="bad">入户不到八成，结果可能有偏差。</p>`}
+    ${survey.is_incomplete && html`<p class="bad">有的层入户不到八成，结果可能有偏差。</p>`}
     ${table({
       label: '漏报率',
       rows: survey.miss_rates,
