@@ -568,12 +568,14 @@ county: $(county_prog)
 
 # Simulated counties in which the real need is known; see tests/worth/README.md.
 counties := ledger months weeks seasons
-worth_prog := $(B)/tests/worth/live $(counties:%=$(B)/tests/worth/%/county)
+worth_prog := $(B)/tests/worth/live $(B)/tests/worth/compare/compare $(counties:%=$(B)/tests/worth/%/county)
 $(counties:%=$(B)/tests/worth/%/county): $(B)/tests/worth/%/county: $(B)/tests/worth/generate.o $(B)/libshouwang.a
 	$(link) $(LIBS_pure)
 $(foreach c,$(counties),$(eval $(B)/tests/worth/$(c)/county: $(call obj,$(wildcard tests/worth/$(c)/*.c))))
 $(B)/tests/worth/live: $(call obj,$(wildcard tests/worth/*.c)) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
+$(B)/tests/worth/compare/compare: $(call obj,$(wildcard tests/worth/compare/*.c) tests/worth/county.c tests/worth/generate.c) $(B)/libshouwang.a
+	$(link) $(LIBS_pure)
 worth:
 	@.ci/packages test
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(worth_prog) $(sql) $(B)/tests/e2e/clock.so >/dev/null

@@ -10,6 +10,10 @@ ok $? "a backtest of the year reproduces the recorded rises, alerts and question
 sed 's/^/# /' "$work/year.log"
 awk '$1 == "weeks" { good = $2 >= 10 && $3 >= 70 && $5 <= 20 && $7 <= 10 && $8 >= 90 } END { exit !good }' "$work/year.log"
 ok $? "families in need are reached in time or head their village's list, with few visits and texts"
+awk '{ visits[$1] = $2; reached[$1] = $3 }
+     function is_beaten(method) { return (visits[method] / visits[us] - 1) ^ 2 < 0.02 ^ 2 && reached[method] < reached[us] }
+     END { us = "alerts+list"; exit !(visits[us] > visits["alerts"] && is_beaten("random") && is_beaten("lowest-income")) }' "$work/year.log"
+ok $? "the list is worked, and the same number of visits by lot or by income reaches fewer families"
 HOUSEHOLDS=2000 COUNTIES=ledger "$top/tests/worth/years" "$build" upgrade >"$work/upgrade.log" 2>&1
 ok $? "a county that takes these rules for its old ones gets no flood, and its cases go on"
 sed 's/^/# /' "$work/upgrade.log"

@@ -1,4 +1,5 @@
-/* check.c - scores a simulated year: which households the visits reached in time, and at what cost.
+/* check.c - scores a simulated year: which households the alerts reached in time, and at what cost.
+ * The income list is left out of both; compare.c counts it.
  *
  * A household is reached in time if a visit was ordered within two weeks of the day on which the
  * offices had reported enough, or before the family had to go without. A question alone does not
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ENOUGH_TIME = 14, TALLIES = 256, TOWN_DIGITS = 9 };
+enum { TALLIES = 256, TOWN_DIGITS = 9 };
 
 struct tally {
     char name[CAUSE_SIZE];
@@ -27,28 +28,14 @@ static sw_day last_day(const struct need *n)
     return n->known + ENOUGH_TIME < n->without ? n->without - 1 : n->known + ENOUGH_TIME;
 }
 
-/* Returns the household's first need in the year. Returns NULL if there is none, or if the year
- * ends too soon to know whether it was met in time. */
-static const struct need *need_of(const struct home *h)
-{
-    for (uint32_t i = 0; i < h->needs; i++) {
-        const struct need *n = &h->need[i];
-        sw_day due = n->known == SW_DAY_NEVER ? n->without : n->known;
-
-        if (n->strain >= 1 && n->until >= GEN_YEAR)
-            return n->since < GEN_END - 2 * ENOUGH_TIME && due < GEN_END - ENOUGH_TIME ? n : NULL;
-    }
-    return NULL;
-}
-
-/* Returns the order date of the first visit that takes place after the trouble began, or
+/* Returns the order date of the first alert's visit that takes place after the trouble began, or
  * SW_DAY_NEVER. */
 static sw_day reached(const struct simulation *l, const struct home *h, const struct need *n)
 {
     for (size_t i = 0; i < l->visits.n; i++) {
         const struct visit *v = &l->visits.at[i];
 
-        if (v->home == h && !v->called_off && v->made >= n->since)
+        if (v->home == h && v->route == ROUTE_ALERT && !v->called_off && v->made >= n->since)
             return v->ordered;
     }
     return SW_DAY_NEVER;
@@ -134,7 +121,8 @@ static bool was_vain_before(const struct simulation *l, size_t i)
     while (i-- > 0) {
         const struct visit *w = &l->visits.at[i];
 
-        if (w->home == v->home && w->made != SW_DAY_NEVER && !w->found && v->made - w->made <= 180)
+        if (w->home == v->home && w->route == ROUTE_ALERT && w->made != SW_DAY_NEVER && !w->found &&
+            v->made - w->made <= 180)
             return true;
     }
     return false;
@@ -147,7 +135,7 @@ static struct cost cost_of(const struct simulation *l)
     for (size_t i = 0; i < l->visits.n; i++) {
         const struct visit *v = &l->visits.at[i];
 
-        if (v->made == SW_DAY_NEVER || !is_in_year(v->made))
+        if (v->route != ROUTE_ALERT || !is_in_year(v->made))
             continue;
         c.visits++;
         c.vain += !v->found;
@@ -227,7 +215,7 @@ static struct recall print_recall(const struct simulation *l)
 
     for (size_t i = 0; i < l->county->homes.n; i++) {
         const struct home *h = &l->county->homes.at[i];
-        const struct need *n = need_of(h);
+        const struct need *n = home_scored_need(h);
         sw_day day = n == NULL ? 0 : reached(l, h, n);
 
         if (n == NULL)
@@ -253,6 +241,17 @@ static struct recall print_recall(const struct simulation *l)
     return r;
 }
 
+static void print_visits(const struct simulation *l)
+{
+    for (const struct visit *v = l->visits.at; v < l->visits.at + l->visits.n; v++) {
+        char day[SW_DATE_SIZE];
+
+        if (v->made != SW_DAY_NEVER)
+            printf("visit %.*s %s %s\n", SW_STR_ARG(v->home->id), sw_date_format(v->made, day),
+                   v->route == ROUTE_ALERT ? "alert" : "list");
+    }
+}
+
 void check_print(const struct simulation *l)
 {
     struct recall r = print_recall(l);
@@ -275,4 +274,5 @@ void check_print(const struct simulation *l)
            r.reported.needy, r.reported.in_time, r.unreported.needy, r.unreported.in_time, c.visits,
            c.questions, texts, l->sunk, l->in_tenth, l->in_fifth,
            (long long)service_count("cases where state = 'closed' and outcome = ''"));
+    print_visits(l);
 }

@@ -16,6 +16,18 @@ bool line_next(struct sw_str *text, struct sw_str *line)
     return true;
 }
 
+bool event_next(struct sw_str *events, sw_day day, struct sw_str *event)
+{
+    char text[SW_DATE_SIZE];
+    struct sw_str date;
+
+    if (!sw_str_starts(*events, sw_str(sw_date_format(day, text))))
+        return false;
+    line_next(events, event);
+    sw_str_split(event, ' ', &date);
+    return true;
+}
+
 struct sw_str county_file(const struct county *of, const char *name)
 {
     struct county *c = (struct county *)(uintptr_t)of; /* only its arena grows */
@@ -62,6 +74,8 @@ static void read_homes(struct county *c)
         h.area = field[1];
         h.name = field[2];
         h.is_poor = !sw_str_is(field[3], "none");
+        h.heads = (uint32_t)strtoul(field[6].p, NULL, 10);
+        h.income = field[8].n == 0 ? -1 : strtod(field[8].p, NULL);
         if (c->villages.n == 0 || !sw_str_eq(c->villages.at[c->villages.n - 1], h.area))
             *SW_ADD(c->villages) = h.area;
         h.village = (uint32_t)c->villages.n - 1;
@@ -125,12 +139,14 @@ static void read_truth(struct county *c, bool official)
     }
 }
 
-void county_read(struct county *c, const char *dir, bool official)
+void county_read(struct county *c, const char *dir)
 {
+    const char *need = getenv("NEED");
+
     *c = (struct county){.dir = dir};
     read_homes(c);
     qsort(c->homes.at, c->homes.n, sizeof(*c->homes.at), by_id);
-    read_truth(c, official);
+    read_truth(c, need != NULL && strcmp(need, "official") == 0);
     c->events = county_file(c, "events.jsonl");
 }
 
@@ -155,4 +171,16 @@ const struct need *home_need(const struct home *h, sw_day day, const char *cause
             worst = n;
     }
     return worst;
+}
+
+const struct need *home_scored_need(const struct home *h)
+{
+    for (uint32_t i = 0; i < h->needs; i++) {
+        const struct need *n = &h->need[i];
+        sw_day due = n->known == SW_DAY_NEVER ? n->without : n->known;
+
+        if (n->strain >= 1 && n->until >= GEN_YEAR)
+            return n->since < GEN_END - 2 * ENOUGH_TIME && due < GEN_END - ENOUGH_TIME ? n : NULL;
+    }
+    return NULL;
 }

@@ -33,10 +33,12 @@ END {
         row(c, f)
         for (i = 0; i <= 7; i++)
             mean[i] += f[i] / n
+        variance += ratio(f[1] * (100 - f[1]), f[0]) / n ^ 2
         worst = f[1] < worst ? f[1] : worst
         lost += sum[c, "without_outcome"]
     }
     if (n > 1)
         row("mean", mean)
+    printf "  in time: ±%.1f points (95 %% interval)\n", 1.96 * sqrt(variance)
     print mean[1], worst, mean[3], mean[4], mean[5], mean[6], lost > means
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 enum { MORNING = 7 }; /* the hour at which departments report */
+enum { MONDAY = 1 };
 
 #define MEANWHILE (54 * DAY + 10 * HOUR) /* after going live */
 
@@ -102,13 +103,10 @@ static void greet(struct simulation *l)
 }
 
 /* Publishes one day's events from the start of `left`, and advances `left` past them. */
-static void publish_day(struct simulation *l, struct sw_str *left, const char day[SW_DATE_SIZE])
+static void publish_day(struct simulation *l, struct sw_str *left, sw_day day)
 {
-    while (left->n > 11 && memcmp(left->p, day, 10) == 0) {
-        struct sw_str line;
-
-        line_next(left, &line);
-        publish(l, sw_str_sub(line, 11, line.n));
+    for (struct sw_str event; event_next(left, day, &event);) {
+        publish(l, event);
         l->events++;
     }
 }
@@ -146,7 +144,6 @@ static void look_for_sunk(struct simulation *l, sw_day day)
 void simulation_run(struct simulation *l)
 {
     struct sw_str left = l->county->events;
-    char text[SW_DATE_SIZE];
 
     l->now = midnight(GEN_FIRST);
     service_start(l->build, l->county->dir, l->rules, l->now, l->live > GEN_FIRST);
@@ -163,11 +160,13 @@ void simulation_run(struct simulation *l)
             if (hour == MORNING && day % 7 == 0)
                 greet(l);
             if (hour == MORNING)
-                publish_day(l, &left, sw_date_format(day, text));
+                publish_day(l, &left, day);
             if (day >= l->live)
                 live_hour(l);
             if (hour == MORNING && l->live == GEN_FIRST)
                 look_for_sunk(l, day);
+            if (hour == MORNING && l->works_list && sw_weekday(day) == MONDAY)
+                service_suggested(people_plan_list_visit, l);
             if (l->meanwhile != NULL && l->now == midnight(l->live) + MEANWHILE &&
                 system(l->meanwhile) != 0)
                 exit(2);

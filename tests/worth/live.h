@@ -44,10 +44,14 @@ struct reader {
     const char *cause; /* the cause that the village was last asked about */
 };
 
+/* What sent the visitor. A find of the income list opens a case, whose visit is the list's too. */
+enum route { ROUTE_ALERT, ROUTE_LIST };
+
 /* A visit that was ordered. */
 struct visit {
     const struct home *home;
-    int64_t number; /* case number */
+    enum route route;
+    int64_t number; /* case number, or 0 for a visit that the list suggested */
     sw_day ordered, made;
     bool planned, called_off;
     bool found; /* the household was found in need */
@@ -59,11 +63,11 @@ struct question {
     bool answered, needy, right; /* needy: the vote was "cannot cope" */
 };
 
-enum action { SAY, VISIT, FOLLOW_UP, RELEASE };
+enum action { SAY, VISIT, LIST_VISIT, FOLLOW_UP, RELEASE };
 
 struct plan {
     uint64_t phone;
-    int64_t number;
+    int64_t number; /* of a case or a storm; for LIST_VISIT, the household's index */
     enum action action;
     char *text;
 };
@@ -73,6 +77,7 @@ struct simulation {
     const char *build, *rules; /* folders */
     const char *meanwhile;     /* a shell command to run in the eighth week, or NULL */
     sw_day live, end;          /* first day after the backfill; the day after the last */
+    bool works_list;           /* the teams visit the households that the income list suggests */
     uint64_t seed;
     struct manners manners;
     sw_time now;
@@ -99,11 +104,14 @@ void simulation_event(struct simulation *l, const char *type, const char *subjec
 void people_register(struct simulation *l);
 /* Lets the recipient read a text and plan a reaction. `simulation` is the struct simulation. */
 void people_read(void *simulation, const struct sw_message_row *m);
+/* Plans a visit to a household of the income list for a working day of the week that begins today.
+ * `simulation` is the struct simulation. */
+void people_plan_list_visit(void *simulation, struct sw_str household);
 /* Carries out a plan that is due now. */
 void people_act(struct simulation *l, uint32_t plan);
 
 /* ---- check.c */
-/* Prints the year's results. */
+/* Prints the year's results, and then every visit for compare.c. */
 void check_print(const struct simulation *l);
 
 #endif

@@ -3,7 +3,6 @@
 #include "live.h"
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 static double number(const char *name, double usual)
 {
@@ -16,7 +15,6 @@ int main(int argc, char **argv)
 {
     static struct county county;
     static struct simulation l = {.county = &county};
-    const char *need = getenv("NEED");
     bool is_quarter = getenv("QUARTER") != NULL;
 
     if (argc != 5) {
@@ -28,6 +26,7 @@ int main(int argc, char **argv)
     l.meanwhile = getenv("MEANWHILE");
     l.live = is_quarter ? GEN_YEAR : GEN_FIRST;
     l.end = is_quarter ? GEN_YEAR + 92 : GEN_END;
+    l.works_list = !is_quarter && number("LIST", 1) != 0;
     l.seed = strtoull(argv[4], NULL, 10);
     l.manners = (struct manners){
         .sees = number("SEES", 0.68),
@@ -41,7 +40,7 @@ int main(int argc, char **argv)
         .early = number("EARLY", 1),
         .informants = (uint32_t)number("INFORMANTS", 3),
     };
-    county_read(&county, argv[2], need != NULL && strcmp(need, "official") == 0);
+    county_read(&county, argv[2]);
     simulation_run(&l);
     if (!is_quarter)
         check_print(&l);

@@ -10,10 +10,11 @@
 enum {
     POOR_A_CADRE = 6, /* poor households per cadre */
     LISTED_MAX = 64,  /* maximum cases in one text */
+    LEAD_DAYS = 14,   /* a visit that is ordered this soon after a find of the list is the list's */
 };
 
 /* Last arguments of lot() that give each kind of chance a stream of its own. */
-enum { LOT_FOLLOWS = 1, LOT_HIDES, LOT_ADMITS };
+enum { LOT_FOLLOWS = 1, LOT_HIDES, LOT_ADMITS, LOT_WEEKDAY };
 
 /* ---- the staff ---------------------------------------------------------------------------- */
 
@@ -323,6 +324,19 @@ static struct visit *visit_of(const struct simulation *l, int64_t number)
     return NULL;
 }
 
+/* Returns the route of a visit that a case orders today. */
+static enum route route_of(const struct simulation *l, const struct home *h)
+{
+    for (size_t i = l->visits.n; i-- > 0;) {
+        const struct visit *v = &l->visits.at[i];
+
+        if (v->home == h)
+            return v->number == 0 && v->found && today(l) - v->made <= LEAD_DAYS ? ROUTE_LIST
+                                                                                 : ROUTE_ALERT;
+    }
+    return ROUTE_ALERT;
+}
+
 static bool is_escalation(const struct sw_message_row *m)
 {
     return sw_str_is(m->kind, "escalate") || sw_str_is(m->kind, "overdue");
@@ -346,9 +360,14 @@ static void see_to(struct simulation *l, const struct sw_message_row *m, const s
         return;
     }
     if (v == NULL) {
+        const enum route route = route_of(l, h);
+
         v = SW_ADD(l->visits);
-        *v = (struct visit){
-            .home = h, .number = p.number, .ordered = today(l), .made = SW_DAY_NEVER};
+        *v = (struct visit){.home = h,
+                            .route = route,
+                            .number = p.number,
+                            .ordered = today(l),
+                            .made = SW_DAY_NEVER};
     }
     if (v->planned || (u < 0.15 && !is_escalation(m)))
         return;
@@ -407,6 +426,31 @@ static void go(struct simulation *l, struct plan p)
         plan(l, later(l, 6 * DAY), p);
 }
 
+void people_plan_list_visit(void *simulation, struct sw_str household)
+{
+    struct simulation *l = simulation;
+    const int64_t family = county_home(l->county, household) - l->county->homes.at;
+    const int days = (int)(5 * lot(l, (uint64_t)today(l), (uint64_t)family, LOT_WEEKDAY));
+
+    plan(l, later(l, days * DAY + 3 * HOUR), (struct plan){.number = family, .action = LIST_VISIT});
+}
+
+/* Lets the village's team visit a household of the list, and report it if it is in need. */
+static void go_by_list(struct simulation *l, const struct home *h)
+{
+    const bool found = is_needy(l, h);
+    char subject[64];
+
+    *SW_ADD(l->visits) = (struct visit){
+        .home = h, .route = ROUTE_LIST, .ordered = today(l), .made = today(l), .found = found};
+    snprintf(subject, sizeof(subject), "household/%.*s", SW_STR_ARG(h->id));
+    simulation_event(l, "visit.done", subject, " ");
+    if (found)
+        simulation_event(l, "lead.report", subject, "\"by\":\"%d%u\",\"reason\":\"走访发现有困难\"",
+                         TEAM, h->village);
+    service_texts(people_read, l); /* so that no reply overtakes these events */
+}
+
 /* Continues help while there is need, then proposes its end and agrees to it. A monitored household
  * is helped for the rest of the simulated year. */
 static void follow_up(struct simulation *l, const struct plan *p)
@@ -449,6 +493,7 @@ void people_act(struct simulation *l, uint32_t i)
     switch (p.action) {
     case SAY: service_reply(p.phone, p.text); break;
     case VISIT: go(l, p); break;
+    case LIST_VISIT: go_by_list(l, &l->county->homes.at[p.number]); break;
     case FOLLOW_UP: follow_up(l, &p); break;
     case RELEASE: release(l, p.number); break;
     }

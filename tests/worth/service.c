@@ -186,32 +186,56 @@ bool service_case(int64_t number, struct matter *out)
     return found;
 }
 
-double service_share_before(struct sw_str village, struct sw_str household)
+/* Returns the first row of `income list` with the given options, or NULL if there is none. */
+static const struct sw_json *list_incomes(struct sw_arena *arena, const char *options)
 {
-    FILE *list =
-        popen(sw_arena_printf(&s.arena,
-                              "'%s/shouwang' --config '%s' income list --area %.*s --format json",
-                              s.build, path_of("shouwang.yaml"), SW_STR_ARG(village))
-                  .p,
-              "r");
-    struct sw_arena arena = {0};
+    const struct sw_str command =
+        sw_arena_printf(arena, "'%s/shouwang' --config '%s' income list %s --format json", s.build,
+                        path_of("shouwang.yaml"), options);
+    FILE *list = popen(command.p, "r");
     struct sw_buf text = {0};
     struct sw_json *root = NULL;
-    const struct sw_json *row;
-    double share;
 
     must(list != NULL, "listing incomes");
-    for (int c; (c = getc(list)) != EOF;)
+    for (int c; (c = getc_unlocked(list)) != EOF;)
         sw_buf_char(&text, (char)c);
-    must(pclose(list) == 0 && sw_json_parse(&arena, sw_buf_view(&text), &root, &s.err) == SW_OK,
+    must(pclose(list) == 0 &&
+             sw_json_parse(arena, sw_buf_move(&text, arena), &root, &s.err) == SW_OK &&
+             sw_json_text(root, "next_cursor").n == 0,
          "listing incomes");
-    row = sw_json_first(root, "items");
-    while (row != NULL && !sw_str_eq(sw_json_text(sw_json_get(row, "household"), "id"), household))
+    return sw_json_first(root, "items");
+}
+
+static struct sw_str household_of(const struct sw_json *row)
+{
+    return sw_json_text(sw_json_get(row, "household"), "id");
+}
+
+void service_suggested(void (*each)(void *ctx, struct sw_str household), void *ctx)
+{
+    /* Another build may lack the filter, which only saves time. */
+    const char *filter = getenv("DAEMON") == NULL ? "--due" : "";
+    struct sw_arena arena = {0};
+
+    for (const struct sw_json *row = list_incomes(&arena, filter); row != NULL; row = row->next) {
+        if (sw_json_is_true(row, "is_visit_due"))
+            each(ctx, household_of(row));
+    }
+    sw_arena_free(&arena);
+}
+
+double service_share_before(struct sw_str village, struct sw_str household)
+{
+    struct sw_arena arena = {0};
+    const struct sw_json *row =
+        list_incomes(&arena, sw_arena_printf(&arena, "--area %.*s", SW_STR_ARG(village)).p);
+    double share;
+
+    while (row != NULL && !sw_str_eq(household_of(row), household))
         row = row->next;
     share = row == NULL ? 1
                         : (double)(sw_json_int(row, "rank") - 1) /
                               (double)sw_json_int(row, "household_count");
-    sw_buf_free(&text);
     sw_arena_free(&arena);
     return share;
 }

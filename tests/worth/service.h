@@ -36,6 +36,8 @@ bool service_case(int64_t number, struct matter *out);
 /* Returns the share of its village's income list that is ranked before a household, or 1 if the
  * household is not listed. */
 double service_share_before(struct sw_str village, struct sw_str household);
+/* Calls `each` for every household that the income list suggests for this week. */
+void service_suggested(void (*each)(void *ctx, struct sw_str household), void *ctx);
 /* Counts database rows, given an SQL tail such as "cases where …". */
 int64_t service_count(const char *rows);
 
