@@ -5,8 +5,8 @@
 test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000, savings_unit: 10000, means_floor: 4000, school_usual: 1500, college_year: 12000, funeral: 6000, benefit_year: 3600, well_off: 4, income_line: 8000}
 
 params:
-  well_off: {label: 人均收入超过监测线几倍就不问, unit: 倍, value: 4.5, min: 1.0, max: 100.0, source: 模拟测算：这样的人家很少扛不住；再往低定，漏掉的很快多起来}
-  go_more: {label: 红色户再入户的线, unit: '%', value: 50, min: 1, max: 500, source: 自拟：红色的不问就去，不能每来一张账单就跑一趟}
+  well_off: {label: 人均收入超过监测线几倍就不问, unit: 倍, value: 7.0, min: 1.0, max: 100.0, source: 模拟测算：这样的人家很少扛不住；再往低定，漏掉的很快多起来}
+  go_more: {label: 红色户再入户的线, unit: '%', value: 150, min: 1, max: 500, source: 模拟测算：红色的不问就去，不能每来一张账单就跑一趟}
 
 rules:
   - rule: health_cost
@@ -232,7 +232,7 @@ rules:
     score: 0
     hard: orange
     ask: 1
-    again: {more: p.ask_more, after: 120d}
+    again: {more: p.ask_more, after: 365d}
     unknown: "false"
     message: "近12个月花销共{{costs}}元，是家底{{means}}元的{{int(burden)}}%"
     tests:
@@ -255,7 +255,7 @@ rules:
     score: 0
     hard: red
     ask: 0
-    again: {more: p.go_more, after: 120d}
+    again: {more: p.go_more, after: 365d}
     unknown: "false"
     message: "近12个月花销共{{costs}}元，是家底{{means}}元的{{int(burden)}}%"
     tests:

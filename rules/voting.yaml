@@ -15,16 +15,16 @@ params:
 voting:
   - policy: one_vote
     label: 一人说了算
-    again: 2.5 # 同样几个人，隔不久再问，答的还是一样
-    outgrown: {times: 1.5, points: 20}
+    again: 2 # 同样几个人，隔不久再问，答的还是一样
+    outgrown: {times: 2, points: 20}
     area_ask: 4
-    weights: {work: 0.3, disaster: 0.3} # 少挣的、损失的是估的，不像账单那样马上要掏钱
+    weights: {work: 0.3, disaster: 0.3, accident: 0.6} # 少挣的、损失的是估的，不像账单那样马上要掏钱
     votes:
       - {after: visit, visit: 2, close: 2} # 只有入户看过，下一次才更难去；谁说过扛得住都不算
       - {only_sums: true, below: 20, visit: 1, close: 1}
       - {only_sums: true, below: 45, ask: 3, visit: 1, close: 3}
-      - {only_sums: true, after: copes, below: 80, ask: 3, visit: 1, close: 3} # 问过一回的，第四个人很少有别的说法
-      - {only_sums: true, below: 80, ask: 4, visit: 1, close: 4}
+      - {only_sums: true, after: copes, below: 60, ask: 3, visit: 1, close: 3} # 问过一回的，第四个人很少有别的说法
+      - {only_sums: true, below: 60, ask: 4, visit: 1, close: 4}
       - {rule_ask: 1, visit: 0} # 花销很大、危房、辍学、自己申报：问了也得去
       - {ask: 3, visit: 1, close: 3}
   - policy: majority

@@ -56,7 +56,7 @@ await test('cadre: see his households and his week', async () => {
   await county.ask(as.cadre, '/h/H1050', {});
   await until('the tasks', async () => (await show('H1001')).open_tasks.length > 0);
   await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }],
-    ['registry.household', 'household/H1041', { income_12m: null, labor_n: 0 }, { source: 'import/register' }]);
+    ['registry.household', 'household/H1041', { income_12m: null, labor_n: 0, cushion: 2 }, { source: 'import/register' }], county.bill(1041, 1000));
   await tap(page, '本周');
   for (const text of ['最晚11月19日', '已脱贫户，系统里没有近365天的走访记录', '5000元，低于监测线8700元']) await sees(page, text);
   assert.equal(await page.getByText('收入不详').count(), 0, 'the poorer household has the one place');
@@ -68,7 +68,7 @@ await test('cadre: find out an unknown income; the household is ranked, and leav
   await page.reload();
   await page.getByText('收入不详，请问清楚').click();
   await sees(page, '人均收入不详，监测线8700元');
-  await county.ask(as.cadre, '/h/H1041', { income: 16000 });
+  await county.ask(as.cadre, '/h/H1041', { income: 17000 });
   await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }]);
   const { items, total } = (await api('team', `income/list?area=${VILLAGE}&limit=3`)).json;
   assert.deepEqual([total, ...items.map(h => [h.rank, h.household.id, h.left_income, h.is_visit_due, h.case])],

@@ -1007,7 +1007,7 @@ static void tune(struct generator *g)
         const char *file, *passage;
         unsigned values[3];
     } lines[] = {{"params.yaml", "先问的线, unit: '%', value: ", {8, 12, 30}},
-                 {"params.yaml", "一人说了算的线, unit: '%', value: ", {40, 70, 100}},
+                 {"params.yaml", "一人说了算的线, unit: '%', value: ", {40, 60, 100}},
                  {"params.yaml", "直接入户的线, unit: '%', value: ", {110, 200, 400}},
                  {"benefits.yaml", "from: 2025-01-01, value: ", {3000, 7128, 20000}},
                  {"voting.yaml", "表决办法, value: ", {1, 2, 2}}};
