@@ -85,17 +85,3 @@ struct sw_str sw_field_label(const struct sw_field *f)
     }
     return f->label.n > 0 ? f->label : f->name;
 }
-
-sw_day sw_last_visit(const struct sw_engine *e, uint32_t household)
-{
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = e->rules->visit, .buffer = value};
-    sw_day last = 0;
-
-    if (e->rules->visit == 0)
-        return 0;
-    sw_history_open(&e->registry.household[household].history, &c);
-    while (sw_history_next(&e->rules->schema->streams[c.stream], &c) && c.day <= e->today)
-        last = c.day;
-    return last;
-}

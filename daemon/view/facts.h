@@ -25,8 +25,6 @@ struct sw_named_fact sw_fact_named(const struct sw_facts *all, const char *name)
 /* Returns the number of a household's members as its facts state it, or else the number of its
  * registered persons. */
 int64_t sw_member_count(const struct sw_engine *e, uint32_t household, const struct sw_facts *all);
-/* Returns the day of the household's newest visit up to today, or 0 if there is none. */
-sw_day sw_last_visit(const struct sw_engine *e, uint32_t household);
 /* Returns the estimate of savings that a fact states, or NULL if it is any other fact or value. */
 const struct sw_choice *sw_savings_of(struct sw_named_fact fact);
 /* Returns a fact's value as people read it, or an empty text if the value is unknown. The text lies

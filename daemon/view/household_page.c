@@ -1,5 +1,6 @@
 /* household_page.c - the document of one household, which the phone and the workbench share. */
 #include "engine/cases/routine.h"
+#include "engine/notify/visit_list.h"
 #include "engine/state/referrals.h"
 #include "engine/submissions/fact_corrections.h"
 #include "view/case_plan.h"
@@ -7,7 +8,6 @@
 #include "view/facts.h"
 #include "view/income_course.h"
 #include "view/missing.h"
-#include "view/visit_plan.h"
 #include <shouwang/engine/accounts.h>
 #include <shouwang/engine/survey.h>
 #include <shouwang/model/facts.h>

@@ -490,6 +490,8 @@ void sw_visit_budget_carry_over(struct sw_engine *e);
 sw_time sw_visit_burst_end(const struct sw_engine *e, uint32_t township);
 /* Returns a township's budget for one working day; a fifth of a weekly one, rounded up. */
 uint32_t sw_visits_per_day(const struct sw_engine *e);
+/* Returns a township's visits for a whole week, without those that are reserved for red cases. */
+uint32_t sw_visits_per_week(const struct sw_engine *e);
 /* Returns the record of an area, creating it if needed. Call sw_mark_dirty() after changing it. */
 struct sw_visit_count *sw_visit_count_of(struct sw_engine *e, uint32_t area);
 

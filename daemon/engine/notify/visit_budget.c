@@ -1,6 +1,5 @@
 /* visit_budget.c - counts the visits that each township was ordered in the current day or week
  * (`visit_budget:` in messages.yaml). visit_order.c decides which cases get them. */
-#include "engine/notify/visit_budget.h"
 #include "engine/notify/notify_internal.h"
 #include <shouwang/engine/setup.h>
 

@@ -1,16 +1,10 @@
 /* visit_purpose.c - the reasons for which the income list sends somebody to a household. */
+#include "engine/notify/visit_list.h"
 #include "engine/state/referrals.h"
-#include "view/facts.h"
-#include "view/missing.h"
-#include "view/visit_plan.h"
 #include <math.h>
 #include <shouwang/engine/income.h>
 
 enum { FALL_DAYS = 180 };
-
-const struct sw_result_type sw_purpose_type = {
-    "VisitPurpose", SW_CHOICES(SW_CHOICE("fell", "收入有新情况"), SW_CHOICE("claim", "政策待落实"),
-                               SW_CHOICE("missing", "情况要问清"), SW_CHOICE("low", "收入低"))};
 
 /* Returns the day with which today's income is compared: the latest of the last visit, FALL_DAYS
  * ago and the household's registration. Otherwise the first import would be news about everybody.

@@ -1,0 +1,145 @@
+/* visit_list.c - ranks a village's households by what is left of their income per head, and
+ * chooses those to visit this week.
+ *
+ * A household is suggested if it has no open case and there is a purpose (visit_purpose.c). A
+ * village has as many places a week as the alerts leave it (visit_capacity.c). A suggested visit
+ * that was made keeps its place until Monday, so that the work shortens as it is done. */
+#include "engine/notify/visit_list.h"
+#include <shouwang/engine/income.h>
+#include <stdlib.h>
+
+static int in_list_order(const void *a, const void *b)
+{
+    const struct sw_ranked *x = a;
+    const struct sw_ranked *y = b;
+
+    if (x->part != y->part)
+        return x->part < y->part ? -1 : 1;
+    return x->amount != y->amount ? (x->amount < y->amount ? -1 : 1) : sw_str_cmp(x->id, y->id);
+}
+
+void sw_ranks_assign(struct sw_village_ranking *r)
+{
+    if (r->all.n > 0)
+        qsort(r->all.at, r->all.n, sizeof(*r->all.at), in_list_order);
+    for (uint32_t i = 0; i < r->all.n; i++) {
+        r->all.at[i].rank = i + 1;
+        r->all.at[i].of = r->all.n;
+    }
+}
+
+static bool has_purpose(struct sw_engine *view, uint32_t household, enum sw_purpose purpose)
+{
+    sw_arena_reset(&view->arena);
+    return sw_purpose_text(view, household, purpose).n > 0;
+}
+
+static bool had_fallen(struct sw_engine *view, uint32_t household, sw_day day)
+{
+    const sw_day today = view->today;
+    bool fell;
+
+    view->today = day;
+    fell = has_purpose(view, household, PURPOSE_FELL);
+    view->today = today;
+    return fell;
+}
+
+/* Gives up to `places` households this purpose, by rank. Returns their number. */
+static int64_t suggest(struct sw_engine *view, struct sw_village_ranking *r,
+                       enum sw_purpose purpose, int64_t places)
+{
+    int64_t n = 0;
+
+    for (struct sw_ranked *x = r->all.at; x < r->all.at + r->all.n && n < places; x++) {
+        if (x->purpose == PURPOSE_NONE && (x->is_near || x->group == GROUP_WANTED) &&
+            sw_open_case(view, x->household) == SW_NONE &&
+            has_purpose(view, x->household, purpose)) {
+            x->purpose = purpose;
+            n++;
+        }
+    }
+    return n;
+}
+
+/* Fills the village's places. Only one a week goes to a household whose income has not fallen. */
+static void mark_due(struct sw_engine *view, uint32_t area, struct sw_village_ranking *r)
+{
+    const int64_t most = sw_income_weekly_visits(view, r->all.at[0].household);
+    const int64_t share = sw_visit_share(view, area, &r->capacity);
+    int64_t places = share < most ? share : most;
+    bool has_unchanged = false;
+
+    for (const struct sw_ranked *x = r->all.at; x < r->all.at + r->all.n; x++) {
+        const sw_day visited = sw_list_visit_this_week(view, x->household);
+
+        places -= visited != 0;
+        has_unchanged |= visited != 0 && !had_fallen(view, x->household, visited - 1);
+    }
+    places -= suggest(view, r, PURPOSE_FELL, places);
+    for (unsigned int p = PURPOSE_CLAIM; p < PURPOSE_NONE && places > 0 && !has_unchanged; p++)
+        has_unchanged = suggest(view, r, (enum sw_purpose)p, 1) > 0;
+}
+
+static bool has_task(const struct sw_engine *e, uint32_t household, uint32_t rule)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, household, &n);
+
+    while (n > 0 && (hits[n - 1].rule != rule || hits[n - 1].task != TASK_OPEN))
+        n--;
+    return n > 0;
+}
+
+void sw_village_rank(struct sw_engine *view, uint32_t area, struct sw_village_ranking *r)
+{
+    const uint32_t rule = sw_rule_find(view->rules, SW_STR(SW_INCOME_UNKNOWN_RULE));
+    const struct sw_registry *reg = &view->registry;
+
+    r->all.n = 0;
+    for (uint32_t h = reg->area[area].first_household; h != SW_NONE;
+         h = reg->household[h].next_in_area) {
+        struct sw_ranked x = {
+            .household = h, .id = sw_intern_text(&reg->household_id, h), .purpose = PURPOSE_NONE};
+        struct sw_income income;
+        struct sw_frame f;
+
+        if (!sw_household_is_current(&reg->household[h]))
+            continue;
+        sw_arena_reset(&view->arena);
+        income = sw_income_left(view, h, &f);
+        x.amount = income.left;
+        x.is_near = income.is_near;
+        x.is_below = income.is_below;
+        if (!income.is_known)
+            x.group = has_task(view, h, rule) ? GROUP_WANTED : GROUP_UNKNOWN;
+        else if (sw_figure(view, FIGURE_SUPPORTED, &f) > 0)
+            x.group = GROUP_SUPPORTED;
+        x.part = (int)x.group;
+        *SW_ADD(r->all) = x;
+    }
+    sw_ranks_assign(r);
+    if (r->all.n > 0)
+        mark_due(view, area, r);
+}
+
+enum sw_purpose sw_suggested_purpose(const struct sw_engine *e, uint32_t household)
+{
+    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    enum sw_purpose purpose = PURPOSE_NONE;
+    struct sw_village_ranking r = {0};
+    struct sw_frame f;
+
+    /* Most households are no candidates, and then their village need not be ranked. */
+    if (sw_has_income(e, household) && sw_place_of(e, household) != SW_NONE &&
+        (sw_income_left(view, household, &f).is_near ||
+         has_task(e, household, sw_rule_find(e->rules, SW_STR(SW_INCOME_UNKNOWN_RULE)))))
+        sw_village_rank(view, sw_place_of(e, household), &r);
+    for (uint32_t i = 0; i < r.all.n; i++) {
+        if (r.all.at[i].household == household)
+            purpose = r.all.at[i].purpose;
+    }
+    free(r.all.at);
+    sw_view_close(view);
+    return purpose;
+}
