@@ -136,12 +136,33 @@ static const struct sw_case *seen_coping(const struct sw_engine *e, const struct
                : NULL;
 }
 
+/* Checks whether a serious burden has arisen wholly after the last visit. That holds also if the
+ * visitor saw a larger one, whose bills have since been retracted or grown old. */
+static bool has_new_burden(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_case *seen = seen_coping(e, c);
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+    bool has_burden = false;
+
+    if (seen == NULL)
+        return false;
+    for (size_t i = 0; i < n; i++) {
+        if (!sw_is_cause(e, &hits[i]) || e->rules->rule[hits[i].rule].again == NULL)
+            continue;
+        if (hits[i].since <= seen->closed)
+            return false;
+        has_burden |= sw_level_is_serious(e, e->rules->rule[hits[i].rule].hard);
+    }
+    return has_burden;
+}
+
 /* Returns what was found earlier about the household. `only_grown` is the result of
  * has_only_grown(). */
 static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const struct sw_case *c,
                                                bool only_grown)
 {
-    if (!has_coped(earlier(e, c)) && sw_vote_count(c, VOTE_COPES) == 0)
+    if ((!has_coped(earlier(e, c)) && sw_vote_count(c, VOTE_COPES) == 0) || has_new_burden(e, c))
         return EARLIER_NOTHING;
     return only_grown && seen_coping(e, c) != NULL ? EARLIER_VISIT : EARLIER_COPES;
 }
