@@ -18,6 +18,7 @@ struct queued_event {
     struct queued_event *next;
     struct sw_submission *submission;
     struct sw_str id, subject, body, without_id, author;
+    struct sw_str *refusal; /* see sw_call_catch_refusal() */
     bool has_pseudonyms;
 };
 
@@ -26,9 +27,11 @@ struct queued_event {
 struct sw_submission {
     struct sw_submission *next;
     struct sw_call *call;
-    struct queued_event *unsent, *deferred, **end;
+    struct queued_event *unsent, *last;
     size_t unacknowledged;
     enum sw_status status;
+    enum sw_status (*deferred)(struct sw_call *call, void *ctx);
+    void *deferred_ctx;
     enum sw_status (*then)(struct sw_call *call);
     struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject, struct sw_str id);
 };
@@ -37,8 +40,7 @@ static struct sw_submission *submission_of(struct sw_call *call)
 {
     if (call->submission == NULL) {
         call->submission = SW_ARENA_NEW(&call->arena, struct sw_submission);
-        *call->submission = (struct sw_submission){
-            .call = call, .end = &call->submission->unsent, .status = SW_STATUS_OK};
+        *call->submission = (struct sw_submission){.call = call, .status = SW_STATUS_OK};
     }
     return call->submission;
 }
@@ -174,6 +176,16 @@ struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_st
     return sw_buf_move(&body, &call->arena);
 }
 
+uint64_t sw_call_event_key(struct sw_call *call, const char *type, struct sw_str subject,
+                           const struct sw_json *data)
+{
+    struct sw_str id;
+
+    sw_call_event(call, type, subject, data, &id);
+    return sw_event_key(sw_engine_registry(sw_call_engine(call)), sw_str(sources[call->caller]),
+                        id);
+}
+
 static struct queued_event *queue_event(struct sw_call *call, const char *type,
                                         struct sw_str subject, const struct sw_json *data)
 {
@@ -187,8 +199,11 @@ static struct queued_event *queue_event(struct sw_call *call, const char *type,
     event->subject = sw_arena_str(&call->arena, subject);
     event->body = sw_call_event(call, type, subject, data, &event->id);
     event->without_id = sw_str_sub(event->body, 0, event->body.n - event->id.n - strlen("\"}"));
-    *s->end = event;
-    s->end = &event->next;
+    if (s->unsent == NULL)
+        s->unsent = event;
+    else
+        s->last->next = event;
+    s->last = event;
     return event;
 }
 
@@ -255,12 +270,16 @@ void sw_call_on_repeat(struct sw_call *call,
     submission_of(call)->first_refusal = first_refusal;
 }
 
-void sw_call_defer_next(struct sw_call *call)
+void sw_call_catch_refusal(struct sw_call *call, struct sw_str *refusal)
 {
-    struct sw_submission *s = submission_of(call);
+    call->submission->last->refusal = refusal;
+}
 
-    if (s->unsent != NULL)
-        s->end = &s->deferred;
+void sw_call_defer(struct sw_call *call, enum sw_status (*next)(struct sw_call *call, void *ctx),
+                   void *ctx)
+{
+    submission_of(call)->deferred = next;
+    submission_of(call)->deferred_ctx = ctx;
 }
 
 void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call))
@@ -323,21 +342,35 @@ enum sw_status sw_call_fail_unavailable(struct sw_call *call)
 
 static void resume(void *ctx);
 
+/* Runs the deferred parts of a command until one has queued events. Returns whether one has. */
+static bool run_deferred(struct sw_submission *s)
+{
+    const enum sw_language before = sw_language_use(s->call->language);
+
+    while (s->status == SW_STATUS_OK && s->deferred != NULL && s->unsent == NULL) {
+        enum sw_status (*next)(struct sw_call *, void *) = s->deferred;
+
+        s->deferred = NULL;
+        s->status = next(s->call, s->deferred_ctx);
+        sw_result_close(&s->call->result);
+    }
+    sw_language_use(before);
+    return s->status == SW_STATUS_OK && s->unsent != NULL;
+}
+
 /* Completes an API call that has submitted events, provided that all of them have been passed to
  * the service and acknowledged. Otherwise does nothing. */
 static void finish_if_done(struct sw_submission *s)
 {
     struct sw_call *call = s->call;
     struct sw_submission **link = &call->api->calls->submissions;
-    enum sw_status status = s->status;
+    enum sw_status status;
     enum sw_language before;
 
     if (s->unsent != NULL || s->unacknowledged > 0)
         return;
-    if (status == SW_STATUS_OK && s->deferred != NULL) {
+    if (run_deferred(s)) {
         /* The call keeps its place in the queue, so a full disk only delays the rest. */
-        s->unsent = s->deferred;
-        s->deferred = NULL;
         resume(call->api);
         return;
     }
@@ -346,6 +379,7 @@ static void finish_if_done(struct sw_submission *s)
     if (*link != NULL)
         *link = s->next;
     call->submission = NULL;
+    status = s->status;
     before = sw_language_use(call->language);
     if (status == SW_STATUS_UNAVAILABLE && call->detail.n == 0)
         sw_call_fail_unavailable(call);
@@ -388,6 +422,8 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
         s->status = s->call->detail.n > 0
                         ? SW_STATUS_UNAVAILABLE
                         : sw_call_fail(s->call, SW_STATUS_UNAVAILABLE, "%.*s", SW_STR_ARG(reason));
+    else if (event->refusal != NULL && reason.n > 0)
+        *event->refusal = sw_arena_str(&s->call->arena, reason);
     else if (ack->kind == SW_ACK_REFUSED || reason.n > 0)
         s->status =
             sw_call_refuse(s->call, code_of_refusal(ack), sw_arena_str(&s->call->arena, reason).p);
@@ -459,12 +495,11 @@ void sw_submission_start(struct sw_submission *s)
         s->unsent = NULL;
         s->status = SW_STATUS_UNAVAILABLE;
     }
-    if (s->unsent == NULL) {
-        finish_if_done(s);
-        return;
-    }
     *end = s;
-    resume(api);
+    if (s->unsent == NULL)
+        finish_if_done(s);
+    else
+        resume(api);
 }
 
 /* Answers waiting clients while the disk is full, before their requests time out. Their events stay

@@ -82,7 +82,8 @@ static enum sw_status case_act(struct sw_call *call)
     sw_arg_set(call, "case", id);
     sw_arg_set(call, "facts", facts);
     sw_call_then(call, finish_act);
-    return status == SW_STATUS_OK ? sw_asset_check_submit(call, number, facts) : status;
+    sw_asset_check_submit(call, number, facts);
+    return status;
 }
 
 /* ---- case sample -------------------------------------------------------------------------- */

@@ -30,7 +30,7 @@ static void match_input(void *ctx, const struct sw_input *input)
 
 /* Returns the reason why a case refused the event `event_id` when it was first sent, or an empty
  * string. The reason is looked up in the case's steps, because a repeated event is acknowledged
- * without the first outcome. `subject` has the form "case/NUMBER". */
+ * without the first outcome. */
 static struct sw_str first_refusal(struct sw_call *call, struct sw_str subject,
                                    struct sw_str event_id)
 {
@@ -38,7 +38,8 @@ static struct sw_str first_refusal(struct sw_call *call, struct sw_str subject,
     int64_t number = 0;
     struct sw_err err;
 
-    sw_str_int(sw_str_sub(subject, strlen("case/"), subject.n), &number);
+    if (!sw_str_drop_front(&subject, "case/") || !sw_str_int(subject, &number))
+        return SW_STR("");
     for (const struct sw_step_row *s = sw_case_steps(call, number, STEPS_SEARCHED); s->number != 0;
          s++) {
         enum sw_code rc;
@@ -154,14 +155,20 @@ enum sw_status sw_asset_check_describe(struct sw_call *call, struct sw_str facts
     return SW_STATUS_OK;
 }
 
-enum sw_status sw_asset_check_submit(struct sw_call *call, int64_t number, struct sw_str facts)
+static enum sw_status submit_assets(struct sw_call *call, void *check)
+{
+    return sw_household_facts_submit(call, sw_json_text(check, "household"),
+                                     sw_json_text(check, "facts"), SW_STR("信息比对"));
+}
+
+void sw_asset_check_submit(struct sw_call *call, int64_t number, struct sw_str facts)
 {
     struct sw_case_row row;
 
-    if (facts.n == 0 || !sw_engine_case(sw_call_engine(call), number, &row) || row.household.n == 0)
-        return SW_STATUS_OK;
-    sw_call_defer_next(call);
-    return sw_household_facts_submit(call, row.household, facts, SW_STR("信息比对"));
+    if (facts.n > 0 && sw_engine_case(sw_call_engine(call), number, &row) && row.household.n > 0)
+        sw_call_defer(call, submit_assets,
+                      SW_OBJECT(call, {"household", sw_arena_str(&call->arena, row.household)},
+                                {"facts", facts}));
 }
 
 /* ---- assignment --------------------------------------------------------------------------- */
@@ -220,7 +227,7 @@ enum sw_status sw_household_assign(struct sw_call *call)
     if (!sw_may_assign_alone(sw_call_engine(call), sw_call_author(call), cadre, row.household,
                              &call->arena)) {
         sw_call_propose(call, "registry.assignment", id, data);
-        sw_call_then(call, sw_call_conclude_proposal);
+        sw_call_conclude_proposal(call);
         return SW_STATUS_OK;
     }
     sw_call_submit(call, "registry.assignment", id, data);

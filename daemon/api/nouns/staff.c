@@ -108,19 +108,25 @@ static enum sw_status report_proposal(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-enum sw_status sw_call_conclude_proposal(struct sw_call *call)
+static enum sw_status approve_if_enough(struct sw_call *call, void *ctx)
 {
     const struct sw_review_item *item = sw_call_proposal(call);
 
+    (void)ctx;
     if (item == NULL || item->state != SW_REVIEW_WAITING ||
         !(sw_call_acts_alone(call) ||
           sw_review_waits_for(sw_call_engine(call), item, item->author.cadre)))
-        return report_proposal(call);
+        return SW_STATUS_OK;
     sw_call_submit(
         call, SW_REVIEW_APPROVE, sw_arena_printf(&call->arena, "review/%u", item->number),
         SW_OBJECT(call, {"revision", sw_arena_printf(&call->arena, "%u", item->revision)}));
-    sw_call_then(call, report_proposal);
     return SW_STATUS_OK;
+}
+
+void sw_call_conclude_proposal(struct sw_call *call)
+{
+    sw_call_defer(call, approve_if_enough, NULL);
+    sw_call_then(call, report_proposal);
 }
 
 /* One command that is being turned into a proposal. After its first error it proposes no more. */
@@ -145,7 +151,7 @@ static enum sw_status run_form(struct sw_call *call, void (*fill)(struct form *f
     if (sw_call_proposal(call) == NULL)
         fill(&f);
     sw_intern_free(&f.subjects);
-    sw_call_then(call, sw_call_conclude_proposal);
+    sw_call_conclude_proposal(call);
     return f.status;
 }
 

@@ -175,9 +175,8 @@ enum sw_status sw_post_case(struct sw_request *r)
                          {"amount", sw_field(r, "amount")}, {"delivered", sw_field(r, "delivered")},
                          {"category", sw_field(r, "category")}, {"if_state", given.if_state}),
                seen);
-    if (a.n_queued == r->n_answers &&
-        sw_asset_check_submit(r->call, sw_number(r->rest), sw_answered_facts(r)) != SW_STATUS_OK)
-        return SW_STATUS_INVALID;
+    if (a.n_queued == r->n_answers)
+        sw_asset_check_submit(r->call, sw_number(r->rest), sw_answered_facts(r));
     return confirm(&a);
 }
 

@@ -295,11 +295,19 @@ void sw_call_reverse(struct sw_call *call, const char *type, struct sw_str subje
 void sw_call_on_repeat(struct sw_call *call,
                        struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject,
                                                       struct sw_str event_id));
-/* Holds back the events that are queued from now on until the earlier ones have been accepted, and
- * drops them if one is refused. They are submitted even if the client has gone. */
-void sw_call_defer_next(struct sw_call *call);
-/* Sets a function that runs after the queued events were committed and accepted. It may add to the
- * result, and returns the final status. */
+/* Lets the call succeed even if the event that was queued last is refused. The reason is then
+ * stored in *refusal, which must be in the call's arena. */
+void sw_call_catch_refusal(struct sw_call *call, struct sw_str *refusal);
+/* Returns the key in a history that sw_call_submit() would give this event. */
+uint64_t sw_call_event_key(struct sw_call *call, const char *type, struct sw_str subject,
+                           const struct sw_json *data);
+/* Defers the rest of a command until the queued events have been accepted. `next` runs even if the
+ * client has gone, so it must use neither the client nor the result's writer. It may add notes,
+ * queue events and defer again. `ctx` must be in the call's arena. */
+void sw_call_defer(struct sw_call *call, enum sw_status (*next)(struct sw_call *call, void *ctx),
+                   void *ctx);
+/* Sets a function that runs after all events were committed and accepted, but only if the client
+ * still waits. It may add to the result, and returns the final status. */
 void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call));
 /* Removes the notes that report a command as done if it waits for a second person. Pass it to
  * sw_call_then(). */

@@ -45,6 +45,6 @@ enum sw_status sw_asset_check_describe(struct sw_call *call, struct sw_str facts
                                        struct sw_asset_answer *answer);
 /* Queues the same facts for the register. Call it after queuing the answer; they are
  * recorded only if the case accepts that. */
-enum sw_status sw_asset_check_submit(struct sw_call *call, int64_t number, struct sw_str facts);
+void sw_asset_check_submit(struct sw_call *call, int64_t number, struct sw_str facts);
 
 #endif

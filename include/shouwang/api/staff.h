@@ -19,8 +19,8 @@ void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subje
 const struct sw_review_item *sw_call_proposal(struct sw_call *call);
 /* Notes what has become of the changes in an item of the kind SW_STAFF_REVIEW. */
 void sw_call_note_staff(struct sw_call *call, const struct sw_review_item *item);
-/* Reports on the call's proposal, after approving it if the caller's approval is enough. Pass it to
- * sw_call_then(). */
-enum sw_status sw_call_conclude_proposal(struct sw_call *call);
+/* Reports on the call's proposal, after approving it if the caller's approval is enough. Call it
+ * after queuing the proposal. */
+void sw_call_conclude_proposal(struct sw_call *call);
 
 #endif
