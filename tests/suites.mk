@@ -18,7 +18,7 @@ suite_long := $(patsubst %,tests/e2e/%.t,list-parts new-benefit worth help versi
               tests/e2e/entry-safeguards.t tests/e2e/outdated-sources.t \
               tests/e2e/form-truth.t tests/e2e/visit-facts.t tests/e2e/route-queue.t tests/e2e/upload-preview.t \
               tests/e2e/exit-report.t tests/e2e/visit-routes.t tests/e2e/survey.t \
-              tests/e2e/survey-backfill.t \
+              tests/e2e/survey-backfill.t tests/e2e/visit-answers.t \
               $(addprefix $(B)/tests/unit/,year store_faults engine_rule_pruning engine_arrival_order \
                   rule_rollback engine_ruletests engine_explain engine_notices restart_from_store \
                   record store_migration)

@@ -508,23 +508,44 @@ const struct sw_resource sw_case_resource = {
 
 /* ---- the viewer's own cases --------------------------------------------------------------- */
 
+/* Checks whether a case needs nothing in the next two weeks. */
+static bool runs_on(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+
+    return !st->waits && !st->asks && !c->has_new_alert &&
+           (c->kind == CASE_ROUTINE || st->cleared || day_of(e, c->due) > e->today + 14);
+}
+
 static void each_own_case(struct sw_listing *l)
 {
     const enum sw_own_cases *which = l->context;
+    const bool is_later = *which == SW_CASES_RUNNING_ON;
     const struct sw_viewer *v = l->out.viewer;
     struct sw_engine *e = l->out.engine;
+    /* The index of open cases leaves out the routine ones. */
+    const uint32_t n = is_later ? sw_case_count(e) : sw_open_count(e);
 
     l->shared = new_backlog(e);
-    for (uint32_t i = 0; i < sw_open_count(e); i++) {
-        uint32_t index = sw_open_index(e, i);
+    for (uint32_t i = 0; i < n; i++) {
+        uint32_t index = is_later ? i : sw_open_index(e, i);
         const struct sw_case *c = sw_case_at(e, index);
 
-        if (*which == SW_CASES_TO_ANSWER
-                ? is_mine(e, v, c)
-                : sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) &&
-                      sw_is_in_backlog(e, index))
+        if (*which == SW_CASES_IN_BACKLOG
+                ? sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) &&
+                      sw_is_in_backlog(e, index)
+                : c->closed == SW_DAY_NEVER && is_mine(e, v, c) && runs_on(e, c) == is_later)
             sw_listing_offer(l, &index);
     }
+}
+
+static struct sw_sort_key by_urgency(const struct sw_listing *l, const void *item)
+{
+    struct sw_sort_key key = by_deadline(l, item);
+
+    if (case_of(l, item)->level == l->out.rules->n_levels)
+        key.first -= SW_TIME_NEVER; /* before every deadline of a lower level */
+    return key;
 }
 
 uint32_t sw_own_cases_put(const struct sw_result *out, enum sw_own_cases which,
@@ -534,7 +555,7 @@ uint32_t sw_own_cases_put(const struct sw_result *out, enum sw_own_cases which,
         .put = put_case,
         .each = each_own_case,
         .item_size = sizeof(uint32_t),
-        SW_ORDERS({"urgency", .key = which == SW_CASES_TO_ANSWER ? by_deadline : by_rank}),
+        SW_ORDERS({"urgency", .key = which == SW_CASES_IN_BACKLOG ? by_rank : by_urgency}),
     };
     struct sw_listing l = {.resource = &own, .out = *out, .paging = paging, .context = &which};
 

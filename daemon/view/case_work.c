@@ -5,6 +5,7 @@
 #include "engine/cases/safeguards.h"
 #include "view/case_internal.h"
 #include "view/case_plan.h"
+#include "view/claim.h"
 #include "view/income_course.h"
 #include "view/requirement.h"
 #include <shouwang/result/fact.h>
@@ -13,6 +14,10 @@
 #include <shouwang/view/assets.h>
 #include <shouwang/view/case.h>
 #include <shouwang/view/household.h>
+#include <shouwang/view/visit_form.h>
+#include <stdlib.h>
+
+enum { SUGGESTED_MEASURES = 4 };
 
 struct page {
     struct sw_engine *e;
@@ -22,6 +27,8 @@ struct page {
     const struct sw_workflow_state *state;
     const struct sw_asked *vote; /* the user's, if the user was asked */
     bool is_voting, sees_all;
+    bool has_form;  /* the user may record a visit to the household */
+    bool can_visit; /* that is the main action */
 };
 
 /* ---- answers ------------------------------------------------------------------------------ */
@@ -69,6 +76,10 @@ static const struct button of_a_new_alert[] = {
     {ON_DISAGREED, "不同意"},
     {CASE_EVENTS, NULL},
 };
+static const struct button verdicts[] = {
+    {ON_NEEDS_HELP, "确实要帮"}, {ON_HELPED, "已经帮上了"}, {ON_NOT_TRUE, "情况不属实"},
+    {ON_UNREACHED, "没遇到人"},  {CASE_EVENTS, NULL},
+};
 static const struct button of_a_recheck[] = {
     {ON_AGREED, "看过了：稳定"},
     {ON_DISAGREED, "看过了：有问题"},
@@ -87,22 +98,71 @@ static const struct button of_a_place[] = {
     {CASE_EVENTS, NULL},
 };
 
+static bool offers(const struct page *p, enum sw_case_event event)
+{
+    return sw_case_offers(p->e, p->index, p->cadre, event);
+}
+
+/* Checks whether the case awaits the result of a visit, and the user may give this one. */
+static bool offers_verdict(const struct page *p, enum sw_case_event event)
+{
+    const struct button *b = verdicts;
+
+    while (b->label != NULL && b->event != event)
+        b++;
+    return b->label != NULL && p->has_form && (p->state->waits || p->c->has_new_alert) &&
+           offers(p, event);
+}
+
+static struct page page_of(const struct sw_result *out, uint32_t index)
+{
+    struct sw_engine *e = out->engine;
+    struct page p = {.e = e, .c = sw_case_at(e, index), .index = index, .out = out};
+    struct sw_str as = out->viewer->id;
+
+    p.sees_all = sw_viewer_visibility(e, out->viewer, p.c->number, &as) == SW_SEES_ALL;
+    p.cadre = sw_intern_find(&e->registry.cadre_id, as);
+    p.state = &e->rules->workflow->state[p.c->state];
+    p.vote = sw_vote_of(p.c, p.cadre);
+    p.is_voting = p.state->votes && p.vote != NULL;
+    p.has_form = p.sees_all && !p.is_voting && !p.state->end && !sw_is_area(p.c->subject) &&
+                 sw_viewer_may_visit(out, p.c->subject);
+    p.can_visit = !p.state->votes && offers_verdict(&p, ON_NEEDS_HELP);
+    return p;
+}
+
+/* Returns the answer that moves the case forward, or CASE_EVENTS if none is to stand out. */
+static enum sw_case_event primary_event(const struct page *p)
+{
+    if (p->state->votes || p->can_visit)
+        return CASE_EVENTS;
+    if (p->state->waits)
+        return ON_NEEDS_HELP;
+    return p->state->asks ? ON_AGREED : ON_MEASURE;
+}
+
 #define MEASURE_CHOICE(FIELD, FIELD_IF)                                                            \
     FIELD("label", TEXT, m->label, NULL)                                                           \
+    FIELD("is_suggested", BOOLEAN, is_suggested, NULL)                                             \
     FIELD("needs_reason", BOOLEAN, move->fits && !fits, NULL)
 
-static const struct sw_result_type measure_choice = {"MeasureChoice", SW_FIELDS(MEASURE_CHOICE)};
+const struct sw_result_type sw_measure_choice_type = {"MeasureChoice", SW_FIELDS(MEASURE_CHOICE)};
 
-/* Writes all measures of help, those that fit the case's causes first. */
-static void put_measures(const struct page *p, const struct sw_workflow_move *move)
+void sw_measure_choices_put(const struct sw_result *out, uint32_t subject,
+                            const struct sw_workflow_move *move)
 {
-    const struct sw_workflow *l = p->e->rules->workflow;
+    const struct sw_workflow *l = out->rules->workflow;
+    size_t n = 0;
 
-    for (int fits = 1; fits >= 0; fits--) {
+    for (int fits = 1; fits >= 0 && move->action == DO_MEASURE; fits--) {
         for (const struct sw_workflow_measure *m = l->measure; m < l->measure + l->n_measures;
              m++) {
-            if (sw_measure_fits(p->e, p->c->subject, m) == fits)
-                SW_PUT_OBJECT(p->out, MEASURE_CHOICE);
+            const bool is_suggested = fits && n < SUGGESTED_MEASURES;
+
+            if (sw_measure_fits(out->engine, subject, m) != fits)
+                continue;
+            SW_PUT_OBJECT(out, MEASURE_CHOICE);
+            n++;
         }
     }
 }
@@ -149,13 +209,15 @@ static struct sw_str required_argument(const struct page *p, enum sw_case_event 
 #define ACT(FIELD, FIELD_IF)                                                                       \
     FIELD("act", TEXT, sw_str(sw_case_event_name(b->event)), NULL)                                 \
     FIELD("label", TEXT, move->button.n > 0 ? move->button : sw_str(b->label), NULL)               \
+    FIELD("is_primary", BOOLEAN, b->event == primary_event(p), NULL)                               \
+    FIELD("is_of_visit", BOOLEAN, is_of_visit, .description = "The visit form has this answer.")   \
     FIELD_IF(digit < SW_COUNTOF(l->answer), "sms", TEXT,                                           \
              sw_arena_printf(&p->e->arena, "%u %u", p->c->number, digit),                          \
              .description = "The reply that gives the same answer.")                               \
     FIELD_IF(argument.n > 0, "argument", TEXT, argument,                                           \
              .description = "The further argument that `case act` needs for this answer.")         \
-    FIELD_IF(lists_measures, "measure_choices", LIST(OBJECT(measure_choice)),                      \
-             put_measures(p, move), NULL)                                                          \
+    FIELD_IF(lists_measures, "measure_choices", LIST(OBJECT(sw_measure_choice_type)),              \
+             sw_measure_choices_put(p->out, p->c->subject, move), NULL)                            \
     FIELD_IF(sw_str_is(argument, "category"), "category_choices", LIST(TEXT),                      \
              put_categories(p, move), NULL)                                                        \
     FIELD_IF(checks_assets, "asset_choices", LIST(OBJECT(sw_labelled_type)), put_assets(p->out),   \
@@ -163,7 +225,7 @@ static struct sw_str required_argument(const struct page *p, enum sw_case_event 
     FIELD_IF(argument.n > 0 && b->event == ON_NOT_TRUE, "reason_choices", LIST(TEXT),              \
              put_reasons(p), NULL)
 
-static const struct sw_result_type act_type = {"OfferedAct", SW_FIELDS(ACT)};
+const struct sw_result_type sw_act_type = {"OfferedAct", SW_FIELDS(ACT)};
 
 static void put_act(const struct page *p, const struct button *b)
 {
@@ -173,6 +235,7 @@ static void put_act(const struct page *p, const struct button *b)
     bool checks_assets = sw_str_is(p->state->name, SW_ASSET_CHECK_STATE) &&
                          (b->event == ON_AGREED || b->event == ON_DISAGREED);
     bool lists_measures = move->action == DO_MEASURE && l->n_measures > 0;
+    bool is_of_visit = p->can_visit && (b->event == ON_MEASURE || offers_verdict(p, b->event));
     struct sw_str argument = lists_measures ? SW_STR("measure") : required_argument(p, b->event);
 
     SW_PUT_OBJECT(p->out, ACT);
@@ -196,8 +259,21 @@ static const struct button *buttons_of(const struct page *p)
 static void put_acts(const struct page *p)
 {
     for (const struct button *b = buttons_of(p); b->label != NULL && !is_former_voter(p); b++) {
-        if (p->is_voting || sw_case_offers(p->e, p->index, p->cadre, b->event))
+        if (p->is_voting || offers(p, b->event))
             put_act(p, b);
+    }
+}
+
+void sw_verdicts_put(const struct sw_result *out, uint32_t index)
+{
+    struct page p;
+
+    if (index == SW_NONE)
+        return;
+    p = page_of(out, index);
+    for (const struct button *b = verdicts; b->label != NULL; b++) {
+        if (offers_verdict(&p, b->event))
+            put_act(&p, b);
     }
 }
 
@@ -217,19 +293,17 @@ static bool waits_for_visit(const struct sw_workflow_state *st)
     return st->waits && !st->votes && !st->asks;
 }
 
-/* Returns the states in which an answer from this page is still accepted. A visit's result may wait
- * in an offline phone for hours, and must not be refused because a colleague has acknowledged the
- * case meanwhile. */
-static struct sw_str accepting_states(const struct page *p)
+struct sw_str sw_accepting_states(struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_workflow *l = p->e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_workflow_state *now = &l->state[c->state];
     struct sw_buf names = {0};
 
     for (const struct sw_workflow_state *s = l->state; s < l->state + l->n_states; s++) {
-        if (s == p->state || (waits_for_visit(s) && waits_for_visit(p->state)))
+        if (s == now || (waits_for_visit(s) && waits_for_visit(now)))
             sw_buf_printf(&names, "%s%.*s", names.n == 0 ? "" : ",", SW_STR_ARG(s->name));
     }
-    return sw_buf_move(&names, &p->e->arena);
+    return sw_buf_move(&names, &e->arena);
 }
 
 /* ---- the request to the user -------------------------------------------------------------- */
@@ -412,14 +486,38 @@ static bool is_deciding(const struct page *p)
            (st->procedure != PROCEDURE_NONE || (st->asks && !st->waits && !st->cleared));
 }
 
+static void put_form(const struct page *p)
+{
+    struct sw_questions questions = sw_questions_of(p->e, p->c->subject, false);
+
+    sw_visit_form_put(p->out, p->c->subject, &questions);
+    free(questions.all.at);
+}
+
+/* Returns the family's phone number, or an empty text if the user would get only its mask. */
+static struct sw_str phone_to_call(const struct page *p)
+{
+    const struct sw_viewer *v = p->out->viewer;
+    const unsigned int permissions =
+        sw_viewer_permissions_in(p->e, v, sw_place_of(p->e, p->c->subject));
+
+    if (p->has_form && ((permissions & SW_PERMISSION_DETAILS) != 0 ||
+                        sw_viewer_is_responsible(p->e, v, p->c->number)))
+        return sw_family_phone(p->e, p->c->subject);
+    return SW_STR("");
+}
+
 #define WORK(FIELD, FIELD_IF)                                                                      \
     FIELD("can_see_all", BOOLEAN, p->sees_all, NULL)                                               \
     FIELD("can_approve", BOOLEAN, sw_viewer_approves(p->e, out->viewer, p->index), NULL)           \
+    FIELD("can_visit", BOOLEAN, p->can_visit, .description = "The visit form is the main action.") \
+    FIELD_IF(p->has_form, "visit_form", OBJECT(sw_visit_form_type), put_form(p), NULL)             \
+    FIELD_IF(phone.n > 0, "family_phone", PHONE, phone, NULL)                                      \
     FIELD("request", ENUM(request_type), sw_str(request.name), NULL)                               \
     FIELD_IF(request.instruction.n > 0, "instruction", TEXT, request.instruction,                  \
              .description = "The request as the county's rules word it.")                          \
-    FIELD("acts", LIST(OBJECT(act_type)), put_acts(p), NULL)                                       \
-    FIELD("if_state", TEXT, accepting_states(p),                                                   \
+    FIELD("acts", LIST(OBJECT(sw_act_type)), put_acts(p), NULL)                                    \
+    FIELD("if_state", TEXT, sw_accepting_states(p->e, c),                                          \
           .description = "The states in which these answers are valid, joined by commas.")         \
     FIELD_IF(p->is_voting, "has_voted", BOOLEAN, p->vote->answer > VOTE_LATE, NULL)                \
     FIELD_IF(p->is_voting &&sw_is_area(c->subject), "household_choices", LIST(HOUSEHOLD),          \
@@ -451,6 +549,7 @@ static void put_work(const struct page *p)
     const struct sw_result *out = p->out;
     const struct sw_case *c = p->c;
     const struct request request = request_of(p);
+    const struct sw_str phone = phone_to_call(p);
     bool advises = p->sees_all && !p->state->end;
     bool is_entering = advises && is_deciding(p) && c->entry_due != SW_DAY_NEVER;
 
@@ -462,17 +561,26 @@ struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number)
     struct sw_engine *e = out->engine;
     uint32_t index = sw_case_find(e, number);
     uint32_t leading = sw_leading_cause(e, index);
-    struct page p = {.e = e, .c = sw_case_at(e, index), .index = index, .out = out};
-    struct sw_str as = out->viewer->id;
+    const struct page p = page_of(out, index);
 
-    p.sees_all = sw_viewer_visibility(e, out->viewer, number, &as) == SW_SEES_ALL;
-    p.cadre = sw_intern_find(&e->registry.cadre_id, as);
-    p.state = &e->rules->workflow->state[p.c->state];
-    p.vote = sw_vote_of(p.c, p.cadre);
-    p.is_voting = p.state->votes && p.vote != NULL;
     sw_listed_case_put(out, index);
     put_work(&p);
     return leading == SW_NONE ? SW_STR("") : e->rules->rule[leading].name;
+}
+
+#define CARD(FIELD, FIELD_IF)                                                                      \
+    FIELD_IF(phone.n > 0, "family_phone", PHONE, phone, NULL)                                      \
+    FIELD_IF(number != 0, "can_visit", BOOLEAN, p.can_visit, NULL)
+
+void sw_visit_card_put(const struct sw_result *out, uint32_t household, int64_t number)
+{
+    const struct page p =
+        number != 0 ? page_of(out, sw_case_find(out->engine, number)) : (struct page){0};
+    const bool may_call =
+        household != SW_NONE && !p.is_voting && sw_viewer_may_visit(out, household);
+    const struct sw_str phone = may_call ? sw_family_phone(out->engine, household) : SW_STR("");
+
+    SW_PUT_FIELDS(out, CARD);
 }
 
 /* ---- for the paper forms ------------------------------------------------------------------ */

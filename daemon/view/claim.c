@@ -7,6 +7,7 @@
 #include "engine/state/claims.h"
 #include "engine/state/referrals.h"
 #include "view/missing.h"
+#include <shouwang/model/members.h>
 #include <shouwang/view/benefit.h>
 #include <stdlib.h>
 
@@ -65,6 +66,11 @@ static bool awaits_answer(const struct entry *x)
     return !is_settled(x) && x->referral.state != REFERRAL_NONE;
 }
 
+static bool can_refer(const struct sw_rule *r, const struct entry *x)
+{
+    return r->kind == RULE_BENEFIT && !is_settled(x) && !awaits_answer(x);
+}
+
 /* Returns the status in the words that every page and table uses. */
 static const char *verdict_of(const struct sw_rule *r, const struct sw_claim *c)
 {
@@ -107,8 +113,7 @@ static void put_referral(const struct sw_result *out, const struct sw_referral *
     FIELD_IF(r->bring.n > 0, "bring", TEXT, r->bring, "要带的材料", "BRING", .is_wide = true)      \
     FIELD("source", TEXT, sw_yaml_get(r->source, "source")->text, "政策依据", "SOURCE",            \
           .is_wide = true)                                                                         \
-    FIELD("can_refer", BOOLEAN, r->kind == RULE_BENEFIT && !is_settled(x) && !awaits_answer(x),    \
-          NULL)                                                                                    \
+    FIELD("can_refer", BOOLEAN, can_refer(r, x), NULL)                                             \
     FIELD("can_refuse", BOOLEAN, awaits_answer(x),                                                 \
           .description = "The office's refusal can be recorded.")                                  \
     FIELD_IF(x->referral.state != REFERRAL_NONE, "referral", OBJECT(referral_type),                \
@@ -139,7 +144,9 @@ static enum urgency urgency_of(const struct sw_claim *c)
     return c->status == CLAIM_GAP ? URGENCY_GAP : URGENCY_NONE;
 }
 
-void sw_claims_put(const struct sw_result *out, uint32_t household)
+/* Calls `put` for each claim of the household, the most urgent first. */
+static void put_by_urgency(const struct sw_result *out, uint32_t household,
+                           void (*put)(const struct sw_result *out, struct entry x))
 {
     size_t n;
     const struct sw_claim *claims = sw_claims_of(out->engine, household, NULL, &n);
@@ -147,11 +154,61 @@ void sw_claims_put(const struct sw_result *out, uint32_t household)
     for (unsigned urgency = URGENCY_GAP; urgency <= URGENCY_NONE; urgency++) {
         for (size_t i = 0; i < n; i++) {
             if (urgency_of(&claims[i]) == urgency)
-                SW_PUT(out, OBJECT(sw_claim_type),
-                       put_entry(out, entry_of(out->engine, &claims[i])));
+                put(out, entry_of(out->engine, &claims[i]));
         }
     }
 }
+
+static void put_claim(const struct sw_result *out, struct entry x)
+{
+    SW_PUT(out, OBJECT(sw_claim_type), put_entry(out, x));
+}
+
+void sw_claims_put(const struct sw_result *out, uint32_t household)
+{
+    put_by_urgency(out, household, put_claim);
+}
+
+#define REFERRAL_CHOICE(FIELD, FIELD_IF)                                                           \
+    FIELD("value", TEXT, value, .description = "For the argument `refer` of `household visit`.")   \
+    FIELD("label", TEXT, label, NULL)                                                              \
+    FIELD("text", TEXT, sw_buf_move(&text, arena), .description = "The status, and how to apply.")
+
+const struct sw_result_type sw_referral_choice_type = {"ReferralChoice",
+                                                       SW_FIELDS(REFERRAL_CHOICE)};
+
+static void put_referral_choice(const struct sw_result *out, struct entry x)
+{
+    const struct sw_registry *reg = &out->engine->registry;
+    const struct sw_rule *r = &out->rules->rule[x.claim.rule];
+    struct sw_arena *arena = &out->engine->arena;
+    struct sw_str value = r->name, label = r->label;
+    struct sw_buf text = {0};
+    char key[SW_MATCH_SIZE];
+
+    if (!can_refer(r, &x))
+        return;
+    if (x.claim.person != SW_NONE) {
+        value = sw_arena_printf(arena, "%.*s@%.*s", SW_STR_ARG(value),
+                                SW_STR_ARG(sw_member_key(reg, x.claim.person, key)));
+        label =
+            sw_arena_printf(arena, "%.*s（%.*s）", SW_STR_ARG(label),
+                            SW_STR_ARG(sw_registry_text(reg, reg->person[x.claim.person].shown)));
+    }
+    sw_buf_cstr(&text, verdict_of(r, &x.claim));
+    if (r->office.n > 0)
+        sw_buf_printf(&text, "。找%.*s", SW_STR_ARG(r->office));
+    if (r->bring.n > 0)
+        sw_buf_printf(&text, "，带%.*s", SW_STR_ARG(r->bring));
+    SW_PUT_OBJECT(out, REFERRAL_CHOICE);
+}
+
+void sw_referral_choices_put(const struct sw_result *out, uint32_t household)
+{
+    put_by_urgency(out, household, put_referral_choice);
+}
+
+/* ---- questions ------------------------------------------------------------------------------ */
 
 /* Checks whether the visit form needs an input for the fact. It always has income, transfers, size
  * and savings. */
@@ -162,29 +219,25 @@ static bool is_question(const struct sw_engine *e, const struct sw_missing *m)
            !sw_str_is(m->name, "cushion");
 }
 
-/* Writes the questions among `missing` that are not yet in `asked`, and adds them there. */
-static void put_new_questions(const struct sw_result *out, struct sw_missing_list missing,
-                              struct sw_intern *asked)
+/* Adds the questions among `missing` that are not yet in `q`. */
+static void ask(const struct sw_engine *e, struct sw_missing_list missing, struct sw_questions *q)
 {
-    struct sw_missing_list fresh = {.n = 0};
-
     for (const struct sw_missing *m = missing.at; m < missing.at + missing.n; m++) {
-        const uint32_t n_asked = asked->count;
-        struct sw_str key =
-            sw_arena_printf(&out->engine->arena, "%.*s@%u", SW_STR_ARG(m->name), m->person);
+        bool is_new = is_question(e, m);
 
-        if (is_question(out->engine, m) && sw_intern_add(asked, key) == n_asked)
-            fresh.at[fresh.n++] = *m;
+        for (uint32_t i = 0; is_new && i < q->all.n; i++)
+            is_new = q->all.at[i].person != m->person || !sw_str_eq(q->all.at[i].name, m->name);
+        if (is_new)
+            *SW_ADD(q->all) = *m;
     }
-    sw_missing_put(out, &fresh);
 }
 
 /* Asks again for the choices that `receives` or a test of one member reads, so that a visitor can
  * record that they have changed. They are the household's if `person` is SW_NONE. */
-static void ask_again(const struct sw_result *out, const struct sw_prog *test, uint32_t person,
-                      struct sw_intern *asked)
+static void ask_again(const struct sw_engine *e, const struct sw_prog *test, uint32_t person,
+                      struct sw_questions *q)
 {
-    const struct sw_schema *schema = out->rules->schema;
+    const struct sw_schema *schema = e->rules->schema;
     const bool of_member = person != SW_NONE;
     const struct sw_stream *facts = of_member ? schema->persons : &schema->streams[SW_FACTS];
 
@@ -195,48 +248,62 @@ static void ask_again(const struct sw_result *out, const struct sw_prog *test, u
 
         if ((f->type == SW_FBOOL || f->type == SW_FENUM) &&
             sw_prog_reads_var(test, of_member ? BANK_MEMBER : BANK_HOUSEHOLD, i))
-            put_new_questions(out, (struct sw_missing_list){{m}, 1}, asked);
+            ask(e, (struct sw_missing_list){{m}, 1}, q);
     }
 }
 
-static void put_exit_questions(const struct sw_result *out, uint32_t household,
-                               struct sw_intern *asked)
+static void ask_for_exit(struct sw_engine *e, uint32_t household, struct sw_questions *q)
 {
-    struct sw_engine *e = out->engine;
     const uint32_t required = sw_exit_conditions(e->rules->workflow);
     const uint32_t routine = sw_routine_case(e, household);
     const uint32_t open = routine != SW_NONE ? routine : sw_open_case(e, household);
 
     for (uint32_t i = 0; open != SW_NONE && i < CONDITIONS_MAX; i++) {
         if ((required >> i & 1) != 0)
-            put_new_questions(out, sw_condition_questions(e, sw_case_at(e, open), i), asked);
+            ask(e, sw_condition_questions(e, sw_case_at(e, open), i), q);
     }
 }
 
-void sw_questions_put(const struct sw_result *out, uint32_t household)
+static void ask_for_claim(struct sw_engine *e, const struct sw_claim *c, struct sw_questions *q)
 {
-    struct sw_intern asked = {.count = 0};
+    const struct sw_rule *r = &e->rules->rule[c->rule];
+    struct sw_missing_list missing = {.n = 0};
+
+    if (c->status == CLAIM_GAP && r->paid_in == 0 && (r->kind == RULE_BENEFIT || r->each_member))
+        ask_again(e, r->kind == RULE_STANDING ? r->when : r->receives, c->person, q);
+    if (c->status == CLAIM_UNKNOWN)
+        sw_claim_reason(e, c, &missing);
+    ask(e, missing, q);
+}
+
+struct sw_questions sw_questions_of(struct sw_engine *e, uint32_t household, bool is_purpose)
+{
+    struct sw_questions q = {{0}};
     size_t n;
-    const struct sw_claim *claims = sw_claims_of(out->engine, household, NULL, &n);
+    const struct sw_claim *claims = sw_claims_of(e, household, NULL, &n);
 
-    for (size_t i = 0; i < n; i++) {
-        struct sw_missing_list missing = {.n = 0};
-        const struct sw_rule *r = &out->rules->rule[claims[i].rule];
-
-        if (claims[i].status == CLAIM_GAP && r->paid_in == 0 &&
-            (r->kind == RULE_BENEFIT || r->each_member))
-            ask_again(out, r->kind == RULE_STANDING ? r->when : r->receives, claims[i].person,
-                      &asked);
-        if (claims[i].status != CLAIM_UNKNOWN)
-            continue;
-        sw_claim_reason(out->engine, &claims[i], &missing);
-        put_new_questions(out, missing, &asked);
+    for (size_t i = 0; is_purpose && q.all.n == 0 && i < n; i++) {
+        if (claims[i].status == CLAIM_UNKNOWN)
+            ask_for_claim(e, &claims[i], &q);
     }
-    for (uint32_t rule = 0; rule < out->rules->n_rules; rule++)
-        put_new_questions(out, sw_claim_obstacles(out->engine, household, rule), &asked);
-    if (sw_is_monitored(out->engine, household))
-        put_exit_questions(out, household, &asked);
-    sw_intern_free(&asked);
+    if (sw_is_monitored(e, household))
+        ask_for_exit(e, household, &q);
+    for (unsigned urgency = URGENCY_GAP; urgency < URGENCY_NONE; urgency++) {
+        for (size_t i = 0; i < n; i++) {
+            if (urgency_of(&claims[i]) == urgency)
+                ask_for_claim(e, &claims[i], &q);
+        }
+    }
+    for (uint32_t rule = 0; rule < e->rules->n_rules; rule++)
+        ask(e, sw_claim_obstacles(e, household, rule), &q);
+    return q;
+}
+
+void sw_questions_put(const struct sw_result *out, const struct sw_questions *q, uint32_t from,
+                      uint32_t most)
+{
+    for (uint32_t i = from; i < q->all.n && i - from < most; i++)
+        sw_missing_item_put(out, &q->all.at[i]);
 }
 
 /* ---- totals --------------------------------------------------------------------------------- */

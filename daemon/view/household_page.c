@@ -16,6 +16,7 @@
 #include <shouwang/view/correction.h>
 #include <shouwang/view/household.h>
 #include <shouwang/view/task.h>
+#include <shouwang/view/visit_form.h>
 #include <stdlib.h>
 
 enum { EVENTS_SHOWN = 50, CASES_SHOWN = 10 };
@@ -71,8 +72,29 @@ static const struct sw_value *copy_values(struct sw_engine *e, const struct sw_s
                   st->n_fields * sizeof(*value));
 }
 
+/* Checks whether an event is a visit with nothing but its route, as a verdict on a case leaves. */
+static bool is_bare_visit(const struct event *event)
+{
+    const struct sw_stream *st = event->stream;
+    bool is_bare = sw_str_is(st->name, "visit.done");
+
+    for (uint32_t i = 0; is_bare && i < st->n_fields; i++)
+        is_bare = event->value[i].kind == SW_KUNKNOWN || st->fields[i].label.n == 0 ||
+                  sw_str_is(st->fields[i].name, "kind");
+    return is_bare;
+}
+
+/* Adds an event. A bare visit is left out if its day has another visit. */
 static void add_event(struct events *list, struct event event)
 {
+    const struct event *last = list->all.n > 0 ? &list->all.at[list->all.n - 1] : NULL;
+
+    if (last != NULL && last->stream == event.stream && last->day == event.day) {
+        if (is_bare_visit(&event))
+            return;
+        if (is_bare_visit(last))
+            list->all.n--;
+    }
     event.order = list->all.n;
     *SW_ADD(list->all) = event;
 }
@@ -330,8 +352,10 @@ void sw_savings_choices_put(const struct sw_result *out)
           sw_income_course_put(out, household), "收入变化", "INCOME OVER TIME")                    \
     FIELD("claims", LIST(OBJECT(sw_claim_type)), sw_claims_put(out, household), "政策和保障",      \
           "CLAIMS")                                                                                \
-    FIELD("questions", LIST(OBJECT(sw_missing_type)), sw_questions_put(out, household),            \
-          "还要问清", "QUESTIONS")                                                                 \
+    FIELD("questions", LIST(OBJECT(sw_missing_type)),                                              \
+          sw_questions_put(out, &questions, 0, UINT32_MAX), "还要问清", "QUESTIONS")               \
+    FIELD_IF(sw_viewer_may_visit(out, household), "visit_form", OBJECT(sw_visit_form_type),        \
+             sw_visit_form_put(out, household, &questions), NULL)                                  \
     FIELD("is_survey_due", BOOLEAN, sw_survey_awaits(out->engine, household),                      \
           .description = "A survey round awaits a visit that gives `needy`.")                      \
     FIELD_IF(purpose != PURPOSE_NONE, "purpose_text", TEXT,                                        \
@@ -351,8 +375,11 @@ void sw_household_document_put(const struct sw_result *out, uint32_t household,
                                const struct sw_record_author *authors)
 {
     const enum sw_purpose purpose = sw_suggested_purpose(out->engine, household);
+    struct sw_questions questions =
+        sw_questions_of(out->engine, household, purpose == PURPOSE_MISSING);
     uint32_t n_older;
 
     sw_household_record_put(out, household);
     SW_PUT_FIELDS(out, PAGE);
+    free(questions.all.at);
 }

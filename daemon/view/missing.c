@@ -82,11 +82,15 @@ static const struct sw_result_type kind_type = {
 
 const struct sw_result_type sw_missing_type = {"Missing", SW_FIELDS(MISSING)};
 
+void sw_missing_item_put(const struct sw_result *out, const struct sw_missing *m)
+{
+    const struct sw_field *f = sw_missing_field(out->engine, m);
+
+    SW_PUT_OBJECT(out, MISSING);
+}
+
 void sw_missing_put(const struct sw_result *out, const struct sw_missing_list *list)
 {
-    for (const struct sw_missing *m = list->at; m < list->at + list->n; m++) {
-        const struct sw_field *f = sw_missing_field(out->engine, m);
-
-        SW_PUT_OBJECT(out, MISSING);
-    }
+    for (uint32_t i = 0; i < list->n; i++)
+        sw_missing_item_put(out, &list->at[i]);
 }

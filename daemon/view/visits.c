@@ -6,7 +6,7 @@
 /* A case that opens within this many days after a visit found need is that visit's find. */
 enum { FIND_DAYS = 30 };
 
-static const struct sw_result_type route_type = {
+const struct sw_result_type sw_visit_route_type = {
     "VisitRoute", SW_CHOICES(SW_CHOICE("alert", "预警入户"), SW_CHOICE("list", "收入排队"),
                              SW_CHOICE("survey", "集中排查"), SW_CHOICE("other", "日常走访"))};
 
@@ -22,7 +22,7 @@ struct sw_str sw_visit_route_now(const struct sw_engine *e, uint32_t household)
         route = BY_ALERT;
     else if (sw_suggested_purpose(e, household) != PURPOSE_NONE)
         route = BY_LIST;
-    return sw_str(route_type.choices[route].name);
+    return sw_str(sw_visit_route_type.choices[route].name);
 }
 
 /* ---- visits and finds by route ------------------------------------------------------------ */
@@ -101,7 +101,7 @@ static void each_route(struct sw_listing *l)
 }
 
 #define TALLY(FIELD, FIELD_IF)                                                                     \
-    FIELD("route", CHOICE(route_type), t->route, "走访来由", "ROUTE")                              \
+    FIELD("route", CHOICE(sw_visit_route_type), t->route, "走访来由", "ROUTE")                     \
     FIELD("visit_count", INTEGER, t->visits, "走访户次", "VISITS")                                 \
     FIELD("found_count", INTEGER, t->found, "确有困难", "FOUND")                                   \
     FIELD("unrated_count", INTEGER, t->unrated, "没记有无困难", "UNRATED",                         \

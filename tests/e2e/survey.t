@@ -39,7 +39,7 @@ is "$?" 1 "nobody else can say what was known"
 
 log_in C1 13800138001
 log_in C2 13800138002
-own_sample() { page_values C1 /week '.survey.sample[]?.household.id'; }
+own_sample() { page_values C1 /my '.survey.sample[]?.household.id'; }
 is "$(own_sample)" "H100421 H100422" "a cadre's phone has the cadre's own households"
 like "$(page C1 /h/H100422 note=在家)" 集中排查 "a visit that does not rate the need gets a reminder"
 is "$(own_sample)" "H100421 H100422" "and leaves the household on the list"

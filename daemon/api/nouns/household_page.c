@@ -1,9 +1,9 @@
 /* household_page.c - the page of one household, visits and reports, which the phone and the
  * workbench share. */
-#include "engine/cases/visits.h"
 #include "engine/submissions/fact_corrections.h"
 #include "workbench.h"
 #include <shouwang/api/household.h>
+#include <shouwang/api/referral.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/accounts.h>
@@ -13,7 +13,7 @@
 
 enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_CHARACTERS = 20 };
 enum { CHANGES_SEARCHED = 500 };
-enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4 };
+enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4, REFERRALS_MAX = 50 };
 
 /* ---- the page ----------------------------------------------------------------------------- */
 
@@ -105,7 +105,17 @@ static bool read_number(struct sw_call *call, struct sw_str *text, int64_t least
     return true;
 }
 
-static enum sw_status check_visit(struct sw_call *call, struct sw_visit *v)
+static size_t count_items(struct sw_str list)
+{
+    struct sw_str one;
+    size_t n = 0;
+
+    while (list.n > 0 && sw_str_split(&list, ',', &one))
+        n++;
+    return n;
+}
+
+static enum sw_status check_visit(struct sw_call *call, struct sw_typed_visit *v)
 {
     if (!read_number(call, &v->income, 0, INCOME_MAX))
         return sw_call_fail(call, SW_STATUS_INVALID,
@@ -121,7 +131,10 @@ static enum sw_status check_visit(struct sw_call *call, struct sw_visit *v)
     if (v->needy.n > 0 && !sw_str_is(v->needy, "true") && !sw_str_is(v->needy, "false"))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("say whether the family is in need: true or false"));
-    if (sw_utf8_length(v->note) > NOTE_CHARACTERS)
+    if (count_items(v->refer) > REFERRALS_MAX)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("a visit has at most %d referrals"),
+                            REFERRALS_MAX);
+    if (sw_utf8_length(v->note) > NOTE_CHARACTERS || sw_utf8_length(v->reason) > NOTE_CHARACTERS)
         return sw_call_fail(call, SW_STATUS_INVALID, _("a note has at most %d characters"),
                             NOTE_CHARACTERS);
     return SW_STATUS_OK;
@@ -183,20 +196,10 @@ static enum sw_status add_facts(struct sw_call *call, struct sw_str typed, uint3
     return SW_STATUS_OK;
 }
 
-static size_t count_facts(struct sw_str typed)
-{
-    struct sw_str one;
-    size_t n = 0;
-
-    while (typed.n > 0 && sw_str_split(&typed, ',', &one))
-        n++;
-    return n;
-}
-
 /* Queues the correction of the household's facts, if any, and a change of the register for each
  * member about whom the visitor found something. */
-static enum sw_status submit_facts(struct sw_call *call, struct sw_str id, const struct sw_visit *v,
-                                   struct sw_str reason)
+static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
+                                   const struct sw_typed_visit *v, struct sw_str reason)
 {
     const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
     const struct sw_str by =
@@ -223,7 +226,7 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id, const
                                 sw_arena_printf(&call->arena, "person/%.*s", SW_STR_ARG(person)),
                                 data);
     }
-    if (n < count_facts(v->facts))
+    if (n < count_items(v->facts))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("this person is not, or no longer, a member of this household"));
     return SW_STATUS_OK;
@@ -234,32 +237,101 @@ enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
 {
     if (index_of(call, id) == SW_NONE)
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
-    return submit_facts(call, id, &(struct sw_visit){.facts = facts}, reason);
+    return submit_facts(call, id, &(struct sw_typed_visit){.facts = facts}, reason);
 }
 
-/* Queues the visit itself. Need that is news is also reported, so that it leads to help. */
-static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw_visit *v)
+/* Queues the referrals. One whose claim has ended since the form was opened gives only a note. */
+static enum sw_status submit_referrals(struct sw_call *call, struct sw_str id, struct sw_str list)
 {
-    const struct sw_engine *e = sw_call_engine(call);
-    const bool is_needy = sw_str_is(v->needy, "true");
-    struct sw_json *data =
-        SW_OBJECT(call, {"needy", v->needy}, {"kind", sw_visit_route_now(e, index_of(call, id))},
-                  {"note", v->note}, {"income_12m", v->income}, {"visitor", call->viewer->id});
+    struct sw_str member, benefit;
+    unsigned int n_ended = 0;
+
+    while (list.n > 0 && sw_str_split(&list, ',', &member)) {
+        enum sw_status status;
+
+        sw_str_split(&member, '@', &benefit);
+        status = sw_benefit_refer(call, id, benefit, member, SW_STR(""));
+        if (status != SW_STATUS_OK && status != SW_STATUS_CONFLICT)
+            return status;
+        n_ended += status == SW_STATUS_CONFLICT;
+        sw_buf_clear(&call->detail);
+    }
+    if (n_ended > 0)
+        sw_call_note(call,
+                     _("%u of the referrals were not recorded: the benefit is received already, or "
+                       "is not suggested."),
+                     n_ended);
+    return SW_STATUS_OK;
+}
+
+static struct sw_json *visit_data(struct sw_call *call, const struct sw_typed_visit *v,
+                                  struct sw_str route)
+{
+    struct sw_json *data = SW_OBJECT(call, {"needy", v->needy}, {"kind", route}, {"note", v->note},
+                                     {"income_12m", v->income}, {"visitor", call->viewer->id});
 
     if (v->needy.n > 0)
-        data->first->kind = is_needy ? SW_JTRUE : SW_JFALSE;
-    else if (sw_survey_awaits(e, index_of(call, id)))
-        /* This is no error, because the form may be older than the round. */
-        sw_call_note(call, _("This household stays on the survey's list until a visit says whether "
-                             "it is in need."));
-    sw_call_submit(call, "visit.done", subject_of(call, id), data);
-    if (is_needy && !sw_need_is_known(e, index_of(call, id)))
-        sw_call_submit(
-            call, SW_LEAD_REPORT, subject_of(call, id),
-            SW_OBJECT(call, {"by", call->viewer->id}, {"reason", SW_STR("走访时发现有困难")}));
+        data->first->kind = sw_str_is(v->needy, "true") ? SW_JTRUE : SW_JFALSE;
+    return data;
 }
 
-enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct sw_visit visit)
+/* Returns the route of a visit. A repeated request gets the route that it had the first time, so
+ * that its event is recognised although the first has answered the alert. */
+static struct sw_str route_of(struct sw_call *call, struct sw_str id,
+                              const struct sw_typed_visit *v)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t household = index_of(call, id);
+
+    for (const struct sw_choice *route = sw_visit_route_type.choices; route->name != NULL;
+         route++) {
+        const struct sw_json *data = visit_data(call, v, sw_str(route->name));
+
+        if (sw_history_has(&sw_engine_registry(e)->household[household].history,
+                           sw_call_event_key(call, "visit.done", subject_of(call, id), data)))
+            return sw_str(route->name);
+    }
+    return sw_visit_route_now(e, household);
+}
+
+/* Queues the visit itself, unless nobody was met. */
+static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw_typed_visit *v)
+{
+    /* This is no error, because the form may be older than the round. */
+    if (v->needy.n == 0 && sw_survey_awaits(sw_call_engine(call), index_of(call, id)))
+        sw_call_note(call, _("This household stays on the survey's list until a visit says whether "
+                             "it is in need."));
+    if (!sw_str_is(v->verdict, "unreached"))
+        sw_call_submit(call, "visit.done", subject_of(call, id),
+                       visit_data(call, v, route_of(call, id, v)));
+}
+
+struct sw_typed_visit sw_typed_visit_read(struct sw_str (*get)(void *from, const char *name),
+                                          void *from)
+{
+    return (struct sw_typed_visit){
+        .income = get(from, "income"),
+        .spent = get(from, "spent"),
+        .members = get(from, "members"),
+        .savings = get(from, "savings"),
+        .note = get(from, "note"),
+        .revision = get(from, "revision"),
+        .facts = get(from, "facts"),
+        .needy = get(from, "needy"),
+        .refer = get(from, "refer"),
+        .number = get(from, "case"),
+        .if_state = get(from, "if_state"),
+        .verdict = get(from, "verdict"),
+        .reason = get(from, "reason"),
+        .measure = get(from, "measure"),
+        .amount = get(from, "amount"),
+        .provider = get(from, "provider"),
+        .delivered = get(from, "delivered"),
+    };
+}
+
+enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
+                                  struct sw_typed_visit visit)
 {
     const struct sw_household *h = find_household(call, &id, SW_ACCESS_STAFF);
     int64_t revision;
@@ -273,6 +345,9 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
     if (!can_record_visits(call))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("the administrator has to update visit.done in schema.yaml"));
+    /* The verdict goes first, because a corrected income can end a case that has none. */
+    if (sw_visit_answers_submit(call, id, &visit) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
     if (visit.income.n + visit.members.n + visit.savings.n + visit.facts.n > 0) {
         /* A form may have been queued offline for days, so a stale revision gives a note and not an
          * error. */
@@ -289,13 +364,13 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
             sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
                                                 visit.spent.p)));
     submit_visit(call, id, &visit);
-    return SW_STATUS_OK;
+    return submit_referrals(call, id, visit.refer);
 }
 
 enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, struct sw_str savings)
 {
     const struct sw_household *h = find_household(call, &id, SW_ACCESS_INFORMANT);
-    struct sw_visit estimate = {.savings = savings};
+    struct sw_typed_visit estimate = {.savings = savings};
 
     if (h == NULL)
         return SW_STATUS_NOT_FOUND;
@@ -360,13 +435,14 @@ static enum sw_status household_show(struct sw_call *call)
     return sw_household_page_put(call, sw_arg(call, "household"));
 }
 
+static struct sw_str argument(void *call, const char *name)
+{
+    return sw_arg(call, name);
+}
+
 static enum sw_status household_visit(struct sw_call *call)
 {
-    return sw_household_visit(call, sw_arg(call, "household"),
-                              (struct sw_visit){sw_arg(call, "income"), sw_arg(call, "spent"),
-                                                sw_arg(call, "members"), sw_arg(call, "savings"),
-                                                sw_arg(call, "note"), sw_arg(call, "revision"),
-                                                sw_arg(call, "facts"), sw_arg(call, "needy")});
+    return sw_household_visit(call, sw_arg(call, "household"), sw_typed_visit_read(argument, call));
 }
 
 #define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
@@ -392,6 +468,19 @@ const struct sw_operation sw_household_page_operations[] = {
             HOUSEHOLD,
             {"needy", "ANSWER", N_("whether the family is in need; true also reports it"),
              .choices = "true|false"},
+            {"case", "CASE", N_("the case that the verdict answers"), .type = SW_ARG_NUMBER},
+            {"verdict", "ACTION", N_("what the visit found; it takes the place of needy"),
+             .choices = "needs_help|helped|not_true|unreached"},
+            {"reason", "TEXT", .help = N_("why the alert is not true; by default the note")},
+            {"if_state", "STATE",
+             .help = N_("give the verdict only if the case is still in this state")},
+            {"measure", "NAME", .help = N_("the help that was given")},
+            {"provider", "NAME", .help = N_("who provided the help")},
+            {"amount", "YUAN", N_("the value of the help"), .type = SW_ARG_AMOUNT},
+            {"delivered", "DATE", N_("when the help arrived; by default today"),
+             .type = SW_ARG_DATE},
+            {"refer", "LIST", N_("referrals, each as BENEFIT or BENEFIT@MEMBER"),
+             .is_confidential = true},
             {"income", "YUAN", N_("the income of the last 12 months"), .type = SW_ARG_NUMBER},
             {"spent", "YUAN", N_("necessary spending that is not yet on record"),
              .type = SW_ARG_NUMBER},

@@ -16,6 +16,13 @@ const struct sw_step_row *sw_case_steps(struct sw_call *call, int64_t number, ui
 enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
                                          struct sw_str facts, struct sw_str reason);
 
+struct sw_typed_visit;
+
+/* Checks the verdict and the measure of a visit to the household `id`, and sets `needy` from them.
+ * Queues the verdict, and defers the report of new need and the measure. */
+enum sw_status sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
+                                       struct sw_typed_visit *visit);
+
 /* Handles `household assign`: makes another cadre responsible for a household. */
 enum sw_status sw_household_assign(struct sw_call *call);
 

@@ -1,12 +1,9 @@
 /* households.c - the phone pages about households: the user's own, one of them with its visit form,
- * an informant's estimates of savings, the week's work, and the form that reports a family. The
+ * an informant's estimates of savings, and the form that reports a family. The
  * rules for all of these are in api/nouns/household_page.c. */
 #include "request.h"
 #include <shouwang/api/household.h>
 #include <shouwang/api/referral.h>
-#include <shouwang/view/income.h>
-#include <shouwang/view/survey.h>
-#include <shouwang/view/task.h>
 
 enum { PER_PAGE = 30 };
 
@@ -63,12 +60,13 @@ enum sw_status sw_get_households(struct sw_request *r)
 {
     bool is_informant = count_households(r, SW_HOUSEHOLDS_INFORMED) > 0;
 
-    if (is_informant && count_households(r, SW_HOUSEHOLDS_OWN) == 0)
+    if (is_informant && count_households(r, SW_HOUSEHOLDS_OWN) == 0) {
+        sw_show_tab(r, "households");
         return sw_get_savings(r);
+    }
     put_households(r, SW_HOUSEHOLDS_OWN);
     sw_jw_flag(&r->call->w, "is_informant", is_informant);
-    r->page = "phone/households.html";
-    return SW_STATUS_OK;
+    return sw_show_tab(r, "households");
 }
 
 enum sw_status sw_get_savings(struct sw_request *r)
@@ -98,30 +96,6 @@ enum sw_status sw_post_savings(struct sw_request *r)
     return n_chosen > 0 ? status : sw_call_fail(r->call, SW_STATUS_INVALID, "还没有选，至少估一户");
 }
 
-static void put_tasks(struct sw_call *call)
-{
-    bool has_more;
-
-    sw_jw_list(&call->w, "tasks");
-    has_more = sw_own_tasks_put(sw_call_result(call), PER_PAGE);
-    sw_jw_end(&call->w);
-    sw_jw_flag(&call->w, "more_tasks", has_more);
-}
-
-enum sw_status sw_get_week(struct sw_request *r)
-{
-    struct sw_call *call = r->call;
-
-    sw_put_own_cases(r, "cases", SW_CASES_TO_ANSWER, SW_STR(""));
-    sw_income_week_put(sw_call_result(call));
-    put_tasks(call);
-    sw_own_sample_put(sw_call_result(call), (uint32_t)sw_number(sw_field(r, "sample")));
-    sw_audit_view(call, SW_STR("list/households"));
-    call->is_responsible = true;
-    r->page = "phone/week.html";
-    return SW_STATUS_OK;
-}
-
 /* ---- one household ------------------------------------------------------------------------ */
 
 enum sw_status sw_get_household(struct sw_request *r)
@@ -137,21 +111,11 @@ enum sw_status sw_get_household_events(struct sw_request *r)
     return sw_household_page_put(r->call, r->rest);
 }
 
-static void confirm_household(struct sw_request *r)
-{
-    /* An id that is a pseudonym would be masked in the path, which would then lead nowhere. */
-    confirm(r, sw_str_has(r->path, "~") ? SW_STR("/households") : r->path);
-}
-
-enum sw_status sw_get_benefits(struct sw_request *r)
-{
-    r->page = "phone/benefits.html";
-    return sw_household_page_put(r->call, r->rest);
-}
-
 enum sw_status sw_post_benefits(struct sw_request *r)
 {
-    confirm_household(r);
+    /* An id that is a pseudonym would be masked in the path, which would then lead nowhere. */
+    confirm(r, sw_str_has(r->path, "~") ? SW_STR("/households")
+                                        : sw_arena_printf(&r->call->arena, "/h/%s", r->rest.p));
     return sw_benefit_refer(r->call, r->rest, sw_field(r, "benefit"), sw_field(r, "member"),
                             sw_field(r, "refused"));
 }
@@ -174,14 +138,34 @@ struct sw_str sw_answered_facts(struct sw_request *r)
     return sw_field_next(r, &rest, "facts");
 }
 
+/* Returns a field of the visit form as the argument of `household visit` would have it. */
+static struct sw_str visit_field(void *request, const char *name)
+{
+    struct sw_request *r = request;
+    struct sw_str rest = r->form;
+    struct sw_buf all = {0};
+
+    if (strcmp(name, "facts") == 0)
+        return sw_answered_facts(r);
+    if (strcmp(name, "refer") != 0)
+        return sw_field(r, name);
+    for (struct sw_str one; (one = sw_field_next(r, &rest, name)).n > 0;)
+        sw_buf_printf(&all, "%s%s", all.n > 0 ? "," : "", one.p);
+    return sw_buf_move(&all, &r->call->arena);
+}
+
 enum sw_status sw_post_household(struct sw_request *r)
 {
-    confirm_household(r);
-    return sw_household_visit(r->call, r->rest.n > 0 ? r->rest : sw_field(r, "household"),
-                              (struct sw_visit){sw_field(r, "income"), sw_field(r, "spent"),
-                                                sw_field(r, "members"), sw_field(r, "savings"),
-                                                sw_field(r, "note"), sw_field(r, "revision"),
-                                                sw_answered_facts(r), sw_field(r, "needy")});
+    const struct sw_typed_visit visit = sw_typed_visit_read(visit_field, r);
+    const struct sw_str seen = sw_field(r, "seen");
+
+    confirm(r, SW_STR("/my"));
+    /* A case's page is cached, so its "once" is only the date. What the page showed completes it.
+     */
+    if (seen.n > 0)
+        r->call->idempotency_key = sw_arena_printf(&r->call->arena, "%s %s %s",
+                                                   sw_field(r, "once").p, seen.p, visit.revision.p);
+    return sw_household_visit(r->call, r->rest.n > 0 ? r->rest : sw_field(r, "household"), visit);
 }
 
 /* ---- reports ------------------------------------------------------------------------------ */
@@ -192,13 +176,12 @@ enum sw_status sw_get_report(struct sw_request *r)
     sw_viewer_villages(sw_call_result(r->call));
     sw_jw_end(&r->call->w);
     put_once(r);
-    r->page = "phone/report.html";
-    return SW_STATUS_OK;
+    return sw_show_tab(r, "report");
 }
 
 enum sw_status sw_post_report(struct sw_request *r)
 {
-    confirm(r, SW_STR("/week"));
+    confirm(r, SW_STR("/my"));
     return sw_household_report(
         r->call,
         (struct sw_family_report){sw_field(r, "village"), sw_field(r, "name"), sw_field(r, "text"),

@@ -1,9 +1,9 @@
-/* phone.c - the cadres' phone pages: their own cases, one case, its timeline, and the feedback
+/* phone.c - the cadres' phone pages: one case, its timeline, answers to cases, and the feedback
  * form. The rules for viewing and answering a case are in api/, where the workbench shares them. */
 #include "request.h"
 #include <shouwang/base/utf8.h>
 
-enum { CASES_PER_PAGE = 30, ANSWERS_MAX = 200, OPINION_CHARACTERS = 500, OPINIONS_PER_DAY = 5 };
+enum { ANSWERS_MAX = 200, OPINION_CHARACTERS = 500, OPINIONS_PER_DAY = 5 };
 
 /* Checks whether the user starts in the workbench. The county's office always does. Those who also
  * visit families, such as a team's leader, do so only at a computer. */
@@ -23,49 +23,16 @@ enum sw_status sw_get_home(struct sw_request *r)
     return sw_redirect(r, starts_in_workbench(r) ? "/workbench" : "/my");
 }
 
-uint32_t sw_put_own_cases(struct sw_request *r, const char *key, enum sw_own_cases which,
-                          struct sw_str cursor)
+enum sw_status sw_show_tab(struct sw_request *r, const char *name)
 {
-    struct sw_paging paging = {.limit = CASES_PER_PAGE};
-    struct sw_call *call = r->call;
-    struct sw_result out = *sw_call_result(call);
-    struct sw_buf text = {0};
-    const struct sw_json *cases;
-    int64_t n_new = 0;
-    uint32_t total;
-
-    sw_paging_resume(&paging, cursor, &call->arena); /* a bad cursor gives the first page */
-    out.w = &(struct sw_jw){.out = &text};
-    sw_jw_array(out.w);
-    total = sw_own_cases_put(&out, which, &paging);
-    sw_jw_end(out.w);
-    cases = sw_call_parse(call, sw_buf_view(&text));
-    for (const struct sw_json *c = cases->first; c != NULL; c = c->next)
-        n_new += sw_json_is_true(c, "is_new");
-    sw_jw_map(&call->w, key);
-    sw_jw_key(&call->w, "items");
-    sw_jw_value(&call->w, cases);
-    sw_jw_member_int(&call->w, "total", total);
-    sw_jw_member_int(&call->w, "new_count", n_new);
-    if (paging.has_more)
-        sw_jw_member(&call->w, "next_cursor", sw_buf_view(&paging.cursor));
-    sw_jw_end(&call->w);
-    sw_buf_free(&paging.cursor);
-    sw_buf_free(&text);
-    return total;
+    sw_jw_member(&r->call->w, "tab", sw_str(name));
+    r->page = sw_arena_printf(&r->call->arena, "phone/%s.html", name).p;
+    return SW_STATUS_OK;
 }
 
-enum sw_status sw_get_my(struct sw_request *r)
+enum sw_status sw_get_me(struct sw_request *r)
 {
-    uint32_t total = sw_put_own_cases(r, "cases", SW_CASES_TO_ANSWER, sw_field(r, "cursor"));
-
-    total += sw_put_own_cases(r, "backlog", SW_CASES_IN_BACKLOG, SW_STR(""));
-    if (total > 0)
-        sw_audit_reveal(r->call);
-    r->call->is_responsible = true;
-    r->page = "phone/my.html";
-    r->is_cacheable = true;
-    return SW_STATUS_OK;
+    return sw_show_tab(r, "me");
 }
 
 enum sw_status sw_get_case(struct sw_request *r)

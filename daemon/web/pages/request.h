@@ -204,29 +204,31 @@ sw_page_handler sw_get_apply, sw_post_apply, sw_get_receipt, sw_post_receipt, sw
 
 /* ---- phone.c ------------------------------------------------------------------------------ */
 
-/* These handle GET for the cadres' phone pages: / (a redirect to the user's start page), /my (the
- * user's cases), /c/NUMBER (one case), /story/NUMBER (its timeline), /form/NUMBER/NAME (its paper
+/* These handle GET for the cadres' phone pages: / (a redirect to the user's start page), /me (the
+ * user's own tab), /c/NUMBER (one case), /story/NUMBER (its timeline), /form/NUMBER/NAME (its paper
  * forms) and /opinion (the feedback form). */
-sw_page_handler sw_get_home, sw_get_my, sw_get_case, sw_get_story, sw_get_form, sw_get_opinion;
+sw_page_handler sw_get_home, sw_get_me, sw_get_case, sw_get_story, sw_get_form, sw_get_opinion;
 /* These handle the forms that cadres post from their phones: /my (acknowledging cases), /c/NUMBER
  * (answering one case) and /opinion (feedback). */
 sw_page_handler sw_post_my, sw_post_case, sw_post_opinion;
-/* Writes one page of the user's own cases as the object `key`, with the members of any list and
- * "new_count". Returns the number of cases on all pages. */
-uint32_t sw_put_own_cases(struct sw_request *r, const char *key, enum sw_own_cases which,
-                          struct sw_str cursor);
+/* Selects the template of a tab, writes its name as "tab", and returns SW_STATUS_OK. */
+enum sw_status sw_show_tab(struct sw_request *r, const char *name);
+
+/* ---- work.c ------------------------------------------------------------------------------- */
+
+/* Handles GET /my, the user's list of work. */
+sw_page_handler sw_get_my;
 
 /* ---- households.c ------------------------------------------------------------------------- */
 
-/* These handle GET /households (the user's own), /savings (an informant's list), /week (cases and
- * tasks by date), /h/ID (one household), /events/ID (its events and help) and /report (the form
- * that reports a family). */
-sw_page_handler sw_get_households, sw_get_savings, sw_get_week, sw_get_household,
-    sw_get_household_events, sw_get_report;
+/* These handle GET /households (the user's own), /savings (an informant's list), /h/ID (one
+ * household), /events/ID (its events and help) and /report (the form that reports a family). */
+sw_page_handler sw_get_households, sw_get_savings, sw_get_household, sw_get_household_events,
+    sw_get_report;
 /* These handle POST /h/ID and /households (both a visit), /savings (estimates) and /report. */
 sw_page_handler sw_post_household, sw_post_savings, sw_post_report;
-/* These handle /benefits/ID: a household's claims, and a referral or its refusal. */
-sw_page_handler sw_get_benefits, sw_post_benefits;
+/* Handles POST /benefits/ID: a referral or its refusal. */
+sw_page_handler sw_post_benefits;
 
 /* ---- screen.c ----------------------------------------------------------------------------- */
 

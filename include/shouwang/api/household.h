@@ -15,7 +15,7 @@
 enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id);
 
 /* What a visitor typed, as NUL-terminated texts. Each may be empty. */
-struct sw_visit {
+struct sw_typed_visit {
     struct sw_str income;  /* of the whole household in the last 12 months, in yuan */
     struct sw_str spent;   /* necessary spending that was not on record, in yuan */
     struct sw_str members; /* the number of members */
@@ -24,12 +24,20 @@ struct sw_visit {
     struct sw_str revision; /* the "revision" of the page on which the form was filled in */
     struct sw_str facts;    /* other facts, such as "safe_water=true,disabled@MEMBER=2" */
     struct sw_str needy;    /* whether the family is in need: "true", "false" or empty */
+    struct sw_str refer;    /* referrals, such as "dibao,care@MEMBER" */
+    /* The rest are as for `case act`. `verdict` is its action, and `number` its case. */
+    struct sw_str number, if_state, verdict, reason;
+    struct sw_str measure, amount, provider, delivered;
 };
-/* Queues a logged-in person's visit to the household `id`, its spending and the correction of its
- * facts. The result's "notes" say if the correction waits for approval, or overwrites a recent
- * change. The call's operation must declare the argument "household". Returns SW_STATUS_INVALID for
- * a bad value and SW_STATUS_CONFLICT for a household that has ended. */
-enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct sw_visit visit);
+/* Reads a visit through `get`, which returns an argument of `household visit` by its name. */
+struct sw_typed_visit sw_typed_visit_read(struct sw_str (*get)(void *from, const char *name),
+                                          void *from);
+/* Queues all parts of a logged-in person's visit to the household `id`. They are not atomic: the
+ * result's "notes" say what the case has accepted or refused, and what waits for approval. The
+ * call's operation must declare the argument "household". Returns SW_STATUS_INVALID for a bad value
+ * and SW_STATUS_CONFLICT for a household that has ended. */
+enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
+                                  struct sw_typed_visit visit);
 /* Queues an informant's estimate of the savings of the household `id`, which does not count as a
  * visit. Returns SW_STATUS_INVALID unless `savings` is one of the choices. */
 enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, struct sw_str savings);

@@ -30,8 +30,9 @@ bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer 
 void sw_case_family_put(const struct sw_result *out, int64_t number);
 
 enum sw_own_cases {
-    SW_CASES_TO_ANSWER, /* most urgent first */
-    SW_CASES_IN_BACKLOG /* those in the viewer's charge that wait for the visit budget, by rank */
+    SW_CASES_TO_ANSWER,  /* the highest level first, and then by deadline */
+    SW_CASES_RUNNING_ON, /* those that need nothing soon, in the same order */
+    SW_CASES_IN_BACKLOG  /* those in the viewer's charge that wait for the visit budget, by rank */
 };
 /* Writes one page of the viewer's own cases to the open array, and returns the number of all. The
  * viewer needs no permission for these. */

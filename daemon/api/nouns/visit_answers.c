@@ -1,0 +1,243 @@
+/* visit_answers.c - the parts of a visit that go to the household's case.
+ *
+ *     verdict, and the rest of the visit ─► report of new need ─► answers ─► notes
+ *
+ * Each step waits for the commit of the one before, and runs even if the client has gone. A form
+ * may be days old, so a refusal by the case becomes a note and does not stop the other parts. */
+#include "engine/cases/procedure.h"
+#include "engine/cases/safeguards.h"
+#include "engine/cases/visits.h"
+#include "workbench.h"
+#include <shouwang/api/household.h>
+#include <shouwang/view/visit_form.h>
+
+struct answers {
+    struct sw_str household;
+    struct sw_typed_visit visit;
+    bool was_waiting; /* an alert awaited a verdict before the visit */
+    int64_t answered; /* the number of the case that was answered last, or 0 */
+    struct sw_str verdict_refusal, measure_refusal;
+};
+
+/* Returns the household's index, or SW_NONE if it was erased between two steps. */
+static uint32_t household_of(struct sw_call *call, const struct answers *a)
+{
+    return sw_registry_household(&sw_call_engine(call)->registry, a->household);
+}
+
+/* Returns the household's open or routine case, or NULL. */
+static const struct sw_case *case_of(struct sw_call *call, const struct answers *a)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t household = household_of(call, a);
+    const uint32_t index = household == SW_NONE ? SW_NONE : sw_current_case(e, household);
+
+    return index == SW_NONE ? NULL : sw_case_at(e, index);
+}
+
+static bool awaits_verdict(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c != NULL && sw_case_awaits_visit(e, c) && !sw_case_is_asking(e, c);
+}
+
+static struct sw_json *measure_data(struct sw_call *call, const struct sw_typed_visit *v)
+{
+    return SW_OBJECT(call, {"act", SW_STR("measure")}, {"measure", v->measure},
+                     {"amount", v->amount}, {"provider", v->provider}, {"delivered", v->delivered},
+                     {"reason", v->note});
+}
+
+/* ---- checks ------------------------------------------------------------------------------- */
+
+static enum sw_status check_case(struct sw_call *call, uint32_t household, struct sw_str typed,
+                                 int64_t *number)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    struct sw_case_row row;
+
+    if (sw_str_int(typed, number) && sw_engine_case(e, *number, &row) &&
+        sw_registry_household(&e->registry, row.household) == household)
+        return SW_STATUS_OK;
+    return sw_call_fail(call, SW_STATUS_INVALID, _("give the number of this household's case"));
+}
+
+/* Checks a verdict, and sets the visit's `needy` and `reason` from it. */
+static enum sw_status read_verdict(struct sw_call *call, struct sw_typed_visit *v)
+{
+    const uint8_t event = sw_workflow_event(v->verdict);
+
+    if (v->needy.n > 0)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("give either a verdict or needy"));
+    if (event == ON_NOT_TRUE) {
+        v->needy = SW_STR("false");
+        v->reason = sw_str_trim(v->reason.n > 0 ? v->reason : v->note);
+        return v->reason.n > 0
+                   ? SW_STATUS_OK
+                   : sw_call_fail(call, SW_STATUS_INVALID,
+                                  _("choose why the alert is not true, or say it in the note"));
+    }
+    if (event != ON_NEEDS_HELP && event != ON_HELPED && event != ON_UNREACHED)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("the verdict must be needs_help, helped, not_true or unreached"));
+    v->needy = sw_str(event == ON_UNREACHED ? "" : "true");
+    v->reason = v->note; /* a reason may have stayed ticked when the visitor changed the verdict */
+    return SW_STATUS_OK;
+}
+
+/* Checks a measure as the case will check it, and sets the visit's `needy`. */
+static enum sw_status read_measure(struct sw_call *call, uint32_t household,
+                                   struct sw_typed_visit *v)
+{
+    struct sw_engine *view = sw_call_result(call)->engine;
+    const struct sw_case c = sw_case_after_visit(view, household);
+    struct sw_json *data = SW_OBJECT(call, {"by", call->viewer->id});
+    const struct sw_envelope event = {.type = SW_STR(SW_CASE_ACT),
+                                      .subject = SW_STR("case/0"),
+                                      .source = SW_STR(""),
+                                      .id = SW_STR(""),
+                                      .data = data};
+    struct sw_case_act_event read;
+    struct sw_str refusal;
+    struct sw_err err;
+
+    if (v->measure.n == 0)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("choose the measure to which the amount, provider or date belongs"));
+    if (sw_str_is(v->needy, "false") || sw_str_is(v->verdict, "unreached"))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("record a measure only for a family that was met and is in need"));
+    data->first->next = measure_data(call, v)->first;
+    if (sw_case_act_read(&call->arena, &view->registry, &event, &read, &err) != SW_ACCEPTED)
+        return sw_call_fail(
+            call, SW_STATUS_INVALID,
+            _("write the amount of help in yuan, such as 3000, and its date as 2027-01-31"));
+    refusal = sw_measure_refusal(view, &c,
+                                 &(struct sw_act){.event = ON_MEASURE,
+                                                  .measure = read.measure,
+                                                  .reason = read.reason,
+                                                  .delivered = read.delivered});
+    if (refusal.n > 0)
+        return sw_call_fail(call, SW_STATUS_INVALID, "%.*s", SW_STR_ARG(refusal));
+    v->needy = SW_STR("true");
+    return SW_STATUS_OK;
+}
+
+/* ---- the steps, from the last to the first ------------------------------------------------ */
+
+static void answer(struct sw_call *call, struct answers *a, int64_t number,
+                   const struct sw_json *data, struct sw_str *refusal)
+{
+    if (sw_case_answer(call, number, data) == SW_STATUS_OK) {
+        sw_call_catch_refusal(call, refusal);
+        a->answered = number;
+    } else {
+        *refusal = sw_str_trim(sw_buf_move(&call->detail, &call->arena));
+    }
+}
+
+static void confirm_need(struct sw_call *call, struct answers *a, const struct sw_case *c)
+{
+    a->verdict_refusal = SW_STR("");
+    answer(call, a, c->number,
+           SW_OBJECT(call, {"act", SW_STR("needs_help")}, {"reason", a->visit.note}),
+           &a->verdict_refusal);
+}
+
+static void note_state(struct sw_call *call, int64_t number)
+{
+    struct sw_engine *view = sw_call_result(call)->engine;
+    const struct sw_workflow *l = view->rules->workflow;
+    const struct sw_case *c = sw_case_at(view, sw_case_find(view, number));
+
+    if (c->state == l->confirming || sw_held_move_of(view, c).event != CASE_EVENTS)
+        sw_call_note(call, _("Case %u waits for a second person."), c->number);
+    else
+        sw_call_note(call, _("Case %u is now in the state %.*s."), c->number,
+                     SW_STR_ARG(l->state[c->state].label));
+}
+
+static enum sw_status note_outcome(struct sw_call *call, void *answers)
+{
+    const struct answers *a = answers;
+    const struct sw_case *c = case_of(call, a);
+
+    if (a->verdict_refusal.n > 0)
+        sw_call_note(call, _("The verdict was not recorded: %.*s."),
+                     SW_STR_ARG(a->verdict_refusal));
+    if (a->measure_refusal.n > 0)
+        sw_call_note(call, _("The measure was not recorded: %.*s."),
+                     SW_STR_ARG(a->measure_refusal));
+    else if (a->visit.measure.n > 0)
+        sw_call_note(call, _("The measure is recorded."));
+    if (a->answered != 0)
+        note_state(call, a->answered);
+    else if (awaits_verdict(sw_call_engine(call), c))
+        sw_call_note(call, _("Case %u still waits for a verdict."), c->number);
+    return SW_STATUS_OK;
+}
+
+/* Records the measure. Before that, confirms an alert that the visit has raised, or that is newer
+ * than the form, so that nobody is sent to the family again. */
+static enum sw_status answer_need(struct sw_call *call, void *answers)
+{
+    struct answers *a = answers;
+    const struct sw_case *c = case_of(call, a);
+    const bool has_measure = a->visit.measure.n > 0;
+
+    if (awaits_verdict(sw_call_engine(call), c) &&
+        (!a->was_waiting || (has_measure && a->verdict_refusal.n > 0)))
+        confirm_need(call, a, c);
+    if (has_measure && c != NULL)
+        answer(call, a, c->number, measure_data(call, &a->visit), &a->measure_refusal);
+    else if (has_measure)
+        a->measure_refusal = sw_str(_("the household has no case"));
+    sw_call_defer(call, note_outcome, a);
+    return SW_STATUS_OK;
+}
+
+/* Reports need that is news and that no case has accepted as a verdict, so that it leads to help.
+ */
+static enum sw_status report_need(struct sw_call *call, void *answers)
+{
+    const struct answers *a = answers;
+    const uint32_t household = household_of(call, a);
+    const bool has_verdict = a->answered != 0 && a->verdict_refusal.n == 0;
+
+    if (household != SW_NONE && !has_verdict && !sw_need_is_known(sw_call_engine(call), household))
+        sw_call_submit(
+            call, SW_LEAD_REPORT,
+            sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(a->household)),
+            SW_OBJECT(call, {"by", call->viewer->id}, {"reason", SW_STR("走访时发现有困难")}));
+    sw_call_defer(call, answer_need, answers);
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
+                                       struct sw_typed_visit *visit)
+{
+    const uint32_t household = sw_registry_household(&sw_call_engine(call)->registry, id);
+    struct answers *a = SW_ARENA_NEW(&call->arena, struct answers);
+    const struct sw_case *c;
+    int64_t number = 0;
+
+    if (visit->verdict.n + visit->number.n > 0 &&
+        check_case(call, household, visit->number, &number) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    if (visit->verdict.n > 0 && read_verdict(call, visit) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    if (visit->measure.n + visit->amount.n + visit->provider.n + visit->delivered.n > 0 &&
+        read_measure(call, household, visit) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    *a = (struct answers){.household = id, .visit = *visit};
+    c = case_of(call, a);
+    a->was_waiting = awaits_verdict(sw_call_engine(call), c);
+    if (visit->verdict.n > 0)
+        answer(call, a, number,
+               SW_OBJECT(call, {"act", visit->verdict}, {"reason", visit->reason},
+                         {"if_state", visit->if_state}),
+               &a->verdict_refusal);
+    else if (a->was_waiting && visit->measure.n > 0)
+        confirm_need(call, a, c);
+    sw_call_defer(call, sw_str_is(visit->needy, "true") ? report_need : note_outcome, a);
+    return SW_STATUS_OK;
+}

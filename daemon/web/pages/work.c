@@ -1,0 +1,127 @@
+/* work.c - GET /my, a cadre's one list of work. It joins lists of view/, and shows a household only
+ * in the most urgent list that has it. */
+#include "request.h"
+#include <shouwang/model/registry.h>
+#include <shouwang/view/income.h>
+#include <shouwang/view/survey.h>
+#include <shouwang/view/task.h>
+#include <shouwang/view/visit_form.h>
+
+enum { PER_PAGE = 30 };
+
+struct work {
+    struct sw_call *call;
+    struct sw_intern shown; /* the ids of the households that have a card */
+    /* A list is first written to `draft`, which fills `text`. */
+    struct sw_result draft;
+    struct sw_buf text;
+};
+
+/* Closes the draft's array or object and returns it. The draft is then empty. */
+static const struct sw_json *take_draft(struct work *work)
+{
+    sw_jw_end(work->draft.w);
+    *work->draft.w = (struct sw_jw){.out = &work->text};
+    return sw_call_parse(work->call, sw_buf_move(&work->text, &work->call->arena));
+}
+
+struct counts {
+    uint32_t left_out, new_cases;
+};
+
+/* Writes the list `key`, with a card for each item whose household has none yet. */
+static struct counts put_cards(struct work *work, const char *key, const struct sw_json *first)
+{
+    const struct sw_result *out = sw_call_result(work->call);
+    struct counts counts = {0};
+
+    sw_jw_list(out->w, key);
+    for (const struct sw_json *item = first; item != NULL; item = item->next) {
+        const struct sw_str id = sw_json_text(sw_json_get(item, "household"), "id");
+        const uint32_t n_shown = work->shown.count;
+
+        if (id.n > 0 && sw_intern_add(&work->shown, id) < n_shown) {
+            counts.left_out++;
+            continue;
+        }
+        counts.new_cases += sw_json_is_true(item, "is_new");
+        sw_jw_object(out->w);
+        for (const struct sw_json *member = item->first; member != NULL; member = member->next) {
+            sw_jw_key_str(out->w, member->key);
+            sw_jw_value(out->w, member);
+        }
+        sw_visit_card_put(out, sw_registry_household(sw_engine_registry(out->engine), id),
+                          sw_json_int(item, "case"));
+        sw_jw_end(out->w);
+    }
+    sw_jw_end(out->w);
+    return counts;
+}
+
+/* Writes one page of the user's own cases as the object `key`. */
+static void put_cases(struct work *work, const char *key, enum sw_own_cases which,
+                      struct sw_str cursor)
+{
+    struct sw_paging paging = {.limit = PER_PAGE};
+    struct sw_jw *w = &work->call->w;
+    struct counts counts;
+    uint32_t total;
+
+    sw_paging_resume(&paging, cursor, &work->call->arena); /* a bad cursor gives the first page */
+    sw_jw_array(work->draft.w);
+    total = sw_own_cases_put(&work->draft, which, &paging);
+    sw_jw_map(w, key);
+    counts = put_cards(work, "items", take_draft(work)->first);
+    sw_jw_member_int(w, "total", total - counts.left_out);
+    sw_jw_member_int(w, "new_count", counts.new_cases);
+    if (paging.has_more)
+        sw_jw_member(w, "next_cursor", sw_buf_view(&paging.cursor));
+    sw_jw_end(w);
+    sw_buf_free(&paging.cursor);
+}
+
+/* Writes the visits that the income list suggests, and those that a survey awaits. */
+static void put_visits(struct work *work, uint32_t sample_from)
+{
+    struct sw_jw *w = &work->call->w;
+    const struct sw_json *lists, *survey;
+
+    sw_jw_object(work->draft.w);
+    sw_income_week_put(&work->draft);
+    sw_own_sample_put(&work->draft, sample_from);
+    lists = take_draft(work);
+    put_cards(work, "low_incomes", sw_json_first(lists, "low_incomes"));
+    sw_jw_flag(w, "more_villages", sw_json_is_true(lists, "more_villages"));
+    survey = sw_json_get(lists, "survey");
+    if (survey == NULL)
+        return;
+    sw_jw_map(w, "survey");
+    put_cards(work, "sample", sw_json_first(survey, "sample"));
+    sw_jw_member_int(w, "next", sw_json_int(survey, "next"));
+    sw_jw_end(w);
+}
+
+static void put_tasks(struct work *work)
+{
+    sw_jw_array(work->draft.w);
+    sw_jw_flag(&work->call->w, "more_tasks", sw_own_tasks_put(&work->draft, PER_PAGE));
+    put_cards(work, "tasks", take_draft(work)->first);
+}
+
+enum sw_status sw_get_my(struct sw_request *r)
+{
+    struct work work = {.call = r->call, .draft = *sw_call_result(r->call)};
+
+    work.draft.w = &(struct sw_jw){.out = &work.text};
+    put_cases(&work, "cases", SW_CASES_TO_ANSWER, sw_field(r, "cursor"));
+    put_visits(&work, (uint32_t)sw_number(sw_field(r, "sample")));
+    put_cases(&work, "backlog", SW_CASES_IN_BACKLOG, SW_STR(""));
+    put_tasks(&work);
+    put_cases(&work, "later", SW_CASES_RUNNING_ON, SW_STR(""));
+    if (work.shown.count > 0)
+        sw_audit_view(r->call, SW_STR("list/households"));
+    sw_intern_free(&work.shown);
+    r->call->is_responsible = true;
+    r->is_cacheable = true;
+    return sw_show_tab(r, "my");
+}
