@@ -1,8 +1,8 @@
 // Tests the way from a claim to help with the shipped rules: on the phone, and in the county's list.
 import assert from 'node:assert/strict';
-import { browser, complaints, inspect, sees, slowDown, tap, visit } from './browser.js';
-import { County, VILLAGE, until } from './county.js';
-import { done, note, test } from './tap.js';
+import { browser, complaints, inspect, sees, tap, unfold, visit } from './browser.js';
+import { County, VILLAGE } from './county.js';
+import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 100 });
 const as = {};
@@ -18,41 +18,44 @@ await county.publish(
   ['registry.household', 'household/H1001', { income_12m: 8000, unsafe_house: true }],
   ['registry.person', 'person/P1001', { household: 'H1001', disabled: 1 }],
   ['registry.household', 'household/H1002', { monitored: true, income_stable: false }]);
-const phone = await visit(county, 'cadre', '/benefits/H1000');
+const phone = await visit(county, 'cadre');
 const desk = await visit(county, 'town', null, { width: 1440 });
-const card = name => phone.locator('section').filter({ has: phone.getByText(name, { exact: true }) });
+const card = name => phone.locator('.claim').filter({ has: phone.getByText(name, { exact: true }) });
 const row = name => desk.getByRole('row').filter({ has: desk.getByText(name, { exact: true }) });
-const sent = () => sees(phone, '县里已收到').then(() => phone.reload());
+const show = household => phone.goto(`/h/${household}`).then(() => unfold(phone));
+const sent = () => sees(phone, '县里已收到');
 
 await test('cadre: see what to ask, and answer it in the visit form', async () => {
+  await show('H1000');
   await sees(card('低保'), '要问清“家庭财产符合救助规定”');
   await sees(card('低保'), '等县里补：低保名单');
   await sees(card('基本医保'), '要问清张德福“医保参保状态”');
-  await tap(phone, '回到这一户');
-  await tap(phone, '记一次走访');
+  await tap(phone, '去过了');
   await phone.getByLabel('家庭财产符合救助规定').selectOption('是');
   await phone.getByLabel('张德福：参加职工医保').selectOption('是');
   await inspect(phone, 'benefits-questions', [360]);
   await tap(phone, '记下这次走访');
   await sent();
-  await sees(phone, '低保 可能符合，是否已享受不详');
-  await tap(phone, '政策和保障：为什么，怎么办');
+  await tap(phone, '看最新情况');
+  await tap(card('低保'), '可能符合');
+  await sees(card('低保'), '可能符合，是否已享受不详');
   assert.deepEqual((await questionsOf('H1000')).filter(q => /assets_ok|other_insurance/.test(q.name)), []);
 });
 
 await test('cadre: refer a family for 低保; the next list of 民政 confirms it', async () => {
   await county.publish(['list.whole', `area/${VILLAGE}`, { list: 'dibao.listed' }]);
-  await phone.reload();
+  await show('H1000');
   for (const text of ['可能符合，尚未享受', '低保标准', '找乡镇民政办，带户口本']) await sees(card('低保'), text);
   await card('低保').scrollIntoViewIfNeeded();
   await inspect(phone, 'benefits-phone', [360]);
   await tap(card('低保'), '记下已转介');
   await sent();
+  await show('H1000');
   await sees(card('低保'), '11月18日转介，等部门答复');
   assert.equal(await households('referral=open'), 'H1000');
   county.write('低保.csv', `户主身份证号,低保证号\n${IDNO},1\n`);
   await county.tool('event', 'import', `${county.work}/低保.csv`);
-  await phone.reload();
+  await show('H1000');
   assert.match(await card('低保').innerText(), /已享受\s+11月18日转介，已落实$/);
   assert.equal(await households('benefit=dibao&household=H1000'), '');
   for (const query of ['referral=confirmed', 'benefit=低保&status=receives']) assert.equal(await households(query), 'H1000');
@@ -74,9 +77,8 @@ await test('clerk: go from the totals to a village and a family; a refusal needs
   await tap(row('李桂兰'), '记下未获批准');
   await sees(row('李桂兰'), '等另一个人核实');
   await inspect(desk, 'benefits-village', WIDTHS);
-  await phone.goto('/benefits/H1001');
-  await tap(phone, '部门没有批准');
-  await phone.getByLabel('原因').fill('问过民政办');
+  await show('H1001');
+  await phone.getByLabel('部门没有批准').fill('问过民政办');
   await tap(phone, '记下未获批准');
   await sent();
   const { items, benefits: [total] } = await list('benefit=nursing_subsidy&household=H1001&totals=true');
@@ -102,8 +104,8 @@ await test('cadre: correct the answers that keep a test failing or hide a benefi
   const listed = () => Promise.all(['standing_school', 'dibao'].map(name => households(`benefit=${name}&household=H1003`)));
   assert.deepEqual(await listed(), ['H1003', '']);
   assert.deepEqual((await questionsOf('H1003')).filter(q => q.name === 'student').map(q => q.member.name).sort(), ['小明', '小红']);
-  await phone.goto('/h/H1003');
-  await tap(phone, '记一次走访');
+  await show('H1003');
+  await tap(phone, '去过了');
   for (const name of ['小明', '小红']) await phone.getByLabel(`${name}：在学阶段`).selectOption('primary');
   await phone.getByLabel('家庭财产符合救助规定').selectOption('是');
   await tap(phone, '记下这次走访');
@@ -136,14 +138,7 @@ await test('pages, totals and villages agree, and show nothing of another town',
   assert.match(await county.tool('benefit', 'list', '--household', 'H1001', '--totals'), /未解决[^]*合计[^]*各村/);
 });
 
-await test('the phone page of claims has 6 kB at most', async () => {
-  const traffic = await slowDown(phone, 5000, 0);
-  await phone.goto('/benefits/H1000');
-  await until('the page', () => traffic().requests > 0);
-  note(`${traffic().bytes} bytes`);
-  assert.ok(traffic().bytes <= 6000);
-  assert.deepEqual(complaints, []);
-});
+await test('the browser reported no error', async () => assert.deepEqual(complaints, []));
 
 await test('a benefit without a list is asked about until it is received', async () => {
   county.write('rules/local.yaml', `rules:

@@ -34,6 +34,7 @@ export async function visit(county, who, url, { width = 360, ...options } = {}) 
 
 export const tap = (within, name) => within.getByText(name, { exact: true }).filter({ visible: true }).first().click();
 export const sees = (within, text) => within.getByText(text).filter({ visible: true }).first().waitFor();
+export const unfold = page => page.evaluate(() => document.querySelectorAll('details').forEach(fold => { fold.open = true; }));
 // Polls by a timer, because the default of every animation frame makes the browser draw all the time.
 export const settled = page => page.waitForFunction(() => document.querySelector('main') && !document.querySelector('[aria-busy=true]'), null, { polling: 40 });
 

@@ -1,7 +1,7 @@
 // A family without labour, water or a safe house cannot leave monitoring, whatever its income. The
 // pages say why, and the visit form takes what has changed.
 import assert from 'node:assert/strict';
-import { complaints, inspect, sees, tap, visit } from './browser.js';
+import { complaints, inspect, sees, tap, unfold, visit } from './browser.js';
 import { County } from './county.js';
 import { done, test } from './tap.js';
 
@@ -21,9 +21,10 @@ const phone = await visit(county, 'cadre', `/c/${N}`, { width: 360 });
 
 await test('the cadre and the township see each condition, and exit cannot be proposed', async () => {
   const desk = await visit(county, 'town', `/workbench#case/${N}`, { width: 1440 });
+  await tap(phone, '消除风险的条件');
   for (const page of [phone, desk]) {
     for (const text of ['已满足：收入不低于监测线', '未满足：整户没有劳动力', '未满足：住房安全', '未满足：饮水安全',
-      '未满足：这户还是橙色', '不详：收入稳定。要问清“收入已稳定半年以上”', '收入变化']) await sees(page, text);
+      '未满足：这户还是橙色', '不详：收入稳定。要问清“收入已稳定半年以上”', '收入变化']) await sees(page, RegExp(text.replace('：', '：?')));
     assert.equal(await page.getByText(PROPOSE).count(), 0);
   }
   await inspect(phone, 'exit-refused', [360]);
@@ -34,7 +35,8 @@ await test('the cadre and the township see each condition, and exit cannot be pr
 await test('a visit corrects the unmet and unknown facts, but cannot declare the house safe alone', async () => {
   const record = async fill => {
     await phone.goto(`${county.address}/h/H1006`);
-    await tap(phone, '记一次走访');
+    await tap(phone, '去过了');
+    await unfold(phone);
     await fill();
     await tap(phone, '记下这次走访');
     await sees(phone, '县里已收到');
@@ -55,6 +57,7 @@ await test('a visit corrects the unmet and unknown facts, but cannot declare the
 await test('once the house is rebuilt, exit can be proposed', async () => {
   await county.publish(['house.repaired', 'household/H1006', {}], ['house.inspect', 'household/H1006', { grade: 'A' }]);
   await phone.goto(`${county.address}/c/${N}`);
+  await tap(phone, '更多');
   await sees(phone, PROPOSE);
 });
 

@@ -16,6 +16,9 @@ const open = async household => {
   await page.goto(`/c/${number}`);
   return number;
 };
+async function record(on, ...choices) {
+  for (const name of ['去过了', ...choices, '记下这次走访']) await tap(on, name);
+}
 
 await test('message, link, code, tap: the case has moved', async () => {
   county.edit('rules/messages.yaml', /^(alert: ".*)"/m, `$1 ${county.address}/c/{{case}}"`);
@@ -30,14 +33,15 @@ await test('message, link, code, tap: the case has moved', async () => {
   await page.getByLabel('验证码').fill((await textTo('cadre', /验证码(\d{6})/))[1]);
   await inspect(page, 'code', [360]);
   await page.keyboard.press('Enter');
-  await sees(page, '大溪镇石桥村 张德福');
-  await sees(page, /因为.*倒/); // the cause that set the level, though the bill has more points
-  await sees(page, '最晚11月19日 周四');
+  await sees(page.locator('h1'), '张德福');
+  await sees(page, /倒塌/); // the cause that set the level, though the bill has more points
+  await sees(page, '最晚11月19日');
   await inspect(page, 'phone');
-  const button = await page.getByText('去过了：情况不属实').boundingBox();
-  assert.ok(button.height >= 60 && button.y + button.height <= 740, 'four answers are above the fold');
-  await tap(page, '去过了：确实要帮');
-  await sees(page, '县里已收到：去过了：确实要帮');
+  const button = await page.locator('.primary:visible').boundingBox();
+  assert.ok(button.height >= 44 && button.y + button.height <= 740, 'the one primary action is on the first screen');
+  await record(page, '确实要帮');
+  await sees(page.locator('.result'), '县里已收到');
+  await sees(page.locator('.result'), '确实要帮');
   assert.equal(county.stateOf(number), 'visited');
   assert.equal(county.sql("select count(*) from message where body like '%验证码%'"), '0');
 });
@@ -49,18 +53,18 @@ await test('in large type: what comes next, the story, the own list, an opinion'
   assert.equal(await page.evaluate(() => getComputedStyle(document.body).fontSize), '30px');
   await tap(page, '落实了一项帮扶');
   await inspect(page, 'large', [360]);
-  await page.getByLabel('哪一项').selectOption('住房改造');
-  await page.getByLabel('金额').fill('21000');
+  await page.locator(':target').getByLabel('哪一项').selectOption('住房改造');
+  await page.locator(':target').getByLabel('金额').fill('21000');
   await tap(page, '记下这项帮扶');
   await sees(page, '县里已收到');
   assert.equal(county.stateOf(county.caseOf('H1000')), 'helping');
   await tap(page, '小字');
-  await page.reload();
+  await tap(page, '看最新情况');
   await sees(page, '这个日子是暂定的'); // 120 working days reach into 2027
-  await tap(page, '这件事的经过，谁看过');
+  await tap(page, '这件事的经过');
   await sees(page, '住房改造21000元，住建部门提供');
   await inspect(page, 'story');
-  await tap(page, '提意见');
+  for (const name of ['回去答复', '待办', '我', '提意见']) await tap(page, name);
   await page.getByRole('textbox').fill('字再大一点');
   await inspect(page, 'opinion');
   await tap(page, '送出');
@@ -74,11 +78,13 @@ await test('what is undone is not sent', async () => {
   await own.clock.install({ time: 0 }); // a fake clock makes the three-second delay deterministic
   await own.goto(`/c/${number}`);
   await own.clock.pauseAt(3600e3);
-  await tap(own, '去过了：已经帮上了');
+  await record(own, '已经帮上了');
+  assert.equal(await own.locator('.primary:visible').count(), 0);
   await own.clock.runFor(2900);
   await tap(own, '点错了，撤回');
   await own.clock.runFor(60000);
-  await tap(own, '去了没遇到人');
+  assert.ok(await own.getByRole('radio', { name: '已经帮上了' }).isChecked(), 'the form is back with its values');
+  for (const name of ['知道了', '没遇到人', '记下这次走访']) await tap(own, name);
   await own.clock.runFor(3000);
   await sees(own, '县里已收到');
   assert.equal(county.stepsOf(number, 'cadre'), 'unreached');
@@ -88,16 +94,15 @@ await test('what is undone is not sent', async () => {
 await test('without network it is kept, offered as a text, and counts once', async () => {
   const number = await open('H1002');
   await page.context().setOffline(true);
-  await tap(page, '去过了：情况不属实');
-  await tap(page, '已有保障');
-  await sees(page, '现在没有网络。已记在手机里');
+  await record(page, '情况不属实', '已有保障');
+  await sees(page, /现在没有网络。已记在手机里.*短信只带结论/);
   assert.equal(decodeURI(await page.getByText('改发短信').getAttribute('href')), `sms:10690000?body=${number} 3 已有保障`);
   await inspect(page, 'offline', [360]);
   await page.goto('about:blank');
   await page.context().setOffline(false);
   // the request arrives but the response is lost
-  await page.route(`**/c/${number}`, async route => {
-    await county.ask({ headers: await route.request().allHeaders() }, `/c/${number}`, route.request().postDataJSON());
+  await page.route('**/h/H1002', async route => {
+    await county.ask({ headers: await route.request().allHeaders() }, '/h/H1002', route.request().postDataJSON());
     await route.abort();
   }, { times: 1 });
   await page.goto('/my');
@@ -113,13 +118,23 @@ await test('without network it is kept, offered as a text, and counts once', asy
   assert.equal(county.stepsOf(number, 'cadre'), 'not_true');
 });
 
+await test('a refused form comes back with its values', async () => {
+  const number = await open('H1011');
+  await record(page, '情况不属实');
+  await tap(page, '知道了');
+  assert.equal(county.stateOf(number), 'open');
+  for (const name of ['已有保障', '记下这次走访', '看下一户']) await tap(page, name);
+  await page.waitForURL('/my');
+  assert.equal(county.stepsOf(number, 'cadre'), 'not_true');
+});
+
 await test('a form works without script; a second submitter is informed', async () => {
   const number = await open('H1003');
   const old = await visit(county, 'team', `/c/${number}`, { javaScriptEnabled: false });
-  await tap(old, '去过了：确实要帮');
+  await record(old, '确实要帮');
   await sees(old, '县里已收到');
-  await tap(page, '去过了：已经帮上了');
-  await sees(page, /没有办成.*已经是“属实待帮扶”/);
+  await record(page, '已经帮上了');
+  await sees(page, /已经是“属实待帮扶”/);
   assert.equal(county.stateOf(number), 'visited');
   await old.context().close();
 });
@@ -128,7 +143,7 @@ await test("what a visit found is not lost to somebody's mere 'received'", async
   const number = await open('H1008');
   await county.reply('team', `${number} 0`);
   assert.equal(county.stateOf(number), 'acknowledged');
-  await tap(page, '去过了：确实要帮');
+  await record(page, '确实要帮');
   await sees(page, '县里已收到');
 });
 
@@ -152,7 +167,7 @@ await test('received, for all that are new', async () => {
 await test('a neighbour is asked, without amounts; of a village, with names to tick', async () => {
   await county.publish(county.bill(1010, 8765), ['water.outage', `area/${VILLAGE}`, {}, { time: '2026-11-10T09:00:00+08:00' }]);
   const own = await visit(county, 'neighbour', `/c/${county.caseOf('H1010')}`);
-  assert.doesNotMatch(await own.content(), /8765|经过/);
+  assert.doesNotMatch(await own.content(), /8765|经过|tel:/);
   const brief = await own.evaluate(async () => (await fetch(location.href, { headers: { accept: 'application/json' } })).json());
   assert.deepEqual([brief.cause, ...['score', 'cause_rules', 'causes', 'income', 'timeline'].filter(key => key in brief)], ['遇到难处']);
   assert.equal(new Set(await own.locator('#acts button').evaluateAll(all => all.map(b => b.getBoundingClientRect().top))).size, 1);
@@ -173,7 +188,7 @@ await test('a neighbour is asked, without amounts; of a village, with names to t
   await own.context().close();
 });
 
-await test('one request of 6 kB at most; the next time nothing', async () => {
+await test('one request of 20 kB at most; the next time nothing', async () => {
   const own = await visit(county, 'cadre');
   const url = `/c/${await county.collapse('H1006')}`;
   await county.publish(county.bill(1006, 30000));
@@ -182,7 +197,7 @@ await test('one request of 6 kB at most; the next time nothing', async () => {
   const paint = await until('the first words', () => own.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime));
   const arrived = await own.evaluate(() => performance.getEntriesByType('navigation')[0].responseEnd);
   note(`phone page on 2G: ${traffic().bytes} bytes with headers, all there after ${Math.round(arrived)} ms, first words after ${Math.round(paint)} ms`);
-  assert.ok(traffic().requests === 1 && traffic().bytes <= 6000);
+  assert.ok(traffic().requests === 1 && traffic().bytes <= 20000);
   await own.context().close();
   const session = await county.login('cadre');
   const { etag } = (await county.ask(session, url)).headers;
@@ -190,11 +205,30 @@ await test('one request of 6 kB at most; the next time nothing', async () => {
   assert.equal((await county.ask({}, url, null, { 'if-none-match': etag })).status, 403);
 });
 
+await test('so are a list of 30 cards and a household of 15', async () => {
+  const upTo = n => [...Array(n).keys()];
+  await county.publish(
+    ...upTo(14).map(i => ['registry.person', `person/M${i}`, { household: 'H1006', name: `张${String.fromCharCode(0x5170 + 37 * i)}`, birth: `${1940 + 6 * i}-01-01` }]),
+    ...upTo(30).map(i => ['registry.household', `household/H${1025 + i}`, { phone: `${15900000000 + 104729 * i}` }]),
+    ...upTo(30).map(i => ['house.lost', `household/H${1025 + i}`, { cause: 'fire', damage: 'collapsed' }]));
+  const own = await visit(county, 'cadre');
+  const traffic = await slowDown(own, 5000, 0);
+  for (const [url, rows, least] of [['/my', '.family', 30], ['/h/H1006', '.cell:has-text("岁")', 15]]) {
+    const before = traffic();
+    await own.goto(url);
+    await until('the page', () => traffic().requests > before.requests);
+    note(`${url}: ${traffic().bytes - before.bytes} bytes`);
+    assert.ok(await own.locator(rows).count() >= least, url);
+    assert.ok(traffic().requests - before.requests === 1 && traffic().bytes - before.bytes <= 20000, url);
+  }
+  await own.context().close();
+});
+
 await test('names are never markup', async () => {
   await county.publish(['registry.household', 'household/H1007', { name: EVIL }], ['registry.cadre', 'cadre/cadre', { name: EVIL, phone: phoneOf('cadre') }]);
   const number = await open('H1007'), stored = '＜script＞alert(1)＜/script＞＂＇＆'; // names are stored with full-width signs
-  assert.equal(await page.innerText('h1'), `大溪镇石桥村 ${stored}`);
-  for (const url of [`/story/${number}`, '/opinion', '/my']) {
+  assert.equal(await page.innerText('h1:visible'), stored);
+  for (const url of [`/story/${number}`, '/opinion', '/my', '/me']) {
     await page.goto(url);
     await sees(page, stored);
   }

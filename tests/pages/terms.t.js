@@ -25,8 +25,9 @@ await test('forms have recorded costs without estimates, and assistance with its
   assert.ok((await json('household', 'show', 'H1000')).means.income.left_income < 8000);
   await sees(page, '刚性支出困难家庭（2026-03-01认定');
   await page.goto('/h/H1000');
+  await tap(page, '全家的收支和积蓄');
   await sees(page, '有记录的刚性支出8000元');
-  await sees(page, '低保对象（2026-11-18在册）');
+  await sees(page, '低保对象2026-11-18在册');
   await inspect(page, 'assistance', [360]);
 });
 
@@ -79,7 +80,7 @@ await test('nor have phone pages, forms and reports, also after a restart', asyn
   const cadre = await county.login('cadre');
   await county.ask(cadre, '/h/H1050', { note: '想当监测对象' });
   assert.match((await county.ask(cadre, '/events/H1050')).text, RegExp(NEW));
-  for (const path of ['/my', '/week', '/h/H1000', `/c/${N}`, ...['application', 'review', 'approval', 'file'].map(f => `/form/${N}/${f}`)])
+  for (const path of ['/my', '/households', '/h/H1000', `/c/${N}`, ...['application', 'review', 'approval', 'file'].map(f => `/form/${N}/${f}`)])
     assert.doesNotMatch((await county.ask(cadre, path)).text, OLD, path);
   assert.match(await county.tool('form', 'fill', N, 'application'), RegExp(`^\\s*${NEW}申请表`));
   for (const format of ['table', 'csv']) {

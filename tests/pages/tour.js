@@ -7,12 +7,11 @@
 // run, AXE adds axe-core, and FULL shows whole pages instead of their first screens.
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { browser, complaints, faultsOf, resize, sees, settled, tap, visit } from './browser.js';
+import { browser, complaints, faultsOf, resize, sees, settled, tap, unfold, visit } from './browser.js';
 import { VILLAGE, build } from './county.js';
 import { openTourCounty } from './tour-county.js';
 
 const large = page => tap(page, '大字');
-const unfold = page => page.evaluate(() => document.querySelectorAll('details').forEach(fold => { fold.open = true; }));
 
 async function failRequest(page) {
   await page.route('**/case/list*', route => route.abort());
@@ -32,12 +31,13 @@ export const stops = [
   ['my-large', 'cadre', '/my', large],
   ['my-empty', 'idle', '/'],
   ['my-team', 'team', '/my'],
-  ['week', 'cadre', '/week'],
+  ['me', 'team', '/me'],
 
   ['phone-case', 'cadre', '/c/{orange.case}'],
   ['phone-case-unfolded', 'cadre', '/c/{red.case}', unfold],
   ['phone-case-long', 'cadre', '/c/{long.case}', large],
   ['phone-case-monitored', 'cadre', '/c/{monitored.case}'],
+  ['phone-case-measure', 'cadre', '/c/{monitored.case}#act-measure'],
   ['phone-case-closed', 'cadre', '/c/{closed.case}'],
   ['phone-case-vote', 'neighbour', '/c/{yellow.case}'],
   ['phone-case-approval', 'town', '/c/{approval.case}'],
@@ -52,7 +52,6 @@ export const stops = [
   ['phone-household', 'cadre', '/h/{monitored}'],
   ['phone-household-long', 'cadre', '/h/{long}', unfold],
   ['phone-household-sparse', 'cadre', '/h/{sparse}'],
-  ['phone-benefits', 'cadre', '/benefits/{monitored}'],
   ['events', 'cadre', '/events/{monitored}'],
   ['savings', 'neighbour', '/savings'],
   ['report-family', 'cadre', '/report'],
