@@ -823,6 +823,7 @@ void sw_clock_resume_notice(struct sw_engine *e, uint32_t index)
 struct sw_time_left sw_clock_time_left(const struct sw_engine *e, const struct sw_case *c)
 {
     const sw_time hour = HOURS * SW_SECOND;
+    const int most_hours = 48; /* a longer time is counted in days */
     bool is_over = c->due <= e->now;
     sw_time from = is_over ? c->due : e->now;
     sw_time to = is_over ? e->now : c->due;
@@ -830,7 +831,7 @@ struct sw_time_left sw_clock_time_left(const struct sw_engine *e, const struct s
     sw_day first = is_over ? day : e->today;
     sw_day last = is_over ? e->today : day;
 
-    if (c->clock.pace == PACE_WORK)
+    if (c->clock.pace == PACE_WORK && passed(e, &c->clock, from, to) / hour <= most_hours)
         return (struct sw_time_left){passed(e, &c->clock, from, to) / hour, LEFT_WORKING_HOURS,
                                      is_over};
     if (c->clock.pace != PACE_WALL)
@@ -838,6 +839,8 @@ struct sw_time_left sw_clock_time_left(const struct sw_engine *e, const struct s
                                      LEFT_WORKING_DAYS, is_over};
     if (!c->has_new_alert && (day == c->entry_due || day == c->notice_ends))
         return (struct sw_time_left){last - first, LEFT_DAYS, is_over};
+    if ((to - from) / hour > most_hours)
+        return (struct sw_time_left){(to - from) / hour / 24, LEFT_DAYS, is_over};
     return (struct sw_time_left){(to - from) / hour, LEFT_HOURS, is_over};
 }
 
