@@ -12,6 +12,7 @@ params:
     unit: 元
     min: 2000
     max: 30000
+    group: 救助标准
     values:
       - {from: 2025-01-01, value: 7128, source: 示例：2025年2月全国农村平均每月594元（网上转述的数），请换成本县的}
   margin_ratio:
@@ -19,6 +20,7 @@ params:
     unit: 倍
     min: 1.0
     max: 3.0
+    group: 救助标准
     values:
       - {from: 2023-10-19, value: 1.5, source: 示例：全国一般是1.5倍，请照本省的规定}
   average_income:
@@ -26,6 +28,7 @@ params:
     unit: 元
     min: 5000
     max: 150000
+    group: 救助标准
     values:
       - {from: 2025-01-01, value: 23119, source: 示例：2024年全国农村居民的数（国家统计局），请换成本县民政局用的}
   rigid_share:
@@ -33,10 +36,11 @@ params:
     unit: 比例
     min: 0.1
     max: 1.0
+    group: 救助标准
     values:
       - {from: 2024-10-24, value: 0.8, source: 示例：辽宁省刚性支出困难家庭认定办法的八成，请换成本县的}
-  medical_aid_line: {label: 医疗救助起付线, unit: 元, value: unset, min: 0, max: 50000, source: 各地自定，请问县医保局；分几档的填低保边缘家庭那一档}
-  pension_age: {label: 领居民养老金的年龄, unit: 岁, value: 60, min: 50, max: 70, source: 国发〔2014〕8号}
+  medical_aid_line: {label: 医疗救助起付线, unit: 元, value: unset, min: 0, max: 50000, group: 救助标准, source: 各地自定，请问县医保局；分几档的填低保边缘家庭那一档}
+  pension_age: {label: 领居民养老金的年龄, unit: 岁, value: 60, min: 50, max: 70, group: 救助标准, source: 国发〔2014〕8号}
 
 rules:
   - rule: tekun

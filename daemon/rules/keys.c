@@ -207,6 +207,8 @@ const struct sw_keys sw_dated_keys = {SW_TABLE("dated_value", dated)};
 
 static const struct sw_key param[] = {
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_param, label)},
+    {"group", N_("the heading under which the workbench lists it"), SW_TEXT,
+     SW_INTO(sw_param, group)},
     {"unit", N_("元 is money; any other unit is a number"), SW_TEXT, SW_INTO(sw_param, unit)},
     {"value", N_("the parameter's value"), NUMBER_OR_UNSET, SW_ONE_OF},
     {"values", N_("a list of values, each with its first day"), SW_LIST(SW_MAP(sw_dated_keys)),

@@ -180,6 +180,7 @@ static bool load_shape(const struct sw_yaml *y, struct sw_param *p, struct sw_di
         return false;
     }
     tidy(&p->label, y, "label", diag);
+    tidy(&p->group, y, "group", diag);
     tidy(&p->unit, y, "unit", diag);
     tidy(&p->source, y, "source", diag);
     p->kind = sw_str_is(p->unit, "元") ? SW_KMONEY : has_fraction(y) ? SW_KDOUBLE : SW_KINT;

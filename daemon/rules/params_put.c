@@ -95,6 +95,7 @@ static void put_line(const struct sw_param *p, struct sw_buf *out)
     between = p->unit.n > 0 ? ", " : between;
     sw_buf_printf(out, "%svalue: %s", between, number(p, p->value[0].value, text).p);
     put_limits(p, ", ", out);
+    put_key(out, ", ", "group", p->group);
     put_key(out, ", ", "source", p->value[0].source);
     sw_buf_cstr(out, "}\n");
 }
@@ -105,6 +106,7 @@ static void put_block(const struct sw_param *p, struct sw_buf *out)
     put_key(out, "\n  ", "label", p->label);
     put_key(out, "\n  ", "unit", p->unit);
     put_limits(p, "\n  ", out);
+    put_key(out, "\n  ", "group", p->group);
     sw_buf_cstr(out, "\n  values:\n");
     for (size_t i = 0; i < p->n; i++) {
         char text[NUMBER_SIZE];
