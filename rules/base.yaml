@@ -47,7 +47,7 @@ macros:
 
   # 说原因时，估出来的数写明是估的
   income_is: 'known(hh.income_12m) ? "" : "估算"'
-  savings_is: 'known(hh.cushion) ? "约" : "估算"'
+  savings_is: 'known(hh.cushion) ? "" : "估算"'
   floor_is: 'means > p.means_floor ? "" : "，太少，按最低数算"'
 
   # ---- 花销：近12个月自家出的、损失的、少挣的，减去报销、救助、赔付。一件事只算一次，哪一类也不算成负的。

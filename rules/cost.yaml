@@ -5,8 +5,8 @@
 test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000, savings_unit: 10000, means_floor: 4000, school_usual: 1500, college_year: 12000, funeral: 6000, benefit_year: 3600, well_off: 4, income_line: 8000}
 
 params:
-  well_off: {label: 人均收入超过监测线几倍就不问, unit: 倍, value: 7.0, min: 1.0, max: 100.0, source: 模拟测算：这样的人家很少扛不住；再往低定，漏掉的很快多起来}
-  go_more: {label: 红色户再入户的线, unit: '%', value: 150, min: 1, max: 500, source: 模拟测算：红色的不问就去，不能每来一张账单就跑一趟}
+  well_off: {label: 人均收入超过监测线几倍就不问, unit: 倍, value: 7.0, min: 1.0, max: 100.0, group: 家底估算, source: 模拟测算：这样的人家很少扛不住；再往低定，漏掉的很快多起来}
+  go_more: {label: 红色户再入户的线, unit: '%', value: 150, min: 1, max: 500, group: 重点风险, source: 模拟测算：红色的不问就去，不能每来一张账单就跑一趟}
 
 rules:
   - rule: health_cost
@@ -18,14 +18,14 @@ rules:
     when: health_cost > 0
     score: 100 * (health_cost / means)
     unknown: "false"
-    message: "近12个月看病自家花了{{health_cost}}元（报销已扣除，确诊大病的算上误工）"
+    message: "近12个月看病自家花了{{about(health_cost)}}（报销已扣除，确诊大病的算上误工）"
     tests:
       - name: 扣掉报销算净花销，占家底几成就是几十分；满一年移出
         household: {kind: none, income_12m: 40000, cushion: 1}
         events:
           - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 3000}}
           - {on: 2024-04-01, medical.refund: {person: 张三, payer: relief, amount: 1000}}
-        expect: {2024-02-29: off, 2024-03-01: 15, 2024-04-01: {points: 10, message: 近12个月看病自家花了2000元（报销已扣除，确诊大病的算上误工）}, 2025-03-01: off}
+        expect: {2024-02-29: off, 2024-03-01: 15, 2024-04-01: {points: 10, message: 近12个月看病自家花了约2000元（报销已扣除，确诊大病的算上误工）}, 2025-03-01: off}
       - name: 全报销了就没有花销；确诊大病加三成年收入
         household: {kind: none, income_12m: 40000, cushion: 1}
         events:
@@ -48,7 +48,7 @@ rules:
     when: school_cost > 0
     score: 100 * (school_cost / means)
     unknown: "false"
-    message: "近12个月学费比平常年份多出{{school_cost}}元（资助已扣除，升学没报学费的是估算）"
+    message: "近12个月学费比平常年份多出{{about(school_cost)}}（资助已扣除，升学没报学费的是估算）"
     tests:
       - name: 只算超出平常一年的部分，资助到账就减掉
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -75,7 +75,7 @@ rules:
     when: harm_cost > 0
     score: 100 * (harm_cost / means)
     unknown: "false"
-    message: "近12个月受灾损失{{harm_cost}}元（保险赔付已扣除）"
+    message: "近12个月受灾损失{{about(harm_cost)}}（保险赔付已扣除）"
     tests:
       - name: 灾损全算，产业损失算七成，赔付抵掉损失
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -98,7 +98,7 @@ rules:
     when: work_cost > 0
     score: 100 * (work_cost / means)
     unknown: "false"
-    message: "有人没了工作，约少挣{{work_cost}}元"
+    message: "有人没了工作，少挣{{about(work_cost)}}"
     tests:
       - name: 越久没找到算得越多，找到工作当天清零，别人上岗不算
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -125,7 +125,7 @@ rules:
     when: accident_cost > 0
     score: 100 * (accident_cost / means)
     unknown: "false"
-    message: "家里有人伤残或去世，少挣、多花约{{accident_cost}}元"
+    message: "家里有人伤残或去世，少挣、多花{{about(accident_cost)}}"
     tests:
       - name: 受伤算四分之一年，致残算八成，满一年移出
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -158,7 +158,7 @@ rules:
     when: benefit_cost > 0
     score: 100 * (benefit_cost / means)
     unknown: "false"
-    message: "待遇或分红停了、没发到，一年约少拿{{benefit_cost}}元"
+    message: "待遇或分红停了、没发到，一年少拿{{about(benefit_cost)}}"
     tests:
       - name: 停发、没发到、分红停了，都按一年少拿多少算
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -183,7 +183,7 @@ rules:
     ask: 2
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{costs}}元，是家底{{means}}元的{{int(burden)}}%。家底＝年收入{{income_is}}{{income}}元×家产系数{{assets}}÷4＋积蓄{{savings_is}}{{savings}}元{{floor_is}}。说过扛得住的，至少再花{{means * (p.ask_more / 100.0)}}元才会再问"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%。家底＝年收入{{income_is}}{{income}}元×家产系数{{assets}}÷4＋积蓄{{savings_is}}{{about(savings)}}{{floor_is}}。说过扛得住的，至少再花{{about(means * (p.ask_more / 100.0))}}才会再问"
     tests:
       - name: 花到家底的一成二才问，差一分不问；报销到账、降到线的八成以下就过去了
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -194,7 +194,7 @@ rules:
           - {on: 2024-04-02, medical.refund: {person: 张三, payer: relief, amount: 0.02}}
         expect:
           2024-03-01: {truth: "false", level: none}
-          2024-03-02: {truth: true, level: yellow, message: 近12个月花销共2400元，是家底20000元的12%。家底＝年收入40000元×家产系数1÷4＋积蓄约10000元。说过扛得住的，至少再花1400元才会再问}
+          2024-03-02: {truth: true, level: yellow, message: 近12个月花销共约2400元，是家底（约2万元）的12%。家底＝年收入40000元×家产系数1÷4＋积蓄约1万元。说过扛得住的，至少再花约1400元才会再问}
           2024-04-01: on
           2024-04-02: off
       - name: 估算的写明是估算；没登记生日的人不算，也不碍着预警；别处多赔的钱不抵医药费
@@ -202,7 +202,7 @@ rules:
         members: {张三: {birth: 1950-05-01}, 李四: {}}
         events: [{on: 2024-02-01, insurance.paid: {amount: 9000}}, {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 1000}}]
         expect:
-          2024-03-01: {message: 近12个月花销共1000元，是家底4000元的25%。家底＝年收入估算3000元×家产系数1÷4＋积蓄估算1800元，太少，按最低数算。说过扛得住的，至少再花280元才会再问}
+          2024-03-01: {message: 近12个月花销共约1000元，是家底（约4000元）的25%。家底＝年收入估算3000元×家产系数1÷4＋积蓄估算约1800元，太少，按最低数算。说过扛得住的，至少再花约280元才会再问}
       - name: 同样的花销，家底厚的不问
         household: {kind: none, income_12m: 40000, cushion: 3, car: true}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 5000}}]
@@ -234,7 +234,7 @@ rules:
     ask: 1
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{costs}}元，是家底{{means}}元的{{int(burden)}}%"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%"
     tests:
       - name: 几类花销合起来到家底的一半，橙色；差一分还是黄色
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -257,7 +257,7 @@ rules:
     ask: 0
     again: {more: p.go_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{costs}}元，是家底{{means}}元的{{int(burden)}}%"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%"
     tests:
       - name: 花到家底的两倍，不问，直接入户；大病保险报销后过去
         household: {kind: none, income_12m: 40000, cushion: 1}

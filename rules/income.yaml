@@ -9,15 +9,16 @@ params:
     unit: 元 # 每人每年。省里每年调整：加一行，旧的不要删；某个乡镇不一样的写在 areas.yaml
     min: 2000
     max: 50000
+    group: 常用
     values:
       - {from: 2021-01-01, value: 6000, source: 2021年全国的底线，脱贫标准的1.5倍}
       - {from: 2022-01-01, value: 6900, source: 示例：湖北十堰2022年的线，请换成本省的数}
       - {from: 2024-01-01, value: 8300, source: 示例：内蒙古2024年的线，请换成本省的数}
       - {from: 2025-01-01, value: 8700, source: 示例：云南2025年的线（云农办通〔2025〕1号），请换成本省的数}
-  income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, source: 自拟：登记的收入有出入，略高于线的也去看看}
-  income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, source: 自拟：工作队顺路看得过来；写0就不列入“本周”}
-  income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, source: 自拟：没有变化的一年看一次，不重复入户}
-  income_fall: {label: 人均结余少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, source: 模拟测算：小的起落不值得跑一趟}
+  income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, group: 收入排队, source: 自拟：登记的收入有出入，略高于线的也去看看}
+  income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队, source: 自拟：工作队顺路看得过来；写0就不列入“本周”}
+  income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, group: 收入排队, source: 自拟：没有变化的一年看一次，不重复入户}
+  income_fall: {label: 人均结余少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, group: 收入排队, source: 模拟测算：小的起落不值得跑一趟}
 
 names:
   {heads: 家里的人数, income_known: 登记或核定的收入, rigid: 刚性支出, net_income: 人均收入减刚性支出, losses: 估算的支出和损失, transfers: 转移性收入,
@@ -111,7 +112,7 @@ rules:
     ask: 2
     again: {after: 365d}
     unknown: "false"
-    message: "人均收入减估算的支出和损失{{left}}元，低于监测线{{p.income_line}}元"
+    message: "人均收入减估算的支出和损失：{{about(left, p.income_line)}}，低于监测线{{p.income_line}}元"
     tests:
       - name: 低于监测线的问；有人去过就不问
         household: {kind: none, members_n: 2, income_12m: 16600}

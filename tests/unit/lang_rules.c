@@ -78,6 +78,8 @@ static const struct {
     {"medical.bill.open().count()",
      "13: open() needs to know when an event ends; medical.bill declares no end: field"},
     /* ages */
+    {"about(hh.income_12m * 0 + 6849) == \"约6800元\"", "true"},
+    {"about(hh.income_12m * 0 + 8699, 8700) == \"8699元\"", "true"},
     {"years_since(\"2004-03-10\")", "20"},
     {"years_since(\"2004-03-11\")", "19"},
     {"years_since(\"2004-02-29\")", "20"},
