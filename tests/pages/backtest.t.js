@@ -12,11 +12,35 @@ const plot = label => tap(page.locator('.param', { hasText: label }).first(), '�
 const numbers = [...Array(24).keys()].map(i => 1000 + i);
 await county.publish(...numbers.map((n, i) => county.bill(n, 340 * (14 + 2 * i) + 10)));
 
+await test('parameters are grouped and searchable, and edits survive a change of group', async () => {
+  await page.getByLabel('先问的线').fill('15');
+  await tap(page, '花销估算');
+  await page.getByLabel('丧事').fill('7000');
+  assert.equal(await page.getByLabel('先问的线').count(), 0);
+  await page.getByLabel('查找').fill('水利局 抢修');
+  assert.deepEqual(await page.locator('.param b').allInnerTexts(), ['断水多少天就问村里']);
+  await page.getByLabel('查找').fill('没有这种');
+  await sees(page, '没有找到这样的标准');
+  await tap(page, '常用');
+  assert.equal(await page.getByLabel('先问的线').inputValue(), '15');
+  await sees(page, '改了2项');
+});
+
+await test('a request that lasts shows its time, and no invented percentage', async () => {
+  await page.route('**/rules/preview*', () => {}, { times: 1 });
+  await tap(page, '试算：影响哪些户');
+  await sees(page.locator('.stays'), /已用\d+秒/);
+  assert.equal(await page.locator('.stays progress:indeterminate').count(), 1);
+  await page.reload();
+});
+
 await test('without outcomes, the page says that it cannot be known who would be missed', async () => {
   await plot('先问的线');
   await sees(page, '查实的户太少');
+  await tap(page, '走访和任务');
   await plot('独居老人的年龄');
   await sees(page, '这个数不管取多少');
+  await tap(page, '常用');
 });
 
 await test("the curve is drawn, with today's value marked", async () => {

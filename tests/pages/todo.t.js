@@ -108,11 +108,14 @@ await test("the county also sees unhandled replies and imports; another township
   await sees(office, '共1条');
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);
   assert.equal((await ask('stranger', `task/list?area=${TOWN}`)).status, 404);
+  const idle = await visit(county, 'stranger', '/workbench', { width: 1440 });
+  await sees(idle, '现在没有：红色预警待核查、待我审批、逾期未办');
+  assert.doesNotMatch((await idle.locator('h2, .figure').allInnerTexts()).join(), /待核查|审批|逾期/, 'an empty queue has no card');
   await office.route('**/case/list*', route => route.abort());
   await office.goto('/workbench#todo');
   await sees(office, '没有取到数据');
   await settled(office);
-  assert.doesNotMatch(await office.innerText('main'), /没有等您/, 'a failure does not read as an empty list');
+  assert.doesNotMatch(await office.innerText('main'), /没有等您|现在没有/, 'a failure does not read as an empty list');
   assert.deepEqual(complaints, []);
 });
 

@@ -136,15 +136,20 @@ await test('clerk: fix and resend them, beside a second clerk', async () => {
 
 await test('an unknown table is matched once, and is recognised from then on', async () => {
   const titles = '患者姓名,证件号,就诊日期,类别,自己掏的,票号';
-  const it = await choose(file('卫生院11月.csv', titles, `${LUO},2026-11-12,留观,0.03,W1`, `${LUO},2026-11-13,住院,不清楚,W2`));
+  const it = await choose(file('卫生院11月医疗费结算.csv', titles, `${LUO},2026-11-12,留观,0.03,W1`, `${LUO},2026-11-13,住院,不清楚,W2`));
   async function match(unit) {
-    await it.getByLabel('这张表记的是').selectOption('医保局：医疗费结算');
+    await it.getByLabel('这张表记的是').selectOption('医疗费结算');
     await it.getByLabel(/^单号/).selectOption('“票号”列');
     await it.getByLabel(/^种类/).selectOption('“类别”列');
     await it.getByLabel('表里的“留观”是指').selectOption('门诊');
     await it.getByLabel(/^自付费用/).selectOption('“自己掏的”列');
     await it.getByLabel('的单位').selectOption(unit);
   }
+  const groups = () => it.locator('optgroup').evaluateAll(all => all.map(group => group.label));
+  await it.getByLabel('查找').fill('没有这种');
+  await sees(it, '没有找到这样的表');
+  await it.getByLabel('查找').fill('医保局');
+  assert.deepEqual(await groups(), ['看着像', '医保局']);
   await match('元');
   await it.getByLabel('起个名字').fill('医保局');
   await tap(it, '记住这种表，试读一遍');

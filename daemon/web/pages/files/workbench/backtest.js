@@ -2,11 +2,11 @@
 // families found or missed.
 import { html, useEffect, useState } from './view.js';
 import { get, query } from './data.js';
-import { Card, Figure, Pager, loaded, pageOf, table } from './components.js';
+import { Card, Figure, Pager, Progress, loaded, pageOf, table } from './components.js';
 
 /**
  * @typedef {Result<'rules/backtest'>} Report
- * @typedef {Loading<Report> & {percent?: number}} Progress
+ * @typedef {Loading<Report> & {percent?: number}} Run
  * @typedef {Schema<'BacktestTrial'> & {label: string}} Point
  */
 
@@ -29,12 +29,12 @@ export const placeAndName = ({ area, household }) =>
  * @param {{args: Args<'rules/backtest'>, show: (result: Report) => Content}} props
  */
 function Backtest({ args, show }) {
-  const [state, set] = useState(/** @type {Progress} */ ({}));
+  const [state, set] = useState(/** @type {Run} */ ({}));
   const [attempt, setAttempt] = useState(0);
   const path = `rules/backtest?${query(args)}`;
   useEffect(() => {
     let isWanted = true;
-    /** @param {Progress} next */
+    /** @param {Run} next */
     const update = next => {
       if (isWanted) set(next);
       return isWanted;
@@ -58,8 +58,11 @@ function Backtest({ args, show }) {
       )
     : html`
         <p class="row" aria-busy="true">
-          <progress aria-label="回测进度" max="100" value=${state.percent || 0}></progress>
-          正在用过去一年的记录回测会漏掉谁，户数多的县要几分钟……
+          <${Progress}
+            label="正在用过去一年的记录回测会漏掉谁，户数多的县要几分钟"
+            done=${state.percent}
+            total=${state.percent && 100}
+          />
         </p>
       `;
 }

@@ -88,7 +88,7 @@ const filtersOf = ({ area, level, state, rule, role, only, storm, sort }) => ({
 
 /**
  * `box` draws a row's check box, if the rows can be ticked.
- * @param {{box?: (c: ListedCase) => Content, rows: ListedCase[], label: string, none: string}} props
+ * @param {{box?: (c: ListedCase) => Content, rows: ListedCase[], label: string, none?: string}} props
  */
 export const CaseTable = ({ box, ...rest }) =>
   table({

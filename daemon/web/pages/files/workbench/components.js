@@ -5,15 +5,15 @@ import { about, amount } from './format.js';
 
 /**
  * `actions` are links or buttons beside the title. A card that fills its page needs no title.
- * @param {{title?: Content, note?: Content, actions?: Content, children?: Content}} props
+ * @param {{title?: Content, icon?: string, note?: Content, actions?: Content, children?: Content}} props
  */
-export const Card = ({ title, note, actions, children }) => html`
+export const Card = ({ title, icon, note, actions, children }) => html`
   <section class="card">
     ${
       title &&
       html`
         <div class="heading">
-          <h2>${title} ${note && html`<small>${note}</small>`}</h2>
+          <h2 class=${icon}>${title} ${note && html`<small>${note}</small>`}</h2>
           ${actions && html`<div class="row">${actions}</div>`}
         </div>
       `

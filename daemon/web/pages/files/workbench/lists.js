@@ -451,6 +451,7 @@ export function Mismatches({ map }) {
             : (p.waits_for || '')
                 .replace('household/', '户编号 ')
                 .replace('person/', '人员编号 ')
+                .replace('area/', '区划代码 ')
                 .replace(/^person-.*/, ''),
         '事项': p => `${p.event_type.label}${p.event_count > 1 ? `等${p.event_count}条` : ''}`,
         '已等待': p => `${p.waiting_days}天`,

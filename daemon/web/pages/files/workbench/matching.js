@@ -2,7 +2,18 @@
 // a layout.
 import { html, useState } from './view.js';
 import { get, post, useData } from './data.js';
-import { Action, Card, Choice, Field, Form, loaded, options, table } from './components.js';
+import {
+  Action,
+  Card,
+  Choice,
+  Field,
+  Form,
+  Search,
+  loaded,
+  matches,
+  options,
+  table,
+} from './components.js';
 
 const TODAY = 'today'; // the choice for a list without a date
 const RECOGNISED_BY = 6; // unmatched columns that a later table must have too, so that no other table is taken for it
@@ -209,6 +220,63 @@ function Columns({ type, sheet, name, save }) {
 }
 
 /**
+ * Returns the few kinds of table that the file's name and the columns' titles suggest, best first.
+ * @param {Schema<'TableKind'>[]} types
+ * @param {string} name
+ * @param {string[]} titles
+ */
+function likelyKinds(types, name, titles) {
+  /** @param {Schema<'TableKind'>} type */
+  const clues = type =>
+    2 * Number(name.includes(type.label)) +
+    type.targets.filter(t => !usualTitles[t.name] && guess(t, titles)).length;
+  return types
+    .filter(t => clues(t) >= 2)
+    .sort((a, b) => clues(b) - clues(a))
+    .slice(0, 3);
+}
+
+/**
+ * Offers the kinds of table by department, after the `likely` ones.
+ * @param {{types: Schema<'TableKind'>[], likely: Schema<'TableKind'>[], value: string, set: (name:
+ *   string) => void}} props
+ */
+function KindChoice({ types, likely, value, set }) {
+  const [word, setWord] = useState('');
+  /** @param {Schema<'TableKind'>} type */
+  const groupOf = type => (likely.includes(type) ? '看着像' : type.feed || '其他');
+  const ordered = [...new Set([...likely, ...types.filter(t => t.feed), ...types])];
+  const found = ordered.filter(t => matches(word, t.label, t.feed));
+  const offered = ordered.filter(t => found.includes(t) || t.name === value);
+  return html`
+    <div class="row">
+      <${Search} label="按部门或内容查找" value=${word} set=${setWord} />
+      <label>
+        这张表记的是${' '}
+        <select onChange=${e => set(e.target.value)}>
+          <option value="">请选择（${found.length}种）</option>
+          ${[...new Set(offered.map(groupOf))].map(
+            group => html`
+              <optgroup key=${group} label=${group}>
+                ${offered
+                  .filter(t => groupOf(t) === group)
+                  .map(
+                    t =>
+                      html`<option key=${t.name} value=${t.name} selected=${t.name === value}>
+                        ${t.label}
+                      </option>`
+                  )}
+              </optgroup>
+            `
+          )}
+        </select>
+      </label>
+      ${found.length === 0 && html`<span class="dim">没有找到这样的表，请换个词。</span>`}
+    </div>
+  `;
+}
+
+/**
  * Changes the saved layouts. In a large county the new rules take a while, so this waits until they
  * are in force.
  * @param {'save-layout' | 'forget-layout'} verb
@@ -275,15 +343,12 @@ export function Matching({ record, retry }) {
             <summary>表里有${preview.length}列，表头在第${sheet.line}行</summary>
             ${table({ label: '表里的列', rows: preview, columns: { '表头…': 'title', '前几行…': 'cells' } })}
           </details>
-          <p>
-            <${Choice}
-              label="这张表记的是"
-              any="请选择"
-              value=${event}
-              set=${setEvent}
-              options=${types.map(t => ({ name: t.name, label: t.feed ? `${t.feed}：${t.label}` : t.label })).sort((a, b) => a.label.localeCompare(b.label, 'zh'))}
-            />
-          </p>
+          <${KindChoice}
+            types=${types}
+            likely=${likelyKinds(types, record.name, sheet.titles)}
+            value=${event}
+            set=${setEvent}
+          />
           ${
             type &&
             html`

@@ -99,9 +99,16 @@
     finish();
   }
 
-  /** @param {string} query */
-  function loadPart(query) {
-    byId('status').textContent = '正在填表……';
+  /**
+   * @param {string} query
+   * @param {number} [left] the number of cases still to come, once it is known
+   */
+  function loadPart(query, left) {
+    var status = byId('status');
+    status.textContent = left
+      ? '已填' + main.children.length + '份，还剩' + left + '户……'
+      : '正在填表……';
+    add(status, 'progress', '').setAttribute('aria-label', '进度');
     get('/api/v1/form/print' + query, addPart, function (why) {
       main.textContent = '';
       byId('status').textContent = '没有填成：' + why;
@@ -115,7 +122,8 @@
     skipped += part.skipped_forms.length;
     if (part.remaining_cases.length > 0)
       return loadPart(
-        '?' + location.search.match(/forms=[^&]*/) + '&cases=' + part.remaining_cases.join(',')
+        '?' + location.search.match(/forms=[^&]*/) + '&cases=' + part.remaining_cases.join(','),
+        part.remaining_cases.length
       );
     byId('status').textContent =
       '共' +

@@ -2,7 +2,7 @@
 // that the county has, and the holidays of a year.
 import { html, useEffect, useState } from './view.js';
 import { get, link, me, post, refresh, useData } from './data.js';
-import { Action, Card, Chips, Field, Form, loaded, table } from './components.js';
+import { Action, Card, Chips, Field, Form, Search, loaded, matches, table } from './components.js';
 import { minute, monthDay, weekday } from './format.js';
 
 /** @typedef {Result<'setting/show'>} Setting */
@@ -221,17 +221,12 @@ function Texts({ texts }) {
       }
     <//>
     <${Card} title="各种短信" note="点用途修改；人名、地名是举例">
-      <label class="row">
-        按短信里的字查找${' '}
-        <input type="search" value=${word} onInput=${e => setWord(e.target.value)} />
-      </label>
+      <${Search} label="按短信里的字查找" value=${word} set=${setWord} />
       ${table({
         label: '各种短信',
         id: 'name',
         none: '没有这样的短信。',
-        rows: texts.filter(
-          t => t.name !== 'text.signature' && `${t.title} ${sampleOf(t)}`.includes(word.trim())
-        ),
+        rows: texts.filter(t => t.name !== 'text.signature' && matches(word, t.title, sampleOf(t))),
         columns: {
           '用途…': t => html`<a href=${link('wording', { name: keyOf(t) })}>${t.title}</a>`,
           '内容…': t => sampleOf(t) || '不发',

@@ -79,19 +79,19 @@ const Queues = ({ queues }) =>
   `;
 
 /**
- * @param {{title: string, cases: ReturnType<typeof useCases>, none: string, children?: Content}}
+ * @param {{title: string, icon: string, cases: ReturnType<typeof useCases>, children?: Content}}
  *   props
  */
-const Cases = ({ title, cases: { state, n, href }, none, children }) => html`
-  <${Card} title=${title} actions=${n > ROWS_SHOWN && html`<a href=${href}>全部${n}条</a>`}>
+const Cases = ({ title, icon, cases: { state, n, href }, children }) => html`
+  <${Card} ...${{ title, icon }} actions=${n > ROWS_SHOWN && html`<a href=${href}>全部${n}条</a>`}>
     ${children}
-    ${loaded(
-      state,
-      ({ items }) =>
-        (n > 0 || none) && html`<${CaseTable} label=${title} rows=${items} none=${none} />`
-    )}
+    ${n > 0 && loaded(state, ({ items }) => html`<${CaseTable} label=${title} rows=${items} />`)}
   <//>
 `;
+
+/** @param {{title: string, icon: string, queues: Queue[]}} props */
+const QueueCard = ({ title, icon, queues }) =>
+  queues.length > 0 && html`<${Card} ...${{ title, icon }}><${Queues} queues=${queues} /><//>`;
 
 /**
  * The greeting, with a button that leads to the first queue that is not empty.
@@ -116,7 +116,7 @@ function Start({ queues, isLoading }) {
 
 /** @param {{own: Schema<'AreaTotals'>[]}} props */
 const Area = ({ own }) => html`
-  <${Card} title="辖区概况" actions=${html`<a href="#overview">看分布</a>`}>
+  <${Card} title="辖区概况" icon="i-chart" actions=${html`<a href="#overview">看分布</a>`}>
     <dl class="totals">
       ${Object.entries({
         '农户': sum(own, 'household_count'),
@@ -178,7 +178,17 @@ export function Todo({ map }) {
     [mine.n, '我负责的预警', mine.href],
     [nTasks, '走访和其他任务', '#tasks'],
   ];
-  const figures = queues.filter(([n]) => n !== undefined);
+  const figures = waiting(queues);
+  const empty = queues.filter(([n]) => n === 0).map(([, label]) => label);
+  const hasCases = red.n + allApprovals.length + late.n > 0;
+  const lesserWork = html`
+    <${QueueCard} title="其他待办" icon="i-todo" queues=${others} />
+    <${QueueCard}
+      title="走访和其他任务"
+      icon="i-visit"
+      queues=${kinds.map(kind => [kind.count, taskLabel(kind), link('tasks', { rule: kind.rule.name })])}
+    />
+  `;
   const sources = [map, tasks, steps.state, red.state, late.state, mine.state];
   const isKnown = sources.every(source => source.data); // a number that has not arrived must not read as "nothing waits"
   return html`
@@ -197,35 +207,21 @@ export function Todo({ map }) {
         </div>
         <div class="beside wide-first">
           <div>
-            <${Cases}
-              title="${highest.label}预警待核查"
-              cases=${red}
-              none="${highest.label}预警都已核查。"
-            />
-            <${Cases}
-              title="待我审批"
-              cases=${steps}
-              none=${approvals.length === 0 ? '没有等您审批的事。' : ''}
-            >
-              <${Queues} queues=${approvals} />
-            <//>
-            <${Cases} title="逾期未办" cases=${late} none="没有逾期的预警。" />
-          </div>
-          <div>
+            ${red.n > 0 && html`<${Cases} title="${highest.label}预警待核查" icon="i-alert" cases=${red} />`}
             ${
-              others.length > 0 &&
-              html`<${Card} title="其他待办"><${Queues} queues=${others} /><//>`
-            }
-            ${
-              kinds.length > 0 &&
+              allApprovals.length > 0 &&
               html`
-                <${Card} title="走访和其他任务">
-                  <${Queues}
-                    queues=${kinds.map(kind => [kind.count, taskLabel(kind), link('tasks', { rule: kind.rule.name })])}
-                  />
-                <//>
+                <${Cases} title="待我审批" icon="i-record" cases=${steps}
+                  ><${Queues} queues=${approvals}
+                /><//>
               `
             }
+            ${late.n > 0 && html`<${Cases} title="逾期未办" icon="i-time" cases=${late} />`}
+            ${!hasCases && lesserWork}
+            ${empty.length > 0 && html`<p class="i-done card dim">现在没有：${empty.join('、')}。</p>`}
+          </div>
+          <div>
+            ${hasCases && lesserWork}
             <${Area} own=${own} />
             ${me.is_line_outdated && html`<${OutdatedLine} />`}
             ${

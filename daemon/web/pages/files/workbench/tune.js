@@ -5,7 +5,20 @@ import { get, post, useData } from './data.js';
 import { date, minute } from './format.js';
 import { Curve, Missed, placeAndName } from './backtest.js';
 import { noisierFirst, useFigures, visitsPerTrue } from './reports.js';
-import { Action, Bar, Card, Figure, Level, Pager, loaded, pageOf, table } from './components.js';
+import {
+  Action,
+  Bar,
+  Card,
+  Chips,
+  Figure,
+  Level,
+  Pager,
+  Search,
+  loaded,
+  matches,
+  pageOf,
+  table,
+} from './components.js';
 
 /**
  * @typedef {Result<'tuning/show'>} Tunable
@@ -18,6 +31,7 @@ import { Action, Bar, Card, Figure, Level, Pager, loaded, pageOf, table } from '
  */
 
 const HOUSEHOLDS_LISTED = 200;
+const FIRST_GROUP = '常用';
 const VISITS_A_DAY = 4; // that one person can make in hill country
 /** @param {number} n */
 const signed = n => (n > 0 ? `+${n}` : String(n));
@@ -32,8 +46,8 @@ const tryOut = async changes => ({ changes, preview: await preview({ changes }) 
 const shown = (p, value) =>
   p.meanings ? p.meanings[Number(value) - 1] : value === 'unset' ? '未设定' : value;
 
-/** @type {(changes: string, all: Tunable) => string} */
-function describe(changes, all) {
+/** @type {(changes: string, all: Tunable) => string[]} */
+function listChanges(changes, all) {
   const [params, rules] = ['params', 'rules'].map(key => ({ ...JSON.parse(changes)[key] })); // spreading tolerates any JSON value
   return [
     ...all.tunable_parameters
@@ -42,8 +56,11 @@ function describe(changes, all) {
     ...all.tunable_rules
       .filter(r => r.name in rules)
       .map(r => `${rules[r.name] === false ? '停用' : '恢复'}“${r.label}”`),
-  ].join('；');
+  ];
 }
+
+/** @type {(changes: string, all: Tunable) => string} */
+const describe = (changes, all) => listChanges(changes, all).join('；');
 
 /**
  * Warns of the effects of a change that the preview does not count.
@@ -228,6 +245,9 @@ function Preview({ preview, record }) {
 // ---- the form ----
 
 /** @param {Schema<'TunableParameter'>} p */
+const groupOf = p => p.group || '其他';
+
+/** @param {Schema<'TunableParameter'>} p */
 const remarksOn = p =>
   [
     !p.meanings && `可填${p.min_value}～${p.max_value}`,
@@ -275,10 +295,8 @@ const Param = ({ p, value, set, plot }) => html`
       ${p.unit} ${value !== p.value && html`<mark>原来 ${shown(p, p.value)}</mark>`}
     </label>
     <p class="dim">${remarksOn(p)}</p>
-    <p class="row">
-      ${p.value !== 'unset' && html`<button title=${p.label} onClick=${plot}>看曲线</button>`}
-      ${(p.is_example || p.is_line_outdated) && value === p.value && html`<button onClick=${() => set(value)}>本县就是这个数</button>`}
-    </p>
+    ${p.value !== 'unset' && html`<button title=${p.label} onClick=${plot}>看曲线</button>`}
+    ${(p.is_example || p.is_line_outdated) && value === p.value && html`<button onClick=${() => set(value)}>本县就是这个数</button>`}
   </div>
 `;
 
@@ -288,6 +306,14 @@ const Param = ({ p, value, set, plot }) => html`
  */
 function Form({ all, rule, changes, setChanges, plot, children }) {
   const [word, setWord] = useState('');
+  const groups = [...new Set(all.tunable_parameters.map(groupOf))];
+  const first = groups.includes(FIRST_GROUP) ? [FIRST_GROUP] : [];
+  const [group, setGroup] = useState(first[0] || groups[0]);
+  /** @param {string} name */
+  const open = name => {
+    setGroup(name);
+    setWord('');
+  };
   /** @type {(key: keyof Changes, name: string, value: Scalar, was: Scalar) => void} */
   const change = (key, name, value, was) =>
     setChanges({
@@ -297,7 +323,11 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
   /** @type {(key: keyof Changes, name: string, was: Scalar) => Scalar} */
   const valueOf = (key, name, was) => (changes[key][name] === undefined ? was : changes[key][name]);
   const params = all.tunable_parameters.filter(p =>
-    rule ? rule.parameter_names.includes(p.name) : p.label.includes(word)
+    rule
+      ? rule.parameter_names.includes(p.name)
+      : word
+        ? matches(word, p.label, p.source)
+        : groupOf(p) === group
   );
   return html`
     <${Card}
@@ -321,10 +351,12 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
               </label>
             `
           : html`
-              <label class="row">
-                查找${' '}
-                <input type="search" value=${word} onInput=${e => setWord(e.target.value)} />
-              </label>
+              <${Search} label="查找" value=${word} set=${setWord} />
+              <${Chips}
+                labels=${Object.fromEntries([...first, ...groups].map(name => [name, name]))}
+                value=${word ? '' : group}
+                set=${open}
+              />
             `
       }
       ${params.map(
@@ -338,7 +370,7 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
           />
         `
       )}
-      ${params.length === 0 && html`<p class="dim">没有可调的数字。</p>`}
+      ${params.length === 0 && html`<p class="dim">${rule ? '没有可调的数字。' : '没有找到这样的标准，请换个词。'}</p>`}
       <div class="row stays">${children}</div>
     <//>
   `;
@@ -508,6 +540,7 @@ function Tuning({ all, name, byRule, record }) {
     setChanges({ ...changes, params: { ...changes.params, [plotted]: value } });
   const rule = all.tunable_rules.find(r => r.name === name);
   const text = JSON.stringify(changes);
+  const edits = listChanges(text, all);
   /** @type {(reason: string, effect: Effect) => Promise<string>} */
   async function proposeChanges(reason, effect) {
     const outcome = await propose({ changes: text, reason }, effect);
@@ -522,10 +555,11 @@ function Tuning({ all, name, byRule, record }) {
         <${Action}
           main
           label="试算：影响哪些户"
-          disabled=${!describe(text, all)}
+          disabled=${edits.length === 0}
           run=${() => tryOut(text).then(setTried)}
         />
-        <span class="dim">${describe(text, all) || '先改一个数字；试算不会改动任何东西'}</span>
+        ${edits.length > 0 && html`<b>改了${edits.length}项</b>`}
+        <span class="dim">${edits.join('；') || '先改一个数字；试算不会改动任何东西'}</span>
       <//>
       <div>
         ${

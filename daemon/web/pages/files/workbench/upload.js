@@ -8,6 +8,7 @@ import {
   Figure,
   LogIn,
   Pager,
+  Progress,
   loaded,
   pageArgs,
   pageOf,
@@ -43,6 +44,9 @@ const stateOf = record =>
         cancelled: '已取消',
       }[record.state.name];
 
+// The setup guide sends the county's code as a table, which is recognised by its English name.
+const titleOf = ({ name = '' }) => (name === 'areas.csv' ? '行政区划表' : name);
+
 // ---- one file ----
 
 /**
@@ -52,9 +56,9 @@ const stateOf = record =>
 const hasNoFile = record => record.size_bytes === 0;
 
 /** @param {{record: Result<'upload/show'>}} props */
-function Progress({ record }) {
+function Working({ record }) {
   const counted = record.stored_count + record.repeated_count + record.refused_count;
-  const [words, value, max] =
+  const [label, done, total] =
     record.state.name === 'receiving'
       ? [
           `正在上传，已传${Math.floor((100 * record.received_bytes) / record.size_bytes)}%。请不要关掉这一页`,
@@ -70,10 +74,7 @@ function Progress({ record }) {
         : record.state.name === 'reading'
           ? [`正在试读，已读${record.row_count}行`]
           : [record.waits_for || '正在排队，前面还有别的文件'];
-  return html`
-    <p role="status">${words}……</p>
-    <progress aria-label="进度" ...${max && { max, value }}></progress>
-  `;
+  return html`<${Progress} ...${{ label, done, total }} />`;
 }
 
 /** @param {{record: Result<'upload/show'>, command: Command}} props */
@@ -221,7 +222,7 @@ function Stage({ record, command, isSending }) {
   if (record.state.name === 'failed') return html`<${Failed} ...${{ record, command }} />`;
   if (record.state.name === 'cancelled')
     return html`<p role="status">已取消，这份文件的内容没有存入。</p>`;
-  if (record.state.name !== 'receiving' || isSending) return html`<${Progress} record=${record} />`;
+  if (record.state.name !== 'receiving' || isSending) return html`<${Working} record=${record} />`;
   return html`
     <p>
       这份文件只传了${Math.floor((100 * record.received_bytes) / record.size_bytes)}%，什么都没有存入。上传的人再选一次同一个文件，就会接着传。
@@ -312,7 +313,7 @@ function Upload({ name, file, upload = 0, args, report, close }) {
   return html`
     <section translate="no" class="upload" role="group" aria-label=${name} aria-busy=${isBusy}>
       <div class="row">
-        <h3>${name}</h3>
+        <h3>${titleOf({ name })}</h3>
         ${!isBusy && html`<button onClick=${close}>收起</button>`}
       </div>
       ${note && html`<p role="alert" class="doubts">${note}</p>`}
@@ -341,7 +342,7 @@ function Upload({ name, file, upload = 0, args, report, close }) {
         ${
           record
             ? html`<${Stage} ...${{ record, command }} isSending=${isBusy && !!file} />`
-            : isBusy && html`<p role="status">正在准备……</p>`
+            : isBusy && html`<${Progress} label="正在准备" />`
         }
       </fieldset>
     </section>
@@ -476,7 +477,7 @@ export function Uploader({
           rows: left,
           columns: {
             '时间': u => minute(u.at),
-            '文件…': 'name',
+            '文件…': titleOf,
             '谁传的': 'by',
             '情况': stateOf,
             '办理': u => html`<button onClick=${() => open(u)}>接着办</button>`,
@@ -518,7 +519,7 @@ function Exceptions({ upload }) {
   const [trail, go] = useState('');
   const args = { retracted: upload.import, ...pageArgs(trail) };
   return html`
-    <h3 ref=${reveal}>撤回“${upload.name || minute(upload.at)}”后没有恢复的个案</h3>
+    <h3 ref=${reveal}>撤回“${titleOf(upload) || minute(upload.at)}”后没有恢复的个案</h3>
     ${loaded(
       useData('case/list', args, { seconds: 5 }),
       page => html`
@@ -558,7 +559,7 @@ function History({ uploads, open }) {
           none: '还没有导入过。',
           columns: {
             '时间': u => minute(u.at),
-            '文件…': 'name',
+            '文件…': titleOf,
             '内容…': u => (u.imported ? contentOf(u.imported) : u.layout),
             '谁传的': 'by',
             '结果…': u =>
