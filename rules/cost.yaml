@@ -18,14 +18,14 @@ rules:
     when: health_cost > 0
     score: 100 * (health_cost / means)
     unknown: "false"
-    message: "近12个月看病自家花了{{about(health_cost)}}（报销已扣除，确诊大病的算上误工）"
+    message: '近12个月看病自家花了{{health.severe.within(days(365)).count() > 0 ? about(health_cost) : string(health_cost) + "元"}}（报销已扣除，确诊大病的算上误工）'
     tests:
       - name: 扣掉报销算净花销，占家底几成就是几十分；满一年移出
         household: {kind: none, income_12m: 40000, cushion: 1}
         events:
           - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 3000}}
           - {on: 2024-04-01, medical.refund: {person: 张三, payer: relief, amount: 1000}}
-        expect: {2024-02-29: off, 2024-03-01: 15, 2024-04-01: {points: 10, message: 近12个月看病自家花了约2000元（报销已扣除，确诊大病的算上误工）}, 2025-03-01: off}
+        expect: {2024-02-29: off, 2024-03-01: 15, 2024-04-01: {points: 10, message: 近12个月看病自家花了2000元（报销已扣除，确诊大病的算上误工）}, 2025-03-01: off}
       - name: 全报销了就没有花销；确诊大病加三成年收入
         household: {kind: none, income_12m: 40000, cushion: 1}
         events:
@@ -48,7 +48,7 @@ rules:
     when: school_cost > 0
     score: 100 * (school_cost / means)
     unknown: "false"
-    message: "近12个月学费比平常年份多出{{about(school_cost)}}（资助已扣除，升学没报学费的是估算）"
+    message: '近12个月学费比平常年份多出{{new_fees > 0 ? about(school_cost) : string(school_cost) + "元"}}（资助已扣除，升学没报学费的是估算）'
     tests:
       - name: 只算超出平常一年的部分，资助到账就减掉
         household: {kind: none, income_12m: 40000, cushion: 1}
