@@ -291,8 +291,7 @@ static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str t
     uint32_t n;
 
     if (wrong != NULL) {
-        sw_fail(err, SW_EINVALID, _("what stands behind person-idno/ is no identity number: %s"),
-                wrong);
+        sw_fail(err, SW_EINVALID, _("the identity number is not valid: %s"), wrong);
         return who->name.n == 0 ? SW_REFUSED_BAD_FIELD
                                 : doubt(e, SW_DOUBT_WRONG, SW_IDNO_SUBJECT, token);
     }
@@ -320,7 +319,7 @@ static enum sw_refusal find_by_name(struct sw_str token, struct sw_event *e, str
     struct sw_str shown;
 
     if (!sw_pseudonym_is_name(token, &shown)) {
-        sw_fail(err, SW_EINVALID, _("the subject is person-name/ with no name behind it"));
+        sw_fail(err, SW_EINVALID, _("the person's name is missing"));
         return SW_REFUSED_BAD_FIELD;
     }
     sw_fail(err, SW_ENOTFOUND, _("somebody without an identity number; the county decides who"));
