@@ -13,6 +13,17 @@ struct filling {
     int depth;
 };
 
+/* Moves the text before `mark` from *rest to *before, and skips the mark. Returns
+ * false if there is no mark, and *before is then all of the text. */
+static bool cut_at(struct sw_str *rest, const char *mark, struct sw_str *before)
+{
+    const char *at = rest->n == 0 ? NULL : memmem(rest->p, rest->n, mark, strlen(mark));
+
+    *before = sw_str_sub(*rest, 0, at == NULL ? rest->n : (size_t)(at - rest->p));
+    *rest = sw_str_sub(*rest, before->n + strlen(mark), rest->n);
+    return at != NULL;
+}
+
 /* ---- values ------------------------------------------------------------------------------- */
 
 /* Finds a dotted name. Only its first word is looked for in the enclosing sections. */
@@ -67,6 +78,8 @@ static struct sw_str formatted(struct filling f, const struct sw_section *s,
                                const struct sw_json *v, struct sw_str format)
 {
     const struct sw_json *entry;
+    struct sw_str rest = v->text;
+    struct sw_str first;
 
     if (sw_str_is(format, "count"))
         return v->count == 0 ? SW_STR("") : sw_arena_printf(f.arena, "%zu", (size_t)v->count);
@@ -76,6 +89,8 @@ static struct sw_str formatted(struct filling f, const struct sw_section *s,
         return v->kind == SW_JTRUE ? SW_STR("是") : SW_STR("否");
     if (sw_str_is(format, "yuan"))
         return sw_arena_printf(f.arena, "%.*s元", SW_STR_ARG(v->text));
+    if (sw_str_is(format, "sentence"))
+        return cut_at(&rest, "。", &first) ? first : v->text;
     if (sw_str_is(format, "about"))
         return format_estimate(f.arena, v->text, look_up(s, SW_STR("income_line")));
     if (!sw_str_is(format, "tone"))
@@ -123,17 +138,6 @@ static void put_escaped(const struct sw_json *v, struct sw_buf *out)
 }
 
 /* ---- tags --------------------------------------------------------------------------------- */
-
-/* Moves the text before the two-character `mark` from *rest to *before, and skips the mark. Returns
- * false if there is no mark, and *before is then all of the text. */
-static bool cut_at(struct sw_str *rest, const char *mark, struct sw_str *before)
-{
-    const char *at = rest->n == 0 ? NULL : memmem(rest->p, rest->n, mark, 2);
-
-    *before = sw_str_sub(*rest, 0, at == NULL ? rest->n : (size_t)(at - rest->p));
-    *rest = sw_str_sub(*rest, before->n + 2, rest->n);
-    return at != NULL;
-}
 
 static bool fill(struct filling f, struct sw_str *rest, const struct sw_section *s,
                  struct sw_str until);
