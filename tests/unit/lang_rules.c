@@ -78,8 +78,10 @@ static const struct {
     {"medical.bill.open().count()",
      "13: open() needs to know when an event ends; medical.bill declares no end: field"},
     /* ages */
-    {"about(hh.income_12m * 0 + 6849) == \"约6800元\"", "true"},
-    {"about(hh.income_12m * 0 + 8699, 8700) == \"8699元\"", "true"},
+    {"about(medical.bill.within(days(365)).sum(self_paid)) == \"约5300元\"", "true"},
+    {"about(medical.bill.within(days(365)).sum(self_paid), "
+     "medical.bill.within(days(365)).sum(self_paid) - 10) == \"5330元\"",
+     "true"},
     {"years_since(\"2004-03-10\")", "20"},
     {"years_since(\"2004-03-11\")", "19"},
     {"years_since(\"2004-02-29\")", "20"},
