@@ -40,10 +40,14 @@ export const settled = page => page.waitForFunction(() => document.querySelector
 
 export const resize = (page, width) => page.setViewportSize({ width, height: heights[width] });
 
-// Runs in the page. Returns what is cut off at the present width.
+// Runs in the page. Returns what is cut off at the present width. Nobody can scroll a wall screen.
 function overflows() {
-  const isCut = [...document.querySelectorAll('html, .scrolls')].some(e => e.scrollWidth > e.clientWidth);
-  return isCut ? ['the page or a table is too wide'] : [];
+  const find = (selector, isCut) => [...document.querySelectorAll(selector)].filter(isCut).map(e => e.className || e.localName);
+  const onWall = innerWidth < 1100 ? [] : find('.wall, .wall :is(.progress, .card, .map, .scrolls, .schematic, .schematic button)', e => e.scrollHeight > e.clientHeight + 1);
+  return [
+    ...find('html, .scrolls, .schematic', e => e.scrollWidth > e.clientWidth).map(name => `too wide: ${name}`),
+    ...new Set(onWall.map(name => `too high: ${name}`)),
+  ];
 }
 
 // Runs in the page. Returns the targets that are too small for a finger, one of each kind. A control

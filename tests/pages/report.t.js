@@ -6,6 +6,7 @@ import http from 'node:http';
 import { bordersOf } from './borders.js';
 import { browser, complaints, inspect, sees, settled, tap, visit } from './browser.js';
 import { COUNTY, County, TOWN, VILLAGE, build, until } from './county.js';
+import { showPlaces } from './places.js';
 import { done, note, test } from './tap.js';
 
 const county = new County(), MONTH = '2027-11', DAY = 86400e3;
@@ -124,10 +125,7 @@ async function assertCharts(on) {
   assert.deepEqual(await numbers(on, '.trend b'), ['alerts', 'helped', 'monitored'].flatMap(key => monthsUntil(MONTH).map(month => recount(month)[key])));
 }
 
-async function inspectWall(name) {
-  await inspect(wall, name, [1440, 1920]);
-  assert.ok(await wall.evaluate(() => [...document.querySelectorAll('html, .progress, .card, .map, .scrolls')].every(e => e.scrollHeight <= e.clientHeight + 1)), 'all fits');
-}
+const inspectWall = name => inspect(wall, name, [1366, 1920]);
 
 await test("the CLI's figures for a township are those of the log, also for a past month and in the county's report", async () => {
   note(JSON.stringify(expected));
@@ -173,6 +171,23 @@ await test('the wall shows the same figures', async () => {
   await assertCharts(wall);
   await tap(wall, '统计口径');
   await sees(wall, '已登记措施÷确有困难');
+});
+
+await test('the wall has cards for 3 places, tiles for 12 and blocks for 300, and its table keeps the most overdue', async () => {
+  const counts = () => Promise.all(['.place', '.tiles button', '.township', '.squares i', 'tbody tr'].map(selector => wall.locator(selector).count()));
+  await showPlaces(wall, [2, 1]);
+  assert.deepEqual(await counts(), [3, 0, 0, 0, 3]);
+  await showPlaces(wall, [5, 4, 3]);
+  assert.deepEqual(await counts(), [0, 12, 0, 0, 12]);
+  const shown = await numbers(wall, '.tiles b'), legend = (await wall.innerText('.legend')).match(/\d+/g).map(Number);
+  assert.deepEqual([legend[0], legend.at(-1)], [Math.min(...shown), Math.max(...shown)]);
+  const late = (await showPlaces(wall, Array(15).fill(20))).map(town => town.late_count).sort((a, b) => a - b);
+  assert.deepEqual(await counts(), [0, 0, 15, 300, 13]);
+  assert.deepEqual((await numbers(wall, 'td:last-child')).sort((a, b) => a - b), late.slice(2));
+  await sees(wall, `另有2个，共逾期${late[0] + late[1]}件`);
+  await wall.locator('.township').first().click();
+  assert.deepEqual(await counts(), [0, 20, 0, 0, 13]);
+  await wall.unrouteAll();
 });
 
 // ---- the map and the city ----
@@ -230,12 +245,12 @@ await test("a city's screen adds up its counties and joins their maps, and names
   await sees(wall, '进展和走势不含南山县');
 });
 
-await test('without the map the squares return; nothing was loaded from another host', async () => {
+await test('without the map the schematic returns; nothing was loaded from another host', async () => {
   await tap(page, '撤下地图');
   await sees(page, '大屏改回一村一格');
   await wall.reload();
   await settled(wall);
-  assert.equal(await wall.locator('.tiles').count(), 3);
+  for (const name of ['清岭县', '东川县', '南山县']) await sees(wall.locator('.schematic'), name);
   assert.deepEqual([[...hosts], complaints], [[county.address], []]);
 });
 

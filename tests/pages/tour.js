@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { browser, complaints, faultsOf, resize, sees, settled, tap, unfold, visit } from './browser.js';
 import { VILLAGE, build } from './county.js';
+import { showPlaces } from './places.js';
 import { openTourCounty } from './tour-county.js';
 
 const large = page => tap(page, '大字');
@@ -80,6 +81,13 @@ export const stops = [
   ['audit', 'auditor', '/workbench#audit'],
 
   ['screen', null, '/screen#{pass}'],
+  ['screen-3', null, '/screen#{pass}', page => showPlaces(page, [2, 1])],
+  ['screen-6', null, '/screen#{pass}', page => showPlaces(page, [3, 2, 1])],
+  ['screen-12', null, '/screen#{pass}', page => showPlaces(page, [5, 4, 3])],
+  ['screen-60', null, '/screen#{pass}', page => showPlaces(page, [9, 6, 12, 7, 5, 8, 7, 6])],
+  ['screen-300', null, '/screen#{pass}', page => showPlaces(page, [20, 14, 26, 18, 22, 30, 10, 20, 17, 23, 19, 21, 25, 15, 20])],
+  ['screen-zeros', null, '/screen#{pass}', page => showPlaces(page, [12], 0)],
+  ['screen-refused', null, '/screen?#revoked'],
 ];
 
 // Returns the width for which a page is designed.

@@ -1,8 +1,8 @@
 // outlines.js - draws a map from the outlines of its setting. An area without an outline of its
 // own is drawn from those of the areas inside it, so a file of villages also gives the townships,
 // and the counties' maps give the city.
-import { html, useEffect, useState } from './view.js';
-import { inside, shadesOf } from './map.js';
+import { html } from './view.js';
+import { Legend, inside, partsOf, shadesOf, shortName, useFrame } from './map.js';
 
 /**
  * @typedef {number[][]} Ring a list of points [x, y]
@@ -33,14 +33,7 @@ function decode(outlines) {
 }
 
 /**
- * Returns the areas that a map or table of `within` compares.
- * @type {<A extends MapArea>(areas: A[], within: A[]) => A[]}
- */
-export const partsOf = (areas, within) =>
-  within.length === 1 && inside(areas, within[0]).length > 0 ? inside(areas, within[0]) : within;
-
-/**
- * Returns each of those areas with its `pieces`, which are lists of rings.
+ * Returns each part of the region with its `pieces`, which are lists of rings.
  * @template {MapArea} A
  * @param {Region<A>} region
  */
@@ -119,15 +112,10 @@ function projection(points, frame) {
  * @param {Region<A> & {measure: (area: A) => number, choose?: (code: string) => void}} props
  */
 export function Outlines({ measure, choose = () => {}, ...map }) {
-  const [frame, setFrame] = useState(/** @type {HTMLElement | undefined} */ (undefined));
-  const [, resized] = useState({});
-  useEffect(() => {
-    const observer = new ResizeObserver(resized);
-    if (frame) observer.observe(frame);
-    return () => observer.disconnect();
-  }, [frame]);
+  const [frame, setFrame] = useFrame();
   const shapes = shapesOf(map);
-  const shade = shadesOf(shapes.map(shape => measure(shape.area)));
+  const numbers = shapes.map(shape => measure(shape.area));
+  const shade = shadesOf(numbers);
   const drawn = shapes.filter(shape => frame && shape.pieces.length > 0);
   const missing = shapes.filter(shape => shape.pieces.length === 0);
   const points = drawn.flatMap(shape => shape.pieces.flat(2));
@@ -162,11 +150,12 @@ export function Outlines({ measure, choose = () => {}, ...map }) {
             onClick=${() => choose(area.code)}
           >
             <b>${measure(area)}</b>
-            ${area.name}
+            ${shortName(area)}
           </button>
         `;
       })}
     </div>
+    <${Legend} numbers=${numbers} />
     ${
       missing.length > 0 &&
       html`

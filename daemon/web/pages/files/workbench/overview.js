@@ -2,8 +2,47 @@
 import { html } from './view.js';
 import { CaseRows } from './cases.js';
 import { labelOf, link, me } from './data.js';
-import { Tiles, outermost } from './map.js';
+import { Legend, Tile, groupsOf, outermost, shadesOf, shortName } from './map.js';
 import { Card, Chips, loaded } from './components.js';
+
+/**
+ * Draws a tile for every village, however many there are, because each one filters the list.
+ * @param {{areas: Schema<'AreaTotals'>[], measure: (area: Schema<'AreaTotals'>) => number, chosen?:
+ *   string, choose: (code: string) => void}} props
+ */
+function Villages({ areas, measure, chosen, choose }) {
+  const groups = groupsOf(areas, outermost(areas));
+  const numbers = groups.flatMap(group => group.places.map(measure));
+  const shade = shadesOf(numbers);
+  /** @param {Schema<'AreaTotals'>} area */
+  const tile = area =>
+    html`<${Tile}
+      ...${{ area, choose }}
+      n=${measure(area)}
+      shade=${shade(measure(area))}
+      isChosen=${area.code === chosen}
+    />`;
+  return html`
+    <div class="blocks">
+      ${groups.map(
+        ({ area, places }) => html`
+          <div>
+            <button
+              class="block"
+              aria-pressed=${area.code === chosen}
+              onClick=${() => choose(area.code)}
+            >
+              ${shortName(area)}${' '}
+              <span>${measure(area)}</span>
+            </button>
+            <div class="tiles">${places.map(tile)}</div>
+          </div>
+        `
+      )}
+    </div>
+    <${Legend} numbers=${numbers} />
+  `;
+}
 
 /** @param {PageProps} props */
 export function Overview({ at, go, map, places }) {
@@ -32,14 +71,13 @@ export function Overview({ at, go, map, places }) {
   };
   return html`
     <div class="beside">
-      <${Card} title="各村分布" note="颜色越深，数量越多；点击只看那里">
+      <${Card} title="各村分布" note="点击只看那里">
         <${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
         ${loaded(
           map,
           ({ area_totals: areas }) => html`
-            <${Tiles}
+            <${Villages}
               areas=${areas}
-              within=${outermost(areas)}
               measure=${measure}
               chosen=${at.area}
               choose=${area => go({ area: area !== at.area && area })}

@@ -1,9 +1,10 @@
 // screen.js - the wall screen: progress and backlog for each tier of areas, without any person. The
 // pass follows the # of its URL.
-import { html, render, setTerm, useEffect, useState } from './view.js';
+import { html, render, setTerm, useState } from './view.js';
 import { refresh, useData } from './data.js';
-import { Tiles, inside, outermost, sum } from './map.js';
-import { Outlines, canOutline, partsOf } from './outlines.js';
+import { groupsOf, inside, outermost, shortName, sum } from './map.js';
+import { Outlines, canOutline } from './outlines.js';
+import { Schematic } from './schematic.js';
 import {
   Bars,
   DAYS,
@@ -24,8 +25,8 @@ import { minute } from './format.js';
  */
 
 const RELOAD_AFTER = 6 * 3600e3; // in ms; only while the daemon responds, or the browser's error page would stay on the wall
-const PLACES = 14; // the number of rows that fit on a screen
-const TURN_AFTER = 15e3; // in ms; how long each page of a longer table is shown
+const ROWS = 13; // the number of places that fit into the table
+const FEW_GROUPS = 5; // with no more townships than this, the table lists their villages
 
 /**
  * Today's backlog, as the workbench counts it. All other figures are those of the monthly report.
@@ -119,56 +120,71 @@ function categoriesIn(areas) {
  * @param {{areas: Area[], within: Area[], outlines: string[], figures: Figures, choose: (code:
  *   string) => void}} props
  */
-function Distribution({ figures, ...map }) {
+function Distribution({ areas, within, outlines, figures, choose }) {
   const [key, setKey] = useState('monitored');
-  const [frame, setFrame] = useState(/** @type {HTMLElement | undefined} */ (undefined));
-  const [isFlat, setFlat] = useState(false); // two tiers of tiles do not fit, and a wall screen cannot scroll
-  useEffect(() => {
-    if (frame && frame.scrollHeight > frame.clientHeight) setFlat(true);
-  });
-  /** @param {Area} a */
-  const measure = a => a.counts[key] || 0;
-  const labels = Object.fromEntries(
-    ['monitored', 'with_measure', 'open', 'late'].map(key => [key, figures[key].title])
-  );
+  const keys = ['monitored', 'with_measure', 'open', 'late'];
+  const labels = Object.fromEntries(keys.map(key => [key, figures[key].title]));
+  /** @param {Area} area */
+  const measure = area => area.counts[key] || 0;
+  /** @param {Area} area */
+  const detailsOf = area =>
+    [key, ...keys.filter(other => other !== key)].map(each => ({
+      label: labels[each],
+      value: format(figures[each], valueIn([area], figures, each)),
+    }));
   return html`
     <${Card}
       title="各地分布"
-      note="越亮越多"
+      note=${figures[key].unit}
       actions=${html`<${Chips} labels=${labels} value=${key} set=${setKey} />`}
     >
-      <div class="map" ref=${setFrame}>
-        <${canOutline(map) ? Outlines : Tiles} ...${map} measure=${measure} isFlat=${isFlat} />
+      <div class="map">
+        ${
+          canOutline({ areas, within, outlines })
+            ? html`<${Outlines} ...${{ areas, within, outlines, measure, choose }} />`
+            : html`<${Schematic}
+                groups=${groupsOf(areas, within)}
+                ...${{ measure, detailsOf, choose }}
+              />`
+        }
       </div>
     <//>
   `;
 }
 
 /**
- * Lists areas in the register's order. If they do not fit, the pages take turns.
- * @param {{places: Area[], figures: Figures}} props
+ * Lists places in the register's order. If they do not fit, those with most overdue cases stay.
+ * @param {{groups: {area: Area, places: Area[]}[], figures: Figures}} props
  */
-function Places({ places, figures }) {
-  const [turn, setTurn] = useState(0);
-  const pages = Math.ceil(places.length / PLACES);
-  const page = turn % pages;
-  const rows = Math.ceil(places.length / pages);
-  useEffect(() => {
-    const timer = setInterval(() => setTurn(turn => turn + 1), TURN_AFTER);
-    return () => clearInterval(timer);
-  }, []);
+function Places({ groups, figures }) {
+  const places = groups.flatMap(group => (groups.length > FEW_GROUPS ? group.area : group.places));
+  const omitted = [...places]
+    .sort((a, b) => b.late_count - a.late_count || b.open_count - a.open_count)
+    .slice(ROWS);
+  /** @param {Area} place */
+  const nameOf = place => {
+    const group = groups.length > 1 && groups.find(({ area }) => area.code === place.parent);
+    return html`${shortName(place)}${' '}<small>${group && shortName(group.area)}</small>`;
+  };
   /** @type {[string, (area: Area) => Content][]} */
   const counts = ['monitored', 'with_measure', 'waiting', 'mean_days', 'late'].map(key => [
     figures[key].title,
     a => format(figures[key], valueIn([a], figures, key)),
   ]);
+  const late = sum(omitted, 'late_count');
   return html`
-    <${Card}
-      title="各地进展"
-      note="帮扶为近12个月，用时为天"
-      actions=${pages > 1 && `${page + 1}/${pages}`}
-    >
-      ${table({ label: '各地进展', rows: places.slice(page * rows, (page + 1) * rows), columns: { '地区': 'name', ...Object.fromEntries(counts) } })}
+    <${Card} title="各地进展" note="帮扶为近12个月，用时为天">
+      ${table({
+        label: '各地进展',
+        rows: places.filter(place => !omitted.includes(place)),
+        columns: { '地区': nameOf, ...Object.fromEntries(counts) },
+      })}
+      ${
+        omitted.length > 0 &&
+        html`<p class="dim">
+          ${late > 0 ? `只列逾期最多的。另有${omitted.length}个，共逾期${late}件` : `另有${omitted.length}个，都没有逾期`}
+        </p>`
+      }
     <//>
   `;
 }
@@ -266,11 +282,8 @@ function Wall() {
         <//>
         <${Card} title="监测对象分类" note="户"><${Bars} rows=${categoriesIn(within)} /><//>
       </div>
-      <${Distribution}
-        key=${within.map(a => a.code).join()}
-        ...${{ areas, within, outlines, choose, figures }}
-      />
-      <${Places} places=${partsOf(areas, within)} figures=${figures} />
+      <${Distribution} ...${{ areas, within, outlines, choose, figures }} />
+      <${Places} groups=${groupsOf(areas, within)} figures=${figures} />
       <div class="trends">
         ${TRENDS.map(
           key => html`
