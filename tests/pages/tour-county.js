@@ -72,6 +72,7 @@ async function fillQueues(county) {
   };
   const api = async (path, args) => (await ask(chief, `/api/v1/${path}`, args)).json;
   await ask(cadre, `/h/${idOf('corrected')}`, { income: 900000, note: '儿子寄了钱回来' });
+  await ask(await county.login('colleague'), '/h/H1058', { note: '一切正常' }); // this leaves one cadre without work
   await ask(cadre, '/report', { village: VILLAGE, name: '田老四', text: '摔伤了腿，干不了活' });
   await county.reply('13900139002', '我家屋顶漏了，请来看看');
   await api('survey/start', { area: TOWN, percent: 10 });

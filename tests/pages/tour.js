@@ -30,7 +30,7 @@ export const stops = [
 
   ['my', 'cadre', '/my'],
   ['my-large', 'cadre', '/my', large],
-  ['my-empty', 'idle', '/'],
+  ['my-empty', 'colleague', '/'],
   ['my-team', 'team', '/my'],
   ['me', 'team', '/me'],
 
@@ -49,7 +49,7 @@ export const stops = [
   ['visit-unfolded', 'cadre', '/h/{poor}#visit', unfold],
 
   ['phone-households', 'cadre', '/households'],
-  ['phone-households-empty', 'idle', '/households'],
+  ['phone-households-empty', 'auditor', '/households'],
   ['phone-household', 'cadre', '/h/{monitored}'],
   ['phone-household-long', 'cadre', '/h/{long}', unfold],
   ['phone-household-sparse', 'cadre', '/h/{sparse}'],
@@ -78,7 +78,7 @@ export const stops = [
   ['cases-failed', 'county', '/workbench#cases', failRequest, /没有取到数据/],
   ['todo-town', 'town', '/workbench#todo'],
   ['case-approval', 'town', '/workbench#case/{approval.case}'],
-  ['audit', 'auditor', '/workbench#audit'],
+  ['audit', 'auditor', '/workbench#audit', null, /^wrong words: \d{4}-.*\t[a-z]+ [a-z]/], // records quote the names of commands
 
   ['screen', null, '/screen#{pass}'],
   ['screen-3', null, '/screen#{pass}', page => showPlaces(page, [2, 1])],
