@@ -16,7 +16,7 @@ params:
       - {from: 2024-01-01, value: 8300, source: 示例：内蒙古2024年的线，请换成本省的数}
       - {from: 2025-01-01, value: 8700, source: 示例：云南2025年的线（云农办通〔2025〕1号），请换成本省的数}
   income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, group: 收入排队, source: 自拟：登记的收入有出入，略高于线的也去看看}
-  income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队, source: 自拟：工作队顺路看得过来；写0就不列入“本周”}
+  income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队, source: 自拟：工作队顺路看得过来；写0就不列入“本周顺路去看看”}
   income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, group: 收入排队, source: 自拟：没有变化的一年看一次，不重复入户}
   income_fall: {label: 人均结余少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, group: 收入排队, source: 模拟测算：小的起落不值得跑一趟}
 
@@ -52,7 +52,7 @@ macros:
     : (income_known - transfers.orValue(0)) / heads < p.income_line || (income_known - hh.transfers_12m) / heads < p.income_line
   # 已经有人管的排在后面，免得把没有人知道的户挤下去。只是名单上有、半年没有人去过的，不算有人管
   supported: (hh.monitored.orValue(false) || hh.dibao.orValue(false)) && visit.done.within(days(180)).count() > 0
-  # 结余没有明显下降的户，符合这一条才列入“本周”，每村每周至多一户。只在接近监测线的和 income_unknown 列出的户里挑
+  # 结余没有明显下降的户，符合这一条才列入“本周顺路去看看”，每村每周至多一户。只在接近监测线的和 income_unknown 列出的户里挑
   # 收入不详的户很多，都去要多跑不少（模拟测算），所以只去看病花了钱的
   worth_visit: (left < p.income_line).orValue(health_cost >= p.income_line * 0.1) && !supported
   # cost.yaml 不问这样的户。收入或人口不详的，照样问；花销到了橙色的线，也不看这一条

@@ -18,7 +18,7 @@ import {
 /** @param {FormValues} values */
 const start = ({ area, percent, until, once }) =>
   post('survey/start', { area, percent: Number(percent), until, once }).then(
-    () => '已开始。请通知干部看手机上的“本周”。'
+    () => '已开始。请通知干部看手机上的“待办”。'
   );
 
 /** @param {{places: Labelled[]}} props */
