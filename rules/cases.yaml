@@ -121,7 +121,7 @@ measures:
 monitored_kinds: {unstable: [out, unstable, sudden], edge: [none, edge, sudden], sudden: []}
 
 # 条件。when 和户的规则一样写，还可以读个案（README.md“消除风险的条件”）；不详的不算满足
-# unmet 不满足时的答复，会用短信发出，不要写金额和病情
+# unmet 不满足时的答复，会用短信发出，不要写金额和病情  guarantee 用这个名称列在每户页面的“两不愁三保障”里
 conditions:
   monitored: {label: 是监测对象, when: case.monitored, unmet: 这户不是监测对象}
   unmonitored: {label: 还没有纳入监测, when: "case.is_household && !case.monitored",
@@ -129,12 +129,12 @@ conditions:
   # 消除风险：照芜湖市弋江区（2024年）、枞阳县公布的标准，请换成本县的规定。算式在 income.yaml、standing.yaml
   monitored_long: {label: 监测期已满, when: today - case.since >= days(183), unmet: "监测期未满，{{case.since + days(183)}}起才能消除风险"}
   measure_done: {label: 落实过帮扶措施, when: case.helped, unmet: 还没有落实帮扶措施，请先记一项}
-  above_line: {label: 收入不低于监测线, when: "!lacks_income", unmet: 人均收入减刚性支出还低于监测线}
+  above_line: {label: 收入不低于监测线, guarantee: 吃穿（看收入）, when: "!lacks_income", unmet: 人均收入减刚性支出还低于监测线}
   has_labor: {label: 家里有劳动力, when: "!lacks_labor", unmet: 整户没有劳动力，要继续监测}
-  house_safe: {label: 住房安全, when: "!lacks_house", unmet: 住房安全还没有解决}
-  water_safe: {label: 饮水安全, when: "!lacks_water", unmet: 饮水安全还没有解决}
-  in_school: {label: 没有孩子失学辍学, when: "!lacks_school", unmet: 还有孩子失学辍学}
-  insured: {label: 全家都有医保, when: "!lacks_insurance", unmet: 还有人没有医保}
+  house_safe: {label: 住房安全, guarantee: 住房, when: "!lacks_house", unmet: 住房安全还没有解决}
+  water_safe: {label: 饮水安全, guarantee: 饮水, when: "!lacks_water", unmet: 饮水安全还没有解决}
+  in_school: {label: 没有孩子失学辍学, guarantee: 义务教育, when: "!lacks_school", unmet: 还有孩子失学辍学}
+  insured: {label: 全家都有医保, guarantee: 基本医疗, when: "!lacks_insurance", unmet: 还有人没有医保}
   income_stable: {label: 收入稳定, when: hh.income_stable, unmet: 收入稳定还不到半年}
   risk_gone: {label: 没有橙色、红色预警, when: "!case.serious", unmet: 这户还是橙色或红色。记录有错的，先请部门冲销或更正}
 

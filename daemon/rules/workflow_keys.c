@@ -146,6 +146,8 @@ static const struct sw_key condition_keys[] = {
      SW_MUST},
     {"unmet", N_("the refusal if it is false; it is sent by SMS, so name no amounts"), SW_TEXT,
      SW_MUST},
+    {"guarantee", N_("the basic guarantee that it tests, as every household's page names it"),
+     SW_FILLED_TO(LABEL_MAX)},
 };
 const struct sw_keys sw_workflow_condition_keys = {SW_TABLE("condition", condition_keys)};
 static const struct sw_keys conditions = {

@@ -528,6 +528,8 @@ static struct sw_str phone_to_call(const struct page *p)
              sw_plan_put(out, c->subject), "一户一策", "PLAN")                                     \
     FIELD_IF(p->sees_all && !sw_is_area(c->subject), "income_course",                              \
              LIST(OBJECT(sw_income_point_type)), sw_income_course_put(out, c->subject), NULL)      \
+    FIELD_IF(p->sees_all && !sw_is_area(c->subject), "assigned_cadres", LIST(CADRE),               \
+             sw_assigned_cadres_put(out, c->subject), NULL)                                        \
     FIELD_IF(p->sees_all, "applications", LIST(OBJECT(sw_application_type)),                       \
              sw_applications_of_case_put(out, p->index), NULL)                                     \
     FIELD_IF(advises &&is_deciding(p), "means", OBJECT(sw_means_type),                             \

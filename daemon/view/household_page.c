@@ -8,6 +8,7 @@
 #include "view/facts.h"
 #include "view/income_course.h"
 #include "view/missing.h"
+#include "view/requirement.h"
 #include <shouwang/engine/accounts.h>
 #include <shouwang/engine/survey.h>
 #include <shouwang/model/facts.h>
@@ -309,6 +310,15 @@ static void put_current_facts(const struct sw_result *out, uint32_t household,
 
 /* ---- the document --------------------------------------------------------------------------- */
 
+void sw_assigned_cadres_put(const struct sw_result *out, uint32_t household)
+{
+    const struct sw_registry *r = &out->engine->registry;
+    uint32_t at = r->household[household].assignment;
+
+    for (uint32_t cadre; (cadre = sw_assigned_next(r, out->engine->today, &at)) != SW_NONE;)
+        SW_PUT(out, CADRE, cadre);
+}
+
 static void put_cases(const struct sw_result *out, uint32_t household)
 {
     const struct sw_engine *e = out->engine;
@@ -339,6 +349,11 @@ void sw_savings_choices_put(const struct sw_result *out)
              "Absent while the household has only the county's own number.")                       \
     FIELD("means", OBJECT(sw_means_type), sw_means_put(out, household, false), "家庭情况",         \
           "MEANS")                                                                                 \
+    FIELD("assigned_cadres", LIST(CADRE), sw_assigned_cadres_put(out, household), NULL)            \
+    FIELD("guarantees", LIST(OBJECT(sw_requirement_type)), sw_guarantees_put(out, household),      \
+          NULL)                                                                                    \
+    FIELD("income_statements", LIST(OBJECT(sw_income_statement_type)),                             \
+          sw_income_statements_put(out, household), .description = "The last six, newest first.")  \
     FIELD("current_facts", LIST(OBJECT(current_type)), put_current_facts(out, household, authors), \
           "现在的情况", "CURRENT FACTS")                                                           \
     FIELD("recent_cases", LIST(OBJECT(sw_case_type)), put_cases(out, household), "预警", "CASES")  \

@@ -1,5 +1,6 @@
-/* income_course.c - writes a household's income at entry, at exit, and 6 and 12 months later. */
+/* income_course.c - writes a household's income as stated over time, and around its monitoring. */
 #include "view/income_course.h"
+#include "engine/state/state.h"
 #include <math.h>
 #include <shouwang/engine/income_course.h>
 
@@ -25,5 +26,22 @@ void sw_income_course_put(const struct sw_result *out, uint32_t household)
 
         if (r.day != SW_DAY_NEVER)
             SW_PUT_OBJECT(out, POINT);
+    }
+}
+
+#define STATEMENT(FIELD, FIELD_IF)                                                                 \
+    FIELD("stated_on", DATE, r.stated, NULL)                                                       \
+    FIELD("per_head", AMOUNT, llround(r.all) * 100, NULL)
+
+const struct sw_result_type sw_income_statement_type = {"IncomeStatement", SW_FIELDS(STATEMENT)};
+
+void sw_income_statements_put(const struct sw_result *out, uint32_t household)
+{
+    enum { SHOWN = 6 };
+    struct sw_income_reading r = sw_income_known_on(out->engine, household, out->engine->today);
+
+    for (int n = 0; n < SHOWN && !isnan(r.all); n++) {
+        SW_PUT_OBJECT(out, STATEMENT);
+        r = sw_income_known_on(out->engine, household, r.stated - 1);
     }
 }

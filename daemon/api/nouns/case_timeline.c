@@ -245,12 +245,27 @@ static void add_step(struct timeline *t, const struct sw_step_row *step)
 
 /* ---- the result --------------------------------------------------------------------------- */
 
+/* Checks whether an entry is routine work of the engine. A turning point of the case is not. */
+static bool is_automatic(const struct entry *e)
+{
+    static const bool is_turning_point[SW_STEP_KINDS + 1] = {
+        [STEP_RAISED] = true,   [STEP_ROUTINE] = true,   [STEP_RISEN] = true,
+        [STEP_AGAIN] = true,    [STEP_CAME_BACK] = true, [STEP_APPLICATION] = true,
+        [STEP_REPORTED] = true, [STEP_OBJECTION] = true, [STEP_OBJECTION_CLOSED] = true,
+        [STEP_REPEATED] = true, [STEP_MONITORED] = true, [STEP_CLOSED] = true};
+    const bool is_workflow_event = e->kind < STEP_RAISED;
+
+    return e->who.n == 0 && !is_workflow_event && !is_turning_point[e->kind];
+}
+
 #define ENTRY(FIELD, FIELD_IF)                                                                     \
     FIELD("at", INSTANT, e->at, NULL)                                                              \
     FIELD_IF(e->kind != SW_STEP_KINDS, "kind", ENUM(step_kind),                                    \
              sw_str(sw_step_kinds[e->kind].word), NULL)                                            \
     FIELD("label", TEXT, e->what, .description = "What happened, in the words of the workflow.")   \
     FIELD_IF(e->who.n > 0, "by", TEXT, e->who, NULL)                                               \
+    FIELD("is_automatic", BOOLEAN, is_automatic(e),                                                \
+          .description = "Routine work of the engine, such as a reminder. Pages fold it away.")    \
     FIELD("text", TEXT, e->text, NULL)                                                             \
     FIELD_IF(e->state.n > 0, "state", CASE_STATE, e->state, .description = "Before the step.")     \
     FIELD_IF(next.n > 0, "next_state", CASE_STATE, next, NULL)                                     \

@@ -53,6 +53,14 @@ static bool is_known(double yuan)
     return fabs(yuan) < 1e15;
 }
 
+/* Dates a reading, and makes its absurd figures unknown. */
+static struct sw_income_reading for_day(struct sw_income_reading r, sw_day day)
+{
+    return (struct sw_income_reading){is_known(r.all) ? r.all : (double)NAN,
+                                      is_known(r.own) ? fmax(0, r.own) : (double)NAN, day,
+                                      r.stated};
+}
+
 static sw_day day_of(const struct sw_engine *e, uint32_t household, enum sw_income_point point)
 {
     static const sw_day after_exit[SW_INCOME_POINTS] = {0, 0, HALF_YEAR_DAYS, YEAR_DAYS};
@@ -79,7 +87,10 @@ struct sw_income_reading sw_income_at(struct sw_engine *view, uint32_t household
         r = read_between(view, household, INT32_MIN, day);
     if (!is_known(r.all))
         r = read_between(view, household, day - NEAR_DAYS, day + NEAR_DAYS);
-    return (struct sw_income_reading){is_known(r.all) ? r.all : (double)NAN,
-                                      is_known(r.own) ? fmax(0, r.own) : (double)NAN, day,
-                                      r.stated};
+    return for_day(r, day);
+}
+
+struct sw_income_reading sw_income_known_on(struct sw_engine *view, uint32_t household, sw_day day)
+{
+    return for_day(read_between(view, household, INT32_MIN, day), day);
 }

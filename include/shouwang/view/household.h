@@ -99,6 +99,8 @@ extern const struct sw_result_type sw_savings_type;
 
 /* Writes a household's means into the open object. `with_idno` adds identity numbers. */
 void sw_means_put(const struct sw_result *out, uint32_t household, bool with_idno);
+/* Writes the cadres who are paired with the household today (帮扶责任人) into an open array. */
+void sw_assigned_cadres_put(const struct sw_result *out, uint32_t household);
 
 /* ---- search.c ------------------------------------------------------------------------------- */
 
