@@ -24,6 +24,7 @@ async function submit(page, fields, button) {
 }
 
 async function edit(form, fields, button = '保存') {
+  await tap(clerk, '修改名册');
   await tap(clerk, form);
   await submit(clerk, fields, button);
   await clerk.getByRole('button', { name: button, exact: true }).waitFor({ state: 'detached' });
@@ -79,6 +80,7 @@ await test('a death lowers the size, and adding the member again takes it back',
   const h = await edit('出生、迁入', { name: '何秀莲', members: '3' }, '添加成员');
   assert.deepEqual([names(h), h.member_count], ['何秀莲,罗小满,罗有田', 3]);
   assert.doesNotMatch(JSON.stringify(h.other_events), /死亡/);
+  await tap(clerk, '修改名册');
   await tap(clerk, '成员信息、换户主');
   await inspect(clerk, 'edit-household', [360, 1440]);
 });
@@ -104,7 +106,7 @@ await test('an import joins the family with an identity number, and the clerk th
 
   await clerk.goto(`/workbench#household/${local.id}`);
   await sees(clerk, '谭守义');
-  for (const button of ['并入已有的户', '就是这户', '是同一户，合并']) await tap(clerk, button);
+  for (const button of ['修改名册', '并入已有的户', '就是这户', '是同一户，合并']) await tap(clerk, button);
   await sees(clerk, '另一位专干批准'); // because its case is orange
   const [review] = (await clerk.getByRole('status').innerText()).match(/\d+/);
   await county.tool('review', 'approve', review, '--by', 'county');

@@ -72,6 +72,8 @@ export const stops = [
     'tune', 'wording', 'forms', 'holidays', 'sources', 'staff', 'posts', 'opinions', 'setup',
   ].map(path => [path.split('/')[0], 'county', `/workbench#${path}`]),
   ['case-monitored', 'county', '/workbench#case/{monitored.case}'],
+  ['case-menu', 'county', '/workbench#case/{long.case}', page => tap(page, '更多')],
+  ['case-visit', 'county', '/workbench#case/{orange.case}', page => tap(page, '去过了').then(() => unfold(page))],
   ['household-long', 'county', '/workbench#household/{long}'],
   ['household-sparse', 'county', '/workbench#household/{sparse}'],
   ['cases-empty', 'county', `/workbench#cases?area=${VILLAGE}&only=held`],

@@ -252,6 +252,7 @@ await test('no page complained', async () => assert.deepEqual(complaints, []));
 await test('clerk: hand a family over, and take one in', async () => {
   await county.publish(['registry.household', 'household/H1040', { kind: 'edge', monitored: true }]);
   await page.goto('/workbench#household/H1040');
+  await tap(page, '修改名册');
   await tap(page, '迁出本县，办移交');
   await page.getByLabel('迁往哪个县').fill('青山县');
   await inspect(page, 'handover-export', [1440]);

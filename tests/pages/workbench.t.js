@@ -74,9 +74,11 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
   await county.reply('cadre', `${numbers[0]} 31`); // it is red, so this page is the second person
   await until('the first word', () => county.stateOf(numbers[0]) === 'confirming');
   await tap(page, numbers[0]);
-  await tap(page, '去过了：情况不属实');
+  await tap(page, '去过了');
+  await tap(page, '情况不属实');
   await inspect(page, 'case');
   await tap(page, '信息有误');
+  await tap(page, '记下这次走访');
   await sees(page, '已办结：不属实');
   await page.getByLabel('研判依据').check();
   await sees(page.locator('pre'), 'H1000');

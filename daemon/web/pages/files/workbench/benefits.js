@@ -17,7 +17,9 @@ import {
   toHousehold,
 } from './components.js';
 import { placeName } from './format.js';
+import { tag } from './profile.js';
 
+const TONES = { gap: 'bad', unknown: 'unknown', receives: 'good' };
 const CAVEAT = '以主管部门认定为准';
 const STATUSES = options({ gap: '待落实', unknown: '还要问清', receives: '已享受' });
 const REFERRALS = options({
@@ -34,6 +36,20 @@ const missingText = m => (m.member ? `${m.member.name}：${m.label}` : m.label);
 const isForCounty = m => ['list', 'parameter'].includes(m.kind.name);
 /** @param {Content} text */
 const below = text => text && html`<small class="below">${text}</small>`;
+
+/**
+ * Names each missing fact once, also if several members lack it.
+ * @param {Schema<'Missing'>[]} missing
+ */
+export const factNames = (missing, withMembers = true) =>
+  [...new Set(missing.map(m => m.label))]
+    .map(label => {
+      const names = missing.flatMap(m =>
+        withMembers && m.label === label && m.member ? [m.member.name] : []
+      );
+      return `${names[0] || ''}${names.length > 1 ? '等人' : ''}“${label}”`;
+    })
+    .join('、');
 
 /** @param {{claim: Schema<'Claim'>}} props */
 function Referral({ claim: { household, benefit, member, referral, can_refer, can_refuse } }) {
@@ -60,12 +76,20 @@ function ClaimRows({ rows, withHouseholds }) {
   const lacking = [...new Set(rows.flatMap(c => c.missing.filter(isForCounty).map(missingText)))];
   /** @param {Schema<'Claim'>} c */
   const toAsk = c =>
-    c.missing
-      .filter(m => !isForCounty(m))
-      .map(m => `${m.member && !c.member ? m.member.name : ''}“${m.label}”`)
-      .join('、');
+    factNames(
+      c.missing.filter(m => !isForCounty(m)),
+      !c.member
+    );
   return html`
-    ${lacking.length > 0 && html`<p class="doubts">县里还没有报全或设定：${lacking.join('、')}。名单在“导入表格”里导入，再点“这几份是完整名单”；标准在“预警标准”里填。</p>`}
+    ${
+      lacking.length > 0 &&
+      html`
+        <details class="doubts" open=${withHouseholds}>
+          <summary>县里还有${lacking.length}项名单或标准没有备齐</summary>
+          县里还没有报全或设定：${lacking.join('、')}。名单在“导入表格”里导入，再点“这几份是完整名单”；标准在“预警标准”里填。
+        </details>
+      `
+    }
     ${table({
       label: '政策和保障',
       id: c => [c.household.id, c.benefit.name, c.member && c.member.id].join(' '),
@@ -74,10 +98,10 @@ function ClaimRows({ rows, withHouseholds }) {
       columns: {
         '农户…': withHouseholds && (c => html`${toHousehold(c)}${below(placeName(c))}`),
         '事项…': c =>
-          html`<span title=${c.source}>${c.benefit.label}</span
+          html`<span class="benefit" title=${c.source}>${c.benefit.label}</span
             >${below(c.member && c.member.name)}`,
         '情况…': c => html`
-          <b class=${c.status.name === 'gap' && 'bad'}>${c.text}</b>
+          ${tag(c.text, c.status.name === 'unknown' && c.is_likely ? '' : TONES[c.status.name])}
           ${c.status.name !== 'receives' && below(c.reason)}${below(toAsk(c) && `要问清：${toAsk(c)}`)}
         `,
         '到哪里办…': c =>
@@ -88,9 +112,28 @@ function ClaimRows({ rows, withHouseholds }) {
   `;
 }
 
-/** @param {{claims: Schema<'Claim'>[]}} props */
-export const Claims = ({ claims }) =>
-  html`<${Card} title="政策和保障" note=${CAVEAT}><${ClaimRows} rows=${claims} /><//>`;
+/**
+ * Shows a household's claims. Those for which nothing speaks yet are folded.
+ * @param {{claims: Schema<'Claim'>[]}} props
+ */
+export function Claims({ claims }) {
+  const vague = claims.filter(c => c.status.name === 'unknown' && !c.is_likely && !c.referral);
+  const shown = claims.filter(c => !vague.includes(c));
+  return html`
+    <${Card} title="政策和保障" note=${CAVEAT}>
+      ${shown.length > 0 && html`<${ClaimRows} rows=${shown} />`}
+      ${
+        vague.length > 0 &&
+        html`
+          <details class="fold">
+            <summary>有${vague.length}项要问清才知道</summary>
+            <${ClaimRows} rows=${vague} />
+          </details>
+        `
+      }
+    <//>
+  `;
+}
 
 /**
  * Returns the visit form's fields for the facts that are missing.

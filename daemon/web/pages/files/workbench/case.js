@@ -1,23 +1,23 @@
 // case.js - one case: its stage, what to do next and its timeline.
 import { html, useState } from './view.js';
-import { withFacts } from './benefits.js';
-import { ManageButtons, printPath, actOn, finalOutcome, handlerOf, waited } from './cases.js';
-import { act, can, me, useData } from './data.js';
+import { isSupervising, offersOf } from './answers.js';
+import { printPath, finalOutcome, handlerOf, waited } from './cases.js';
+import { act, me, useData } from './data.js';
+import { Action, Card, Income, Level, Phone, loaded, table } from './components.js';
+import { IncomeCourse, Requirements, metCount } from './exit.js';
 import {
-  Action,
-  Card,
-  Field,
-  Form,
-  Income,
-  Phone,
-  caseLevel,
-  loaded,
-  options,
-  table,
-} from './components.js';
-import { IncomeCourse, Requirements } from './exit.js';
-import { amount, date, factValue, minute, monthDay, timeLeft, weekday } from './format.js';
+  amount,
+  date,
+  factValue,
+  minute,
+  monthDay,
+  placeName,
+  timeLeft,
+  weekday,
+} from './format.js';
+import { Members } from './means.js';
 import { Plan } from './plan.js';
+import { Descriptions, Moment, Profile, UNKNOWN, assignedNames, tag } from './profile.js';
 
 /** @typedef {Result<'case/show'>} CaseDetails */
 
@@ -35,40 +35,64 @@ const Stages = ({ stages }) => html`
   </ol>
 `;
 
-/** @param {{steps: Schema<'TimelineEntry'>[]}} props */
-const Timeline = ({ steps }) => html`
-  <ol class="timeline" aria-label="办理经过">
-    ${steps.map(
-      s => html`
-        <li class=${s.by && 'by-person'}>
-          <time>${minute(s.at)}</time>
-          <p>
-            <b>${s.label}</b>
-            ${s.reminder_count && `（${s.reminder_count}次）`}
-            ${s.by && html`<span class="who">${s.by}</span>`} ${s.text}
-          </p>
-        </li>
-      `
-    )}
-  </ol>
+/** @param {Schema<'TimelineEntry'>} s */
+const step = s => html`
+  <${Moment}
+    when=${minute(s.at)}
+    title=${s.reminder_count ? `${s.label}（${s.reminder_count}次）` : s.label}
+    by=${s.by}
+    tone=${!s.is_automatic && 'marked'}
+    >${s.text}<//
+  >
 `;
 
 /**
- * A cause's first sentence says what happened, and the others how that was calculated.
- * @param {{cause: Schema<'CaseCause'>}} props
+ * Shows people's steps and the turning points. The automatic steps appear on request.
+ * @param {{steps: Schema<'TimelineEntry'>[]}} props
  */
-function Cause({ cause }) {
-  const [what, ...how] = cause.text.split('。');
+function Timeline({ steps }) {
+  const [showsAll, showAll] = useState(false);
+  const count = steps.filter(s => s.is_automatic).length;
+  const toggle = html`<button
+    class="chip"
+    aria-pressed=${showsAll}
+    onClick=${() => showAll(!showsAll)}
+  >
+    系统记录 ${count} 条
+  </button>`;
   return html`
-    <li>${what}${how.length > 0 && html`<small class="below">${how.join('。')}</small>`}</li>
+    <${Card} title="办理经过" actions=${count > 0 && toggle}>
+      <ol class="timeline" aria-label="办理经过">
+        ${steps.filter(s => showsAll || !s.is_automatic).map(step)}
+      </ol>
+    <//>
   `;
 }
 
-/** @param {CaseDetails} c */
-const shownCauses = c => [
-  ...c.causes.filter(x => x.is_leading),
-  ...c.causes.filter(x => x.is_further),
-];
+/**
+ * Shows the first sentence of each cause, which says what happened. The calculation is folded.
+ * @param {{c: CaseDetails}} props
+ */
+function Causes({ c }) {
+  const shown = [...c.causes.filter(x => x.is_leading), ...c.causes.filter(x => x.is_further)];
+  return html`
+    <${Card} title="风险原因">
+      ${shown.map(x => html`<p class="cause">${x.text.split('。')[0]}</p>`)}
+      ${c.causes.length === 0 && html`<p>${c.level.name === 'none' ? `名册里登记的：${c.cause || '不详'}` : '原因已经消除。'}</p>`}
+      <${Income} income=${c.income} />
+      ${
+        c.causes.length > 0 &&
+        html`
+          <details class="fold">
+            <summary>怎么算的</summary>
+            ${table({ label: '怎么算的', rows: c.causes, columns: { '规则…': x => x.rule.label, '依据…': 'text', '分数': x => Number(x.points.toFixed(1)) } })}
+            <p class="dim">完整的算式在下面“附件”的“研判依据”里。</p>
+          </details>
+        `
+      }
+    <//>
+  `;
+}
 
 /**
  * Links to the notices of all families of a village that are in this state, if there are several.
@@ -80,45 +104,69 @@ const JointNotice = ({ area, state }) =>
     ({ items }) => items.length > 1 && html`<a href=${printPath(state, items)}>同村一起公示</a>`
   );
 
+/**
+ * Names the procedure that the case is in.
+ * @param {CaseDetails} c
+ */
+function procedureOf(c) {
+  /** @param {string} stage */
+  const isAt = stage => c.milestones.some(m => m.is_current && m.stage.name === stage);
+  if (isAt('review')) return '纳入监测';
+  if (isAt('clearance')) return '风险消除';
+  return c.level.name === 'none' ? '一户一策' : '预警';
+}
+
+/** @param {{c: CaseDetails}} props */
+const NextStep = ({ c }) => html`
+  <div class="request unprinted">
+    ${!c.closed_on && html`<b>${isSupervising(c) && handlerOf(c) ? `等${handlerOf(c)}办理：` : '下一步：'}</b>`}${c.instruction || c.request.label}
+    ${
+      c.is_held &&
+      html`
+        <p class="bad">
+          这条预警暂缓发送，责任人还没有收到短信。${c.rank && `排队等入户名额，本乡镇排第${c.rank}，${waited(c)}。`}
+        </p>
+      `
+    }
+    ${c.area && /^(exit_)?notice$/.test(c.state.name) && html`<${JointNotice} area=${c.area.code} state=${c.state.name} />`}
+  </div>
+`;
+
 /** @param {{c: CaseDetails}} props */
 const Head = ({ c }) => html`
-  <${Card}
-    title=${html`
-      ${caseLevel(c)}${' '}${c.area && c.area.full_name} ${c.household && c.household.name}
-    `}
-    actions=${html`
-      ${c.household && html`<a href="#household/${encodeURIComponent(c.household.id)}">农户档案</a>`}
-      <a href="/form/${c.case}/file">打印表格</a>
-      ${c.area && /^(exit_)?notice$/.test(c.state.name) && html`<${JointNotice} area=${c.area.code} state=${c.state.name} />`}
-    `}
+  <${Profile}
+    kind="${procedureOf(c)} · 编号${c.case}"
+    name=${c.household ? c.household.name || '户主不详' : placeName(c)}
+    tags=${[
+      c.level.name !== 'none' && html`<${Level} level=${c.level} />`,
+      tag([c.state.label, finalOutcome(c)].filter(Boolean).join('：')),
+      tag(c.plan && '监测对象'),
+    ]}
+    menu="更多"
+    ...${offersOf(c)}
   >
-    <dl class="facts">
-      ${Object.entries({
-        [c.is_alert ? '预警编号' : '编号']: c.case,
-        '户尾号': c.household && c.household.tail,
-        '责任人': handlerOf(c) || '没有',
-        '办理状态': `${c.state.label}${finalOutcome(c) ? `：${finalOutcome(c)}` : ''}`,
+    <${Descriptions}
+      values=${{
+        '地点': c.household && placeName(c),
+        '户尾号':
+          c.household &&
+          html`${c.household.tail}${' '}<a
+              class="unprinted"
+              href="#household/${encodeURIComponent(c.household.id)}"
+              >农户档案</a
+            >`,
+        '帮扶责任人': assignedNames(c),
+        [c.closed_on ? '最后办理人' : '当前办理人']: handlerOf(c) || tag('没有', 'bad'),
         '办理时限':
           c.time_left &&
-          html`
-            ${monthDay(c.due)} ${weekday(c.due)}
-            <span class=${c.is_late && 'bad'}>（${timeLeft(c.time_left)}）</span>
-            ${c.time_left.is_provisional && '暂定'}
-          `,
+          html`${monthDay(c.due)} ${weekday(c.due)}${c.time_left.is_provisional && '（暂定）'}
+          ${tag(timeLeft(c.time_left), c.is_late ? 'bad' : '')}`,
         '纳入总时限':
           c.entry_due_on &&
-          html` ${c.entry_due_on}${c.is_entry_late && html`<span class="bad">（已超期）</span>`} `,
-      }).map(
-        ([label, value]) =>
-          value &&
-          html`
-            <div>
-              <dt>${label}</dt>
-              <dd>${value}</dd>
-            </div>
-          `
-      )}
-    </dl>
+          html`${monthDay(c.entry_due_on)} ${tag(c.is_entry_late && '已超期', 'bad')}`,
+      }}
+    />
+    <${NextStep} c=${c} />
     <${Stages} stages=${c.milestones} />
   <//>
 `;
@@ -131,7 +179,7 @@ const Proposal = ({ c, means }) => html`
   <${Card} title="审批事项">
     ${c.proposal_timeline.map(
       s => html`
-        <p>
+        <p class="decision">
           ${s.by}${' '}
           <b>${s.label}</b>
           ${' '}${s.text}${' '}
@@ -139,156 +187,19 @@ const Proposal = ({ c, means }) => html`
         </p>
       `
     )}
-    <dl class="facts">
-      ${[
-        ['户类型', means.kind && means.kind.label],
-        ['家庭人口', means.member_count],
-        ['人均收入', amount(means.income_per_head)],
-        ['人均刚性支出', amount(means.rigid_costs_per_head)],
-        ['人均收入减刚性支出', amount(means.net_income)],
-        ...means.assets.map(a => [a.label, factValue(a.stated)]),
-      ].map(
-        ([label, value]) => html`
-          <div>
-            <dt>${label}</dt>
-            <dd>${value || '不详'}</dd>
-          </div>
-        `
-      )}
-    </dl>
-    ${table({
-      label: '家庭成员',
-      rows: means.family_members,
-      columns: {
-        '姓名': m => html`<span class="wraps">${m.name}</span>`,
-        '关系': m => factValue(m.facts.relation),
-        '年龄': m => m.age_years !== undefined && `${m.age_years}岁`,
-        '健康状况': m => factValue(m.facts.health),
-      },
-      none: '名册里没有登记成员。',
-    })}
+    <${Descriptions}
+      values=${{
+        '户类型': means.kind ? means.kind.label : UNKNOWN,
+        '家庭人口': means.member_count || UNKNOWN,
+        '人均收入': amount(means.income_per_head) || UNKNOWN,
+        '人均刚性支出': amount(means.rigid_costs_per_head) || UNKNOWN,
+        '人均收入减刚性支出': amount(means.net_income) || UNKNOWN,
+        ...Object.fromEntries(means.assets.map(a => [a.label, factValue(a.stated) || UNKNOWN])),
+      }}
+    />
+    <${Members} rows=${means.family_members} />
   <//>
 `;
-
-/** @param {Schema<'OfferedAct'>} props */
-const MeasureFields = ({ measure_choices: measures = [] }) => html`
-  <${Field}
-    label="帮扶措施"
-    name="measure"
-    required
-    any="请选择"
-    options=${measures.map(m => ({ name: m.label, label: m.label + (m.needs_reason ? '（和原因不对应，要写理由）' : '') }))}
-  />
-  <${Field} label="金额" name="amount" type="number" min="0" max="5000000" step="0.01" hint="元" />
-  <${Field} label="提供单位" name="provider" maxlength="30" hint="不填就是主管部门" />
-  <${Field} label="到户日期" name="delivered" type="date" initial=${me.today} max=${me.today} />
-  <${Field} label="理由或说明" name="reason" maxlength="60" />
-`;
-
-/** @param {Schema<'OfferedAct'>} props */
-const CategoryFields = ({ category_choices: categories = [] }) => html`
-  <${Field}
-    label="监测对象类别"
-    name="category"
-    required
-    any="请选择"
-    options=${categories.map(name => ({ name, label: name }))}
-  />
-  <${Field} label="意见" name="reason" maxlength="60" />
-`;
-
-/** @param {Schema<'OfferedAct'>} props */
-const AssetFields = ({ asset_choices: assets = [], argument }) => html`
-  ${assets.map(a => html`<${Field} label=${a.label} name="fact.${a.name}" any="未查" options=${options({ true: '有', false: '无' })} />`)}
-  <${Field} label="原因或说明" name="reason" maxlength="60" required=${!!argument} />
-`;
-
-/**
- * The primary action is the approval if there is one. Else it is the reminder for a supervisor, and
- * the first answer for others.
- * @param {{c: CaseDetails}} props
- */
-function Next({ c }) {
-  const acts = c.acts;
-  const last = c.timeline.filter(s => s.by).pop();
-  const supervises = can('manage') && handlerOf(c) !== me.name && !c.can_approve;
-  const primary = !supervises && (acts.find(a => a.act === 'agreed') || acts[0]);
-  const [opened, open] = useState('');
-  const form = acts.find(a => a.act === opened);
-  /** @param {Schema<'OfferedAct'>} a */
-  const button = a =>
-    a.measure_choices || a.category_choices || a.asset_choices
-      ? html`
-          <button key="form ${a.act}" class=${a === primary && 'main'} onClick=${() => open(a.act)}>
-            ${a.label}
-          </button>
-        `
-      : html`
-          <${Action}
-            key=${a.act}
-            main=${a === primary}
-            label=${a.label}
-            choices=${a.reason_choices}
-            asks=${a.argument && (a.argument === 'measure' ? '其他措施' : '原因')}
-            run=${word => actOn([c], { act: a.act, [a.argument || 'reason']: word })}
-          />
-        `;
-  const manage =
-    !c.closed_on &&
-    can('manage') &&
-    html`<div class="row"><${ManageButtons} main=${supervises} cases=${[c]} /></div>`;
-  return html`
-    <${Card} title="下一步">
-      <p>
-        <b
-          >${supervises && !c.closed_on && handlerOf(c) && `等${handlerOf(c)}办理：`}${c.instruction || c.request.label}</b
-        >
-      </p>
-      ${
-        c.is_held &&
-        html`
-          <p class="bad">
-            这条预警暂缓发送，责任人还没有收到短信。${c.rank && `排队等入户名额，本乡镇排第${c.rank}，${waited(c)}。`}
-          </p>
-        `
-      }
-      ${last && html`<p class="dim">最新进展：${last.by} ${last.label} ${last.text}</p>`}
-      ${supervises && manage}
-      ${c.requirements && c.requirements.length > 0 && html`<p><b>${c.plan ? '消除风险' : '下一步'}的条件</b></p>`}
-      <${Requirements} rows=${c.requirements} />
-      ${
-        form
-          ? html`
-              <${Form}
-                label=${form.measure_choices ? '记下这项帮扶' : form.asset_choices ? form.label : '纳入监测'}
-                close=${() => open('')}
-                run=${values => actOn([c], { act: form.act, ...withFacts(values) })}
-              >
-                <${form.measure_choices ? MeasureFields : form.asset_choices ? AssetFields : CategoryFields}
-                  ...${form}
-                />
-              <//>
-            `
-          : html`
-              <div class="row">
-                ${
-                  c.household_choices && html`<a class="main" href="/c/${c.case}">去勾选农户</a>`
-                }${acts.map(button)}
-              </div>
-            `
-      }
-      ${!supervises && manage}
-      ${(c.contacts || []).map(
-        p => html`
-          <p class="dim">
-            ${p.role.label} ${p.cadre.name}${' '}
-            <a href="tel:${p.phone}">${p.phone}</a>
-          </p>
-        `
-      )}
-    <//>
-  `;
-}
 
 /** @param {Schema<'CaseObjection'>} props */
 const Objection = ({ review, at, is_named, is_holding, text }) => html`
@@ -399,43 +310,78 @@ function Annexes({ number, at, go }) {
   `;
 }
 
+/** @param {{c: CaseDetails}} props */
+const Advice = ({
+  c: { plan, requirements = [], suggested_measures: measures = [], contacts = [] },
+}) => html`
+  ${
+    requirements.length > 0 &&
+    html`
+      <${Card} title="${plan ? '消除风险' : '下一步'}的条件" note=${metCount(requirements)}
+        ><${Requirements} rows=${requirements}
+      /><//>
+    `
+  }
+  ${
+    measures.length > 0 &&
+    html`
+      <${Card} title="可以怎么帮">
+        <ul class="entries">
+          ${measures.map(
+            m =>
+              html`<li>
+                <p>${m.label}<small class="below">${m.text.replace(/,/g, '，')}</small></p>
+              </li>`
+          )}
+        </ul>
+      <//>
+    `
+  }
+  ${
+    contacts.length > 0 &&
+    html`
+      <${Card} title="找谁商量">
+        <ul class="entries">
+          ${contacts.map(
+            p => html`
+              <li class="contact">
+                <p>${p.cadre.name}<small class="below">${p.role.label}</small></p>
+                <${Phone} number=${p.phone} />
+              </li>
+            `
+          )}
+        </ul>
+      <//>
+    `
+  }
+`;
+
 /** @param {PageProps} props */
 export const Case = ({ id, at, go }) =>
   loaded(
     useData('case/show', { case: Number(id) }),
     c => html`
       <${Head} c=${c} />
-      <div class="beside unprinted">
+      <div class="columns">
         <div>
-          ${(c.objections || []).map(o => html`<${Objection} key=${o.review} ...${o} />`)}
-          <${Next} c=${c} />
-          <${Card} title="风险原因">
-            ${
-              c.causes.length > 0
-                ? html`
-                    <ul class="causes">
-                      ${shownCauses(c).map(cause => html`<${Cause} cause=${cause} />`)}
-                    </ul>
-                  `
-                : html`<p class="dim">
-                    ${c.level.name === 'none' ? `名册里登记的：${c.cause}` : '原因已经消除。'}
-                  </p>`
-            }
-            <${Income} ...${c} />
-          <//>
-          ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
-          <details class="card">
+          <div class="unprinted">
+            ${(c.objections || []).map(o => html`<${Objection} key=${o.review} ...${o} />`)}
+            ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
+            <${Causes} c=${c} />
+            ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
+            <${Plan} plan=${c.plan} shown=${c.case} />
+            <${IncomeCourse} rows=${c.income_course} />
+            <${Timeline} steps=${c.timeline} />
+          </div>
+          <${Annexes} number=${c.case} ...${{ at, go }} />
+        </div>
+        <div class="narrow unprinted">
+          <${Advice} c=${c} />
+          <details class="card fold">
             <summary>查阅记录</summary>
-            ${table({ label: '查阅记录', rows: c.views || [], columns: { '时间': v => minute(v.at), '查阅人': 'by' }, none: '还没有别人查阅过。' })}
+            ${table({ label: '查阅记录', rows: c.views || [], columns: { '时间': v => minute(v.at), '查阅人…': 'by' }, none: '还没有别人查阅过。' })}
           </details>
         </div>
-        <div>
-          ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
-          <${Plan} plan=${c.plan} shown=${c.case} />
-          <${IncomeCourse} rows=${c.income_course} />
-          <${Card} title="办理经过"><${Timeline} steps=${c.timeline} /><//>
-        </div>
       </div>
-      <${Annexes} number=${c.case} ...${{ at, go }} />
     `
   );

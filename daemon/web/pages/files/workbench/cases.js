@@ -19,7 +19,7 @@ import { monthDay, timeLeft } from './format.js';
 
 /**
  * Returns the name of the cadre who handles a case today.
- * @param {ListedCase} c
+ * @param {Schema<'Case'>} c
  */
 export const handlerOf = c => (c.stand_in || c.owner || { name: '' }).name;
 
@@ -53,21 +53,28 @@ export const actOn = (cases, values) =>
 export const printPath = (forms, cases) =>
   `/forms?forms=${forms}&cases=${cases.map(c => c.case).join(',')}`;
 
-/** @param {{cases: ListedCase[], main?: boolean}} props */
-export const ManageButtons = ({ cases, main }) =>
+/** @param {ListedCase} c */
+export const canRemind = c => c.is_alert || Boolean(c.due);
+
+/** @type {(cases: ListedCase[], cadre: string) => Promise<string>} */
+export const assign = (cases, cadre) =>
+  act('household/assign', ...cases.map(c => ({ case: c.case, cadre })));
+
+/** @param {{cases: ListedCase[]}} props */
+const ManageButtons = ({ cases }) =>
   can('manage') &&
   html`
     <${Action}
-      main=${main}
+      main
       label="催办"
-      disabled=${cases.every(c => !c.is_alert && !c.due)}
+      disabled=${!cases.some(canRemind)}
       run=${() => actOn(cases, { act: 'remind' })}
     />
     <${Action}
       label="转交"
       disabled=${cases.length === 0}
       asks="新责任人的姓名或手机号"
-      run=${cadre => act('household/assign', ...cases.map(c => ({ case: c.case, cadre })))}
+      run=${cadre => assign(cases, cadre)}
     />
   `;
 
@@ -103,7 +110,7 @@ export const CaseTable = ({ box, ...rest }) =>
         ${c.household && c.area && html`<small class="below">${c.area.full_name}</small>`}
       `,
       '风险原因…': c => c.cause || '原因已消除',
-      '责任人': c => handlerOf(c) || html`<b class="bad">没有</b>`,
+      '当前办理人': c => handlerOf(c) || html`<b class="bad">没有</b>`,
       '状态': c => html`
         <span class=${c.is_held && toneOf(c.level) === 0 && 'bad'}>
           ${c.rank ? `排队第${c.rank}` : c.is_held ? '暂缓发送' : finalOutcome(c) || c.state.label}
@@ -155,14 +162,14 @@ export function CaseRows({ filter, go, ticks }) {
                 />
                 ${' '}全选本页
               </label>
-              <${ManageButtons} main cases=${chosen} />
+              <${ManageButtons} cases=${chosen} />
               <${Action}
                 main=${!can('manage')}
                 label="签收"
                 disabled=${fresh.length === 0}
                 run=${() => actOn(fresh, { act: 'acknowledged' })}
               />
-              <a href=${printPath('all', chosen.length > 0 ? chosen : cases)}
+              <a class="i-print button" href=${printPath('all', chosen.length > 0 ? chosen : cases)}
                 >${chosen.length > 0 ? '打印所选' : '打印所列'}</a
               >
             `
@@ -227,7 +234,7 @@ export function Cases({ at, go, places }) {
           </p>
         `
       }
-      <div class="row filters">
+      <div class="filters query unprinted">
         ${filters.map(
           ([key, label, any, options]) => html`
             <${Choice}
@@ -250,10 +257,14 @@ export function Cases({ at, go, places }) {
           ${' '}
           <button>打开</button>
         </form>
-        <a href="/forms?forms=all${at.area ? `&area=${encodeURIComponent(at.area)}` : ''}"
-          >抽查打印</a
-        >
-        ${can('export') && html`<${Action} label="导出" run=${() => save(at)} />`}
+        <div class="row">
+          <a
+            class="button"
+            href="/forms?forms=all${at.area ? `&area=${encodeURIComponent(at.area)}` : ''}"
+            >抽查打印</a
+          >
+          ${can('export') && html`<${Action} label="导出" run=${() => save(at)} />`}
+        </div>
       </div>
       <${CaseRows} ticks filter=${at} go=${go} />
     <//>

@@ -1,27 +1,80 @@
-// exit.js - the conditions for leaving monitoring, and the income before and after.
+// exit.js - the conditions for leaving monitoring, the basic guarantees among them, and the income
+// before and after.
 import { html } from './view.js';
+import { factNames } from './benefits.js';
 import { Card, table } from './components.js';
 import { amount } from './format.js';
+import { tag } from './profile.js';
 
-/** @param {Schema<'CaseRequirement'>} r */
-function requirementText(r) {
-  const facts = r.missing.map(m => `${m.member ? m.member.name : ''}“${m.label}”`);
-  return facts.length > 0 ? `${r.label}。要问清${facts.join('、')}` : r.text;
-}
+/** @typedef {Schema<'CaseRequirement'>} Requirement */
 
-const TONES = { met: 'dim', unmet: 'bad', unknown: '' };
+const LOOKS = {
+  unmet: { tone: 'bad', icon: 'i-warning', guarantee: '未解决' },
+  unknown: { tone: 'unknown', icon: 'i-search', guarantee: '不详' },
+  met: { tone: 'good', icon: 'i-done', guarantee: '有保障' },
+};
 
-/** @param {{rows?: Schema<'CaseRequirement'>[]}} props */
-export const Requirements = ({ rows = [] }) =>
-  rows.map(
-    r => html`<p class=${TONES[r.status.name]}>${r.status.label}：${requirementText(r)}</p>`
-  );
+/** @type {Record<string, string>} */
+const GUARANTEE_ICONS = {
+  above_line: 'i-money',
+  house_safe: 'i-home',
+  water_safe: 'i-water',
+  in_school: 'i-school',
+  insured: 'i-health',
+};
+
+/** @param {Requirement} r */
+const toAsk = ({ missing }) => missing.length > 0 && `要问清${factNames(missing)}`;
+
+/** @param {Requirement[]} rows */
+export const metCount = rows =>
+  `${rows.length}条里满足${rows.filter(r => r.status.name === 'met').length}条`;
+
+/**
+ * Lists conditions, the unmet ones first.
+ * @param {{rows: Requirement[]}} props
+ */
+export const Requirements = ({ rows }) => html`
+  <ul class="conditions">
+    ${Object.entries(LOOKS).map(([status, { icon }]) =>
+      rows
+        .filter(r => r.status.name === status)
+        .map(
+          r => html`
+            <li class="${icon} ${status}">
+              ${r.status.label}：${toAsk(r) ? `${r.label}。${toAsk(r)}` : r.text}
+            </li>
+          `
+        )
+    )}
+  </ul>
+`;
+
+/** @param {{rows: Requirement[]}} props */
+export const Guarantees = ({ rows }) =>
+  rows.length > 0 &&
+  html`
+    <${Card} title="两不愁三保障" note="按现有记录">
+      <ul class="conditions guarantees" aria-label="两不愁三保障">
+        ${rows.map(
+          r => html`
+            <li class="${GUARANTEE_ICONS[r.name] || 'i-help'} ${r.status.name}">
+              <div>
+                ${r.guarantee}${r.status.name !== 'met' && html`<small class="below">${toAsk(r) || r.text}</small>`}
+              </div>
+              ${tag(LOOKS[r.status.name].guarantee, LOOKS[r.status.name].tone)}
+            </li>
+          `
+        )}
+      </ul>
+    <//>
+  `;
 
 /** @param {{rows?: Schema<'IncomePoint'>[]}} props */
 export const IncomeCourse = ({ rows = [] }) =>
   rows.length > 0 &&
   html`
-    <${Card} title="收入变化" note="每人每年">
+    <${Card} title="收入变化" note="监测前后，每人每年">
       ${table({
         label: '收入变化',
         rows,

@@ -283,18 +283,12 @@ const forms = {
     />`,
 };
 
-/** @param {{h: EditProps['h']}} props */
-export function EditHousehold({ h }) {
-  const [chosen, choose] = useState('');
-  const titles = Object.keys(forms)
-    .filter(title => can(title === HAND_OVER ? 'export' : 'manage'))
-    .filter(title => title !== MERGE || !h.national_id);
-  return html`
-    <${Chips}
-      labels=${Object.fromEntries(titles.map(t => [t, t]))}
-      value=${chosen}
-      set=${to => choose(to === chosen ? '' : to)}
-    />
-    ${chosen && html`<${forms[chosen]} h=${h} close=${() => choose('')} />`}
-  `;
-}
+/**
+ * Returns the changes to the register that the user may make.
+ * @type {(h: EditProps['h']) => import('./profile.js').Offer[]}
+ */
+export const editOffers = h =>
+  Object.keys(forms)
+    .filter(label => can(label === HAND_OVER ? 'export' : 'manage'))
+    .filter(label => label !== MERGE || !h.national_id)
+    .map(label => ({ label, form: close => html`<${forms[label]} h=${h} close=${close} />` }));

@@ -24,13 +24,13 @@ const pages = {
   messages: ['短信未送达', 'resolve', 'lists.Messages', '预警核查'],
   selfreport: ['电话申报', 'manage', 'staff.SelfReport', '预警核查'],
   posters: ['申报海报', 'workbench', 'applications.Posters', '预警核查'],
-  case: ['预警详情', 'workbench', 'case.Case'],
+  case: ['办理详情', 'workbench', 'case.Case'],
 
   households: ['农户名册', 'workbench', 'households.Households', '监测对象'],
   incomes: ['收入排队', 'workbench', 'income.Incomes', '监测对象'],
   benefits: ['政策找人', 'workbench', 'benefits.Benefits', '监测对象'],
   national: ['待录国家系统', 'export', 'books.ToEnter', '监测对象'],
-  household: ['农户详情', 'workbench', 'households.Household'],
+  household: ['农户详情', 'workbench', 'household.Household'],
 
   upload: ['导入表格', 'resolve', 'upload.Import', '数据比对'],
   refused: ['没收下的行', 'resolve', 'refused.Refused', '数据比对'],
