@@ -91,6 +91,7 @@ await test('clerk: answer what the exit of a monitored family waits for; each fa
   assert.ok((await questionsOf('H1001')).some(q => q.field === 'unsafe_house'), 'a failed test asks again');
   await desk.goto('/workbench#household/H1002');
   await tap(desk, '记一次走访');
+  await tap(desk, '顺便问一问');
   await desk.getByLabel('收入已稳定半年以上').selectOption('是');
   await inspect(desk, 'benefits-household', WIDTHS);
   await tap(desk, '记下这次走访');

@@ -17,13 +17,13 @@ const page = await visit(county, 'cadre', `/h/${FAMILY}`);
 
 await test('cadre: see the plan of an imported family, and record a measure', async () => {
   await tap(page, '消除风险还差什么');
-  for (const text of ['风险：因病', '纳入日期：2025-06-01', '该去了', '还没有落实帮扶措施']) await sees(page, text);
+  for (const text of [/风险\s*因病/, /纳入日期\s*2025-06-01/, '该去了', '还没有落实帮扶措施']) await sees(page, text);
   await inspect(page, 'plan-household', [360]);
   await tap(page, '记帮扶，提出消除风险');
-  await sees(page.locator('header'), '一户一策');
+  await sees(page.locator('.heading'), '一户一策');
   await tap(page, '落实了一项帮扶');
-  await page.getByLabel('哪一项').selectOption('医疗救助');
-  await page.getByLabel('金额').fill('3000');
+  await page.locator(':target').getByLabel('哪一项').selectOption('医疗救助');
+  await page.locator(':target').getByLabel('金额').fill('3000');
   await tap(page, '记下这项帮扶');
   await sees(page, '县里已收到');
   await page.goto(`/c/${number}`);
@@ -62,8 +62,9 @@ await test('it leaves monitoring, and counts as helped and cleared but not as fo
     await theirs.context().close();
   }
   await page.reload();
+  await tap(page, '更多');
   await tap(page, '困难过去了，提出解除');
-  await page.getByLabel('自己写几个字').fill('病好了');
+  await page.locator(':target').getByLabel('自己写几个字').fill('病好了');
   await tap(page, '送出');
   await reaches('exit_review');
   await answer('team', '评议通过，今天公示', 'exit_notice');

@@ -68,6 +68,13 @@ await test('new facts decide the guarantees, and a second income draws the trend
   assert.deepEqual(await page.getByLabel('人均收入走势').locator('b').allInnerTexts(), ['25000元', '6000元']);
   await sees(page, '四项之和与最新的年收入不一致');
   await inspect(page, 'household-trend', [360, 1440]);
+});
+
+await test('a visit from the page of a household records a referral', async () => {
+  for (const button of ['记一次走访', '帮着申请了政策']) await tap(page, button);
+  await page.getByRole('checkbox').first().check();
+  await tap(page, '记下这次走访');
+  await sees(page.getByLabel('政策和保障'), '等部门答复');
   assert.deepEqual(complaints, []);
 });
 

@@ -54,13 +54,7 @@ await test('an unregistered family applies, and is added, visited and helped', a
   await until('the alert', () => county.texts.some(t => t.to.endsWith(phoneOf('team')) && t.text.includes(HEAD)));
 
   const team = await visit(county, 'team', `/c/${number}`);
-  await tap(team, '去过了：确实要帮');
-  await sees(team, '县里已收到');
-  await team.goto(`/c/${number}`);
-  await tap(team, '落实了一项帮扶');
-  const form = team.locator('#acts [open] form').last();
-  await form.locator('[name=measure]').selectOption('医疗救助');
-  await form.locator('button').click();
+  for (const button of ['去过了', '确实要帮', '临时救助', '记下这次走访']) await tap(team, button);
   await sees(team, '县里已收到');
   assert.equal(county.sql('select result from application'), 'helped');
 });
