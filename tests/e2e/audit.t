@@ -34,11 +34,11 @@ visit cadre /c/100 >/dev/null
 visit cadre /c/101 >/dev/null
 visit chief /api/v1/case/list?format=csv >/dev/null
 visit chief /api/v1/case/list?format=csv >/dev/null
-is "$(records viewed "select(.by | startswith(\"C\")) | select(.subject != \"list/page\") | $line")" \
+is "$(records viewed "select(.by | startswith(\"C\")) | select(.subject != \"list/households\") | $line")" \
     "C6:list/audit C6:export/audit C1:case/100 C4:export/cases C4:export/cases" "reads and every export are recorded"
 becomes "C4:list/audit C4:export/audit C6:list/cases C6:case/100 C6:case/100 C1:case/101" \
     "so are refusals, including another area's case" records refused "$line"
-becomes "C4 C1" "and a page that shows names without being about one case" records viewed 'select(.subject == "list/page") | .by'
+becomes "C4 C1" "and a page that shows names without being about one case" records viewed 'select(.subject == "list/households") | .by'
 is "$(visit stranger /api/v1/no/such)" 404 "a path that is no operation needs no record"
 
 # ---- the command line ----------------------------------------------------------------------------

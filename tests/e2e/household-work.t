@@ -23,8 +23,8 @@ loans() { page_values "$1" '/api/v1/task/list?rule=loan' '.items[] | .household.
 becomes "钱五 孙干部 2026-03-02 李四 王干部 2026-03-03" "the county sees a rule's tasks, oldest first" loans C4
 is "$(loans C3)" "李四 王干部 2026-03-03" "a township sees only its own"
 is "$(page_values C3 '/api/v1/task/list?rule=loan' '.task_totals[] | .rule.name, .count')" "loan 1 books 1" "other rules' tasks are counted"
-is "$(page_values C1 /my '[.tasks[] | .household.id + ":" + .rule.name] | sort[]')" "H100421:books H100422:loan" \
-    "a cadre's week has the tasks of that cadre's households"
+is "$(page_values C1 /my '.cases.items[], .tasks[] | .household.id + ":" + (.rule // .state).name')" "H100421:open H100422:loan" \
+    "a cadre's list has the tasks of that cadre's households, and each household once"
 
 # ---- corrections ---------------------------------------------------------------------------------
 publish H100422 medical.bill '{"person":"P2","kind":"inpatient","self_paid":90000}'

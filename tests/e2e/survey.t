@@ -40,9 +40,10 @@ is "$?" 1 "nobody else can say what was known"
 log_in C1 13800138001
 log_in C2 13800138002
 own_sample() { page_values C1 /my '.survey.sample[]?.household.id'; }
-is "$(own_sample)" "H100421 H100422" "a cadre's phone has the cadre's own households"
+is "$(own_sample)" H100422 "a cadre's phone has the cadre's own households"
+is "$(page_values C1 /c/100 .visit_form.requires_finding)" true "one that is listed for its case asks for the finding there"
 like "$(page C1 /h/H100422 note=在家)" 集中排查 "a visit that does not rate the need gets a reminder"
-is "$(own_sample)" "H100421 H100422" "and leaves the household on the list"
+is "$(own_sample)" H100422 "and leaves the household on the list"
 send house.lost household/H100422 '{"cause":"flood","damage":"collapsed"}' ',"time":"2026-02-20T09:00:00+08:00"'
 clock_at "2026-03-02 11:10"
 for one in H100421=true H100422=true H3=true H4=true H5=false; do

@@ -29,7 +29,8 @@ like "$(visit L1 true)" status=200 "the visitor finds need"
 is "$(cases_of L1)/$(due)" 102/ "a case opens, and the household leaves the list"
 visit N1 false >/dev/null
 visit N2 "" >/dev/null
-visit N3 true >/dev/null
+# Unlike the form, a feed leaves the case that it opens unanswered.
+event found visit.done household/N3 '{"needy":true}' | shouwang event publish - 2>>"$work/publish.log"
 is "$(cases_of N1)$(cases_of N2)" "" "other answers open no case"
 visit H100421 true >/dev/null
 confirm 100

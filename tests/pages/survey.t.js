@@ -15,13 +15,13 @@ await test('county: start a round', async () => {
   await inspect(desk, 'surveys', [1440]);
 });
 
-await test('cadre: record a visit from the page of the week', async () => {
-  const phone = await visit(county, 'cadre', '/week');
+await test('cadre: record a visit from the list of work', async () => {
+  const phone = await visit(county, 'cadre', '/my');
   await sees(phone, '集中排查，还没去的');
   await inspect(phone, 'survey-sample', [360]);
   await phone.getByRole('link', { name: /请入户看看有没有困难/ }).first().click();
-  await tap(phone, '记一次走访');
-  await phone.getByLabel('这户眼下有没有困难').selectOption('true');
+  await tap(phone, '去过了');
+  await tap(phone, '有困难');
   await tap(phone, '记下这次走访');
   await sees(phone, '县里已收到');
 });

@@ -764,8 +764,9 @@ static void enter_facts(struct generator *g)
     static const char *const of_member[] = {"labor", "certified", "other_insurance"};
     const unsigned h = household_with_case(g);
 
-    emit(g, "call household visit household=H%u needy=%s facts=%s", h,
-         h % 3 == 0 ? "true" : "false", PICK(g, of_household));
+    emit(g, "call household visit household=H%u needy=%s%s facts=%s", h,
+         h % 3 == 0 ? "true" : "false", h % 6 == 0 ? " measure=relief refer=dibao" : "",
+         PICK(g, of_household));
     emit(g, "=%s", one_in(g, 2) ? "true" : "false");
     if (one_in(g, 2)) {
         emit(g, ",%s@P%u", PICK(g, of_member), h);

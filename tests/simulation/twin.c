@@ -113,6 +113,7 @@ static bool is_by_right(const struct checker *c, uint32_t subject, const char *l
     uint32_t index = sw_open_case(twin, subject);
     uint32_t actor = c->twin->actor;
     bool is_answer = sw_str_starts(sw_str(line), SW_STR("reply ")) ||
+                     strstr(line, " verdict=") != NULL ||
                      (strstr(line, " case act ") != NULL && strstr(line, "=pause") == NULL);
 
     if (index == SW_NONE)
