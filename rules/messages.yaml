@@ -65,6 +65,8 @@ team_over: "{{place}}编号{{case}}的预警已解除,不用再管。"
 many: "{{level}}预警{{count}}户:{{place}}{{cause}},请{{deadline}}入户:{{cases}}。回编号加数字"
 digest: "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,回编号加数字"
 storm_alert: "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,已暂扣未发。请核对后放行或作废,激增号{{number}}"
+# 每周一条（见下面的 week）：count 一共几户，cases 最急的几户
+weekly: "本周{{count}}户要看:{{cases}}。有编号的回编号加数字"
 # 个案办结或解除了，告诉收到过预警的每个人（办结的人自己除外）：每天早上并成一条；红色的和正要入户的人当时就告诉，夜里不发
 ended: "预警了结{{count}}件,{{cases}}。有异议请找乡镇。"
 # 启用时有户排队等入户名额，告诉县里一次：count 还有几户，red 其中最高级的几户
@@ -135,6 +137,7 @@ deadline:
 # 按工作日的时限按工作时间走（calendar.yaml 的 hours）：夜里、周末、节假日不算，也不催；按小时的时限日夜都走。
 # 时限超过45天的，到期以前的百分比只算最后45天：还剩三个月，不用催。时限超过180天的，到期以后的百分比按180天算。
 # all 是各等级通用的，某个等级要另定就用它的名字另写一份。
+# weekly 优先：红色以下、到期前一周之内赶得上每周短信的，由那条短信提醒，不再逐件催办。
 clocks:
   all:
     - {at: 50, do: remind}
@@ -143,6 +146,7 @@ clocks:
     - {at: 150, do: remind}
     - {at: 150, do: escalate}
     - {at: 200, do: escalate, every: 100}
+  weekly: [{do: escalate, at: 100}, {do: escalate, at: 150}, {do: escalate, at: 200, every: 100}]
 
 # ---- 少打扰 ----
 # 一条也不丢：该说而没有马上说的，或推迟、或并入汇总、或等人放行，个案的经过里写明原因和到什么时候。
@@ -153,6 +157,9 @@ quiet: {from: "21:00", until: "07:00", groups: {from: "22:00", until: "07:00"}}
 # 一个人一天、一个月最多收几条预警，多出来的并成第二天早上一条汇总（按等级、时限排）；红色不受限。
 # questions：问题每天早上最多一条，一条问 bundle 户；花得不多的攒着问，匀到全月，一个月大致不超过这么多条。花得重的不等
 budget: {day: 5, month: 30, digest: "08:00", questions: 8, bundle: 4}
+# 每周短信：有事要办的人每周收一条，没有事的不发。day 星期几（放假顺延到本周下一个工作日），比 digest 早10分钟；
+# families 最多写几户的姓名。不占上面的条数。不写这一行就不发，照 clocks 的 all 逐件催办
+week: {day: 1, families: 3}
 # 同一个村、同一个原因的新个案，这么多分钟之内合成一条；first: now 头一个马上发，waits 头一个也等；红色不等
 group: {minutes: 30, first: now}
 # 预警激增：一条规则一天的预警超过平常（近 days 天里有预警的日子，十天有九天不超过的数）的 factor 倍，又超过 least 户，

@@ -137,7 +137,7 @@ static void give_link(struct eval *e, const struct sw_message_row *m)
     if (pages.n == 0 || m->number == 0 || e->gw->profile->input[INPUT_LINK] == NULL)
         return;
     e->input[INPUT_LINK] = e->shown.link =
-        sw_str_is(m->kind, "many") || sw_str_is(m->kind, "digest")
+        sw_str_is(m->kind, "many") || sw_str_is(m->kind, "digest") || sw_str_is(m->kind, "weekly")
             ? sw_arena_printf(e->arena, "%.*s/my", SW_STR_ARG(pages))
             : sw_arena_printf(e->arena, "%.*s/c/%lld", SW_STR_ARG(pages), (long long)m->number);
 }

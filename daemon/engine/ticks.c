@@ -6,6 +6,7 @@
  * the subjects due on it, and then the timers. A tick does a bounded amount of work, and
  * sw_engine_next() asks for another tick for the rest. */
 #include "engine/feeds/retraction.h"
+#include "engine/notify/weekly.h"
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 
@@ -35,6 +36,7 @@ static const struct {
     [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
     [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, sw_applications_fire},
     [SW_TIMER_REVIEWS] = {sw_reminders_wanted, sw_reminders_fire},
+    [SW_TIMER_WEEKLY] = {sw_weekly_wanted, sw_weekly_fire},
 };
 
 /* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are
@@ -168,6 +170,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     run_daily(e, 4, sw_drill_pass_day);
     run_daily(e, 5, sw_unhandled_pass_day);
     run_daily(e, 6, sw_applications_pass_day);
+    run_daily(e, 7, sw_weekly_pass_day);
     return true;
 }
 

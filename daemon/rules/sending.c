@@ -51,6 +51,14 @@ static const struct sw_key budget[] = {
 };
 const struct sw_keys sw_budget_keys = {SW_TABLE("budget", budget)};
 
+static const struct sw_key week[] = {
+    {"day", N_("the text goes out on the first working day from this weekday; 1 is Monday"),
+     SW_INT(1, 5), SW_INTO(sw_ruleset, sending.week.day), SW_MUST},
+    {"families", N_("the most families that the text names"), SW_INT(1, 10),
+     SW_INTO(sw_ruleset, sending.week.families), .usual = "3"},
+};
+const struct sw_keys sw_week_keys = {SW_TABLE("week", week)};
+
 static const char *const firsts[] = {"now", "waits", NULL};
 
 static const struct sw_key group[] = {
@@ -127,6 +135,21 @@ const struct sw_keys sw_limits_keys = {SW_TABLE("activation", limits)};
 const struct sw_limits *sw_ruleset_limits(const struct sw_ruleset *rs)
 {
     return &rs->sending.limits;
+}
+
+sw_time sw_weekly_time(const struct sw_ruleset *rs, sw_day day)
+{
+    /* A bare digit in reply refers to the last message, so the morning's questions come later. */
+    enum { MINUTES_BEFORE_DIGEST = 10, WITHOUT_DIGEST = 8 * 60 };
+    const struct sw_sending *m = &rs->sending;
+    const sw_day earliest = day - (sw_weekday(day) + 6) % 7 + m->week.day - 1;
+    const sw_time minute = m->digest_at > MINUTES_BEFORE_DIGEST
+                               ? m->digest_at - MINUTES_BEFORE_DIGEST
+                               : WITHOUT_DIGEST;
+
+    if (m->week.day == 0 || sw_calendar_add(rs->calendar, earliest - 1, 1) != day)
+        return SW_TIME_NEVER;
+    return sw_zone_midnight(rs->schema->zone, day) + minute * 60 * SW_SECOND;
 }
 
 /* ---- loading ------------------------------------------------------------------------------ */

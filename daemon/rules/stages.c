@@ -51,12 +51,9 @@ static void load_stage(struct sw_stage *first, const struct sw_yaml *y, struct s
         *s = it;
 }
 
-static void load_stages(struct sw_ruleset *rs, size_t level, const struct sw_yaml *list,
-                        struct sw_diag *diag)
+static void load_stages(struct sw_stage *first, const struct sw_yaml *list, struct sw_diag *diag)
 {
-    struct sw_stage *first = rs->wording.stage[level];
-
-    memset(first, 0, sizeof(rs->wording.stage[level]));
+    memset(first, 0, (STAGES_MAX + 1) * sizeof(*first));
     for (const struct sw_yaml *y = list->kind == SW_YLIST ? list->first : NULL; y != NULL;
          y = y->next)
         load_stage(first, y, diag);
@@ -65,18 +62,25 @@ static void load_stages(struct sw_ruleset *rs, size_t level, const struct sw_yam
 void sw_load_clocks(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     const struct sw_yaml *all = map == NULL ? NULL : sw_yaml_get(map, "all");
+    const struct sw_yaml *weekly = map == NULL ? NULL : sw_yaml_get(map, "weekly");
 
     if (map == NULL || map->kind != SW_YMAP)
         return;
+    if (weekly != NULL) {
+        struct sw_stage *stages = SW_ARENA_ARRAY(&rs->arena, struct sw_stage, STAGES_MAX + 1);
+
+        load_stages(stages, weekly, diag);
+        rs->sending.week.stages = stages;
+    }
     if (all != NULL)
-        load_stages(rs, 0, all, diag);
+        load_stages(rs->wording.stage[0], all, diag);
     for (size_t l = 1; l <= LEVELS_MAX; l++)
         memcpy(rs->wording.stage[l], rs->wording.stage[0], sizeof(rs->wording.stage[0]));
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
-        uint32_t level = y == all ? 0 : sw_level_named(rs, y->key, y->key_at, diag);
+        uint32_t level = y == all || y == weekly ? 0 : sw_level_named(rs, y->key, y->key_at, diag);
 
         if (level > 0)
-            load_stages(rs, level, y, diag);
+            load_stages(rs->wording.stage[level], y, diag);
     }
 }
 

@@ -258,6 +258,7 @@ static const struct sw_key messages_file[] = {
      SW_MAP(sw_quiet_keys), SW_LATER},
     {"budget", N_("limits on messages per person, and the time of the digest"),
      SW_MAP(sw_budget_keys), SW_LATER},
+    {"week", N_("one text a week to each person who has families to see"), SW_MAP(sw_week_keys)},
     {"group", N_("combines cases with the same cause and village into one message"),
      SW_MAP(sw_group_keys)},
     {"storm", N_("when a rule's alerts are held for a supervisor"), SW_MAP(sw_storm_keys)},

@@ -1,6 +1,7 @@
 /* case.c - cases. An item is the index of a case; the engine keeps closed ones for ever. */
 #include "engine/cases/checkpoints.h"
 #include "engine/cases/routine.h"
+#include "engine/notify/weekly.h"
 #include "view/case_internal.h"
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/imports.h>
@@ -508,15 +509,6 @@ const struct sw_resource sw_case_resource = {
 
 /* ---- the viewer's own cases --------------------------------------------------------------- */
 
-/* Checks whether a case needs nothing in the next two weeks. */
-static bool runs_on(const struct sw_engine *e, const struct sw_case *c)
-{
-    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
-
-    return !st->waits && !st->asks && !c->has_new_alert &&
-           (c->kind == CASE_ROUTINE || st->cleared || day_of(e, c->due) > e->today + 14);
-}
-
 static void each_own_case(struct sw_listing *l)
 {
     const enum sw_own_cases *which = l->context;
@@ -534,7 +526,8 @@ static void each_own_case(struct sw_listing *l)
         if (*which == SW_CASES_IN_BACKLOG
                 ? sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) &&
                       sw_is_in_backlog(e, index)
-                : c->closed == SW_DAY_NEVER && is_mine(e, v, c) && runs_on(e, c) == is_later)
+                : c->closed == SW_DAY_NEVER && is_mine(e, v, c) &&
+                      sw_case_runs_on(e, c) == is_later)
             sw_listing_offer(l, &index);
     }
 }

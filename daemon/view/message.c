@@ -28,6 +28,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"ask", "轮到办理"},
         {"many", "多户合一"},
         {"digest", "汇总"},
+        {"weekly", "每周待办"},
         {"storm", "预警激增"},
         {"drill", "演练"},
         {"witness", "告知本人"},

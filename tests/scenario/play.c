@@ -1066,11 +1066,16 @@ static bool is_introduction(const struct sent *s)
     return strcmp(s->kind, "introduction") == 0;
 }
 
+static bool is_weekly(const struct sent *s)
+{
+    return strcmp(s->kind, "weekly") == 0;
+}
+
 /* Checks whether an `expect` line of this kind counts the message. Plain `messages` excludes
  * introductions, reminders, confirmations and end notices. */
 static bool is_counted(const struct sent *s, int kind)
 {
-    if (is_introduction(s) || strcmp(s->kind, "reviews") == 0)
+    if (is_introduction(s) || is_weekly(s) || strcmp(s->kind, "reviews") == 0)
         return false;
     if (strcmp(s->kind, "ended") == 0 || kind == 3)
         return strcmp(s->kind, "ended") == 0 && kind == 3;
@@ -1099,7 +1104,7 @@ static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
     return got == want;
 }
 
-/* expect notified PHONE|GATEWAY N: the number of messages in the whole scenario */
+/* expect notified|weekly PHONE|GATEWAY N: the number of messages in the whole scenario */
 static bool expect_sent_to(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t got = 0;
@@ -1109,6 +1114,7 @@ static bool expect_sent_to(struct play *p, struct sw_str *word, size_t n)
         bail(p, "to whom, and how many messages?");
     for (size_t i = 0; i < p->n_sent; i++)
         got += !is_introduction(&p->sent[i]) &&
+               is_weekly(&p->sent[i]) == sw_str_is(word[1], "weekly") &&
                (sw_str_is(word[2], p->sent[i].to) || sw_str_is(word[2], p->sent[i].gateway));
     if (got != want)
         note("were %lld", (long long)got);
@@ -1627,9 +1633,9 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 /* Returns a text's length limit. A list of several cases may use two segments. */
 static size_t length_limit(const struct sent *s)
 {
-    enum { ALWAYS_LISTS = 6 }; /* the later kinds may also be about a single case */
-    static const char *const lists[] = {"many",  "digest",  "handover", "clarify",
-                                        "ended", "overdue", "question", "confirmation"};
+    enum { ALWAYS_LISTS = 7 }; /* the later kinds may also be about a single case */
+    static const char *const lists[] = {"many",    "digest", "handover", "clarify",     "ended",
+                                        "overdue", "weekly", "question", "confirmation"};
 
     for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
         if (strcmp(s->kind, lists[i]) == 0 && (i < ALWAYS_LISTS || strstr(s->body, "、") != NULL))
@@ -1883,6 +1889,7 @@ static const struct {
     {"pending", expect_pending},
     {"reached", expect_reached},
     {"notified", expect_sent_to},
+    {"weekly", expect_sent_to},
     {"ownerless", expect_ownerless},
     {"exceptions", expect_exceptions},
     {"facts", expect_facts},

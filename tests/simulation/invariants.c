@@ -36,6 +36,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_ROUTINE_QUIET] =
         "a routine case is a monitored household's, has today's owner, and is quiet",
     [INV_FROZEN] = "a round freezes every household of its area on its first day",
+    [INV_WEEKLY] = "a phone gets at most one weekly text a week",
     [INV_HEAVY_EVENT] = "a heavy event leaves an open case",
     [INV_POINTS] = "an open case shows today's points",
     [INV_OWNER] = "an open case has an owner",
@@ -1141,6 +1142,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_procedure(c, v.engine, line);
     check_routine(c, v.engine);
     check_survey(c, v.engine);
+    check_weekly(c, p, v.engine, strstr(line, "retry") != NULL);
     check_restores(c, v.engine, line);
     check_rows(&v);
     check_refused_rows(&v);

@@ -53,6 +53,7 @@ enum invariant {
     INV_MONITORED_CASE,
     INV_ROUTINE_QUIET,
     INV_FROZEN,
+    INV_WEEKLY,
     INV_HEAVY_EVENT,
     INV_POINTS,
     INV_OWNER,
@@ -198,6 +199,7 @@ struct before_restore {
 };
 
 struct checker {
+    size_t weekly_checked; /* the messages that check_weekly() has seen */
     /* How often each invariant applied: the county was in a situation that could have broken it. */
     uint64_t applied[COUNTERS];
     struct twin *twin;       /* NULL unless one account is acting alone */
@@ -329,6 +331,8 @@ void generate_decision(struct generator *g);
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line);
 /* Checks the cases of monitored households (routine.c). */
 void check_routine(struct checker *c, const struct sw_engine *e);
+/* Checks the new weekly texts, unless the line `resends` failed messages (weekly.c). */
+void check_weekly(struct checker *c, const struct play *p, const struct sw_engine *e, bool resends);
 /* Checks the survey rounds that have started today (survey.c). */
 void check_survey(struct checker *c, const struct sw_engine *e);
 

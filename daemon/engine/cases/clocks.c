@@ -44,8 +44,26 @@ uint8_t sw_case_level(const struct sw_case *c)
     return c->level > 0 ? c->level : c->alerted_level > 0 ? c->alerted_level : 1;
 }
 
+/* Checks whether a weekly text goes out while the clock runs, in the week before its deadline. */
+static bool has_weekly_text(const struct sw_engine *e, const struct sw_case *c)
+{
+    const sw_day last = sw_zone_day(e->rules->schema->zone, c->due);
+
+    for (sw_day day = last; c->due > 0 && day >= last - 7; day--) {
+        const sw_time at = sw_weekly_time(e->rules, day);
+
+        if (at > c->clock.began && at < c->due)
+            return true;
+    }
+    return false;
+}
+
 static const struct sw_stage *stages_of(const struct sw_engine *e, const struct sw_case *c)
 {
+    const struct sw_stage *weekly = e->rules->sending.week.stages;
+
+    if (weekly != NULL && sw_case_level(c) < e->rules->n_levels && has_weekly_text(e, c))
+        return weekly;
     return e->rules->wording.stage[sw_case_level(c)];
 }
 

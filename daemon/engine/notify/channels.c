@@ -125,6 +125,8 @@ static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_
 
     give_up(e, u, SW_DELIVERY_SUPERSEDED, by, why);
     sw_send(e, m, ALERT_LIFETIME);
+    if (sw_sent_at(e, id, 0)->needs_number)
+        sw_message_require_number(e);
     for (uint32_t i = 1; (s = sw_sent_at(e, id, i)) != NULL; i++)
         sw_message_add_case(e, s->index);
     for (uint32_t i = 0; was_open && (s = sw_sent_at(e, id, i)) != NULL; i++)

@@ -145,6 +145,7 @@ void sw_notify_restore_timers(struct sw_engine *e)
     sw_timer_set(e, m->count_at, SW_TIMER_PEOPLE, PEOPLE_COUNT);
     sw_timer_set(e, sw_channel_wanted(e, 0), SW_TIMER_CHANNEL, 0);
     sw_timer_set(e, m->drill_at, SW_TIMER_DRILL, 0);
+    sw_timer_set(e, m->weekly_at, SW_TIMER_WEEKLY, 0);
     sw_timer_set(e, m->review_at, SW_TIMER_STORMS, 0);
     for (uint32_t i = 0; i < m->notices.n; i++)
         sw_timer_set(e, sw_notice_wanted(e, i), SW_TIMER_NOTICE, i);

@@ -379,8 +379,8 @@ void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time lifetime);
 /* Creates the message for a single notice: an SMS for a cadre, or a webhook body for a chat group.
  * The caller must then mark the notice as done with sw_notice_finish(). */
 void sw_send_notice(struct sw_engine *e, const struct sw_notice *n);
-/* Sends a ready-made text about the case `index` to the cadre or chat group `to`. An SMS is cut to
- * two segments. */
+/* Sends a ready-made text about the case `index`, or SW_NONE, to the cadre or chat group `to`. An
+ * SMS is cut to two segments. */
 void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,
                   struct sw_str text);
 /* Creates a message that delivers `body`, an event about the case `index`, to another computer
@@ -577,6 +577,8 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n);
 /* Records a new message in the table of sent messages. Unless `index` is SW_NONE, also adds a step
  * about the message to that case. */
 void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_message_row *m);
+/* Records that a reply to the message created last must say which case it means. */
+void sw_message_require_number(struct sw_engine *e);
 /* Sets the delivery status of a message to `state`, even if it had a more final one, and adds a
  * step with the author `by` to each of its cases. */
 void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str state,

@@ -92,6 +92,12 @@ void sw_message_add_case(struct sw_engine *e, uint32_t index)
         sw_record_message(e, index, &e->ctx.fx->messages.at[e->ctx.fx->messages.n - 1]);
 }
 
+void sw_message_require_number(struct sw_engine *e)
+{
+    if (!e->ctx.backfill)
+        sw_sent_of(e, e->notify->sent.at[e->notify->sent.n - 1].id, 0)->needs_number = true;
+}
+
 uint32_t sw_sent_find(const struct sw_engine *e, int64_t id)
 {
     return (uint32_t)SW_FIRST(struct sw_sent, id, e->notify->sent.at, e->notify->sent.n,

@@ -327,10 +327,10 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
  * their case is red. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
-    static const char *const later[] = {"remind",       "escalate", "copy",         "handover",
-                                        "digest",       "owners",   "feed",         "ended",
-                                        "overdue",      "backlog",  "long_wait",    "applicant",
-                                        "applications", "reviews",  "review_ended", "restored"};
+    static const char *const later[] = {
+        "remind",       "escalate", "copy",         "handover", "digest",    "owners",
+        "feed",         "ended",    "overdue",      "backlog",  "long_wait", "applicant",
+        "applications", "reviews",  "review_ended", "restored", "weekly"};
 
     for (size_t i = 0; i < SW_COUNTOF(later); i++) {
         if (sw_str_is(kind, later[i]))
@@ -446,7 +446,7 @@ void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
 void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,
                   struct sw_str text)
 {
-    send_to(e, to, sw_case_number(e, index), kind, text);
+    send_to(e, to, index == SW_NONE ? 0 : sw_case_number(e, index), kind, text);
 }
 
 void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,

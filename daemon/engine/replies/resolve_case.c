@@ -178,12 +178,32 @@ static uint32_t resolve_earlier_question(const struct sw_engine *e,
     return sw_question_owed(e, phone, index);
 }
 
+/* Checks whether a message that requires a case number in replies has gone to the phone, and no
+ * message about a case has followed that the phone may still answer with `event`. */
+static bool needs_number(const struct sw_engine *e, uint32_t phone, uint8_t event)
+{
+    uint32_t n;
+    const struct sw_sent *sent = sw_sent_list(e, &n);
+
+    while (n-- > 0) {
+        if (sent[n].phone != phone)
+            continue;
+        if (sw_sent_at(e, sent[n].id, 0)->needs_number)
+            return true;
+        if (sent[n].index != SW_NONE && may_answer(e, sent[n].index, phone, event))
+            break;
+    }
+    return false;
+}
+
 uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
                                uint32_t phone, const struct sw_answerable *found, uint32_t *index)
 {
     uint32_t n = sw_sent_last(e, phone, answer->means, index);
     uint32_t before = resolve_earlier_question(e, answer, phone, index, n);
 
+    if (needs_number(e, phone, answer->means))
+        return 0;
     if (before > 0)
         return resolve_vote(e, answer, phone, 0, index, before);
     if (n == 0 && (found->waiting == 1 || (found->waiting == 0 && found->others == 1))) {
