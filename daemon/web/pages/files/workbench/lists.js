@@ -434,38 +434,40 @@ export function Mismatches({ map }) {
   const [payer, choose] = useState(/** @type {Item<'event/pending'> | undefined} */ (undefined));
   if (payer) return html`<${AddPayer} p=${payer} map=${map} close=${() => choose(undefined)} />`;
   return html`
-    ${listCard({ path: 'match/list', title: '身份待核对', note: '点一下表格，就能按键：1 就是他，2 都不是，3 过后再看', show: rows => html`<${Mismatch} rows=${rows} />` })}
-    ${listCard({
-      path: 'event/pending',
-      id: 'id',
-      args: { people: true, sort: 'amount' },
-      title: '名册里查不到的人',
-      note: '补登以后，这些数据自动记到他家。大额的点“不再等”，要另一个人批准',
-      columns: {
-        '姓名': p => p.name || '不详',
-        '地点': p => p.reported_area || '不详',
-        '自付合计': p => p.amount && amount(p.amount),
-        '号码': p =>
-          p.idno
-            ? `证件尾号 ${p.idno.slice(-4)}`
-            : (p.waits_for || '')
-                .replace('household/', '户编号 ')
-                .replace('person/', '人员编号 ')
-                .replace('area/', '区划代码 ')
-                .replace(/^person-.*/, ''),
-        '事项': p => `${p.event_type.label}${p.event_count > 1 ? `等${p.event_count}条` : ''}`,
-        '已等待': p => `${p.waiting_days}天`,
-        '情况…': p =>
-          p.refusal ||
-          (p.state.name === 'doubtful' && p.state.label) ||
-          (p.is_large && html`<b class="bad">大额，必须核实</b>`) ||
-          (p.is_serious && !p.amount && html`<b class="bad">可能是${me.levels[0].label}</b>`),
-        '办理…': p => html`
-          ${p.subject.startsWith('person-') && html`<button class="main" onClick=${() => choose(p)}>补登</button>`}
-          ${' '}${withReason('不再等', 'event/drop-pending', { ids: [p.id] })}
-        `,
-      },
-    })}
+    <div class="work-first">
+      ${listCard({ path: 'match/list', title: '身份待核对', note: '点一下表格，就能按键：1 就是他，2 都不是，3 过后再看', show: rows => html`<${Mismatch} rows=${rows} />` })}
+      ${listCard({
+        path: 'event/pending',
+        id: 'id',
+        args: { people: true, sort: 'amount' },
+        title: '名册里查不到的人',
+        note: '补登以后，这些数据自动记到他家。大额的点“不再等”，要另一个人批准',
+        columns: {
+          '姓名': p => p.name || '不详',
+          '地点': p => p.reported_area || '不详',
+          '自付合计': p => p.amount && amount(p.amount),
+          '号码': p =>
+            p.idno
+              ? `证件尾号 ${p.idno.slice(-4)}`
+              : (p.waits_for || '')
+                  .replace('household/', '户编号 ')
+                  .replace('person/', '人员编号 ')
+                  .replace('area/', '区划代码 ')
+                  .replace(/^person-.*/, ''),
+          '事项': p => `${p.event_type.label}${p.event_count > 1 ? `等${p.event_count}条` : ''}`,
+          '已等待': p => `${p.waiting_days}天`,
+          '情况…': p =>
+            p.refusal ||
+            (p.state.name === 'doubtful' && p.state.label) ||
+            (p.is_large && html`<b class="bad">大额，必须核实</b>`) ||
+            (p.is_serious && !p.amount && html`<b class="bad">可能是${me.levels[0].label}</b>`),
+          '办理…': p => html`
+            ${p.subject.startsWith('person-') && html`<button class="main" onClick=${() => choose(p)}>补登</button>`}
+            ${' '}${withReason('不再等', 'event/drop-pending', { ids: [p.id] })}
+          `,
+        },
+      })}
+    </div>
   `;
 }
 

@@ -593,7 +593,8 @@ function History({ uploads, open }) {
 /** @param {PageProps} props */
 export const Import = ({ places }) => html`
   <${Card}
-    title="导入表格"
+    title="上传"
+    icon="i-upload"
     note="国家系统导出的名册、干部名单，医保、民政、残联、教育、人社等部门的表，外县的移交文件"
   >
     <${Uploader}>
