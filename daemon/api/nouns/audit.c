@@ -4,6 +4,7 @@
 #include <shouwang/api/audit.h>
 #include <shouwang/api/limit.h>
 #include <shouwang/engine/accounts.h>
+#include <shouwang/store/cursor.h>
 #include <shouwang/store/query.h>
 
 enum { PAGE_RECORDS = 100, BATCH_RECORDS = 200 };
@@ -50,13 +51,11 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
 static const struct sw_result_type kind_type = {"AuditKind", SW_RESULT_ENUM, .choice_at = kind_at};
 
 /* Writes a record's data as texts, without its author and the members that verify credentials. */
-static void put_attributes(const struct sw_result *out, struct sw_str data)
+static void put_attributes(const struct sw_result *out, const struct sw_json *data)
 {
     struct sw_arena arena = {0};
-    struct sw_json *object;
-    bool is_valid = sw_json_parse(&arena, data, &object, NULL) == SW_OK;
 
-    for (const struct sw_json *m = is_valid ? object->first : NULL; m != NULL; m = m->next) {
+    for (const struct sw_json *m = data != NULL ? data->first : NULL; m != NULL; m = m->next) {
         struct sw_buf json = {0};
 
         if (sw_str_is(m->key, "by") || sw_str_is(m->key, "secret") || sw_str_is(m->key, "proof") ||
@@ -79,7 +78,11 @@ static void put_attributes(const struct sw_result *out, struct sw_str data)
              "Today's name. Exports, periods and pages of over 100 rows lack a cadre's.",          \
              .is_rare = true)                                                                      \
     FIELD("subject", TEXT, r->subject, "对象", "SUBJECT")                                          \
-    FIELD("attributes", MAP(TEXT), put_attributes(&l->out, r->data), "内容", "DETAILS")
+    FIELD_IF(op != NULL, "operation_text", TEXT, sw_str(_(op->summary)),                           \
+             .description = "What the attribute \"operation\" does.")                              \
+    FIELD_IF(cadre.n > 0, "cadre_name", TEXT, sw_account_label(l->out.engine, cadre, &arena),      \
+             .description = "Today's name of the attribute \"cadre\".")                            \
+    FIELD("attributes", MAP(TEXT), put_attributes(&l->out, data), "内容", "DETAILS")
 
 static const struct sw_result_type record_type = {"AuditRecord", SW_FIELDS(RECORD)};
 
@@ -88,6 +91,9 @@ static void put_record(struct sw_listing *l, const void *item)
     const struct sw_audit_row *r = item;
     struct sw_arena arena = {0};
     struct sw_str name = sw_account_label(l->out.engine, r->by, &arena);
+    const struct sw_json *data = sw_stored_json(r->data, &arena);
+    const struct sw_operation *op = sw_operation_find(sw_json_text(data, "operation"));
+    struct sw_str cadre = sw_json_text(data, "cadre");
 
     SW_PUT_FIELDS(&l->out, RECORD);
     sw_arena_free(&arena);

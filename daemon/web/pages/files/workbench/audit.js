@@ -75,24 +75,31 @@ const objects = {
   rules: '标准',
   silence: '静默',
   storm: '激增',
-  token: '令牌',
 };
 
+/** @type {(label: string, identifier: string) => Content} */
+const folded = (label, identifier) =>
+  html`<details>
+    <summary>${label}</summary>
+    ${identifier}
+  </details>`;
+
 /** @param {Schema<'AuditRecord'>} record */
-function objectOf({ subject, attributes: data }) {
+function objectOf({ subject, cadre_name, attributes: data }) {
   const [kind, id] = subject.split('/');
   if (kind === 'setting') return data.what;
   if (kind === 'household-hash') return '一户的档案';
   if (kind === 'export' || kind === 'list')
     return `${kind === 'export' ? '导出' : '名单'}：${lists[id] || id}`;
+  if (kind === 'token') return folded('令牌', id);
   if (kind in objects) return `${objects[kind]} ${id}`;
-  return data.cadre || '';
+  return cadre_name;
 }
 
 /** @param {Schema<'AuditRecord'>} record */
-const actionOf = ({ kind, attributes: data }) =>
+const actionOf = ({ kind, operation_text, attributes: data }) =>
   [
-    kind.name === 'changed' ? data.what : kind.name !== 'viewed' && data.operation,
+    kind.name === 'changed' ? data.what : kind.name !== 'viewed' && operation_text,
     data.case && `预警 ${data.case}`,
     data.import && `导入 ${data.import}`,
     kind.name === 'command' && data.status && '没有办成',
@@ -110,7 +117,9 @@ const whenAndWho = {
 const what = {
   '类别': r => r.kind.label,
   '对象…': objectOf,
-  '做了什么…': actionOf,
+  // The daemon has no words for the commands that the tool runs by itself.
+  '做了什么…': r =>
+    html`${actionOf(r)}${r.attributes.operation && !r.operation_text && folded('本机命令', r.attributes.operation)}`,
   '来源地址': r => r.attributes.address,
 };
 
