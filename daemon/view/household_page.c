@@ -10,7 +10,6 @@
 #include "view/missing.h"
 #include "view/requirement.h"
 #include <shouwang/engine/accounts.h>
-#include <shouwang/engine/survey.h>
 #include <shouwang/model/facts.h>
 #include <shouwang/model/members.h>
 #include <shouwang/view/case.h>
@@ -371,8 +370,6 @@ void sw_savings_choices_put(const struct sw_result *out)
           sw_questions_put(out, &questions, 0, UINT32_MAX), "还要问清", "QUESTIONS")               \
     FIELD_IF(sw_viewer_may_visit(out, household), "visit_form", OBJECT(sw_visit_form_type),        \
              sw_visit_form_put(out, household, &questions), NULL)                                  \
-    FIELD("is_survey_due", BOOLEAN, sw_survey_awaits(out->engine, household),                      \
-          .description = "A survey round awaits a visit that gives `needy`.")                      \
     FIELD_IF(purpose != PURPOSE_NONE, "purpose_text", TEXT,                                        \
              sw_purpose_text(out->engine, household, purpose), "本周走访", "PURPOSE")              \
     FIELD("help_events", LIST(OBJECT(event_type)),                                                 \
@@ -380,8 +377,7 @@ void sw_savings_choices_put(const struct sw_result *out)
     FIELD("older_help_count", INTEGER, n_older, NULL)                                              \
     FIELD("other_events", LIST(OBJECT(event_type)),                                                \
           put_events(out, household, false, authors, &n_older), "发生过的事", "EVENTS")            \
-    FIELD("older_event_count", INTEGER, n_older, NULL)                                             \
-    FIELD("savings_choices", LIST(ENUM(sw_savings_type)), sw_savings_choices_put(out), NULL)
+    FIELD("older_event_count", INTEGER, n_older, NULL)
 
 const struct sw_result_type sw_household_page_type = {
     "HouseholdPage", .base = &sw_household_record_type, SW_FIELDS(PAGE)};

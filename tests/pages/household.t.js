@@ -122,7 +122,7 @@ await test('two people correct the same household: the second is warned, and bot
   const save = async (who, income) => (await api(who, 'household/visit', { household: 'H1006', income, revision })).json.notes;
   assert.equal(await save('team', 31000), undefined);
   assert.match(String(await save('town', 32000)), /changed since|改过/);
-  assert.match((await county.ask(as.team, '/events/H1006')).text, /31000元改为32000元.*40000元改为31000元/);
+  assert.match((await county.ask(as.team, '/events/H1006')).text.match(/<main>.*<\/main>/s)[0], /31000元改为32000元.*40000元改为31000元/);
 });
 
 await test('cadre: record several visits without network, from the list of his households', async () => {
@@ -244,7 +244,7 @@ await test("clerk: read a village's income list, and export it with real names",
   assert.match(county.workbook(await file.path()), /张德福.*7750.*7600.*8700/);
   assert.equal((await api('team', `income/list?format=csv&area=${VILLAGE}`)).status, 403);
   await tap(workbench, `预警${number}`);
-  await sees(workbench, '现在人均收入减估算的支出和损失7750元');
+  await sees(workbench, '减估算的支出和损失：约7800元');
 });
 
 await test('clerk: see the visits by route', async () => {
