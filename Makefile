@@ -356,8 +356,9 @@ test-peers:
 	cd tests/peers && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer tests/peers/*.t
 
-# The longest file starts first, so that it does not run alone at the end.
-page_tests := tests/pages/workbench.t.js $(filter-out %/workbench.t.js,$(wildcard tests/pages/*.t.js))
+# The longest files start first, so that they do not run alone at the end.
+long_page_tests := tests/pages/workbench.t.js tests/pages/tour.t.js
+page_tests := $(long_page_tests) $(filter-out $(long_page_tests),$(wildcard tests/pages/*.t.js))
 test-pages:
 	@.ci/packages test pages
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/e2e/clock.so
@@ -371,6 +372,7 @@ test-scripts:
 # Regenerates the handbooks' screenshots after a visible change.
 pictures: export HOUSEHOLDS = 18490
 pictures: test-pages
+	cp $(patsubst %,$(B)/pages/tour/%.png,my-360 visit-360 household-1440) $(B)/pages
 	for picture in systemd/pages/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
 bench-pages: all county $(sql) $(B)/tests/e2e/clock.so
 	@.ci/packages test pages
