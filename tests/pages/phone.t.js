@@ -42,6 +42,7 @@ await test('message, link, code, tap: the case has moved', async () => {
   await record(page, '确实要帮');
   await sees(page.locator('.result'), '县里已收到');
   await sees(page.locator('.result'), '确实要帮');
+  await inspect(page, 'done', [360]);
   assert.equal(county.stateOf(number), 'visited');
   assert.equal(county.sql("select count(*) from message where body like '%验证码%'"), '0');
 });

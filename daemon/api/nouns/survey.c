@@ -77,7 +77,7 @@ const struct sw_operation sw_survey_operations[] = {
         .summary = N_("Freeze what is known of an area's households, and draw a sample"),
         .details =
             N_("Households that are warned or at risk are drawn three times as often. Cadres find "
-               "their households on the phone's page of the week; no message is sent."),
+               "their households on the phone's to-do list; no message is sent."),
         .args =
             SW_ARGS(SW_ARG_ID("area", "AREA", N_("the county, a township or a village")),
                     {"percent", "NUMBER", N_("the percentage to draw; by default every household"),

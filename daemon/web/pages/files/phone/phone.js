@@ -114,14 +114,15 @@
 
   /**
    * Replaces the page by the outcome of its answer, as says.html shows it.
-   * @type {(title: string, lines: string[]) => void}
+   * @type {(title: string, sent: string) => void}
    */
-  function showResult(title, lines) {
+  function showResult(title, sent) {
     bar.textContent = main.textContent = '';
     var result = add(main, 'div', '', 'i-done result');
     add(result, 'h1', title);
-    each(lines, function (line) {
-      add(result, 'p', line, 'dim');
+    add(result, 'p', sent, 'dim');
+    each(notes.splice(0), function (note) {
+      add(main, 'p', note, 'card');
     });
     add(main, 'a', '看下一户', 'button primary').href = '/my';
     if (/^\/[ch]\//.test(location.pathname))
@@ -134,7 +135,7 @@
   /** @type {(a: Answer, says: string, remarks: string[]) => void} */
   function reportDelivery(a, says, remarks) {
     notes = notes.concat(remarks);
-    if (endsPage(a)) showResult(says, [a.says].concat(notes.splice(0)));
+    if (endsPage(a)) showResult(says, a.says);
     else if (!stored().length) report(a, says + '：' + [a.says].concat(notes.splice(0)).join('。'));
     send();
   }
