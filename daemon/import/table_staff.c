@@ -108,6 +108,36 @@ static void emit_posts(struct table_sheet *t, const struct sw_layout_role *role,
         emit_post(t, role, name, phone);
 }
 
+/* Returns the first role of the layout that matches a job title, or NULL. */
+static const struct sw_layout_role *role_of(struct table_sheet *t, struct sw_str title)
+{
+    const struct sw_layout *l = t->layout;
+    struct sw_str plain = sw_layout_normalise(&t->row_arena, title);
+
+    for (size_t i = 0; i < l->n_roles; i++) {
+        for (size_t k = 0; k < l->role[i].titles.n_words; k++) {
+            if (sw_layout_matches(l->role[i].titles.word[k], plain))
+                return &l->role[i];
+        }
+    }
+    return NULL;
+}
+
+/* Checks whether the row has a job title other than those of a household's cadre. */
+static bool names_post(struct table_sheet *t)
+{
+    struct sw_str rest = table_filled(t, t->layout->staff_column[SW_STAFF_ROLE]);
+    struct sw_str title;
+
+    while (next_item(&rest, false, &title)) {
+        const struct sw_layout_role *role = role_of(t, title);
+
+        if (role == NULL || role->level != SW_AT_HOUSEHOLD)
+            return true;
+    }
+    return false;
+}
+
 /* Emits the posts for all job titles of the row. An unknown title is an error only if the row
  * assigns no households either, because lists of assignments often give the cadre's job title at
  * their employer, which is not a role. */
@@ -119,13 +149,8 @@ static void emit_roles(struct table_sheet *t, struct sw_str phone, bool has_hous
     struct sw_str title;
 
     while (next_item(&rest, false, &title)) {
-        struct sw_str plain = sw_layout_normalise(&t->row_arena, title);
-        const struct sw_layout_role *role = NULL;
+        const struct sw_layout_role *role = role_of(t, title);
 
-        for (size_t i = 0; i < l->n_roles && role == NULL; i++) {
-            for (size_t k = 0; k < l->role[i].titles.n_words; k++)
-                role = sw_layout_matches(l->role[i].titles.word[k], plain) ? &l->role[i] : role;
-        }
         if (role == NULL && !has_households)
             table_refuse(t, column, _("\"%.*s\" is none of the roles in %.*s"),
                          SW_STR_ARG(sw_utf8_prefix(title, 30)), SW_STR_ARG(l->path));
@@ -189,6 +214,10 @@ void table_convert_staff(struct table_sheet *t)
         table_refuse(t, column[SW_STAFF_NAME], "%s", _("the cell is empty"));
     if (written.n > 0 && !sw_phone_read(written, digits))
         table_refuse(t, column[SW_STAFF_PHONE], _("a mobile number of 11 digits is expected"));
+    if (!has_households && !names_post(t))
+        table_refuse(t, SIZE_MAX,
+                     _("this person would have neither a post nor a household, and could not log "
+                       "in; add a role or the assigned households"));
     if (t->file->why.n > 0)
         return;
     phone = sw_str(digits);

@@ -123,6 +123,8 @@ void generate_county(struct generator *g, uint64_t seed)
         emit_team(g, staff[CADRES + VILLAGES + v], villages[v], " role=village");
         emit(g, "household N%u area=%s name=%s kind=none\n", v, villages[v], neighbours[v]);
     }
+    if (seed % 5 == 0)
+        emit_team(g, "C4", villages[0], " role=member");
     emit_team(g, "Z1", "610999101000", "");
     emit_team(g, "Z2", "610999102000", "");
     emit_team(g, "X1", "610999000000", "");

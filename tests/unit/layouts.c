@@ -244,7 +244,8 @@ static void test_staff(void)
         SW_STR("姓名,手机号,角色,村,户主姓名\n甲,13900000001,会计,丙村,\n乙,0917-1234567,信息员,"
                "丙村,\n"
                "丙,13900000003,信息员,,\n丁,13900000003,信息员,丙村,\n戊,13900000005,,,张三\n"
-               "己,13900000006,信息员,丙村,\n庚,13900000007,信息员,丙村,\n"),
+               "己,13900000006,信息员,丙村,\n庚,13900000007,信息员,丙村,\n"
+               "辛,13900000008,帮扶责任人,丙村,\n辛,13900000008,工作队员,丙村,张三\n"),
         NULL);
 
     has(got, "2 refused: column 角色: \"会计\" is none of the roles");
@@ -253,6 +254,10 @@ static void test_staff(void)
     has(got, "5 refused: column 手机号: line 4 has the same number");
     has(got, "6 refused: column 户主姓名: a household is found by its head only");
     has(got, "8 registry.team team/@-村级信息员-2 2026-12-21 (*/丙村)");
+    has(got, "9 refused: this person would have neither a post nor a household");
+    has(got, "10 registry.cadre");
+    has(got, "10 registry.team team/@-驻村工作队员-1");
+    has(got, "10 registry.assignment assignment/@-1");
 }
 
 #define FAMILYS "13900000101"

@@ -660,6 +660,15 @@ static bool has_other_team(const struct sw_engine *e, const struct sw_case *c, u
     return sw_other_team(e, c, area, &at) != SW_NONE;
 }
 
+/* Checks whether the case's owner leads a team of the area. The post of a team member or an
+ * informant does not count, although it is registered as a team of one. */
+static bool owner_leads(const struct sw_engine *e, const struct sw_case *c, uint32_t area)
+{
+    return sw_is_leader(e, c->owner, area) &&
+           (sw_case_roles(e, sw_case_find(e, c->number), c->owner) &
+            ~(SW_IS(ROLE_CADRE) | SW_IS_INFORMANT)) != 0;
+}
+
 /* Returns the first area to try when escalating an overdue case. It lies above the area of the
  * previous escalation, and above every area whose team the case's owner leads, except that a
  * county officer's case goes to the other officers. If there is no higher area, returns the area of
@@ -673,7 +682,7 @@ static uint32_t next_area(const struct sw_engine *e, const struct sw_case *c)
                         : r->area[c->clock.escalated_to].parent;
 
     for (uint32_t a = next; a != SW_NONE; a = r->area[a].parent) {
-        if (sw_is_leader(e, c->owner, a))
+        if (owner_leads(e, c, a))
             next = r->area[a].parent == SW_NONE && has_other_team(e, c, a) ? a : r->area[a].parent;
     }
     return next == SW_NONE ? c->clock.escalated_to : next;

@@ -221,13 +221,31 @@ static bool is_listed(const struct sw_role_list *list, uint8_t role)
     return memchr(list->role, role, list->n) != NULL;
 }
 
-bool sw_is_informant_role(const struct sw_engine *e, const struct sw_case *c, uint8_t role)
+/* Checks whether the role is the default one of its level, or the case's route gives it work. */
+static bool is_responsible_role(const struct sw_engine *e, const struct sw_case *c, uint8_t role)
 {
-    const struct sw_role *r = sw_role_at(e, role);
     const struct sw_route *route = sw_route_of(e, c);
 
-    return !sw_role_is_default(&e->rules->routing, r) && r->permissions == 0 &&
-           !is_listed(&route->owner, role) && !is_listed(&route->notify, role);
+    return sw_role_is_default(&e->rules->routing, sw_role_at(e, role)) ||
+           is_listed(&route->owner, role) || is_listed(&route->notify, role);
+}
+
+bool sw_is_informant_role(const struct sw_engine *e, const struct sw_case *c, uint8_t role)
+{
+    return sw_role_at(e, role)->permissions == 0 && !is_responsible_role(e, c, role);
+}
+
+/* Returns the bit of the workflow role in which holders of a role of people.yaml act on the case.
+ * Members of a work team act as cadres, because the team's steps belong to its leader. */
+static uint8_t workflow_role_of(const struct sw_engine *e, const struct sw_case *c, uint8_t role)
+{
+    const struct sw_role *r = sw_role_at(e, role);
+
+    if (sw_is_informant_role(e, c, role))
+        return SW_IS_INFORMANT;
+    if (r->of == OF_VILLAGE && !is_responsible_role(e, c, role))
+        return SW_IS(ROLE_CADRE);
+    return (uint8_t)SW_IS(ROLE_CADRE + r->of - OF_HOUSEHOLD);
 }
 
 bool sw_is_above_village(uint8_t roles)
@@ -241,11 +259,8 @@ uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
     uint8_t roles = 0;
 
     for (uint8_t role = 0; role < (uint8_t)e->rules->routing.n_roles; role++) {
-        if (!sw_works_as(e, c->subject, role, cadre))
-            continue;
-        roles |= (uint8_t)(sw_is_informant_role(e, c, role)
-                               ? SW_IS_INFORMANT
-                               : SW_IS(ROLE_CADRE + sw_role_at(e, role)->of - OF_HOUSEHOLD));
+        if (sw_works_as(e, c->subject, role, cadre))
+            roles |= workflow_role_of(e, c, role);
     }
     return roles;
 }

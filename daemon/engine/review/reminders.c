@@ -58,6 +58,9 @@ static bool count_in_area(struct round *r, uint32_t area, const struct sw_review
     for (uint8_t role = 0; role < (uint8_t)e->rules->routing.n_roles; role++) {
         struct sw_search s = sw_search_for(e, AREA_BIT | area, role);
 
+        /* Of a work team, only the leader is reminded. */
+        if (s.role->of == OF_VILLAGE && !sw_role_is_default(&e->rules->routing, s.role))
+            continue;
         while ((s.role->permissions & permission) != 0 && sw_search_next(e, &s) && s.area == area) {
             uint32_t cadre = sw_stands_in(e, s.cadre);
 
