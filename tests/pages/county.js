@@ -224,7 +224,7 @@ gateways:
   async codeFor(who) { return (await this.tool('staff', 'login-code', who)).match(/验证码 ([\d-]{14})/)[1]; }
 
   async login(who) { // returns a session for ask()
-    const answer = await this.ask({}, '/login', { phone: phoneOf(who), code: await this.codeFor(who) });
+    const answer = await this.ask({}, '/login', { phone: people[who] ? phoneOf(who) : who, code: await this.codeFor(who) });
     const headers = { cookie: answer.headers['set-cookie'].find(cookie => cookie.startsWith('__Host-sw=')).split(';')[0] };
     return { headers, token: (await this.ask({ headers }, '/my')).text.match(/data-token="(\w+)"/)[1] };
   }

@@ -33,10 +33,7 @@ async function upload(...names) {
 await test('clerk: name the county, and load the national export and the cadre list as they are', async () => {
   await screen('link', '启用守望');
   await tap(page, '开始');
-  await screen('name', '第1步');
-  await page.getByLabel(/^县名/).fill('清岭县');
-  await tap(page, '保存，下一步');
-  await sees(page, '第2步');
+  await screen('empty', '第1步');
   assert.ok(await page.getByRole('button', { name: '下一步' }).isDisabled());
   await upload('国家系统');
   await screen('register', '清岭县的2个乡镇、2个村、3户');
@@ -44,23 +41,34 @@ await test('clerk: name the county, and load the national export and the cadre l
   await page.getByLabel(/^区划代码/).fill('610999');
   await tap(page, '保存代码');
   await confirm('areas');
-  await tap(page, '下一步');
-  await sees(page, '第3步');
+  assert.equal(await page.getByLabel(/^县名/).inputValue(), '清岭县');
+  await tap(page, '保存，下一步');
+  await sees(page, '第2步');
   await upload('干部名单');
   await screen('staff', '县专干是曹文静');
-  await tap(page, '下一步');
 });
 
 await test('clerk: the last step stays shut until a test message has arrived', async () => {
-  await sees(page, '第4步');
-  await page.goto('/workbench#setup/8');
-  await page.waitForURL(/#setup\/4$/);
+  await page.goto('/workbench#setup/5');
+  await page.waitForURL(/#setup\/2$/);
   await tap(page, '发测试短信');
   await screen('test', '短信里的6位验证码');
   const { text } = await until('the test message', () => newest(SUPERVISOR));
   assert.match(text, /^【清岭县防返贫】/);
   await page.getByLabel('短信里的6位验证码').fill(text.match(/\d{6}/)[0]);
-  await tap(page, '收到了，下一步');
+  await tap(page, '收到了');
+});
+
+await test("clerk: put the pages' address into the texts, but no other", async () => {
+  await screen('address', '干部用手机流量打不开');
+  const address = page.getByLabel('干部手机上打开的网址');
+  assert.equal(await address.inputValue(), `${county.address}/my`);
+  await page.getByLabel('短信里带上网址').check();
+  await address.fill(`${county.address}@example.com/my`);
+  await tap(page, '保存，下一步');
+  await sees(page, '要用别的网址');
+  await address.fill(`${county.address}/my`);
+  await tap(page, '保存，下一步');
 });
 
 await test("clerk: enter the county's standards, and the others stay examples", async () => {
@@ -74,22 +82,16 @@ await test("clerk: enter the county's standards, and the others stay examples", 
   await page.getByLabel(/^低保边缘/).fill('1.5');
   await page.getByLabel(/^医疗救助起付线/).fill('3000');
   await tap(page, '保存，下一步');
-  await sees(page, '第6步');
+  await sees(page, '第4步');
   assert.equal(await standards(), '6600 1.5 0.8? 3000');
   assert.doesNotMatch(await county.tool('status'), /^监测线/m);
 });
 
-await test('clerk: untick a department that sends nothing', async () => {
-  await screen('sources', '银行（每35天）');
-  await page.getByLabel('银行').uncheck();
-  await tap(page, '保存，下一步');
-});
-
-await test("clerk: load last year's lists, read the checks, choose the rate and go live", async () => {
-  await sees(page, '第7步');
+await test("clerk: load last year's lists, untick a department, read the checks and go live", async () => {
+  await page.getByLabel('银行（每35天）').uncheck();
   await upload('医保局', '医保局-国家平台', '人社局-失业', '农业农村局');
   await screen('lists', '有2户要核查');
-  await tap(page, '传完了，下一步');
+  await tap(page, '保存，下一步');
   await screen('finish', '正式启用');
   for (const check of ['✓ 短信签名', '✓ 区划代码 610999', '%对上了农户', '▲ 县专干', '▲ 本地标准', '✓ 乡镇专干', '✓ 帮扶责任人', '手机页', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
   assert.equal(county.texts.length, 1);
@@ -97,7 +99,7 @@ await test("clerk: load last year's lists, read the checks, choose the rate and 
   await page.locator('[data-page=posts]').waitFor();
   await inspect(page, 'setup-posts', [1440]);
   await tap(page, '← 办完了，接着启用');
-  await tap(page, '8 检查和启用');
+  await tap(page, '5 检查和启用');
   await page.getByLabel('每个乡镇入户几户').fill('1');
   await page.getByLabel('多久算一期').selectOption('week');
   await tap(page, '正式启用');
@@ -113,6 +115,7 @@ await test("clerk: load last year's lists, read the checks, choose the rate and 
   });
   note(`${screens} screens, then to ${alert.to}: ${alert.text}`);
   assert.match(alert.text, /^【清岭县防返贫】/);
+  assert.ok(alert.text.endsWith(` ${county.address}/my`));
   assert.ok(screens <= 12);
 });
 

@@ -1,7 +1,8 @@
 // Tests the clerk's jobs with staff, and the second person whom they need.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { complaints, inspect, sees, tap, visit } from './browser.js';
-import { COUNTY, County, VILLAGE, phoneOf, until } from './county.js';
+import { COUNTY, County, VILLAGE, build, phoneOf, until } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 100 });
@@ -112,6 +113,51 @@ await test('enter a telephoned self-report', async () => {
   await tap(clerk, '登记申报');
   await sees(clerk, '申报已登记');
   await clerk.getByRole('link', { name: county.caseOf('H1001'), exact: true }).waitFor();
+});
+
+await test('an imported member of a work team logs in, and works in that village only', async () => {
+  const phone = '13900139006';
+  county.write('队员.csv', `姓名,手机号,角色,乡镇,村\n孙磊,${phone},驻村工作队队员,大溪镇,石桥村\n`);
+  await county.tool('event', 'import', `${county.work}/队员.csv`);
+  const member = await county.login(phone);
+  const elsewhere = (await get('household/list?limit=200')).items.find(h => h.area.code !== VILLAGE).household.id;
+  assert.deepEqual([...new Set((await get('household/list?limit=200', member)).items.map(h => h.area.code))], [VILLAGE]);
+  assert.equal((await county.ask(member, `/h/${elsewhere}`)).status, 404);
+  for (const url of ['/households', '/h/H1059']) assert.ok((await county.ask(member, url)).text.includes('黄秀英'), url);
+  assert.deepEqual((await county.ask(member, '/report')).text.match(/(?<=<option value=")\d{12}/g), [VILLAGE]);
+  assert.equal((await post(member, 'household/visit', { household: 'H1059', case: Number(county.caseOf('H1059')), verdict: 'needs_help' })).status, 200);
+  assert.equal(county.stateOf(county.caseOf('H1059')), 'visited');
+});
+
+await test('eight cards fit one A4 page, and a scanner reads the address of the phone pages', async () => {
+  await clerk.goto('/workbench#staff');
+  await tap(clerk, '干部扫码卡');
+  await sees(clerk, '用微信扫一扫');
+  await look(clerk, 'cards');
+  const cards = clerk.getByRole('article');
+  const pdf = await clerk.pdf({ path: `${build}/pages/cards.pdf`, format: 'A4' });
+  assert.deepEqual([await cards.count(), String(pdf).match(/\/Type \/Page\b/g).length], [8, 1]);
+  await cards.first().screenshot({ path: `${build}/pages/card.png` });
+  assert.equal(String(execFileSync('zbarimg', ['--quiet', '--raw', '--nodbus', `${build}/pages/card.png`])).trim(), `${county.address}/my`);
+});
+
+await test('texts to cadres carry the address until it is switched off, and those to other phones never', async () => {
+  const hasLink = async phone => {
+    const before = county.texts.length;
+    await county.reply(phone, '99999 1');
+    const { text } = await until('the answer', () => county.texts.slice(before).find(t => t.to === phone && !/这是县里的/.test(t.text)));
+    return text.includes(county.address);
+  };
+  await post(first, 'setting/set', { name: 'link', value: `${county.address}/my` });
+  assert.equal(await hasLink(phoneOf('town')), true);
+  await county.tool('staff', 'set', 'idle', '--phone', '13900139007');
+  assert.doesNotMatch((await until('the notice to the old phone', () => county.texts.find(t => /尾号9007/.test(t.text)))).text, /https/);
+  await clerk.reload();
+  await tap(clerk, '短信里的网址');
+  await clerk.getByLabel('短信里带上网址').uncheck();
+  await tap(clerk, '保存');
+  await sees(clerk, '已保存');
+  assert.equal(await hasLink(phoneOf('stranger')), false);
 });
 
 await test('an uploaded list of 300 staff waits, survives a crash, and is approved in one step', async () => {

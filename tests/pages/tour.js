@@ -20,6 +20,15 @@ async function failRequest(page) {
   await sees(page, '没有取到数据');
 }
 
+// Shows the steps of the setup, although the county has gone live.
+async function reopenSetup(page) {
+  const json = await page.evaluate(async () => (await fetch('/api/v1/setup/show')).json());
+  json.is_in_setup = json.supervisors[0].is_tested = true;
+  await page.route('**/setup/show*', route => route.fulfill({ json }));
+  await page.reload();
+  await sees(page, /保存，下一步|正式启用/);
+}
+
 // Each stop is [name, who, url, prepare?, expected?]. {braces} in the url name an id of tour-county.js.
 // `prepare` acts on the loaded page. `expected` matches a fault that the stop must show.
 export const stops = [
@@ -69,8 +78,9 @@ export const stops = [
     'households', 'household/{monitored}', 'incomes', 'benefits', 'national',
     'upload', 'refused', 'mismatches', 'differences', 'feeds',
     'overview', 'statistics', 'surveys', 'survey/{round}', 'report', 'passes',
-    'tune', 'wording', 'forms', 'holidays', 'sources', 'staff', 'posts', 'opinions', 'setup',
+    'tune', 'wording', 'forms', 'holidays', 'sources', 'staff', 'cards', 'posts', 'opinions', 'setup',
   ].map(path => [path.split('/')[0], 'county', `/workbench#${path}`]),
+  ...[1, 2, 3, 4, 5].map(step => [`setup-${step}`, 'county', `/workbench#setup/${step}`, reopenSetup]),
   ['case-monitored', 'county', '/workbench#case/{monitored.case}'],
   ['case-menu', 'county', '/workbench#case/{long.case}', page => tap(page, '更多')],
   ['case-visit', 'county', '/workbench#case/{orange.case}', page => tap(page, '去过了').then(() => unfold(page))],

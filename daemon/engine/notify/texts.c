@@ -398,13 +398,13 @@ static void send(struct sw_engine *e, int64_t number, const char *kind, struct s
 }
 
 /* Returns a text as it goes to a phone: cut to two SMS, and followed by the county's link if it has
- * set one. */
-static struct sw_str sms_of(struct sw_engine *e, struct sw_str text)
+ * set one and the phone is a cadre's. */
+static struct sw_str sms_of(struct sw_engine *e, struct sw_str phone, struct sw_str text)
 {
     const struct sw_str link = e->rules->sending.link;
 
     text = sw_sms_prefix(e, text, SMS_TWO);
-    return link.n == 0
+    return link.n == 0 || sw_registry_phone(&e->registry, phone) == SW_NONE
                ? text
                : sw_arena_printf(&e->arena, "%.*s %.*s", SW_STR_ARG(text), SW_STR_ARG(link));
 }
@@ -427,7 +427,8 @@ static void send_to(struct sw_engine *e, uint32_t to, int64_t number, const char
              text, ALERT_LIFETIME);
     else
         send(e, number, kind, e->rules->routing.channel[0].gateway,
-             sw_registry_text(r, r->cadre[to].phone), sms_of(e, text), ALERT_LIFETIME);
+             sw_registry_text(r, r->cadre[to].phone),
+             sms_of(e, sw_registry_text(r, r->cadre[to].phone), text), ALERT_LIFETIME);
 }
 
 void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
@@ -479,7 +480,7 @@ void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, 
                       struct sw_str body)
 {
     send(e, index == SW_NONE ? 0 : sw_case_number(e, index), kind,
-         e->rules->routing.channel[0].gateway, phone, sms_of(e, body), ANSWER_LIFETIME);
+         e->rules->routing.channel[0].gateway, phone, sms_of(e, phone, body), ANSWER_LIFETIME);
 }
 
 void sw_send_to_applicant(struct sw_engine *e, struct sw_str phone, uint32_t index,

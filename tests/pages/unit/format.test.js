@@ -72,3 +72,17 @@ test('an absent value is an empty text', () => {
   ])
     assert.equal(format[name](undefined), '', name);
 });
+
+test('loopback and private addresses are local', () => {
+  for (const host of [
+    '127.0.0.1:7481',
+    'localhost',
+    '[::1]',
+    '10.1.2.3',
+    '172.31.0.1',
+    '192.168.1.1',
+  ])
+    assert.ok(format.isLocalAddress(`https://${host}/my`), host);
+  for (const host of ['sw.example.gov.cn', '10.example.cn', '172.32.0.1'])
+    assert.ok(!format.isLocalAddress(`https://${host}/my`), host);
+});

@@ -1,10 +1,11 @@
-// setup.js - the guided go-live: eight steps from an empty county to the first alerts. The step is in
+// setup.js - the guided go-live: five steps from an empty county to the first alerts. The step is in
 // the address, and what is done follows from `setup show`, so the user can leave and come back.
 import { html, useState } from './view.js';
 import { me, post, useData } from './data.js';
 import { Action, Card, Choice, Field, Form, loaded, table } from './components.js';
 import { Levels, RateForm } from './backlog.js';
-import { share } from './format.js';
+import { LinkForm } from './cards.js';
+import { isLocalAddress, share } from './format.js';
 import { outermost, sum } from './map.js';
 import { FeedChoice } from './settings.js';
 import { Uploader } from './upload.js';
@@ -22,16 +23,8 @@ const open = step => {
 };
 /** @param {Checks} s */
 const isTested = s => s.supervisors.some(p => p.is_tested);
-/** @param {{step: number, label?: string, disabled?: boolean}} props */
-const Next = ({ step, label = '下一步', disabled }) => html`
-  <p class="row">
-    <button class=${!disabled && 'main'} disabled=${disabled} onClick=${() => open(step + 1)}>
-      ${label}
-    </button>
-  </p>
-`;
 
-/** @param {StepProps} props */
+/** @param {{s: Checks, step: number}} props */
 function Name({ s, step }) {
   /** @param {FormValues} values */
   const save = async ({ county, signature }) => {
@@ -42,6 +35,7 @@ function Name({ s, step }) {
     open(step + 1);
   };
   return html`
+    <h3>县名和短信签名</h3>
     <p>每条短信开头都有签名，干部凭它认出是县里发的。现在的签名是【${s.signature}】。</p>
     <${Form} label="保存，下一步" run=${save}>
       <${Field}
@@ -56,6 +50,7 @@ function Name({ s, step }) {
         label="短信签名"
         name="signature"
         maxlength="14"
+        initial=${s.is_county_named ? s.signature : ''}
         hint="向运营商报备过的，照报备的写；不填就是县名加“防返贫”"
       />
     <//>
@@ -63,16 +58,18 @@ function Name({ s, step }) {
 }
 
 /**
- * A step that takes files. `loaded` describes what is there, and the step can be left once
- * `isDone`. `more` may draw something below the files, given a function that adds files.
- * @param {{step: number, prompt: string, loaded: Content, isDone: boolean, next?: string,
+ * A step that begins with files. `loaded` describes what is there. `rest` is the remainder of the
+ * step, or false while a file is missing. `more` may draw something below the files, given a
+ * function that adds files.
+ * @param {{title: string, prompt: string, loaded: Content, rest: Content,
  *   more?: (add: AddFiles) => Content, children: Content}} props
  */
-function Files({ step, prompt, loaded, isDone, next, more, children }) {
+function Files({ title, prompt, loaded, rest, more, children }) {
   const [isBusy, setBusy] = useState(false);
   return html`
+    <h3>${title}</h3>
     ${children}
-    <${Uploader} prompt=${prompt} onBusy=${setBusy}>
+    <${Uploader} prompt=${prompt} isMain=${!rest} onBusy=${setBusy}>
       ${(uploads, openUpload, add) => more && more(add)}
     <//>
     <p role="status">
@@ -86,7 +83,8 @@ function Files({ step, prompt, loaded, isDone, next, more, children }) {
         `
       }
     </p>
-    <${Next} step=${step} label=${next} disabled=${isBusy || !isDone} />
+    <div hidden=${isBusy}>${rest}</div>
+    ${(isBusy || !rest) && html`<p class="row"><button disabled>下一步</button></p>`}
   `;
 }
 
@@ -130,9 +128,9 @@ function CountyCode({ s, add }) {
 /** @param {StepProps} props */
 const Register = ({ s, step }) => html`
   <${Files}
-    step=${step}
+    title="农户名册"
     prompt="把导出的人员名单拖到这里"
-    isDone=${s.household_count > 0}
+    rest=${s.household_count > 0 && html`<${Name} s=${s} step=${step} />`}
     more=${add => hasProvisionalCode(s) && html`<${CountyCode} s=${s} add=${add} />`}
     loaded=${s.household_count > 0 && `名册里现有${countyOf(s).name}的${s.township_count}个乡镇、${s.village_count}个村、${s.household_count}户。`}
   >
@@ -151,6 +149,7 @@ const example = [
   ['周正', '13800000001', '县专干', '', '', ''],
   ['苏慧', '13800000002', '乡镇专干', '大溪镇', '', ''],
   ['赵明', '13800000003', '驻村第一书记', '大溪镇', '石桥村', ''],
+  ['孙磊', '13800000006', '驻村工作队员', '大溪镇', '石桥村', ''],
   ['李芳', '13800000004', '村级信息员', '大溪镇', '石桥村', ''],
   ['王建国', '13800000005', '帮扶责任人', '大溪镇', '石桥村', '张德福、刘桂兰'],
 ];
@@ -177,9 +176,9 @@ function withoutCadre(map) {
 /** @param {StepProps} props */
 const Staff = ({ s, step, map }) => html`
   <${Files}
-    step=${step}
+    title="干部名单"
     prompt="把干部名单拖到这里"
-    isDone=${s.supervisors.length > 0}
+    rest=${s.supervisors.length > 0 && html`<${Texts} s=${s} step=${step} />`}
     loaded=${
       s.cadre_count > 0 &&
       html`
@@ -209,18 +208,32 @@ const Staff = ({ s, step, map }) => html`
   <//>
 `;
 
-/** @param {StepProps} props */
-function Test({ s, step }) {
+/** @param {{s: Checks, step: number}} props */
+const Texts = ({ s, step }) => html`
+  <h3>测试短信</h3>
+  <${Test} key=${s.supervisors.map(p => p.id).join()} s=${s} />
+  ${
+    isTested(s) &&
+    html`
+      <h3>短信里的网址</h3>
+      <${LinkForm}
+        link=${s.link}
+        isSuggested=${!isLocalAddress(s.link)}
+        label="保存，下一步"
+        then=${() => open(step + 1)}
+      />
+    `
+  }
+`;
+
+/** @param {{s: Checks}} props */
+function Test({ s }) {
   const [{ cadre, isSent }, set] = useState({ cadre: s.supervisors[0].id, isSent: false });
   const tested = s.supervisors.find(p => p.is_tested);
   const send = () => post('setup/test', { cadre }).then(() => set({ cadre, isSent: true }));
   /** @param {FormValues} values */
-  const confirm = ({ code }) => post('setup/test', { cadre, code }).then(() => open(step + 1));
-  if (tested)
-    return html`
-      <p>${tested.name}已经收到测试短信，短信是通的。</p>
-      <${Next} step=${step} />
-    `;
+  const confirm = ({ code }) => post('setup/test', { cadre, code }).then(() => {});
+  if (tested) return html`<p>${tested.name}已经收到测试短信，短信是通的。</p>`;
   if (!s.has_gateway)
     return html`
       <p role="alert" class="bad">
@@ -241,7 +254,7 @@ function Test({ s, step }) {
     ${
       isSent &&
       html`
-        <${Form} label="收到了，下一步" run=${confirm}>
+        <${Form} label="收到了" run=${confirm}>
           <${Field}
             label="短信里的6位验证码"
             name="code"
@@ -251,7 +264,7 @@ function Test({ s, step }) {
           />
         <//>
         <p class="dim">
-          两分钟还没到：先看手机尾号对不对，不对就回上一步改名单；号码没错，请管机器的人查短信通道。
+          两分钟还没到：先看手机尾号对不对，不对就改了名单再传一次；号码没错，请管机器的人查短信通道。
         </p>
       `
     }
@@ -313,7 +326,7 @@ function undecided(tuning) {
     labels.length > 0 &&
     html`
       ${labels.join('、')}还是示例或没有设定。
-      <a href="#setup/5">去设定</a>
+      <a href="#setup/3">去设定</a>
     `
   );
 }
@@ -333,25 +346,23 @@ const billsFound = ({
       lost > 0 &&
       html`
         还有${lost}笔的人不在名册里，不会预警；
-        <a href="#setup/2">补传全部农户的名单</a>
+        <a href="#setup/1">补传全部农户的名单</a>
         以后自动对上。
       `
     }${isFull && '对不上的太多，后面的没有收下，实际比例更低；补传名单以后请把结算表再传一次。'}
   `;
 
 /** @param {StepProps} props */
-const Sources = ({ step }) =>
-  html`<${FeedChoice} label="保存，下一步" then=${() => open(step + 1)} />`;
-
-/** @param {StepProps} props */
 function Lists({ s, step }) {
   const { data } = useData('backlog/show');
   return html`
     <${Files}
-      step=${step}
+      title="近一年的表"
       prompt="把各部门的表拖到这里，可以一次几张"
-      isDone
-      next="传完了，下一步"
+      rest=${html`
+        <h3>数据来源</h3>
+        <${FeedChoice} label="保存，下一步" then=${() => open(step + 1)} />
+      `}
       more=${() => html`<p class=${s.pending_bill_count > 0 && 'doubts'}>${billsFound(s)}</p>`}
       loaded=${data && `按现有的数据，有${data.held_count}户要核查。`}
     >
@@ -398,7 +409,7 @@ const checks = (s, map, tuning) => [
     hasProvisionalCode(s) &&
       html`
         还没有填，按区划代码发来的气象预警会被拒收。
-        <a href="#setup/2">去填</a>
+        <a href="#setup/1">去填</a>
       `,
   ],
   [
@@ -433,7 +444,7 @@ const checks = (s, map, tuning) => [
     withoutCadre(map) &&
       html`
         ${withoutCadre(map)}
-        <a href="#setup/3">去传名单</a>
+        <a href="#setup/2">去传名单</a>
       `,
   ],
   [
@@ -453,9 +464,9 @@ const checks = (s, map, tuning) => [
   ],
   [
     '手机页',
-    `请把网址 ${location.origin} 发到干部的工作群`,
-    /^(127\.|localhost$|\[::1\])/.test(location.hostname) &&
-      '现在的网址只有这台机器打得开，干部只能回短信。请管机器的人对外开通网页，再把网址发到干部的工作群。',
+    `请把网址 ${s.link} 发到干部的工作群`,
+    isLocalAddress(s.link) &&
+      '现在的网址只有本机或内网打得开，干部只能回短信。请管机器的人对外开通网页，再把网址发到干部的工作群。',
   ],
 ];
 
@@ -478,6 +489,7 @@ const Finish = ({ s, map }) => html`
       `
     )}
   </ul>
+  <p>培训时可以给每人发一张<a href="#cards">干部扫码卡</a>。</p>
   <h3>存量预警</h3>
   ${loaded(
     useData('backlog/show'),
@@ -500,13 +512,10 @@ const Finish = ({ s, map }) => html`
  * @type {[string, (props: StepProps) => Content, (s: Checks) => boolean][]}
  */
 const steps = [
-  ['县名', Name, () => true],
-  ['农户名册', Register, () => true],
-  ['干部名单', Staff, s => s.household_count > 0],
-  ['测试短信', Test, s => s.supervisors.length > 0],
+  ['本县', Register, () => true],
+  ['干部和短信', Staff, s => s.household_count > 0],
   ['本地标准', Standards, s => s.supervisors.length > 0],
-  ['数据来源', Sources, s => s.supervisors.length > 0],
-  ['近一年的表', Lists, s => s.supervisors.length > 0],
+  ['部门数据', Lists, s => s.supervisors.length > 0],
   ['检查和启用', Finish, isTested],
 ];
 
@@ -518,7 +527,7 @@ const steps = [
  */
 function stepOf(s, asked) {
   if (steps[asked - 1] && steps[asked - 1][2](s)) return asked;
-  return s.household_count === 0 ? 1 : s.supervisors.length === 0 ? 3 : isTested(s) ? 5 : 4;
+  return s.household_count === 0 ? 1 : isTested(s) ? 3 : 2;
 }
 
 /** @param {PageProps} props */

@@ -51,6 +51,7 @@ const pages = {
   holidays: ['节假日', 'tune', 'settings.Holidays', '系统管理'],
   sources: ['数据来源', 'tune', 'settings.Sources', '系统管理'],
   staff: ['人员', 'resolve', 'staff.Staff', '系统管理'],
+  cards: ['干部扫码卡', 'resolve', 'cards.Cards'],
   posts: ['岗位', 'resolve', 'staff.Posts', '系统管理'],
   opinions: ['意见建议', 'resolve', 'audit.Opinions', '系统管理'],
   audit: ['审计记录', 'audit', 'audit.Audit', '系统管理'],
@@ -81,6 +82,7 @@ const parents = {
   review: 'reviews',
   assign: 'reviews',
   survey: 'surveys',
+  cards: 'staff',
 };
 
 // Until go-live is finished, the menu of those who set the county up has only the guide.

@@ -146,6 +146,7 @@ export function Staff({ at, go }) {
     <${Card} title="干部和信息员" note="整张名单可以直接导入">
       <${Search} label="姓名、手机号或村名" text=${at.text} go=${go}>
         <button type="button" class="main" onClick=${() => open({ form: 'add' })}>新增人员</button>
+        <a href="#cards">干部扫码卡</a>
       <//>
       <${Waiting} />
       ${loaded(

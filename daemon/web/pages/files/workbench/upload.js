@@ -393,13 +393,14 @@ let lastKey = 0;
  * `args` are further arguments of `upload send`. `onDone` receives the record of each imported
  * file, and `onBusy` whether a file is still on its way. `children` may be a function that draws
  * more, given the list of uploads, a function that opens an upload's record, and one that adds
- * files.
- * @param {{prompt?: string, args?: Partial<Args<'upload/send'>>, onDone?: (record:
+ * files. `isMain` is false if the page has another primary button.
+ * @param {{prompt?: string, isMain?: boolean, args?: Partial<Args<'upload/send'>>, onDone?: (record:
  *   Result<'upload/show'>) => void, onBusy?: (isBusy: boolean) => void, children?: ((uploads:
  *   Uploads, open: Open, add: (files: File[]) => void) => Content)[]}} props
  */
 export function Uploader({
   prompt = '把表格拖到这里，可以一次拖几份',
+  isMain = true,
   args = {},
   onDone,
   onBusy,
@@ -456,7 +457,7 @@ export function Uploader({
         >名册的文件名或表头上方有日期的不用填。没有日期的名册，不改动一年内走访、核定过的内容。</span
       >
     </p>
-    <${DropArea} prompt=${prompt} isMain=${files.length === 0} add=${add} />
+    <${DropArea} prompt=${prompt} isMain=${isMain && files.length === 0} add=${add} />
     ${files.map(
       f => html`
         <${Upload}
