@@ -2,7 +2,7 @@
 // the exit from monitoring and the follow-up checks. Everybody uses the pages, on the shipped rules.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { complaints, inspect, sees, tap, visit } from './browser.js';
+import { complaints, inspect, sees, tap, unfold, visit } from './browser.js';
 import { County, VILLAGE, build, phoneOf, until } from './county.js';
 import { done, test } from './tap.js';
 
@@ -28,13 +28,15 @@ async function passDays(days) {
 
 // Taps a button on the case's phone page, fills in the form behind it, and waits for the next state.
 const answer = (who, button, state, fields) => as(who, `/c/${N}`, async page => {
+  await unfold(page);
   await tap(page.locator('#acts'), button);
-  const form = page.locator('#acts [open] form').last();
+  const form = page.locator(':target form, form:target').last();
   for (const [name, value] of Object.entries(fields || {})) {
-    const field = form.locator(`[name="${name}"]`);
-    await (['category', 'measure', 'fact.car'].includes(name) ? field.selectOption(value) : field.fill(value));
+    const field = form.locator(`[name="${name}"]`).first();
+    const type = await field.evaluate(e => e.type);
+    await (type === 'radio' ? tap(form, value) : type === 'select-one' ? field.selectOption(value) : field.fill(value));
   }
-  if (fields) await form.locator('button').click();
+  if (fields) await form.locator('button.primary').click();
   await sees(page, '县里已收到');
   assert.equal(county.stateOf(N), state);
 });
@@ -110,7 +112,7 @@ await test('the visit finds out which phone is the family\'s', () => as('cadre',
 }));
 
 await test('the family enters monitoring by every step, and only its own phone gets the outcome', async () => {
-  await answer('cadre', '去过了：确实要帮', 'visited');
+  await answer('cadre', '去过了', 'visited', { verdict: '确实要帮' });
   await answer('cadre', '申请纳入监测', 'consent', { reason: '看病花光了积蓄' });
   await as('cadre', `/form/${N}/application`, page => sees(page, '老伴住院花了五万'));
   await answer('cadre', '户主已签字授权', 'checking');
