@@ -62,7 +62,9 @@ static const struct sw_stage *stages_of(const struct sw_engine *e, const struct 
 {
     const struct sw_stage *weekly = e->rules->sending.week.stages;
 
-    if (weekly != NULL && sw_case_level(c) < e->rules->n_levels && has_weekly_text(e, c))
+    /* Weekly texts name a case only near its deadline, which is too late after half a year. */
+    if (weekly != NULL && c->due - c->clock.began <= OVERDUE_MAX &&
+        sw_case_level(c) < e->rules->n_levels && has_weekly_text(e, c))
         return weekly;
     return e->rules->wording.stage[sw_case_level(c)];
 }
