@@ -90,7 +90,7 @@ export const stops = [
   ['cases-failed', 'county', '/workbench#cases', failRequest, /没有取到数据/],
   ['todo-town', 'town', '/workbench#todo'],
   ['case-approval', 'town', '/workbench#case/{approval.case}'],
-  ['audit', 'auditor', '/workbench#audit', null, /^wrong words: \d{4}-.*\t[a-z]+ [a-z]/], // records quote the names of commands
+  ['audit', 'auditor', '/workbench#audit'],
 
   ['screen', null, '/screen#{pass}'],
   ['screen-3', null, '/screen#{pass}', page => showPlaces(page, [2, 1])],
