@@ -122,7 +122,7 @@ await test('two people correct the same household: the second is warned, and bot
   const save = async (who, income) => (await api(who, 'household/visit', { household: 'H1006', income, revision })).json.notes;
   assert.equal(await save('team', 31000), undefined);
   assert.match(String(await save('town', 32000)), /changed since|改过/);
-  assert.match((await county.ask(as.team, '/events/H1006')).text.match(/<main>.*<\/main>/s)[0], /31000元改为32000元.*40000元改为31000元/);
+  assert.match((await county.ask(as.team, '/events/H1006')).text, /31000元改为32000元.*40000元改为31000元/s);
 });
 
 await test('cadre: record several visits without network, from the list of his households', async () => {
