@@ -131,6 +131,7 @@ await test('a discard is previewed, spares red and is undone; the wrong file is 
     (select number from notice where waits = 'storm' and holder + 1 in (select number from storm where ${storms}))`));
   const [red, yellow, allRed] = [held('red'), held('yellow'), held('red', 'true')];
   assert.ok(red > 0 && yellow > 0);
+  await page.reload(); // the totals are otherwise reloaded only every 30 s
   await open('todo');
   await page.getByRole('link', { name: RegExp(`^红色预警暂缓发送 ?${allRed}$`) }).click();
   await sees(page, `共${allRed}条`);
