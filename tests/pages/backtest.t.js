@@ -8,9 +8,9 @@ const county = await new County().open({ households: 100 });
 const page = await visit(county, 'county', '/workbench#tune', { width: 1440 });
 const plot = label => tap(page.locator('.param', { hasText: label }).first(), '看曲线');
 
-// Each household has means of 34 000 yuan, so the bills are 14, 16, 18 … % of them.
+// Each household has means of 34 000 yuan, so the bills are 14, 16, 18 … % of them, and all below one_line.
 const numbers = [...Array(24).keys()].map(i => 1000 + i);
-await county.publish(...numbers.map((n, i) => county.bill(n, 340 * (14 + 2 * i) + 10)));
+await county.publish(...numbers.map((n, i) => county.bill(n, 340 * Math.min(14 + 2 * i, 58) + 10)));
 
 await test('parameters are grouped and searchable, and edits survive a change of group', async () => {
   await page.getByLabel('先问的线').fill('15');
