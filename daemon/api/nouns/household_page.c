@@ -334,6 +334,7 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
                                   struct sw_typed_visit visit)
 {
     const struct sw_household *h = find_household(call, &id, SW_ACCESS_STAFF);
+    enum sw_status status;
     int64_t revision;
 
     if (h == NULL)
@@ -346,8 +347,9 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("the administrator has to update visit.done in schema.yaml"));
     /* The verdict goes first, because a corrected income can end a case that has none. */
-    if (sw_visit_answers_submit(call, id, &visit) != SW_STATUS_OK)
-        return SW_STATUS_INVALID;
+    status = sw_visit_answers_submit(call, id, &visit);
+    if (status != SW_STATUS_OK)
+        return status;
     if (visit.income.n + visit.members.n + visit.savings.n + visit.facts.n > 0) {
         /* A form may have been queued offline for days, so a stale revision gives a note and not an
          * error. */

@@ -54,10 +54,15 @@ static enum sw_status check_case(struct sw_call *call, uint32_t household, struc
 {
     const struct sw_engine *e = sw_call_engine(call);
     struct sw_case_row row;
+    struct sw_str owner;
 
     if (sw_str_int(typed, number) && sw_engine_case(e, *number, &row) &&
         sw_registry_household(&e->registry, row.household) == household)
         return SW_STATUS_OK;
+    if (*number != 0 &&
+        sw_viewer_visibility(e, sw_call_viewer(call), *number, &owner) == SW_SEES_NOTHING)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("this case does not exist or is not yours"));
     return sw_call_fail(call, SW_STATUS_INVALID, _("give the number of this household's case"));
 }
 
@@ -218,11 +223,13 @@ enum sw_status sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
     const uint32_t household = sw_registry_household(&sw_call_engine(call)->registry, id);
     struct answers *a = SW_ARENA_NEW(&call->arena, struct answers);
     const struct sw_case *c;
+    enum sw_status status = SW_STATUS_OK;
     int64_t number = 0;
 
-    if (visit->verdict.n + visit->number.n > 0 &&
-        check_case(call, household, visit->number, &number) != SW_STATUS_OK)
-        return SW_STATUS_INVALID;
+    if (visit->verdict.n + visit->number.n > 0)
+        status = check_case(call, household, visit->number, &number);
+    if (status != SW_STATUS_OK)
+        return status;
     if (visit->verdict.n > 0 && read_verdict(call, visit) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
     if (visit->measure.n + visit->amount.n + visit->provider.n + visit->delivered.n > 0 &&
