@@ -404,6 +404,8 @@ static const char good_table[] =
     "outcomes: {not_true: 不属实, other: 其他}\n"
     "answers: {3: not_true}\n"
     "words: {not_true: [不实]}\n"
+    "objection_words: {plain: [], deniable: [], talk: [], weak: [], opening: [], about_notice: [], "
+    "about_procedure: [], plea: [], relief: [], sender: [], except: []}\n"
     "moves:\n"
     "  - {state: open, event: not_true, next: closed, reason: true, "
     "outcome: not_true}\n"

@@ -283,7 +283,7 @@ bool sw_stranger_objects(const struct sw_engine *e, struct sw_str phone, struct 
                          enum sw_unhandled_reason why, struct sw_review_item *draft)
 {
     const unsigned match = match_notices(e, text, draft);
-    const bool means_notice = sw_has_listed_word(e, text, "notice");
+    const bool means_notice = sw_has_listed_word(e, text, "about_notice");
 
     /* The poster asks those who need help to give their village and name. */
     if (why == UNHANDLED_HELP && !means_notice && sw_has_listed_word(e, text, "plea"))

@@ -590,7 +590,8 @@ static bool list_objection(const struct dialogue *t, const struct sw_mentions *m
         return false;
     /* A family that is not on notice may itself disagree with something, and still need help. */
     if (draft.household == SW_NONE && m->households == 1 &&
-        sw_posted_case(e, m->household) == NULL && !sw_has_listed_word(e, t->text, "procedure"))
+        sw_posted_case(e, m->household) == NULL &&
+        !sw_has_listed_word(e, t->text, "about_procedure"))
         return false;
     if (sw_unhandled_add_objection(e, phone, t->text, &draft, true) && !has_called)
         respond(t, SW_NONE, sw_fill(e, e->rules->wording.text[TEXT_HELP_RECEIVED], NULL, 0));
