@@ -9,7 +9,6 @@
 #include "rules/workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/income.h>
-#include <shouwang/engine/setup.h>
 #include <stdlib.h>
 
 enum {
@@ -190,7 +189,7 @@ void sw_survey_check(struct sw_engine *e, const struct sw_event *ev)
         sw_history_has(&e->registry.area[ev->subject].history, ev->key))
         return;
     round = round_of(e, ev->subject, sw_stamp(ev->day, ev->moment), ev->value);
-    if (sw_engine_in_setup(e) || sw_engine_in_backfill(e))
+    if (e->ctx.setup || e->ctx.backfill)
         (void)sw_refuse(e, SW_REFUSED_CONFLICT, _("a round can start only after go-live"));
     else if (round.day != e->today || round.until < e->today ||
              round.until > e->today + ROUND_DAYS_MAX)
