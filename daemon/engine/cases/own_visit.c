@@ -43,6 +43,15 @@ static bool has_arranged(const struct sw_engine *e, uint32_t at, uint32_t cadre)
     return false;
 }
 
+/* Checks whether the search has found a mere member of a work team, who can answer every case of
+ * the village without being responsible for it. */
+static bool is_team_member(const struct sw_engine *e, const struct sw_case *c,
+                           const struct sw_search *s)
+{
+    return s->role->of == OF_VILLAGE &&
+           (sw_case_roles(e, sw_case_find(e, c->number), s->cadre) & SW_IS(ROLE_TEAM)) == 0;
+}
+
 bool sw_is_own_visitor(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
     const struct sw_registry *r = &e->registry;
@@ -57,7 +66,7 @@ bool sw_is_own_visitor(const struct sw_engine *e, const struct sw_case *c, uint3
         if ((s.role->of > OF_VILLAGE && s.role->of != kind) || sw_is_informant_role(e, c, role))
             continue;
         while (sw_search_next(e, &s)) {
-            if (does_work_of(e, s.cadre, cadre))
+            if (does_work_of(e, s.cadre, cadre) && !is_team_member(e, c, &s))
                 return s.area == SW_NONE || !has_arranged(e, r->area[s.area].assignment, cadre);
         }
     }
