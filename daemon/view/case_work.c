@@ -497,12 +497,7 @@ static void put_form(const struct page *p)
 /* Returns the family's phone number, or an empty text if the user would get only its mask. */
 static struct sw_str phone_to_call(const struct page *p)
 {
-    const struct sw_viewer *v = p->out->viewer;
-    const unsigned int permissions =
-        sw_viewer_permissions_in(p->e, v, sw_place_of(p->e, p->c->subject));
-
-    if (p->has_form && ((permissions & SW_PERMISSION_DETAILS) != 0 ||
-                        sw_viewer_is_responsible(p->e, v, p->c->number)))
+    if (p->has_form && sw_viewer_is_responsible(p->e, p->out->viewer, p->c->number))
         return sw_family_phone(p->e, p->c->subject);
     return SW_STR("");
 }
@@ -570,6 +565,19 @@ struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number)
     return leading == SW_NONE ? SW_STR("") : e->rules->rule[leading].name;
 }
 
+/* Checks whether the household's own page would show the user its phone number. */
+static bool may_call(const struct sw_result *out, uint32_t household)
+{
+    const struct sw_engine *e = out->engine;
+    const unsigned int permissions =
+        sw_viewer_permissions_in(e, out->viewer, sw_place_of(e, household));
+
+    return sw_viewer_may_visit(out, household) &&
+           ((permissions & SW_PERMISSION_DETAILS) != 0 ||
+            sw_viewer_is_cadre_of(e, out->viewer,
+                                  sw_intern_text(&e->registry.household_id, household)));
+}
+
 #define CARD(FIELD, FIELD_IF)                                                                      \
     FIELD_IF(phone.n > 0, "family_phone", PHONE, phone, NULL)                                      \
     FIELD_IF(number != 0, "can_visit", BOOLEAN, p.can_visit, NULL)
@@ -578,9 +586,8 @@ void sw_visit_card_put(const struct sw_result *out, uint32_t household, int64_t 
 {
     const struct page p =
         number != 0 ? page_of(out, sw_case_find(out->engine, number)) : (struct page){0};
-    const bool may_call =
-        household != SW_NONE && !p.is_voting && sw_viewer_may_visit(out, household);
-    const struct sw_str phone = may_call ? sw_family_phone(out->engine, household) : SW_STR("");
+    const bool has_call = household != SW_NONE && !p.is_voting && may_call(out, household);
+    const struct sw_str phone = has_call ? sw_family_phone(out->engine, household) : SW_STR("");
 
     SW_PUT_FIELDS(out, CARD);
 }
