@@ -9,7 +9,7 @@ pages_config
 clock_at "2026-03-02 10:00"
 start_daemon || exit 1
 two_townships
-for n in 1 2 3 4 5; do
+for n in 1 2 3 4 5 6; do
     event "family-$n" registry.household "household/V$n" \
         '{"area":"610999101201","name":"周'$n'","kind":"none","members_n":2,"income_12m":40000,"phone":"1590000000'$n'"}'
     event "cadre-$n" registry.assignment "assignment/V$n" '{"household":"V'$n'","cadre":"C1"}'
@@ -23,6 +23,8 @@ record() { # record HOUSEHOLD: prints its cases' states, its income, and the num
 }
 
 is "$(page_values C1 /my '.cases.items[] | select(.case == 102) | .can_visit, .family_phone')" "true 15900000001" "a card offers the visit and a call"
+is "$(page_values C1 /c/102 .family_phone) $(page_values C2 /c/102 .family_phone)" "15900000001 null" "a case's page offers no call to a masked number"
+is "$(page_values C2 /my '.cases.items[] | select(.case == 102) | .family_phone')" 15900000001 "the leader calls from the card"
 is "$(page_values C1 /c/102 '.visit_form.verdicts[].act, (.acts | any(.is_primary))')" "needs_help helped not_true unreached false" "the form has the verdicts"
 is "$(page_values C1 /c/102 .visit_form)" "$(page_values C1 /h/V1 .visit_form)" "the household has the same form"
 
@@ -65,4 +67,12 @@ echo .quit >&"${COPROC[1]}"
 becomes "helping 40000 1 1" "the case, its verdict and the measure still follow" record V5
 page C1 /h/V5 'measure=临时救助&once=b' >/dev/null
 is "$(record V5)" "helping 40000 1 1" "and the phone's second attempt adds nothing"
+
+house_lost V6
+like "$(page C1 /h/V6 'revision=2&measure=临时救助')" 还在等答复 "a form that showed no case does not answer a red alert"
+is "$(record V6)" "open 40000 1 0" "which keeps its deadline"
+page C1 /h/V5 'measure=临时救助&note=第二次&once=c' >/dev/null
+shouwang case act 106 applied --by C1 --reason 收入太低 >>"$work/act.log"
+house_lost V5
+like "$(page C1 /h/V5 'measure=临时救助&note=第二次&once=c')" 还在等答复 "nor does a form that is sent again after the alert"
 done_testing

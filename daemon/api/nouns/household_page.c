@@ -275,10 +275,9 @@ static struct sw_json *visit_data(struct sw_call *call, const struct sw_typed_vi
     return data;
 }
 
-/* Returns the route of a visit. A repeated request gets the route that it had the first time, so
- * that its event is recognised although the first has answered the alert. */
-static struct sw_str route_of(struct sw_call *call, struct sw_str id,
-                              const struct sw_typed_visit *v)
+/* Returns the route with which an earlier request has recorded this visit, or an empty text. */
+static struct sw_str recorded_route(struct sw_call *call, struct sw_str id,
+                                    const struct sw_typed_visit *v)
 {
     const struct sw_engine *e = sw_call_engine(call);
     const uint32_t household = index_of(call, id);
@@ -291,19 +290,23 @@ static struct sw_str route_of(struct sw_call *call, struct sw_str id,
                            sw_call_event_key(call, "visit.done", subject_of(call, id), data)))
             return sw_str(route->name);
     }
-    return sw_visit_route_now(e, household);
+    return SW_STR("");
 }
 
-/* Queues the visit itself, unless nobody was met. */
+/* Queues the visit itself, unless nobody was met. A repeat keeps its first route, so that its event
+ * is recognised although the alert has been answered since. */
 static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw_typed_visit *v)
 {
+    struct sw_str route = recorded_route(call, id, v);
+
+    if (route.n == 0)
+        route = sw_visit_route_now(sw_call_engine(call), index_of(call, id));
     /* This is no error, because the form may be older than the round. */
     if (v->needy.n == 0 && sw_survey_awaits(sw_call_engine(call), index_of(call, id)))
         sw_call_note(call, _("This household stays on the survey's list until a visit says whether "
                              "it is in need."));
     if (!sw_str_is(v->verdict, "unreached"))
-        sw_call_submit(call, "visit.done", subject_of(call, id),
-                       visit_data(call, v, route_of(call, id, v)));
+        sw_call_submit(call, "visit.done", subject_of(call, id), visit_data(call, v, route));
 }
 
 struct sw_typed_visit sw_typed_visit_read(struct sw_str (*get)(void *from, const char *name),
@@ -346,10 +349,11 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
     if (!can_record_visits(call))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("the administrator has to update visit.done in schema.yaml"));
-    /* The verdict goes first, because a corrected income can end a case that has none. */
-    status = sw_visit_answers_submit(call, id, &visit);
+    status = sw_visit_answers_check(call, index_of(call, id), &visit);
     if (status != SW_STATUS_OK)
         return status;
+    /* The verdict goes first, because a corrected income can end a case that has none. */
+    sw_visit_answers_submit(call, id, &visit, recorded_route(call, id, &visit).n > 0);
     if (visit.income.n + visit.members.n + visit.savings.n + visit.facts.n > 0) {
         /* A form may have been queued offline for days, so a stale revision gives a note and not an
          * error. */

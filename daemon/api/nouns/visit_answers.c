@@ -15,6 +15,7 @@ struct answers {
     struct sw_str household;
     struct sw_typed_visit visit;
     bool was_waiting; /* an alert awaited a verdict before the visit */
+    bool is_stale;    /* that alert is orange or red, and the visitor cannot have seen it */
     int64_t answered; /* the number of the case that was answered last, or 0 */
     struct sw_str verdict_refusal, measure_refusal;
 };
@@ -49,18 +50,18 @@ static struct sw_json *measure_data(struct sw_call *call, const struct sw_typed_
 
 /* ---- checks ------------------------------------------------------------------------------- */
 
-static enum sw_status check_case(struct sw_call *call, uint32_t household, struct sw_str typed,
-                                 int64_t *number)
+static enum sw_status check_case(struct sw_call *call, uint32_t household, struct sw_str typed)
 {
     const struct sw_engine *e = sw_call_engine(call);
     struct sw_case_row row;
     struct sw_str owner;
+    int64_t number = 0;
 
-    if (sw_str_int(typed, number) && sw_engine_case(e, *number, &row) &&
+    if (sw_str_int(typed, &number) && sw_engine_case(e, number, &row) &&
         sw_registry_household(&e->registry, row.household) == household)
         return SW_STATUS_OK;
-    if (*number != 0 &&
-        sw_viewer_visibility(e, sw_call_viewer(call), *number, &owner) == SW_SEES_NOTHING)
+    if (number != 0 &&
+        sw_viewer_visibility(e, sw_call_viewer(call), number, &owner) == SW_SEES_NOTHING)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("this case does not exist or is not yours"));
     return sw_call_fail(call, SW_STATUS_INVALID, _("give the number of this household's case"));
@@ -127,6 +128,20 @@ static enum sw_status read_measure(struct sw_call *call, uint32_t household,
     return SW_STATUS_OK;
 }
 
+enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
+                                      struct sw_typed_visit *v)
+{
+    enum sw_status status = SW_STATUS_OK;
+
+    if (v->verdict.n + v->number.n > 0)
+        status = check_case(call, household, v->number);
+    if (status == SW_STATUS_OK && v->verdict.n > 0)
+        status = read_verdict(call, v);
+    if (status == SW_STATUS_OK && v->measure.n + v->amount.n + v->provider.n + v->delivered.n > 0)
+        status = read_measure(call, household, v);
+    return status;
+}
+
 /* ---- the steps, from the last to the first ------------------------------------------------ */
 
 static void answer(struct sw_call *call, struct answers *a, int64_t number,
@@ -174,22 +189,22 @@ static enum sw_status note_outcome(struct sw_call *call, void *answers)
                      SW_STR_ARG(a->measure_refusal));
     else if (a->visit.measure.n > 0)
         sw_call_note(call, _("The measure is recorded."));
-    if (a->answered != 0)
+    if (a->answered != 0 && !a->is_stale)
         note_state(call, a->answered);
     else if (awaits_verdict(sw_call_engine(call), c))
         sw_call_note(call, _("Case %u still waits for a verdict."), c->number);
     return SW_STATUS_OK;
 }
 
-/* Records the measure. Before that, confirms an alert that the visit has raised, or that is newer
- * than the form, so that nobody is sent to the family again. */
+/* Records the measure. Before that, confirms an alert that the visit has raised, or that the form's
+ * verdict did not reach, so that nobody is sent to the family again. */
 static enum sw_status answer_need(struct sw_call *call, void *answers)
 {
     struct answers *a = answers;
     const struct sw_case *c = case_of(call, a);
     const bool has_measure = a->visit.measure.n > 0;
 
-    if (awaits_verdict(sw_call_engine(call), c) &&
+    if (awaits_verdict(sw_call_engine(call), c) && !a->is_stale &&
         (!a->was_waiting || (has_measure && a->verdict_refusal.n > 0)))
         confirm_need(call, a, c);
     if (has_measure && c != NULL)
@@ -217,34 +232,27 @@ static enum sw_status report_need(struct sw_call *call, void *answers)
     return SW_STATUS_OK;
 }
 
-enum sw_status sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
-                                       struct sw_typed_visit *visit)
+void sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
+                             const struct sw_typed_visit *visit, bool is_repeat)
 {
-    const uint32_t household = sw_registry_household(&sw_call_engine(call)->registry, id);
+    const struct sw_engine *e = sw_call_engine(call);
     struct answers *a = SW_ARENA_NEW(&call->arena, struct answers);
     const struct sw_case *c;
-    enum sw_status status = SW_STATUS_OK;
     int64_t number = 0;
+    /* A form states its revision, and the case that it showed, if any. */
+    const bool is_form = sw_str_int(visit->number, &number) || visit->revision.n > 0;
 
-    if (visit->verdict.n + visit->number.n > 0)
-        status = check_case(call, household, visit->number, &number);
-    if (status != SW_STATUS_OK)
-        return status;
-    if (visit->verdict.n > 0 && read_verdict(call, visit) != SW_STATUS_OK)
-        return SW_STATUS_INVALID;
-    if (visit->measure.n + visit->amount.n + visit->provider.n + visit->delivered.n > 0 &&
-        read_measure(call, household, visit) != SW_STATUS_OK)
-        return SW_STATUS_INVALID;
     *a = (struct answers){.household = id, .visit = *visit};
     c = case_of(call, a);
-    a->was_waiting = awaits_verdict(sw_call_engine(call), c);
+    a->was_waiting = awaits_verdict(e, c);
+    a->is_stale = a->was_waiting && sw_level_is_serious(e, c->level) &&
+                  (is_repeat || (is_form && number != c->number));
     if (visit->verdict.n > 0)
         answer(call, a, number,
                SW_OBJECT(call, {"act", visit->verdict}, {"reason", visit->reason},
                          {"if_state", visit->if_state}),
                &a->verdict_refusal);
-    else if (a->was_waiting && visit->measure.n > 0)
+    else if (a->was_waiting && !a->is_stale && visit->measure.n > 0)
         confirm_need(call, a, c);
     sw_call_defer(call, sw_str_is(visit->needy, "true") ? report_need : note_outcome, a);
-    return SW_STATUS_OK;
 }

@@ -18,10 +18,13 @@ enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
 
 struct sw_typed_visit;
 
-/* Checks the verdict and the measure of a visit to the household `id`, and sets `needy` from them.
- * Queues the verdict, and defers the report of new need and the measure. */
-enum sw_status sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
-                                       struct sw_typed_visit *visit);
+/* Checks the verdict and the measure of a visit, and sets `needy` from them. */
+enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
+                                      struct sw_typed_visit *v);
+/* Queues the verdict of a checked visit to the household `id`, and defers the report of new need
+ * and the measure. `is_repeat` says that an earlier request has recorded this visit. */
+void sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
+                             const struct sw_typed_visit *visit, bool is_repeat);
 
 /* Handles `household assign`: makes another cadre responsible for a household. */
 enum sw_status sw_household_assign(struct sw_call *call);
