@@ -166,7 +166,7 @@ await test('a word for the household is heard though it comes late', async () =>
 await test('an informant only votes, and nobody is offered what would be refused', async () => {
   await county.publish(county.bill(1030, 30000));
   const voted = county.caseOf('H1030'), red = await county.collapse('H1031');
-  const offered = async (who, number) => [...(await county.ask(who, `/c/${number}`)).text.matchAll(/name="act" value="(\w+)"/g)].map(m => m[1]);
+  const offered = async (who, number) => [...(await county.ask(who, `/c/${number}`)).text.matchAll(/name="(?:act|verdict)" value="(\w+)"/g)].map(m => m[1]);
   await county.ask(as.neighbour, `/c/${voted}`, { act: 'not_true' });
   for (const who of [as.team, as.cadre]) await county.ask(who, `/c/${voted}`, { act: 'needs_help' });
   assert.deepEqual([county.stateOf(voted), await offered(as.neighbour, voted)], ['open', []]);
