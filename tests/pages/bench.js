@@ -35,7 +35,7 @@ await until('the search index', async () => { // until then, a search runs in a 
 console.log(`${total} open cases; the middle of five, in ms\n   loop  in all   child`);
 for (const [who, url, form] of [
   [cadre, `/c/${number}`], [cadre, `/story/${number}`], [cadre, '/my'],
-  [cadre, '/h/H1000'], [cadre, '/households'], [cadre, '/my'], [cadre, '/report'], [cadre, '/h/H1002', { income: 30000 }],
+  [cadre, '/h/H1000'], [cadre, '/households'], [cadre, '/me'], [cadre, '/report'], [cadre, '/h/H1002', { income: 30000 }],
   [cadre, '/h/H1001', { income: 900000 }], // would lower a red level
   [chief, '/api/v1/household/list?sort=level&limit=50'], ...WITHIN_100_MS.map(url => [chief, url]),
   ...['', `&sort=due${deep}`, `&area=${OTHER_TOWN}&level=orange`, '&cause=house_broken&only=held'].map(filter => [chief, `/api/v1/case/list?limit=50${filter}`]),
