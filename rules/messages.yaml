@@ -159,6 +159,8 @@ quiet: {from: "21:00", until: "07:00", groups: {from: "22:00", until: "07:00"}}
 budget: {day: 5, month: 30, digest: "08:00", questions: 8, bundle: 4}
 # 每周短信：有事要办的人每周收一条，没有事的不发。day 星期几（放假顺延到本周下一个工作日），比 digest 早10分钟；
 # families 最多写几户的姓名。不占上面的条数。不写这一行就不发，照 clocks 的 all 逐件催办
+# 当月已收到两条预警、问题或催办的人：月初那一周照发，以后只在本人的个案一周内到期或有集中排查时才发；
+# 别人办的个案（红色除外）了结了，攒到下月1日并成一条告诉他
 week: {day: 1, families: 3}
 # 同一个村、同一个原因的新个案，这么多分钟之内合成一条；first: now 头一个马上发，waits 头一个也等；红色不等
 group: {minutes: 30, first: now}

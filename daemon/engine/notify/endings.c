@@ -4,8 +4,10 @@
  * then go in one message, which does not count against the monthly budget. An end notice is sent at
  * once only if it may save a visit: the case was red, or the receiver was due to make the visit.
  * Quiet hours always apply. No silence or storm holds an end notice, and it is dropped only if the
- * case has opened again. */
+ * case has opened again. In a busy month, the ends of other people's cases below red are collected
+ * until the first morning of the next. */
 #include "engine/notify/notify_internal.h"
+#include "engine/notify/weekly.h"
 #include <shouwang/base/utf8.h>
 
 /* The morning's messages about ended cases are sent this long before the questions to informants. A
@@ -225,6 +227,20 @@ static sw_time next_morning(const struct sw_engine *e)
     return at - BEFORE_QUESTIONS > e->now ? at - BEFORE_QUESTIONS : at;
 }
 
+/* Returns the morning on which to send an end notice that saves no visit. */
+static sw_time morning_for(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+    sw_time at = next_morning(e);
+
+    if ((n->to & TEAM_BIT) != 0 || !n->as_team || sw_is_same_person(e, n->to, c->acting) ||
+        sw_level_is_urgent(e, sw_case_level(c)) || !sw_has_busy_month(e, n->to))
+        return at;
+    while (sw_civil_of(sw_zone_day(e->rules->schema->zone, at)).day != 1)
+        at += 86400 * SW_SECOND;
+    return at;
+}
+
 void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
 {
     /* The highest level ignores quiet hours, but a message that a case has ended must always
@@ -237,7 +253,7 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
     if (!has_ended(e, n)) {
         sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
     } else if (e->ctx.backfill || (!to_group && !n->waited && !may_save_visit(e, n))) {
-        sw_notice_wait(e, n, WAIT_GROUP, next_morning(e), SW_STR(""));
+        sw_notice_wait(e, n, WAIT_GROUP, morning_for(e, n), SW_STR(""));
     } else if (quiet != 0) {
         sw_notice_wait(e, n, WAIT_QUIET, quiet, SW_STR(""));
     } else if (to_group) {

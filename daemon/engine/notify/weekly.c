@@ -16,6 +16,8 @@
 enum { HOUSEHOLDS_PER_PART = 500, TEXTS_PER_PART = 25 };
 /* A case that is being helped is work again this many days before its deadline. */
 enum { SOON_DAYS = 14 };
+/* A person's month is busy once this many texts have counted against its budget. */
+enum { BUSY_TEXTS = 2 };
 
 /* how long to postpone the texts while the engine catches up after downtime */
 #define RETRY (60 * SW_SECOND)
@@ -314,16 +316,37 @@ static bool notify(struct part *p, uint32_t cadre)
     return true;
 }
 
-/* Calls notify() for everybody for whom the subject's case waits, and returns false if that does.
- */
+bool sw_has_busy_month(struct sw_engine *e, uint32_t cadre)
+{
+    return e->rules->sending.week.day != 0 && sw_receiver_today(e, cadre)->in_month >= BUSY_TEXTS;
+}
+
+/* Checks whether the job is by itself a reason for a text this week. Any job is in a month's first
+ * week. After that, tasks are not, since they stay open for months. In a busy month, only a survey
+ * is, or a case that the person handles and that is due within a week. */
+static bool causes_text(struct sw_engine *e, const struct job *j)
+{
+    const struct sw_case *c = j->notice == NULL ? NULL : sw_case_at(e, j->notice->index);
+
+    if (sw_civil_of(sw_monday(e->today)).day <= 7 || j->kind == JOB_SURVEY)
+        return true;
+    if (c != NULL && c->acting == j->cadre &&
+        sw_zone_day(e->rules->schema->zone, c->due) <= e->today + 7)
+        return true;
+    return j->kind != JOB_TASK && !sw_has_busy_month(e, j->cadre);
+}
+
+/* Notifies those for whom the subject's case waits. Returns false if notify() does. */
 static bool notify_of_case(struct part *p, uint32_t subject)
 {
     const uint32_t index = sw_open_case(p->e, subject);
-    const struct sw_notice *at = p->e->notify->notices.at;
+    struct sw_notice *at = p->e->notify->notices.at;
 
     for (uint32_t i = index == SW_NONE ? SW_NONE : sw_case_at(p->e, index)->notices; i != SW_NONE;
          i = at[i].next) {
-        if (awaits_receiver(p->e, &at[i]) && !notify(p, at[i].to))
+        const struct job j = {.kind = JOB_CASE, .cadre = at[i].to, .notice = &at[i]};
+
+        if (awaits_receiver(p->e, j.notice) && causes_text(p->e, &j) && !notify(p, j.cadre))
             return false;
     }
     return true;
@@ -334,14 +357,12 @@ static bool notify_of_case(struct part *p, uint32_t subject)
 static bool notify_area(struct part *p, uint32_t area)
 {
     const struct sw_registry *r = &p->e->registry;
-    /* Tasks have no deadline and stay open for months, so they alone cause one text a month. */
-    const enum job_kind last = sw_civil_of(sw_monday(p->e->today)).day <= 7 ? JOB_TASK : JOB_SURVEY;
 
     find_visits(p, area);
     for (uint32_t i = 0; i < p->visits.all.n; i++) {
         const struct job j = p->visits.all.at[i];
 
-        if (j.kind <= last && sw_place_of(p->e, j.subject) == area && !notify(p, j.cadre))
+        if (sw_place_of(p->e, j.subject) == area && causes_text(p->e, &j) && !notify(p, j.cadre))
             return false;
     }
     for (uint32_t h = r->area[area].first_household; h != SW_NONE;
