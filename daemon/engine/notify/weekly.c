@@ -281,9 +281,10 @@ static void send_text(struct sw_engine *e, uint32_t cadre, const struct jobs *jo
 
 /* ---- the county, part by part ------------------------------------------------------------- */
 
+/* Checks whether the part lacks room for another person, whose villages may need ranking too. */
 static bool is_full(const struct part *p)
 {
-    return p->n_texts >= TEXTS_PER_PART || p->n_households >= WEEK_HOUSEHOLDS_MAX;
+    return p->n_texts >= TEXTS_PER_PART || p->n_households >= WEEK_HOUSEHOLDS_MAX / 2;
 }
 
 /* Sends the text to the phone of a cadre who has a job, unless it has had this week's. Returns
