@@ -323,18 +323,17 @@ bool sw_has_busy_month(struct sw_engine *e, uint32_t cadre)
 }
 
 /* Checks whether the job is by itself a reason for a text this week. Any job is in a month's first
- * week. After that, tasks are not, since they stay open for months. In a busy month, only a survey
- * is, or a case that the person handles and that is due within a week. */
+ * week. After that, tasks are not, since they stay open for months. A case has had its alert, so it
+ * is a reason only for the person who handles it, from a week before its deadline. */
 static bool causes_text(struct sw_engine *e, const struct job *j)
 {
     const struct sw_case *c = j->notice == NULL ? NULL : sw_case_at(e, j->notice->index);
 
     if (sw_civil_of(sw_monday(e->today)).day <= 7 || j->kind == JOB_SURVEY)
         return true;
-    if (c != NULL && c->acting == j->cadre &&
-        sw_zone_day(e->rules->schema->zone, c->due) <= e->today + 7)
-        return true;
-    return j->kind != JOB_TASK && !sw_has_busy_month(e, j->cadre);
+    if (c != NULL)
+        return c->acting == j->cadre && sw_zone_day(e->rules->schema->zone, c->due) <= e->today + 7;
+    return j->kind == JOB_LIST && !sw_has_busy_month(e, j->cadre);
 }
 
 /* Notifies those for whom the subject's case waits. Returns false if notify() does. */
