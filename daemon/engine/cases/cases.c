@@ -371,6 +371,27 @@ static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
         sw_case_ask(e, index);
 }
 
+/* Checks whether an area's open case should repeat a rule's `question`. Answers do not end a case
+ * that is also about, say, a broken road, so `again.after` counts from the last notification. */
+static bool is_question_due(const struct sw_engine *e, uint32_t subject)
+{
+    const uint32_t index = sw_open_case(e, subject);
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    if (!sw_is_area(subject) || index == SW_NONE || sw_answer_holds(e, subject) ||
+        sw_case_is_asking(e, &e->cases->at[index]))
+        return false;
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_rule *r = &e->rules->rule[hits[i].rule];
+
+        if (sw_is_cause(e, &hits[i]) && r->question.n > 0 && r->again_after > 0 &&
+            hits[i].noted <= e->today - r->again_after)
+            return true;
+    }
+    return false;
+}
+
 /* Flags for the kinds of rule that have newly begun to hold for a subject. NEW_QUESTION: the rule
  * has a `question` for residents. NEW_SUM: the rule adds up other rules, or is one of those added
  * up. NEW_OTHER: any other rule. */
@@ -390,7 +411,7 @@ static int news_of(const struct sw_engine *e, uint32_t subject)
                     : r->again != NULL || r->is_summand ? NEW_SUM
                                                         : NEW_OTHER;
     }
-    return news;
+    return news == 0 && is_question_due(e, subject) ? NEW_QUESTION : news;
 }
 
 bool sw_has_only_new_questions(const struct sw_engine *e, uint32_t subject)
@@ -686,6 +707,10 @@ static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
 /* Checks whether an evaluation has found something that no alert or answer covers. */
 static bool has_news(const struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
+    /* A lost cause is recorded first, and the question then follows a day later. */
+    if (!f->lost_cause && sw_subject_of(e, subject)->level == f->level_before &&
+        is_question_due(e, subject) && sw_has_only_new_questions(e, subject))
+        return true;
     return f->new_cause || (sw_subject_of(e, subject)->level > f->level_before &&
                             (!sw_answer_holds(e, subject) || has_uncovered_cause(e, subject)));
 }

@@ -506,6 +506,9 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
         return true;
     if (copes && r->again_after > 0)
         return !has_higher_line(j, r) && is_more(j, st, r);
+    if (r->question.n > 0 && r->again_after > 0)
+        due_by(j,
+               j->e->today + 1); /* so that an open case can repeat the question when it is due */
     /* A supervisor discarded this hit's alert. Raise it again if the subject is above the lowest
      * level and has no open case. */
     if (h->noted == SW_DAY_NEVER)
