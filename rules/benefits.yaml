@@ -2,7 +2,7 @@
 # 公用的算式在 standing.yaml。收入、支出只用有记录的，不估。去哪里办、带什么是常见的做法，请照本县的改。
 # message 写出起作用的数，不写年龄这类自己会变的：这句话变了，没获批准的就会重新提示。
 # 写测试时的数字；县里改参数不影响测试
-test_params: {dibao_line: 6000, margin_ratio: 1.5, average_income: 20000, rigid_share: 0.6, medical_aid_line: 3000, pension_age: 60, income_line: 8000, well_off: 4}
+test_params: {dibao_line: 6000, margin_ratio: 1.5, average_income: 20000, rigid_share: 0.6, medical_aid_line: 3000, pension_age: 60, income_line: 8000, beyond_aid: 4}
 
 # 金额都是每人每年。source 以“示例”开头的不是本县的数，页面上会注明；unset 是还没有设定。
 # 标准调整了就加一行，旧的不要删
@@ -157,8 +157,8 @@ rules:
     source: 《社会救助法》；《刚性支出困难家庭认定办法》（民发〔2024〕57号）
     from: 2024-10-24
     let:
-      # 本县的平均收入可能比“远在监测线以上”还高。收入不详的，支出够一个人过一年就问
-      worth_asking: "known(income_known) ? known(p.average_income) || !is_well_off : shows_need || rigid >= p.income_line"
+      # 本县的平均收入可能比 beyond_aid 定的线还高。收入不详的，支出够一个人过一年就问
+      worth_asking: "known(income_known) ? known(p.average_income) || !is_beyond_aid : shows_need || rigid >= p.income_line"
     when: >-
       rigid > 0 && worth_asking && !is_dibao && !is_tekun && !margin.listed.exists()
       && income_known < p.average_income * heads && rigid > income_known * p.rigid_share && passes_assets
@@ -352,7 +352,7 @@ rules:
       unaided: bills.where(self_paid > 0 && relief.orValue(0) == 0).unless(medical.refund.where(payer == "relief"), person)
       was_aided: medical.refund.within(days(365)).exists(payer == "relief") || bills.exists(relief > 0)
       deductible: "is_dibao || is_tekun ? 0 : p.medical_aid_line.orValue(0)"
-      is_heavy: known(income_known) && !is_well_off && income_known < p.average_income * heads && rigid > income_known * p.rigid_share
+      is_heavy: known(income_known) && !is_beyond_aid && income_known < p.average_income * heads && rigid > income_known * p.rigid_share
     when: paid > 0 && (is_dibao || is_tekun || ((is_recognised || ((is_low_income || is_heavy) && passes_assets)) && paid > p.medical_aid_line))
     # 没有名单，看结算单；结算单没有“医疗救助支付”这一列，就是不详
     receives: was_aided && (unaided.sum(self_paid) <= deductible || !unaided.exists(relief == 0))
@@ -437,7 +437,7 @@ rules:
     from: 2021-04-20
     when: >-
       lacks_house.orValue(false) && hh.house_lived.orValue(true)
-      && (is_recognised || (!is_well_off && (is_priority || (income_known < p.dibao_line * p.margin_ratio * heads && passes_assets))))
+      && (is_recognised || (!is_beyond_aid && (is_priority || (income_known < p.dibao_line * p.margin_ratio * heads && passes_assets))))
     paid_in: rebuild.listed
     office: 村委会、乡镇村镇建设办
     bring: 户口本、身份证、房屋照片
@@ -452,6 +452,10 @@ rules:
           - {on: 2026-08-03, household: {house_lived: false}}
           - {on: 2026-08-04, rebuild.listed: {person: 张三}}
         expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}, 2026-08-04: {claim: receives}}
+      - name: 脱贫户人均收入超过监测线四倍的不算
+        household: {kind: out, members_n: 1, income_12m: 32000, house_grade: C}
+        events: [{on: 2026-08-01, list.whole: {list: rebuild.listed}}, {on: 2026-08-02, household: {income_12m: 32001}}]
+        expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
       - name: 一般农户看收入
         household: {kind: none, members_n: 2, unsafe_house: true}
         events:

@@ -19,11 +19,12 @@ params:
   income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队, source: 自拟：工作队顺路看得过来；写0就不列入“本周顺路去看看”}
   income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, group: 收入排队, source: 自拟：没有变化的一年看一次，不重复入户}
   income_fall: {label: 人均结余少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, group: 收入排队, source: 模拟测算：小的起落不值得跑一趟}
+  beyond_aid: {label: 人均收入超过监测线几倍就不提示救助, unit: 倍, value: 4.5, min: 1.0, max: 100.0, group: 救助标准, source: 自拟：收入这么高的，申请了也难获批准；已认定的救助对象照样提示}
 
 names:
   {heads: 家里的人数, income_known: 登记或核定的收入, rigid: 刚性支出, net_income: 人均收入减刚性支出, losses: 估算的支出和损失, transfers: 转移性收入,
    left: 人均收入减估算的支出和损失, left_own: 不算转移性收入的人均结余, supported: 已有帮扶, is_well_off: 人均收入远在监测线以上,
-   is_former: 原建档立卡脱贫户, still_needs_help: 还需要继续帮扶, worth_visit: 没有变化也值得走访}
+   is_beyond_aid: 人均收入远在救助范围以上, is_former: 原建档立卡脱贫户, still_needs_help: 还需要继续帮扶, worth_visit: 没有变化也值得走访}
 
 macros:
   heads: math.greatest(1, hh.members_n.orValue(members.size()))
@@ -57,6 +58,8 @@ macros:
   worth_visit: (left < p.income_line).orValue(health_cost >= p.income_line * 0.1) && !supported
   # cost.yaml 不问这样的户。收入或人口不详的，照样问；花销到了橙色的线，也不看这一条
   is_well_off: (income_known > p.income_line * p.well_off * hh.members_n).orValue(false)
+  # 政策找人用这一条：多问几户熟人，不等于多几户符合政策
+  is_beyond_aid: (income_known > p.income_line * p.beyond_aid * hh.members_n).orValue(false)
 
 rules:
   # 收入不详的比不了。没有劳动力、重度残疾、只有老人的，列给工作队去问清楚

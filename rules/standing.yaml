@@ -1,7 +1,7 @@
 # 三保障、饮水和就业：哪些户还没有解决（四个清零）。名册里的、部门报的、走访填的都算。不发短信，不立案。
 # 消除风险的条件（cases.yaml）和政策找人（benefits.yaml）也用这里的算式，改了它们跟着变。
 # 写测试时的数字；县里改参数不影响测试
-test_params: {dibao_line: 6000, margin_ratio: 1.5, income_line: 8000, well_off: 4}
+test_params: {dibao_line: 6000, margin_ratio: 1.5, income_line: 8000, beyond_aid: 4}
 
 names:
   {lacks_house: 住房不安全, lacks_water: 饮水不安全, lacks_school: 有孩子失学辍学, lacks_insurance: 有人没有医保, lacks_job: 有劳动力却无人就业,
@@ -68,9 +68,9 @@ macros:
   is_low_income: known(income_known) && known(p.dibao_line) && known(p.margin_ratio) && income_known < p.dibao_line * p.margin_ratio * heads
   # 缺了哪一项，只向这样的户问；不然全县每户都是“还要问清”
   shows_need: >-
-    is_priority || is_low_income || (!(known(income_known) && is_well_off) && (has_severe_member || hh.labor_n.orValue(1) == 0 || self.report.within(days(365)).exists()
+    is_priority || is_low_income || (!(known(income_known) && is_beyond_aid) && (has_severe_member || hh.labor_n.orValue(1) == 0 || self.report.within(days(365)).exists()
     || (is_all_registered && members.all(m, !m.labor.orValue(true) || (known(m.birth) && years_since(m.birth) >= 60)))))
-  may_be_poor: "known(income_known) ? !is_well_off : shows_need"
+  may_be_poor: "known(income_known) ? !is_beyond_aid : shows_need"
   # 财产标准各地不同：有车、有房、有生意、有财政工资的，不当作超标，请人问清。这几样都没有而说超标的，照样提示，由民政部门核对
   passes_assets: >-
     hh.car.orValue(false) || hh.town_house.orValue(false) || hh.business.orValue(false) || hh.public_salary.orValue(false)

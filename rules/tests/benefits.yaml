@@ -2,7 +2,7 @@
 # 第一次对照，35户一致；第8、9、17、24、26户改了预期，理由写在各户前面。
 # 同一户的情况逐日改一项，看线的两边；一户看几项政策的，编号相同。
 # 下面的数字只为测试，不是哪个县的标准；县里改参数不影响测试。改了政策的条件，这里的预期也要跟着改。
-test_params: {dibao_line: 6000, margin_ratio: 1.5, average_income: 20000, rigid_share: 0.6, medical_aid_line: 3000, pension_age: 60, income_line: 8700, well_off: 4.5}
+test_params: {dibao_line: 6000, margin_ratio: 1.5, average_income: 20000, rigid_share: 0.6, medical_aid_line: 3000, pension_age: 60, income_line: 8700, beyond_aid: 4.5}
 
 tests:
   # ---- 特困：老年人、未成年人、残疾人，无劳动能力，无生活来源，无人供养
