@@ -21,7 +21,7 @@ voting:
     weights: {work: 0.3, disaster: 0.3, accident: 0.6} # 少挣的、损失的是估的，不像账单那样马上要掏钱
     votes:
       - {after: visit, visit: 2, close: 2} # 只有入户看过，下一次才更难去；谁说过扛得住都不算
-      - {only_sums: true, below: 20, visit: 1, close: 1}
+      - {only_sums: true, below: 15, visit: 1, close: 1}
       - {only_sums: true, below: 45, ask: 3, visit: 1, close: 3}
       - {only_sums: true, after: copes, below: 60, ask: 3, visit: 1, close: 3} # 问过一回的，第四个人很少有别的说法
       - {only_sums: true, below: 60, ask: 4, visit: 1, close: 4}
