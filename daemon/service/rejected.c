@@ -133,7 +133,10 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     row->at = sw_service_now(p);
     row->endpoint = sw_str(o->source == NULL ? "" : o->source->name);
     row->sender = sw_arena_str(arena, o->feed);
-    row->feed = sw_arena_str(arena, feed_of(p, o));
+    /* The user of a form or command sees the refusal, so no department has to correct it. */
+    row->feed = sw_str_is(row->endpoint, "api") && refused->why != SW_REFUSED_FATAL
+                    ? row->sender
+                    : sw_arena_str(arena, feed_of(p, o));
     row->kind = o->kind;
     if (is_about_erased(p, o, refused->why))
         row->body = SW_STR("");
