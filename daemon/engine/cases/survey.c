@@ -162,8 +162,9 @@ static void refuse_overlap(struct sw_engine *e, uint32_t area)
         if (other->until >= e->today && (sw_area_within(&e->registry, area, other->area) ||
                                          sw_area_within(&e->registry, other->area, area)))
             (void)sw_refuse(e, SW_REFUSED_CONFLICT,
-                            _("the round %s runs there until %s; start the next one after that"),
-                            sw_round_id(e, other).p, sw_date_format(other->until, until));
+                            _("a round runs in %.*s until %s; start the next one after that"),
+                            SW_STR_ARG(sw_area_name(&e->registry, other->area)),
+                            sw_date_format(other->until, until));
     }
     free(rounds.all.at);
 }
