@@ -257,6 +257,8 @@ static struct sw_str describe_funnel(struct writer *r)
                       sw_figure_text(r->total, SW_FIGURE_MEASURE_RATE, &r->arena).p,
                       sw_figure_text(r->total, SW_FIGURE_MEAN_DAYS, &r->arena).p);
     sw_buf_cstr(&out, "。");
+    if (r->p->month - SW_THIS_MONTH < r->p->live_month)
+        sw_buf_cstr(&out, "发现风险含启用时的存量预警。");
     return sw_buf_move(&out, &r->arena);
 }
 
