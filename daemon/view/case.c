@@ -509,6 +509,13 @@ const struct sw_resource sw_case_resource = {
 
 /* ---- the viewer's own cases --------------------------------------------------------------- */
 
+/* Checks whether the viewer has denied the alert, and it is now a second person's turn. */
+static bool awaits_second(struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
+{
+    return c->state == e->rules->workflow->confirming && !c->has_new_alert &&
+           sw_viewer_is(e, v, c->proposer) && !sw_viewer_is(e, v, c->acting);
+}
+
 static void each_own_case(struct sw_listing *l)
 {
     const enum sw_own_cases *which = l->context;
@@ -527,7 +534,7 @@ static void each_own_case(struct sw_listing *l)
                 ? sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) &&
                       sw_is_in_backlog(e, index)
                 : c->closed == SW_DAY_NEVER && is_mine(e, v, c) &&
-                      sw_case_runs_on(e, c) == is_later)
+                      (sw_case_runs_on(e, c) || awaits_second(e, v, c)) == is_later)
             sw_listing_offer(l, &index);
     }
 }

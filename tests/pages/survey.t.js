@@ -15,6 +15,14 @@ await test('county: start a round', async () => {
   await inspect(desk, 'surveys', [1440]);
 });
 
+await test('county: a second round is refused, and no department is blamed for that', async () => {
+  await desk.reload();
+  await desk.getByLabel('地点').selectOption({ label: '大溪镇' });
+  await tap(desk, '开始排查');
+  await sees(desk, /清岭县的排查到.*才结束/);
+  assert.equal(county.sql("select count(*) from rejected where feed <> ''"), '0');
+});
+
 await test('cadre: record a visit from the list of work', async () => {
   const phone = await visit(county, 'cadre', '/my');
   await sees(phone, '集中排查，还没去的');
@@ -24,6 +32,17 @@ await test('cadre: record a visit from the list of work', async () => {
   await tap(phone, '有困难');
   await tap(phone, '记下这次走访');
   await sees(phone, '县里已收到');
+});
+
+await test('cadre: one tap leads past the cases to the sample, and a denied case is no longer urgent', async () => {
+  const denied = await county.collapse('H1057');
+  for (const household of ['H1021', 'H1022', 'H1023', 'H1024']) await county.collapse(household);
+  await county.tool('case', 'act', denied, 'not_true', '--by', 'cadre', '--reason', '房子没有塌');
+  const phone = await visit(county, 'cadre', '/my');
+  assert.match(await phone.locator(`details a[href="/c/${denied}"]`).first().textContent(), /不属实待复核/);
+  await inspect(phone, 'survey-below-cases', [360]);
+  await tap(phone, '集中排查');
+  await phone.waitForFunction(() => document.querySelector('#survey').getBoundingClientRect().top < 200);
 });
 
 await test('county: the result has the visit, and draws no conclusion from it', async () => {
