@@ -214,7 +214,7 @@ const Objection = ({ review, at, is_named, is_holding, text }) => html`
           <a href="#reviews?kind=objection">去回电话</a>
           <${Action}
             label="办结异议"
-            asks="核实的结果"
+            asks="核实的结果（可能印上审批表，不要写反映人）"
             run=${reason => act('review/close', { review, reason })}
           />
         </div>

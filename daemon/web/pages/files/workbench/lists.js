@@ -508,7 +508,7 @@ export const Feeds = () => html`
  * The clerk picks from search results, because namesakes are common and nobody knows ids by heart.
  * @param {{reply: Schema<'ReviewItem'>}} props
  */
-function PlaceReply({ reply: { review = 0, text, area } }) {
+function PlaceReply({ reply: { review = 0, kind, text, area, household } }) {
   const [isAdding, setAdding] = useState(false);
   const [found, setFound] = useState(
     /** @type {Result<'household/list'> | undefined} */ (undefined)
@@ -521,8 +521,8 @@ function PlaceReply({ reply: { review = 0, text, area } }) {
     );
   };
   /** @type {(household: string) => (reason: string) => Promise<string>} */
-  const place = household => reason =>
-    act('reply/assign', { review, household, reason }).then(backToList);
+  const place = id => reason =>
+    act('reply/assign', { review, household: id, reason }).then(backToList);
   if (isAdding) {
     // A report from a cadre's page begins with the village and the head's name.
     const [, name] = (area && (text || '').replace(area.full_name, '\n').match(/^\n(.+?)：/)) || [];
@@ -539,6 +539,8 @@ function PlaceReply({ reply: { review = 0, text, area } }) {
   return html`
     <div role="group" aria-label="记到一户">
       <h2>“${text}”说的是哪一户</h2>
+      ${household && html`<p>现在记在${household.name}名下。</p>`}
+      ${kind.name === 'objection' && html`<p>对公示的异议，记到被公示的那一户，不算申报。核实以后，还要回列表点“办结”。</p>`}
       <form class="row" onSubmit=${search}>
         <label>
           户主全名或户号后四位${' '}

@@ -92,7 +92,10 @@ function Scorecard({ area }) {
 function Routes({ area }) {
   const state = useData('report/visits', { from: `${monthsAgo(11)}-01`, area }, { live: false });
   return html`
-    <${Card} title="各种走访找到多少困难户" note="近12个月；一户一天算一次；最后一列不算没记的">
+    <${Card}
+      title="各种走访找到多少困难户"
+      note="近12个月；一户一天算一次；没记有无困难的，不算进“几次找到一户”"
+    >
       ${loaded(state, ({ items }) =>
         table({
           label: '各种走访',

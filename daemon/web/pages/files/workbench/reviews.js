@@ -91,7 +91,7 @@ function actionsOf(item) {
       ${more && more(item)}${' '}
       <${Action}
         label="办结"
-        asks="怎么办的"
+        asks=${kind.name === 'objection' ? '核实的结果（可能印上审批表，不要写反映人）' : '怎么办的'}
         run=${reason => act('review/close', { review, reason })}
       />
     `

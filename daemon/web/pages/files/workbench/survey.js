@@ -41,7 +41,7 @@ const Start = ({ places }) => html`
         max="100"
         required
         initial="100"
-        hint="100是逐户排查"
+        hint="100是逐户排查；抽样时，有预警的户和重点户按三倍抽"
       />
       <${Field}
         label="截止日期"
@@ -68,7 +68,7 @@ export const Surveys = ({ at, go, places }) => html`
             '地点': r => html`<a href="#survey/${r.round}">${r.area.full_name}</a>`,
             '开始': 'started_on',
             '截止': 'until',
-            '方式': r => (r.percent === 100 ? '逐户' : `抽样${r.percent}%`),
+            '方式': r => (r.percent === 100 ? '逐户' : `抽样${r.percent}%，有预警的户和重点户加抽`),
           },
         })}
         <${Pager} page=${page} trail=${at.trail} go=${trail => go({ trail })} />
@@ -95,7 +95,7 @@ const findings = survey => html`
     title="困难户里，事先没有预警的有多少"
     note=${`${survey.area.full_name}${survey.is_partial ? '（只算你负责的地方）' : ''} ${survey.started_on}至${survey.until}`}
   >
-    ${survey.is_incomplete && html`<p class="bad">有的层入户不到八成，结果可能有偏差。</p>`}
+    ${survey.is_incomplete && html`<p class="bad">下面三类户里，有的入户不到八成，结果可能有偏差。</p>`}
     ${table({
       label: '漏报率',
       rows: survey.miss_rates,
@@ -104,16 +104,18 @@ const findings = survey => html`
         '漏报率（95%区间）': estimate,
         '查到困难户': 'needy_count',
         '事先没有预警': 'missed_count',
-        '其中收入接近或低于线': 'missed_listed_count',
+        '其中收入接近或低于监测线': 'missed_listed_count',
         '有预警但没有入户核实': 'warned_unvisited_count',
       },
     })}
-    <p class="dim">户数是实际查到的；漏报率按下面各层的户数加权，不是两个户数直接相除。</p>
+    <p class="dim">
+      户数是实际查到的；漏报率按下面三类户的户数折算，不是两个户数直接相除。重点户是收入接近或低于监测线的户、脱贫户、有老人或残疾人的户。
+    </p>
     ${table({
-      label: '各层',
+      label: '三类户',
       rows: survey.strata,
       columns: {
-        '排查前': s => s.stratum.label,
+        '排查前是哪类户': s => s.stratum.label,
         '户数': 'household_count',
         '抽中': 'drawn_count',
         '已入户': 'seen_count',
