@@ -178,6 +178,7 @@ await test('unmatched bills are people, the largest first, and count once the pe
   assert.match(await row('欧阳').innerText(), /欧阳大.*30,?058/s);
   await inspect(page, 'unmatched');
   await tap(row('欧阳大'), '补登');
+  await page.getByLabel('所在村').waitFor();
   await tap(page, '加入名册');
   await sees(page, '已补登');
   await row('欧阳小').waitFor();
