@@ -281,7 +281,7 @@ static void send_text(struct sw_engine *e, uint32_t cadre, const struct jobs *jo
 
 /* ---- the county, part by part ------------------------------------------------------------- */
 
-/* Checks whether the part lacks room for another person, whose villages may need ranking too. */
+/* Checks whether the part must end before the next person, whose villages may need ranking. */
 static bool is_full(const struct part *p)
 {
     return p->n_texts >= TEXTS_PER_PART || p->n_households >= WEEK_HOUSEHOLDS_MAX / 2;
