@@ -2,7 +2,7 @@
 // budget.
 import { html, useState } from './view.js';
 import { can, post, useData } from './data.js';
-import { Action, Card, Field, Figure, Form, loaded, options, table } from './components.js';
+import { Action, Card, Empty, Field, Figure, Form, loaded, options, table } from './components.js';
 import { minute } from './format.js';
 
 const WORKDAYS = 5;
@@ -91,11 +91,7 @@ export const Backlog = () =>
   loaded(
     useData('backlog/show'),
     backlog => html`
-      ${
-        backlog.held_count === 0
-          ? html`<p class="card">没有排队等入户名额的预警。</p>`
-          : html`<${Levels} backlog=${backlog} />`
-      }
+      ${backlog.held_count > 0 && html`<${Levels} backlog=${backlog} />`}
       <${Card}
         title="入户名额"
         note=${backlog.release_at && `下一批 ${minute(backlog.release_at)}`}
@@ -114,6 +110,7 @@ export const Backlog = () =>
           `
         }
       <//>
+      ${backlog.held_count === 0 && html`<${Card}><${Empty} text="没有排队等入户名额的预警。" /><//>`}
       ${
         backlog.held_count > 0 &&
         html`

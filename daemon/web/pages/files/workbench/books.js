@@ -81,7 +81,8 @@ export function ToEnter({ at, go, places }) {
               '农户…': family,
               '户编号': r => r.national_id || '还没有',
               '事项': r => r.kind.label,
-              '成员…': r => html`${r.name}<small class="below">${r.idno}</small>`,
+              '成员…': r =>
+                (r.name || r.idno) && html`${r.name}<small class="below">${r.idno}</small>`,
               '要录入的内容…': r =>
                 r.ended_on ? `减少时间：${r.ended_on}` : r.cells_to_enter.map(cell),
             },

@@ -148,19 +148,22 @@ export const loaded = ({ data, error, reload, isLoading }, show) => html`
   </div>
 `;
 
+/** @param {{text: string}} props */
+export const Empty = ({ text }) => html`<p class="i-empty empty dim">${text}</p>`;
+
 /**
  * Draws a table. Give an `id` if the rows hold state, such as an open Action.
  * @template Row
  * @param {{label: string, rows: Row[], columns: Columns<NoInfer<Row>>, id?: RowId<NoInfer<Row>>,
  *   none?: string}} props
  */
-export function table({ label, columns, rows, id, none = '没有。' }) {
+export function table({ label, columns, rows, id, none = '暂时没有。' }) {
   const all = Object.entries(columns).filter(([, cell]) => cell);
   /** @type {(row: Row, cell: Columns<Row>[string]) => Content} */
   const read = (row, cell) =>
     typeof cell === 'function' ? cell(row) : cell && /** @type {Scalar} */ (row[cell]);
   return rows.length === 0
-    ? html`<p class="dim">${none}</p>`
+    ? html`<${Empty} text=${none} />`
     : html`
         <div class="scrolls" role="group" tabindex="0" aria-label=${label}>
           <table>
@@ -280,7 +283,7 @@ export const options = labels => Object.entries(labels).map(([name, label]) => (
 
 /** @param {{labels: Record<string, string>, value: string, set: (name: string) => void}} props */
 export const Chips = ({ labels, value, set }) => html`
-  <p class="row">
+  <p class="row chips">
     ${options(labels).map(
       o => html`
         <button class="chip" aria-pressed=${o.name === value} onClick=${() => set(o.name)}>

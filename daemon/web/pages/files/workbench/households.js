@@ -37,7 +37,7 @@ const Found = ({ text }) =>
         rows,
         none: '你负责的地方没有这样的户。',
         columns: {
-          '户主': toHousehold,
+          '户主…': toHousehold,
           '地点…': placeName,
           '户尾号': h => h.household.tail,
           '找到的人': 'person_name',

@@ -1,7 +1,17 @@
 // lists.js - the pages that show the county's lists, each with the commands for its rows.
 import { html, useState } from './view.js';
 import { act, can, download, get, link, me, useData } from './data.js';
-import { Action, Card, Choice, Pager, loaded, notify, pageArgs, table } from './components.js';
+import {
+  Action,
+  Card,
+  Choice,
+  Empty,
+  Pager,
+  loaded,
+  notify,
+  pageArgs,
+  table,
+} from './components.js';
 import { amount, date, minute, ownerName, placeName } from './format.js';
 import { isSamePlace } from './geojson.js';
 import { AddHousehold } from './register.js';
@@ -298,33 +308,36 @@ function Storms({ rows }) {
 
 /** @param {PageProps} props */
 export const Quiet = ({ places }) => html`
-  ${
-    can('resolve') &&
-    listCard({
-      path: 'storm/list',
-      title: '预警激增',
-      note: '数量远超平常的预警暂缓发送，核对属实后放行',
-      show: rows => html`<${Storms} rows=${rows} />`,
-    })
-  }
-  ${listCard({
-    path: 'silence/list',
-    id: 'silence',
-    title: '静默',
-    columns: {
-      '地点': s => (s.area ? s.area.full_name : s.household ? `户尾号${s.household.tail}` : '全县'),
-      '规则': s => (s.rule ? s.rule.label : '全部'),
-      '到哪天': s => html` ${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`} `,
-      '静默条数': 'silenced_count',
-      '经办人': 'by',
-      '原因…': 'reason',
-      '办理…': s =>
-        s.state.name === 'active'
-          ? withReason('提前结束', 'silence/expire', { silence: s.silence })
-          : s.state.label,
-    },
-  })}
-  <${NewSilence} places=${places} />
+  <div class="work-first">
+    ${
+      can('resolve') &&
+      listCard({
+        path: 'storm/list',
+        title: '预警激增',
+        note: '数量远超平常的预警暂缓发送，核对属实后放行',
+        show: rows => html`<${Storms} rows=${rows} />`,
+      })
+    }
+    ${listCard({
+      path: 'silence/list',
+      id: 'silence',
+      title: '静默',
+      columns: {
+        '地点': s =>
+          s.area ? s.area.full_name : s.household ? `户尾号${s.household.tail}` : '全县',
+        '规则': s => (s.rule ? s.rule.label : '全部'),
+        '到哪天': s => html` ${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`} `,
+        '静默条数': 'silenced_count',
+        '经办人': 'by',
+        '原因…': 'reason',
+        '办理…': s =>
+          s.state.name === 'active'
+            ? withReason('提前结束', 'silence/expire', { silence: s.silence })
+            : s.state.label,
+      },
+    })}
+    <${NewSilence} places=${places} />
+  </div>
 `;
 
 // ---- identity mismatches and pending events ----
@@ -337,7 +350,7 @@ export const Quiet = ({ places }) => html`
 function Mismatch({ rows }) {
   const [turn, setTurn] = useState(0);
   const m = rows[turn % rows.length];
-  if (!m) return html`<p class="dim">没有待核对的人员。</p>`;
+  if (!m) return html`<${Empty} text="没有待核对的人员。" />`;
   const problem = m.kind.name === 'differs' || !m.idno_status ? m.kind : m.idno_status;
   const reported = { name: m.name, birth_year: m.birth_year, last_four: m.last_four };
   /** @type {Partial<Schema<'MatchCandidate'>>[]} */

@@ -1,7 +1,7 @@
 // refused.js - the refused rows of tables, which a clerk corrects in place or exports.
 import { html, useState } from './view.js';
 import { can, download, me, post, useData } from './data.js';
-import { Action, Card, Form, loaded } from './components.js';
+import { Action, Card, Empty, Form, loaded } from './components.js';
 
 const SHOWN = 20;
 
@@ -106,7 +106,7 @@ function Rows({ of, more }) {
         () => ''
       );
     return left === 0
-      ? html`<p>没有等着处理的行了。</p>`
+      ? html`<${Empty} text="没有等着处理的行了。" />`
       : html`
           <div class="row">
             <span>

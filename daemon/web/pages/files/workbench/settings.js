@@ -374,7 +374,7 @@ export function FeedChoice({ label, then }) {
 }
 
 export const Sources = () => html`
-  <${Card} title="数据来源"><${FeedChoice} label="保存" then=${() => '已保存。'} /><//>
+  <${Card}><${FeedChoice} label="保存" then=${() => '已保存。'} /><//>
 `;
 
 // ---- holidays ----
