@@ -11,7 +11,6 @@
  * about a heavy burden leads to a visit. A red household is always visited without asking. */
 #include "engine/cases/cases_internal.h"
 #include "rules/voting.h"
-#include <math.h>
 
 enum {
     VOTES_TO_END = 2,     /* the fewest votes that end a serious or monitored case */
@@ -120,7 +119,7 @@ void sw_case_set_finding(struct sw_engine *e, uint32_t index, enum sw_visit_find
     struct sw_case *c = sw_case_edit(e, index);
 
     c->verdict = (uint8_t)finding;
-    c->seen_points = (int32_t)lround(fmin(sw_weighted_score(e, c->subject), 1e6) * 100);
+    c->seen_points = sw_weighted_hundredths(e, c->subject);
 }
 
 /* Returns the earlier case with the household's last visit, if that visit is recent and found that
@@ -184,11 +183,6 @@ static const struct sw_voting *policy_of(const struct sw_engine *e, const struct
     return sw_voting_at(e->rules, &e->registry, sw_place_of(e, c->subject), e->today);
 }
 
-static bool is_red(const struct sw_engine *e, const struct sw_case *c)
-{
-    return c->level == e->rules->n_levels;
-}
-
 struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw_case *c)
 {
     bool only_grown = has_only_grown(e, c);
@@ -198,7 +192,8 @@ struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw
                                    .earlier = earlier_finding(e, c, only_grown),
                                    .has_only_sums = only_grown,
                                    .points = sw_weighted_score(e, c->subject),
-                                   .is_red = is_red(e, c) && !sw_is_area(c->subject),
+                                   .is_red =
+                                       sw_level_is_urgent(e, c->level) && !sw_is_area(c->subject),
                                    .was_seen = seen != NULL,
                                    .seen_points = seen == NULL ? 0 : seen->seen_points / 100.0};
 }
@@ -423,7 +418,8 @@ static bool answers_end_area_case(const struct sw_engine *e, const struct sw_cas
     int32_t needy = sw_vote_count(c, VOTE_NEEDY);
     int32_t answers = needy + sw_vote_count(c, VOTE_COPES);
 
-    return q.visit > 0 && (is_red(e, c) ? needy : answers) > 0 && !lacks_second_vote(e, c, answers);
+    return q.visit > 0 && (sw_level_is_urgent(e, c->level) ? needy : answers) > 0 &&
+           !lacks_second_vote(e, c, answers);
 }
 
 bool sw_votes_say_copes(const struct sw_engine *e, const struct sw_case *c)

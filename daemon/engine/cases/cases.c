@@ -693,7 +693,7 @@ static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
 
     if (st->has_open_case || st->newest_case == SW_NONE)
         return false;
-    if (st->level == e->rules->n_levels && st->level > e->cases->at[st->newest_case].level &&
+    if (sw_level_is_urgent(e, st->level) && st->level > e->cases->at[st->newest_case].level &&
         e->cases->at[st->newest_case].verdict == VERDICT_NONE)
         return true;
     for (size_t i = 0; i < n; i++) {

@@ -55,7 +55,7 @@ void sw_move_hold(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     sw_answer_hold(e, c, a->by, HELD_MOVE, sw_buf_move(&details, &e->arena));
     if (a->by != SW_NONE)
         sw_witness_request(e, index, a,
-                           c->level == e->rules->n_levels &&
+                           sw_level_is_urgent(e, c->level) &&
                                    !sw_is_above_village(sw_case_roles(e, index, a->by))
                                ? OF_TOWNSHIP
                                : OF_HOUSEHOLD);

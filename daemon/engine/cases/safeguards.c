@@ -10,7 +10,7 @@
 
 static bool is_red(const struct sw_engine *e, const struct sw_case *c)
 {
-    return sw_subject_of(e, c->subject)->level == e->rules->n_levels;
+    return sw_level_is_urgent(e, sw_subject_of(e, c->subject)->level);
 }
 
 static bool is_serious(const struct sw_engine *e, const struct sw_case *c)

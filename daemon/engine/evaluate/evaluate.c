@@ -419,7 +419,7 @@ double sw_weighted_score(const struct sw_engine *e, uint32_t subject)
     return points;
 }
 
-static int32_t hundredths(const struct sw_engine *e, uint32_t subject)
+int32_t sw_weighted_hundredths(const struct sw_engine *e, uint32_t subject)
 {
     return (int32_t)lround(fmin(sw_weighted_score(e, subject), 1e6) * 100);
 }
@@ -465,7 +465,7 @@ static void note_spent(struct evaluation *j, const struct sw_occasion *why, int3
     if (st->coping_since == SW_DAY_NEVER ||
         (j->by_time && j->e->evaluator->rules_since == j->e->today))
         return;
-    more = hundredths(j->e, j->subject) - before;
+    more = sw_weighted_hundredths(j->e, j->subject) - before;
     if (more > 0 || why->removal != REMOVAL_NONE)
         st->spent = (int32_t)fmin(fmax(0, st->spent + more), 1e8);
 }
@@ -740,7 +740,7 @@ bool sw_evaluate_state(struct sw_engine *e, uint32_t subject, struct sw_subject 
 
     *st = *state;
     st->borrows_hits = true;
-    before = hundredths(e, subject);
+    before = sw_weighted_hundredths(e, subject);
     if (sw_has_edits(e, subject)) {
         step_and_pin(&j, (struct sw_occasion){.removal = REMOVAL_NONE}, false);
         sw_frame_for(e, subject, j.frame);
@@ -824,7 +824,7 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
                            .due = SW_DAY_NEVER};
     enum sw_subject_kind kind = sw_subject_kind(e, subject);
     struct sw_subject *st = sw_subject_of(e, subject);
-    int32_t before = st->coping_since == SW_DAY_NEVER ? 0 : hundredths(e, subject);
+    int32_t before = st->coping_since == SW_DAY_NEVER ? 0 : sw_weighted_hundredths(e, subject);
 
     if (sw_skips_evaluation(e))
         return false;

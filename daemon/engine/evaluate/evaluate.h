@@ -177,6 +177,8 @@ bool sw_answer_holds(const struct sw_engine *e, uint32_t subject);
  * policy gives its category. Unlike sw_score(), this applies no cap per category. If the policy has
  * no weights, returns sw_score(). */
 double sw_weighted_score(const struct sw_engine *e, uint32_t subject);
+/* Returns that score in hundredths of a point, the unit in which it is stored. */
+int32_t sw_weighted_hundredths(const struct sw_engine *e, uint32_t subject);
 /* Opens or closes the tasks that area rules create for the household. It has such a task while a
  * rule holds for an area that contains it, and that rule's `list` condition selects it. Call this
  * after the household's data has changed. */
@@ -190,6 +192,8 @@ void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 
 /* ---- level.c ------------------------------------------------------------------------------ */
 
+/* Checks whether `level` is the highest one, which ignores silences, quiet hours and budgets. */
+bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
 /* Checks whether a level is serious, which normally means orange or red. The highest level is
  * always serious, and so is the second highest unless it is also the lowest. */
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);

@@ -4,9 +4,14 @@
 #include "engine/evaluate/evaluate.h"
 #include <math.h>
 
+bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level)
+{
+    return level == e->rules->n_levels;
+}
+
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
 {
-    return level == e->rules->n_levels || (level > 1 && level + 1U == e->rules->n_levels);
+    return sw_level_is_urgent(e, level) || (level > 1 && level + 1U == e->rules->n_levels);
 }
 
 /* Returns the highest minimum level (`hard`) that the rules of `n` hits impose, or 0. It considers

@@ -126,8 +126,6 @@ uint32_t sw_notices_waiting(const struct sw_engine *e);
 bool sw_is_held(const struct sw_engine *e, uint32_t index);
 /* Checks whether a storm or a silence holds the first alert or question about the case. */
 bool sw_is_withheld(const struct sw_engine *e, uint32_t index);
-/* Checks whether `level` is the highest one, which ignores silences, quiet hours and budgets. */
-bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
 /* Checks whether the question `n` to an informant is important enough to be sent even if the
  * informant has had this month's allowance of questions. */
 bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n);

@@ -15,11 +15,6 @@
 
 enum { DECIDED_AT_ONCE = 500 };
 
-bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level)
-{
-    return level == e->rules->n_levels;
-}
-
 bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->waits == WAIT_TURN ||
