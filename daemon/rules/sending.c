@@ -56,6 +56,8 @@ static const struct sw_key week[] = {
      SW_INT(1, 5), SW_INTO(sw_ruleset, sending.week.day), SW_MUST},
     {"families", N_("the most families that the text names"), SW_INT(1, 10),
      SW_INTO(sw_ruleset, sending.week.families), .usual = "3"},
+    {"busy", N_("after so many texts in a month, those that can wait are put off"), SW_INT(1, 100),
+     SW_INTO(sw_ruleset, sending.week.busy)},
 };
 const struct sw_keys sw_week_keys = {SW_TABLE("week", week)};
 

@@ -47,6 +47,7 @@ struct sw_sending {
      * the stages of a deadline that it precedes, or NULL if they are the usual ones. */
     struct {
         int32_t day, families;
+        int32_t busy; /* so many texts make a person's month busy; 0 means no limit */
         const struct sw_stage *stages;
     } week;
     /* new cases with the same cause and village within this many minutes share one message; 0

@@ -16,8 +16,6 @@
 enum { HOUSEHOLDS_PER_PART = 500, TEXTS_PER_PART = 25 };
 /* A case that is being helped is work again this many days before its deadline. */
 enum { SOON_DAYS = 14 };
-/* A person's month is busy once this many texts have counted against its budget. */
-enum { BUSY_TEXTS = 2 };
 
 /* how long to postpone the texts while the engine catches up after downtime */
 #define RETRY (60 * SW_SECOND)
@@ -319,7 +317,9 @@ static bool notify(struct part *p, uint32_t cadre)
 
 bool sw_has_busy_month(struct sw_engine *e, uint32_t cadre)
 {
-    return e->rules->sending.week.day != 0 && sw_receiver_today(e, cadre)->in_month >= BUSY_TEXTS;
+    const int32_t busy = e->rules->sending.week.busy;
+
+    return busy > 0 && (int32_t)sw_receiver_today(e, cadre)->in_month >= busy;
 }
 
 /* Checks whether the job is by itself a reason for a text this week. Any job is in a month's first

@@ -8,7 +8,7 @@
  * family is being helped and the deadline is weeks away. */
 bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c);
 /* Checks whether the cadre has had so many texts this month that those which can wait are put off
- * until the next. Returns false in a county without weekly texts. */
+ * until the next. Returns false if the county has set no such limit. */
 bool sw_has_busy_month(struct sw_engine *e, uint32_t cadre);
 /* Starts the timer if the weekly texts are due today, and gives up those of a past week. */
 void sw_weekly_pass_day(struct sw_engine *e);
