@@ -29,7 +29,7 @@ import_as_chief() { # import_as_chief NAME TEXT
 is "$(db "select count(*) from event where body like '%account/C3%'")" 0 "an author that the sender claims is not stored"
 pass 60
 import_as_chief households.csv "id,income_12m,time
-H9,51000,$(county_date +%FT%T%:z)"
+H9,51000,$(county_date -d "@$(now)" +%FT%T%:z)"
 is "$(changes_of H9)" "C4:更新名册" "the auditor finds who uploaded a household's income"
 import=$(jq -r '.items[0].attributes.import' "$work/body")
 becomes "upload/$upload $import" "and the confirmation of that file" \
