@@ -208,6 +208,15 @@ static void sort_jobs(struct jobs *jobs)
     sw_intern_free(&seen);
 }
 
+/* Drops the tasks that the text will not name. Tasks have no deadline, so counting dozens of them
+ * would overstate the week's work. The jobs must be sorted. */
+static void drop_unnamed_tasks(const struct sw_engine *e, struct jobs *jobs)
+{
+    while (jobs->all.n > (uint32_t)e->rules->sending.week.families &&
+           jobs->all.at[jobs->all.n - 1].kind == JOB_TASK)
+        jobs->all.n--;
+}
+
 /* Appends an entry such as "石桥村四组周伟103(11月23日前)" (village, group, name, case, deadline)
  * or "一组李桂兰(走访)" (visit). The village is left out if it is that of the entry `before`. */
 static void put_job(struct sw_engine *e, const struct job *j, const struct job *before,
@@ -308,6 +317,7 @@ static bool notify(struct part *p, uint32_t cadre)
     }
     if (jobs.all.n > 0) {
         sort_jobs(&jobs);
+        drop_unnamed_tasks(e, &jobs);
         send_text(e, cadre, &jobs);
         p->n_texts++;
     }
