@@ -76,7 +76,7 @@ old hand_over H100421 2.json
 for file in 2.json 2.json 1.json; do new import $file; done >>"$work/import.log"
 new bill b3 $head 1500
 is "$(new costs "$family")" 12500 "11 000 yuan there and 1 500 here are 12 500, however often they are imported"
-like "$(new shouwang why "$family")" 12500 "the rules judge that sum"
+like "$(new shouwang explain "$family")" 12500 "the rules judge that sum"
 like "$(old approve C4)" "a second person" "the exporter cannot confirm"
 old approve C5 >/dev/null
 becomes "true moved_away" "the confirmation ends household and case" old show H100421 '.has_ended, .recent_cases[0].outcome.name'
