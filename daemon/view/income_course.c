@@ -9,11 +9,17 @@ static const struct sw_result_type point_type = {
     SW_CHOICES(SW_CHOICE("entry", "纳入监测时"), SW_CHOICE("exit", "消除风险时"),
                SW_CHOICE("after_6_months", "半年后"), SW_CHOICE("after_12_months", "一年后"))};
 
+/* Rounds an income per head down to whole yuan, as sw_income_of() does, and returns it in fen. */
+static int64_t rounded_down(double yuan)
+{
+    return llround(floor(yuan)) * 100;
+}
+
 #define POINT(FIELD, FIELD_IF)                                                                     \
     FIELD("point", CHOICE(point_type), point, "时点", "POINT")                                     \
     FIELD("day", DATE, r.day, "日期", "DAY")                                                       \
-    FIELD_IF(!isnan(r.all), "per_head", AMOUNT, llround(r.all) * 100, "人均收入", "PER HEAD")      \
-    FIELD_IF(!isnan(r.own), "per_head_without_transfers", AMOUNT, llround(r.own) * 100,            \
+    FIELD_IF(!isnan(r.all), "per_head", AMOUNT, rounded_down(r.all), "人均收入", "PER HEAD")       \
+    FIELD_IF(!isnan(r.own), "per_head_without_transfers", AMOUNT, rounded_down(r.own),             \
              "不算转移性收入", "WITHOUT TRANSFERS")                                                \
     FIELD_IF(!isnan(r.all), "stated_on", DATE, r.stated, "填报日期", "STATED")
 
@@ -31,7 +37,7 @@ void sw_income_course_put(const struct sw_result *out, uint32_t household)
 
 #define STATEMENT(FIELD, FIELD_IF)                                                                 \
     FIELD("stated_on", DATE, r.stated, NULL)                                                       \
-    FIELD("per_head", AMOUNT, llround(r.all) * 100, NULL)
+    FIELD("per_head", AMOUNT, rounded_down(r.all), NULL)
 
 const struct sw_result_type sw_income_statement_type = {"IncomeStatement", SW_FIELDS(STATEMENT)};
 

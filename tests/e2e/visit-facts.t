@@ -42,4 +42,11 @@ is "$(asked)" 0 "one with an income ends it"
 is "$(course)" "5000/1000 10000/8000 null/null 10000/null" "a visit after a year confirms the income, but not the transfers"
 page C2 /h/H7 fact.transfers_12m=3000 >/dev/null
 is "$(course)" "5000/1000 10000/8000 null/null 10000/9000" "until it enters them too"
+
+page C2 /h/H7 income=30002 >/dev/null
+event rent spend.record household/H7 '{"kind":"rent","amount":1000}' | shouwang event publish - 2>>"$work/publish.log"
+figures() { shouwang household show H7 --format json | jq -c "[$1]"; }
+is "$(figures '.means.income_per_head, .income_statements[0].per_head')" "[10000,10000]" "an income per head is rounded down everywhere"
+page C2 /h/H7 income=30000 >/dev/null
+is "$(figures '.means | .income_per_head, .rigid_costs_per_head, .net_income')" "[10000,334,9666]" "the rounded figures of a form add up"
 done_testing
