@@ -51,6 +51,7 @@ async function fillIn(page, phone) {
 
 await test('each village has a poster on one A4 page, whose QR code a scanner reads', () => as('county', '/workbench#posters', async page => {
   await sees(page, '扫码就能报');
+  await sees(page, '这是本机或内网的网址');
   await page.locator('.poster > p').first().evaluate(place => { place.textContent = '科克亚尔柯尔克孜族乡库木艾日克村'; });
   const pdf = await page.pdf({ path: `${build}/pages/posters.pdf`, format: 'A4', margin: { top: '1cm', bottom: '1cm', left: '1cm', right: '1cm' } });
   assert.equal(String(pdf).match(/\/Type \/Page\b/g).length, await page.locator('.poster').count());

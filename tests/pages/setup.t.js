@@ -60,7 +60,7 @@ await test('clerk: the last step stays shut until a test message has arrived', a
 });
 
 await test("clerk: put the pages' address into the texts, but no other", async () => {
-  await screen('address', '干部用手机流量打不开');
+  await screen('address', '内网的网址，用手机流量打不开');
   const address = page.getByLabel('干部手机上打开的网址');
   assert.equal(await address.inputValue(), `${county.address}/my`);
   await page.getByLabel('短信里带上网址').check();

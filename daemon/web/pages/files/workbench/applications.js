@@ -13,6 +13,7 @@ import {
   table,
   toHousehold,
 } from './components.js';
+import { LocalWarning } from './cards.js';
 import { FindHousehold } from './staff.js';
 import { AddHousehold } from './register.js';
 import { placeName } from './format.js';
@@ -260,8 +261,10 @@ export function Posters({ at, go, places }) {
     </div>
     ${loaded(
       useData('application/posters', { area, limit: 1000 }, { live: false }),
-      ({ items, reply_to }) =>
-        items.map(poster => html`<${Poster} ...${poster} replyTo=${reply_to} />`)
+      ({ items, reply_to }) => html`
+        <${LocalWarning} link=${items.length > 0 ? items[0].link : ''} />
+        ${items.map(poster => html`<${Poster} ...${poster} replyTo=${reply_to} />`)}
+      `
     )}
   `;
 }

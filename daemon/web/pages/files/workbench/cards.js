@@ -8,10 +8,10 @@ import { isLocalAddress } from './format.js';
 const CARDS_PER_SHEET = 8;
 
 /** @param {{link?: string}} props */
-const LocalWarning = ({ link }) =>
+export const LocalWarning = ({ link }) =>
   isLocalAddress(link) &&
   html`<p class="doubts unprinted">
-    这是本机或内网的网址，干部用手机流量打不开。请管机器的人对外开通网页。
+    这是本机或内网的网址，用手机流量打不开。请管机器的人对外开通网页。
   </p>`;
 
 /**
