@@ -94,9 +94,18 @@ const assignOffer = c => ({
  */
 export const isSupervising = c => can('manage') && handlerOf(c) !== me.name && !c.can_approve;
 
+const PRESSING_DAYS = 3;
+
 /**
- * Arranges the offers for a Profile. The daemon names the primary answer, but a supervisor's
- * reminder precedes it. The answers of a vote are equal, so that none is suggested.
+ * Checks whether the deadline is near or has passed.
+ * @param {CaseDetails} c
+ */
+const isPressing = ({ time_left: left }) =>
+  left && (left.is_over || left.time_unit.name.endsWith('hours') || left.count <= PRESSING_DAYS);
+
+/**
+ * Arranges the offers for a Profile. The daemon names the primary answer, but a supervisor is only
+ * prompted to remind, once time is short. The answers of a vote are equal, so none is suggested.
  * @param {CaseDetails} c
  */
 export function offersOf(c) {
@@ -120,6 +129,6 @@ export function offersOf(c) {
   });
   if (c.household_choices) return arrange({ label: '去勾选农户', href: `/c/${c.case}` }, answers);
   if (c.request.name === 'vote') return arrange(false, answers);
-  if (isSupervising(c) && remind) return arrange(remind, [main || print]);
+  if (isSupervising(c) && remind) return arrange(isPressing(c) ? remind : false, [main || print]);
   return arrange(main, [refusal || print]);
 }
