@@ -86,6 +86,7 @@ export const stops = [
   ['case-visit', 'county', '/workbench#case/{orange.case}', page => tap(page, '去过了').then(() => unfold(page))],
   ['household-long', 'county', '/workbench#household/{long}'],
   ['household-sparse', 'county', '/workbench#household/{sparse}'],
+  ['cases-filters', 'county', '/workbench#cases', page => page.locator('.query > button').dispatchEvent('click')],
   ['cases-empty', 'county', `/workbench#cases?area=${VILLAGE}&only=held`],
   ['cases-failed', 'county', '/workbench#cases', failRequest, /没有取到数据/],
   ['todo-town', 'town', '/workbench#todo'],

@@ -223,6 +223,8 @@ export function Cases({ at, go, places }) {
     ],
     ['sort', '顺序', '新的在前', options({ due: '最急的在前' })],
   ];
+  const [isFolded, setFolded] = useState(true); // only narrow screens fold the filters
+  const chosenCount = filters.filter(([key]) => at[key]).length;
   return html`
     <${Card}>
       ${
@@ -235,6 +237,13 @@ export function Cases({ at, go, places }) {
         `
       }
       <div class="filters query unprinted">
+        <button
+          class="i-search"
+          aria-expanded=${isFolded ? 'false' : 'true'}
+          onClick=${() => setFolded(!isFolded)}
+        >
+          ${isFolded ? '展开' : '收起'}筛选${chosenCount > 0 && `（${chosenCount}项）`}
+        </button>
         ${filters.map(
           ([key, label, any, options]) => html`
             <${Choice}
