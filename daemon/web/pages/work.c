@@ -7,7 +7,7 @@
 #include <shouwang/view/task.h>
 #include <shouwang/view/visit_form.h>
 
-enum { PER_PAGE = 30 };
+enum { PER_PAGE = 30, UNFOLDED_TASKS = 3 };
 
 struct work {
     struct sw_call *call;
@@ -26,11 +26,13 @@ static const struct sw_json *take_draft(struct work *work)
 }
 
 struct counts {
-    uint32_t left_out, new_cases;
+    uint32_t written, left_out, new_cases;
+    const struct sw_json *rest; /* the first item beyond the limit, or NULL */
 };
 
-/* Writes the list `key`, with a card for each item whose household has none yet. */
-static struct counts put_cards(struct work *work, const char *key, const struct sw_json *first)
+/* Writes the list `key`, with up to `limit` cards for the items whose household has none yet. */
+static struct counts put_first_cards(struct work *work, const char *key,
+                                     const struct sw_json *first, uint32_t limit)
 {
     const struct sw_result *out = sw_call_result(work->call);
     struct counts counts = {0};
@@ -40,10 +42,15 @@ static struct counts put_cards(struct work *work, const char *key, const struct 
         const struct sw_str id = sw_json_text(sw_json_get(item, "household"), "id");
         const uint32_t n_shown = work->shown.count;
 
+        if (counts.written == limit) {
+            counts.rest = item;
+            break;
+        }
         if (id.n > 0 && sw_intern_add(&work->shown, id) < n_shown) {
             counts.left_out++;
             continue;
         }
+        counts.written++;
         counts.new_cases += sw_json_is_true(item, "is_new");
         sw_jw_object(out->w);
         for (const struct sw_json *member = item->first; member != NULL; member = member->next) {
@@ -56,6 +63,11 @@ static struct counts put_cards(struct work *work, const char *key, const struct 
     }
     sw_jw_end(out->w);
     return counts;
+}
+
+static struct counts put_cards(struct work *work, const char *key, const struct sw_json *first)
+{
+    return put_first_cards(work, key, first, UINT32_MAX);
 }
 
 /* Writes one page of the user's own cases as the object `key`. */
@@ -103,9 +115,12 @@ static void put_visits(struct work *work, uint32_t sample_from)
 
 static void put_tasks(struct work *work)
 {
+    struct counts unfolded;
+
     sw_jw_array(work->draft.w);
     sw_jw_flag(&work->call->w, "more_tasks", sw_own_tasks_put(&work->draft, PER_PAGE));
-    put_cards(work, "tasks", take_draft(work)->first);
+    unfolded = put_first_cards(work, "tasks", take_draft(work)->first, UNFOLDED_TASKS);
+    put_cards(work, "folded_tasks", unfolded.rest);
 }
 
 enum sw_status sw_get_my(struct sw_request *r)
