@@ -49,6 +49,7 @@ const lists = {
   page: '手机页',
   staff: '人员和岗位',
   roll: '名册',
+  handover: '迁出户的移交文件',
   benefits: '政策找人',
   incomes: '收入排队',
   applications: '农户申报',
@@ -85,12 +86,17 @@ const folded = (label, identifier) =>
   </details>`;
 
 /** @param {Schema<'AuditRecord'>} record */
-function objectOf({ subject, cadre_name, attributes: data }) {
+function objectOf({ subject, cadre_name, operation_text, attributes: data }) {
   const [kind, id] = subject.split('/');
   if (kind === 'setting') return data.what;
   if (kind === 'household-hash') return '一户的档案';
-  if (kind === 'export' || kind === 'list')
-    return `${kind === 'export' ? '导出' : '名单'}：${lists[id] || id}`;
+  // Rejected inputs are shown as they were sent, so the daemon records a look as an export.
+  if (subject === 'export/rejected') return `查看或导出：${lists.rejected}`;
+  if (kind === 'export' || kind === 'list') {
+    const label = kind === 'export' ? '导出' : '名单';
+    const name = lists[id] || operation_text;
+    return name ? `${label}：${name}` : folded(`其他${label}`, id);
+  }
   if (kind === 'token') return folded('令牌', id);
   if (kind in objects) return `${objects[kind]} ${id}`;
   return cadre_name;
