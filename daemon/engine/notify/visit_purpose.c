@@ -2,6 +2,7 @@
 #include "engine/notify/visit_list.h"
 #include "engine/state/referrals.h"
 #include <math.h>
+#include <shouwang/base/number.h>
 #include <shouwang/engine/income.h>
 
 enum { FALL_DAYS = 180 };
@@ -29,6 +30,7 @@ static struct sw_str describe_fall(struct sw_engine *view, uint32_t household)
     const struct sw_income now = sw_income_left(view, household, &f);
     const double share = sw_figure(view, FIGURE_FALL, &f) / 100;
     struct sw_income then;
+    char fall[SW_ABOUT_SIZE];
 
     if (!now.is_near)
         return SW_STR("");
@@ -39,8 +41,8 @@ static struct sw_str describe_fall(struct sw_engine *view, uint32_t household)
         return sw_str(now.is_below ? "新登记了收入，结余低于监测线" : "");
     /* Where almost nothing was left, a few yuan would be a large share. */
     if ((double)(then.left - now.left) >= share * fmax((double)then.left, (double)now.line / 2))
-        return sw_arena_printf(&view->arena, "结余明显下降，人均少了%lld元",
-                               (long long)(then.left - now.left));
+        return sw_arena_printf(&view->arena, "结余明显下降，人均少了%s",
+                               sw_fen_about((then.left - now.left) * 100, 0, fall));
     return SW_STR("");
 }
 

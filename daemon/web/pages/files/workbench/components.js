@@ -48,13 +48,16 @@ export function Income({ income }) {
   const left = about(income.left_income, income.income_line);
   const own = about(income.left_own_income, income.income_line);
   const line = amount(income.income_line);
+  const isOverspent = (income.left_income || 0) < 0; // then the transfers make no difference
   const text = [
     left ? `减估算的支出和损失：${left}` : '不详',
     line &&
       `，${income.is_below_line ? '低于' : ''}监测线${line}${income.is_line_example ? '（示例）' : ''}`,
-    own ? `；不算转移性收入：${own}` : left && '；转移性收入不详',
-    income.remark && `（${income.remark}）`,
-  ].join('');
+    !isOverspent && (own ? `；不算转移性收入：${own}` : left && '；转移性收入不详'),
+    !isOverspent && income.remark && `（${income.remark}）`,
+  ]
+    .filter(Boolean)
+    .join('');
   return html`<p class=${income.is_below_line && 'bad'}>现在人均收入${text}</p>`;
 }
 

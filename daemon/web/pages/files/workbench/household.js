@@ -75,7 +75,7 @@ const Head = ({ h }) => html`
         ),
       }}
     />
-    ${h.purpose_text && html`<p class="request">这次去看：${h.purpose_text}</p>`}
+    ${h.purpose_text && html`<p class="request"><b>走访重点</b>　${h.purpose_text}</p>`}
   <//>
 `;
 
