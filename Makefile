@@ -232,6 +232,14 @@ $(B)/tests/unit/store_%: LIBS := -lev $(LIBS_sqlite) -lpq $(LIBS_pure) -lpthread
 $(B)/tests/unit/store_%: $(B)/tests/unit/store_%.o $(B)/tests/crash/fault_vfs.o $(B)/libstore.a
 	$(link) $(LIBS)
 
+# The manual's reference comes from the program. With --quiet, MkDocs would not be strict.
+manual := $(B)/manual/sections.js
+$(manual): $(B)/shouwang $(mo) rules/schema.yaml daemon/web/pages/files/tokens.css \
+           $(shell find systemd -type f) $(wildcard daemon/*/*.md)
+	$(call q,DOC,$(@D)) SHOUWANG_BUILD=$(abspath $(B)) PYTHONDONTWRITEBYTECODE=1 \
+	    mkdocs build -f systemd/package/mkdocs/mkdocs.yml -d $(abspath $(@D)) >$(@D).log 2>&1 || \
+	    { cat $(@D).log; rm -rf $(@D); exit 1; }
+
 # ---- targets for users ---------------------------------------------------------------------------
 
 help:
@@ -248,7 +256,7 @@ help:
 	@echo 'make test-scripts check the browser code with Prettier, ESLint, tsc and unit tests'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
-	@echo 'make test-boot    follow the county and city handbooks on booted Debians (needs root)'
+	@echo 'make test-boot    follow the manual's commands on booted Debians (needs root)'
 	@echo 'make worth        measure households reached and visits needed in four simulated counties'
 	@echo 'make soak         run for hours at full size: millions of events, hundreds of kills'
 	@echo 'make soak-city    soak only the city: TAKEOVERS=100, Patroni FAILOVERS=5 and CITY_SIZES="10 100"'
@@ -271,8 +279,9 @@ help:
 	@echo 'make bench-standby measure ingest on PostgreSQL, and a take-over at 200 000 households'
 	@echo 'make bench-confirmations count what a month asks each role to confirm, at HOUSEHOLDS=20000'
 	@echo 'make bench-smoke  run bench, bench-rules and bench-confirmations at a small size, to check that they work'
+	@echo 'make manual       build the Chinese manual in $(B)/manual/'
 	@echo 'make deb          build a Debian package in $(B)/'
-	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (systemd/README.md)'
+	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (systemd/manual/)'
 	@echo 'make clean        remove $(B)/ and $(B)-*/, including the passes that check-all recorded'
 	@echo 'The demo and test targets install missing packages first.'
 	@echo 'B=folder builds elsewhere, CC=clang with another compiler, V=1 shows commands.'
@@ -280,7 +289,13 @@ help:
 demo:
 	@.ci/packages demo
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/sink $(sql) $(B)/tests/e2e/clock.so
+	@[ -z "$(KEEP)" ] || $(MAKE) -s --no-print-directory manual
 	@tests/demo.sh $(B)
+
+manual:
+	@.ci/packages manual
+	@$(MAKE) -s -j$$(nproc) --no-print-directory $(manual)
+.PHONY: manual
 
 fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
 test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
@@ -293,7 +308,7 @@ prove = SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures --exec tests/tap
 
 test-programs:
 	@.ci/packages test
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog) $(worth_prog)
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog) $(worth_prog) $(manual)
 
 # Two tests per core, because many of them wait for a peer or the disk much of the time. Scenarios
 # restart after every fourth line here, and after every line in `make test-restarts`.
@@ -361,7 +376,7 @@ long_page_tests := tests/pages/workbench.t.js tests/pages/tour.t.js
 page_tests := $(long_page_tests) $(filter-out $(long_page_tests),$(wildcard tests/pages/*.t.js))
 test-pages:
 	@.ci/packages test pages
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/e2e/clock.so $(manual)
 	cd tests/pages && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node $(page_tests)
 test-scripts:
@@ -369,11 +384,11 @@ test-scripts:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all
 	cd tests/pages && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) tests/pages/check-scripts
-# Regenerates the handbooks' screenshots after a visible change.
+# Regenerates the manual's screenshots after a visible change.
 pictures: export HOUSEHOLDS = 18490
 pictures: test-pages
 	cp $(patsubst %,$(B)/pages/tour/%.png,my-360 visit-360 household-1440) $(B)/pages
-	for picture in systemd/pages/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
+	for picture in systemd/manual/pictures/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
 bench-pages: all county $(sql) $(B)/tests/e2e/clock.so
 	@.ci/packages test pages
 	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench.js
@@ -473,6 +488,9 @@ fuzz:
 # edited are preserved.
 export DESTDIR prefix
 install: all
+	@if command -v mkdocs >/dev/null && $(B)/shouwang version >/dev/null 2>&1; \
+	then $(MAKE) -s --no-print-directory $(manual); \
+	else echo "The workbench's help is not built: that needs mkdocs and a native build." >&2; fi
 	@systemd/package/install $(B)
 
 uninstall:

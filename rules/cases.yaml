@@ -1,5 +1,5 @@
 # 个案从预警到办结怎么走：一张表，{状态, 事件, 下一状态, 动作}。没有写的组合一律不受理，并在个案里记明原因。
-# 改完先用 shouwang rules check 检查，再用 shouwang rules export workflow 看整张表。写法见 README.md“个案怎么走”。
+# 改完先用 shouwang rules check 检查，再用 shouwang rules export workflow 看整张表。写法见手册“个案怎么走”。
 start: open
 # 监测对象没有预警也有一件个案（一户一策），就在这个状态：不计时，不发短信
 routine: routine
@@ -120,7 +120,7 @@ measures:
 # 风险消除的，不再是监测对象。登记表以后又报了的，照登记表
 monitored_kinds: {unstable: [out, unstable, sudden], edge: [none, edge, sudden], sudden: []}
 
-# 条件。when 和户的规则一样写，还可以读个案（README.md“消除风险的条件”）；不详的不算满足
+# 条件。when 和户的规则一样写，还可以读个案（手册“消除风险的条件”）；不详的不算满足
 # unmet 不满足时的答复，会用短信发出，不要写金额和病情  guarantee 用这个名称列在每户页面的“两不愁三保障”里
 conditions:
   monitored: {label: 是监测对象, when: case.monitored, unmet: 这户不是监测对象}
@@ -141,7 +141,7 @@ conditions:
 # by 只有谁能做（owner 是现在办这一步的人：本级没有人时，就是代管的上一级）  button 网页按钮上的字
 # reason 必须有原因  fits 措施和原因不对应就要写理由  other 不能是提出的那个人  calm 还有等级就不行  last 回头看做完了去哪里
 # requires 要满足的条件  if、then 满足这个条件就不去 next，改去 then
-# 不论这里怎么写，系统另外把关（README.md“个案怎么走”）：信息员的话只算一票；橙色、红色和监测对象的个案，一个人办结、解除不了，
+# 不论这里怎么写，系统另外把关（手册“个案怎么走”）：信息员的话只算一票；橙色、红色和监测对象的个案，一个人办结、解除不了，
 # 只有本户的责任人、工作队入户看过的（红色除外）才算数；还是橙色、红色的户，乡镇或县里同意才能解除
 moves:
   # 先问：够数的人说扛不住才入户；说扛得住就办结；三个工作日没有答复就问下一个人

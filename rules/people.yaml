@@ -1,8 +1,8 @@
-# 谁负责、通知谁、抄送谁。写法见 README.md“找谁”一节；不要这个文件时就是下面这样。
+# 谁负责、通知谁、抄送谁。写法见手册“找谁”一节；不要这个文件时就是下面这样。
 #
 # roles：有哪些人。of 是派给谁的：household 户（帮扶责任人），village 村、township 乡镇、county 县（登记表里的工作队）。
 # 同一级可以有几种，工作队登记时用 role 写明是哪一种；不写的就是这一级的第一种。
-# permissions 是在网页上还能做什么（workbench manage export resolve tune audit details），见 systemd/pages/README.md。
+# permissions 是在网页上还能做什么（workbench manage export resolve tune audit details），见手册“权限和登录”。
 roles:
   cadre: {label: 帮扶责任人, of: household}
   team: {label: 驻村工作队, of: village}

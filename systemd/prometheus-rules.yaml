@@ -119,7 +119,7 @@ groups:
         labels: {severity: ticket}
         annotations: {summary: "calendar.yaml 缺下一年的节假日，期限暂按法定节假日算"}
 
-  # 分发器（city/README.md）。抓取任务叫 shouwang-route，地址是 route.yaml 的 listen。
+  # 分发器（见手册“分发器”）。抓取任务叫 shouwang-route，地址是 route.yaml 的 listen。
   - name: shouwang-route
     rules:
       - alert: ShouwangRouterDown

@@ -12,7 +12,7 @@ data: /var/lib/shouwang # 数据库和快照所在的目录
 rules: /etc/shouwang/rules # 规则文件
 # profiles: /etc/shouwang/rules/gateways # 网关说明文件，默认在规则目录下的 gateways
 
-# 每个部门在这个目录下有自己的子目录，放进去的表由 shouwang-inbox 服务逐个导入（rules/feeds/README.md）
+# 每个部门在这个目录下有自己的子目录，放进去的表由 shouwang-inbox 服务逐个导入（见手册“收件目录”）
 inbox: /var/lib/shouwang-inbox
 
 # shouwang 命令向服务提问、下指令用的套接字，只许服务账号和它的组使用；不写就是 data 目录里的 control
@@ -56,7 +56,7 @@ http:
   # 部门凭令牌向这个地址的 /events 报送（daemon/intake/http.md）。由代理验证部门证书时，代理自己也要有令牌：
   # proxy_token_sha256: "…" # shouwang feed keygen --token 文件
 
-# 手机页、工作台和大屏，不写就不开。照下面这样只有本机打得开；怎么对外开通见 systemd/pages/README.md
+# 手机页、工作台和大屏，不写就不开。照下面这样只有本机打得开；怎么对外开通见手册“开通网页”
 pages:
   listen: 127.0.0.1:7481
   address: http://127.0.0.1:7481 # 人们打开的网址；装了 nginx 以后改成 https://sw.example.gov.cn
@@ -71,7 +71,7 @@ pages:
   # platform_file: secrets/platform.token # 政务平台给用户身份签名的令牌
   # county_files: [secrets/qingling.link] # 大屏上还要显示的县
 
-# 备份（systemd/README.md 第六节）。改了下一次备份就照新的办；stale_hours 要重启
+# 备份（见手册“备份和密钥”）。改了下一次备份就照新的办；stale_hours 要重启
 backup:
   folder: /var/backups/shouwang
   # 异地副本：别的机器上的目录，先挂载好（NFS、SMB、sshfs）。每份备份和删除记录都拷一份过去
@@ -82,7 +82,7 @@ backup:
 delivery: {}
   # ca_file: /etc/shouwang/county-ca.pem # 网关用本地证书时
 
-# 网关：预警从哪里发出去。没有网关也能启动，消息先等着；怎么接见 systemd/README.md。
+# 网关：预警从哪里发出去。没有网关也能启动，消息先等着；怎么接见手册“接一个网关”。
 # 名叫 sms 的网关发短信；工作队的群用 teams.csv 里 gateway 一栏的名字。改完（包括密码）运行 shouwang rules reload。
 # 备用的短信网关另起名字，写进规则目录 people.yaml 的 channels。
 # gateways:

@@ -252,7 +252,7 @@ static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
     struct sw_str event = sw_json_text(matching, "event");
     const struct sw_stream *st = sw_schema_stream(schema, event);
 
-    sw_buf_cstr(out, "# 由对应表头生成，写法见 README.md。\nfeed: ");
+    sw_buf_cstr(out, "# 由对应表头生成，写法见手册“表格的格式”。\nfeed: ");
     put_text(out, st != NULL && !st->facts ? st->feed : SW_STR("农业农村局"));
     sw_buf_cstr(out, "\nevent: ");
     put_text(out, event);

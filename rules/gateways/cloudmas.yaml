@@ -61,7 +61,7 @@ inbound:
   dedup: [$.mobile, $.sendTime, $.smsContent]
 
 variants:
-  https:                                  # 移动不提供可验证的证书：认它的公钥（README.md），不关掉验证
+  https:                                  # 移动不提供可验证的证书：认它的公钥（手册“接一个网关”），不关掉验证
     params: {pinned_key: {required: true}}
     request: {url: "${base}/sms/submit", pinned_key: "${pinned_key}"}
   template:                               # 与 https 同用时写在它后面

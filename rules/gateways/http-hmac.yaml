@@ -8,7 +8,7 @@ secrets: [secret]
 params:
   url: {required: true}
   alg: sha256                             # 国密写 sm3
-  pinned_key: {optional: true}            # 对方是自签证书时（README.md）
+  pinned_key: {optional: true}            # 对方是自签证书时（手册“接一个网关”）
 input: {event: required, msg_id: required}
 
 sign:

@@ -1,11 +1,12 @@
 #!/bin/bash
 # boot.t - installs the package in a bare Debian under its own systemd by following
-# systemd/README.md. The guide's ```sh blocks are run verbatim, chapter by chapter, with a county's
+# the manual. Its ```sh blocks are run verbatim, chapter by chapter, with a county's
 # activity simulated in between.
 [ "$(id -u)" -eq 0 ] || exec sudo --preserve-env=SHOUWANG_BUILD "$0"
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$(dirname "$0")/machine.sh"
-guide=$top/systemd/README.md
+guide=$work/guide.md # every page but those that city.t follows
+find "$top/systemd/manual" -name city -prune -o -name '*.md' -exec cat {} + >"$guide"
 kannel=$top/tests/e2e/kannel.sh
 
 # ---- the machine ----------------------------------------------------------------------------------
@@ -55,7 +56,7 @@ case_is() { inside "shouwang case show $1" | grep -q "$2"; }
 
 # ---- the first day ----------------------------------------------------------------------------------
 
-follow 一
+follow install/debian
 like "$output" "条生效" "it runs, and speaks Chinese"
 is "$(inside 'journalctl -b -q --no-pager -p warning _PID=1 UNIT=shouwangd.service')" "" \
     "systemd has nothing to say against the unit"
@@ -66,7 +67,7 @@ like "$output" "恢复包只在这台机器上" "status asks for it to be taken 
 link=$(grep -o 'http://127.0.0.1:7481/setup?key=[0-9a-f]*' <<<"$output")
 open_link() { nsenter -t "$init" -n curl -s "$link"; }
 like "$(open_link)" "启用守望" "the installation has printed the first administrator's link, which opens"
-follow 二
+follow install/sms
 printf '%s\n' "$output" >"$work/inbox"
 has_text 13800138001 "红色预警.*编号100"
 passes $? "the phone rings" "$output"
@@ -82,7 +83,7 @@ collapse() { # collapse NUMBER HOUSEHOLD: reports a collapsed house, which alert
     inside "echo '$(event "a$1" house.lost "household/$2" '{"cause":"flood","damage":"collapsed"}')' | shouwang event publish -" >/dev/null
 }
 status_is() { [ "$(inside 'shouwang status --format json' | jq -r "$1")" = "$2" ]; }
-follow 三
+follow go-live/command-line
 status_is .county.household_count 300
 passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
@@ -98,7 +99,7 @@ printf 'id,household,name,idno\nP1,610999100201-0001,张三,11010519491231002X\n
 printf '%s\n' 平川县2026年3月住院结算清单,,,,, 姓名,证件号码,医疗类别,结算日期,个人负担,结算单号 \
     "张三,11010519491231002X,普通住院,$(county_date +%F),800,JS001" >"$home/医保局3月.csv"
 inside 'shouwang event import persons.csv' >/dev/null
-follow 四
+follow feeds/inbox
 folder=$machine/var/lib/shouwang-inbox/医保局
 wait_for test ! -e "$folder/医保局3月.csv"
 passes $? "the list in the inbox is worked through" "$(ls -R "$folder/..")"
@@ -143,7 +144,7 @@ done
 
 tuned=$machine/etc/shouwang/rules/params.yaml
 sed -i '/^med_line_other:/s/value: 20000/value: 18000/' "$tuned"
-follow 五
+follow rules/release
 sed -i.good '/^med_line_other:/s/value: 18000/value: 18/' "$tuned"
 ! output=$(inside 'systemctl reload shouwangd')
 passes $? "a reload with a mistake fails" "$output"
@@ -182,12 +183,12 @@ like "$known" 610999100201-0002 "with what it had just acknowledged"
 
 mkdir -p "$machine/media/usb" "$machine/mnt/nas" # these stand for a stick and a distant disk
 archives() { (cd "$machine/$1" && ls ./*.tar.zst.age); }
-follow 六 1
+follow operation/backup 1
 like "$output" "已核对" "a backup is good"
-follow 六 2
+follow operation/backup 2
 [ ! -e "$kit" ] && status_is .backup.kit.name confirmed
 passes $? "the confirmed recovery kit is gone from the machine" "$output"
-follow 六 3
+follow operation/backup 3
 is "$(archives mnt/nas/shouwang | wc -l) $(archives mnt/nas/shouwang)" "2 $(archives var/backups/shouwang)" \
     "the nightly unit makes another backup, and copies both off site"
 output=$(inside 'cat "$(ls /mnt/nas/shouwang/*.age | tail -n 1)" | age -d -i /media/usb/恢复包1.txt | tar -t -I zstd')
@@ -222,7 +223,7 @@ passes $? "a snapshot is written while it runs"
 clock 0
 rm "$machine/etc/systemd/system/shouwangd.service.d/test.conf"
 inside 'systemctl daemon-reload'
-follow 七 1
+follow operation/restore 1
 like "$output" "接下来" "it says what is to be done after a restore"
 is "$(cases)" "$known" "after a restore the county is what it was"
 
@@ -230,7 +231,7 @@ is "$(cases)" "$known" "after a restore the county is what it was"
 
 rm "$home"/shouwang_*.deb
 cp "$package" "$home"
-follow 八
+follow operation/upgrade 1
 like "$output" "$(dpkg-deb -f "$package" Version)" "an upgrade"
 like "$output" NEWS.md "says where to read what is new"
 ! grep -q 'setup?key=' <<<"$output"
@@ -269,7 +270,7 @@ has_marks() { cat "$machine"/mnt/nas/shouwang/*.erasures | grep -q .; }
 wait_for has_marks
 passes $? "the erasure's marks go off site at once" "$(inside 'systemctl status --no-pager "shouwang-marks.*"')"
 known=$(cases)
-follow 十一
+follow operation/upgrade 2
 [ ! -e "$machine/usr/bin/shouwangd" ] && [ -s "$machine/var/lib/shouwang/shouwang.db" ]
 ok $? "removed, it leaves the data"
 output=$(inside 'apt-get purge -y shouwang')
@@ -284,12 +285,12 @@ lost=$machine
 machine=$work/spare home=$work/spare/root
 { make_machine "$package" sqlite3 ca-certificates && cp "$package" "$home" && boot_machine; } >"$work/make.log" 2>&1
 ok $? "another bare Debian boots"
-follow 一
+follow install/debian
 cp "$lost"/etc/shouwang/secrets/{kannel.*,endpoint.key} "$machine/etc/shouwang/secrets"
 mkdir -p "$machine/media" "$machine/mnt"
 cp -r "$lost/media/usb" "$machine/media"
 cp -r "$lost/mnt/nas" "$machine/mnt"
-follow 七 2
+follow operation/restore 2
 is "$(cases)" "$known" "from the encrypted backup and the recovery kit it has the county"
 is "$(grep -c '^med_line_other:.*value: 18000' "$machine/etc/shouwang/rules/params.yaml")" 1 "with its rules"
 inside 'shouwang household list --format json' | grep -q 610999100201-0001 && ! is_registered

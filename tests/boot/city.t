@@ -1,11 +1,11 @@
 #!/bin/bash
-# city.t - follows systemd/city/README.md on two booted machines, with TLS to PostgreSQL and HAProxy.
+# city.t - follows the city's manual on two booted machines, with TLS to PostgreSQL and HAProxy.
 # The machines have the handbook's addresses, so that its commands and templates are used verbatim.
 # One server on the first machine stands for the Patroni cluster, which ../city/patroni.t covers.
 [ "$(id -u)" -eq 0 ] || exec sudo --preserve-env=SHOUWANG_BUILD "$0"
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$(dirname "$0")/machine.sh"
-guide=$top/systemd/city/README.md
+guide=$top/systemd/manual/city/hosting.md
 package=$(ls -t "$build"/shouwang_*_"$(dpkg --print-architecture)".deb | head -n 1)
 
 declare -A init_of
@@ -62,17 +62,17 @@ ok $? "two machines and a database"
 
 # ---- two counties --------------------------------------------------------------------------------
 
-follow 二
-follow 三 "1 2"
+follow city/hosting 1
+follow city/hosting "2 3"
 like "$output" "https://610901.sw.example.gov.cn/setup?key=" "the command prints the county's link"
-follow 三 2
+follow city/hosting 3
 is "$(grep -c 'setup?key=' <<<"$output")" 0 "which a repeat does not replace"
 runs '! PGPASSWORD=wrong shouwang-add-county 610902 青岭县' "it fails without the database's password"
 runs 'shouwang-add-county 610902 青岭县' "and is completed by a repeat"
 on b
-follow 三 1
+follow city/hosting 2
 runs '! PGPASSWORD=secret shouwang-add-county 610901 平川县' "a county cannot be created twice"
-follow 三 3
+follow city/hosting 4
 becomes "standing by" "the second machine stands by" state 610901
 [ $failed -eq 0 ] || exit 1 # everything below would only time out
 
@@ -88,11 +88,11 @@ everything() {
             systemctl show -P MainPID shouwangd@61090{1,2}'
 }
 before=$(everything)
-follow 三 2
+follow city/hosting 3
 is "$(everything)" "$before" "another repeat changes no file and restarts no county"
 runs '! runuser -u shouwang-610902 cat /etc/shouwang-610901/secrets/db.password' "a county cannot read another's secrets"
 on b
-follow 三 3
+follow city/hosting 4
 runs 'shouwang-add-county 610902 --from 10.0.0.11' "the second county gets its standby"
 
 # ---- the router, on the second machine -----------------------------------------------------------
@@ -139,7 +139,7 @@ becomes "standing by" "the first machine comes back as the standby" state 610901
 inside 'systemctl stop shouwangd@610901'
 on b
 install -D -m 600 "$machine/var/lib/shouwang-610901-backup/recovery-kit.txt" "$machine/media/usb/610901.txt"
-follow 六
+follow city/hosting 5
 is "$(cases 610901)" H610901-1 "the county is what it was at the backup"
 wait_for collapse H610901-3
 becomes "H610901-1 H610901-3" "and goes on" cases 610901

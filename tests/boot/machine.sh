@@ -83,7 +83,7 @@ inside() {
             eval "$1"' bash "$1" </dev/null 2>&1
 }
 
-# ---- following the handbook $guide ---------------------------------------------------------------
+# ---- following the manual ------------------------------------------------------------------------
 
 # passes STATUS NAME [OUTPUT]: a check that, on failure, prints the command's and the services'
 # output.
@@ -100,12 +100,12 @@ block() { # block NUMBER: prints that code block of the chapter on standard inpu
 }
 
 followed=""
-follow() { # follow CHAPTER [BLOCK]: runs the guide's commands; $output holds the last output
-    chapter=$(awk -v title="## $1、" '/^## / { on = index($0, title) == 1 } on' "$guide")
+follow() { # follow PAGE [BLOCK]: runs the page's commands; $output holds the last output
+    chapter=$(cat "$top/systemd/manual/$1.md")
     for n in ${2:-$(seq "$(grep -c '^```sh$' <<<"$chapter")")}; do
         commands=$(block "$n" <<<"$chapter")
         output=$(inside "set -e; $commands")
-        passes $? "$(sed -n '1s/^## //p' <<<"$chapter"): $(head -n 1 <<<"$commands")" "$output"
+        passes $? "$(sed -n '1s/^# //p' <<<"$chapter"): $(head -n 1 <<<"$commands")" "$output"
         followed="$followed$1 $n"$'\n'
     done
 }

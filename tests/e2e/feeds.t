@@ -76,9 +76,9 @@ like "$(cat "$work/import.txt")" "it is a PDF" "with what to do, not which feed 
 shouwang event import --feed 医保 "$list" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "no feed 医保; there are " "an unknown feed is reported with those that there are"
 
-# ---- the example in rules/feeds/README.md --------------------------------------------------------
+# ---- the example in the manual -------------------------------------------------------------------
 
-block() { awk -v want="$1" '/^```/ { on = on ? 0 : substr($0, 4) == want && !seen[want]++; next } on' "$top/rules/feeds/README.md"; }
+block() { awk -v want="$1" '/^```/ { on = on ? 0 : substr($0, 4) == want && !seen[want]++; next } on' "$top/systemd/manual/feeds/layouts.md"; }
 mkdir "$work/page"
 block csv | iconv -f UTF-8 -t GB18030 >"$work/page/医保局3月.csv"
 cp "$work/rules/feeds/医保局.yaml" "$work/first-layout.yaml"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# handbook.t [--renew] - checks the handbook rules/README.md. Its commands are run and its files are
+# handbook.t [--renew] - checks the manual's examples. Its commands are run and its files are
 # written in order, and the output must match what it shows. --renew writes the actual output into
 # the handbook.
 #
@@ -77,15 +77,15 @@ chmod +x "$work/bin/shouwang"
 export PATH=$work/bin:$build:$PATH
 cd "$work" || exit 1
 
+# The pages in the order of the table of contents. feeds.t runs the example in feeds/.
+mapfile -t pages < <(sed -n "/- feeds/d; s,^ *- \(.*\.md\)$,$top/systemd/manual/\1,p" "$top/systemd/package/mkdocs/mkdocs.yml")
+
 perl -e '
     use strict;
     use warnings;
     use utf8;
     binmode STDOUT, ":utf8";
-    my ($path, $renew) = @ARGV;
-    open my $in, "<:utf8", $path or die "$path: $!";
-    my @lines = <$in>;
-    close $in;
+    my ($renew, @paths) = @ARGV;
     my (@out, $n);
 
     sub run { # returns the output of a command
@@ -134,7 +134,7 @@ perl -e '
         return %found;
     }
     sub catalogue { # the table must list every rule, and only existing rules and parameters
-        my ($table) = $_[0] =~ /^## 十、(.*?)^## /ms;
+        my ($table) = @_;
         my %named = map { $_ => 1 } $table =~ /`([a-z][a-z0-9_]*)`/g;
         my %rule = names(qr/^  - rule: ([a-z0-9_]+)/, grep { !/local/ } glob "rules/*.yaml");
         my %there = (%rule, names(qr/^([a-z0-9_]+):/, "rules/params.yaml"), main_earner => 1);
@@ -145,31 +145,38 @@ perl -e '
         print "# not in the catalogue: @lacks\n# not in the pack: @strange\n" if @lacks || @strange;
     }
 
-    while (defined(my $line = shift @lines)) {
-        push @out, $line;
-        next if $line !~ /^```(yaml|console)$/;
-        my $kind = $1;
-        my @body;
-        push @body, shift @lines while $lines[0] ne "```\n";
-        if ($kind eq "console") {
-            my ($command, $want) = (undef, "");
-            for (@body, "\$ \n") {
-                if (!/^\$ (.*)/) { $want .= $_; next }
-                compare($command, $want) if defined $command;
-                ($command, $want) = ($1, "");
+    my %text;
+    for my $path (@paths) {
+        open my $in, "<:utf8", $path or die "$path: $!";
+        my @lines = <$in>;
+        @out = ();
+        while (defined(my $line = shift @lines)) {
+            push @out, $line;
+            next if $line !~ /^```(yaml|console)$/;
+            my $kind = $1;
+            my @body;
+            push @body, shift @lines while $lines[0] ne "```\n";
+            if ($kind eq "console") {
+                my ($command, $want) = (undef, "");
+                for (@body, "\$ \n") {
+                    if (!/^\$ (.*)/) { $want .= $_; next }
+                    compare($command, $want) if defined $command;
+                    ($command, $want) = ($1, "");
+                }
+                next;
             }
-            next;
+            push @out, @body;
+            if (@body && $body[0] =~ /^# (新文件|追加到) (\S+)/) {
+                open my $f, $1 eq "新文件" ? ">:utf8" : ">>:utf8", $2 or die "$2: $!";
+                print $f @body[1 .. $#body];
+            }
         }
-        push @out, @body;
-        if (@body && $body[0] =~ /^# (新文件|追加到) (\S+)/) {
-            open my $f, $1 eq "新文件" ? ">:utf8" : ">>:utf8", $2 or die "$2: $!";
-            print $f @body[1 .. $#body];
+        $text{$path =~ s,.*/manual/,,r} = join "", @out;
+        if ($renew) {
+            open my $f, ">:utf8", $path or die "$path: $!";
+            print $f @out;
         }
     }
-    catalogue(join "", @out);
-    print "1..$n\n";
-    if ($renew) {
-        open my $f, ">:utf8", $path or die "$path: $!";
-        print $f @out;
-    }' "$top/rules/README.md" "${1:-}" | tee "$work/results"
+    catalogue($text{"rules/catalogue.md"});
+    print "1..$n\n";' -- "${1:-}" "${pages[@]}" | tee "$work/results"
 ! grep -q '^not ok' "$work/results" || failed=1

@@ -71,8 +71,8 @@ documents() { # documents ROOT: prints the missing documents that units refer to
     done
 }
 is "$(documents "$root")" "" "units name documents that are there"
-is "$(cd "$root/usr/share/doc/shouwang" && grep -o -r -h --include=README.md '](rules/[^)]*)' . |
-    tr -d '()]' | while read -r link; do [ -e "$link" ] || echo "$link"; done)" "" \
+is "$(cd "$root/usr/share/doc/shouwang" && grep -o -r --include=README.md '](rules/[^)]*)' . |
+    sed 's/README.md:](//; s/)$//' | while read -r link; do [ -e "$link" ] || echo "$link"; done)" "" \
     "and the documents' links lead somewhere"
 
 manual=$(gzip -dc "$root/usr/share/man/zh_CN/man1/shouwang.1.gz")
@@ -118,7 +118,7 @@ if command -v dpkg-shlibdeps >/dev/null; then
     is "$(dpkg-deb -c "$deb" | awk '$2 != "root/root" || $1 ~ /^.....w|^........w/')" "" \
         "all is root's, nothing may be written by others"
     is "$(find "$work/package" -name '*.a' -o -name '*.h')" "" "no library for programmers"
-    test -s "$work/package/usr/share/doc/shouwang/rules/README.md"
-    ok $? "the supervisors' handbook comes with it"
+    test -s "$work/package/usr/share/shouwang/manual/daily/supervisors.html"
+    ok $? "the manual comes with it"
 fi
 done_testing

@@ -237,7 +237,7 @@ function Test({ s }) {
   if (!s.has_gateway)
     return html`
       <p role="alert" class="bad">
-        短信通道还没有接上。请管机器的人照安装说明第二节接好，再回到这一页。
+        短信通道还没有接上。请管机器的人照手册的“接上短信”接好，再回到这一页。
       </p>
     `;
   return html`
