@@ -25,7 +25,7 @@ const command = (who, path, args) => [who, api(path), args];
 const isRefusal = status => [401, 403, 404].includes(status);
 // The pages, and the operations that the workbench uses with an object of one area.
 const table = [
-  ...['/login', '/setup', '/screen', '/workbench/shell.js', '/workbench/chart.js'].map(url => [ALL, url]),
+  ...['/login', '/setup', '/screen', '/manual/', '/workbench/shell.js', '/workbench/chart.js'].map(url => [ALL, url]),
   [ALL, '/login', { phone: '13900000000' }],
   [ALL, '/apply'], [ALL, '/apply', application], [ALL, receipt], [ALL, receipt, { code: '1' }], ['', '/apply/1'],
   [`cadre ${HERE}`, '/applicant', { application: 1, owner: 'family' }],

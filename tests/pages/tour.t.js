@@ -10,7 +10,7 @@ const find = (file, pattern) => [...fs.readFileSync(`${top}/daemon/web/pages/${f
 const tour = await new Tour().open();
 
 await test('every page of routes.c and shell.js has a stop', async () => {
-  const paths = find('routes.c', /{"GET", "(.*?)"/g).filter(path => !path.startsWith('/workbench/')); // those are scripts and styles
+  const paths = find('routes.c', /{"GET", "(.*?)"/g).filter(path => !/^\/(workbench|manual)\//.test(path)); // static files; see manual.t.js
   const pages = find('files/workbench/shell.js', /^ {2}(\w+): \[\s*'/gm).map(name => `/workbench#${name}`);
   const isVisited = path => stops.some(([, , url]) => url.match(`^${path.replace('*', '.+')}($|[?#${path.includes('#') ? '/' : ''}])`));
   assert.ok(paths.includes('/my') && pages.includes('/workbench#todo'));

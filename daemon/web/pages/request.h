@@ -123,6 +123,8 @@ enum sw_status sw_redirect(struct sw_request *r, const char *path);
 /* Sets the response to the static file `name`, which is compiled into the program from the folder
  * files/. Fails with 404 if there is no such file. */
 enum sw_status sw_send_file(struct sw_request *r, struct sw_str name);
+/* Sends a file of the manual, which `make manual` builds. */
+enum sw_status sw_get_manual(struct sw_request *r);
 /* Sends a finished call's result as an HTML page or as JSON. It is the `respond` callback of the
  * calls that serve pages. */
 void sw_page_respond(void *request, struct sw_call *call);

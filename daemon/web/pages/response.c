@@ -1,11 +1,13 @@
 /* response.c - sends the response for a web page: the result of the API call behind it, either
  * filled into an HTML template or as JSON. It also serves the static files that are compiled in
- * from files/. Compression is left to the reverse proxy. */
+ * from files/, and the manual. Compression is left to the reverse proxy. */
 #include "request.h"
 #include "template.h"
 #include <shouwang/base/crypt.h>
+#include <shouwang/base/file.h>
 #include <shouwang/rules/term.h>
 #include <shouwang/web/no_space.h>
+#include <unistd.h>
 
 static const struct {
     const char *name;
@@ -34,8 +36,8 @@ void sw_policy_put(struct sw_buf *out)
     static const char *const inlined[][2] = {{"script", "phone/phone.js"},
                                              {"style", "phone/phone.css"}};
 
-    sw_buf_cstr(out, "default-src 'none'; img-src data:; connect-src 'self'; form-action 'self'; "
-                     "base-uri 'none'; frame-ancestors 'none'");
+    sw_buf_cstr(out, "default-src 'none'; img-src 'self' data:; connect-src 'self'; "
+                     "form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
     for (size_t i = 0; i < SW_COUNTOF(inlined); i++) {
         unsigned char digest[SW_DIGEST_MAX];
         size_t n = sw_digest("sha256", find_file(sw_str(inlined[i][1])), digest);
@@ -46,18 +48,48 @@ void sw_policy_put(struct sw_buf *out)
     }
 }
 
-enum sw_status sw_send_file(struct sw_request *r, struct sw_str name)
+/* Sends `body` with the media type that `name` implies, or status 404 if `body.p` is NULL. */
+static enum sw_status send_static(struct sw_request *r, struct sw_str name, struct sw_str body)
 {
     struct sw_str extension = sw_str_sub(name, name.n - 3, 3);
 
-    r->body = find_file(name);
+    r->body = body;
     if (r->body.p == NULL)
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "没有这一页");
     r->type = sw_str_is(extension, ".js")   ? "text/javascript; charset=utf-8"
               : sw_str_is(extension, "css") ? "text/css; charset=utf-8"
+              : sw_str_is(extension, "png") ? "image/png"
                                             : HTML;
     r->is_cacheable = true;
     return SW_STATUS_OK;
+}
+
+enum sw_status sw_send_file(struct sw_request *r, struct sw_str name)
+{
+    return send_static(r, name, find_file(name));
+}
+
+enum sw_status sw_get_manual(struct sw_request *r)
+{
+    /* relative to the program, in a build folder and in an installation */
+    static const char *const folders[] = {"manual/", "../share/shouwang/manual/"};
+    struct sw_str name = r->rest.n > 0 ? r->rest : SW_STR("index.html");
+    struct sw_str body = {NULL, 0};
+    char program[4096] = "";
+    bool can_read = strstr(name.p, "..") == NULL &&
+                    readlink("/proc/self/exe", program, sizeof(program) - 1) > 0;
+
+    for (size_t i = 0; can_read && body.p == NULL && i < SW_COUNTOF(folders); i++) {
+        struct sw_buf path = {0}, bytes = {0};
+
+        sw_file_resolve(program, sw_str(folders[i]), &path);
+        sw_buf_str(&path, name);
+        if (sw_file_read(path.p, 4 << 20, &bytes, NULL) == SW_OK)
+            body = sw_arena_str(&r->call->arena, sw_buf_view(&bytes));
+        sw_buf_free(&path);
+        sw_buf_free(&bytes);
+    }
+    return send_static(r, name, body);
 }
 
 enum sw_status sw_redirect(struct sw_request *r, const char *path)

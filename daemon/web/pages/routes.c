@@ -71,6 +71,7 @@ static const struct route {
     {"POST", "/apply/*", PUBLIC, 0, sw_post_receipt},
     {"GET", "/workbench/chart.js", PUBLIC, 0, get_chart_library},
     {"GET", "/workbench/*", PUBLIC, 0, get_file},
+    {"GET", "/manual/*", PUBLIC, 0, sw_get_manual},
     {"GET", "/screen", PUBLIC, 0, get_screen},
     /* This route needs no login, because its handler checks the access token of a wall screen. */
 

@@ -157,6 +157,7 @@ function Shell() {
     const around = areas.find(b => b.code === a.parent && b.parent);
     return { name: a.code, label: (around ? around.name : '') + a.name };
   });
+  const help = () => html`<a href="/manual/help/${name}.html" target="_blank">帮助</a>`;
   document.title = `守望 · ${title}`;
   return html`
     <header>
@@ -177,7 +178,7 @@ function Shell() {
           `
         )}
       </nav>
-      <span>${me.title} ${me.name}</span>
+      <span>${me.title} ${me.name}${help()}</span>
     </header>
     ${
       section &&
@@ -228,6 +229,7 @@ function Shell() {
           <a href="/totp">动态口令</a>
         `
       }
+      ${help()}
       <form method="post" action="/logout">
         <button name="token" value=${me.csrf_token}>
           退出${isSettingUp() && !me.title && '（再进来要新的地址）'}
