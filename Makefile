@@ -256,7 +256,7 @@ help:
 	@echo 'make test-scripts check the browser code with Prettier, ESLint, tsc and unit tests'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
-	@echo 'make test-boot    follow the manual's commands on booted Debians (needs root)'
+	@echo 'make test-boot    run the commands of the manual on booted Debians (needs root)'
 	@echo 'make worth        measure households reached and visits needed in four simulated counties'
 	@echo 'make soak         run for hours at full size: millions of events, hundreds of kills'
 	@echo 'make soak-city    soak only the city: TAKEOVERS=100, Patroni FAILOVERS=5 and CITY_SIZES="10 100"'
