@@ -805,7 +805,10 @@ sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index)
     if (c->clock.paused > 0 || waits_for_last_day(e, c) || passes_by_itself(e, c) ||
         c->wake < c->due)
         return c->wake;
-    return percent > 0 ? moment_of(e, c, percent) : last_day(e, c, c->due);
+    if (percent <= 0)
+        return last_day(e, c, c->due);
+    /* A new level can have an earlier stage, which then runs when the timer fires. */
+    return moment_of(e, c, percent) > c->wake ? moment_of(e, c, percent) : c->wake;
 }
 
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
