@@ -227,7 +227,7 @@ static sw_time next_morning(const struct sw_engine *e)
     return at - BEFORE_QUESTIONS > e->now ? at - BEFORE_QUESTIONS : at;
 }
 
-/* Returns the morning on which to send an end notice that saves no visit. */
+/* Returns the morning on which to report that a case has ended, if that news is not urgent. */
 static sw_time morning_for(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);

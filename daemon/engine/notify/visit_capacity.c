@@ -106,7 +106,8 @@ static bool is_village_of(const struct sw_engine *e, uint32_t area, uint32_t tow
     return first != SW_NONE && sw_township_of(e, first) == township;
 }
 
-/* Computes a township's capacity. It expects at least as many alert visits as last week had. */
+/* Computes how many of a township's visits this week are left for the income list. Alerts are
+ * assumed to need at least as many visits as they did last week. */
 static struct sw_visit_capacity capacity_of(const struct sw_engine *e, uint32_t township)
 {
     struct sw_visit_capacity capacity = {.township = township};

@@ -39,7 +39,8 @@ static struct sw_str describe_fall(struct sw_engine *view, uint32_t household)
     view->today = today;
     if (!then.is_known)
         return sw_str(now.is_below ? "新登记了收入，结余低于监测线" : "");
-    /* Where almost nothing was left, a few yuan would be a large share. */
+    /* Measure the fall against at least half the income line. Otherwise a few yuan would count as
+     * a large fall for a family whose income was already near zero. */
     if ((double)(then.left - now.left) >= share * fmax((double)then.left, (double)now.line / 2))
         return sw_arena_printf(&view->arena, "结余明显下降，人均少了%s",
                                sw_fen_about((then.left - now.left) * 100, 0, fall));

@@ -26,7 +26,8 @@ struct sw_income_reading {
  * old figure would pass for a stable income. */
 struct sw_income_reading sw_income_at(struct sw_engine *view, uint32_t household,
                                       enum sw_income_point point);
-/* Returns the income by the newest statement up to `day`. If there is none, `all` is NAN. */
+/* Returns the income that was last reported on or before `day`. If none was, the result's field
+ * `all` is NAN. */
 struct sw_income_reading sw_income_known_on(struct sw_engine *view, uint32_t household, sw_day day);
 
 #endif
