@@ -258,8 +258,7 @@ help:
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
 	@echo 'make test-boot    run the commands of the manual on booted Debians (needs root)'
 	@echo 'make worth        measure households reached and visits needed in four simulated counties'
-	@echo 'make soak         run for hours at full size: millions of events, hundreds of kills'
-	@echo 'make soak-city    soak only the city: TAKEOVERS=100, Patroni FAILOVERS=5 and CITY_SIZES="10 100"'
+	@echo 'make soak         run the random and crash tests at full size, for hours; PARTS="kills province"'
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
 	@echo 'make lint         check layers, stages, purity, sizes, texts, words, scenarios and format'
@@ -329,6 +328,9 @@ test-postgres: test-programs
 
 check-all:
 	@.ci/run --resume $(PARTS)
+
+soak:
+	@.ci/run --soak $(PARTS)
 
 # Runs the tests with AddressSanitizer, UBSan and leak detection, built in a folder of their own.
 asan: export RESTART_EVERY ?= 7
@@ -407,33 +409,13 @@ test-boot:
 	@$(MAKE) -s --no-print-directory deb
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/*.t
 
-soak: all county $(sql) $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants unit/year unit/store_faults \
-                                   crash/kill crash/shouwangd e2e/sink e2e/clock.so)
-	$(B)/tests/unit/rule_rollback $${COUNTIES:-3000}
-	MUTANTS=10000 $(B)/tests/unit/mutants
-	HOUSEHOLDS=900 $(B)/tests/unit/year
-	EVERY=1 $(B)/tests/unit/store_faults
-	KILLS=200 EVENTS=20000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill.t
-	KILLS=100 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill-shipped-rules.t
-	KILLS=40 EVENTS=8000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/disk.t
-	SEVERE_FLOOD=1 SHOUWANG_BUILD=$(abspath $(B)) tests/e2e/apply.t
-	@.ci/packages lint
-	tests/lint/tidy $(B) 225000
-
 # Runs SEEDS seeds of tests/simulation on all cores, and prints how often each invariant applied.
 SEEDS = 300
 FIRST_SEED = 1
 simulate: $(simulation)
 	@JOBS=$$(nproc) prove --timer --failures --comments --exec '' $(simulation) :: \
 	    $(FIRST_SEED) $$(($(FIRST_SEED) + $(SEEDS) - 1))
-soak: SEEDS = 5000
-soak: simulate
 .PHONY: simulate
-
-soak: soak-endpoints
-soak-endpoints: all $(sql) $(B)/tests/e2e/rogue
-	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/endpoints.t
-.PHONY: soak-endpoints
 
 # Several counties on PostgreSQL; see tests/city/README.md.
 city-programs:
@@ -441,20 +423,12 @@ city-programs:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/e2e/sink $(B)/tests/e2e/clock.so
 demo-city: city-programs
 	@SHOUWANG_BUILD=$(abspath $(B)) tests/city/demo.sh
-soak: soak-city
-soak-city: city-programs
-	@.ci/packages patroni
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --verbose --exec tests/tap tests/city/*.t
 bench-standby: city-programs
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/postgres
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/takeover
-.PHONY: city-programs demo-city soak-city bench-standby
+.PHONY: city-programs demo-city bench-standby
 
-.PHONY: soak-queue bench-queue
-soak: soak-queue
-soak-queue: all $(B)/tests/crash/flaky_gateways $(sql) $(B)/tests/e2e/clock.so
-	SHOUWANG_BUILD=$(abspath $(B)) MESSAGES=20000 CHAOS_KILLS=50 tests/crash/chaos.t
-
+.PHONY: bench-queue
 bench-queue: all $(B)/tests/e2e/sink $(sql) $(B)/tests/e2e/clock.so
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/queue
 

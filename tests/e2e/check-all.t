@@ -5,7 +5,7 @@
 unset MAKEFLAGS
 git init -q "$work/tree" && cd "$work/tree" || exit
 mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" .
-printf 'lint tidy test:\n\t@echo $@ >>../made; eval "$${ON_$@:-}"\n' >Makefile
+printf 'test-programs:\nlint tidy test simulate:\n\t@echo $@ $(FIRST_SEED) >>../made; eval "$${ON_$@:-}"\n' >Makefile
 made_by() { # made_by ARG…: prints the exit status of .ci/run and the targets that it made
     : >../made
     .ci/run "$@" >../output 2>&1
@@ -31,4 +31,10 @@ ON_test='touch edited' made_by test >/dev/null
 rm edited
 is "$(made_by --resume test)" "0 test" "a pass is not recorded if the sources changed meanwhile"
 is "$(made_by lint tset)" 2 "an unknown part is refused before anything runs"
+
+is "$(made_by --soak seeds-1 seeds-2)" "0 simulate 1 simulate 1001" "a soak runs in parts"
+echo words >.ci/README.md
+is "$(made_by --soak seeds-2 seeds-3)" "0 simulate 2001" "its passes outlast a change of documents"
+echo code >new.c
+is "$(ON_simulate=false made_by --soak seeds-2)" "1 simulate 1001" "but not a change of code"
 done_testing

@@ -427,7 +427,8 @@ int main(int argc, char **argv)
         uint64_t seed = random.state;
 
         if (!comes_out_alike(&random) && other++ < 5)
-            note("county %llu: takeback 1 %llu", (unsigned long long)i, (unsigned long long)seed);
+            note("county %llu: rule_rollback 1 %llu", (unsigned long long)i,
+                 (unsigned long long)seed);
     }
     is_int_named(other, 0, "taken back, a change of rules has never been");
     return done_testing();
