@@ -890,6 +890,8 @@ struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index)
             &e->arena, "已等%d个工作日",
             sw_calendar_between(e->rules->calendar,
                                 sw_zone_day(e->rules->schema->zone, c->clock.paused), e->today));
+    if (c->due == 0)
+        return SW_STR("暂无时限");
     left = sw_clock_time_left(e, c);
     if (left.count == 0)
         return left.is_over ? SW_STR("已超时限") : SW_STR("今天到期");
