@@ -65,6 +65,15 @@ enum sw_code play_query(const struct play *p, struct sw_query **q, struct sw_err
     return rc;
 }
 
+struct sw_query *play_reader(struct play *p)
+{
+    struct sw_err err;
+
+    if (p->reader == NULL && play_query(p, &p->reader, &err) != SW_OK)
+        bail(p, err.text);
+    return p->reader;
+}
+
 void play_backup(struct play *p, const char *path)
 {
     struct sw_query *q;
@@ -103,7 +112,7 @@ void do_restore(struct play *p, struct sw_str *word, size_t n)
     (void)word;
     (void)n;
     snprintf(suffix, sizeof(suffix), "%04u", p->line);
-    sw_service_close(p->service);
+    close_service(p);
     if (sw_restore(&r, &done, &err) != SW_OK)
         bail(p, err.text);
     for (size_t i = p->n_backed_up; i < p->n_sent; i++)
@@ -140,7 +149,7 @@ void do_upgrade(struct play *p, struct sw_str *word, size_t n)
 {
     (void)word;
     (void)n;
-    sw_service_close(p->service);
+    close_service(p);
     play_next_program();
     p->is_upgraded = true;
     open_service(p);
@@ -230,7 +239,7 @@ void do_fault(struct play *p, struct sw_str *word, size_t n)
     int status = 0;
     pid_t child;
 
-    sw_service_close(p->service);
+    close_service(p);
     fflush(stdout);
     child = fork();
     if (child == 0) {

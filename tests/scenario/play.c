@@ -138,6 +138,13 @@ void open_service(struct play *p)
     while (sw_service_pass_time(p->service)) {}
 }
 
+void close_service(struct play *p)
+{
+    sw_query_close(p->reader);
+    p->reader = NULL;
+    sw_service_close(p->service);
+}
+
 static void load_rules(struct play *p, const char *dir)
 {
     struct sw_buf text = {0};
@@ -724,7 +731,7 @@ void do_crash(struct play *p, struct sw_str *word, size_t n)
 
     (void)word;
     (void)n;
-    sw_service_close(p->service); /* writes nothing in synchronous mode: every push was committed */
+    close_service(p); /* writes nothing in synchronous mode: every push was committed */
     open_service(p);
     if (sw_engine_digest(sw_service_engine(p->service)) != digest) {
         note("%s:%u: the log gives another state", p->file, p->line);
@@ -786,7 +793,7 @@ static void do_takeover(struct play *p, struct sw_str *word, size_t n)
 {
     (void)word;
     (void)n;
-    sw_service_close(p->service);
+    close_service(p);
     remove(p->boot_file);
     p->machine.takes_over = true;
     boot(p);
@@ -819,7 +826,7 @@ static void do_down(struct play *p, struct sw_str *word, size_t n)
     (void)n;
     if (!parse_duration(word[1], &length))
         bail(p, "a duration is wanted");
-    sw_service_close(p->service);
+    close_service(p);
     p->now += length;
     boot(p);
 }
@@ -949,12 +956,10 @@ static struct found_case find_case(struct play *p, struct sw_str subject)
 {
     struct found_case f = {.subject = subject};
     struct sw_case_filter all = {.limit = 10000};
-    struct sw_query *q;
     struct sw_err err;
 
-    if (play_query(p, &q, &err) != SW_OK || sw_query_cases(q, &all, on_case, &f, &err) != SW_OK)
+    if (sw_query_cases(play_reader(p), &all, on_case, &f, &err) != SW_OK)
         bail(p, err.text);
-    sw_query_close(q);
     sw_rfc3339_format(f.due, sw_zone_offset(p->zone, f.due), f.due_text);
     f.due_text[16] = '\0'; /* 2026-03-09T23:59 */
     if (f.due == 0)
@@ -1188,7 +1193,6 @@ static void on_step(void *ctx, const struct sw_step_row *r)
 static bool expect_step(struct play *p, struct sw_str *word, size_t n)
 {
     struct step_wanted w = {.zone = p->zone, .at = {"", 0}};
-    struct sw_query *q;
     struct sw_err err;
 
     if (n < 4)
@@ -1197,11 +1201,9 @@ static bool expect_step(struct play *p, struct sw_str *word, size_t n)
     w.part = word[3];
     if (n > 4 && sw_str_starts(word[4], SW_STR("at=")))
         w.at = sw_str_sub(word[4], 3, word[4].n);
-    if (play_query(p, &q, &err) != SW_OK ||
-        sw_query_steps(q, find_case(p, word[2]).number, on_step, &w, &err) != SW_OK)
+    if (sw_query_steps(play_reader(p), find_case(p, word[2]).number, on_step, &w, &err) != SW_OK)
         bail(p, err.text);
     sw_arena_free(&w.arena);
-    sw_query_close(q);
     return w.found;
 }
 
@@ -1550,15 +1552,13 @@ static bool expect_mismatch(struct play *p, struct sw_str *word, size_t n)
 static bool expect_count(struct play *p, struct sw_str *word, size_t n)
 {
     struct count c = {.name = word[2]};
-    struct sw_query *q;
     struct sw_err err;
     int64_t want;
 
     if (n < 4 || !sw_str_int(word[3], &want))
         bail(p, "which count, how many?");
-    if (play_query(p, &q, &err) != SW_OK || sw_query_counts(q, on_count, &c, &err) != SW_OK)
+    if (sw_query_counts(play_reader(p), on_count, &c, &err) != SW_OK)
         bail(p, err.text);
-    sw_query_close(q);
     if (c.value != want)
         note("is %lld", (long long)c.value);
     return c.value == want;
@@ -1611,15 +1611,12 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
     struct figures f = {.key = sw_str_is(word[2], "all") ? SW_STR("") : word[2]};
     struct sw_stats_filter filter = {
         .until = INT64_MAX, .zone = sw_ruleset_schema(p->ruleset)->zone, .now = p->now};
-    struct sw_query *q;
     struct sw_err err;
     bool good = true;
 
     filter.by = figures_by(f.key);
-    if (play_query(p, &q, &err) != SW_OK ||
-        sw_query_stats(q, &filter, on_figures, &f, &err) != SW_OK)
+    if (sw_query_stats(play_reader(p), &filter, on_figures, &f, &err) != SW_OK)
         bail(p, err.text);
-    sw_query_close(q);
     for (size_t i = 3; i < n; i++) {
         struct sw_str value = word[i];
         struct sw_str name;
@@ -1842,15 +1839,13 @@ static bool expect_erased(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_buf is = {0};
     struct sw_buf want = {0};
-    struct sw_query *q;
     struct sw_err err;
     bool good;
 
     for (size_t i = 2; i < n; i++)
         sw_buf_printf(&want, "%.*s\n", SW_STR_ARG(word[i]));
-    if (play_query(p, &q, &err) != SW_OK || sw_query_erased(q, 0, on_erased, &is, &err) != SW_OK)
+    if (sw_query_erased(play_reader(p), 0, on_erased, &is, &err) != SW_OK)
         bail(p, err.text);
-    sw_query_close(q);
     good = sw_str_eq(sw_buf_view(&is), sw_buf_view(&want));
     if (!good)
         note("%.*s", SW_STR_ARG(sw_buf_view(&is)));
@@ -2223,7 +2218,7 @@ void remove_folder(const char *path)
 
 void play_end(struct play *p)
 {
-    sw_service_close(p->service);
+    close_service(p);
     sw_ruleset_free(p->ruleset);
     sw_ruleset_free(p->previous);
     for (size_t i = 0; i < p->n_sent; i++) {

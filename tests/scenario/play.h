@@ -52,6 +52,7 @@ struct play {
     bool is_upgraded;       /* another program has taken over the database */
     bool is_on_faulty_disk; /* this is the child process of a `fault` line */
     struct sw_service *service;
+    struct sw_query *reader; /* see play_reader() */
     const struct sw_zone *zone;
     sw_time now; /* the true time */
     struct machine machine;
@@ -100,6 +101,11 @@ struct sw_machine play_machine(struct play *p, const char *file);
 void open_service(struct play *p);
 /* Opens the service, but does none of the work that is due. */
 void load_service(struct play *p);
+/* Stops the service, and closes the connection of play_reader(). */
+void close_service(struct play *p);
+/* Returns a connection to the database that lasts until the service stops. Opening one parses the
+ * schema, which costs more than most queries. */
+struct sw_query *play_reader(struct play *p);
 /* Restarts the service. Sets `p->is_another` if the state differs afterwards. */
 void do_crash(struct play *p, struct sw_str *word, size_t n);
 /* Sends one input to the service. The answer is left in `p->ack`. */

@@ -5,17 +5,21 @@
 #include "../unit/service_help.h"
 #include "engine/notify/notify_internal.h"
 #include "engine/viewer.h"
+#include "service/service_internal.h"
 #include "simulation.h"
+#include "store/sql/store.h"
 #include "view/facts.h"
 #include <ctype.h>
-#include <shouwang/base/file.h>
+#include <fcntl.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/members.h>
 #include <shouwang/store/query.h>
 #include <shouwang/view/household.h>
 #include <shouwang/view/income.h>
 #include <sqlite3.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #define HOUR (3600 * SW_SECOND)
 #define DAY  (24 * HOUR)
@@ -261,13 +265,10 @@ static void check_shown_points(void *ctx, const struct sw_case_row *row)
 static void check_stored_cases(struct view v)
 {
     const struct sw_case_filter open = {.open_only = true, .limit = UINT32_MAX};
-    struct sw_query *q;
     struct sw_err err;
 
-    if (play_query(v.play, &q, &err) != SW_OK ||
-        sw_query_cases(q, &open, check_shown_points, &v, &err) != SW_OK)
+    if (sw_query_cases(play_reader(v.play), &open, check_shown_points, &v, &err) != SW_OK)
         bail(v.play, err.text);
-    sw_query_close(q);
 }
 
 /* Checks whether a family was moved to a village of another county, where nobody works. */
@@ -793,32 +794,45 @@ static void note_rows_only_in(const char *label, const struct sw_engine *a,
  * one after every step would take most of the run's time. */
 static void checkpoint(const struct play *p)
 {
-    sqlite3 *db;
+    const struct sw_store *store = p->service->handle;
 
-    if (sqlite3_open(p->database, &db) == SQLITE_OK)
-        sqlite3_exec(db, "PRAGMA user_version; PRAGMA wal_checkpoint(TRUNCATE)", NULL, NULL, NULL);
-    sqlite3_close(db);
+    sqlite3_wal_checkpoint_v2(store->db.handle, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
 }
 
 static const char *const files[] = {"s.db", "s.db-wal", "s.marks", "s.snap", "s.boot", "s.key"};
 
+/* Copies a file if it exists. An earlier copy is overwritten in place. */
+static void copy_file(struct play *p, const char *path, const char *copy)
+{
+    const int from = open(path, O_RDONLY);
+    struct stat st;
+    int to;
+
+    if (from < 0)
+        return;
+    to = open(copy, O_WRONLY | O_CREAT, 0600);
+    if (to < 0 || fstat(from, &st) != 0 || ftruncate(to, st.st_size) != 0 ||
+        sendfile(to, from, NULL, (size_t)st.st_size) != st.st_size)
+        bail(p, "the county cannot be copied");
+    close(to);
+    close(from);
+}
+
 void copy_county(struct play *p, const char *folder)
 {
-    struct sw_buf bytes = {0};
     char path[PATH_SIZE], copy[2 * PATH_SIZE];
-    struct sw_err err;
 
     mkdir(folder, 0700);
     for (size_t i = 0; i < SW_COUNTOF(files); i++) {
         snprintf(copy, sizeof(copy), "%s/%s", folder, files[i]);
-        sw_buf_clear(&bytes);
-        if (i == 0 && p->is_on_postgres)
+        if (i == 0 && p->is_on_postgres) {
             play_backup(p, copy);
-        else if (sw_file_read(play_path(p, files[i], path), BYTES_MAX, &bytes, &err) == SW_OK &&
-                 sw_file_replace(copy, sw_buf_view(&bytes), &err) != SW_OK)
-            bail(p, err.text);
+            continue;
+        }
+        if (i == 0) /* overwriting the last copy is much faster than filling a new file */
+            rename(play_path(p, "spare", path), copy);
+        copy_file(p, play_path(p, files[i], path), copy);
     }
-    sw_buf_free(&bytes);
 }
 
 /* Lets the standby follow the log, as it would between two inputs. */
@@ -839,7 +853,7 @@ static void follow_log(struct checker *c, const struct sw_service_conf *conf)
 static void check_restart(const struct view *v)
 {
     struct play *p = v->play;
-    char folder[PATH_SIZE];
+    char folder[PATH_SIZE], spare[PATH_SIZE];
     char copy[SW_COUNTOF(files)][2 * PATH_SIZE];
     struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
@@ -872,6 +886,7 @@ static void check_restart(const struct view *v)
     } else {
         violated(v->checker, INV_RESTART, "%s", err.text);
     }
+    rename(copy[0], play_path(p, "spare", spare));
     remove_folder(folder);
     if (!p->is_on_postgres)
         checkpoint(p);

@@ -75,10 +75,13 @@ static void approve(struct sw_engine *e, const struct sw_review_item *approved)
 
 void sw_tuning_follow_activation(struct sw_engine *e, const struct sw_ruleset *old)
 {
-    const uint64_t active = sw_tuning_fingerprint(e->rules, sw_bundle_tuned(e->rules->bundle));
     const struct sw_review_item *item;
+    uint64_t active;
 
-    if (e->ctx.replaying || active == sw_tuning_fingerprint(old, sw_bundle_tuned(old->bundle)))
+    if (e->ctx.replaying)
+        return;
+    active = sw_tuning_fingerprint(e->rules, sw_bundle_tuned(e->rules->bundle));
+    if (active == sw_tuning_fingerprint(old, sw_bundle_tuned(old->bundle)))
         return;
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
         if (is_waiting(item) && item->key == active)

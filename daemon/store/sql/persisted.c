@@ -40,7 +40,7 @@ static void each(struct sw_buf *out, const struct sw_persisted_shape *s, size_t 
             else if (*c == '?')
                 sw_buf_printf(out, "?%zu", i + 1);
             else
-                sw_buf_printf(out, "%c", *c);
+                sw_buf_char(out, *c);
         }
         any = true;
     }
