@@ -128,6 +128,7 @@ void load_service(struct play *p)
     struct sw_err err;
 
     p->is_cached = is_cached;
+    p->shortened_in = 0;
     if (sw_service_open(&p->service, &conf, &err) != SW_OK)
         bail(p, err.text);
 }
@@ -723,20 +724,54 @@ static void do_unsend(struct play *p, struct sw_str *word, size_t n)
     sw_arena_free(&arena);
 }
 
+static sw_day this_month(const struct play *p)
+{
+    return sw_retention_start(sw_engine_day(sw_service_engine(p->service)), 0);
+}
+
+bool awaits_purge(const struct play *p)
+{
+    return p->shortened_in != 0 && p->shortened_in == this_month(p);
+}
+
+/* Compares two retention periods, of which 0 means for ever. */
+static bool is_shorter(int32_t days, int32_t before)
+{
+    return days > 0 && (before == 0 || days < before);
+}
+
+static bool shortens_retention(const struct sw_ruleset *rules, const struct sw_ruleset *old)
+{
+    for (size_t i = 1; i < rules->schema->n_streams; i++) {
+        const struct sw_stream *now = &rules->schema->streams[i];
+        const struct sw_stream *was = sw_schema_stream(old->schema, now->name);
+
+        if (was != NULL && is_shorter(now->retention, was->retention))
+            return true;
+    }
+    return is_shorter(sw_ruleset_case_retention(rules), sw_ruleset_case_retention(old));
+}
+
 /* Restarts the service, either as after a crash (only committed data survives) or after a clean
  * shutdown with a snapshot. */
 void do_crash(struct play *p, struct sw_str *word, size_t n)
 {
     uint64_t digest = sw_engine_digest(sw_service_engine(p->service));
+    const bool purges = awaits_purge(p);
 
     (void)word;
     (void)n;
     close_service(p); /* writes nothing in synchronous mode: every push was committed */
-    open_service(p);
+    load_service(p);
+    if (purges)
+        sw_service_hold_purge(p->service, true);
+    while (sw_service_pass_time(p->service)) {}
     if (sw_engine_digest(sw_service_engine(p->service)) != digest) {
         note("%s:%u: the log gives another state", p->file, p->line);
         p->is_another = true;
     }
+    sw_service_hold_purge(p->service, false);
+    while (sw_service_pass_time(p->service)) {}
 }
 
 /* Activates the rules. The result must match the preview byte for byte, and the preview must not
@@ -746,7 +781,8 @@ void activate(struct play *p)
     struct sw_arena arena = {0};
     struct sw_json *root;
     const struct sw_engine *e = sw_service_engine(p->service);
-    struct sw_preview asked = {.rules = p->ruleset, .now = p->now, .listed = 100};
+    struct sw_preview asked = {
+        .rules = p->ruleset, .now = sw_service_now(p->service), .listed = 100};
     uint64_t before = sw_engine_digest(e);
     uint64_t foretold = 0;
     struct sw_err err;
@@ -765,6 +801,8 @@ void activate(struct play *p)
     seen &= sw_service_activate(p->service, sw_ruleset_ref(p->ruleset), NULL, NULL);
     while (sw_service_pass_time(p->service)) {}
     p->n_previews += seen;
+    if (seen && shortens_retention(p->ruleset, p->previous))
+        p->shortened_in = this_month(p);
     if (seen && sw_engine_digest(sw_service_engine(p->service)) != foretold) {
         note("%s:%u: the preview was another state", p->file, p->line);
         p->is_surprised = true;

@@ -46,6 +46,8 @@ struct play {
     bool is_cached;  /* the service was started with the snapshot */
     struct sw_ruleset *ruleset;
     struct sw_ruleset *previous; /* the rules before the last change; NULL: there was none */
+    /* the first day of the month in which this service had a retention period shortened, or 0 */
+    sw_day shortened_in;
     enum gateway_mode gateway;
     size_t n_reported, n_backed_up; /* counts of `sent`: reported; in the newest backup */
     bool is_on_postgres;
@@ -106,6 +108,9 @@ void close_service(struct play *p);
 /* Returns a connection to the database that lasts until the service stops. Opening one parses the
  * schema, which costs more than most queries. */
 struct sw_query *play_reader(struct play *p);
+/* Checks whether a retention period was shortened after the last purge. The running service then
+ * keeps the data until next month, so that a mistake can be rolled back, but a start purges it. */
+bool awaits_purge(const struct play *p);
 /* Restarts the service. Sets `p->is_another` if the state differs afterwards. */
 void do_crash(struct play *p, struct sw_str *word, size_t n);
 /* Sends one input to the service. The answer is left in `p->ack`. */

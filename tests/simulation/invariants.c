@@ -875,6 +875,8 @@ static void check_restart(const struct view *v)
     else if (v->checker->applied[INV_RESTART] % 3 == 0)
         follow_log(v->checker, &conf);
     if (sw_service_open(&service, &conf, &err) == SW_OK) {
+        if (awaits_purge(p))
+            sw_service_hold_purge(service, true);
         while (sw_service_pass_time(service)) {}
         v->checker->applied[INV_SAME_STATE]++;
         if (sw_engine_digest(sw_service_engine(service)) != sw_engine_digest(v->engine)) {
