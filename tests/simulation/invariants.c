@@ -1181,8 +1181,8 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     }
     /* Skip the restart if nothing was stored, and after most of the dishonest actor's many lines.
      */
-    if (!c->skips_restarts && v.engine->ctx.seq != c->restarted_at &&
-        (c->twin == NULL || p->line % 16 < 2)) {
+    if (c->restart_every != 0 && p->line % c->restart_every == 0 &&
+        v.engine->ctx.seq != c->restarted_at && (c->twin == NULL || p->line % 16 < 2)) {
         check_restart(&v);
         c->restarted_at = v.engine->ctx.seq;
     }

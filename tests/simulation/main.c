@@ -44,8 +44,8 @@ struct run {
     bool is_checked;
 };
 
-/* Set while shortening a failure that is not about a restart. */
-static bool skips_restarts;
+/* $SIM_RESTART_EVERY, or 0 while shortening a failure that is not about a restart. */
+static unsigned restart_every = 1;
 
 void __wrap_sw_random(void *out, size_t n);
 
@@ -157,7 +157,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
 {
     struct run r = {.play = {.file = "simulation", .rules = "rules"}, .result = result};
 
-    r.checker.skips_restarts = skips_restarts;
+    r.checker.restart_every = restart_every;
     tap_failures = 0;
     alarm(HANG_SECONDS);
     play_begin(&r.play, true);
@@ -250,9 +250,10 @@ static void shorten(struct result *failed, struct result *trial)
     struct sw_buf script = {0};
     struct sw_buf output = {0};
     unsigned trials = 0;
+    const unsigned usual = restart_every;
 
-    skips_restarts = strstr(failed->invariant, "restart") == NULL &&
-                     strstr(failed->invariant, "stays up") == NULL;
+    restart_every = strstr(failed->invariant, "restart") != NULL ||
+                    strstr(failed->invariant, "stays up") != NULL;
     for (size_t length = 32; length > 0; length /= 2) {
         for (size_t at = first; failed->script[at] != '\0' && trials++ < TRIALS_MAX;) {
             const char *rest = skip_lines(failed->script + at, length);
@@ -266,7 +267,7 @@ static void shorten(struct result *failed, struct result *trial)
                 at = (size_t)(rest - failed->script);
         }
     }
-    skips_restarts = false;
+    restart_every = usual;
     sw_buf_free(&script);
     sw_buf_free(&output);
 }
@@ -426,6 +427,8 @@ int main(int argc, char **argv)
     struct result *shared = shared_memory(sizeof(*shared));
 
     sw_i18n_init();
+    if (getenv("SIM_RESTART_EVERY") != NULL)
+        restart_every = (unsigned)atoi(getenv("SIM_RESTART_EVERY"));
     if (argc == 3 && strcmp(argv[1], "--print") == 0) {
         struct sw_buf output = {0};
 

@@ -220,9 +220,9 @@ struct checker {
     int64_t restarted_at; /* the last input before the newest restart check */
     /* hashes of the last line, and of the roll after it and before it */
     uint64_t line, roll, roll_before;
-    uint64_t staff;      /* a hash of all cadres, teams, assignments and absences */
-    char imported[32];   /* the file of the last line if that was a `register` line, or empty */
-    bool skips_restarts; /* leave out the slowest check */
+    uint64_t staff;         /* a hash of all cadres, teams, assignments and absences */
+    char imported[32];      /* the file of the last line if that was a `register` line, or empty */
+    unsigned restart_every; /* lines between restart checks; 0: none */
 };
 
 /* Checks every invariant after `line` was played. Returns false and fills in `c->invariant` and
