@@ -244,7 +244,7 @@ $(manual): $(B)/shouwang $(mo) rules/schema.yaml daemon/web/pages/files/tokens.c
 
 help:
 	@echo 'make              build the daemon, the CLI and the library into $(B)/'
-	@echo 'make demo         simulate a county for a year and one live day (about a minute)'
+	@echo 'make demo         follow one family, then let a county work (about a minute)'
 	@echo 'make demo-city    run three counties with standbys on PostgreSQL, and kill one daemon'
 	@echo 'make test         run the quick tests of every kind (at most 6 minutes on two cores)'
 	@echo 'make test-long    run the tests that are too long for make test'

@@ -1,12 +1,14 @@
 #!/usr/bin/perl
-# demo-months.pl - gives the county of `KEEP=1 make demo` its staff and some months of live work.
+# demo-months.pl - gives the county of `make demo` its staff and some months of live work.
 #
 #   demo-months.pl staff COUNTY FOLDER      writes informants and officers as tables in FOLDER
-#   demo-months.pl live EVENTS FROM UNTIL SHOUWANG…
+#   demo-months.pl live WORK FROM UNTIL SHOUWANG…
 #
 # `live` moves the clock in the file $CLOCK_OFF through the working days from FROM to the day before
-# UNTIL. Each morning the departments report the lines of EVENTS that they have recorded by then.
-# Each afternoon the staff answer cases. SHOUWANG… is the command that runs the CLI on that clock.
+# UNTIL. Each morning the departments report the lines of WORK/since.jsonl that they have recorded by
+# then. Each afternoon people answer the questions that were sent to them (WORK/sent.jsonl), and work
+# on their cases. SHOUWANG… is the command that runs the CLI on that clock. The output is the
+# CLI's JSON receipt for each morning's reports.
 # The answers are random, and say nothing about the rules' quality; tests/worth measures that.
 use strict;
 use warnings;
@@ -28,8 +30,9 @@ sub write_lines {
 
 # ---- the staff ----------------------------------------------------------------------------------
 
-# Writes two informants for each village, I1-CODE and I2-CODE, an officer Z-CODE for each township,
-# and two supervisors, X1 and X2, because changing a rule's number takes two.
+# Writes the roles that the generated county lacks. Each village gets two informants, a team member
+# and a keeper, and each township an officer. The county gets an auditor and two supervisors, because
+# changing a rule's number takes two.
 sub write_staff {
     my ($county, $folder) = @_;
     my @posts;    # each is [id, area, team's name, role]
@@ -37,9 +40,11 @@ sub write_staff {
     for (<$areas>) {
         my ($code, $name) = /^(\d{12}),([^,]*),\d/ or next;
         push @posts, $code =~ /000$/ ? ["Z-$code", $code, "${name}防返贫专班", '']
-            : map { ["I$_-$code", $code, "${name}信息员", 'village'] } 1, 2;
+            : (["M-$code", $code, "${name}工作队员", 'member'], ["K-$code", $code, "${name}管护员", 'keeper'],
+                map { ["I$_-$code", $code, "${name}信息员", 'village'] } 1, 2);
     }
     push @posts, map { ["X$_", '610999000000', "县专班${_}组", ''] } 1, 2;
+    push @posts, ['S1', '610999000000', '县审计组', 'auditor'];
     my %named = (X1 => '周正', X2 => '吴晓岚');
     my $phone = 13800138100;
     my $name = sub { pick(qw(王 李 张 刘 陈 杨 赵 黄 周 吴 徐 孙)) . pick(qw(建 志 秀 玉 永 春 文 德)) . pick(qw(华 英 明 兰 平 军 梅 林)) };
@@ -52,11 +57,24 @@ sub write_staff {
 
 my %needy_share = (red => .7, orange => .4, yellow => .12);
 # The chance that the responsible person acts on a given working day, by the case's state.
-my %pace = (asking => .85, open => .5, acknowledged => .5, unreached => .6, confirming => .8, visited => .5,
+my %pace = (open => .5, acknowledged => .5, unreached => .6, confirming => .8, visited => .5,
     consent => .8, checking => .7, review => .7, audit => .7, decision => .5, admitted => .5, monitoring => .008,
     exit_review => .4, exit_audit => .4, exit_decision => .4, helping => .008, clearance => .4, recheck => .4);
 my @measures = ([qr/health_cost/, '医疗救助'], [qr/house_/, '住房改造'], [qr/"name":"(school|dropout)/, '教育资助']);
 my %people;    # by case number: what is true of the household, and what people have done so far
+my %asked;     # by case number: the staff who have yet to answer a question about it
+
+# Notes who was asked about which case, from the new lines of the gateway's log.
+sub read_questions {
+    my ($log, $staff_by_phone) = @_;
+    seek $log, 0, 1;    # clears the end of file
+    while (my $line = <$log>) {
+        my ($phone, $text) = map { $line =~ /"$_":"([^"]*)/ ? $1 : '' } qw(to text);
+        my $who = $staff_by_phone->{$phone} or next;
+        next unless $text =~ /扛得住吗|没有回3/;
+        push @{$asked{$_}}, $who for $text =~ /(\d{3,})/g;
+    }
+}
 
 # Returns the members of the next "case.act" event for a row of `case list`, or nothing.
 sub answer {
@@ -64,17 +82,17 @@ sub answer {
     my %c = map { $_ => ($row =~ /"$_":(?:\{"\w+":)?"?([^",]*)/)[0] // '' } qw(case state level code owner household is_held);
     return if $c{is_held} eq 'true' || !$c{owner};
     my $p = $people{$c{case}} //= {is_needy => rand() < ($needy_share{$c{level}} // 0), is_neglected => rand() < .02};
+    if ($c{state} eq 'asking') {
+        my $voter = shift @{$asked{$c{case}}} or return;
+        my $sees_need = $p->{is_needy} && $c{household};
+        delete $asked{$c{case}} if $sees_need;
+        $p->{votes}++;
+        return case => $c{case}, by => $voter, act => $sees_need ? 'needs_help' : 'not_true';
+    }
     my $is_urgent = $c{level} eq 'red' && $c{state} =~ /^(open|confirming|visited)$/;
-    # A question may take until the next morning to reach the informants.
-    return if $c{state} eq 'asking' && !$p->{days_asked}++;
     return if rand() > ($is_urgent ? .9 : $pace{$c{state}} // 0) / ($p->{is_neglected} ? 12 : 1);
 
     my @who = (case => $c{case}, by => $c{owner});
-    if ($c{state} eq 'asking') {
-        return if $c{code} =~ /000$/;    # a township has no informants
-        $who[-1] = 'I' . (1 + $p->{votes}++ % 2) . "-$c{code}";
-        return @who, act => $p->{is_needy} && $c{household} ? 'needs_help' : 'not_true';
-    }
     # The list does not say which category suits the household. After a refusal, take the one that suits all.
     return @who, act => 'agreed', category => $p->{decisions}++ ? 'sudden' : pick(qw(unstable edge edge)) if $c{state} eq 'decision';
     return @who, act => 'agreed' if $c{state} =~ /(consent|checking|review|audit|decision|clearance|recheck)$/;
@@ -104,11 +122,13 @@ sub items_of {
     return $rows =~ /\G,?(\{(?:[^{}"]++|"(?:[^"\\]++|\\.)*+"|(?1))*+\})/g;
 }
 
-# Publishes events. Exit code 1 is expected, because the invented county contains bad ones.
+# Publishes events, with more options for the CLI. Exit code 1 is expected, because the invented
+# county contains bad ones.
 sub publish {
-    return unless @_;
-    open my $out, '|-', @shouwang, qw(event publish --quiet -) or die "shouwang: $!\n";
-    print $out @_;
+    my ($events, @options) = @_;
+    return unless @$events;
+    open my $out, '|-', @shouwang, qw(event publish --quiet -), @options or die "shouwang: $!\n";
+    print $out @$events;
     close $out or $? >> 8 == 1 or die "shouwang event publish failed\n";
 }
 
@@ -129,7 +149,7 @@ sub act_event {
     my ($id, %data) = @_;
     my $case = delete $data{case};
     my $data = join ',', map {qq("$_":"$data{$_}")} sort keys %data;
-    return qq({"specversion":"1.0","id":"$id-$case","source":"demo","type":"case.act","subject":"case/$case","data":{$data}}\n);
+    return qq({"specversion":"1.0","id":"$id-$case-$data{by}","source":"demo","type":"case.act","subject":"case/$case","data":{$data}}\n);
 }
 
 # Returns the events for what a cadre finds out before proposing a household's exit.
@@ -141,14 +161,28 @@ sub exit_facts {
         map { $event->(person => $_, qq("household":"$household","insured":"paid")) } @{$members->{$household}};
 }
 
+# Returns the events of one afternoon for a row of `case list`: all due votes, or the next act.
+sub work_on {
+    my ($date, $row, $members) = @_;
+    my ($state) = $row =~ /"state":\{"name":"(\w+)"/;
+    my @events;
+    while (my @act = answer($row)) {
+        push @events, exit_facts($date, $row, $members) if $state eq 'monitoring';
+        push @events, act_event($date, @act);
+        last if $state ne 'asking';
+    }
+    return @events;
+}
+
 sub live {
-    my ($file, $from, $until) = @_;
+    my ($work, $from, $until) = @_;
     ($from, $until) = map { my ($y, $m, $d) = split /-/; timegm(0, 0, 0, $d, $m - 1, $y) } $from, $until;
-    open my $in, '<', $file or die "$file: $!\n";
+    my ($in, $persons, $sent) = map { open my $file, '<', "$work/$_" or die "$work/$_: $!\n"; $file }
+        qw(since.jsonl county/persons.csv sent.jsonl);
     my @events = <$in>;
     my %members;
-    open my $persons, '<', $file =~ s{[^/]*$}{county/persons.csv}r or die "county/persons.csv beside $file: $!\n";
     /^([^,]*),([^,]*)/ and push @{$members{$2}}, $1 while <$persons>;
+    my %staff_by_phone = map { /"id":"([^"]*)".*"phone":"(\d+)"/ ? ($2, $1) : () } items_of(qw(staff list --limit 1000000));
     for (my $day = $from; $day < $until; $day += $DAY) {
         next if (gmtime $day)[6] % 6 == 0;
         my $date = strftime('%F', gmtime $day);
@@ -156,17 +190,15 @@ sub live {
         my $before = strftime('%F', gmtime $day - $DAY);
         push @reported, shift @events while @events && (($events[0] =~ /"recordedtime":"(.{10})/)[0] // '') le $before;
         set_clock($day + 9 * $HOUR + int rand $HOUR);
-        publish(@reported);
+        publish(\@reported, qw(--format json));
         set_clock($day + 14 * $HOUR + int rand 3 * $HOUR);
         output_of(qw(storm release), $_, qw(--by 周正 --reason 已向部门核实))
             for map { /"storm":(\d+),"state":\{"name":"held"/ } items_of(qw(storm list));
-        publish(map {
-            my @act = answer($_);
-            (@act && /"state":\{"name":"monitoring"/ ? exit_facts($date, $_, \%members) : (), @act ? act_event($date, @act) : ());
-        } items_of(qw(case list --limit 1000000)));
+        read_questions($sent, \%staff_by_phone);
+        publish([map { work_on($date, $_, \%members) } items_of(qw(case list --limit 1000000))]);
     }
     set_clock($until + 8 * $HOUR);
-    publish(@events);
+    publish(\@events, qw(--format json));
     set_clock($until + 9 * $HOUR);
 }
 

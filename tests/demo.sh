@@ -1,24 +1,25 @@
 #!/bin/bash
 # demo.sh BUILD - shows the main job in about a minute, on the real daemon and a real SMS gateway.
 #
-# Part 1 follows one family from a hospital bill to a cadre's reply. Part 2 loads an invented county
-# and a year of its events, and then runs one live day. Text messages go through Kannel to simulated
-# phones. Everything runs from BUILD/demo on free loopback ports and is stopped at the end.
+# Part 1 follows one family from a hospital bill to its benefit, through Kannel and the phone pages.
+# Part 2 lets an invented county work for some months, and prints what became of its events. Part 3
+# logs in with each role. Everything runs from BUILD/demo on free loopback ports and is stopped at
+# the end. The programs run on a shifted clock, so the real date and hour do not matter.
 # `make demo` builds everything that this script needs.
 #
-#   SEED=7 SECONDS_LIVE=12 ANSWERS=2   the county, the length of the live day, the number of replies
-#   HOUSEHOLDS=18490                   the size of the county
-#   KEEP=1 DAYS_LIVE=100               let staff work in the county for that many days first, which
-#                                      takes a few minutes, and keep it running to look at the pages
+#   SEED=7 HOUSEHOLDS=5000   the county
+#   DAYS_LIVE=66             the days since it went live, less than a year
+#   KEEP=1                   print the logins, and keep the county running
 set -u
 top=$(cd "$(dirname "$0")/.." && pwd)
 build=$(cd "${1:-$top/build}" && pwd) || exit 2
 work=$build/demo
-seed=${SEED:-7}
-live_seconds=${SECONDS_LIVE:-12}
-answers=${ANSWERS:-2}
+today=2026-09-24 # a working day, after three months without a public holiday
+days_live=${DAYS_LIVE:-66}
+went_live=$(date -u -d "$today - $days_live days" +%F) || exit 2
 kannel=$top/tests/e2e/kannel.sh
 unset NOTIFY_SOCKET WATCHDOG_USEC
+export no_proxy=127.0.0.1
 # A small system has no zh_CN locale; C.UTF-8 is always there and LANGUAGE chooses the texts.
 case ${LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-${LANG:-}}}} in zh*) chinese=1 ;; *) chinese=0 ;; esac
 [ $chinese = 1 ] && export LANGUAGE=zh_CN
@@ -29,7 +30,6 @@ bold='' dim='' green='' plain=''
 say() { # say ENGLISH 中文
     if [ $chinese = 1 ]; then printf '%s\n' "$2"; else printf '%s\n' "$1"; fi
 }
-gloss() { [ $chinese = 1 ] || printf '       %s(%s)%s\n' "$dim" "$1" "$plain"; } # translates a message
 title() { printf '\n%s' "$bold"; say "$1" "$2"; printf '%s' "$plain"; }
 die() {
     say "demo: $1" "演示：$2" >&2
@@ -48,28 +48,24 @@ trap stop_all EXIT
 trap 'exit 130' INT TERM
 
 . "$top/tests/e2e/wait.sh"
+. "$top/tests/e2e/pages.sh"
 
-clock=() # a command prefix that runs a program with a shifted clock
+clock=(env "LD_PRELOAD=$build/tests/e2e/clock.so" "CLOCK_OFF=$work/clock") # a command prefix
+set_clock() { # set_clock DATE HH:MM
+    perl -e 'print pack("q", $ARGV[0])' -- $(($(TZ=Asia/Shanghai date -d "$*" +%s) - $(date +%s))) |
+        dd of="$work/clock" conv=notrunc status=none
+}
 shouwang() { "${clock[@]}" "$build/shouwang" "$@"; }
-status_of() { shouwang status --format json | jq -r "$1"; }
+query() { shouwang "${@:2}" --format json | jq -er "$1"; } # query JQ_FILTER COMMAND…
 
 # ---- setup --------------------------------------------------------------------------------------
 
-make_county() {
-    # The live day is today, but its events happen up to ten in the morning.
-    start=$(TZ=Asia/Shanghai date +%F)
-    [ "$(TZ=Asia/Shanghai date +%-H)" -ge 10 ] || start=$(TZ=Asia/Shanghai date -d yesterday +%F)
-    "$build/tests/data/county/county" --seed "$seed" --households "${HOUSEHOLDS:-18490}" --start "$start" "$work/county" ||
-        die "the county cannot be made" "造不出县的数据"
-    towns=$(grep -c '^[0-9]*000,.*,[0-9]' "$work/county/areas.csv")
-    villages=$(($(wc -l <"$work/county/areas.csv") - towns - 2))
-}
-
 start_gateways() {
     read -r router_port http_port pages_port <<<"$("$top/tests/e2e/free-ports" 3 | tr '\n' ' ')"
+    pages=http://127.0.0.1:$pages_port
     eval "$("$kannel" start "$work/kannel")"
     [ -n "${KANNEL_SEND:-}" ] || die "Kannel does not start" "短信网关 Kannel 没有启动"
-    "$build/tests/e2e/sink" "$work/team.jsonl" >"$work/sink.port" 2>"$work/sink.log" &
+    "$build/tests/e2e/sink" "$work/sent.jsonl" >"$work/sink.port" 2>"$work/sink.log" &
     pids="$pids $!"
     eventually test -s "$work/sink.port" || die "the teams' platform does not start" "工作队的平台没有启动"
     (umask 077
@@ -85,7 +81,7 @@ data: data
 rules: $top/rules
 intake: {allow_plain: true, router: ["tcp://127.0.0.1:$router_port"]}
 http: {listen: "127.0.0.1:$http_port"}
-pages: {listen: "127.0.0.1:$pages_port", address: "http://127.0.0.1:$pages_port", reply_to: "$KANNEL_SENDER"}
+pages: {listen: "127.0.0.1:$pages_port", address: "$pages", reply_to: "$KANNEL_SENDER"}
 gateways:
   sms:
     profile: kannel
@@ -96,8 +92,7 @@ gateways:
     params: {url: "http://127.0.0.1:$(cat "$work/sink.port")/ok"}
     secrets: {secret_file: $work/secret}
 END
-    # The pages show the daemon's error messages, so those are in Chinese when the pages are used.
-    LANGUAGE=${KEEP:+zh_CN:}${LANGUAGE:-} "${clock[@]}" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/daemon.log" &
+    "${clock[@]}" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/daemon.log" &
     daemon=$!
     pids="$pids $daemon"
     eventually shouwang status || die "the daemon does not start" "守望没有启动"
@@ -108,37 +103,46 @@ END
 stop_daemon() {
     kill "$daemon"
     wait "$daemon"
-    clock=()
 }
 
 # ---- one family ---------------------------------------------------------------------------------
 
-set_clock() { # set_clock [DATE] HH:MM: runs programs on a clock that is shifted to that time
-    clock=(env "LD_PRELOAD=$build/tests/e2e/clock.so" "CLOCK_OFF=$work/clock")
-    perl -e 'print pack("q", $ARGV[0])' -- $(($(TZ=Asia/Shanghai date -d "$*" +%s) - $(date +%s))) |
-        dd of="$work/clock" conv=notrunc status=none
-}
-has_text() { "$kannel" inbox "$work/kannel" | grep "^$phone.*$1"; }
-print_text() { sed "s/\t/$plain  /; s/^/       $dim→ /"; } # prints lines of a phone and a text
-await() { # await PHONE WORD: waits for a text message that contains the word, and prints it
-    phone=$1
-    eventually has_text "$2" || die "no text came to $1" "$1 没有收到短信"
-    has_text "$2" | tail -n 1 | print_text
+cadre_phone=13800138001 informant_phone=13800138002 zhang_idno=610999195804120110
+
+step() { # step DATE HH:MM ENGLISH 中文: moves the clock, and says what happens then
+    set_clock "$1" "$2"
+    echo
+    say "${1#*-} $2  $3" "${1#*-} $2  $4"
 }
 
-state_of() { shouwang case show "$1" | sed -En 's/^(STATE|状态) +//p'; } # prints the state of a case
+# quote PLACE TEXT 中文 ENGLISH…: prints a text of the product, with its translation. Fails unless
+# the text is exactly the Chinese that was translated.
+quote() {
+    [ "$2" = "$3" ] || die "the translation is of \"$3\", but the text is \"$2\"" "应当是“$3”，实际是“$2”"
+    echo "    $green$1$plain  $2"
+    [ $chinese = 1 ] || printf "      $dim%s$plain\n" "${@:4}"
+}
 
-# Kannel logs a reply once the daemon has answered it, which is after the commit.
-replies_logged() { grep -a -c 'SMS HTTP-request' "$work/kannel/smsbox-access.log"; }
+texts_to() { "$kannel" inbox "$work/kannel" | sed -n "s/^$1\t//p" | grep -m 1 "$2"; } # texts_to PHONE WORD
+quote_sms() { # quote_sms PHONE WORD 中文 ENGLISH…: waits for the text message with that word
+    eventually texts_to "$1" "$2" || die "no text came to $1" "$1 没有收到短信"
+    quote "$(say SMS 短信)" "$(texts_to "$1" "$2")" "${@:3}"
+}
+quote_page() { # quote_page PATH JQ_FILTER 中文 ENGLISH…: quotes from a page on the cadre's phone
+    quote "$(say page 页面)" "$(page_values C1 "$1" "$2")" "${@:3}"
+}
+quote_claim() { quote_page /h/H1 ".claims[] | select(.benefit.name == \"dibao\") | $1" "${@:2}"; }
 
-reply() { # reply TEXT: replies from $phone, and succeeds if case $code changed its state
-    before=$(state_of "$code")
-    logged=$(replies_logged)
-    "$kannel" reply "$work/kannel" "$phone" "$1" || return 1
-    is_committed() { [ "$(replies_logged)" -gt "$logged" ]; }
-    eventually is_committed && after=$(state_of "$code") && [ "$after" != "$before" ] || return 1
-    say "       $green← $phone  \"$1\"    case $code is now: $after$plain" \
-        "       $green← $phone  “$1”    个案 $code 现为：$after$plain"
+# submit PATH FORM_PATH FIELDS 中文 ENGLISH…: opens a page on the cadre's phone, sends its first form
+# for FORM_PATH with these fields filled in, and quotes the answer.
+submit() {
+    local hidden answer
+    hidden=$(curl -s -b "$work/C1.cookies" "$pages$1" | ACTION=$2 perl -0777 -ne '
+        my ($form) = m{action="\Q$ENV{ACTION}\E"(.*?)</form>}s or exit 1;
+        print "$1=$2&" while $form =~ /type="hidden" name="(?!token)(\w+)" value="([^"]*)"/g') ||
+        die "the page $1 has no form for $2" "页面 $1 上没有 $2 的表单"
+    answer=$(page C1 "$2" "$hidden$3")
+    quote "$(say page 页面)" "$(jq -r '[.says, .notes[]?] | join(" ")' <<<"${answer% status=*}")" "${@:4}"
 }
 
 register_family() {
@@ -147,8 +151,8 @@ register_family() {
     printf '%s\n' code,name,parent 610999000000,平川县, 610999101000,大溪镇,610999000000 \
         610999101201,石桥村,610999101000 >areas.csv
     printf '%s\n' id,area,group,name,kind,members_n,income_12m,cushion H1,610999101201,三组,张三,none,4,40000,1 >households.csv
-    printf '%s\n' id,household,name P1,H1,张三 >persons.csv
-    printf '%s\n' id,name,phone C1,王干部,13800138001 C2,李会计,13800138002 >cadres.csv
+    printf '%s\n' id,household,name,idno P1,H1,张三,$zhang_idno >persons.csv
+    printf '%s\n' id,name,phone C1,王干部,$cadre_phone C2,李会计,$informant_phone >cadres.csv
     printf '%s\n' id,name,leader,role T1,石桥村信息员,C2,village >teams.csv
     printf '%s\n' id,household,area,cadre,team A1,H1,,C1, A2,,610999101201,,T1 >assignments.csv
     cd "$top" || exit 1
@@ -156,136 +160,194 @@ register_family() {
         die "the family was not loaded" "这户人家没有装进去"
 }
 
-one_family() {
-    set_clock 07:50
-    start_daemon "$work/family"
-    register_family
-    say "07:50  The medical insurance office reports a hospital bill. The Zhang family paid 8 000 yuan." \
-        "07:50  医保局报来一笔住院费：张三家自己付了8000元。"
+from_bill_to_alert() {
+    step 2026-07-07 07:50 "BILL. The medical insurance office reports Zhang San's stay in hospital." \
+        "账单。医保局报来张三的一笔住院费。"
     echo '{"specversion":"1.0","id":"1","source":"医保局","type":"medical.bill","subject":"household/H1","data":{"person":"P1","kind":"inpatient","self_paid":8000}}' |
         shouwang event publish --quiet - >>"$work/family.out" 2>&1 || die "the bill was refused" "住院费没有收下"
-    say "       Shouwang compares it with the family's means and opens a case:" "       守望拿它和这家的家底比，立了案："
-    shouwang case show 100 | grep -o '近12个月花销共[^。]*。' | sed 's/^/       /; q'
-    gloss "costs over 12 months are 8 000 yuan, 40% of the 20 000 that they could raise"
-    say "08:00  Before sending a visitor, it asks a neighbour who knows the family." \
-        "08:00  先不派人入户，问熟悉这家的人。"
-    set_clock 08:00
-    await 13800138002 扛
-    gloss "the Zhang family has high medical costs; can they cope? Reply 1 no, 3 yes, 0 unsure"
-    code=100
-    reply 扛不住 || die "the answer did not count" "回复没有算数"
-    say "       The neighbour says that they cannot cope, so the family's cadre is alerted." \
-        "       邻居说扛不住，于是通知帮扶责任人。"
-    await 13800138001 色预警
-    gloss "yellow alert: visit within 10 working days. Reply 1 needs help, 2 helped, 3 not true, 4 not at home"
-    reply 1 || die "the answer did not count" "回复没有算数"
-    say "       The case stays open, with a deadline, until the family has been helped." \
-        "       个案带着期限继续跟踪，直到帮扶到位。"
+    quote "$(say case 个案)" "$(shouwang case show 100 | grep -o -m 1 '近12个月花销共[^。]*。')" \
+        "近12个月花销共约8000元，是家底（约2万元）的40%。" \
+        "Costs in the last 12 months are about 8 000 yuan, 40% of the family's means (about 20 000)."
+
+    step 2026-07-07 08:00 "QUESTION. Before anybody travels, a neighbour is asked. The illness stays private." \
+        "先问。不急着派人，先问村里的信息员，不提病情。"
+    quote_sms $informant_phone 扛得住吗 \
+        "【平川县防返贫】大溪镇石桥村三组张三近来遇到难处,家里扛得住吗?回1扛不住,3扛得住,0说不准。编号100" \
+        "[Pingchuan County poverty prevention] Zhang San of group 3, Shiqiao village, Daxi township," \
+        "has had trouble lately. Can the family cope? Reply 1 cannot, 3 can, 0 unsure. Case 100."
+
+    step 2026-07-07 08:20 "ALERT. The neighbour replies \"1\", so the family's cadre is alerted." \
+        "预警。信息员回了“1”，于是通知帮扶责任人。"
+    "$kannel" reply "$work/kannel" $informant_phone 1 || exit 1
+    quote_sms $cadre_phone 色预警 \
+        "【平川县防返贫】黄色预警:大溪镇石桥村三组张三看病花销大,1人说扛不住,10个工作日内入户。编号100,回1需帮2已帮3不实4未遇" \
+        "[Pingchuan County poverty prevention] Yellow alert: Zhang San of group 3, Shiqiao village," \
+        "Daxi township, has high medical costs. One person says that they cannot cope. Visit within" \
+        "10 working days. Case 100. Reply 1 needs help, 2 helped, 3 not true, 4 not at home."
+}
+
+from_visit_to_help() {
+    step 2026-07-08 10:00 "VISIT. On her phone, the cadre records need, and that income fell to 24 000 yuan." \
+        "入户。责任人在手机上记下：确实要帮，全家年收入降到了24000元。"
+    log_in C1 $cadre_phone
+    submit /c/100 /h/H1 'verdict=needs_help&income=24000' "县里已收到 编号100现在是“属实待帮扶”。" \
+        'The county has received it. Case 100 is now "confirmed, awaiting help".'
+
+    step 2026-07-08 10:05 "CLAIM. With that income, the family's page suggests a benefit." \
+        "政策找人。照这个收入，这一户的页面提示了一项政策。"
+    quote_claim '.benefit.label, .text' "低保 可能符合，是否已享受不详" \
+        "Minimum living allowance: may qualify; not known whether they already receive it."
+    quote_claim .reason \
+        "全家4人，近12个月收入24000元，人均6000元，低保标准7128元；家庭财产还没有核对（暂按示例，不是本县的数：低保标准）" \
+        "Four people had 24 000 yuan in the last 12 months, 6 000 each. The allowance's line is 7 128" \
+        "(an example, not this county's figure). Their assets have not been checked yet."
+    quote_claim '.office, .bring' "乡镇民政办 户口本、身份证、收入和财产情况" \
+        "Township civil affairs office: household book, identity card, details of income and assets."
+
+    step 2026-07-08 10:10 "REFERRAL. She sends them there with those papers, and records it with one tap." \
+        "转介。责任人请这家带上材料去申请，点一下记下。"
+    submit /h/H1 /benefits/H1 '' 县里已收到 "The county has received it."
+
+    step 2026-07-15 09:00 "LIST. The paying office's next spreadsheet has the family. That confirms the referral." \
+        "名单。民政局的下一份低保名单上有了这一户，转介自动得到确认。"
+    printf '%s\n' 户主姓名,身份证号,保障人数,月低保金 张三,$zhang_idno,4,376 >"$work/family/农村低保.csv"
+    shouwang event import "$work/family/农村低保.csv" >>"$work/family.out" 2>&1 ||
+        die "the list was refused" "名单没有收下"
+    quote_claim '.benefit.label, .text, .referral.state.label' "低保 已享受 已落实" \
+        "Minimum living allowance: receiving it; referral fulfilled."
+
+    step 2026-07-15 15:00 "HELP. She visits again and records the allowance. The case stays open for follow-up." \
+        "帮扶。责任人回访，记下低保已经落实。个案继续跟踪。"
+    submit /c/100 /h/H1 measure=低保兜底 "县里已收到 帮扶措施已记下。 编号100现在是“帮扶中”。" \
+        'The county has received it. The measure is recorded. Case 100 is now "being helped".'
+}
+
+one_family() {
+    say "The people and dates are invented. The daemon, its pages and the SMS gateway (Kannel) are real." \
+        "人和日期是虚构的；守望、它的页面和短信网关（Kannel）都是真的在运行。"
+    set_clock 2026-07-07 07:30
+    start_daemon "$work/family"
+    register_family
+    from_bill_to_alert
+    from_visit_to_help
     stop_daemon
-    family_texts=$("$kannel" inbox "$work/kannel" | wc -l)
 }
 
 # ---- a county -----------------------------------------------------------------------------------
 
-# Runs a command with its messages in a log file. On a terminal they are shown, with progress bars.
-logged() { if [ -t 2 ]; then "$@"; else "$@" 2>>"$work/load.log"; fi; }
-
-load_county() { # load_county EVENTS [STAFF]: loads the register, more staff, and past events
-    first=$(jq -r .history.first_day "$work/county/expected.json")
-    for folder in "$work/county" ${2:+"$2"}; do
-        logged shouwang event import --backfill --as-of "$first" "$folder" ||
-            die "the register was not loaded" "名册没有装进去"
-    done
-    # This fails on purpose: the invented county contains bad events.
-    logged shouwang event publish --backfill --quiet "$1"
-    shouwang event end-backfill --yes 2>>"$work/load.log" || die "the backfill did not end" "补录没有结束"
-}
-
-# Loads the county as it was some months ago, and lets it work until today. The text messages of
-# those months go to the fake platform, which is faster than Kannel.
-live_months() {
-    days=${DAYS_LIVE:-100}
-    went_live=$(date -d "$start - $days days" +%F)
-    say "It went live on $went_live. Playing $days days of reports and answers takes a few minutes." \
-        "这个县 $went_live 上线。先放完 $days 天的报送和答复，要几分钟。"
-    mkdir "$work/staff"
-    "$top/tests/demo-months.pl" staff "$work/county" "$work/staff"
+# Writes the register and a year of events, divided into those before and since go-live.
+make_county() {
+    mkdir "$work/county" "$work/staff"
+    "$build/tests/data/county/county" --seed "${SEED:-7}" --households "${HOUSEHOLDS:-5000}" --start $today "$work/county" &&
+        "$top/tests/demo-months.pl" staff "$work/county" "$work/staff" ||
+        die "the county cannot be made" "造不出县的数据"
+    sed -i '2s/,[^,]*/,平川县/' "$work/county/areas.csv" # the name that signs the shipped messages
     LC_ALL=C awk -v day="$went_live" -v to="$work/before.jsonl" -v later="$work/since.jsonl" '
         match($0, /"recordedtime":"/) && substr($0, RSTART + RLENGTH, 10) >= day { to = later }
         { print >to }' "$work/county/history.jsonl"
+}
+
+load_county() {
+    first=$(jq -r .history.first_day "$work/county/expected.json")
+    for folder in "$work/county" "$work/staff"; do
+        shouwang event import --backfill --as-of "$first" "$folder" || return 1
+    done
+    # Exit code 1 is expected, because the invented county contains bad events.
+    shouwang event publish --backfill --quiet --format json "$work/before.jsonl" >"$work/receipts.jsonl"
+    [ $? -le 1 ] && shouwang event end-backfill --yes
+}
+
+# Loads the county as it was at go-live, and lets it work until today. The text messages of those
+# months go to the fake platform, which is faster than Kannel.
+live_months() {
     set_clock "$went_live" 08:00
     start_daemon "$work" "http://127.0.0.1:$(cat "$work/sink.port")"
-    load_county "$work/before.jsonl" "$work/staff"
-    CLOCK_OFF=$work/clock "$top/tests/demo-months.pl" live "$work/since.jsonl" "$went_live" "$start" \
-        "${clock[@]}" "$build/shouwang" 2>>"$work/load.log" ||
+    load_county >>"$work/load.log" 2>&1 ||
+        die "the county was not loaded; see $work/load.log" "县的数据没有装进去，见 $work/load.log"
+    households=$(query .county.household_count status)
+    say "It has $households households and a year of events. Playing the $days_live days since go-live…" \
+        "全县 $households 户，有一年的事件。正在放上线以来的 $days_live 天……"
+    CLOCK_OFF=$work/clock "$top/tests/demo-months.pl" live "$work" "$went_live" $today \
+        "${clock[@]}" "$build/shouwang" >>"$work/receipts.jsonl" 2>>"$work/load.log" ||
         die "the months were not played; see $work/load.log" "这几个月没有放完，见 $work/load.log"
-    describe_county
-    stop_daemon
-    start_daemon "$work"
 }
 
-describe_county() {
-    set -- $(status_of '[.county.household_count, .county.cadre_count, .intake.accepted_count, .intake.rejected_count] | @tsv')
-    say "Loaded $1 households, $2 cadres and a year of events: $3 records accepted." \
-        "已装入 $1 户、$2 名干部和一年的事件，共收下 $3 条记录。"
-    say "$4 bad events were planted. Each was rejected and kept with its reason, for example:" \
-        "其中故意埋了 $4 条坏数据，都已拒收并留下原因，例如："
-    shouwang event rejected --limit 1000 --format json | jq -r '.items | map(select(.kind.name == "unknown_subject"))[0] | "       " + .detail'
+figure() { # figure NUMBER ENGLISH 中文: prints a line of the funnel, and fails if its stage is empty
+    [[ $1 =~ ^[1-9][0-9]*$ ]] || die "there are no $2" "这一项没有数：$3"
+    printf "$bold%9s$plain  %s\n" "$1" "$(say "$2" "$3")"
 }
 
-publish_live() { # publishes the live day's events, spread evenly over $live_seconds
-    lines=$(wc -l <"$work/county/live.jsonl")
-    perl -e '$| = 1; my $pause = shift; while (<STDIN>) { print; select undef, undef, undef, $pause }' \
-        "$(perl -e 'printf "%.4f", $ARGV[0] / $ARGV[1]' "$live_seconds" "$lines")" \
-        <"$work/county/live.jsonl" | shouwang event publish --quiet - >"$work/live.out" 2>&1
+print_funnel() {
+    read -r flagged only_asked confirmed helped < <(query 'first(.tables[].report_rows[].by_figure | select(.asked)) |
+        [.found, .asked, .confirmed, .with_measure] | @tsv' report month "${today%-*}")
+    echo
+    figure "$(jq -s 'map(.stored_count) | add' "$work/receipts.jsonl")" \
+        "events stored from the offices' reports" "条部门报来的事件入库"
+    figure "$flagged" "families flagged by the rules, at go-live or since" "户被规则发现有风险，含上线时的存量"
+    figure "$(query '.items[0].question_count' report stats --group-by all)" \
+        "questions by SMS (each person and case counts), which settled $only_asked families without a visit" \
+        "次短信询问（一人一案算一次），$only_asked 户问过就办结，不用入户"
+    figure "$(query '.items[] | select(.route.name == "alert").visit_count' report visits --from "$went_live")" \
+        "visits because of an alert" "户次因预警入户"
+    figure "$confirmed" "families found in need on a visit" "户经入户核实确有困难"
+    figure "$helped" "families among them with help recorded" "户已登记帮扶措施"
+    echo
+    say "The counts are Shouwang's own (event publish; report month, stats and visits). But every answer" \
+        "数字取自守望自己的统计（event publish；report month、stats、visits）。但信息员和干部的答复"
+    say "and finding was drawn at random, so they show the workflow. \`make worth\` estimates accuracy." \
+        "都是随机模拟的，只说明流程，不说明准不准。要看模拟测算的效果：make worth"
 }
 
-# Prints the newest alerts of the live day, at most one for each case and each phone.
-live_alerts() {
-    "$kannel" inbox "$work/kannel" | tail -n +$((family_texts + 1)) | tac |
-        awk -F'\t' 'match($2, /编号[0-9]+,回1需帮/) && !cases[substr($2, RSTART, RLENGTH)]++ && !phones[$1]++'
+# ---- the pages ----------------------------------------------------------------------------------
+
+# Logs in with one role and opens its page. With KEEP, then prints an unused code.
+show_login() { # show_login CADRE PATH ENGLISH 中文
+    phone=$(jq -r --arg id "$1" '.[] | select(.id == $id).phone' <<<"$staff")
+    log_in "$1" "$phone"
+    [ "$(curl -s -o /dev/null -w '%{http_code}' -b "$work/$1.cookies" "$pages$2")" = 200 ] ||
+        die "the $3 cannot open $2" "$4打不开 $2"
+    [ -n "${KEEP:-}" ] || return 0
+    printf '    %-32s  %s  %s  %s\n' "$pages$2" "$phone" "$(query .code staff login-code "$1")" "$(say "$3" "$4")"
 }
 
-live_day() {
-    say "Then one live day of events arrives, in $live_seconds seconds. Cadres get alerts and reply:" \
-        "然后在 $live_seconds 秒里放完上线后一天的事件。干部收到预警并回复："
-    publish_live
-    is_sent() { [ "$(status_of '[.gateways[] | .waiting_count + .in_flight_count] | add')" = 0 ]; }
-    eventually is_sent
-    has_alert() { [ -n "$(live_alerts)" ]; }
-    eventually has_alert || die "no alert was sent" "没有发出预警"
-    live_alerts >"$work/alerts.txt"
-    while [ "$answers" -gt 0 ] && IFS=$'\t' read -r phone text <&3; do
-        code=${text##*编号} && code=${code%%,*}
-        printf '%s\t%s\n' "$phone" "$text" | print_text
-        reply "$code 1" || die "the answer did not count" "回复没有算数"
-        answers=$((answers - 1))
-    done 3<"$work/alerts.txt"
-    set -- $(status_of '[.county.open_case_count, (.gateways[] | select(.name == "sms"), select(.name == "team") | .accepted_count)] | @tsv')
-    say "$1 cases are open. $2 text messages went to cadres, and $3 webhooks to work teams." \
-        "未结个案 $1 件。给干部发了 $2 条短信，给工作队推送了 $3 条消息。"
+# Shows a login for each role, in the village of the newest case that a cadre has to visit.
+show_logins() {
+    staff=$(query .items staff list --limit 1000000)
+    read -r cadre village < <(query '.items | min_by(.state.name != "open" or .is_held) | [.owner.id, .area.code] | @tsv' \
+        case list --role cadre --limit 1000000)
+    leader=$(jq -r --arg code "$village" 'map({id, post: .posts[] | select(.title == "驻村工作队")}) |
+        min_by(.post.area.code != $code).id' <<<"$staff")
+    show_login X1 /workbench "county supervisor (start here)" "县专干（先看这个）"
+    show_login X2 /workbench "second supervisor, for approvals" "另一位县专干（两人审批用）"
+    show_login "Z-${village%???}000" /workbench "township officer" 乡镇专干
+    show_login "M-$village" /workbench "work team member" 驻村工作队员
+    show_login S1 /workbench auditor 审计员
+    show_login "$cadre" /my cadre 帮扶责任人
+    show_login "$leader" /my "work team leader" 驻村工作队队长
+    show_login "I1-$village" /my "village informant" 村级信息员
+    show_login "K-$village" /my "keeper of village facilities" 管护员
 }
-
-# ---- the end ------------------------------------------------------------------------------------
 
 show_pages() {
+    # From now on texts go through Kannel. The pages show the daemon's errors, so those are Chinese.
+    stop_daemon
+    LANGUAGE=zh_CN start_daemon "$work"
+    "$kannel" reply "$work/kannel" 13900139001 我家老伴住院花了五万，想申请救助 || exit 1
     if [ -z "${KEEP:-}" ]; then
-        say "Cadres have a page for their phone, and supervisors a workbench. To open them: KEEP=1 make demo" \
-            "干部有手机页面，县专班有工作台。要打开看：KEEP=1 make demo"
+        show_logins
+        say "Each role has logged in to its phone page or workbench. To do so yourself: KEEP=1 make demo" \
+            "每种角色都登录了自己的手机页或工作台。想自己点一点：KEEP=1 make demo"
         return
     fi
-    "$kannel" reply "$work/kannel" 13900139001 我家老伴住院花了五万，想申请救助
-    say "Login codes for two supervisors, a township officer, and a cadre who has a case:" \
-        "两位县专干、一位乡镇专干和一位手里有事的干部的验证码："
-    cadre=$(shouwang case list --limit 100000 --format json |
-        jq -r '.items | map(select(.owner)) | min_by(.state.name != "open").owner.id // empty')
-    for who in X1 X2 Z-610999100000 $cadre; do
-        shouwang staff login-code "$who" || die "no code for $who" "没有 $who 的验证码"
-    done
-    say "A family applies at /apply, without a login. The workbench lists it under 农户申报." \
-        "农户在 /apply 申报，不用登录；报了就出现在工作台的“农户申报”里。"
-    again="$build/shouwang --config $SHOUWANG_CONFIG staff login-code X1"
-    say "It runs until Ctrl-C. Another code: $again" "按 Ctrl-C 停下。再要一个验证码：$again"
+    say "In the county it is the morning of $today. Enter the phone number, then the code." \
+        "县里现在是 $today 上午。用手机号和后面的验证码登录。"
+    show_logins
+    printf '    %-59s  %s\n' "$pages/apply" "$(say "a family, without a login" 农户，不用登录)"
+    say "A code works once, within 10 minutes. For a new one, and for the phones' text messages:" \
+        "验证码只能用一次，10分钟内有效。再要一个，或者看手机收到的短信："
+    echo "    ${build#"$PWD/"}/shouwang --config ${SHOUWANG_CONFIG#"$PWD/"} staff login-code $(say PHONE 手机号)"
+    echo "    ${kannel#"$PWD/"} inbox ${work#"$PWD/"}/kannel"
+    say "It runs until Ctrl-C." "按 Ctrl-C 停下。"
     wait "$daemon"
 }
 
@@ -301,20 +363,14 @@ leave() {
 }
 
 rm -rf "$work"
-mkdir -p "$work/county"
+mkdir -p "$work"
 start_gateways
 title "1. One family" "一、一户人家"
 one_family
+title "2. An invented county" "二、一个虚构的县"
 make_county
-title "2. An invented county with $towns townships and $villages villages" "二、一个虚构的县：$towns 个乡镇，$villages 个村"
-if [ -n "${KEEP:-}" ]; then
-    live_months
-else
-    start_daemon "$work"
-    load_county "$work/county/history.jsonl"
-    describe_county
-fi
-live_day
+live_months
+print_funnel
 title "3. The web pages" "三、网页"
 show_pages
 leave
