@@ -8,6 +8,7 @@
 #include "engine/cases/cases_internal.h"
 #include "engine/cases/conditions.h"
 #include "engine/cases/visits.h"
+#include "engine/state/records.h"
 #include <shouwang/base/i18n.h>
 
 static enum sw_visit_finding verdict_of(enum sw_case_event event)
@@ -76,18 +77,12 @@ static bool hand_up(struct sw_engine *e, uint32_t index)
 static struct sw_str reported_risk(const struct sw_engine *e, uint32_t household)
 {
     const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("self.report"));
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.buffer = value, .need = UINT64_MAX};
+    struct sw_records r = sw_records_of(e, household, st == NULL ? 0 : st->id, 0);
     struct sw_str risk = SW_STR("other");
-    uint32_t i;
 
-    if (st == NULL || sw_stream_field(st, SW_STR("kind"), &i) == NULL)
-        return risk;
-    c.stream = st->id;
-    sw_history_open(sw_history_of(e, household), &c);
-    while (sw_history_next(st, &c)) {
-        if (value[i].kind == SW_KENUM)
-            risk = st->fields[i].of->items[value[i].i].name;
+    while (sw_records_next(&r)) {
+        if (sw_record_value(st, r.value, "kind", SW_KENUM).kind == SW_KENUM)
+            risk = sw_record_text(st, r.value, "kind");
     }
     return risk;
 }

@@ -1,5 +1,6 @@
 /* measures.c - checks and records the measures of help that people report on a case. */
 #include "engine/cases/procedure.h"
+#include "engine/state/records.h"
 #include "engine/state/referrals.h"
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
@@ -40,21 +41,11 @@ bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_work
 
 bool sw_has_measure(const struct sw_engine *e, uint32_t household, sw_day since)
 {
-    struct sw_value field[SW_FIELDS_MAX];
-    struct sw_cursor at = {.stream = e->rules->measure, .buffer = field};
-
     for (struct sw_granted g = {0}; sw_granted_next(e, household, &g);) {
         if (g.day >= since)
             return true;
     }
-    if (e->rules->measure == 0)
-        return false;
-    sw_history_open(&e->registry.household[household].history, &at);
-    while (sw_history_next(&e->rules->schema->streams[e->rules->measure], &at)) {
-        if (at.day >= since && at.day <= e->today)
-            return true;
-    }
-    return false;
+    return sw_first_record_day(e, household, e->rules->measure, since) <= e->today;
 }
 
 /* Returns the measure of cases.yaml that the action reports, or NULL if it is not listed. */

@@ -5,6 +5,7 @@
  * the county can learn from the miss. A household that is already monitored when it is registered
  * is not a miss. */
 #include "engine/cases/cases_internal.h"
+#include "engine/state/records.h"
 #include <math.h>
 
 enum { CASE_WITHIN_DAYS = 365 };
@@ -24,15 +25,10 @@ static bool has_data(const struct sw_engine *e, uint32_t household)
     const struct sw_schema *schema = e->rules->schema;
 
     for (uint32_t st = 1; st < schema->n_streams; st++) {
-        struct sw_value fields[SW_FIELDS_MAX];
-        struct sw_cursor c = {
-            .stream = (uint8_t)st, .buffer = fields, .since = e->today - CASE_WITHIN_DAYS};
-
         if (schema->streams[st].scope == SW_AREA || schema->streams[st].of_engine ||
             &schema->streams[st] == schema->persons)
             continue;
-        sw_history_open(&e->registry.household[household].history, &c);
-        if (sw_history_next(&schema->streams[st], &c))
+        if (sw_first_record_day(e, household, st, e->today - CASE_WITHIN_DAYS) != SW_DAY_NEVER)
             return true;
     }
     return false;

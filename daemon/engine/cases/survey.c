@@ -6,6 +6,7 @@
 #include "engine/cases/survey.h"
 #include "engine/cases/visits.h"
 #include "engine/evaluate/own_events.h"
+#include "engine/state/records.h"
 #include "rules/workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/income.h>
@@ -21,56 +22,9 @@ static const char *const stratum_names[STRATA] = {"warned", "at_risk", "other"};
 static const char *const flag_names[FROZEN_FLAGS] = {
     "drawn", "visited", "listed", "registered", "income_known", "elderly", "disabled"};
 
-/* ---- reading events ----------------------------------------------------------------------- */
-
-struct reader {
-    const struct sw_stream *stream;
-    struct sw_cursor cursor;
-    struct sw_record_marks marks;
-    struct sw_value value[SW_FIELDS_MAX];
-};
-
-/* Begins to read a stream's events from a day on. The stream 0 is one that the schema lacks. */
-static void open_events(struct reader *r, const struct sw_engine *e, const struct sw_history *h,
-                        uint32_t stream, sw_day since)
+static bool is_true(const struct sw_records *r, const char *name)
 {
-    r->stream = &e->rules->schema->streams[stream];
-    r->cursor = (struct sw_cursor){
-        .stream = r->stream->id, .buffer = r->value, .need = UINT64_MAX, .since = since};
-    if (stream != 0)
-        sw_history_open(h, &r->cursor);
-}
-
-static bool next_event(struct reader *r)
-{
-    return r->cursor.at != r->cursor.to && sw_history_next_marked(r->stream, &r->cursor, &r->marks);
-}
-
-/* Returns the value of a field, or an unknown one if it is absent or of another kind. */
-static struct sw_value field_of(const struct sw_stream *st, const struct sw_value *value,
-                                const char *name, enum sw_kind kind)
-{
-    uint32_t i;
-
-    return sw_stream_field(st, sw_str(name), &i) != NULL && value[i].kind == kind
-               ? value[i]
-               : sw_value_unknown(0);
-}
-
-/* Returns a string field or the name of a choice, or an empty string. */
-static struct sw_str text_of(const struct reader *r, const char *name)
-{
-    uint32_t i;
-    const struct sw_field *f = sw_stream_field(r->stream, sw_str(name), &i);
-
-    if (f != NULL && r->value[i].kind == SW_KENUM)
-        return f->of->items[r->value[i].i].name;
-    return f != NULL && r->value[i].kind == SW_KSTRING ? sw_value_text(r->value[i]) : SW_STR("");
-}
-
-static bool is_true(const struct reader *r, const char *name)
-{
-    const struct sw_value v = field_of(r->stream, r->value, name, SW_KBOOL);
+    const struct sw_value v = sw_record_value(r->stream, r->value, name, SW_KBOOL);
 
     return v.kind == SW_KBOOL && v.b;
 }
@@ -87,20 +41,21 @@ static struct sw_round round_of(const struct sw_engine *e, uint32_t area, uint32
     return (struct sw_round){
         .area = area,
         .day = day,
-        .until = (sw_day)field_of(st, value, "until", SW_KDATE).i,
+        .until = (sw_day)sw_record_value(st, value, "until", SW_KDATE).i,
         .began = sw_zone_midnight(e->rules->schema->zone, day) + (moment + 1) * 2 * SW_SECOND,
-        .percent = field_of(st, value, "percent", SW_KINT).i,
+        .percent = sw_record_value(st, value, "percent", SW_KINT).i,
     };
 }
 
 static bool find_started_on(const struct sw_engine *e, uint32_t area, sw_day day,
                             struct sw_round *found)
 {
-    struct reader r;
+    struct sw_records r;
 
-    open_events(&r, e, &e->registry.area[area].history, e->rules->survey_round, day);
-    if (!next_event(&r) || r.cursor.day != day)
+    if (sw_first_record_day(e, AREA_BIT | area, e->rules->survey_round, day) != day)
         return false;
+    r = sw_records_of(e, AREA_BIT | area, e->rules->survey_round, day);
+    sw_records_next(&r);
     *found = round_of(e, area, r.marks.at, r.value);
     return true;
 }
@@ -108,11 +63,11 @@ static bool find_started_on(const struct sw_engine *e, uint32_t area, sw_day day
 struct sw_rounds sw_rounds_read(const struct sw_engine *e)
 {
     struct sw_rounds rounds = {0};
-    struct reader r;
 
     for (uint32_t area = 0; area < sw_area_count(e); area++) {
-        open_events(&r, e, &e->registry.area[area].history, e->rules->survey_round, 0);
-        while (next_event(&r))
+        struct sw_records r = sw_records_of(e, AREA_BIT | area, e->rules->survey_round, 0);
+
+        while (sw_records_next(&r))
             *SW_ADD(rounds.all) = round_of(e, area, r.marks.at, r.value);
     }
     return rounds;
@@ -217,15 +172,14 @@ void sw_survey_follow(struct sw_engine *e, const struct sw_event *ev)
 static void read_visit(const struct sw_engine *e, const struct sw_round *round, uint32_t frozen,
                        struct sw_surveyed *one)
 {
-    struct reader r;
+    struct sw_records r = sw_records_of(e, one->household, e->rules->visit, round->day);
 
-    open_events(&r, e, &e->registry.household[one->household].history, e->rules->visit, round->day);
-    while (next_event(&r) && r.cursor.day <= round->until && r.cursor.day <= e->today) {
+    while (sw_records_next(&r) && r.day <= round->until && r.day <= e->today) {
         const struct sw_visit_record v = sw_visit_record_of(e, r.value);
 
         if (r.marks.at >= frozen && v.is_rated &&
             (one->seen_on == 0 || (v.is_needy && sw_str_is(v.route, "survey")))) {
-            one->seen_on = r.cursor.day;
+            one->seen_on = r.day;
             one->is_needy = v.is_needy;
         }
     }
@@ -246,21 +200,22 @@ bool sw_surveyed_read(const struct sw_engine *e, const struct sw_round *round, u
     const struct sw_household *h = &e->registry.household[household];
     uint32_t frozen = 0;
     int best = -1;
-    struct reader r;
+    struct sw_records r;
     sw_day day;
 
     *one = (struct sw_surveyed){.household = household, .stratum = STRATA};
     if (h->merged_into != SW_NONE)
         return false;
-    open_events(&r, e, &h->history, e->rules->survey_frozen, round->day);
+    r = sw_records_of(e, household, e->rules->survey_frozen, round->day);
     /* After a merge there are several events. So that it cannot hide a miss, a drawn part counts
      * before the others, and then the part in the last stratum. */
-    while (next_event(&r) && r.cursor.day == round->day) {
-        const enum sw_survey_stratum stratum = stratum_named(text_of(&r, "stratum"));
+    while (sw_records_next(&r) && r.day == round->day) {
+        const enum sw_survey_stratum stratum =
+            stratum_named(sw_record_text(r.stream, r.value, "stratum"));
         const int rank = (is_true(&r, flag_names[FROZEN_DRAWN]) ? STRATA : 0) + (int)stratum;
 
         if (stratum == STRATA || rank <= best ||
-            parse_id(e, text_of(&r, "round"), &day) != round->area)
+            parse_id(e, sw_record_text(r.stream, r.value, "round"), &day) != round->area)
             continue;
         best = rank;
         frozen = r.marks.at;
@@ -278,13 +233,13 @@ bool sw_survey_awaits(const struct sw_engine *e, uint32_t household)
     const struct sw_household *h = &e->registry.household[household];
     struct sw_round round;
     struct sw_surveyed one;
-    struct reader r;
+    struct sw_records r =
+        sw_records_of(e, household, e->rules->survey_frozen, e->today - ROUND_DAYS_MAX);
 
-    open_events(&r, e, &h->history, e->rules->survey_frozen, e->today - ROUND_DAYS_MAX);
-    while (sw_household_is_current(h) && next_event(&r)) {
-        if (sw_round_find(e, text_of(&r, "round"), &round) && round.until >= e->today &&
-            sw_surveyed_read(e, &round, household, &one) && one.was[FROZEN_DRAWN] &&
-            one.seen_on == 0)
+    while (sw_household_is_current(h) && sw_records_next(&r)) {
+        if (sw_round_find(e, sw_record_text(r.stream, r.value, "round"), &round) &&
+            round.until >= e->today && sw_surveyed_read(e, &round, household, &one) &&
+            one.was[FROZEN_DRAWN] && one.seen_on == 0)
             return true;
     }
     return false;

@@ -1,6 +1,7 @@
 /* visits.c - decides which answers on a case are visits, and which visits lead to a case. */
 #include "engine/cases/visits.h"
 #include "engine/evaluate/own_events.h"
+#include "engine/state/records.h"
 
 enum {
     ANSWER_DAYS = 7, /* an answer so soon after its author's visit form is about that visit */
@@ -10,17 +11,12 @@ enum {
 struct sw_visit_record sw_visit_record_of(const struct sw_engine *e, const struct sw_value *value)
 {
     const struct sw_stream *st = &e->rules->schema->streams[e->rules->visit];
-    struct sw_visit_record v = {.route = SW_STR(""), .visitor = SW_STR("")};
-    uint32_t i;
-    const struct sw_field *kind = sw_stream_field(st, SW_STR("kind"), &i);
+    const struct sw_value needy = sw_record_value(st, value, "needy", SW_KBOOL);
 
-    if (kind != NULL && value[i].kind == SW_KENUM)
-        v.route = kind->of->items[value[i].i].name;
-    if (sw_stream_field(st, SW_STR("visitor"), &i) != NULL && value[i].kind == SW_KSTRING)
-        v.visitor = sw_value_text(value[i]);
-    v.is_rated = sw_stream_field(st, SW_STR("needy"), &i) != NULL && value[i].kind == SW_KBOOL;
-    v.is_needy = v.is_rated && value[i].b;
-    return v;
+    return (struct sw_visit_record){.route = sw_record_text(st, value, "kind"),
+                                    .visitor = sw_record_text(st, value, "visitor"),
+                                    .is_rated = needy.kind == SW_KBOOL,
+                                    .is_needy = needy.kind == SW_KBOOL && needy.b};
 }
 
 bool sw_case_awaits_visit(const struct sw_engine *e, const struct sw_case *c)
@@ -33,15 +29,11 @@ static bool is_recorded(const struct sw_engine *e, const struct sw_case *c, uint
 {
     const sw_day alerted =
         sw_zone_day(e->rules->schema->zone, c->has_new_alert ? c->clock.began : c->opened);
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor record = {.stream = e->rules->visit,
-                               .buffer = value,
-                               .need = UINT64_MAX,
-                               .since = e->today - ANSWER_DAYS};
+    struct sw_records record =
+        sw_records_of(e, c->subject, e->rules->visit, e->today - ANSWER_DAYS);
 
-    sw_history_open(sw_history_of(e, c->subject), &record);
-    while (sw_history_next(&e->rules->schema->streams[record.stream], &record)) {
-        const struct sw_visit_record v = sw_visit_record_of(e, value);
+    while (sw_records_next(&record)) {
+        const struct sw_visit_record v = sw_visit_record_of(e, record.value);
         const bool is_own = sw_str_eq(v.visitor, sw_intern_text(&e->registry.cadre_id, cadre));
 
         if (record.day >= alerted && (is_own || record.day == e->today) &&

@@ -6,6 +6,7 @@
  * stale. Its hit is held, and evaluated again when the feed resumes. A hit that counted already
  * goes on counting. */
 #include "engine/evaluate/evaluate_internal.h"
+#include "engine/state/records.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
@@ -36,13 +37,8 @@ bool sw_feed_is_stale(const struct sw_engine *e, uint32_t feed)
  * event, and if `of` is 0. */
 static bool is_about(const struct sw_engine *e, uint32_t subject, uint16_t of)
 {
-    const struct sw_stream *st = &e->rules->schema->streams[of];
-    struct sw_cursor c = {.stream = of};
-
-    if (of == 0 || sw_is_area(subject) || st->scope == SW_AREA)
-        return true;
-    sw_history_open(&e->registry.household[subject].history, &c);
-    return sw_history_next(st, &c);
+    return of == 0 || sw_is_area(subject) || e->rules->schema->streams[of].scope == SW_AREA ||
+           sw_first_record_day(e, subject, of, 0) != SW_DAY_NEVER;
 }
 
 uint32_t sw_rule_held_by(const struct sw_engine *e, uint32_t subject, const struct sw_rule *r)

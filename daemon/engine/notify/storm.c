@@ -12,6 +12,7 @@
  * alerts caused by events that nearly all lie in one village or township. Each household has only
  * one case, so many such alerts mean many affected households. */
 #include "engine/notify/notify_internal.h"
+#include "engine/state/records.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -50,13 +51,8 @@ bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b)
 static bool has_event(const struct sw_engine *e, uint32_t place, const struct sw_stream *st)
 {
     for (uint32_t a = place; a != SW_NONE; a = e->registry.area[a].parent) {
-        struct sw_cursor c = {.stream = st->id};
-
-        sw_history_open(&e->registry.area[a].history, &c);
-        while (sw_history_next(st, &c)) {
-            if (c.day <= e->today && e->today - c.day <= DISASTER_DAYS)
-                return true;
-        }
+        if (sw_first_record_day(e, AREA_BIT | a, st->id, e->today - DISASTER_DAYS) <= e->today)
+            return true;
     }
     return false;
 }

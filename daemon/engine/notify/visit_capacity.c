@@ -3,20 +3,17 @@
 #include "engine/cases/visits.h"
 #include "engine/notify/notify_internal.h"
 #include "engine/notify/visit_list.h"
+#include "engine/state/records.h"
 
 /* ---- one household's visits --------------------------------------------------------------- */
 
 sw_day sw_last_visit(const struct sw_engine *e, uint32_t household)
 {
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = e->rules->visit, .buffer = value};
+    struct sw_records r = sw_records_of(e, household, e->rules->visit, 0);
     sw_day last = 0;
 
-    if (e->rules->visit == 0)
-        return 0;
-    sw_history_open(&e->registry.household[household].history, &c);
-    while (sw_history_next(&e->rules->schema->streams[c.stream], &c) && c.day <= e->today)
-        last = c.day;
+    while (sw_records_next(&r) && r.day <= e->today)
+        last = r.day;
     return last;
 }
 
@@ -44,18 +41,12 @@ static void add_record(struct sw_visit *v, struct sw_visit_record record)
 
 bool sw_visit_next(const struct sw_engine *e, uint32_t household, sw_day last, struct sw_visit *v)
 {
-    const struct sw_stream *st = &e->rules->schema->streams[e->rules->visit];
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {
-        .stream = e->rules->visit, .buffer = value, .need = UINT64_MAX, .since = v->day + 1};
+    struct sw_records r = sw_records_of(e, household, e->rules->visit, v->day + 1);
 
     *v = (struct sw_visit){.route = BY_OTHER};
-    if (e->rules->visit == 0)
-        return false;
-    sw_history_open(sw_history_of(e, household), &c);
-    while (sw_history_next(st, &c) && c.day <= last) {
-        last = v->day = c.day;
-        add_record(v, sw_visit_record_of(e, value));
+    while (sw_records_next(&r) && r.day <= last) {
+        last = v->day = r.day;
+        add_record(v, sw_visit_record_of(e, r.value));
     }
     return v->day != 0;
 }

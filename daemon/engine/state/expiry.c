@@ -3,6 +3,7 @@
  * Rules count in whole days, so once the end hour has passed, they see yesterday as the event's
  * last day. A timer at the end hour has the area evaluated again. That timer is identified by its
  * time, in minutes since 1970. */
+#include "engine/state/records.h"
 #include "engine/state/state.h"
 #include <math.h>
 
@@ -47,15 +48,13 @@ sw_time sw_expiry_wanted(const struct sw_engine *e, uint32_t minute)
 void sw_expiries_each(struct sw_engine *e, sw_expiry_visit *visit)
 {
     const struct sw_schema *s = e->rules->schema;
-    struct sw_value field[SW_FIELDS_MAX];
 
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
         for (uint32_t area = 0; st->end_hour != 0 && area < sw_area_count(e); area++) {
-            struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX, .buffer = field};
+            struct sw_records r = sw_records_of(e, AREA_BIT | area, st->id, 0);
 
-            sw_history_open(&e->registry.area[area].history, &c);
-            while (sw_history_next(st, &c))
-                visit(e, area, st, field);
+            while (sw_records_next(&r))
+                visit(e, area, st, r.value);
         }
     }
 }

@@ -3,6 +3,7 @@
  * A feed closes a whole list itself (model/replace.h). A file is only a part, until a clerk
  * declares it whole for an area, which is recorded as a `list.whole` event of that area. */
 #include "engine/state/payers.h"
+#include "engine/state/records.h"
 #include <shouwang/model/replace.h>
 
 enum { WHOLE_LIST_DAYS = 400 }; /* some lists come once a year, and a little late */
@@ -26,18 +27,15 @@ static bool is_current(const struct sw_engine *e, const struct sw_stream *st, sw
 sw_day sw_payer_listed_on(const struct sw_engine *e, uint16_t stream, uint32_t household,
                           uint32_t person)
 {
-    const struct sw_stream *st = &e->rules->schema->streams[stream];
-    const uint32_t who = person == SW_NONE ? SW_NONE : sw_stream_person(st);
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = stream, .buffer = value, .need = UINT64_MAX};
+    struct sw_records r = sw_records_of(e, household, stream, 0);
+    const uint32_t who = person == SW_NONE ? SW_NONE : sw_stream_person(r.stream);
     sw_day newest = SW_DAY_NEVER;
 
-    sw_history_open(&e->registry.household[household].history, &c);
-    while (sw_history_next(st, &c)) {
+    while (sw_records_next(&r)) {
         /* A row that names no person is about the whole household. */
-        if (is_current(e, st, c.day) &&
-            (who == SW_NONE || value[who].kind == SW_KUNKNOWN || value[who].i == person))
-            newest = c.day;
+        if (is_current(e, r.stream, r.day) &&
+            (who == SW_NONE || r.value[who].kind == SW_KUNKNOWN || r.value[who].i == person))
+            newest = r.day;
     }
     /* An old row says nothing about today, unless a recent whole list has left it standing. */
     if (e->today - newest > WHOLE_LIST_DAYS &&
@@ -68,21 +66,15 @@ static sw_day sent_whole_on(const struct sw_engine *e, const struct sw_stream *l
 static sw_day declared_whole_on(const struct sw_engine *e, const struct sw_stream *list,
                                 uint32_t area)
 {
-    const struct sw_stream *st = &e->rules->schema->streams[e->rules->whole_list];
-    struct sw_value value[SW_FIELDS_MAX];
     sw_day newest = 0;
-    uint32_t name;
 
-    if (e->rules->whole_list == 0 || sw_stream_field(st, SW_STR("list"), &name) == NULL)
-        return 0;
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
-        struct sw_cursor c = {.stream = st->id, .buffer = value, .need = UINT64_MAX};
+        struct sw_records r = sw_records_of(e, AREA_BIT | area, e->rules->whole_list, newest);
 
-        sw_history_open(&e->registry.area[area].history, &c);
-        while (sw_history_next(st, &c)) {
-            if (c.day > newest && value[name].kind == SW_KSTRING &&
-                sw_str_eq(sw_value_text(value[name]), list->name) && is_current(e, list, c.day))
-                newest = c.day;
+        while (sw_records_next(&r)) {
+            if (sw_str_eq(sw_record_text(r.stream, r.value, "list"), list->name) &&
+                is_current(e, list, r.day))
+                newest = r.day;
         }
     }
     return newest;

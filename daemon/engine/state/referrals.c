@@ -2,6 +2,7 @@
  * few, so they are simply read again for each question. */
 #include "engine/state/referrals.h"
 #include "engine/state/payers.h"
+#include "engine/state/records.h"
 #include "engine/state/state.h"
 #include <shouwang/model/replace.h>
 
@@ -21,8 +22,7 @@ struct entry {
 /* Iterates over a household's entries up to today, oldest first. */
 struct reader {
     const struct sw_engine *e;
-    const struct sw_stream *stream;
-    struct sw_cursor cursor;
+    struct sw_records records;
     struct entry entry;
 };
 
@@ -37,50 +37,30 @@ uint32_t sw_benefit_find(const struct sw_ruleset *rs, struct sw_str name)
 
 static struct reader read_entries(const struct sw_engine *e, uint32_t household)
 {
-    struct reader r = {.e = e,
-                       .stream = &e->rules->schema->streams[e->rules->referral],
-                       .cursor = {.stream = e->rules->referral, .need = UINT64_MAX},
-                       .entry.claim.household = household};
-
-    if (e->rules->referral != 0)
-        sw_history_open(&e->registry.household[household].history, &r.cursor);
-    return r;
-}
-
-/* Returns a string field or the name of a choice, or an empty string. */
-static struct sw_str text_of(const struct sw_stream *st, const struct sw_value *value,
-                             const char *field)
-{
-    uint32_t i;
-    const struct sw_field *f = sw_stream_field(st, sw_str(field), &i);
-
-    if (f != NULL && value[i].kind == SW_KENUM)
-        return f->of->items[value[i].i].name;
-    return f != NULL && value[i].kind == SW_KSTRING ? sw_value_text(value[i]) : SW_STR("");
+    return (struct reader){e, sw_records_of(e, household, e->rules->referral, 0),
+                           .entry.claim.household = household};
 }
 
 static bool next_entry(struct reader *r)
 {
-    const struct sw_stream *st = r->stream;
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = r->cursor;
+    const struct sw_stream *st = r->records.stream;
+    const struct sw_value *value = r->records.value;
     struct entry *x = &r->entry;
     uint32_t i;
 
-    c.buffer = value;
-    if (c.at == c.to || !sw_history_next_marked(st, &c, &x->marks) || c.day > r->e->today)
+    if (!sw_records_next(&r->records) || r->records.day > r->e->today)
         return false;
-    r->cursor.at = c.at;
     i = sw_stream_person(st);
     x->claim.person = i != SW_NONE && value[i].kind == SW_KPERSON ? (uint32_t)value[i].i : SW_NONE;
-    x->claim.rule = sw_benefit_find(r->e->rules, text_of(st, value, "benefit"));
-    x->day = c.day;
-    x->is_refusal = sw_str_is(text_of(st, value, "outcome"), "refused");
-    x->recorder = sw_intern_find(&r->e->registry.cadre_id, text_of(st, value, "recorder"));
+    x->claim.rule = sw_benefit_find(r->e->rules, sw_record_text(st, value, "benefit"));
+    x->marks = r->records.marks;
+    x->day = r->records.day;
+    x->is_refusal = sw_str_is(sw_record_text(st, value, "outcome"), "refused");
+    x->recorder = sw_intern_find(&r->e->registry.cadre_id, sw_record_text(st, value, "recorder"));
     x->basis = sw_stream_field(st, SW_STR("basis"), &i) != NULL && value[i].kind == SW_KINT
                    ? value[i].i
                    : -1;
-    x->note = text_of(st, value, "note");
+    x->note = sw_record_text(st, value, "note");
     return true;
 }
 
@@ -235,13 +215,9 @@ uint32_t sw_referrals_overdue(const struct sw_engine *e, const struct sw_frame *
 
 bool sw_referrals_are_followed(const struct sw_engine *e, uint32_t household)
 {
-    struct reader r;
-
     /* Such a household is evaluated daily, so most histories need not be opened. */
-    if (sw_subject_of(e, household)->due > e->today + 1)
-        return false;
-    r = read_entries(e, household);
-    return next_entry(&r);
+    return sw_subject_of(e, household)->due <= e->today + 1 &&
+           sw_first_record_day(e, household, e->rules->referral, 0) <= e->today;
 }
 
 bool sw_granted_next(const struct sw_engine *e, uint32_t household, struct sw_granted *g)
