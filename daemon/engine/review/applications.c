@@ -46,17 +46,12 @@ static void each_unconfirmed_application(struct sw_engine *e, sw_review_visitor 
     sw_queue_visit(entry, sw_area_count(e), visit, ctx);
 }
 
-static struct sw_str describe_unconfirmed_application(struct sw_engine *e,
-                                                      const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u件申报没有验证手机，请打电话或问村里", item->count);
-}
-
 const struct sw_review_kind sw_unconfirmed_application_review = {
     .name = "unconfirmed_application",
     .label = "未验证手机的申报",
     .permission = SW_PERMISSION_MANAGE,
     .is_urgent = true,
-    .describe = describe_unconfirmed_application,
+    .describe = sw_queue_describe,
+    .counted = "件申报没有验证手机，请打电话或问村里",
     .each = each_unconfirmed_application,
 };

@@ -11,25 +11,17 @@ static bool needs_match(const struct sw_engine *e, const struct sw_pending_event
     return p->doubt > SW_DOUBT_UNKNOWN && sw_pending_is_undecided(e, p);
 }
 
-static void visit_pending(struct sw_engine *e, bool is_match, sw_review_visitor *visit, void *ctx)
+static void count_events(const struct sw_engine *e, bool is_match, struct sw_review_item *entry)
 {
-    struct sw_review_item entry = sw_queue_entry(e, is_match ? "match" : "pending");
-
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {
         if (needs_match(e, sw_pending_get(e, i)) == is_match)
-            sw_queue_count(&entry, 1, sw_pending_get(e, i)->arrived);
+            sw_queue_count(entry, 1, sw_pending_get(e, i)->arrived);
     }
-    sw_queue_visit(&entry, 1, visit, ctx);
 }
 
-static void each_match(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+static void count_match(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    visit_pending(e, true, visit, ctx);
-}
-
-static struct sw_str describe_match(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u条部门数据要先核对是谁", item->count);
+    count_events(e, true, entry);
 }
 
 const struct sw_review_kind sw_match_review = {
@@ -37,18 +29,14 @@ const struct sw_review_kind sw_match_review = {
     .label = "人员身份待核对",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 1,
-    .describe = describe_match,
-    .each = each_match,
+    .describe = sw_queue_describe,
+    .counted = "条部门数据要先核对是谁",
+    .count = count_match,
 };
 
-static void each_pending(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+static void count_pending(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    visit_pending(e, false, visit, ctx);
-}
-
-static struct sw_str describe_pending(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u条部门数据的人或户不在名册里", item->count);
+    count_events(e, false, entry);
 }
 
 const struct sw_review_kind sw_pending_review = {
@@ -56,8 +44,9 @@ const struct sw_review_kind sw_pending_review = {
     .label = "部门数据查无此户",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 2,
-    .describe = describe_pending,
-    .each = each_pending,
+    .describe = sw_queue_describe,
+    .counted = "条部门数据的人或户不在名册里",
+    .count = count_pending,
 };
 
 static int by_amount(const void *a, const void *b)

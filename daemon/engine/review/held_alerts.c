@@ -34,19 +34,12 @@ const struct sw_review_kind sw_storm_review = {
     .each = each_storm,
 };
 
-static void each_backlog(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+static void count_backlog(const struct sw_engine *e, struct sw_review_item *entry)
 {
     const uint32_t i = sw_backlog_find(e);
-    struct sw_review_item entry = sw_queue_entry(e, "backlog");
 
     if (i != SW_NONE)
-        sw_queue_count(&entry, sw_storm_get(e, i)->left, sw_storm_get(e, i)->at);
-    sw_queue_visit(&entry, 1, visit, ctx);
-}
-
-static struct sw_str describe_backlog(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u户排队等入户名额，正分批发出", item->count);
+        sw_queue_count(entry, sw_storm_get(e, i)->left, sw_storm_get(e, i)->at);
 }
 
 const struct sw_review_kind sw_backlog_review = {
@@ -54,8 +47,9 @@ const struct sw_review_kind sw_backlog_review = {
     .label = "入户排队",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 4,
-    .describe = describe_backlog,
-    .each = each_backlog,
+    .describe = sw_queue_describe,
+    .counted = "户排队等入户名额，正分批发出",
+    .count = count_backlog,
 };
 
 static void each_long_wait(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
@@ -85,12 +79,9 @@ const struct sw_review_kind sw_long_wait_review = {
     .each = each_long_wait,
 };
 
-static void each_restore(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+static void count_restore(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    struct sw_review_item entry = sw_queue_entry(e, "restore");
-
-    sw_queue_count(&entry, sw_engine_restored(e).holds, sw_engine_restored(e).at);
-    sw_queue_visit(&entry, 1, visit, ctx);
+    sw_queue_count(entry, sw_engine_restored(e).holds, sw_engine_restored(e).at);
 }
 
 static struct sw_str describe_restore(struct sw_engine *e, const struct sw_review_item *item)
@@ -106,5 +97,5 @@ const struct sw_review_kind sw_restore_review = {
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 5,
     .describe = describe_restore,
-    .each = each_restore,
+    .count = count_restore,
 };

@@ -128,7 +128,13 @@ void sw_review_each(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
             visit(ctx, item);
     }
     for (size_t i = 0; i < SW_COUNTOF(kinds); i++) {
-        if (kinds[i]->each != NULL)
+        if (kinds[i]->each != NULL) {
             kinds[i]->each(e, visit, ctx);
+        } else if (kinds[i]->count != NULL) {
+            struct sw_review_item entry = sw_queue_entry(e, kinds[i]->name);
+
+            kinds[i]->count(e, &entry);
+            sw_queue_visit(&entry, 1, visit, ctx);
+        }
     }
 }

@@ -29,24 +29,13 @@ enum sw_verdict sw_outside_counts_apply(struct sw_engine *e, const struct sw_env
     return SW_VERDICT_ACCEPTED;
 }
 
-static void visit_queue(const struct sw_engine *e, enum sw_outside_queue q,
-                        sw_review_visitor *visit, void *ctx)
+static void count(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    struct sw_review_item entry = sw_queue_entry(e, sw_outside_queue_names[q]);
-
-    sw_queue_count(&entry, sw_outside_counts(e).of[q],
-                   e->reviews->outside.of[q] > 0 ? e->reviews->outside_since[q] : e->now);
-    sw_queue_visit(&entry, 1, visit, ctx);
-}
-
-static void each_upload(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
-{
-    visit_queue(e, SW_QUEUE_UPLOADS, visit, ctx);
-}
-
-static struct sw_str describe_upload(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u份表格等待确认，或者没能导入", item->count);
+    for (enum sw_outside_queue q = 0; q < SW_OUTSIDE_QUEUES; q++) {
+        if (strcmp(entry->kind, sw_outside_queue_names[q]) == 0)
+            sw_queue_count(entry, sw_outside_counts(e).of[q],
+                           e->reviews->outside.of[q] > 0 ? e->reviews->outside_since[q] : e->now);
+    }
 }
 
 const struct sw_review_kind sw_upload_review = {
@@ -54,72 +43,40 @@ const struct sw_review_kind sw_upload_review = {
     .label = "表格没有导入",
     .permission = SW_PERMISSION_RESOLVE,
     .is_urgent = true,
-    .describe = describe_upload,
-    .each = each_upload,
+    .describe = sw_queue_describe,
+    .counted = "份表格等待确认，或者没能导入",
+    .count = count,
 };
-
-static void each_refused_row(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
-{
-    visit_queue(e, SW_QUEUE_REFUSED_ROWS, visit, ctx);
-}
-
-static struct sw_str describe_refused_row(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u行等待更正", item->count);
-}
 
 const struct sw_review_kind sw_refused_row_review = {
     .name = "refused_row",
     .label = "没收下的行",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 2,
-    .describe = describe_refused_row,
-    .each = each_refused_row,
+    .describe = sw_queue_describe,
+    .counted = "行等待更正",
+    .count = count,
 };
-
-static void each_rejected_event(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
-{
-    visit_queue(e, SW_QUEUE_REJECTED_EVENTS, visit, ctx);
-}
-
-static struct sw_str describe_rejected_event(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u条数据没有收下，请导出原因，退回部门", item->count);
-}
 
 const struct sw_review_kind sw_rejected_event_review = {
     .name = "rejected_event",
     .label = "没收下的部门数据",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 2,
-    .describe = describe_rejected_event,
-    .each = each_rejected_event,
+    .describe = sw_queue_describe,
+    .counted = "条数据没有收下，请导出原因，退回部门",
+    .count = count,
 };
-
-static void each_gap(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
-{
-    visit_queue(e, SW_QUEUE_GAPS, visit, ctx);
-}
-
-static struct sw_str describe_gap(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(
-        &e->arena, "%u条数据没有到，请管机器的人联系部门补发（shouwang feed gaps）", item->count);
-}
 
 const struct sw_review_kind sw_gap_review = {
     .name = "gap",
     .label = "部门数据缺号",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 2,
-    .describe = describe_gap,
-    .each = each_gap,
+    .describe = sw_queue_describe,
+    .counted = "条数据没有到，请管机器的人联系部门补发（shouwang feed gaps）",
+    .count = count,
 };
-
-static void each_clock(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
-{
-    visit_queue(e, SW_QUEUE_CLOCK, visit, ctx);
-}
 
 static struct sw_str describe_clock(struct sw_engine *e, const struct sw_review_item *item)
 {
@@ -134,5 +91,5 @@ const struct sw_review_kind sw_clock_review = {
     .permission = SW_PERMISSION_RESOLVE,
     .is_urgent = true,
     .describe = describe_clock,
-    .each = each_clock,
+    .count = count,
 };

@@ -37,3 +37,8 @@ void sw_queue_visit(const struct sw_review_item *entry, uint32_t n, sw_review_vi
             visit(ctx, &entry[i]);
     }
 }
+
+struct sw_str sw_queue_describe(struct sw_engine *e, const struct sw_review_item *entry)
+{
+    return sw_arena_printf(&e->arena, "%u%s", entry->count, sw_review_kind_of(entry)->counted);
+}

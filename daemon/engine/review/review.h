@@ -42,6 +42,8 @@ struct sw_review_item *sw_queue_entries_by_area(struct sw_engine *e, const char 
 /* Visits those of `n` entries that have counted anything. */
 void sw_queue_visit(const struct sw_review_item *entry, uint32_t n, sw_review_visitor *visit,
                     void *ctx);
+/* Describes an entry by its count and its kind's `counted`. */
+struct sw_str sw_queue_describe(struct sw_engine *e, const struct sw_review_item *entry);
 
 /* Applies SW_REVIEW_APPROVE, SW_REVIEW_DECLINE or SW_REVIEW_CLOSE. */
 enum sw_verdict sw_review_decide(struct sw_engine *e, const struct sw_envelope *env);

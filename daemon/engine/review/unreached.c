@@ -1,20 +1,12 @@
 /* unreached.c - messages that reached nobody, and households that have nobody to notify. */
 #include "engine/review/review.h"
 
-static void each_dead_letter(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+static void count_dead_letter(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    struct sw_review_item entry = sw_queue_entry(e, "dead_letter");
-
     for (uint32_t i = 0; i < sw_n_unconfirmed(e); i++) {
         if (sw_is_dead_letter(e, sw_unconfirmed_get(e, i)))
-            sw_queue_count(&entry, 1, sw_unconfirmed_get(e, i)->made);
+            sw_queue_count(entry, 1, sw_unconfirmed_get(e, i)->made);
     }
-    sw_queue_visit(&entry, 1, visit, ctx);
-}
-
-static struct sw_str describe_dead_letter(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u条消息哪个渠道都没送到，请重发或另行通知", item->count);
 }
 
 const struct sw_review_kind sw_dead_letter_review = {
@@ -22,24 +14,17 @@ const struct sw_review_kind sw_dead_letter_review = {
     .label = "短信未送达",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 1,
-    .describe = describe_dead_letter,
-    .each = each_dead_letter,
+    .describe = sw_queue_describe,
+    .counted = "条消息哪个渠道都没送到，请重发或另行通知",
+    .count = count_dead_letter,
 };
 
-static void each_bad_phone(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+static void count_bad_phone(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    struct sw_review_item entry = sw_queue_entry(e, "bad_phone");
-
     for (uint32_t i = 0; i < sw_n_phones(e); i++) {
         if (sw_number_is_bad(e, sw_phone_get(e, i)))
-            sw_queue_count(&entry, 1, sw_phone_get(e, i)->since);
+            sw_queue_count(entry, 1, sw_phone_get(e, i)->since);
     }
-    sw_queue_visit(&entry, 1, visit, ctx);
-}
-
-static struct sw_str describe_bad_phone(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u个手机号连续送不到，请核对更正", item->count);
 }
 
 const struct sw_review_kind sw_bad_phone_review = {
@@ -47,26 +32,19 @@ const struct sw_review_kind sw_bad_phone_review = {
     .label = "号码失效",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 1,
-    .describe = describe_bad_phone,
-    .each = each_bad_phone,
+    .describe = sw_queue_describe,
+    .counted = "个手机号连续送不到，请核对更正",
+    .count = count_bad_phone,
 };
 
-static void each_unowned_case(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+static void count_unowned_case(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    struct sw_review_item entry = sw_queue_entry(e, "unowned_case");
-
     for (uint32_t i = 0; i < sw_open_count(e); i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
         if (c->owner == SW_NONE)
-            sw_queue_count(&entry, 1, c->opened);
+            sw_queue_count(entry, 1, c->opened);
     }
-    sw_queue_visit(&entry, 1, visit, ctx);
-}
-
-static struct sw_str describe_unowned_case(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u件在办预警无人负责", item->count);
 }
 
 const struct sw_review_kind sw_unowned_case_review = {
@@ -74,17 +52,15 @@ const struct sw_review_kind sw_unowned_case_review = {
     .label = "预警无人负责",
     .permission = SW_PERMISSION_MANAGE,
     .is_urgent = true,
-    .describe = describe_unowned_case,
-    .each = each_unowned_case,
+    .describe = sw_queue_describe,
+    .counted = "件在办预警无人负责",
+    .count = count_unowned_case,
 };
 
-/* Visits the last morning's count, because counting has to evaluate every household. */
-static void each_unowned_household(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+/* Uses the last morning's count, because counting has to evaluate every household. */
+static void count_unowned_household(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    struct sw_review_item entry = sw_queue_entry(e, "unowned_household");
-
-    sw_queue_count(&entry, sw_n_ownerless(e), sw_ownerless_since(e));
-    sw_queue_visit(&entry, 1, visit, ctx);
+    sw_queue_count(entry, sw_n_ownerless(e), sw_ownerless_since(e));
 }
 
 static struct sw_str describe_unowned_household(struct sw_engine *e,
@@ -99,5 +75,5 @@ const struct sw_review_kind sw_unowned_household_review = {
     .permission = SW_PERMISSION_MANAGE,
     .remind_after_days = 4,
     .describe = describe_unowned_household,
-    .each = each_unowned_household,
+    .count = count_unowned_household,
 };
