@@ -82,15 +82,15 @@ static bool release_household(struct sw_engine *e, struct sw_envelope env)
 static bool apply_next(struct sw_engine *e, const struct sw_held_batch *batch,
                        struct sw_changed *all)
 {
+    const struct sw_str body = sw_intern_text(&batch->bodies, batch->done);
     struct sw_envelope env;
 
-    if (sw_envelope_read(&e->arena, sw_intern_text(&batch->bodies, batch->done), &env,
-                         e->ctx.err) != SW_ACCEPTED)
+    if (sw_envelope_read(&e->arena, body, &env, e->ctx.err) != SW_ACCEPTED)
         return false;
     sw_author_read(e, &env, false);
     e->ctx.author.is_guarded = false;
     if (strcmp(batch->kind, EFFECT_REVIEW) == 0)
-        return sw_guard_release(e, sw_intern_text(&batch->bodies, batch->done), env, batch->at);
+        return sw_guard_release(e, body, env, batch->at);
     if (strcmp(batch->kind, HANDOVER_REVIEW) == 0)
         return release_household(e, env);
     return sw_staff_apply_held(e, batch, &env, all);

@@ -381,6 +381,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_subject *st = sw_subject_of(e, c->subject);
     const struct sw_str not_township = sw_township_refusal(e, index, event, a->by);
+    struct sw_str refusal;
 
     if (denies_new_alert(e, c, a))
         return a->reason.n == 0 && a->reason_digit == 0 ? SW_STR("要写明原因") : not_township;
@@ -391,8 +392,9 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     if (m->other && sw_is_same_person(e, a->by, c->proposer))
         return sw_str(event == ON_NOT_TRUE ? "您已答过不属实，要由另一个人复核"
                                            : "不能由提出的人自己同意");
-    if (sw_is_approval(e, c, event) && sw_approver_refusal(e, c, a->by).n > 0)
-        return sw_approver_refusal(e, c, a->by);
+    refusal = sw_is_approval(e, c, event) ? sw_approver_refusal(e, c, a->by) : SW_STR("");
+    if (refusal.n > 0)
+        return refusal;
     if (m->calm && st->level > 0)
         return sw_arena_printf(&e->arena, "风险还没有消除（%.*s）",
                                SW_STR_ARG(e->rules->level[st->level].label));
@@ -411,9 +413,8 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
                                sw_case_number(e, sw_open_case(e, c->subject)));
     if (sw_new_alert_blocks(e, c, event))
         return SW_STR("这户有新的预警，请先入户核实并答复");
-    if (sw_procedure_refusal(e, c, event).n > 0)
-        return sw_procedure_refusal(e, c, event);
-    return sw_conditions_refusal(e, c, sw_case_required(e, c, event));
+    refusal = sw_procedure_refusal(e, c, event);
+    return refusal.n > 0 ? refusal : sw_conditions_refusal(e, c, sw_case_required(e, c, event));
 }
 
 static bool logs_measure(const struct sw_engine *e, const struct sw_case *c,

@@ -39,13 +39,9 @@ static uint64_t import_id(const struct sw_envelope *env)
 static uint64_t subject_id(const struct sw_envelope *env)
 {
     struct sw_str letters = env->subject;
-    struct sw_str kind;
     uint64_t id;
 
-    return sw_str_split(&letters, '/', &kind) && sw_str_is(kind, "import") &&
-                   sw_match_id_parse(letters, &id)
-               ? id
-               : 0;
+    return sw_str_drop_front(&letters, "import/") && sw_match_id_parse(letters, &id) ? id : 0;
 }
 
 /* Returns the index of the newest import with this id that is not retracted, or else of the newest

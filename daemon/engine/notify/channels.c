@@ -286,12 +286,10 @@ enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *
 {
     struct sw_str id = env->subject;
     struct sw_unconfirmed *u;
-    struct sw_str kind;
 
     if (sw_str_is(id, "message/dead"))
         return decide_all(e, env);
-    if (!sw_str_split(&id, '/', &kind) || !sw_str_is(kind, "message") ||
-        sw_sent_at(e, sw_sent_id(id), 0) == NULL)
+    if (!sw_str_drop_front(&id, "message/") || sw_sent_at(e, sw_sent_id(id), 0) == NULL)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
                          SW_STR_ARG(env->subject));
     u = sw_unconfirmed_find(e, sw_sent_id(id));

@@ -25,10 +25,9 @@ enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *en
 {
     struct sw_intern *texts = &e->registry.texts;
     struct sw_str gateway = env->subject;
-    struct sw_str kind;
     struct sw_pause *p;
 
-    if (!sw_str_split(&gateway, '/', &kind) || !sw_str_is(kind, "gateway") || gateway.n == 0)
+    if (!sw_str_drop_front(&gateway, "gateway/") || gateway.n == 0)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
                          SW_STR_ARG(env->subject));
     p = pause_of(e, gateway);

@@ -79,15 +79,14 @@ static bool is_roll_record(const struct sw_engine *e, uint32_t household, uint64
 {
     const struct sw_history *h = &e->registry.household[household].history;
     const uint32_t stream = key == 0 ? SW_NONE : sw_history_stream_of(h, key);
-    struct sw_history copy = SW_HISTORY_NONE;
+    struct sw_history copy;
     struct monitoring with;
     bool depends;
 
     if (stream != SW_FACTS)
         return stream != SW_NONE && e->rules->schema->streams[stream].leaves &&
                sw_is_on_roll(e, household);
-    memcpy(sw_history_resize(&copy, sw_history_length(h)), sw_history_records(h),
-           sw_history_length(h));
+    copy = sw_history_copy(h);
     sw_history_unreverse(&copy, key);
     with = monitoring_in(e, &copy);
     sw_history_forget(&copy, key);

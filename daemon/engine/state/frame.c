@@ -570,17 +570,17 @@ static bool next_of_nothing(void *ctx, struct sw_cursor *c)
     return false;
 }
 
+const struct sw_host sw_no_events = {open_nothing, next_of_nothing};
+
 void sw_frame_as_household(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
 {
-    static const struct sw_host no_events = {open_nothing, next_of_nothing};
-
     sw_frame_for(e, subject, f);
     if (!sw_is_area(subject))
         return;
     for (size_t i = 0; i < HOUSEHOLD_SLOTS; i++)
         e->frames->facts[i] = sw_value_unknown(0);
     e->frames->facts[SLOT_REFERRALS] = sw_value_int(0);
-    f->host = &no_events;
+    f->host = &sw_no_events;
     f->reads = e->frames->reads;
     sw_frame_begin(f);
 }

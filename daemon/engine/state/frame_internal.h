@@ -62,6 +62,9 @@ struct sw_frames {
     size_t n_seen;
 };
 
+/* The host of a frame whose subject has no events. */
+extern const struct sw_host sw_no_events;
+
 /* ---- prune.c ------------------------------------------------------------------------------ */
 
 /* Finds the rules that, with the parameter values in `c`, are false for every household that has

@@ -17,21 +17,7 @@
 #include "engine/state/frame_internal.h"
 #include <shouwang/base/i18n.h>
 
-static void open_nothing(void *ctx, struct sw_cursor *c)
-{
-    (void)ctx;
-    (void)c;
-}
-
-static bool next_of_nothing(void *ctx, struct sw_cursor *c)
-{
-    (void)ctx;
-    (void)c;
-    return false;
-}
-
 static const struct sw_value error_value = {.kind = SW_KERROR, .s = N_("not looked at")};
-static const struct sw_host nothing = {open_nothing, next_of_nothing};
 
 static bool is_false(const struct sw_engine *e, const struct sw_rule *r, struct sw_frame *f)
 {
@@ -60,7 +46,7 @@ void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c)
         .bank = {[BANK_HOUSEHOLD] = e->frames->facts, [BANK_PARAMS] = c->value},
         .until = {[BANK_PARAMS] = c->changes ? c->until : NULL},
         .fired = e->frames->fired,
-        .host = &nothing,
+        .host = &sw_no_events,
         .zone = rs->schema->zone,
         .today = e->today,
         .reads = e->frames->reads,
