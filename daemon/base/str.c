@@ -64,6 +64,11 @@ bool sw_str_has(struct sw_str s, const char *text)
     return memmem(s.p + at, s.n - at, wanted.p, wanted.n) != NULL;
 }
 
+bool sw_text_has(struct sw_str text, struct sw_str part)
+{
+    return part.n > 0 && text.n >= part.n && memmem(text.p, text.n, part.p, part.n) != NULL;
+}
+
 bool sw_str_drop_front(struct sw_str *s, const char *prefix)
 {
     bool is_there = sw_str_starts(*s, sw_str(prefix));

@@ -54,9 +54,7 @@ static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env
  * registered only by an import that has been retracted. */
 static uint32_t registered_household(const struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_str id = env->subject;
-    const uint32_t h =
-        sw_str_drop_front(&id, "household/") ? sw_registry_household(&e->registry, id) : SW_NONE;
+    const uint32_t h = sw_named_household(e, env->subject);
 
     return h != SW_NONE && e->registry.household[h].standing.ended != SW_END_RETRACTED ? h
                                                                                        : SW_NONE;
@@ -74,8 +72,7 @@ static void note_register_edit(struct sw_engine *e, const struct sw_envelope *en
                             c->undo != NULL ? c->undo->key
                                             : sw_event_key(&e->registry, env->source, env->id));
     else if (env->has_time && env->time > e->now && sw_is_protected(e, c->household))
-        sw_edit_note_other(e, c->household, REMOVAL_NONE,
-                           sw_zone_day(e->rules->schema->zone, env->time) + 1);
+        sw_edit_note_other(e, c->household, REMOVAL_NONE, sw_local_day(e, env->time) + 1);
 }
 
 /* Evaluates the areas that contain a household after a change of the register has retracted one of
@@ -378,7 +375,7 @@ static bool is_one_edit_too_many(struct sw_engine *e, const struct sw_event *ev)
 
 static void note_event_edit(struct sw_engine *e, const struct sw_event *ev, bool is_new)
 {
-    const uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+    const uint32_t subject = sw_event_subject(ev);
 
     sw_edits_follow_event(e, ev);
     if (is_new && ev->has_data && !sw_edit_note_repaid(e, subject, ev))
@@ -524,10 +521,7 @@ static enum sw_verdict apply_retraction(struct sw_engine *e, const struct sw_env
  * id was known. */
 static enum sw_verdict record_id(struct sw_engine *e, const struct sw_envelope *env)
 {
-    return sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
-                           sw_event_content(&e->registry, env)) == SW_RECORDED
-               ? SW_VERDICT_ACCEPTED
-               : SW_VERDICT_DUPLICATE;
+    return sw_remember_event(e, env) == SW_RECORDED ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
 }
 
 /* Turns a "page.*" event into an audit record. The engine's state does not change. */

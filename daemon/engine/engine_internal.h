@@ -150,6 +150,30 @@ static inline void sw_before_change(struct sw_engine *e, uint32_t household)
         e->ctx.backtest->before_change(e, household);
 }
 
+/* Returns the county's date at an instant. */
+static inline sw_day sw_local_day(const struct sw_engine *e, sw_time at)
+{
+    return sw_zone_day(e->rules->schema->zone, at);
+}
+
+/* Returns the instant at which a day begins in the county. */
+static inline sw_time sw_local_midnight(const struct sw_engine *e, sw_day day)
+{
+    return sw_zone_midnight(e->rules->schema->zone, day);
+}
+
+/* Returns the id under which a cadre is registered. */
+static inline struct sw_str sw_cadre_id(const struct sw_engine *e, uint32_t cadre)
+{
+    return sw_intern_text(&e->registry.cadre_id, cadre);
+}
+
+/* Returns the id under which a household is registered. */
+static inline struct sw_str sw_household_id(const struct sw_engine *e, uint32_t household)
+{
+    return sw_intern_text(&e->registry.household_id, household);
+}
+
 /* Records why the current input is refused, with a printf-style text, and evaluates to
  * SW_VERDICT_REJECTED. */
 #define sw_refuse(e, refusal, ...)                                                                 \

@@ -232,10 +232,7 @@ static bool is_head(const struct sw_erasure *x, const struct sw_envelope *env, s
  */
 static bool is_of_their_household(const struct sw_erasure *x, const struct sw_envelope *env)
 {
-    struct sw_str id = env->subject;
-
-    return x->household != SW_NONE && sw_str_drop_front(&id, "household/") &&
-           sw_registry_household(&x->e->registry, id) == x->household;
+    return x->household != SW_NONE && sw_named_household(x->e, env->subject) == x->household;
 }
 
 /* Checks whether a member of an event's data is free text about the erased person's household, such

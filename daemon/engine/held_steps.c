@@ -72,9 +72,7 @@ static bool release_household(struct sw_engine *e, struct sw_envelope env)
     env.reverses = SW_STR("");
     if (sw_register_apply(e, &env) == SW_VERDICT_REJECTED)
         return false;
-    sw_str_drop_front(&env.subject, "household/");
-    e->registry.household[sw_registry_household(&e->registry, env.subject)].standing.ended =
-        SW_END_HANDED_OVER;
+    e->registry.household[sw_named_household(e, env.subject)].standing.ended = SW_END_HANDED_OVER;
     return true;
 }
 

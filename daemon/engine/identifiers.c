@@ -49,11 +49,6 @@ void sw_identifiers_free(struct sw_identifiers *t)
 
 /* ---- collecting --------------------------------------------------------------------------- */
 
-bool sw_text_has(struct sw_str text, struct sw_str part)
-{
-    return part.n > 0 && text.n >= part.n && memmem(text.p, text.n, part.p, part.n) != NULL;
-}
-
 /* Checks whether a name can be searched for. One character, or one word of ASCII, could be any word
  * or code. */
 static bool is_distinct(struct sw_str name)

@@ -43,8 +43,6 @@ struct sw_str sw_identifiers_remove(const struct sw_identifiers *t, uint32_t hou
 bool sw_identifiers_remove_json(const struct sw_identifiers *t, uint32_t household,
                                 struct sw_json *v, struct sw_arena *arena);
 
-/* Checks whether a text contains `part`, unless that is empty. */
-bool sw_text_has(struct sw_str text, struct sw_str part);
 /* Checks whether the id at text[at, at + n) is a whole word. A short id could match by chance, so
  * it must also end a JSON string and follow a quote or a slash. */
 bool sw_is_id_at(struct sw_str text, size_t at, size_t n);

@@ -50,7 +50,7 @@ static void notify_staff(struct sw_engine *e, const struct sw_restored *restored
 
         if (!sw_assignment_in_force(a, e->today))
             continue;
-        cadre = a->of_area ? r->team[a->who].leader : a->who;
+        cadre = sw_assignment_holder(r, a);
         cadre = cadre == SW_NONE ? SW_NONE : sw_number_cadre(e, r->cadre[cadre].phone);
         if (cadre == SW_NONE || is_notified[cadre])
             continue;

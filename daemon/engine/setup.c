@@ -100,7 +100,7 @@ void sw_backfill_set(struct sw_engine *e, bool begins)
         e->ctx.setup = false;
     }
     /* After a backfill, e->today is still the day of its last event. */
-    sw_feeds_watch_from(e, begins ? 0 : sw_zone_day(e->rules->schema->zone, e->ctx.received));
+    sw_feeds_watch_from(e, begins ? 0 : sw_local_day(e, e->ctx.received));
     sw_feeds_pass_day(e);
     sw_feeds_notify(e);
 }

@@ -109,7 +109,7 @@ static struct sw_str post_name(struct sw_engine *e, uint32_t area, struct sw_str
  * village for namesakes, which takes too long for a list that assigns a whole county. */
 static struct sw_str household_name(struct sw_engine *e, uint32_t household)
 {
-    struct sw_str id = sw_intern_text(&e->registry.household_id, household);
+    struct sw_str id = sw_household_id(e, household);
 
     return sw_arena_printf(
         &e->arena, "%.*s%.*s%.*s（户尾号%.*s）", SW_STR_ARG(sw_place_name(e, household, false)),
@@ -241,7 +241,7 @@ static enum sw_staff_change put_assignment(struct wording *w)
         put_period(w);
     if (old == NULL || old->ended || old->until < w->e->today)
         return is_post ? SW_CHANGE_POST : SW_CHANGE_HOUSEHOLD;
-    former = registered_person(w->e, old->of_area ? r->team[old->who].leader : old->who);
+    former = registered_person(w->e, sw_assignment_holder(r, old));
     if (!sw_str_eq(duty, duty_of(w->e, old)))
         sw_buf_printf(&w->text, "；%s不再负责%s", former.p, duty_of(w->e, old).p);
     else if (!sw_str_eq(person, former))

@@ -101,7 +101,7 @@ static bool fire_before(struct sw_engine *e, sw_time end)
 
     while ((top = next_timer(e)) != NULL && top->when < end) {
         struct sw_due due = *top;
-        sw_day day = sw_zone_day(e->rules->schema->zone, due.when);
+        sw_day day = sw_local_day(e, due.when);
 
         if (n == DUE_PER_TICK || e->ctx.fx->steps.n - steps >= STEPS_PER_TICK ||
             !advance_to(e, due.when))
@@ -150,7 +150,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
 {
     uint32_t area;
 
-    if (!advance_to(e, sw_zone_midnight(e->rules->schema->zone, day)))
+    if (!advance_to(e, sw_local_midnight(e, day)))
         return false;
     e->today = day;
     while ((area = sw_registry_recode(&e->registry, day)) != SW_NONE)
@@ -322,7 +322,7 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
             return SW_VERDICT_ACCEPTED;
     }
     if (e->today == SW_DAY_NEVER || day > e->today) {
-        if (!fire_before(e, sw_zone_midnight(e->rules->schema->zone, day)) || !begin_day(e, day))
+        if (!fire_before(e, sw_local_midnight(e, day)) || !begin_day(e, day))
             return SW_VERDICT_ACCEPTED;
         e->pipeline->spread = SW_DAY_NEVER;
     }
@@ -375,7 +375,7 @@ sw_time sw_engine_next(const struct sw_engine *e)
         (sw_engine_due(e) <= e->today || sw_upgrade_is_pending(e) ||
          sw_engine_is_ending_backfill(e) || sw_retraction_progress(e) > 0 ||
          (sw_notices_are_queued(e) && !e->ctx.outage)))
-        return sw_zone_midnight(e->rules->schema->zone, e->today);
+        return sw_local_midnight(e, e->today);
     return sw_engine_next_moment(e);
 }
 

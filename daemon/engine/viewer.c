@@ -12,7 +12,7 @@ static bool works_for(const struct sw_engine *e, struct sw_viewer *v, uint32_t c
     uint32_t who = sw_viewer_is(e, v, cadre) ? cadre : sw_stands_in(e, cadre);
 
     if (sw_viewer_is(e, v, who) && v->id.n == 0)
-        v->id = sw_intern_text(&e->registry.cadre_id, who);
+        v->id = sw_cadre_id(e, who);
     return sw_viewer_is(e, v, who);
 }
 

@@ -244,8 +244,7 @@ static void compare_alert(struct target *l, const struct sw_yaml *want)
     const struct sw_engine *e = l->t->e;
     uint32_t index = sw_subject_of(e, l->subject)->newest_case;
     bool is_notified =
-        index != SW_NONE &&
-        sw_zone_day(e->rules->schema->zone, sw_case_at(e, index)->alerted_at) == e->today;
+        index != SW_NONE && sw_local_day(e, sw_case_at(e, index)->alerted_at) == e->today;
 
     compare_word(l, want, _("the alert"),
                  e->rules->level[is_notified ? sw_case_at(e, index)->alerted_level : 0].name);
@@ -269,8 +268,7 @@ static void compare_claim(struct target *l, const struct sw_yaml *want)
 static void compare_task(struct target *l, const struct sw_yaml *want)
 {
     bool is_area = sw_is_area(l->subject);
-    struct sw_str id =
-        is_area ? SW_STR("") : sw_intern_text(&l->t->e->registry.household_id, l->subject);
+    struct sw_str id = is_area ? SW_STR("") : sw_household_id(l->t->e, l->subject);
     bool found = false;
 
     for (size_t i = 0; i < l->t->tasks.n; i++)
@@ -300,7 +298,7 @@ static void compare_listed(struct target *l, const struct sw_yaml *want)
         put_name(&wanted, y->text);
     for (size_t i = 0; i < n; i++) {
         uint32_t household = ((const uint32_t *)(const void *)chosen.p)[i];
-        struct sw_str id = sw_intern_text(&e->registry.household_id, household);
+        struct sw_str id = sw_household_id(e, household);
 
         put_name(&names, id);
         for (const struct sw_yaml *y = want->first; y != NULL; y = y->next)

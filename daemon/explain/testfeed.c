@@ -39,7 +39,7 @@ static void feed(struct sw_trial *t, enum sw_input_kind kind, sw_time now, struc
 
 static sw_time noon_of(const struct sw_trial *t, sw_day day)
 {
-    return sw_zone_midnight(t->e->rules->schema->zone, day) + 43200 * SW_SECOND;
+    return sw_local_midnight(t->e, day) + 43200 * SW_SECOND;
 }
 
 static void tick(struct sw_trial *t, sw_day day)

@@ -113,8 +113,8 @@ static void limit_household(const struct arrival *a)
     uint32_t i;
 
     sw_household_facts(a->r, a->schema, a->household, UINT16_MAX, own, until);
-    is_monitored = sw_stream_field(facts, SW_STR("monitored"), &i) != NULL &&
-                   own[i].kind == SW_KBOOL && own[i].b;
+    is_monitored =
+        sw_stream_field(facts, SW_STR("monitored"), &i) != NULL && sw_value_is_true(own[i]);
     has_income =
         sw_stream_field(facts, SW_STR("income_12m"), &i) != NULL && own[i].kind != SW_KUNKNOWN;
     for (i = 0; i < facts->n_fields; i++) {

@@ -113,7 +113,7 @@ enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *sc
     out->key = sw_event_key(registry, in->source, in->id);
     out->rows = (uint32_t)value[BATCH_ROWS].i;
     out->known = value[BATCH_KNOWN].kind == SW_KUNKNOWN ? 0 : (uint32_t)value[BATCH_KNOWN].i;
-    out->is_part = value[BATCH_PART].kind == SW_KBOOL && value[BATCH_PART].b;
+    out->is_part = sw_value_is_true(value[BATCH_PART]);
     out->has_sum = value[BATCH_SUM].kind != SW_KUNKNOWN;
     out->sum = out->has_sum ? value[BATCH_SUM].i : 0;
     if (value[BATCH_PERIOD].kind != SW_KUNKNOWN && value[BATCH_PERIOD].n > 0)

@@ -91,7 +91,7 @@ static bool has_returned(const struct sw_registry_change *c, const struct sw_sta
 void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *s)
 {
     struct sw_value ended = ended_of(c);
-    bool ends = ended.kind == SW_KBOOL && ended.b;
+    bool ends = sw_value_is_true(ended);
 
     if (c->event.is_imported) {
         if (s->listed == (ends ? SW_UNLISTED : SW_LISTED) && !has_returned(c, s))
@@ -344,7 +344,7 @@ static bool is_ended_as(const struct sw_registry_change *c, const struct sw_hous
         sw_stream_field(facts, SW_STR("monitored"), &i) == NULL)
         return false;
     sw_history_facts(&h->history, facts, sw_zone_day(c->schema->zone, c->now), value, until);
-    return (value[i].kind == SW_KBOOL && value[i].b) == monitored;
+    return (sw_value_is_true(value[i])) == monitored;
 }
 
 /* Adds an event's facts to a household. An entry into monitoring also brings an ended household

@@ -117,7 +117,7 @@ void sw_staff_reinstate(struct sw_registry *r, const struct sw_assignment *a)
 {
     if (a->of_area)
         r->team[a->who].is_retracted = false;
-    reinstate_cadre(r, a->of_area ? r->team[a->who].leader : a->who);
+    reinstate_cadre(r, sw_assignment_holder(r, a));
 }
 
 static enum sw_refusal apply_cadre(struct sw_registry_change *c)

@@ -39,7 +39,7 @@ const struct sw_result_type sw_household_type = {"HouseholdReference",
 struct sw_household_reference sw_household_reference(struct sw_engine *view, uint32_t household)
 {
     return (struct sw_household_reference){
-        .id = sw_intern_text(&view->registry.household_id, household),
+        .id = sw_household_id(view, household),
         .name = sw_family_name(view, household),
         .tail = sw_household_tail(view, household),
     };

@@ -256,8 +256,7 @@ static void compare_value(struct changes *c, const struct sw_param *old, const s
     if (is_unchanged && sw_str_eq(source_of(old, o), source))
         return;
     out = line(c);
-    sw_buf_printf(out, "%.*s（%.*s）：", SW_STR_ARG(p->label.n > 0 ? p->label : p->name),
-                  SW_STR_ARG(p->name));
+    sw_buf_printf(out, "%.*s（%.*s）：", SW_STR_ARG(SW_LABEL_OR_NAME(p)), SW_STR_ARG(p->name));
     if (from != INT32_MIN)
         sw_buf_printf(out, "%s起 ", sw_date_format(from, day));
     if (!is_unchanged) {
@@ -323,8 +322,7 @@ static void put_overrides(const struct sw_ruleset *rs, struct sw_buf *out)
         const struct sw_param *p = &rs->param[o->param];
         char day[SW_DATE_SIZE];
 
-        sw_buf_printf(out, "%.*s %.*s：", SW_STR_ARG(o->area),
-                      SW_STR_ARG(p->label.n > 0 ? p->label : p->name));
+        sw_buf_printf(out, "%.*s %.*s：", SW_STR_ARG(o->area), SW_STR_ARG(SW_LABEL_OR_NAME(p)));
         sw_param_put(p, o->value, out);
         if (o->from != INT32_MIN)
             sw_buf_printf(out, "，%s起", sw_date_format(o->from, day));

@@ -368,7 +368,7 @@ bool sw_rule_uses_param(const struct sw_rule *rule, uint32_t param)
 
 static void put_stream(struct sw_buf *out, const struct sw_stream *st)
 {
-    sw_buf_printf(out, "〔%.*s〕", SW_STR_ARG(st->label.n > 0 ? st->label : st->name));
+    sw_buf_printf(out, "〔%.*s〕", SW_STR_ARG(SW_LABEL_OR_NAME(st)));
 }
 
 /* Appends the event types whose absence can make the rule true, with the feeds that report them.
@@ -436,7 +436,7 @@ static void put_overrides(struct description *r)
         if (!sw_rule_uses_param(r->rule, o->param))
             continue;
         sw_buf_printf(r->out, "  地区不同：%.*s“%.*s”", SW_STR_ARG(o->area),
-                      SW_STR_ARG(p->label.n > 0 ? p->label : p->name));
+                      SW_STR_ARG(SW_LABEL_OR_NAME(p)));
         sw_param_put(p, o->value, r->out);
         if (o->from != INT32_MIN) {
             sw_buf_cstr(r->out, "，");

@@ -91,7 +91,7 @@ static struct sw_str reported_risk(const struct sw_engine *e, uint32_t household
  * whose category has one, or else what the family has reported. */
 static struct sw_str risk_of(const struct sw_engine *e, const struct sw_case *c)
 {
-    const sw_day opened = sw_zone_day(e->rules->schema->zone, c->opened);
+    const sw_day opened = sw_local_day(e, c->opened);
     struct sw_str risk = reported_risk(e, c->subject);
     double most = -1;
     size_t n;
@@ -555,7 +555,7 @@ static void undo_slip(struct sw_engine *e, uint32_t index, const struct sw_act *
 static struct sw_str refuse(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                             struct sw_str why)
 {
-    sw_step_by(e, index, STEP_ANSWER_REFUSED, sw_intern_text(&e->registry.cadre_id, a->by),
+    sw_step_by(e, index, STEP_ANSWER_REFUSED, sw_cadre_id(e, a->by),
                sw_arena_printf(&e->arena, "“%s”未受理：%.*s", sw_case_event_label(a->event),
                                SW_STR_ARG(why)));
     return why;
@@ -575,8 +575,7 @@ static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_a
  * the state in which a second person has to confirm that answer. */
 static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
-    sw_step_by(e, index, STEP_NOT_TRUE, sw_intern_text(&e->registry.cadre_id, a->by),
-               words_of(e, a));
+    sw_step_by(e, index, STEP_NOT_TRUE, sw_cadre_id(e, a->by), words_of(e, a));
     sw_case_edit(e, index)->proposer = a->by;
     sw_case_enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);
 }
@@ -587,8 +586,7 @@ static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_
 {
     const struct sw_str words = words_of(e, a);
 
-    sw_step_by(e, index, (enum sw_step)ON_ACKNOWLEDGED,
-               sw_intern_text(&e->registry.cadre_id, a->by),
+    sw_step_by(e, index, (enum sw_step)ON_ACKNOWLEDGED, sw_cadre_id(e, a->by),
                sw_arena_printf(&e->arena, "新的预警不属实：%.*s", SW_STR_ARG(words)));
     sw_new_alert_end(e, index);
 }
@@ -605,10 +603,10 @@ static void await_second(struct sw_engine *e, uint32_t index, const struct sw_ac
         ask_to_confirm(e, index, a);
         return;
     }
-    sw_step_by(
-        e, index, (enum sw_step)ON_ACKNOWLEDGED, sw_intern_text(&e->registry.cadre_id, a->by),
-        sw_arena_printf(&e->arena, "答复“%s”，等另一个人复核%s%.*s", sw_case_event_label(a->event),
-                        words.n > 0 ? "：" : "", SW_STR_ARG(words)));
+    sw_step_by(e, index, (enum sw_step)ON_ACKNOWLEDGED, sw_cadre_id(e, a->by),
+               sw_arena_printf(&e->arena, "答复“%s”，等另一个人复核%s%.*s",
+                               sw_case_event_label(a->event), words.n > 0 ? "：" : "",
+                               SW_STR_ARG(words)));
     if (logs_measure(e, c, a->event))
         sw_measure_log(e, index, a);
     sw_move_hold(e, index, a);

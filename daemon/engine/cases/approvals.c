@@ -169,7 +169,7 @@ static sw_day disputed_since(const struct sw_engine *e, const struct sw_review_i
 {
     enum { RECENT_DAYS = 30 };
 
-    return sw_zone_day(e->rules->schema->zone, item->at) - RECENT_DAYS;
+    return sw_local_day(e, item->at) - RECENT_DAYS;
 }
 
 /* Checks whether the cadre has visited, proposed or approved in a case that is objected to. */

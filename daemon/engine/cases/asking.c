@@ -614,7 +614,7 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
 
     if (who != NULL)
         c->vote[who - c->vote].answer = (uint8_t)said;
-    sw_step_by(e, index, steps[said], sw_intern_text(&e->registry.cadre_id, by), text);
+    sw_step_by(e, index, steps[said], sw_cadre_id(e, by), text);
     if (said == VOTE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOTE_DAYS &&
         sw_subject_of(e, c->subject)->level > 0 &&
         (copes_lacking(e, c, quorum_of(e, c).close) > 0 || sw_votes_needed(e, c) <= 1 ||

@@ -31,8 +31,7 @@ static void put_override(const struct sw_ruleset *rs, const struct sw_override *
     char day[SW_DATE_SIZE];
 
     put_between(out);
-    sw_buf_printf(out, "%.*s %.*s=", SW_STR_ARG(o->area),
-                  SW_STR_ARG(p->label.n > 0 ? p->label : p->name));
+    sw_buf_printf(out, "%.*s %.*s=", SW_STR_ARG(o->area), SW_STR_ARG(SW_LABEL_OR_NAME(p)));
     sw_value_put(rs->lang, o->value, out);
     sw_buf_printf(out, "%.*s（", SW_STR_ARG(p->unit));
     if (o->from != INT32_MIN)

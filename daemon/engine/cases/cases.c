@@ -91,7 +91,7 @@ static struct sw_str describe_split(struct sw_engine *e, uint32_t subject, struc
         return what;
     return sw_arena_printf(&e->arena, "%.*s。%s由 %.*s 分户", SW_STR_ARG(what),
                            sw_date_format(h->split_day, day),
-                           SW_STR_ARG(sw_intern_text(&e->registry.household_id, h->split_from)));
+                           SW_STR_ARG(sw_household_id(e, h->split_from)));
 }
 
 /* Returns the text `what`, followed by a note if the event being evaluated was reported late. Rules
@@ -272,8 +272,8 @@ bool sw_is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool 
     const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
 
     return c != NULL && c->alerted_level >= st->level && c->alerted_at > 0 &&
-           (is_back || e->today - sw_zone_day(e->rules->schema->zone, c->alerted_at) <
-                           e->rules->level[st->level].cooldown);
+           (is_back ||
+            e->today - sw_local_day(e, c->alerted_at) < e->rules->level[st->level].cooldown);
 }
 
 /* Sets the case's deadline after its level has risen. While the alert is unanswered, the deadline
@@ -609,7 +609,7 @@ static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
                           const struct sw_evaluation *f)
 {
     return !sw_is_area(c->subject) && sw_level_is_serious(e, f->level_before) &&
-           sw_lost_cause_by_date(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
+           sw_lost_cause_by_date(e, c->subject, sw_local_day(e, c->opened));
 }
 
 /* Checks whether the engine may close a case that no person has answered, because its risk is gone.

@@ -321,7 +321,7 @@ void sw_checkpoint_retract(struct sw_engine *e, uint32_t subject, struct sw_chec
         struct sw_checkpoint *q = &list.at[i];
 
         if (q == p || (q->stage == CHECKPOINT_DONE && is_in_use(q) &&
-                       q->retracted >= sw_zone_day(e->rules->schema->zone, p->at))) {
+                       q->retracted >= sw_local_day(e, p->at))) {
             q->retracted = e->today;
             set_stage(e, q, CHECKPOINT_RETRACTED);
         }
@@ -369,7 +369,7 @@ static bool has_queued(const struct sw_engine *e, const struct sw_case *c,
     const struct sw_checkpoint *p = township == SW_NONE ? NULL : file.changed[township];
 
     return p != NULL && sw_case_waits(e, c) && !sw_case_is_asking(e, c) &&
-           sw_zone_day(e->rules->schema->zone, c->opened) <= p->retracted &&
+           sw_local_day(e, c->opened) <= p->retracted &&
            (sw_clock_is_held(c) || (c->clock.began > p->at && c->clock.began > c->opened));
 }
 

@@ -47,7 +47,7 @@ uint8_t sw_case_level(const struct sw_case *c)
 /* Checks whether a weekly text goes out while the clock runs, in the week before its deadline. */
 static bool has_weekly_text(const struct sw_engine *e, const struct sw_case *c)
 {
-    const sw_day last = sw_zone_day(e->rules->schema->zone, c->due);
+    const sw_day last = sw_local_day(e, c->due);
 
     for (sw_day day = last; c->due > 0 && day >= last - 7; day--) {
         const sw_time at = sw_weekly_time(e->rules, day);
@@ -357,7 +357,7 @@ static void recount(struct sw_engine *e, uint32_t index, const struct sw_calenda
     sw_case_edit(e, index)->due = due;
     sw_case_edit(e, index)->clock.late = false;
     sw_step(e, index, STEP_DUE_MOVED, "节假日安排有变，时限改为%s",
-            sw_date_format(sw_zone_day(e->rules->schema->zone, due), day));
+            sw_date_format(sw_local_day(e, due), day));
     sw_case_changed(e, index);
 }
 
@@ -585,7 +585,7 @@ void sw_case_pause(struct sw_engine *e, uint32_t index, sw_day until, struct sw_
         sw_effect_hold(e, c->subject, "pause",
                        sw_arena_printf(&e->arena, "{\"case\":%u,\"level\":%u,\"until\":\"%s\"}",
                                        c->number, c->level, day));
-    else if (!sw_clock_pause(e, index, sw_zone_midnight(e->rules->schema->zone, until + 1)))
+    else if (!sw_clock_pause(e, index, sw_local_midnight(e, until + 1)))
         return;
     sw_step_by(e, index, waits ? STEP_PAUSE_ASKED : STEP_PAUSED, by,
                sw_arena_printf(&e->arena,
@@ -859,7 +859,7 @@ struct sw_time_left sw_clock_time_left(const struct sw_engine *e, const struct s
     bool is_over = c->due <= e->now;
     sw_time from = is_over ? c->due : e->now;
     sw_time to = is_over ? e->now : c->due;
-    sw_day day = sw_zone_day(e->rules->schema->zone, c->due);
+    sw_day day = sw_local_day(e, c->due);
     sw_day first = is_over ? day : e->today;
     sw_day last = is_over ? e->today : day;
 
@@ -888,8 +888,7 @@ struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index)
     if (sw_clock_is_held(c))
         return sw_arena_printf(
             &e->arena, "已等%d个工作日",
-            sw_calendar_between(e->rules->calendar,
-                                sw_zone_day(e->rules->schema->zone, c->clock.paused), e->today));
+            sw_calendar_between(e->rules->calendar, sw_local_day(e, c->clock.paused), e->today));
     if (c->due == 0)
         return SW_STR("暂无时限");
     left = sw_clock_time_left(e, c);

@@ -7,7 +7,7 @@
 
 static sw_day day_opened(const struct sw_engine *e, const struct sw_case *c)
 {
-    return sw_zone_day(e->rules->schema->zone, c->opened);
+    return sw_local_day(e, c->opened);
 }
 
 /* Returns the first day of the household's monitoring. If the register does not give one, or the

@@ -12,7 +12,7 @@ enum { BACK_DAYS = 30 };
  * case's current level. */
 static uint8_t true_level(const struct sw_engine *e, const struct sw_case *c)
 {
-    uint8_t level = sw_level_since(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
+    uint8_t level = sw_level_since(e, c->subject, sw_local_day(e, c->opened));
 
     return level > c->level && !sw_case_is_asking(e, c) ? level : c->level;
 }

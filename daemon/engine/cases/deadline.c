@@ -16,7 +16,7 @@ static bool is_news(const struct sw_hit *h)
 static struct sw_until nearest(const struct sw_engine *e, uint32_t subject, bool news, sw_time from,
                                struct sw_until due, uint32_t *rule)
 {
-    sw_day last = from < e->now ? sw_zone_day(e->rules->schema->zone, from) : SW_DAY_NEVER;
+    sw_day last = from < e->now ? sw_local_day(e, from) : SW_DAY_NEVER;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 

@@ -15,9 +15,8 @@ void sw_answer_hold(struct sw_engine *e, const struct sw_case *c, uint32_t by, c
     e->ctx.author.act = (uint64_t)c->number << 32 | c->steps;
     if (by != SW_NONE)
         e->ctx.author.account =
-            sw_intern_add(&e->registry.texts,
-                          sw_arena_printf(&e->arena, "account/%.*s",
-                                          SW_STR_ARG(sw_intern_text(&e->registry.cadre_id, by))));
+            sw_intern_add(&e->registry.texts, sw_arena_printf(&e->arena, "account/%.*s",
+                                                              SW_STR_ARG(sw_cadre_id(e, by))));
     sw_effect_hold(e, c->subject, effect, details);
     e->ctx.author = sender;
 }

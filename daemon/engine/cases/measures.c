@@ -74,8 +74,7 @@ struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
 
     if (a->delivered > e->today)
         return SW_STR("到户日期不能晚于今天，请落实以后再记");
-    if (a->delivered != 0 &&
-        a->delivered < sw_zone_day(e->rules->schema->zone, c->opened) - EARLIEST_DAYS)
+    if (a->delivered != 0 && a->delivered < sw_local_day(e, c->opened) - EARLIEST_DAYS)
         return SW_STR("到户日期比预警早了一年多，请核对");
     if (m == NULL || !e->rules->workflow->move[c->state][a->event].fits ||
         sw_utf8_length(remark_of(a)) >= 2 || sw_measure_fits(e, c->subject, m))

@@ -15,8 +15,7 @@ static bool had_case(const struct sw_engine *e, uint32_t household)
     uint32_t newest = sw_subject_of(e, household)->newest_case;
 
     return newest != SW_NONE &&
-           e->cases->at[newest].opened >=
-               sw_zone_midnight(e->rules->schema->zone, e->today - CASE_WITHIN_DAYS);
+           e->cases->at[newest].opened >= sw_local_midnight(e, e->today - CASE_WITHIN_DAYS);
 }
 
 /* Checks whether any department has reported an event of the household within the last year. */

@@ -77,7 +77,7 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
 {
     uint32_t index = sw_open_case(e, from);
     uint32_t there = sw_open_case(e, into);
-    struct sw_str id = sw_intern_text(&e->registry.household_id, into);
+    struct sw_str id = sw_household_id(e, into);
 
     if (index == SW_NONE)
         return;
@@ -215,7 +215,7 @@ static void drop_subject(struct sw_engine *e, uint32_t household)
  * case may have moved too. */
 static void note_member_moved(struct sw_engine *e, uint32_t left, uint32_t to)
 {
-    struct sw_str id = sw_intern_text(&e->registry.household_id, to);
+    struct sw_str id = sw_household_id(e, to);
 
     if (sw_open_case(e, left) != SW_NONE)
         sw_step(e, sw_open_case(e, left), STEP_MEMBER_GONE, "有成员转到 %.*s，记录随人转走",

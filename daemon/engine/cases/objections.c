@@ -105,8 +105,7 @@ static void note_answer(struct sw_engine *e, uint32_t index, const char *answer)
         return;
     sw_case_edit(e, index)->has_objection = false;
     sw_step_by(e, index, STEP_OBJECTION_CLOSED,
-               cadre == SW_NONE ? sw_author_or(e, SW_STR(SW_OPERATOR))
-                                : sw_intern_text(&e->registry.cadre_id, cadre),
+               cadre == SW_NONE ? sw_author_or(e, SW_STR(SW_OPERATOR)) : sw_cadre_id(e, cadre),
                sw_str(answer == NULL ? "" : answer));
 }
 

@@ -33,7 +33,7 @@ static bool has_arranged(const struct sw_engine *e, uint32_t at, uint32_t cadre)
 
     for (; at != SW_NONE; at = r->assignment[at].older) {
         const struct sw_assignment *a = &r->assignment[at];
-        const uint32_t holder = a->of_area ? r->team[a->who].leader : a->who;
+        const uint32_t holder = sw_assignment_holder(r, a);
 
         if (sw_assignment_in_force(a, e->today) &&
             (has_entered_leave(e, holder, cadre) ||

@@ -101,7 +101,7 @@ static sw_day entry_start(const struct sw_engine *e, const struct sw_case *c)
 {
     if (sw_is_area(c->subject) || sw_case_was_helped(e, c))
         return e->today;
-    return sw_zone_day(e->rules->schema->zone, c->alerted_at > 0 ? c->alerted_at : c->opened);
+    return sw_local_day(e, c->alerted_at > 0 ? c->alerted_at : c->opened);
 }
 
 static void forget_notice(struct sw_case *c)
@@ -243,7 +243,7 @@ bool sw_case_times_new_alerts(const struct sw_engine *e, const struct sw_case *c
 bool sw_new_alert_is_recent(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
-    const sw_day opened = sw_zone_day(e->rules->schema->zone, c->opened);
+    const sw_day opened = sw_local_day(e, c->opened);
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 

@@ -179,7 +179,7 @@ static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, str
 
     sw_jw_list(w, "households");
     for (uint32_t i = 0; i < n; i++)
-        sw_jw_str(w, sw_intern_text(&e->registry.household_id, list[i]));
+        sw_jw_str(w, sw_household_id(e, list[i]));
     sw_jw_end(w);
 }
 
@@ -249,9 +249,7 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
         .state = sw_arena_str(a, is.state),
         .level = sw_arena_str(a, e->rules->level[c->level].name),
         .outcome = sw_arena_str(a, e->rules->workflow->outcome[c->outcome].name),
-        .owner = c->owner == SW_NONE
-                     ? SW_STR("")
-                     : sw_arena_str(a, sw_intern_text(&e->registry.cadre_id, c->owner)),
+        .owner = c->owner == SW_NONE ? SW_STR("") : sw_arena_str(a, sw_cadre_id(e, c->owner)),
         .causes = c->kind == CASE_ROUTINE ? SW_STR("[]") : causes_json(e, c->subject, a),
         .rules = sw_arena_str(a, sw_str(sw_ruleset_digest(e->rules))),
         .score = c->score,

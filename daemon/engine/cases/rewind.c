@@ -514,7 +514,7 @@ bool sw_rewind(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
         settle(&(struct rewind){.e = e,
                                 .p = p,
                                 .st = sw_subject_of(e, subject),
-                                .day = sw_zone_day(e->rules->schema->zone, p->at),
+                                .day = sw_local_day(e, p->at),
                                 .was_open = p->index != SW_NONE && p->was.closed == SW_DAY_NEVER},
                why);
         sw_checkpoint_save(e, p);

@@ -86,7 +86,7 @@ static sw_time entry_of(const struct sw_engine *e, uint32_t household)
     const struct sw_value since = sw_known_fact(e, household, FACT_SINCE);
 
     return since.kind == SW_KDATE && since.i > 0 && since.i <= e->today
-               ? sw_zone_midnight(e->rules->schema->zone, (sw_day)since.i)
+               ? sw_local_midnight(e, (sw_day)since.i)
                : 0;
 }
 
@@ -98,7 +98,7 @@ static uint32_t find_or_add(struct sw_engine *e, uint32_t household, sw_time ent
     struct sw_case *c;
 
     if (index != SW_NONE && e->today - sw_case_at(e, index)->closed <= RELAPSE_DAYS &&
-        sw_zone_day(e->rules->schema->zone, entry) < sw_case_at(e, index)->closed)
+        sw_local_day(e, entry) < sw_case_at(e, index)->closed)
         return index;
     index = sw_case_add(e, household);
     c = sw_case_edit(e, index);
@@ -123,7 +123,7 @@ static void open_routine(struct sw_engine *e, uint32_t household)
     c->closed = c->cleared = SW_DAY_NEVER;
     sw_subject_of(e, household)->has_routine_case = true;
     sw_step(e, index, STEP_ROUTINE, "纳入日期：%s；风险：%.*s",
-            entry == 0 ? "不详" : sw_date_format(sw_zone_day(e->rules->schema->zone, entry), day),
+            entry == 0 ? "不详" : sw_date_format(sw_local_day(e, entry), day),
             SW_STR_ARG(risk.n > 0 ? risk : SW_STR("不详")));
     sw_case_changed(e, index);
 }

@@ -51,8 +51,7 @@ static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
     const struct sw_workflow *l = e->rules->workflow;
 
     return c->verdict == VERDICT_TRUE && !sw_is_area(c->subject) &&
-           (c->proposer != SW_NONE ||
-            sw_has_measure(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened)) ||
+           (c->proposer != SW_NONE || sw_has_measure(e, c->subject, sw_local_day(e, c->opened)) ||
             (l->move[c->state][ON_PROPOSED].next != WORKFLOW_REFUSED &&
              c->state != l->move[l->start][ON_HELPED].next));
 }

@@ -24,9 +24,7 @@ static const char *const flag_names[FROZEN_FLAGS] = {
 
 static bool is_true(const struct sw_records *r, const char *name)
 {
-    const struct sw_value v = sw_record_value(r->stream, r->value, name, SW_KBOOL);
-
-    return v.kind == SW_KBOOL && v.b;
+    return sw_value_is_true(sw_record_value(r->stream, r->value, name, SW_KBOOL));
 }
 
 /* ---- rounds ------------------------------------------------------------------------------- */
@@ -42,7 +40,7 @@ static struct sw_round round_of(const struct sw_engine *e, uint32_t area, uint32
         .area = area,
         .day = day,
         .until = (sw_day)sw_record_value(st, value, "until", SW_KDATE).i,
-        .began = sw_zone_midnight(e->rules->schema->zone, day) + (moment + 1) * 2 * SW_SECOND,
+        .began = sw_local_midnight(e, day) + (moment + 1) * 2 * SW_SECOND,
         .percent = sw_record_value(st, value, "percent", SW_KINT).i,
     };
 }
@@ -128,7 +126,7 @@ static void refuse_overlap(struct sw_engine *e, uint32_t area)
 static bool reverses_survey(const struct sw_engine *e, const struct sw_event *ev)
 {
     const uint32_t stream = ev->is_area ? e->rules->survey_round : e->rules->survey_frozen;
-    const uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+    const uint32_t subject = sw_event_subject(ev);
 
     return ev->reverses != 0 && stream != 0 && !e->ctx.replaying &&
            sw_history_stream_of(sw_history_of(e, subject), ev->reverses) == stream;
@@ -299,8 +297,7 @@ static void freeze(struct sw_engine *e, const struct sw_round *round, uint32_t h
 {
     const struct sw_str id = sw_round_id(e, round);
     /* The hash has the county's secret key, so the sample cannot be foreseen or chosen. */
-    const uint64_t lot =
-        sw_event_key(&e->registry, id, sw_intern_text(&e->registry.household_id, household));
+    const uint64_t lot = sw_event_key(&e->registry, id, sw_household_id(e, household));
     struct sw_surveyed one = {.household = household};
     struct sw_buf fields = {0};
     struct sw_jw w = {.out = &fields};

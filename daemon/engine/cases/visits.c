@@ -16,7 +16,7 @@ struct sw_visit_record sw_visit_record_of(const struct sw_engine *e, const struc
     return (struct sw_visit_record){.route = sw_record_text(st, value, "kind"),
                                     .visitor = sw_record_text(st, value, "visitor"),
                                     .is_rated = needy.kind == SW_KBOOL,
-                                    .is_needy = needy.kind == SW_KBOOL && needy.b};
+                                    .is_needy = sw_value_is_true(needy)};
 }
 
 bool sw_case_awaits_visit(const struct sw_engine *e, const struct sw_case *c)
@@ -27,14 +27,13 @@ bool sw_case_awaits_visit(const struct sw_engine *e, const struct sw_case *c)
 /* Checks whether the history already has the visit that the cadre's answer is about. */
 static bool is_recorded(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
-    const sw_day alerted =
-        sw_zone_day(e->rules->schema->zone, c->has_new_alert ? c->clock.began : c->opened);
+    const sw_day alerted = sw_local_day(e, c->has_new_alert ? c->clock.began : c->opened);
     struct sw_records record =
         sw_records_of(e, c->subject, e->rules->visit, e->today - ANSWER_DAYS);
 
     while (sw_records_next(&record)) {
         const struct sw_visit_record v = sw_visit_record_of(e, record.value);
-        const bool is_own = sw_str_eq(v.visitor, sw_intern_text(&e->registry.cadre_id, cadre));
+        const bool is_own = sw_str_eq(v.visitor, sw_cadre_id(e, cadre));
 
         if (record.day >= alerted && (is_own || record.day == e->today) &&
             (v.is_needy || sw_str_is(v.route, "alert")))

@@ -230,7 +230,7 @@ bool sw_edit_note_repaid(struct sw_engine *e, uint32_t subject, const struct sw_
 static bool follow_repaid(struct sw_engine *e, const struct sw_event *ev)
 {
     size_t n, at = 0;
-    struct sw_edit *edits = sw_edits_of(e, ev->subject | (ev->is_area ? AREA_BIT : 0), &n);
+    struct sw_edit *edits = sw_edits_of(e, sw_event_subject(ev), &n);
     bool has_changed = false;
 
     while (at < n && edits[at].record != ev->key)
@@ -288,7 +288,7 @@ static bool follow_reversal(struct sw_engine *e, struct sw_edit *edit, const str
 static bool follow_reversals(struct sw_engine *e, const struct sw_event *ev, bool is_new)
 {
     size_t n;
-    struct sw_edit *edits = sw_edits_of(e, ev->subject | (ev->is_area ? AREA_BIT : 0), &n);
+    struct sw_edit *edits = sw_edits_of(e, sw_event_subject(ev), &n);
     bool has_changed = false;
 
     for (size_t i = 0; i < n && !e->ctx.replaying; i++) {
@@ -307,7 +307,7 @@ bool sw_edits_follow_repeat(struct sw_engine *e, const struct sw_event *ev)
 
 void sw_edits_follow_event(struct sw_engine *e, const struct sw_event *ev)
 {
-    const uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+    const uint32_t subject = sw_event_subject(ev);
 
     follow_reversals(e, ev, true);
     if (ev->reverses != 0 && is_editing(e) && !is_full(e, subject) &&

@@ -52,7 +52,7 @@ static struct sw_value value_of(struct evaluation *j, const struct sw_rule *r,
 
 static bool is_true(struct sw_value v)
 {
-    return v.kind == SW_KBOOL && v.b;
+    return sw_value_is_true(v);
 }
 
 /* ---- tasks -------------------------------------------------------------------------------- */
@@ -71,16 +71,16 @@ void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, stru
     uint32_t area = sw_place_of(e, subject);
 
     if (!sw_is_area(subject))
-        sw_fx_task(
-            e, &(struct sw_task_row){
-                   .household = sw_arena_str(a, sw_intern_text(&e->registry.household_id, subject)),
-                   .area = area == SW_NONE ? SW_STR("")
-                                           : sw_arena_str(a, sw_area_code(&e->registry, area)),
-                   .rule = sw_arena_str(a, rule),
-                   .text = sw_arena_str(a, text),
-                   .opened = e->now,
-                   .closed = closed,
-               });
+        sw_fx_task(e,
+                   &(struct sw_task_row){
+                       .household = sw_arena_str(a, sw_household_id(e, subject)),
+                       .area = area == SW_NONE ? SW_STR("")
+                                               : sw_arena_str(a, sw_area_code(&e->registry, area)),
+                       .rule = sw_arena_str(a, rule),
+                       .text = sw_arena_str(a, text),
+                       .opened = e->now,
+                       .closed = closed,
+                   });
 }
 
 void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule)
@@ -170,9 +170,7 @@ struct sw_str sw_task_text(struct sw_engine *e, uint32_t household, uint32_t rul
 
 enum sw_verdict sw_task_done(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_str id = env->subject;
-    uint32_t household =
-        sw_str_drop_front(&id, "household/") ? sw_registry_household(&e->registry, id) : SW_NONE;
+    uint32_t household = sw_named_household(e, env->subject);
     uint32_t rule = sw_rule_find(e->rules, sw_json_text(env->data, "rule"));
     struct sw_hit *hit =
         household == SW_NONE || rule == SW_NONE ? NULL : sw_hit_find(e, household, rule);

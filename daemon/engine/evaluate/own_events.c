@@ -320,9 +320,7 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
 {
     /* A sender's clock may be a day ahead. Its statement counts at once, because the subject's copy
      * of this answer is renewed only by an input. */
-    struct sw_value v = fact_on(e, household, FACT_MONITORED, UINT16_MAX);
-
-    return v.kind == SW_KBOOL && v.b;
+    return sw_value_is_true(fact_on(e, household, FACT_MONITORED, UINT16_MAX));
 }
 
 bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind,

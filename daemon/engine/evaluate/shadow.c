@@ -384,7 +384,7 @@ static bool has_stray_case(const struct change *c, uint32_t subject)
 
     if (!is_case_in_doubt(c->e, c->then, subject))
         return false;
-    opened = sw_zone_day(c->e->rules->schema->zone, c->opened_at(c->e, index));
+    opened = sw_local_day(c->e, c->opened_at(c->e, index));
     return sw_level_since(c->was, subject, opened) > 0 &&
            sw_level_since(c->e, subject, opened) == 0;
 }

@@ -12,9 +12,8 @@
 
 sw_day sw_event_case_day(const struct sw_engine *e, const struct sw_event *ev)
 {
-    return ev->stream->replaces == SW_REPLACES_NONE
-               ? ev->day
-               : sw_zone_day(e->rules->schema->zone, ev->stated * SW_SECOND);
+    return ev->stream->replaces == SW_REPLACES_NONE ? ev->day
+                                                    : sw_local_day(e, ev->stated * SW_SECOND);
 }
 
 /* ---- full lists --------------------------------------------------------------------------- */

@@ -193,7 +193,7 @@ void sw_import_reach(struct sw_engine *e, uint32_t subject)
 
 void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
 {
-    uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+    uint32_t subject = sw_event_subject(ev);
     uint32_t file;
 
     sw_import_enter(e, env);
@@ -465,8 +465,7 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     if (!e->ctx.replaying && check_retraction(e, env) != SW_VERDICT_ACCEPTED)
         return SW_VERDICT_REJECTED;
     file = i == SW_NONE ? NULL : &m->file.at[i];
-    sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
-                    sw_event_content(&e->registry, env));
+    sw_remember_event(e, env);
     if (file == NULL)
         /* The file can be unknown only in a replay of the log, after retention has purged its
          * events, so there is nothing to retract. */

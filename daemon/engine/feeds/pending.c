@@ -138,7 +138,7 @@ static void ask_the_county(struct sw_engine *e, struct sw_pending_event *p,
                            const struct sw_envelope *env, const struct sw_event *ev)
 {
     const struct sw_stream *st = ev->stream;
-    const struct sw_str name = st->label.n > 0 ? st->label : st->name;
+    const struct sw_str name = SW_LABEL_OR_NAME(st);
 
     if (e->ctx.replaying || e->ctx.backfill || ev->has_data == false || !is_red(e, st->id) ||
         (p->identity != 0 && !sw_pending_is_undecided(e, p)))
@@ -462,15 +462,14 @@ static void retry_matching(struct sw_engine *e, struct retry *u)
 static void add_late_step(struct sw_engine *e, const struct retry *u, const struct late *l)
 {
     uint32_t index = sw_open_case(e, l->household);
-    sw_day came = sw_zone_day(e->rules->schema->zone, l->arrived);
+    sw_day came = sw_local_day(e, l->arrived);
     char day[SW_DATE_SIZE];
 
     if (index == SW_NONE)
         return;
     sw_step_by(e, index, STEP_LATE, u->identity != 0 ? u->by : SW_STR("engine"),
                sw_arena_printf(
-                   &e->arena, "%.*s：%s收到，%s，%s",
-                   SW_STR_ARG(l->stream->label.n > 0 ? l->stream->label : l->stream->name),
+                   &e->arena, "%.*s：%s收到，%s，%s", SW_STR_ARG(SW_LABEL_OR_NAME(l->stream)),
                    sw_date_format(came, day),
                    u->identity != 0 ? "当时不能确定是谁，经县里认定" : "当时人或户没有登记",
                    e->ctx.backfill ? "启用前的记录"

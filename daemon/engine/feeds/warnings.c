@@ -113,7 +113,7 @@ static struct sw_str reviewed_values(struct sw_engine *e, const struct sw_event 
         if (wanted == NULL)
             return SW_STR("");
         labels = sw_arena_printf(&e->arena, "%s%s%.*s", labels.p, labels.n > 0 ? "," : "",
-                                 SW_STR_ARG(item->label.n > 0 ? item->label : item->name));
+                                 SW_STR_ARG(SW_LABEL_OR_NAME(item)));
     }
     return labels;
 }
@@ -173,7 +173,7 @@ static bool has_unmatched_of_today(const struct sw_engine *e)
     const struct sw_review_item *newest = sw_review_find_key(e, "warning", 0);
 
     return newest != NULL && newest->state == SW_REVIEW_WAITING &&
-           sw_zone_day(e->rules->schema->zone, newest->at) == e->today;
+           sw_local_day(e, newest->at) == e->today;
 }
 
 /* Counts the waiting items of updates that matched no single warning. They have no key. */

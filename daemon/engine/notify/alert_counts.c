@@ -116,7 +116,7 @@ void sw_alerts_uncount(struct sw_engine *e, uint32_t index)
     while (i != SW_NONE && (at[i].waits == WAIT_FINISHED || !sw_is_alert(at[i].kind)))
         i = at[i].next;
     if (i == SW_NONE || at[i].rule == SW_NONE || at[i].of_disaster ||
-        sw_zone_day(e->rules->schema->zone, at[i].since) != e->notify->alerts_day)
+        sw_local_day(e, at[i].since) != e->notify->alerts_day)
         return;
     here.rule = sw_alerts_name(e, at[i].rule);
     here.place =

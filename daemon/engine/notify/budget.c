@@ -25,7 +25,7 @@ static const struct sw_quiet_hours *hours_of(const struct sw_engine *e, const st
 
 static sw_time at_minute(const struct sw_engine *e, sw_day day, int32_t minute)
 {
-    return sw_zone_midnight(e->rules->schema->zone, day) + (sw_time)minute * 60 * SW_SECOND;
+    return sw_local_midnight(e, day) + (sw_time)minute * 60 * SW_SECOND;
 }
 
 bool sw_is_paperwork(const struct sw_engine *e, const struct sw_notice *n)
@@ -37,7 +37,7 @@ bool sw_is_paperwork(const struct sw_engine *e, const struct sw_notice *n)
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_quiet_hours *h = hours_of(e, n);
-    sw_day today = sw_zone_day(e->rules->schema->zone, e->now);
+    sw_day today = sw_local_day(e, e->now);
     bool over_night = h->from > h->until;
     sw_time from = at_minute(e, today, h->from);
     sw_time until = at_minute(e, today, h->until);
@@ -56,7 +56,7 @@ sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
 
 sw_time sw_digest_at(const struct sw_engine *e)
 {
-    sw_day today = sw_zone_day(e->rules->schema->zone, e->now);
+    sw_day today = sw_local_day(e, e->now);
     sw_time at = at_minute(e, today, e->rules->sending.digest_at);
 
     return at > e->now ? at : at_minute(e, today + 1, e->rules->sending.digest_at);
@@ -85,7 +85,7 @@ bool sw_waits_for_today(const struct sw_engine *e, const struct sw_notice *n, en
 struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre)
 {
     struct sw_receiver *r = sw_receiver_of(e, cadre);
-    sw_day day = sw_zone_day(e->rules->schema->zone, e->now);
+    sw_day day = sw_local_day(e, e->now);
     struct sw_civil c = sw_civil_of(day);
     int32_t month = c.year * 12 + c.month;
 
@@ -119,7 +119,7 @@ bool sw_budget_allows(struct sw_engine *e, uint32_t cadre)
 bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old)
 {
     int32_t most = e->rules->sending.questions;
-    int32_t day = sw_civil_of(sw_zone_day(e->rules->schema->zone, e->now)).day;
+    int32_t day = sw_civil_of(sw_local_day(e, e->now)).day;
     int32_t sent = sw_receiver_today(e, cadre)->in_month;
 
     return most == 0 || sent < most * (is_old ? 1 : 5.0 / 8 * day / 31);

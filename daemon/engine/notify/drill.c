@@ -23,7 +23,7 @@ void sw_drill_pass_day(struct sw_engine *e)
 {
     if (sw_civil_of(e->today).day != e->rules->routing.drill_day)
         return;
-    e->notify->drill_at = sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_AT;
+    e->notify->drill_at = sw_local_midnight(e, e->today) + DRILL_AT;
     sw_timer_set(e, e->notify->drill_at, SW_TIMER_DRILL, 0);
 }
 
@@ -36,7 +36,7 @@ sw_time sw_drill_wanted(const struct sw_engine *e, uint32_t index)
 /* Returns how long a monthly test message may stay in the outbox. */
 static sw_time lifetime(const struct sw_engine *e)
 {
-    sw_time left = sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_ENDS - e->now;
+    sw_time left = sw_local_midnight(e, e->today) + DRILL_ENDS - e->now;
 
     return left > HOUR ? left : HOUR;
 }
@@ -49,9 +49,7 @@ static sw_time postponed_until(const struct sw_engine *e)
 
     if (e->ctx.outage)
         return e->ctx.received + RETRY;
-    return e->now == sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_AT
-               ? 0
-               : sw_quiet_until(e, &any);
+    return e->now == sw_local_midnight(e, e->today) + DRILL_AT ? 0 : sw_quiet_until(e, &any);
 }
 
 static void try_channel(struct sw_engine *e, uint32_t phone, const struct sw_channel *c)

@@ -26,7 +26,7 @@ static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
 
         if (!sw_assignment_in_force(a, e->today))
             continue;
-        holder = a->of_area ? r->team[a->who].leader : a->who;
+        holder = sw_assignment_holder(r, a);
         if (holder == cadre || sw_stands_in(e, holder) == cadre)
             return true;
     }
@@ -236,7 +236,7 @@ static sw_time morning_for(struct sw_engine *e, const struct sw_notice *n)
     if ((n->to & TEAM_BIT) != 0 || !n->as_team || sw_is_same_person(e, n->to, c->acting) ||
         sw_level_is_urgent(e, sw_case_level(c)) || !sw_has_busy_month(e, n->to))
         return at;
-    while (sw_civil_of(sw_zone_day(e->rules->schema->zone, at)).day != 1)
+    while (sw_civil_of(sw_local_day(e, at)).day != 1)
         at += 86400 * SW_SECOND;
     return at;
 }

@@ -92,7 +92,7 @@ void sw_owners_pass_day(struct sw_engine *e)
 {
     if (!e->notify->owners_changed || e->ctx.backfill)
         return;
-    e->notify->count_at = sw_zone_midnight(e->rules->schema->zone, e->today) + COUNTED_AT;
+    e->notify->count_at = sw_local_midnight(e, e->today) + COUNTED_AT;
     sw_timer_set(e, e->notify->count_at, SW_TIMER_PEOPLE, PEOPLE_COUNT);
 }
 

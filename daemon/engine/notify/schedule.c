@@ -69,7 +69,7 @@ static bool hold_if_silenced(struct sw_engine *e, struct sw_notice *n)
     if (!sw_notice_has_held_sibling(e, n, WAIT_SILENCE))
         s->silenced++;
     sw_mark_dirty(e, TABLE_SILENCE, silence);
-    sw_notice_wait(e, n, WAIT_SILENCE, sw_zone_midnight(e->rules->schema->zone, s->until + 1),
+    sw_notice_wait(e, n, WAIT_SILENCE, sw_local_midnight(e, s->until + 1),
                    sw_arena_printf(&e->arena, "静默%u期内不发，到%s为止（%.*s：%.*s）", silence + 1,
                                    sw_date_format(s->until, day), SW_STR_ARG(by),
                                    SW_STR_ARG(sw_registry_text(r, s->reason))));

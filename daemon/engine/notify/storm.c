@@ -264,8 +264,7 @@ void sw_storm_guard(struct sw_engine *e)
 static void dismiss(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    sw_day last =
-        c->alerted_at == 0 ? INT32_MIN : sw_zone_day(e->rules->schema->zone, c->alerted_at);
+    sw_day last = c->alerted_at == 0 ? INT32_MIN : sw_local_day(e, c->alerted_at);
     size_t n;
     struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
@@ -496,7 +495,7 @@ void sw_storm_end(struct sw_engine *e, uint32_t number, bool release)
     s->state = release ? STORM_RELEASED : STORM_DISCARDED;
     s->ended = e->now;
     if (release && (rule != SW_NONE || s->rule == SW_NONE) &&
-        sw_zone_day(e->rules->schema->zone, s->at) == e->notify->alerts_day)
+        sw_local_day(e, s->at) == e->notify->alerts_day)
         sw_alerts_edit(e, rule)->released = true;
     sw_tasks_end(e, s, release);
     if (release && !sw_is_backlog(e, s))

@@ -80,8 +80,7 @@ static void publish_tasks(struct sw_engine *e, uint32_t rule, sw_time since, uin
 {
     sw_fx_task(e, &(struct sw_task_row){
                       .rule = sw_arena_str(&e->ctx.fx->arena, e->rules->rule[rule].name),
-                      .opened = sw_zone_midnight(e->rules->schema->zone,
-                                                 sw_zone_day(e->rules->schema->zone, since)),
+                      .opened = sw_local_midnight(e, sw_local_day(e, since)),
                       .closed = closed,
                       .n = n,
                   });
@@ -197,7 +196,7 @@ static void ask_again(struct sw_engine *e, struct sw_hit *hit, uint32_t subject,
 
 void sw_tasks_undo(struct sw_engine *e, const struct sw_storm *s)
 {
-    uint32_t of[] = {sw_tasks_rule(e, s), (uint32_t)sw_zone_day(e->rules->schema->zone, s->at)};
+    uint32_t of[] = {sw_tasks_rule(e, s), (uint32_t)sw_local_day(e, s->at)};
 
     if (of[0] == SW_NONE)
         return;

@@ -66,7 +66,7 @@ struct sw_str sw_until_words(struct sw_engine *e, sw_time due)
 
     if (due == 0)
         return SW_STR("尽快");
-    sw_date_format(sw_zone_day(e->rules->schema->zone, due), text);
+    sw_date_format(sw_local_day(e, due), text);
     sscanf(text, "%*d-%d-%d", &month, &day);
     return sw_arena_printf(&e->arena, "%d月%d日前", month, day);
 }
@@ -110,9 +110,7 @@ uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index)
     const struct sw_case *c = sw_case_at(e, index);
     uint32_t rule = level_setter(e, index);
 
-    return rule != SW_NONE
-               ? rule
-               : sw_main_cause_since(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
+    return rule != SW_NONE ? rule : sw_main_cause_since(e, c->subject, sw_local_day(e, c->opened));
 }
 
 /* Returns the rule that a notice's message names as the cause. That is the rule for which the

@@ -52,8 +52,7 @@ bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c)
 
     if (c->has_new_alert || st->waits || st->asks)
         return false;
-    return c->kind == CASE_ROUTINE || st->cleared ||
-           sw_zone_day(e->rules->schema->zone, c->due) > e->today + SOON_DAYS;
+    return c->kind == CASE_ROUTINE || st->cleared || sw_local_day(e, c->due) > e->today + SOON_DAYS;
 }
 
 static bool is_held_back(const struct sw_engine *e, uint32_t index)
@@ -167,7 +166,7 @@ static void add_visits(struct part *p, uint32_t cadre, struct jobs *out)
 
     for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
         if (sw_assignment_in_force(a, e->today) &&
-            sw_stands_in(e, a->of_area ? r->team[a->who].leader : a->who) == cadre)
+            sw_stands_in(e, sw_assignment_holder(r, a)) == cadre)
             find_visits(p, a->of_area ? a->subject : sw_place_of(e, a->subject));
     }
     for (uint32_t i = 0; i < p->visits.all.n; i++) {
@@ -342,7 +341,7 @@ static bool causes_text(struct sw_engine *e, const struct job *j)
     if (sw_civil_of(sw_monday(e->today)).day <= 7 || j->kind == JOB_SURVEY)
         return true;
     if (c != NULL)
-        return c->acting == j->cadre && sw_zone_day(e->rules->schema->zone, c->due) <= e->today + 7;
+        return c->acting == j->cadre && sw_local_day(e, c->due) <= e->today + 7;
     return j->kind == JOB_LIST && !sw_has_busy_month(e, j->cadre);
 }
 

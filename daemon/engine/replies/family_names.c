@@ -122,8 +122,7 @@ static uint32_t case_of_tail(const struct rewrite *c, struct sw_str digits)
     for (size_t i = 0; i < c->known->n && digits.n >= TAIL_DIGITS; i++) {
         uint32_t subject = sw_case_at(c->e, c->known->index[i])->subject;
 
-        if (!sw_is_area(subject) &&
-            sw_str_ends(sw_intern_text(&c->e->registry.household_id, subject), digits))
+        if (!sw_is_area(subject) && sw_str_ends(sw_household_id(c->e, subject), digits))
             return c->known->index[i];
     }
     return SW_NONE;

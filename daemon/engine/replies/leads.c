@@ -165,8 +165,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
     }
     if (m.households == 1)
         sw_record_decision(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
-    if (m.households == 1 &&
-        follow_report(e, m.household, sw_intern_text(&e->registry.cadre_id, cadre), report)) {
+    if (m.households == 1 && follow_report(e, m.household, sw_cadre_id(e, cadre), report)) {
         sw_review_remove(e, sw_review_find(e, number));
         respond_about(e, cadre, TEXT_LEAD_DONE, m.household);
     } else {
@@ -251,7 +250,7 @@ static bool place(struct sw_engine *e, const struct sw_review_item *item,
                         _("the rules would open no case for household %.*s, for example because "
                           "it was reported recently; the reply stays listed until somebody has "
                           "looked into it and closes it"),
-                        SW_STR_ARG(sw_intern_text(&e->registry.household_id, report->household)));
+                        SW_STR_ARG(sw_household_id(e, report->household)));
         return false;
     }
     record_report(e, report);
@@ -315,8 +314,7 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
     struct sw_str text = sw_json_text(env->data, "reason");
     uint32_t cadre = sw_intern_find(&e->registry.cadre_id, by);
     struct sw_str id = env->subject;
-    uint32_t household =
-        sw_str_drop_front(&id, "household/") ? sw_registry_household(&e->registry, id) : SW_NONE;
+    uint32_t household = sw_named_household(e, env->subject);
     struct report report = {.household = household, .is_lead = true};
     const uint32_t area = household != SW_NONE              ? sw_place_of(e, household)
                           : sw_str_drop_front(&id, "area/") ? sw_registry_area(&e->registry, id)

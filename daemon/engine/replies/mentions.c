@@ -259,7 +259,7 @@ static size_t code_length(const struct scan *c, size_t at)
 
 static bool is_code_of(const struct scan *c, struct sw_str code, uint32_t household)
 {
-    struct sw_str id = sw_intern_text(&c->e->registry.household_id, household);
+    struct sw_str id = sw_household_id(c->e, household);
 
     if (code.n > id.n || (code.n < id.n && code.n < TAIL_DIGITS))
         return false;
@@ -540,7 +540,7 @@ static bool *find_areas(const struct scan *c)
 
     for (uint32_t i = 0; i < r->assignments; i++) {
         const struct sw_assignment *a = &r->assignment[i];
-        uint32_t cadre = a->of_area ? r->team[a->who].leader : a->who;
+        uint32_t cadre = sw_assignment_holder(r, a);
 
         if (sw_assignment_in_force(a, e->today) && cadre != SW_NONE &&
             r->cadre[cadre].phone == c->phone)

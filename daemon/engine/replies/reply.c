@@ -131,7 +131,7 @@ static void ask_words(const struct dialogue *t, uint32_t index,
     uint8_t digit = sw_workflow_digit(e->rules->workflow, (uint8_t)a->event);
     struct sw_buf reasons = {0};
 
-    sw_step_by(e, index, STEP_WORDS_MISSING, sw_intern_text(&e->registry.cadre_id, a->by), a->text);
+    sw_step_by(e, index, STEP_WORDS_MISSING, sw_cadre_id(e, a->by), a->text);
     /* The case remembers that a reason is owed only if the answer was unambiguous. Otherwise the
      * sender's next text could be taken as the reason for an answer that was never meant. */
     if (answer->sure)
@@ -216,7 +216,7 @@ static bool offer(const struct dialogue *t, uint32_t index, const struct sw_repl
     if (sw_case_needs_detail(e, index, &bare)) {
         ask_words(t, index, &(struct sw_reply_answer){.sure = false}, &bare);
     } else {
-        sw_step_by(e, index, STEP_UNCLEAR, sw_intern_text(&e->registry.cadre_id, by), answer->text);
+        sw_step_by(e, index, STEP_UNCLEAR, sw_cadre_id(e, by), answer->text);
         sw_case_note_incomplete_answer(e, index, by, answer->means);
         text_about(t, TEXT_OFFER, index, "answer",
                    sw_arena_printf(&e->arena, "%s吗?是请回%u",
@@ -386,8 +386,7 @@ static void handle_answer(const struct dialogue *t, struct sw_reply_answer *answ
         apply_to_all(t, index, n, answer);
     } else if (n != 1 || !offer(t, index[0], answer)) {
         for (uint32_t i = 0; i < n; i++)
-            sw_step_by(e, index[i], STEP_UNCLEAR, sw_intern_text(&e->registry.cadre_id, t->cadre),
-                       answer->text);
+            sw_step_by(e, index[i], STEP_UNCLEAR, sw_cadre_id(e, t->cadre), answer->text);
         ask_back(t, &found, n == 1 ? index[0] : SW_NONE);
     }
 }

@@ -99,7 +99,7 @@ static struct sw_str character_before(struct sw_str s, size_t at)
 
 bool sw_is_one_of(struct sw_str character, const char *characters)
 {
-    return character.n > 0 && memmem(characters, strlen(characters), character.p, character.n);
+    return sw_text_has(sw_str(characters), character);
 }
 
 /* Checks whether a negation comes shortly before `at`, as in "不是很困难" (not very hard) or
@@ -379,7 +379,7 @@ bool sw_has_word(struct sw_str text, const char *words)
     struct sw_str all = sw_str(words), word;
 
     while (text.n > 0 && sw_str_split(&all, ' ', &word)) {
-        if (word.n > 0 && memmem(text.p, text.n, word.p, word.n) != NULL)
+        if (sw_text_has(text, word))
             return true;
     }
     return false;

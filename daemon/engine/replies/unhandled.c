@@ -348,8 +348,7 @@ void sw_unhandled_pass_day(struct sw_engine *e)
     for (uint32_t i = e->reviews->items.n; i-- > 0;) {
         const struct sw_review_item *item = sw_review_at(e, i);
 
-        if (quota_of(item) == &strangers &&
-            sw_zone_day(e->rules->schema->zone, item->at) < e->today - UNHANDLED_DAYS)
+        if (quota_of(item) == &strangers && sw_local_day(e, item->at) < e->today - UNHANDLED_DAYS)
             sw_review_remove(e, item);
     }
 }

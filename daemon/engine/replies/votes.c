@@ -68,7 +68,7 @@ static uint32_t asked_with(const struct sw_engine *e, uint32_t phone, int64_t nu
 
     if (about == SW_NONE || sw_vote_of_phone(e, about, phone) == NULL)
         return 0;
-    opened = sw_zone_day(e->rules->schema->zone, sw_case_at(e, about)->opened);
+    opened = sw_local_day(e, sw_case_at(e, about)->opened);
     for (uint32_t i = n_sent; i-- > 0 && sent[i].day >= opened;) {
         if (sent[i].phone == phone && sent[i].index == about)
             first = i;
@@ -89,7 +89,7 @@ static bool is_named(const struct sw_reply_answer *answer, size_t n, int64_t num
 static struct sw_reply_answer unnamed(struct sw_engine *e, uint32_t index, struct sw_str text)
 {
     struct sw_str surname = sw_utf8_prefix(sw_masked_name(e, sw_case_at(e, index)->subject), 1);
-    bool is_left_out = surname.n == 0 || memmem(text.p, text.n, surname.p, surname.n) == NULL;
+    bool is_left_out = !sw_text_has(text, surname);
 
     return (struct sw_reply_answer){.from = sw_case_number(e, index),
                                     .to = sw_case_number(e, index),

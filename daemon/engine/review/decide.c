@@ -200,9 +200,8 @@ sw_day sw_review_last_day(const struct sw_engine *e, const struct sw_review_item
 {
     const struct sw_review_kind *kind = sw_review_kind_of(item);
 
-    return kind->expire_after_days == 0
-               ? SW_DAY_NEVER
-               : sw_zone_day(e->rules->schema->zone, item->at) + kind->expire_after_days;
+    return kind->expire_after_days == 0 ? SW_DAY_NEVER
+                                        : sw_local_day(e, item->at) + kind->expire_after_days;
 }
 
 void sw_reviews_pass_day(struct sw_engine *e)
@@ -213,8 +212,7 @@ void sw_reviews_pass_day(struct sw_engine *e)
         if (item->state == SW_REVIEW_WAITING) {
             if (e->today > sw_review_last_day(e, item))
                 conclude(e, item, SW_REVIEW_EXPIRED, SW_STR(""));
-        } else if (e->today - sw_zone_day(e->rules->schema->zone, item->decided) >
-                   ENDED_KEPT_DAYS) {
+        } else if (e->today - sw_local_day(e, item->decided) > ENDED_KEPT_DAYS) {
             sw_review_remove(e, item);
         }
     }

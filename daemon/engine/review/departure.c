@@ -41,9 +41,7 @@ static void propose(struct sw_engine *e, uint32_t household, struct sw_str count
 enum sw_verdict sw_departure_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_registry *r = &e->registry;
-    struct sw_str id = env->subject;
-    const uint32_t h =
-        sw_str_drop_front(&id, "household/") ? sw_registry_household(r, id) : SW_NONE;
+    const uint32_t h = sw_named_household(e, env->subject);
     struct sw_str by, county;
     enum sw_verdict verdict;
 
@@ -55,7 +53,7 @@ enum sw_verdict sw_departure_apply(struct sw_engine *e, const struct sw_envelope
     if (h == SW_NONE || r->household[h].standing.ended == SW_END_RETRACTED)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("%.*s is not registered"),
                          SW_STR_ARG(env->subject));
-    sw_history_note(&r->keys, sw_event_key(r, env->source, env->id), sw_event_content(r, env));
+    sw_remember_event(e, env);
     if (sw_held_find(e, HANDOVER_REVIEW, sw_family_key(r, h)) == NULL)
         sw_event_hold(e, env, HANDOVER_REVIEW, sw_family_key(r, h), env->subject);
     if (!e->ctx.replaying)

@@ -17,7 +17,7 @@ static void approve(struct sw_engine *e, const struct sw_held_effect *held)
 
     if (index == SW_NONE)
         return;
-    sw_step_by(e, index, STEP_DUE_MOVED, sw_intern_text(&e->registry.cadre_id, e->ctx.author.cadre),
+    sw_step_by(e, index, STEP_DUE_MOVED, sw_cadre_id(e, e->ctx.author.cadre),
                SW_STR("复核同意，延长办理时限"));
     sw_extension_grant(e, index);
 }

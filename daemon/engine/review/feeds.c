@@ -111,7 +111,7 @@ static void each_feed(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
         entry.key = feed;
         for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
             if (since[t] != 0)
-                sw_queue_count(&entry, 1, sw_zone_midnight(e->rules->schema->zone, since[t]));
+                sw_queue_count(&entry, 1, sw_local_midnight(e, since[t]));
         }
         if (owes_lost_events(e, feed))
             sw_queue_count(&entry, 1, sw_engine_restored(e).at);

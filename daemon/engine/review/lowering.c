@@ -41,8 +41,7 @@ static struct sw_str describe_edit(struct sw_engine *e, const struct sw_edit *ed
     if (stream == SW_FACTS)
         return describe_facts(e, edit);
     st = &e->rules->schema->streams[stream];
-    return sw_arena_printf(&e->arena, "报来“%.*s”",
-                           SW_STR_ARG(st->label.n > 0 ? st->label : st->name));
+    return sw_arena_printf(&e->arena, "报来“%.*s”", SW_STR_ARG(SW_LABEL_OR_NAME(st)));
 }
 
 /* Names the weightiest hit that the item pins, and the edit behind it. */

@@ -16,8 +16,7 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_held_effect *
 
 static void approve(struct sw_engine *e, const struct sw_held_effect *held)
 {
-    sw_message_drop(e, message_of(e, held),
-                    sw_intern_text(&e->registry.cadre_id, e->ctx.author.cadre),
+    sw_message_drop(e, message_of(e, held), sw_cadre_id(e, e->ctx.author.cadre),
                     SW_STR("复核同意，不再发送"));
 }
 

@@ -18,8 +18,7 @@ static void approve(struct sw_engine *e, const struct sw_held_effect *held)
 
     if (index != SW_NONE &&
         sw_date_parse(sw_json_text(sw_review_details(e, held->details), "until"), &until))
-        sw_case_pause(e, index, until, sw_intern_text(&e->registry.cadre_id, e->ctx.author.cadre),
-                      SW_STR("复核同意"));
+        sw_case_pause(e, index, until, sw_cadre_id(e, e->ctx.author.cadre), SW_STR("复核同意"));
 }
 
 const struct sw_effect_kind sw_pause_effect = {"pause", describe, .approve = approve};

@@ -82,7 +82,7 @@ static void count_item(void *ctx, const struct sw_review_item *item)
     const struct sw_engine *e = r->e;
     const struct sw_calendar *calendar = e->rules->calendar;
     /* The day of the last morning before the item arrived. */
-    const sw_day before = sw_zone_day(e->rules->schema->zone, item->at - MORNING);
+    const sw_day before = sw_local_day(e, item->at - MORNING);
     sw_day since =
         sw_calendar_add(calendar, before, 1 + sw_review_kind_of(item)->remind_after_days);
 
@@ -141,7 +141,7 @@ void sw_reminders_plan(struct sw_engine *e)
 {
     if (e->ctx.backfill || !sw_calendar_is_working(e->rules->calendar, e->today))
         return;
-    e->reviews->remind_at = sw_zone_midnight(e->rules->schema->zone, e->today) + MORNING;
+    e->reviews->remind_at = sw_local_midnight(e, e->today) + MORNING;
     sw_timer_set(e, e->reviews->remind_at, SW_TIMER_REVIEWS, 0);
 }
 
@@ -165,8 +165,7 @@ void sw_reminders_fire(struct sw_engine *e, uint32_t unused)
     e->reviews->remind_at = SW_TIME_NEVER;
     /* After an outage, skip the mornings of the days that were missed. So too in the evening,
      * when quiet hours could delay the message until just before tomorrow's. */
-    if (e->ctx.outage &&
-        e->ctx.received >= sw_zone_midnight(e->rules->schema->zone, e->today) + EVENING)
+    if (e->ctx.outage && e->ctx.received >= sw_local_midnight(e, e->today) + EVENING)
         return;
     r.of_cadre = SW_ARENA_ARRAY(&e->arena, struct tally, cadres + 1);
     sw_review_each(e, count_item, &r);

@@ -14,11 +14,6 @@ enum { EXAMINED_MAX = 5000, LISTED_MAX = 500 };
 
 static const uint32_t roll_facts[] = {FACT_MONITORED, FACT_SINCE, FACT_KIND};
 
-static bool is_true(struct sw_value v)
-{
-    return v.kind == SW_KBOOL && v.b;
-}
-
 static struct sw_str whole_if(bool waits)
 {
     return sw_str(waits ? HELD_WHOLE : "");
@@ -45,7 +40,8 @@ static struct monitoring monitoring_in(const struct sw_engine *e, const struct s
     value[fact[FACT_MONITORED]] = sw_value_unknown(0);
     sw_history_open(h, &c);
     while (sw_history_next_facts(&e->rules->schema->streams[SW_FACTS], &c, &stated)) {
-        m.is_current = is_true(value[fact[FACT_MONITORED]]) || (m.is_current && c.day > e->today);
+        m.is_current =
+            sw_value_is_true(value[fact[FACT_MONITORED]]) || (m.is_current && c.day > e->today);
         m.was_ever |= m.is_current;
         for (size_t i = 0; i < SW_COUNTOF(roll_facts); i++)
             m.statements += fact[roll_facts[i]] != SW_NONE && (stated >> fact[roll_facts[i]] & 1);
@@ -114,7 +110,7 @@ static bool differs(const struct sw_row_change *d, uint32_t i)
     const struct sw_value a = d->before[i], b = d->after[i];
 
     if (d->fields->fields[i].type == SW_FBOOL)
-        return is_true(a) != is_true(b);
+        return sw_value_is_true(a) != sw_value_is_true(b);
     return a.kind != b.kind || (a.kind != SW_KUNKNOWN && a.i != b.i);
 }
 
@@ -141,9 +137,9 @@ static void add_roll_facts(const struct sw_engine *e, const struct sw_envelope *
         if (i == SW_NONE || !records(env, d, i) ||
             (roll_facts[k] == FACT_KIND && d->effect == SW_ROW_ADDS))
             continue;
-        if (overrides ||
-            (differs(d, i) && (is_true(d->before[monitored]) || is_true(d->after[monitored]) ||
-                               sw_is_on_roll(e, d->entry))))
+        if (overrides || (differs(d, i) &&
+                          (sw_value_is_true(d->before[monitored]) ||
+                           sw_value_is_true(d->after[monitored]) || sw_is_on_roll(e, d->entry))))
             sw_buf_printf(part, "%.*s ", SW_STR_ARG(d->fields->fields[i].name));
     }
 }

@@ -57,7 +57,7 @@ static void put_fact(struct sw_engine *e, const struct sw_envelope *env,
             : f->type == SW_FBOOL ? sw_str(v.b ? "是" : "否")
                                   : given->text;
     if (sw_str_is(f->name, "monitored"))
-        PUT(out, "%s", v.kind == SW_KBOOL && v.b ? "纳入监测" : "不再监测");
+        PUT(out, "%s", sw_value_is_true(v) ? "纳入监测" : "不再监测");
     else if (i == SW_FACT_AREA && v.kind != SW_KUNKNOWN)
         PUT(out, "迁到%.*s（%.*s）", SW_STR_ARG(sw_place_name(e, AREA_BIT | (uint32_t)v.i, true)),
             SW_STR_ARG(value));

@@ -37,7 +37,7 @@ void sw_audit_change(struct sw_engine *e, struct sw_audited_change change)
     put_key(&w, "record", change.record);
     sw_jw_end(&w);
     sw_str_drop_front(&change.by, "account/");
-    id = sw_intern_text(&e->registry.household_id, change.subject);
+    id = sw_household_id(e, change.subject);
     *SW_ADD(fx->audit) = (struct sw_audit_row){
         .at = e->now,
         .kind = SW_STR(SW_AUDIT_CHANGED),

@@ -124,9 +124,8 @@ void sw_claim_evaluate(const struct sw_engine *e, struct sw_frame *f, struct sw_
     if (missing == NULL || c->status != CLAIM_UNKNOWN)
         return;
     if (receipt == SW_TRUTH_UNKNOWN && r->paid_in != 0)
-        sw_missing_add(missing,
-                       (struct sw_missing){MISSING_LIST, list->name,
-                                           list->label.n > 0 ? list->label : list->name, SW_NONE});
+        sw_missing_add(missing, (struct sw_missing){MISSING_LIST, list->name,
+                                                    SW_LABEL_OR_NAME(list), SW_NONE});
     sw_missing_collect(e, f, missing);
 }
 

@@ -15,6 +15,12 @@ bool sw_is_repeated_event(struct sw_engine *e, const struct sw_history *keys,
     return was != SW_RECORDED;
 }
 
+enum sw_recorded sw_remember_event(struct sw_engine *e, const struct sw_envelope *env)
+{
+    return sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
+                           sw_event_content(&e->registry, env));
+}
+
 const struct sw_stream *sw_stream_retracted(const struct sw_engine *e, const struct sw_history *h,
                                             uint64_t reverses, uint32_t own)
 {

@@ -34,7 +34,7 @@ struct sw_str sw_note_examples(struct sw_engine *e, uint32_t subject, const stru
         if (!is_example(e, subject, param[i]))
             continue;
         sw_buf_cstr(&out, out.n == text.n ? "（暂按示例，不是本县的数：" : "、");
-        sw_buf_str(&out, p->label.n > 0 ? p->label : p->name);
+        sw_buf_str(&out, SW_LABEL_OR_NAME(p));
     }
     if (out.n > text.n)
         sw_buf_cstr(&out, "）");

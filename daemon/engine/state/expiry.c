@@ -17,8 +17,7 @@ sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
 
     if (day == NULL || day->kind == SW_KUNKNOWN || hour->kind == SW_KUNKNOWN || hour->d >= 24)
         return SW_TIME_NEVER;
-    return sw_zone_midnight(e->rules->schema->zone, (sw_day)day->i) +
-           lround(fmax(hour->d, 0) * 60) * MINUTE;
+    return sw_local_midnight(e, (sw_day)day->i) + lround(fmax(hour->d, 0) * 60) * MINUTE;
 }
 
 void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field)
@@ -27,7 +26,7 @@ void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, stru
      * ended yesterday. This is not done when a query asks about a past day (e->today is then not
      * the day of e->now), for which the event lasts the whole day. */
     if (sw_expiry_of(e, st, field) <= e->now && field[st->end - 1].i == e->today &&
-        sw_zone_day(e->rules->schema->zone, e->now) == e->today)
+        sw_local_day(e, e->now) == e->today)
         field[st->end - 1].i--;
 }
 

@@ -19,8 +19,7 @@ static void add_member_fact(const struct sw_field *fact, const struct sw_value *
     struct sw_missing m = {MISSING_RECORDS, SW_STR("members"), SW_STR("家庭成员"), SW_NONE};
 
     if (fact != NULL && member[SW_FACT_PERSON].kind != SW_KUNKNOWN)
-        m = (struct sw_missing){MISSING_MEMBER_FACT, fact->name,
-                                fact->label.n > 0 ? fact->label : fact->name,
+        m = (struct sw_missing){MISSING_MEMBER_FACT, fact->name, SW_LABEL_OR_NAME(fact),
                                 (uint32_t)member[SW_FACT_PERSON].i};
     sw_missing_add(out, m);
 }

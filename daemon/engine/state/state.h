@@ -22,6 +22,8 @@ struct sw_webhook {
  * reason in the context, if the id was reused for other content. */
 bool sw_is_repeated_event(struct sw_engine *e, const struct sw_history *keys,
                           const struct sw_envelope *env, enum sw_verdict *verdict);
+/* Notes the event in the register's keys, so that sw_is_repeated_event() finds it there. */
+enum sw_recorded sw_remember_event(struct sw_engine *e, const struct sw_envelope *env);
 /* Returns the type of the event in the history `h` that is being retracted; `reverses` is that
  * event's key. Returns NULL if `reverses` is 0, if there is no such event, or if its type is
  * `own`. */

@@ -22,6 +22,19 @@ static inline uint32_t sw_area_of(uint32_t subject)
     return subject & ~AREA_BIT;
 }
 
+/* Returns the household or area that an event is about. */
+static inline uint32_t sw_event_subject(const struct sw_event *ev)
+{
+    return ev->subject | (ev->is_area ? AREA_BIT : 0);
+}
+
+/* Returns the household that a text of the form household/ID names, or SW_NONE. */
+static inline uint32_t sw_named_household(const struct sw_engine *e, struct sw_str subject)
+{
+    return sw_str_drop_front(&subject, "household/") ? sw_registry_household(&e->registry, subject)
+                                                     : SW_NONE;
+}
+
 /* Checks whether a subject is a household that has ended (model/members.h). */
 static inline bool sw_subject_has_ended(const struct sw_engine *e, uint32_t subject)
 {

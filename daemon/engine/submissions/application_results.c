@@ -178,12 +178,12 @@ void sw_application_pass_on(struct sw_engine *e, const struct sw_application *a)
 
 static sw_day day_of(const struct sw_engine *e, const struct sw_application *a)
 {
-    return sw_zone_day(e->rules->schema->zone, a->at);
+    return sw_local_day(e, a->at);
 }
 
 static sw_time dismissed_cutoff(const struct sw_engine *e)
 {
-    return sw_zone_midnight(e->rules->schema->zone, sw_retention_start(e->today, DISMISSED_DAYS));
+    return sw_local_midnight(e, sw_retention_start(e->today, DISMISSED_DAYS));
 }
 
 /* Marks old dismissed applications for the monthly purge, which deletes each together with its
@@ -239,7 +239,7 @@ void sw_applications_pass_day(struct sw_engine *e)
         expire_dismissed(e);
     if (!has_work || e->ctx.backfill)
         return;
-    m->morning_at = sw_zone_midnight(e->rules->schema->zone, e->today) + MORNING;
+    m->morning_at = sw_local_midnight(e, e->today) + MORNING;
     sw_timer_set(e, m->morning_at, SW_TIMER_APPLICATIONS, 0);
 }
 
@@ -254,7 +254,7 @@ void sw_applications_fire(struct sw_engine *e, uint32_t unused)
     (void)unused;
     e->submissions->morning_at = SW_TIME_NEVER;
     /* After an outage, skip the mornings of the days that were missed. */
-    if (sw_zone_day(e->rules->schema->zone, e->ctx.received) > e->today)
+    if (sw_local_day(e, e->ctx.received) > e->today)
         return;
     for (uint32_t i = 0; i < e->submissions->applications.n; i++) {
         if (e->submissions->applications.at[i].is_result_due)

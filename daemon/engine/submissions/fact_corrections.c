@@ -20,7 +20,7 @@ enum sw_refusal sw_typed_fact_put(struct sw_jw *w, const struct sw_field *f, str
     enum sw_refusal why;
     struct sw_value v;
 
-    shown.name = f->label.n > 0 ? f->label : f->name;
+    shown.name = SW_LABEL_OR_NAME(f);
     if (is_counted || f->type == SW_FNUMBER)
         given.kind = SW_JNUMBER;
     else if (f->type == SW_FBOOL && (sw_str_is(text, "true") || sw_str_is(text, "false")))
@@ -236,12 +236,10 @@ enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope 
     struct sw_review_item draft = sw_review_draft(e, CORRECTION_REVIEW);
     enum sw_household_access access = SW_ACCESS_NONE;
     const struct sw_review_item *old;
-    struct sw_str id = env->subject;
     struct sw_str facts;
 
     draft.author = sw_author_account(e);
-    if (sw_str_drop_front(&id, "household/"))
-        draft.household = sw_registry_household(&e->registry, id);
+    draft.household = sw_named_household(e, env->subject);
     if (draft.household != SW_NONE &&
         sw_household_is_current(&e->registry.household[draft.household]))
         access = sw_access_by_roles(e, draft.household, draft.author.phone);

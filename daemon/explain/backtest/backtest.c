@@ -166,9 +166,9 @@ static void note_rise(const struct sw_course *c, bool is_alert)
     struct sw_backtest *b = c->b;
 
     if (b->plan.lists_rises && c->e->today >= b->plan.from)
-        *SW_ADD(b->result.rises) = (struct sw_rise){
-            sw_arena_str(&b->arena, sw_intern_text(&c->e->registry.household_id, c->subject)),
-            c->e->rules->level[c->state->level].name, c->e->today, is_alert};
+        *SW_ADD(b->result.rises) =
+            (struct sw_rise){sw_arena_str(&b->arena, sw_household_id(c->e, c->subject)),
+                             c->e->rules->level[c->state->level].name, c->e->today, is_alert};
 }
 
 /* Evaluates a loaded branch. The values with another result move to a new branch behind it. */
@@ -469,8 +469,7 @@ bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in,
         before_change(e, SW_NONE);
     if (e->today != SW_DAY_NEVER && sw_retraction_progress(e) == 0)
         evaluate_due(e);
-    if (b->deferred.n > 0 && in->kind == SW_IN_TICK &&
-        sw_zone_day(e->rules->schema->zone, in->now) != e->today) {
+    if (b->deferred.n > 0 && in->kind == SW_IN_TICK && sw_local_day(e, in->now) != e->today) {
         run_queue(b);
         evaluate_deferred(b);
     }
@@ -550,7 +549,7 @@ static void collect(struct sw_backtest *b, uint32_t subject, struct sw_backtest_
     if (sw_is_area(subject))
         return;
     result->households += sw_household_is_current(&b->e->registry.household[subject]);
-    family.household = sw_intern_text(&b->e->registry.household_id, subject);
+    family.household = sw_household_id(b->e, subject);
     /* The events of an erased household are gone, so no rule could find it. */
     if (family.confirmed == SW_DAY_NEVER || sw_is_erased_name(family.household))
         return;

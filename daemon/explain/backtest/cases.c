@@ -96,7 +96,7 @@ static void mark_alerted(const struct sw_course *c, sw_day day)
             c->state->hits[i].noted = day;
     }
     sw_case_note_alert(c->e, c->state->newest_case, newest_case(c)->level,
-                       sw_zone_midnight(c->e->rules->schema->zone, day));
+                       sw_local_midnight(c->e, day));
 }
 
 /* Moves the case to a phase. `ending` matters only if this closes or clears the case. */

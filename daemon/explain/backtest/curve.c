@@ -55,7 +55,7 @@ static enum sw_code add_listed(struct sw_param_curve *c, const struct sw_param *
     enum sw_code rc = SW_OK;
     struct sw_str text;
 
-    if (memmem(list.p, list.n, "，", strlen("，")) != NULL)
+    if (sw_str_has(list, "，"))
         return sw_fail(err, SW_EINVALID, _("separate the values with ASCII commas, as in 20,25"));
     while (rc == SW_OK && sw_str_split(&list, ',', &text)) {
         const struct sw_yaml y = {.text = sw_arena_str(arena, sw_str_trim(text))};

@@ -54,7 +54,7 @@ static int32_t add_recorded_votes(const struct sw_course *c, uint32_t cadre, sw_
         if (x->kind != ENTRY_VOTE || sw_need_on(r, x->day) != need)
             continue;
         if (!sw_str_eq(sw_intern_text(&c->b->outcomes->voters, x->voter),
-                       sw_intern_text(&c->e->registry.cadre_id, cadre))) {
+                       sw_cadre_id(c->e, cadre))) {
             sw_opinions_add(opinions, false, x->value);
         } else if (abs(x->day - day) < nearest) {
             nearest = abs(x->day - day);

@@ -42,6 +42,8 @@ bool sw_str_starts(struct sw_str s, struct sw_str prefix);
 bool sw_str_ends(struct sw_str s, struct sw_str suffix);
 /* Checks whether `s` contains the NUL-terminated `text`. Every string contains an empty text. */
 bool sw_str_has(struct sw_str s, const char *text);
+/* Checks whether `text` contains `part`, unless that is empty. */
+bool sw_text_has(struct sw_str text, struct sw_str part);
 /* Removes `prefix` from the start of *s. Returns false, changing nothing, if it is not there. */
 bool sw_str_drop_front(struct sw_str *s, const char *prefix);
 /* Removes `suffix` from the end of *s. Returns false, changing nothing, if it is not there. */

@@ -91,6 +91,12 @@ static inline struct sw_value sw_value_bool(bool b)
     return (struct sw_value){.kind = SW_KBOOL, .b = b};
 }
 
+/* Checks whether a value is known to be true. */
+static inline bool sw_value_is_true(struct sw_value v)
+{
+    return v.kind == SW_KBOOL && v.b;
+}
+
 /* Returns an int value. */
 static inline struct sw_value sw_value_int(int64_t i)
 {

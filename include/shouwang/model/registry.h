@@ -287,6 +287,13 @@ struct sw_registry {
     bool skips_bad_fields;
 };
 
+/* Returns the cadre who holds an assignment. For an area that is the team's leader, or SW_NONE. */
+static inline uint32_t sw_assignment_holder(const struct sw_registry *r,
+                                            const struct sw_assignment *a)
+{
+    return a->of_area ? r->team[a->who].leader : a->who;
+}
+
 /* Initialises an empty registry that hashes with `key`. */
 void sw_registry_init(struct sw_registry *r, struct sw_hash_key key);
 /* Frees everything in the registry, including all histories. */

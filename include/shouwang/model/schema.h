@@ -238,6 +238,9 @@ const struct sw_stream *sw_schema_stream(const struct sw_schema *s, struct sw_st
  * stores the field's index there. */
 const struct sw_field *sw_stream_field(const struct sw_stream *st, struct sw_str name,
                                        uint32_t *index);
+
+/* Gives the label of a stream, field, choice or parameter, or its name if it has none. */
+#define SW_LABEL_OR_NAME(x) ((x)->label.n > 0 ? (x)->label : (x)->name)
 /* Returns the first day that is still retained with a retention period of `keep` days. The period
  * is counted back from the first of the current month. The cutoff is thus constant for a month, so
  * results do not depend on when the purge ran, and at least `keep` days are always available. */
