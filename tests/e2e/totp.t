@@ -74,7 +74,7 @@ is "$(submit deputy /totp "cadre=13800138004&reason=lost&code=$(app "$other")")"
 is "$(verify chief "$(app "$secret")") $(command_of chief totp/enrol '{}')" "422 200" "the old app is void, and a new one can be set up"
 shouwang totp reset C7 --reason 测试 2>/dev/null
 is "$(exports deputy)" 401 "the administrator's reset takes effect at once"
-becomes "C7>cadre/C4 unix/$(id -un)>cadre/C7" "resets are recorded" records totp_reset '.by + ">" + .subject'
+is "$(records totp_reset '.by + ">" + .subject')" "C7>cadre/C4 unix/$(id -un)>cadre/C7" "resets are recorded"
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
 done_testing
