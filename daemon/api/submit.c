@@ -22,6 +22,12 @@ struct queued_event {
     bool has_pseudonyms;
 };
 
+/* A function that sw_call_then() has added. */
+struct stage {
+    struct stage *next;
+    enum sw_status (*run)(struct sw_call *call);
+};
+
 /* The events that one call submits to the engine, and their progress. It is allocated in the call's
  * arena. */
 struct sw_submission {
@@ -30,9 +36,8 @@ struct sw_submission {
     struct queued_event *unsent, *last;
     size_t unacknowledged;
     enum sw_status status;
-    enum sw_status (*deferred)(struct sw_call *call, void *ctx);
-    void *deferred_ctx;
-    enum sw_status (*then)(struct sw_call *call);
+    struct stage *stages;
+    bool is_admitted; /* earlier events of the call have been stored */
     struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject, struct sw_str id);
 };
 
@@ -275,16 +280,14 @@ void sw_call_catch_refusal(struct sw_call *call, struct sw_str *refusal)
     call->submission->last->refusal = refusal;
 }
 
-void sw_call_defer(struct sw_call *call, enum sw_status (*next)(struct sw_call *call, void *ctx),
-                   void *ctx)
+void sw_call_then(struct sw_call *call, enum sw_status (*run)(struct sw_call *call))
 {
-    submission_of(call)->deferred = next;
-    submission_of(call)->deferred_ctx = ctx;
-}
+    struct stage **end = &submission_of(call)->stages;
 
-void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call))
-{
-    submission_of(call)->then = then;
+    while (*end != NULL)
+        end = &(*end)->next;
+    *end = SW_ARENA_NEW(&call->arena, struct stage);
+    (*end)->run = run;
 }
 
 enum sw_status sw_call_event_command(struct sw_call *call)
@@ -327,64 +330,51 @@ enum sw_status sw_call_collect_events(struct sw_call *call, struct sw_str *event
 
 /* ---- waiting for the commit --------------------------------------------------------------- */
 
-enum sw_status sw_call_fail_unavailable(struct sw_call *call)
+static bool is_disk_full(const struct sw_api *api)
 {
     struct sw_service_counts counts = {.store_full = false};
 
-    if (!call->api->calls->is_stopping)
-        sw_service_count(call->api->service, &counts);
-    if (counts.store_full)
+    if (!api->calls->is_stopping)
+        sw_service_count(api->service, &counts);
+    return counts.store_full;
+}
+
+enum sw_status sw_call_fail_unavailable(struct sw_call *call)
+{
+    if (is_disk_full(call->api))
         return sw_call_refuse(call, "disk_full",
                               _("the disk is full; try again when there is space"));
     return sw_call_fail(call, SW_STATUS_UNAVAILABLE,
                         _("the daemon is busy; try again in a moment"));
 }
 
-static void resume(void *ctx);
-
-/* Runs the deferred parts of a command until one has queued events. Returns whether one has. */
-static bool run_deferred(struct sw_submission *s)
-{
-    const enum sw_language before = sw_language_use(s->call->language);
-
-    while (s->status == SW_STATUS_OK && s->deferred != NULL && s->unsent == NULL) {
-        enum sw_status (*next)(struct sw_call *, void *) = s->deferred;
-
-        s->deferred = NULL;
-        s->status = next(s->call, s->deferred_ctx);
-        sw_result_close(&s->call->result);
-    }
-    sw_language_use(before);
-    return s->status == SW_STATUS_OK && s->unsent != NULL;
-}
-
-/* Completes an API call that has submitted events, provided that all of them have been passed to
- * the service and acknowledged. Otherwise does nothing. */
+/* Runs a call's next stage or completes it, provided that all its events have been acknowledged.
+ * After a stage, sw_call_finish() starts the submission again. */
 static void finish_if_done(struct sw_submission *s)
 {
     struct sw_call *call = s->call;
     struct sw_submission **link = &call->api->calls->submissions;
-    enum sw_status status;
+    const struct stage *stage = s->stages;
+    enum sw_status status = s->status;
     enum sw_language before;
 
     if (s->unsent != NULL || s->unacknowledged > 0)
         return;
-    if (run_deferred(s)) {
-        /* The call keeps its place in the queue, so a full disk only delays the rest. */
-        resume(call->api);
-        return;
-    }
     while (*link != NULL && *link != s)
         link = &(*link)->next;
     if (*link != NULL)
         *link = s->next;
-    call->submission = NULL;
-    status = s->status;
+    s->next = NULL;
     before = sw_language_use(call->language);
     if (status == SW_STATUS_UNAVAILABLE && call->detail.n == 0)
         sw_call_fail_unavailable(call);
-    else if (status == SW_STATUS_OK && s->then != NULL && call->client != NULL)
-        status = s->then(call);
+    if (status == SW_STATUS_OK && stage != NULL) {
+        s->is_admitted = true;
+        s->stages = stage->next;
+        status = stage->run(call);
+    } else {
+        call->submission = NULL;
+    }
     sw_language_use(before);
     if (status != SW_STATUS_PENDING)
         sw_call_finish(call, status);
@@ -485,13 +475,12 @@ void sw_submission_start(struct sw_submission *s)
 {
     struct sw_api *api = s->call->api;
     struct sw_submission **end = &api->calls->submissions;
-    struct sw_service_counts counts;
     size_t waiting = 0;
 
     for (; *end != NULL; end = &(*end)->next)
         waiting++;
-    sw_service_count(api->service, &counts);
-    if (s->unsent != NULL && (waiting >= WAITING_MAX || counts.store_full)) {
+    /* The rest of a command that has begun is only delayed. */
+    if (s->unsent != NULL && !s->is_admitted && (waiting >= WAITING_MAX || is_disk_full(api))) {
         s->unsent = NULL;
         s->status = SW_STATUS_UNAVAILABLE;
     }
@@ -502,29 +491,37 @@ void sw_submission_start(struct sw_submission *s)
         resume(api);
 }
 
+/* Answers that the call is queued. Its remaining stages get a new result, which nobody reads. */
+static void answer_as_queued(struct sw_call *call)
+{
+    const enum sw_language before = sw_language_use(call->language);
+    FILE *text = call->text;
+
+    call->text = NULL; /* sealing would close it */
+    sw_call_seal(call, sw_call_refuse(call, "queued",
+                                      _("the disk is full; the request is queued and takes "
+                                        "effect when there is space")));
+    sw_language_use(before);
+    sw_call_respond(call);
+    call->text = text;
+    sw_buf_clear(&call->out);
+    call->w = (struct sw_jw){.out = &call->out};
+    sw_jw_object(&call->w);
+}
+
 /* Answers waiting clients while the disk is full, before their requests time out. Their events stay
  * queued and take effect when there is space. */
 static void on_full_disk_timer(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct sw_api *api = w->data;
-    struct sw_service_counts counts;
 
     (void)loop;
     (void)revents;
-    if (api->calls->submissions == NULL)
+    if (api->calls->submissions == NULL || !is_disk_full(api))
         return;
-    sw_service_count(api->service, &counts);
     for (struct sw_submission *s = api->calls->submissions; s != NULL; s = s->next) {
-        enum sw_language before;
-
-        if (!counts.store_full || s->call->client == NULL)
-            continue;
-        before = sw_language_use(s->call->language);
-        sw_call_seal(s->call, sw_call_refuse(s->call, "queued",
-                                             _("the disk is full; the request is queued and takes "
-                                               "effect when there is space")));
-        sw_language_use(before);
-        sw_call_respond(s->call);
+        if (s->call->client != NULL)
+            answer_as_queued(s->call);
     }
 }
 

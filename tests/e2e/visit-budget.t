@@ -44,4 +44,12 @@ item=$(jq -c '{review}' "$work/body")
 is "$(command_of C7 review/approve "$item") $(budget)" "409 9" "but cannot lower it alone"
 is "$(command_of C8 review/approve "$item") $(budget)" "200 2" "a second one does"
 is "$(command_of C8 review/approve "$item")" 409 "and the activation ends the proposal"
+set_budget 1 >/dev/null
+item=$(jq -c '{review}' "$work/body")
+coproc sqlite3 "$work/data/shouwang.db"
+echo "BEGIN IMMEDIATE; SELECT 'locked';" >&"${COPROC[1]}"
+read -r _ <&"${COPROC[0]}"
+is "$(command_of C8 review/approve "$item")" 503 "an approval is queued while the store cannot write"
+echo .quit >&"${COPROC[1]}"
+becomes 1 "and takes effect although its client has gone" budget
 done_testing

@@ -81,8 +81,8 @@ static enum sw_status case_act(struct sw_call *call)
     }
     sw_arg_set(call, "case", id);
     sw_arg_set(call, "facts", facts);
-    sw_call_then(call, finish_act);
     sw_asset_check_submit(call, number, facts);
+    sw_call_then(call, finish_act);
     return status;
 }
 

@@ -155,8 +155,10 @@ enum sw_status sw_asset_check_describe(struct sw_call *call, struct sw_str facts
     return SW_STATUS_OK;
 }
 
-static enum sw_status submit_assets(struct sw_call *call, void *check)
+static enum sw_status submit_assets(struct sw_call *call)
 {
+    const struct sw_json *check = call->context;
+
     return sw_household_facts_submit(call, sw_json_text(check, "household"),
                                      sw_json_text(check, "facts"), SW_STR("信息比对"));
 }
@@ -165,10 +167,11 @@ void sw_asset_check_submit(struct sw_call *call, int64_t number, struct sw_str f
 {
     struct sw_case_row row;
 
-    if (facts.n > 0 && sw_engine_case(sw_call_engine(call), number, &row) && row.household.n > 0)
-        sw_call_defer(call, submit_assets,
-                      SW_OBJECT(call, {"household", sw_arena_str(&call->arena, row.household)},
-                                {"facts", facts}));
+    if (facts.n == 0 || !sw_engine_case(sw_call_engine(call), number, &row) || row.household.n == 0)
+        return;
+    call->context =
+        SW_OBJECT(call, {"household", sw_arena_str(&call->arena, row.household)}, {"facts", facts});
+    sw_call_then(call, submit_assets);
 }
 
 /* ---- assignment --------------------------------------------------------------------------- */

@@ -108,11 +108,10 @@ static enum sw_status report_proposal(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-static enum sw_status approve_if_enough(struct sw_call *call, void *ctx)
+static enum sw_status approve_if_enough(struct sw_call *call)
 {
     const struct sw_review_item *item = sw_call_proposal(call);
 
-    (void)ctx;
     if (item == NULL || item->state != SW_REVIEW_WAITING ||
         !(sw_call_acts_alone(call) ||
           sw_review_waits_for(sw_call_engine(call), item, item->author.cadre)))
@@ -125,7 +124,7 @@ static enum sw_status approve_if_enough(struct sw_call *call, void *ctx)
 
 void sw_call_conclude_proposal(struct sw_call *call)
 {
-    sw_call_defer(call, approve_if_enough, NULL);
+    sw_call_then(call, approve_if_enough);
     sw_call_then(call, report_proposal);
 }
 

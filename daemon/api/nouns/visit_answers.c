@@ -176,9 +176,9 @@ static void note_state(struct sw_call *call, int64_t number)
                      SW_STR_ARG(l->state[c->state].label));
 }
 
-static enum sw_status note_outcome(struct sw_call *call, void *answers)
+static enum sw_status note_outcome(struct sw_call *call)
 {
-    const struct answers *a = answers;
+    const struct answers *a = call->context;
     const struct sw_case *c = case_of(call, a);
 
     if (a->verdict_refusal.n > 0)
@@ -198,9 +198,9 @@ static enum sw_status note_outcome(struct sw_call *call, void *answers)
 
 /* Records the measure. Before that, confirms an alert that the visit has raised, or that the form's
  * verdict did not reach, so that nobody is sent to the family again. */
-static enum sw_status answer_need(struct sw_call *call, void *answers)
+static enum sw_status answer_need(struct sw_call *call)
 {
-    struct answers *a = answers;
+    struct answers *a = call->context;
     const struct sw_case *c = case_of(call, a);
     const bool has_measure = a->visit.measure.n > 0;
 
@@ -211,15 +211,15 @@ static enum sw_status answer_need(struct sw_call *call, void *answers)
         answer(call, a, c->number, measure_data(call, &a->visit), &a->measure_refusal);
     else if (has_measure)
         a->measure_refusal = sw_str(_("the household has no case"));
-    sw_call_defer(call, note_outcome, a);
+    sw_call_then(call, note_outcome);
     return SW_STATUS_OK;
 }
 
 /* Reports need that is news and that no case has accepted as a verdict, so that it leads to help.
  */
-static enum sw_status report_need(struct sw_call *call, void *answers)
+static enum sw_status report_need(struct sw_call *call)
 {
-    const struct answers *a = answers;
+    const struct answers *a = call->context;
     const uint32_t household = household_of(call, a);
     const bool has_verdict = a->answered != 0 && a->verdict_refusal.n == 0;
 
@@ -228,7 +228,7 @@ static enum sw_status report_need(struct sw_call *call, void *answers)
             call, SW_LEAD_REPORT,
             sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(a->household)),
             SW_OBJECT(call, {"by", call->viewer->id}, {"reason", SW_STR("走访时发现有困难")}));
-    sw_call_defer(call, answer_need, answers);
+    sw_call_then(call, answer_need);
     return SW_STATUS_OK;
 }
 
@@ -243,6 +243,7 @@ void sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
     const bool is_form = sw_str_int(visit->number, &number) || visit->revision.n > 0;
 
     *a = (struct answers){.household = id, .visit = *visit};
+    call->context = a;
     c = case_of(call, a);
     a->was_waiting = awaits_verdict(e, c);
     a->is_stale = a->was_waiting && sw_level_is_serious(e, c->level) &&
@@ -254,5 +255,5 @@ void sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
                &a->verdict_refusal);
     else if (a->was_waiting && !a->is_stale && visit->measure.n > 0)
         confirm_need(call, a, c);
-    sw_call_defer(call, sw_str_is(visit->needy, "true") ? report_need : note_outcome, a);
+    sw_call_then(call, sw_str_is(visit->needy, "true") ? report_need : note_outcome);
 }

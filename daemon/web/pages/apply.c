@@ -86,14 +86,14 @@ static bool awaits_code(const struct sw_request *r, const struct sw_application_
 /* Sends the code of an application that has been committed, once even if the form is repeated. */
 static enum sw_status send_code(struct sw_call *call)
 {
-    struct sw_request *r = call->client;
+    struct sw_request *r = call->context;
     const struct sw_application_receipt receipt = find_receipt(r);
 
     if (awaits_code(r, &receipt) && !r->pages->is_stopping &&
         sw_limit_take(call, sw_limit_saved(call, sw_limit(call, 1, SW_DAY, "code %s", r->rest.p))))
         sw_login_code_send(r->pages, sw_directory_value(sw_call_directory(call), receipt.phone),
                            receipt_path(r));
-    return sw_redirect(r, receipt_path(r).p);
+    return SW_STATUS_OK;
 }
 
 enum sw_status sw_post_apply(struct sw_request *r)
@@ -113,8 +113,9 @@ enum sw_status sw_post_apply(struct sw_request *r)
         return sw_get_apply(r);
     }
     r->rest = answer;
+    r->call->context = r;
     sw_call_then(r->call, send_code);
-    return SW_STATUS_OK;
+    return sw_redirect(r, receipt_path(r).p);
 }
 
 /* ---- the receipt -------------------------------------------------------------------------- */

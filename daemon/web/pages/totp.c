@@ -28,7 +28,7 @@ enum sw_status sw_get_totp(struct sw_request *r)
  * before this runs. */
 static enum sw_status reset_colleague(struct sw_call *call)
 {
-    struct sw_request *r = call->client;
+    struct sw_request *r = call->context;
 
     sw_jw_member(&call->w, "says", SW_STR("已经解除。请对方登录以后重新绑定。"));
     r->page = "phone/says.html";
@@ -52,6 +52,7 @@ enum sw_status sw_post_totp(struct sw_request *r)
         return status;
     if (!is_reset)
         return sw_redirect(r, sw_return_path(sw_field(r, "to")).p);
+    r->call->context = r;
     sw_call_then(r->call, reset_colleague);
     return SW_STATUS_OK;
 }

@@ -61,6 +61,7 @@ struct sw_call {
     bool has_compiled_rules;
     struct sw_query *query;
     struct sw_engine *engine;
+    void *context; /* data in the call's arena that a handler leaves for sw_call_then() */
     /* data that a handler read from the database and passes to the function that it runs with
      * sw_call_in_child(), which may not use the database */
     struct sw_str child_input;
@@ -301,14 +302,10 @@ void sw_call_catch_refusal(struct sw_call *call, struct sw_str *refusal);
 /* Returns the key in a history that sw_call_submit() would give this event. */
 uint64_t sw_call_event_key(struct sw_call *call, const char *type, struct sw_str subject,
                            const struct sw_json *data);
-/* Defers the rest of a command until the queued events have been accepted. `next` runs even if the
- * client has gone, so it must use neither the client nor the result's writer. It may add notes,
- * queue events and defer again. `ctx` must be in the call's arena. */
-void sw_call_defer(struct sw_call *call, enum sw_status (*next)(struct sw_call *call, void *ctx),
-                   void *ctx);
-/* Sets a function that runs after all events were committed and accepted, but only if the client
- * still waits. It may add to the result, and returns the final status. */
-void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call));
+/* Adds a stage to the end of a command. It runs like a handler, once all events before it have been
+ * committed and accepted, and may queue further events and stages. It runs even if the client has
+ * gone, so it must not use call->client. */
+void sw_call_then(struct sw_call *call, enum sw_status (*run)(struct sw_call *call));
 /* Removes the notes that report a command as done if it waits for a second person. Pass it to
  * sw_call_then(). */
 enum sw_status sw_call_drop_notes_if_held(struct sw_call *call);
