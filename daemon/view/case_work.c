@@ -488,10 +488,10 @@ static bool is_deciding(const struct page *p)
 
 static void put_form(const struct page *p)
 {
-    struct sw_questions questions = sw_questions_of(p->e, p->c->subject, false);
+    struct sw_claims claims = sw_claims_find(p->e, p->c->subject, false);
 
-    sw_visit_form_put(p->out, p->c->subject, &questions);
-    free(questions.all.at);
+    sw_visit_form_put(p->out, p->c->subject, &claims);
+    free(claims.questions.at);
 }
 
 /* Returns the family's phone number, or an empty text if the user would get only its mask. */

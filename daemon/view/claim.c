@@ -145,16 +145,14 @@ static enum urgency urgency_of(const struct sw_claim *c)
 }
 
 /* Calls `put` for each claim of the household, the most urgent first. */
-static void put_by_urgency(const struct sw_result *out, uint32_t household,
+static void put_by_urgency(const struct sw_result *out, const struct sw_claims *all,
                            void (*put)(const struct sw_result *out, struct entry x))
 {
-    size_t n;
-    const struct sw_claim *claims = sw_claims_of(out->engine, household, NULL, &n);
 
     for (unsigned urgency = URGENCY_GAP; urgency <= URGENCY_NONE; urgency++) {
-        for (size_t i = 0; i < n; i++) {
-            if (urgency_of(&claims[i]) == urgency)
-                put(out, entry_of(out->engine, &claims[i]));
+        for (size_t i = 0; i < all->n; i++) {
+            if (urgency_of(&all->at[i]) == urgency)
+                put(out, entry_of(out->engine, &all->at[i]));
         }
     }
 }
@@ -164,9 +162,9 @@ static void put_claim(const struct sw_result *out, struct entry x)
     SW_PUT(out, OBJECT(sw_claim_type), put_entry(out, x));
 }
 
-void sw_claims_put(const struct sw_result *out, uint32_t household)
+void sw_claims_put(const struct sw_result *out, const struct sw_claims *all)
 {
-    put_by_urgency(out, household, put_claim);
+    put_by_urgency(out, all, put_claim);
 }
 
 #define REFERRAL_CHOICE(FIELD, FIELD_IF)                                                           \
@@ -203,9 +201,9 @@ static void put_referral_choice(const struct sw_result *out, struct entry x)
     SW_PUT_OBJECT(out, REFERRAL_CHOICE);
 }
 
-void sw_referral_choices_put(const struct sw_result *out, uint32_t household)
+void sw_referral_choices_put(const struct sw_result *out, const struct sw_claims *all)
 {
-    put_by_urgency(out, household, put_referral_choice);
+    put_by_urgency(out, all, put_referral_choice);
 }
 
 /* ---- questions ------------------------------------------------------------------------------ */
@@ -219,23 +217,24 @@ static bool is_question(const struct sw_engine *e, const struct sw_missing *m)
            !sw_str_is(m->name, "cushion");
 }
 
-/* Adds the questions among `missing` that are not yet in `q`. */
-static void ask(const struct sw_engine *e, struct sw_missing_list missing, struct sw_questions *q)
+/* Adds the questions among `missing` that are not yet in `all`. */
+static void ask(const struct sw_engine *e, struct sw_missing_list missing, struct sw_claims *all)
 {
     for (const struct sw_missing *m = missing.at; m < missing.at + missing.n; m++) {
         bool is_new = is_question(e, m);
 
-        for (uint32_t i = 0; is_new && i < q->all.n; i++)
-            is_new = q->all.at[i].person != m->person || !sw_str_eq(q->all.at[i].name, m->name);
+        for (uint32_t i = 0; is_new && i < all->questions.n; i++)
+            is_new = all->questions.at[i].person != m->person ||
+                     !sw_str_eq(all->questions.at[i].name, m->name);
         if (is_new)
-            *SW_ADD(q->all) = *m;
+            *SW_ADD(all->questions) = *m;
     }
 }
 
 /* Asks again for the choices that `receives` or a test of one member reads, so that a visitor can
  * record that they have changed. They are the household's if `person` is SW_NONE. */
 static void ask_again(const struct sw_engine *e, const struct sw_prog *test, uint32_t person,
-                      struct sw_questions *q)
+                      struct sw_claims *all)
 {
     const struct sw_schema *schema = e->rules->schema;
     const bool of_member = person != SW_NONE;
@@ -248,11 +247,11 @@ static void ask_again(const struct sw_engine *e, const struct sw_prog *test, uin
 
         if ((f->type == SW_FBOOL || f->type == SW_FENUM) &&
             sw_prog_reads_var(test, of_member ? BANK_MEMBER : BANK_HOUSEHOLD, i))
-            ask(e, (struct sw_missing_list){{m}, 1}, q);
+            ask(e, (struct sw_missing_list){{m}, 1}, all);
     }
 }
 
-static void ask_for_exit(struct sw_engine *e, uint32_t household, struct sw_questions *q)
+static void ask_for_exit(struct sw_engine *e, uint32_t household, struct sw_claims *all)
 {
     const uint32_t required = sw_exit_conditions(e->rules->workflow);
     const uint32_t routine = sw_routine_case(e, household);
@@ -260,50 +259,49 @@ static void ask_for_exit(struct sw_engine *e, uint32_t household, struct sw_ques
 
     for (uint32_t i = 0; open != SW_NONE && i < CONDITIONS_MAX; i++) {
         if ((required >> i & 1) != 0)
-            ask(e, sw_condition_questions(e, sw_case_at(e, open), i), q);
+            ask(e, sw_condition_questions(e, sw_case_at(e, open), i), all);
     }
 }
 
-static void ask_for_claim(struct sw_engine *e, const struct sw_claim *c, struct sw_questions *q)
+static void ask_for_claim(struct sw_engine *e, const struct sw_claim *c, struct sw_claims *all)
 {
     const struct sw_rule *r = &e->rules->rule[c->rule];
     struct sw_missing_list missing = {.n = 0};
 
     if (c->status == CLAIM_GAP && r->paid_in == 0 && (r->kind == RULE_BENEFIT || r->each_member))
-        ask_again(e, r->kind == RULE_STANDING ? r->when : r->receives, c->person, q);
+        ask_again(e, r->kind == RULE_STANDING ? r->when : r->receives, c->person, all);
     if (c->status == CLAIM_UNKNOWN)
         sw_claim_reason(e, c, &missing);
-    ask(e, missing, q);
+    ask(e, missing, all);
 }
 
-struct sw_questions sw_questions_of(struct sw_engine *e, uint32_t household, bool is_purpose)
+struct sw_claims sw_claims_find(struct sw_engine *e, uint32_t household, bool is_purpose)
 {
-    struct sw_questions q = {{0}};
-    size_t n;
-    const struct sw_claim *claims = sw_claims_of(e, household, NULL, &n);
+    struct sw_claims all = {0};
 
-    for (size_t i = 0; is_purpose && q.all.n == 0 && i < n; i++) {
-        if (claims[i].status == CLAIM_UNKNOWN)
-            ask_for_claim(e, &claims[i], &q);
+    all.at = sw_claims_of(e, household, NULL, &all.n);
+    for (size_t i = 0; is_purpose && all.questions.n == 0 && i < all.n; i++) {
+        if (all.at[i].status == CLAIM_UNKNOWN)
+            ask_for_claim(e, &all.at[i], &all);
     }
     if (sw_is_monitored(e, household))
-        ask_for_exit(e, household, &q);
+        ask_for_exit(e, household, &all);
     for (unsigned urgency = URGENCY_GAP; urgency < URGENCY_NONE; urgency++) {
-        for (size_t i = 0; i < n; i++) {
-            if (urgency_of(&claims[i]) == urgency)
-                ask_for_claim(e, &claims[i], &q);
+        for (size_t i = 0; i < all.n; i++) {
+            if (urgency_of(&all.at[i]) == urgency)
+                ask_for_claim(e, &all.at[i], &all);
         }
     }
     for (uint32_t rule = 0; rule < e->rules->n_rules; rule++)
-        ask(e, sw_claim_obstacles(e, household, rule), &q);
-    return q;
+        ask(e, sw_claim_obstacles(e, household, rule), &all);
+    return all;
 }
 
-void sw_questions_put(const struct sw_result *out, const struct sw_questions *q, uint32_t from,
+void sw_questions_put(const struct sw_result *out, const struct sw_claims *all, uint32_t from,
                       uint32_t most)
 {
-    for (uint32_t i = from; i < q->all.n && i - from < most; i++)
-        sw_missing_item_put(out, &q->all.at[i]);
+    for (uint32_t i = from; i < all->questions.n && i - from < most; i++)
+        sw_missing_item_put(out, &all->questions.at[i]);
 }
 
 /* ---- totals --------------------------------------------------------------------------------- */

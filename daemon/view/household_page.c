@@ -364,12 +364,12 @@ void sw_savings_choices_put(const struct sw_result *out)
           sw_corrections_of_household_put(out, household), "待复核的更正", "CORRECTIONS")          \
     FIELD("income_course", LIST(OBJECT(sw_income_point_type)),                                     \
           sw_income_course_put(out, household), "收入变化", "INCOME OVER TIME")                    \
-    FIELD("claims", LIST(OBJECT(sw_claim_type)), sw_claims_put(out, household), "政策和保障",      \
+    FIELD("claims", LIST(OBJECT(sw_claim_type)), sw_claims_put(out, &claims), "政策和保障",        \
           "CLAIMS")                                                                                \
     FIELD("questions", LIST(OBJECT(sw_missing_type)),                                              \
-          sw_questions_put(out, &questions, 0, UINT32_MAX), "还要问清", "QUESTIONS")               \
+          sw_questions_put(out, &claims, 0, UINT32_MAX), "还要问清", "QUESTIONS")                  \
     FIELD_IF(sw_viewer_may_visit(out, household), "visit_form", OBJECT(sw_visit_form_type),        \
-             sw_visit_form_put(out, household, &questions), NULL)                                  \
+             sw_visit_form_put(out, household, &claims), NULL)                                     \
     FIELD_IF(purpose != PURPOSE_NONE, "purpose_text", TEXT,                                        \
              sw_purpose_text(out->engine, household, purpose), "本周走访", "PURPOSE")              \
     FIELD("help_events", LIST(OBJECT(event_type)),                                                 \
@@ -386,11 +386,10 @@ void sw_household_document_put(const struct sw_result *out, uint32_t household,
                                const struct sw_record_author *authors)
 {
     const enum sw_purpose purpose = sw_suggested_purpose(out->engine, household);
-    struct sw_questions questions =
-        sw_questions_of(out->engine, household, purpose == PURPOSE_MISSING);
+    struct sw_claims claims = sw_claims_find(out->engine, household, purpose == PURPOSE_MISSING);
     uint32_t n_older;
 
     sw_household_record_put(out, household);
     SW_PUT_FIELDS(out, PAGE);
-    free(questions.all.at);
+    free(claims.questions.at);
 }

@@ -73,11 +73,11 @@ struct sw_str sw_family_phone(const struct sw_engine *e, uint32_t household)
     FIELD("measure_choices", LIST(OBJECT(sw_measure_choice_type)),                                 \
           sw_measure_choices_put(out, household, measure), NULL)                                   \
     FIELD("referrals", LIST(OBJECT(sw_referral_choice_type)),                                      \
-          sw_referral_choices_put(out, household), NULL)                                           \
+          sw_referral_choices_put(out, claims), NULL)                                              \
     FIELD("questions", LIST(OBJECT(sw_missing_type)),                                              \
-          sw_questions_put(out, questions, 0, FIRST_QUESTIONS), NULL)                              \
+          sw_questions_put(out, claims, 0, FIRST_QUESTIONS), NULL)                                 \
     FIELD("further_questions", LIST(OBJECT(sw_missing_type)),                                      \
-          sw_questions_put(out, questions, FIRST_QUESTIONS, UINT32_MAX), NULL)                     \
+          sw_questions_put(out, claims, FIRST_QUESTIONS, UINT32_MAX), NULL)                        \
     FIELD("savings_choices", LIST(ENUM(sw_savings_type)), sw_savings_choices_put(out), NULL)       \
     FIELD_IF(income.kind == SW_KMONEY, "yearly_income", AMOUNT, income.i, NULL)                    \
     FIELD("requires_finding", BOOLEAN, sw_survey_awaits(e, household),                             \
@@ -86,7 +86,7 @@ struct sw_str sw_family_phone(const struct sw_engine *e, uint32_t household)
 const struct sw_result_type sw_visit_form_type = {"VisitForm", SW_FIELDS(FORM)};
 
 void sw_visit_form_put(const struct sw_result *out, uint32_t household,
-                       const struct sw_questions *questions)
+                       const struct sw_claims *claims)
 {
     struct sw_engine *e = out->engine;
     const uint32_t index = sw_current_case(e, household);

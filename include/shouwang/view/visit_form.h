@@ -6,7 +6,7 @@
 #include <shouwang/result/result.h>
 
 struct sw_case;
-struct sw_questions;
+struct sw_claims;
 
 extern const struct sw_result_type sw_visit_form_type;
 
@@ -14,7 +14,7 @@ extern const struct sw_result_type sw_visit_form_type;
 bool sw_viewer_may_visit(const struct sw_result *out, uint32_t household);
 /* Writes the fields of sw_visit_form_type. */
 void sw_visit_form_put(const struct sw_result *out, uint32_t household,
-                       const struct sw_questions *questions);
+                       const struct sw_claims *claims);
 /* Returns the household's open case, or else its routine case, or else SW_NONE. */
 uint32_t sw_current_case(const struct sw_engine *e, uint32_t household);
 /* Returns the subject, opening time and state that the household's case will have once a visit has
