@@ -210,28 +210,12 @@ static void add_glossary(struct sw_call *call)
     sw_intern_free(&seen);
 }
 
-/* Checks whether a result's texts are only for people to read. Whatever may be verified, edited or
- * imported again, keeps the usual term. */
-static bool uses_county_term(const struct sw_call *call)
-{
-    static const char *const beginnings[] = {
-        "application ",  "benefit ", "case list",   "case show", "explain", "household show",
-        "person lookup", "report ",  "review list", "screen ",   "task ",   "why"};
-
-    if (call->op == NULL || (call->api == NULL && call->engine == NULL))
-        return false;
-    for (size_t i = 0; i < SW_COUNTOF(beginnings); i++) {
-        if (sw_str_starts(sw_str(call->op->name), sw_str(beginnings[i])))
-            return true;
-    }
-    return false;
-}
-
 void sw_call_reveal_json(struct sw_call *call, struct sw_buf *json)
 {
     struct sw_buf out = {0};
 
-    if (uses_county_term(call))
+    if (call->op != NULL && call->op->uses_county_term &&
+        (call->api != NULL || call->engine != NULL))
         sw_reword(sw_engine_rules(sw_call_engine(call)), json, 0);
     if (put_revealed(call, sw_buf_view(json), &out)) {
         sw_buf_free(json);

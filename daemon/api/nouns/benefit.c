@@ -29,6 +29,7 @@ const struct sw_operation sw_benefit_operations[] = {
         .scope = "area",
         .filters_by_area = true,
         .audit = "list/benefits",
+        .uses_county_term = true,
         .handler = benefit_list,
         .resource = &sw_claim_resource,
         .result = &sw_claim_totals_type,

@@ -258,6 +258,7 @@ const struct sw_operation sw_erasure_operations[] = {
         .scope = "application",
         .needs_fresh_login = true,
         .refuses_tokens = true,
+        .uses_county_term = true,
         .handler = application_erase,
         .dry_run = describe_erasure,
         .result = &erasure_type,

@@ -463,6 +463,7 @@ const struct sw_operation sw_household_page_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "household",
         .audit = "case",
+        .uses_county_term = true,
         .handler = household_show,
         .result = &sw_household_page_type,
     },

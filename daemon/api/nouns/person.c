@@ -58,6 +58,7 @@ const struct sw_operation sw_person_operations[] = {
         .kind = SW_OP_COMMAND, /* for its POST, which keeps the number out of the URL */
         .permission = SW_PERMISSION_EXPORT,
         .filters_by_area = true,
+        .uses_county_term = true,
         .handler = person_lookup,
         .result = &sw_monitoring_type,
     },

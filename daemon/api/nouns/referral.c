@@ -107,6 +107,7 @@ const struct sw_operation sw_referral_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "household",
         .needs_person = true,
+        .uses_county_term = true,
         .handler = benefit_refer,
     },
     {0},

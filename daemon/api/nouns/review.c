@@ -92,6 +92,7 @@ const struct sw_operation sw_review_operations[] = {
         .filters_by_area = true,
         .audit = "list/reviews",
         .counts_queues = true,
+        .uses_county_term = true,
         .handler = sw_call_list,
         .resource = &sw_review_resource,
     },

@@ -85,6 +85,7 @@ const struct sw_operation sw_screen_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
+        .uses_county_term = true,
         .handler = screen_show,
         .result = &screen_type,
     },

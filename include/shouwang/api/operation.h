@@ -134,6 +134,9 @@ struct sw_operation {
     /* The result is covered by hashes, so its pseudonyms are not replaced. Instead, the member
      * "pseudonyms" is added, which maps each pseudonym to its value or mask. */
     bool keeps_pseudonyms;
+    /* The result is only for people to read, so sw_reword() applies to it. Whatever may be
+     * verified, edited or imported again keeps the usual term. */
+    bool uses_county_term;
 
     /* No API token may call the operation, because it acts in a cadre's name or hands out a
      * credential. */
