@@ -136,7 +136,6 @@ static int write_body(const struct sw_child *c)
 
     call->is_in_child = call->is_audited = true;
     call->status = SW_STATUS_OK; /* it is 202 if the client has had to wait */
-    sw_language_use(call->language);
     if (!call->client_formats)
         sw_export_begin(call);
     if (!c->only_formats)
@@ -185,6 +184,7 @@ static int run_child(void *ctx)
     int input;
 
     alarm(RUN_SECONDS);
+    sw_language_use(c->call->language);
     if (writes_body(c))
         return write_body(c);
     if (c->call->op->place != SW_RUNS_ON_DATABASE)

@@ -20,7 +20,6 @@ static enum sw_status apply_to_copy(struct sw_call *call)
     struct sw_str event;
     size_t held = 0;
 
-    sw_language_use(call->language);
     sw_engine_count(e, &before);
     for (int64_t i = 0; status == SW_STATUS_OK && sw_str_split(&call->child_input, '\n', &event);
          i++) {

@@ -135,9 +135,11 @@ static enum sw_status compare_in_child(struct sw_call *call)
 {
     struct sw_manifest m = {.secret = sw_subject_hash_key(sw_call_sign(call, "manifest"))};
     struct sw_str cursor = sw_arg(call, "cursor");
-    enum sw_status status = cursor.n == 0 || load(call, cursor, &m)
-                                ? put_changes(call, &m)
-                                : sw_call_refuse(call, "cursor_expired", call->child_input.p);
+    enum sw_status status =
+        cursor.n == 0 || load(call, cursor, &m)
+            ? put_changes(call, &m)
+            : sw_call_refuse(call, "cursor_expired",
+                             _("this cursor is no longer known; start again without one"));
 
     free(m.entries.at);
     return status;
@@ -163,8 +165,6 @@ static enum sw_status change_list(struct sw_call *call)
      * already. */
     if (call->caller == SW_CALLER_LOCAL)
         sw_audit_add(call, "viewed", sw_str(call->op->audit), NULL);
-    /* A child cannot translate. */
-    call->child_input = sw_str(_("this cursor is no longer known; start again without one"));
     return sw_call_in_child(call, compare_in_child);
 }
 

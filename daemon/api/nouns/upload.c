@@ -255,7 +255,7 @@ static enum sw_status list_consequences(struct sw_call *call)
         sw_upload_read_preview(call->api->calls->uploads, sw_arg_number(call, "upload", 0),
                                &entries)
             ? sw_call_list_from(call, &entries)
-            : sw_call_fail(call, SW_STATUS_NOT_FOUND, "%s", call->child_input.p);
+            : sw_call_fail(call, SW_STATUS_NOT_FOUND, _("this upload has no preview"));
 
     sw_buf_free(&entries);
     return status;
@@ -269,9 +269,8 @@ static enum sw_status upload_preview(struct sw_call *call)
         return SW_STATUS_NOT_FOUND;
     if (!sw_call_may_read_rows(call))
         return sw_fail_without_details(call);
-    call->child_input = sw_str(_("this upload has no preview"));
     if (job->preview.n == 0)
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND, "%s", call->child_input.p);
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("this upload has no preview"));
     return sw_call_in_child(call, list_consequences);
 }
 
@@ -373,12 +372,12 @@ static enum sw_status put_refused(struct sw_call *call)
     }
     sw_buf_free(&text);
     return rc == SW_OK ? SW_STATUS_OK
-                       : sw_call_fail(call, SW_STATUS_NOT_FOUND, "%s", call->child_input.p);
+                       : sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                                      _("no refused rows of this upload are kept"));
 }
 
 static enum sw_status upload_refused(struct sw_call *call)
 {
-    const char *missing = _("no refused rows of this upload are kept");
     struct sw_upload_job *job = find(call);
 
     if (job == NULL)
@@ -389,8 +388,8 @@ static enum sw_status upload_refused(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("another sender's rows need the permission `details`"));
     if (job->state != SW_UPLOAD_DONE)
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND, "%s", missing);
-    call->child_input = sw_str(missing);
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("no refused rows of this upload are kept"));
     return sw_call_in_child(call, put_refused);
 }
 

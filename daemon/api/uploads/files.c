@@ -96,8 +96,8 @@ enum sw_code sw_sealed_read(struct sw_sealed_file *f, struct sw_buf *out, struct
     }
     f->at += LENGTH_BYTES + (off_t)sealed.n;
     sw_buf_free(&sealed);
-    if (good || err == NULL) /* a forked child must not call gettext, so it passes NULL for `err` */
-        return good ? SW_OK : SW_EBAD;
+    if (good)
+        return SW_OK;
     return sw_fail(err, SW_EBAD, _("the stored copy of the file is damaged; send it again"));
 }
 

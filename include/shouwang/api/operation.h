@@ -79,7 +79,7 @@ enum sw_operation_place {
      * the daemon is down. */
     SW_RUNS_IN_DAEMON,
     /* The handler runs in a forked copy of the daemon, which has the current engine but must not
-     * use the database or _(). While the daemon is down, the CLI loads the engine from the database
+     * use the database. While the daemon is down, the CLI loads the engine from the database
      * instead. */
     SW_RUNS_ON_ENGINE,
     /* The handler runs in a process that opens the database for reading: the CLI, or a worker of
