@@ -1,9 +1,8 @@
-/* cells [--count [--select]] FILE - prints each row of a spreadsheet file as a line of JSON: the
+/* cells [--count] FILE - prints each row of a spreadsheet file as a line of JSON: the
  * sheet's number, the row's number, and then its cells. A number is a JSON number with its stored
  * value, an empty or merged cell is null, and any other cell is a string.
  *
- * With --count it prints only the numbers of rows and of cells with a value. --select limits that
- * to the first 16 columns. */
+ * With --count it prints only the numbers of rows and of cells with a value. */
 #include <shouwang/base/file.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/number.h>
@@ -35,7 +34,6 @@ static void print_row(size_t sheet, const struct sw_grid_row *row)
 
 int main(int argc, char **argv)
 {
-    static const size_t selected[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15};
     struct sw_buf bytes = {0};
     struct sw_grid *g = NULL;
     struct sw_err err;
@@ -52,8 +50,6 @@ int main(int argc, char **argv)
         rc = sw_grid_open(&g, sw_buf_view(&bytes), &err);
     for (size_t sheet = 0; rc == SW_OK && sheet < sw_grid_facts(g)->n_sheets; sheet++) {
         rc = sw_grid_start(g, sheet, &err);
-        if (argc > 3)
-            sw_grid_select(g, selected, SW_COUNTOF(selected));
         for (const struct sw_grid_row *row; rc == SW_OK && (row = sw_grid_next(g)) != NULL;
              rows++) {
             for (size_t i = 0; i < row->n; i++)

@@ -199,7 +199,7 @@ static void test_merge_between_pieces(void)
     sw_buf_free(&rows);
 }
 
-static void test_select(void)
+static void test_restart(void)
 {
     struct sw_grid *g;
     struct archive a;
@@ -211,9 +211,8 @@ static void test_select(void)
     SW_ASSERT(sw_grid_open(&g, sw_buf_view(&a.files), NULL) == SW_OK);
     sw_buf_clear(&out);
     is_int(sw_grid_start(g, 0, NULL), SW_OK);
-    sw_grid_select(g, (size_t[]){2}, 1);
     put_rows(g);
-    is_str(sw_buf_view(&out), "1:|#2|#3;2;3:|#5|<#5;");
+    is_str(sw_buf_view(&out), "1:#1|#2|#3;2:#4;3:|#5|<#5;");
     sw_buf_clear(&out);
     is_int(sw_grid_start(g, 0, NULL), SW_OK);
     put_rows(g);
@@ -420,7 +419,7 @@ int main(void)
     test_formats();
     test_odd_paths();
     test_merge_between_pieces();
-    test_select();
+    test_restart();
     test_damage();
     test_budget();
     test_shared_texts();

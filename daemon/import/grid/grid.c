@@ -183,22 +183,9 @@ enum sw_code sw_grid_start(struct sw_grid *g, size_t sheet, struct sw_err *err)
     g->err.code = SW_OK;
     g->next_merge = 0;
     close_ranges(g);
-    memset(g->is_skipped, 0, sizeof(g->is_skipped));
     if (g->reader->start(g) && g->sheet->merges.n > 1)
         qsort(g->sheet->merges.at, g->sheet->merges.n, sizeof(struct grid_range), by_top);
     return sw_grid_status(g, err);
-}
-
-void sw_grid_select(struct sw_grid *g, const size_t *columns, size_t n)
-{
-    memset(g->is_skipped, true, sizeof(g->is_skipped));
-    for (size_t i = 0; i < n; i++) {
-        if (columns[i] < GRID_COLUMNS)
-            g->is_skipped[columns[i]] = false;
-    }
-    /* A selected cell may repeat a value from another column. */
-    for (size_t i = g->next_merge; i < g->sheet->merges.n; i++)
-        g->is_skipped[g->sheet->merges.at[i].left] = false;
 }
 
 const struct sw_grid_row *sw_grid_next(struct sw_grid *g)

@@ -99,7 +99,6 @@ struct sw_grid {
     uint64_t work_before; /* `work` when this sheet was started */
     size_t next_cell, next_merge;
     SW_ROWS(struct grid_open_range) open_ranges;
-    bool is_skipped[GRID_COLUMNS];
     struct sw_grid_row row;
     struct sw_grid_cell *cells;
     size_t cells_cap;

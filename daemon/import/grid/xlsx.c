@@ -36,7 +36,7 @@ struct xlsx {
     bool in_list;              /* inside <numFmts> or <cellXfs> */
     uint32_t line, next_column;
     struct cell cell;
-    bool has_value; /* the row has a value, perhaps in a skipped column */
+    bool has_value; /* the row has a value */
 };
 
 static struct xlsx *workbook_of(struct grid_xml *x)
@@ -359,9 +359,8 @@ static struct sw_grid_cell text_cell(enum sw_grid_kind kind, struct sw_str text)
     return (struct sw_grid_cell){.kind = text.n == 0 ? SW_GRID_EMPTY : kind, .text = text};
 }
 
-/* Returns the cell that has just been parsed. If `is_skipped`, its kind only shows whether it is
- * empty. */
-static struct sw_grid_cell value_of(struct sw_grid *g, struct xlsx *w, bool is_skipped)
+/* Returns the cell that has just been parsed. */
+static struct sw_grid_cell value_of(struct sw_grid *g, struct xlsx *w)
 {
     struct sw_str value = sw_buf_view(&w->value);
     double number;
@@ -375,7 +374,7 @@ static struct sw_grid_cell value_of(struct sw_grid *g, struct xlsx *w, bool is_s
         return sw_str_int(sw_str_trim(value), &i) && i >= 0 && i < w->texts.n
                    ? text_cell(SW_GRID_TEXT, w->texts.at[i])
                    : text_cell(SW_GRID_ERROR, SW_STR("#REF!"));
-    if (value.n == 0 || is_skipped)
+    if (value.n == 0)
         return text_cell(SW_GRID_TEXT, value);
     if (w->cell.type == NUMBER && grid_parse_number(value, &number))
         return grid_number(g, number, w->cell.style);
@@ -391,18 +390,14 @@ static void end_cell(struct sw_grid *g, struct xlsx *w)
 {
     enum { ROW_BYTES_MAX = 16 << 20 };
     struct sw_grid_cell cell;
-    bool is_skipped;
 
     if (w->cell.column >= GRID_COLUMNS || g->row_arena.used > ROW_BYTES_MAX) {
         grid_too_large(g);
         return;
     }
-    is_skipped = g->is_skipped[w->cell.column];
-    if (is_skipped && w->has_value)
-        return;
-    cell = value_of(g, w, is_skipped);
+    cell = value_of(g, w);
     w->has_value |= cell.kind != SW_GRID_EMPTY;
-    if (cell.kind != SW_GRID_EMPTY && !is_skipped)
+    if (cell.kind != SW_GRID_EMPTY)
         *grid_cell(g, w->cell.column) = cell;
 }
 

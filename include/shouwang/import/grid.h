@@ -93,9 +93,6 @@ const struct sw_grid_facts *sw_grid_facts(const struct sw_grid *g);
 /* Moves to the top of sheet number `sheet`, from 0, and selects all columns. It may be called again
  * at any time, for any sheet. Returns SW_EBAD or SW_EFULL on failure. */
 enum sw_code sw_grid_start(struct sw_grid *g, size_t sheet, struct sw_err *err) SW_MUST_USE;
-/* Limits the following rows of this sheet to the `n` given columns, counted from 0, which saves
- * time. Other cells may then be returned as empty. The same rows are returned as before. */
-void sw_grid_select(struct sw_grid *g, const size_t *columns, size_t n);
 /* Returns the next row that has any value, valid until the next call with this grid. Returns NULL
  * at the end of the sheet or on failure; the caller must then check sw_grid_status(). */
 const struct sw_grid_row *sw_grid_next(struct sw_grid *g);

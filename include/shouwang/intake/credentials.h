@@ -16,7 +16,6 @@ enum sw_credential_kind {
     /* the feed authenticates with a client certificate that a proxy has verified, identified by the
      * certificate's subject */
     SW_CERTIFICATE,
-    SW_CREDENTIAL_KINDS
 };
 
 /* One credential of a feed. A feed may have several, so that a new one can be issued before the old
