@@ -32,7 +32,7 @@ struct sw_str sw_call_sign(struct sw_call *call, const char *format, ...)
 
 struct sw_str sw_audit_phone(struct sw_call *call, struct sw_str phone)
 {
-    return sw_arena_printf(&call->arena, "phone/%s", sw_call_sign(call, "phone %s", phone.p).p);
+    return sw_call_subject(call, "phone", sw_call_sign(call, "phone %s", phone.p));
 }
 
 struct sw_str sw_audit_author(struct sw_call *call)
@@ -46,8 +46,8 @@ struct sw_str sw_audit_author(struct sw_call *call)
 static bool is_free_text(struct sw_call *call, struct sw_str subject, struct sw_str id)
 {
     return sw_utf8_length(subject) < subject.n &&
-           sw_schema_feed(sw_ruleset_schema(sw_call_rules(call)), id) == NULL &&
-           sw_intern_find(&sw_engine_registry(sw_call_engine(call))->cadre_id, id) == SW_NONE;
+           sw_schema_feed(sw_call_schema(call), id) == NULL &&
+           sw_intern_find(&sw_call_registry(call)->cadre_id, id) == SW_NONE;
 }
 
 struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject)

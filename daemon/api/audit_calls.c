@@ -29,7 +29,7 @@ struct sw_str sw_audit_local_account(struct sw_call *call, uid_t uid, struct sw_
 
     if (sudo_user.n == 0 || sudo_user.n > LOGIN_NAME_MAX_BYTES ||
         strspn(sudo_user.p, plain) != sudo_user.n || (uid != 0 && uid != geteuid()))
-        return sw_arena_printf(&call->arena, "unix/%s", name.p);
+        return sw_call_subject(call, "unix", name);
     return sw_arena_printf(&call->arena, "unix/%s as %s", sudo_user.p, name.p);
 }
 

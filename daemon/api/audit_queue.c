@@ -97,13 +97,8 @@ static bool submit_line(struct sw_api *api, struct sw_str line, sw_time now)
         struct sw_str type =
             sw_arena_printf(&call->arena, SW_PAGE "%.*s", SW_STR_ARG(sw_json_text(record, "kind")));
 
-        if (at > 0 && at < now - LATE_SECONDS * SW_SECOND) {
-            struct sw_json *made =
-                SW_OBJECT(call, {"made", sw_str(sw_rfc3339_format(at, 0, time))})->first;
-
-            made->next = data->first;
-            data->first = made;
-        }
+        if (at > 0 && at < now - LATE_SECONDS * SW_SECOND)
+            sw_call_add_member(call, data, "made", SW_JSTRING, sw_rfc3339_format(at, 0, time));
         offer.body = sw_call_event(call, type.p, sw_json_text(record, "subject"), data, NULL);
         is_taken = sw_service_push(api->service, &offer);
     } else if (line.n > 0) {

@@ -175,6 +175,16 @@ const struct sw_engine *sw_call_engine(struct sw_call *call)
     return call->engine;
 }
 
+const struct sw_registry *sw_call_registry(struct sw_call *call)
+{
+    return sw_engine_registry(sw_call_engine(call));
+}
+
+const struct sw_schema *sw_call_schema(struct sw_call *call)
+{
+    return sw_ruleset_schema(sw_call_rules(call));
+}
+
 sw_time sw_call_time(const struct sw_call *call)
 {
     return sw_realtime() - (call->api == NULL ? 0 : sw_service_leap(call->api->service));
@@ -201,7 +211,7 @@ struct sw_str sw_call_author(struct sw_call *call)
         return SW_STR("operator");
     if (call->viewer == NULL || call->viewer->id.n == 0)
         return SW_STR("anonymous");
-    return sw_arena_printf(&call->arena, "account/%.*s", SW_STR_ARG(call->viewer->id));
+    return sw_call_subject(call, "account", call->viewer->id);
 }
 
 const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text)
@@ -213,10 +223,14 @@ const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text)
                : NULL;
 }
 
+struct sw_str sw_call_subject(struct sw_call *call, const char *kind, struct sw_str id)
+{
+    return sw_arena_printf(&call->arena, "%s/%s", kind, sw_arena_str(&call->arena, id).p);
+}
+
 bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind, struct sw_str id)
 {
-    struct sw_str subject =
-        sw_arena_printf(&call->arena, "%s/%s", kind, sw_arena_str(&call->arena, id).p);
+    struct sw_str subject = sw_call_subject(call, kind, id);
 
     return call->caller == SW_CALLER_LOCAL ||
            (sw_viewer_permissions(sw_call_engine(call), call->viewer, subject) & permissions) != 0;
@@ -469,7 +483,7 @@ static enum sw_status authorize(struct sw_call *call)
         struct sw_str id = strcmp(arg->name, op->scope) == 0 ? sw_arg(call, arg->name) : SW_STR("");
 
         if (id.n > 0)
-            subject = sw_arena_printf(&call->arena, "%s/%.*s", arg->kind, SW_STR_ARG(id));
+            subject = sw_call_subject(call, arg->kind, id);
     }
     if ((op->filters_by_area && subject.n == 0) ||
         is_permitted(call, sw_viewer_permissions(sw_call_engine(call), call->viewer, subject))) {

@@ -125,7 +125,7 @@ static void put_permitted_codes(struct sw_call *c, struct sw_str code, struct sw
     struct code_list list = {.call = c, .w = {.out = out}};
 
     sw_jw_array(&list.w);
-    sw_area_other_codes(sw_engine_registry(sw_call_engine(c)), code, put_if_permitted, &list);
+    sw_area_other_codes(sw_call_registry(c), code, put_if_permitted, &list);
     sw_jw_end(&list.w);
 }
 

@@ -58,6 +58,13 @@ enum sw_status sw_call_list(struct sw_call *call)
     return sw_call_list_from(call, NULL);
 }
 
+enum sw_status sw_call_list_with_totals(struct sw_call *call)
+{
+    struct sw_result totals = *sw_call_result(call);
+
+    return sw_call_list_from(call, &totals);
+}
+
 enum sw_status sw_call_list_with_names(struct sw_call *call)
 {
     if (sw_call_config(call) == NULL)

@@ -86,7 +86,7 @@ static int by_bytes(const void *a, const void *b)
 
 struct sw_str sw_subject_hashes(struct sw_call *call, struct sw_hash_key key)
 {
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
     struct hashes h = {.key = key, .registry = r, .directory = sw_call_directory(call)};
     struct sw_buf text = {0};
 

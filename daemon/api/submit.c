@@ -107,7 +107,7 @@ enum sw_status sw_call_claim_key(struct sw_call *call)
     key = sw_call_sign(call, "key %s %s", sw_call_viewer(call)->id.p, call->idempotency_key.p);
     claim = SW_ARENA_NEW(&call->arena, struct sw_key_claim);
     claim->call = call;
-    claim->key = sw_arena_printf(&call->arena, "key/%s", key.p);
+    claim->key = sw_call_subject(call, "key", key);
     claim->request = sw_call_sign(call, "request %s %s", key.p, request_text(call).p);
     stored = stored_request(call, claim->key);
     if (call->has_store_failed)
@@ -155,6 +155,24 @@ struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text
     return object;
 }
 
+void sw_call_add_member(struct sw_call *call, struct sw_json *object, const char *key,
+                        enum sw_json_kind kind, const char *text)
+{
+    struct sw_json *m = SW_ARENA_NEW(&call->arena, struct sw_json);
+
+    *m = (struct sw_json){.kind = kind,
+                          .key = sw_str(key),
+                          .text = sw_arena_str(&call->arena, sw_str(text)),
+                          .next = object->first};
+    object->first = m;
+    object->count++;
+}
+
+void sw_call_add_bool(struct sw_call *call, struct sw_json *object, const char *key, bool value)
+{
+    sw_call_add_member(call, object, key, value ? SW_JTRUE : SW_JFALSE, "");
+}
+
 static const char *const sources[] = {
     [SW_CALLER_LOCAL] = "shouwang", [SW_CALLER_PERSON] = "pages", [SW_CALLER_TOKEN] = "api"};
 
@@ -187,8 +205,7 @@ uint64_t sw_call_event_key(struct sw_call *call, const char *type, struct sw_str
     struct sw_str id;
 
     sw_call_event(call, type, subject, data, &id);
-    return sw_event_key(sw_engine_registry(sw_call_engine(call)), sw_str(sources[call->caller]),
-                        id);
+    return sw_event_key(sw_call_registry(call), sw_str(sources[call->caller]), id);
 }
 
 static struct queued_event *queue_event(struct sw_call *call, const char *type,
@@ -222,8 +239,7 @@ void sw_call_reverse(struct sw_call *call, const char *type, struct sw_str subje
 {
     struct sw_buf id = {0};
 
-    sw_event_keyed_id(sw_engine_registry(sw_call_engine(call)), sw_str(sources[call->caller]), key,
-                      &id);
+    sw_event_keyed_id(sw_call_registry(call), sw_str(sources[call->caller]), key, &id);
     queue_event(call, type, subject,
                 &(struct sw_json){.kind = SW_JSTRING, .text = sw_buf_move(&id, &call->arena)});
 }
@@ -294,7 +310,7 @@ enum sw_status sw_call_event_command(struct sw_call *call)
 {
     const struct sw_arg *first = sw_operation_arg(call->op, 0);
     struct sw_str id = sw_arg(call, first->name);
-    struct sw_str subject = sw_arena_printf(&call->arena, "%s/%s", first->kind, id.p);
+    struct sw_str subject = sw_call_subject(call, first->kind, id);
 
     sw_arg_set(call, first->name, SW_STR(""));
     sw_call_submit(call, call->op->event, subject, &call->args);

@@ -127,18 +127,24 @@ struct sw_filter_value sw_listing_filter(const struct sw_listing *l, const char 
     return (struct sw_filter_value){SW_STR(""), 0};
 }
 
-/* Finds the area of the argument "area". A township's or county's code may lack its final zeros. */
+uint32_t sw_area_of_typed_code(const struct sw_engine *e, struct sw_str typed)
+{
+    const uint32_t exact = sw_registry_area(&e->registry, typed);
+    char code[AREA_DIGITS + 1] = "000000000000";
+
+    if (exact != SW_NONE || typed.n >= AREA_DIGITS)
+        return exact;
+    memcpy(code, typed.p, typed.n);
+    return sw_registry_area(&e->registry, sw_str(code));
+}
+
 static void read_area(struct sw_listing *l)
 {
     struct sw_str typed = sw_json_text(l->args, "area");
-    char code[AREA_DIGITS + 1] = "000000000000";
 
     if (typed.n == 0)
         return;
-    if (typed.n < AREA_DIGITS)
-        memcpy(code, typed.p, typed.n);
-    l->area =
-        sw_registry_area(&l->out.engine->registry, typed.n < AREA_DIGITS ? sw_str(code) : typed);
+    l->area = sw_area_of_typed_code(l->out.engine, typed);
     if (l->area == SW_NONE)
         refuse(&l->err, "area", typed, &(struct choices){0});
 }

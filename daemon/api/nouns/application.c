@@ -77,10 +77,10 @@ enum sw_status sw_application_submit(struct sw_call *call, struct sw_application
                            "another network, or ask a village cadre."));
         return SW_STATUS_TOO_MANY_REQUESTS;
     }
-    *answer = sw_call_submit(
-        call, SW_APPLICATION_ADD, sw_arena_printf(&call->arena, "area/%s", form.village.p),
-        SW_OBJECT(call, {"name", form.name}, {"kind", form.kind}, {"text", form.text},
-                  {"phone", sw_str(phone)}, {"proxy", sw_str(form.is_proxy ? "yes" : "")}));
+    *answer = sw_call_submit(call, SW_APPLICATION_ADD, sw_call_subject(call, "area", form.village),
+                             SW_OBJECT(call, {"name", form.name}, {"kind", form.kind},
+                                       {"text", form.text}, {"phone", sw_str(phone)},
+                                       {"proxy", sw_str(form.is_proxy ? "yes" : "")}));
     return SW_STATUS_OK;
 }
 
@@ -182,9 +182,6 @@ static enum sw_status application_posters(struct sw_call *call)
     return sw_call_in_child(call, put_posters);
 }
 
-#define APPLICATION                                                                                \
-    SW_ARG_NUMERIC_ID("application", "NUMBER", N_("the application's number in `application list`"))
-
 const struct sw_operation sw_application_operations[] = {
     {
         .name = "application list",
@@ -204,7 +201,7 @@ const struct sw_operation sw_application_operations[] = {
     {
         .name = "application accept",
         .summary = N_("Accept an application, and order a visit"),
-        .args = SW_ARGS(APPLICATION,
+        .args = SW_ARGS(SW_ARG_APPLICATION,
                         {"household", "HOUSEHOLD", N_("by default the one that the name matches"),
                          .kind = "household"},
                         SW_ARG_BY(true), SW_ARG_REASON(false)),
@@ -220,7 +217,7 @@ const struct sw_operation sw_application_operations[] = {
         .name = "application confirm",
         .summary = N_("Record whether the visit found the applicant's phone to be the family's"),
         .details = N_("Only the family's own phone gets the result and its reason."),
-        .args = SW_ARGS(APPLICATION,
+        .args = SW_ARGS(SW_ARG_APPLICATION,
                         {"owner", "OWNER", N_("whose phone it is"), .choices = "family|other",
                          .is_required = true},
                         SW_ARG_BY(true)),
@@ -236,7 +233,7 @@ const struct sw_operation sw_application_operations[] = {
         .name = "application close",
         .summary = N_("End an application with the office's own answer"),
         .details = N_("The household's cadre is notified. Its case, if it has one, goes on."),
-        .args = SW_ARGS(APPLICATION,
+        .args = SW_ARGS(SW_ARG_APPLICATION,
                         {"repeats", NULL,
                          N_("also the unconfirmed ones with the same village and name"),
                          .type = SW_ARG_FLAG},

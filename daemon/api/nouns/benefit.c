@@ -3,13 +3,6 @@
 #include <shouwang/report/result_table.h>
 #include <shouwang/view/benefit.h>
 
-static enum sw_status benefit_list(struct sw_call *call)
-{
-    struct sw_result totals = *sw_call_result(call);
-
-    return sw_call_list_from(call, &totals);
-}
-
 static void print_claims(const struct sw_json *result, FILE *out)
 {
     sw_text_table_print(
@@ -30,7 +23,7 @@ const struct sw_operation sw_benefit_operations[] = {
         .filters_by_area = true,
         .audit = "list/benefits",
         .uses_county_term = true,
-        .handler = benefit_list,
+        .handler = sw_call_list_with_totals,
         .resource = &sw_claim_resource,
         .result = &sw_claim_totals_type,
         .render = print_claims,

@@ -181,7 +181,7 @@ void sw_asset_check_submit(struct sw_call *call, int64_t number, struct sw_str f
 static struct sw_str assignment_id(struct sw_call *call, struct sw_str household,
                                    char until[SW_DATE_SIZE])
 {
-    const struct sw_registry *reg = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *reg = sw_call_registry(call);
     const struct sw_assignment *all = reg->assignment;
     uint32_t h = sw_registry_household(reg, household);
     uint32_t at = h == SW_NONE ? SW_NONE : reg->household[h].assignment;
@@ -223,8 +223,7 @@ enum sw_status sw_household_assign(struct sw_call *call)
     if (row.household.n == 0)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("this case is about an area, whose work team is responsible"));
-    id =
-        sw_arena_printf(&call->arena, "assignment/%s", assignment_id(call, row.household, until).p);
+    id = sw_call_subject(call, "assignment", assignment_id(call, row.household, until));
     data =
         SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)});
     if (!sw_may_assign_alone(sw_call_engine(call), sw_call_author(call), cadre, row.household,

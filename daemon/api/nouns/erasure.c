@@ -34,7 +34,7 @@ static const struct sw_result_type erasure_type = {SW_FIELDS(RESULT)};
 static void put_extent(struct sw_call *call, const struct sw_erasure *x)
 {
     const struct sw_erasure_extent n = sw_erasure_extent(x);
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
     const uint32_t area = n.household == SW_NONE ? SW_NONE : r->household[n.household].area;
 
     SW_PUT_FIELDS(sw_call_result(call), EXTENT);
@@ -149,7 +149,7 @@ static enum sw_status put_answer(struct sw_call *call)
     sw_service_count(call->api->service, &counts);
     if (sw_query_erased(call->query, counts.erasure_pos - 1, note_erasure, &done, &err) != SW_OK)
         return sw_call_error(call, &err);
-    day = sw_civil_of(sw_zone_day(sw_ruleset_schema(sw_call_rules(call))->zone, done.at));
+    day = sw_civil_of(sw_zone_day(sw_call_schema(call)->zone, done.at));
     SW_PUT_FIELDS(sw_call_result(call), ERASED);
     fprintf(call->text, answer, done.household ? "全家" : "本人", day.year, day.month, day.day,
             (long long)done.seq, sw_arg(call, "by").p);
@@ -211,8 +211,6 @@ static enum sw_status application_erase(struct sw_call *call)
 }
 
 #define ERASURE N_("This cannot be undone. It prints the written answer to hand to the applicant.")
-#define APPLICATION                                                                                \
-    SW_ARG_NUMERIC_ID("application", "NUMBER", N_("the application's number in `application list`"))
 
 const struct sw_operation sw_erasure_operations[] = {
     {
@@ -251,7 +249,7 @@ const struct sw_operation sw_erasure_operations[] = {
         .summary = N_("Erase a closed or dismissed application on request"),
         .details = N_("This cannot be undone. Applications with the same village, name and phone "
                       "are erased too."),
-        .args = SW_ARGS(APPLICATION, SW_ARGS_SIGNED),
+        .args = SW_ARGS(SW_ARG_APPLICATION, SW_ARGS_SIGNED),
         .example = "2 --by 王芳 --reason 本人要求",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,

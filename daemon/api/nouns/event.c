@@ -14,7 +14,7 @@
 static enum sw_status drop_pending(struct sw_call *call)
 {
     for (const struct sw_json *id = sw_arg_values(call, "ids"); id != NULL; id = id->next) {
-        struct sw_str subject = sw_arena_printf(&call->arena, "pending/%s", id->text.p);
+        struct sw_str subject = sw_call_subject(call, "pending", id->text);
         const struct sw_json *first = sw_arg_values(call, "ids");
 
         while (!sw_str_eq(first->text, id->text))
@@ -109,7 +109,7 @@ static enum sw_status retract(struct sw_call *call)
 
     if (sw_match_id_parse(sw_arg(call, "import"), &number)) {
         sw_match_id_format(number, id);
-        sw_import_id_key(sw_engine_registry(sw_call_engine(call)), id);
+        sw_import_id_key(sw_call_registry(call), id);
         sw_arg_set(call, "import", sw_str(id));
     }
     /* Retracting a staff list brings back earlier phones and posts, and with them permissions. */
@@ -117,8 +117,7 @@ static enum sw_status retract(struct sw_call *call)
         sw_import_has_changed_staff(sw_call_engine(call), number))
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("only the operator can retract a list of staff"));
-    sw_call_submit(call, SW_IMPORT_RETRACT,
-                   sw_arena_printf(&call->arena, "import/%s", sw_arg(call, "import").p),
+    sw_call_submit(call, SW_IMPORT_RETRACT, sw_call_subject(call, "import", sw_arg(call, "import")),
                    SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
     sw_call_then(call, report_retraction);
     return SW_STATUS_OK;

@@ -207,7 +207,7 @@ static bool is_fact(struct sw_call *call, const struct sw_rejected_row *r, struc
 {
     if (sw_str_starts(type, SW_STR("registry.")))
         return !sw_str_is(type, "registry.match");
-    return sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), type) != NULL ||
+    return sw_schema_stream(sw_call_schema(call), type) != NULL ||
            sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_TYPE));
 }
 

@@ -137,31 +137,13 @@ static struct sw_str new_id(const struct form *f)
 
 /* ---- events ------------------------------------------------------------------------------- */
 
-static void add_field(const struct form *f, struct sw_json *data, const char *key,
-                      enum sw_json_kind kind, const char *text)
-{
-    struct sw_json *m = SW_ARENA_NEW(&f->call->arena, struct sw_json);
-
-    *m = (struct sw_json){.kind = kind,
-                          .key = sw_str(key),
-                          .text = sw_arena_str(&f->call->arena, sw_str(text)),
-                          .next = data->first};
-    data->first = m;
-    data->count++;
-}
-
 /* Adds a household's size to the data, unless it is not positive. */
 static struct sw_json *with_size(const struct form *f, struct sw_json *data, int64_t size)
 {
     if (size > 0)
-        add_field(f, data, "members_n", SW_JNUMBER,
-                  sw_arena_printf(&f->call->arena, "%lld", (long long)size).p);
+        sw_call_add_member(f->call, data, "members_n", SW_JNUMBER,
+                           sw_arena_printf(&f->call->arena, "%lld", (long long)size).p);
     return data;
-}
-
-static struct sw_str subject_of(const struct form *f, const char *entity, struct sw_str id)
-{
-    return sw_arena_printf(&f->call->arena, "%s/%.*s", entity, SW_STR_ARG(id));
 }
 
 static void set_entry(const struct form *f, const char *entity, struct sw_str id,
@@ -169,7 +151,7 @@ static void set_entry(const struct form *f, const char *entity, struct sw_str id
 {
     if (data->count > 0)
         sw_call_submit_part(f->call, sw_arena_printf(&f->call->arena, "registry.%s", entity).p,
-                            subject_of(f, entity, id), data);
+                            sw_call_subject(f->call, entity, id), data);
 }
 
 /* Adds the typed identity number to a person's data, with the date of birth and the sex that it
@@ -181,13 +163,13 @@ static void add_idno(const struct form *f, struct sw_json *data)
 
     if (n[0] == '\0')
         return;
-    add_field(f, data, "idno", SW_JSTRING, n);
+    sw_call_add_member(f->call, data, "idno", SW_JSTRING, n);
     if (sw_json_get(data, "birth") == NULL)
-        add_field(
-            f, data, "birth", SW_JSTRING,
+        sw_call_add_member(
+            f->call, data, "birth", SW_JSTRING,
             sw_arena_printf(&f->call->arena, "%.4s-%.2s-%.2s", n + YEAR, n + MONTH, n + DAY).p);
     if (sw_json_get(data, "sex") == NULL)
-        add_field(f, data, "sex", SW_JSTRING, (n[SEX] - '0') % 2 == 1 ? "男" : "女");
+        sw_call_add_member(f->call, data, "sex", SW_JSTRING, (n[SEX] - '0') % 2 == 1 ? "男" : "女");
 }
 
 /* Reverses the reports that a person has died or left. */
@@ -208,7 +190,8 @@ static void reverse_departures(const struct form *f, uint32_t person)
 
             if (who.kind == SW_KPERSON && who.i == person)
                 sw_call_reverse(f->call, sw_arena_str(&f->call->arena, st->name).p,
-                                subject_of(f, "household", id_of(f, household)), marks.key);
+                                sw_call_subject(f->call, "household", id_of(f, household)),
+                                marks.key);
         }
     }
 }
@@ -221,7 +204,7 @@ static void bring_back(struct form *f, uint32_t person, struct sw_json *data)
     if (!p->standing.is_left_out || !may_manage(f, p->household))
         refuse_taken_idno(f);
     if (p->standing.ended != SW_END_NONE)
-        add_field(f, data, "ended", SW_JFALSE, "false");
+        sw_call_add_bool(f->call, data, "ended", false);
     if (p->household == f->household)
         reverse_departures(f, person);
     set_entry(f, "person", sw_intern_text(&f->r->person_id, person), data);
@@ -259,8 +242,8 @@ static void add_income(struct form *f, struct sw_json *data)
         if (!sw_fen_parse(sw_arg(f->call, parts[i]), &fen) || fen < least || fen > INCOME_FEN_MAX)
             continue;
         good++;
-        add_field(f, data, sw_arena_printf(&f->call->arena, "%s_12m", parts[i]).p, SW_JNUMBER,
-                  sw_fen_format(fen, yuan));
+        sw_call_add_member(f->call, data, sw_arena_printf(&f->call->arena, "%s_12m", parts[i]).p,
+                           SW_JNUMBER, sw_fen_format(fen, yuan));
     }
     if (given > 0 && good < SW_COUNTOF(parts))
         FAIL(f, SW_STATUS_INVALID,
@@ -278,7 +261,7 @@ static struct sw_str add_household(struct form *f, struct sw_json *facts)
 
     if (name.n == 0 || sw_json_get(facts, "area") == NULL)
         FAIL(f, SW_STATUS_INVALID, _("a new household needs its village and the name of its head"));
-    add_field(f, facts, "kind", SW_JSTRING, "none");
+    sw_call_add_member(f->call, facts, "kind", SW_JSTRING, "none");
     add_idno(f, head);
     set_entry(f, "household", id, facts);
     if (f->holder == SW_NONE)
@@ -485,7 +468,7 @@ static enum sw_status household_set_member(struct sw_call *call)
         return f.status;
     if (why.n > 0)
         sw_call_submit(call, has_died ? "person.death" : "person.left",
-                       subject_of(&f, "household", id_of(&f, f.household)),
+                       sw_call_subject(call, "household", id_of(&f, f.household)),
                        SW_OBJECT(call, {"person", sw_intern_text(&f.r->person_id, person)},
                                  {"why", has_died ? SW_STR("") : why}));
     else if (to != SW_NONE && to != f.household)
@@ -535,7 +518,7 @@ const struct sw_operation sw_family_operations[] = {
         .summary = N_("Add or change a member, or record a death or departure"),
         .details = N_("Adding a former member again reverses the death or departure."),
         .args = SW_ARGS(
-            SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
+            SW_ARG_HOUSEHOLD,
             {"member", "ID", .help = N_("an id in `household show`; without it a member is added")},
             NAME_ARG, IDNO_ARG, PHONE_ARG,
             {"relation", "RELATION", N_("the relation to the head"),

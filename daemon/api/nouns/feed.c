@@ -30,9 +30,9 @@ static enum sw_status find_compared_feed(struct sw_call *call, uint32_t *feed)
     const struct sw_engine *engine = sw_call_engine(call);
     const char *name = sw_arg(call, "feed").p;
 
-    *feed = engine == NULL ? SW_NONE : sw_filter_feed(call, sw_engine_rules(engine), name);
+    *feed = sw_filter_feed(call, sw_engine_rules(engine), name);
     if (*feed == SW_NONE)
-        return engine == NULL ? SW_STATUS_FAILED : SW_STATUS_NOT_FOUND;
+        return SW_STATUS_NOT_FOUND;
     if (!sw_feed_can_be_compared(engine, *feed))
         return sw_call_fail(
             call, SW_STATUS_CONFLICT,
@@ -58,7 +58,7 @@ static enum sw_status feed_resolve(struct sw_call *call)
 
     if (status != SW_STATUS_OK)
         return status;
-    household = sw_registry_household(&sw_call_engine(call)->registry, sw_arg(call, "household"));
+    household = sw_registry_household(sw_call_registry(call), sw_arg(call, "household"));
     /* Comparing the whole county holds the loop, so only the operator may ask for that. */
     if (household == SW_NONE && call->caller != SW_CALLER_LOCAL)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("name the household that differs"));
@@ -69,7 +69,7 @@ static enum sw_status feed_resolve(struct sw_call *call)
                             unknown->text.p, sw_arg(call, "feed").p);
     for (; id != NULL; id = id->next) {
         sw_call_submit(
-            call, SW_DIFFERENCE_RESOLVE, sw_arena_printf(&call->arena, "difference/%s", id->text.p),
+            call, SW_DIFFERENCE_RESOLVE, sw_call_subject(call, "difference", id->text),
             SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
         sw_call_note(call, _("%s is resolved"), id->text.p);
     }

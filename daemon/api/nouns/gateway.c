@@ -124,8 +124,6 @@ static enum sw_status gateway_pause(struct sw_call *call)
                                                               : sw_call_event_command(call);
 }
 
-#define GATEWAY SW_ARG_ID("gateway", "GATEWAY", N_("the gateway's name in the configuration"))
-
 const struct sw_operation sw_gateway_operations[] = {
     {
         .name = "gateway list",
@@ -149,7 +147,7 @@ const struct sw_operation sw_gateway_operations[] = {
         .summary = N_("Stop sending through a gateway, and let its messages wait"),
         .details = N_("The pause survives a restart. A message that has a fallback channel moves "
                       "to it when its time is up."),
-        .args = SW_ARGS(GATEWAY, SW_ARGS_SIGNED),
+        .args = SW_ARGS(SW_ARG_GATEWAY, SW_ARGS_SIGNED),
         .example = "sms --by 王芳 --reason 网关检修",
         .kind = SW_OP_COMMAND,
         .handler = gateway_pause,
@@ -158,7 +156,7 @@ const struct sw_operation sw_gateway_operations[] = {
     {
         .name = "gateway resume",
         .summary = N_("Send through a paused gateway again"),
-        .args = SW_ARGS(GATEWAY, SW_ARGS_SIGNED),
+        .args = SW_ARGS(SW_ARG_GATEWAY, SW_ARGS_SIGNED),
         .example = "sms --by 王芳 --reason 检修完毕",
         .kind = SW_OP_COMMAND,
         .handler = sw_call_event_command,

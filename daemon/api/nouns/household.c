@@ -14,13 +14,11 @@ static enum sw_status household_list(struct sw_call *call)
 
 static enum sw_status set_ended(struct sw_call *call, bool ends)
 {
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
     const char *id = sw_arg(call, "household").p;
     uint32_t h = sw_registry_household(r, sw_str(id));
     struct sw_json *data =
         SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")});
-    struct sw_json ended = {
-        .kind = ends ? SW_JTRUE : SW_JFALSE, .key = SW_STR("ended"), .next = data->first};
 
     if (h == SW_NONE)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s: no such household"), id);
@@ -39,8 +37,7 @@ static enum sw_status set_ended(struct sw_call *call, bool ends)
     if (!ends && r->household[h].standing.ended == SW_END_RETRACTED)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("%s came with an import that was retracted: import it again"), id);
-    data->first = &ended;
-    data->count++;
+    sw_call_add_bool(call, data, "ended", ends);
     sw_call_submit(call, "registry.household", sw_arena_printf(&call->arena, "household/%s", id),
                    data);
     sw_call_note(call,
@@ -61,8 +58,6 @@ static enum sw_status household_restore(struct sw_call *call)
 {
     return set_ended(call, false);
 }
-
-#define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
 
 const struct sw_operation sw_household_operations[] = {
     {
@@ -114,7 +109,7 @@ const struct sw_operation sw_household_operations[] = {
         .details = N_("An orange or red case stays open until a person closes it. An import that "
                       "still lists the household does not bring it back."),
         .args =
-            SW_ARGS(HOUSEHOLD,
+            SW_ARGS(SW_ARG_HOUSEHOLD,
                     {"no_handover", NULL, N_("no other county takes over its case or monitoring"),
                      .type = SW_ARG_FLAG},
                     SW_ARGS_SIGNED),
@@ -132,9 +127,9 @@ const struct sw_operation sw_household_operations[] = {
             N_("Save the output as a file, which the other county imports with `event import "
                "--village`. The household, its case and its monitoring end here when a second "
                "person confirms that in `review list`. Repeat it if records arrive later."),
-        .args =
-            SW_ARGS(HOUSEHOLD, {"to", "COUNTY", N_("the other county's name"), .is_required = true},
-                    SW_ARG_BY(true)),
+        .args = SW_ARGS(SW_ARG_HOUSEHOLD,
+                        {"to", "COUNTY", N_("the other county's name"), .is_required = true},
+                        SW_ARG_BY(true)),
         .scope = "household",
         .example = "H100007 --to 青山县 --by 王芳",
         .kind = SW_OP_COMMAND,
@@ -147,7 +142,7 @@ const struct sw_operation sw_household_operations[] = {
     {
         .name = "household restore",
         .summary = N_("Put an ended household back on the roll"),
-        .args = SW_ARGS(HOUSEHOLD, SW_ARGS_SIGNED),
+        .args = SW_ARGS(SW_ARG_HOUSEHOLD, SW_ARGS_SIGNED),
         .scope = "household",
         .example = "H100007 --by 王芳 --reason 又迁回来了",
         .kind = SW_OP_COMMAND,
@@ -158,7 +153,7 @@ const struct sw_operation sw_household_operations[] = {
         .name = "household assign",
         .summary = N_("Make a cadre responsible for a household"),
         .args =
-            SW_ARGS(SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number")),
+            SW_ARGS(SW_ARG_CADRE,
                     {"household", "HOUSEHOLD", N_("the household to assign"), .kind = "household"},
                     {"case", "CASE", N_("assign the household of this case"), SW_ARG_NUMBER,
                      .kind = "case"}),

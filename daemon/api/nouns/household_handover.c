@@ -221,7 +221,7 @@ static void put_events(struct file *f)
 
 static enum sw_status put_file(struct sw_call *call)
 {
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
     struct sw_buf text = {0};
     struct file f = {sw_call_result(call)->engine,
                      sw_registry_household(r, sw_arg(call, "household")),
@@ -252,7 +252,7 @@ static enum sw_status put_file(struct sw_call *call)
 
 enum sw_status sw_household_hand_over(struct sw_call *call)
 {
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
     const uint32_t h = sw_registry_household(r, sw_arg(call, "household"));
     /* Use the household's own id, because a retraction can release its national number. */
     const struct sw_str id =
@@ -260,8 +260,7 @@ enum sw_status sw_household_hand_over(struct sw_call *call)
 
     if (!sw_call_may(call, SW_PERMISSION_DETAILS, "household", id))
         return sw_fail_without_details(call);
-    sw_call_submit(call, SW_HANDOVER,
-                   sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(id)),
+    sw_call_submit(call, SW_HANDOVER, sw_call_subject(call, "household", id),
                    SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "to")}));
     sw_call_then(call, put_file);
     return SW_STATUS_OK;

@@ -22,7 +22,7 @@ enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4, REFERRALS_MAX =
 static const struct sw_household *find_household(struct sw_call *call, struct sw_str *id,
                                                  enum sw_household_access least)
 {
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
     uint32_t household;
 
     *id = sw_service_pseudonymise_household(call->api->service, *id, &call->arena);
@@ -37,19 +37,13 @@ static const struct sw_household *find_household(struct sw_call *call, struct sw
 
 static uint32_t index_of(struct sw_call *call, struct sw_str id)
 {
-    return sw_registry_household(sw_engine_registry(sw_call_engine(call)), id);
-}
-
-static struct sw_str subject_of(struct sw_call *call, struct sw_str id)
-{
-    return sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(id));
+    return sw_registry_household(sw_call_registry(call), id);
 }
 
 /* Checks whether schema.yaml has the event type and fields in which a visit is recorded. */
 static bool can_record_visits(struct sw_call *call)
 {
-    const struct sw_stream *visit =
-        sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), SW_STR("visit.done"));
+    const struct sw_stream *visit = sw_schema_stream(sw_call_schema(call), SW_STR("visit.done"));
 
     return visit != NULL && sw_stream_field(visit, SW_STR("note"), NULL) != NULL &&
            sw_stream_field(visit, SW_STR("income_12m"), NULL) != NULL &&
@@ -63,7 +57,7 @@ static const struct sw_record_author *authors_of(struct sw_call *call, struct sw
 {
     struct sw_record_author *authors =
         SW_ARENA_ARRAY(&call->arena, struct sw_record_author, CHANGES_SEARCHED + 1);
-    struct sw_str subject = sw_audit_subject(call, subject_of(call, id));
+    struct sw_str subject = sw_audit_subject(call, sw_call_subject(call, "household", id));
     size_t n = 0;
 
     for (const struct sw_audit_row *r =
@@ -82,7 +76,7 @@ enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
     if (find_household(call, &id, SW_ACCESS_STAFF) == NULL)
         return SW_STATUS_NOT_FOUND;
     if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
-        sw_audit_view(call, subject_of(call, id));
+        sw_audit_view(call, sw_call_subject(call, "household", id));
     call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
                            sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
     sw_household_document_put(sw_call_result(call), index_of(call, id), authors_of(call, id));
@@ -179,8 +173,8 @@ static enum sw_status add_fact(struct sw_call *call, const struct sw_stream *fac
 static enum sw_status add_facts(struct sw_call *call, struct sw_str typed, uint32_t person,
                                 struct sw_json *data, size_t *n)
 {
-    const struct sw_schema *schema = sw_ruleset_schema(sw_call_rules(call));
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_schema *schema = sw_call_schema(call);
+    const struct sw_registry *r = sw_call_registry(call);
     struct sw_str value, member, name;
 
     while (typed.n > 0 && sw_str_split(&typed, ',', &value)) {
@@ -201,7 +195,7 @@ static enum sw_status add_facts(struct sw_call *call, struct sw_str typed, uint3
 static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
                                    const struct sw_typed_visit *v, struct sw_str reason)
 {
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
     const struct sw_str by =
         call->caller == SW_CALLER_LOCAL ? sw_arg(call, "by") : call->viewer->id;
     struct sw_json *data =
@@ -212,7 +206,7 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
     if (add_facts(call, v->facts, SW_NONE, data, &n) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
     if (n + v->income.n + v->members.n + v->savings.n > 0)
-        sw_call_submit(call, SW_CORRECTION_ADD, subject_of(call, id), data);
+        sw_call_submit(call, SW_CORRECTION_ADD, sw_call_subject(call, "household", id), data);
     for (uint32_t p = r->household[index_of(call, id)].first_person; p != SW_NONE;
          p = r->person[p].next_in_household) {
         const struct sw_str person = sw_intern_text(&r->person_id, p);
@@ -222,8 +216,7 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
             add_facts(call, v->facts, p, data, &n) != SW_STATUS_OK)
             return SW_STATUS_INVALID;
         if (data->count > 1)
-            sw_call_submit_part(call, "registry.person",
-                                sw_arena_printf(&call->arena, "person/%.*s", SW_STR_ARG(person)),
+            sw_call_submit_part(call, "registry.person", sw_call_subject(call, "person", person),
                                 data);
     }
     if (n < count_items(v->facts))
@@ -267,11 +260,11 @@ static enum sw_status submit_referrals(struct sw_call *call, struct sw_str id, s
 static struct sw_json *visit_data(struct sw_call *call, const struct sw_typed_visit *v,
                                   struct sw_str route)
 {
-    struct sw_json *data = SW_OBJECT(call, {"needy", v->needy}, {"kind", route}, {"note", v->note},
+    struct sw_json *data = SW_OBJECT(call, {"kind", route}, {"note", v->note},
                                      {"income_12m", v->income}, {"visitor", call->viewer->id});
 
     if (v->needy.n > 0)
-        data->first->kind = sw_str_is(v->needy, "true") ? SW_JTRUE : SW_JFALSE;
+        sw_call_add_bool(call, data, "needy", sw_str_is(v->needy, "true"));
     return data;
 }
 
@@ -287,7 +280,8 @@ static struct sw_str recorded_route(struct sw_call *call, struct sw_str id,
         const struct sw_json *data = visit_data(call, v, sw_str(route->name));
 
         if (sw_history_has(&sw_engine_registry(e)->household[household].history,
-                           sw_call_event_key(call, "visit.done", subject_of(call, id), data)))
+                           sw_call_event_key(call, "visit.done",
+                                             sw_call_subject(call, "household", id), data)))
             return sw_str(route->name);
     }
     return SW_STR("");
@@ -306,7 +300,8 @@ static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw
         sw_call_note(call, _("This household stays on the survey's list until a visit says whether "
                              "it is in need."));
     if (!sw_str_is(v->verdict, "unreached"))
-        sw_call_submit(call, "visit.done", subject_of(call, id), visit_data(call, v, route));
+        sw_call_submit(call, "visit.done", sw_call_subject(call, "household", id),
+                       visit_data(call, v, route));
 }
 
 struct sw_typed_visit sw_typed_visit_read(struct sw_str (*get)(void *from, const char *name),
@@ -366,7 +361,7 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
     }
     if (visit.spent.n > 0 && !sw_str_is(visit.spent, "0"))
         sw_call_submit(
-            call, "spend.record", subject_of(call, id),
+            call, "spend.record", sw_call_subject(call, "household", id),
             sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
                                                 visit.spent.p)));
     submit_visit(call, id, &visit);
@@ -428,8 +423,8 @@ enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report
         r.text =
             sw_arena_printf(&call->arena, "%.*s%s：%s", SW_STR_ARG(village), r.name.p, r.text.p);
     sw_call_submit(call, SW_LEAD_REPORT,
-                   id.n > 0 ? subject_of(call, id)
-                            : sw_arena_printf(&call->arena, "area/%s", r.village.p),
+                   id.n > 0 ? sw_call_subject(call, "household", id)
+                            : sw_call_subject(call, "area", r.village),
                    SW_OBJECT(call, {"by", call->viewer->id}, {"reason", r.text}));
     return SW_STATUS_OK;
 }
@@ -451,13 +446,11 @@ static enum sw_status household_visit(struct sw_call *call)
     return sw_household_visit(call, sw_arg(call, "household"), sw_typed_visit_read(argument, call));
 }
 
-#define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
-
 const struct sw_operation sw_household_page_operations[] = {
     {
         .name = "household show",
         .summary = N_("Show a household with its members, events, cases, help and tasks"),
-        .args = SW_ARGS(HOUSEHOLD),
+        .args = SW_ARGS(SW_ARG_HOUSEHOLD),
         .example = "H100421",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_WORKBENCH,
@@ -472,7 +465,7 @@ const struct sw_operation sw_household_page_operations[] = {
         .summary = N_("Record a visit, and correct what it found"),
         .details = N_("A correction that lowers an orange or red level waits for a second person."),
         .args = SW_ARGS(
-            HOUSEHOLD,
+            SW_ARG_HOUSEHOLD,
             {"needy", "ANSWER", N_("whether the family is in need; true also reports it"),
              .choices = "true|false"},
             {"case", "CASE", N_("the case that the verdict answers"), .type = SW_ARG_NUMBER},

@@ -9,9 +9,8 @@
 static enum sw_status match_person(struct sw_call *call)
 {
     struct sw_str id = sw_arg(call, "person");
-    uint32_t person =
-        sw_registry_person(sw_engine_registry(sw_call_engine(call)),
-                           sw_service_pseudonymise(call->api->service, id, &call->arena));
+    uint32_t person = sw_registry_person(
+        sw_call_registry(call), sw_service_pseudonymise(call->api->service, id, &call->arena));
 
     if (person == SW_NONE)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no person %s is registered"), id.p);

@@ -43,8 +43,7 @@ static void submit(struct sw_call *call, struct sw_engine *view, const struct sw
         sw_jw_member(&w, "note", refusal);
     }
     sw_jw_end(&w);
-    sw_call_submit(call, "benefit.referral",
-                   sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(id)),
+    sw_call_submit(call, "benefit.referral", sw_call_subject(call, "household", id),
                    sw_call_parse(call, sw_buf_move(&data, &call->arena)));
 }
 
@@ -98,7 +97,7 @@ const struct sw_operation sw_referral_operations[] = {
             N_("The payer's list confirms a referral; otherwise it becomes a task. A refusal "
                "counts once two people have recorded it."),
         .args =
-            SW_ARGS(SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
+            SW_ARGS(SW_ARG_HOUSEHOLD,
                     {"benefit", "BENEFIT", N_("the name of the benefit's rule"),
                      .is_required = true, .is_positional = true},
                     {"member", "ID", .help = N_("the member, if the benefit is per person")},

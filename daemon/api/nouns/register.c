@@ -27,7 +27,7 @@ static void put_code(void *w, struct sw_str code)
 
 static enum sw_status register_codes(struct sw_call *call)
 {
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
 
     SW_PUT_FIELDS(sw_call_result(call), CODES);
     return SW_STATUS_OK;

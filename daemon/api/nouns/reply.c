@@ -21,8 +21,7 @@ static enum sw_status reply_assign(struct sw_call *call)
 /* Returns the enum field `name` of the event type self.report, or NULL if the schema has none. */
 static const struct sw_field *report_field(struct sw_call *call, const char *name)
 {
-    const struct sw_stream *st =
-        sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), SW_STR("self.report"));
+    const struct sw_stream *st = sw_schema_stream(sw_call_schema(call), SW_STR("self.report"));
     const struct sw_field *f = st == NULL ? NULL : sw_stream_field(st, sw_str(name), NULL);
 
     return f != NULL && f->type == SW_FENUM ? f : NULL;
@@ -33,18 +32,16 @@ static enum sw_status reply_record(struct sw_call *call)
     const struct sw_field *channel = report_field(call, "channel");
     bool has_hotline = channel != NULL && sw_enum_find(channel->of, SW_STR("hotline")) >= 0;
     struct sw_str household = sw_arg(call, "household");
-    struct sw_json *data = SW_OBJECT(
-        call, {"proxy", sw_str(sw_arg_flag(call, "proxy") ? "true" : "")},
-        {"kind", sw_arg(call, "kind")}, {"channel", sw_str(has_hotline ? "hotline" : "")});
+    struct sw_json *data = SW_OBJECT(call, {"kind", sw_arg(call, "kind")},
+                                     {"channel", sw_str(has_hotline ? "hotline" : "")});
 
     /* An event about an unknown household would wait for its registration, unseen by the caller. */
-    if (sw_registry_household(sw_engine_registry(sw_call_engine(call)), household) == SW_NONE)
+    if (sw_registry_household(sw_call_registry(call), household) == SW_NONE)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no household %.*s"),
                             SW_STR_ARG(household));
     if (sw_arg_flag(call, "proxy"))
-        data->first->kind = SW_JTRUE;
-    sw_call_submit(call, "self.report", sw_arena_printf(&call->arena, "household/%s", household.p),
-                   data);
+        sw_call_add_bool(call, data, "proxy", true);
+    sw_call_submit(call, "self.report", sw_call_subject(call, "household", household), data);
     sw_call_note(call, _("The report is recorded, and the rules now decide who follows it up."));
     return SW_STATUS_OK;
 }
@@ -57,7 +54,7 @@ const struct sw_operation sw_reply_operations[] = {
         .summary = N_("Record a listed reply as a report about a household"),
         .details = N_("A cadre's reply counts as a lead, and any other as the household's own "
                       "report. It is refused if no case is open and the rules would open none."),
-        .args = SW_ARGS(REPLY, SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
+        .args = SW_ARGS(REPLY, SW_ARG_HOUSEHOLD,
                         {"kind", "KIND",
                          .help = N_("the kind of hardship, as in self.report; by default other")},
                         SW_ARG_BY(true), SW_ARG_REASON(false)),
@@ -73,7 +70,7 @@ const struct sw_operation sw_reply_operations[] = {
         .name = "reply record",
         .summary = N_("Record a hardship that a family has reported by telephone"),
         .args = SW_ARGS(
-            SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
+            SW_ARG_HOUSEHOLD,
             {"kind", "KIND", N_("a kind of hardship in `workbench session`"), .is_required = true},
             {"proxy", NULL, N_("somebody else has called on the family's behalf"),
              .type = SW_ARG_FLAG}),

@@ -3,8 +3,6 @@
 #include "report.h"
 #include <shouwang/model/registry.h>
 
-enum { AREA_DIGITS = 12 };
-
 static const struct sw_zone *zone_of(struct sw_call *call)
 {
     return sw_ruleset_schema(sw_engine_rules(sw_call_engine(call)))->zone;
@@ -53,27 +51,11 @@ static int32_t read_month(struct sw_call *call)
     return sw_call_current_month(call) - 1;
 }
 
-/* Returns the area with this code, whose trailing zeros may be left out, or SW_NONE. */
-static uint32_t find_area(struct sw_call *call, struct sw_str code)
-{
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
-    uint32_t area = sw_registry_area(r, code);
-
-    while (area == SW_NONE && code.n < AREA_DIGITS) {
-        code = sw_arena_printf(&call->arena, "%.*s0", SW_STR_ARG(code));
-        area = sw_registry_area(r, code);
-    }
-    return area;
-}
-
 enum sw_status sw_report_month(struct sw_call *call)
 {
     struct sw_str code = sw_arg(call, "area");
-    uint32_t area;
+    uint32_t area = code.n == 0 ? SW_NONE : sw_area_of_typed_code(sw_call_engine(call), code);
 
-    if (sw_call_engine(call) == NULL)
-        return SW_STATUS_FAILED;
-    area = code.n == 0 ? SW_NONE : find_area(call, code);
     if (code.n > 0 && area == SW_NONE)
         return sw_call_fail(call, SW_STATUS_INVALID, _("%s: \"%.*s\" is not registered"), "--area",
                             SW_STR_ARG(code));

@@ -64,8 +64,7 @@ static void put_provisional(int32_t year, struct sw_jw *w)
 static bool describe(struct sw_named_setting *s)
 {
     struct sw_call *call = s->call;
-    sw_day today =
-        sw_zone_day(sw_ruleset_schema(sw_call_rules(call))->zone, sw_call_viewer(call)->now);
+    sw_day today = sw_zone_day(sw_call_schema(call)->zone, sw_call_viewer(call)->now);
     int year = sw_civil_of(today).year - 1 + (int)s->index;
     struct sw_buf provisional = {0};
 

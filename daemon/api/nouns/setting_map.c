@@ -19,7 +19,7 @@ static bool is_outline(struct sw_call *call, struct sw_str outline)
     size_t n = 0;
 
     if (!sw_str_split(&outline, ',', &word) ||
-        sw_registry_area(sw_engine_registry(sw_call_engine(call)), word) == SW_NONE)
+        sw_registry_area(sw_call_registry(call), word) == SW_NONE)
         return false;
     for (; sw_str_split(&outline, ',', &word); n++) {
         if (!sw_str_int(word, &number))

@@ -12,11 +12,6 @@
 
 enum { NAME_CHARACTERS = 20, POSTS_MAX = 100 };
 
-static const struct sw_registry *registry_of(struct sw_call *call)
-{
-    return sw_engine_registry(sw_call_engine(call));
-}
-
 static sw_day today(struct sw_call *call)
 {
     return sw_engine_day(sw_call_engine(call));
@@ -34,13 +29,14 @@ static struct sw_str date_of(struct sw_call *call, sw_day day)
 /* Returns the real name or number behind a text of the register, for comparing it. */
 static struct sw_str value_of(struct sw_call *call, uint32_t text)
 {
-    return sw_directory_value(sw_call_directory(call), sw_registry_text(registry_of(call), text));
+    return sw_directory_value(sw_call_directory(call),
+                              sw_registry_text(sw_call_registry(call), text));
 }
 
 /* Returns the newest version of the assignment with this id, or NULL if that is over. */
 static const struct sw_assignment *assignment_of(struct sw_call *call, uint32_t id)
 {
-    const struct sw_registry *r = registry_of(call);
+    const struct sw_registry *r = sw_call_registry(call);
     const struct sw_assignment *a = &r->assignment[r->current_assignment[id]];
 
     return a->ended || a->until < today(call) ? NULL : a;
@@ -49,7 +45,7 @@ static const struct sw_assignment *assignment_of(struct sw_call *call, uint32_t 
 /* Returns the newest version of the absence with this id, or NULL if that is over. */
 static const struct sw_absence *absence_of(struct sw_call *call, uint32_t id)
 {
-    const struct sw_registry *r = registry_of(call);
+    const struct sw_registry *r = sw_call_registry(call);
     const struct sw_absence *a = &r->absence[r->current_absence[id]];
 
     return a->ended != 0 || a->until < today(call) ? NULL : a;
@@ -57,7 +53,7 @@ static const struct sw_absence *absence_of(struct sw_call *call, uint32_t id)
 
 static struct sw_str role_of(struct sw_call *call, const struct sw_assignment *a)
 {
-    const struct sw_registry *r = registry_of(call);
+    const struct sw_registry *r = sw_call_registry(call);
 
     return sw_post_label(sw_call_engine(call), a->subject,
                          sw_registry_text(r, r->team[a->who].role));
@@ -144,7 +140,7 @@ struct form {
 /* Runs a command whose events `fill` proposes. A repeat of the call gets the first one's result. */
 static enum sw_status run_form(struct sw_call *call, void (*fill)(struct form *f))
 {
-    struct form f = {.call = call, .r = registry_of(call), .status = SW_STATUS_OK};
+    struct form f = {.call = call, .r = sw_call_registry(call), .status = SW_STATUS_OK};
 
     sw_intern_init(&f.subjects, f.r->key);
     if (sw_call_proposal(call) == NULL)
@@ -156,7 +152,7 @@ static enum sw_status run_form(struct sw_call *call, void (*fill)(struct form *f
 
 static struct sw_str subject_of(struct form *f, enum sw_entity entity, struct sw_str id)
 {
-    return sw_arena_printf(&f->call->arena, "%s/%.*s", sw_entity_name(entity), SW_STR_ARG(id));
+    return sw_call_subject(f->call, sw_entity_name(entity), id);
 }
 
 static bool is_proposed(struct form *f, enum sw_entity entity, struct sw_str id)
@@ -327,9 +323,9 @@ static void fill_return(struct form *f)
 
         if (a == NULL || a->cadre != cadre)
             continue;
-        data = SW_OBJECT(f->call, {"cancelled", SW_STR("true")},
-                         {"from", date_of(f->call, a->from)}, {"cadre", sw_arg(f->call, "cadre")});
-        data->first->kind = SW_JTRUE;
+        data = SW_OBJECT(f->call, {"from", date_of(f->call, a->from)},
+                         {"cadre", sw_arg(f->call, "cadre")});
+        sw_call_add_bool(f->call, data, "cancelled", true);
         propose(f, SW_EABSENCE, sw_intern_text(&f->r->absence_id, id), data);
     }
 }
@@ -385,7 +381,7 @@ struct posts {
  * error. */
 static struct posts *read_posts(struct sw_call *call)
 {
-    const struct sw_registry *r = registry_of(call);
+    const struct sw_registry *r = sw_call_registry(call);
     struct posts *all = SW_ARENA_NEW(&call->arena, struct posts);
     uint64_t sum = 0;
 
@@ -436,7 +432,7 @@ static void put_titles(const struct sw_result *out, uint32_t area)
 
 static enum sw_status staff_posts(struct sw_call *call)
 {
-    const struct sw_registry *r = registry_of(call);
+    const struct sw_registry *r = sw_call_registry(call);
     const struct posts *all = read_posts(call);
 
     if (all == NULL)
@@ -601,7 +597,6 @@ static enum sw_status staff_set_posts(struct sw_call *call)
 }
 
 /* clang-format off */
-#define CADRE_ARG SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number"))
 #define AREA  SW_ARG_ID("area", "AREA", N_("the code or name of a village, township or the county"))
 #define VERSION                                                                                    \
     {"version", "VERSION", N_("refuse the change unless the list still shows this version"),       \
@@ -666,7 +661,8 @@ const struct sw_operation sw_staff_operations[] = {
         .name = "staff leave",
         .summary = N_("Enter a period of leave, with or without a stand-in"),
         .args = SW_ARGS(
-            CADRE_ARG, {"from", "DATE", N_("the first day; by default today"), .type = SW_ARG_DATE},
+            SW_ARG_CADRE,
+            {"from", "DATE", N_("the first day; by default today"), .type = SW_ARG_DATE},
             {"until", "DATE", N_("the last day of leave"), SW_ARG_DATE, .is_required = true},
             {"stand_in", "CADRE", N_("who does the work meanwhile"), .kind = "cadre"}, VERSION),
         .example = "C1 --until 2026-12-04 --stand-in C2",
@@ -677,7 +673,7 @@ const struct sw_operation sw_staff_operations[] = {
     {
         .name = "staff end-leave",
         .summary = N_("Cancel a cadre's present and future leave"),
-        .args = SW_ARGS(CADRE_ARG, VERSION),
+        .args = SW_ARGS(SW_ARG_CADRE, VERSION),
         .example = "C1",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
@@ -686,7 +682,7 @@ const struct sw_operation sw_staff_operations[] = {
     {
         .name = "staff hand-over",
         .summary = N_("Give all households of one cadre to another"),
-        .args = SW_ARGS(CADRE_ARG,
+        .args = SW_ARGS(SW_ARG_CADRE,
                         {"to", "CADRE", N_("the successor"), .kind = "cadre", .is_required = true},
                         VERSION),
         .example = "孙晓梅 --to C1",

@@ -79,13 +79,11 @@ static enum sw_status staff_areas(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-#define CADRE SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number"))
-
 const struct sw_operation sw_staff_access_operations[] = {
     {
         .name = "staff areas",
         .summary = N_("List the areas that a cadre can see on the workbench today"),
-        .args = SW_ARGS(CADRE),
+        .args = SW_ARGS(SW_ARG_CADRE),
         .example = "C2",
         .handler = staff_areas,
         .item = SW_RESULT(PLACE),
@@ -95,7 +93,7 @@ const struct sw_operation sw_staff_access_operations[] = {
         .summary = N_("Print a login code for a cadre who receives no text message"),
         .details = N_("The code is valid for 10 minutes, and issuing it is audited. It also "
                       "unlocks a phone number after `staff logout`."),
-        .args = SW_ARGS(CADRE),
+        .args = SW_ARGS(SW_ARG_CADRE),
         .example = "C1",
         .kind = SW_OP_COMMAND,
         .handler = staff_login_code,
@@ -106,7 +104,7 @@ const struct sw_operation sw_staff_access_operations[] = {
         .summary = N_("End all sessions of a cadre whose phone is lost"),
         .details = N_("No login code is sent to that phone number until `staff login-code` is "
                       "used for it."),
-        .args = SW_ARGS(CADRE),
+        .args = SW_ARGS(SW_ARG_CADRE),
         .example = "C1",
         .kind = SW_OP_COMMAND,
         .handler = staff_logout,

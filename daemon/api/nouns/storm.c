@@ -9,7 +9,7 @@ static enum sw_status put_held_levels(struct sw_call *call)
 
     if (rc == SW_ENOTFOUND)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
-                            SW_STR_ARG(sw_arena_printf(&call->arena, "storm/%s", number.p)));
+                            SW_STR_ARG(sw_call_subject(call, "storm", number)));
     if (rc != SW_OK)
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("storm %.*s holds nothing"),
                             SW_STR_ARG(number));

@@ -31,8 +31,7 @@ static enum sw_status survey_start(struct sw_call *call)
     data = sw_arena_printf(&call->arena, "{\"percent\":%lld,\"until\":\"%s\"}",
                            (long long)round.percent, sw_date_format(round.until, until));
     SW_PUT_FIELDS(out, STARTED);
-    sw_call_submit(call, "survey.round",
-                   sw_arena_printf(&call->arena, "area/%.*s", SW_STR_ARG(area)),
+    sw_call_submit(call, "survey.round", sw_call_subject(call, "area", area),
                    sw_call_parse(call, data));
     return SW_STATUS_OK;
 }

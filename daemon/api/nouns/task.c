@@ -3,13 +3,6 @@
 #include <shouwang/engine/household.h>
 #include <shouwang/view/task.h>
 
-static enum sw_status task_list(struct sw_call *call)
-{
-    struct sw_result totals = *sw_call_result(call);
-
-    return sw_call_list_from(call, &totals);
-}
-
 static enum sw_status task_history(struct sw_call *call)
 {
     return sw_call_engine(call) == NULL ? SW_STATUS_FAILED : sw_call_list(call);
@@ -33,7 +26,7 @@ const struct sw_operation sw_task_operations[] = {
         .filters_by_area = true,
         .audit = "list/tasks",
         .uses_county_term = true,
-        .handler = task_list,
+        .handler = sw_call_list_with_totals,
         .resource = &sw_task_resource,
         .result = &sw_task_totals_type,
         .default_limit = 50,
@@ -53,7 +46,7 @@ const struct sw_operation sw_task_operations[] = {
         .summary = N_("Record that a task was done"),
         .details = N_("If the rule still holds after its cooldown, by default 30 days, the task is "
                       "listed again."),
-        .args = SW_ARGS(SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
+        .args = SW_ARGS(SW_ARG_HOUSEHOLD,
                         {"rule", "RULE", N_("the rule's name in `task list`"), .is_required = true,
                          .is_positional = true},
                         SW_ARGS_SIGNED),

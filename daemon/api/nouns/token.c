@@ -84,14 +84,9 @@ struct token {
     const struct sw_json *data; /* of the record */
 };
 
-static struct sw_str subject_of(struct sw_call *call, struct sw_str name)
-{
-    return sw_arena_printf(&call->arena, "token/%.*s", SW_STR_ARG(name));
-}
-
 static sw_day today(struct sw_call *call)
 {
-    return sw_zone_day(sw_ruleset_schema(sw_call_rules(call))->zone, sw_call_viewer(call)->now);
+    return sw_zone_day(sw_call_schema(call)->zone, sw_call_viewer(call)->now);
 }
 
 static struct sw_str hash_of(struct sw_call *call, const struct token *t, struct sw_str secret)
@@ -104,8 +99,10 @@ static struct sw_str hash_of(struct sw_call *call, const struct token *t, struct
 
 static struct token find_token(struct sw_call *call, struct sw_str name)
 {
-    const struct sw_audit_row *record = sw_audit_find(call, "token", subject_of(call, name), 0, 1);
-    bool is_revoked = sw_audit_find(call, "token_revoked", subject_of(call, name), 0, 1)->seq != 0;
+    const struct sw_audit_row *record =
+        sw_audit_find(call, "token", sw_call_subject(call, "token", name), 0, 1);
+    bool is_revoked =
+        sw_audit_find(call, "token_revoked", sw_call_subject(call, "token", name), 0, 1)->seq != 0;
     const struct sw_json *data = sw_call_parse(call, record->data);
     struct token t = {.name = name, .record = record, .data = data};
     sw_day last_day;
@@ -161,7 +158,7 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text,
     if (t.state == NULL || !sw_is_same_secret(t.hash, hash_of(call, &t, secret)))
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED,
                             _("a valid API token is required: Authorization: Bearer TOKEN"));
-    call->account = subject_of(call, t.name);
+    call->account = sw_call_subject(call, "token", t.name);
     if (strcmp(t.state, "valid") != 0)
         return sw_call_refuse(call, "token_ended", _("this token is expired or revoked"));
     /* After a restore, refuse all tokens until messages are released. The backup lacks later
@@ -170,7 +167,7 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text,
         return sw_call_refuse(call, "restored",
                               _("a backup was restored; tokens work again after `shouwang message "
                                 "release`"));
-    if (sw_call_rate_limit(call, subject_of(call, t.name), REQUESTS_PER_MINUTE,
+    if (sw_call_rate_limit(call, sw_call_subject(call, "token", t.name), REQUESTS_PER_MINUTE,
                            call->op->kind == SW_OP_COMMAND) != SW_STATUS_OK)
         return SW_STATUS_TOO_MANY_REQUESTS;
     *grant = (struct sw_token_grant){t.area, t.allow};
@@ -326,9 +323,9 @@ static enum sw_status read_limits(struct sw_call *call, struct token *t)
                             _("a token's name has up to %d lower-case letters, hyphens and digits, "
                               "with at most %d digits"),
                             NAME_LENGTH_MAX, NAME_DIGITS_MAX);
-    if (sw_registry_area(sw_engine_registry(sw_call_engine(call)), t->area) == SW_NONE)
+    if (sw_registry_area(sw_call_registry(call), t->area) == SW_NONE)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
-                            SW_STR_ARG(sw_arena_printf(&call->arena, "area/%s", t->area.p)));
+                            SW_STR_ARG(sw_call_subject(call, "area", t->area)));
     if (find_token(call, t->name).state != NULL)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the name %s is taken; a token's name is never used again"),
@@ -385,7 +382,7 @@ static enum sw_status token_create(struct sw_call *call)
         status = read_limits(call, &t);
     if (status != SW_STATUS_OK)
         return status;
-    sw_audit_add(call, "token", subject_of(call, t.name),
+    sw_audit_add(call, "token", sw_call_subject(call, "token", t.name),
                  SW_OBJECT(call, {"area", t.area}, {"allow", t.allow}, {"last_day", t.last_day},
                            {"hash", hash_of(call, &t, secret)}, {"author", sw_arg(call, "by")},
                            {"label", sw_utf8_prefix(sw_arg(call, "label"), LABEL_CHARACTERS)}));
@@ -403,7 +400,7 @@ static void print_token(const struct sw_json *result, FILE *out)
 
 static enum sw_status token_revoke(struct sw_call *call)
 {
-    struct sw_str subject = subject_of(call, sw_arg(call, "token"));
+    struct sw_str subject = sw_call_subject(call, "token", sw_arg(call, "token"));
     struct token t = find_token(call, sw_arg(call, "token"));
 
     if (t.state == NULL || !may_manage(call, &t))

@@ -57,14 +57,9 @@ static struct sw_str base32(struct sw_call *call, struct sw_str bytes)
 
 /* ---- stored state ------------------------------------------------------------------------- */
 
-static struct sw_str subject_of(struct sw_call *call, struct sw_str cadre)
-{
-    return sw_arena_printf(&call->arena, "cadre/%.*s", SW_STR_ARG(cadre));
-}
-
 static const struct sw_audit_row *newest(struct sw_call *call, const char *kind, uint32_t limit)
 {
-    return sw_audit_find(call, kind, subject_of(call, call->viewer->id), 0, limit);
+    return sw_audit_find(call, kind, sw_call_subject(call, "cadre", call->viewer->id), 0, limit);
 }
 
 static int64_t last_reset(struct sw_call *call)
@@ -205,7 +200,7 @@ static int64_t find_step(struct sw_call *call, struct sw_str secret, struct sw_s
 
 enum sw_status sw_totp_verify(struct sw_call *call, struct sw_str code, struct sw_str ticket)
 {
-    struct sw_str subject = subject_of(call, call->viewer->id);
+    struct sw_str subject = sw_call_subject(call, "cadre", call->viewer->id);
     struct sw_limit failures =
         sw_limit_saved(call, sw_limit(call, FAILURES_PER_DAY, SW_DAY, "totp failures %lld %s",
                                       (long long)last_reset(call), subject.p));
@@ -263,7 +258,7 @@ enum sw_status sw_totp_reset(struct sw_call *call, struct sw_str who, struct sw_
     if (is_person && cadre.number == caller->number)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("another person must reset your authenticator app"));
-    sw_audit_add(call, "totp_reset", subject_of(call, cadre.id),
+    sw_audit_add(call, "totp_reset", sw_call_subject(call, "cadre", cadre.id),
                  SW_OBJECT(call, {"reason", reason}));
     sw_call_note(call,
                  _("the authenticator app is reset; a new one can be set up on the page /totp"));
@@ -291,8 +286,7 @@ const struct sw_operation sw_totp_operations[] = {
     {
         .name = "totp reset",
         .summary = N_("Remove another person's authenticator app, so that a new one can be set up"),
-        .args = SW_ARGS(SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number")),
-                        SW_ARG_REASON(true)),
+        .args = SW_ARGS(SW_ARG_CADRE, SW_ARG_REASON(true)),
         .example = "C2 --reason 换了手机",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,

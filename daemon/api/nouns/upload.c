@@ -34,7 +34,7 @@ enum { LAYOUTS_MAX = 50, LAYOUT_BYTES = 8000, NAME_BYTES = 90 };
  * clock. */
 static enum sw_status read_date(struct sw_call *call, sw_time *as_of)
 {
-    const struct sw_zone *zone = sw_ruleset_schema(sw_call_rules(call))->zone;
+    const struct sw_zone *zone = sw_call_schema(call)->zone;
     sw_time time_of_day;
     sw_time offset;
     char now[32];
@@ -73,7 +73,7 @@ static enum sw_status check_new_file(struct sw_call *call)
     if (folder.n > 0 && call->caller != SW_CALLER_LOCAL)
         return sw_call_fail(call, SW_STATUS_INVALID, _("only the inbox names a folder"));
     if (folder.n > 0 && !sw_str_is(folder, SW_INBOX_COUNTY)) {
-        if (sw_schema_feed(sw_ruleset_schema(sw_call_rules(call)), folder) == NULL)
+        if (sw_schema_feed(sw_call_schema(call), folder) == NULL)
             return sw_call_fail(call, SW_STATUS_INVALID, _("schema.yaml has no feed %s"), folder.p);
         if (sw_register_kind(sw_arg(call, "name").p) < SW_REGISTER_EVENTS)
             return sw_call_fail(call, SW_STATUS_INVALID,
@@ -114,7 +114,7 @@ static enum sw_status check_whole(struct sw_call *call)
 /* Replaces the argument "village", if it is given, by that village's code. */
 static enum sw_status read_village(struct sw_call *call)
 {
-    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const struct sw_registry *r = sw_call_registry(call);
     const struct sw_str name = sw_arg(call, "village");
     uint32_t area;
 
@@ -475,8 +475,8 @@ static struct sw_str write_layout(struct sw_call *call)
     struct sw_err err;
 
     if (sw_json_parse(&call->arena, sw_arg(call, "matching"), &matching, &err) != SW_OK ||
-        sw_layout_write(sw_ruleset_schema(sw_call_rules(call)), SW_STR("layout.yaml"), matching,
-                        &text, &err) != SW_OK)
+        sw_layout_write(sw_call_schema(call), SW_STR("layout.yaml"), matching, &text, &err) !=
+            SW_OK)
         sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
     return sw_buf_move(&text, &call->arena);
 }
@@ -542,7 +542,7 @@ static enum sw_status upload_forget_layout(struct sw_call *call)
 
 static void put_folders(struct sw_call *call)
 {
-    const struct sw_schema *schema = sw_ruleset_schema(sw_call_rules(call));
+    const struct sw_schema *schema = sw_call_schema(call);
 
     sw_jw_cstr(&call->w, SW_INBOX_COUNTY);
     fprintf(call->text, "%s\n", SW_INBOX_COUNTY);

@@ -23,7 +23,7 @@ struct answers {
 /* Returns the household's index, or SW_NONE if it was erased between two steps. */
 static uint32_t household_of(struct sw_call *call, const struct answers *a)
 {
-    return sw_registry_household(&sw_call_engine(call)->registry, a->household);
+    return sw_registry_household(sw_call_registry(call), a->household);
 }
 
 /* Returns the household's open or routine case, or NULL. */
@@ -225,8 +225,7 @@ static enum sw_status report_need(struct sw_call *call)
 
     if (household != SW_NONE && !has_verdict && !sw_need_is_known(sw_call_engine(call), household))
         sw_call_submit(
-            call, SW_LEAD_REPORT,
-            sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(a->household)),
+            call, SW_LEAD_REPORT, sw_call_subject(call, "household", a->household),
             SW_OBJECT(call, {"by", call->viewer->id}, {"reason", SW_STR("走访时发现有困难")}));
     sw_call_then(call, answer_need);
     return SW_STATUS_OK;

@@ -272,8 +272,7 @@ static void put_cases(struct why *y)
 
 static void find_changes(struct why *y)
 {
-    struct sw_str subject =
-        sw_arena_printf(&y->call->arena, "household/%.*s", SW_STR_ARG(y->subject));
+    struct sw_str subject = sw_call_subject(y->call, "household", y->subject);
     struct sw_json *list;
     struct sw_err err;
 
@@ -339,7 +338,7 @@ static void put_hit(struct why *y, const struct sw_json *rule)
 /* Returns the daemon's explanation of a subject, or NULL if it is down or does not know the id. */
 static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
 {
-    struct sw_str subject = sw_arena_printf(&y->call->arena, "household/%.*s", SW_STR_ARG(id));
+    struct sw_str subject = sw_call_subject(y->call, "household", id);
     const struct sw_json *args = SW_OBJECT(y->call, {"household", subject});
     struct sw_json *result;
     struct sw_err err;

@@ -47,7 +47,7 @@ struct sw_str sw_upload_sender(struct sw_call *call)
 
     if (call->caller != SW_CALLER_LOCAL || folder.n == 0)
         return sw_call_author(call);
-    return sw_arena_printf(&call->arena, "inbox/%s", folder.p);
+    return sw_call_subject(call, "inbox", folder);
 }
 
 static int by_line(const void *a, const void *b)

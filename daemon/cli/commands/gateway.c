@@ -131,9 +131,8 @@ const struct sw_operation cli_gateway_commands[] = {
         .summary = N_("Send a test message now and show the gateway's response"),
         .details = N_("The request is built like that of an alert, but bypasses the daemon and its "
                       "outbox. Exits with 1 unless the gateway accepts the message."),
-        .args = SW_ARGS(
-            SW_ARG_ID("gateway", "GATEWAY", N_("the gateway's name in the configuration")),
-            {"phone", "PHONE", N_("the recipient, for an SMS gateway"), .is_positional = true}),
+        .args = SW_ARGS(SW_ARG_GATEWAY, {"phone", "PHONE", N_("the recipient, for an SMS gateway"),
+                                         .is_positional = true}),
         .example = "sms 13800138000",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,

@@ -112,7 +112,7 @@ static void report_limit(struct attempt *a, enum sw_login_limit scope)
     struct sw_call *call = a->call;
     struct sw_str subject =
         scope == SW_LIMIT_PHONE
-            ? sw_arena_printf(&call->arena, "cadre/%s", a->user.id.p)
+            ? sw_call_subject(call, "cadre", a->user.id)
             : sw_str(scope == SW_LIMIT_COUNTY ? "limit/county" : "limit/address");
 
     call->api->access.limited[scope]++;
@@ -189,8 +189,8 @@ static enum sw_status request_code(struct attempt *a)
  * browser. It changes when the phone is reported lost. */
 static struct sw_str device_of(struct attempt *a)
 {
-    return sw_arena_printf(&a->call->arena, "device/%s",
-                           sw_user_sign(a->call, &a->user, "device", a->browser).p);
+    return sw_call_subject(a->call, "device",
+                           sw_user_sign(a->call, &a->user, "device", a->browser));
 }
 
 static enum sw_status admit(struct attempt *a, const char *method)
@@ -238,7 +238,7 @@ static enum sw_status refuse(struct attempt *a, bool had_code)
     call->api->access.login_failures++;
     if (had_code || sw_audit_may_record_refusal(call))
         sw_audit_note(call, "login_failed",
-                      a->is_registered ? sw_arena_printf(&call->arena, "cadre/%s", a->user.id.p)
+                      a->is_registered ? sw_call_subject(call, "cadre", a->user.id)
                                        : sw_audit_phone(call, sw_str(a->phone)),
                       SW_OBJECT(call, {"reason", sw_str(had_code ? "wrong" : "no_code")},
                                 {"address", call->address}));

@@ -185,7 +185,7 @@ enum sw_status sw_get_opinion(struct sw_request *r)
 enum sw_status sw_post_opinion(struct sw_request *r)
 {
     struct sw_call *call = r->call;
-    struct sw_str author = sw_arena_printf(&call->arena, "cadre/%s", r->viewer.id.p);
+    struct sw_str author = sw_call_subject(call, "cadre", r->viewer.id);
     struct sw_str text = sw_field(r, "text");
 
     if (text.n == 0 || sw_utf8_length(text) > OPINION_CHARACTERS)

@@ -58,8 +58,8 @@ static bool find_user(struct sw_request *r, struct sw_str id, struct sw_viewer *
 
 static struct sw_str subject_of(struct sw_request *r, struct sw_str secret)
 {
-    return sw_arena_printf(&r->call->arena, "session/%s",
-                           sw_call_sign(r->call, "session-id %.*s", SW_STR_ARG(secret)).p);
+    return sw_call_subject(r->call, "session",
+                           sw_call_sign(r->call, "session-id %.*s", SW_STR_ARG(secret)));
 }
 
 static struct sw_session *add_session(struct sw_pages *p, struct sw_str subject,

@@ -14,6 +14,8 @@ struct sw_activation_request;
 struct sw_api;
 struct sw_config;
 struct sw_query;
+struct sw_registry;
+struct sw_schema;
 struct sw_submission;
 
 enum sw_caller_kind {
@@ -181,6 +183,10 @@ struct sw_query *sw_call_database(struct sw_call *call);
 /* Returns the daemon's engine, or outside the daemon one that is loaded from the database and that
  * the call owns. Returns NULL after recording the error. */
 const struct sw_engine *sw_call_engine(struct sw_call *call);
+/* Returns the register of that engine, which must exist. */
+const struct sw_registry *sw_call_registry(struct sw_call *call);
+/* Returns the schema of sw_call_rules(), which must exist. */
+const struct sw_schema *sw_call_schema(struct sw_call *call);
 /* Returns the description of the caller's areas and permissions (call->viewer). For a local user,
  * it is first created with every permission in the whole county. sw_call_engine() must be able to
  * return an engine. */
@@ -189,6 +195,8 @@ const struct sw_viewer *sw_call_viewer(struct sw_call *call);
 sw_time sw_call_time(const struct sw_call *call);
 /* Returns the caller as the author of events (SW_AUTHOR), in the call's arena. */
 struct sw_str sw_call_author(struct sw_call *call);
+/* Returns the subject of an event or audit record, such as "household/H1". */
+struct sw_str sw_call_subject(struct sw_call *call, const char *kind, struct sw_str id);
 /* Returns whether the caller has one of the `permissions` (enum sw_permission) for an object, such
  * as kind "area" and its code. An empty or unknown id stands for the whole county. */
 bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind,
@@ -258,6 +266,8 @@ struct sw_result sw_call_items(struct sw_call *call);
 enum sw_status sw_call_list(struct sw_call *call);
 /* Does the same for a resource that needs sw_listing.context. */
 enum sw_status sw_call_list_from(struct sw_call *call, void *context);
+/* Does the same for a resource whose context is the writer of its totals. */
+enum sw_status sw_call_list_with_totals(struct sw_call *call);
 /* Adds a row to a list that has no resource, such as a computed report, if it is on the requested
  * page. The keys must ascend. Nested values in FIELDS write to `&items`. */
 #define SW_CALL_ITEM(call, key, FIELDS)                                                            \
@@ -280,6 +290,12 @@ struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text
 #define SW_OBJECT(call, ...)                                                                       \
     sw_call_object(call, (const struct sw_member_text[]){__VA_ARGS__},                             \
                    SW_COUNTOF(((const struct sw_member_text[]){__VA_ARGS__})))
+/* Puts a member of any kind at the front of such an object, with a copy of `text` as its value. */
+void sw_call_add_member(struct sw_call *call, struct sw_json *object, const char *key,
+                        enum sw_json_kind kind, const char *text);
+/* Does the same for true or false. */
+void sw_call_add_bool(struct sw_call *call, struct sw_json *object, const char *key, bool value);
+
 /* Queues a CloudEvent that is submitted to the engine once the handler has returned SW_STATUS_OK.
  * `data` is a JSON object and is copied. If the engine refuses the event, the call fails with the
  * engine's reason. Returns the event's id. Only in the daemon. */

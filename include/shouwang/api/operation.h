@@ -49,6 +49,13 @@ enum sw_status {
         object, placeholder, help, SW_ARG_NUMBER, object, .is_required = true,                     \
                                                           .is_positional = true                    \
     }
+/* The objects that the operations of several files are about. */
+#define SW_ARG_HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
+#define SW_ARG_CADRE     SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number"))
+#define SW_ARG_APPLICATION                                                                         \
+    SW_ARG_NUMERIC_ID("application", "NUMBER", N_("the application's number in `application list`"))
+#define SW_ARG_GATEWAY                                                                             \
+    SW_ARG_ID("gateway", "GATEWAY", N_("the gateway's name in the configuration"))
 /* These macros declare the arguments "by" and "reason", the author and the reason that are recorded
  * with a change. If the author is not required, the CLI fills in the login name. For a person or
  * token, the server always sets the author itself, to the account. */

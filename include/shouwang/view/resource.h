@@ -116,6 +116,10 @@ enum sw_code sw_choice_read(const struct sw_result_type *type, const struct sw_r
                             const char *argument, struct sw_filter_value *value,
                             struct sw_err *err);
 
+/* Returns the area with this code, or SW_NONE. The code is not empty, but may lack its final zeros.
+ */
+uint32_t sw_area_of_typed_code(const struct sw_engine *e, struct sw_str typed);
+
 /* Returns all items of a resource of the engine, even finished ones, as a JSON array in `arena`. */
 const struct sw_json *sw_resource_read(const struct sw_resource *r, const struct sw_engine *e,
                                        struct sw_arena *arena);
