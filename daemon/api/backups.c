@@ -29,11 +29,10 @@ struct sw_backup_health sw_api_backups(const struct sw_api *api)
     uint32_t next = 0;
     uint64_t key;
     sw_time at;
-    sw_time off;
 
     for (; sw_engine_erased(sw_service_engine(api->service), &next, &key, &at); erasures++)
         newest = at > newest ? at : newest;
-    return sw_backup_health(api->config, sw_service_clock(api->service, &off), erasures, newest);
+    return sw_backup_health(api->config, sw_service_now(api->service), erasures, newest);
 }
 
 static const struct sw_result_type trouble_type = {
@@ -111,11 +110,10 @@ static bool submit(struct sw_service *service, const char *id, const char *troub
 
     sw_cloudevent_begin(&w, sw_str(id), SW_STR("shouwang"), SW_STR("backup.trouble"),
                         SW_STR("backup/county"));
-    sw_jw_map(&w, "data");
+    sw_cloudevent_data(&w);
     sw_jw_member(&w, "by", SW_STR("shouwang"));
     sw_jw_member(&w, "reason", sw_str(trouble));
-    sw_jw_end(&w);
-    sw_jw_end(&w);
+    sw_cloudevent_end(&w);
     is_taken = sw_service_push(
         service,
         &(struct sw_offer){.source = &source, .kind = SW_IN_EVENT, .body = sw_buf_view(&body)});

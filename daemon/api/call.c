@@ -194,10 +194,9 @@ const struct sw_viewer *sw_call_viewer(struct sw_call *call)
 {
     if (call->viewer == NULL) {
         struct sw_viewer *viewer = SW_ARENA_NEW(&call->arena, struct sw_viewer);
-        sw_time offset;
 
         sw_viewer_administrator(sw_call_engine(call),
-                                call->api != NULL ? sw_service_clock(call->api->service, &offset)
+                                call->api != NULL ? sw_service_now(call->api->service)
                                                   : (sw_time)time(NULL) * SW_SECOND,
                                 viewer);
         call->viewer = viewer;

@@ -51,11 +51,10 @@ static bool submit(struct sw_service *service, const struct sw_outside_counts *n
     snprintf(id, sizeof(id), "queues-%lld", (long long)now);
     sw_cloudevent_begin(&w, sw_str(id), SW_STR("shouwang"), SW_STR(SW_QUEUES_COUNTED),
                         SW_STR("queues/county"));
-    sw_jw_map(&w, "data");
+    sw_cloudevent_data(&w);
     for (enum sw_outside_queue q = 0; q < SW_OUTSIDE_QUEUES; q++)
         sw_jw_member_int(&w, sw_outside_queue_names[q], n->of[q]);
-    sw_jw_end(&w);
-    sw_jw_end(&w);
+    sw_cloudevent_end(&w);
     is_taken = sw_service_push(
         service,
         &(struct sw_offer){.source = &source, .kind = SW_IN_EVENT, .body = sw_buf_view(&body)});

@@ -70,10 +70,9 @@ void sw_credentials_read(struct sw_credentials *out, const struct sw_yaml *feeds
 
 static sw_day county_day(const struct sw_service *service)
 {
-    sw_time off;
 
     return sw_zone_day(sw_ruleset_schema(sw_engine_rules(sw_service_engine(service)))->zone,
-                       sw_service_clock(service, &off));
+                       sw_service_now(service));
 }
 
 struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_service *service,

@@ -25,8 +25,9 @@ struct table {
     struct sw_buf packets; /* the parser's output */
     const struct sw_json *summary;
     const struct sw_json *closing; /* the event that ends the delivery, or NULL */
-    bool is_list;                  /* with --whole, closing it removes the entries that it lacks */
-    int64_t duplicates;            /* rows of a full list that repeat an earlier row */
+    bool is_list;
+    bool is_whole;      /* closing the list removes the entries that it lacks */
+    int64_t duplicates; /* rows of a full list that repeat an earlier row */
     struct route_batch rows, closings;
 };
 
@@ -119,6 +120,7 @@ static enum sw_code read_summary(struct table *t, struct sw_err *err)
     t->rows.feed = t->closings.feed = sw_json_text(t->summary, "feed");
     t->closing = sw_json_first(t->summary, "closings");
     t->is_list = sw_json_get(sw_json_get(t->closing, "data"), "list") != NULL;
+    t->is_whole = t->is_list && sw_arg_flag(t->call, "whole");
     if (t->rows.feed.n == 0 || sw_str_has(t->rows.feed, "/") ||
         sw_str_has(sw_json_text(t->summary, "layout"), "、"))
         return sw_fail(err, SW_EINVALID,
@@ -220,14 +222,14 @@ static void add_closing(struct table *t, const struct route_share *s)
             continue;
         sw_jw_key_str(&w, m->key);
         /* The same table may have been sent before as a part. */
-        if (sw_str_is(m->key, "id") && t->is_list && sw_arg_flag(t->call, "whole"))
+        if (sw_str_is(m->key, "id") && t->is_whole)
             sw_jw_str(&w, sw_arena_printf(&t->closings.arena, "%.*s-whole", SW_STR_ARG(m->text)));
         else
             sw_jw_value(&w, m);
     }
     sw_cloudevent_data(&w);
     sw_jw_member_int(&w, "rows", s->queue.n);
-    sw_jw_flag(&w, "part", t->is_list && !sw_arg_flag(t->call, "whole"));
+    sw_jw_flag(&w, "part", t->is_list && !t->is_whole);
     if (t->is_list)
         sw_jw_member(&w, "list", sw_json_text(sw_json_get(t->closing, "data"), "list"));
     else
@@ -246,8 +248,7 @@ static void close_shares(struct table *t)
         return;
     for (uint32_t i = 0; i < t->rows.events.n; i++)
         n_lost += t->rows.events.at[i].outcome == ROUTE_REFUSED && !t->rows.events.at[i].is_sent;
-    if (t->is_list && sw_arg_flag(t->call, "whole") && n_lost > 0 &&
-        !sw_arg_flag(t->call, "force")) {
+    if (t->is_whole && n_lost > 0 && !sw_arg_flag(t->call, "force")) {
         sw_call_note(t->call,
                      _("%u rows reached no county, so this list removes no entries yet; correct "
                        "the rows and send the whole file again, or use --force"),

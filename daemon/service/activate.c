@@ -507,8 +507,7 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
 static int write_preview(void *ctx)
 {
     const struct sw_activator *a = ctx;
-    sw_time off;
-    struct sw_preview settings = {.rules = a->rs, .now = sw_service_clock(a->conf.service, &off)};
+    struct sw_preview settings = {.rules = a->rs, .now = sw_service_now(a->conf.service)};
     struct sw_buf out = {0};
     struct sw_err err;
 

@@ -25,9 +25,8 @@ static bool submit(struct sw_uploads *all, const char *type, int64_t number, str
     snprintf(id, sizeof(id), "upload-%lld", (long long)sw_realtime());
     snprintf(subject, sizeof(subject), "upload/%lld", (long long)number);
     sw_cloudevent_begin(&w, sw_str(id), SW_STR("shouwang"), sw_str(type), sw_str(subject));
-    sw_jw_map(&w, "data");
-    sw_jw_end(&w);
-    sw_jw_end(&w);
+    sw_cloudevent_data(&w);
+    sw_cloudevent_end(&w);
     is_taken = sw_service_push(all->api->service, &(struct sw_offer){.source = &source,
                                                                      .kind = SW_IN_EVENT,
                                                                      .body = sw_buf_view(&body),

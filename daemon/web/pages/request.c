@@ -61,14 +61,13 @@ struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, stru
                                   const struct sw_http_incoming *in)
 {
     struct sw_request *r = SW_ARENA_NEW(&call->arena, struct sw_request);
-    sw_time offset;
 
     *r = (struct sw_request){.pages = p, .call = call, .x = x, .status = 200};
     r->path = text_of(r, in->path);
     r->form = sw_arena_str(&call->arena, in->body.n > 0 ? in->body : in->query);
     r->etags = text_of(r, sw_exchange_get(x, "If-None-Match"));
     r->wants_json = sw_str_is(sw_exchange_get(x, "Accept"), "application/json");
-    r->now = r->viewer.now = sw_service_clock(p->api->service, &offset);
+    r->now = r->viewer.now = sw_service_now(p->api->service);
     call->caller = SW_CALLER_PERSON;
     call->viewer = &r->viewer;
     call->address = client_address(r);
