@@ -4,6 +4,7 @@
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
+#include <shouwang/base/arena.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
 #include <sys/random.h>
@@ -174,4 +175,14 @@ void sw_random(void *out, size_t n)
         p += got;
         n -= (size_t)got;
     }
+}
+
+struct sw_str sw_random_hex(struct sw_arena *arena, size_t n)
+{
+    char *bytes = sw_arena_alloc(arena, n);
+    struct sw_buf hex = {0};
+
+    sw_random(bytes, n);
+    sw_hex_put(&hex, (struct sw_str){bytes, n});
+    return sw_buf_move(&hex, arena);
 }

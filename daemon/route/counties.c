@@ -89,8 +89,6 @@ static void read_feeds(struct router *r, const struct sw_yaml *feeds, struct sw_
 bool route_open(struct router *r, const char *path, struct sw_diag *diag)
 {
     const struct sw_yaml *top = sw_yaml_load(&r->arena, path, diag);
-    struct sw_buf hex = {0};
-    char random[sizeof(r->key)];
 
     if (top == NULL || !sw_keys_read(&router_keys, top, r, diag))
         return false;
@@ -99,9 +97,7 @@ bool route_open(struct router *r, const char *path, struct sw_diag *diag)
     r->rules = resolve(r, path, r->rules);
     r->queue = resolve(r, path, r->queue);
     r->key_file = resolve(r, path, r->key_file);
-    sw_random(random, sizeof(random));
-    sw_hex_put(&hex, (struct sw_str){random, sizeof(random)});
-    r->key_text = sw_buf_move(&hex, &r->arena);
+    r->key_text = sw_random_hex(&r->arena, sizeof(r->key));
     r->key = sw_subject_hash_key(r->key_text);
     r->loop = ev_loop_new(EVFLAG_AUTO);
     r->http = sw_http_new(r->loop, r->ca_file.n > 0 ? resolve(r, path, r->ca_file).p : NULL);

@@ -104,8 +104,6 @@ enum sw_status sw_setup_link_use(struct sw_call *call, struct sw_str key, struct
 
 static enum sw_status setup_link(struct sw_call *call)
 {
-    char bytes[KEY_BYTES];
-    struct sw_buf hex = {0};
     struct sw_str key;
     struct sw_str link;
 
@@ -115,9 +113,7 @@ static enum sw_status setup_link(struct sw_call *call)
                               "if no code arrives: shouwang staff login-code NAME"));
     if (call->api->pages == NULL)
         return fail_without_pages(call);
-    sw_random(bytes, sizeof(bytes));
-    sw_hex_put(&hex, (struct sw_str){bytes, sizeof(bytes)});
-    key = sw_buf_move(&hex, &call->arena);
+    key = sw_random_hex(&call->arena, KEY_BYTES);
     if (store_link(call, key, SW_STR(""), LINK_LIFETIME) != SW_STATUS_OK)
         return SW_STATUS_FAILED;
     /* End the sessions of earlier links. They belong to the empty phone number. */

@@ -341,16 +341,6 @@ static enum sw_status read_limits(struct sw_call *call, struct token *t)
     return SW_STATUS_OK;
 }
 
-static struct sw_str random_hex(struct sw_call *call)
-{
-    char random[SECRET_BYTES];
-    struct sw_buf hex = {0};
-
-    sw_random(random, sizeof(random));
-    sw_hex_put(&hex, (struct sw_str){random, sizeof(random)});
-    return sw_buf_move(&hex, &call->arena);
-}
-
 static struct sw_str link_of(struct sw_call *call, struct sw_str token)
 {
     return sw_arena_printf(&call->arena, "%.*s" SW_SCREEN_LINK "%s",
@@ -369,13 +359,14 @@ static enum sw_status token_create(struct sw_call *call)
     struct token t = {sw_arg(call, "token"), sw_arg(call, "area"), SW_STR(QUERIES),
                       .last_day = SW_STR("")};
     enum sw_status status = read_patterns(call, &t.allow);
-    struct sw_str secret = random_hex(call);
+    struct sw_str secret = sw_random_hex(&call->arena, SECRET_BYTES);
     struct sw_str text;
     sw_day until;
 
     if (t.name.n == 0)
-        t.name = sw_arena_printf(&call->arena, "%.12s",
-                                 sw_call_sign(call, "name %s", random_hex(call).p).p);
+        t.name = sw_arena_printf(
+            &call->arena, "%.12s",
+            sw_call_sign(call, "name %s", sw_random_hex(&call->arena, SECRET_BYTES).p).p);
     if (status == SW_STATUS_OK && call->caller != SW_CALLER_LOCAL)
         status = check_person(call, &t);
     if (status == SW_STATUS_OK)

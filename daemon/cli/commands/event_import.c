@@ -183,16 +183,6 @@ static enum sw_code open_file(const char *path, struct sw_transfer *t)
     return S_ISDIR(t->st.st_mode) ? sw_fail(&t->err, SW_EIO, "%s: %s", path, strerror(EISDIR)) : rc;
 }
 
-static struct sw_str random_key(struct sw_call *call)
-{
-    struct sw_buf key = {0};
-    char dice[16];
-
-    sw_random(dice, sizeof(dice));
-    sw_hex_put(&key, (struct sw_str){dice, sizeof(dice)});
-    return sw_buf_move(&key, &call->arena);
-}
-
 /* Imports one file, or an empty one if `file` is NULL. Returns false if the remaining files should
  * not be tried: after an error, or after a register table that was not imported, because later
  * tables refer to its rows. */
@@ -202,9 +192,9 @@ static bool import_file(struct importer *im, const char *file)
     struct sw_call *call = im->call;
     struct sw_transfer t = {
         .args = SW_OBJECT(
-            call, {"key", random_key(call)}, {"name", sw_charset_file_name(path, &call->arena)},
-            {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
-            {"backfill", sw_arg(call, "backfill")},
+            call, {"key", sw_random_hex(&call->arena, 16)},
+            {"name", sw_charset_file_name(path, &call->arena)}, {"feed", sw_arg(call, "feed")},
+            {"as_of", sw_arg(call, "as_of")}, {"backfill", sw_arg(call, "backfill")},
             {"whole", im->is_whole ? sw_arg(call, "whole") : SW_STR("")},
             {"with", im->is_whole ? im->parts : SW_STR("")}, {"village", sw_arg(call, "village")},
             {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),

@@ -140,12 +140,7 @@ struct sw_str sw_cookie(struct sw_request *r, const char *name)
 
 struct sw_str sw_cookie_secret(struct sw_request *r)
 {
-    char bytes[COOKIE_BYTES];
-    struct sw_buf hex = {0};
-
-    sw_random(bytes, sizeof(bytes));
-    sw_hex_put(&hex, (struct sw_str){bytes, sizeof(bytes)});
-    return sw_buf_move(&hex, &r->call->arena);
+    return sw_random_hex(&r->call->arena, COOKIE_BYTES);
 }
 
 void sw_cookie_set(struct sw_request *r, const char *name, struct sw_str secret, sw_time lifetime)

@@ -32,5 +32,7 @@ void sw_base64_put(struct sw_buf *out, struct sw_str bytes);
 bool sw_base64_decode(struct sw_buf *out, struct sw_str text);
 /* Fills `out` with `n` random bytes from the kernel. Aborts the process if getrandom() fails. */
 void sw_random(void *out, size_t n);
+/* Returns `n` random bytes as hexadecimal digits in `arena`. */
+struct sw_str sw_random_hex(struct sw_arena *arena, size_t n);
 
 #endif
