@@ -61,7 +61,7 @@ void sw_area_totals_put(const struct sw_result *out)
     count(e, sum);
     for (uint32_t a = 0; a < sw_area_count(e); a++) {
         if (r->area[a].is == a && !r->area[a].is_part &&
-            (sw_viewer_permissions_in(e, out->viewer, a) & SW_PERMISSION_WORKBENCH) != 0)
+            sw_reader_may(out, SW_PERMISSION_WORKBENCH, a))
             SW_PUT_OBJECT(out, AREA_TOTALS);
     }
     free(sum);

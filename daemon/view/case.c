@@ -27,9 +27,7 @@ static bool sees_all(const struct sw_result *out, const struct sw_case *c)
     struct sw_str as;
 
     /* The permission is checked first because that is faster. */
-    return out->viewer == NULL ||
-           (sw_viewer_permissions_in(e, out->viewer, sw_place_of(e, c->subject)) &
-            SW_PERMISSION_WORKBENCH) != 0 ||
+    return sw_reader_may(out, SW_PERMISSION_WORKBENCH, sw_place_of(e, c->subject)) ||
            sw_viewer_visibility(e, out->viewer, c->number, &as) == SW_SEES_ALL;
 }
 

@@ -569,11 +569,9 @@ struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number)
 static bool may_call(const struct sw_result *out, uint32_t household)
 {
     const struct sw_engine *e = out->engine;
-    const unsigned int permissions =
-        sw_viewer_permissions_in(e, out->viewer, sw_place_of(e, household));
 
     return sw_viewer_may_visit(out, household) &&
-           ((permissions & SW_PERMISSION_DETAILS) != 0 ||
+           (sw_reader_may(out, SW_PERMISSION_DETAILS, sw_place_of(e, household)) ||
             sw_viewer_is_cadre_of(e, out->viewer,
                                   sw_intern_text(&e->registry.household_id, household)));
 }

@@ -97,8 +97,7 @@ static bool is_visible(const struct comparison *c, uint32_t subject)
 {
     const struct sw_engine *e = c->out->engine;
 
-    return (sw_viewer_permissions_in(e, c->out->viewer, sw_place_of(e, subject)) &
-            SW_PERMISSION_EXPORT) != 0;
+    return sw_reader_may(c->out, SW_PERMISSION_EXPORT, sw_place_of(e, subject));
 }
 
 static void compare_measure(void *ctx, const struct sw_delivered_measure *m)

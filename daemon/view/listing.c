@@ -164,16 +164,19 @@ static void read_order(struct sw_listing *l)
 
 /* ---- selecting ---------------------------------------------------------------------------- */
 
+bool sw_reader_may(const struct sw_result *out, unsigned int permissions, uint32_t area)
+{
+    return out->viewer == NULL ||
+           (sw_viewer_permissions_in(out->engine, out->viewer, area) & permissions) != 0;
+}
+
 static enum area_access check_area(const struct sw_listing *l, uint32_t area)
 {
     const struct sw_engine *e = l->out.engine;
 
     if (l->area != SW_NONE && !sw_area_within(&e->registry, area, l->area))
         return AREA_FILTERED_OUT;
-    return l->out.viewer == NULL ||
-                   (sw_viewer_permissions_in(e, l->out.viewer, area) & l->permission) != 0
-               ? AREA_PERMITTED
-               : AREA_FORBIDDEN;
+    return sw_reader_may(&l->out, l->permission, area) ? AREA_PERMITTED : AREA_FORBIDDEN;
 }
 
 bool sw_listing_covers(const struct sw_listing *l, uint32_t area)

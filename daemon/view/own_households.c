@@ -199,7 +199,7 @@ void sw_viewer_villages(const struct sw_result *out)
     for (uint32_t a = 0; a < sw_area_count(e); a++) {
         if (r->area[a].first_household == SW_NONE ||
             (!has_assigned[a] && access_in_village(e, v, a) == SW_ACCESS_NONE &&
-             (sw_viewer_permissions_in(e, v, a) & SW_PERMISSION_WORKBENCH) == 0))
+             !sw_reader_may(out, SW_PERMISSION_WORKBENCH, a)))
             continue;
         SW_PUT(out, AREA, a);
     }

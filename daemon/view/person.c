@@ -2,6 +2,7 @@
 #include "engine/evaluate/evaluate.h"
 #include "engine/viewer.h"
 #include <shouwang/view/person.h>
+#include <shouwang/view/resource.h>
 
 /* If several persons have one number, the highest status counts. */
 enum status { UNKNOWN, NOT_MONITORED, MONITORED };
@@ -16,8 +17,7 @@ static enum status status_of_person(const struct sw_result *out, const struct sw
     const struct sw_engine *e = out->engine;
 
     if (!sw_person_is_member(p) || !sw_household_is_current(&e->registry.household[p->household]) ||
-        (sw_viewer_permissions_in(e, out->viewer, sw_place_of(e, p->household)) &
-         SW_PERMISSION_EXPORT) == 0)
+        !sw_reader_may(out, SW_PERMISSION_EXPORT, sw_place_of(e, p->household)))
         return UNKNOWN;
     return sw_is_monitored(e, p->household) ? MONITORED : NOT_MONITORED;
 }

@@ -57,8 +57,7 @@ static void put_hardships(const struct sw_result *out)
     const struct sw_enum *kinds = sw_hardship_kinds(out->engine);
 
     for (size_t i = 0; kinds != NULL && i < kinds->n; i++)
-        SW_PUT(out, OBJECT(sw_labelled_type),
-               sw_labelled_put(out, kinds->items[i].name, kinds->items[i].label));
+        SW_PUT(out, OBJECT(sw_labelled_type), sw_enum_item_put(out, kinds, (int64_t)i));
 }
 
 #define SESSION(FIELD, FIELD_IF)                                                                   \

@@ -179,17 +179,12 @@ static void put_staff(struct sw_listing *l, const void *item)
 
 /* ---- selecting ---------------------------------------------------------------------------- */
 
-static bool is_permitted(const struct sw_listing *l, uint32_t area)
-{
-    return (sw_viewer_permissions_in(l->out.engine, l->out.viewer, area) & l->permission) != 0;
-}
-
 static bool has_visible_case(const struct sw_listing *l, const struct duties *d)
 {
     const struct sw_engine *e = l->out.engine;
 
     for (const struct index_list *c = d->cases; c != NULL; c = c->next) {
-        if (is_permitted(l, sw_place_of(e, sw_case_at(e, c->index)->subject)))
+        if (sw_listing_covers(l, sw_place_of(e, sw_case_at(e, c->index)->subject)))
             return true;
     }
     return false;
@@ -199,8 +194,7 @@ static bool has_visible_case(const struct sw_listing *l, const struct duties *d)
 static void each_cadre(struct sw_listing *l)
 {
     struct sw_engine *e = l->out.engine;
-    bool sees_all =
-        l->out.viewer == NULL || l->permission == SW_PERMISSION_ALL || is_permitted(l, SW_NONE);
+    bool sees_all = l->permission == SW_PERMISSION_ALL || sw_listing_covers(l, SW_NONE);
 
     l->shared = read_duties(e);
     find_unreachable(e, l->shared);

@@ -21,16 +21,11 @@ enum { SEEN_PERCENT_LEAST = 80, SHOWN_PER_PAGE = 30, READ_PER_PAGE = 3000 };
 
 static const struct sw_result_type round_type = {"SurveyRound", SW_FIELDS(ROUND)};
 
-static bool may_see(const struct sw_result *out, uint32_t area)
-{
-    return out->viewer == NULL || (sw_viewer_permissions_in(out->engine, out->viewer, area) &
-                                   SW_PERMISSION_WORKBENCH) != 0;
-}
-
 bool sw_round_is_visible(const struct sw_result *out, const struct sw_round *round)
 {
     for (uint32_t area = 0; area < sw_area_count(out->engine); area++) {
-        if (sw_area_within(&out->engine->registry, area, round->area) && may_see(out, area))
+        if (sw_area_within(&out->engine->registry, area, round->area) &&
+            sw_reader_may(out, SW_PERMISSION_WORKBENCH, area))
             return true;
     }
     return false;
@@ -317,12 +312,12 @@ void sw_survey_put(const struct sw_result *out, const struct sw_round *round)
 {
     struct tally t = {0};
     struct sw_surveyed one;
-    const bool sees_all = may_see(out, round->area);
+    const bool sees_all = sw_reader_may(out, SW_PERMISSION_WORKBENCH, round->area);
 
     for (uint32_t h = 0; h < sw_household_count(out->engine); h++) {
         if (!sw_surveyed_read(out->engine, round, h, &one))
             continue;
-        if (sees_all || may_see(out, sw_place_of(out->engine, h)))
+        if (sees_all || sw_reader_may(out, SW_PERMISSION_WORKBENCH, sw_place_of(out->engine, h)))
             count_surveyed(&t, &one);
         else
             t.is_partial = true;

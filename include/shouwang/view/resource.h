@@ -116,6 +116,8 @@ enum sw_code sw_choice_read(const struct sw_result_type *type, const struct sw_r
                             const char *argument, struct sw_filter_value *value,
                             struct sw_err *err);
 
+/* Checks whether a result's viewer, if it has one, has one of the `permissions` in an area. */
+bool sw_reader_may(const struct sw_result *out, unsigned int permissions, uint32_t area);
 /* Returns the area with this code, or SW_NONE. The code is not empty, but may lack its final zeros.
  */
 uint32_t sw_area_of_typed_code(const struct sw_engine *e, struct sw_str typed);
