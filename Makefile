@@ -275,6 +275,7 @@ help:
 	@echo 'make bench-upload measure how long uploads of ROWS=100000 hold the loop, at HOUSEHOLDS=200000'
 	@echo 'make bench-loop   measure /-/healthy and memory during every long operation, at HOUSEHOLDS=200000'
 	@echo 'make bench-backtest compare a backtest and a curve with DuckDB, at HOUSEHOLDS=100000'
+	@echo 'make bench-flink  compare a year of HOUSEHOLDS=100000 with Flink SQL (needs micromamba)'
 	@echo 'make bench-standby measure ingest on PostgreSQL, and a take-over at 200 000 households'
 	@echo 'make bench-confirmations count what a month asks each role to confirm, at HOUSEHOLDS=20000'
 	@echo 'make bench-smoke  run bench, bench-rules and bench-confirmations at a small size, to check that they work'
@@ -549,7 +550,11 @@ bench-backtest:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/bench/backtest_time
 	cd tests/bench/duckdb && npm install --no-package-lock --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/backtest
-.PHONY: bench-backtest
+bench-flink:
+	@.ci/packages flink
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so
+	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/beside-flink
+.PHONY: bench-backtest bench-flink
 
 # Generates a synthetic county from a seed; see tests/data/county/README.md.
 county_prog := $(B)/tests/data/county/county
