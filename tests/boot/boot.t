@@ -248,7 +248,7 @@ passes $? "and alerts go out"
 
 database=/var/lib/shouwang/shouwang.db
 inside "systemctl stop shouwangd; mv $database $database.kept
-    sqlite3 $database 'PRAGMA application_id = $((0x53574442)); PRAGMA user_version = 99'; chown shouwang: $database"
+    sqlite3 $database 'PRAGMA application_id = $((0x53574431)); PRAGMA user_version = 99'; chown shouwang: $database"
 ! inside 'systemctl start shouwangd' >/dev/null
 passes $? "a database of a later version is refused"
 like "$(inside 'journalctl -u shouwangd -p err --no-pager -n 20')" "版本是 99" "with the reason, among the errors"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Upgrades a county to a pretend next release with one migration (tests/sample_migration.h). Cases,
-# messages and the record must be unchanged, and no one may be notified twice. Databases of 0.3 and
-# earlier must be refused and left as they are.
+# messages and the record must be unchanged, and no one may be notified twice. Databases from before
+# 1.0 must be refused and left as they are.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -53,25 +53,26 @@ start_daemon
 is "$(db "select sample, outcome from cases")" "100|" "and migrated at the next start"
 stop_daemon
 
-# ---- databases of 0.3 and earlier ----------------------------------------------------------------
+# ---- databases from before 1.0 -------------------------------------------------------------------
 
-advice="is from Shouwang 0.3 or earlier and cannot be upgraded"
-make_old() { # make_old FILE VERSION: leaves the last commit in the WAL, as a killed daemon would
+advice="is from a Shouwang before 1.0 and cannot be upgraded"
+declare -A application_ids=([0.3]=0x53576462 [0.4]=0x53574442)
+make_old() { # make_old FILE RELEASE/VERSION: leaves the last commit in the WAL, as a kill would
     rm -f "$1" "$1"-*
-    sqlite3 "$1" ".dbconfig no_ckpt_on_close on" "pragma application_id = $((0x53576462));
-        pragma user_version = $2; pragma journal_mode = wal; create table meta (name, value)" >/dev/null
+    sqlite3 "$1" ".dbconfig no_ckpt_on_close on" "pragma application_id = $((${application_ids[${2%/*}]}));
+        pragma user_version = ${2#*/}; pragma journal_mode = wal; create table meta (name, value)" >/dev/null
 }
 files() { sha256sum "$database" "$database-wal" "$work/data/shouwang.key"; }
 
 unpack "$work"/backups/*.age "$work/old"
-make_old "$work/old/shouwang.db" 1
+make_old "$work/old/shouwang.db" 0.4/1
 tar -c --format ustar -I zstd -C "$work/old" shouwang.db |
     age -e -i "$work/data-backup/recovery-kit.txt" >"$work/old.tar.zst.age"
 before=$(files)
 like "$(shouwang db restore --yes "$work/old.tar.zst.age" 2>&1)" "$advice" "a backup with such a database is refused"
 is "$(files)" "$before" "and replaces nothing"
 
-for version in 1 15 30; do
+for version in 0.3/{1,15,30} 0.4/1; do
     make_old "$database" $version
     before=$(files)
     like "$(refusal)" "$advice" "the daemon refuses the old version $version"

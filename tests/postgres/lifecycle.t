@@ -35,12 +35,12 @@ wait_for is_alerted H100422
 
 halt a
 before=$(record)
-query "ALTER TABLE shouwang RENAME schema_version TO version" # as 0.3 had it
+query "ALTER TABLE shouwang RENAME user_version TO schema_version" # as 0.4 had it
 launch a
 fails a
-like "$(cat "$work/a.log")" "is from Shouwang 0.3 or earlier" "the daemon refuses the tables of 0.3"
-like "$(shouwang db check 2>&1)" "is from Shouwang 0.3 or earlier" "and so does the check"
-query "ALTER TABLE shouwang RENAME version TO schema_version"
+like "$(cat "$work/a.log")" "is from a Shouwang before 1.0" "the daemon refuses the tables of 0.4"
+like "$(shouwang db check 2>&1)" "is from a Shouwang before 1.0" "and so does the check"
+query "ALTER TABLE shouwang RENAME schema_version TO user_version"
 is "$(record)" "$before" "they are left as they were"
 
 # From here on, the programs are those of a pretend next release (tests/sample_migration.h).

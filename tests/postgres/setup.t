@@ -95,7 +95,7 @@ start_daemon && stop_daemon
 postgres sql -c "ALTER TABLE county.task RENAME unseen TO hidden"
 says 'column "unseen"' shouwang db check
 ok $? "the check finds a statement that the server refuses"
-postgres sql -c "UPDATE county.shouwang SET schema_version = schema_version + 1"
+postgres sql -c "UPDATE county.shouwang SET user_version = user_version + 1"
 refuses "install the newer program" "a county of a newer version"
 
 # ---- a server that speaks Chinese ----------------------------------------------------------------

@@ -15,11 +15,11 @@
 /* The only table that SQLite lacks. It has one row, is in no backup, and outlasts a restore. */
 static const char *const own_table[] = {
     ("CREATE TABLE shouwang ("
-     " schema_version bigint," /* the number of migrations applied */
-     " definition text,"       /* SQLite's CREATE statements at that version */
-     " tables text,"           /* the names of the county's tables, separated by commas */
-     " to_rewrite text,"       /* those whose files may still hold erased rows */
-     " marks text)"),          /* see sw_backend.set_marks */
+     " user_version bigint," /* the number of migrations applied, as in SQLite */
+     " definition text,"     /* SQLite's CREATE statements at that version */
+     " tables text,"         /* the names of the county's tables, separated by commas */
+     " to_rewrite text,"     /* those whose files may still hold erased rows */
+     " marks text)"),        /* see sw_backend.set_marks */
     "INSERT INTO shouwang VALUES (0, '', '', '', '')"};
 
 /* ---- queries on SQLite's catalogue, which write the SQL for the table ?1 -------------------- */
@@ -128,8 +128,8 @@ static enum sw_code copy_table(struct sw_db *from, struct sw_db *to, struct sw_s
 
 /* ---- into PostgreSQL ---------------------------------------------------------------------- */
 
-/* Reads the version, which is 0 for an empty schema. Returns SW_EBAD for the tables of Shouwang 0.3
- * or earlier, which lack the column `schema_version`. */
+/* Reads the version, which is 0 for an empty schema. Returns SW_EBAD for tables from before release
+ * 1.0, which lack the column `user_version`. */
 static enum sw_code read_version(struct sw_db *pg, int64_t *version, struct sw_err *err)
 {
     int64_t has_column = 0;
@@ -139,12 +139,12 @@ static enum sw_code read_version(struct sw_db *pg, int64_t *version, struct sw_e
     if (rc != SW_OK || *version == 0)
         return rc;
     rc = sw_db_query_int(pg,
-                         "SELECT count(*) FROM pg_attribute WHERE attname = 'schema_version'"
+                         "SELECT count(*) FROM pg_attribute WHERE attname = 'user_version'"
                          " AND attrelid = to_regclass('shouwang')",
                          &has_column, err);
     if (rc == SW_OK && has_column == 0)
         return sw_refuse_abandoned(pg, err);
-    return rc == SW_OK ? sw_db_query_int(pg, "SELECT schema_version FROM shouwang", version, err)
+    return rc == SW_OK ? sw_db_query_int(pg, "SELECT user_version FROM shouwang", version, err)
                        : rc;
 }
 
@@ -188,7 +188,7 @@ static enum sw_code describe(struct sw_db *lite, struct sw_str tables, struct sw
 
     sw_buf_printf(
         &sql,
-        "UPDATE shouwang SET schema_version = %zu, definition = ?1, tables = ?2, to_rewrite = ''",
+        "UPDATE shouwang SET user_version = %zu, definition = ?1, tables = ?2, to_rewrite = ''",
         sw_schema_version);
     if (rc == SW_OK)
         rc =

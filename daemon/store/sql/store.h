@@ -34,7 +34,7 @@ struct sw_store {
 extern const size_t sw_schema_version;
 /* Returns SW_EBAD, with advice, unless `version`, that of `db`, is the current one. */
 enum sw_code sw_require_version(const struct sw_db *db, int64_t version, struct sw_err *err);
-/* Returns SW_EBAD, with advice, for a database of Shouwang 0.3 or earlier. */
+/* Returns SW_EBAD, with advice, for a database from before release 1.0. */
 enum sw_code sw_refuse_abandoned(const struct sw_db *db, struct sw_err *err);
 
 /* ---- statements --------------------------------------------------------------------------- */

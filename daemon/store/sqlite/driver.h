@@ -10,11 +10,9 @@
 #error "SQLite 3.37 or later is needed. make SQLITE=folder takes the sqlite3.c of that folder."
 #endif
 
-/* The application id in the file's header, "SWDB" in ASCII. It marks the file as a Shouwang
+/* The application id in the file's header, "SWD1" in ASCII. It marks the file as a Shouwang
  * database. */
-#define SW_APPLICATION_ID 0x53574442
-/* The id that Shouwang 0.3 and earlier used, "SWdb". Their versions also counted from 1. */
-#define SW_ABANDONED_APPLICATION_ID 0x53576462
+#define SW_APPLICATION_ID 0x53574431
 
 /* Opens a connection with the flags of sqlite3_open_v2(), and takes ownership of `text`, an array
  * of `n` SQL statements. On failure, *db is left closed. Returns SW_EBAD if the SQLite library is

@@ -1,14 +1,17 @@
 /* migrate.c - the versions of the database, as an ordered list of migrations. Each migration is one
  * transaction that ends by setting PRAGMA user_version, so it is applied completely or not at all.
  *
- * Until release 1.0, change schema.sql in place. From then on, never change a released migration;
- * add a new one. A file that is newer than the program is refused, because an older program could
+ * Never change schema.sql or a released migration; add a new one. tests/e2e/releases.t checks
+ * that. A file that is newer than the program is refused, because an older program could
  * corrupt data that it does not know about. */
 #include "sqlite.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <unistd.h>
+
+/* The ids of abandoned formats, "SWdb" and "SWDB". Their versions also counted from 1. */
+enum { APPLICATION_ID_0_3 = 0x53576462, APPLICATION_ID_0_4 = 0x53574442 };
 
 /* Version 1. The Makefile turns the lines of schema.sql into these C strings. */
 static const char *const schema[] = {
@@ -109,7 +112,7 @@ static enum sw_code fail_newer(const struct sw_db *db, int64_t version, size_t n
 enum sw_code sw_refuse_abandoned(const struct sw_db *db, struct sw_err *err)
 {
     return sw_fail(err, SW_EBAD,
-                   _("database %s is from Shouwang 0.3 or earlier and cannot be upgraded: start "
+                   _("database %s is from a Shouwang before 1.0 and cannot be upgraded: start "
                      "with a new database and import the data again"),
                    db->path);
 }
@@ -128,7 +131,7 @@ static enum sw_code read_version(struct sw_db *db, int64_t *version, size_t n, s
         rc = sw_db_query_int(db, "SELECT count(*) FROM sqlite_schema", &tables, err);
     if (rc != SW_OK)
         return rc;
-    if (application == SW_ABANDONED_APPLICATION_ID)
+    if (application == APPLICATION_ID_0_3 || application == APPLICATION_ID_0_4)
         return sw_refuse_abandoned(db, err);
     if (application != SW_APPLICATION_ID && (application != 0 || *version != 0 || tables != 0))
         return sw_fail(err, SW_EBAD, _("%s is a database of another program"), db->path);
