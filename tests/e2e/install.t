@@ -103,6 +103,26 @@ grep -q __asan_init "$build/shouwangd" ||
     is "$(allocator "$build/shouwangd"), $(allocator "$build/shouwang")" "free realloc, free realloc" \
         "both programs wipe what they free"
 
+# ---- the version ---------------------------------------------------------------------------------
+
+mkdir -p "$work/source/systemd/package" && cd "$work/source" || exit 1
+cp "$top/.gitattributes" . && cp "$top/systemd/package/version" systemd/package
+printf '## %s\n' 1.2.3 1.2.2 >systemd/NEWS.md
+commit() {
+    GIT_COMMITTER_DATE=2027-01-02T03:04:00Z git -c user.name=test -c user.email=test@example.org commit -qam test
+    snapshot=1.2.3+20270102.0304.$(git log -1 --format=%h)
+}
+versions() { # of the checkout and of its archive
+    git archive --prefix=archive/ HEAD | tar -xm -C "$work"
+    echo "$(systemd/package/version) $("$work/archive/systemd/package/version")"
+}
+git init -q && git add . && commit && git tag v1.2.3
+is "$(versions)" "1.2.3 1.2.3" "a tagged release has its number alone"
+echo >>systemd/NEWS.md
+is "$(systemd/package/version)" "$snapshot.changed" "unless it was edited"
+commit
+is "$(versions)" "$snapshot $snapshot" "a later commit adds its time and hash"
+
 # ---- the package ---------------------------------------------------------------------------------
 
 if command -v dpkg-shlibdeps >/dev/null; then
@@ -120,5 +140,9 @@ if command -v dpkg-shlibdeps >/dev/null; then
     is "$(find "$work/package" -name '*.a' -o -name '*.h')" "" "no library for programmers"
     test -s "$work/package/usr/share/shouwang/manual/daily/supervisors.html"
     ok $? "the manual comes with it"
+    (cd "$work/package" && md5sum --quiet -c DEBIAN/md5sums)
+    ok $? "its checksums are right"
+    lintian --allow-root --display-info --fail-on error,warning "$deb" >"$work/lintian" 2>&1
+    is "$?$(grep -E '^[EW]:|unused-override' "$work/lintian")" 0 "lintian has no error or warning, and needs each override"
 fi
 done_testing

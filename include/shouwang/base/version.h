@@ -3,9 +3,9 @@
 #ifndef SHOUWANG_BASE_VERSION_H
 #define SHOUWANG_BASE_VERSION_H
 
-/* The version number, time and commit, such as "0.2.0+20261218.1837.f671f76". ".changed" is
- * appended if the working tree had uncommitted changes. Later builds sort later. The Makefile
- * generates the string with systemd/package/version. */
+/* The number of a release, or else the number, time and commit: "1.0.0+20270118.1837.f671f76".
+ * ".changed" is appended if the working tree had uncommitted changes. Later builds sort later. The
+ * Makefile generates the string with systemd/package/version. */
 extern const char sw_version[];
 
 /* A fingerprint, in 16 hex digits, of the source files that read events and evaluate rules. Two
