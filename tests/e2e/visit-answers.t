@@ -75,4 +75,10 @@ page C1 /h/V5 'measure=临时救助&note=第二次&once=c' >/dev/null
 shouwang case act 106 applied --by C1 --reason 收入太低 >>"$work/act.log"
 house_lost V5
 like "$(page C1 /h/V5 'measure=临时救助&note=第二次&once=c')" 还在等答复 "nor does a form that is sent again after the alert"
+for stale in 'if_state=consent' 'if_state=open&verdict=helped'; do
+    page C1 /h/V5 "case=106&revision=2&measure=临时救助&$stale" >/dev/null
+    is "$(page_values C1 /c/106 .request.name)" new_highest_alert "a measure with $stale does not answer the new alert of its case"
+done
+page C1 /h/V5 'case=106&if_state=consent&verdict=helped&measure=临时救助' >/dev/null
+is "$(page_values C1 /c/106 '.request.name == "new_highest_alert"')" false "a verdict does"
 done_testing

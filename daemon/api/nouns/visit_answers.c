@@ -15,7 +15,7 @@ struct answers {
     struct sw_str household;
     struct sw_typed_visit visit;
     bool was_waiting; /* an alert awaited a verdict before the visit */
-    bool is_stale;    /* that alert is orange or red, and the visitor cannot have seen it */
+    bool is_stale;    /* that alert is orange or red, and the visitor may not have seen it */
     int64_t answered; /* the number of the case that was answered last, or 0 */
     struct sw_str verdict_refusal, measure_refusal;
 };
@@ -205,7 +205,7 @@ static enum sw_status answer_need(struct sw_call *call)
     const bool has_measure = a->visit.measure.n > 0;
 
     if (awaits_verdict(sw_call_engine(call), c) && !a->is_stale &&
-        (!a->was_waiting || (has_measure && a->verdict_refusal.n > 0)))
+        (!a->was_waiting || (has_measure && a->verdict_refusal.n > 0 && !c->has_new_alert)))
         confirm_need(call, a, c);
     if (has_measure && c != NULL)
         answer(call, a, c->number, measure_data(call, &a->visit), &a->measure_refusal);
@@ -247,6 +247,8 @@ void sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
     a->was_waiting = awaits_verdict(e, c);
     a->is_stale = a->was_waiting && sw_level_is_serious(e, c->level) &&
                   (is_repeat || (is_form && number != c->number));
+    /* A new alert shares its number with the earlier trouble, so only a verdict answers it. */
+    a->is_stale |= a->was_waiting && c->has_new_alert && visit->verdict.n == 0;
     if (visit->verdict.n > 0)
         answer(call, a, number,
                SW_OBJECT(call, {"act", visit->verdict}, {"reason", visit->reason},

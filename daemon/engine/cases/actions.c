@@ -218,7 +218,7 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
         c->cleared = SW_DAY_NEVER;
         c->verdict = VERDICT_NONE;
     }
-    if (verdict_of(event) == VERDICT_TRUE || event == ON_MEASURE || event == ON_GREEN)
+    if (verdict_of(event) == VERDICT_TRUE || event == ON_GREEN)
         sw_new_alert_end(e, index);
     if (next != c->state)
         sw_case_enter(e, index, event, next, who);
