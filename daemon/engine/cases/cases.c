@@ -520,7 +520,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     bool again;
 
     forget_coping(st);
-    sw_case_edit(e, index)->level = st->level;
+    sw_case_follow_level(e, index);
     again = relapses(e, index, !asks && (risen || had_coped)) || (is_new && !is_first);
     if (asks || is_known || quiet != NULL)
         ; /* The case keeps its deadline, or gets one later when an informant is asked. */
@@ -641,7 +641,7 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_e
     uint32_t index = sw_open_case(e, subject);
     struct sw_case *c = sw_case_edit(e, index);
 
-    c->level = st->level;
+    sw_case_follow_level(e, index);
     if (sw_cause_was_retracted(f))
         sw_case_correct(e, index, f->removal);
     else if (st->level < f->level_before)

@@ -67,6 +67,8 @@ void sw_case_note_ended(struct sw_engine *e, uint32_t index);
 /* Checks whether a retraction has ended a hit whose rule was named in an earlier message. Clears
  * `is_named` on each such hit, so that it is corrected only once. */
 bool sw_clear_wrong_names(struct sw_engine *e, uint32_t subject);
+/* Gives the case its subject's level, and that level's reminders before the deadline. */
+void sw_case_follow_level(struct sw_engine *e, uint32_t index);
 /* Puts back the deadline and clock of `before`, an earlier copy of the case, with any pause. */
 void sw_clock_put_back(struct sw_engine *e, uint32_t index, const struct sw_case *before);
 

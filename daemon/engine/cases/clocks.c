@@ -374,6 +374,24 @@ void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was)
     }
 }
 
+void sw_case_follow_level(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_stage *before = stages_of(e, c);
+
+    c->level = sw_subject_of(e, c->subject)->level;
+    if (stages_of(e, c) == before || sw_clock_due(c) <= e->now || c->wake <= e->now ||
+        e->ctx.backfill)
+        return;
+    /* Skip the reminders whose time has passed, or they would arrive with the news of the rise. */
+    for (const struct sw_stage *s = stages_of(e, c); s->at > 0; s++) {
+        if (s->at > c->clock.done && moment_of(e, c, s->at) <= e->now)
+            c->clock.done = s->at;
+    }
+    if (c->wake != next_stage(e, c))
+        arm(e, index);
+}
+
 sw_time sw_clock_wanted(const struct sw_engine *e, uint32_t index)
 {
     return e->cases->at[index].wake;
