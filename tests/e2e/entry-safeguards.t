@@ -52,4 +52,12 @@ shouwang review close "$(items review list --kind objection | jq .review)" --by 
 is "$(shows_phones C4)" "true false" "a closed objection does not show its sender"
 act C4 agreed --category sudden >/dev/null
 is "$(shows_phones C4)" "false false" "nor does the copy, to an officer who has a part"
+
+number=100
+for answer in needs_help applied agreed; do act C1 $answer --reason 房子塌了 >/dev/null; done
+for cadre in C3 C2; do act $cadre agreed >/dev/null; done
+call_in mo "id=m2&from=13900139002&text=$(jq -rn '"异议 编号100" | @uri')"
+shows_phone() { page_values "$1" "/api/v1/review/list?kind=objection" '.items[] | has("phone")'; }
+becomes true "the county can call back about another entry" shows_phone C4
+is "$(state) $(shows_phone C3)" "notice false" "the officer who has only checked its assets cannot"
 done_testing

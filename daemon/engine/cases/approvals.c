@@ -104,6 +104,8 @@ void sw_approvals_follow(const struct sw_engine *e, struct sw_case *c, uint8_t b
     } else if (keeps_proposal(l, c, before, event)) {
         if (approval > 0 && event != ON_DISAGREED)
             c->approver[approval - 1] = who;
+        else if (event == ON_AGREED && c->approver[0] == SW_NONE)
+            c->checked_by = who; /* the asset check is the last step before the approvals */
     } else if (procedure == PROCEDURE_ENTRY || event == ON_APPLIED) {
         sw_approvals_reset(c, PROPOSAL_ENTRY);
         c->proposer = who;
@@ -172,7 +174,7 @@ static sw_day disputed_since(const struct sw_engine *e, const struct sw_review_i
     return sw_local_day(e, item->at) - RECENT_DAYS;
 }
 
-/* Checks whether the cadre has visited, proposed or approved in a case that is objected to. */
+/* Checks whether the cadre has visited, proposed, checked or approved in a case objected to. */
 static bool is_objected_to(const struct sw_engine *e, const struct sw_review_item *item,
                            uint32_t cadre)
 {
@@ -181,6 +183,7 @@ static bool is_objected_to(const struct sw_engine *e, const struct sw_review_ite
 
         if ((item->household == c->subject || sw_objection_concerns(e, item, c)) &&
             (sw_is_same_person(e, cadre, c->verdict_by) ||
+             (c->proposal != PROPOSAL_RELEASE && sw_is_same_person(e, cadre, c->checked_by)) ||
              has_part_in(e, c, cadre, disputed_since(e, item))))
             return true;
     }

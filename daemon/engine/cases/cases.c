@@ -180,6 +180,7 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
                                           .notices = SW_NONE,
                                           .earlier = earlier,
                                           .proposer = SW_NONE,
+                                          .checked_by = SW_NONE,
                                           .moved_by = SW_NONE,
                                           .verdict_by = SW_NONE,
                                           .asked_of = SW_NONE,

@@ -103,7 +103,8 @@ struct sw_case {
     /* The cadre who made the case's last proposal, and those who have given the approvals of the
      * present one, by sw_workflow_state.approval. Each may be SW_NONE. */
     uint32_t proposer, approver[WORKFLOW_APPROVALS];
-    uint32_t moved_by; /* the cadre who last moved or merged the household, or SW_NONE */
+    uint32_t checked_by; /* the cadre who checked the assets for the last entry, or SW_NONE */
+    uint32_t moved_by;   /* the cadre who last moved or merged the household, or SW_NONE */
     uint32_t verdict_by;
     int32_t seen_points; /* the weighted score, in hundredths, when a visit last gave its finding */
     /* The cadre who was asked to complete an answer with a reason or a measure of help, or

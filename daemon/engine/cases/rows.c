@@ -44,6 +44,7 @@ static const struct sw_member case_columns[] = {
     CASE("approver3", approver[2], IS_CADRE),
     CASE("approver4", approver[3], IS_CADRE),
     CASE("approver5", approver[4], IS_CADRE),
+    CASE("checked_by", checked_by, IS_CADRE),
     CASE("moved_by", moved_by, IS_CADRE),
     WORDS("verdict", struct sw_case, verdict, verdicts),
     CASE("verdict_by", verdict_by, IS_CADRE),

@@ -386,6 +386,7 @@ CREATE TABLE cases (
     approver3     TEXT,
     approver4     TEXT,
     approver5     TEXT,
+    checked_by    TEXT,                       -- cadre who checked the assets for the last entry
     moved_by      TEXT,                       -- cadre who last moved or merged the household
     verdict       TEXT,                       -- result of the visit: true, false or empty
     verdict_by    TEXT,                       -- cadre who reported that result
