@@ -67,6 +67,9 @@ void sw_case_note_ended(struct sw_engine *e, uint32_t index);
 /* Checks whether a retraction has ended a hit whose rule was named in an earlier message. Clears
  * `is_named` on each such hit, so that it is corrected only once. */
 bool sw_clear_wrong_names(struct sw_engine *e, uint32_t subject);
+/* Checks whether the case was withdrawn, or ended before anybody could hear of it: during a
+ * backfill, or because a supervisor discarded its alert. */
+bool sw_case_warned_nobody(const struct sw_engine *e, const struct sw_case *c);
 /* Gives the case its subject's level, and that level's reminders before the deadline. */
 void sw_case_follow_level(struct sw_engine *e, uint32_t index);
 /* Puts back the deadline and clock of `before`, an earlier copy of the case, with any pause. */

@@ -10,10 +10,21 @@
 
 enum { CASE_WITHIN_DAYS = 365 };
 
+bool sw_case_warned_nobody(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_workflow_move *move = e->rules->workflow->move[e->rules->workflow->start];
+
+    return sw_case_is_withdrawn(c) ||
+           (c->closed != SW_DAY_NEVER && c->verdict == VERDICT_NONE &&
+            (c->outcome == move[ON_PAST].outcome || c->outcome == move[ON_DISCARDED].outcome));
+}
+
 static bool had_case(const struct sw_engine *e, uint32_t household)
 {
     uint32_t newest = sw_subject_of(e, household)->newest_case;
 
+    while (newest != SW_NONE && sw_case_warned_nobody(e, &e->cases->at[newest]))
+        newest = e->cases->at[newest].earlier;
     return newest != SW_NONE &&
            e->cases->at[newest].opened >= sw_local_midnight(e, e->today - CASE_WITHIN_DAYS);
 }

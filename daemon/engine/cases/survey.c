@@ -4,6 +4,7 @@
  * a `survey.frozen` event to each household there, so that no later or backdated record can turn a
  * miss into a warning. An ordinary visit then says whether the family is in need. */
 #include "engine/cases/survey.h"
+#include "engine/cases/cases_internal.h"
 #include "engine/cases/visits.h"
 #include "engine/evaluate/own_events.h"
 #include "engine/state/records.h"
@@ -263,17 +264,6 @@ static void note_situation(struct sw_engine *e, struct sw_surveyed *one)
             : STRATUM_OTHER;
 }
 
-/* Checks whether the case was withdrawn, or ended before anybody could hear of it: during a
- * backfill, or because a supervisor discarded its alert. */
-static bool warned_nobody(const struct sw_engine *e, const struct sw_case *c)
-{
-    const struct sw_workflow_move *move = e->rules->workflow->move[e->rules->workflow->start];
-
-    return sw_case_is_withdrawn(c) ||
-           (c->closed != SW_DAY_NEVER && c->verdict == VERDICT_NONE &&
-            (c->outcome == move[ON_PAST].outcome || c->outcome == move[ON_DISCARDED].outcome));
-}
-
 static void note_warnings(const struct sw_engine *e, const struct sw_round *round,
                           struct sw_surveyed *one)
 {
@@ -285,7 +275,7 @@ static void note_warnings(const struct sw_engine *e, const struct sw_round *roun
          i = sw_case_at(e, i)->earlier) {
         const struct sw_case *c = sw_case_at(e, i);
 
-        if (c->opened >= round->began || warned_nobody(e, c) ||
+        if (c->opened >= round->began || sw_case_warned_nobody(e, c) ||
             (c->closed != SW_DAY_NEVER && c->closed < round->day - WARNING_DAYS))
             continue;
         one->stratum = STRATUM_WARNED;
