@@ -37,8 +37,8 @@ struct report {
     struct tally of[ROUTES];
 };
 
-/* Counts a household's visits. It is one find of a route however often that saw its need. The finds
- * of alerts come from their cases. */
+/* Counts a household's visits. It is one find of a route however often that saw its need, and none
+ * while it is monitored. The finds of alerts come from their cases. */
 static void count_visits(const struct sw_engine *e, uint32_t household, struct report *r)
 {
     struct sw_visit v = {.day = r->first - 1};
@@ -49,8 +49,10 @@ static void count_visits(const struct sw_engine *e, uint32_t household, struct r
         if (v.route == BY_ALERT)
             continue;
         r->of[v.route].unrated += !v.is_rated;
-        r->of[v.route].found += v.is_needy && !is_found[v.route];
-        is_found[v.route] |= v.is_needy;
+        if (v.is_needy && !is_found[v.route] && !sw_was_monitored(e, household, v.day)) {
+            r->of[v.route].found++;
+            is_found[v.route] = true;
+        }
     }
 }
 
@@ -72,7 +74,8 @@ static bool is_find_of_alert(const struct sw_listing *l, const struct sw_case *c
         return false;
     while (sw_visit_next(e, household, r->last, &v) && (v.route == BY_ALERT || !v.is_needy)) {
         if (v.route == BY_ALERT && v.day >= opened)
-            return v.day >= r->first && v.day <= c->closed;
+            return v.day >= r->first && v.day <= c->closed &&
+                   !sw_was_monitored(e, household, v.day);
     }
     return false;
 }
@@ -103,7 +106,8 @@ static void each_route(struct sw_listing *l)
 #define TALLY(FIELD, FIELD_IF)                                                                     \
     FIELD("route", CHOICE(sw_visit_route_type), t->route, "走访来由", "ROUTE")                     \
     FIELD("visit_count", INTEGER, t->visits, "走访户次", "VISITS")                                 \
-    FIELD("found_count", INTEGER, t->found, "确有困难", "FOUND")                                   \
+    FIELD("found_count", INTEGER, t->found, "找到困难户", "FOUND",                                 \
+          "Families that were monitored already are left out.")                                    \
     FIELD("unrated_count", INTEGER, t->unrated, "没记有无困难", "UNRATED",                         \
           "The visits that do not say whether the family is in need.")                             \
     FIELD_IF(t->found > 0, "visits_per_find", NUMBER, (double)(t->visits - t->unrated) / t->found, \

@@ -59,4 +59,12 @@ is "$(routes --from 2026-03-10 --area 大溪镇)" "0/0/0 0/0/0 0/0/0 1/0/1" "a l
 
 event sent visit.done household/N1 '{"needy":true}' | shouwang event publish - 2>>"$work/publish.log"
 is "$(cases_of N1)" 104 "need opens a case also if the visit comes from a feed"
+
+clock_at "2026-03-11 10:00"
+for id in N1 N2; do
+    event "enter-$id" registry.household "household/$id" '{"monitored":true}'
+done | shouwang event publish - 2>>"$work/publish.log"
+event known visit.done household/N2 '{"needy":true}' | shouwang event publish - 2>>"$work/publish.log"
+is "$(routes --from 2026-03-11)" "0/0/0 0/0/0 0/0/0 1/0/0" "a family that is monitored already is no find"
+is "$(routes --from 2026-03-10 --area 大溪镇)" "0/0/0 0/0/0 0/0/0 3/1/1" "one that enters after the visit stays one"
 done_testing

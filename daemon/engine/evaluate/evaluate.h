@@ -322,6 +322,8 @@ bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str 
 struct sw_value sw_known_fact(const struct sw_engine *e, uint32_t household, uint32_t which);
 /* Returns the newest value of the household's fact `monitored`, or false if it is unknown. */
 bool sw_is_monitored(const struct sw_engine *e, uint32_t household);
+/* Returns the same fact as it was at the end of a day. */
+bool sw_was_monitored(const struct sw_engine *e, uint32_t household, sw_day day);
 /* Puts a persisted event of the engine back into the household's history during replay. Ignores the
  * row if its household or stream no longer exists. */
 void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row);

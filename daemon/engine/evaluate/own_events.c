@@ -316,11 +316,16 @@ struct sw_value sw_known_fact(const struct sw_engine *e, uint32_t household, uin
     return fact_on(e, household, which, e->today);
 }
 
+bool sw_was_monitored(const struct sw_engine *e, uint32_t household, sw_day day)
+{
+    return sw_value_is_true(fact_on(e, household, FACT_MONITORED, day));
+}
+
 bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
 {
     /* A sender's clock may be a day ahead. Its statement counts at once, because the subject's copy
      * of this answer is renewed only by an input. */
-    return sw_value_is_true(fact_on(e, household, FACT_MONITORED, UINT16_MAX));
+    return sw_was_monitored(e, household, UINT16_MAX);
 }
 
 bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind,

@@ -94,7 +94,7 @@ function Routes({ area }) {
   return html`
     <${Card}
       title="各种走访找到多少困难户"
-      note="近12个月；一户一天算一次；没记有无困难的，不算进“几次找到一户”"
+      note="近12个月；一户一天算一次；已是监测对象的不算找到；没记有无困难的，不算进“几次找到一户”"
     >
       ${loaded(state, ({ items }) =>
         table({
@@ -103,7 +103,7 @@ function Routes({ area }) {
           columns: {
             '走访来由…': r => r.route.label,
             '走访户次': 'visit_count',
-            '确有困难': 'found_count',
+            '找到困难户': 'found_count',
             '没记有无困难': 'unrated_count',
             '几次找到一户': r => (r.visits_per_find ? r.visits_per_find.toFixed(1) : '—'),
           },
