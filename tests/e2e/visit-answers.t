@@ -6,6 +6,8 @@
 . "$top/tests/e2e/two_townships.sh"
 
 pages_config
+# The county limits incomes, so that the engine refuses one which the form accepts.
+sed -i 's/^  income_12m: {type: money,/& max: 1000000,/' "$work/rules/schema.yaml"
 clock_at "2026-03-02 10:00"
 start_daemon || exit 1
 two_townships
@@ -81,4 +83,7 @@ for stale in 'if_state=consent' 'if_state=open&verdict=helped'; do
 done
 page C1 /h/V5 'case=106&if_state=consent&verdict=helped&measure=临时救助' >/dev/null
 is "$(page_values C1 /c/106 '.request.name == "new_highest_alert"')" false "a verdict does"
+
+like "$(page C1 /h/V4 'measure=临时救助&income=2000000')" 收支和家庭情况有没记上的 "a refused correction gives a note"
+is "$(record V4 | cut -d' ' -f1,2,4)" "helping 40000 1" "and the measure is still recorded"
 done_testing

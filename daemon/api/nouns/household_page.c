@@ -191,9 +191,10 @@ static enum sw_status add_facts(struct sw_call *call, struct sw_str typed, uint3
 }
 
 /* Queues the correction of the household's facts, if any, and a change of the register for each
- * member about whom the visitor found something. */
+ * member about whom the visitor found something. A refusal fails the call if `refusal` is NULL. */
 static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
-                                   const struct sw_typed_visit *v, struct sw_str reason)
+                                   const struct sw_typed_visit *v, struct sw_str reason,
+                                   struct sw_str *refusal)
 {
     const struct sw_registry *r = sw_call_registry(call);
     const struct sw_str by =
@@ -205,8 +206,10 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
 
     if (add_facts(call, v->facts, SW_NONE, data, &n) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
-    if (n + v->income.n + v->members.n + v->savings.n > 0)
+    if (n + v->income.n + v->members.n + v->savings.n > 0) {
         sw_call_submit(call, SW_CORRECTION_ADD, sw_call_subject(call, "household", id), data);
+        sw_call_catch_refusal(call, refusal);
+    }
     for (uint32_t p = r->household[index_of(call, id)].first_person; p != SW_NONE;
          p = r->person[p].next_in_household) {
         const struct sw_str person = sw_intern_text(&r->person_id, p);
@@ -215,9 +218,11 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
         if (sw_person_is_member(&r->person[p]) &&
             add_facts(call, v->facts, p, data, &n) != SW_STATUS_OK)
             return SW_STATUS_INVALID;
-        if (data->count > 1)
+        if (data->count > 1) {
             sw_call_submit_part(call, "registry.person", sw_call_subject(call, "person", person),
                                 data);
+            sw_call_catch_refusal(call, refusal);
+        }
     }
     if (n < count_items(v->facts))
         return sw_call_fail(call, SW_STATUS_INVALID,
@@ -230,7 +235,7 @@ enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
 {
     if (index_of(call, id) == SW_NONE)
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
-    return submit_facts(call, id, &(struct sw_typed_visit){.facts = facts}, reason);
+    return submit_facts(call, id, &(struct sw_typed_visit){.facts = facts}, reason, NULL);
 }
 
 /* Queues the referrals. One whose claim has ended since the form was opened gives only a note. */
@@ -333,6 +338,7 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
 {
     const struct sw_household *h = find_household(call, &id, SW_ACCESS_STAFF);
     enum sw_status status;
+    struct sw_str *refusal;
     int64_t revision;
 
     if (h == NULL)
@@ -348,7 +354,7 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
     if (status != SW_STATUS_OK)
         return status;
     /* The verdict goes first, because a corrected income can end a case that has none. */
-    sw_visit_answers_submit(call, id, &visit, recorded_route(call, id, &visit).n > 0);
+    refusal = sw_visit_answers_submit(call, id, &visit, recorded_route(call, id, &visit).n > 0);
     if (visit.income.n + visit.members.n + visit.savings.n + visit.facts.n > 0) {
         /* A form may have been queued offline for days, so a stale revision gives a note and not an
          * error. */
@@ -356,14 +362,16 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
             revision != sw_household_revision(sw_call_engine(call), index_of(call, id)))
             sw_call_note(call, _("The household's figures have changed since you opened the page. "
                                  "Every change is listed there; please check them."));
-        if (submit_facts(call, id, &visit, SW_STR("入户核实")) != SW_STATUS_OK)
+        if (submit_facts(call, id, &visit, SW_STR("入户核实"), refusal) != SW_STATUS_OK)
             return SW_STATUS_INVALID;
     }
-    if (visit.spent.n > 0 && !sw_str_is(visit.spent, "0"))
+    if (visit.spent.n > 0 && !sw_str_is(visit.spent, "0")) {
         sw_call_submit(
             call, "spend.record", sw_call_subject(call, "household", id),
             sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
                                                 visit.spent.p)));
+        sw_call_catch_refusal(call, refusal);
+    }
     submit_visit(call, id, &visit);
     return submit_referrals(call, id, visit.refer);
 }
@@ -381,7 +389,7 @@ enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, str
      * saved. */
     if (sw_household_has_ended(h))
         return SW_STATUS_OK;
-    return submit_facts(call, id, &estimate, SW_STR("信息员估计"));
+    return submit_facts(call, id, &estimate, SW_STR("信息员估计"), NULL);
 }
 
 /* ---- reports ------------------------------------------------------------------------------ */

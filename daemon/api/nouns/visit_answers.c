@@ -17,7 +17,7 @@ struct answers {
     bool was_waiting; /* an alert awaited a verdict before the visit */
     bool is_stale;    /* that alert is orange or red, and the visitor may not have seen it */
     int64_t answered; /* the number of the case that was answered last, or 0 */
-    struct sw_str verdict_refusal, measure_refusal;
+    struct sw_str verdict_refusal, measure_refusal, facts_refusal;
 };
 
 /* Returns the household's index, or SW_NONE if it was erased between two steps. */
@@ -181,6 +181,9 @@ static enum sw_status note_outcome(struct sw_call *call)
     const struct answers *a = call->context;
     const struct sw_case *c = case_of(call, a);
 
+    if (a->facts_refusal.n > 0)
+        sw_call_note(call, _("Not all figures and facts were recorded: %.*s."),
+                     SW_STR_ARG(a->facts_refusal));
     if (a->verdict_refusal.n > 0)
         sw_call_note(call, _("The verdict was not recorded: %.*s."),
                      SW_STR_ARG(a->verdict_refusal));
@@ -231,8 +234,8 @@ static enum sw_status report_need(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-void sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
-                             const struct sw_typed_visit *visit, bool is_repeat)
+struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
+                                       const struct sw_typed_visit *visit, bool is_repeat)
 {
     const struct sw_engine *e = sw_call_engine(call);
     struct answers *a = SW_ARENA_NEW(&call->arena, struct answers);
@@ -257,4 +260,5 @@ void sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
     else if (a->was_waiting && !a->is_stale && visit->measure.n > 0)
         confirm_need(call, a, c);
     sw_call_then(call, sw_str_is(visit->needy, "true") ? report_need : note_outcome);
+    return &a->facts_refusal;
 }

@@ -22,9 +22,10 @@ struct sw_typed_visit;
 enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
                                       struct sw_typed_visit *v);
 /* Queues the verdict of a checked visit to the household `id`, and defers the report of new need
- * and the measure. `is_repeat` says that an earlier request has recorded this visit. */
-void sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
-                             const struct sw_typed_visit *visit, bool is_repeat);
+ * and the measure. `is_repeat` says that an earlier request has recorded this visit. Returns where
+ * to catch a refusal of the visit's facts, so that it becomes a note and stops nothing. */
+struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
+                                       const struct sw_typed_visit *visit, bool is_repeat);
 
 /* Handles `household assign`: makes another cadre responsible for a household. */
 enum sw_status sw_household_assign(struct sw_call *call);
