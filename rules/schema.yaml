@@ -723,6 +723,7 @@ events:
     fields:
       percent: {type: int, min: 1, max: 100, label: 抽样比例}
       until: {type: date, label: 截止日期}
+      ends: {type: bool, optional: true, label: 提前结束} # true：不是新的排查，这个地方正在进行的排查到今天为止
   survey.frozen: # 排查开始那天，系统给每户记一条
     label: 排查前的情况
     feed: engine

@@ -96,4 +96,21 @@ is "$(page_values C3 "/api/v1/survey/show?round=$round" '.household_count, .is_p
 send survey.round area/610999101201 '{"percent":100,"until":"2026-03-20"}'
 like "$(event undo survey.round area/610999101201 null ',"reverses":"e'$sent'"' | publish)" "cannot be taken back" \
     "an unwelcome round cannot be reversed"
+
+# ---- a round that was started by mistake ---------------------------------------------------------
+
+round=610999101201-2026-03-07
+like "$(shouwang survey start 大溪镇 --end 2>&1)" "no round" "only the round's own area ends it"
+like "$(shouwang survey start 610999101201 --end 2>&1)" $round "a round can be ended early"
+is "$(show .until) $(items survey list | jq -s length)" "2026-03-07 3" "it stays listed, with today as its last day"
+stop_daemon KILL
+clock_at "2026-03-08 10:00"
+start_daemon
+log_in C1 13800138001
+is "$(own_sample)" "" "its households leave the cadres' lists"
+like "$(event late survey.round area/610999101201 '{"percent":100,"until":"2026-03-08","ends":true}' | publish)" "no round" \
+    "it cannot be ended again"
+round=610999101201-2026-03-08
+shouwang survey start 610999101201 --until 2026-03-25 >/dev/null
+is "$(show .until)" 2026-03-25 "the next round runs its full time"
 done_testing

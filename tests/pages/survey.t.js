@@ -55,5 +55,11 @@ await test('county: the result has the visit, and draws no conclusion from it', 
   assert.equal(`${(await all.json()).total}`, await desk.locator('.figure b').nth(1).innerText());
 });
 
+await test('county: end the round early', async () => {
+  await desk.getByText('提前结束').click();
+  await tap(desk, '改为今天截止');
+  await sees(desk, /(\d{4}-\d\d-\d\d)至\1/);
+});
+
 await browser.close();
 await done(county);

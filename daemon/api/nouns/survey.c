@@ -12,6 +12,7 @@ static enum sw_status survey_start(struct sw_call *call)
     const struct sw_result *out = sw_call_result(call);
     struct sw_engine *view = out->engine;
     const struct sw_str area = sw_arg(call, "area");
+    const bool ends = sw_arg_flag(call, "end");
     struct sw_round round = {.area = sw_registry_area(&view->registry, area),
                              .day = view->today,
                              .percent = sw_arg_number(call, "percent", 100)};
@@ -26,10 +27,16 @@ static enum sw_status survey_start(struct sw_call *call)
         return sw_call_fail(
             call, SW_STATUS_CONFLICT,
             _("the administrator has to add survey.round and survey.frozen to schema.yaml"));
-    if (!sw_date_parse(sw_arg(call, "until"), &round.until))
+    if (ends && !sw_round_find_running(view, round.area, &round))
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("no round is running that was started for this area"));
+    if (ends)
+        round.until = view->today;
+    else if (!sw_date_parse(sw_arg(call, "until"), &round.until))
         round.until = round.day + USUAL_DAYS;
-    data = sw_arena_printf(&call->arena, "{\"percent\":%lld,\"until\":\"%s\"}",
-                           (long long)round.percent, sw_date_format(round.until, until));
+    data = sw_arena_printf(&call->arena, "{\"percent\":%lld,\"until\":\"%s\"%s}",
+                           (long long)round.percent, sw_date_format(round.until, until),
+                           ends ? ",\"ends\":true" : "");
     SW_PUT_FIELDS(out, STARTED);
     sw_call_submit(call, "survey.round", sw_call_subject(call, "area", area),
                    sw_call_parse(call, data));
@@ -82,7 +89,9 @@ const struct sw_operation sw_survey_operations[] = {
                     {"percent", "NUMBER", N_("the percentage to draw; by default every household"),
                      .type = SW_ARG_NUMBER},
                     {"until", "DATE", N_("the last day for visits; by default in 30 days"),
-                     .type = SW_ARG_DATE}),
+                     .type = SW_ARG_DATE},
+                    {"end", NULL, N_("start none, but make today the last day of the area's round"),
+                     .type = SW_ARG_FLAG}),
         .example = "610999101000 --percent 20",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_MANAGE,

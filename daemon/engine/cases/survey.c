@@ -30,6 +30,24 @@ static bool is_true(const struct sw_records *r, const char *name)
 
 /* ---- rounds ------------------------------------------------------------------------------- */
 
+/* Checks whether a `survey.round` event ends its area's round early, instead of starting one. */
+static bool is_ending(const struct sw_stream *st, const struct sw_value *value)
+{
+    return sw_value_is_true(sw_record_value(st, value, "ends", SW_KBOOL));
+}
+
+/* Returns the last day of the area's round that began on `day` and was to run `until` then. */
+static sw_day last_day(const struct sw_engine *e, uint32_t area, sw_day day, sw_day until)
+{
+    struct sw_records r = sw_records_of(e, AREA_BIT | area, e->rules->survey_round, day);
+
+    while (sw_records_next(&r) && r.day < until) {
+        if (is_ending(r.stream, r.value))
+            return r.day;
+    }
+    return until;
+}
+
 static struct sw_round round_of(const struct sw_engine *e, uint32_t area, uint32_t stamp,
                                 const struct sw_value *value)
 {
@@ -40,7 +58,7 @@ static struct sw_round round_of(const struct sw_engine *e, uint32_t area, uint32
     return (struct sw_round){
         .area = area,
         .day = day,
-        .until = (sw_day)sw_record_value(st, value, "until", SW_KDATE).i,
+        .until = last_day(e, area, day, (sw_day)sw_record_value(st, value, "until", SW_KDATE).i),
         .began = sw_local_midnight(e, day) + (moment + 1) * 2 * SW_SECOND,
         .percent = sw_record_value(st, value, "percent", SW_KINT).i,
     };
@@ -54,9 +72,22 @@ static bool find_started_on(const struct sw_engine *e, uint32_t area, sw_day day
     if (sw_first_record_day(e, AREA_BIT | area, e->rules->survey_round, day) != day)
         return false;
     r = sw_records_of(e, AREA_BIT | area, e->rules->survey_round, day);
-    sw_records_next(&r);
-    *found = round_of(e, area, r.marks.at, r.value);
-    return true;
+    while (sw_records_next(&r) && r.day == day) {
+        if (!is_ending(r.stream, r.value)) {
+            *found = round_of(e, area, r.marks.at, r.value);
+            return true;
+        }
+    }
+    return false;
+}
+
+bool sw_round_find_running(const struct sw_engine *e, uint32_t area, struct sw_round *found)
+{
+    for (sw_day day = e->today; day >= e->today - ROUND_DAYS_MAX; day--) {
+        if (find_started_on(e, area, day, found))
+            return found->until >= e->today;
+    }
+    return false;
 }
 
 struct sw_rounds sw_rounds_read(const struct sw_engine *e)
@@ -66,8 +97,10 @@ struct sw_rounds sw_rounds_read(const struct sw_engine *e)
     for (uint32_t area = 0; area < sw_area_count(e); area++) {
         struct sw_records r = sw_records_of(e, AREA_BIT | area, e->rules->survey_round, 0);
 
-        while (sw_records_next(&r))
-            *SW_ADD(rounds.all) = round_of(e, area, r.marks.at, r.value);
+        while (sw_records_next(&r)) {
+            if (!is_ending(r.stream, r.value))
+                *SW_ADD(rounds.all) = round_of(e, area, r.marks.at, r.value);
+        }
     }
     return rounds;
 }
@@ -99,7 +132,7 @@ bool sw_round_find(const struct sw_engine *e, struct sw_str id, struct sw_round 
     return area != SW_NONE && find_started_on(e, area, day, found);
 }
 
-static bool starts_round(const struct sw_engine *e, const struct sw_event *ev)
+static bool is_round_event(const struct sw_engine *e, const struct sw_event *ev)
 {
     return ev->is_area && ev->has_data && ev->stream->id == e->rules->survey_round &&
            !e->ctx.replaying;
@@ -140,7 +173,7 @@ void sw_survey_check(struct sw_engine *e, const struct sw_event *ev)
     if (e->ctx.why == SW_ACCEPTED && reverses_survey(e, ev))
         (void)sw_refuse(e, SW_REFUSED_CONFLICT,
                         _("a round cannot be taken back; start another when it has ended"));
-    if (e->ctx.why != SW_ACCEPTED || !starts_round(e, ev) ||
+    if (e->ctx.why != SW_ACCEPTED || !is_round_event(e, ev) ||
         sw_history_has(&e->registry.area[ev->subject].history, ev->key))
         return;
     round = round_of(e, ev->subject, sw_stamp(ev->day, ev->moment), ev->value);
@@ -151,13 +184,16 @@ void sw_survey_check(struct sw_engine *e, const struct sw_event *ev)
         (void)sw_refuse(e, SW_REFUSED_BAD_DATE,
                         _("a round must start today, and end within the next %d days"),
                         ROUND_DAYS_MAX);
-    else
+    else if (!is_ending(ev->stream, ev->value))
         refuse_overlap(e, round.area);
+    else if (!sw_round_find_running(e, ev->subject, &round))
+        (void)sw_refuse(e, SW_REFUSED_CONFLICT,
+                        _("no round is running that was started for this area"));
 }
 
 void sw_survey_follow(struct sw_engine *e, const struct sw_event *ev)
 {
-    if (!starts_round(e, ev))
+    if (!is_round_event(e, ev) || is_ending(ev->stream, ev->value))
         return;
     for (uint32_t h = sw_area_next(&e->registry, ev->subject, SW_NONE); h != SW_NONE;
          h = sw_area_next(&e->registry, ev->subject, h))

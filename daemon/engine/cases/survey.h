@@ -54,6 +54,8 @@ struct sw_rounds sw_rounds_read(const struct sw_engine *e);
 struct sw_str sw_round_id(struct sw_engine *e, const struct sw_round *round);
 /* Finds the round with this id, which may have an earlier code of its area. */
 bool sw_round_find(const struct sw_engine *e, struct sw_str id, struct sw_round *found);
+/* Finds the round that was started for exactly this area, and still runs today. */
+bool sw_round_find_running(const struct sw_engine *e, uint32_t area, struct sw_round *found);
 /* Reads a household's part in a round. Returns false if it has none, or was merged or erased. */
 bool sw_surveyed_read(const struct sw_engine *e, const struct sw_round *round, uint32_t household,
                       struct sw_surveyed *one);

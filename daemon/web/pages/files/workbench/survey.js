@@ -21,6 +21,21 @@ const start = ({ area, percent, until, once }) =>
     () => '已开始。请通知干部看手机上的“待办”。'
   );
 
+/** @param {Result<'survey/show'>} survey */
+function ending({ area, until, is_partial }) {
+  if (!can('manage') || is_partial || until <= me.today) return '';
+  const end = () => post('survey/start', { area: area.code, end: true }).then(() => '今天截止。');
+  return html`
+    <${Card} title="开始错了">
+      <details>
+        <summary>提前结束</summary>
+        <p>已查到的结果保留，明天起可以另开一次。结束以后不能恢复。</p>
+        <${Action} label="改为今天截止" run=${end} />
+      </details>
+    <//>
+  `;
+}
+
 /** @param {{places: Labelled[]}} props */
 const Start = ({ places }) => html`
   <${Card} title="开始一次排查">
@@ -123,6 +138,7 @@ const findings = survey => html`
       },
     })}
   <//>
+  ${ending(survey)}
 `;
 
 /** @param {PageProps} props */
