@@ -9,16 +9,9 @@
 
 enum { INTERVAL_DAYS_MAX = 3650 };
 
-static uint32_t case_of(const struct sw_engine *e, uint32_t household)
-{
-    const uint32_t routine = sw_routine_case(e, household);
-
-    return routine != SW_NONE ? routine : sw_open_case(e, household);
-}
-
 bool sw_has_plan(const struct sw_engine *e, uint32_t subject)
 {
-    return sw_subject_of(e, subject)->monitored && case_of(e, subject) != SW_NONE;
+    return sw_subject_of(e, subject)->monitored && sw_monitoring_case(e, subject) != SW_NONE;
 }
 
 struct measures {
@@ -76,7 +69,7 @@ const struct sw_result_type sw_plan_type = {"Plan", SW_FIELDS(PLAN)};
 void sw_plan_put(const struct sw_result *out, uint32_t household)
 {
     struct sw_engine *e = out->engine;
-    const struct sw_case *c = sw_case_at(e, case_of(e, household));
+    const struct sw_case *c = sw_case_at(e, sw_monitoring_case(e, household));
     const struct sw_value since = sw_known_fact(e, household, FACT_SINCE);
     const struct sw_str risk = sw_monitoring_risk(e, household);
     const sw_day entered = since.kind == SW_KDATE ? (sw_day)since.i : 0;

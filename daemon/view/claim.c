@@ -254,8 +254,7 @@ static void ask_again(const struct sw_engine *e, const struct sw_prog *test, uin
 static void ask_for_exit(struct sw_engine *e, uint32_t household, struct sw_claims *all)
 {
     const uint32_t required = sw_exit_conditions(e->rules->workflow);
-    const uint32_t routine = sw_routine_case(e, household);
-    const uint32_t open = routine != SW_NONE ? routine : sw_open_case(e, household);
+    const uint32_t open = sw_monitoring_case(e, household);
 
     for (uint32_t i = 0; open != SW_NONE && i < CONDITIONS_MAX; i++) {
         if ((required >> i & 1) != 0)

@@ -46,7 +46,7 @@ static void rank_former(struct sw_engine *view, struct sw_village_ranking *r)
         income = sw_figure(view, FIGURE_INCOME, &f);
         transfers = sw_figure(view, FIGURE_TRANSFERS, &f);
         own = (isnan(transfers) ? income : income - transfers) / sw_figure(view, FIGURE_HEADS, &f);
-        x.part = !(fabs(own) < 1e15) ? PART_UNKNOWN : isnan(transfers) ? PART_GROSS : PART_OWN;
+        x.part = !sw_figure_is_known(own) ? PART_UNKNOWN : isnan(transfers) ? PART_GROSS : PART_OWN;
         x.amount = x.part != PART_UNKNOWN && own > 0 ? (int64_t)own : 0;
         r->all.at[n++] = x;
     }

@@ -124,12 +124,6 @@ static void put_assistance(const struct sw_result *out, uint32_t household)
     }
 }
 
-/* Checks that a figure in yuan is known, and not absurdly large. */
-static bool is_known(double yuan)
-{
-    return fabs(yuan) < 1e15;
-}
-
 /* Rounds a figure to whole yuan, and returns it in fen. */
 static int64_t rounded(double yuan)
 {
@@ -140,27 +134,30 @@ static int64_t rounded(double yuan)
  * after them are rounded down, because one just below the line must not seem to reach it. */
 static int64_t rigid_per_head(double income, double rigid, double heads)
 {
-    return rounded(is_known(income) ? floor(income / heads) - floor((income - rigid) / heads)
-                                    : rigid / heads);
+    return rounded(sw_figure_is_known(income)
+                       ? floor(income / heads) - floor((income - rigid) / heads)
+                       : rigid / heads);
 }
 
 #define MEANS(FIELD, FIELD_IF)                                                                     \
     FIELD_IF(kind.value.kind == SW_KENUM, "kind", OBJECT(sw_labelled_type),                        \
              sw_enum_item_put(out, kind.field->of, kind.value.i), NULL)                            \
     FIELD("member_count", INTEGER, heads, NULL)                                                    \
-    FIELD_IF(is_known(income), "yearly_income", AMOUNT, rounded(income), "年收入",                 \
+    FIELD_IF(sw_figure_is_known(income), "yearly_income", AMOUNT, rounded(income), "年收入",       \
              "YEARLY INCOME")                                                                      \
-    FIELD_IF(is_known(income) && heads > 0, "income_per_head", AMOUNT,                             \
+    FIELD_IF(sw_figure_is_known(income) && heads > 0, "income_per_head", AMOUNT,                   \
              rounded(floor(income / heads)), NULL)                                                 \
-    FIELD_IF(is_known(costs), "yearly_costs", AMOUNT, rounded(costs), "一年花销、损失",            \
+    FIELD_IF(sw_figure_is_known(costs), "yearly_costs", AMOUNT, rounded(costs), "一年花销、损失",  \
              "YEARLY COSTS")                                                                       \
-    FIELD_IF(is_known(costs) && heads > 0, "costs_per_head", AMOUNT, rounded(costs / heads), NULL) \
-    FIELD_IF(is_known(rigid), "yearly_rigid_costs", AMOUNT, rounded(rigid), "有记录的刚性支出",    \
-             "RIGID COSTS", "Only recorded spending, whereas `yearly_costs` includes estimates.")  \
-    FIELD_IF(is_known(rigid) && heads > 0, "rigid_costs_per_head", AMOUNT,                         \
+    FIELD_IF(sw_figure_is_known(costs) && heads > 0, "costs_per_head", AMOUNT,                     \
+             rounded(costs / heads), NULL)                                                         \
+    FIELD_IF(sw_figure_is_known(rigid), "yearly_rigid_costs", AMOUNT, rounded(rigid),              \
+             "有记录的刚性支出", "RIGID COSTS",                                                    \
+             "Only recorded spending, whereas `yearly_costs` includes estimates.")                 \
+    FIELD_IF(sw_figure_is_known(rigid) && heads > 0, "rigid_costs_per_head", AMOUNT,               \
              rigid_per_head(income, rigid, heads), NULL)                                           \
-    FIELD_IF(is_known(net), "net_income", AMOUNT, rounded(floor(net)), "人均收入减刚性支出",       \
-             "NET PER HEAD")                                                                       \
+    FIELD_IF(sw_figure_is_known(net), "net_income", AMOUNT, rounded(floor(net)),                   \
+             "人均收入减刚性支出", "NET PER HEAD")                                                 \
     FIELD("assistance", LIST(OBJECT(assistance_type)), put_assistance(out, household), "社会救助", \
           "ASSISTANCE")                                                                            \
     FIELD_IF(savings != NULL, "savings", ENUM(sw_savings_type), sw_str(savings->name), "积蓄",     \

@@ -43,6 +43,13 @@ uint32_t sw_routine_case(const struct sw_engine *e, uint32_t household)
                                                          : SW_NONE;
 }
 
+uint32_t sw_monitoring_case(const struct sw_engine *e, uint32_t household)
+{
+    const uint32_t routine = sw_routine_case(e, household);
+
+    return routine != SW_NONE ? routine : sw_open_case(e, household);
+}
+
 void sw_routine_list(struct sw_engine *e, uint32_t index)
 {
     struct sw_cases *all = e->cases;

@@ -10,6 +10,9 @@
 
 /* Returns the subject's open routine case, or SW_NONE. */
 uint32_t sw_routine_case(const struct sw_engine *e, uint32_t household);
+/* Returns the case in which a household's monitoring is followed: its routine case, or else its
+ * open case, or else SW_NONE. */
+uint32_t sw_monitoring_case(const struct sw_engine *e, uint32_t household);
 /* Returns the household's newest routine case, even if it is closed, or SW_NONE. */
 uint32_t sw_newest_routine_case(const struct sw_engine *e, uint32_t household);
 /* Returns the number of routine cases, open or closed. */

@@ -1,6 +1,7 @@
 /* income_course.c - reads a household's income at entry, at exit, and 6 and 12 months later. */
 #include "engine/evaluate/evaluate.h"
 #include <math.h>
+#include <shouwang/engine/income.h>
 #include <shouwang/engine/income_course.h>
 #include <shouwang/model/facts.h>
 
@@ -47,17 +48,11 @@ static struct sw_income_reading read_between(struct sw_engine *view, uint32_t ho
     return r;
 }
 
-/* Checks that a figure in yuan is known, and not absurdly large. */
-static bool is_known(double yuan)
-{
-    return fabs(yuan) < 1e15;
-}
-
 /* Dates a reading, and makes its absurd figures unknown. */
 static struct sw_income_reading for_day(struct sw_income_reading r, sw_day day)
 {
-    return (struct sw_income_reading){is_known(r.all) ? r.all : (double)NAN,
-                                      is_known(r.own) ? fmax(0, r.own) : (double)NAN, day,
+    return (struct sw_income_reading){sw_figure_is_known(r.all) ? r.all : (double)NAN,
+                                      sw_figure_is_known(r.own) ? fmax(0, r.own) : (double)NAN, day,
                                       r.stated};
 }
 
@@ -85,7 +80,7 @@ struct sw_income_reading sw_income_at(struct sw_engine *view, uint32_t household
         return r;
     if (point <= SW_AT_EXIT)
         r = read_between(view, household, INT32_MIN, day);
-    if (!is_known(r.all))
+    if (!sw_figure_is_known(r.all))
         r = read_between(view, household, day - NEAR_DAYS, day + NEAR_DAYS);
     return for_day(r, day);
 }

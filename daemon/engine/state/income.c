@@ -8,10 +8,15 @@ bool sw_engine_has_income_line(const struct sw_engine *e)
     return e->rules->figure[FIGURE_LEFT] != NULL && e->rules->figure[FIGURE_LINE] != NULL;
 }
 
+bool sw_figure_is_known(double figure)
+{
+    return fabs(figure) < 1e15;
+}
+
 /* Rounds a figure down. Returns 0 for an unknown one, and for one that is absurdly large. */
 static int64_t whole(double figure)
 {
-    return fabs(figure) < 1e15 ? (int64_t)floor(figure) : 0;
+    return sw_figure_is_known(figure) ? (int64_t)floor(figure) : 0;
 }
 
 struct sw_income sw_income_left(struct sw_engine *view, uint32_t household, struct sw_frame *f)

@@ -31,6 +31,8 @@ struct sw_income {
 
 /* Checks whether the rule folder defines the macro `left` and the parameter `income_line`. */
 bool sw_engine_has_income_line(const struct sw_engine *e);
+/* Checks that a figure is neither NAN nor absurdly large. */
+bool sw_figure_is_known(double figure);
 /* Checks whether the rules have an income line, and the subject is a household that was neither
  * merged nor erased. */
 bool sw_has_income(const struct sw_engine *e, uint32_t subject);
