@@ -262,7 +262,7 @@ static void read_monitoring(const struct sw_progress *p, const struct sw_househo
     sw_history_open(&h->history, &record);
     for (uint32_t n = 0; sw_history_next_facts(facts, &record, &stated) && record.day <= p->today;
          n++) {
-        const bool is_on = fact[p->monitored_fact].kind == SW_KBOOL && fact[p->monitored_fact].b;
+        const bool is_on = sw_value_is_true(fact[p->monitored_fact]);
         const sw_day cleared = date_of(p, fact, p->cleared_fact);
 
         if (n == 0)
@@ -301,7 +301,7 @@ static void read_size_and_kind(const struct sw_progress *p, uint32_t household,
     if (p->kind_fact != SW_NONE && fact[p->kind_fact].kind == SW_KENUM) {
         const struct sw_enum_item *item = &field[p->kind_fact].of->items[fact[p->kind_fact].i];
 
-        c->kind = item->label.n > 0 ? item->label : item->name;
+        c->kind = SW_LABEL_OR_NAME(item);
     }
 }
 

@@ -33,7 +33,7 @@ static void put_outcome(const struct sw_result *out, uint8_t result)
 
 #define APPLICATION(FIELD, FIELD_IF)                                                               \
     FIELD("application", INTEGER, a->number, "申报号", "APPLICATION")                              \
-    FIELD("day", DATE, sw_zone_day(e->rules->schema->zone, a->at), "日期", "DAY")                  \
+    FIELD("day", DATE, sw_local_day(e, a->at), "日期", "DAY")                                      \
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
     FIELD("name", TEXT, sw_str(a->name), "姓名", "APPLICANT")                                      \
     FIELD_IF(a->phone[0] != '\0', "phone", PHONE, sw_str(a->phone), "手机号", "PHONE")             \

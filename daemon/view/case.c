@@ -33,7 +33,7 @@ static bool sees_all(const struct sw_result *out, const struct sw_case *c)
 
 static sw_day day_of(const struct sw_engine *e, sw_time at)
 {
-    return sw_zone_day(e->rules->schema->zone, at);
+    return sw_local_day(e, at);
 }
 
 /* Checks whether a hit is a cause of an open case, or was in effect during a closed one. */
@@ -261,8 +261,7 @@ static bool has_owner(const struct sw_listing *l, const void *item, struct sw_fi
 {
     uint32_t owner = case_of(l, item)->owner;
 
-    return owner != SW_NONE &&
-           sw_str_eq(sw_intern_text(&l->out.engine->registry.cadre_id, owner), wanted.text);
+    return owner != SW_NONE && sw_str_eq(sw_cadre_id(l->out.engine, owner), wanted.text);
 }
 
 static bool has_role(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)

@@ -395,7 +395,7 @@ bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer 
     const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
 
     if (c != NULL && c->has_new_alert &&
-        sw_viewer_is_cadre_of(e, v, sw_intern_text(&e->registry.household_id, c->subject)))
+        sw_viewer_is_cadre_of(e, v, sw_household_id(e, c->subject)))
         return true;
     return c != NULL && !e->rules->workflow->state[c->state].end &&
            (sw_viewer_is(e, v, c->acting) || sw_viewer_asked(e, v, c) != SW_NONE);
@@ -572,8 +572,7 @@ static bool may_call(const struct sw_result *out, uint32_t household)
 
     return sw_viewer_may_visit(out, household) &&
            (sw_reader_may(out, SW_PERMISSION_DETAILS, sw_place_of(e, household)) ||
-            sw_viewer_is_cadre_of(e, out->viewer,
-                                  sw_intern_text(&e->registry.household_id, household)));
+            sw_viewer_is_cadre_of(e, out->viewer, sw_household_id(e, household)));
 }
 
 #define CARD(FIELD, FIELD_IF)                                                                      \

@@ -103,7 +103,7 @@ static bool is_visible(const struct comparison *c, uint32_t subject)
 static void compare_measure(void *ctx, const struct sw_delivered_measure *m)
 {
     struct comparison *c = ctx;
-    struct sw_str id = sw_intern_text(&c->out->engine->registry.household_id, m->household);
+    struct sw_str id = sw_household_id(c->out->engine, m->household);
 
     compare(c, (struct record){key_of(c, "measure", id, m->ordinal), .measure = m});
 }

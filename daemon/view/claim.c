@@ -5,6 +5,7 @@
 #include "engine/cases/conditions.h"
 #include "engine/cases/routine.h"
 #include "engine/state/claims.h"
+#include "engine/state/records.h"
 #include "engine/state/referrals.h"
 #include "view/missing.h"
 #include <shouwang/model/members.h>
@@ -410,10 +411,9 @@ static struct sw_str names_of(struct sw_engine *e, uint64_t household, uint64_t 
 {
     if (household >= sw_household_count(e) || rule >= e->rules->n_rules)
         return SW_STR("?");
-    return sw_arena_printf(
-        &e->arena, "%.*s %.*s",
-        SW_STR_ARG(sw_intern_text(&e->registry.household_id, (uint32_t)household)),
-        SW_STR_ARG(e->rules->rule[rule].name));
+    return sw_arena_printf(&e->arena, "%.*s %.*s",
+                           SW_STR_ARG(sw_household_id(e, (uint32_t)household)),
+                           SW_STR_ARG(e->rules->rule[rule].name));
 }
 
 static struct sw_sort_key by_household(const struct sw_listing *l, const void *item)
@@ -446,13 +446,7 @@ static void offer_household(struct sw_listing *l, struct scan *s, uint32_t house
 /* Checks quickly whether anybody has ever recorded a referral for the household. */
 static bool has_referrals(const struct sw_engine *e, uint32_t household)
 {
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = e->rules->referral, .buffer = value};
-
-    if (c.stream == 0)
-        return false;
-    sw_history_open(&e->registry.household[household].history, &c);
-    return sw_history_next(&e->rules->schema->streams[c.stream], &c);
+    return sw_first_record_day(e, household, e->rules->referral, 0) != SW_DAY_NEVER;
 }
 
 /* Offers the claims of the households from the cursor until the page is full, or of all households

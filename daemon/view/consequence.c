@@ -373,7 +373,7 @@ static struct ranked entry_of(const struct change *c, struct sw_arena *arena)
     sw_buf_char(&text, '\n');
     return (struct ranked){{kind <= SW_CONSEQUENCE_ENDED ? 0 : kind,
                             kind - level * SW_CONSEQUENCE_KINDS,
-                            sw_intern_text(&c->e->registry.household_id, c->household)},
+                            sw_household_id(c->e, c->household)},
                            sw_buf_move(&text, arena)};
 }
 
@@ -386,7 +386,7 @@ static void count(struct sw_consequences *all, const struct change *c)
 {
     const unsigned int losses =
         c->kinds & (KIND(FALLS) | KIND(ENDED) | KIND(UNLISTED) | KIND(MOVED));
-    const struct sw_str id = sw_intern_text(&c->e->registry.household_id, c->household);
+    const struct sw_str id = sw_household_id(c->e, c->household);
 
     for (size_t k = 0; k < SW_CONSEQUENCE_KINDS; k++)
         all->count[k] += c->kinds >> k & 1;

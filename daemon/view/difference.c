@@ -5,6 +5,7 @@
  * A resolved difference therefore does not return with next month's list, unless a value
  * changes. */
 #include "engine/feeds/feeds.h"
+#include "engine/state/records.h"
 #include "view/facts.h"
 #include <shouwang/model/facts.h>
 #include <shouwang/view/event.h>
@@ -41,12 +42,11 @@ static struct side in_list(const struct comparison *c)
 {
     const uint32_t field = c->st->compare.field;
     const uint32_t person = sw_stream_person(c->st);
-    struct sw_value values[SW_FIELDS_MAX];
-    struct sw_cursor at = {.stream = c->st->id, .buffer = values, .need = UINT64_MAX};
+    struct sw_records at = sw_records_of(c->view, c->household, c->st->id, 0);
+    const struct sw_value *values = at.value;
     struct side found = {sw_value_unknown(0), 0};
 
-    sw_history_open(sw_history_of(c->view, c->household), &at);
-    while (sw_history_next(c->st, &at)) {
+    while (sw_records_next(&at)) {
         if (sw_period_start(c->view->rules->schema, c->st, at.day) == c->list->period &&
             (c->person == SW_NONE ||
              (values[person].kind != SW_KUNKNOWN && values[person].i == c->person)))
@@ -142,9 +142,8 @@ static uint64_t key_of(const struct comparison *c, const struct sw_field *f, str
     struct sw_engine *e = c->view;
     struct sw_str listed = word_of(e, f, theirs.value);
     struct sw_str registered = word_of(e, f, ours.value);
-    struct sw_str person = c->person == SW_NONE
-                               ? sw_intern_text(&e->registry.household_id, c->household)
-                               : sw_intern_text(&e->registry.person_id, c->person);
+    struct sw_str person = c->person == SW_NONE ? sw_household_id(e, c->household)
+                                                : sw_intern_text(&e->registry.person_id, c->person);
 
     return sw_event_key(&e->registry,
                         sw_arena_printf(&e->arena, "%.*s %.64s %.64s", SW_STR_ARG(c->st->name),
@@ -311,7 +310,7 @@ static struct sw_str registered_text(const struct comparison *c)
     FIELD("feed", TEXT, l->out.rules->schema->feeds[c->st->feed_number].name, NULL)                \
     FIELD("event_type", ENUM(sw_event_type_type), c->st->name, NULL)                               \
     FIELD("fact_name", TEXT, f->name, NULL)                                                        \
-    FIELD("label", TEXT, f->label.n > 0 ? f->label : f->name, "项目", "FACT")                      \
+    FIELD("label", TEXT, SW_LABEL_OR_NAME(f), "项目", "FACT")                                      \
     FIELD("kind", ENUM(difference_kind), sw_str(kind), "情况", "KIND")                             \
     FIELD_IF(c->theirs.day != 0, "listed_value", TEXT, sw_fact_text(c->view, f, c->theirs.value),  \
              "部门名单", "LIST")                                                                   \
@@ -350,7 +349,7 @@ static uint32_t area_of(const struct sw_listing *l, const void *item)
 static struct sw_sort_key by_household(const struct sw_listing *l, const void *item)
 {
     const struct comparison *c = item;
-    struct sw_str id = sw_intern_text(&c->view->registry.household_id, c->household);
+    struct sw_str id = sw_household_id(c->view, c->household);
 
     return SW_SORT_KEY(c->st->id, 0,
                        sw_arena_printf(&l->out.engine->arena, "%.*s %s", SW_STR_ARG(id), c->id));

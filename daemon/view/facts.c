@@ -63,7 +63,7 @@ struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct
     if (v.kind == SW_KENUM && f->type == SW_FENUM) {
         const struct sw_enum_item *item = &f->of->items[v.i];
 
-        return item->label.n > 0 ? item->label : item->name;
+        return SW_LABEL_OR_NAME(item);
     }
     sw_value_put(e->rules->lang, v, &out);
     return sw_buf_move(&out, &e->arena);
@@ -83,5 +83,5 @@ struct sw_str sw_field_label(const struct sw_field *f)
         if (sw_str_is(f->name, labels[i][0]))
             return sw_str(labels[i][1]);
     }
-    return f->label.n > 0 ? f->label : f->name;
+    return SW_LABEL_OR_NAME(f);
 }

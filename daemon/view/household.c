@@ -192,7 +192,7 @@ static struct sw_sort_key key_of(const struct sw_listing *l, const void *item)
     const struct sw_found *found = item;
 
     return SW_SORT_KEY(found->rank, found->household,
-                       sw_intern_text(&l->out.engine->registry.household_id, found->household));
+                       sw_household_id(l->out.engine, found->household));
 }
 
 void sw_household_cursor_update(struct sw_listing *l, int64_t *index)

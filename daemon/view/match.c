@@ -362,7 +362,7 @@ static bool is_declined(const struct sw_listing *l, const void *item)
     FIELD("id", TEXT, sw_str(id), "编号", "ID")                                                    \
     FIELD_IF(t->events > 0, "at", INSTANT, t->event[0]->arrived, NULL)                             \
     FIELD_IF(t->events > 0, "waiting_days", INTEGER,                                               \
-             e->today - sw_zone_day(e->rules->schema->zone, t->event[0]->arrived), "天数", "DAYS") \
+             e->today - sw_local_day(e, t->event[0]->arrived), "天数", "DAYS")                     \
     FIELD("event_count", INTEGER, t->events, "事件", "EVENTS")                                     \
     FIELD("is_serious", BOOLEAN, t->red > 0, "严重", "SERIOUS", .is_rare = true)                   \
     FIELD("serious_count", INTEGER, t->red, NULL)                                                  \

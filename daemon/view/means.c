@@ -1,5 +1,6 @@
 /* means.c - what a household lives on, for its own page and for those who decide on its case. */
 #include "engine/state/payers.h"
+#include "engine/state/records.h"
 #include "view/facts.h"
 #include <math.h>
 #include <shouwang/model/members.h>
@@ -84,17 +85,14 @@ static const struct sw_result_type category_type = {
 static sw_day recognised_on(const struct sw_engine *e, const struct sw_stream *list,
                             uint32_t household)
 {
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = list->id, .buffer = value, .need = UINT64_MAX};
+    struct sw_records r = sw_records_of(e, household, list->id, 0);
     sw_day first = SW_DAY_NEVER;
-    uint32_t since;
 
-    if (sw_stream_field(list, SW_STR("since"), &since) == NULL)
-        return first;
-    sw_history_open(&e->registry.household[household].history, &c);
-    while (sw_history_next(list, &c) && c.day <= e->today) {
-        if (value[since].kind == SW_KDATE && value[since].i < first)
-            first = (sw_day)value[since].i;
+    while (sw_records_next(&r) && r.day <= e->today) {
+        const struct sw_value since = sw_record_value(list, r.value, "since", SW_KDATE);
+
+        if (since.kind == SW_KDATE && since.i < first)
+            first = (sw_day)since.i;
     }
     return first;
 }

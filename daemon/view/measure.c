@@ -1,4 +1,5 @@
 /* measure.c - reads a household's measures of help from its history. */
+#include "engine/state/records.h"
 #include "engine/state/referrals.h"
 #include "engine/state/state.h"
 #include <shouwang/view/measure.h>
@@ -53,19 +54,13 @@ static struct sw_enum_item kind_of(const struct sw_stream *st, const struct sw_v
 static sw_day end_of(const struct sw_engine *e, const struct sw_delivered_measure *m)
 {
     const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("measure.ended"));
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.buffer = value, .need = UINT64_MAX};
-    sw_day end = SW_DAY_NEVER;
+    struct sw_records r = sw_records_of(e, m->household, st == NULL ? 0 : st->id, m->day);
 
-    if (st == NULL)
-        return end;
-    c.stream = st->id;
-    sw_history_open(&e->registry.household[m->household].history, &c);
-    while (sw_history_next(st, &c)) {
-        if (c.day >= m->day && c.day < end && sw_str_eq(kind_of(st, value).name, m->kind))
-            end = c.day;
+    while (sw_records_next(&r)) {
+        if (sw_str_eq(kind_of(r.stream, r.value).name, m->kind))
+            return r.day;
     }
-    return end;
+    return SW_DAY_NEVER;
 }
 
 /* Returns a granted referral as a measure, under the name of its benefit. */
@@ -87,19 +82,17 @@ static struct sw_delivered_measure measure_of(const struct sw_engine *e, uint32_
 void sw_delivered_measures(const struct sw_engine *e, uint32_t household,
                            void (*each)(void *ctx, const struct sw_delivered_measure *m), void *ctx)
 {
-    const struct sw_stream *st = &e->rules->schema->streams[e->rules->measure];
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = e->rules->measure, .buffer = value, .need = UINT64_MAX};
+    struct sw_records r = sw_records_of(e, household, e->rules->measure, 0);
 
     if (e->rules->measure == 0)
         return;
-    sw_history_open(&e->registry.household[household].history, &c);
-    for (uint32_t n = 0, i; sw_history_next(st, &c); n++) {
-        const struct sw_enum_item kind = kind_of(st, value);
-        struct sw_delivered_measure m = {household, n, kind.name, kind.label, .day = c.day};
+    for (uint32_t n = 0; sw_records_next(&r); n++) {
+        const struct sw_enum_item kind = kind_of(r.stream, r.value);
+        const struct sw_value amount = sw_record_value(r.stream, r.value, "amount", SW_KMONEY);
+        struct sw_delivered_measure m = {household, n, kind.name, kind.label, .day = r.day};
 
-        if (sw_stream_field(st, SW_STR("amount"), &i) != NULL && value[i].kind == SW_KMONEY)
-            m.amount = value[i].i;
+        if (amount.kind == SW_KMONEY)
+            m.amount = amount.i;
         m.ended = end_of(e, &m);
         each(ctx, &m);
     }

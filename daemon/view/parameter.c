@@ -47,7 +47,7 @@ static void put_voting_policies(const struct sw_result *out)
 
 #define PARAMETER(FIELD, FIELD_IF)                                                                 \
     FIELD("name", TEXT, p->name, "参数", "PARAMETER")                                              \
-    FIELD("label", TEXT, p->label.n > 0 ? p->label : p->name, "名称", "LABEL")                     \
+    FIELD("label", TEXT, SW_LABEL_OR_NAME(p), "名称", "LABEL")                                     \
     FIELD_IF(p->group.n > 0, "group", TEXT, p->group,                                              \
              .description = "The heading to list it under.")                                       \
     FIELD("value", TEXT, sw_param_format(d->value, text), "取值", "VALUE")                         \

@@ -277,7 +277,7 @@ static struct sw_sort_key by_household(const struct sw_listing *l, const void *i
     const struct resident *resident = item;
 
     return SW_SORT_KEY(resident->household, resident->position,
-                       sw_intern_text(&l->out.engine->registry.household_id, resident->household));
+                       sw_household_id(l->out.engine, resident->household));
 }
 
 const struct sw_resource sw_resident_resource = {

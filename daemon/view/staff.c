@@ -35,7 +35,7 @@ static struct duties *read_duties(struct sw_engine *e)
 
     for (uint32_t i = r->assignments; i-- > 0;) {
         const struct sw_assignment *a = &r->assignment[i];
-        uint32_t cadre = a->of_area ? r->team[a->who].leader : a->who;
+        uint32_t cadre = sw_assignment_holder(r, a);
 
         if (a->ended || a->until < e->today || cadre == SW_NONE)
             continue;

@@ -293,7 +293,7 @@ static struct sw_sort_key oldest_first(const struct sw_listing *l, const void *i
 {
     struct sw_engine *e = l->out.engine;
     const struct task *t = task_of(item);
-    struct sw_str id = sw_intern_text(&e->registry.household_id, t->household);
+    struct sw_str id = sw_household_id(e, t->household);
     struct sw_str kind = kind_name(e, t->kind);
     char *text = SW_ARENA_ARRAY(&e->arena, char, id.n + 1 + kind.n);
 

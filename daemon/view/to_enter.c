@@ -4,6 +4,7 @@
  * as last imported and as known today, and the cells that differ are the work. So the next import
  * ticks an item off, and retracting that import brings it back. */
 #include "engine/evaluate/evaluate.h"
+#include "engine/state/records.h"
 #include "view/resident.h"
 #include <shouwang/model/members.h>
 #include <shouwang/view/household.h>
@@ -164,15 +165,11 @@ static bool has_died(const struct sw_engine *e, uint32_t person)
 {
     const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("person.death"));
     const uint32_t field = st == NULL ? SW_NONE : sw_stream_person(st);
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.buffer = value, .need = UINT64_MAX};
+    struct sw_records r =
+        sw_records_of(e, e->registry.person[person].household, field == SW_NONE ? 0 : st->id, 0);
 
-    if (field == SW_NONE)
-        return false;
-    c.stream = st->id;
-    sw_history_open(sw_history_of(e, e->registry.person[person].household), &c);
-    while (sw_history_next(st, &c)) {
-        if (value[field].kind == SW_KPERSON && value[field].i == person)
+    while (sw_records_next(&r)) {
+        if (r.value[field].kind == SW_KPERSON && r.value[field].i == person)
             return true;
     }
     return false;
@@ -267,7 +264,7 @@ static enum kind household_change(const struct sw_result *out, struct item *it)
                 sw_fact_named(&it->today.family, "income_12m").value))
         ignore(it, "members_n");
     monitored = sw_fact_named(&was->family, "monitored").value;
-    if (sw_is_monitored(e, was->household) != (monitored.kind == SW_KBOOL && monitored.b))
+    if (sw_is_monitored(e, was->household) != sw_value_is_true(monitored))
         return sw_is_monitored(e, was->household) ? ENTRY : EXIT;
     ignore_details(e, it);
     if (compare_cells(out, it, false) == 0)
@@ -403,7 +400,7 @@ static struct sw_sort_key by_household(const struct sw_listing *l, const void *i
     const struct item *it = item;
 
     return SW_SORT_KEY(household_of(it), it->position,
-                       sw_intern_text(&l->out.engine->registry.household_id, household_of(it)));
+                       sw_household_id(l->out.engine, household_of(it)));
 }
 
 const struct sw_resource sw_to_enter_resource = {

@@ -62,14 +62,13 @@ static bool is_find_of_alert(const struct sw_listing *l, const struct sw_case *c
                              const struct report *r)
 {
     const struct sw_engine *e = l->out.engine;
-    const sw_day opened = sw_zone_day(e->rules->schema->zone, c->opened);
+    const sw_day opened = sw_local_day(e, c->opened);
     struct sw_visit v = {.day = opened - FIND_DAYS - 1};
     uint32_t household = c->subject;
 
     if (c->verdict != VERDICT_TRUE || c->kind != CASE_ALERT || sw_is_area(household))
         return false;
-    household =
-        sw_registry_household(&e->registry, sw_intern_text(&e->registry.household_id, household));
+    household = sw_registry_household(&e->registry, sw_household_id(e, household));
     if (household == SW_NONE || !sw_listing_covers(l, sw_place_of(e, household)))
         return false;
     while (sw_visit_next(e, household, r->last, &v) && (v.route == BY_ALERT || !v.is_needy)) {

@@ -78,8 +78,7 @@ static bool reports_move(const struct file *f, const struct sw_record *record)
 
     return record->stream->leaves && why != NULL && record->value[i].kind == SW_KENUM &&
            sw_str_is(why->of->items[record->value[i].i].name, "moved") &&
-           sw_zone_day(f->e->rules->schema->zone, record->at) >=
-               day - f->e->rules->schema->move_days;
+           sw_local_day(f->e, record->at) >= day - f->e->rules->schema->move_days;
 }
 
 static bool is_moving(const struct file *f, uint32_t person)

@@ -28,7 +28,7 @@ static const struct sw_claim *find_open_claim(struct sw_engine *view, uint32_t h
 static void submit(struct sw_call *call, struct sw_engine *view, const struct sw_claim *c,
                    struct sw_str refusal)
 {
-    const struct sw_str id = sw_intern_text(&view->registry.household_id, c->household);
+    const struct sw_str id = sw_household_id(view, c->household);
     struct sw_buf data = {0};
     struct sw_jw w = {.out = &data};
 

@@ -165,7 +165,7 @@ static struct sw_str describe_fields(struct sw_register_diff *d, const struct ro
 static void note_gone(struct sw_register_diff *d, struct sw_engine *view, uint32_t household,
                       uint32_t line)
 {
-    struct sw_str id = sw_intern_text(&view->registry.household_id, household);
+    struct sw_str id = sw_household_id(view, household);
     struct sw_diff_example *x;
     uint32_t index = sw_open_case(view, household);
     uint32_t area = view->registry.household[household].area;
@@ -212,7 +212,7 @@ static bool *type_of(struct sw_register_diff *d, const struct sw_engine *e,
     uint32_t kind = e->rules->fact[FACT_KIND];
     uint32_t monitored = e->rules->fact[FACT_MONITORED];
 
-    *is_monitored = monitored != SW_NONE && value[monitored].kind == SW_KBOOL && value[monitored].b;
+    *is_monitored = monitored != SW_NONE && sw_value_is_true(value[monitored]);
     return &d->has_type[*is_monitored][kind != SW_NONE && value[kind].kind == SW_KENUM
                                            ? value[kind].i
                                            : DIFF_KINDS - 1];

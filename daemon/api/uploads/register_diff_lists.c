@@ -86,7 +86,7 @@ static struct sw_str ending_id(struct sw_engine *view, const struct entry *x)
 static void add_closing(struct sw_register_diff *d, struct sw_engine *view, const struct entry *x,
                         bool is_reversal)
 {
-    const struct sw_str household = sw_intern_text(&view->registry.household_id, x->household);
+    const struct sw_str household = sw_household_id(view, x->household);
     const struct sw_str id = ending_id(view, x);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
@@ -94,7 +94,7 @@ static void add_closing(struct sw_register_diff *d, struct sw_engine *view, cons
     sw_cloudevent_begin(&w, is_reversal ? reversal_id(view, id) : id, source_of(view, x),
                         x->stream->name,
                         sw_arena_printf(&view->arena, "household/%.*s", SW_STR_ARG(household)));
-    sw_cloudevent_time(&w, "time", sw_zone_midnight(view->rules->schema->zone, x->day), 0);
+    sw_cloudevent_time(&w, "time", sw_local_midnight(view, x->day), 0);
     sw_cloudevent_time(&w, "recordedtime", x->stated * SW_SECOND, 0);
     if (is_reversal) {
         sw_jw_member(&w, "reverses", id);

@@ -112,7 +112,7 @@ void sw_diff_note_size(struct sw_register_diff *d, struct sw_engine *view,
 void sw_diff_correct_size(struct sw_register_diff *d, struct sw_engine *view, uint32_t household)
 {
     const struct sw_diff_size *size = &d->size.at[household];
-    const struct sw_str id = sw_intern_text(&view->registry.household_id, household);
+    const struct sw_str id = sw_household_id(view, household);
     uint32_t n = size->persons + count_others(d, &view->registry, household);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};

@@ -75,7 +75,7 @@ static void search_assignment(struct sw_register_diff *d, const struct sw_engine
                               const struct sw_assignment *a)
 {
     const struct sw_registry *r = &e->registry;
-    uint32_t cadre = a->of_area ? r->team[a->who].leader : a->who;
+    uint32_t cadre = sw_assignment_holder(r, a);
     uint32_t area = a->of_area ? a->subject : r->household[a->subject].area;
     struct sw_diff_example *x;
 
