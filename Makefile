@@ -264,6 +264,7 @@ help:
 	@echo 'make lint         check layers, stages, purity, sizes, texts, words, scenarios and format'
 	@echo 'make tidy         run clang-tidy'
 	@echo 'make cppcheck     run cppcheck'
+	@echo 'make store-release store a county of this version for the upgrade test'
 	@echo 'make golden       rewrite the golden records after an intended change of behaviour'
 	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table" (needs clang)'
 	@echo 'make bench        compare the daemon with minimal reference programs; BENCH_ROWS="1 4"'
@@ -484,6 +485,11 @@ deb:
 	@rm -rf $(B)/deb
 	@$(MAKE) -s --no-print-directory install DESTDIR=$(abspath $(B))/deb prefix=/usr
 	@CC='$(CC)' systemd/package/deb $(B) $(VERSION)
+
+store-release: all $(sql) $(B)/tests/e2e/sink $(B)/tests/e2e/clock.so
+	@.ci/packages test
+	@SHOUWANG_BUILD=$(abspath $(B)) tests/releases/store
+.PHONY: store-release
 
 clean:
 	rm -rf $(B) $(B)-*

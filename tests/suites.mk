@@ -12,7 +12,7 @@ suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
 suite_long := $(patsubst %,tests/e2e/%.t,list-parts new-benefit worth help versions roles feeds install installed vendors \
                                          schema pasted recovery referrals authors free-text) \
-              tests/e2e/first-report.t tests/e2e/manual.t \
+              tests/e2e/first-report.t tests/e2e/manual.t tests/e2e/releases.t \
               $(patsubst %,tests/e2e/%.t,record settings sizes login-clock login-nuisance handover) \
               $(patsubst %,tests/crash/%.t,kill disk endpoints fatal) tests/scenario/clues.scn \
               tests/e2e/entry-safeguards.t tests/e2e/outdated-sources.t \
@@ -30,7 +30,7 @@ suite_quick := $(filter-out $(suite_long),$(suite_all))
 suite_rest := $(wildcard tests/crash/*.t) $(patsubst %,tests/e2e/%.t,worth hail golive month-end \
               backtest check-all clock database-replaced handbook install installed \
               preview provisional report retention rules-interrupted standby upgrade-reevaluates \
-              versions visit-budget)
+              versions visit-budget releases)
 suite_input := $(filter-out $(suite_rest),$(scripts))
 
 # The tests that draw their inputs from $SEED. `make check-all` gives them a new one.
