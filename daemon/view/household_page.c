@@ -1,6 +1,7 @@
 /* household_page.c - the document of one household, which the phone and the workbench share. */
 #include "engine/cases/routine.h"
 #include "engine/notify/visit_list.h"
+#include "engine/state/records.h"
 #include "engine/state/referrals.h"
 #include "engine/submissions/fact_corrections.h"
 #include "view/case_plan.h"
@@ -202,23 +203,18 @@ static void put_events(const struct sw_result *out, uint32_t household, bool of_
 {
     struct sw_engine *e = out->engine;
     const struct sw_schema *s = e->rules->schema;
-    struct sw_value value[SW_FIELDS_MAX];
     struct events list = {{0}};
-    struct sw_record_marks marks;
 
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
-        struct sw_cursor c = {.stream = st->id, .buffer = value, .need = UINT64_MAX};
-
         if (st->facts || st->of_engine || st->is_help != of_help)
             continue;
-        sw_history_open(&e->registry.household[household].history, &c);
-        while (sw_history_next_marked(st, &c, &marks))
-            add_event(&list, (struct event){.day = c.day,
-                                            .key = marks.key,
+        for (struct sw_records r = sw_records_of(e, household, st->id, 0); sw_records_next(&r);)
+            add_event(&list, (struct event){.day = r.day,
+                                            .key = r.marks.key,
                                             .stream = st,
                                             .name = st->name,
                                             .label = st->label,
-                                            .value = copy_values(e, st, value)});
+                                            .value = copy_values(e, st, r.value)});
     }
     if (!of_help)
         list_changes(e, household, &list);

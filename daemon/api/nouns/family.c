@@ -2,6 +2,7 @@
  *
  * They submit the same events as any other source, so the engine decides what needs a second
  * person. A form is checked completely before its first event, because it may have several. */
+#include "engine/state/records.h"
 #include "view/facts.h"
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
@@ -180,18 +181,15 @@ static void reverse_departures(const struct form *f, uint32_t person)
 
     for (const struct sw_stream *st = schema->streams; st < schema->streams + schema->n_streams;
          st++) {
-        struct sw_value value[SW_FIELDS_MAX];
-        struct sw_cursor c = {.stream = st->id, .buffer = value, .need = UINT64_MAX};
-        struct sw_record_marks marks;
+        struct sw_records r = sw_records_of(f->e, household, st->id, 0);
 
-        sw_history_open(&f->r->household[household].history, &c);
-        while (st->leaves && sw_history_next_marked(st, &c, &marks)) {
-            const struct sw_value who = value[sw_stream_person(st)];
+        while (st->leaves && sw_records_next(&r)) {
+            const struct sw_value who = r.value[sw_stream_person(st)];
 
             if (who.kind == SW_KPERSON && who.i == person)
                 sw_call_reverse(f->call, sw_arena_str(&f->call->arena, st->name).p,
                                 sw_call_subject(f->call, "household", id_of(f, household)),
-                                marks.key);
+                                r.marks.key);
         }
     }
 }
