@@ -243,6 +243,13 @@ struct sw_yaml *sw_yaml_get(const struct sw_yaml *map, const char *key)
     return NULL;
 }
 
+struct sw_place sw_yaml_at(const struct sw_yaml *map, const char *key)
+{
+    const struct sw_yaml *value = sw_yaml_get(map, key);
+
+    return value != NULL ? value->at : map->at;
+}
+
 bool sw_yaml_text(const struct sw_yaml *y, struct sw_str *out, struct sw_diag *diag)
 {
     if (y->kind != SW_YSCALAR) {

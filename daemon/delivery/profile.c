@@ -221,7 +221,7 @@ static void load_limits(struct profile_loader *l, const struct sw_yaml *y)
     out->batch = (uint32_t)sw_tree_int(y, "batch", 1);
     if (out->batch > 1 &&
         (input[INPUT_MOBILES] == NULL || input[INPUT_MOBILE] != NULL || input[INPUT_USER] != NULL))
-        LOAD_ERROR(l, sw_yaml_get(y, "batch")->at,
+        LOAD_ERROR(l, sw_yaml_at(y, "batch"),
                    _("batch: several receivers need the input mobiles, without mobile and user"));
 }
 
@@ -271,8 +271,8 @@ static void load_blocks(struct profile_loader *l, const struct sw_yaml *root)
     struct profile *p = l->p;
 
     if (!sw_str_eq(sw_tree_text(root, "profile"), p->name))
-        LOAD_ERROR(l, sw_yaml_get(root, "profile")->at,
-                   _("the profile is named like its file, %.*s"), SW_STR_ARG(p->name));
+        LOAD_ERROR(l, sw_yaml_at(root, "profile"), _("the profile is named like its file, %.*s"),
+                   SW_STR_ARG(p->name));
     p->is_sms = sw_tree_is(root, "kind", "sms");
     load_names(l, root);
     sw_load_constant(l, sw_yaml_get(root, "signature"), &p->signature);

@@ -151,7 +151,7 @@ void sw_load_request(struct profile_loader *l, const struct sw_yaml *y, struct r
     r->timeout = sw_tree_int(y, "timeout_s", 20) * SW_SECOND;
     r->connect_timeout = sw_tree_int(y, "connect_timeout_s", 5) * SW_SECOND;
     if (sw_tree_is(y, "follow_redirects", "true"))
-        LOAD_ERROR(l, sw_yaml_get(y, "follow_redirects")->at,
+        LOAD_ERROR(l, sw_yaml_at(y, "follow_redirects"),
                    _("redirects are never followed: a signed request belongs to one address"));
 }
 

@@ -110,7 +110,7 @@ void sw_load_templates(struct profile_loader *l, const struct sw_yaml *entry, st
                                           gw->profile->input[INPUT_TEMPLATE_VARS] != NULL, t);
 
         if (fault != NULL)
-            LOAD_ERROR(l, sw_yaml_get(y, "text")->at, "%s", fault);
+            LOAD_ERROR(l, sw_yaml_at(y, "text"), "%s", fault);
         t->id = sw_tree_text(y, "id");
         t->takes_any = sw_tree_is(y, "any", "true");
         takes_any |= t->takes_any;

@@ -239,12 +239,12 @@ static bool find_stream(struct layout_loader *r, const struct sw_yaml *root, str
 
     r->l->stream = sw_schema_stream(r->l->schema, event);
     if (r->l->stream == NULL) {
-        sw_diag_add(r->diag, SW_ERROR, sw_yaml_get(root, "event")->at,
+        sw_diag_add(r->diag, SW_ERROR, sw_yaml_at(root, "event"),
                     _("no event type %.*s in the schema"), SW_STR_ARG(event));
         return false;
     }
     if (r->l->stream->of_engine) {
-        sw_diag_add(r->diag, SW_ERROR, sw_yaml_get(root, "event")->at,
+        sw_diag_add(r->diag, SW_ERROR, sw_yaml_at(root, "event"),
                     _("events of type %.*s are made by this service alone"), SW_STR_ARG(event));
         return false;
     }

@@ -109,7 +109,7 @@ static void check_feed(const struct sw_schema *s, const struct sw_feed *f,
     struct sw_str other = shares_source(s, f);
 
     if (other.n > 0)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(declared, "source")->at,
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(declared, "source"),
                     _("source: %.*s has it too, and each could take back the other's events"),
                     SW_STR_ARG(other));
     for (const struct sw_yaml *y = first_of(f->types); y != NULL; y = y->next) {

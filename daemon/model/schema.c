@@ -117,7 +117,7 @@ static void load_personal(struct loader *l, const struct sw_yaml *y, const struc
                  {"group", SW_PERSONAL_TEXT}};
 
     if (f->personal != SW_PERSONAL_NONE && f->type != SW_FSTRING)
-        sw_diag_add(l->diag, SW_ERROR, sw_yaml_get(y, "personal")->at,
+        sw_diag_add(l->diag, SW_ERROR, sw_yaml_at(y, "personal"),
                     _("personal: is only for fields of type string"));
     for (size_t i = 0; i < SW_COUNTOF(usual) && st->facts && f->type == SW_FSTRING; i++) {
         if (sw_str_is(f->name, usual[i].name))
@@ -134,7 +134,7 @@ static void load_field(struct loader *l, const struct sw_yaml *y, struct sw_stre
                     SW_STR_ARG(y->key));
         return;
     }
-    f->name = y->key;
+    *f = (struct sw_field){.name = y->key};
     if (!sw_keys_read(&sw_field_keys, y, f, l->diag))
         return;
     read_enum_type(l, sw_yaml_get(y, "type"), f);
@@ -233,7 +233,7 @@ static void load_stream(struct loader *l, const struct sw_yaml *y)
     load_fields(l, map_of(y, "fields"), st);
     read_end(l, sw_yaml_get(y, "end"), st);
     if (st->leaves && sw_stream_person(st) == SW_NONE)
-        sw_diag_add(l->diag, SW_ERROR, sw_yaml_get(y, "leaves")->at,
+        sw_diag_add(l->diag, SW_ERROR, sw_yaml_at(y, "leaves"),
                     _("leaves: needs a field of type person that says who"));
     check_keep(l, st, y);
     st->at = y->key_at;

@@ -68,7 +68,7 @@ static void read_counties(struct router *r, const char *path, const struct sw_ya
         sw_str_drop_end(&c->url, "/");
         c->tokens = resolve(r, path, c->tokens);
         if (!sw_file_is_folder(c->tokens.p))
-            sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "tokens")->at, _("there is no %.*s"),
+            sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "tokens"), _("there is no %.*s"),
                         SW_STR_ARG(c->tokens));
     }
 }

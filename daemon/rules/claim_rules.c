@@ -128,7 +128,7 @@ void sw_load_claims(struct sw_ruleset *rs, struct sw_diag *diag)
                         _("%.*s needs source:, the document that gives the claim"),
                         SW_STR_ARG(r->name));
         if (r->each_member && rs->schema->persons == NULL)
-            sw_diag_add(diag, SW_ERROR, sw_yaml_get(r->source, "each")->at,
+            sw_diag_add(diag, SW_ERROR, sw_yaml_at(r->source, "each"),
                         _("each: member needs the section person: in schema.yaml"));
         if (r->kind == RULE_BENEFIT)
             read_benefit(rs, r, diag);

@@ -232,7 +232,7 @@ static void put_override(struct detail *d, const struct sw_override *o)
     if (by.n > 0)
         sw_buf_printf(d->out, _(" by %.*s"), SW_STR_ARG(by));
     sw_buf_printf(d->out, "  %.*s:%u\n", SW_STR_ARG(o->source->at.file),
-                  sw_yaml_get(o->source, "area")->at.line);
+                  sw_yaml_at(o->source, "area").line);
 }
 
 static void put_param(struct detail *d, uint32_t param)

@@ -126,7 +126,7 @@ static void tidy(struct sw_str *text, const struct sw_yaml *map, const char *key
         unsigned char c = (unsigned char)text->p[i];
 
         if ((c < ' ' && c != '\t' && c != '\n' && c != '\r') || c == 0x7f) {
-            sw_diag_add(diag, SW_ERROR, sw_yaml_get(map, key)->at,
+            sw_diag_add(diag, SW_ERROR, sw_yaml_at(map, key),
                         _("%s: there is a control character in this text"), key);
             return;
         }
@@ -200,7 +200,7 @@ static void load_param(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
         !sw_param_read(p, sw_yaml_get(y, "max"), &p->max, diag))
         return;
     if (as_double(p->min) > as_double(p->max)) {
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "min")->at,
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "min"),
                     _("%.*s: min is greater than max; exchange them"), SW_STR_ARG(p->name));
         return;
     }
@@ -312,7 +312,7 @@ static void load_override(struct sw_ruleset *rs, const struct sw_yaml *y, struct
 
     if (!sw_keys_read(&sw_override_keys, y, &o, diag))
         return;
-    at = sw_yaml_get(y, "area")->at;
+    at = sw_yaml_at(y, "area");
     if (o.until == SW_DAY_NEVER)
         sw_diag_add(diag, SW_WARNING, at,
                     _("%.*s: this never ends; write its last day, until: 2026-12-31"),
@@ -322,7 +322,7 @@ static void load_override(struct sw_ruleset *rs, const struct sw_yaml *y, struct
                     _("%.*s: no approval is recorded; name the meeting or document under by:"),
                     SW_STR_ARG(o.area));
     if (o.until < o.from)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "until")->at, _("until lies before from"));
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "until"), _("until lies before from"));
     else
         load_set(rs, sw_yaml_get(y, "set"), o, diag);
 }

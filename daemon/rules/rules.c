@@ -33,10 +33,10 @@ static void load_level(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
         sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s: enter and leave go together"),
                     SW_STR_ARG(y->key));
     else if (l->leave > l->enter)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "leave")->at,
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "leave"),
                     _("%.*s: leave must not lie above enter"), SW_STR_ARG(y->key));
     else if (rs->n_levels > 0 && !isinf(l->enter) && l->enter <= rs->level[rs->n_levels].enter)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "enter")->at,
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "enter"),
                     _("%.*s: levels go from the lowest line up"), SW_STR_ARG(y->key));
     else
         rs->n_levels++;

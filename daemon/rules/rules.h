@@ -433,7 +433,7 @@ struct sw_ruleset {
 /* Returns the file position of the rule's name, for diagnostics. */
 static inline struct sw_place sw_rule_at(const struct sw_rule *r)
 {
-    return sw_yaml_get(r->source, "rule")->at;
+    return sw_yaml_at(r->source, "rule");
 }
 
 /* Returns the declarations that the rule's condition is compiled with: rs->lang for a household

@@ -203,8 +203,7 @@ static void load_budget(struct sw_ruleset *rs, const struct sw_yaml *y, struct s
     if (is_within(h, m->digest_at))
         sw_diag_add(diag, SW_ERROR, digest->at, _("digest: lies in the quiet hours"));
     if (m->per_month < m->per_day)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "month")->at,
-                    _("month: must not be less than day:"));
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "month"), _("month: must not be less than day:"));
 }
 
 void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)

@@ -22,14 +22,13 @@ void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct
         .file = base_name(root->at.file), .from = INT32_MIN, .until = SW_DAY_NEVER, .root = root};
     sw_keys_read(&sw_rule_file_keys, root, f, diag);
     if (f->schema != 0 && f->schema != rs->schema->version)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(root, "schema")->at,
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(root, "schema"),
                     _("these rules were written for schema %lld and schema.yaml is %lld; see what "
                       "changed there, then write schema: %lld here"),
                     (long long)f->schema, (long long)rs->schema->version,
                     (long long)rs->schema->version);
     if (f->until < f->from)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(effective, "until")->at,
-                    _("until lies before from"));
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(effective, "until"), _("until lies before from"));
 }
 
 void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *root,
@@ -170,7 +169,7 @@ static void unknown_area(const struct sw_registry *r, const struct sw_override *
 {
     struct sw_arena arena = {0};
     struct sw_str *names = SW_ARENA_ARRAY(&arena, struct sw_str, r->area_code.count);
-    struct sw_place at = sw_yaml_get(o->source, "area")->at;
+    struct sw_place at = sw_yaml_at(o->source, "area");
     struct sw_str near;
 
     for (uint32_t a = 0; a < r->area_code.count; a++)

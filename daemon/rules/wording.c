@@ -323,10 +323,10 @@ static void check_link(const struct sw_sending *s, const struct sw_yaml *root, s
 {
     if (s->link.n > 0 && !sw_str_starts(s->link, SW_STR("https://")) &&
         !sw_str_starts(s->link, SW_STR("http://")))
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(root, "link")->at,
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(root, "link"),
                     _("link: expected a web address such as https://sw.example.gov.cn/my"));
     if (s->link.n == 0 && s->names == NAMES_MASKED)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(root, "names_in_sms")->at,
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(root, "names_in_sms"),
                     _("names_in_sms: a masked name does not say which family is meant; add a "
                       "`link:` to the cadres' page, or write `full`"));
 }

@@ -34,6 +34,8 @@ struct sw_yaml *sw_yaml_load(struct sw_arena *arena, const char *path, struct sw
 void sw_yaml_append(struct sw_yaml *parent, struct sw_yaml **last, struct sw_yaml *child);
 /* Returns the value of `key`, or NULL if the key is absent or `map` is NULL or not a map. */
 struct sw_yaml *sw_yaml_get(const struct sw_yaml *map, const char *key);
+/* Returns the position of the value of `key`, or that of `map` if the key is absent. */
+struct sw_place sw_yaml_at(const struct sw_yaml *map, const char *key);
 /* Returns the position in the file of byte `offset` of a scalar's value. Accounts for every scalar
  * style: plain, single-quoted, double-quoted with escapes, and | and > blocks. */
 struct sw_place sw_yaml_place(const struct sw_yaml *scalar, size_t offset);
