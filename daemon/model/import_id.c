@@ -2,12 +2,23 @@
  * retracted together. */
 #include <shouwang/base/hash.h>
 #include <shouwang/model/history.h>
-#include <shouwang/model/registry.h>
+#include <shouwang/model/import_id.h>
+
+void sw_import_id_add(struct sw_str block, char id[SW_MATCH_SIZE])
+{
+    struct sw_hash_key key = {1, 2};
+
+    if (id[0] != '\0')
+        sw_match_id_parse(sw_str(id), &key.k0);
+    sw_match_id_format((sw_siphash(key, block.p, block.n) & SW_KEY_MASK) | 1, id);
+}
 
 void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE])
 {
-    sw_match_id_format((sw_siphash((struct sw_hash_key){1, 2}, file.p, file.n) & SW_KEY_MASK) | 1,
-                       id);
+    id[0] = '\0';
+    for (; file.n >= SW_IMPORT_BLOCK; file = sw_str_sub(file, SW_IMPORT_BLOCK, file.n))
+        sw_import_id_add(sw_str_sub(file, 0, SW_IMPORT_BLOCK), id);
+    sw_import_id_add(file, id);
 }
 
 void sw_import_id_key(const struct sw_registry *r, char id[SW_MATCH_SIZE])

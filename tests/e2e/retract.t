@@ -58,4 +58,16 @@ shouwang event retract "$(items upload list | jq -rs '.[0].import')" --by 李主
 approve && wait_for has_open 0
 ok $? "it is retracted by its id"
 
+# `event publish` hashes a file in blocks of 1 MiB, and `event retract` hashes it whole.
+for size in 1048576 2500000; do
+    { event "b$size" medical.bill household/H100421 '{"person":"P1","kind":"outpatient","self_paid":9}'; yes ''; } |
+        head -c $size >"$work/long.jsonl"
+    shouwang event publish "$work/long.jsonl" >/dev/null 2>&1
+    sed 1s/P1/P2/ "$work/long.jsonl" >"$work/other.jsonl"
+    shouwang event retract "$work/other.jsonl" --by 李主任 --reason 报错了 >/dev/null 2>&1
+    is $? 1 "a file of $size bytes is not taken for one with another first block"
+    shouwang event retract "$work/long.jsonl" --by 李主任 --reason 报错了 >/dev/null
+    ok $? "and is retracted by its name"
+done
+
 done_testing

@@ -6,6 +6,8 @@
 #include <poll.h>
 #include <shouwang/base/file.h>
 #include <shouwang/intake/endpoints.h>
+#include <shouwang/model/import_id.h>
+#include <stdio.h>
 #include <unistd.h>
 
 enum { READ_SIZE = 256 << 10, WAIT_SECONDS = 60 };
@@ -68,14 +70,29 @@ static bool next_line(struct line_reader *in, struct sw_str *line)
  * all its events can later be retracted together, and starts the progress bar. */
 static void begin_file(struct sw_upload *u, const char *path, bool backfill)
 {
-    struct sw_buf text = {0};
-    struct sw_err err;
+    FILE *file = fopen(path, "re");
+    struct sw_buf block = {0};
+    uint64_t lines = 0;
+    bool is_in_line = false; /* the previous block ended in a line, which is counted already */
 
-    if (sw_file_read(path, SIZE_MAX, &text, &err) == SW_OK) {
-        sw_import_id(sw_buf_view(&text), u->import);
-        sw_upload_begin_bar(u, backfill ? _("backfill") : _("events"), sw_buf_view(&text));
-    }
-    sw_buf_free(&text);
+    if (file == NULL)
+        return;
+    sw_buf_reserve(&block, SW_IMPORT_BLOCK);
+    do {
+        struct sw_str rest;
+        struct sw_str line;
+
+        block.n = fread(block.p, 1, SW_IMPORT_BLOCK, file);
+        rest = sw_buf_view(&block);
+        sw_import_id_add(rest, u->import);
+        while (sw_str_split(&rest, '\n', &line)) {
+            lines += line.n > 0 && !is_in_line;
+            is_in_line = line.n > 0 && rest.p == NULL;
+        }
+    } while (block.n == SW_IMPORT_BLOCK);
+    fclose(file);
+    sw_buf_free(&block);
+    sw_upload_begin_bar(u, backfill ? _("backfill") : _("events"), lines);
 }
 
 /* Sends each line of `in` to the daemon as an event, and returns false on an error. Whenever no

@@ -32,18 +32,15 @@ static void draw_bar(struct sw_upload *u)
         fprintf(stderr, _("  refused %llu"), (unsigned long long)(u->refused - u->bar.refused));
 }
 
-void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str text)
+void sw_upload_begin_bar(struct sw_upload *u, const char *title, uint64_t lines)
 {
-    struct sw_str line;
-
     if (isatty(STDERR_FILENO) == 0)
         return;
     u->bar.title = title;
     u->bar.answered = u->stored + u->refused;
     u->bar.refused = u->refused;
     u->bar.begun = sw_monotonic();
-    for (u->bar.total = 0; sw_str_split(&text, '\n', &line);)
-        u->bar.total += line.n > 0;
+    u->bar.total = lines;
 }
 
 bool sw_upload_end_bar(struct sw_upload *u, bool is_complete)

@@ -52,8 +52,8 @@ void sw_upload_summarise(struct sw_call *call, const struct sw_publisher_counts 
 /* Appends "12 stored, 3 known already, 0 refused", and the number of pending events if any. */
 void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *counts);
 
-/* Starts a progress bar for the lines of `text`, if stderr is a terminal. */
-void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str text);
+/* Starts a progress bar for so many lines, if stderr is a terminal. */
+void sw_upload_begin_bar(struct sw_upload *u, const char *title, uint64_t lines);
 /* Ends the progress bar, and shows it as full if `is_complete`. Returns whether there was one. */
 bool sw_upload_end_bar(struct sw_upload *u, bool is_complete);
 /* Writes the counts as the call's result. */
