@@ -102,7 +102,8 @@ static bool put_keyed_import(const struct sw_registry *r, const char *prefix, st
         return false;
     memcpy(id, text.p, text.n);
     sw_import_id_key(r, id);
-    sw_buf_printf(out, "%s%s", prefix, id);
+    sw_buf_cstr(out, prefix);
+    sw_buf_cstr(out, id);
     return true;
 }
 
@@ -123,6 +124,39 @@ static bool put_keyed(const struct sw_registry *r, enum sw_input_kind kind, stru
     return out->n > 0;
 }
 
+/* Checks quickly whether the text of an event may contain an id that has to be keyed. */
+static bool may_have_hash(struct sw_str text)
+{
+    return sw_str_has(text, "\"import") || sw_str_has(text, "\"row-") ||
+           sw_str_has(text, "\"batch-");
+}
+
+/* Keys the import id that sw_import_mark() has appended to *event, without parsing the event.
+ * Returns false and changes nothing unless that id is the event's only hash. */
+static bool key_import_mark(const struct sw_registry *r, struct sw_str *event,
+                            struct sw_arena *arena)
+{
+    enum { LETTERS = SW_MATCH_SIZE - 1 };
+    struct sw_str rest = *event;
+    char id[SW_MATCH_SIZE] = "";
+    uint64_t number;
+    char *copy;
+    size_t at;
+
+    if (!sw_str_drop_end(&rest, "\"}") || rest.n < LETTERS)
+        return false;
+    at = rest.n -= LETTERS;
+    memcpy(id, event->p + at, LETTERS);
+    if (!sw_str_drop_end(&rest, ",\"" SW_IMPORT_ID "\":\"") ||
+        !sw_match_id_parse(sw_str(id), &number) || may_have_hash(rest))
+        return false;
+    sw_import_id_key(r, id);
+    copy = memcpy(sw_arena_zalloc(arena, event->n + 1), event->p, event->n);
+    memcpy(copy + at, id, LETTERS);
+    event->p = copy;
+    return true;
+}
+
 struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind kind,
                                 struct sw_str body, struct sw_arena *arena)
 {
@@ -132,8 +166,7 @@ struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind 
     struct sw_json *root;
     size_t copied = 0;
 
-    if ((kind == SW_IN_EVENT && !sw_str_has(body, "\"import") && !sw_str_has(body, "\"row-") &&
-         !sw_str_has(body, "\"batch-")) ||
+    if ((kind == SW_IN_EVENT && (key_import_mark(r, &body, arena) || !may_have_hash(body))) ||
         sw_json_parse(arena, body, &root, NULL) != SW_OK || root->kind != SW_JOBJECT)
         return body;
     source = sw_json_text(root, kind == SW_IN_EVENT ? "source" : "gateway");

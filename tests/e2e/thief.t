@@ -81,11 +81,19 @@ hashes() { # prints the hashes in the county's log, which only the owner of its 
     db "select body from event where kind = 1" |
         grep -oE '(row|batch)[-~][0-9a-p]{12,}|~[a-p]{24}|"importid":"[a-p]{12}' | sed 's/.*"//' | sort -u
 }
+publish_file() { # its import id is the only hash in this event
+    event b1 medical.bill household/H100421 '{"person":"P1","kind":"outpatient","self_paid":9}' >"$work/bill.jsonl"
+    like "$(shouwang event publish "$work/bill.jsonl" 2>&1)" "1 stored" "a file of events is published"
+}
+start_daemon
+publish_file
+stop_daemon
 hashes >"$work/victim.txt"
 rm -r "$work/data"
 mkdir "$work/data"
 start_daemon
 shouwang event import "$work/county" "$work/医保局11月.csv" >/dev/null 2>&1
+publish_file
 hashes >"$work/guesses.txt"
 ok $(($(wc -l <"$work/guesses.txt") < 10)) "the thief computes the hashes of the rows"
 is "$(found -F -f "$work/guesses.txt")" "" "none of them is in the loot"
