@@ -171,19 +171,28 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule)
 {
     const struct sw_notify *m = e->notify;
     const struct sw_registry *r = &e->registry;
-    double wanted = e->rules->sending.storm_local * sw_alerts_of(e, rule)->n;
+    const struct sw_alerts *all = sw_alerts_of(e, rule);
+    double wanted = e->rules->sending.storm_local * all->n;
     uint32_t *within = SW_ARENA_ARRAY(&e->arena, uint32_t, r->area_code.count);
     struct sw_alerts like = {.day = m->alerts_day, .rule = sw_alerts_name(e, rule)};
+    const uint32_t first = position_of(m, &like);
+    uint32_t end = first;
+    uint32_t left = 0; /* the alerts in the places that are still to be added */
+    uint32_t most = 0;
 
-    for (uint32_t i = position_of(m, &like); i < m->alerts.n && m->alerts.at[i].rule == like.rule;
-         i++) {
+    for (; end < m->alerts.n && m->alerts.at[end].rule == like.rule; end++)
+        left += &m->alerts.at[end] == all ? 0 : m->alerts.at[end].n;
+    /* A storm asks this for every alert, so stop as soon as no area can have enough. */
+    for (uint32_t i = first; i < end && most + left >= wanted; i++) {
         struct sw_str code = sw_registry_text(r, m->alerts.at[i].place);
 
+        left -= &m->alerts.at[i] == all ? 0 : m->alerts.at[i].n;
         for (uint32_t a = sw_intern_find(&r->area_code, code);
              a != SW_NONE && r->area[a].parent != SW_NONE; a = r->area[a].parent) {
             within[a] += m->alerts.at[i].n;
             if (within[a] >= wanted)
                 return true;
+            most = within[a] > most ? within[a] : most;
         }
     }
     return false;
