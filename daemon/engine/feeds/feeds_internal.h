@@ -25,13 +25,14 @@ struct sw_amounts {
 enum sw_import_effect { IMPORT_ADDED, IMPORT_REVERSED, IMPORT_CLOSED_BATCH };
 
 /* One change that an imported file made, with what is needed to undo it. `key` identifies the event
- * that was added or reversed, or that reported a batch as complete. */
-struct sw_import_row {
-    uint64_t key;
-    uint32_t subject;
+ * that was added or reversed, or that reported a batch as complete. A year's backfill has millions
+ * of these, so they are packed into 12 bytes. */
+struct __attribute__((packed)) sw_import_row {
+    uint64_t key : 48;
     /* the imported file that made the change, as an index into sw_imports.file */
-    uint16_t file;
-    uint16_t effect; /* the kind of change (enum sw_import_effect) */
+    uint16_t file : 12;
+    uint16_t effect : 4; /* the kind of change (enum sw_import_effect) */
+    uint32_t subject;
 };
 
 /* An office's full list that came in an imported file, and the list that was in force before it.

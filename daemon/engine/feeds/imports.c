@@ -19,7 +19,10 @@
 #include <shouwang/model/members.h>
 #include <shouwang/model/staff.h>
 
-enum { IMPORTS_MAX = 4096, UNDONE_PER_INPUT = 500 /* rows of a retracted file */ };
+enum {
+    IMPORTS_MAX = 1 << 12, /* as many as sw_import_row.file can hold */
+    UNDONE_PER_INPUT = 500 /* rows of a retracted file */
+};
 
 #define SHRINK(rows)                                                                               \
     ((rows).cap = (rows).n, (rows).at = sw_realloc((rows).at, (rows).n * sizeof(*(rows).at)))
@@ -69,7 +72,7 @@ static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uin
         if (m->row.at[i].file >= from && m->row.at[i].file < to)
             continue;
         m->row.at[n] = m->row.at[i];
-        m->row.at[n++].file -= (uint16_t)shift;
+        m->row.at[n++].file = (m->row.at[i].file - shift) % IMPORTS_MAX;
     }
     m->row.n = n;
     n = 0;
@@ -127,7 +130,8 @@ static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
 static void add_row(struct sw_imports *m, uint32_t file, enum sw_import_effect effect,
                     uint32_t subject, uint64_t key)
 {
-    *SW_ADD(m->row) = (struct sw_import_row){key, subject, (uint16_t)file, (uint16_t)effect};
+    *SW_ADD(m->row) =
+        (struct sw_import_row){key & SW_KEY_MASK, file % IMPORTS_MAX, effect & 15U, subject};
 }
 
 uint32_t sw_import_count(struct sw_engine *e, const struct sw_envelope *env)
