@@ -45,6 +45,7 @@ struct sw_json sw_test_json(struct sw_arena *arena, const struct sw_field *f,
 static void check_value(struct sw_ruleset *rs, const struct sw_field *field,
                         const struct sw_yaml *v, struct sw_diag *diag)
 {
+    const struct sw_arena before = rs->arena;
     struct sw_json json;
     struct sw_value value;
     struct sw_err err;
@@ -54,6 +55,7 @@ static void check_value(struct sw_ruleset *rs, const struct sw_field *field,
     json = sw_test_json(&rs->arena, field, v);
     if (sw_field_read(&rs->arena, field, NULL, &json, &value, &err) != SW_ACCEPTED)
         sw_diag_add(diag, SW_ERROR, v->at, "%s", err.text);
+    sw_arena_rewind(&rs->arena, &before);
 }
 
 static void no_field(const struct sw_stream *st, uint32_t first, const struct sw_yaml *v,

@@ -12,6 +12,7 @@
 #include <errno.h>
 #include <ev.h>
 #include <fcntl.h>
+#include <malloc.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -159,6 +160,7 @@ static void end_with(struct sw_activator *a, bool good, struct sw_str families)
 {
     sw_ruleset_free(a->rs);
     a->rs = NULL;
+    malloc_trim(0); /* the rules' tests and a dropped ruleset leave holes */
     /* This activation request changed only parameter values set in the workbench. The folder of
      * rule files was not read, so do not report the outcome as a reload of that folder. */
     if (a->current.after != 0) {
