@@ -92,6 +92,27 @@ static bool report_member(struct checker *ck, const struct node *n, struct sw_st
     return false;
 }
 
+/* Reports a household field that is prefixed as in schema.yaml, such as household.kind. Returns
+ * false for any other name. */
+static bool report_long_prefix(struct checker *ck, const struct node *n, struct sw_str name)
+{
+    const struct sw_str wrong = SW_STR("household.");
+    const struct sw_str right = SW_STR("hh.");
+    struct names list = {.n = 0};
+
+    if (!sw_str_starts(name, wrong))
+        return false;
+    collect(ck->l, right, false, &list);
+    for (size_t i = 0; i < list.n; i++) {
+        if (sw_str_eq(sw_str_sub(list.at[i], right.n, SIZE_MAX),
+                      sw_str_sub(name, wrong.n, SIZE_MAX))) {
+            report(ck, n, any_name, name, list.at[i]);
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool shares_first_part(struct sw_str a, struct sw_str b)
 {
     struct sw_str x;
@@ -145,7 +166,8 @@ void sw_unknown_name(struct checker *ck, const struct node *n, struct sw_str nam
     bool dotted = name.n > 0 && memchr(name.p, '.', name.n) != NULL;
     struct names list = {.n = 0};
 
-    if (dotted && (report_member(ck, n, name) || report_stream(ck, n, name)))
+    if (dotted && (report_member(ck, n, name) || report_long_prefix(ck, n, name) ||
+                   report_stream(ck, n, name)))
         return;
     if (!dotted && scope != NULL) {
         report_in_event(ck, n, scope, name);
