@@ -217,6 +217,14 @@ struct sw_yaml *sw_yaml_parse(struct sw_arena *arena, struct sw_str file, struct
     return root;
 }
 
+/* Returns an error's text without its leading "PATH: ", which a diagnostic prints by itself. */
+static const char *without_path(const char *text, const char *path)
+{
+    const size_t n = strlen(path);
+
+    return strncmp(text, path, n) == 0 && strncmp(text + n, ": ", 2) == 0 ? text + n + 2 : text;
+}
+
 struct sw_yaml *sw_yaml_load(struct sw_arena *arena, const char *path, struct sw_diag *diag)
 {
     struct sw_buf text = {0};
@@ -227,7 +235,7 @@ struct sw_yaml *sw_yaml_load(struct sw_arena *arena, const char *path, struct sw
         root = sw_yaml_parse(arena, sw_str(path), sw_buf_view(&text), diag);
     else
         sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = sw_arena_str(arena, sw_str(path))},
-                    "%s", err.text);
+                    "%s", without_path(err.text, path));
     sw_buf_free(&text);
     return root;
 }

@@ -151,7 +151,7 @@ printf 'rule_files: [../pack, ../rules]\ntests: []\n' >apart/two.yaml
 like "$(shouwang rules test apart/two.yaml)" "expected one folder, or files of one folder" "two folders of rules"
 shouwang rules test apart/absent.yaml >absent.txt
 is $? 1 "a file that is not there"
-like "$(cat absent.txt)" "apart/absent.yaml: No such file" "is reported"
+like "$(cat absent.txt)" "apart/absent.yaml: error: No such file" "is reported, and named once"
 shouwang rules test pack rules >/dev/null 2>&1
 is $? 2 "two folders are wrong usage"
 shouwang rules test --juint=x pack >/dev/null 2>&1
