@@ -262,6 +262,7 @@ help:
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
 	@echo 'make lint         check layers, stages, purity, sizes, texts, words, scenarios and format'
+	@echo 'make format       format the C sources as make lint expects'
 	@echo 'make tidy         run clang-tidy'
 	@echo 'make cppcheck     run cppcheck'
 	@echo 'make store-release store a county of this version for the upgrade test'
@@ -358,9 +359,10 @@ coverage:
 # Rewrites the golden records after an intended change of behaviour; review the diff. STORIES="a.scn
 # b.scn" limits it to those scenarios.
 golden: $(scenario)
-	@for file in $(or $(addprefix tests/scenario/,$(notdir $(STORIES))),$(scenarios)); do \
-	    GOLDEN=write RESTART_EVERY=0 $(scenario) $$file 2>/dev/null | grep -E '^(not ok|Bail out)'; done; true
-	@git --no-pager diff --stat tests/scenario/golden
+	@status=0; for file in $(or $(addprefix tests/scenario/,$(notdir $(STORIES))),$(scenarios)); do \
+	    out=$$(GOLDEN=write RESTART_EVERY=0 $(scenario) $$file 2>&1) && continue; \
+	    status=1; echo "$$file fails:"; printf '%s\n' "$$out" | grep -E '^(not ok|Bail out)'; \
+	done; git --no-pager diff --stat tests/scenario/golden; exit $$status
 
 test-client:
 	@.ci/packages test pages
@@ -449,6 +451,11 @@ lint:
 	tests/lint/words --cli $(B)/shouwang
 	tests/lint/scenarios
 	@clang-format --dry-run -Werror $(sources)
+
+format:
+	@.ci/packages lint
+	@clang-format -i $(sources)
+.PHONY: format
 
 tidy cppcheck:
 	@.ci/packages lint
