@@ -351,7 +351,8 @@ static void check_question(const struct view *v, struct case_memory *m, const st
     }
 }
 
-/* Checks that a red household's case neither waits for votes, nor has just been ended by them. */
+/* Checks that a red household's case neither waits for votes, nor has just been ended by them.
+ * Before go-live nobody is asked or sent, so a case keeps the state in which it opened. */
 static void check_red(const struct view *v, const struct case_memory *m, const struct sw_case *c)
 {
     const struct sw_ruleset *rs = v->engine->rules;
@@ -360,7 +361,7 @@ static void check_red(const struct view *v, const struct case_memory *m, const s
     if (!m->is_open || sw_is_area(c->subject) || c->level != rs->n_levels)
         return;
     v->checker->applied[INV_RED_VISITED]++;
-    if (sw_case_is_asking(v->engine, c))
+    if (sw_case_is_asking(v->engine, c) && !v->engine->ctx.setup)
         violated(v->checker, INV_RED_VISITED, "case %u waits for votes", c->number);
     else if (c->closed != SW_DAY_NEVER &&
              (sw_str_is(outcome, "copes") || sw_str_is(outcome, "unanswered")))

@@ -244,7 +244,42 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
                  SW_STR_ARG(twin->rules->workflow->state[due->state].name), harm, line);
 }
 
-/* Checks that large pending bills still wait, unless the actor has registered somebody. */
+/* Checks whether a bill that waits in the twin has reached the household of the person whose
+ * identity number it carries. */
+static bool has_reached_payer(const struct sw_registry *r, struct sw_engine *twin,
+                              const struct sw_pending_event *bill)
+{
+    struct sw_envelope env;
+    struct sw_str kind;
+
+    if (!sw_pending_read(twin, bill, &env) || !sw_str_split(&env.subject, '/', &kind))
+        return false;
+    for (const struct sw_person *p = r->person; p < r->person + r->person_id.count; p++) {
+        if (p->idno != SW_NONE && p->idno == sw_intern_find(&r->idno, env.subject) &&
+            p->household != SW_NONE &&
+            sw_history_stream_of(&r->household[p->household].history, bill->key) != SW_NONE)
+            return true;
+    }
+    return false;
+}
+
+/* Adds up those of a person's bills in the twin that still wait or have reached their payer. */
+static int64_t amount_kept(const struct sw_engine *e, const struct sw_engine *twin, uint64_t person)
+{
+    struct sw_engine *view = sw_view_open(twin, twin->rules, twin->today);
+    int64_t sum = sw_pending_person(e, person).amount;
+
+    for (uint32_t i = 0; i < sw_n_pending(twin); i++) {
+        const struct sw_pending_event *bill = sw_pending_get(twin, i);
+
+        if (sw_pending_person_number(bill) == person && has_reached_payer(&e->registry, view, bill))
+            sum += sw_pending_amount(twin, bill);
+    }
+    sw_view_close(view);
+    return sum;
+}
+
+/* Checks that no large pending bill is lost, unless the actor has registered somebody. */
 static void compare_bills(struct checker *c, const struct sw_engine *e, const char *line)
 {
     const struct sw_engine *twin = sw_service_engine(c->twin->play.service);
@@ -255,7 +290,8 @@ static void compare_bills(struct checker *c, const struct sw_engine *e, const ch
         const struct sw_pending_person due =
             sw_pending_person(twin, sw_pending_person_number(sw_pending_get(twin, i)));
 
-        if (due.large_since != 0 && sw_pending_person(e, due.number).large_since == 0)
+        if (due.large_since != 0 && sw_pending_person(e, due.number).large_since == 0 &&
+            amount_kept(e, twin, due.number) < due.amount)
             violated(c, INV_ALONE_CASE, "a large pending bill is gone after: %s", line);
     }
 }
