@@ -190,11 +190,11 @@ static const struct sw_result_type exception_type = {
                [EXCEPTION_PENDING] = SW_CHOICE("pending", "正在恢复，请稍后再看"),
                [EXCEPTION_UNCONFIRMED] = SW_CHOICE("unconfirmed", "要另一个人批准才恢复"),
                [EXCEPTION_QUEUED] =
-                   SW_CHOICE("queued", "入户可能排在了这份文件的预警后面，时限从通知时算起"),
+                   SW_CHOICE("queued", "入户或询问可能排在了这份文件的预警后面，时限从通知时算起"),
                [EXCEPTION_RESTARTED] = SW_CHOICE("restarted", "已恢复，但这一步的时限重新算"),
                [EXCEPTION_OTHER_CAUSE] = SW_CHOICE("other_cause", "除了这份文件，另有原因或变化"),
                [EXCEPTION_MOVED_ON] =
-                   SW_CHOICE("moved_on", "导入以后已到期转入下一步，或流程、时限调整过"),
+                   SW_CHOICE("moved_on", "导入以后已到期转入下一步、退回重办，或流程、时限调整过"),
                [EXCEPTION_ACTED] = SW_CHOICE("acted", "导入以后有人办理过"),
                [EXCEPTION_MERGED] = SW_CHOICE("merged", "已经并户，撤不回"))};
 

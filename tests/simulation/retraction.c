@@ -96,6 +96,35 @@ static bool has_passing_pin(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
+/* Checks whether the twin's entry or exit goes on from an earlier step, as it must after the file
+ * has moved the family or brought it back. */
+static bool repeats_steps(const struct sw_engine *e, const struct sw_engine *twin, uint32_t subject)
+{
+    const struct sw_workflow_state *states = e->rules->workflow->state;
+    const uint32_t index = sw_open_case(e, subject);
+    const struct sw_case *is, *wanted;
+
+    if (index == SW_NONE || index != sw_open_case(twin, subject))
+        return false;
+    is = sw_case_at(e, index);
+    wanted = sw_case_at(twin, index);
+    return states[is->state].procedure != PROCEDURE_NONE &&
+           states[is->state].procedure == states[wanted->state].procedure &&
+           is->state <= wanted->state && is->level == wanted->level;
+}
+
+/* Checks whether informants are still asked about a case that the twin has too, at the same level.
+ * There the questions may have gone out sooner, and their time may be over. */
+static bool still_asks(const struct sw_engine *e, const struct sw_engine *twin, uint32_t subject)
+{
+    const struct sw_case *is = sw_case_at(e, sw_subject_of(e, subject)->newest_case);
+    const uint32_t same = sw_subject_of(twin, subject)->newest_case;
+
+    return sw_case_is_asking(e, is) && same != SW_NONE &&
+           sw_case_at(twin, same)->opened == is->opened &&
+           sw_case_at(twin, same)->level == is->level;
+}
+
 static void compare(struct checker *c, const struct sw_engine *e, uint64_t import)
 {
     struct sw_arena arena = {0};
@@ -114,6 +143,9 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
             (why == EXCEPTION_OTHER_CAUSE && has_passing_pin(twin, s)) ||
             (twin->now > c->mistake->at &&
              (why == EXCEPTION_OTHER_CAUSE || why == EXCEPTION_MOVED_ON)))
+            continue;
+        if ((why == EXCEPTION_MOVED_ON && repeats_steps(e, twin, s)) ||
+            (why == EXCEPTION_QUEUED && twin->now > c->mistake->at && still_asks(e, twin, s)))
             continue;
         /* A household that only retracted files have registered has no place to return to. */
         if (!sw_is_area(s) && twin->registry.household[s].standing.ended == SW_END_RETRACTED)

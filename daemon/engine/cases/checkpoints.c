@@ -231,7 +231,7 @@ static const struct {
     [STEP_DUE_MOVED].obstacle = EXCEPTION_MOVED_ON,
     [STEP_RESUMED].obstacle = EXCEPTION_MOVED_ON,
     [STEP_WORKFLOW].obstacle = EXCEPTION_MOVED_ON,
-    [STEP_REPEATED].obstacle = EXCEPTION_MOVED_ON,
+    [STEP_REPEATED] = {.is_change = true, .obstacle = EXCEPTION_MOVED_ON},
     [STEP_VOTED_NEEDY].obstacle = EXCEPTION_ACTED,
     [STEP_VOTED_COPES].obstacle = EXCEPTION_ACTED,
     [STEP_VOTED_UNSURE].obstacle = EXCEPTION_ACTED,
@@ -360,16 +360,15 @@ struct sw_retracted_file sw_retracted_file_of(const struct sw_engine *e, uint64_
     return file;
 }
 
-/* Checks whether a visit that is still to be made was ordered only after the file had changed
- * a case of its township, or is not ordered yet. It has then shared the budget with the file. */
+/* Checks whether an open visit or question was sent only after the file had changed a case of its
+ * township, or is not sent yet. It has then shared a budget with the file. */
 static bool has_queued(const struct sw_engine *e, const struct sw_case *c,
                        struct sw_retracted_file file)
 {
     const uint32_t township = sw_is_area(c->subject) ? SW_NONE : sw_township_of(e, c->subject);
     const struct sw_checkpoint *p = township == SW_NONE ? NULL : file.changed[township];
 
-    return p != NULL && sw_case_waits(e, c) && !sw_case_is_asking(e, c) &&
-           sw_local_day(e, c->opened) <= p->retracted &&
+    return p != NULL && sw_case_waits(e, c) && sw_local_day(e, c->opened) <= p->retracted &&
            (sw_clock_is_held(c) || (c->clock.began > p->at && c->clock.began > c->opened));
 }
 
