@@ -324,13 +324,16 @@ static bool report_waits(struct sw_engine *e, const struct sw_envelope *env)
 
 /* ---- pending events ----------------------------------------------------------------------- */
 
-bool sw_decision_names(const struct sw_engine *e, const struct sw_envelope *env,
+bool sw_decision_names(struct sw_engine *e, const struct sw_envelope *env,
                        const struct sw_pending_event *p)
 {
     struct sw_str letters = env->subject;
     struct sw_str kind;
     uint64_t which;
 
+    /* A match that links an identity number also settles the other events with that number. */
+    if (sw_pending_awaits_idno(e, p, sw_json_text(env->data, "idno")))
+        return true;
     return sw_str_split(&letters, '/', &kind) && sw_match_id_parse(letters, &which) &&
            sw_pending_has_number(e, p, which);
 }

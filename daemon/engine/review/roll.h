@@ -21,7 +21,7 @@ bool sw_is_on_roll(const struct sw_engine *e, uint32_t household);
  * refused needs nobody. */
 struct sw_str sw_roll_part(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether a drop or a match decision is about this pending event. */
-bool sw_decision_names(const struct sw_engine *e, const struct sw_envelope *env,
+bool sw_decision_names(struct sw_engine *e, const struct sw_envelope *env,
                        const struct sw_pending_event *p);
 /* Returns the person whose large pending bills a drop, match decision or reversal would take off
  * the list. If there is none, `large_since` is 0. */
