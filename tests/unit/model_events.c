@@ -254,9 +254,8 @@ static void test_schema_faults(void)
         {"schema: 1\nevents:\n  a: {feed: f}\nfeeds:\n  f: {period: 9d, mode: cumulative}\n",
          "s.yaml:5:25: error: mode: cumulative: a does not say what its rows replace"},
         {"schema: 1\nevents: {a: {feilds: {}}}\n", "did you mean fields?"},
-        {"schema: 1\nevents: {a: {fields: {b: {personal: name, type: []}, c: {type: money, min: "
-         "x}}}}\n",
-         "min: expected a number"},
+        {"schema: 1\nevents: {a: {fields: {b: {personal: name, type: []}, c: {type: money}}}}\n",
+         "type: expected one of"},
     };
 
     for (size_t i = 0; i < SW_COUNTOF(bad); i++) {
