@@ -101,6 +101,8 @@ like "$(event undo survey.round area/610999101201 null ',"reverses":"e'$sent'"' 
 
 round=610999101201-2026-03-07
 like "$(shouwang survey start 大溪镇 --end 2>&1)" "no round" "only the round's own area ends it"
+shouwang survey start 610999101201 --end --until 2026-03-15 >/dev/null 2>&1
+is "$? $(show .until)" "2 2026-03-20" "asking for another last day does not end it today"
 like "$(shouwang survey start 610999101201 --end 2>&1)" $round "a round can be ended early"
 is "$(show .until) $(items survey list | jq -s length)" "2026-03-07 3" "it stays listed, with today as its last day"
 stop_daemon KILL

@@ -19,6 +19,9 @@ static enum sw_status survey_start(struct sw_call *call)
     char until[SW_DATE_SIZE];
     struct sw_str data;
 
+    if (ends && sw_arg(call, "until").n + sw_arg(call, "percent").n > 0)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("--end ends the round today, and takes no --until or --percent"));
     if (round.area == SW_NONE)
         return sw_call_fail(
             call, SW_STATUS_NOT_FOUND,
