@@ -60,4 +60,18 @@ call_in mo "id=m2&from=13900139002&text=$(jq -rn '"异议 编号100" | @uri')"
 shows_phone() { page_values "$1" "/api/v1/review/list?kind=objection" '.items[] | has("phone")'; }
 becomes true "the county can call back about another entry" shows_phone C4
 is "$(state) $(shows_phone C3)" "notice false" "the officer who has only checked its assets cannot"
+
+act C2 disagreed --reason 有人反映 >/dev/null
+act C3 disagreed --reason 再查一次 >/dev/null
+for answer in applied agreed; do act C1 $answer --reason 重新申请 >/dev/null; done
+is "$(state) $(shows_phone C3)" "checking false" "not even when the entry has begun again"
+
+event heir registry.household household/H8 '{"area":"610999101201","name":"卫承","kind":"none"}' |
+    shouwang event publish - >/dev/null 2>&1
+house_lost H8
+number=$(items case list --all | jq 'select(.household.id == "H8").case')
+for answer in needs_help applied agreed; do act C2 $answer --reason 房子塌了 >/dev/null; done
+event merge registry.household household/H100421 '{"into":"H8"}' | shouwang event publish - >/dev/null 2>&1
+number=100
+is "$(state) $(shows_phone C3) $(shows_phone C4)" "closed false true" "or when a merge has closed the case"
 done_testing

@@ -104,7 +104,7 @@ void sw_approvals_follow(const struct sw_engine *e, struct sw_case *c, uint8_t b
     } else if (keeps_proposal(l, c, before, event)) {
         if (approval > 0 && event != ON_DISAGREED)
             c->approver[approval - 1] = who;
-        else if (event == ON_AGREED && c->approver[0] == SW_NONE)
+        else if (event == ON_AGREED && l->state[c->state].approval == 1)
             c->checked_by = who; /* the asset check is the last step before the approvals */
     } else if (procedure == PROCEDURE_ENTRY || event == ON_APPLIED) {
         sw_approvals_reset(c, PROPOSAL_ENTRY);
@@ -174,14 +174,29 @@ static sw_day disputed_since(const struct sw_engine *e, const struct sw_review_i
     return sw_local_day(e, item->at) - RECENT_DAYS;
 }
 
-/* Checks whether the cadre has visited, proposed, checked or approved in a case objected to. */
+/* Checks whether the item names the case's household, or one into which that has been merged. */
+static bool names_household(const struct sw_engine *e, const struct sw_review_item *item,
+                            const struct sw_case *c)
+{
+    if (item->household == SW_NONE || sw_is_area(c->subject))
+        return false;
+    return item->household == c->subject ||
+           (c->closed != SW_DAY_NEVER &&
+            item->household == sw_registry_household(&e->registry, sw_household_id(e, c->subject)));
+}
+
+/* Checks whether the cadre has visited, proposed, checked or approved in a case objected to, even
+ * if that has been closed since. */
 static bool is_objected_to(const struct sw_engine *e, const struct sw_review_item *item,
                            uint32_t cadre)
 {
-    for (uint32_t i = 0; i < e->cases->open.n; i++) {
-        const struct sw_case *c = sw_case_at(e, e->cases->open.at[i]);
+    const sw_day arrived = sw_local_day(e, item->at);
 
-        if ((item->household == c->subject || sw_objection_concerns(e, item, c)) &&
+    for (uint32_t i = 0; i < e->cases->n; i++) {
+        const struct sw_case *c = sw_case_at(e, i);
+
+        if (c->closed >= arrived &&
+            (names_household(e, item, c) || sw_objection_concerns(e, item, c)) &&
             (sw_is_same_person(e, cadre, c->verdict_by) ||
              (c->proposal != PROPOSAL_RELEASE && sw_is_same_person(e, cadre, c->checked_by)) ||
              has_part_in(e, c, cadre, disputed_since(e, item))))
