@@ -653,6 +653,8 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_e
                    : st->level == 0             ? STEP_EASED
                                                 : STEP_LOWERED,
                    SW_STR("engine"), describe(e, subject));
+    if (!sw_cause_was_retracted(f))
+        sw_exit_follow_fall(e, index, f->level_before);
     if (c->closed == SW_DAY_NEVER && f->level_before > 0 && is_over(e, c, f)) {
         sw_step(e, index, STEP_OVER, "还没有人入户，原因已消除，不用再去");
         sw_case_request_notice(e, index, NOTICE_WITHDRAWN, NOTIFY_PREVIOUS, SW_NONE);

@@ -847,6 +847,8 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
     }
     if ((c->has_new_alert ? sw_public_notice_end(e, c) : c->due) <= e->now && sw_case_due(e, index))
         return;
+    if (sw_exit_postpone(e, index))
+        return;
     if (!c->clock.late && c->due <= e->now) {
         c->clock.late = true;
         sw_step(e, index, STEP_OVERDUE, "时限已到，还是“%.*s”%s",

@@ -295,3 +295,58 @@ bool sw_new_alert_blocks(struct sw_engine *e, const struct sw_case *c, enum sw_c
     return next->procedure == PROCEDURE_EXIT || next->cleared || next->end ||
            (next->lasts > 0 && c->notice_ends == SW_DAY_NEVER);
 }
+
+/* ---- an exit after a denied alert --------------------------------------------------------- */
+
+static bool awaits_exit_approval(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+
+    return st->procedure == PROCEDURE_EXIT && st->approval > 0 && st->clock > CLOCK_CHECKS &&
+           !c->has_new_alert && sw_clock_due(c) > 0 && !e->ctx.backfill;
+}
+
+/* Checks whether the household has serious causes, and all of them are people's reports. */
+static bool is_only_reported(const struct sw_engine *e, uint32_t household)
+{
+    const uint32_t reports = e->rules->decision[FAMILY_NAMED];
+    bool is_reported = false;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, household, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_rule *r = &e->rules->rule[hits[i].rule];
+
+        if (!sw_hit_counts(&hits[i]) || !sw_level_is_serious(e, r->hard))
+            continue;
+        if (reports == 0 || !sw_prog_reads_stream(r->when, reports))
+            return false;
+        is_reported = true;
+    }
+    return is_reported;
+}
+
+bool sw_exit_postpone(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (!awaits_exit_approval(e, c) || !is_only_reported(e, c->subject) ||
+        sw_conditions_refusal(e, c, sw_case_required(e, c, ON_AGREED)).n == 0)
+        return false;
+    sw_clock_follow(e, index, e->rules->workflow->start);
+    sw_step(e, index, STEP_DUE_MOVED, "有人反映过困难，预警期满以前不能同意，时限顺延");
+    sw_case_changed(e, index);
+    return true;
+}
+
+void sw_exit_follow_fall(struct sw_engine *e, uint32_t index, uint8_t level_before)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (!awaits_exit_approval(e, c) || !sw_level_is_serious(e, level_before) ||
+        sw_level_is_serious(e, c->level))
+        return;
+    sw_clock_follow(e, index, e->rules->workflow->start);
+    if (c->acting != SW_NONE)
+        sw_case_request_notice(e, index, NOTICE_ASK, NOTIFY_CADRE, c->acting);
+}
