@@ -153,6 +153,24 @@ static void put_nearest(const struct candidates *c, struct sw_str typed, struct 
         sw_buf_printf(hint, _("; did you mean %.*s?"), SW_STR_ARG(nearest));
 }
 
+/* Suggests the candidate whose second word is `verb`, if there is exactly one. */
+static void put_only_with_verb(const struct candidates *c, const char *verb, struct sw_buf *hint)
+{
+    struct sw_str found = SW_STR("");
+    size_t n = 0;
+
+    for (size_t i = 0; i < c->n; i++) {
+        struct sw_str rest = c->name[i];
+
+        if (sw_str_drop_end(&rest, verb) && sw_str_drop_end(&rest, " ")) {
+            found = c->name[i];
+            n++;
+        }
+    }
+    if (n == 1 && hint->n == 0)
+        sw_buf_printf(hint, _("; did you mean %.*s?"), SW_STR_ARG(found));
+}
+
 /* Reports an unknown command. It suggests the two words in reverse order if that is a command, else
  * a similar verb of the same noun or all its verbs, else a similar command. */
 static int report_unknown(const struct words *w)
@@ -178,6 +196,8 @@ static int report_unknown(const struct words *w)
     if (has_verb && (hint.n == 0 || op != NULL))
         sw_buf_printf(&typed, " %s", w->argv[1]);
     put_nearest(&c, sw_buf_view(&typed), &hint);
+    if (!is_noun)
+        put_only_with_verb(&c, w->argv[0], &hint);
     if (hint.n == 0)
         sw_put_choices(&hint, SW_STR(""), c.name, NULL, is_noun ? c.n : 0);
     fprintf(stderr, _("shouwang: there is no command %s%s (see shouwang help)\n"), typed.p, hint.p);

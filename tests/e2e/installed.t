@@ -64,7 +64,9 @@ show case 100|show case; did you mean case show?
 cases list|cases list; did you mean case list?
 check rules|check rules; did you mean rules check?
 kit print|kit print; there is kit create, kit confirm
-verify|verify
+backup|backup; did you mean db backup?
+verify|verify; did you mean db verify?
+confirm|confirm
 sing|sing
 END
 for typed in "case list --json" "case list --csv" "event publish --history" "storm release 1 --endpoint"; do
