@@ -3,6 +3,7 @@
 #include "backup.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/process.h>
 #include <sys/mman.h>
@@ -83,19 +84,43 @@ static enum sw_code start_pipeline(struct program *first, struct program *second
     return rc;
 }
 
-enum sw_code sw_archive_keygen(struct sw_buf *out, struct sw_err *err)
+/* Runs age-keygen with `in` as its standard input, and appends its output to `out`. */
+static enum sw_code run_keygen(const char *const *argv, int in, struct sw_buf *out,
+                               struct sw_err *err)
 {
-    struct program keygen = {.argv = SW_ARGV("age-keygen")};
+    struct program keygen = {.argv = argv};
     char text[OUTPUT_MAX];
     int fd = memfd_create("key", MFD_CLOEXEC);
     enum sw_code rc;
 
     if (fd < 0)
         return sw_backup_fail_errno(keygen.argv[0], err);
-    rc = start(&keygen, -1, fd, err);
+    rc = start(&keygen, in, fd, err);
     rc = finish(&keygen, rc, err);
     sw_buf_str(out, read_output(fd, text));
     explicit_bzero(text, sizeof(text));
+    close(fd);
+    return rc;
+}
+
+enum sw_code sw_archive_keygen(struct sw_buf *out, struct sw_err *err)
+{
+    return run_keygen(SW_ARGV("age-keygen"), -1, out, err);
+}
+
+enum sw_code sw_archive_public_keys(struct sw_str identities, struct sw_buf *out,
+                                    struct sw_err *err)
+{
+    int fd = memfd_create("identities", MFD_CLOEXEC);
+    enum sw_code rc;
+
+    if (fd < 0)
+        return sw_backup_fail_errno("age-keygen", err);
+    rc = sw_file_write_all(fd, identities.p, identities.n, err);
+    if (rc == SW_OK && lseek(fd, 0, SEEK_SET) != 0)
+        rc = sw_backup_fail_errno("age-keygen", err);
+    if (rc == SW_OK)
+        rc = run_keygen(SW_ARGV("age-keygen", "-y"), fd, out, err);
     close(fd);
     return rc;
 }

@@ -37,6 +37,9 @@ void sw_scratch_close(struct sw_scratch *s);
 
 /* Creates an age key pair, and appends it to `out` as the text of an age identity file. */
 enum sw_code sw_archive_keygen(struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
+/* Appends the public keys of the age private keys `identities` to `out`, one per line. */
+enum sw_code sw_archive_public_keys(struct sw_str identities, struct sw_buf *out,
+                                    struct sw_err *err) SW_MUST_USE;
 /* Writes the contents of `folder` to `fd`, compressed and encrypted to the age public key. */
 enum sw_code sw_archive_pack(const char *folder, const char *public_key, int fd,
                              struct sw_err *err) SW_MUST_USE;
@@ -160,6 +163,7 @@ struct sw_kit {
     struct sw_str identities; /* the age private keys, one per line */
     struct sw_str public_key; /* the public key of the first identity */
     struct sw_str county_key; /* the text of the county's key file; empty if there was none yet */
+    struct sw_str code;       /* the confirmation code as read; empty if its line is missing */
 };
 
 /* Returns the path at which the kit is stored until it is confirmed. */
@@ -167,6 +171,10 @@ const char *sw_kit_path(const struct sw_config *config, struct sw_arena *arena);
 /* Parses the kit at `path`. Returns SW_EBAD if the file is not a recovery kit. */
 enum sw_code sw_kit_read(const char *path, struct sw_kit *out, struct sw_arena *arena,
                          struct sw_err *err) SW_MUST_USE;
+/* Checks the kit that was read from `path` for typing mistakes, since it may come from a printout.
+ * Returns SW_EBAD if its keys do not match its confirmation code or each other. */
+enum sw_code sw_kit_check(const char *path, const struct sw_kit *kit, struct sw_arena *arena,
+                          struct sw_err *err) SW_MUST_USE;
 /* Returns whether the kit that `state` describes is confirmed and holds the present county key. */
 enum sw_kit_status sw_kit_status(const struct sw_config *config,
                                  const struct sw_backup_state *state, struct sw_arena *arena);

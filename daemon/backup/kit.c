@@ -16,6 +16,7 @@
 
 #define PUBLIC_KEY "# public key: " /* as age-keygen writes it */
 #define COUNTY_KEY "# county key: "
+#define CODE       "# 确认码 (code): "
 #define IDENTITY   "AGE-SECRET-KEY-"
 
 enum { BYTES_MAX = 1 << 20, CODE_LENGTH = 8 };
@@ -75,6 +76,7 @@ static bool parse(struct sw_str text, struct sw_kit *out, struct sw_arena *arena
     *out = (struct sw_kit){
         .identities = lines_with(text, IDENTITY, IDENTITY, arena),
         .public_key = sw_arena_str(arena, sw_str_trim(lines_with(text, PUBLIC_KEY, "", arena))),
+        .code = sw_str_trim(lines_with(text, CODE, "", arena)),
         .county_key = lines_with(text, COUNTY_KEY, "", arena)};
     return out->identities.n > 0 && out->public_key.n > 0;
 }
@@ -105,8 +107,6 @@ enum sw_kit_status sw_kit_status(const struct sw_config *config,
     return state->confirmed_at == 0 ? SW_KIT_UNCONFIRMED : SW_KIT_CONFIRMED;
 }
 
-/* ---- changes ------------------------------------------------------------------------------ */
-
 static struct sw_str code_of(const struct sw_kit *kit, struct sw_arena *arena)
 {
     struct sw_str keys = sw_arena_printf(arena, "%.*s%.*s", SW_STR_ARG(kit->identities),
@@ -114,6 +114,34 @@ static struct sw_str code_of(const struct sw_kit *kit, struct sw_arena *arena)
 
     return sw_str_sub(digest(keys, arena), 0, CODE_LENGTH);
 }
+
+enum sw_code sw_kit_check(const char *path, const struct sw_kit *kit, struct sw_arena *arena,
+                          struct sw_err *err)
+{
+    struct sw_buf text = {0};
+    struct sw_str public_keys;
+    struct sw_str first;
+    enum sw_code rc;
+
+    if (kit->code.n > 0 && !sw_str_eq(kit->code, code_of(kit, arena)))
+        return sw_fail(err, SW_EBAD,
+                       _("the recovery kit %s is mistyped or damaged; compare its secret key, "
+                         "county key and code with the original"),
+                       path);
+    /* A restore does not need the public key, but every later backup does. */
+    rc = sw_archive_public_keys(kit->identities, &text, err);
+    public_keys = sw_buf_move(&text, arena);
+    if (rc != SW_OK)
+        return sw_fail_prefix(err, "%s", path);
+    if (!sw_str_split(&public_keys, '\n', &first) || !sw_str_eq(first, kit->public_key))
+        return sw_fail(err, SW_EBAD,
+                       _("the recovery kit %s is mistyped or damaged; compare its public key with "
+                         "the original"),
+                       path);
+    return SW_OK;
+}
+
+/* ---- changes ------------------------------------------------------------------------------ */
 
 /* Makes `kit` the unconfirmed kit that the state describes. */
 static void describe(struct sw_backup_state *state, const struct sw_kit *kit,
@@ -137,7 +165,7 @@ static enum sw_code fill_kit(const void *ctx, int fd, struct sw_err *err)
 {
     const struct creating *c = ctx;
     struct sw_str text = sw_arena_printf(
-        c->arena, "%s%.*s" PUBLIC_KEY "%s\n%.*s# 确认码 (code): %.*s\n", instructions,
+        c->arena, "%s%.*s" PUBLIC_KEY "%s\n%.*s" CODE "%.*s\n", instructions,
         SW_STR_ARG(lines_with(c->kit.county_key, "", COUNTY_KEY, c->arena)), c->kit.public_key.p,
         SW_STR_ARG(c->kit.identities), SW_STR_ARG(code_of(&c->kit, c->arena)));
 

@@ -82,7 +82,7 @@ mv "$work/unmounted" "$work/nas"
 clock_at "2026-11-25 10:00"
 becomes 1 "the county hears when backups stop" alerts 已经很久没有备份
 like "$(shouwang db status)" "NO RECENT BACKUP" "as status says"
-shouwang db backup >/dev/null
+like "$(shouwang db backup)" "ON THE SAME DISK AS THE DATA" "a folder that is not really off site is pointed out"
 is "$(ls "$work/nas/shouwang") $(status_of .backup.trouble.name)" "$(ls "$work/backups") none" "the next backup catches up"
 
 # ---- a change of keys ----------------------------------------------------------------------------
@@ -112,6 +112,10 @@ lose_machine
 restore() { shouwang db restore --yes --settings "$@" 2>&1; }
 like "$(restore --kit "$work/safe/kit1" "$work/rescued")" "encrypted for another recovery kit" "a wrong kit is explained"
 like "$(restore --kit "$work/county/areas.csv" "$work/rescued")" "is no recovery kit" "so is a file that is no kit"
+for line in AGE-SECRET-KEY "county key" "public key"; do
+    sed "/$line/s/.\$//" "$work/safe/kit2" >"$work/safe/typed"
+    like "$(restore --kit "$work/safe/typed" "$work/rescued")" "$work/safe/typed is mistyped" "and a slip in the line $line"
+done
 is "$(ls -A -I shouwang.audit "$work/data")" "" "and nothing is restored"
 mkdir "$work/alone"
 cp "$(ls "$work"/rescued/*.age | head -n 1)" "$work/alone/renamed"
@@ -121,6 +125,8 @@ like "$output" "THE ERASURE MARKS ARE MISSING" "with a warning if its marks are 
 lose_machine
 restore --kit "$work/safe/kit2" --kit "$work/safe/kit1" "$work/alone/renamed" >/dev/null
 is "$? $(households)" "0 H100421 H100422" "and with all kits, in any order"
+like "$(shouwang db restore --yes --kit "$work/safe/kit2" "$work/rescued")" "repeat this command with --settings" \
+    "a restore says if it leaves the settings out"
 
 lose_machine
 { printf '\xef\xbb\xbf' && sed 's/$/\r/' "$work/safe/kit2"; } >"$work/safe/notepad"
@@ -128,9 +134,14 @@ output=$(restore --kit "$work/safe/notepad" "$work/rescued")
 is "$? $(grep -c MISSING <<<"$output")" "0 0" "one command restores the county, even if Notepad has saved the kit"
 like "$output" "secrets/sms.password" "it names the passwords to put back"
 like "$output" "complete the addresses" "and the addresses"
+like "$output" "enable --now shouwang-backup.timer" "and asks for the backups to be turned on again"
 like "$(cat "$SHOUWANG_CONFIG")" "sender: \"a: #'b\"" "the other settings are as they were"
 mkdir "$work/secrets"
 (cd "$work" && umask 077 && echo whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw | tee secrets/{sms.password,team.secret} >rules/spare.password)
+chmod 2750 "$work/secrets" # as installed
+chmod 640 "$work/secrets/team.secret"
+is "$(shouwang config check 2>&1 | grep "the service cannot read" | cut -d: -f1)" "$work/secrets/sms.password" \
+    "config check names a password that was put back for the administrator alone"
 up=/-/healthy start_daemon
 ok $? "the service starts with the restored settings"
 is "$(households)" H100422 "the erased family has not come back"

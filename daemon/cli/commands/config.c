@@ -2,9 +2,11 @@
 #include "config/config.h"
 #include "rules.h"
 #include "service/rulecheck.h"
+#include <shouwang/base/file.h>
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/intake/endpoints.h>
 #include <shouwang/model/rights.h>
+#include <sys/stat.h>
 
 static void check_key(const char *file, struct sw_place at, struct sw_diag *diag)
 {
@@ -79,6 +81,36 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
     sw_ruleset_free(rs);
 }
 
+/* Warns about the files in secrets/ that only the administrator can read, which this command would
+ * not notice by reading them. An installed folder is setgid and has the service's group. */
+static void check_secrets(struct sw_config *c, struct sw_diag *diag)
+{
+    struct sw_buf name = {0};
+    struct stat folder;
+    struct stat file;
+    const char *secrets;
+    char **paths;
+    size_t n;
+
+    sw_file_resolve(c->path, SW_STR("secrets"), &name);
+    secrets = sw_buf_move(&name, &c->arena).p;
+    if (stat(secrets, &folder) != 0 || (folder.st_mode & S_ISGID) == 0 ||
+        sw_file_list(secrets, "", &paths, &n, NULL) != SW_OK)
+        return;
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_place at = {.file = sw_arena_str(&c->arena, sw_str(paths[i]))};
+
+        if (stat(paths[i], &file) != 0 || !S_ISREG(file.st_mode) || file.st_uid != folder.st_uid)
+            continue;
+        if (file.st_gid != folder.st_gid || (file.st_mode & S_IRGRP) == 0)
+            sw_diag_add(diag, SW_WARNING, at,
+                        _("the service cannot read this file; if it needs it, run chgrp %u and "
+                          "chmod 640 on it"),
+                        (unsigned)folder.st_gid);
+    }
+    sw_file_list_free(paths, n);
+}
+
 static enum sw_status config_check(struct sw_call *call)
 {
     const char *path = sw_arg(call, "file").n > 0 ? sw_arg(call, "file").p : call->config_path;
@@ -91,6 +123,7 @@ static enum sw_status config_check(struct sw_call *call)
     if (config != NULL) {
         gateways = sw_gateways_load(config->gateways, config->profiles, &diag);
         check_endpoints(config, (struct sw_place){.file = sw_str(path)}, &diag);
+        check_secrets(config, &diag);
     }
     if (gateways != NULL)
         check_channels(config->rules, gateways, &diag);

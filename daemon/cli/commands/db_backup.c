@@ -193,6 +193,14 @@ static enum sw_status copy_marks(struct sw_call *call, const char *folder)
                         _("the erasure marks are not in every backup folder: %s"), err.text);
 }
 
+static bool is_same_disk(const char *path, const char *other)
+{
+    struct stat a;
+    struct stat b;
+
+    return stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev;
+}
+
 /* Does the work that follows a good backup. Each step is tried even if an earlier one fails. */
 static enum sw_status finish_backup(struct backup *b)
 {
@@ -212,6 +220,11 @@ static enum sw_status finish_backup(struct backup *b)
         return sw_call_fail(call, SW_STATUS_FAILED,
                             _("the backup is good, but it was not copied off site: %s"), err.text);
     fprintf(call->text, _("copied off site to %s\n"), b->config->backup.offsite);
+    if (is_same_disk(b->config->backup.offsite, b->config->data))
+        fprintf(call->text,
+                _("%s IS ON THE SAME DISK AS THE DATA and would be lost with it; is the distant "
+                  "folder mounted?\n"),
+                b->config->backup.offsite);
     return status;
 }
 

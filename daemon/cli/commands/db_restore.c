@@ -65,6 +65,8 @@ static enum sw_code read_kits(struct restoring *s, struct sw_err *err)
     for (const struct sw_json *v = sw_arg_values(s->call, "kit"); v != NULL; v = v->next) {
         enum sw_code rc = sw_kit_read(v->text.p, &kit, s->arena, err);
 
+        if (rc == SW_OK)
+            rc = sw_kit_check(v->text.p, &kit, s->arena, err);
         if (rc != SW_OK)
             return rc;
         sw_buf_str(&s->identities, kit.identities);
@@ -265,6 +267,9 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
                 r->key_file);
     if (s->restored != NULL)
         print_settings(s, out);
+    else if (s->contents != NULL)
+        fprintf(out, _("The settings and rules were not restored. On a new machine, repeat this "
+                       "command with --settings before the service starts.\n"));
     if (sw_arg_values(s->call, "kit") != NULL)
         fprintf(out, _("Take the recovery kit off this machine again.\n"));
     if (lacks_marks)
@@ -284,6 +289,11 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
     fprintf(out, _("  4. shouwang review list    what people said since then, and the public "
                    "notices to confirm again.\n     Staff get a text about the lost hours when "
                    "messages are released.\n"));
+    if (s->restored != NULL)
+        fprintf(
+            out,
+            _("  5. systemctl enable --now shouwang-backup.timer    a new machine makes no backups "
+              "until then.\n     Set up Kannel and nginx again, if the county uses them.\n"));
 }
 
 static enum sw_status describe_restore(const struct restoring *s, FILE *out)
