@@ -185,6 +185,9 @@ mkdir -p "$machine/media/usb" "$machine/mnt/nas" # these stand for a stick and a
 archives() { (cd "$machine/$1" && ls ./*.tar.zst.age); }
 follow operation/backup 1
 like "$output" "已核对" "a backup is good"
+! output=$(inside "$(block 2 <"$top/systemd/manual/operation/backup.md")") && [ -e "$kit" ]
+passes $? "the recovery kit stays while no stick is mounted" "$output"
+inside 'mount --bind /media/usb /media/usb && mount --bind /mnt/nas /mnt/nas'
 follow operation/backup 2
 [ ! -e "$kit" ] && status_is .backup.kit.name confirmed
 passes $? "the confirmed recovery kit is gone from the machine" "$output"
@@ -286,7 +289,6 @@ machine=$work/spare home=$work/spare/root
 { make_machine "$package" sqlite3 ca-certificates && cp "$package" "$home" && boot_machine; } >"$work/make.log" 2>&1
 ok $? "another bare Debian boots"
 follow install/debian
-cp "$lost"/etc/shouwang/secrets/{kannel.*,endpoint.key} "$machine/etc/shouwang/secrets"
 mkdir -p "$machine/media" "$machine/mnt"
 cp -r "$lost/media/usb" "$machine/media"
 cp -r "$lost/mnt/nas" "$machine/mnt"
@@ -297,6 +299,9 @@ inside 'shouwang household list --format json' | grep -q 610999100201-0001 && ! 
 passes $? "but without the erased family" "$output"
 inside 'systemctl start shouwang-backup' >/dev/null && status_is '.backup | .kit.name + " " + .trouble.name' "confirmed none"
 passes $? "backups go on, for the same recovery kit" "$(inside 'shouwang status')"
+follow install/sms "1 2"
+cmp -s {"$lost","$machine"}/etc/shouwang/secrets/kannel.password
+ok $? "Kannel is set up again with the restored password"
 collapse 5 610999100201-0005
 like "$(cases)" 610999100201-0005 "and goes on with it"
 is "$(sort -u <<<"$followed" | grep -c .)" "$(grep -c '^```sh$' "$guide")" "nothing in the guide was left out"
