@@ -8,6 +8,7 @@
 #include <shouwang/base/name.h>
 #include <shouwang/base/number.h>
 #include <shouwang/model/event.h>
+#include <shouwang/model/references.h>
 
 enum { IDNOS_MAX = 40 }; /* the identity numbers that are sent with a household */
 
@@ -284,12 +285,15 @@ size_t table_counted_members(struct table_sheet *t, int64_t *n)
 
 /* ---- events ------------------------------------------------------------------------------- */
 
-/* Registers the county, township and village of a path, except those that an earlier row had. */
+/* Registers the county, township and village of a path, except those that an earlier row had.
+ * A path without a township registers nothing, since its village would become a township. */
 static void emit_places(struct table_sheet *t, struct sw_str path)
 {
     struct sw_str rest = path;
     struct sw_str name;
 
+    if (!sw_path_has_township(path))
+        return;
     while (sw_str_split(&rest, '/', &name)) {
         struct sw_str place = {path.p, (size_t)(name.p + name.n - path.p)};
         struct sw_jw w = {.out = &t->file->data};

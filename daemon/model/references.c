@@ -48,6 +48,12 @@ static struct sw_str take_last(struct sw_str *path)
     return last;
 }
 
+bool sw_path_has_township(struct sw_str path)
+{
+    take_last(&path);
+    return sw_str_has(path, "/");
+}
+
 /* Checks whether each name of a path is that of an area around `area`, in order. */
 static bool lies_in(const struct sw_registry *r, uint32_t area, struct sw_str path)
 {
@@ -181,6 +187,7 @@ static bool resolve_household(struct rewrite *w)
     struct sw_str area = sw_json_text(w->data, "area");
     uint32_t local =
         sw_local_household_of(w->r, w->id, sw_json_text(w->in->whole, SW_MEMBER_IDNOS));
+    bool is_ambiguous;
 
     if (local != SW_NONE) {
         set(w, SW_NATIONAL_ID, w->id);
@@ -188,6 +195,13 @@ static bool resolve_household(struct rewrite *w)
     }
     if (area.n == 0 || !sw_str_has(area, "/"))
         return true;
+    if (!sw_path_has_township(area) && find_place(w->r, area, &is_ambiguous) == SW_NONE) {
+        const struct sw_str village = take_last(&area);
+
+        sw_fail(w->err, SW_ENOTFOUND, _("%.*s is not in the register; name its township too"),
+                SW_STR_ARG(village));
+        return false;
+    }
     if (!code_of(w, area, true, &area))
         return false;
     set(w, "area", area);

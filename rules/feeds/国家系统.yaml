@@ -7,7 +7,7 @@
 #     是否解决安全饮用水、耕地面积（亩）、人均纯收入（元）
 #   xiaoxinllleee/idap-service：自然村、人编号、姓名、人数、务工时间（月）、危房户、人均纯收入、户联系电话、人联系电话、
 #     易返贫致贫户(监测对象)类型、风险是否消除、风险识别时间、风险消除时间
-# 假定的表头：户编码、人员编号、身份证号、家庭人口数、村民小组、家庭住址、四项收入、生产经营性支出。
+# 假定的表头：乡镇、户编码、人员编号、身份证号（码）、公民身份号码、家庭人口（数）、村民小组、组、家庭住址、四项收入、生产经营性支出。
 # 表里的说法，有出处的只有“脱贫户”和劳动技能的五种，其余都是假定的。
 feed: 农业农村局
 event: registry.household
@@ -16,13 +16,13 @@ needs: [与户主关系]
 subject: {household: [户编号, 户编码]}
 member: [人编号, 人员编号] # 没有这一列，就按证件号码认人
 head: [{header: 与户主关系, is: [户主, 本人, 户主本人]}]
-place: {county: ["县(市、区、旗)", 县], township: ["乡(镇)", 乡], village: [行政村, 村]}
+place: {county: ["县(市、区、旗)", 县], township: ["乡(镇)", 乡, 乡镇], village: [行政村, 村]}
 fields:
   name: {header: 姓名}
-  group: {header: [自然村, 村民小组]}
+  group: {header: [自然村, 村民小组, 组]}
   address: {header: 家庭住址}
-  phone: {header: 户联系电话}
-  members_n: {header: [人数, 家庭人口数]} # 没有这一列，就数这一户有几行
+  phone: {header: 户联系电话} # 只写“联系电话”的不读：可能是干部的
+  members_n: {header: [人数, 家庭人口数, 家庭人口]} # 没有这一列，就数这一户有几行
   kind: # 是监测对象的，按监测对象类别；不是的，按户类型
     - header: [监测对象类别, "易返贫致贫户(监测对象)类型"]
       words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden}
@@ -56,7 +56,7 @@ fields:
     any_member: true
 members:
   name: {header: 姓名}
-  idno: {header: [证件号码, 身份证号]} # 残疾人证号取前 18 位
+  idno: {header: [证件号码, 身份证号, 身份证号码, 公民身份号码]} # 残疾人证号取前 18 位
   birth: {header: 出生日期} # 没有出生日期、性别这两列，就从证件号码里取
   sex: {header: 性别}
   relation: {header: 与户主关系}

@@ -117,6 +117,19 @@ shouwang upload layout '{"event":"medical.bill","columns":{"subject.idno":"号�
     "fields.self_paid":"花费","fields.kind":{"value":"门诊"}}}' >"$work/rules/feeds/卫生院.yaml"
 is "$(shouwang upload retry "$upload" --format json >/dev/null; shouwang upload show "$upload" --wait --format json | jq .stored_count)" 1 "and loads once they are matched"
 
+# ---- tables that a clerk has typed ---------------------------------------------------------------
+typed() { printf '%s\n' "$@" >"$work/手填.csv" && take "$work/手填.csv"; }
+places() { shouwang workbench map --format json | jq ".area_totals | length"; }
+before=$(places)
+typed 乡镇,村,户编号,姓名,身份证号码,与户主关系 白水镇,新桥村,T1,冯德福,610999195503040010,户主 >/dev/null
+like "$(typed 姓名,手机号,职务,乡镇,村,结对户 王建国,13900000901,帮扶责任人,白水镇,新桥村,冯德福)" \
+    "1 stored, 0 known already, 0 refused" "everyday titles name a township and a cadre's households"
+out=$(typed 村,户编号,姓名,证件号码,与户主关系 新桥村,T2,冯建军,610999195603040034,户主 \
+    无名村,T3,冯长贵,610999195803040071,户主)
+like "$out" "1 stored, 0 known already, 1 refused" "without its township, only a known village is taken"
+like "$out" "无名村 is not in the register; name its township too" "the other row says what is missing"
+is "$(($(places) - before))" 1 "and its village does not become a township"
+
 # ---- a county that has its register already ------------------------------------------------------
 small_county
 printf 'id,household,name,idno\nP1,H100421,张三,610999195001010014\nP2,H100422,李四,610999194803120026\n' >"$work/county/persons.csv"

@@ -24,6 +24,9 @@
  * leave out levels, and 石桥村 also fits 石桥村委会 and the like. */
 uint32_t sw_registry_place(const struct sw_registry *r, struct sw_str path);
 
+/* Checks whether the path of a village has a name between the county's and its own. */
+bool sw_path_has_township(struct sw_str path);
+
 /* Replaces the names in the text of a pseudonymised event by ids, with the new text in `arena`.
  * The log thus holds only ids. A text that is not marked SW_BY_NAMES is left unchanged. A new cadre
  * gets an unused id, and a new place a provisional code that begins with 99 and depends on its
