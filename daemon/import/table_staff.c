@@ -138,6 +138,16 @@ static bool names_post(struct table_sheet *t)
     return false;
 }
 
+/* Returns the layout's roles as a list for a message. */
+static const char *role_names(struct table_sheet *t)
+{
+    struct sw_buf names = {0};
+
+    for (size_t i = 0; i < t->layout->n_roles; i++)
+        sw_buf_printf(&names, "%s%.*s", i > 0 ? ", " : "", SW_STR_ARG(t->layout->role[i].role));
+    return sw_buf_move(&names, &t->row_arena).p;
+}
+
 /* Emits the posts for all job titles of the row. An unknown title is an error only if the row
  * assigns no households either, because lists of assignments often give the cadre's job title at
  * their employer, which is not a role. */
@@ -152,8 +162,8 @@ static void emit_roles(struct table_sheet *t, struct sw_str phone, bool has_hous
         const struct sw_layout_role *role = role_of(t, title);
 
         if (role == NULL && !has_households)
-            table_refuse(t, column, _("\"%.*s\" is none of the roles in %.*s"),
-                         SW_STR_ARG(sw_utf8_prefix(title, 30)), SW_STR_ARG(l->path));
+            table_refuse(t, column, _("\"%.*s\" is none of the roles: %s"),
+                         SW_STR_ARG(sw_utf8_prefix(title, 30)), role_names(t));
         if (role != NULL && role->level != SW_AT_HOUSEHOLD)
             emit_posts(t, role, phone);
     }

@@ -248,7 +248,7 @@ static void test_staff(void)
                "辛,13900000008,帮扶责任人,丙村,\n辛,13900000008,工作队员,丙村,张三\n"),
         NULL);
 
-    has(got, "2 refused: column 角色: \"会计\" is none of the roles");
+    has(got, "2 refused: column 角色: \"会计\" is none of the roles: 驻村工作队员, 帮扶责任人,");
     has(got, "3 refused: column 手机号: a mobile number");
     has(got, "4 refused: column 村: the cell is empty");
     has(got, "5 refused: column 手机号: line 4 has the same number");
