@@ -9,7 +9,10 @@ rules:
     kind: task
     label: 自主申报超期未受理
     source: 农户自主申报是发现困难的渠道之一，应当受理
-    when: self.report.within(days(30)).unless(report.accepted).unless(visit.done).older_than(days(p.report_days)).count() >= 1
+    let:
+      waiting: self.report.within(days(30)).unless(report.accepted).unless(visit.done).older_than(days(p.report_days))
+    # 来电是经办人登记的，没有“受理”这一步：发出了预警就算受理
+    when: waiting.unless(alert.raised).count() >= 1 || waiting.where(!known(channel) || channel != "hotline").count() >= 1
     unknown: "false"
     message: "自主申报超过{{p.report_days}}天没有受理"
     tests:
@@ -17,6 +20,12 @@ rules:
         household: {kind: none, members_n: 3}
         events: [{on: 2024-03-01, self.report: {kind: ill}}, {on: 2024-03-04, report.accepted: {}}]
         expect: {2024-03-02: {truth: "false", task: false}, 2024-03-03: {truth: true, task: true}, 2024-03-04: {truth: "false"}}
+      - name: 来电已经发出预警的不列；再次来电没有发预警，照样列入
+        household: {kind: none, members_n: 3}
+        events:
+          - {on: 2024-03-01, self.report: {kind: ill, channel: hotline}}
+          - {on: 2024-03-10, self.report: {kind: ill, channel: hotline}}
+        expect: {2024-03-03: {truth: "false", task: false}, 2024-03-12: {truth: true, task: true}}
       - name: 已经上门看过的不列
         household: {kind: none, members_n: 3}
         events: [{on: 2024-03-01, self.report: {kind: ill}}, {on: 2024-03-02, visit.done: {}}]
