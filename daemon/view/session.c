@@ -68,6 +68,7 @@ static void put_hardships(const struct sw_result *out)
     FIELD("term", TEXT, sw_county_term(out->rules),                                                \
           .description = "The name for monitored households.")                                     \
     FIELD("is_in_setup", BOOLEAN, sw_engine_in_setup(out->engine), NULL)                           \
+    FIELD_IF(live != SW_DAY_NEVER, "live_on", DATE, live, .description = "The day of go-live.")    \
     FIELD_IF(year != 0, "provisional_year", INTEGER, year,                                         \
              .description = "A year whose holidays have yet to be entered.")                       \
     FIELD("is_line_outdated", BOOLEAN,                                                             \
@@ -85,6 +86,7 @@ const struct sw_result_type sw_session_type = {SW_FIELDS(SESSION)};
 void sw_session_put(const struct sw_result *out, struct sw_str csrf_token)
 {
     const struct sw_viewer *v = out->viewer;
+    const sw_day live = sw_engine_live_since(out->engine);
     int year = sw_ruleset_missing_year(out->rules, out->engine->today);
 
     SW_PUT_FIELDS(out, SESSION);

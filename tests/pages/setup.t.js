@@ -46,6 +46,7 @@ await test('clerk: name the county, and load the national export and the cadre l
   await sees(page, '第2步');
   await upload('干部名单');
   await screen('staff', '县专干是曹文静');
+  assert.equal(await page.getByRole('link', { name: '撤回' }).count(), 0, 'a list of staff cannot be retracted');
 });
 
 await test('clerk: the last step stays shut until a test message has arrived', async () => {
@@ -140,6 +141,25 @@ await test('clerk: export the roll of a county whose places were created by name
   const [file] = await Promise.all([page.waitForEvent('download'), tap(page, '导出名册')]);
   assert.match(county.workbook(await file.path()), /罗长贵.*610999195804120110.*男.*1958-04-12/);
   assert.deepEqual(complaints, []);
+});
+
+await test('supervisor: on the first day no department is late, and the report is about this month', async () => {
+  await page.goto('/workbench#feeds');
+  assert.match(await page.getByRole('row', { name: /民政局/ }).innerText(), /等第一次报送/);
+  await page.goto('/workbench#report');
+  assert.equal(await page.getByLabel('月份').inputValue(), county.today.slice(0, 7));
+});
+
+await test('supervisor: the list of work has what arrived while another page was open', async () => {
+  const other = await visit(county, SUPERVISOR, null, { width: 1440 });
+  await other.addInitScript(() => { window.setInterval = () => 0; }); // no periodic reload may help
+  await other.goto('/workbench#posters');
+  const [, village] = (await other.getByText(/village=/).first().innerText()).match(/village=(\d+)/);
+  await settled(other);
+  await county.ask({}, '/apply', { village, name: '罗长贵', kind: 'other' });
+  await tap(other, '待办');
+  await sees(other, '未验证手机的申报');
+  await other.close();
 });
 
 await test('supervisor: only a department that has sent nothing can be unticked', async () => {

@@ -144,14 +144,16 @@ export async function act(operation, ...calls) {
 
 /**
  * Loads a query. A `live` one is reloaded after every command, and at intervals of `seconds` while
- * the tab is visible. After an error, the previous data stays available.
+ * the tab is visible. After an error, the previous data stays available. Any query is also reloaded
+ * when `key` changes.
  * @template {Query} O
  * @param {O | Nothing} operation without one, nothing is loaded
  * @param {Args<O>} [args]
- * @param {{live?: boolean, headers?: Record<string, string>, seconds?: number}} [options]
+ * @param {{live?: boolean, headers?: Record<string, string>, seconds?: number,
+ *   key?: string}} [options]
  * @returns {Loading<Result<O>>}
  */
-export function useData(operation, args, { live = true, headers, seconds = 30 } = {}) {
+export function useData(operation, args, { live = true, headers, seconds = 30, key } = {}) {
   const path = `${operation}?${query(args || {})}`;
   const [state, set] = useState(/** @type {Loading<Result<O>> & {path?: string}} */ ({}));
   useEffect(() => {
@@ -181,7 +183,7 @@ export function useData(operation, args, { live = true, headers, seconds = 30 } 
       clearInterval(timer);
       removeEventListener('changed', reload);
     };
-  }, [path]);
+  }, [path, key]);
   return { ...state, isLoading: state.path !== path };
 }
 

@@ -501,11 +501,13 @@ export const Feeds = () => html`
       '最近一批条数': f => (f.closed_on ? `${f.arrived_count}/${f.declared_count}` : '-'),
       '等待数据的预警': 'held_count',
       '情况…': f =>
-        f.is_stale || f.troubles.length > 0
+        (f.is_stale && f.heard_on) || f.troubles.length > 0
           ? html`<span class="bad">${f.troubles.map(t => t.text).join('；') || '过期'}</span>`
           : f.is_absent
             ? '本县没有这项数据'
-            : '正常',
+            : f.is_stale
+              ? '等第一次报送'
+              : '正常',
       '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.feed)} />`,
     },
     children: html`

@@ -128,7 +128,8 @@ function Paper({ title, subtitle, figures, tables }) {
 
 /** @param {PageProps} props */
 export function Report({ at, go, places }) {
-  const month = at.month || monthsAgo(1);
+  const isFirstMonth = (me.live_on || '').startsWith(monthsAgo(0));
+  const month = at.month || monthsAgo(isFirstMonth ? 0 : 1);
   const area = at.area || me.places[0].name;
   const months = [...Array(24).keys()]
     .map(monthsAgo)

@@ -60,11 +60,11 @@ function Name({ s, step }) {
 /**
  * A step that begins with files. `loaded` describes what is there. `rest` is the remainder of the
  * step, or false while a file is missing. `more` may draw something below the files, given a
- * function that adds files.
- * @param {{title: string, prompt: string, loaded: Content, rest: Content,
+ * function that adds files. `remedy` says how to fix a file that cannot be retracted.
+ * @param {{title: string, prompt: string, loaded: Content, remedy?: string, rest: Content,
  *   more?: (add: AddFiles) => Content, children: Content}} props
  */
-function Files({ title, prompt, loaded, rest, more, children }) {
+function Files({ title, prompt, loaded, remedy, rest, more, children }) {
   const [isBusy, setBusy] = useState(false);
   return html`
     <h3>${title}</h3>
@@ -77,9 +77,7 @@ function Files({ title, prompt, loaded, rest, more, children }) {
         loaded &&
         html`
           <b>${loaded}</b>
-          ${' '}传错了可以
-          <a href="#upload">撤回</a>
-          。
+          ${' '}${remedy || html`传错了可以<a href="#upload">撤回</a>。`}
         `
       }
     </p>
@@ -140,7 +138,7 @@ const Register = ({ s, step }) => html`
     </p>
     <p>
       <b>还要传全县所有农户的名单，包括一般农户。</b>
-      突发困难常出在他们中间，名册里没有的人，花了多少钱也不会预警。可向乡镇或公安要，有村、户编号、姓名、身份证号、与户主关系几列就行。
+      突发困难常出在他们中间，名册里没有的人，花了多少钱也不会预警。可向乡镇或公安要，有乡镇、村、户编号、姓名、身份证号、与户主关系几列就行。
     </p>
   <//>
 `;
@@ -177,6 +175,7 @@ function withoutCadre(map) {
 const Staff = ({ s, step, map }) => html`
   <${Files}
     title="干部名单"
+    remedy="传错了，请改好再传一次。"
     prompt="把干部名单拖到这里"
     rest=${s.supervisors.length > 0 && html`<${Texts} s=${s} step=${step} />`}
     loaded=${

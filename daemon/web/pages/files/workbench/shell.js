@@ -128,7 +128,8 @@ const Breadcrumb = ({ name }) => html`
 function Shell() {
   const [hash, setHash] = useState(location.hash);
   const [notice, setNotice] = useState(/** @type {{words?: string, error?: Failure}} */ ({}));
-  const map = useData(can('workbench') && 'workbench/map');
+  // The map counts the waiting work, which must be as new as the lists of the page beside it.
+  const map = useData(can('workbench') && 'workbench/map', {}, { key: hash.split(/[/?]/)[0] });
   useEffect(() => {
     addEventListener('hashchange', () => {
       setHash(location.hash);
