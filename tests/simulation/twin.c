@@ -104,6 +104,19 @@ static bool has_other_opinion(const struct sw_case *c, uint32_t actor)
            (c->verdict == VERDICT_FALSE && c->verdict_by != actor);
 }
 
+/* Checks whether the subject's case has ended by votes, of which the actor's was only the second.
+ * That can be days after the vote, when the time of the remaining informants is over. */
+static bool has_ended_by_second_vote(const struct sw_engine *e, uint32_t subject,
+                                     const struct sw_case *due, uint32_t actor)
+{
+    const uint32_t index = sw_subject_of(e, subject)->newest_case;
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    return c != NULL && c->closed != SW_DAY_NEVER &&
+           sw_str_is(e->rules->workflow->outcome[c->outcome].name, "copes") &&
+           sw_vote_count(c, VOTE_COPES) >= 2 && has_other_opinion(due, actor);
+}
+
 /* Checks whether the line is an answer with which the actor may end the case, or its entry or exit:
  * as the second person, or as the family's own visitor at orange. */
 static bool is_by_right(const struct checker *c, uint32_t subject, const char *line,
@@ -231,9 +244,11 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
     }
     if (!changes_roll && harm == NULL)
         return;
-    if (same != SW_NONE && (is_by_right(c, same, line, changes_roll) ||
-                            (is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
-                            (is_news && is_regrouped(&e->registry, &twin->registry, same))))
+    if (same != SW_NONE &&
+        (is_by_right(c, same, line, changes_roll) ||
+         (!changes_roll && has_ended_by_second_vote(e, subject, due, t->actor)) ||
+         (is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
+         (is_news && is_regrouped(&e->registry, &twin->registry, same))))
         *SW_ADD(t->excused) = same;
     else if (changes_roll)
         violated(c, INV_ALONE_ROLL, "%.*s %s after: %s", SW_STR_ARG(id),
