@@ -226,13 +226,29 @@ static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *
     return put_cases(e, out, cases_of(e, g), g->n, &how);
 }
 
+/* Returns the levels of the first `n` notices of `g`, the highest first, such as "橙色、黄色". */
+static struct sw_str levels_of(struct sw_engine *e, const struct group *g, size_t n)
+{
+    bool occurs[LEVELS_MAX + 1] = {false};
+    struct sw_buf out = {0};
+
+    for (size_t i = 0; i < n; i++)
+        occurs[sw_notice_level(e, member(e, g, i))] = true;
+    for (size_t level = SW_COUNTOF(occurs); level-- > 0;) {
+        if (occurs[level])
+            sw_buf_printf(&out, "%s%.*s", out.n > 0 ? "、" : "",
+                          SW_STR_ARG(e->rules->level[level].label));
+    }
+    return sw_buf_move(&out, &e->arena);
+}
+
 static struct sw_str many_text(struct sw_engine *e, const struct sw_notice *first, struct group *g,
                                size_t *listed)
 {
     struct sw_buf cases = {0};
     struct sw_str text;
     struct sw_pair pairs[] = {
-        {"level", e->rules->level[g->level].label},
+        {"level", levels_of(e, g, g->n)},
         {"count", sw_arena_printf(&e->arena, "%zu", g->n)},
         {"place", sw_area_name(&e->registry, first->place)},
         {"cause", sw_rule_cause(e, first->rule)},
@@ -245,6 +261,7 @@ static struct sw_str many_text(struct sw_engine *e, const struct sw_notice *firs
     *listed = list_cases(e, &cases, g, first,
                          (struct naming){.capacity = capacity_beside(e, TEXT_MANY, pairs, n),
                                          .place = first->place});
+    pairs[0].value = levels_of(e, g, *listed);
     pairs[1].value = sw_arena_printf(&e->arena, "%zu", *listed);
     pairs[n - 1].value = sw_buf_view(&cases);
     text = sw_fill(e, e->rules->wording.text[TEXT_MANY], pairs, n);
