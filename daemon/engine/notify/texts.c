@@ -2,6 +2,7 @@
  * team's chat group. recipients.c chooses the receivers. */
 #include "engine/cases/procedure.h"
 #include "engine/cases/routine.h"
+#include "engine/cases/safeguards.h"
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -127,10 +128,24 @@ static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
                : sw_leading_cause(e, n->index);
 }
 
+/* Checks whether the case waits for an agreement that the cadre `to` cannot give. The person in
+ * charge is still asked while a condition is unmet, since it is for them to turn the case down. */
+static bool awaits_another(struct sw_engine *e, uint32_t index, uint32_t to)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (!l->state[c->state].asks || l->move[c->state][ON_AGREED].next == WORKFLOW_REFUSED)
+        return false;
+    return sw_is_same_person(e, to, c->acting) ? sw_approver_refusal(e, c, to).n > 0
+                                               : !sw_case_offers(e, index, to, ON_AGREED);
+}
+
 /* Returns the text that lists the replies which are possible in the case's state. For a message
  * that reports a risk (`is_news`), the standard list of a first alert is used if the state still
  * accepts the answer "needs help". */
-static struct sw_str menu(struct sw_engine *e, const struct sw_case *c, bool is_news)
+static struct sw_str menu(struct sw_engine *e, const struct sw_case *c, bool is_news,
+                          bool is_bystander)
 {
     const struct sw_workflow *l = e->rules->workflow;
     struct sw_str reply = l->state[c->state].reply;
@@ -138,6 +153,8 @@ static struct sw_str menu(struct sw_engine *e, const struct sw_case *c, bool is_
 
     if (reply.n == 0 || (is_news && l->move[c->state][ON_NEEDS_HELP].next != WORKFLOW_REFUSED))
         return e->rules->wording.text[TEXT_REPLY];
+    if (is_bystander)
+        return SW_STR("这一步要别人办");
     if (categories.n == 0)
         return reply;
     return sw_arena_printf(&e->arena, "%.*s%s:%.*s", SW_STR_ARG(reply),
@@ -158,6 +175,7 @@ struct topic {
     uint32_t cause;
     uint8_t level;
     bool is_news;
+    bool is_bystander; /* the receiver cannot take the step at which the case stands */
 };
 
 /* Returns the message template `wording` with its placeholders, such as level, name and deadline,
@@ -176,7 +194,7 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
         {"cause", a->cause == SW_NONE ? SW_STR("") : sw_rule_cause(e, a->cause)},
         {"deadline", sw_deadline_text(e, c->subject, c->level)},
         {"case", sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))},
-        {"reply", menu(e, c, a->is_news)},
+        {"reply", menu(e, c, a->is_news, a->is_bystander)},
         {"left", sw_clock_left(e, index)},
         {"state", e->rules->workflow->state[c->state].label},
         {"until",
@@ -213,7 +231,9 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
                            const struct sw_pair *more, size_t n)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const struct topic a = {sw_leading_cause(e, index), sw_case_shown_level(c), c->has_new_alert};
+    const struct topic a = {.cause = sw_leading_cause(e, index),
+                            .level = sw_case_shown_level(c),
+                            .is_news = c->has_new_alert};
 
     return fitting(e, index, &a, wording, more, n);
 }
@@ -228,6 +248,7 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
         .level = sw_is_prompt(n->kind) && c->alerted_level > 0 ? c->alerted_level
                                                                : sw_case_shown_level(c),
         .is_news = sw_is_alert(n->kind) || (c->has_new_alert && n->kind != NOTICE_ASK),
+        .is_bystander = awaits_another(e, n->index, n->to),
     };
     bool of_area = sw_is_area(c->subject);
     enum sw_template text = of_area ? templates[n->kind].of_area : templates[n->kind].text;
