@@ -43,7 +43,12 @@ void sw_param_put(const struct sw_param *p, struct sw_value v, struct sw_buf *ou
         return;
     }
     sw_buf_str(out, sw_param_format(v, text));
-    sw_buf_str(out, p->unit);
+    sw_buf_str(out, sw_param_suffix(p));
+}
+
+struct sw_str sw_param_suffix(const struct sw_param *p)
+{
+    return sw_str_is(p->unit, "比例") ? SW_STR("") : p->unit;
 }
 
 static void put_date(sw_day day, struct sw_buf *out)

@@ -9,6 +9,8 @@
 
 /* Formats a parameter value without its unit into `out`, and returns that text. */
 struct sw_str sw_param_format(struct sw_value v, char out[SW_DOUBLE_SIZE]);
+/* Returns the unit to write after a parameter's value. A ratio (比例) has none. */
+struct sw_str sw_param_suffix(const struct sw_param *p);
 /* Checks whether two values of a parameter are equal or both unset. */
 bool sw_param_equal(struct sw_value a, struct sw_value b);
 /* Checks whether a value only stands in for the county's own: its source begins with 示例. */

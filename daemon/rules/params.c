@@ -78,7 +78,7 @@ bool sw_param_in_range(const struct sw_param *p, struct sw_value v, const struct
         return true;
     sw_diag_add(diag, SW_ERROR, y->at, _("%.*s: %s is outside the range %s to %s%.*s"),
                 SW_STR_ARG(p->name), y->text.p, sw_double_format(as_double(p->min) / unit, lo),
-                sw_double_format(as_double(p->max) / unit, hi), SW_STR_ARG(p->unit));
+                sw_double_format(as_double(p->max) / unit, hi), SW_STR_ARG(sw_param_suffix(p)));
     return false;
 }
 

@@ -649,7 +649,7 @@ void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, 
                           SW_STR_ARG(rs->voting[n - 1].label));
         else if (c != NULL)
             sw_buf_printf(out, "；%.*s改为%.*s%.*s", SW_STR_ARG(p->label), SW_STR_ARG(c->text),
-                          SW_STR_ARG(p->unit));
+                          SW_STR_ARG(sw_param_suffix(p)));
     }
     for (const struct sw_rule *r = rs->rule; r < rs->rule + rs->n_rules; r++) {
         const struct sw_json *c = change_of(changes, RULES, r->name);

@@ -175,6 +175,11 @@ await test("a municipality's screen has another county's numbers, and keeps them
   assert.equal(JSON.parse((await theirs()).text).area_totals[0].highest_count, 1);
 });
 
+await test('the history writes a ratio as a bare number', async () => {
+  assert.equal(await agree(await propose({ params: { product_share: '0.6' } })), 200);
+  assert.match((await county.ask(first, '/api/v1/tuning/show')).text, /靠它吃饭改为0\.6(?!比例)/);
+});
+
 await test('a proposal holds for a week', async () => {
   const proposal = await propose(line('21'));
   for (const days of [4, 4]) {

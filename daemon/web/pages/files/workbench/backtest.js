@@ -2,6 +2,7 @@
 // families found or missed.
 import { html, useEffect, useState } from './view.js';
 import { get, query } from './data.js';
+import { suffix } from './format.js';
 import { Card, Figure, Pager, Progress, loaded, pageOf, table } from './components.js';
 
 /**
@@ -336,7 +337,7 @@ export function Curve({ param, shown, choose, close }) {
   /** @param {Schema<'BacktestTrial'>} p */
   const labelled = p => ({
     ...p,
-    label: `${p.is_current ? '现在 ' : ''}${shown(param, p.value)}${param.unit}`,
+    label: `${p.is_current ? '现在 ' : ''}${shown(param, p.value)}${suffix(param)}`,
   });
   return html`
     <${Card}

@@ -80,3 +80,9 @@ export const isLocalAddress = (address = '') =>
   /^https?:\/\/((127|10|192\.168|172\.(1[6-9]|2\d|3[01]))(\.\d+)+|localhost|\[(::1|f[cd].*)\])([:/]|$)/.test(
     address
   );
+
+/**
+ * Returns the unit to write after a parameter's value. A ratio has none.
+ * @param {{unit: string}} param
+ */
+export const suffix = ({ unit }) => (unit === '比例' ? '' : unit);

@@ -2,7 +2,7 @@
 // or revert.
 import { html, useState } from './view.js';
 import { get, post, useData } from './data.js';
-import { date, minute } from './format.js';
+import { date, minute, suffix } from './format.js';
 import { Curve, Missed, placeAndName } from './backtest.js';
 import { noisierFirst, useFigures, visitsPerTrue } from './reports.js';
 import {
@@ -52,7 +52,7 @@ function listChanges(changes, all) {
   return [
     ...all.tunable_parameters
       .filter(p => p.name in params)
-      .map(p => `${p.label}：${shown(p, p.value)} → ${shown(p, params[p.name])}${p.unit}`),
+      .map(p => `${p.label}：${shown(p, p.value)} → ${shown(p, params[p.name])}${suffix(p)}`),
     ...all.tunable_rules
       .filter(r => r.name in rules)
       .map(r => `${rules[r.name] === false ? '停用' : '恢复'}“${r.label}”`),
