@@ -227,7 +227,7 @@ static bool is_ignored(const struct sw_layout *l, struct sw_str name)
         if (sw_layout_matches(l->ignore[i], name) || sw_str_eq(l->ignore[i], lower))
             return true;
     }
-    return name.n == 0 || table_is_own_title(name);
+    return name.n == 0 || table_is_own_title(name) || sw_str_is(name, SW_EXPORTED_TITLE);
 }
 
 /* Returns the position of the first column with one of these titles, each between blanks, or
