@@ -17,6 +17,11 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
 write_config
 (umask 077 && echo file-SECRET >"$work/rules/spare.password")
 echo "backup: {folder: backups, offsite: nas/shouwang}" >>"$SHOUWANG_CONFIG"
+for other_disk in /dev/shm /var/tmp; do
+    [ "$(stat -Lc %d "$other_disk")" = "$(stat -c %d "$work")" ] || break
+done
+distant=$(mktemp -d -p "$other_disk")
+ln -s "$distant" "$work/nas"
 mkdir -p "$work/backups" "$work/nas/shouwang" "$work/safe"
 small_county
 echo C3,孙主任,13800138003 >>"$work/county/cadres.csv"
@@ -78,11 +83,13 @@ mv "$work/nas" "$work/unmounted"
 like "$(shouwang db backup 2>&1)" "the backup is good, but it was not copied off site" "a missing disk off site is reported"
 becomes 1 "also to the county" alerts 备份没有拷到异地
 is "$(alerts 最近一次备份没有成功)" 1 "the restart before it did not repeat the first message"
-mv "$work/unmounted" "$work/nas"
+mv "$distant" "$work/nas" # from now on it is on the same disk as the data
+copied_at=$(status_of .backup.offsite_at)
 clock_at "2026-11-25 10:00"
 becomes 1 "the county hears when backups stop" alerts 已经很久没有备份
 like "$(shouwang db status)" "NO RECENT BACKUP" "as status says"
 like "$(shouwang db backup)" "ON THE SAME DISK AS THE DATA" "a folder that is not really off site is pointed out"
+is "$(status_of .backup.offsite_at)" "$copied_at" "and status does not count that copy"
 is "$(ls "$work/nas/shouwang") $(status_of .backup.trouble.name)" "$(ls "$work/backups") none" "the next backup catches up"
 
 # ---- a change of keys ----------------------------------------------------------------------------

@@ -161,13 +161,22 @@ static enum sw_code note_backup(void *ctx, struct sw_backup_state *state, struct
     return SW_OK;
 }
 
+static bool is_same_disk(const char *path, const char *other)
+{
+    struct stat a;
+    struct stat b;
+
+    return stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev;
+}
+
 static enum sw_code note_offsite(void *ctx, struct sw_backup_state *state, struct sw_err *err)
 {
     const struct backup *b = ctx;
 
     (void)err;
     state->offsite_failed_at = b->result == SW_OK ? 0 : sw_realtime();
-    state->offsite_at = b->result == SW_OK ? sw_realtime() : state->offsite_at;
+    if (b->result == SW_OK && !is_same_disk(b->config->backup.offsite, b->config->data))
+        state->offsite_at = sw_realtime();
     return SW_OK;
 }
 
@@ -191,14 +200,6 @@ static enum sw_status copy_marks(struct sw_call *call, const char *folder)
         return SW_STATUS_OK;
     return sw_call_fail(call, SW_STATUS_FAILED,
                         _("the erasure marks are not in every backup folder: %s"), err.text);
-}
-
-static bool is_same_disk(const char *path, const char *other)
-{
-    struct stat a;
-    struct stat b;
-
-    return stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev;
 }
 
 /* Does the work that follows a good backup. Each step is tried even if an earlier one fails. */
