@@ -9,7 +9,7 @@ await county.publish(
   ['registry.household', 'household/H2000', { area: VILLAGE, name: '周伟', kind: 'out' }],
   ['registry.assignment', 'assignment/A-2000', { household: 'H2000', cadre: 'cadre' }]);
 const N = await county.collapse('H2000');
-for (const [word, who] of [['needs_help', 'cadre'], ['applied', 'cadre'], ['agreed', 'cadre'], ['agreed', 'town'], ['agreed', 'team']])
+for (const [word, who] of [['needs_help', 'cadre'], ['applied', 'cadre'], ['agreed', 'cadre'], ['agreed', 'county'], ['agreed', 'team']])
   await county.tool('case', 'act', N, word, '--by', who, '--reason', '房子塌了');
 await county.reply('13900139001', '异议 周伟家儿子在西安有房有车，不该纳入');
 await until('the objection', () => county.stepsOf(N, 'engine').includes('objection'));

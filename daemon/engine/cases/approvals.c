@@ -148,12 +148,18 @@ bool sw_has_separate_approvers(const struct sw_engine *e, uint32_t village)
     return true;
 }
 
-/* Checks whether the cadre has proposed or approved the case's entry or exit that is under way, or
- * has proposed or decided an entry on the day `since` or later. */
+/* Checks whether the cadre checked the assets for the case's entry, unless an exit is under way. */
+static bool has_checked_assets(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
+{
+    return c->proposal != PROPOSAL_RELEASE && sw_is_same_person(e, cadre, c->checked_by);
+}
+
+/* Checks whether the cadre has proposed, checked or approved the case's entry or exit that is under
+ * way, or has proposed, checked or decided an entry on the day `since` or later. */
 static bool has_part_in(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre,
                         sw_day since)
 {
-    bool has_part = sw_is_same_person(e, cadre, c->proposer);
+    bool has_part = sw_is_same_person(e, cadre, c->proposer) || has_checked_assets(e, c, cadre);
     struct sw_value entered;
 
     for (size_t i = 0; i < WORKFLOW_APPROVALS; i++)
@@ -197,8 +203,7 @@ static bool is_objected_to(const struct sw_engine *e, const struct sw_review_ite
 
         if (c->closed >= arrived &&
             (names_household(e, item, c) || sw_objection_concerns(e, item, c)) &&
-            (sw_is_same_person(e, cadre, c->verdict_by) ||
-             (c->proposal != PROPOSAL_RELEASE && sw_is_same_person(e, cadre, c->checked_by)) ||
+            (sw_is_same_person(e, cadre, c->verdict_by) || has_checked_assets(e, c, cadre) ||
              has_part_in(e, c, cadre, disputed_since(e, item))))
             return true;
     }

@@ -210,6 +210,7 @@ const Objection = ({ review, at, is_named, is_holding, text }) => html`
       html`
         <p>${text}</p>
         <p class="dim">异议成立的，办结以后在审批时点“不同意”。</p>
+        <p class="dim">提出、比对或审批过的人办结以后，还要另一个人再办结一次。</p>
         <div class="row">
           <a href="#reviews?kind=objection">去回电话</a>
           <${Action}
