@@ -453,29 +453,12 @@ bool sw_course_follow(const struct sw_course *c, const struct sw_evaluation *f)
     return false;
 }
 
-sw_day sw_course_due(const struct sw_course *c)
+/* Returns the first day on which the answer can expire if the case ends on the day `ends`. */
+static sw_day answer_expiry(const struct sw_course *c, sw_day ends, bool is_silent)
 {
-    const struct sw_subject_record *r = c->track->record;
-    const struct sw_branch *br = c->branch;
-    bool is_estimated =
-        br->followed == 0 && br->phase > PHASE_BACKFILL && br->phase != PHASE_CLEARED;
-    sw_day ends = is_estimated ? br->phase_until : SW_DAY_NEVER;
-    bool is_silent = is_estimated && estimated_ending(c) == ENDING_SILENT;
     int32_t shortest = INT32_MAX;
     int32_t longest = 0;
 
-    for (uint32_t i = br->position; br->followed != 0 && i < r->entries.n && ends == SW_DAY_NEVER;
-         i++) {
-        const struct sw_entry *x = &r->entries.at[i];
-
-        if (x->kind == ENTRY_STATE && x->number == br->followed && has_ended(x->value)) {
-            if (is_rewound(x))
-                return x->day + 1; /* the earlier answer may expire on any day */
-            ends = x->day;
-            /* The votes of an estimate are not drawn yet, so allow for the earliest expiry. */
-            is_silent = x->ending == ENDING_SILENT || outlasts_record(c, x);
-        }
-    }
     for (uint32_t i = 0; i < c->state->n_hits && ends != SW_DAY_NEVER; i++) {
         int32_t days = c->e->rules->rule[c->state->hits[i].rule].again_after;
 
@@ -489,6 +472,31 @@ sw_day sw_course_due(const struct sw_course *c)
     if (is_silent && longest > SILENT_DAYS) /* see sw_coping_shorten() */
         shortest -= longest - SILENT_DAYS;
     return ends + (shortest > 0 ? shortest : 1);
+}
+
+sw_day sw_course_due(const struct sw_course *c)
+{
+    const struct sw_subject_record *r = c->track->record;
+    const struct sw_branch *br = c->branch;
+    sw_day due = SW_DAY_NEVER;
+
+    if (br->followed == 0 && br->phase > PHASE_BACKFILL && br->phase != PHASE_CLEARED)
+        return answer_expiry(c, br->phase_until, estimated_ending(c) == ENDING_SILENT);
+    /* A case that is reopened ends several times, and a later answer may expire sooner. */
+    for (uint32_t i = br->position;
+         br->followed != 0 && i < r->entries.n && r->entries.at[i].day < due; i++) {
+        const struct sw_entry *x = &r->entries.at[i];
+        sw_day expiry;
+
+        if (x->kind != ENTRY_STATE || x->number != br->followed || !has_ended(x->value))
+            continue;
+        if (is_rewound(x))
+            return x->day + 1; /* the earlier answer may expire on any day */
+        /* The votes of an estimate are not drawn yet, so allow for the earliest expiry. */
+        expiry = answer_expiry(c, x->day, x->ending == ENDING_SILENT || outlasts_record(c, x));
+        due = expiry < due ? expiry : due;
+    }
+    return due;
 }
 
 void sw_course_finish(const struct sw_course *c)
