@@ -10,18 +10,18 @@ suite_scenario := $(simulation) $(wildcard tests/simulation/found/*.sim) $(scena
 suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
-suite_long := $(patsubst %,tests/e2e/%.t,list-parts new-benefit worth help versions roles feeds install installed vendors \
-                                         schema pasted recovery referrals authors free-text) \
-              tests/e2e/first-report.t tests/e2e/manual.t tests/e2e/releases.t \
-              $(patsubst %,tests/e2e/%.t,record settings sizes login-clock login-nuisance handover) \
-              $(patsubst %,tests/crash/%.t,kill disk endpoints fatal) tests/scenario/clues.scn \
-              tests/e2e/entry-safeguards.t tests/e2e/outdated-sources.t \
-              tests/e2e/form-truth.t tests/e2e/visit-facts.t tests/e2e/route-queue.t tests/e2e/upload-preview.t \
-              tests/e2e/exit-report.t tests/e2e/visit-routes.t tests/e2e/survey.t \
-              tests/e2e/survey-backfill.t tests/e2e/visit-answers.t \
-              $(addprefix $(B)/tests/unit/,year store_faults engine_rule_pruning engine_arrival_order \
-                  rule_rollback engine_ruletests engine_explain engine_notices restart_from_store \
-                  record store_migration)
+long_e2e := audit authors backtest details entry-safeguards erase exit-report feed-quality feeds \
+            first-report form-truth free-text handbook handover help inbox install installed key \
+            list-parts login-clock login-nuisance manual new-benefit outdated-sources pasted \
+            problems record recovery referrals refused-rows releases roles route route-queue \
+            schema settings sizes survey survey-backfill tokens upgrade-reevaluates \
+            upload-preview vendors versions visit-answers visit-facts visit-routes worth
+long_crash := disk endpoints fatal kill
+long_unit := engine_arrival_order engine_explain engine_notices engine_rule_pruning \
+             engine_ruletests record restart_from_store rule_rollback store_faults \
+             store_migration year
+suite_long := $(long_e2e:%=tests/e2e/%.t) $(long_crash:%=tests/crash/%.t) \
+              $(long_unit:%=$(B)/tests/unit/%) tests/scenario/clues.scn
 suite_quick := $(filter-out $(suite_long),$(suite_all))
 
 # CI runs `scenario`, `unit` and `input` under ASan, and `make check-all` adds `rest`. A test may be in
