@@ -99,6 +99,17 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
 
 /* ---- applying a report -------------------------------------------------------------------- */
 
+/* Checks whether a message orders a visit or calls it off. Its case may be back with the informants
+ * after a retraction, but its loss says nothing about the question that they were sent. */
+static bool is_about_visit(const struct sw_engine *e, int64_t id)
+{
+    const struct sw_unconfirmed *u = sw_unconfirmed_find(e, id);
+    const struct sw_str kind = u == NULL ? SW_STR("") : sw_intern_text(&e->notify->names, u->kind);
+
+    return sw_str_is(kind, sw_notice_kinds[NOTICE_ALERT]) ||
+           sw_str_is(kind, sw_notice_kinds[NOTICE_WITHDRAWN]);
+}
+
 /* Reacts to a message about a case that no gateway could deliver. If the fault lies with the
  * gateway, an unanswered alert to the cadre in charge is also sent to the next person, since the
  * gateway may keep failing. A single message that the phone did not get is left to the case's
@@ -113,7 +124,8 @@ static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_delivery
         cadre == c->acting && c->closed == SW_DAY_NEVER && sw_case_waits(e, c) &&
         !sw_case_is_asking(e, c) && !sw_number_is_bad(e, p))
         sw_pass_alert_on(e, s.index, cadre);
-    sw_case_pass_over(e, s.index, cadre);
+    if (!is_about_visit(e, s.id))
+        sw_case_pass_over(e, s.index, cadre);
 }
 
 static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
