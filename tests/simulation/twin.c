@@ -4,14 +4,20 @@
  * `meanwhile LINE` goes to both. So whatever differs between the two, at once or weeks later, is
  * the actor's doing, and the check needs no knowledge of the engine's safeguards. Any other line
  * ends the comparison. */
+#include "engine/evaluate/edits.h"
 #include "engine/feeds/feeds.h"
 #include "simulation.h"
+
+/* A hit that runs out within this many days of a retraction is pinned as a precaution. */
+enum { PRECAUTION_DAYS = 14 };
 
 struct twin {
     struct play play;
     uint32_t actor;
     /* the twin's subjects whose difference was permitted, and that are no longer compared */
     SW_ROWS(uint32_t) excused;
+    sw_day began;
+    SW_ROWS(uint32_t) pinned; /* the subjects that had a pin at the beginning */
 };
 
 void open_copy(struct play *p, const char *name, struct play *copy)
@@ -34,6 +40,7 @@ void open_copy(struct play *p, const char *name, struct play *copy)
 
 void twin_begin(struct checker *c, struct play *p, const char *actor)
 {
+    const struct sw_engine *e;
     struct twin *t;
 
     twin_end(c);
@@ -42,6 +49,12 @@ void twin_begin(struct checker *c, struct play *p, const char *actor)
     t = sw_calloc(1, sizeof(*t));
     t->actor = sw_intern_find(&sw_service_engine(p->service)->registry.cadre_id, sw_str(actor));
     open_copy(p, "twin", &t->play);
+    e = sw_service_engine(t->play.service);
+    t->began = e->today;
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        if (sw_has_pins(e, s))
+            *SW_ADD(t->pinned) = s;
+    }
     c->twin = t;
 }
 
@@ -51,6 +64,7 @@ void twin_end(struct checker *c)
         return;
     play_end(&c->twin->play);
     free(c->twin->excused.at);
+    free(c->twin->pinned.at);
     free(c->twin);
     c->twin = NULL;
 }
@@ -183,10 +197,40 @@ static bool is_silenced(const struct sw_engine *e, const struct sw_case *c, uint
     return false;
 }
 
-/* Returns how a subject of the county `e` is worse off than with the twin's case, or NULL. */
-static const char *harm_to(const struct sw_engine *e, uint32_t subject,
-                           const struct sw_engine *twin, const struct sw_case *due)
+/* Checks whether the twin's subject `same` owes its higher level only to hits that have run out in
+ * both counties: in the twin so soon after a retraction that they were pinned, and here later. */
+static bool has_outlasted_pins(const struct sw_engine *e, uint32_t subject, const struct twin *t,
+                               uint32_t same)
 {
+    const struct sw_engine *twin = sw_service_engine(t->play.service);
+    bool has_any = false;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(twin, same, &n);
+
+    for (size_t i = 0; i < t->pinned.n; i++) {
+        if (t->pinned.at[i] == same)
+            return false;
+    }
+    for (const struct sw_hit *h = hits; h < hits + n; h++) {
+        const struct sw_edit *by = sw_edit_of_pin(twin, same, h->pin);
+        const struct sw_hit *here = sw_hit_find(e, subject, h->rule);
+
+        if (!sw_is_cause(twin, h) ||
+            twin->rules->rule[h->rule].hard <= sw_subject_of(e, subject)->level)
+            continue;
+        if (by == NULL || by->kind != EDIT_OTHER || by->removal != REMOVAL_RETRACTED ||
+            here == NULL || here->ended < t->began + PRECAUTION_DAYS)
+            return false;
+        has_any = true;
+    }
+    return has_any;
+}
+
+/* Returns how a subject of the county `e` is worse off than with the twin's case, or NULL. */
+static const char *harm_to(const struct sw_engine *e, uint32_t subject, const struct twin *t,
+                           const struct sw_case *due)
+{
+    const struct sw_engine *twin = sw_service_engine(t->play.service);
     const struct sw_case *c;
 
     if (!sw_is_area(subject)) /* the case goes on in the household that has absorbed this one */
@@ -194,7 +238,8 @@ static const char *harm_to(const struct sw_engine *e, uint32_t subject,
     c = active_case(e, subject);
     if (c == NULL)
         return "has no open case";
-    if (sw_subject_of(e, subject)->level < sw_subject_of(twin, due->subject)->level)
+    if (sw_subject_of(e, subject)->level < sw_subject_of(twin, due->subject)->level &&
+        !has_outlasted_pins(e, subject, t, due->subject))
         return "has a lower level";
     if (paused_until(c) > paused_until(due))
         return "is paused";
@@ -240,7 +285,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
     c->applied[INV_ALONE_ROLL] += is_on_roll(twin, same);
     if (due != NULL && sw_subject_of(twin, same)->level >= LEVEL_ORANGE) {
         c->applied[INV_ALONE_CASE]++;
-        harm = harm_to(e, sw_is_area(subject) ? same : subject, twin, due);
+        harm = harm_to(e, sw_is_area(subject) ? same : subject, t, due);
     }
     if (!changes_roll && harm == NULL)
         return;
