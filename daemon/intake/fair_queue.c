@@ -6,10 +6,10 @@
 #include <stdlib.h>
 
 enum {
-    EVENTS_PER_TURN = 16,
+    EVENTS_PER_TURN = 50,
     /* The engine prefetches the memory for an upcoming event in several steps. This many events are
      * submitted between two steps. */
-    HINT_EVERY = 3,
+    HINT_EVERY = 1,
     /* The engine starts to prefetch the memory that an event needs this many events before that
      * event is submitted to it. */
     HINT_AHEAD = HINT_EVERY * (SW_HINT_STEPS + 1),
