@@ -78,11 +78,18 @@ static bool has_rows(const struct batch *b)
            b->fx.persisted.n > 0 || b->purges || b->has_gaps || b->rotates;
 }
 
+/* Checks whether all of the batch's inputs have announced more, and nothing urgent waits for it. */
+static bool is_bulk(const struct batch *b)
+{
+    return b->fills_until > 0 && b->fx.messages.n + b->tokens.n == 0;
+}
+
 /* Returns true if the batch has reached its size limit. Rejected inputs are counted separately,
  * because one whose sender expects no acknowledgement would otherwise not count. */
 static bool is_full(const struct batch *b)
 {
-    return b->inputs.n + b->waiters.n + b->rejected.n >= SW_BATCH_INPUTS;
+    return b->inputs.n + b->waiters.n + b->rejected.n >=
+           (is_bulk(b) ? SW_BULK_INPUTS : SW_BATCH_INPUTS);
 }
 
 bool sw_service_has_open(const struct sw_service *p)
@@ -178,8 +185,7 @@ bool sw_service_is_filling(const struct sw_service *p)
 {
     const struct batch *b = p->open;
 
-    return b->fills_until > 0 && ev_now(p->conf.loop) < b->fills_until &&
-           b->fx.messages.n + b->tokens.n == 0 && !is_full(b);
+    return is_bulk(b) && ev_now(p->conf.loop) < b->fills_until && !is_full(b);
 }
 
 /* Hands the open batch to the writer if the writer is idle or the batch is full. Waiting otherwise

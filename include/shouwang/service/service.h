@@ -22,6 +22,9 @@
 #include <shouwang/store/writer.h>
 
 #define SW_BATCH_INPUTS 1000
+/* The limit while every input announces another (sw_offer.more) and no message waits for the
+ * commit. Large batches let the loop work on while the writer makes a checkpoint. */
+#define SW_BULK_INPUTS 8000
 
 struct sw_new_identity;
 struct sw_replay;
