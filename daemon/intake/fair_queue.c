@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 enum {
-    EVENTS_PER_TURN = 50,
+    EVENTS_PER_TURN = 32,
     /* The engine prefetches the memory for an upcoming event in several steps. This many events are
      * submitted between two steps. */
     HINT_EVERY = 1,

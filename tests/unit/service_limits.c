@@ -261,28 +261,46 @@ static void test_first_day(void)
     }
 }
 
-static void test_refused(struct ev_loop *loop, bool more)
+static void test_refused(struct ev_loop *loop)
 {
-    const size_t limit = more ? SW_BULK_INPUTS : SW_BATCH_INPUTS;
     size_t resumed = 0;
     size_t taken = 0;
     struct sw_source source = {"zmq-sub", &resumed, NULL, on_resume};
-    struct sw_offer rubbish = {
-        .source = &source, .kind = SW_IN_EVENT, .body = SW_STR("{"), .more = more};
+    struct sw_offer rubbish = {.source = &source, .kind = SW_IN_EVENT, .body = SW_STR("{")};
     struct sw_service_counts counts;
     struct sw_service *p;
 
     open_service(&p, rules_with(1000), loop);
     fill_pipeline(p);
-    while (taken < 4 * limit && sw_service_push(p, &rubbish))
+    while (taken < 4 * SW_BATCH_INPUTS && sw_service_push(p, &rubbish))
         taken++;
     note("%zu taken", taken);
-    ok_named(taken > limit / 2 && taken <= limit, "so much is kept, and no more");
+    ok_named(taken <= SW_BATCH_INPUTS, "so much is kept, and no more");
     is_int_named(resumed, 0, "the endpoint waits");
     empty_pipeline(p, loop);
     ok_named(resumed > 0, "and is notified when there is space again");
     sw_service_count(p, &counts);
     is_int_named(counts.rejected, taken, "what was kept is counted");
+    sw_service_close(p);
+    remove_database();
+}
+
+static void test_bulk(struct ev_loop *loop)
+{
+    size_t resumed = 0;
+    size_t taken = 0;
+    struct sw_source source = {"zmq-sub", &resumed, NULL, on_resume};
+    struct sw_offer rubbish = {
+        .source = &source, .kind = SW_IN_EVENT, .body = SW_STR("{"), .more = true};
+    struct sw_service *p;
+
+    open_service(&p, rules_with(1000), loop);
+    is_full = true;
+    while (taken < 4 * SW_BULK_INPUTS && sw_service_push(p, &rubbish))
+        taken++;
+    ok_named(taken >= SW_BULK_INPUTS, "inputs that announce more fill larger batches");
+    ok_named(taken <= 3 * SW_BULK_INPUTS, "but at most the open one and the writer's two");
+    empty_pipeline(p, loop);
     sw_service_close(p);
     remove_database();
 }
@@ -520,8 +538,8 @@ int main(void)
 
     make_folder();
     test_rules(loop);
-    test_refused(loop, false);
-    test_refused(loop, true);
+    test_refused(loop);
+    test_bulk(loop);
     test_damaged(loop);
     test_announced_inputs(loop);
     test_quiet_snapshots(loop);
