@@ -50,6 +50,14 @@ function overflows() {
   ];
 }
 
+// Waits until nothing overflows, but for at most 30 frames. The wall learns its new size only when the
+// browser next draws it.
+async function refitted(page) {
+  for (let frame = 0; frame < 30 && (await page.evaluate(overflows)).length > 0; frame++) {
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
+}
+
 // Runs in the page. Returns the targets that are too small for a finger, one of each kind. A control
 // may be tapped by its label, and a link within a sentence is exempt, as in WCAG 2.5.5.
 function smallTargets() {
@@ -88,6 +96,7 @@ export async function faultsOf(page, name, widths, { withAxe = true, withTargets
   await settled(page);
   for (const width of widths) {
     await resize(page, width);
+    if (page.url().includes('/screen')) await refitted(page);
     if (process.env.SCREENSHOTS !== '0') await page.screenshot({ path: `${build}/pages/${name}-${width}.png`, caret: 'initial', fullPage });
     for (const check of withTargets && width <= 768 ? [overflows, smallTargets] : [overflows]) {
       faults.push(...(await page.evaluate(check)).map(fault => `at ${width}, ${fault}`));
