@@ -78,7 +78,8 @@ static bool has_rows(const struct batch *b)
            b->fx.persisted.n > 0 || b->purges || b->has_gaps || b->rotates;
 }
 
-/* Checks whether all of the batch's inputs have announced more, and nothing urgent waits for it. */
+/* Checks whether every input of the batch was offered with sw_offer.more, and no outgoing message
+ * waits for the batch's commit. */
 static bool is_bulk(const struct batch *b)
 {
     return b->fills_until > 0 && b->fx.messages.n + b->tokens.n == 0;

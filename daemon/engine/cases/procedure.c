@@ -306,7 +306,8 @@ static bool awaits_exit_approval(const struct sw_engine *e, const struct sw_case
            !c->has_new_alert && sw_clock_due(c) > 0 && !e->ctx.backfill;
 }
 
-/* Checks whether the household has serious causes, and all of them are people's reports. */
+/* Checks whether some rule forces the household to a serious level (orange or red), and every such
+ * rule reads reports in which a person has named the family as needy. */
 static bool is_only_reported(const struct sw_engine *e, uint32_t household)
 {
     const uint32_t reports = e->rules->decision[FAMILY_NAMED];

@@ -226,7 +226,8 @@ static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *
     return put_cases(e, out, cases_of(e, g), g->n, &how);
 }
 
-/* Returns the levels of the first `n` notices of `g`, the highest first, such as "橙色、黄色". */
+/* Returns a text that lists the alert levels among the group's first `n` notices, the highest
+ * first. An example is "橙色、黄色" (orange, yellow). */
 static struct sw_str levels_of(struct sw_engine *e, const struct group *g, size_t n)
 {
     bool occurs[LEVELS_MAX + 1] = {false};

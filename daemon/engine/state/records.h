@@ -5,7 +5,7 @@
 
 #include "engine/state/subjects.h"
 
-/* A position among the events. A copy reads on independently. */
+/* An iterator over the events. Copying it gives an independent iterator at the same position. */
 struct sw_records {
     const struct sw_stream *stream;
     struct sw_cursor cursor;

@@ -31,7 +31,7 @@ struct sw_income {
 
 /* Checks whether the rule folder defines the macro `left` and the parameter `income_line`. */
 bool sw_engine_has_income_line(const struct sw_engine *e);
-/* Checks that a figure is neither NAN nor absurdly large. */
+/* Checks that a number is not NAN, which stands for unknown, and its magnitude is below 1e15. */
 bool sw_figure_is_known(double figure);
 /* Checks whether the rules have an income line, and the subject is a household that was neither
  * merged nor erased. */

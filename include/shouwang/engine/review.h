@@ -104,7 +104,8 @@ struct sw_review_kind {
     /* Is set for a queue that has its own storage and operations, and visits its entries. Each is
      * made by sw_review_draft(), and has a `key` that is unique in its kind. */
     void (*each)(struct sw_engine *e, sw_review_visitor *visit, void *ctx);
-    /* Takes the place of `each` if one entry stands for the whole queue, and counts into it. */
+    /* Adds the number of waiting items to `entry`. A queue that is listed as a single summary
+     * entry sets this function instead of `each`. */
     void (*count)(const struct sw_engine *e, struct sw_review_item *entry);
     const char *counted; /* for sw_queue_describe(): the words that follow an entry's count */
 };

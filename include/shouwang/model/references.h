@@ -24,7 +24,7 @@
  * leave out levels, and 石桥村 also fits 石桥村委会 and the like. */
 uint32_t sw_registry_place(const struct sw_registry *r, struct sw_str path);
 
-/* Checks whether the path of a village has a name between the county's and its own. */
+/* Checks whether a village's full name includes a township between the county and the village. */
 bool sw_path_has_township(struct sw_str path);
 
 /* Replaces the names in the text of a pseudonymised event by ids, with the new text in `arena`.

@@ -116,7 +116,8 @@ enum sw_code sw_choice_read(const struct sw_result_type *type, const struct sw_r
                             const char *argument, struct sw_filter_value *value,
                             struct sw_err *err);
 
-/* Checks whether a result's viewer, if it has one, has one of the `permissions` in an area. */
+/* Checks whether the user who will read the result has any of the `permissions` in an area. Returns
+ * true if the result is not restricted to a user. */
 bool sw_reader_may(const struct sw_result *out, unsigned int permissions, uint32_t area);
 /* Returns the area with this code, or SW_NONE. The code is not empty, but may lack its final zeros.
  */
