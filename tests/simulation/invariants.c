@@ -812,9 +812,12 @@ static void copy_file(struct play *p, const char *path, const char *copy)
     if (from < 0)
         return;
     to = open(copy, O_WRONLY | O_CREAT, 0600);
-    if (to < 0 || fstat(from, &st) != 0 || ftruncate(to, st.st_size) != 0 ||
-        sendfile(to, from, NULL, (size_t)st.st_size) != st.st_size)
+    if (to < 0 || fstat(from, &st) != 0 || ftruncate(to, st.st_size) != 0)
         bail(p, "the county cannot be copied");
+    for (off_t at = 0; at < st.st_size;) { /* a signal, such as Ctrl-Z, cuts a call short */
+        if (sendfile(to, from, &at, (size_t)(st.st_size - at)) <= 0)
+            bail(p, "the county cannot be copied");
+    }
     close(to);
     close(from);
 }
