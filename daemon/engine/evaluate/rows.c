@@ -87,9 +87,9 @@ static bool load_hit(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-/* The lengths of the journals: about 20 changes for each page that the table has in a county of
+/* The lengths of the journals: 20 to 40 changes for each page that the table has in a county of
  * 200 000 households. Longer ones would write less, but hold up a commit for longer. */
-enum { SUBJECT_JOURNAL = 8192, HIT_JOURNAL = 65536 };
+enum { SUBJECT_JOURNAL = 8192, HIT_JOURNAL = 131072 };
 
 const struct sw_persisted_table sw_subject_table = {
     TABLE("subject", TABLE_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)), NULL,

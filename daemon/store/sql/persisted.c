@@ -10,7 +10,7 @@
 #include <shouwang/base/mem.h>
 
 /* The kinds of SQL statement that are generated to write a persisted table. */
-enum { PUT, DROP, APPEND, NEWEST, EMPTY, WRITE_TEXTS };
+enum { PUT, DROP, APPEND, MERGE_DROPS, MERGE_PUTS, EMPTY, WRITE_TEXTS };
 
 /* ---- generating SQL ----------------------------------------------------------------------- */
 
@@ -91,14 +91,34 @@ static void append_text(struct sw_buf *out, const struct sw_persisted_shape *s)
     sw_buf_cstr(out, ", ?)");
 }
 
-/* Selects each key's newest entry in the journal. SQLite takes the other columns from the row that
- * max() has chosen. */
+/* Selects each key's newest entry in the journal, unless that deletes the row. Only the keys are
+ * sorted, which takes half as long as sorting whole rows. */
 static void newest_text(struct sw_buf *out, const struct sw_persisted_shape *s)
 {
     sw_buf_cstr(out, "SELECT ");
     each(out, s, 0, s->n, false, "@", ", ");
-    sw_buf_printf(out, ", deleted, max(entry) FROM %s_journal GROUP BY ", s->name);
+    sw_buf_printf(out, " FROM (SELECT max(entry) AS entry FROM %s_journal GROUP BY ", s->name);
     each(out, s, 0, s->keys, false, "@", ", ");
+    sw_buf_printf(out, ") CROSS JOIN %s_journal USING (entry) WHERE NOT deleted", s->name);
+}
+
+/* Deletes the rows that any entry deletes. The next statement brings back those with a newer entry.
+ */
+static void merge_drops_text(struct sw_buf *out, const struct sw_persisted_shape *s)
+{
+    sw_buf_printf(out, "DELETE FROM %s WHERE (", s->name);
+    each(out, s, 0, s->keys, false, "@", ", ");
+    sw_buf_cstr(out, ") IN (SELECT ");
+    each(out, s, 0, s->keys, false, "@", ", ");
+    sw_buf_printf(out, " FROM %s_journal WHERE deleted)", s->name);
+}
+
+static void merge_puts_text(struct sw_buf *out, const struct sw_persisted_shape *s)
+{
+    sw_buf_printf(out, "INSERT OR REPLACE INTO %s (", s->name);
+    each(out, s, 0, s->n, false, "@", ", ");
+    sw_buf_cstr(out, ") ");
+    newest_text(out, s);
 }
 
 static void empty_text(struct sw_buf *out, const struct sw_persisted_shape *s)
@@ -119,11 +139,8 @@ static void read_text(struct sw_buf *out, const struct sw_persisted_shape *s)
         each(out, s, 0, s->keys, false, "@", ", ");
         sw_buf_cstr(out, ") IN (SELECT ");
         each(out, s, 0, s->keys, false, "@", ", ");
-        sw_buf_printf(out, " FROM %s_journal) THEN 0 ELSE 1 END UNION ALL SELECT ", s->name);
-        each(out, s, 0, s->n, false, "@", ", ");
-        sw_buf_cstr(out, " FROM (");
+        sw_buf_printf(out, " FROM %s_journal) THEN 0 ELSE 1 END UNION ALL ", s->name);
         newest_text(out, s);
-        sw_buf_cstr(out, ") WHERE NOT deleted");
     }
     sw_buf_cstr(out, " ORDER BY ");
     each(out, s, 0, s->keys, false, "@", ", ");
@@ -133,8 +150,13 @@ char **sw_persisted_statements(const char *const *texts, size_t *n, bool to_writ
                                bool with_journals)
 {
     static void (*const kinds[])(struct sw_buf *, const struct sw_persisted_shape *) = {
-        [PUT] = put_text,       [DROP] = drop_text,   [APPEND] = append_text,
-        [NEWEST] = newest_text, [EMPTY] = empty_text, [WRITE_TEXTS] = read_text};
+        [PUT] = put_text,
+        [DROP] = drop_text,
+        [APPEND] = append_text,
+        [MERGE_DROPS] = merge_drops_text,
+        [MERGE_PUTS] = merge_puts_text,
+        [EMPTY] = empty_text,
+        [WRITE_TEXTS] = read_text};
     size_t first = to_write ? 0 : WRITE_TEXTS;
     size_t end = to_write ? WRITE_TEXTS : WRITE_TEXTS + 1;
     struct sw_persisted_shape s;
@@ -183,21 +205,13 @@ static enum sw_code run(struct sw_db *db, size_t table, int text, const struct s
     return sw_cursor_run(&u, err);
 }
 
-static enum sw_code merge_journal(struct sw_db *db, size_t table,
-                                  const struct sw_persisted_shape *s, struct sw_err *err)
+static enum sw_code merge_journal(struct sw_db *db, size_t table, struct sw_err *err)
 {
-    struct sw_store_cursor u = cursor_for(db, table, NEWEST);
     enum sw_code rc = SW_OK;
-    bool any = false;
 
-    while (rc == SW_OK && sw_cursor_next(&u)) {
-        bool is_deleted = u.cell[s->n].i != 0;
-
-        rc = run(db, table, is_deleted ? DROP : PUT, u.cell, is_deleted ? s->keys : s->n, err);
-        any = true;
-    }
-    rc = sw_cursor_finish(&u, rc, err);
-    return rc == SW_OK && any ? run(db, table, EMPTY, NULL, 0, err) : rc;
+    for (int text = MERGE_DROPS; rc == SW_OK && text <= EMPTY; text++)
+        rc = run(db, table, text, NULL, 0, err);
+    return rc;
 }
 
 enum sw_code sw_store_merge_journals(struct sw_db *db, struct sw_err *err)
@@ -207,7 +221,7 @@ enum sw_code sw_store_merge_journals(struct sw_db *db, struct sw_err *err)
 
     for (size_t t = 0; rc == SW_OK && sw_persisted_shape(t, &s) > 0; t++) {
         if (has_journal(db, &s))
-            rc = merge_journal(db, t, &s, err);
+            rc = merge_journal(db, t, err);
     }
     return rc;
 }
@@ -231,6 +245,6 @@ enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_
     rc = sw_cursor_run(&u, err);
     /* Entries are numbered from 1 again after a merge, so the last number is their count. */
     if (rc == SW_OK && db->driver->last_entry(db) >= (int64_t)s.journal_rows)
-        rc = merge_journal(db, row->table, &s, err);
+        rc = merge_journal(db, row->table, err);
     return rc;
 }

@@ -231,9 +231,10 @@ static enum sw_code configure(struct sw_sqlite *s, const char *where, struct sw_
     /* Track the WAL's length. Installing this hook also turns off SQLite's automatic
      * checkpoints. */
     sqlite3_wal_hook(s->store.db.handle, note_wal, s);
+    /* The cache of 32 MiB holds a journal and its table during a merge (sql/persisted.c). */
     return sw_db_exec(&s->store.db,
                       "PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;"
-                      "PRAGMA secure_delete = ON; PRAGMA cache_size = -16384;"
+                      "PRAGMA secure_delete = ON; PRAGMA cache_size = -32768;"
                       "PRAGMA journal_size_limit = 67108864;",
                       err);
 }
