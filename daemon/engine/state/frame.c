@@ -415,8 +415,8 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     }
 }
 
-/* Fills in the members when a rule first reads them. A backtest does this, because its rules rarely
- * need them. */
+/* Fills in the members when a rule first reads them. The few rules that one event or a backtest
+ * evaluates rarely need them. */
 static void fetch_members(struct sw_frame *f)
 {
     const struct household *h = f->ctx;
@@ -460,9 +460,7 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     e->frames->facts[SLOT_REFERRALS] = sw_value_int(0);
     e->frames->facts_until[SLOT_REFERRALS] = SW_DAY_NEVER;
     e->frames->facts_until[SLOT_MEMBERS] = SW_DAY_NEVER;
-    if (e->ctx.backtest == NULL)
-        fill_members(e, h);
-    return changes || e->frames->facts_until[SLOT_MEMBERS] != SW_DAY_NEVER;
+    return changes;
 }
 
 /* Fills in `overdue_referrals`. That evaluates benefits, so the rest of the frame must be ready. */
@@ -526,6 +524,7 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
     static const struct sw_host host = {open_stream, next_record};
     struct sw_param_cache *params = params_of(e, sw_place_of(e, subject));
     bool is_area = sw_is_area(subject);
+    bool is_lazy = !is_area && (rules != NULL || e->ctx.backtest != NULL);
     bool facts_change = false;
     struct household *h = NULL;
 
@@ -535,6 +534,9 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
     } else {
         h = household_of(e, subject, rules);
         facts_change = fill_facts(e, h);
+        if (!is_lazy)
+            fill_members(e, h);
+        facts_change |= e->frames->facts_until[SLOT_MEMBERS] != SW_DAY_NEVER;
     }
     sw_frame_take_hits(e, subject);
     *f = (struct sw_frame){
@@ -545,7 +547,7 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
         .host = is_area ? sw_area_host() : &host,
         .ctx = is_area ? area_of(e, sw_area_of(subject)) : &h->of,
         .has_events = is_area ? NULL : h->present,
-        .fetch_lists = is_area || e->ctx.backtest == NULL ? NULL : fetch_members,
+        .fetch_lists = is_lazy ? fetch_members : NULL,
         .zone = e->rules->schema->zone,
         .today = e->today,
         .budget = is_area ? AREA_BUDGET : HOUSEHOLD_BUDGET,

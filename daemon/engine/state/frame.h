@@ -11,7 +11,8 @@
  * previous one. *f also uses the engine's arena. */
 void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
 /* Does the same, but sw_frame_candidates() is then right only for `rules`; NULL means all. This
- * usually saves reading the histories of the areas that contain a household. */
+ * usually saves reading the histories of the areas that contain a household. The members may be
+ * filled in only when a rule reads them (sw_frame.fetch_lists). */
 void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_rule_set *rules,
                         struct sw_frame *f);
 /* Prepares a frame for expressions about a household, even if the subject is an area. An area then
