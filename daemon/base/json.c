@@ -346,22 +346,14 @@ enum sw_code sw_json_parse_data(struct sw_arena *arena, struct sw_str text, stru
 
 struct sw_json *sw_json_get(const struct sw_json *object, const char *key)
 {
-    const struct sw_str wanted = sw_str(key);
-
-    if (object == NULL || object->kind != SW_JOBJECT)
-        return NULL;
-    for (struct sw_json *m = object->first; m != NULL; m = m->next) {
-        if (is_same_key(m->key, wanted))
-            return m;
-    }
-    return NULL;
+    return sw_json_get_str(object, sw_str(key));
 }
 
 struct sw_json *sw_json_get_str(const struct sw_json *object, struct sw_str key)
 {
     struct sw_json *m = object == NULL || object->kind != SW_JOBJECT ? NULL : object->first;
 
-    while (m != NULL && !sw_str_eq(m->key, key))
+    while (m != NULL && !is_same_key(m->key, key))
         m = m->next;
     return m;
 }

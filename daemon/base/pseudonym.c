@@ -288,16 +288,15 @@ static bool is_phone(const char *digits, size_t n)
  * NULL if the run is not a mobile number. */
 static const char *phone_in(const struct run *r)
 {
-    static const char *const fronts[] = {"", "0", "86", "0086"};
+    struct sw_str front;
 
-    for (size_t i = 0; i < SW_COUNTOF(fronts); i++) {
-        size_t n = strlen(fronts[i]);
-
-        if (r->n == n + PHONE && memcmp(r->digit, fronts[i], n) == 0 &&
-            is_phone(r->digit + n, PHONE))
-            return r->digit + n;
-    }
-    return NULL;
+    if (r->n < PHONE)
+        return NULL;
+    front = (struct sw_str){r->digit, r->n - PHONE};
+    if (front.n > 0 && !sw_str_is(front, "0") && !sw_str_is(front, "86") &&
+        !sw_str_is(front, "0086"))
+        return NULL;
+    return is_phone(r->digit + front.n, PHONE) ? r->digit + front.n : NULL;
 }
 
 /* Checks whether the three digits in `r` start a mobile number written as 138 0013 8000 or

@@ -37,11 +37,12 @@ struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf 
     struct sw_str open = sw_str_trim(sw_str_sub(event, 0, event.n > 0 ? event.n - 1 : 0));
 
     if (open.n < 2 || event.p[event.n - 1] != '}' ||
-        event.n + sizeof(key) + SW_MATCH_SIZE + 2 > SW_EVENT_BYTES_MAX ||
-        memmem(event.p, event.n, key, sizeof(key) - 1) != NULL)
+        event.n + sizeof(key) + SW_MATCH_SIZE + 2 > SW_EVENT_BYTES_MAX || sw_str_has(event, key))
         return event;
     sw_buf_clear(out);
     sw_buf_str(out, open);
-    sw_buf_printf(out, ",%s:\"%s\"}", key, id);
+    sw_buf_str(out, SW_STR(",\"" SW_IMPORT_ID "\":\""));
+    sw_buf_cstr(out, id);
+    sw_buf_str(out, SW_STR("\"}"));
     return sw_buf_view(out);
 }
