@@ -26,7 +26,7 @@ intake:
   # 所以只是本机的一个套接字，只许 group 这个组连接。部门的程序不要加进这个组，让它走下面的 secure。
   router: ["ipc:///run/shouwang/events"]
   group: shouwang-intake
-  credit: 16000 # 每个报送方可以有多少条事件未得到答复
+  credit: 40000 # 每个报送方可以有多少条事件未得到答复
   memory: 64 # MiB，每个入口存放已到达、还没处理的内容；满了就让报得最多的部门稍后再报
   allow_plain: false # 允许本机不加密的端口，如 tcp://127.0.0.1:7411
   allow_remote: false # 允许别的机器不加密地连接；只用在专网里

@@ -52,7 +52,7 @@ static const struct sw_key intake_keys[] = {
     {"group", N_("members of this group may connect to addresses that begin with ipc://"),
      SW_FILLED},
     {"credit", N_("events a publisher may have unanswered"), SW_INT(100, 1000000),
-     SW_INTO(sw_config, credit), .usual = "16000"},
+     SW_INTO(sw_config, credit), .usual = "40000"},
     {"memory", N_("MiB of received input that an endpoint may buffer"), SW_INT(8, 4096),
      SW_INTO(sw_config, memory), .usual = "64"},
     {"feeds", N_("by what each feed of schema.yaml is known: keys, tokens, certificates"),

@@ -23,7 +23,7 @@
 enum { DEFAULT_BATCH = 200, BATCH_MAX = 1000, FRAMES_MAX = 4096 };
 enum {
     BATCH_BYTES = 512 << 10,
-    UNANSWERED_BYTES = 6 << 20,
+    UNANSWERED_BYTES = 12 << 20,
     /* The most bytes of one event that are sent over an encrypted connection. A larger event is
      * truncated, so that the daemon refuses that event instead of disconnecting. */
     EVENT_BYTES = ZFRAME_SECURED_MAX - 1024

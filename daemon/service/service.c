@@ -26,6 +26,8 @@
 
 /* The longest time, in seconds, that a batch waits for the inputs that sw_offer.more announces. */
 #define FILL_TIME 0.5
+/* A batch of this size no longer waits for them, but can still grow while the writer is busy. */
+enum { FILL_SIZE = SW_BULK_INPUTS / 2 };
 /* A batch with more effects than this, as from a change of rules, returns its memory to the system.
  */
 enum { LARGE_BATCH_BYTES = 4 << 20 };
@@ -78,19 +80,22 @@ static bool has_rows(const struct batch *b)
            b->fx.persisted.n > 0 || b->purges || b->has_gaps || b->rotates;
 }
 
-/* Checks whether every input of the batch was offered with sw_offer.more, and no outgoing message
- * waits for the batch's commit. */
+/* Checks whether every input of the batch was offered with sw_offer.more. */
 static bool is_bulk(const struct batch *b)
 {
-    return b->fills_until > 0 && b->fx.messages.n + b->tokens.n == 0;
+    return b->fills_until > 0;
 }
 
-/* Returns true if the batch has reached its size limit. Rejected inputs are counted separately,
- * because one whose sender expects no acknowledgement would otherwise not count. */
+/* Counts the batch's inputs and acknowledgements. Rejected inputs are counted separately, because
+ * one whose sender expects no acknowledgement would otherwise not count. */
+static size_t size_of(const struct batch *b)
+{
+    return b->inputs.n + b->waiters.n + b->rejected.n;
+}
+
 static bool is_full(const struct batch *b)
 {
-    return b->inputs.n + b->waiters.n + b->rejected.n >=
-           (is_bulk(b) ? SW_BULK_INPUTS : SW_BATCH_INPUTS);
+    return size_of(b) >= (is_bulk(b) ? SW_BULK_INPUTS : SW_BATCH_INPUTS);
 }
 
 bool sw_service_has_open(const struct sw_service *p)
@@ -186,7 +191,8 @@ bool sw_service_is_filling(const struct sw_service *p)
 {
     const struct batch *b = p->open;
 
-    return is_bulk(b) && ev_now(p->conf.loop) < b->fills_until && !is_full(b);
+    return is_bulk(b) && ev_now(p->conf.loop) < b->fills_until && !is_full(b) &&
+           (p->with_writer > 0 || (size_of(b) < FILL_SIZE && b->fx.messages.n + b->tokens.n == 0));
 }
 
 /* Hands the open batch to the writer if the writer is idle or the batch is full. Waiting otherwise
@@ -365,17 +371,19 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
 /* ---- many events of one household --------------------------------------------------------- */
 
 /* Asks the engine to put off further evaluations of the rules for the household that it just
- * evaluated, until the current batch of inputs is committed. This is done only on the household's
- * second evaluation in the batch, because it costs extra log rows. It is never done in backfill,
- * where each event has a time of its own. */
+ * evaluated, until the current batch of inputs is committed. That costs extra log rows, so it is
+ * done only if the household is also among the batch's RECENT evaluations. It is never done in
+ * backfill, where each event has a time of its own. */
 static void defer_if_repeated(struct sw_service *p)
 {
+    enum { RECENT = 100 };
     struct batch *b = p->open;
     uint32_t household = sw_engine_evaluated(p->engine);
 
     if (household == SW_NONE || sw_engine_in_backfill(p->engine))
         return;
-    for (size_t i = 0; i < b->evaluated.n; i++) {
+    for (size_t i = b->evaluated.n > RECENT ? b->evaluated.n - RECENT : 0; i < b->evaluated.n;
+         i++) {
         if (b->evaluated.at[i] == household) {
             sw_service_apply_own(p, SW_IN_BATCH, p->now, SW_STR("defer"));
             b->defers = true;

@@ -415,8 +415,8 @@ void sw_service_flush_if_sync(struct sw_service *p);
  * full. */
 void sw_service_flush_in_turn(struct sw_service *p);
 /* Checks whether the open batch should wait for the rest of a sender's inputs. Every commit
- * rewrites about ten pages, however few inputs it has. Messages and other senders never wait for
- * this. */
+ * rewrites about ten pages, however few inputs it has. Messages wait for this only while the writer
+ * is busy, and other senders never do. */
 bool sw_service_is_filling(const struct sw_service *p);
 /* Activates, at time `now`, the ruleset that sw_service_activate() has queued, if there is one.
  * In a large county it only sets p->must_activate. Callers first catch up with any missed days, so

@@ -12,7 +12,7 @@
  * acknowledged with the batch that is open when it arrives, because the original is in that batch
  * or an earlier one.
  *
- * A household with a long history that gets many events in one batch is evaluated for the first
+ * A household with a long history that gets many events close together is evaluated for the first
  * two, and then once for all the others when the batch ends. The log records this (SW_IN_BATCH), so
  * replaying it gives the same decisions. */
 #ifndef SHOUWANG_SERVICE_SERVICE_H
@@ -22,9 +22,9 @@
 #include <shouwang/store/writer.h>
 
 #define SW_BATCH_INPUTS 1000
-/* The limit while every input announces another (sw_offer.more) and no message waits for the
- * commit. Large batches let the loop work on while the writer makes a checkpoint. */
-#define SW_BULK_INPUTS 8000
+/* The limit while every input announces another (sw_offer.more). Large batches let the loop work on
+ * while the writer makes a checkpoint or merges a journal. */
+#define SW_BULK_INPUTS 32000
 
 struct sw_new_identity;
 struct sw_replay;
