@@ -796,6 +796,19 @@ static void step_edited(struct evaluation *j, const struct sw_occasion *why)
 
 /* ---- the subject -------------------------------------------------------------------------- */
 
+/* Checks whether a new event is read by a rule whose points are pinned. */
+static bool reaches_pinned_points(const struct evaluation *j)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(j->e, j->subject, &n);
+
+    for (size_t i = 0; i < n && j->read_new != NULL; i++) {
+        if (hits[i].pin != 0 && hits[i].score > 0 && sw_rules_has(j->read_new, hits[i].rule))
+            return true;
+    }
+    return false;
+}
+
 static void follow_rollback(struct evaluation *j)
 {
     const struct sw_subject *st = sw_subject_of(j->e, j->subject);
@@ -823,6 +836,7 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     enum sw_subject_kind kind = sw_subject_kind(e, subject);
     struct sw_subject *st = sw_subject_of(e, subject);
     int32_t before = st->coping_since == SW_DAY_NEVER ? 0 : sw_weighted_hundredths(e, subject);
+    const bool was_pinned = before > 0 && reaches_pinned_points(&j);
 
     if (sw_skips_evaluation(e))
         return false;
@@ -852,7 +866,9 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
         *now = j.found;
         return true;
     }
-    note_spent(&j, why, before);
+    /* Points that a pin has just released would hide those that the event has added. How many it
+     * has added is unknown, so all count as new. */
+    note_spent(&j, why, was_pinned && !reaches_pinned_points(&j) ? 0 : before);
     find_news(&j, why->by_time);
     if (sw_is_area(subject) && opens_tasks(&j))
         ask_lists(&j, why->rules != NULL);
