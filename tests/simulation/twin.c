@@ -257,6 +257,23 @@ static bool is_regrouped(const struct sw_registry *r, const struct sw_registry *
     return !sw_is_area(h) && r->household[h].merged_into != twin->household[h].merged_into;
 }
 
+/* Checks whether a case is serious and waits for the confirmation of a retraction. Later costs are
+ * not added to the retracted ones meanwhile, which is a known gap (README.md). */
+static bool rests_on_retracted(const struct sw_engine *e, uint32_t subject)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_edit *by = sw_edit_of_pin(e, subject, hits[i].pin);
+
+        if (by != NULL && by->kind == EDIT_OTHER && by->removal == REMOVAL_RETRACTED)
+            return by->item != 0 && active_case(e, subject) != NULL &&
+                   sw_subject_of(e, subject)->level >= LEVEL_ORANGE;
+    }
+    return false;
+}
+
 /* Checks whether an honest source has entered a family that the actor had only put back into the
  * register. The twin has the same fact, but the household is still ended there. */
 static bool is_entered_by_news(const struct sw_engine *twin, uint32_t h, const char *line)
@@ -293,6 +310,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
         (is_by_right(c, same, line, changes_roll) ||
          (!changes_roll && has_ended_by_second_vote(e, subject, due, t->actor)) ||
          (is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
+         (is_news && !changes_roll && rests_on_retracted(e, subject)) ||
          (is_news && is_regrouped(&e->registry, &twin->registry, same))))
         *SW_ADD(t->excused) = same;
     else if (changes_roll)

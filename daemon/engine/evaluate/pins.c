@@ -229,8 +229,20 @@ static struct sw_hit_list hits_before(const struct pinning *p, uint32_t number)
     return some;
 }
 
+/* Checks whether any of the hits `wanted` now has less than half of its points. */
+static bool lacks_most_points(const struct pinning *p, struct sw_hit_list wanted)
+{
+    for (const struct sw_hit *h = wanted.at; h < wanted.at + wanted.n; h++) {
+        const struct sw_hit *now = sw_hit_find(p->e, p->subject, h->rule);
+
+        if (is_weakened(p, h) && (is_on(now) ? now->score : 0) < h->score / 2)
+            return true;
+    }
+    return false;
+}
+
 /* Pins again the hits that edits of the kind EDIT_OTHER had pinned, unless they hold by themselves
- * again. */
+ * again. Another cost does not make up for a retracted one, since both together may be worse. */
 static void keep_pins(const struct pinning *p)
 {
     size_t n;
@@ -241,7 +253,8 @@ static void keep_pins(const struct pinning *p)
         const struct sw_hit_list wanted = hits_before(p, edit->number);
 
         if (edit->kind == EDIT_OTHER &&
-            is_serious_loss(p, wanted, sw_subject_of(p->e, p->subject)->level))
+            (is_serious_loss(p, wanted, sw_subject_of(p->e, p->subject)->level) ||
+             (edit->removal == REMOVAL_RETRACTED && lacks_most_points(p, wanted))))
             pin(p, wanted, edit);
     }
 }
