@@ -27,7 +27,7 @@ intake:
   router: ["ipc:///run/shouwang/events"]
   group: shouwang-intake
   credit: 40000 # 每个报送方可以有多少条事件未得到答复
-  memory: 64 # MiB，每个入口存放已到达、还没处理的内容；满了就让报得最多的部门稍后再报
+  memory: 128 # MiB，每个入口存放已到达、还没处理的内容；满了就让报得最多的部门稍后再报
   allow_plain: false # 允许本机不加密的端口，如 tcp://127.0.0.1:7411
   allow_remote: false # 允许别的机器不加密地连接；只用在专网里
   # 给部门的加密入口（CURVE）。密钥用 shouwang feed keygen 生成；换县里的密钥时，新旧各开一个端口

@@ -54,7 +54,7 @@ static const struct sw_key intake_keys[] = {
     {"credit", N_("events a publisher may have unanswered"), SW_INT(100, 1000000),
      SW_INTO(sw_config, credit), .usual = "40000"},
     {"memory", N_("MiB of received input that an endpoint may buffer"), SW_INT(8, 4096),
-     SW_INTO(sw_config, memory), .usual = "64"},
+     SW_INTO(sw_config, memory), .usual = "128"},
     {"feeds", N_("by what each feed of schema.yaml is known: keys, tokens, certificates"),
      SW_MAP(sw_credentials_keys)},
     {"allow_plain", N_("true: ports of this machine may be used without encryption or password"),
