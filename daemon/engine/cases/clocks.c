@@ -249,6 +249,7 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
     struct sw_case *c = sw_case_edit(e, index);
     const struct sw_workflow_state *s = &e->rules->workflow->state[c->state];
     struct sw_until due = sw_case_deadline(e, c->subject, c->state, c->level, e->now, NULL);
+    bool is_new;
 
     /* The deadline of a new alert outlasts the steps that are taken meanwhile. */
     if (c->has_new_alert && c->clock.runs) {
@@ -262,6 +263,8 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
     }
     if (s->clock == CLOCK_CHECKS)
         due = (struct sw_until){sw_workflow_recheck(e->rules, c->cleared, c->checks), PACE_WALL};
+    /* A step that has to be repeated gets a new deadline in the same state. */
+    is_new = c->state != state_before || c->due != due.at;
     if (s->clock != CLOCK_KEEP)
         c->due = due.at;
     if (s->end || (!s->waits && s->clock < CLOCK_CHECKS)) {
@@ -270,7 +273,7 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
         sw_clock_bound(e, index);
         return;
     }
-    if (s->clock != CLOCK_KEEP && c->state != state_before)
+    if (s->clock != CLOCK_KEEP && is_new)
         sw_clock_start(e, index, due);
     /* If a case returns to a state in which its alert awaits an answer, give it the short deadline
      * of a new alert. It must not keep the months that were allowed for helping the household. */
