@@ -4,6 +4,7 @@
  * others to both. `undone FILE` compares the two, and discards the copy. */
 #include "engine/cases/checkpoints.h"
 #include "engine/evaluate/edits.h"
+#include "engine/feeds/feeds.h"
 #include "simulation.h"
 #include <shouwang/engine/imports.h>
 
@@ -146,6 +147,9 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
             continue;
         if ((why == EXCEPTION_MOVED_ON && repeats_steps(e, twin, s)) ||
             (why == EXCEPTION_QUEUED && twin->now > c->mistake->at && still_asks(e, twin, s)))
+            continue;
+        /* A pending event that the file has matched to a family stays there. */
+        if (why == EXCEPTION_OTHER_CAUSE && sw_n_pending(e) < sw_n_pending(twin))
             continue;
         /* A household that only retracted files have registered has no place to return to. */
         if (!sw_is_area(s) && twin->registry.household[s].standing.ended == SW_END_RETRACTED)
