@@ -109,7 +109,9 @@ static void check_approvers(struct checker *c, const struct sw_engine *e,
     const struct sw_review_kind *kind = sw_review_kind_of(item);
 
     if (item->state != SW_REVIEW_APPROVED ||
-        (kind->is_routine != NULL && kind->is_routine(e, item)))
+        (kind->is_routine != NULL && kind->is_routine(e, item)) ||
+        (kind->trusts_operator &&
+         sw_is_administrator(e, sw_registry_text(&e->registry, item->decider.name))))
         return;
     c->applied[INV_OWN_PROPOSAL]++;
     if (is_one_person(item->author, item->decider) || is_one_person(item->author, item->approver) ||

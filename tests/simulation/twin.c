@@ -197,6 +197,18 @@ static bool is_silenced(const struct sw_engine *e, const struct sw_case *c, uint
     return false;
 }
 
+/* Checks whether a case is paused only for as long as a silence holds its notice. Whether that
+ * silence is the actor's own is a question for is_silenced(). */
+static bool is_paused_by_silence(const struct sw_engine *e, const struct sw_case *c)
+{
+    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        if (sw_notice_get(e, i)->waits == WAIT_SILENCE &&
+            sw_notice_get(e, i)->until == paused_until(c))
+            return true;
+    }
+    return false;
+}
+
 /* Checks whether the twin's subject `same` owes its higher level only to hits that have run out in
  * both counties: in the twin so soon after a retraction that they were pinned, and here later. */
 static bool has_outlasted_pins(const struct sw_engine *e, uint32_t subject, const struct twin *t,
@@ -241,7 +253,7 @@ static const char *harm_to(const struct sw_engine *e, uint32_t subject, const st
     if (sw_subject_of(e, subject)->level < sw_subject_of(twin, due->subject)->level &&
         !has_outlasted_pins(e, subject, t, due->subject))
         return "has a lower level";
-    if (paused_until(c) > paused_until(due))
+    if (paused_until(c) > paused_until(due) && !is_paused_by_silence(e, c))
         return "is paused";
     return is_silenced(e, c, sw_n_silences(twin)) ? "is silenced" : NULL;
 }
