@@ -181,6 +181,10 @@ static void arm(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
+    /* If holidays change the time allowed, the stages of a long overdue case move by many times as
+     * much. Those that now lie far ahead no longer count as done. */
+    while (c->clock.done >= 200 && moment_of(e, c, c->clock.done) > e->now + NEAR)
+        c->clock.done -= 100;
     c->wake = next_stage(e, c);
     sw_timer_set(e, c->wake, SW_TIMER_CASE, index);
     sw_clock_bound(e, index);
