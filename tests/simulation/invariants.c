@@ -339,7 +339,8 @@ static void check_question(const struct view *v, struct case_memory *m, const st
     /* Today's one question may have gone to the informant's previous number. */
     bool has_new_phone = phone.n > 0 && starts(v->line, "event registry.cadre") &&
                          memmem(v->line, strlen(v->line), phone.p, phone.n) != NULL;
-    bool is_due = m->question != 0 && m->question_day < e->today && is_daytime && !e->ctx.outage;
+    bool is_due = m->question != 0 && m->question_day < e->today && is_daytime && !e->ctx.outage &&
+                  sw_service_leap(v->play->service) <= 0;
 
     v->checker->applied[INV_QUESTION_BOUND] += is_due;
     if (n == NULL || n->id != m->question || starts(v->line, "restore") || has_new_phone) {
