@@ -97,6 +97,18 @@ static bool has_passing_pin(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
+/* Checks whether a cause began and ended today. Hits are dated by day, so the engine cannot tell
+ * that this was before the file, and leaves the case to a person. */
+static bool has_cause_ended_today(const struct sw_engine *e, uint32_t subject)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    while (n > 0 && (hits[n - 1].since != e->today || hits[n - 1].ended != e->today))
+        n--;
+    return n > 0;
+}
+
 /* Checks whether the twin's entry or exit goes on from an earlier step, as it must after the file
  * has moved the family or brought it back. */
 static bool repeats_steps(const struct sw_engine *e, const struct sw_engine *twin, uint32_t subject)
@@ -150,6 +162,12 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
             continue;
         /* A pending event that the file has matched to a family stays there. */
         if (why == EXCEPTION_OTHER_CAUSE && sw_n_pending(e) < sw_n_pending(twin))
+            continue;
+        if (why == EXCEPTION_OTHER_CAUSE && sw_open_case(e, s) != SW_NONE &&
+            has_cause_ended_today(twin, s))
+            continue;
+        /* No cause can begin again in a household that has no member left. */
+        if (!sw_is_area(s) && twin->registry.household[s].is_empty && sw_open_case(e, s) == SW_NONE)
             continue;
         /* A household that only retracted files have registered has no place to return to. */
         if (!sw_is_area(s) && twin->registry.household[s].standing.ended == SW_END_RETRACTED)
