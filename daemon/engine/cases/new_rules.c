@@ -115,10 +115,7 @@ void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
     for (uint32_t i = 0; i < e->cases->n; i++) {
         struct sw_case *c = &e->cases->at[i];
 
-        if (c->closed != SW_DAY_NEVER)
-            sw_level_carry(e, old, &c->level);
-        else if (sw_open_case(e, c->subject) == i)
-            c->level = sw_subject_of(e, c->subject)->level;
+        sw_level_carry(e, old, &c->level);
         if (sw_level_carry(e, old, &c->alerted_level))
             sw_case_edit(e, i);
     }
