@@ -242,6 +242,19 @@ static const char *skip_lines(const char *at, size_t n)
     return at;
 }
 
+/* Checks that time passes before each wrong import. A retraction cannot tell what came first within
+ * one instant, so the script would otherwise fail for a new reason. */
+static bool separates_mistakes(const char *script)
+{
+    for (const char *line = script, *next; *line != '\0'; line = next) {
+        next = skip_lines(line, 1);
+        if (strncmp(next, "wrongly ", 8) == 0 && strncmp(line, "wrongly ", 8) != 0 &&
+            strncmp(line, "pass ", 5) != 0)
+            return false;
+    }
+    return true;
+}
+
 /* Removes ever smaller runs of lines from the failed script for as long as the same invariant still
  * fails. `trial` is shared memory for the attempts. */
 static void shorten(struct result *failed, struct result *trial)
@@ -260,7 +273,7 @@ static void shorten(struct result *failed, struct result *trial)
 
             sw_buf_clear(&script);
             sw_buf_printf(&script, "%.*s%s", (int)at, failed->script, rest);
-            if (!run(0, script.p, trial, &output) &&
+            if (separates_mistakes(script.p) && !run(0, script.p, trial, &output) &&
                 strcmp(trial->invariant, failed->invariant) == 0 && strlen(trial->script) >= at)
                 *failed = *trial;
             else
