@@ -81,6 +81,16 @@ static bool shares_budget(const struct mistake *m, uint32_t subject)
             sw_clock_is_held(sw_case_at(twin, index)));
 }
 
+/* Checks whether a deadline waits for a message that needs no place in the visit budget. The notice
+ * of the retraction may then start it. */
+static bool awaits_message(const struct sw_engine *e, uint32_t subject)
+{
+    const uint32_t index = sw_open_case(e, subject);
+
+    return index != SW_NONE && sw_clock_is_held(sw_case_at(e, index)) &&
+           sw_case_at(e, index)->visit_wanted == 0 && !sw_case_is_asking(e, sw_case_at(e, index));
+}
+
 /* Checks whether a hit is pinned by an edit that is forgotten once the hit holds by itself. If the
  * file brings that about, the approver of its retraction decides on the hit. */
 static bool has_passing_pin(const struct sw_engine *e, uint32_t subject)
@@ -174,7 +184,7 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
             continue;
         describe(e, s, is);
         describe(twin, s, wanted);
-        if ((shares_budget(c->mistake, s) ||
+        if ((shares_budget(c->mistake, s) || awaits_message(twin, s) ||
              (why == EXCEPTION_QUEUED && twin->now > c->mistake->at)) &&
             strstr(is, ", due") != NULL && strstr(wanted, ", due") != NULL)
             *strstr(is, ", due") = *strstr(wanted, ", due") = '\0';
