@@ -67,7 +67,11 @@ static bool is_last_member(const struct sw_engine *e, uint32_t person)
 {
     const struct sw_person *p = &e->registry.person[person];
 
-    return sw_person_is_member(p) && sw_members_count(&e->registry, p->household) == 1;
+    /* Striking everybody off the register leaves a household current, but a later death ends it. */
+    if (!sw_person_is_member(p))
+        return p->household != SW_NONE && !e->registry.household[p->household].is_empty &&
+               sw_members_count(&e->registry, p->household) == 0;
+    return sw_members_count(&e->registry, p->household) == 1;
 }
 
 /* Checks whether the roll depends on the record with this key, which may be a reversed one. */
