@@ -91,6 +91,13 @@ static bool awaits_message(const struct sw_engine *e, uint32_t subject)
            sw_case_at(e, index)->visit_wanted == 0 && !sw_case_is_asking(e, sw_case_at(e, index));
 }
 
+static bool awaits_order(const struct sw_engine *e, uint32_t subject)
+{
+    const uint32_t index = sw_open_case(e, subject);
+
+    return index != SW_NONE && sw_case_at(e, index)->visit_wanted != 0;
+}
+
 /* Checks whether a hit is pinned by an edit that is forgotten once the hit holds by itself. If the
  * file brings that about, the approver of its retraction decides on the hit. */
 static bool has_passing_pin(const struct sw_engine *e, uint32_t subject)
@@ -185,7 +192,7 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
         describe(e, s, is);
         describe(twin, s, wanted);
         if ((shares_budget(c->mistake, s) || awaits_message(twin, s) ||
-             (why == EXCEPTION_QUEUED && twin->now > c->mistake->at)) &&
+             (why == EXCEPTION_QUEUED && (twin->now > c->mistake->at || awaits_order(twin, s)))) &&
             strstr(is, ", due") != NULL && strstr(wanted, ", due") != NULL)
             *strstr(is, ", due") = *strstr(wanted, ", due") = '\0';
         c->applied[INV_RETRACTED_CASES] += index != SW_NONE;
