@@ -177,6 +177,10 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
         if ((why == EXCEPTION_MOVED_ON && repeats_steps(e, twin, s)) ||
             (why == EXCEPTION_QUEUED && twin->now > c->mistake->at && still_asks(e, twin, s)))
             continue;
+        /* The file's messages can make a phone count as unreachable, so that others are asked. */
+        if (c->mistake->twin.gateway == GATEWAY_FAILS && twin->now > c->mistake->at &&
+            index != SW_NONE && still_asks(e, twin, s))
+            continue;
         /* A pending event that the file has matched to a family stays there. */
         if (why == EXCEPTION_OTHER_CAUSE && sw_n_pending(e) < sw_n_pending(twin))
             continue;
