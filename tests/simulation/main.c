@@ -242,7 +242,7 @@ static const char *skip_lines(const char *at, size_t n)
     return at;
 }
 
-/* Checks that time passes before each wrong import. A retraction cannot tell what came first within
+/* Checks that time passes before each wrong import. A retraction cannot know what came first within
  * one instant, so the script would otherwise fail for a new reason. */
 static bool separates_mistakes(const char *script)
 {

@@ -114,7 +114,7 @@ static bool has_passing_pin(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
-/* Checks whether a cause began and ended today. Hits are dated by day, so the engine cannot tell
+/* Checks whether a cause began and ended today. Hits are dated by day, so the engine cannot know
  * that this was before the file, and leaves the case to a person. */
 static bool has_cause_ended_today(const struct sw_engine *e, uint32_t subject)
 {

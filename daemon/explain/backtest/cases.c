@@ -488,9 +488,9 @@ sw_day sw_course_due(const struct sw_course *c)
         const struct sw_entry *x = &r->entries.at[i];
         sw_day expiry;
 
+        /* If the tested rules do not raise a recorded alert, the case is estimated from then on. */
         if (x->kind == ENTRY_ALERT && !has_ended(br->phase))
-            return x->day +
-                   1; /* if the rules do not raise it, the case is estimated from then on */
+            return x->day + 1;
         if (x->kind != ENTRY_STATE || x->number != br->followed || !has_ended(x->value))
             continue;
         if (is_rewound(x))
