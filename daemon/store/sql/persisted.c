@@ -102,15 +102,24 @@ static void newest_text(struct sw_buf *out, const struct sw_persisted_shape *s)
     sw_buf_printf(out, ") CROSS JOIN %s_journal USING (entry) WHERE NOT deleted", s->name);
 }
 
-/* Deletes the rows that any entry deletes. The next statement brings back those with a newer entry.
- */
-static void merge_drops_text(struct sw_buf *out, const struct sw_persisted_shape *s)
+/* Appends the SQL condition that a row's key occurs in the journal. `where` restricts the journal's
+ * entries, and may be empty. */
+static void in_journal_text(struct sw_buf *out, const struct sw_persisted_shape *s,
+                            const char *where)
 {
-    sw_buf_printf(out, "DELETE FROM %s WHERE (", s->name);
+    sw_buf_char(out, '(');
     each(out, s, 0, s->keys, false, "@", ", ");
     sw_buf_cstr(out, ") IN (SELECT ");
     each(out, s, 0, s->keys, false, "@", ", ");
-    sw_buf_printf(out, " FROM %s_journal WHERE deleted)", s->name);
+    sw_buf_printf(out, " FROM %s_journal%s)", s->name, where);
+}
+
+/* Builds the statement that deletes every row for which the journal has a deletion. If such a row
+ * was written again later, the statement of merge_puts_text() puts it back. */
+static void merge_drops_text(struct sw_buf *out, const struct sw_persisted_shape *s)
+{
+    sw_buf_printf(out, "DELETE FROM %s WHERE ", s->name);
+    in_journal_text(out, s, " WHERE deleted");
 }
 
 static void merge_puts_text(struct sw_buf *out, const struct sw_persisted_shape *s)
@@ -135,11 +144,9 @@ static void read_text(struct sw_buf *out, const struct sw_persisted_shape *s)
         sw_buf_cstr(out, " WHERE seq > ?1");
     if (s->journal_rows > 0) {
         /* With NOT IN, SQLite would search the whole journal for a NULL key, once for each row. */
-        sw_buf_cstr(out, " WHERE CASE WHEN (");
-        each(out, s, 0, s->keys, false, "@", ", ");
-        sw_buf_cstr(out, ") IN (SELECT ");
-        each(out, s, 0, s->keys, false, "@", ", ");
-        sw_buf_printf(out, " FROM %s_journal) THEN 0 ELSE 1 END UNION ALL ", s->name);
+        sw_buf_cstr(out, " WHERE CASE WHEN ");
+        in_journal_text(out, s, "");
+        sw_buf_cstr(out, " THEN 0 ELSE 1 END UNION ALL ");
         newest_text(out, s);
     }
     sw_buf_cstr(out, " ORDER BY ");
