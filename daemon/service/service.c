@@ -26,7 +26,8 @@
 
 /* The longest time, in seconds, that a batch waits for the inputs that sw_offer.more announces. */
 #define FILL_TIME 0.5
-/* A batch of this size no longer waits for them, but can still grow while the writer is busy. */
+/* A batch of this size is committed as soon as the writer thread is idle, even if more inputs are
+ * announced. Until then it may grow to SW_BULK_INPUTS. */
 enum { FILL_SIZE = SW_BULK_INPUTS / 2 };
 /* A batch with more effects than this, as from a change of rules, returns its memory to the system.
  */
@@ -80,7 +81,8 @@ static bool has_rows(const struct batch *b)
            b->fx.persisted.n > 0 || b->purges || b->has_gaps || b->rotates;
 }
 
-/* Checks whether every input of the batch was offered with sw_offer.more. */
+/* Checks whether the sender of every input in the batch has said that more follow (sw_offer.more).
+ */
 static bool is_bulk(const struct batch *b)
 {
     return b->fills_until > 0;

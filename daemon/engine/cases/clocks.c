@@ -267,7 +267,8 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
     }
     if (s->clock == CLOCK_CHECKS)
         due = (struct sw_until){sw_workflow_recheck(e->rules, c->cleared, c->checks), PACE_WALL};
-    /* A step that has to be repeated gets a new deadline in the same state. */
+    /* Reminders start afresh with a new state or a new deadline. The deadline alone changes if a
+     * case must redo its current step, as when the family moves to another village. */
     is_new = c->state != state_before || c->due != due.at;
     if (s->clock != CLOCK_KEEP)
         c->due = due.at;

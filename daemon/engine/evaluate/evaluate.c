@@ -796,7 +796,8 @@ static void step_edited(struct evaluation *j, const struct sw_occasion *why)
 
 /* ---- the subject -------------------------------------------------------------------------- */
 
-/* Checks whether a new event is read by a rule whose points are pinned. */
+/* Checks whether the event being evaluated affects a rule whose points are pinned, that is, kept
+ * until a second person confirms the change that would lower them (pins.c). */
 static bool reaches_pinned_points(const struct evaluation *j)
 {
     size_t n;

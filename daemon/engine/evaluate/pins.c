@@ -229,7 +229,7 @@ static struct sw_hit_list hits_before(const struct pinning *p, uint32_t number)
     return some;
 }
 
-/* Checks whether any of the hits `wanted` now has less than half of its points. */
+/* Checks whether any rule now gives the subject less than half of the points listed in `wanted`. */
 static bool lacks_most_points(const struct pinning *p, struct sw_hit_list wanted)
 {
     for (const struct sw_hit *h = wanted.at; h < wanted.at + wanted.n; h++) {

@@ -67,7 +67,8 @@ static bool is_last_member(const struct sw_engine *e, uint32_t person)
 {
     const struct sw_person *p = &e->registry.person[person];
 
-    /* Striking everybody off the register leaves a household current, but a later death ends it. */
+    /* A household whose members were all removed from the register is not yet marked empty. A
+     * reported death or departure of one of them can mark it so, and therefore counts too. */
     if (!sw_person_is_member(p))
         return p->household != SW_NONE && !e->registry.household[p->household].is_empty &&
                sw_members_count(&e->registry, p->household) == 0;

@@ -488,7 +488,9 @@ sw_day sw_course_due(const struct sw_course *c)
         const struct sw_entry *x = &r->entries.at[i];
         sw_day expiry;
 
-        /* If the tested rules do not raise a recorded alert, the case is estimated from then on. */
+        /* Evaluate again on the day after the county's next real alert. If the tested rules have
+         * not raised it too, the backtest must stop copying the real case and estimate its course.
+         */
         if (x->kind == ENTRY_ALERT && !has_ended(br->phase))
             return x->day + 1;
         if (x->kind != ENTRY_STATE || x->number != br->followed || !has_ended(x->value))

@@ -231,7 +231,8 @@ static enum sw_code configure(struct sw_sqlite *s, const char *where, struct sw_
     /* Track the WAL's length. Installing this hook also turns off SQLite's automatic
      * checkpoints. */
     sqlite3_wal_hook(s->store.db.handle, note_wal, s);
-    /* The cache of 32 MiB holds a journal and its table during a merge (sql/persisted.c). */
+    /* The page cache has 32 MiB, so that the tables `hit_journal` and `hit` of 100 000 households
+     * both fit while the first is merged into the second (sql/persisted.c). */
     return sw_db_exec(&s->store.db,
                       "PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;"
                       "PRAGMA secure_delete = ON; PRAGMA cache_size = -32768;"
