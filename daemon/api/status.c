@@ -222,7 +222,7 @@ static void put_endpoints(const struct sw_result *out, const struct sw_api *api)
     struct sw_named_endpoint endpoints[SW_STATUS_ENDPOINTS];
     size_t n = sw_status_endpoints(api, endpoints);
 
-    for (const struct sw_named_endpoint *p = endpoints; p < endpoints + n; p++) {
+    for (const struct sw_named_endpoint *p = endpoints; p < SW_ARRAY_END(endpoints, n); p++) {
         sw_jw_key(out->w, p->name);
         SW_PUT_OBJECT(out, ENDPOINT);
     }

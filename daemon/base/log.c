@@ -90,7 +90,7 @@ static void put_pairs(struct sw_buf *line, const char *pairs, va_list ap)
     mask_numbers(&text);
     quoted = strchr(pairs, '"') == NULL ? NULL : strstr(text.p, "=\"");
     sw_buf_char(line, ' ');
-    for (const char *p = text.p; p < text.p + text.n; p++) {
+    for (const char *p = text.p; p < SW_ARRAY_END(text.p, text.n); p++) {
         bool is_inside = quoted != NULL && p > quoted + 1 && p < text.p + text.n - 1;
 
         if (is_inside && (*p == '"' || *p == '\\'))

@@ -27,7 +27,7 @@ struct sw_str sw_canon_query(struct eval *e, const struct step *s)
     for (size_t i = 0; i < given->n; i++)
         sorted[i] = given->at[i];
     qsort(sorted, given->n, sizeof(*sorted), by_name);
-    for (const struct pair *p = sorted; p < sorted + given->n; p++) {
+    for (const struct pair *p = sorted; p < SW_ARRAY_END(sorted, given->n); p++) {
         struct sw_str value = sw_str_eq(p->name, s->except) ? ABSENT : sw_eval_string(e, &p->value);
 
         if (value.p == NULL)

@@ -335,7 +335,7 @@ static void put_labels(struct sw_page *p, const struct sw_missing_list *missing)
 {
     const struct sw_registry *r = &p->view->registry;
 
-    for (const struct sw_missing *m = missing->at; m < missing->at + missing->n; m++) {
+    for (const struct sw_missing *m = missing->at; m < SW_ARRAY_END(missing->at, missing->n); m++) {
         struct sw_str name =
             m->person == SW_NONE ? SW_STR("") : sw_registry_text(r, r->person[m->person].shown);
 

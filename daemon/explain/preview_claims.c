@@ -59,7 +59,7 @@ static void count(struct side *s)
         size_t n;
         const struct sw_claim *claims = sw_claims_of(s->e, h, &s->affected, &n);
 
-        for (const struct sw_claim *c = claims; c < claims + n; c++) {
+        for (const struct sw_claim *c = claims; c < SW_ARRAY_END(claims, n); c++) {
             const enum sw_referral_state state = sw_referral_of(s->e, c).state;
 
             if (state == REFERRAL_REFUSED)

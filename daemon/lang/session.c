@@ -168,7 +168,8 @@ static void add_field_sources(struct sw_lang *l, const struct symbol *s)
     const struct sw_type *record = s->type->param[0];
 
     l->source[s->source].n_fields = (uint32_t)record->n;
-    for (const struct sw_field_decl *f = record->fields; f < record->fields + record->n; f++)
+    for (const struct sw_field_decl *f = record->fields;
+         f < SW_ARRAY_END(record->fields, record->n); f++)
         add_source(
             l, sw_arena_printf(&l->arena, "%.*s.%.*s", SW_STR_ARG(s->name), SW_STR_ARG(f->name)),
             f->label.n == 0 ? f->label

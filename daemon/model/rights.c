@@ -77,7 +77,7 @@ static struct sw_str shares_source(const struct sw_schema *s, const struct sw_fe
         if (is_under(f->source, sw_str(own_sources[i])))
             return SW_STR("shouwang");
     }
-    for (const struct sw_feed *g = s->feeds; g < s->feeds + s->n_feeds; g++) {
+    for (const struct sw_feed *g = s->feeds; g < SW_ARRAY_END(s->feeds, s->n_feeds); g++) {
         if (g != f && is_under(f->source, g->source))
             return g->name;
     }

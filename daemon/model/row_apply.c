@@ -265,7 +265,8 @@ void sw_row_undo(struct sw_registry *r, const struct sw_schema *schema, const st
 
 void sw_rows_undone(struct sw_registry *r)
 {
-    for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
+    for (const struct sw_assignment *a = r->assignment;
+         a < SW_ARRAY_END(r->assignment, r->assignments); a++) {
         if (!a->ended)
             sw_staff_reinstate(r, a);
     }

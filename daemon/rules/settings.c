@@ -639,7 +639,7 @@ struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_js
 
 void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, struct sw_buf *out)
 {
-    for (const struct sw_param *p = rs->param; p < rs->param + rs->n_params; p++) {
+    for (const struct sw_param *p = rs->param; p < SW_ARRAY_END(rs->param, rs->n_params); p++) {
         const struct sw_json *c = change_of(changes, PARAMS, p->name);
         int64_t n;
 
@@ -665,7 +665,7 @@ void sw_tuning_put(const struct sw_ruleset *rs, const struct sw_json *changes, s
 {
     struct entries e = entries_of(rs);
 
-    for (const struct sw_param *p = rs->param; p < rs->param + rs->n_params; p++) {
+    for (const struct sw_param *p = rs->param; p < SW_ARRAY_END(rs->param, rs->n_params); p++) {
         const struct sw_json *c = change_of(changes, PARAMS, p->name);
         const struct sw_dated *d = sw_param_on(p, today);
         const sw_day from = change_begins(p, today);

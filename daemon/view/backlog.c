@@ -57,7 +57,7 @@ static const struct sw_result_type case_type = {"WaitingCase", SW_FIELDS(WAITING
 
 static void put_cases(const struct sw_result *out, const struct sw_ranking *r)
 {
-    for (const struct sw_waiting *c = r->at; c < r->at + r->n; c++)
+    for (const struct sw_waiting *c = r->at; c < SW_ARRAY_END(r->at, r->n); c++)
         SW_PUT_OBJECT(out, WAITING_CASE);
 }
 
@@ -67,7 +67,7 @@ int32_t sw_backlog_longest_red(const struct sw_engine *e)
     const struct sw_ranking r = sw_waiting_ranked(view);
     int32_t longest = 0;
 
-    for (const struct sw_waiting *c = r.at; c < r.at + r.n; c++) {
+    for (const struct sw_waiting *c = r.at; c < SW_ARRAY_END(r.at, r.n); c++) {
         if (sw_level_is_urgent(e, c->level) && c->days > longest)
             longest = c->days;
     }
@@ -123,7 +123,7 @@ void sw_backlog_put(const struct sw_result *out, bool lists_cases)
         by_level[sw_case_level(c)]++;
         held++;
     }
-    for (const struct sw_waiting *c = r.at; c < r.at + r.n; c++) {
+    for (const struct sw_waiting *c = r.at; c < SW_ARRAY_END(r.at, r.n); c++) {
         if (c->township != SW_NONE && c->days > all[c->township].longest)
             all[c->township].longest = c->days;
     }

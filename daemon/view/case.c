@@ -177,7 +177,7 @@ static struct turn turn_of(struct sw_engine *e, struct backlog *b, uint32_t inde
     if (!b->is_ranked && sw_is_held(e, index)) {
         const struct sw_ranking r = sw_waiting_ranked(e);
 
-        for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++)
+        for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++)
             b->turn[w->index] = (struct turn){w->rank, w->days};
         b->is_ranked = true;
     }

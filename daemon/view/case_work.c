@@ -155,8 +155,8 @@ void sw_measure_choices_put(const struct sw_result *out, uint32_t subject,
     size_t n = 0;
 
     for (int fits = 1; fits >= 0 && move->action == DO_MEASURE; fits--) {
-        for (const struct sw_workflow_measure *m = l->measure; m < l->measure + l->n_measures;
-             m++) {
+        for (const struct sw_workflow_measure *m = l->measure;
+             m < SW_ARRAY_END(l->measure, l->n_measures); m++) {
             const bool is_suggested = fits && n < SUGGESTED_MEASURES;
 
             if (sw_measure_fits(out->engine, subject, m) != fits)
@@ -420,7 +420,8 @@ static void put_suggestions(const struct page *p)
 {
     const struct sw_workflow *l = p->e->rules->workflow;
 
-    for (const struct sw_workflow_measure *m = l->measure; m < l->measure + l->n_measures; m++) {
+    for (const struct sw_workflow_measure *m = l->measure;
+         m < SW_ARRAY_END(l->measure, l->n_measures); m++) {
         if (m->how.n > 0 && sw_measure_fits(p->e, p->c->subject, m))
             SW_PUT_OBJECT(p->out, SUGGESTION);
     }

@@ -221,7 +221,7 @@ static bool is_question(const struct sw_engine *e, const struct sw_missing *m)
 /* Adds the questions among `missing` that are not yet in `all`. */
 static void ask(const struct sw_engine *e, struct sw_missing_list missing, struct sw_claims *all)
 {
-    for (const struct sw_missing *m = missing.at; m < missing.at + missing.n; m++) {
+    for (const struct sw_missing *m = missing.at; m < SW_ARRAY_END(missing.at, missing.n); m++) {
         bool is_new = is_question(e, m);
 
         for (uint32_t i = 0; is_new && i < all->questions.n; i++)

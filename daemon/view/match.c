@@ -457,7 +457,7 @@ bool sw_match_is_listed(struct sw_engine *view, struct sw_str id, struct sw_str 
 
     if (!sw_match_id_parse(id, &identity))
         return false;
-    for (const struct entry *t = all.at; t < all.at + all.n; t++) {
+    for (const struct entry *t = all.at; t < SW_ARRAY_END(all.at, all.n); t++) {
         if (t->identity == identity && needs_decision(&all, t)) {
             *idno = strcmp(number_of(&view->registry, t), "known") == 0 ? SW_STR("") : t->number;
             return true;

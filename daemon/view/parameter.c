@@ -17,7 +17,8 @@ static void put_later_values(const struct sw_result *out, const struct sw_param 
 {
     char text[SW_DOUBLE_SIZE];
 
-    for (const struct sw_dated *d = sw_param_on(p, today) + 1; d < p->value + p->n; d++)
+    for (const struct sw_dated *d = sw_param_on(p, today) + 1; d < SW_ARRAY_END(p->value, p->n);
+         d++)
         SW_PUT_OBJECT(out, LATER_VALUE);
 }
 

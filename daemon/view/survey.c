@@ -160,7 +160,7 @@ void sw_own_sample_put(const struct sw_result *out, uint32_t from)
     sw_jw_key(out->w, "survey");
     sw_jw_object(out->w);
     sw_jw_list(out->w, "sample");
-    for (const struct sw_surveyed *one = sample; one < sample + n; one++)
+    for (const struct sw_surveyed *one = sample; one < SW_ARRAY_END(sample, n); one++)
         SW_PUT_OBJECT(out, SURVEYED);
     sw_jw_end(out->w);
     sw_jw_member_int(out->w, "next", next);

@@ -177,7 +177,7 @@ static void put_supervisors(struct sw_call *call)
     struct sw_viewer *all;
     size_t n = find_supervisors(call, &all);
 
-    for (const struct sw_viewer *v = all; v < all + n; v++)
+    for (const struct sw_viewer *v = all; v < SW_ARRAY_END(all, n); v++)
         SW_PUT_OBJECT(sw_call_result(call), SUPERVISOR);
 }
 

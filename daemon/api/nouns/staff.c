@@ -437,7 +437,7 @@ static enum sw_status staff_posts(struct sw_call *call)
 
     if (all == NULL)
         return SW_STATUS_NOT_FOUND;
-    for (const struct post *p = all->at; p < all->at + all->n; p++) {
+    for (const struct post *p = all->at; p < SW_ARRAY_END(all->at, all->n); p++) {
         uint32_t cadre = r->team[p->a->who].leader;
 
         SW_CALL_ITEM(call, SW_SORT_KEY(sw_intern_find(&r->assignment_id, p->id)), POST);
@@ -485,7 +485,8 @@ static uint32_t count_areas(struct form *f, uint32_t team)
     sw_day day = today(f->call);
     uint32_t n = 0;
 
-    for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++)
+    for (const struct sw_assignment *a = r->assignment;
+         a < SW_ARRAY_END(r->assignment, r->assignments); a++)
         n += a->of_area && a->who == team && !a->ended && a->until >= day;
     return n;
 }
@@ -546,7 +547,7 @@ static void change_holder(struct form *f, const struct post *old, struct sw_str 
  * that a successor can take over: in force, open-ended, and with a team that has no other area. */
 static struct post *match(struct form *f, struct posts *old, struct post *wanted, bool same_holder)
 {
-    for (struct post *p = old->at; p < old->at + old->n && !wanted->is_done; p++) {
+    for (struct post *p = old->at; p < SW_ARRAY_END(old->at, old->n) && !wanted->is_done; p++) {
         if (p->is_done || !sw_str_eq(p->role, wanted->role))
             continue;
         if (same_holder ? sw_str_eq(p->holder, wanted->holder)
@@ -577,7 +578,7 @@ static void fill_posts(struct form *f)
         wanted->at[wanted->n] = read_post(f, old, v->text);
         match(f, old, &wanted->at[wanted->n++], true);
     }
-    for (struct post *p = wanted->at; p < wanted->at + wanted->n; p++) {
+    for (struct post *p = wanted->at; p < SW_ARRAY_END(wanted->at, wanted->n); p++) {
         const struct post *succeeded = match(f, old, p, false);
 
         if (succeeded != NULL)
@@ -585,7 +586,7 @@ static void fill_posts(struct form *f)
         else if (!p->is_done)
             add_post(f, old->area, p);
     }
-    for (const struct post *p = old->at; p < old->at + old->n; p++) {
+    for (const struct post *p = old->at; p < SW_ARRAY_END(old->at, old->n); p++) {
         if (!p->is_done)
             end_post(f, p);
     }

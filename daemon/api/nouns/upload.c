@@ -546,7 +546,8 @@ static void put_folders(struct sw_call *call)
 
     sw_jw_cstr(&call->w, SW_INBOX_COUNTY);
     fprintf(call->text, "%s\n", SW_INBOX_COUNTY);
-    for (const struct sw_feed *f = schema->feeds; f < schema->feeds + schema->n_feeds; f++) {
+    for (const struct sw_feed *f = schema->feeds; f < SW_ARRAY_END(schema->feeds, schema->n_feeds);
+         f++) {
         sw_jw_str(&call->w, f->name);
         fprintf(call->text, "%.*s\n", SW_STR_ARG(f->name));
     }

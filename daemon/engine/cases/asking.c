@@ -104,7 +104,7 @@ static bool has_only_grown(const struct sw_engine *e, const struct sw_case *c)
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    for (const struct sw_hit *h = hits; h < hits + n; h++) {
+    for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
         const struct sw_rule *r = &e->rules->rule[h->rule];
 
         if (sw_is_cause(e, h) && (r->hard > 0 || r->ask > 0) && r->again_after == 0 &&

@@ -207,7 +207,7 @@ void sw_checkpoints_note_event(struct sw_engine *e, uint32_t subject, uint32_t s
 
     if (list.n == 0 || !alerts_each_time(e->rules, stream))
         return;
-    for (struct sw_checkpoint *p = list.at; p < list.at + list.n; p++) {
+    for (struct sw_checkpoint *p = list.at; p < SW_ARRAY_END(list.at, list.n); p++) {
         if (p->import != import && !p->has_repeat) {
             p->has_repeat = true;
             sw_checkpoint_save(e, p);

@@ -60,7 +60,7 @@ static struct sw_str unknown_text(struct sw_engine *e,
                                   const struct sw_workflow_condition *condition,
                                   const struct sw_missing_list *missing)
 {
-    for (const struct sw_missing *m = missing->at; m < missing->at + missing->n; m++) {
+    for (const struct sw_missing *m = missing->at; m < SW_ARRAY_END(missing->at, missing->n); m++) {
         if (m->kind == MISSING_PARAMETER)
             return sw_arena_printf(&e->arena, "还没有%.*s，请县里先设定", SW_STR_ARG(m->label));
         if (m->kind == MISSING_HOUSEHOLD_FACT || m->kind == MISSING_MEMBER_FACT)

@@ -249,7 +249,7 @@ bool sw_new_alert_is_recent(const struct sw_engine *e, const struct sw_case *c)
 
     if (st->waits || st->cleared || st->end || !sw_case_times_new_alerts(e, c))
         return false;
-    for (const struct sw_hit *h = hits; h < hits + n; h++) {
+    for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
         if (sw_is_cause(e, h) && sw_level_is_serious(e, e->rules->rule[h->rule].hard) &&
             h->since > opened && e->today - h->since <= VOTE_DAYS)
             return true;

@@ -384,7 +384,7 @@ static void rebase_later(const struct rewind *r)
 {
     const struct sw_checkpoint_list list = sw_checkpoints_of(r->e, r->p->subject);
 
-    for (struct sw_checkpoint *q = r->p + 1; q < list.at + list.n; q++) {
+    for (struct sw_checkpoint *q = r->p + 1; q < SW_ARRAY_END(list.at, list.n); q++) {
         free(q->causes);
         q->causes = r->p->causes == NULL ? NULL : sw_strdup(r->p->causes);
         q->index = r->p->index;
@@ -461,7 +461,7 @@ static bool has_later_try(const struct rewind *r)
 {
     const struct sw_checkpoint_list list = sw_checkpoints_of(r->e, r->p->subject);
 
-    for (const struct sw_checkpoint *q = r->p + 1; q < list.at + list.n; q++) {
+    for (const struct sw_checkpoint *q = r->p + 1; q < SW_ARRAY_END(list.at, list.n); q++) {
         if (q->stage == r->p->stage)
             return true;
     }
@@ -508,7 +508,7 @@ bool sw_rewind(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
 
     if (list.n == 0 || e->ctx.replaying || sw_subject_kind(e, subject) == SUBJECT_KINDS)
         return false;
-    for (struct sw_checkpoint *p = list.at; p < list.at + list.n; p++) {
+    for (struct sw_checkpoint *p = list.at; p < SW_ARRAY_END(list.at, list.n); p++) {
         if (p->stage != CHECKPOINT_RETRACTED && p->stage != CHECKPOINT_APPROVED)
             continue;
         settle(&(struct rewind){.e = e,

@@ -410,7 +410,7 @@ double sw_weighted_score(const struct sw_engine *e, uint32_t subject)
 
     if (weight == NULL)
         return sw_score(e, subject);
-    for (const struct sw_hit *h = hits; h < hits + n; h++) {
+    for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
         if (sw_hit_counts(h))
             points += h->score * weight[e->rules->rule[h->rule].category];
     }

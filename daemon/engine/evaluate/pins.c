@@ -90,7 +90,7 @@ static bool is_serious_loss(const struct pinning *p, struct sw_hit_list wanted, 
 {
     bool has_loss = false;
 
-    for (const struct sw_hit *h = wanted.at; h < wanted.at + wanted.n; h++) {
+    for (const struct sw_hit *h = wanted.at; h < SW_ARRAY_END(wanted.at, wanted.n); h++) {
         if (!is_weakened(p, h))
             continue;
         if (sw_level_is_serious(p->e, p->e->rules->rule[h->rule].hard) &&
@@ -104,7 +104,7 @@ static bool is_serious_loss(const struct pinning *p, struct sw_hit_list wanted, 
 /* Gives the subject what it lacks of the hits `wanted`. A hit that has a pin keeps that one. */
 static void pin(const struct pinning *p, struct sw_hit_list wanted, const struct sw_edit *edit)
 {
-    for (const struct sw_hit *h = wanted.at; h < wanted.at + wanted.n; h++) {
+    for (const struct sw_hit *h = wanted.at; h < SW_ARRAY_END(wanted.at, wanted.n); h++) {
         struct sw_hit *hit;
 
         if (!is_weakened(p, h))
@@ -232,7 +232,7 @@ static struct sw_hit_list hits_before(const struct pinning *p, uint32_t number)
 /* Checks whether any rule now gives the subject less than half of the points listed in `wanted`. */
 static bool lacks_most_points(const struct pinning *p, struct sw_hit_list wanted)
 {
-    for (const struct sw_hit *h = wanted.at; h < wanted.at + wanted.n; h++) {
+    for (const struct sw_hit *h = wanted.at; h < SW_ARRAY_END(wanted.at, wanted.n); h++) {
         const struct sw_hit *now = sw_hit_find(p->e, p->subject, h->rule);
 
         if (is_weakened(p, h) && (is_on(now) ? now->score : 0) < h->score / 2)

@@ -172,7 +172,7 @@ void sw_long_waits_report(struct sw_engine *e)
     struct long_waits *all = SW_ARENA_ARRAY(&e->arena, struct long_waits, sw_area_count(e) + 1);
     const struct sw_ranking r = sw_waiting_red(e);
 
-    for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
+    for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++) {
         if (w->days < LONG_WAIT_DAYS)
             continue;
         for (uint32_t a = w->township; a != SW_NONE; a = e->registry.area[a].parent) {

@@ -21,7 +21,8 @@ static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
 {
     const struct sw_registry *r = &e->registry;
 
-    for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
+    for (const struct sw_assignment *a = r->assignment;
+         a < SW_ARRAY_END(r->assignment, r->assignments); a++) {
         uint32_t holder;
 
         if (!sw_assignment_in_force(a, e->today))

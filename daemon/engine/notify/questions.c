@@ -99,7 +99,7 @@ static struct sw_str open_question(struct sw_engine *e, uint32_t index, uint32_t
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    for (const struct sw_hit *h = hits; h < hits + n; h++) {
+    for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
         struct sw_str other = e->rules->rule[h->rule].question;
 
         if (h->rule == rule || other.n == 0 || !sw_is_cause(e, h) || sw_is_dealt_with(e, c, h))

@@ -114,10 +114,10 @@ static void release_in_turn(struct sw_engine *e, const bool *overdue, uint32_t p
     struct sw_ranking r = sw_waiting_ranked_in(e, e->notify->review_part, parts, 0);
     uint32_t others = 0;
 
-    for (struct sw_waiting *w = r.at; w < r.at + r.n; w++)
+    for (struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++)
         w->may_leave = overdue[sw_notice_get(e, w->notice)->holder];
     sw_visits_grant(e, &r, false);
-    for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
+    for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++) {
         others = w->rank == 1 ? 0 : others;
         if (w->may_leave &&
             (w->is_visit || sw_is_emergency(e, w->index) || others++ < sw_visits_per_day(e)))

@@ -51,7 +51,8 @@ static int64_t suggest(struct sw_engine *view, struct sw_village_ranking *r,
 {
     int64_t n = 0;
 
-    for (struct sw_ranked *x = r->all.at; x < r->all.at + r->all.n && n < places; x++) {
+    for (struct sw_ranked *x = r->all.at; x < SW_ARRAY_END(r->all.at, r->all.n) && n < places;
+         x++) {
         if (x->purpose == PURPOSE_NONE && (x->is_near || x->group == GROUP_WANTED) &&
             sw_open_case(view, x->household) == SW_NONE &&
             has_purpose(view, x->household, purpose)) {
@@ -70,7 +71,7 @@ static void mark_due(struct sw_engine *view, uint32_t area, struct sw_village_ra
     int64_t places = share < most ? share : most;
     bool has_unchanged = false;
 
-    for (const struct sw_ranked *x = r->all.at; x < r->all.at + r->all.n; x++) {
+    for (const struct sw_ranked *x = r->all.at; x < SW_ARRAY_END(r->all.at, r->all.n); x++) {
         const sw_day visited = sw_list_visit_this_week(view, x->household);
 
         places -= visited != 0;

@@ -112,7 +112,7 @@ static int by_rank(const void *a, const void *b)
 static void rank(struct sw_ranking *r)
 {
     qsort(r->at, r->n, sizeof(*r->at), by_rank);
-    for (struct sw_waiting *w = r->at; w < r->at + r->n; w++)
+    for (struct sw_waiting *w = r->at; w < SW_ARRAY_END(r->at, r->n); w++)
         w->rank = w > r->at && w[-1].township == w->township ? w[-1].rank + 1 : 1;
 }
 
@@ -172,7 +172,7 @@ void sw_visits_grant(struct sw_engine *e, struct sw_ranking *r, bool gathers)
     uint32_t ahead = 0;
     sw_time burst_end = 0;
 
-    for (struct sw_waiting *w = r->at; w < r->at + r->n; w++) {
+    for (struct sw_waiting *w = r->at; w < SW_ARRAY_END(r->at, r->n); w++) {
         bool is_red = sw_level_is_urgent(e, w->level);
 
         if (w->rank == 1) {
@@ -276,7 +276,7 @@ static struct sw_ranking add_rivals(struct sw_engine *e, struct sw_ranking fresh
     struct sw_ranking r = {NULL, fresh.n};
     bool any = false;
 
-    for (const struct sw_waiting *w = fresh.at; w < fresh.at + fresh.n; w++) {
+    for (const struct sw_waiting *w = fresh.at; w < SW_ARRAY_END(fresh.at, fresh.n); w++) {
         if (w->township != SW_NONE &&
             sw_visit_budget_left(e, w->township, sw_level_is_urgent(e, w->level)) > 0)
             any = is_contested[w->township] = true;
@@ -307,7 +307,7 @@ void sw_visits_guard(struct sw_engine *e)
     r = add_rivals(e, r);
     rank(&r);
     sw_visits_grant(e, &r, true);
-    for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
+    for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++) {
         if (w->may_leave)
             leave_backlog(e, w->index, "有了新情况，排到了前面，按本乡镇的入户名额发出");
         else if (sw_notice_get(e, w->notice)->waits == WAIT_NOTHING)
@@ -324,7 +324,7 @@ void sw_visits_grant_storm(struct sw_engine *e, uint32_t number)
     if (!sw_budget_limits_all(e))
         return;
     r = sw_waiting_ranked(e);
-    for (struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
+    for (struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++) {
         const struct sw_notice *n = sw_notice_get(e, w->notice);
 
         w->may_leave = n->holder == number && (!is_quiet_for(e, n) || sw_is_emergency(e, w->index));

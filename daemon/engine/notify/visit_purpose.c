@@ -53,7 +53,7 @@ static struct sw_str describe_claim(struct sw_engine *view, uint32_t household)
     size_t n;
     const struct sw_claim *claims = sw_claims_of(view, household, NULL, &n);
 
-    for (const struct sw_claim *c = claims; c < claims + n; c++) {
+    for (const struct sw_claim *c = claims; c < SW_ARRAY_END(claims, n); c++) {
         const struct sw_rule *r = &view->rules->rule[c->rule];
 
         if (c->status == CLAIM_GAP && sw_referral_of(view, c).state == REFERRAL_NONE)
@@ -69,12 +69,13 @@ static struct sw_str describe_missing(struct sw_engine *view, uint32_t household
     size_t n;
     const struct sw_claim *claims = sw_claims_of(view, household, NULL, &n);
 
-    for (const struct sw_claim *c = claims; c < claims + n; c++) {
+    for (const struct sw_claim *c = claims; c < SW_ARRAY_END(claims, n); c++) {
         struct sw_missing_list missing = {.n = 0};
 
         if (c->status == CLAIM_UNKNOWN)
             sw_claim_reason(view, c, &missing);
-        for (const struct sw_missing *m = missing.at; m < missing.at + missing.n; m++) {
+        for (const struct sw_missing *m = missing.at; m < SW_ARRAY_END(missing.at, missing.n);
+             m++) {
             if (sw_missing_field(view, m) != NULL)
                 return sw_arena_printf(&view->arena, "还要问清：%.*s", SW_STR_ARG(m->label));
         }

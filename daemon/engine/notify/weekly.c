@@ -164,7 +164,8 @@ static void add_visits(struct part *p, uint32_t cadre, struct jobs *out)
     const struct sw_engine *e = p->e;
     const struct sw_registry *r = &e->registry;
 
-    for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
+    for (const struct sw_assignment *a = r->assignment;
+         a < SW_ARRAY_END(r->assignment, r->assignments); a++) {
         if (sw_assignment_in_force(a, e->today) &&
             sw_stands_in(e, sw_assignment_holder(r, a)) == cadre)
             find_visits(p, a->of_area ? a->subject : sw_place_of(e, a->subject));
@@ -198,7 +199,7 @@ static void sort_jobs(struct jobs *jobs)
     uint32_t n = 0;
 
     qsort(jobs->all.at, jobs->all.n, sizeof(*jobs->all.at), by_urgency);
-    for (const struct job *j = jobs->all.at; j < jobs->all.at + jobs->all.n; j++) {
+    for (const struct job *j = jobs->all.at; j < SW_ARRAY_END(jobs->all.at, jobs->all.n); j++) {
         if (sw_intern_add(&seen, (struct sw_str){(const char *)&j->subject, sizeof(j->subject)}) ==
             n)
             jobs->all.at[n++] = *j;

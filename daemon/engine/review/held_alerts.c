@@ -57,7 +57,7 @@ static void each_long_wait(struct sw_engine *e, sw_review_visitor *visit, void *
     const struct sw_ranking r = sw_waiting_red(e);
     struct sw_review_item *entry = sw_queue_entries_by_area(e, "long_wait");
 
-    for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
+    for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++) {
         if (w->days >= LONG_WAIT_DAYS && w->township != SW_NONE)
             sw_queue_count(&entry[w->township], 1, sw_notice_get(e, w->notice)->since);
     }

@@ -15,7 +15,7 @@ static struct sw_str describe_facts(struct sw_engine *e, const struct sw_edit *e
     size_t n;
     const struct sw_edit *edits = sw_edits_of(e, edit->subject, &n);
 
-    for (const struct sw_edit *later = edit; later < edits + n; later++) {
+    for (const struct sw_edit *later = edit; later < SW_ARRAY_END(edits, n); later++) {
         if (later->kind == EDIT_FACTS)
             sw_history_forget(&without, later->record);
     }

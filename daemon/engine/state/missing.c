@@ -5,7 +5,7 @@
 
 void sw_missing_add(struct sw_missing_list *out, struct sw_missing m)
 {
-    for (const struct sw_missing *k = out->at; k < out->at + out->n; k++) {
+    for (const struct sw_missing *k = out->at; k < SW_ARRAY_END(out->at, out->n); k++) {
         if (k->kind == m.kind && k->person == m.person && sw_str_eq(k->name, m.name))
             return;
     }

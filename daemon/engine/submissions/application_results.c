@@ -84,7 +84,7 @@ void sw_applications_follow(struct sw_engine *e)
 
         if (change->move == NULL && !is_closed)
             continue;
-        for (const struct sw_application *a = all; a < all + n; a++) {
+        for (const struct sw_application *a = all; a < SW_ARRAY_END(all, n); a++) {
             if (a->index != index || a->state != APPLICATION_ACCEPTED)
                 continue;
             if (change->move != NULL)

@@ -114,7 +114,7 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
 
 void sw_backdate_changes(struct sw_ruleset *rules, const struct sw_ruleset *other, sw_day today)
 {
-    for (struct sw_param *p = rules->param; p < rules->param + rules->n_params; p++) {
+    for (struct sw_param *p = rules->param; p < SW_ARRAY_END(rules->param, rules->n_params); p++) {
         const struct sw_dated *current = sw_param_on(p, today);
         int64_t same = sw_param_find(other, p->name);
 

@@ -234,7 +234,7 @@ static void put_families(const struct sw_result *out, const struct sw_backtest_r
         pairs[i] = (struct pair){f, same == SW_NONE ? f : &active->families.at[same]};
     }
     qsort(pairs, n, sizeof(*pairs), compare_pairs);
-    for (const struct pair *p = pairs; p < pairs + n; p++)
+    for (const struct pair *p = pairs; p < SW_ARRAY_END(pairs, n); p++)
         SW_PUT_OBJECT(out, FAMILY);
     sw_intern_free(&ids);
     free(pairs);

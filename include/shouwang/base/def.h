@@ -30,4 +30,8 @@ typedef int32_t sw_day; /* days since 1970-01-01 in the county's time zone */
 #define SW_NORETURN
 #endif
 
+/* Returns the end of an array of `n` elements. An empty array may be NULL, and C11 does not allow
+ * adding even 0 to that. Evaluates its arguments twice. */
+#define SW_ARRAY_END(array, n) ((n) == 0 ? (array) : (array) + (n))
+
 #endif
