@@ -22,7 +22,8 @@ struct rewind {
 /* ---- the trial ---------------------------------------------------------------------------- */
 
 /* Checks whether only the file can have sent events for a rule since the checkpoint. That is known
- * of the subject's own events for a rule with `each_time`. */
+ * of the subject's own events for a rule with `each_time`, if the subject had a case before. Other
+ * subjects may get their checkpoint only at the retraction. */
 static bool is_reported_by_file_alone(const struct rewind *r, uint32_t rule)
 {
     const struct sw_ruleset *rs = r->e->rules;
@@ -31,7 +32,7 @@ static bool is_reported_by_file_alone(const struct rewind *r, uint32_t rule)
         if (rs->schema->streams[i].scope == SW_AREA && sw_rules_has(&rs->by_stream[i], rule))
             return false;
     }
-    return rs->rule[rule].each_time && r->was_open && !r->p->has_repeat &&
+    return rs->rule[rule].each_time && r->p->index != SW_NONE && !r->p->has_repeat &&
            !sw_is_area(r->p->subject);
 }
 
