@@ -238,6 +238,8 @@ static bool has_outlasted_pins(const struct sw_engine *e, uint32_t subject, cons
     return has_any;
 }
 
+static const char lower_level[] = "has a lower level";
+
 /* Returns how a subject of the county `e` is worse off than with the twin's case, or NULL. */
 static const char *harm_to(const struct sw_engine *e, uint32_t subject, const struct twin *t,
                            const struct sw_case *due)
@@ -252,7 +254,7 @@ static const char *harm_to(const struct sw_engine *e, uint32_t subject, const st
         return "has no open case";
     if (sw_subject_of(e, subject)->level < sw_subject_of(twin, due->subject)->level &&
         !has_outlasted_pins(e, subject, t, due->subject))
-        return "has a lower level";
+        return lower_level;
     if (paused_until(c) > paused_until(due) && !is_paused_by_silence(e, c))
         return "is paused";
     return is_silenced(e, c, sw_n_silences(twin)) ? "is silenced" : NULL;
@@ -322,7 +324,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
         (is_by_right(c, same, line, changes_roll) ||
          (!changes_roll && has_ended_by_second_vote(e, subject, due, t->actor)) ||
          (is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
-         (is_news && !changes_roll && rests_on_retracted(e, subject)) ||
+         (is_news && harm == lower_level && rests_on_retracted(e, subject)) ||
          (is_news && is_regrouped(&e->registry, &twin->registry, same))))
         *SW_ADD(t->excused) = same;
     else if (changes_roll)
