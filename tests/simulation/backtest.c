@@ -27,7 +27,7 @@ int __wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(
     return EAGAIN;
 }
 
-void note_rises(struct checker *c, const struct play *p)
+void note_rises(struct checker *c, const struct play *p, const char *line)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
     struct lived *l = &c->lived;
@@ -46,8 +46,11 @@ void note_rises(struct checker *c, const struct play *p)
 
         snprintf(rise.household, sizeof(rise.household), "%.*s",
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
+        if (rise.level < l->level[h] && strstr(line, "retract") != NULL)
+            l->retracted_level[h] = l->level[h];
         /* A backtest takes every fact as confirmed, so it lacks an alert that ignores an edit. */
-        if (rise.level > l->level[h] && !(sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)))
+        if (rise.level > l->level[h] && rise.level > l->retracted_level[h] &&
+            !(sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)))
             *SW_ADD(l->rises) = rise;
         l->level[h] = rise.level;
     }

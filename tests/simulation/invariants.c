@@ -1159,7 +1159,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_approvals(c, v.engine, line);
     check_reviews(c, p, line);
     follow_budget(&v);
-    note_rises(c, p);
+    note_rises(c, p, line);
     check_cases(&v);
     check_procedure(c, v.engine, line);
     check_routine(c, v.engine);

@@ -154,6 +154,8 @@ struct lived {
     sw_day first, last;
     bool is_over;
     uint8_t level[64]; /* of each household, at the last check */
+    /* the level that the retraction of a file has taken away; a backtest may keep it */
+    uint8_t retracted_level[64];
     SW_ROWS(struct seen_rise) rises;
 };
 
@@ -349,7 +351,7 @@ void check_restores(struct checker *c, const struct sw_engine *e, const char *li
 /* ---- backtest.c --------------------------------------------------------------------------- */
 
 /* Notes the levels that have risen since the last call. */
-void note_rises(struct checker *c, const struct play *p);
+void note_rises(struct checker *c, const struct play *p, const char *line);
 /* Backtests the database and compares it with the rises so far. Returns false as check_step() does.
  */
 bool check_backtest(struct checker *c, struct play *p);
