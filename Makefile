@@ -337,9 +337,13 @@ soak:
 
 # Runs the tests with AddressSanitizer, UBSan and leak detection, built in a folder of their own.
 asan: export RESTART_EVERY ?= 7
-asan: export ASAN_OPTIONS ?= malloc_context_size=6:quarantine_size_mb=32
+asan: export ASAN_OPTIONS ?= malloc_context_size=7:quarantine_size_mb=32
 asan:
+	@.ci/packages test
+	@$(MAKE) -s --no-print-directory B=$(B)-asan CFLAGS='-O1 -fno-omit-frame-pointer' \
+	    $(B)-asan/tests/asan/fork_lock.o
 	@$(MAKE) -s --no-print-directory test SUITE=$(or $(SUITE),all) B=$(B)-asan \
+	    LDFLAGS=$(B)-asan/tests/asan/fork_lock.o \
 	    CFLAGS='-O1 -g1 -U_FORTIFY_SOURCE -fno-omit-frame-pointer -fsanitize=address,undefined \
 	            -fno-sanitize-recover=undefined'
 

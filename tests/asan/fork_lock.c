@@ -1,0 +1,75 @@
+/* fork_lock.c - makes fork() wait until no other thread is inside AddressSanitizer's allocator.
+ *
+ * glibc's allocator does that by itself, but the one of gcc 12's sanitizer does not. A child could
+ * inherit a lock that the writer thread held, and hang in malloc(). `make asan` links this file
+ * into every program. */
+#include <pthread.h>
+#include <sanitizer/lsan_interface.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <sys/auxv.h>
+
+enum { LOADER_CODE_SIZE = 192 << 10 };
+
+void *__interceptor_malloc(size_t size);
+void *__interceptor_calloc(size_t n, size_t size);
+void *__interceptor_realloc(void *p, size_t size);
+void __interceptor_free(void *p);
+
+/* Allocations hold this lock for reading, and fork() holds it for writing. */
+static pthread_rwlock_t lock = PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
+
+static void lock_for_fork(void)
+{
+    pthread_rwlock_wrlock(&lock);
+}
+
+static void unlock(void)
+{
+    pthread_rwlock_unlock(&lock);
+}
+
+static void reset_in_child(void)
+{
+    lock = (pthread_rwlock_t)PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
+}
+
+__attribute__((constructor)) static void watch_forks(void)
+{
+    pthread_atfork(lock_for_fork, unlock, reset_in_child);
+}
+
+/* Unlocks and returns a new block. The leak check ignores the dynamic loader's blocks, but it
+ * cannot recognise that `caller` behind the functions below. */
+static void *finish(void *p, const void *caller)
+{
+    if (p != NULL && (uintptr_t)caller - getauxval(AT_BASE) < LOADER_CODE_SIZE)
+        __lsan_ignore_object(p);
+    unlock();
+    return p;
+}
+
+void *malloc(size_t size)
+{
+    pthread_rwlock_rdlock(&lock);
+    return finish(__interceptor_malloc(size), __builtin_return_address(0));
+}
+
+void *calloc(size_t n, size_t size)
+{
+    pthread_rwlock_rdlock(&lock);
+    return finish(__interceptor_calloc(n, size), __builtin_return_address(0));
+}
+
+void *realloc(void *p, size_t size)
+{
+    pthread_rwlock_rdlock(&lock);
+    return finish(__interceptor_realloc(p, size), __builtin_return_address(0));
+}
+
+void free(void *p)
+{
+    pthread_rwlock_rdlock(&lock);
+    __interceptor_free(p);
+    unlock();
+}
