@@ -59,6 +59,28 @@ static bool is_in_charge(const struct sw_engine *e, const struct sw_sent *s)
     return cadre != SW_NONE;
 }
 
+/* Checks whether a message would now mislead about the open case of `s`: it reports an end that has
+ * been undone, or its recipient has since been sent a withdrawal. */
+static bool is_overtaken(const struct sw_engine *e, const struct sw_unconfirmed *u,
+                         const struct sw_sent *s)
+{
+    const struct sw_str kind = sw_intern_text(&e->notify->names, u->kind);
+
+    if (stage_of(e, s->index) == CASE_ENDED)
+        return false;
+    if (u->stage == CASE_ENDED && (sw_str_is(kind, sw_notice_kinds[NOTICE_WITHDRAWN]) ||
+                                   sw_str_is(kind, sw_notice_kinds[NOTICE_ENDED])))
+        return true;
+    for (uint32_t cadre = s->phone == SW_NONE ? SW_NONE : sw_number_cadre(e, s->phone);
+         cadre != SW_NONE; cadre = e->registry.cadre[cadre].next_same_phone) {
+        const struct sw_notice *n = sw_notice_of(e, cadre, s->index);
+
+        if (n != NULL && n->kind == NOTICE_WITHDRAWN && !n->knows && n->since > u->made)
+            return true;
+    }
+    return false;
+}
+
 bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_sent *s = sw_sent_at(e, u->id, 0);
@@ -74,7 +96,8 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
          * is not assumed for a case that was still unanswered, which needs an answer of its own. */
         return true;
     for (uint32_t i = 0; (s = sw_sent_at(e, u->id, i)) != NULL; i++) {
-        if (stage_of(e, s->index) <= u->stage && (s->phone == SW_NONE || is_in_charge(e, s)))
+        if (stage_of(e, s->index) <= u->stage && (s->phone == SW_NONE || is_in_charge(e, s)) &&
+            !is_overtaken(e, u, s))
             return false;
     }
     return true;
