@@ -82,19 +82,21 @@ enum sw_code sw_sealed_read(struct sw_sealed_file *f, struct sw_buf *out, struct
     ssize_t n = pread(f->fd, length, sizeof(length), f->at);
     char context[CONTEXT_SIZE];
     struct sw_buf sealed = {0};
+    size_t size = 0;
     bool good;
 
     if (n == 0)
         return SW_ENOTFOUND;
     for (int i = 0; i < LENGTH_BYTES; i++)
-        sealed.n |= (size_t)length[i] << (8 * i);
-    good = n == LENGTH_BYTES && sealed.n <= PIECE_MAX;
+        size |= (size_t)length[i] << (8 * i);
+    good = n == LENGTH_BYTES && size <= PIECE_MAX;
     if (good) {
-        sealed.p = sw_malloc(sealed.n);
+        sw_buf_reserve(&sealed, size);
+        sealed.n = size;
         good = pread(f->fd, sealed.p, sealed.n, f->at + LENGTH_BYTES) == (ssize_t)sealed.n &&
                sw_file_keys_unseal(f->all->keys, context_of(f, context), sw_buf_view(&sealed), out);
     }
-    f->at += LENGTH_BYTES + (off_t)sealed.n;
+    f->at += LENGTH_BYTES + (off_t)size;
     sw_buf_free(&sealed);
     if (good)
         return SW_OK;
