@@ -170,7 +170,8 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
         /* Nobody has acted, and the retraction is approved. Only time can excuse more, or an
          * earlier change that the approval has confirmed as well. */
         if (why == EXCEPTION_RESTARTED ||
-            (why == EXCEPTION_OTHER_CAUSE && has_passing_pin(twin, s)) ||
+            ((why == EXCEPTION_OTHER_CAUSE || sw_subject_of(e, s)->level == 0) &&
+             has_passing_pin(twin, s)) ||
             (twin->now > c->mistake->at &&
              (why == EXCEPTION_OTHER_CAUSE || why == EXCEPTION_MOVED_ON)))
             continue;
