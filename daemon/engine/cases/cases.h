@@ -604,9 +604,12 @@ struct sw_str sw_deadline_text(const struct sw_engine *e, uint32_t subject, uint
  * supports it and its state allows that. Otherwise corrects its level and deadline. Requests the
  * notices in either case. */
 void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone);
-/* Makes the case and its subject's hits count as never alerted. Call it when people are notified
- * that the alert is withdrawn. If the risk returns, it is then a new alert rather than a repeat. */
+/* Makes the case and its subject's hits count as never alerted. If the risk returns, it is then a
+ * new alert rather than a repeat. */
 void sw_case_forget_notified(struct sw_engine *e, uint32_t index);
+/* Makes a withdrawn case count as never alerted, once people have been notified of the withdrawal.
+ * Causes that an earlier case has dealt with, and that still give a level, raise no new alert. */
+void sw_case_note_withdrawal_sent(struct sw_engine *e, uint32_t index);
 /* Checks whether the case was closed as withdrawn, because its causes were retracted. */
 bool sw_case_is_withdrawn(const struct sw_case *c);
 /* Returns the subject's newest case if it was withdrawn and should be reopened instead of opening a

@@ -17,7 +17,7 @@ static uint8_t true_level(const struct sw_engine *e, const struct sw_case *c)
     return level > c->level && !sw_case_is_asking(e, c) ? level : c->level;
 }
 
-void sw_case_forget_notified(struct sw_engine *e, uint32_t index)
+static void forget_notified(struct sw_engine *e, uint32_t index, bool keeps_causes)
 {
     struct sw_case *c = sw_case_edit(e, index);
     const struct sw_subject *st = sw_subject_of(e, c->subject);
@@ -27,10 +27,25 @@ void sw_case_forget_notified(struct sw_engine *e, uint32_t index)
     sw_subject_mark_dirty(e, c->subject);
     /* Let the hits raise a new alert, unless the subject has had a later case, or an earlier
      * finding covers them again. */
-    for (size_t i = 0; i < n && st->newest_case == index && st->coping_since == SW_DAY_NEVER; i++)
-        hits[i].noted = 0;
+    for (size_t i = 0; i < n && st->newest_case == index && st->coping_since == SW_DAY_NEVER; i++) {
+        if (!keeps_causes || !sw_is_cause(e, &hits[i]))
+            hits[i].noted = 0;
+    }
     c->alerted_level = 0;
     c->alerted_at = 0;
+}
+
+void sw_case_forget_notified(struct sw_engine *e, uint32_t index)
+{
+    forget_notified(e, index, false);
+}
+
+void sw_case_note_withdrawal_sent(struct sw_engine *e, uint32_t index)
+{
+    const uint32_t subject = sw_case_at(e, index)->subject;
+
+    forget_notified(e, index,
+                    sw_subject_of(e, subject)->level > 0 && !sw_subject_has_ended(e, subject));
 }
 
 bool sw_clear_wrong_names(struct sw_engine *e, uint32_t subject)

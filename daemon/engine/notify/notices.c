@@ -268,7 +268,7 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
                    !(n->kind == NOTICE_ENDED && sw_case_is_withdrawn(sw_case_at(e, n->index)));
     }
     if (step == STEP_SENT && !n->knows && sw_case_is_withdrawn(sw_case_at(e, n->index)))
-        sw_case_forget_notified(e, n->index);
+        sw_case_note_withdrawal_sent(e, n->index);
     else if (step == STEP_SENT && n->knows)
         note_sent(e, n);
     else if (sw_is_alert(n->kind))
