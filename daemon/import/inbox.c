@@ -187,12 +187,14 @@ static void remove_missing(struct inbox *in)
     uint32_t n = 0;
 
     for (size_t i = 0; i < in->files.n; i++) {
-        if (in->files.at[i].is_present) {
-            in->files.at[i].is_present = false;
-            in->files.at[n++] = in->files.at[i];
+        struct waiting w = in->files.at[i];
+
+        if (w.is_present) {
+            w.is_present = false;
+            in->files.at[n++] = w;
         } else {
-            free(in->files.at[i].folder);
-            free(in->files.at[i].name);
+            free(w.folder);
+            free(w.name);
         }
     }
     in->files.n = n;

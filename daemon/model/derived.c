@@ -95,8 +95,8 @@ static void settle_size(struct sw_registry_change *c, uint32_t household,
     struct sw_value *value = c->event.value;
     struct sw_value imported[SW_FIELDS_MAX];
 
-    if (!is_inferred(c, size) || known[size].kind != SW_KINT || value[size].i < 1 ||
-        value[size].i >= known[size].i)
+    if (size == SW_NONE || !is_inferred(c, size) || known[size].kind != SW_KINT ||
+        value[size].i < 1 || value[size].i >= known[size].i)
         return;
     sw_history_stated(&c->r->household[household].history, facts,
                       (struct sw_fact_filter){SW_NONE, UINT32_MAX, true}, imported);

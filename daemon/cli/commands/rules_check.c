@@ -285,12 +285,13 @@ enum sw_status sw_rules_test(struct sw_call *call)
                         .report = {.ctx = &s, .wanted = on_wanted, .done = on_done}};
     sw_time began = sw_realtime();
     const char *dir = NULL;
+    int folders = 0;
     enum sw_status status;
 
     for (const struct sw_json *v = paths; v != NULL; v = v->next) {
         if (!sw_file_is_folder(v->text.p))
             continue;
-        if (dir != NULL)
+        if (++folders > 1)
             return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("only one folder can be tested"));
         dir = v->text.p;
     }

@@ -62,7 +62,7 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_held_effect *
             rule = r;
         }
     }
-    if (edit == NULL)
+    if (rule == NULL)
         return SW_STR("资料改动使预警降级或结束");
     change = describe_edit(e, edit);
     return sw_arena_printf(
