@@ -90,13 +90,26 @@ static inline sw_time read_test_clock(void *ctx)
     return clock_now;
 }
 
+/* Offers an input repeatedly, and returns false if the service is at capacity. A service with
+ * an event loop also turns an input away when overdue work has used up its time slice. */
+static inline bool push_patiently(struct sw_service *p, const struct sw_offer *o)
+{
+    enum { TRIES = 100 }; /* each does at least one step of that work */
+
+    for (int i = 0; i < TRIES; i++) {
+        if (sw_service_push(p, o))
+            return true;
+    }
+    return false;
+}
+
 /* Submits one input. Ends the test if the service does not take it. */
 static inline void push(struct sw_service *p, enum sw_input_kind kind, const char *body)
 {
     struct sw_offer o = {.kind = kind, .body = sw_str(body)};
 
     clock_now += SW_SECOND;
-    if (!sw_service_push(p, &o))
+    if (!push_patiently(p, &o))
         bail_out(NULL, body);
 }
 

@@ -272,7 +272,7 @@ static void test_refused(struct ev_loop *loop)
 
     open_service(&p, rules_with(1000), loop);
     fill_pipeline(p);
-    while (taken < 4 * SW_BATCH_INPUTS && sw_service_push(p, &rubbish))
+    while (taken < 4 * SW_BATCH_INPUTS && push_patiently(p, &rubbish))
         taken++;
     note("%zu taken", taken);
     ok_named(taken <= SW_BATCH_INPUTS, "so much is kept, and no more");
@@ -296,7 +296,7 @@ static void test_bulk(struct ev_loop *loop)
 
     open_service(&p, rules_with(1000), loop);
     is_full = true;
-    while (taken < 4 * SW_BULK_INPUTS && sw_service_push(p, &rubbish))
+    while (taken < 4 * SW_BULK_INPUTS && push_patiently(p, &rubbish))
         taken++;
     ok_named(taken >= SW_BULK_INPUTS, "inputs that announce more fill larger batches");
     ok_named(taken <= 3 * SW_BULK_INPUTS, "but at most the open one and the writer's two");
