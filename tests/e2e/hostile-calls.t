@@ -11,11 +11,12 @@ two_townships
 town=610999101000
 token=$(shouwang token create daxi --area $town --days 9 --allow '*' --allow 'silence list' 2>/dev/null)
 ask() { # ask PATH [CURL OPTION…]: prints the answer
-    local answer={}
-    while [ "$answer" = {} ]; do
-        answer=$(curl -s -H "Authorization: Bearer $token" "${@:2}" "http://127.0.0.1:$http_port/api/v1/$1")
+    local answer=202 # the body, followed by the status
+    while [[ $answer = *202 ]]; do
+        answer=$(curl -s -w '%{http_code}' -H "Authorization: Bearer $token" "${@:2}" \
+            "http://127.0.0.1:$http_port/api/v1/$1")
     done
-    echo "$answer"
+    echo "${answer%???}"
 }
 
 ask 'case/proof?case=0100' >/dev/null
