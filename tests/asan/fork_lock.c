@@ -39,8 +39,9 @@ __attribute__((constructor)) static void watch_forks(void)
     pthread_atfork(lock_for_fork, unlock, reset_in_child);
 }
 
-/* Unlocks and returns a new block. The leak check ignores the dynamic loader's blocks, but it
- * cannot recognise that `caller` behind the functions below. */
+/* Releases the lock and returns the new block `p`. LeakSanitizer normally ignores blocks that the
+ * dynamic loader allocates, but the wrappers below hide who called malloc(). So this function marks
+ * the block as ignored if the return address `caller` lies in the loader. */
 static void *finish(void *p, const void *caller)
 {
     if (p != NULL && (uintptr_t)caller - getauxval(AT_BASE) < LOADER_CODE_SIZE)

@@ -21,9 +21,9 @@ struct rewind {
 
 /* ---- the trial ---------------------------------------------------------------------------- */
 
-/* Checks whether only the file can have sent events for a rule since the checkpoint. That is known
- * of the subject's own events for a rule with `each_time`, if the subject had a case before. Other
- * subjects may get their checkpoint only at the retraction. */
+/* Checks whether all of a rule's events since the checkpoint came from the retracted file. Returns
+ * false if that is unknown. It is known only for a rule that alerts on every event (`each_time`)
+ * and reads no area's events, and only if the checkpoint records an earlier case. */
 static bool is_reported_by_file_alone(const struct rewind *r, uint32_t rule)
 {
     const struct sw_ruleset *rs = r->e->rules;

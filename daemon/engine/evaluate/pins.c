@@ -229,7 +229,8 @@ static struct sw_hit_list hits_before(const struct pinning *p, uint32_t number)
     return some;
 }
 
-/* Checks whether any rule now gives the subject less than half of the points listed in `wanted`. */
+/* Checks whether the score of any rule has fallen by more than half. `wanted` holds the rules that
+ * fired for this household or area before the current evaluation, with their scores then. */
 static bool lacks_most_points(const struct pinning *p, struct sw_hit_list wanted)
 {
     for (const struct sw_hit *h = wanted.at; h < SW_ARRAY_END(wanted.at, wanted.n); h++) {

@@ -59,8 +59,9 @@ static bool is_in_charge(const struct sw_engine *e, const struct sw_sent *s)
     return cadre != SW_NONE;
 }
 
-/* Checks whether a message would now mislead about the open case of `s`: it reports an end that has
- * been undone, or its recipient has since been sent a withdrawal. */
+/* Checks whether resending the message `u` would mislead its recipient about the case that `s`
+ * names. That is so if the case is open, and either the message says that it has ended, or a later
+ * message to the same phone has withdrawn the alert. */
 static bool is_overtaken(const struct sw_engine *e, const struct sw_unconfirmed *u,
                          const struct sw_sent *s)
 {
