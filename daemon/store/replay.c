@@ -219,12 +219,11 @@ static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
 }
 
 /* Loads into the households' histories the stored events that the engine itself generated while it
- * processed the input at log position `seq`. Skips any that belong to earlier inputs. */
+ * processed the inputs up to log position `seq`. */
 static void load_own_events(struct sw_replay *r, int64_t seq)
 {
     while (r->has_event && r->events.cell[0].i <= seq) {
-        if (r->events.cell[0].i == seq)
-            sw_engine_load_row(r->engine, SW_PERSISTED_EVENTS, r->events.cell);
+        sw_engine_load_row(r->engine, SW_PERSISTED_EVENTS, r->events.cell);
         r->has_event = sw_cursor_next(&r->events);
     }
 }
@@ -304,6 +303,10 @@ enum sw_code sw_replay_run(struct sw_replay *r)
     }
     while (rc == SW_OK && more && sw_cursor_next(&u)) {
         in = sw_get_input(&u);
+        /* Earlier inputs may have been purged. The decisions that they caused still hold, such as
+         * the county's decision to monitor a household. */
+        if (r->engine != NULL)
+            load_own_events(r, in.seq - 1);
         if (r->replay != NULL)
             more = pass_on(r, &in);
         else

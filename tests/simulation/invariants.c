@@ -58,6 +58,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_PARTS] = "a list in parts gives the same register",
     [INV_SAME_TABLE] = "the same table twice changes nothing",
     [INV_RETRACTION] = "a retraction restores the register",
+    [INV_PURGE] = "a purge leaves the register as it was",
     [INV_RETRACTED_CASES] = "an import and its retraction change no case",
     [INV_RESTART] = "a restart succeeds",
     [INV_SAME_STATE] = "a restart gives the same state",
@@ -729,6 +730,12 @@ static void check_register(const struct view *v)
         c->applied[INV_RETRACTION]++;
         if (roll != c->roll_before)
             violated(c, INV_RETRACTION, "the roll differs");
+    }
+    /* Confirming the clock after years of downtime starts a purge. */
+    if (starts(v->line, "confirm") && c->line != 0) {
+        c->applied[INV_PURGE]++;
+        if (roll != c->roll)
+            violated(c, INV_PURGE, "the roll differs");
     }
     /* The county's first lines are not checked, so the roll before the first step is unknown. */
     if (c->line == 0 || line == c->line || v->play->rows[SW_ACK_STORED] == 0 ||

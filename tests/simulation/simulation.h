@@ -71,6 +71,7 @@ enum invariant {
     INV_PARTS,
     INV_SAME_TABLE,
     INV_RETRACTION,
+    INV_PURGE,
     INV_RETRACTED_CASES,
     INV_RESTART,
     INV_SAME_STATE,
