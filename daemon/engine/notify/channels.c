@@ -86,13 +86,13 @@ static void give_up(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_deliv
         sw_step_by(e, s->index, status == SW_DELIVERY_DROPPED ? STEP_NOT_SENT : STEP_SENT, by, why);
 }
 
-/* Notifies the recipient again that the case of `s` has ended, if it has. A message about several
- * cases is resent unchanged while any of them is open. Without this notice, the recipient's latest
- * message would show the ended cases as open. */
-static void repeat_ending(struct sw_engine *e, const struct sw_sent *s)
+/* Records that a resent message shows the case of `s` as open, so that its recipient is notified of
+ * the case's end: at once if it has already ended, and otherwise when it does. A message about
+ * several cases is resent unchanged while any of them needs it, so it can name a case that has
+ * since ended, or whose alert was withdrawn. */
+static void note_resent(struct sw_engine *e, const struct sw_sent *s)
 {
-    if (s->index == SW_NONE || s->phone == SW_NONE ||
-        sw_case_at(e, s->index)->closed == SW_DAY_NEVER)
+    if (s->index == SW_NONE || s->phone == SW_NONE)
         return;
     for (uint32_t cadre = sw_number_cadre(e, s->phone); cadre != SW_NONE;
          cadre = e->registry.cadre[cadre].next_same_phone) {
@@ -103,7 +103,8 @@ static void repeat_ending(struct sw_engine *e, const struct sw_sent *s)
         if (n->waits == WAIT_FINISHED) {
             sw_notice_mark_dirty(e, n);
             n->knows = true;
-            sw_ending_queue(e, n);
+            if (sw_case_at(e, s->index)->closed != SW_DAY_NEVER)
+                sw_ending_queue(e, n);
         }
         return;
     }
@@ -113,7 +114,6 @@ static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_
                        struct sw_str by, struct sw_str why)
 {
     const int64_t id = u->id;
-    const bool was_open = u->stage != CASE_ENDED;
     const struct sw_sent *s = sw_sent_at(e, id, 0);
     const struct sw_message_row m = {
         .number = s->index == SW_NONE ? 0 : sw_case_number(e, s->index),
@@ -122,6 +122,8 @@ static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_
         .to = s->phone == SW_NONE ? SW_STR("") : sw_registry_text(&e->registry, s->phone),
         .body = sw_arena_str(&e->arena, sw_str(u->body)),
         .rank = u->rank};
+    const bool shows_open =
+        u->stage != CASE_ENDED && !sw_str_is(m.kind, sw_notice_kinds[NOTICE_WITHDRAWN]);
 
     give_up(e, u, SW_DELIVERY_SUPERSEDED, by, why);
     sw_send(e, m, ALERT_LIFETIME);
@@ -129,8 +131,8 @@ static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_
         sw_message_require_number(e);
     for (uint32_t i = 1; (s = sw_sent_at(e, id, i)) != NULL; i++)
         sw_message_add_case(e, s->index);
-    for (uint32_t i = 0; was_open && (s = sw_sent_at(e, id, i)) != NULL; i++)
-        repeat_ending(e, s);
+    for (uint32_t i = 0; shows_open && (s = sw_sent_at(e, id, i)) != NULL; i++)
+        note_resent(e, s);
 }
 
 /* Returns the time before which an undelivered message may not be sent again, or 0 if it may go
