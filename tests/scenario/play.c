@@ -123,6 +123,7 @@ void load_service(struct play *p)
         .snapshot = is_cached ? p->snapshot : NULL,
         .machine = play_machine(p, play_path(p, "s.boot", p->boot_file)),
         .hooks = {p, play_clock, claim_none, on_message, keep_change, NULL, on_fatal},
+        .rebuilding = p->rebuilding,
         .rules = sw_ruleset_ref(p->ruleset),
     };
     struct sw_err err;

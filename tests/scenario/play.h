@@ -54,6 +54,8 @@ struct play {
     bool is_upgraded;       /* another program has taken over the database */
     bool is_on_faulty_disk; /* this is the child process of a `fault` line */
     struct sw_service *service;
+    /* called before and after the service rebuilds its engine; may be NULL */
+    void (*rebuilding)(void *play, bool begins);
     struct sw_query *reader; /* see play_reader() */
     const struct sw_zone *zone;
     sw_time now; /* the true time */

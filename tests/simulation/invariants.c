@@ -731,12 +731,6 @@ static void check_register(const struct view *v)
         if (roll != c->roll_before)
             violated(c, INV_RETRACTION, "the roll differs");
     }
-    /* Confirming the clock after years of downtime starts a purge. */
-    if (starts(v->line, "confirm") && c->line != 0) {
-        c->applied[INV_PURGE]++;
-        if (roll != c->roll)
-            violated(c, INV_PURGE, "the roll differs");
-    }
     /* The county's first lines are not checked, so the roll before the first step is unknown. */
     if (c->line == 0 || line == c->line || v->play->rows[SW_ACK_STORED] == 0 ||
         sscanf(v->line, "register %31s", c->imported) != 1)
@@ -744,6 +738,19 @@ static void check_register(const struct view *v)
     c->roll_before = c->roll;
     c->roll = roll;
     c->line = line;
+}
+
+void check_purge(struct checker *c, const struct sw_service *service, bool begins)
+{
+    if (begins) {
+        const bool is_purge = service->rebuild->erasure == NULL && !service->must_activate;
+
+        c->unpurged_roll = is_purge ? hash_households(service->rebuild->engine) : 0;
+    } else if (c->unpurged_roll != 0) {
+        c->applied[INV_PURGE]++;
+        if (hash_households(service->engine) != c->unpurged_roll)
+            violated(c, INV_PURGE, "the roll differs");
+    }
 }
 
 /* ---- a restart gives the same state ------------------------------------------------------- */

@@ -58,6 +58,13 @@ void __wrap_sw_random(void *out, size_t n)
         ((unsigned char *)out)[i] = (unsigned char)tap_below(&random, 256);
 }
 
+static void on_rebuilding(void *play, bool begins)
+{
+    struct run *r = play; /* the play is the run's first member */
+
+    check_purge(&r->checker, r->play.service, begins);
+}
+
 /* Plays and checks one line. Returns false if it has broken an invariant. */
 static bool play_line(struct run *r, char *line)
 {
@@ -160,6 +167,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     r.checker.restart_every = restart_every;
     tap_failures = 0;
     alarm(HANG_SECONDS);
+    r.play.rebuilding = on_rebuilding;
     play_begin(&r.play, true);
     memcpy(result->folder, r.play.folder, sizeof(result->folder));
     if ((script == NULL ? play_seed(&r, seed) : play_lines(&r, sw_str(script))) &&

@@ -223,6 +223,7 @@ struct checker {
     int64_t restarted_at; /* the last input before the newest restart check */
     /* hashes of the last line, and of the roll after it and before it */
     uint64_t line, roll, roll_before;
+    uint64_t unpurged_roll; /* the roll's hash before the engine was rebuilt for a purge, or 0 */
     uint64_t staff;         /* a hash of all cadres, teams, assignments and absences */
     char imported[32];      /* the file of the last line if that was a `register` line, or empty */
     unsigned restart_every; /* lines between restart checks; 0: none */
@@ -231,6 +232,9 @@ struct checker {
 /* Checks every invariant after `line` was played. Returns false and fills in `c->invariant` and
  * `c->detail` if one fails. */
 bool check_step(struct checker *c, struct play *p, const char *line);
+/* Checks that a purge has left the register unchanged. Call it when the service begins to rebuild
+ * its engine, and again when it has finished. */
+void check_purge(struct checker *c, const struct sw_service *service, bool begins);
 /* Checks the stored record at the end of a run. Returns false as check_step() does. */
 bool check_end(struct checker *c, struct play *p);
 /* Records that an invariant has failed, unless another has before. */
