@@ -27,9 +27,22 @@ int __wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(
     return EAGAIN;
 }
 
+/* Checks whether the household has a cause that can last without meeting its `when` condition. */
+static bool has_cause_with_clear(const struct sw_engine *e, uint32_t household)
+{
+    const struct sw_subject *st = sw_subject_of(e, household);
+
+    for (size_t i = 0; i < st->n_hits; i++) {
+        if (sw_is_cause(e, &st->hits[i]) && e->rules->rule[st->hits[i].rule].clear != NULL)
+            return true;
+    }
+    return false;
+}
+
 void note_rises(struct checker *c, const struct play *p, const char *line)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
+    const bool retracts = strstr(line, "retract") != NULL;
     struct lived *l = &c->lived;
 
     if (l->rules == NULL) {
@@ -43,13 +56,17 @@ void note_rises(struct checker *c, const struct play *p, const char *line)
     for (uint32_t h = 0; !l->is_over && h < sw_household_count(e) && h < sizeof(l->level); h++) {
         struct seen_rise rise = {
             .from = l->last, .until = e->today, .level = sw_subject_of(e, h)->level};
+        const bool is_restored =
+            retracts && rise.level <= l->former_level[h] && has_cause_with_clear(e, h);
 
         snprintf(rise.household, sizeof(rise.household), "%.*s",
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
-        if (rise.level < l->level[h] && strstr(line, "retract") != NULL)
+        if (rise.level < l->level[h])
+            l->former_level[h] = l->level[h];
+        if (rise.level < l->level[h] && retracts)
             l->retracted_level[h] = l->level[h];
         /* A backtest takes every fact as confirmed, so it lacks an alert that ignores an edit. */
-        if (rise.level > l->level[h] && rise.level > l->retracted_level[h] &&
+        if (rise.level > l->level[h] && rise.level > l->retracted_level[h] && !is_restored &&
             !(sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)))
             *SW_ADD(l->rises) = rise;
         l->level[h] = rise.level;

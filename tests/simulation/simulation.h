@@ -157,6 +157,8 @@ struct lived {
     uint8_t level[64]; /* of each household, at the last check */
     /* the level that the retraction of a file has taken away; a backtest may keep it */
     uint8_t retracted_level[64];
+    /* the level before the last fall; a retraction may restore it, which a backtest does not */
+    uint8_t former_level[64];
     SW_ROWS(struct seen_rise) rises;
 };
 
