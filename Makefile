@@ -336,8 +336,13 @@ soak:
 	@.ci/run --soak $(PARTS)
 
 # Runs the tests with AddressSanitizer, UBSan and leak detection, built in a folder of their own.
+#
+# UBSan's descriptions would add 18 MB of data, which every process loads and scans for leaks. So
+# undefined behaviour only raises SIGILL, and ASan prints the stack. To get the description as well,
+# run `make asan B=build-verbose UBSAN_TRAP=`.
+UBSAN_TRAP = -fsanitize-undefined-trap-on-error
 asan: export RESTART_EVERY ?= 7
-asan: export ASAN_OPTIONS ?= malloc_context_size=7:quarantine_size_mb=32
+asan: export ASAN_OPTIONS ?= malloc_context_size=7:quarantine_size_mb=32:handle_sigill=1
 asan:
 	@.ci/packages test
 	@$(MAKE) -s --no-print-directory B=$(B)-asan CFLAGS='-O1 -fno-omit-frame-pointer' \
@@ -345,7 +350,7 @@ asan:
 	@$(MAKE) -s --no-print-directory test SUITE=$(or $(SUITE),all) B=$(B)-asan \
 	    LDFLAGS=$(B)-asan/tests/asan/fork_lock.o \
 	    CFLAGS='-O1 -g1 -U_FORTIFY_SOURCE -fno-omit-frame-pointer -fsanitize=address,undefined \
-	            -fno-sanitize-recover=undefined'
+	            -fno-sanitize-recover=undefined $(UBSAN_TRAP)'
 
 # A process that is killed, sandboxed or run as another user cannot save its counters, so the figures
 # are lower bounds. In strict C11, gcc would not reset the counters at a fork().
