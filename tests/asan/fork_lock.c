@@ -8,6 +8,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/auxv.h>
+#include <sys/single_threaded.h>
 
 enum { LOADER_CODE_SIZE = 192 << 10 };
 
@@ -24,7 +25,7 @@ static void lock_for_fork(void)
     pthread_rwlock_wrlock(&lock);
 }
 
-static void unlock(void)
+static void unlock_in_parent(void)
 {
     pthread_rwlock_unlock(&lock);
 }
@@ -36,7 +37,20 @@ static void reset_in_child(void)
 
 __attribute__((constructor)) static void watch_forks(void)
 {
-    pthread_atfork(lock_for_fork, unlock, reset_in_child);
+    pthread_atfork(lock_for_fork, unlock_in_parent, reset_in_child);
+}
+
+/* Takes the lock, unless the process has never had a second thread. */
+static void enter_allocator(void)
+{
+    if (!__libc_single_threaded)
+        pthread_rwlock_rdlock(&lock);
+}
+
+static void leave_allocator(void)
+{
+    if (!__libc_single_threaded)
+        pthread_rwlock_unlock(&lock);
 }
 
 /* Releases the lock and returns the new block `p`. LeakSanitizer normally ignores blocks that the
@@ -46,31 +60,31 @@ static void *finish(void *p, const void *caller)
 {
     if (p != NULL && (uintptr_t)caller - getauxval(AT_BASE) < LOADER_CODE_SIZE)
         __lsan_ignore_object(p);
-    unlock();
+    leave_allocator();
     return p;
 }
 
 void *malloc(size_t size)
 {
-    pthread_rwlock_rdlock(&lock);
+    enter_allocator();
     return finish(__interceptor_malloc(size), __builtin_return_address(0));
 }
 
 void *calloc(size_t n, size_t size)
 {
-    pthread_rwlock_rdlock(&lock);
+    enter_allocator();
     return finish(__interceptor_calloc(n, size), __builtin_return_address(0));
 }
 
 void *realloc(void *p, size_t size)
 {
-    pthread_rwlock_rdlock(&lock);
+    enter_allocator();
     return finish(__interceptor_realloc(p, size), __builtin_return_address(0));
 }
 
 void free(void *p)
 {
-    pthread_rwlock_rdlock(&lock);
+    enter_allocator();
     __interceptor_free(p);
-    unlock();
+    leave_allocator();
 }
