@@ -316,8 +316,8 @@ test-programs:
 # restart after every fourth line here, and after every line in `make test-restarts`.
 test: export RESTART_EVERY ?= 4
 test: test-programs
-	@$(prove) -j$$((2 * $$(nproc))) \
-	    $(or $(suite_$(or $(SUITE),quick)),$(error tests/suites.mk has no suite $(SUITE)))
+	@$(prove) -j$$((2 * $$(nproc))) $(call longest_first, \
+	    $(or $(suite_$(or $(SUITE),quick)),$(error tests/suites.mk has no suite $(SUITE))))
 
 test-long:
 	@$(MAKE) -s --no-print-directory test SUITE=long
@@ -327,7 +327,7 @@ test-restarts: test-programs
 
 test-postgres: test-programs
 	@.ci/packages city
-	@$(prove) -j$$((2 * $$(nproc))) tests/postgres/*.t
+	@$(prove) -j$$((2 * $$(nproc))) $(call longest_first,$(wildcard tests/postgres/*.t))
 
 check-all:
 	@.ci/run --resume $(PARTS)
@@ -386,9 +386,7 @@ test-peers:
 	cd tests/peers && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer tests/peers/*.t
 
-# The longest files start first, so that they do not run alone at the end.
-long_page_tests := tests/pages/workbench.t.js tests/pages/tour.t.js
-page_tests := $(long_page_tests) $(filter-out $(long_page_tests),$(wildcard tests/pages/*.t.js))
+page_tests := $(call longest_first,$(wildcard tests/pages/*.t.js))
 test-pages:
 	@.ci/packages test pages
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/e2e/clock.so $(manual)

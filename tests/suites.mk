@@ -5,6 +5,12 @@
 scenarios := $(wildcard tests/scenario/*.scn)
 scripts := $(wildcard tests/crash/*.t tests/e2e/*.t) $(B)/tests/e2e/kannel
 
+# $(call longest_first,TESTS) moves the longest tests to the front, so that none of them runs alone
+# at the end.
+longest := %/unit/year %/unit/store_faults %/clues.scn %/roles.t %/worth.t %/postgres/simulation.t \
+           %/postgres/scenarios.t %/workbench.t.js %/tour.t.js
+longest_first = $(filter $(longest),$(1)) $(filter-out $(longest),$(1))
+
 suite_unit := $(unit_prog) tests/fuzz/corpus.t tests/contract/names.t
 suite_scenario := $(simulation) $(wildcard tests/simulation/found/*.sim) $(scenarios)
 suite_all := $(scripts) $(suite_unit) $(suite_scenario)
