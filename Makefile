@@ -61,13 +61,13 @@ all: $(programs) $(mo) $(B)/libshouwang.a
 
 # The version has its own object file, so a new commit only relinks the two programs. They list it
 # before libshouwang.a, so it overrides the library's copy, which exists for programs that link the
-# library alone.
+# library alone. The temporary file is named after the process, because .ci/run runs two makes at once.
 VERSION := $(shell systemd/package/version)
 $(B)/version.c: FORCE
 	@mkdir -p $(@D)
 	@printf '#include <shouwang/base/version.h>\nconst char sw_version[] = "%s";\nconst char sw_code_fingerprint[] = "%.16s";\n' \
-	    '$(VERSION)' "$$(cat $(evaluator_sources) | sha256sum)" >$@.new
-	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
+	    '$(VERSION)' "$$(cat $(evaluator_sources) | sha256sum)" >$@.$$$$ && \
+	    if cmp -s $@.$$$$ $@; then rm $@.$$$$; else mv $@.$$$$ $@; fi
 $(B)/version.o: $(B)/version.c | $(B)/libraries
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -c -o $@ $<
 .PHONY: FORCE

@@ -5,7 +5,11 @@
 unset MAKEFLAGS
 git init -q "$work/tree" && cd "$work/tree" || exit
 mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" .
-printf 'test-programs:\nlint tidy test simulate:\n\t@echo $@ $(FIRST_SEED) >>../made; eval "$${ON_$@:-}"\n' >Makefile
+cat >Makefile <<'END'
+test-programs test-scripts test-long test-postgres test-pages test-client:
+lint cppcheck tidy test asan simulate:
+	@echo $@ $(FIRST_SEED) >>../made; eval "$${ON_$@:-}"
+END
 made_by() { # made_by ARG…: prints the exit status of .ci/run and the targets that it made
     : >../made
     .ci/run "$@" >../output 2>&1
@@ -31,6 +35,16 @@ ON_test='touch edited' made_by test >/dev/null
 rm edited
 is "$(made_by --resume test)" "0 test" "a pass is not recorded if the sources changed meanwhile"
 is "$(made_by lint tset)" 2 "an unknown part is refused before anything runs"
+
+# Each of the two parts waits for the other at a pipe, so they pass only if they run at the same time.
+mkfifo ../pipe
+ON_tidy="timeout $patience sh -c 'nice >../pipe'" \
+    ON_asan="[ -e ../niceness ] || timeout $patience cat ../pipe >../niceness" .ci/run >../output 2>&1
+is "$? $(cat ../niceness)" "0 19" "a whole run analyzes the code beside other parts, at the lowest priority"
+is "$(made_by --resume cppcheck tidy)" 0 "a pass in the background is recorded"
+ON_cppcheck='echo a finding; false' .ci/run >../output 2>&1
+is "$? $(grep -c '^a finding\|^cppcheck .*FAILED\|^tidy .*passed' ../output)" "1 3" \
+    "a failure in the background fails the run, and is shown"
 
 is "$(made_by --soak seeds-1 seeds-2)" "0 simulate 1 simulate 1001" "a soak runs in parts"
 echo words >.ci/README.md
