@@ -152,16 +152,32 @@ static bool has_extra_case(const struct rewind *r)
            !sw_case_is_withdrawn(sw_case_at(r->e, r->st->newest_case));
 }
 
-/* Checks whether people have decided that case, or another one since the checkpoint. */
-static bool is_extra_case_decided(const struct rewind *r)
+/* Returns the case before `index` if that has also come since the checkpoint, and else SW_NONE. The
+ * rows of one file can open and end several cases. */
+static uint32_t earlier_extra_case(const struct rewind *r, uint32_t index)
 {
-    const struct sw_case *c = sw_case_at(r->e, r->st->newest_case);
+    const uint32_t earlier = sw_case_at(r->e, index)->earlier;
 
-    if (c->earlier != SW_NONE && sw_case_at(r->e, c->earlier)->opened >= r->p->at)
-        return true;
+    if (earlier == SW_NONE || sw_case_at(r->e, earlier)->opened < r->p->at)
+        return SW_NONE;
+    return earlier == r->p->index ? SW_NONE : earlier;
+}
+
+static bool is_decided(const struct sw_engine *e, const struct sw_case *c)
+{
     if (c->closed != SW_DAY_NEVER)
         return c->verdict_by != SW_NONE || sw_vote_count(c, VOTE_COPES) > 0;
-    return r->e->rules->workflow->move[c->state][ON_WITHDRAWN].next == WORKFLOW_REFUSED;
+    return e->rules->workflow->move[c->state][ON_WITHDRAWN].next == WORKFLOW_REFUSED;
+}
+
+/* Checks whether people have decided the newest case, or another one since the checkpoint. */
+static bool is_extra_case_decided(const struct rewind *r)
+{
+    for (uint32_t i = r->st->newest_case; i != SW_NONE; i = earlier_extra_case(r, i)) {
+        if (is_decided(r->e, sw_case_at(r->e, i)))
+            return true;
+    }
+    return false;
 }
 
 /* Checks whether the case's deadline waits for a message to be sent. */
@@ -270,11 +286,10 @@ static void restore_subject(const struct rewind *r)
     r->st->spent = r->trial.spent;
 }
 
-static void withdraw_extra_case(const struct rewind *r)
+static void withdraw_extra_case(const struct rewind *r, uint32_t index)
 {
     struct sw_engine *e = r->e;
     const struct sw_workflow *l = e->rules->workflow;
-    const uint32_t index = r->st->newest_case;
     struct sw_case *c = sw_case_edit(e, index);
 
     c->level = r->st->level;
@@ -288,6 +303,19 @@ static void withdraw_extra_case(const struct rewind *r)
         c->cleared = SW_DAY_NEVER;
     }
     sw_case_changed(e, index);
+}
+
+/* Withdraws all cases that have followed the checkpoint's case, which has not ended after all. */
+static void withdraw_successors(const struct rewind *r)
+{
+    uint32_t next;
+
+    for (uint32_t i = r->st->newest_case; i != SW_NONE; i = next) {
+        next = earlier_extra_case(r, i);
+        sw_case_edit(r->e, i)->earlier = SW_NONE;
+        if (!sw_case_is_withdrawn(sw_case_at(r->e, i)))
+            withdraw_extra_case(r, i);
+    }
 }
 
 /* Notifies people of a case that has returned from the state `left`. */
@@ -416,9 +444,9 @@ static enum sw_exception go_back(const struct rewind *r, const struct sw_occasio
     r->e->ctx.by_time = false;
     restore_subject(r);
     if (withdraws)
-        withdraw_extra_case(r);
+        withdraw_extra_case(r, r->st->newest_case);
     if (r->was_open && !is_same_case(r))
-        sw_case_edit(r->e, r->st->newest_case)->earlier = SW_NONE; /* that case has not ended */
+        withdraw_successors(r);
     if (r->was_open)
         exception = restore_case(r);
     rebase_later(r);
