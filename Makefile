@@ -246,7 +246,7 @@ help:
 	@echo 'make              build the daemon, the CLI and the library into $(B)/'
 	@echo 'make demo         follow one family, then let a county work (about a minute)'
 	@echo 'make demo-city    run three counties with standbys on PostgreSQL, and kill one daemon'
-	@echo 'make test         run the quick tests of every kind (at most 6 minutes on two cores)'
+	@echo 'make test         run the quick tests of every kind (at most 6 minutes on two recent cores)'
 	@echo 'make test-long    run the tests that are too long for make test'
 	@echo 'make check-all    run every check that has not yet passed on these sources; PARTS="lint fuzz"'
 	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit, scenario, input or rest'
