@@ -386,8 +386,11 @@ void sw_case_follow_level(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
     const struct sw_stage *before = stages_of(e, c);
+    const uint8_t level = sw_subject_of(e, c->subject)->level;
 
-    c->level = sw_subject_of(e, c->subject)->level;
+    if (level > c->level && sw_level_is_serious(e, level) && !sw_clock_is_held(c))
+        sw_clock_resume(e, index);
+    c->level = level;
     if (stages_of(e, c) == before || sw_clock_due(c) <= e->now || c->wake <= e->now ||
         e->ctx.backfill)
         return;
