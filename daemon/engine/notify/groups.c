@@ -180,7 +180,7 @@ static size_t capacity_beside(struct sw_engine *e, enum sw_template text,
 
 /* Returns the deadline, in words, for a message about several cases. It is that of the case which
  * is due first among those on the highest level in `g`. */
-static struct sw_str deadline_of(const struct sw_engine *e, const struct group *g)
+static struct sw_str deadline_of(struct sw_engine *e, const struct group *g)
 {
     const struct sw_case *first = sw_case_at(e, member(e, g, 0)->index);
 
@@ -190,7 +190,7 @@ static struct sw_str deadline_of(const struct sw_engine *e, const struct group *
         if (c->level == g->level && (first->level < g->level || c->due < first->due))
             first = c;
     }
-    return sw_deadline_text(e, first->subject, g->level);
+    return sw_deadline_words(e, first, g->level);
 }
 
 /* Returns the indexes of the cases of the notices in `g`, in the same order. The array is in the

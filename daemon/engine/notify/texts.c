@@ -72,6 +72,17 @@ struct sw_str sw_until_words(struct sw_engine *e, sw_time due)
     return sw_arena_printf(&e->arena, "%d月%d日前", month, day);
 }
 
+struct sw_str sw_deadline_words(struct sw_engine *e, const struct sw_case *c, uint8_t level)
+{
+    const sw_time due = sw_clock_due(c);
+    const uint8_t start = e->rules->workflow->start;
+
+    if (due > e->now && c->alerted_at != 0 && (sw_case_waits(e, c) || c->has_new_alert) &&
+        due < sw_case_deadline(e, c->subject, start, level, c->alerted_at, NULL).at)
+        return sw_until_words(e, due);
+    return sw_deadline_text(e, c->subject, level);
+}
+
 /* Checks whether a rule's condition depends on other rules. A message should then name one of those
  * as the cause, not this rule. */
 static bool is_about_rules(const struct sw_ruleset *rs, uint32_t rule)
@@ -192,7 +203,7 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
         {"name", sw_name_in_sms(e, c->subject, wording)},
         {"tail", sw_is_area(c->subject) ? SW_STR("") : sw_household_tail(e, c->subject)},
         {"cause", a->cause == SW_NONE ? SW_STR("") : sw_rule_cause(e, a->cause)},
-        {"deadline", sw_deadline_text(e, c->subject, c->level)},
+        {"deadline", sw_deadline_words(e, c, c->level)},
         {"case", sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))},
         {"reply", menu(e, c, a->is_news, a->is_bystander)},
         {"left", sw_clock_left(e, index)},
@@ -333,7 +344,7 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
     if (sw_is_area(c->subject))
         sw_jw_member_int(w, "households", (int64_t)count_of(e, c));
     put_causes(e, c->subject, w);
-    sw_jw_member(w, "deadline", sw_deadline_text(e, c->subject, c->level));
+    sw_jw_member(w, "deadline", sw_deadline_words(e, c, c->level));
     if (c->due > 0)
         sw_put_time(e, w, "due", c->due);
     sw_jw_member(w, "text", sw_team_text(e, n, 1, sw_case_shown_level(c)));
