@@ -155,6 +155,23 @@ static bool still_asks(const struct sw_engine *e, const struct sw_engine *twin, 
            sw_case_at(twin, same)->level == is->level;
 }
 
+/* Checks whether the case has gone back further, to before an earlier file that was retracted on
+ * the day when this one came. Retractions are dated by day, so the engine tries that one again. */
+static bool undoes_earlier_file(const struct mistake *m, const struct sw_engine *e,
+                                uint32_t subject)
+{
+    const struct sw_engine *twin = sw_service_engine(m->twin.service);
+    const struct sw_checkpoint_list was = sw_checkpoints_of(twin, subject);
+    const struct sw_checkpoint_list is = sw_checkpoints_of(e, subject);
+
+    for (uint32_t i = 0; i < was.n && i < is.n; i++) {
+        if (was.at[i].import == is.at[i].import && was.at[i].retracted == sw_local_day(e, m->at) &&
+            was.at[i].exception == EXCEPTION_OTHER_CAUSE && is.at[i].exception == EXCEPTION_NONE)
+            return true;
+    }
+    return false;
+}
+
 static void compare(struct checker *c, const struct sw_engine *e, uint64_t import)
 {
     struct sw_arena arena = {0};
@@ -187,6 +204,8 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
             continue;
         if (why == EXCEPTION_OTHER_CAUSE && sw_open_case(e, s) != SW_NONE &&
             has_cause_ended_today(twin, s))
+            continue;
+        if (undoes_earlier_file(c->mistake, e, s))
             continue;
         /* No cause can begin again in a household that has no member left. */
         if (!sw_is_area(s) && twin->registry.household[s].is_empty && sw_open_case(e, s) == SW_NONE)
