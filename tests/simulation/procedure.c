@@ -91,7 +91,8 @@ static uint64_t family_of(const struct sw_engine *e, const struct sw_case *now)
         return 0;
     for (uint32_t h = 0; h < r->household_id.count; h++)
         merged += r->household[h].merged_into == now->subject;
-    merged -= r->household[now->subject].standing.is_joined; /* a national number is no family */
+    /* Joining a household to its national number is stored as a merge, but adds no family. */
+    merged -= r->household[now->subject].standing.is_joined;
     return (uint64_t)sw_place_of(e, now->subject) << 32 | (uint64_t)now->subject << 12 |
            merged << 1 | sw_household_has_ended(&r->household[now->subject]);
 }

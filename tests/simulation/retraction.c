@@ -155,8 +155,9 @@ static bool still_asks(const struct sw_engine *e, const struct sw_engine *twin, 
            sw_case_at(twin, same)->level == is->level;
 }
 
-/* Checks whether the case has gone back further, to before an earlier file that was retracted on
- * the day when this one came. Retractions are dated by day, so the engine tries that one again. */
+/* Checks whether retracting the mistaken file has also undone an earlier file. That can happen if
+ * the earlier file was retracted on the day when the mistaken one was imported: retractions are
+ * dated by day, so the engine tries the earlier retraction again. */
 static bool undoes_earlier_file(const struct mistake *m, const struct sw_engine *e,
                                 uint32_t subject)
 {

@@ -170,7 +170,8 @@ static bool is_decided(const struct sw_engine *e, const struct sw_case *c)
     return e->rules->workflow->move[c->state][ON_WITHDRAWN].next == WORKFLOW_REFUSED;
 }
 
-/* Checks whether people have decided the newest case, or another one since the checkpoint. */
+/* Checks whether a person's answer prevents the withdrawal of any case opened since the
+ * checkpoint. */
 static bool is_extra_case_decided(const struct rewind *r)
 {
     for (uint32_t i = r->st->newest_case; i != SW_NONE; i = earlier_extra_case(r, i)) {
@@ -305,7 +306,8 @@ static void withdraw_extra_case(const struct rewind *r, uint32_t index)
     sw_case_changed(e, index);
 }
 
-/* Withdraws all cases that have followed the checkpoint's case, which has not ended after all. */
+/* Withdraws every case opened since the checkpoint, because the case that was open then is about to
+ * reopen. */
 static void withdraw_successors(const struct rewind *r)
 {
     uint32_t next;
