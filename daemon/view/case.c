@@ -371,7 +371,7 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
         return vote != NULL && vote->answer <= VOTE_LATE && sw_has_charge(e, c, vote->cadre);
     return sw_viewer_is(e, v, c->acting) ||
            (notice != NULL && notice->answers && notice->kind != NOTICE_QUESTION &&
-            (sw_case_waits(e, c) || c->has_new_alert) && sw_has_charge(e, c, notice->to));
+            sw_case_is_unanswered(e, c) && sw_has_charge(e, c, notice->to));
 }
 
 enum group { LATE, UNVERIFIED, OWNERLESS, HELD, WAITING, SILENCED, MINE, APPROVAL };

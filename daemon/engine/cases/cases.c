@@ -287,7 +287,7 @@ static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_
     struct sw_until due =
         sw_case_deadline(e, c->subject, e->rules->workflow->start, c->level, e->now, &rule);
 
-    if (c->due > 0 && level_before > 0 && (sw_case_waits(e, c) || c->has_new_alert) &&
+    if (c->due > 0 && level_before > 0 && sw_case_is_unanswered(e, c) &&
         (due.at == 0 || due.at >= c->due))
         return SW_NONE;
     /* If the level sets no deadline, keep the one that the case's workflow state has set. */

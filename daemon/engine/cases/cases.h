@@ -172,6 +172,12 @@ static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case
     return e->rules->workflow->state[c->state].waits;
 }
 
+/* Checks whether an alert of the case awaits its answer, either the first alert or a new one. */
+static inline bool sw_case_is_unanswered(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_case_waits(e, c) || c->has_new_alert;
+}
+
 /* The bookkeeping for a case that the current input has changed: where its new steps and its
  * database row are among the results to be stored. See record.c. */
 struct sw_change {

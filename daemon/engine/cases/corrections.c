@@ -87,7 +87,7 @@ static bool calm(struct sw_engine *e, uint32_t index, uint8_t level)
         e->rules->workflow->state[c->state].cleared)
         return false;
     c->alerted_level = level;
-    if (sw_case_waits(e, c) || c->has_new_alert)
+    if (sw_case_is_unanswered(e, c))
         sw_clock_restart(e, index);
     else
         sw_clock_follow(e, index, e->rules->workflow->start);

@@ -36,7 +36,7 @@ static void inherit_alert(struct sw_engine *e, uint32_t index, uint32_t other)
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_case *heir = &e->cases->at[other];
     const struct sw_workflow_state *states = e->rules->workflow->state;
-    const bool is_unanswered = c->has_new_alert || sw_case_waits(e, c);
+    const bool is_unanswered = sw_case_is_unanswered(e, c);
     const bool is_in_need =
         !states[c->state].cleared && states[c->state].procedure != PROCEDURE_EXIT;
 

@@ -77,7 +77,7 @@ struct sw_str sw_deadline_words(struct sw_engine *e, const struct sw_case *c, ui
     const sw_time due = sw_clock_due(c);
     const uint8_t start = e->rules->workflow->start;
 
-    if (due > e->now && c->alerted_at != 0 && (sw_case_waits(e, c) || c->has_new_alert) &&
+    if (due > e->now && c->alerted_at != 0 && sw_case_is_unanswered(e, c) &&
         due < sw_case_deadline(e, c->subject, start, level, c->alerted_at, NULL).at)
         return sw_until_words(e, due);
     return sw_deadline_text(e, c->subject, level);
