@@ -469,6 +469,15 @@ static bool interrupts_exit(const struct sw_engine *e, uint32_t subject,
            has_serious_news(e, subject, sw_subject_of(e, subject)->level > f->level_before);
 }
 
+/* Makes sure that the case's clock runs after serious news. The approver of a pause did not know
+ * of the news. */
+static void time_serious_news(struct sw_engine *e, uint32_t index)
+{
+    if (sw_case_times_new_alerts(e, &e->cases->at[index]))
+        sw_new_alert_begin(e, index);
+    sw_case_cancel_pause(e, index);
+}
+
 /* Adds a rise of level to the subject's history, and ends any task to propose ending the case. */
 static void record_rise(struct sw_engine *e, uint32_t index)
 {
@@ -541,9 +550,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_step(e, index, STEP_NOT_SENT, "%s", quiet);
         sw_case_mark_notified(e, index, false);
     } else if (loud || f->new_cause || again || comes_back) {
-        if (has_serious_news(e, subject, risen) &&
-            sw_case_times_new_alerts(e, &e->cases->at[index]))
-            sw_new_alert_begin(e, index);
+        if (has_serious_news(e, subject, risen))
+            time_serious_news(e, index);
         if ((is_new && !is_first) || (comes_back && !loud && !f->new_cause))
             renew_causes(e, subject);
         sw_case_request_notice(e, index,

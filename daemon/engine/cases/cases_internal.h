@@ -73,6 +73,9 @@ bool sw_case_warned_nobody(const struct sw_engine *e, const struct sw_case *c);
 /* Gives the case its subject's level, and that level's reminders before the deadline. A rise to
  * orange or red ends a pause, since that was granted for a lower level. */
 void sw_case_follow_level(struct sw_engine *e, uint32_t index);
+/* Ends a pause before its date, and returns true if there was one. A clock that is held until a
+ * message leaves stays held. */
+bool sw_case_cancel_pause(struct sw_engine *e, uint32_t index);
 /* Puts back the deadline and clock of `before`, an earlier copy of the case, with any pause. */
 void sw_clock_put_back(struct sw_engine *e, uint32_t index, const struct sw_case *before);
 

@@ -388,8 +388,8 @@ void sw_case_follow_level(struct sw_engine *e, uint32_t index)
     const struct sw_stage *before = stages_of(e, c);
     const uint8_t level = sw_subject_of(e, c->subject)->level;
 
-    if (level > c->level && sw_level_is_serious(e, level) && !sw_clock_is_held(c))
-        sw_clock_resume(e, index);
+    if (level > c->level && sw_level_is_serious(e, level))
+        sw_case_cancel_pause(e, index);
     c->level = level;
     if (stages_of(e, c) == before || sw_clock_due(c) <= e->now || c->wake <= e->now ||
         e->ctx.backfill)
@@ -545,6 +545,11 @@ bool sw_clock_resume(struct sw_engine *e, uint32_t index)
     k->paused = k->until = 0;
     arm(e, index);
     return true;
+}
+
+bool sw_case_cancel_pause(struct sw_engine *e, uint32_t index)
+{
+    return !sw_clock_is_held(sw_case_at(e, index)) && sw_clock_resume(e, index);
 }
 
 /* Restores a case's earlier deadline. It is used when the deadline was paused to wait for the

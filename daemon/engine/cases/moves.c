@@ -30,13 +30,15 @@ static int merge_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
 }
 
 /* Requires a visit of the case `other` if the case `index`, which it absorbs, was waiting for one,
- * or shows a need that an exit from monitoring would overlook. */
+ * or shows a need that an exit from monitoring would overlook. An alert whose time is running also
+ * ends a pause of `other`. */
 static void inherit_alert(struct sw_engine *e, uint32_t index, uint32_t other)
 {
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_case *heir = &e->cases->at[other];
     const struct sw_workflow_state *states = e->rules->workflow->state;
     const bool is_unanswered = sw_case_is_unanswered(e, c);
+    const bool is_running = is_unanswered && sw_clock_due(c) > 0;
     const bool is_in_need =
         !states[c->state].cleared && states[c->state].procedure != PROCEDURE_EXIT;
 
@@ -44,11 +46,13 @@ static void inherit_alert(struct sw_engine *e, uint32_t index, uint32_t other)
         !(is_unanswered || (is_in_need && states[heir->state].procedure == PROCEDURE_EXIT)))
         return;
     sw_new_alert_begin(e, other);
-    if (!heir->has_new_alert)
+    if (heir->has_new_alert) {
+        if (is_running && c->due < heir->due)
+            sw_clock_start(e, other,
+                           (struct sw_until){c->due > e->now ? c->due : e->now, c->clock.pace});
+    } else if (!is_running || !sw_case_cancel_pause(e, other)) {
         return;
-    if (is_unanswered && sw_clock_due(c) > 0 && c->due < heir->due)
-        sw_clock_start(e, other,
-                       (struct sw_until){c->due > e->now ? c->due : e->now, c->clock.pace});
+    }
     sw_case_request_notice(e, other, NOTICE_CAUSE, NOTIFY_ALL, SW_NONE);
     sw_case_changed(e, other);
 }
