@@ -71,7 +71,8 @@ bool sw_clear_wrong_names(struct sw_engine *e, uint32_t subject);
  * backfill, or because a supervisor discarded its alert. */
 bool sw_case_warned_nobody(const struct sw_engine *e, const struct sw_case *c);
 /* Gives the case its subject's level, and that level's reminders before the deadline. A rise to
- * orange or red ends a pause, since that was granted for a lower level. */
+ * orange or red ends a pause, since that was granted for a lower level. After a rise to red, an
+ * unanswered case is escalated at red's intervals, even if it keeps an earlier deadline. */
 void sw_case_follow_level(struct sw_engine *e, uint32_t index);
 /* Ends a pause before its date, and returns true if there was one. A clock that is held until a
  * message leaves stays held. */

@@ -382,23 +382,52 @@ void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was)
     }
 }
 
+/* Counts the stages up to the instant `until` as done, without running them. */
+static void skip_stages(const struct sw_engine *e, struct sw_case *c, sw_time until)
+{
+    int32_t percent;
+
+    while ((percent = sw_stages_next(stages_of(e, c), c->clock.done)) > 0 &&
+           moment_of(e, c, percent) <= until)
+        c->clock.done = percent;
+}
+
+/* Gives an unanswered case its new level's intervals between reminders and escalations, if the case
+ * keeps an earlier deadline. Otherwise a red case would be followed up as slowly as before. */
+static void shorten_stages(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+    struct sw_clock *k = &c->clock;
+    const struct sw_until fresh =
+        sw_case_deadline(e, c->subject, e->rules->workflow->start, c->level, e->now, NULL);
+
+    if (sw_clock_due(c) == 0 || c->due > fresh.at || !sw_case_is_unanswered(e, c))
+        return;
+    k->pace = fresh.pace;
+    /* Make the total time in moment_of() equal to the time that the new level allows. */
+    k->spent = passed(e, k, e->now, fresh.at) - passed(e, k, k->began, c->due);
+    k->done = 0;
+    skip_stages(e, c, e->now);
+    arm(e, index);
+}
+
 void sw_case_follow_level(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
     const struct sw_stage *before = stages_of(e, c);
     const uint8_t level = sw_subject_of(e, c->subject)->level;
+    const bool has_risen = level > c->level;
 
-    if (level > c->level && sw_level_is_serious(e, level))
+    if (has_risen && sw_level_is_serious(e, level))
         sw_case_cancel_pause(e, index);
     c->level = level;
+    if (has_risen && sw_level_is_urgent(e, level) && !e->ctx.backfill)
+        shorten_stages(e, index);
     if (stages_of(e, c) == before || sw_clock_due(c) <= e->now || c->wake <= e->now ||
         e->ctx.backfill)
         return;
     /* Skip the reminders whose time has passed, or they would arrive with the news of the rise. */
-    for (const struct sw_stage *s = stages_of(e, c); s->at > 0; s++) {
-        if (s->at > c->clock.done && moment_of(e, c, s->at) <= e->now)
-            c->clock.done = s->at;
-    }
+    skip_stages(e, c, e->now);
     if (c->wake != next_stage(e, c))
         arm(e, index);
 }
@@ -560,17 +589,15 @@ static void go_back(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
     sw_time paused_at = c->clock.paused;
-    int32_t percent;
 
     sw_clock_start(e, index,
                    sw_case_deadline(e, c->subject, e->rules->workflow->start, c->alerted_level,
                                     c->alerted_at, NULL));
     c->clock.began = c->alerted_at;
-    while (c->clock.runs && (percent = sw_stages_next(stages_of(e, c), c->clock.done)) > 0 &&
-           moment_of(e, c, percent) <= paused_at)
-        c->clock.done = percent;
-    if (c->clock.runs)
-        arm(e, index);
+    if (!c->clock.runs)
+        return;
+    skip_stages(e, c, paused_at);
+    arm(e, index);
 }
 
 bool sw_clock_notice_sent(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent)

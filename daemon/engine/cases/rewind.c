@@ -366,7 +366,8 @@ static bool restore_clock(const struct rewind *r, const struct sw_case *left)
             sw_clock_restart(e, index);
         return false;
     }
-    if (has_moved || left->due != was->due || left->clock.paused != was->clock.paused)
+    if (has_moved || left->due != was->due || left->clock.paused != was->clock.paused ||
+        left->clock.spent != was->clock.spent)
         sw_clock_put_back(e, index, was);
     if (was->clock.paused != 0)
         return was->clock.until > e->now;
