@@ -469,9 +469,9 @@ static bool interrupts_exit(const struct sw_engine *e, uint32_t subject,
            has_serious_news(e, subject, sw_subject_of(e, subject)->level > f->level_before);
 }
 
-/* Makes sure that the case's clock runs after serious news. The approver of a pause did not know
- * of the news. */
-static void time_serious_news(struct sw_engine *e, uint32_t index)
+/* Updates the case's clock after serious news. Any pause ends, because its approver did not know of
+ * the news. */
+static void follow_serious_news(struct sw_engine *e, uint32_t index)
 {
     if (sw_case_times_new_alerts(e, &e->cases->at[index]))
         sw_new_alert_begin(e, index);
@@ -551,7 +551,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_case_mark_notified(e, index, false);
     } else if (loud || f->new_cause || again || comes_back) {
         if (has_serious_news(e, subject, risen))
-            time_serious_news(e, index);
+            follow_serious_news(e, index);
         if ((is_new && !is_first) || (comes_back && !loud && !f->new_cause))
             renew_causes(e, subject);
         sw_case_request_notice(e, index,

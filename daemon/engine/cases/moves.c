@@ -30,8 +30,8 @@ static int merge_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
 }
 
 /* Requires a visit of the case `other` if the case `index`, which it absorbs, was waiting for one,
- * or shows a need that an exit from monitoring would overlook. An alert whose time is running also
- * ends a pause of `other`. */
+ * or shows a need that an exit from monitoring would overlook. An unanswered alert that is not
+ * paused also ends a pause of `other`. */
 static void inherit_alert(struct sw_engine *e, uint32_t index, uint32_t other)
 {
     const struct sw_case *c = &e->cases->at[index];
