@@ -1830,6 +1830,21 @@ static size_t count_words(const char *path, const struct sw_str *word, size_t n)
     return found;
 }
 
+/* Overwrites every SHA-256 digest in the text. Digests differ with the key of each run, and hold a
+ * short number by chance. */
+static void hide_digests(struct sw_buf *text)
+{
+    enum { DIGEST_DIGITS = 64 };
+
+    for (size_t at = 0; at < text->n;) {
+        const size_t digits = strspn(text->p + at, "0123456789abcdef");
+
+        if (digits == DIGEST_DIGITS)
+            memset(text->p + at, '-', digits);
+        at += digits + 1;
+    }
+}
+
 /* Returns how many of the words appear in the encrypted columns of an SQLite file. */
 static size_t count_encrypted_words(struct play *p, const char *path, const struct sw_str *word,
                                     size_t n)
@@ -1841,8 +1856,14 @@ static size_t count_encrypted_words(struct play *p, const char *path, const stru
     if (plain_open_views(&db, path, p->key_file, NULL) != SW_OK || !plain_dump(&db, &text))
         bail(p, "the database cannot be decrypted");
     sw_db_close(&db);
-    for (size_t i = 0; i < n; i++)
-        found += text.n > 0 && memmem(text.p, text.n, word[i].p, word[i].n) != NULL;
+    hide_digests(&text);
+    for (size_t i = 0; text.n > 0 && i < n; i++) {
+        const char *at = memmem(text.p, text.n, word[i].p, word[i].n);
+
+        if (at != NULL)
+            note("an encrypted column has %.*s", (int)strcspn(at, "\"\n"), at);
+        found += at != NULL;
+    }
     sw_buf_free(&text);
     return found;
 }
