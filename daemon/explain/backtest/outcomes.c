@@ -23,6 +23,7 @@ void sw_outcomes_free(struct sw_outcomes *o)
         free(o->records.at[i].needs.at);
     }
     free(o->records.at);
+    free(o->merge_days.at);
     sw_intern_free(&o->subjects);
     sw_intern_free(&o->voters);
     sw_buf_free(&o->key);
@@ -154,9 +155,11 @@ void sw_outcomes_add(struct sw_outcomes *o, uint32_t subject, const struct sw_st
     struct sw_entry entry = {.seq = step->seq,
                              .day = sw_zone_day(o->rules->schema->zone, step->at),
                              .number = (uint32_t)step->number};
+    const bool is_merge = kind == STEP_MOVED && sw_str_starts(step->text, SW_STR(SW_MERGED_PREFIX));
 
-    if ((kind == STEP_MOVED && sw_str_starts(step->text, SW_STR(SW_MERGED_PREFIX))) ||
-        (sw_json_get(data, "state") != NULL && sw_json_get(data, "score") == NULL))
+    if (is_merge)
+        *SW_ADD(o->merge_days) = entry.day;
+    if (is_merge || (sw_json_get(data, "state") != NULL && sw_json_get(data, "score") == NULL))
         r->blurred_until = entry.day;
     o->timeouts += kind == STEP_DUE && is_asking(r);
     if (read_action(o, kind, step, &entry))

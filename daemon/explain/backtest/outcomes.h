@@ -83,6 +83,8 @@ struct sw_outcomes {
     struct sw_intern subjects, voters;
     SW_ROWS(struct sw_subject_record) records; /* indexed by the ids in `subjects` */
     struct sw_buf key;
+    /* The days on which a merge moved a case, and so its entries, to another household's record. */
+    SW_ROWS(sw_day) merge_days;
 
     /* The share of "cannot cope" votes: in all, and by need and by the class of the opinions. */
     struct sw_mean needy, needy_after[2][OPINION_CLASSES];
