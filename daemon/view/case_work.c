@@ -110,8 +110,7 @@ static bool offers_verdict(const struct page *p, enum sw_case_event event)
 
     while (b->label != NULL && b->event != event)
         b++;
-    return b->label != NULL && p->has_form && (p->state->waits || p->c->has_new_alert) &&
-           offers(p, event);
+    return b->label != NULL && p->has_form && sw_case_is_unanswered(p->e, p->c) && offers(p, event);
 }
 
 static struct page page_of(const struct sw_result *out, uint32_t index)

@@ -38,8 +38,7 @@ struct sw_case sw_case_after_visit(const struct sw_engine *e, uint32_t household
         c = *sw_case_at(e, index);
     if (l->state[c.state].votes || l->state[c.state].cleared)
         c.state = l->start;
-    if ((l->state[c.state].waits || c.has_new_alert) &&
-        l->move[c.state][ON_NEEDS_HELP].next != WORKFLOW_REFUSED)
+    if (sw_case_is_unanswered(e, &c) && l->move[c.state][ON_NEEDS_HELP].next != WORKFLOW_REFUSED)
         c.state = l->move[c.state][ON_NEEDS_HELP].next;
     return c;
 }

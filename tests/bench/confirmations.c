@@ -346,7 +346,7 @@ static void work_on(struct month *m, struct sw_case c)
     } else if (strstr("confirming disputed clearance", state) != NULL) {
         count(m, TEXT(m, "second opinion: %s", state), c.acting, true);
         act(m, c.number, c.acting, strcmp(state, "clearance") == 0 ? "agreed" : finding_of(&c));
-    } else if (sw_case_waits(m->e, &c) || c.has_new_alert) {
+    } else if (sw_case_is_unanswered(m->e, &c)) {
         visit(m, &c);
     } else if (w->move[c.state][ON_AGREED].next != WORKFLOW_REFUSED) {
         if (strcmp(state, "recheck") != 0)

@@ -173,7 +173,8 @@ static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case
     return e->rules->workflow->state[c->state].waits;
 }
 
-/* Checks whether an alert of the case awaits its answer, either the first alert or a new one. */
+/* Checks whether the case still needs a person to say if an alert is true. That is the alert that
+ * opened the case, or a later one (see `has_new_alert`). */
 static inline bool sw_case_is_unanswered(const struct sw_engine *e, const struct sw_case *c)
 {
     return sw_case_waits(e, c) || c->has_new_alert;

@@ -50,7 +50,7 @@ bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
 
-    if (c->has_new_alert || st->waits || st->asks)
+    if (sw_case_is_unanswered(e, c) || st->asks)
         return false;
     return c->kind == CASE_ROUTINE || st->cleared || sw_local_day(e, c->due) > e->today + SOON_DAYS;
 }
