@@ -235,15 +235,6 @@ static void evaluate(struct sw_backtest *b, uint32_t subject, const struct sw_oc
         sw_set_due(e, subject, due > e->today ? due : e->today + 1);
 }
 
-static bool is_merge_day(const struct sw_backtest *b)
-{
-    for (uint32_t i = 0; i < b->outcomes->merge_days.n; i++) {
-        if (b->outcomes->merge_days.at[i] == b->e->today)
-            return true;
-    }
-    return false;
-}
-
 /* Puts off the evaluation of a subject that was registered today until the day ends, instead of
  * evaluating it again as each member is registered. Returns false for any other subject, and for
  * one with a recorded alert today, which has to be reproduced exactly. On the day of a merge,
@@ -255,7 +246,7 @@ static bool defer(struct sw_backtest *b, uint32_t subject)
     if (t->is_deferred || t->registered != b->e->today || t->record != NULL)
         return t->is_deferred;
     t->record = sw_outcomes_of(b->outcomes, b->e, subject);
-    t->is_deferred = !is_merge_day(b) &&
+    t->is_deferred = !sw_outcomes_is_merge_day(b->outcomes, b->e->today) &&
                      (t->record->entries.n == 0 || t->record->entries.at[0].day > b->e->today);
     if (t->is_deferred)
         *SW_ADD(b->deferred) = subject;

@@ -147,6 +147,15 @@ static bool is_asking(const struct sw_subject_record *r)
     return false;
 }
 
+bool sw_outcomes_is_merge_day(const struct sw_outcomes *o, sw_day day)
+{
+    for (uint32_t i = 0; i < o->merge_days.n; i++) {
+        if (o->merge_days.at[i] == day)
+            return true;
+    }
+    return false;
+}
+
 void sw_outcomes_add(struct sw_outcomes *o, uint32_t subject, const struct sw_step_row *step,
                      const struct sw_json *data)
 {
@@ -157,7 +166,7 @@ void sw_outcomes_add(struct sw_outcomes *o, uint32_t subject, const struct sw_st
                              .number = (uint32_t)step->number};
     const bool is_merge = kind == STEP_MOVED && sw_str_starts(step->text, SW_STR(SW_MERGED_PREFIX));
 
-    if (is_merge)
+    if (is_merge && !sw_outcomes_is_merge_day(o, entry.day))
         *SW_ADD(o->merge_days) = entry.day;
     if (is_merge || (sw_json_get(data, "state") != NULL && sw_json_get(data, "score") == NULL))
         r->blurred_until = entry.day;

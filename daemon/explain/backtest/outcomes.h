@@ -83,7 +83,8 @@ struct sw_outcomes {
     struct sw_intern subjects, voters;
     SW_ROWS(struct sw_subject_record) records; /* indexed by the ids in `subjects` */
     struct sw_buf key;
-    /* The days on which a merge moved a case, and so its entries, to another household's record. */
+    /* The days on which a household was merged into another and its open case moved with it. That
+     * case's whole history is then filed under the other household. */
     SW_ROWS(sw_day) merge_days;
 
     /* The share of "cannot cope" votes: in all, and by need and by the class of the opinions. */
@@ -105,6 +106,8 @@ static inline double sw_mean_or(struct sw_mean m, double prior)
 /* Returns the record of a household or area of the engine. It is empty if there was no case. */
 const struct sw_subject_record *sw_outcomes_of(const struct sw_outcomes *o, struct sw_engine *e,
                                                uint32_t subject);
+/* Checks whether `day` is one of the `merge_days`. */
+bool sw_outcomes_is_merge_day(const struct sw_outcomes *o, sw_day day);
 /* Returns the period of need that contains the day, or NULL. */
 const struct sw_need *sw_need_on(const struct sw_subject_record *r, sw_day day);
 /* Adds a vote to the opinions. Votes other than "can cope" and "cannot cope" are ignored. */
