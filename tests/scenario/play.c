@@ -1830,8 +1830,8 @@ static size_t count_words(const char *path, const struct sw_str *word, size_t n)
     return found;
 }
 
-/* Overwrites every SHA-256 digest in the text. Digests differ with the key of each run, and hold a
- * short number by chance. */
+/* Overwrites every SHA-256 digest in the text. A digest is random in each run, and can contain a
+ * searched number by chance. */
 static void hide_digests(struct sw_buf *text)
 {
     enum { DIGEST_DIGITS = 64 };

@@ -469,8 +469,8 @@ static bool interrupts_exit(const struct sw_engine *e, uint32_t subject,
            has_serious_news(e, subject, sw_subject_of(e, subject)->level > f->level_before);
 }
 
-/* Updates the case's clock after serious news. Any pause ends, because its approver did not know of
- * the news. */
+/* Updates the case's clock after serious news. A pause until a date ends, because its approver did
+ * not know of the news. */
 static void follow_serious_news(struct sw_engine *e, uint32_t index)
 {
     if (sw_case_times_new_alerts(e, &e->cases->at[index]))

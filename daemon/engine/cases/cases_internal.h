@@ -74,8 +74,8 @@ bool sw_case_warned_nobody(const struct sw_engine *e, const struct sw_case *c);
  * orange or red ends a pause, since that was granted for a lower level. After a rise to red, an
  * unanswered case is escalated at red's intervals, even if it keeps an earlier deadline. */
 void sw_case_follow_level(struct sw_engine *e, uint32_t index);
-/* Ends a pause before its date, and returns true if there was one. A clock that is held until a
- * message leaves stays held. */
+/* Resumes a clock that is paused until a date, and returns true if it did. A clock that waits for a
+ * message to be sent stays paused. */
 bool sw_case_cancel_pause(struct sw_engine *e, uint32_t index);
 /* Puts back the deadline and clock of `before`, an earlier copy of the case, with any pause. */
 void sw_clock_put_back(struct sw_engine *e, uint32_t index, const struct sw_case *before);

@@ -382,7 +382,7 @@ void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was)
     }
 }
 
-/* Counts the stages up to the instant `until` as done, without running them. */
+/* Marks the reminders and escalations that are due by `until` as done, without sending them. */
 static void skip_stages(const struct sw_engine *e, struct sw_case *c, sw_time until)
 {
     int32_t percent;
@@ -404,7 +404,8 @@ static void shorten_stages(struct sw_engine *e, uint32_t index)
     if (sw_clock_due(c) == 0 || c->due > fresh.at || !sw_case_is_unanswered(e, c))
         return;
     k->pace = fresh.pace;
-    /* Make the total time in moment_of() equal to the time that the new level allows. */
+    /* Reminders fall at percentages of `spent` plus the time from `began` to the deadline. Set
+     * `spent` so that this sum equals the time that the level allows. */
     k->spent = passed(e, k, e->now, fresh.at) - passed(e, k, k->began, c->due);
     k->done = 0;
     skip_stages(e, c, e->now);
