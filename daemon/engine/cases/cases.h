@@ -19,7 +19,7 @@ struct sw_clock {
     /* When the case's deadline was set, or when its clock last resumed after a pause. */
     sw_time began;
     /* How much of the allowed time had been used before the clock was last paused. A rise to red
-     * can reduce it, even below zero; see shorten_stages() in clocks.c. */
+     * or a merge can change it, even to below zero; see fit_stages() in clocks.c. */
     sw_time spent;
     sw_time paused; /* when the clock was paused; 0 if it is not paused */
     /* When the clock's pause ends, or SW_TIME_NEVER if it lasts until the case's message is

@@ -77,6 +77,9 @@ void sw_case_follow_level(struct sw_engine *e, uint32_t index);
 /* Resumes a clock that is paused until a date, and returns true if it did. A clock that waits for a
  * message to be sent stays paused. */
 bool sw_case_cancel_pause(struct sw_engine *e, uint32_t index);
+/* Gives the case the earlier deadline of the case `from`, which it absorbs. If that deadline has
+ * passed, the case is due at once. */
+void sw_clock_inherit(struct sw_engine *e, uint32_t index, const struct sw_case *from);
 /* Puts back the deadline and clock of `before`, an earlier copy of the case, with any pause. */
 void sw_clock_put_back(struct sw_engine *e, uint32_t index, const struct sw_case *before);
 

@@ -392,16 +392,20 @@ static void skip_stages(const struct sw_engine *e, struct sw_case *c, sw_time un
         c->clock.done = percent;
 }
 
-/* Gives an unanswered case its new level's intervals between reminders and escalations, if the case
- * keeps an earlier deadline. Otherwise a red case would be followed up as slowly as before. */
-static void shorten_stages(struct sw_engine *e, uint32_t index)
+/* Gives an unanswered case its level's usual intervals between reminders and escalations, if its
+ * deadline is earlier than that of a new alert. Otherwise the intervals would follow from the time
+ * until that deadline, which can be weeks for a case that was yellow, or nothing after a merge. */
+static void fit_stages(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
     struct sw_clock *k = &c->clock;
-    const struct sw_until fresh =
-        sw_case_deadline(e, c->subject, e->rules->workflow->start, c->level, e->now, NULL);
+    struct sw_until fresh;
 
-    if (sw_clock_due(c) == 0 || c->due > fresh.at || !sw_case_is_unanswered(e, c))
+    if (e->ctx.backfill || sw_clock_due(c) == 0 || !sw_case_is_unanswered(e, c))
+        return;
+    fresh =
+        sw_case_deadline(e, c->subject, e->rules->workflow->start, sw_case_level(c), e->now, NULL);
+    if (c->due > fresh.at)
         return;
     k->pace = fresh.pace;
     /* Reminders fall at percentages of `spent` plus the time from `began` to the deadline. Set
@@ -409,7 +413,16 @@ static void shorten_stages(struct sw_engine *e, uint32_t index)
     k->spent = passed(e, k, e->now, fresh.at) - passed(e, k, k->began, c->due);
     k->done = 0;
     skip_stages(e, c, e->now);
+    if (!k->late && k->done >= 100)
+        k->done = 99; /* the escalation at the deadline has not been sent yet */
     arm(e, index);
+}
+
+void sw_clock_inherit(struct sw_engine *e, uint32_t index, const struct sw_case *from)
+{
+    sw_clock_start(e, index,
+                   (struct sw_until){from->due > e->now ? from->due : e->now, from->clock.pace});
+    fit_stages(e, index);
 }
 
 void sw_case_follow_level(struct sw_engine *e, uint32_t index)
@@ -422,8 +435,8 @@ void sw_case_follow_level(struct sw_engine *e, uint32_t index)
     if (has_risen && sw_level_is_serious(e, level))
         sw_case_cancel_pause(e, index);
     c->level = level;
-    if (has_risen && sw_level_is_urgent(e, level) && !e->ctx.backfill)
-        shorten_stages(e, index);
+    if (has_risen && sw_level_is_urgent(e, level))
+        fit_stages(e, index);
     if (stages_of(e, c) == before || sw_clock_due(c) <= e->now || c->wake <= e->now ||
         e->ctx.backfill)
         return;

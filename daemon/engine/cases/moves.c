@@ -41,18 +41,18 @@ static void inherit_alert(struct sw_engine *e, uint32_t index, uint32_t other)
     const bool is_running = is_unanswered && sw_clock_due(c) > 0;
     const bool is_in_need =
         !states[c->state].cleared && states[c->state].procedure != PROCEDURE_EXIT;
+    bool has_resumed = false;
 
     if (sw_case_is_asking(e, c) ||
         !(is_unanswered || (is_in_need && states[heir->state].procedure == PROCEDURE_EXIT)))
         return;
     sw_new_alert_begin(e, other);
-    if (heir->has_new_alert) {
-        if (is_running && c->due < heir->due)
-            sw_clock_start(e, other,
-                           (struct sw_until){c->due > e->now ? c->due : e->now, c->clock.pace});
-    } else if (!is_running || !sw_case_cancel_pause(e, other)) {
+    if (is_running && !heir->has_new_alert)
+        has_resumed = sw_case_cancel_pause(e, other);
+    else if (is_running && c->due < heir->due)
+        sw_clock_inherit(e, other, c);
+    if (!heir->has_new_alert && !has_resumed)
         return;
-    }
     sw_case_request_notice(e, other, NOTICE_CAUSE, NOTIFY_ALL, SW_NONE);
     sw_case_changed(e, other);
 }
