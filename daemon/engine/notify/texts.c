@@ -76,9 +76,10 @@ struct sw_str sw_deadline_words(struct sw_engine *e, const struct sw_case *c, ui
 {
     const sw_time due = sw_clock_due(c);
     const uint8_t start = e->rules->workflow->start;
+    const sw_time since = c->clock.began > c->alerted_at ? c->clock.began : c->alerted_at;
 
     if (due > e->now && c->alerted_at != 0 && sw_case_is_unanswered(e, c) &&
-        due < sw_case_deadline(e, c->subject, start, level, c->alerted_at, NULL).at)
+        due < sw_case_deadline(e, c->subject, start, level, since, NULL).at)
         return sw_until_words(e, due);
     return sw_deadline_text(e, c->subject, level);
 }
