@@ -173,6 +173,19 @@ static bool undoes_earlier_file(const struct mistake *m, const struct sw_engine 
     return false;
 }
 
+/* Checks whether a case was withdrawn because the retraction has ended its household again. The
+ * twin can still have such a case if it was serious when the household ended, and was lowered
+ * afterwards. */
+static bool ends_with_household(const struct sw_engine *e, const struct sw_engine *twin,
+                                uint32_t subject)
+{
+    const uint32_t index = sw_open_case(twin, subject);
+
+    return index != SW_NONE && index == sw_subject_of(e, subject)->newest_case &&
+           sw_case_is_withdrawn(sw_case_at(e, index)) && sw_subject_has_ended(e, subject) &&
+           sw_subject_has_ended(twin, subject) && !sw_case_outlasts_household(twin, index);
+}
+
 static void compare(struct checker *c, const struct sw_engine *e, uint64_t import)
 {
     struct sw_arena arena = {0};
@@ -205,6 +218,8 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
             continue;
         if (why == EXCEPTION_OTHER_CAUSE && sw_open_case(e, s) != SW_NONE &&
             has_cause_ended_today(twin, s))
+            continue;
+        if (why == EXCEPTION_OTHER_CAUSE && ends_with_household(e, twin, s))
             continue;
         if (undoes_earlier_file(c->mistake, e, s))
             continue;
