@@ -120,7 +120,8 @@ static void read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
 static bool is_list(const struct sw_message_row *m)
 {
     return sw_str_is(m->kind, "many") || sw_str_is(m->kind, "digest") ||
-           sw_str_is(m->kind, "handover") || sw_str_is(m->kind, "overdue");
+           sw_str_is(m->kind, "handover") || sw_str_is(m->kind, "overdue") ||
+           (sw_str_is(m->kind, "ended") && memmem(m->body.p, m->body.n, "了结1件", 10) == NULL);
 }
 
 static void inspect_message(struct county *c, const struct sw_message_row *m)
@@ -154,6 +155,11 @@ static void inspect_message(struct county *c, const struct sw_message_row *m)
     }
     if (memmem(m->body.p, m->body.n, "件在办", 9) != NULL)
         return; /* a list of handed-over cases counts towards no budget */
+    /* No budget holds back the morning's end notices, and they count only towards the day's. */
+    if (sw_str_is(m->kind, "ended") && minute <= 8 * 60) {
+        c->seen.in_day[cadre][day - c->seen.first]++;
+        return;
+    }
     c->seen.over_day += ++c->seen.in_day[cadre][day - c->seen.first] > PER_DAY;
     c->seen.over_month +=
         ++c->seen.in_month[cadre][civil.month + 12 * (civil.year - 2026)] > PER_MONTH;
