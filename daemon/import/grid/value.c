@@ -182,17 +182,26 @@ struct sw_grid_cell grid_number(struct sw_grid *g, double number, size_t style)
                                  .is_percent = format.is_percent};
 }
 
+/* Checks whether a text is a date and a time of day without a UTC offset. */
+static bool is_local_time(struct sw_grid *g, struct sw_str text)
+{
+    sw_time time;
+
+    return sw_rfc3339_parse(sw_arena_printf(&g->row_arena, "%.*sZ", SW_STR_ARG(text)), &time);
+}
+
 struct sw_grid_cell grid_iso_date(struct sw_grid *g, struct sw_str text)
 {
-    struct sw_str date = sw_str_sub(text, 0, 10);
-    struct sw_str time = sw_str_sub(text, 11, 8);
+    struct sw_str trimmed = sw_str_trim(text);
+    struct sw_str date = sw_str_sub(trimmed, 0, 10);
+    struct sw_str time = sw_str_sub(trimmed, 11, 8);
     sw_day day;
 
     /* A time with a UTC offset stays a text, so that the caller can convert it to local time. */
-    if (!sw_date_parse(date, &day) || sw_str_ends(text, SW_STR("Z")) || sw_str_has(text, "+"))
+    if (!sw_date_parse(trimmed, &day) && !is_local_time(g, trimmed))
         return (struct sw_grid_cell){.kind = SW_GRID_TEXT,
                                      .text = sw_arena_str(&g->row_arena, text)};
-    if (time.n < 8 || sw_str_is(time, "00:00:00"))
+    if (time.n == 0 || sw_str_is(time, "00:00:00"))
         text = sw_arena_str(&g->row_arena, date);
     else
         text = sw_arena_printf(&g->row_arena, "%.*s %.*s", SW_STR_ARG(date), SW_STR_ARG(time));
