@@ -81,6 +81,7 @@ static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
                                          sw_str_dup(m->message.kind),
                                          m->message.number,
                                          m->message.created,
+                                         "",
                                          false};
 }
 

@@ -18,6 +18,7 @@ struct sent {
     char *id, *to, *gateway, *body, *kind;
     int64_t number;
     sw_time at;
+    char officer[16];  /* the receiver's cadre id, or empty; only the simulation sets it */
     bool is_forgotten; /* no end notice is owed: a restore undid it, or its receiver has left */
 };
 

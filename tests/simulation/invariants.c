@@ -492,6 +492,32 @@ static void find_actor(const struct view *v, char phone[16])
         snprintf(phone, 16, "%.*s", SW_STR_ARG(phone_of(v->engine, cadre)));
 }
 
+/* Notes which officer received each message of this step, because phone numbers can change. */
+static void note_officers(const struct view *v)
+{
+    for (size_t i = v->checker->n_sent; i < v->play->n_sent; i++) {
+        struct sent *s = &v->play->sent[i];
+        uint32_t cadre = s->to[0] == '\0' ? SW_NONE : officer_of(v->engine, s->to);
+
+        if (cadre != SW_NONE)
+            sw_utf8_copy(s->officer, sizeof(s->officer),
+                         sw_intern_text(&v->engine->registry.cadre_id, cadre));
+    }
+}
+
+/* Checks whether a message about the case went to this phone, or to its holder's earlier number. */
+static bool has_heard(const struct view *v, const char *phone, uint32_t number)
+{
+    for (size_t i = 0; i < v->play->n_sent; i++) {
+        const struct sent *s = &v->play->sent[i];
+        uint32_t cadre = sw_intern_find(&v->engine->registry.cadre_id, sw_str(s->officer));
+
+        if (cadre != SW_NONE && sw_str_is(phone_of(v->engine, cadre), phone) && is_about(s, number))
+            return true;
+    }
+    return got_message_since(v->play, 0, phone, number);
+}
+
 static void check_reply(const struct view *v, const struct case_memory *m, const struct sw_case *c)
 {
     const char *text = strchr(v->line, '"');
@@ -511,7 +537,7 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
     v->checker->applied[INV_REPLY_REFERS] += !is_other && strstr(text, "是") == NULL;
     if (is_other)
         violated(v->checker, INV_OTHER_FAMILY, "case %u changed", c->number);
-    else if (!has_number(text, c->number) && !got_message_since(v->play, 0, phone, c->number) &&
+    else if (!has_number(text, c->number) && !has_heard(v, phone, c->number) &&
              strstr(text, "是") == NULL) /* the confirmation of a lead */
         violated(v->checker, INV_REPLY_REFERS, "case %u changed, of which %s never heard",
                  c->number, phone);
@@ -1174,6 +1200,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_reviews(c, p, line);
     follow_budget(&v);
     note_rises(c, p, line);
+    note_officers(&v);
     check_cases(&v);
     check_procedure(c, v.engine, line);
     check_routine(c, v.engine);
