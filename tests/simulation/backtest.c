@@ -3,6 +3,7 @@
  *
  * Rises are collected until the rules or the stored past change. Other runs only compare the curve,
  * which also shows that any log can be backtested. */
+#include "engine/cases/checkpoints.h"
 #include "engine/evaluate/edits.h"
 #include "simulation.h"
 #include <errno.h>
@@ -39,10 +40,20 @@ static bool has_cause_with_clear(const struct sw_engine *e, uint32_t household)
     return false;
 }
 
+/* Returns the number of retractions whose effect on the household waits for a second person. */
+static uint32_t count_waiting_retractions(const struct sw_engine *e, uint32_t household)
+{
+    const struct sw_checkpoint_list list = sw_checkpoints_of(e, household);
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < list.n; i++)
+        n += list.at[i].stage == CHECKPOINT_WAITS;
+    return n;
+}
+
 void note_rises(struct checker *c, const struct play *p, const char *line)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
-    const bool retracts = strstr(line, "retract") != NULL;
     struct lived *l = &c->lived;
 
     if (l->rules == NULL) {
@@ -56,6 +67,9 @@ void note_rises(struct checker *c, const struct play *p, const char *line)
     for (uint32_t h = 0; !l->is_over && h < sw_household_count(e) && h < sizeof(l->level); h++) {
         struct seen_rise rise = {
             .from = l->last, .until = e->today, .level = sw_subject_of(e, h)->level};
+        const uint32_t waiting = count_waiting_retractions(e, h);
+        const bool retracts =
+            strstr(line, "retract") != NULL || waiting < l->waiting_retractions[h];
         const bool is_restored =
             retracts && rise.level <= l->former_level[h] && has_cause_with_clear(e, h);
 
@@ -70,6 +84,7 @@ void note_rises(struct checker *c, const struct play *p, const char *line)
             !(sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)))
             *SW_ADD(l->rises) = rise;
         l->level[h] = rise.level;
+        l->waiting_retractions[h] = waiting;
     }
     l->last = e->today;
 }

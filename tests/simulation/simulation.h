@@ -159,6 +159,7 @@ struct lived {
     uint8_t retracted_level[64];
     /* the level before the last fall; a retraction may restore it, which a backtest does not */
     uint8_t former_level[64];
+    uint32_t waiting_retractions[64]; /* how many awaited approval at the last check */
     SW_ROWS(struct seen_rise) rises;
 };
 
