@@ -68,7 +68,7 @@ like "$(shouwang rules backtest --from 2030-01-01 2>&1)" "ends on 2026-03-14" "a
 like "$(shouwang rules backtest --changes "$(change ask_lien 20)" 2>&1)" 'no parameter or rule "ask_lien"' "a misspelt change is refused"
 
 by_daemon() { control "http://localhost/api/v1/rules/backtest" | jq -c .confirmed_families; }
-becomes "$(backtest .confirmed_families)" "the daemon's worker gives the same result" by_daemon
+is "$(by_daemon)" "$(backtest .confirmed_families)" "the daemon's worker gives the same result"
 for verb in preview backtest; do
     like "$(control "http://localhost/api/v1/rules/$verb?rules=$work/new")" "on the command line" "no HTTP caller names a folder for a $verb"
 done

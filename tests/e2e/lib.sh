@@ -175,7 +175,15 @@ items() { # items COMMAND…: prints each row of a list as one line of JSON
 # ending_code [ACTIVATION]: prints the code for --end-cases, empty if no orange or red case would close.
 ending_code() { shouwang rules preview --format json "$@" 2>/dev/null | jq -r '.closing.code // ""'; }
 status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1"; } # status_of .path
-control() { curl -s --unix-socket "$work/data/control" "$@"; }
+# control CURL-ARGUMENT…: calls the control socket, and asks again while curl prints only the progress
+# of a slow worker. A caller that sends the body elsewhere with -o has to wait by itself.
+control() {
+    local answer='{"percent":'
+    while [[ $answer = '{"percent":'* ]]; do
+        answer=$(curl -s --unix-socket "$work/data/control" "$@" && echo .) || return
+    done
+    printf %s "${answer%.}" # the dot has preserved any final newline
+}
 in_url() { # in_url dlr|mo: prints the callback URL of gateway sms for delivery reports or replies
     token=$(shouwang gateway setup | sed -n 's,^get-url = .*/in/sms/mo/\([^?]*\).*,\1,p')
     echo "http://127.0.0.1:$http_port/in/sms/$1/$token"

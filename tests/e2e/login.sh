@@ -50,8 +50,5 @@ sign_in() { # sign_in BROWSER CADRE_NUMBER: logs in with an administrator's code
 
 # records KIND FILTER: prints jq's FILTER for each audit record of a kind, oldest first, on one line.
 records() {
-    local answer
-    # The whole list comes from a worker. While that is slow, the answer is only its progress.
-    while answer=$(control "http://localhost/api/v1/audit/list?kind=$1") && [[ $answer = '{"percent":'* ]]; do :; done
-    jq -r "[.items | reverse | .[] | $2] | join(\" \")" <<<"$answer"
+    control "http://localhost/api/v1/audit/list?kind=$1" | jq -r "[.items | reverse | .[] | $2] | join(\" \")"
 }
