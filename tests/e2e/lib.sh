@@ -180,9 +180,10 @@ status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1";
 control() {
     local answer='{"percent":'
     while [[ $answer = '{"percent":'* ]]; do
-        answer=$(curl -s --unix-socket "$work/data/control" "$@" && echo .) || return
+        answer=$(curl -s --unix-socket "$work/data/control" "$@"; echo ".$?")
     done
-    printf %s "${answer%.}" # the dot has preserved any final newline
+    printf %s "${answer%.*}" # curl's output is before the last dot, and its exit status after it
+    return "${answer##*.}"
 }
 in_url() { # in_url dlr|mo: prints the callback URL of gateway sms for delivery reports or replies
     token=$(shouwang gateway setup | sed -n 's,^get-url = .*/in/sms/mo/\([^?]*\).*,\1,p')
