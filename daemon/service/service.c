@@ -27,8 +27,9 @@
 /* The longest time, in seconds, that a batch waits for the inputs that sw_offer.more announces. */
 #define FILL_TIME 0.5
 /* A batch of this size is committed as soon as the writer thread is idle, even if more inputs are
- * announced. Until then it may grow to SW_BULK_INPUTS. */
-enum { FILL_SIZE = SW_BULK_INPUTS / 2 };
+ * announced. Until then it may grow to SW_BULK_INPUTS. A larger size would leave the writer idle
+ * during a short burst, and a smaller one would write more bytes per event. */
+enum { FILL_SIZE = 2 * SW_BATCH_INPUTS };
 /* A batch with more effects than this, as from a change of rules, returns its memory to the system.
  */
 enum { LARGE_BATCH_BYTES = 4 << 20 };

@@ -335,6 +335,11 @@ static void test_announced_inputs(struct ev_loop *loop)
     sw_service_pass_time(p);
     is_int_named(counts_of(p).waiting, 1, "but not once it holds a sender's last input");
     empty_pipeline(p, loop);
+    for (int i = 0; i < 2 * SW_BATCH_INPUTS; i++)
+        sw_service_push(p, &one_of_many);
+    sw_service_pass_time(p);
+    is_int_named(counts_of(p).waiting, 1, "nor once it is worth a commit and the writer is idle");
+    empty_pipeline(p, loop);
     commits = counts_of(p).commits;
     ok(sw_service_push(p, &one_of_many));
     while (counts_of(p).commits == commits && ev_time() < end)
