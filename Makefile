@@ -157,7 +157,8 @@ $(B)/tests/unit/store_migration: $(B)/tests/unit/store_migration.o $(next)/migra
 $(B)/tests/peers/%: $(B)/tests/peers/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-$(B)/tests/bench/webhooks: $(B)/tests/bench/webhooks.o $(B)/libedge.a $(B)/libshouwang.a
+$(B)/tests/bench/webhooks: $(B)/tests/bench/webhooks.o $(B)/tests/bench/bench.o \
+        $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
 # A daemon whose disk fails on demand (SW_FAULT) or that crashes (SW_POISON), and the test that

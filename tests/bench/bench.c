@@ -1,9 +1,7 @@
 /* bench.c - clocks, statistics and result output for the benchmarks; see bench.h. */
 #include "bench.h"
-#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <netinet/in.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -255,13 +253,10 @@ void bench_copy_rules(const char *to, enum bench_rules rules)
 
 uint16_t bench_free_port(void)
 {
-    struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    socklen_t n = sizeof(at);
-    int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    FILE *ports = popen("tests/e2e/free-ports 1", "re");
+    char text[32] = "";
 
-    bench_must(bind(fd, (struct sockaddr *)&at, sizeof(at)) == 0 &&
-                   getsockname(fd, (struct sockaddr *)&at, &n) == 0,
+    bench_must(ports != NULL && fgets(text, sizeof(text), ports) != NULL && pclose(ports) == 0,
                "a free port");
-    close(fd);
-    return ntohs(at.sin_port);
+    return (uint16_t)strtoul(text, NULL, 10);
 }

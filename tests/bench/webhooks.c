@@ -6,6 +6,7 @@
  *
  * There is no store: leases are "committed" at once. The result is the cost of delivery alone: two
  * state changes, a signature, scheduling and classifying the response. */
+#include "bench.h"
 #include <arpa/inet.h>
 #include <curl/curl.h>
 #include <ev.h>
@@ -39,19 +40,6 @@ static double seconds(void)
 static char folder[] = "/tmp/shouwang-bench-XXXXXX";
 static pid_t nginx = -1;
 
-static uint16_t free_port(void)
-{
-    struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    socklen_t n = sizeof(at);
-    int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-
-    if (bind(fd, (struct sockaddr *)&at, sizeof(at)) != 0 ||
-        getsockname(fd, (struct sockaddr *)&at, &n) != 0)
-        abort();
-    close(fd);
-    return ntohs(at.sin_port);
-}
-
 static bool is_listening(uint16_t port)
 {
     struct sockaddr_in to = {
@@ -83,7 +71,7 @@ static void write_config(const char *path, uint16_t port)
 
 static bool start_nginx(void)
 {
-    uint16_t port = free_port();
+    uint16_t port = bench_free_port();
     char path[128];
 
     if (mkdtemp(folder) == NULL)
