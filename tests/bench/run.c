@@ -38,7 +38,7 @@ static const struct {
     const char *unit; /* unit of the result; "" for ratios */
     double never;     /* above this, a cost grows with the county; 0: no limit */
 } rows[ROWS] = {
-    [1] = {"durable ingest of a month's events at once", "ingest", MORE, 0.08, 0.1, ""},
+    [1] = {"durable ingest of a month's events at once", "ingest", MORE, 0.1, 0.15, ""},
     [2] = {"bytes written for them", "ingest", LESS, 15, 15, ""},
     [3] = {"database without the register, mostly backfill", "ingest", LESS, 4, 3, ""},
     [4] = {"idle latency event to webhook, p50", "latency", LESS, 4, 1.5, ""},
