@@ -70,7 +70,7 @@ enum bench_rules {
 };
 /* Copies the shipped rules from the current directory to the folder `to`. */
 void bench_copy_rules(const char *to, enum bench_rules rules);
-/* Returns an unused TCP port of 127.0.0.1. */
+/* Returns an unused TCP port of 127.0.0.1. The working directory must be the project's root. */
 uint16_t bench_free_port(void);
 
 #endif

@@ -7,8 +7,8 @@
  *         └── acknowledgement, after the commit ◄─────────────────┴──► messages to delivery
  *
  * An input is applied in memory at once and joins the open batch. The batch goes to the writer when
- * the writer can take it, so a slower disk gives larger batches (group commit), up to about
- * SW_BATCH_INPUTS inputs. No acknowledgement or message leaves before the commit. A duplicate is
+ * the writer can take it, so a slower disk gives larger batches (group commit), up to the
+ * limits defined below. No acknowledgement or message leaves before the commit. A duplicate is
  * acknowledged with the batch that is open when it arrives, because the original is in that batch
  * or an earlier one.
  *
