@@ -343,6 +343,13 @@ void sw_checkpoints_confirm(struct sw_engine *e, uint32_t subject, uint64_t act)
 
 /* ---- listing the exceptions --------------------------------------------------------------- */
 
+/* Checks whether the file may have changed the order of a township's visits or questions. For a
+ * case that was waiting for its turn, a change of points is enough, which no step records. */
+static bool may_have_reordered(const struct sw_checkpoint *p)
+{
+    return p != NULL && (p->has_changed || p->was.visit_wanted != 0 || sw_clock_is_held(&p->was));
+}
+
 struct sw_retracted_file sw_retracted_file_of(const struct sw_engine *e, uint64_t import,
                                               struct sw_arena *arena)
 {
@@ -351,7 +358,7 @@ struct sw_retracted_file sw_retracted_file_of(const struct sw_engine *e, uint64_
 
     for (uint32_t h = 0; h < e->cases->checkpoints[false].n; h++) {
         const struct sw_checkpoint *p = find(e, h, import);
-        const uint32_t township = p != NULL && p->has_changed ? sw_township_of(e, h) : SW_NONE;
+        const uint32_t township = may_have_reordered(p) ? sw_township_of(e, h) : SW_NONE;
 
         if (township != SW_NONE && p->stage != CHECKPOINT_STANDS &&
             (file.changed[township] == NULL || p->at < file.changed[township]->at))

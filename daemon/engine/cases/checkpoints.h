@@ -62,7 +62,7 @@ struct sw_checkpoint_file {
 /* A retracted file, for listing its exceptions. */
 struct sw_retracted_file {
     uint64_t import;
-    /* By township: the oldest checkpoint of a household whose case the file changed, or NULL. */
+    /* By township: the oldest checkpoint of a case that the file may have reordered, or NULL. */
     const struct sw_checkpoint **changed;
 };
 
