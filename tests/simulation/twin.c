@@ -18,6 +18,9 @@ struct twin {
     SW_ROWS(uint32_t) excused;
     sw_day began;
     SW_ROWS(uint32_t) pinned; /* the subjects that had a pin at the beginning */
+    char last_id[32];         /* the id of the last honest event that had one */
+    /* the households in which the actor reversed that event while they were below orange */
+    SW_ROWS(uint32_t) reversed_early;
 };
 
 void open_copy(struct play *p, const char *name, struct play *copy)
@@ -65,8 +68,24 @@ void twin_end(struct checker *c)
     play_end(&c->twin->play);
     free(c->twin->excused.at);
     free(c->twin->pinned.at);
+    free(c->twin->reversed_early.at);
     free(c->twin);
     c->twin = NULL;
+}
+
+/* Notes the household if the actor's line reverses an event that has not made it serious. */
+static void note_early_reversal(struct twin *t, const char *line)
+{
+    const struct sw_engine *twin = sw_service_engine(t->play.service);
+    char household[16], id[32];
+    uint32_t h;
+
+    if (sscanf(line, "upload %*s event %*s %15s reverses=%31s", household, id) != 2 ||
+        strcmp(id, t->last_id) != 0)
+        return;
+    h = sw_registry_household(&twin->registry, sw_str(household));
+    if (h != SW_NONE && sw_subject_of(twin, h)->level < LEVEL_ORANGE)
+        *SW_ADD(t->reversed_early) = h;
 }
 
 char *twin_follow(struct checker *c, const struct play *p, char *line)
@@ -75,11 +94,16 @@ char *twin_follow(struct checker *c, const struct play *p, char *line)
 
     line += is_for_both ? strlen("meanwhile ") : 0;
     if (c->twin != NULL && is_for_both) {
+        const char *id = strstr(line, " id=");
+
+        if (id != NULL)
+            sscanf(id, " id=%31s", c->twin->last_id);
         c->twin->play.serial = p->serial;
         run_line(&c->twin->play, line);
     } else if (c->twin != NULL) {
         char word[16] = "";
 
+        note_early_reversal(c->twin, line);
         sscanf(line, "%15s", word);
         if (!sw_str_has(SW_STR("call phone upload reply"), word) ||
             actor_of(sw_service_engine(p->service), line) != c->twin->actor)
@@ -288,6 +312,17 @@ static bool rests_on_retracted(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
+/* Checks whether the actor reversed an event before the household was serious. Later news is then
+ * evaluated without that event, which is a known gap (README.md). */
+static bool was_reversed_early(const struct twin *t, uint32_t household)
+{
+    for (size_t i = 0; i < t->reversed_early.n; i++) {
+        if (t->reversed_early.at[i] == household)
+            return true;
+    }
+    return false;
+}
+
 /* Checks whether an honest source has entered a family that the actor had only put back into the
  * register. The twin has the same fact, but the household is still ended there. */
 static bool is_entered_by_news(const struct sw_engine *twin, uint32_t h, const char *line)
@@ -325,6 +360,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
          (!changes_roll && has_ended_by_second_vote(e, subject, due, t->actor)) ||
          (is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
          (is_news && harm == lower_level && rests_on_retracted(e, subject)) ||
+         (is_news && !changes_roll && was_reversed_early(t, same)) ||
          (is_news && is_regrouped(&e->registry, &twin->registry, same))))
         *SW_ADD(t->excused) = same;
     else if (changes_roll)
