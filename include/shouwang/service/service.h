@@ -21,7 +21,8 @@
 #include <shouwang/store/snapshot.h>
 #include <shouwang/store/writer.h>
 
-/* The limit of a batch. An input whose sender awaits an acknowledgement counts twice. */
+/* The number of entries at which a batch is full. Each input is one entry, and so is each
+ * acknowledgement that will be sent after the commit. */
 #define SW_BATCH_INPUTS 1000
 /* The limit while every input announces another (sw_offer.more). Large batches let the loop work on
  * while the writer makes a checkpoint or merges a journal. */
