@@ -11,17 +11,29 @@
 /* A hit that runs out within this many days of a retraction is pinned as a precaution. */
 enum { PRECAUTION_DAYS = 14 };
 
+typedef SW_ROWS(uint32_t) subject_list;
+
 struct twin {
     struct play play;
     uint32_t actor;
     /* the twin's subjects whose difference was permitted, and that are no longer compared */
-    SW_ROWS(uint32_t) excused;
+    subject_list excused;
     sw_day began;
-    SW_ROWS(uint32_t) pinned; /* the subjects that had a pin at the beginning */
-    char last_id[32];         /* the id of the last honest event that had one */
-    /* the households in which the actor reversed that event while they were below orange */
-    SW_ROWS(uint32_t) reversed_early;
+    subject_list pinned; /* the subjects that had a pin at the beginning */
+    char last_id[32];    /* the last event id given in a `meanwhile` line */
+    /* The households that were below orange when the actor reversed one of their events. Later
+     * inputs are evaluated without that event, which is a known gap (README.md). */
+    subject_list reversed_early;
 };
+
+static bool contains(const subject_list *list, uint32_t subject)
+{
+    for (size_t i = 0; i < list->n; i++) {
+        if (list->at[i] == subject)
+            return true;
+    }
+    return false;
+}
 
 void open_copy(struct play *p, const char *name, struct play *copy)
 {
@@ -243,10 +255,8 @@ static bool has_outlasted_pins(const struct sw_engine *e, uint32_t subject, cons
     size_t n;
     const struct sw_hit *hits = sw_hits(twin, same, &n);
 
-    for (size_t i = 0; i < t->pinned.n; i++) {
-        if (t->pinned.at[i] == same)
-            return false;
-    }
+    if (contains(&t->pinned, same))
+        return false;
     for (const struct sw_hit *h = hits; h < hits + n; h++) {
         const struct sw_edit *by = sw_edit_of_pin(twin, same, h->pin);
         const struct sw_hit *here = sw_hit_find(e, subject, h->rule);
@@ -312,17 +322,6 @@ static bool rests_on_retracted(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
-/* Checks whether the actor reversed an event before the household was serious. Later news is then
- * evaluated without that event, which is a known gap (README.md). */
-static bool was_reversed_early(const struct twin *t, uint32_t household)
-{
-    for (size_t i = 0; i < t->reversed_early.n; i++) {
-        if (t->reversed_early.at[i] == household)
-            return true;
-    }
-    return false;
-}
-
 /* Checks whether an honest source has entered a family that the actor had only put back into the
  * register. The twin has the same fact, but the household is still ended there. */
 static bool is_entered_by_news(const struct sw_engine *twin, uint32_t h, const char *line)
@@ -344,10 +343,8 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
     bool is_news = actor_of(e, line) == SW_NONE && !sw_str_starts(sw_str(line), SW_STR("pass "));
     const char *harm = NULL;
 
-    for (size_t i = 0; i < t->excused.n; i++) {
-        if (t->excused.at[i] == same)
-            return;
-    }
+    if (contains(&t->excused, same))
+        return;
     c->applied[INV_ALONE_ROLL] += is_on_roll(twin, same);
     if (due != NULL && sw_subject_of(twin, same)->level >= LEVEL_ORANGE) {
         c->applied[INV_ALONE_CASE]++;
@@ -360,7 +357,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
          (!changes_roll && has_ended_by_second_vote(e, subject, due, t->actor)) ||
          (is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
          (is_news && harm == lower_level && rests_on_retracted(e, subject)) ||
-         (is_news && !changes_roll && was_reversed_early(t, same)) ||
+         (is_news && !changes_roll && contains(&t->reversed_early, same)) ||
          (is_news && is_regrouped(&e->registry, &twin->registry, same))))
         *SW_ADD(t->excused) = same;
     else if (changes_roll)

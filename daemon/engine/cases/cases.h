@@ -565,6 +565,8 @@ bool sw_clock_is_late(const struct sw_case *c);
 /* Checks whether the countdown to the case's deadline is paused until a message about the case has
  * been sent, rather than until a date. */
 bool sw_clock_is_held(const struct sw_case *c);
+/* Checks whether the case's visit or deadline waits for a message to be sent. */
+bool sw_case_is_unsent(const struct sw_case *c);
 /* Ensures that an open case cannot wait for ever unnoticed. If the case has no timer, sets one that
  * notifies a person after a number of working days that depends on its level. */
 void sw_clock_bound(struct sw_engine *e, uint32_t index);

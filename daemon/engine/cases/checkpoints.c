@@ -343,11 +343,12 @@ void sw_checkpoints_confirm(struct sw_engine *e, uint32_t subject, uint64_t act)
 
 /* ---- listing the exceptions --------------------------------------------------------------- */
 
-/* Checks whether the file may have changed the order of a township's visits or questions. For a
- * case that was waiting for its turn, a change of points is enough, which no step records. */
+/* Checks whether the file may have changed the order of a township's visits or questions. Waiting
+ * cases are ranked by score, and a new score alone does not set `has_changed`. Every case that was
+ * waiting when the file reached it therefore counts. */
 static bool may_have_reordered(const struct sw_checkpoint *p)
 {
-    return p != NULL && (p->has_changed || p->was.visit_wanted != 0 || sw_clock_is_held(&p->was));
+    return p != NULL && (p->has_changed || sw_case_is_unsent(&p->was));
 }
 
 struct sw_retracted_file sw_retracted_file_of(const struct sw_engine *e, uint64_t import,

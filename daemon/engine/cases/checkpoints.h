@@ -62,7 +62,8 @@ struct sw_checkpoint_file {
 /* A retracted file, for listing its exceptions. */
 struct sw_retracted_file {
     uint64_t import;
-    /* By township: the oldest checkpoint of a case that the file may have reordered, or NULL. */
+    /* One entry per township: the checkpoint taken when the file could first have changed the order
+     * in which its families are visited or asked about, or NULL if it could not. */
     const struct sw_checkpoint **changed;
 };
 

@@ -466,6 +466,11 @@ bool sw_clock_is_held(const struct sw_case *c)
     return c->clock.runs && c->clock.paused > 0 && c->clock.until == SW_TIME_NEVER;
 }
 
+bool sw_case_is_unsent(const struct sw_case *c)
+{
+    return c->visit_wanted != 0 || sw_clock_is_held(c);
+}
+
 /* ---- pausing ------------------------------------------------------------------------------ */
 
 static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)

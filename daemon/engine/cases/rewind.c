@@ -181,12 +181,6 @@ static bool is_extra_case_decided(const struct rewind *r)
     return false;
 }
 
-/* Checks whether the case's deadline waits for a message to be sent. */
-static bool is_unsent(const struct sw_case *c)
-{
-    return c->visit_wanted != 0 || sw_clock_is_held(c);
-}
-
 static enum sw_exception find_obstacle(const struct rewind *r)
 {
     const struct sw_checkpoint *p = r->p;
@@ -233,7 +227,7 @@ static bool eases_serious_case(const struct rewind *r, bool returns)
     c = sw_case_at(r->e, r->st->newest_case);
     return returns && (!is_same_case(r) || was->level < c->level || was->state != c->state ||
                        was->due > c->due || (c->has_new_alert && !was->has_new_alert) ||
-                       (sw_clock_due(c) != 0 && !is_unsent(was) && sw_clock_due(was) == 0));
+                       (sw_clock_due(c) != 0 && !sw_case_is_unsent(was) && sw_clock_due(was) == 0));
 }
 
 /* ---- returning ---------------------------------------------------------------------------- */
@@ -336,7 +330,7 @@ static void announce(const struct rewind *r, const struct sw_case *left)
         sw_case_end_visit_wait(e, index);
     } else if (sw_case_is_asking(e, c)) {
         return;
-    } else if (left->closed != SW_DAY_NEVER && is_unsent(&r->p->was)) {
+    } else if (left->closed != SW_DAY_NEVER && sw_case_is_unsent(&r->p->was)) {
         sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
     } else if (left->closed != SW_DAY_NEVER || (left->level < c->level && !is_in_line)) {
         sw_case_request_notice(e, index, NOTICE_CAUSE, NOTIFY_ALL, SW_NONE);
