@@ -40,7 +40,6 @@ cli_obj := $(call obj,$(call src,cli cli/commands))
 wipe := $(B)/daemon/wipe.o # replaces free(), so it must not be in a library
 unit_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*.c))
 programs := $(B)/shouwangd $(B)/shouwang
-mo := $(B)/locale/zh_CN/LC_MESSAGES/shouwang.mo
 
 # If the system's SQLite is too old, SQLITE=folder compiles and links that folder's sqlite3.c.
 ifdef SQLITE
@@ -57,7 +56,7 @@ endif
 
 link = $(call q,LD,$@) $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $^
 
-all: $(programs) $(mo) $(B)/libshouwang.a
+all: $(programs) $(B)/libshouwang.a
 
 # The version has its own object file, so a new commit only relinks the two programs. They list it
 # before libshouwang.a, so it overrides the library's copy, which exists for programs that link the
@@ -84,9 +83,14 @@ $(B)/shouwangd: $(B)/version.o $(wipe) $(B)/daemon/main.o $(B)/libedge.a $(B)/li
 $(B)/shouwang: $(B)/version.o $(wipe) $(cli_obj) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-$(B)/locale/%/LC_MESSAGES/shouwang.mo: daemon/po/%.po
+# The Chinese messages are compiled in, as the bytes of gettext's catalogue.
+as_c_bytes = od -An -v -tu1 $(1) | sed 's/[0-9][0-9]*/&,/g'
+$(B)/daemon/base/zh_CN.inc: daemon/po/zh_CN.po | $(B)/libraries
 	@mkdir -p $(@D)
-	$(call q,PO,$@) msgfmt --check-format -o $@ $<
+	$(call q,PO,$@) msgfmt --check-format --no-hash --endianness=little -o $@.mo $<
+	@$(call as_c_bytes,$@.mo) >$@
+$(B)/daemon/base/i18n.o: $(B)/daemon/base/zh_CN.inc
+$(B)/daemon/base/i18n.o: ALL_CFLAGS += -I$(B)/daemon/base
 
 $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
@@ -219,7 +223,7 @@ $(B)/daemon/web/pages/files.inc: $(page_files) $(wildcard daemon/web/pages/files
 	$(call q,GEN,$@) for f in $(page_files); do echo "{\"$${f#*/files/}\", (const unsigned char[]){"; \
 	    case $$f in *.css | */phone/*.html) awk -v icons='$(ICONS)' -f $(embed) $$f ;; \
 	    */phone/phone.js) sed '$(strip_comments)' $$f ;; *) cat $$f ;; esac >$@.part || exit 1; \
-	    od -An -v -tu1 $@.part | sed 's/[0-9][0-9]*/&,/g'; echo "}, $$(wc -c <$@.part)},"; done >$@.new
+	    $(call as_c_bytes,$@.part); echo "}, $$(wc -c <$@.part)},"; done >$@.new
 	@mv $@.new $@
 
 $(B)/daemon/web/pages/response.o: $(B)/daemon/web/pages/files.inc
@@ -235,7 +239,7 @@ $(B)/tests/unit/store_%: $(B)/tests/unit/store_%.o $(B)/tests/crash/fault_vfs.o 
 
 # The manual's reference comes from the program. With --quiet, MkDocs would not be strict.
 manual := $(B)/manual/sections.js
-$(manual): $(B)/shouwang $(mo) rules/schema.yaml daemon/web/pages/files/tokens.css \
+$(manual): $(B)/shouwang rules/schema.yaml daemon/web/pages/files/tokens.css \
            $(shell find systemd -type f) $(wildcard daemon/*/*.md)
 	$(call q,DOC,$(@D)) SHOUWANG_BUILD=$(abspath $(B)) PYTHONDONTWRITEBYTECODE=1 \
 	    mkdocs build -f systemd/package/mkdocs/mkdocs.yml -d $(abspath $(@D)) >$(@D).log 2>&1 || \

@@ -806,7 +806,6 @@ int main(int argc, char **argv)
     int status = 1;
 
     sw_i18n_init();
-    sw_language_enable();
     if (argc == 2 && strcmp(argv[1], "--worker") == 0)
         return sw_worker_main();
     if (argc == 2 && strcmp(argv[1], "--parser") == 0)

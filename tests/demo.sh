@@ -20,7 +20,7 @@ went_live=$(date -u -d "$today - $days_live days" +%F) || exit 2
 kannel=$top/tests/e2e/kannel.sh
 unset NOTIFY_SOCKET WATCHDOG_USEC
 export no_proxy=127.0.0.1
-# A small system has no zh_CN locale; C.UTF-8 is always there and LANGUAGE chooses the texts.
+# The shell needs a locale that is installed, so LANGUAGE chooses the texts.
 case ${LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-${LANG:-}}}} in zh*) chinese=1 ;; *) chinese=0 ;; esac
 [ $chinese = 1 ] && export LANGUAGE=zh_CN
 export LC_ALL=C.UTF-8

@@ -76,12 +76,8 @@ static void load_rules(struct parser *p)
 }
 
 /* Makes the C library load the files that it would otherwise open on first use. */
-static void load_libraries(enum sw_language language)
+static void load_libraries(void)
 {
-    sw_language_use(SW_LANGUAGE_CHINESE);
-    (void)!_("commas");
-    sw_language_use(language);
-    (void)!_("commas");
     sw_charset_preload();
     tzset();
 }
@@ -100,7 +96,8 @@ int sw_parser_main(void)
         return EXIT_BROKEN;
     p.reading.request = request;
     size = (size_t)sw_json_int(request, "size");
-    load_libraries((enum sw_language)sw_json_int(request, "language"));
+    sw_language_use((enum sw_language)sw_json_int(request, "language"));
+    load_libraries();
     load_rules(&p);
     is_confined = sw_sandbox_enter(size);
     sw_buf_reserve(&p.bytes, size);

@@ -68,8 +68,8 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
                         : errno == ENOSPC || errno == EDQUOT ? SW_EFULL
                                                              : SW_EIO;
 
-    /* `err` is NULL in a forked child. It must not translate a message, because another thread may
-     * have held gettext's lock at the fork. */
+    /* `err` is NULL in a forked child. It must not call strerror(), because another thread may have
+     * held the C library's locale lock at the fork. */
     if (err == NULL)
         return code;
     return sw_fail(err, code, _("snapshot %s: %s"), path, strerror(errno));

@@ -2,12 +2,9 @@
 # installed.t - tests the installed CLI under any prefix and in the user's language.
 . "$(dirname "$0")/lib.sh"
 
-# ---- translations (every Debian has a program called /usr/bin/locale) ----------------------------
-mkdir -p "$work/usr/bin" "$work/usr/share"
+# ---- translations --------------------------------------------------------------------------------
+mkdir -p "$work/usr/bin"
 cp "$build/shouwang" "$build/shouwangd" "$work/usr/bin"
-cp -r "$build/locale" "$work/usr/share/locale"
-printf '#!/bin/sh\n' >"$work/usr/bin/locale"
-chmod 755 "$work/usr/bin/locale"
 
 first_line() { # first_line PROGRAM VARIABLE=VALUE…
     program=$1
@@ -15,9 +12,9 @@ first_line() { # first_line PROGRAM VARIABLE=VALUE…
     env -u LC_ALL "$@" "$work/usr/bin/$program" --help | head -1
 }
 is "$(first_line shouwang LANG=zh_CN.UTF-8)" "用法：shouwang [--config 文件] 命令 [--format table|json|csv|xlsx] [--help]" \
-    "an installed tool speaks Chinese beside a program named locale"
+    "an installed tool speaks Chinese without any other file"
 like "$(first_line shouwangd LANG=zh_CN.UTF-8)" "用法：" "and so does the daemon"
-for asked in LC_ALL=zh_CN.UTF-8 LC_MESSAGES=zh_CN.utf8 LANG=zh_CN LANGUAGE=zh_CN LANGUAGE=zh_CN:en \
+for asked in LC_ALL=zh_CN.UTF-8 LC_MESSAGES=zh_CN.utf8 LANG=zh_CN LANGUAGE=zh_CN LANGUAGE=bo:zh_CN:en \
     "LANG=zh_CN.UTF-8 LANGUAGE=" "LC_TIME=xx_XX.UTF-8 LANG=zh_CN.UTF-8" "LANG=C.UTF-8 LANGUAGE=zh_CN"; do
     # shellcheck disable=SC2086
     like "$(first_line shouwang $asked)" "用法：" "$asked"

@@ -75,7 +75,6 @@ int LLVMFuzzerInitialize(int *argc, char ***argv)
         exit(daemon_main(*argc, *argv));
     signal(SIGPIPE, SIG_IGN);
     sw_i18n_init();
-    sw_language_enable();
     return 0;
 }
 
