@@ -497,8 +497,6 @@ static bool stand_by(struct daemon *d)
  * the caller can try again. Logs any other failure. */
 static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
 {
-    struct sw_buf diagnostics = {
-        0}; /* messages from loading the rule files; logged if opening fails */
     struct sw_service_conf conf = {
         .loop = d->loop,
         .backend = sw_backend_for(d->config->database),
@@ -511,18 +509,15 @@ static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
         .hooks = {d, now, on_claim, on_message, on_changed, on_published, on_fatal},
         .machine = this_machine(d),
         .earliest = (sw_time)EARLIEST * 86400 * SW_SECOND,
-        .rules = sw_rules_load(d->config->rules, &diagnostics),
+        .rule_folder = d->config->rules,
         .followed = d->api.lock == NULL ? NULL : &d->followed,
         .progress = on_progress,
         .rebuilding = on_rebuilding,
     };
     enum sw_code rc = sw_service_open(&d->service, &conf, err);
 
-    if (rc != SW_OK && rc != SW_EFULL) {
-        sw_log_text(SW_LOG_ERROR, sw_buf_view(&diagnostics));
+    if (rc != SW_OK && rc != SW_EFULL)
         sw_log(SW_LOG_ERROR, "store", "cannot open", "error=\"%s\"", err->text);
-    }
-    sw_buf_free(&diagnostics);
     return rc;
 }
 
@@ -584,6 +579,9 @@ static void begin_rules(struct daemon *d)
         sw_activator_begin(d->activator);
         return;
     }
+    d->api.last_reload_good = sw_rules_match_folder(active, d->config->rules);
+    if (d->api.last_reload_good)
+        return;
     files = sw_rules_tuned(d->config->rules, sw_bundle_tuned(sw_ruleset_bundle(active)), &diag);
     d->api.last_reload_good = files != NULL;
     if (files != NULL && strcmp(sw_ruleset_digest(files), sw_ruleset_digest(active)) != 0)

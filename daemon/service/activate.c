@@ -209,6 +209,12 @@ static void on_stored(void *ctx, uint64_t token, const struct sw_ack *ack)
     end(ctx, true);
 }
 
+static void log_active(const struct sw_ruleset *rs)
+{
+    sw_log(SW_LOG_INFO, "rules", "active", "count=%zu digest=%.12s", sw_ruleset_rules(rs),
+           sw_ruleset_digest(rs));
+}
+
 /* Hands the new ruleset to the service for activation. If `waits` is true, the activation request
  * is answered only after the activation is committed. Otherwise it is answered at once, because
  * nothing is committed to an empty log before its first input. */
@@ -221,8 +227,7 @@ static void activate(struct sw_activator *a, bool waits)
         warn_of_versions(a, rs);
     sw_buf_printf(&a->text, _("%zu rules are active (%.12s)\n"), sw_ruleset_rules(rs),
                   sw_ruleset_digest(rs));
-    sw_log(SW_LOG_INFO, "rules", "active", "count=%zu digest=%.12s", sw_ruleset_rules(rs),
-           sw_ruleset_digest(rs));
+    log_active(rs);
     if (!sw_service_activate(a->conf.service, rs, &a->why, waits ? &a->source : NULL) || !waits)
         end(a, true);
 }
@@ -555,11 +560,14 @@ static struct sw_ruleset *load(struct sw_activator *a)
 
     sw_diag_format(&diag, &a->text);
     sw_diag_free(&diag);
-    if (rs != NULL && sw_rules_run_tests(a->conf.folder, rs, &a->text) > 0 && !was_active) {
-        sw_ruleset_free(rs);
-        rs = NULL;
+    if (rs == NULL || sw_rules_run_tests(a->conf.folder, rs, &a->text) == 0)
+        return rs;
+    if (was_active) {
+        sw_log(SW_LOG_WARN, "rules", "tests of these rules fail; see shouwang rules test", NULL);
+        return rs;
     }
-    return rs;
+    sw_ruleset_free(rs);
+    return NULL;
 }
 
 static void load_folder(struct sw_activator *a)
@@ -587,6 +595,22 @@ static void load_folder(struct sw_activator *a)
         activate(a, false);
     else
         try_rules(a);
+}
+
+/* Checks whether the daemon starts with the same program and the same rule files as before.
+ * Compiling and testing the folder could then show nothing new. */
+static bool is_plain_restart(const struct sw_activator *a)
+{
+    return sw_str_is(a->why.origin, "start") && !sw_service_was_upgraded(a->conf.service) &&
+           sw_rules_match_folder(active_rules(a), a->conf.folder);
+}
+
+static void keep_active_rules(struct sw_activator *a)
+{
+    warn_of_areas(a, active_rules(a));
+    warn_of_calendar(a, active_rules(a), &a->text);
+    log_active(active_rules(a));
+    end(a, true);
 }
 
 /* Applies parameter values set in the workbench to the active ruleset, and starts a preview of the
@@ -646,6 +670,8 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
                    : sw_bundle_tuned(sw_ruleset_bundle(active_rules(a)));
     if (r->after != 0)
         apply_tuned(a);
+    else if (is_plain_restart(a))
+        keep_active_rules(a);
     else
         load_folder(a);
 }

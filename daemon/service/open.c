@@ -1,5 +1,6 @@
 /* open.c - opens the service (takes over the database and loads the engine) and shuts it down. */
 #include "crashes.h"
+#include "rulecheck.h"
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -76,10 +77,28 @@ static void log_upgrade(struct sw_service *p)
 
     if (sw_engine_is_same_version(p->engine, &last) || p->pos == 0)
         return;
+    p->was_upgraded = true;
     sw_buf_printf(&body, "%s %s", sw_code_fingerprint, sw_version);
     sw_log(SW_LOG_INFO, "store", "the program was upgraded", "before=%s now=%s", last, sw_version);
     sw_service_apply_own(p, SW_IN_UPGRADE, sw_service_now(p), sw_buf_view(&body));
     sw_buf_free(&body);
+}
+
+bool sw_service_was_upgraded(const struct sw_service *p)
+{
+    return p->was_upgraded;
+}
+
+/* Compiles and tests a rule folder. If that fails, logs the reasons and returns NULL. */
+static struct sw_ruleset *load_rule_folder(const char *folder)
+{
+    struct sw_buf diagnostics = {0};
+    struct sw_ruleset *rules = sw_rules_load(folder, &diagnostics);
+
+    if (rules == NULL)
+        sw_log_text(SW_LOG_ERROR, sw_buf_view(&diagnostics));
+    sw_buf_free(&diagnostics);
+    return rules;
 }
 
 /* Creates the engine if the log is empty, and queues the configured ruleset for activation with the
@@ -89,12 +108,14 @@ static enum sw_code use_initial_rules(struct sw_service *p, struct sw_err *err)
     struct sw_ruleset *files = p->conf.rules;
 
     p->conf.rules = NULL;
-    if (p->engine == NULL && files == NULL)
-        return sw_fail(err, SW_EINVALID, _("a new database needs rules"));
     if (p->engine != NULL) {
         sw_ruleset_free(files);
         return SW_OK;
     }
+    if (files == NULL && p->conf.rule_folder != NULL)
+        files = load_rule_folder(p->conf.rule_folder);
+    if (files == NULL)
+        return sw_fail(err, SW_EINVALID, _("a new database needs rules"));
     p->engine = sw_engine_new(p->lease.key, sw_ruleset_ref(files));
     p->next_rules = files;
     p->next.origin = SW_STR("start");

@@ -72,6 +72,22 @@ struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag)
     return sw_rules_tuned(dir, SW_STR(""), diag);
 }
 
+bool sw_rules_match_folder(const struct sw_ruleset *rs, const char *dir)
+{
+    struct sw_err err;
+    struct sw_bundle *files = sw_bundle_load(dir, &err);
+    struct sw_bundle *tuned;
+    bool matches;
+
+    if (files == NULL)
+        return false;
+    tuned = sw_bundle_tune(files, sw_bundle_tuned(sw_ruleset_bundle(rs)));
+    matches = strcmp(tuned->digest, sw_ruleset_digest(rs)) == 0;
+    sw_bundle_free(tuned);
+    sw_bundle_free(files);
+    return matches;
+}
+
 /* ---- the rules that a test file names ----------------------------------------------------- */
 
 /* Expands the glob patterns under `rule_files:`, relative to the test file, into `found`. Returns

@@ -14,6 +14,9 @@ struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag);
 /* Compiles like sw_rules_compile(), and also applies the values that were tuned in the workbench
  * (rules/settings.h). */
 struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct sw_diag *diag);
+/* Checks, without compiling, whether `dir` holds exactly the files that `rs` was compiled from.
+ * Returns false if they cannot be read. */
+bool sw_rules_match_folder(const struct sw_ruleset *rs, const char *dir);
 /* Compiles the rules that a test file names under `rule_files:`, which must be one folder or files
  * of one folder. Returns NULL on error, with the reason in `diag`. */
 struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct sw_diag *diag);

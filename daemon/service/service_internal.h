@@ -160,6 +160,7 @@ struct sw_service {
     bool closing, dead;
     bool is_rehearsal; /* see rehearsal.h */
     bool is_purge_held;
+    bool was_upgraded; /* see sw_service_was_upgraded() */
     /* first day of the last month whose retention purge is complete; 0 before the first purge */
     sw_day purged_month;
     /* log position up to which the running retention purge has examined the inputs */
