@@ -15,20 +15,30 @@ CFLAGS ?= -O2 -g
 HARD = $(if $(findstring _FORTIFY_SOURCE,$(CFLAGS)),,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2) \
        -fstack-protector-strong -fPIE
 ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -Iinclude -Idaemon -fdebug-prefix-map=$(CURDIR)=. \
-             $(WARN) $(HARD) $(CFLAGS)
+             $(library_cflags) $(WARN) $(HARD) $(CFLAGS)
 ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 
-# Source folders and the libraries they need. The pure folders form libshouwang.a and do no I/O of
+# Source folders. The pure folders form libshouwang.a and do no I/O of
 # their own; the edge folders form libedge.a.
 stages = state evaluate cases notify submissions replies feeds review
 pure = base lang model rules $(stages:%=engine/%) engine result explain explain/backtest
 edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report view api api/forms api/uploads api/nouns web web/pages route
-LIBS_pure = -lyaml -lyajl -lcrypto -lm
-LIBS_sqlite = -lsqlite3
-LIBS_tables = -lexpat -lzip -lxml2 -lxlsxwriter
-LIBS = -lev -lzmq $(LIBS_sqlite) -lpq -lcurl -lmicrohttpd -lseccomp -lqrencode $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
-headers = ev.h zmq.h store/sqlite/driver.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
-          expat.h zip.h seccomp.h libxml/HTMLparser.h xlsxwriter.h qrencode.h libpq-fe.h
+
+# The libraries, by their names in pkg-config. libev has none. $(B)/libraries reports missing ones.
+PKG_CONFIG ?= pkg-config
+modules_pure = yaml-0.1 yajl libcrypto
+modules_store = $(if $(SQLITE),,sqlite3) libpq $(modules_pure)
+modules = libzmq libcurl libmicrohttpd libseccomp libqrencode expat libzip libxml-2.0 xlsxwriter \
+          $(modules_store)
+libs_of = $(shell $(PKG_CONFIG) --libs $(1) 2>/dev/null)
+cflags_of = $(patsubst -I%,-isystem %,$(shell $(PKG_CONFIG) --cflags $(1) 2>/dev/null))
+own_sqlite := $(if $(SQLITE),$(B)/sqlite3.o)
+LIBS_pure := $(call libs_of,$(modules_pure)) -lm
+LIBS_store := $(own_sqlite) $(call libs_of,$(modules_store)) -lev -lm -lpthread -ldl
+LIBS := $(own_sqlite) $(call libs_of,$(modules)) -lev -lm -lpthread -ldl
+# Only one file gets the flags of xlsxwriter, because they may bring minizip's zip.h before libzip's.
+library_cflags := $(call cflags_of,$(filter-out xlsxwriter,$(modules)))
+$(B)/daemon/report/xlsx.o: ALL_CFLAGS += $(call cflags_of,xlsxwriter)
 
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))
@@ -44,7 +54,6 @@ programs := $(B)/shouwangd $(B)/shouwang
 # If the system's SQLite is too old, SQLITE=folder compiles and links that folder's sqlite3.c.
 ifdef SQLITE
 ALL_CFLAGS += -isystem $(SQLITE)
-LIBS_sqlite = $(B)/sqlite3.o
 $(B)/sqlite3.o: $(SQLITE)/sqlite3.c
 	@mkdir -p $(@D)
 	$(call q,CC,$<) $(CC) -O2 -fPIE -w -c -o $@ $<
@@ -205,13 +214,6 @@ $(B)/daemon/rules/workflow.o: ALL_CFLAGS += -I$(B)/daemon/rules
 $(B)/daemon/api/forms/templates.o: $(B)/daemon/api/forms/templates.inc
 $(B)/daemon/api/forms/templates.o: ALL_CFLAGS += -I$(B)/daemon/api/forms
 
-# libxml2 keeps its headers in a folder of their own, below the compiler's sysroot if it has one.
-$(B)/daemon/import/grid/html.o $(B)/libraries: ALL_CFLAGS += \
-    -isystem $(shell $(CC) -print-sysroot 2>/dev/null)/usr/include/libxml2
-# So does libpq on Debian.
-$(call obj,$(call src,store/postgres) tests/scenario/postgres.c) $(B)/libraries: ALL_CFLAGS += \
-    -isystem $(shell $(CC) -print-sysroot 2>/dev/null)/usr/include/postgresql
-
 # The web pages' files are embedded in the daemon, so that none can go missing. Every phone
 # page includes phone.js, so it loses its indentation and comment lines. ICONS is the folder with
 # the SVG files of Bootstrap Icons; if it is empty, the pages have no icons.
@@ -234,7 +236,7 @@ $(B)/daemon/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
 $(B)/libstore.a: $(call obj,$(call src,base model store store/sql store/sqlite store/postgres report))
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
-$(B)/tests/unit/store_%: LIBS := -lev $(LIBS_sqlite) -lpq $(LIBS_pure) -lpthread
+$(B)/tests/unit/store_%: LIBS := $(LIBS_store)
 $(B)/tests/unit/store_%: $(B)/tests/unit/store_%.o $(B)/tests/crash/fault_vfs.o $(B)/libstore.a
 	$(link) $(LIBS)
 
@@ -478,7 +480,10 @@ tidy cppcheck:
 # clang builds the fuzz targets and all the code they reach, instrumented, in a separate folder.
 fuzz:
 	@.ci/packages lint
-	tests/fuzz/run $(B)-fuzz $${FUZZ_SECONDS:-60} $(FUZZ_TARGETS)
+	@$(MAKE) -s --no-print-directory run-fuzzers
+run-fuzzers: # in a second make, because pkg-config finds the libraries only once they are installed
+	LIBS='$(LIBS)' tests/fuzz/run $(B)-fuzz $${FUZZ_SECONDS:-60} $(FUZZ_TARGETS)
+.PHONY: run-fuzzers
 
 # DESTDIR=folder stages the installation; prefix=/usr/local relocates it. Files that the county has
 # edited are preserved.
@@ -534,8 +539,8 @@ rules_prog := $(addprefix $(B)/tests/bench/,alerts bills rules whatif)
 $(rules_prog): ALL_LDFLAGS += -Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc
 $(rules_prog): $(B)/tests/bench/%: $(B)/tests/bench/%.o $(call obj,$(addprefix tests/bench/,allocs.c \
                bench.c county.c pack.c)) $(B)/libshouwang.a
-	$(link) $(LIBS_pure) $(LIBS_sqlite) -lluajit-5.1
-$(B)/tests/bench/rules.o: ALL_CFLAGS += -isystem /usr/include/luajit-2.1
+	$(link) $(LIBS_store) $(call libs_of,luajit)
+$(B)/tests/bench/rules.o: ALL_CFLAGS += $(call cflags_of,luajit)
 
 bench:
 	@.ci/packages bench
@@ -611,12 +616,13 @@ $(B)/%.o: %.c | $(B)/libraries
 	@mkdir -p $(@D)
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 
-# Checks for the required headers first, so that a missing library is reported by package name
-# rather than as a compiler error.
-$(B)/libraries: $(filter %.o,$(LIBS_sqlite))
+# Checks for the libraries first, so that a missing one is reported by package name rather than as a
+# compiler error. SQLite's driver checks that library's version.
+$(B)/libraries: $(own_sqlite)
 	@mkdir -p $(@D)
-	@printf '#include <%s>\n' $(headers) | $(CC) $(ALL_CFLAGS) -x c -E -o /dev/null - 2>$@.log && \
-	    command -v msgfmt >>$@.log || { cat $@.log; .ci/packages -n; exit 1; }
+	@{ $(PKG_CONFIG) --print-errors --cflags $(modules) && command -v msgfmt && \
+	    printf '#include <%s>\n' ev.h store/sqlite/driver.h | $(CC) $(ALL_CFLAGS) -x c -E -; \
+	} >/dev/null || { .ci/packages -n; exit 1; }
 	@touch $@
 
 .SECONDARY:
