@@ -37,7 +37,7 @@ gone|out of order
 END
 out=$(shouwang gateway test dead 13800138001 2>&1)
 is "$?" 1 "a gateway that does not run"
-like "$out" "Couldn't connect" "with the reason"
+like "$out" "connect to server" "with the reason"
 like "$(LANGUAGE=zh_CN shouwang gateway test dead 13800138001 2>&1)" "暂时发不出" "in Chinese"
 
 while IFS='|' read -r arguments expected; do

@@ -214,7 +214,7 @@ static void test_headers(void)
     is_str(sw_str(rogue.last), "");
     reply = ask("HTTP/1.1 503 X\r\nRetry-After: Sat, 21 Nov 2099 00:00:00 GMT\r\n\r\n", ROGUE_CLOSE,
                 false);
-    ok(atoll(reply.retry_after) > 1000000);
+    ok(atoll(reply.retry_after) >= 6 * 3600); /* newer versions of curl give at most six hours */
     is_str(
         sw_str(ask("HTTP/1.1 503 X\r\nRetry-After: soon\r\n\r\n", ROGUE_CLOSE, false).retry_after),
         "");
