@@ -2,6 +2,7 @@
 .DEFAULT_GOAL := all
 B ?= build
 V ?= 0
+export SHOUWANG_BUILD := $(abspath $(B))
 ifeq ($(origin CC),default)
 CC = gcc
 endif
@@ -14,7 +15,7 @@ endif
 CFLAGS ?= -O2 -g
 HARD = $(if $(findstring _FORTIFY_SOURCE,$(CFLAGS)),,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2) \
        -fstack-protector-strong -fPIE
-ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -Iinclude -Idaemon -fdebug-prefix-map=$(CURDIR)=. \
+ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -Iinclude -Idaemon -fdebug-prefix-map="$(CURDIR)"=. \
              $(library_cflags) $(WARN) $(HARD) $(CFLAGS)
 ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 
@@ -244,8 +245,8 @@ $(B)/tests/unit/store_%: $(B)/tests/unit/store_%.o $(B)/tests/crash/fault_vfs.o 
 manual := $(B)/manual/sections.js
 $(manual): $(B)/shouwang rules/schema.yaml daemon/web/pages/files/tokens.css \
            $(shell find systemd -type f) $(wildcard daemon/*/*.md)
-	$(call q,DOC,$(@D)) SHOUWANG_BUILD=$(abspath $(B)) PYTHONDONTWRITEBYTECODE=1 \
-	    mkdocs build -f systemd/package/mkdocs/mkdocs.yml -d $(abspath $(@D)) >$(@D).log 2>&1 || \
+	$(call q,DOC,$(@D)) PYTHONDONTWRITEBYTECODE=1 \
+	    mkdocs build -f systemd/package/mkdocs/mkdocs.yml -d "$(abspath $(@D))" >$(@D).log 2>&1 || \
 	    { cat $(@D).log; rm -rf $(@D); exit 1; }
 
 # ---- targets for users ---------------------------------------------------------------------------
@@ -314,7 +315,7 @@ test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tes
              $(B)/tests/e2e/pause.so
 
 include tests/suites.mk
-prove = SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures --exec tests/tap
+prove = prove --timer --failures --exec tests/tap
 
 test-programs:
 	@.ci/packages test
@@ -392,19 +393,19 @@ test-peers:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells) $(sql) $(B)/tests/peers/post_webhook \
 	    $(B)/tests/peers/miss_rate
 	cd tests/peers && npm ci --no-fund --no-audit
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer tests/peers/*.t
+	prove --timer tests/peers/*.t
 
 page_tests := $(call longest_first,$(wildcard tests/pages/*.t.js))
 test-pages:
 	@.ci/packages test pages
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/e2e/clock.so $(manual)
 	cd tests/pages && npm ci --no-fund --no-audit
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node $(page_tests)
+	prove --timer --comments -j2 --exec node $(page_tests)
 test-scripts:
 	@.ci/packages scripts
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all
 	cd tests/pages && npm ci --no-fund --no-audit
-	SHOUWANG_BUILD=$(abspath $(B)) tests/pages/check-scripts
+	tests/pages/check-scripts
 # Regenerates the manual's screenshots after a visible change.
 pictures: export HOUSEHOLDS = 18490
 pictures: test-pages
@@ -412,13 +413,13 @@ pictures: test-pages
 	for picture in systemd/manual/pictures/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
 bench-pages: all county $(sql) $(B)/tests/e2e/clock.so
 	@.ci/packages test pages
-	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench.js
+	node tests/pages/bench.js
 bench-upload: all county $(sql) $(B)/tests/e2e/clock.so $(B)/tests/bench/turns.so
 	@.ci/packages test pages
-	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench-upload.js
+	node tests/pages/bench-upload.js
 bench-loop: all county $(B)/tests/e2e/clock.so $(B)/tests/bench/turns.so
 	@.ci/packages test pages
-	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench-loop.js
+	node tests/pages/bench-loop.js
 .PHONY: test-pages test-scripts pictures bench-pages bench-upload bench-loop
 
 # Needs root: builds a Debian system and boots it in a container.
@@ -426,7 +427,7 @@ test-boot:
 	@.ci/packages deb boot
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/e2e/clock.so
 	@$(MAKE) -s --no-print-directory deb
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/*.t
+	prove --timer --comments tests/boot/*.t
 
 # Runs SEEDS seeds of tests/simulation on all cores, and prints how often each invariant applied.
 SEEDS = 300
@@ -441,15 +442,15 @@ city-programs:
 	@.ci/packages city
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/e2e/sink $(B)/tests/e2e/clock.so
 demo-city: city-programs
-	@SHOUWANG_BUILD=$(abspath $(B)) tests/city/demo.sh
+	@tests/city/demo.sh
 bench-standby: city-programs
-	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/postgres
-	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/takeover
+	tests/bench/postgres
+	tests/bench/takeover
 .PHONY: city-programs demo-city bench-standby
 
 .PHONY: bench-queue
 bench-queue: all $(B)/tests/e2e/sink $(sql) $(B)/tests/e2e/clock.so
-	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/queue
+	tests/bench/queue
 
 unit: $(unit_prog)
 	prove --timer --exec tests/tap $(unit_prog)
@@ -508,12 +509,12 @@ deb:
 	@.ci/packages deb
 	@$(MAKE) -s --no-print-directory all
 	@rm -rf $(B)/deb
-	@$(MAKE) -s --no-print-directory install DESTDIR=$(abspath $(B))/deb prefix=/usr
+	@$(MAKE) -s --no-print-directory install DESTDIR="$(abspath $(B))/deb" prefix=/usr
 	@CC='$(CC)' systemd/package/deb $(B) $(VERSION)
 
 store-release: all $(sql) $(B)/tests/e2e/sink $(B)/tests/e2e/clock.so
 	@.ci/packages test
-	@SHOUWANG_BUILD=$(abspath $(B)) tests/releases/store
+	@tests/releases/store
 .PHONY: store-release
 
 clean:
@@ -558,7 +559,7 @@ bench-smoke: bench bench-rules bench-confirmations
 bench-load:
 	@.ci/packages test
 	@$(MAKE) -s --no-print-directory all $(sql)
-	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/load
+	tests/bench/load
 confirmations := $(B)/tests/bench/confirmations
 $(confirmations): ALL_LDFLAGS += $(player_wraps) -Wl,--wrap=sw_realtime
 $(confirmations): $(call obj,tests/bench/confirmations.c tests/simulation/call_lines.c) $(player)
@@ -571,7 +572,7 @@ bench-confirmations: county $(confirmations)
 bench-grid:
 	@.ci/packages test bench
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells)
-	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/grid $(ROWS)
+	tests/bench/grid $(ROWS)
 .PHONY: bench bench-rules bench-smoke bench-load bench-grid
 
 $(B)/tests/bench/backtest_time: $(B)/tests/bench/backtest_time.o $(B)/libedge.a $(B)/libshouwang.a
@@ -580,11 +581,11 @@ bench-backtest:
 	@.ci/packages test bench
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/bench/backtest_time
 	cd tests/bench/duckdb && npm install --no-package-lock --no-fund --no-audit
-	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/backtest
+	tests/bench/backtest
 bench-flink:
 	@.ci/packages flink
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so
-	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/beside-flink
+	tests/bench/beside-flink
 .PHONY: bench-backtest bench-flink
 
 # Generates a synthetic county from a seed; see tests/data/county/README.md.

@@ -44,13 +44,22 @@ stop_all() {
     [ -d "$work/kannel" ] && "$kannel" stop "$work/kannel"
     pids=""
 }
-trap stop_all EXIT
+# A socket's path has at most 107 bytes, and one in LD_PRELOAD has no space, so neither can be in the
+# checkout. The configurations outlast the demo, and must not name this folder afterwards.
+short=$(mktemp -d /tmp/shouwang-demo-XXXXXX) || exit 2
+clean_up() {
+    stop_all
+    find "$work" -name shouwang.yaml -exec sed -i '/^control:/d' {} +
+    rm -rf "$short"
+}
+trap clean_up EXIT
 trap 'exit 130' INT TERM
 
 . "$top/tests/e2e/wait.sh"
 . "$top/tests/e2e/pages.sh"
 
-clock=(env "LD_PRELOAD=$build/tests/e2e/clock.so" "CLOCK_OFF=$work/clock") # a command prefix
+ln -s "$build/tests/e2e/clock.so" "$short"
+clock=(env "LD_PRELOAD=$short/clock.so" "CLOCK_OFF=$work/clock") # a command prefix
 set_clock() { # set_clock DATE HH:MM
     perl -e 'print pack("q", $ARGV[0])' -- $(($(TZ=Asia/Shanghai date -d "$*" +%s) - $(date +%s))) |
         dd of="$work/clock" conv=notrunc status=none
@@ -78,7 +87,8 @@ start_daemon() { # start_daemon FOLDER [SMS_URL]: starts a daemon with its datab
     mkdir -p "$1/data"
     cat >"$SHOUWANG_CONFIG" <<END
 data: data
-rules: $top/rules
+control: $short/control
+rules: "$top/rules"
 intake: {allow_plain: true, router: ["tcp://127.0.0.1:$router_port"]}
 http: {listen: "127.0.0.1:$http_port"}
 pages: {listen: "127.0.0.1:$pages_port", address: "$pages", reply_to: "$KANNEL_SENDER"}
@@ -86,11 +96,11 @@ gateways:
   sms:
     profile: kannel
     params: {base: "${2:-$KANNEL_SEND}", username: "$KANNEL_USER", sender: "$KANNEL_SENDER", our_base: "http://127.0.0.1:$http_port"}
-    secrets: {password_file: $work/password}
+    secrets: {password_file: "$work/password"}
   team:
     profile: standard-webhooks
     params: {url: "http://127.0.0.1:$(cat "$work/sink.port")/ok"}
-    secrets: {secret_file: $work/secret}
+    secrets: {secret_file: "$work/secret"}
 END
     "${clock[@]}" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/daemon.log" &
     daemon=$!

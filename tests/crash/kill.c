@@ -158,8 +158,8 @@ static unsigned int start_sink(struct trial *t)
 
     path_in(log, t, "sink.jsonl");
     path_in(port, t, "sink.port");
-    snprintf(command, sizeof(command), "%s/tests/e2e/sink %s >%s & echo $! >%s.pid", t->build, log,
-             port, port);
+    snprintf(command, sizeof(command), "'%s/tests/e2e/sink' %s >%s & echo $! >%s.pid", t->build,
+             log, port, port);
     run(command);
     for (int i = 0; i < TAP_PATIENCE * 50 && text[0] == '\0'; i++) {
         usleep(20000);
@@ -234,7 +234,7 @@ static void load_registry(struct trial *t, const char *county)
     if (!wait_ready(t))
         die("the daemon does not start");
     snprintf(command, sizeof(command),
-             "SHOUWANG_CONFIG=%s/shouwang.yaml %s/shouwang event import %s 2>>%s/import.log",
+             "SHOUWANG_CONFIG=%s/shouwang.yaml '%s/shouwang' event import %s 2>>%s/import.log",
              t->folder, t->build, county, t->folder);
     if (run(command) != 0)
         die("import");
@@ -612,7 +612,7 @@ static void make_county(const char *build, const char *folder)
     char command[900];
 
     snprintf(command, sizeof(command),
-             "%s/tests/data/county/county --seed 5 --scale 0.2 %s/county >/dev/null && "
+             "'%s/tests/data/county/county' --seed 5 --scale 0.2 %s/county >/dev/null && "
              "cp -rL \"${RULES:-tests/data/plain}\" %s/rules",
              build, folder, folder);
     if (run(command) != 0)

@@ -61,7 +61,7 @@ export class County {
   #events = 0;
   env = {
     ...process.env, LC_ALL: 'C.UTF-8', LANGUAGE: 'zh_CN', SHOUWANG_CONFIG: `${this.work}/shouwang.yaml`,
-    LD_PRELOAD: `${build}/tests/e2e/clock.so`, CLOCK_OFF: `${this.work}/clock`, ASAN_OPTIONS: 'verify_asan_link_order=0',
+    LD_LIBRARY_PATH: `${build}/tests/e2e`, LD_PRELOAD: 'clock.so', CLOCK_OFF: `${this.work}/clock`, ASAN_OPTIONS: 'verify_asan_link_order=0',
   };
 
   // With `majority`, the county has chosen the voting policy that asks about orange households too.

@@ -274,7 +274,8 @@ static void become_daemon(const char *build)
 
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     setenv("CLOCK_AT", path_of("clock"), 1);
-    setenv("LD_PRELOAD", sw_arena_printf(&s.arena, "%s/tests/e2e/clock.so", build).p, 1);
+    setenv("LD_LIBRARY_PATH", sw_arena_printf(&s.arena, "%s/tests/e2e", build).p, 1);
+    setenv("LD_PRELOAD", "clock.so", 1);
     setenv("ASAN_OPTIONS", "verify_asan_link_order=0", 1);
     execl(program, program, "--config", path_of("shouwang.yaml"), (char *)NULL);
     _exit(127);
