@@ -4,23 +4,31 @@
  * time and to the uptime, as if that much time had passed. An optional second int64 is added to the
  * system time alone, as if the clock had been set. The file may change while the process runs.
  * CLOCK_MONOTONIC is unaffected. With CLOCK_AT instead, the file holds the time itself, which stays
- * frozen until the file changes. */
+ * frozen until the file changes.
+ *
+ * CLOCK_SHIFT is a number of seconds that moves the whole machine to another date. It is added to
+ * the system time before anything else, and to the times at which files were modified. */
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
+
+static int64_t shift; /* CLOCK_SHIFT */
 
 static void bend(clockid_t clock, struct timespec *ts)
 {
     static volatile const int64_t *seconds;
     static bool stands;
 
+    if (clock != CLOCK_BOOTTIME)
+        ts->tv_sec += shift;
     if (seconds == NULL) {
         const char *path = getenv("CLOCK_AT");
         void *at;
@@ -45,8 +53,11 @@ static void bend(clockid_t clock, struct timespec *ts)
  * It is NULL while other libraries are still being initialised. */
 static int (*real_clock)(clockid_t clock, struct timespec *ts);
 
-__attribute__((constructor)) static void find_real_clock(void)
+__attribute__((constructor)) static void initialise(void)
 {
+    const char *given = getenv("CLOCK_SHIFT");
+
+    shift = given == NULL ? 0 : atoll(given);
     *(void **)&real_clock = dlsym(dlopen("libc.so.6", RTLD_LAZY), "clock_gettime");
 }
 
@@ -79,4 +90,52 @@ time_t time(time_t *at)
     if (at != NULL)
         *at = ts.tv_sec;
     return ts.tv_sec;
+}
+
+/* ---- the times of files ------------------------------------------------------------------- */
+
+int fstatat(int folder, const char *restrict path, struct stat *restrict st, int flags)
+{
+    const int rc = (int)syscall(SYS_newfstatat, folder, path, st, flags);
+
+    if (rc == 0)
+        st->st_mtime += shift;
+    return rc;
+}
+
+int stat(const char *restrict path, struct stat *restrict st)
+{
+    return fstatat(AT_FDCWD, path, st, 0);
+}
+
+int lstat(const char *restrict path, struct stat *restrict st)
+{
+    return fstatat(AT_FDCWD, path, st, AT_SYMLINK_NOFOLLOW);
+}
+
+int fstat(int fd, struct stat *st)
+{
+    return fstatat(fd, "", st, AT_EMPTY_PATH);
+}
+
+/* Takes the shift off the modification time, and then sets the file's times. */
+static int set_times(int fd, const char *path, const struct timespec times[2], int flags)
+{
+    struct timespec real[2] = {{0, UTIME_NOW}, {0, UTIME_NOW}};
+
+    if (times != NULL) {
+        real[0] = times[0];
+        real[1] = (struct timespec){times[1].tv_sec - shift, times[1].tv_nsec};
+    }
+    return (int)syscall(SYS_utimensat, fd, path, real, flags);
+}
+
+int utimensat(int folder, const char *path, const struct timespec times[2], int flags)
+{
+    return set_times(folder, path, times, flags);
+}
+
+int futimens(int fd, const struct timespec times[2])
+{
+    return set_times(fd, NULL, times, 0);
 }

@@ -99,16 +99,12 @@ rm -rf "$work/data"
 mkdir "$work/data"
 clock "-$(date +%s)"
 start_daemon
-as_installed() {
-    CLOCK_OFF="$work/off" LD_PRELOAD="$build/tests/e2e/clock.so" ASAN_OPTIONS="verify_asan_link_order=0:${ASAN_OPTIONS:-}" \
-        "$build/shouwang" "$@" 2>&1
-}
-out=$(as_installed event import "$work/county")
+out=$(shouwang event import "$work/county" 2>&1)
 is $? 1 "a registry is not loaded on a day that cannot be"
 like "$out" "this machine's clock says 1970-01-01" "the clock is named"
 is "$(echo "$out" | grep -c csv)" 0 "and no row is refused for it"
 clock 0
-as_installed event import "$work/county" >"$work/output"
+shouwang event import "$work/county" >"$work/output" 2>&1
 is "$?$(grep -c '^[1-9][0-9]* stored.* 0 refused' "$work/output")" 01 "once it is set, all of them go in"
 stop_daemon
 done_testing

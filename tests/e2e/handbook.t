@@ -70,11 +70,7 @@ wait_for are_sent confirmation 3
 
 # ---- the handbook's commands ---------------------------------------------------------------------
 
-mkdir "$work/bin"
-printf '#!/bin/sh\nexport CLOCK_OFF=%s LD_PRELOAD=%s ASAN_OPTIONS=verify_asan_link_order=0\nexec %s "$@"\n' \
-    "$work/off" "$build/tests/e2e/clock.so" "$build/shouwang" >"$work/bin/shouwang"
-chmod +x "$work/bin/shouwang"
-export PATH=$work/bin:$build:$PATH
+export PATH=$build:$PATH CLOCK_OFF=$work/off
 cd "$work" || exit 1
 
 # The pages in the order of the table of contents. feeds.t runs the example in feeds/.

@@ -69,9 +69,19 @@ run_test() { # run_test TEST [ARG…]: runs another test as one check
     ok "${PIPESTATUS[0]}" "$*"
 }
 
-# Tests compare dates with today's, so a test that starts within two minutes of the county's
-# midnight waits for the next day.
-while [ $((($(date +%s) + 8 * 3600 + 120) % 86400)) -lt 120 ]; do sleep 1; done
+# Loads clock.c into every program that this shell starts from now on. It uses a copy, because a path
+# in LD_PRELOAD cannot have a space. ASan insists on being loaded first, but the clock must be.
+preload_clock() {
+    [ -e "$work/clock.so" ] || cp "$build/tests/e2e/clock.so" "$work"
+    export LD_PRELOAD=$work/clock.so ASAN_OPTIONS=verify_asan_link_order=0:${ASAN_OPTIONS:-}
+}
+
+# These tests always begin on the same Tuesday morning, and so does `date` in them. Only the shell's
+# own $EPOCHSECONDS keeps the real time. The other folders run software whose clock cannot be shifted.
+case $(realpath "$0") in "$top"/tests/e2e/* | "$top"/tests/crash/* | "$top"/tests/postgres/*)
+    export CLOCK_SHIFT=$(($(date -d "2026-12-15 10:00 +0800" +%s) - $(CLOCK_SHIFT=0 date +%s)))
+    preload_clock
+esac
 
 # Runs date in the county's time zone; the machine's date may differ.
 county_date() { TZ=Asia/Shanghai date "$@"; }
@@ -147,9 +157,7 @@ clock() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" conv=n
 leap() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" bs=8 seek=1 conv=notrunc status=none; }
 clock_at() { clock $(($(date -d "$1 +0800" +%s) - $(date +%s))); } # clock_at "2026-11-23 08:00": county time
 run() { # run PROGRAM…: execs the program, with the shifted clock if one is set
-    # ASan insists on being loaded first, but here the clock library must be.
-    [ ! -e "$work/off" ] || export CLOCK_OFF="$work/off" LD_PRELOAD="$build/tests/e2e/clock.so" \
-        ASAN_OPTIONS="verify_asan_link_order=0:${ASAN_OPTIONS:-}"
+    [ ! -e "$work/off" ] || { preload_clock && export CLOCK_OFF=$work/off; }
     exec "$@"
 }
 

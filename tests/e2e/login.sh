@@ -14,7 +14,7 @@ login_county() { # login_county [MORE KEYS OF pages:]: starts the daemon at ten 
     start_daemon && two_townships
 }
 pass() { ahead=$((ahead + $1)) && clock $ahead; } # pass SECONDS
-now() { echo $((EPOCHSECONDS + ahead)); }
+now() { echo $(($(date +%s) + ahead)); }
 
 # visit BROWSER PATH [CURL OPTION…]: prints the status, and saves the body in $work/body.
 visit() {

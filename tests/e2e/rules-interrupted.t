@@ -6,9 +6,10 @@
 write_config
 small_county
 for n in {1..20}; do echo "H$n,610999101201,王五,none,3,60000,true"; done >>"$work/county/households.csv"
-printf '#!/bin/sh\nLD_PRELOAD="%s" exec "%s" "$@"\n' "$build/tests/e2e/pause.so" "$build/shouwangd" >"$work/pausing"
+cp "$build/tests/e2e/pause.so" "$work"
+printf '#!/bin/sh\nLD_PRELOAD="$LD_PRELOAD %s" exec "%s" "$@"\n' "$work/pause.so" "$build/shouwangd" >"$work/pausing"
 chmod +x "$work/pausing"
-daemon=$work/pausing PAUSE_WHILE=$work/pause ASAN_OPTIONS=verify_asan_link_order=0:${ASAN_OPTIONS:-} start_daemon
+daemon=$work/pausing PAUSE_WHILE=$work/pause start_daemon
 shouwang event import "$work/county" >"$work/import.log" 2>&1
 
 fires=0

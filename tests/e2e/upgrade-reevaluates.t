@@ -19,12 +19,7 @@ echo 'visit_budget: {per_township: 10, period: day, scope: held}' >>"$work/rules
 rm -r "$work/rules/tests"
 perl -ni -e '$test = /^ *tests:/ if /^ {0,4}\S/; print unless $test' "$work/rules"/*.yaml
 
-program() { # program FILE: selects the daemon to start next
-    printf '#!/bin/sh\nexec env CLOCK_OFF="%s" LD_PRELOAD="%s" ASAN_OPTIONS="verify_asan_link_order=0:$ASAN_OPTIONS" "%s" "$@"\n' \
-        "$work/off" "$build/tests/e2e/clock.so" "$build/$1" >"$work/shouwangd"
-    chmod +x "$work/shouwangd"
-    daemon=$work/shouwangd
-}
+program() { daemon=$build/$1; } # program FILE: selects the daemon to start next
 later() { # later DAYS: sets the clock that many days after the last day of the county
     clock $((off + 86400 * $1)) # also affects a running daemon
     today=$(county_date +%F -d "$((off + 86400 * $1)) seconds")
