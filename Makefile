@@ -64,6 +64,10 @@ ifeq ($(V),0)
 q = @printf '  %-4s %s\n' $(1) $(2);
 endif
 
+# lld links the many test programs in a third of the time, so it is used where it is installed.
+test_linker := $(if $(shell command -v ld.lld),-fuse-ld=lld)
+$(B)/tests/%: ALL_LDFLAGS += $(test_linker)
+
 link = $(call q,LD,$@) $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $^
 
 all: $(programs) $(B)/libshouwang.a
