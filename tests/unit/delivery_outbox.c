@@ -15,6 +15,28 @@ static const char *const hook =
     "[429]}], disabled: [{status: [410]}], permanent: [{status: [400]}], default: retry}\n"
     "retry: {delays_s: [0, 1, 1, 10], jitter: 0.2}\nreceipts: none\ninbound: none\n";
 
+/* An SMS vendor that takes two phones in a request, and one request a second from each account. */
+static const char *const vendor =
+    "profile: vendor\nversion: 1\nkind: sms\n"
+    "params: {url: {required: true}, customer: {required: true}}\n"
+    "input: {text: required, mobiles: required, msg_id: required}\n"
+    "sign: [{phones: {join: mobiles, sep: \",\"}}]\n"
+    "request:\n  url: \"${url}\"\n  headers: {webhook-id: \"${msg_id}\"}\n"
+    "  query: {to: \"${phones}\", text: \"${text}\"}\n"
+    "response:\n  parse: none\n  success: {status: 2xx}\n"
+    "  classes: {rate_limited: [{status: [429]}], default: retry}\n"
+    "limits:\n  batch: 2\n  account: \"${customer}\"\n"
+    "  rate: [{scope: account, count: 1, window_s: 1}]\n"
+    "retry: {delays_s: [0, 1]}\nreceipts: none\ninbound: none\n";
+
+static void put_vendor(struct sw_buf *config, const char *name, const char *path,
+                       const char *account)
+{
+    sw_buf_printf(config,
+                  "%s: {profile: vendor, params: {url: \"http://127.0.0.1:%u%s\", customer: %s}}\n",
+                  name, sw_httpd_port(httpd), path, account);
+}
+
 static struct sw_gateways *make_gateways(void)
 {
     static const struct {
@@ -38,6 +60,10 @@ static struct sw_gateways *make_gateways(void)
                   "dead: {profile: hook, params: {url: \"http://127.0.0.1:%u/\"}, secrets: {key: "
                   "hunter2}}\n",
                   dead_port());
+    put_vendor(&config, "sms", "/ok", "county");
+    put_vendor(&config, "sms2", "/ok", "county");
+    put_vendor(&config, "city", "/ok", "city");
+    put_vendor(&config, "busy", "/429", "town");
     g = help_gateways(config.p, help_folder, NULL);
     if (g == NULL)
         abort();
@@ -96,6 +122,16 @@ static void add(const char *gateway, size_t n)
         row.message = message(gateway, id);
         sw_outbox_add(outbox, &row, false);
     }
+}
+
+/* Queues the same text each time, with the phone number as its id. */
+static void add_sms(const char *gateway, const char *phone)
+{
+    struct sw_outbox_row row = {.message = message(gateway, phone)};
+
+    row.message.to = sw_str(phone);
+    row.message.body = SW_STR("{\"text\":\"hello\"}");
+    sw_outbox_add(outbox, &row, false);
 }
 
 static bool wait_statuses(size_t n, double seconds)
@@ -232,6 +268,50 @@ static void test_rate(void)
         ok_named(served.times[i] - served.times[i - 3] >= 0.99, "at most three in any second");
     ok(served.times[6] - served.times[0] < 2.5);
     end();
+}
+
+/* Gateways share a rate limit only if they use the same account. */
+static void test_accounts(void)
+{
+    begin(-1.);
+    add_sms("sms", "13800138001");
+    add_sms("sms2", "13800138002");
+    add_sms("city", "13800138003");
+    ok(wait_statuses(3, 5.) && all_once("accepted"));
+    ok_named(served.times[1] - served.times[0] < 0.5, "two accounts send at once");
+    ok_named(served.times[2] - served.times[0] >= 0.9, "an account's second gateway waits");
+    end();
+}
+
+/* Only untried messages share a request, so a retry does not join those that its batch left out. */
+static void test_batch_retry(void)
+{
+    begin(-1.);
+    add_sms("busy", "13800138001");
+    add_sms("busy", "13800138002");
+    add_sms("busy", "13800138003");
+    ok(wait_statuses(3, 20.) && all_once("accepted"));
+    is_int_named(served.requests, 4, "one refused batch, then each message alone");
+    end();
+}
+
+/* A message expires on time even if its turn to be sent never comes. */
+static void test_expiry_while_waiting(void)
+{
+    struct sw_outbox_row row = {.message = message("nosuch", "waiting")};
+
+    log_clock.stands = row.message.expires - SW_SECOND;
+    begin(-1.);
+    sw_outbox_add(outbox, &row, false);
+    ev_run(loop, EVRUN_ONCE);
+    is_int(counts_of("nosuch").waiting, 1);
+    log_clock.stands = row.message.expires;
+    for (const sw_time ran = sw_outbox_last_run(outbox); sw_outbox_last_run(outbox) == ran;)
+        ev_run(loop, EVRUN_ONCE);
+    ok_named(n_statuses == 1 && all_once("expired"), "the scheduler's next run ends the message");
+    is_int(counts_of("nosuch").waiting, 0);
+    end();
+    log_clock.stands = 0;
 }
 
 /* A 429 with Retry-After pauses the gateway for that long. No message is lost or changes its id. */
@@ -575,6 +655,7 @@ int main(void)
 
     help_begin();
     help_write("hook.yaml", hook, 0644);
+    help_write("vendor.yaml", vendor, 0644);
     snprintf(path, sizeof(path), "%s/log", help_folder);
     sw_log_level = SW_LOG_DEBUG;
     if (freopen(path, "w", stderr) == NULL)
@@ -588,6 +669,9 @@ int main(void)
     test_window();
     test_urgent();
     test_rate();
+    test_accounts();
+    test_batch_retry();
+    test_expiry_while_waiting();
     test_rate_limited();
     test_final_words();
     test_jitter();
@@ -604,6 +688,7 @@ int main(void)
     ev_loop_destroy(loop);
     test_log();
     help_remove("hook.yaml");
+    help_remove("vendor.yaml");
     help_end();
     return done_testing();
 }
