@@ -9,10 +9,10 @@ static bool reports_causes(uint8_t kind)
 }
 
 /* Checks whether a case's deadline has been stopped or restarted since the last reminder, which
- * means that a person has acted on the case. */
+ * means that a person has acted on the case. The caller checks whether it is overdue again. */
 static bool is_answered(const struct sw_case *c)
 {
-    return sw_clock_due(c) == 0 || (c->clock.done == 0 && !c->clock.late);
+    return sw_clock_due(c) == 0 || c->clock.done == 0;
 }
 
 bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
