@@ -155,4 +155,5 @@ void sw_case_revive(struct sw_engine *e, uint32_t index)
     c->outcome = c->reason = 0;
     c->due = 0;
     c->nearest = OF_HOUSEHOLD;
+    sw_case_changed(e, index);
 }
