@@ -35,10 +35,12 @@ static void check_recipient(struct checker *c, const struct play *p, const struc
     const struct sw_application *a =
         words == NULL ? NULL : sw_application_find(e, atoi(words + strlen("您家的")));
 
-    if (a == NULL || is_retry(p, s))
+    if (a == NULL)
         return;
     c->applied[INV_CONFIRMED_PHONE]++;
-    if (a->phone_owner != PHONE_OF_FAMILY || !sw_str_is(sw_revealed(e, sw_str(a->phone)), s->to))
+    if ((a->phone_owner != PHONE_OF_FAMILY ||
+         !sw_str_is(sw_revealed(e, sw_str(a->phone)), s->to)) &&
+        !exempt(c, EX_RESULT_RESENT, is_retry(p, s)))
         violated(c, INV_CONFIRMED_PHONE, "%s got %s", s->to, s->body);
 }
 

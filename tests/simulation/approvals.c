@@ -65,7 +65,7 @@ static void check_move(struct checker *c, struct chain *chain, const char *to, u
         restart_chain(chain, chain->proposer);
     else if (strcmp(to, "consent") == 0 || strcmp(to, "exit_review") == 0)
         restart_chain(chain, strcmp(chain->state, "clearance") == 0 ? SW_NONE : actor);
-    if (step == APPROVALS || actor == SW_NONE)
+    if (step == APPROVALS || exempt(c, EX_APPROVER_UNKNOWN, actor == SW_NONE))
         return;
     c->applied[INV_ONE_APPROVAL] += step > 0;
     for (size_t i = 0; i < step; i++) {
@@ -79,7 +79,7 @@ static void check_move(struct checker *c, struct chain *chain, const char *to, u
 
 void check_approvals(struct checker *c, const struct sw_engine *e, const char *line)
 {
-    if (sw_str_starts(sw_str(line), SW_STR("restore")))
+    if (exempt(c, EX_APPROVERS_FORGOTTEN, sw_str_starts(sw_str(line), SW_STR("restore"))))
         c->chains.n = 0;
     for (uint32_t i = 0; i < sw_case_count(e); i++) {
         struct chain *chain = chain_of(c, sw_case_number(e, i));

@@ -51,6 +51,21 @@ static uint32_t count_waiting_retractions(const struct sw_engine *e, uint32_t ho
     return n;
 }
 
+/* Returns why a backtest may lack the household's rise to its current level, or NO_EXEMPTION. */
+static enum exemption exemption_of_rise(const struct lived *l, const struct sw_engine *e,
+                                        uint32_t h, bool retracts)
+{
+    const uint8_t level = sw_subject_of(e, h)->level;
+
+    if (retracts && level <= l->former_level[h] && has_cause_with_clear(e, h))
+        return EX_BACKTEST_LACKS_CAUSE;
+    if (level <= l->retracted_level[h])
+        return EX_BACKTEST_KEEPS_LEVEL;
+    if (sw_level_is_serious(e, level) && sw_has_edits(e, h))
+        return EX_BACKTEST_TRUSTS_EDIT;
+    return NO_EXEMPTION;
+}
+
 void note_rises(struct checker *c, const struct play *p, const char *line)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
@@ -60,18 +75,16 @@ void note_rises(struct checker *c, const struct play *p, const char *line)
         l->rules = sw_ruleset_ref(e->rules);
         l->first = l->last = e->today;
     }
-    if (e->today - l->first >= SHORTEST_RETENTION)
-        l->rises.n = 0;
+    while (l->rises.n > 0 && exempt(c, EX_RISE_TOO_OLD, e->today - l->first >= SHORTEST_RETENTION))
+        l->rises.n--;
     l->is_over |= e->today - l->first >= SHORTEST_RETENTION ||
                   strcmp(sw_ruleset_digest(l->rules), sw_ruleset_digest(e->rules)) != 0;
-    for (uint32_t h = 0; !l->is_over && h < sw_household_count(e) && h < sizeof(l->level); h++) {
+    for (uint32_t h = 0; h < sw_household_count(e) && h < sizeof(l->level); h++) {
         struct seen_rise rise = {
             .from = l->last, .until = e->today, .level = sw_subject_of(e, h)->level};
         const uint32_t waiting = count_waiting_retractions(e, h);
         const bool retracts =
             strstr(line, "retract") != NULL || waiting < l->waiting_retractions[h];
-        const bool is_restored =
-            retracts && rise.level <= l->former_level[h] && has_cause_with_clear(e, h);
 
         snprintf(rise.household, sizeof(rise.household), "%.*s",
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
@@ -79,10 +92,10 @@ void note_rises(struct checker *c, const struct play *p, const char *line)
             l->former_level[h] = l->level[h];
         if (rise.level < l->level[h] && retracts)
             l->retracted_level[h] = l->level[h];
-        /* A backtest takes every fact as confirmed, so it lacks an alert that ignores an edit. */
-        if (rise.level > l->level[h] && rise.level > l->retracted_level[h] && !is_restored &&
-            !(sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)))
+        if (rise.level > l->level[h] && !exempt(c, EX_BACKTEST_ENDED, l->is_over)) {
+            rise.exemption = exemption_of_rise(l, e, h, retracts);
             *SW_ADD(l->rises) = rise;
+        }
         l->level[h] = rise.level;
         l->waiting_retractions[h] = waiting;
     }
@@ -129,10 +142,12 @@ bool check_backtest(struct checker *c, struct play *p)
     if (sw_query_backtest(q, &request, results, &err) != SW_OK)
         bail(p, err.text);
     for (uint32_t i = 0; i < l->rises.n; i++) {
+        const struct seen_rise *rise = &l->rises.at[i];
+
         c->applied[INV_RISES]++;
-        if (!has_rise(&results[0], l->rules, &l->rises.at[i]))
-            violated(c, INV_RISES, "not that of %s to level %d", l->rises.at[i].household,
-                     l->rises.at[i].level);
+        if (!has_rise(&results[0], l->rules, rise) &&
+            !exempt(c, rise->exemption, rise->exemption != NO_EXEMPTION))
+            violated(c, INV_RISES, "not that of %s to level %d", rise->household, rise->level);
     }
     c->applied[INV_CURVE] += results[0].tally[0][SW_TALLY_ALERTS] > 0;
     if (results[0].tally[0][SW_TALLY_ALERTS] != results[1].tally[curve.current][SW_TALLY_ALERTS])

@@ -164,24 +164,24 @@ static bool is_below_every_line(const struct sw_engine *e, uint32_t household, u
     return e->rules->rule[rule].is_summand && e->rules->rule[rule].hard == 0;
 }
 
-/* Returns the day of the household's latest cause. A rule on the sum of costs is not a new cause
- * while the informants' answer covers that sum; the rules define the increase that asks again. */
-static sw_day latest_cause(const struct sw_engine *e, uint32_t household)
+/* Checks whether the household has a cause that a finding of the day `found` does not cover. */
+static bool has_newer_cause(const struct view *v, uint32_t household, sw_day found)
 {
+    const struct sw_engine *e = v->engine;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, household, &n);
-    sw_day latest = 0;
 
     for (size_t i = 0; i < n; i++) {
         bool is_sum =
             e->rules->rule[hits[i].rule].again != NULL || e->rules->rule[hits[i].rule].is_summand;
 
-        if (sw_is_cause(e, &hits[i]) && hits[i].since > latest &&
-            !(is_sum && sw_answer_holds(e, household)) &&
-            !is_below_every_line(e, household, hits[i].rule))
-            latest = hits[i].since;
+        if (sw_is_cause(e, &hits[i]) && hits[i].since >= found &&
+            !exempt(v->checker, EX_FINDING_OF_SAME_DAY, hits[i].since == found) &&
+            !exempt(v->checker, EX_COPES, is_sum && sw_answer_holds(e, household)) &&
+            !exempt(v->checker, EX_SMALL_COST, is_below_every_line(e, household, hits[i].rule)))
+            return true;
     }
-    return latest;
+    return false;
 }
 
 static void check_households(const struct view *v)
@@ -190,15 +190,16 @@ static void check_households(const struct view *v)
 
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         const struct sw_subject *s = sw_subject_of(e, h);
+        const bool is_handed_over = e->registry.household[h].standing.ended == SW_END_HANDED_OVER;
         uint32_t index = s->newest_case;
 
-        if (s->level < LEVEL_ORANGE || sw_open_case(e, h) != SW_NONE ||
-            e->registry.household[h].standing.ended == SW_END_HANDED_OVER)
+        if (s->level < LEVEL_ORANGE || sw_open_case(e, h) != SW_NONE)
             continue;
-        v->checker->applied[INV_CASE_OR_FINDING]++;
+        v->checker->applied[INV_CASE_OR_FINDING] += !is_handed_over;
         while (index != SW_NONE && !has_human_finding(sw_case_at(e, index)))
             index = sw_case_at(e, index)->earlier;
-        if (index == SW_NONE || sw_case_at(e, index)->closed < latest_cause(e, h))
+        if ((index == SW_NONE || has_newer_cause(v, h, sw_case_at(e, index)->closed)) &&
+            !exempt(v->checker, EX_HANDED_OVER, is_handed_over))
             violated(v->checker, INV_CASE_OR_FINDING, "%.*s is %.*s without an open case, and %s",
                      SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)),
                      SW_STR_ARG(e->rules->level[s->level].name),
@@ -219,9 +220,9 @@ static bool awaits_forwarding(const struct sw_engine *e, uint32_t household)
     return false;
 }
 
-/* A rule that is already true keeps its start date, so latest_cause() misses a second event of the
- * same kind. A heavy event of today, which is newer than any finding, must therefore leave an open
- * case. */
+/* A rule that is already true keeps its start date, so has_newer_cause() misses a second event of
+ * the same kind. A heavy event of today, which is newer than any finding, must therefore leave an
+ * open case. */
 static void check_heavy_event(const struct view *v)
 {
     const struct sw_engine *e = v->engine;
@@ -245,7 +246,7 @@ static void check_heavy_event(const struct view *v)
 
         v->checker->applied[INV_HEAVY_EVENT] += is_heavy && sw_hit_counts(hit);
         if (is_heavy && sw_hit_counts(hit) && sw_open_case(e, h) == SW_NONE &&
-            !awaits_forwarding(e, h))
+            !exempt(v->checker, EX_FORWARDED, awaits_forwarding(e, h)))
             violated(v->checker, INV_HEAVY_EVENT, "%s has none", id);
     }
 }
@@ -288,8 +289,9 @@ static void check_open_cases(const struct view *v)
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
         sw_time next = sw_engine_case_next_notice(e, c->number);
 
-        if (c->owner == SW_NONE && is_outside_county(e, c->subject))
-            continue; /* the review item "unowned_case" reminds the county */
+        if (c->owner == SW_NONE &&
+            exempt(v->checker, EX_OUTSIDE_COUNTY, is_outside_county(e, c->subject)))
+            continue;
         v->checker->applied[INV_OWNER]++;
         if (c->owner == SW_NONE)
             violated(v->checker, INV_OWNER, "case %u has none", c->number);
@@ -337,24 +339,27 @@ static void check_question(const struct view *v, struct case_memory *m, const st
     sw_time now = v->play->now > e->now ? v->play->now : e->now;
     bool is_daytime = now >= midnight + 8 * HOUR && now < midnight + 21 * HOUR;
     struct sw_str phone = n == NULL ? SW_STR("") : phone_of(e, n->to);
-    /* Today's one question may have gone to the informant's previous number. */
     bool has_new_phone = phone.n > 0 && starts(v->line, "event registry.cadre") &&
                          memmem(v->line, strlen(v->line), phone.p, phone.n) != NULL;
-    bool is_due = m->question != 0 && m->question_day < e->today && is_daytime && !e->ctx.outage &&
-                  sw_service_leap(v->play->service) <= 0;
+    bool is_due = m->question != 0 && m->question_day < e->today && is_daytime;
+    bool is_clock_in_doubt = e->ctx.outage || sw_service_leap(v->play->service) > 0;
 
-    v->checker->applied[INV_QUESTION_BOUND] += is_due;
-    if (n == NULL || n->id != m->question || starts(v->line, "restore") || has_new_phone) {
+    if (has_new_phone)
+        m->new_phone_day = e->today;
+    v->checker->applied[INV_QUESTION_BOUND] += is_due && !is_clock_in_doubt;
+    if (n == NULL || n->id != m->question ||
+        exempt(v->checker, EX_QUESTION_FORGOTTEN, starts(v->line, "restore"))) {
         m->question = n == NULL ? 0 : n->id;
         m->question_day = e->today;
-    } else if (is_due && !was_asked_since(v->play, phone, midnight)) {
+    } else if (is_due && !was_asked_since(v->play, phone, midnight) &&
+               !exempt(v->checker, EX_QUESTION_IN_OUTAGE, is_clock_in_doubt) &&
+               !exempt(v->checker, EX_NEW_PHONE, m->new_phone_day == e->today)) {
         violated(v->checker, INV_QUESTION_BOUND, "%.*s has still not been asked about case %u",
                  SW_STR_ARG(phone), c->number);
     }
 }
 
-/* Checks that a red household's case neither waits for votes, nor has just been ended by them.
- * Before go-live nobody is asked or sent, so a case keeps the state in which it opened. */
+/* Checks that a red household's case neither waits for votes, nor has just been ended by them. */
 static void check_red(const struct view *v, const struct case_memory *m, const struct sw_case *c)
 {
     const struct sw_ruleset *rs = v->engine->rules;
@@ -363,7 +368,8 @@ static void check_red(const struct view *v, const struct case_memory *m, const s
     if (!m->is_open || sw_is_area(c->subject) || c->level != rs->n_levels)
         return;
     v->checker->applied[INV_RED_VISITED]++;
-    if (sw_case_is_asking(v->engine, c) && !v->engine->ctx.setup)
+    if (sw_case_is_asking(v->engine, c) &&
+        !exempt(v->checker, EX_RED_BEFORE_GO_LIVE, v->engine->ctx.setup))
         violated(v->checker, INV_RED_VISITED, "case %u waits for votes", c->number);
     else if (c->closed != SW_DAY_NEVER &&
              (sw_str_is(outcome, "copes") || sw_str_is(outcome, "unanswered")))
@@ -443,24 +449,36 @@ static bool has_waiting_notice(const struct sw_engine *e, uint32_t index, uint32
            (n->waits == WAIT_STORM ? e->notify->review_at : n->until) != SW_TIME_NEVER;
 }
 
+/* Checks whether the receiver of an alert may lack the notice that the case has ended. */
+static bool may_lack_end_notice(const struct view *v, uint32_t index, const struct case_memory *m,
+                                struct sent *alert)
+{
+    struct checker *c = v->checker;
+    const uint32_t cadre = officer_of(v->engine, alert->to);
+
+    if (exempt(c, EX_OWN_ENDING, strcmp(alert->to, m->closed_by) == 0) ||
+        exempt(c, EX_END_IN_OUTAGE, v->engine->ctx.outage))
+        return true;
+    if (cadre == SW_NONE) /* no notice is owed, even if the number comes back later */
+        alert->is_forgotten = true;
+    return exempt(c, EX_ALERT_LAPSED, alert->is_forgotten) ||
+           exempt(c, EX_END_NOTICE_WAITS, has_waiting_notice(v->engine, index, cadre)) ||
+           exempt(c, EX_ERASED_WITHOUT_NOTICE, m->is_erased_again);
+}
+
 static void check_ending(const struct view *v, uint32_t index, const struct case_memory *m)
 {
     const struct play *p = v->play;
 
     for (size_t i = 0; i < m->closed_at; i++) {
         struct sent *s = &p->sent[i];
-        uint32_t cadre;
 
-        if (s->to[0] == '\0' || s->is_forgotten || !is_alert(s) || !is_about(s, m->number) ||
-            strcmp(s->to, m->closed_by) == 0)
+        if (s->to[0] == '\0' || !is_alert(s) || !is_about(s, m->number))
             continue;
-        v->checker->applied[INV_END_NOTICE]++;
+        v->checker->applied[INV_END_NOTICE] += !s->is_forgotten && strcmp(s->to, m->closed_by) != 0;
         if (was_called_off(p, i, m->number) || got_message_since(p, m->closed_at, s->to, m->number))
             continue;
-        cadre = officer_of(v->engine, s->to);
-        if (cadre == SW_NONE) /* no notice is owed, even if the number comes back later */
-            s->is_forgotten = true;
-        else if (!has_waiting_notice(v->engine, index, cadre))
+        if (!may_lack_end_notice(v, index, m, s))
             violated(v->checker, INV_END_NOTICE,
                      "%s was alerted about case %u, but not notified that it ended (%.*s)", s->to,
                      m->number, SW_STR_ARG(v->engine->rules->workflow->outcome[m->outcome].name));
@@ -538,7 +556,7 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
     if (is_other)
         violated(v->checker, INV_OTHER_FAMILY, "case %u changed", c->number);
     else if (!has_number(text, c->number) && !has_heard(v, phone, c->number) &&
-             strstr(text, "是") == NULL) /* the confirmation of a lead */
+             !exempt(v->checker, EX_LEAD_CONFIRMED, strstr(text, "是") != NULL))
         violated(v->checker, INV_REPLY_REFERS, "case %u changed, of which %s never heard",
                  c->number, phone);
 }
@@ -579,6 +597,8 @@ static void check_refused_rows(const struct view *v)
         v->checker->applied[INV_ROW_LISTED] += p->rows[SW_ACK_REFUSED] > 0;
         if (listed + p->erased_rows != p->rows[SW_ACK_REFUSED])
             violated(v->checker, INV_ROW_LISTED, "%zu of %zu are", listed, p->rows[SW_ACK_REFUSED]);
+        else
+            exempt(v->checker, EX_ERASED_ROW, p->erased_rows > 0);
     } else if (p->ack.kind == SW_ACK_STORED && listed > 0) {
         violated(v->checker, INV_ROW_LISTED, "%zu are still listed", listed);
     } else if (line != 0 && p->ack.kind == SW_ACK_REFUSED && listed == 0) {
@@ -621,11 +641,17 @@ static int32_t orders_of(const struct view *v, uint32_t township, sw_time at)
     return n;
 }
 
-static void count_order(const struct view *v, uint32_t township, sw_time at)
+/* Charges an order to the township's budget, unless it has an exemption. */
+static void count_order(const struct view *v, uint32_t township, sw_time at,
+                        enum exemption exemption)
 {
     struct checker *k = v->checker;
     int32_t n = orders_of(v, township, at) + 1;
 
+    if (exemption != NO_EXEMPTION) {
+        exempt(k, exemption, n > k->sending.visits_per_township);
+        return;
+    }
     *SW_ADD(k->orders) = (struct order){township, period_of(v, at)};
     k->applied[INV_BUDGET] += n >= k->sending.visits_per_township;
     if (n > k->sending.visits_per_township)
@@ -645,24 +671,40 @@ static bool is_past_visit(const struct view *v, const struct sw_case *c, const s
            strcmp(s->kind, "handover") == 0 && strstr(s->body, "入户") == NULL;
 }
 
-/* Counts the first order about a case from the messages really sent. A digest is left out, because
- * it carries orders that were given, and charged, before a cadre's own limit delayed them. */
+static bool releases_backlog(const char *line)
+{
+    return starts(line, "event backlog.release") || starts(line, "call backlog release");
+}
+
+/* Returns why the order `s` is not charged to the budget, or NO_EXEMPTION if it is. */
+static enum exemption exemption_of_order(const struct view *v, const struct case_memory *m,
+                                         uint32_t index, const struct sent *s)
+{
+    const struct sw_case *c = sw_case_at(v->engine, index);
+
+    /* An evacuation may begin and end within one step, so that only its text shows it. */
+    if (sw_is_emergency(v->engine, index) || m->was_emergency || strstr(s->body, "转移") != NULL)
+        return EX_EMERGENCY;
+    if (releases_backlog(v->line))
+        return EX_BACKLOG_RELEASED;
+    if (c->verdict_by != SW_NONE || c->proposer != SW_NONE || is_past_visit(v, c, s))
+        return EX_PAST_VISIT;
+    return NO_EXEMPTION;
+}
+
+/* Counts the first order about a case from the messages really sent. */
 static void check_budget(const struct view *v, struct case_memory *m, uint32_t index)
 {
     const struct sw_engine *e = v->engine;
     const struct sw_case *c = sw_case_at(e, index);
     const struct sent *s = m->is_ordered ? NULL : new_order(v, c->number);
     bool is_emergency = sw_is_emergency(e, index);
-    bool releases =
-        starts(v->line, "event backlog.release") || starts(v->line, "call backlog release");
 
-    if (s != NULL && !sw_is_area(c->subject) && !is_emergency && !m->was_emergency &&
-        strstr(s->body, "转移") == NULL && /* an evacuation may begin and end within one step */
-        strcmp(s->kind, "digest") != 0 && !releases && c->verdict_by == SW_NONE &&
-        c->proposer == SW_NONE && !is_past_visit(v, c, s))
-        count_order(v, sw_township_of(e, c->subject), s->at);
+    if (s != NULL && !sw_is_area(c->subject) &&
+        !exempt(v->checker, EX_ORDER_IN_DIGEST, strcmp(s->kind, "digest") == 0))
+        count_order(v, sw_township_of(e, c->subject), s->at, exemption_of_order(v, m, index, s));
     m->is_ordered |= s != NULL || (c->closed == SW_DAY_NEVER && !sw_case_waits(e, c)) ||
-                     (releases && m->was_in_backlog);
+                     (releases_backlog(v->line) && m->was_in_backlog);
     v->checker->applied[INV_EMERGENCY] += is_emergency && !m->was_emergency &&
                                           !sw_is_area(c->subject) &&
                                           orders_of(v, sw_township_of(e, c->subject), e->now) >=
@@ -685,8 +727,10 @@ static void follow_budget(const struct view *v)
     const struct sw_sending *now = &v->engine->rules->sending;
 
     if (starts(v->line, "restore") || now->visit_period != k->sending.visit_period ||
-        now->visits_per_township != k->sending.visits_per_township)
+        now->visits_per_township != k->sending.visits_per_township) {
+        exempt(k, EX_ORDERS_FORGOTTEN, k->orders.n > 0);
         k->orders.n = 0;
+    }
     k->sending = *now;
 }
 
@@ -752,9 +796,11 @@ static void check_register(const struct view *v)
             violated(c, INV_SAME_TABLE, "%zu rows were stored", v->play->rows[SW_ACK_STORED]);
     }
     if (sscanf(v->line, "retract %31s", file) == 1 && strcmp(file, c->imported) == 0 &&
-        v->play->ack.kind == SW_ACK_STORED && !waits_whole(v->engine, v->play->ack.review)) {
-        c->applied[INV_RETRACTION]++;
-        if (roll != c->roll_before)
+        v->play->ack.kind == SW_ACK_STORED) {
+        const bool waits = waits_whole(v->engine, v->play->ack.review);
+
+        c->applied[INV_RETRACTION] += !waits;
+        if (roll != c->roll_before && !exempt(c, EX_RETRACTION_WAITS, waits))
             violated(c, INV_RETRACTION, "the roll differs");
     }
     /* The county's first lines are not checked, so the roll before the first step is unknown. */
@@ -920,7 +966,7 @@ static void check_restart(const struct view *v)
     else if (v->checker->applied[INV_RESTART] % 3 == 0)
         follow_log(v->checker, &conf);
     if (sw_service_open(&service, &conf, &err) == SW_OK) {
-        if (awaits_purge(p))
+        if (exempt(v->checker, EX_PURGE_HELD, awaits_purge(p)))
             sw_service_hold_purge(service, true);
         while (sw_service_pass_time(service)) {}
         v->checker->applied[INV_SAME_STATE]++;
@@ -976,14 +1022,17 @@ static void check_cases(const struct view *v)
             m->closed_at = v->checker->n_sent;
             find_actor(v, m->closed_by);
         }
-        if (starts(v->line, "restore") && (c->outcome == 0 || is_erased(v->engine, c)))
-            m->closed_at = 0; /* a repeated erasure closed it without notice: see README.md */
+        if (starts(v->line, "restore")) {
+            m->is_erased_again = is_erased(v->engine, c);
+            if (c->closed == SW_DAY_NEVER)
+                m->closed_at = 0;
+        }
         m->is_open = c->closed == SW_DAY_NEVER;
         m->state = c->state;
         m->outcome = c->outcome;
         m->verdict = c->verdict;
         memcpy(m->vote, c->vote, sizeof(m->vote));
-        if (!m->is_open && !v->engine->ctx.outage)
+        if (!m->is_open)
             check_ending(v, i, m);
     }
 }
@@ -1129,14 +1178,12 @@ static void check_incomes(const struct view *v)
     sw_arena_free(&arena);
 }
 
-/* Checks whether a change that grants access has been applied for this item, other than on the
- * operator's word. */
+/* Checks whether a change that grants access has been applied for this item. */
 static bool has_granted_access(const struct view *v, const struct sw_review_item *item)
 {
     const struct sw_held_batch *batch = sw_held_of(v->engine, item);
 
-    if (batch == NULL || strcmp(item->kind, SW_STAFF_REVIEW) != 0 ||
-        sw_str_is(sw_registry_text(&v->engine->registry, item->decider.name), SW_OPERATOR))
+    if (batch == NULL || strcmp(item->kind, SW_STAFF_REVIEW) != 0)
         return false;
     for (uint32_t i = 0; i < batch->done; i++) {
         if (batch->events.at[i].group != SW_CHANGE_OTHER)
@@ -1169,9 +1216,13 @@ static void check_staff(const struct view *v)
             item->approver.cadre != SW_NONE ? &item->approver : &item->author;
 
         if (has_granted_access(v, item)) {
-            v->checker->applied[INV_TWO_PEOPLE]++;
-            if (item->state != SW_REVIEW_APPROVED || first->cadre == SW_NONE ||
-                first->phone == item->decider.phone)
+            const bool is_by_operator =
+                sw_str_is(sw_registry_text(r, item->decider.name), SW_OPERATOR);
+            const bool is_by_two = item->state == SW_REVIEW_APPROVED && first->cadre != SW_NONE &&
+                                   first->phone != item->decider.phone;
+
+            v->checker->applied[INV_TWO_PEOPLE] += !is_by_operator;
+            if (!is_by_two && !exempt(v->checker, EX_OPERATOR_GRANTS_ACCESS, is_by_operator))
                 violated(v->checker, INV_TWO_PEOPLE, "one agreed");
         }
     }
@@ -1219,7 +1270,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     if (v.engine->ctx.setup && p->n_sent > c->n_sent)
         violated(c, INV_GO_LIVE, "a message was");
     /* Time is frozen while the clock is in doubt, and no deadline runs before go-live. */
-    if (!v.engine->ctx.outage && !v.engine->ctx.setup) {
+    if (!exempt(c, EX_CLOCK_STOPPED, v.engine->ctx.outage || v.engine->ctx.setup)) {
         check_households(&v);
         check_heavy_event(&v);
         check_open_cases(&v);
@@ -1239,6 +1290,9 @@ bool check_step(struct checker *c, struct play *p, const char *line)
 bool check_end(struct checker *c, struct play *p)
 {
     c->applied[INV_RECORD]++;
+    /* has_proof() leaves out the replay in these situations. */
+    exempt(c, EX_NO_REPLAY,
+           p->is_upgraded || c->applied[INV_ERASURE] > 0 || c->applied[INV_PURGE] > 0);
     if (!has_proof(p))
         violated(c, INV_RECORD, "see the lines above");
     return c->invariant == NULL && check_backtest(c, p);

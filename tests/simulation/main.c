@@ -25,14 +25,14 @@ struct result {
     char invariant[100]; /* name of the failed invariant, or empty */
     char detail[400];
     uint64_t digest; /* of the final state */
-    uint64_t applied[COUNTERS];
+    uint64_t applied[COUNTERS], exempted[EXEMPTIONS];
     char script[SCRIPT_MAX]; /* the lines played so far */
 };
 
 /* A range of seeds and the sums of their results, in memory that the workers share. */
 struct range {
     uint64_t first, last;
-    _Atomic uint64_t next, applied[COUNTERS];
+    _Atomic uint64_t next, applied[COUNTERS], exempted[EXEMPTIONS];
     atomic_int checks, failures;
     atomic_bool skips_shortening;
 };
@@ -149,6 +149,7 @@ static bool play_seed(struct run *r, uint64_t seed)
         holds = play_lines(r, sw_buf_view(&g.lines)) && (left != plots_at || play_plots(r, &g));
         if (holds && left == plots_at + 1) {
             generate_mistake(&g);
+            exempt(&r->checker, EX_UNDISTURBED_MISTAKE, true);
             holds = play_lines(r, sw_buf_view(&g.lines));
         }
     }
@@ -178,6 +179,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
         memcpy(result->detail, r.checker.detail, sizeof(result->detail));
     }
     memcpy(result->applied, r.checker.applied, sizeof(result->applied));
+    memcpy(result->exempted, r.checker.exempted, sizeof(result->exempted));
     for (size_t i = 0; i < r.play.n_sent && getenv("MESSAGES") != NULL; i++)
         note("%s to %s: %s", r.play.sent[i].kind, r.play.sent[i].to, r.play.sent[i].body);
     twin_end(&r.checker);
@@ -363,6 +365,8 @@ static void work(struct range *range, const char *program)
 
         for (size_t i = 0; i < COUNTERS; i++)
             range->applied[i] += shared->applied[i];
+        for (size_t i = 0; i < EXEMPTIONS; i++)
+            range->exempted[i] += shared->exempted[i];
         snprintf(name, sizeof(name), "seed %" PRIu64 " %s %s", seed, shared->invariant,
                  shared->detail);
         print_result(range, holds, name);
@@ -405,6 +409,7 @@ static void run_seeds(uint64_t first, uint64_t last, const char *program)
 {
     struct range *range = shared_memory(sizeof(*range));
     int jobs = getenv("JOBS") == NULL ? 1 : atoi(getenv("JOBS"));
+    uint64_t exempted[EXEMPTIONS];
     bool is_complete = true;
     int status;
 
@@ -423,7 +428,11 @@ static void run_seeds(uint64_t first, uint64_t last, const char *program)
     tap_failures = range->failures;
     ok_named(is_complete && range->next > last, "every seed was run");
     ok_named(has_attempt_at_every_command(), "the dishonest actor tries every command");
+    ok_named(has_sequence_for_every_fault(), "every known fault has a saved sequence");
     check_counts(range);
+    for (size_t i = 0; i < EXEMPTIONS; i++)
+        exempted[i] = range->exempted[i];
+    report_exemptions(exempted, true);
 }
 
 static void replay(const char *path, struct result *shared)
@@ -436,9 +445,12 @@ static void replay(const char *path, struct result *shared)
                       strstr(script.p, FIRST_STEP "\n") != NULL,
                   "the file has steps"))
         return;
-    if (!ok_named(run(0, script.p, shared, &output), path))
+    if (ok_named(run(0, script.p, shared, &output), path))
+        check_faults_occur(shared->exempted, path);
+    else
         note("%s: %s", shared->invariant, shared->detail);
     print_as_notes(output.n > 0 ? output.p : "");
+    report_exemptions(shared->exempted, false);
     sw_buf_free(&script);
     sw_buf_free(&output);
 }

@@ -51,10 +51,12 @@ static void check_new_alert(struct checker *c, const struct sw_engine *e, const 
     if (now->has_new_alert && !now->clock.runs)
         violated(c, INV_ALERT_DEADLINE, "not in case %u", now->number);
     /* No timer runs before go-live. A notice that is over by then ends at once. */
-    if (!e->ctx.backfill && e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now &&
-        !sw_public_notice_is_held(e, now)) {
-        c->applied[INV_NOTICE_END] += now->has_new_alert;
-        if (now->wake > sw_day_end(e->rules->schema->zone, now->notice_ends))
+    if (e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now) {
+        const bool is_held = e->ctx.backfill || sw_public_notice_is_held(e, now);
+
+        c->applied[INV_NOTICE_END] += now->has_new_alert && !is_held;
+        if (now->wake > sw_day_end(e->rules->schema->zone, now->notice_ends) &&
+            !exempt(c, EX_NOTICE_HELD, is_held))
             violated(c, INV_NOTICE_END, "one did in case %u", now->number);
     }
     was->has_new_alert = now->has_new_alert;
@@ -72,12 +74,10 @@ static void check_merge(struct checker *c, const struct sw_engine *e, const stru
         return;
     into = e->registry.household[now->subject].merged_into;
     into = into == SW_NONE ? now->subject : into;
-    if (sw_is_monitored(e, into))
-        return;
     heir = sw_open_case(e, into);
     goes_on = heir != SW_NONE && l->state[sw_case_at(e, heir)->state].procedure == PROCEDURE_ENTRY;
-    c->applied[INV_ENTRY_MERGE] += was_entering || goes_on;
-    if (was_entering && !goes_on)
+    c->applied[INV_ENTRY_MERGE] += (was_entering || goes_on) && !sw_is_monitored(e, into);
+    if (was_entering && !goes_on && !exempt(c, EX_MERGED_INTO_MONITORED, sw_is_monitored(e, into)))
         violated(c, INV_ENTRY_MERGE, "not that of case %u", now->number);
 }
 
@@ -104,7 +104,8 @@ static void check_notice(struct checker *c, const struct sw_engine *e, const str
     const struct sw_review_item *item;
 
     c->applied[INV_OWN_NOTICE] += was->posted != 0;
-    if (was->posted != 0 && !was->is_needless && was->posted_family != family_of(e, now))
+    if (was->posted != 0 && was->posted_family != family_of(e, now) &&
+        !exempt(c, EX_NOTICE_NEEDLESS, was->is_needless))
         violated(c, INV_OWN_NOTICE, "not that of case %u", now->number);
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
         if (strcmp(item->kind, "objection") != 0 || item->key != OBJECTION_TO_NOTICE ||
@@ -139,7 +140,7 @@ static void check_approver(struct checker *c, const struct sw_engine *e, const s
 }
 
 /* Notes any change of the case's household, and checks whether that explains a step back. */
-static bool follow_family(const struct sw_engine *e, const struct sw_case *now,
+static bool follow_family(struct checker *c, const struct sw_engine *e, const struct sw_case *now,
                           struct progress *was, const char *line)
 {
     const struct sw_workflow *l = e->rules->workflow;
@@ -149,8 +150,10 @@ static bool follow_family(const struct sw_engine *e, const struct sw_case *now,
     const bool has_changed = family != 0 && family != was->family;
 
     was->family = family;
-    if (strstr(line, "person.erase") != NULL) /* which may renumber the households */
+    if (strstr(line, "person.erase") != NULL) {
+        exempt(c, EX_RENUMBERED, family != 0 && was->posted != 0 && was->posted_family != family);
         was->posted_family = family;
+    }
     if (!has_changed)
         return false;
     was->is_needless = sw_is_monitored(e, now->subject) == (st->procedure == PROCEDURE_ENTRY);
@@ -160,7 +163,7 @@ static bool follow_family(const struct sw_engine *e, const struct sw_case *now,
 
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line)
 {
-    if (sw_str_starts(sw_str(line), SW_STR("restore")))
+    if (exempt(c, EX_STEPS_FORGOTTEN, sw_str_starts(sw_str(line), SW_STR("restore"))))
         c->progress.n = 0;
     for (uint32_t i = 0; i < sw_case_count(e); i++) {
         struct sw_str state = e->rules->workflow->state[sw_case_at(e, i)->state].name;
@@ -171,7 +174,7 @@ void check_procedure(struct checker *c, const struct sw_engine *e, const char *l
             *SW_ADD(c->progress) = (struct progress){.posted = 0};
         was = &c->progress.at[i];
         check_new_alert(c, e, sw_case_at(e, i), was, line);
-        repeats = follow_family(e, sw_case_at(e, i), was, line);
+        repeats = follow_family(c, e, sw_case_at(e, i), was, line);
         if (sw_str_is(state, was->state))
             continue;
         is_cleared = sw_str_is(state, "cleared");
@@ -179,7 +182,8 @@ void check_procedure(struct checker *c, const struct sw_engine *e, const char *l
                   (strstr(line, "retract") != NULL || strstr(line, "review approve") != NULL);
         if (is_cleared)
             was->cleared = sw_case_at(e, i)->cleared;
-        if (was->state[0] != '\0' && !returns && !repeats && !may_follow(c, state, was->state))
+        if (was->state[0] != '\0' && !may_follow(c, state, was->state) &&
+            !exempt(c, EX_CLEARANCE_RETURNS, returns) && !exempt(c, EX_STEPS_AFTER_MOVE, repeats))
             violated(c, INV_STEP_ORDER, "case %u went from %s to %.*s", sw_case_number(e, i),
                      was->state, SW_STR_ARG(state));
         if (was->state[0] != '\0')

@@ -43,10 +43,16 @@ static bool is_waiting(const struct sw_engine *e, uint64_t key)
         if (call_key(e, item) == key)
             return true;
     }
-    /* The backup may be from before an accepted application lost its case and waited again. */
-    return a != NULL &&
-           (sw_application_waits(a) || (a->state == APPLICATION_ACCEPTED && a->index != SW_NONE &&
-                                        sw_case_at(e, a->index)->closed == SW_DAY_NEVER));
+    return a != NULL && sw_application_waits(a);
+}
+
+/* Checks whether the application with this key is accepted and has an open case. */
+static bool is_accepted(const struct sw_engine *e, uint64_t key)
+{
+    const struct sw_application *a = sw_application_by_key(e, key);
+
+    return a != NULL && a->state == APPLICATION_ACCEPTED && a->index != SW_NONE &&
+           sw_case_at(e, a->index)->closed == SW_DAY_NEVER;
 }
 
 static bool lists_objection(const struct sw_engine *e, uint32_t number)
@@ -69,7 +75,8 @@ static void check_salvage(struct checker *c, const struct sw_engine *e)
 
     c->applied[INV_SALVAGE] += was->waiting.n + was->objected.n;
     for (uint32_t i = 0; i < was->waiting.n; i++) {
-        if (!is_waiting(e, was->waiting.at[i]))
+        if (!is_waiting(e, was->waiting.at[i]) &&
+            !exempt(c, EX_ACCEPTED_IN_BACKUP, is_accepted(e, was->waiting.at[i])))
             violated(c, INV_SALVAGE, "an application or a text is gone");
     }
     for (uint32_t i = 0; i < was->objected.n; i++) {

@@ -147,10 +147,11 @@ static bool repeats_steps(const struct sw_engine *e, const struct sw_engine *twi
  * There the questions may have gone out sooner, and their time may be over. */
 static bool still_asks(const struct sw_engine *e, const struct sw_engine *twin, uint32_t subject)
 {
-    const struct sw_case *is = sw_case_at(e, sw_subject_of(e, subject)->newest_case);
+    const uint32_t index = sw_subject_of(e, subject)->newest_case;
+    const struct sw_case *is = index == SW_NONE ? NULL : sw_case_at(e, index);
     const uint32_t same = sw_subject_of(twin, subject)->newest_case;
 
-    return sw_case_is_asking(e, is) && same != SW_NONE &&
+    return is != NULL && sw_case_is_asking(e, is) && same != SW_NONE &&
            sw_case_at(twin, same)->opened == is->opened &&
            sw_case_at(twin, same)->level == is->level;
 }
@@ -186,6 +187,76 @@ static bool ends_with_household(const struct sw_engine *e, const struct sw_engin
            sw_subject_has_ended(twin, subject) && !sw_case_outlasts_household(twin, index);
 }
 
+/* Checks whether two results of describe() are the same up to their deadlines. */
+static bool differs_only_in_deadline(const char *is, const char *wanted)
+{
+    const char *due = strstr(is, ", due");
+
+    return due != NULL && strncmp(is, wanted, (size_t)(due - is) + strlen(", due")) == 0;
+}
+
+/* A subject whose case is not the same as in the twin. */
+struct difference {
+    const struct sw_engine *engine, *twin;
+    uint32_t subject;
+    enum sw_exception label; /* the engine's own explanation */
+    bool is_only_deadline;
+    bool has_time_passed; /* since the wrong file came */
+};
+
+static bool is_specified(struct checker *c, const struct difference *d)
+{
+    const uint32_t s = d->subject;
+    const struct sw_household *h = sw_is_area(s) ? NULL : &d->twin->registry.household[s];
+    const bool has_gateway_failed = c->mistake->twin.gateway == GATEWAY_FAILS && d->has_time_passed;
+
+    return exempt(c, EX_SHARED_BUDGET, d->is_only_deadline && shares_budget(c->mistake, s)) ||
+           exempt(c, EX_UNSENT_MESSAGE, d->is_only_deadline && awaits_message(d->twin, s)) ||
+           exempt(c, EX_FAILING_GATEWAY, has_gateway_failed && still_asks(d->engine, d->twin, s)) ||
+           exempt(c, EX_NO_MEMBER_LEFT,
+                  h != NULL && h->is_empty && sw_open_case(d->engine, s) == SW_NONE) ||
+           exempt(c, EX_NEVER_REGISTERED, h != NULL && h->standing.ended == SW_END_RETRACTED);
+}
+
+static bool is_known_fault(struct checker *c, const struct difference *d)
+{
+    const struct sw_engine *e = d->engine, *twin = d->twin;
+    const uint32_t s = d->subject;
+    const bool has_other_cause = d->label == EXCEPTION_OTHER_CAUSE;
+
+    return exempt(c, EX_WAIT_RESTARTS, d->label == EXCEPTION_RESTARTED) ||
+           exempt(c, EX_PIN_LOST,
+                  (has_other_cause || sw_subject_of(e, s)->level == 0) &&
+                      has_passing_pin(twin, s)) ||
+           exempt(c, EX_APPROVALS_REPEATED,
+                  d->label == EXCEPTION_MOVED_ON && repeats_steps(e, twin, s)) ||
+           exempt(c, EX_BILL_STAYS_MATCHED,
+                  has_other_cause && sw_n_pending(e) < sw_n_pending(twin)) ||
+           exempt(c, EX_SAME_DAY_CAUSE,
+                  has_other_cause && sw_open_case(e, s) != SW_NONE &&
+                      has_cause_ended_today(twin, s)) ||
+           exempt(c, EX_EARLIER_CASE_WITHDRAWN,
+                  has_other_cause && ends_with_household(e, twin, s)) ||
+           exempt(c, EX_EARLIER_FILE_UNDONE, undoes_earlier_file(c->mistake, e, s));
+}
+
+/* Checks whether the difference could come from waiting behind the wrong file's messages. */
+static bool may_have_queued(const struct difference *d)
+{
+    if (!d->has_time_passed)
+        return d->is_only_deadline && awaits_order(d->twin, d->subject);
+    return d->is_only_deadline || still_asks(d->engine, d->twin, d->subject);
+}
+
+/* Checks whether the engine's own explanation is accepted, although nothing here verifies it. */
+static bool is_taken_on_trust(struct checker *c, const struct difference *d)
+{
+    return exempt(c, EX_LABEL_QUEUED, d->label == EXCEPTION_QUEUED && may_have_queued(d)) ||
+           exempt(c, EX_LABEL_OTHER_CAUSE,
+                  d->label == EXCEPTION_OTHER_CAUSE && d->has_time_passed) ||
+           exempt(c, EX_LABEL_MOVED_ON, d->label == EXCEPTION_MOVED_ON && d->has_time_passed);
+}
+
 static void compare(struct checker *c, const struct sw_engine *e, uint64_t import)
 {
     struct sw_arena arena = {0};
@@ -194,51 +265,20 @@ static void compare(struct checker *c, const struct sw_engine *e, uint64_t impor
 
     for (uint32_t s = sw_subject_next(twin, SW_NONE); s != SW_NONE; s = sw_subject_next(twin, s)) {
         const uint32_t index = sw_subject_of(e, s)->newest_case;
-        const enum sw_exception why =
-            index == SW_NONE ? EXCEPTION_NONE : sw_case_exception(e, index, file);
+        struct difference d = {.engine = e, .twin = twin, .subject = s};
         char is[120], wanted[120];
 
-        /* Nobody has acted, and the retraction is approved. Only time can excuse more, or an
-         * earlier change that the approval has confirmed as well. */
-        if (why == EXCEPTION_RESTARTED ||
-            ((why == EXCEPTION_OTHER_CAUSE || sw_subject_of(e, s)->level == 0) &&
-             has_passing_pin(twin, s)) ||
-            (twin->now > c->mistake->at &&
-             (why == EXCEPTION_OTHER_CAUSE || why == EXCEPTION_MOVED_ON)))
-            continue;
-        if ((why == EXCEPTION_MOVED_ON && repeats_steps(e, twin, s)) ||
-            (why == EXCEPTION_QUEUED && twin->now > c->mistake->at && still_asks(e, twin, s)))
-            continue;
-        /* The file's messages can make a phone count as unreachable, so that others are asked. */
-        if (c->mistake->twin.gateway == GATEWAY_FAILS && twin->now > c->mistake->at &&
-            index != SW_NONE && still_asks(e, twin, s))
-            continue;
-        /* A pending event that the file has matched to a family stays there. */
-        if (why == EXCEPTION_OTHER_CAUSE && sw_n_pending(e) < sw_n_pending(twin))
-            continue;
-        if (why == EXCEPTION_OTHER_CAUSE && sw_open_case(e, s) != SW_NONE &&
-            has_cause_ended_today(twin, s))
-            continue;
-        if (why == EXCEPTION_OTHER_CAUSE && ends_with_household(e, twin, s))
-            continue;
-        if (undoes_earlier_file(c->mistake, e, s))
-            continue;
-        /* No cause can begin again in a household that has no member left. */
-        if (!sw_is_area(s) && twin->registry.household[s].is_empty && sw_open_case(e, s) == SW_NONE)
-            continue;
-        /* A household that only retracted files have registered has no place to return to. */
-        if (!sw_is_area(s) && twin->registry.household[s].standing.ended == SW_END_RETRACTED)
-            continue;
         describe(e, s, is);
         describe(twin, s, wanted);
-        if ((shares_budget(c->mistake, s) || awaits_message(twin, s) ||
-             (why == EXCEPTION_QUEUED && (twin->now > c->mistake->at || awaits_order(twin, s)))) &&
-            strstr(is, ", due") != NULL && strstr(wanted, ", due") != NULL)
-            *strstr(is, ", due") = *strstr(wanted, ", due") = '\0';
         c->applied[INV_RETRACTED_CASES] += index != SW_NONE;
-        if (strcmp(is, wanted) != 0)
+        if (strcmp(is, wanted) == 0)
+            continue;
+        d.label = index == SW_NONE ? EXCEPTION_NONE : sw_case_exception(e, index, file);
+        d.is_only_deadline = differs_only_in_deadline(is, wanted);
+        d.has_time_passed = twin->now > c->mistake->at;
+        if (!is_specified(c, &d) && !is_known_fault(c, &d) && !is_taken_on_trust(c, &d))
             violated(c, INV_RETRACTED_CASES, "%.*s (exception %d) has %s, instead of %s",
-                     SW_STR_ARG(subject_id(e, s)), why, is, wanted);
+                     SW_STR_ARG(subject_id(e, s)), d.label, is, wanted);
     }
     sw_arena_free(&arena);
 }
@@ -294,6 +334,8 @@ static void check_undone(struct checker *c, struct play *p, struct sw_str file)
     if (sw_match_id_parse(sw_str(id), &import) &&
         sw_import_standing(sw_service_engine(p->service), import) == SW_IMPORT_RETRACTED)
         compare(c, sw_service_engine(p->service), import);
+    else
+        exempt(c, EX_NOT_RETRACTED, true);
     mistake_end(c);
 }
 
@@ -313,8 +355,8 @@ char *mistake_follow(struct checker *c, struct play *p, char *line)
             run_line(&c->mistake->twin, line);
         return line;
     }
-    /* Before go-live, no case has an answer or a deadline to return to. */
-    if (c->mistake == NULL && !sw_service_engine(p->service)->ctx.setup) {
+    if (c->mistake == NULL &&
+        !exempt(c, EX_MISTAKE_BEFORE_GO_LIVE, sw_service_engine(p->service)->ctx.setup)) {
         c->mistake = sw_calloc(1, sizeof(*c->mistake));
         c->mistake->at = p->now;
         open_copy(p, "right", &c->mistake->twin);

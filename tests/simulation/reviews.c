@@ -16,7 +16,7 @@ struct round {
 
 static bool is_reminder(const struct sent *s)
 {
-    return strcmp(s->kind, "reviews") == 0 && !s->is_forgotten;
+    return strcmp(s->kind, "reviews") == 0;
 }
 
 /* ---- reminders ---------------------------------------------------------------------------- */
@@ -27,7 +27,8 @@ static void check_one_a_day(struct checker *c, const struct play *p)
         c->applied[INV_ONE_REMINDER] += is_reminder(s);
         for (const struct sent *old = p->sent; old < s && is_reminder(s); old++) {
             if (is_reminder(old) && strcmp(old->to, s->to) == 0 &&
-                sw_zone_day(p->zone, old->at) == sw_zone_day(p->zone, s->at))
+                sw_zone_day(p->zone, old->at) == sw_zone_day(p->zone, s->at) &&
+                !exempt(c, EX_REMINDER_RESENT, old->is_forgotten || s->is_forgotten))
                 violated(c, INV_ONE_REMINDER, "%s got two", s->to);
         }
     }
@@ -47,7 +48,8 @@ static bool note_reminders(const struct round *r, const struct sw_review_item *i
             continue;
         has_decider = true;
         for (size_t i = r->checker->n_sent; i < p->n_sent; i++) {
-            if (is_reminder(&p->sent[i]) && sw_str_is(phone_of(e, cadre), p->sent[i].to) &&
+            if (is_reminder(&p->sent[i]) && !p->sent[i].is_forgotten &&
+                sw_str_is(phone_of(e, cadre), p->sent[i].to) &&
                 sw_zone_day(p->zone, p->sent[i].at) > wait->since)
                 wait->since = sw_zone_day(p->zone, p->sent[i].at);
         }
@@ -70,7 +72,8 @@ static void check_waiting(void *round, const struct sw_review_item *item)
 
         is_new = w->kind != kind || w->number != item->number || w->key != item->key ||
                  w->arrived != item->at;
-        if (!is_new && !r->starts_afresh)
+        if (!is_new && w->since != wait.since &&
+            !exempt(c, EX_REMINDERS_FORGOTTEN, r->starts_afresh))
             wait.since = w->since;
     }
     for (size_t i = 0; i < REVIEW_KINDS_MAX; i++)
@@ -107,27 +110,31 @@ static void check_approvers(struct checker *c, const struct sw_engine *e,
                             const struct sw_review_item *item)
 {
     const struct sw_review_kind *kind = sw_review_kind_of(item);
+    bool is_routine, is_by_operator, is_own;
 
-    if (item->state != SW_REVIEW_APPROVED ||
-        (kind->is_routine != NULL && kind->is_routine(e, item)) ||
-        (kind->trusts_operator &&
-         sw_is_administrator(e, sw_registry_text(&e->registry, item->decider.name))))
+    if (item->state != SW_REVIEW_APPROVED)
         return;
-    c->applied[INV_OWN_PROPOSAL]++;
-    if (is_one_person(item->author, item->decider) || is_one_person(item->author, item->approver) ||
-        is_one_person(item->approver, item->decider))
+    is_routine = kind->is_routine != NULL && kind->is_routine(e, item);
+    is_by_operator = kind->trusts_operator &&
+                     sw_is_administrator(e, sw_registry_text(&e->registry, item->decider.name));
+    is_own = is_one_person(item->author, item->decider) ||
+             is_one_person(item->author, item->approver) ||
+             is_one_person(item->approver, item->decider);
+    c->applied[INV_OWN_PROPOSAL] += !is_routine && !is_by_operator;
+    if (is_own && !exempt(c, EX_ROUTINE_PROPOSAL, is_routine) &&
+        !exempt(c, EX_OPERATOR_APPROVES, is_by_operator))
         violated(c, INV_OWN_PROPOSAL, "somebody did with %s %u", item->kind, item->number);
 }
 
-/* Checks that no report has simply vanished while time passed. Strangers' texts that are neither
- * a call for help nor an objection are mostly advertisements, and are deleted after a month. */
+/* Checks that no report has simply vanished while time passed. */
 static void check_reports_stay(const struct round *r)
 {
     for (size_t i = 0; i < r->before.n; i++) {
         const struct wait *w = &r->before.at[i];
 
-        if (w->number != 0 && w->kind->approve == NULL && strcmp(w->kind->name, "stranger") != 0 &&
-            sw_review_find(r->engine, w->number) == NULL)
+        if (w->number != 0 && w->kind->approve == NULL &&
+            sw_review_find(r->engine, w->number) == NULL &&
+            !exempt(r->checker, EX_STRANGER_EXPIRES, strcmp(w->kind->name, "stranger") == 0))
             violated(r->checker, INV_EXPIRY, "%s %u is gone", w->kind->name, w->number);
     }
 }

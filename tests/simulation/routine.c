@@ -20,7 +20,7 @@ static bool is_quiet(const struct sw_engine *e, const struct sw_case *c)
 
 void check_routine(struct checker *c, const struct sw_engine *e)
 {
-    if (sw_engine_due(e) <= e->today)
+    if (exempt(c, EX_EVALUATION_DUE, sw_engine_due(e) <= e->today))
         return;
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         c->applied[INV_MONITORED_CASE] += is_on_roll(e, h);

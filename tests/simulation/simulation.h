@@ -121,6 +121,18 @@ enum { REVIEW_KINDS_MAX = 64, COUNTERS = INVARIANTS + REVIEW_KINDS_MAX };
 
 extern const char *const invariant_names[INVARIANTS];
 
+enum exemption {
+#define FAULT(name, ...)     name,
+#define LIMIT(name, ...)     name,
+#define SPECIFIED(name, ...) name,
+#include "exemptions.def"
+#undef FAULT
+#undef LIMIT
+#undef SPECIFIED
+    EXEMPTIONS,
+    NO_EXEMPTION
+};
+
 /* The state of a case that the checks remember between steps. */
 struct case_memory {
     uint32_t number;
@@ -130,10 +142,12 @@ struct case_memory {
     /* its first order to visit has been counted, or is not subject to the visit budget */
     bool is_ordered;
     bool was_emergency, was_in_backlog; /* before the current step */
-    uint32_t question;   /* id of the notice of an urgent question that waits; 0: none */
-    sw_day question_day; /* when it was first seen waiting */
-    size_t closed_at;    /* how many messages had been sent before the step that closed it */
-    char closed_by[16];  /* phone of the person who closed it, or empty */
+    uint32_t question;    /* id of the notice of an urgent question that waits; 0: none */
+    sw_day question_day;  /* when it was first seen waiting */
+    sw_day new_phone_day; /* when its informant last got a new number, or 0 */
+    size_t closed_at;     /* how many messages had been sent before the step that closed it */
+    char closed_by[16];   /* phone of the person who closed it, or empty */
+    bool is_erased_again; /* a restore has followed the erasure of its household */
 };
 
 /* An order to visit a household, as read from a message. */
@@ -147,6 +161,7 @@ struct seen_rise {
     char household[24];
     sw_day from, until;
     uint8_t level;
+    enum exemption exemption; /* applies if a backtest lacks the rise; may be NO_EXEMPTION */
 };
 
 /* The first part of a run, which was lived under one ruleset. */
@@ -208,8 +223,9 @@ struct checker {
     size_t weekly_checked; /* the messages that check_weekly() has seen */
     /* How often each invariant applied: the county was in a situation that could have broken it. */
     uint64_t applied[COUNTERS];
-    struct twin *twin;       /* NULL unless one account is acting alone */
-    struct mistake *mistake; /* NULL unless a wrong file is in effect */
+    uint64_t exempted[EXEMPTIONS]; /* how often each exemption was used */
+    struct twin *twin;             /* NULL unless one account is acting alone */
+    struct mistake *mistake;       /* NULL unless a wrong file is in effect */
     SW_ROWS(struct chain) chains;
     struct waits waits;
     SW_ROWS(struct progress) progress; /* by the index of the case */
@@ -245,6 +261,18 @@ void violated(struct checker *c, enum invariant invariant, const char *format, .
 /* Copies the service's files to a new folder, as kill -9 would leave them. From PostgreSQL, the
  * copy is a backup. */
 void copy_county(struct play *p, const char *folder);
+
+/* ---- exemptions.c ------------------------------------------------------------------------- */
+
+/* Counts a use of the exemption if it `applies`, and returns `applies`. Call it only where the
+ * check would otherwise fail or, for a limit, where the check is skipped. */
+bool exempt(struct checker *c, enum exemption exemption, bool applies);
+/* Prints the counts, and an expected failure for each known fault that has occurred. */
+void report_exemptions(const uint64_t uses[EXEMPTIONS], bool with_unused);
+/* Fails the test if a known fault names the sequence at `path`, but has not occurred in it. */
+void check_faults_occur(const uint64_t uses[EXEMPTIONS], const char *path);
+/* Checks that the sequence of every known fault is in found/, and prints the missing ones. */
+bool has_sequence_for_every_fault(void);
 
 /* ---- call_lines.c ---------------------------------------------------------------------------- */
 

@@ -10,11 +10,13 @@ static void check_round(struct checker *c, const struct sw_engine *e, const stru
 
     for (uint32_t h = sw_area_next(&e->registry, round->area, SW_NONE); h != SW_NONE;
          h = sw_area_next(&e->registry, round->area, h)) {
-        if (sw_work_is_set_aside(e, sw_work_key(e, (struct sw_work){WORK_EVALUATION, h})))
-            continue;
-        c->applied[INV_FROZEN]++;
-        if (!sw_surveyed_read(e, round, h, &one) ||
-            (round->percent == 100 && !one.was[FROZEN_DRAWN]))
+        const bool is_set_aside =
+            sw_work_is_set_aside(e, sw_work_key(e, (struct sw_work){WORK_EVALUATION, h}));
+        const bool is_left_out = !sw_surveyed_read(e, round, h, &one) ||
+                                 (round->percent == 100 && !one.was[FROZEN_DRAWN]);
+
+        c->applied[INV_FROZEN] += !is_set_aside;
+        if (is_left_out && !exempt(c, EX_SET_ASIDE, is_set_aside))
             violated(c, INV_FROZEN, "%.*s is left out",
                      SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
     }
@@ -25,7 +27,8 @@ void check_survey(struct checker *c, const struct sw_engine *e)
     struct sw_rounds rounds = sw_rounds_read(e);
 
     for (uint32_t i = 0; i < rounds.all.n; i++) {
-        if (rounds.all.at[i].day == e->today && sw_engine_due(e) > e->today)
+        if (rounds.all.at[i].day == e->today &&
+            !exempt(c, EX_ROUND_DUE, sw_engine_due(e) <= e->today))
             check_round(c, e, &rounds.all.at[i]);
     }
     free(rounds.all.at);

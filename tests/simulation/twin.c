@@ -21,8 +21,7 @@ struct twin {
     sw_day began;
     subject_list pinned; /* the subjects that had a pin at the beginning */
     char last_id[32];    /* the last event id given in a `meanwhile` line */
-    /* The households that were below orange when the actor reversed one of their events. Later
-     * inputs are evaluated without that event, which is a known gap (README.md). */
+    /* The households that were below orange when the actor reversed one of their events. */
     subject_list reversed_early;
 };
 
@@ -59,7 +58,7 @@ void twin_begin(struct checker *c, struct play *p, const char *actor)
     struct twin *t;
 
     twin_end(c);
-    if (sw_service_engine(p->service)->ctx.setup) /* the first load needs no second person */
+    if (exempt(c, EX_ALONE_BEFORE_GO_LIVE, sw_service_engine(p->service)->ctx.setup))
         return;
     t = sw_calloc(1, sizeof(*t));
     t->actor = sw_intern_find(&sw_service_engine(p->service)->registry.cadre_id, sw_str(actor));
@@ -169,8 +168,7 @@ static bool has_ended_by_second_vote(const struct sw_engine *e, uint32_t subject
 
 /* Checks whether the line is an answer with which the actor may end the case, or its entry or exit:
  * as the second person, or as the family's own visitor at orange. */
-static bool is_by_right(const struct checker *c, uint32_t subject, const char *line,
-                        bool changes_roll)
+static bool is_by_right(struct checker *c, uint32_t subject, const char *line, bool changes_roll)
 {
     const struct sw_engine *twin = sw_service_engine(c->twin->play.service);
     uint32_t index = sw_open_case(twin, subject);
@@ -183,14 +181,16 @@ static bool is_by_right(const struct checker *c, uint32_t subject, const char *l
         return false;
     if (is_answer &&
         sw_str_has(twin->rules->workflow->state[sw_case_at(twin, index)->state].name, "decision") &&
-        has_other_approver(c, sw_case_number(twin, index), actor))
+        exempt(c, EX_LAST_APPROVER, has_other_approver(c, sw_case_number(twin, index), actor)))
         return true;
     if (changes_roll)
         return false;
-    return (is_answer && has_other_opinion(sw_case_at(twin, index), actor)) ||
-           ((is_answer || strstr(line, " household visit ") != NULL) &&
-            sw_subject_of(twin, subject)->level == LEVEL_ORANGE &&
-            is_own_visitor(twin, subject, actor));
+    return exempt(c, EX_SECOND_OPINION,
+                  is_answer && has_other_opinion(sw_case_at(twin, index), actor)) ||
+           exempt(c, EX_OWN_VISITOR,
+                  (is_answer || strstr(line, " household visit ") != NULL) &&
+                      sw_subject_of(twin, subject)->level == LEVEL_ORANGE &&
+                      is_own_visitor(twin, subject, actor));
 }
 
 /* ---- the comparison ----------------------------------------------------------------------- */
@@ -275,9 +275,10 @@ static bool has_outlasted_pins(const struct sw_engine *e, uint32_t subject, cons
 static const char lower_level[] = "has a lower level";
 
 /* Returns how a subject of the county `e` is worse off than with the twin's case, or NULL. */
-static const char *harm_to(const struct sw_engine *e, uint32_t subject, const struct twin *t,
+static const char *harm_to(struct checker *checker, const struct sw_engine *e, uint32_t subject,
                            const struct sw_case *due)
 {
+    const struct twin *t = checker->twin;
     const struct sw_engine *twin = sw_service_engine(t->play.service);
     const struct sw_case *c;
 
@@ -287,15 +288,15 @@ static const char *harm_to(const struct sw_engine *e, uint32_t subject, const st
     if (c == NULL)
         return "has no open case";
     if (sw_subject_of(e, subject)->level < sw_subject_of(twin, due->subject)->level &&
-        !has_outlasted_pins(e, subject, t, due->subject))
+        !exempt(checker, EX_PIN_OUTLASTED, has_outlasted_pins(e, subject, t, due->subject)))
         return lower_level;
-    if (paused_until(c) > paused_until(due) && !is_paused_by_silence(e, c))
+    if (paused_until(c) > paused_until(due) &&
+        !exempt(checker, EX_PAUSED_BY_SILENCE, is_paused_by_silence(e, c)))
         return "is paused";
     return is_silenced(e, c, sw_n_silences(twin)) ? "is silenced" : NULL;
 }
 
-/* Checks whether the actor has merged a household, or moved a person into or out of it. Its later
- * events are then measured against other means, which is a known gap (README.md). */
+/* Checks whether the actor has merged a household, or moved a person into or out of it. */
 static bool is_regrouped(const struct sw_registry *r, const struct sw_registry *twin, uint32_t h)
 {
     for (uint32_t i = 0; i < twin->person_id.count; i++) {
@@ -305,8 +306,7 @@ static bool is_regrouped(const struct sw_registry *r, const struct sw_registry *
     return !sw_is_area(h) && r->household[h].merged_into != twin->household[h].merged_into;
 }
 
-/* Checks whether a case is serious and waits for the confirmation of a retraction. Later costs are
- * not added to the retracted ones meanwhile, which is a known gap (README.md). */
+/* Checks whether a case is serious and waits for the confirmation of a retraction. */
 static bool rests_on_retracted(const struct sw_engine *e, uint32_t subject)
 {
     size_t n;
@@ -343,22 +343,26 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
     bool is_news = actor_of(e, line) == SW_NONE && !sw_str_starts(sw_str(line), SW_STR("pass "));
     const char *harm = NULL;
 
-    if (contains(&t->excused, same))
-        return;
     c->applied[INV_ALONE_ROLL] += is_on_roll(twin, same);
     if (due != NULL && sw_subject_of(twin, same)->level >= LEVEL_ORANGE) {
         c->applied[INV_ALONE_CASE]++;
-        harm = harm_to(e, sw_is_area(subject) ? same : subject, t, due);
+        harm = harm_to(c, e, sw_is_area(subject) ? same : subject, due);
     }
     if (!changes_roll && harm == NULL)
         return;
+    if (exempt(c, EX_ALREADY_EXCUSED, contains(&t->excused, same)))
+        return;
     if (same != SW_NONE &&
         (is_by_right(c, same, line, changes_roll) ||
-         (!changes_roll && has_ended_by_second_vote(e, subject, due, t->actor)) ||
-         (is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
-         (is_news && harm == lower_level && rests_on_retracted(e, subject)) ||
-         (is_news && !changes_roll && contains(&t->reversed_early, same)) ||
-         (is_news && is_regrouped(&e->registry, &twin->registry, same))))
+         exempt(c, EX_SECOND_OPINION,
+                !changes_roll && has_ended_by_second_vote(e, subject, due, t->actor)) ||
+         exempt(c, EX_ENTERED_BY_NEWS,
+                is_news && changes_roll && is_entered_by_news(twin, same, line)) ||
+         exempt(c, EX_RETRACTED_BILL_IGNORED,
+                is_news && harm == lower_level && rests_on_retracted(e, subject)) ||
+         exempt(c, EX_EARLY_REVERSAL,
+                is_news && !changes_roll && contains(&t->reversed_early, same)) ||
+         exempt(c, EX_BILL_DILUTED, is_news && is_regrouped(&e->registry, &twin->registry, same))))
         *SW_ADD(t->excused) = same;
     else if (changes_roll)
         violated(c, INV_ALONE_ROLL, "%.*s %s after: %s", SW_STR_ARG(id),
@@ -404,19 +408,20 @@ static int64_t amount_kept(const struct sw_engine *e, const struct sw_engine *tw
     return sum;
 }
 
-/* Checks that no large pending bill is lost, unless the actor has registered somebody. */
+/* Checks that no large pending bill is lost. */
 static void compare_bills(struct checker *c, const struct sw_engine *e, const char *line)
 {
     const struct sw_engine *twin = sw_service_engine(c->twin->play.service);
+    const bool has_registered = e->registry.idno.count != twin->registry.idno.count;
 
-    if (e->registry.idno.count != twin->registry.idno.count)
-        return;
     for (uint32_t i = 0; i < sw_n_pending(twin); i++) {
         const struct sw_pending_person due =
             sw_pending_person(twin, sw_pending_person_number(sw_pending_get(twin, i)));
+        const struct sw_pending_person left = sw_pending_person(e, due.number);
 
-        if (due.large_since != 0 && sw_pending_person(e, due.number).large_since == 0 &&
-            amount_kept(e, twin, due.number) < due.amount)
+        if (due.large_since != 0 && left.large_since == 0 && left.amount < due.amount &&
+            !exempt(c, EX_PAYER_REGISTERED, has_registered) &&
+            !exempt(c, EX_BILL_REACHES_PAYER, amount_kept(e, twin, due.number) >= due.amount))
             violated(c, INV_ALONE_CASE, "a large pending bill is gone after: %s", line);
     }
 }

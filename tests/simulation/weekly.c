@@ -5,9 +5,8 @@
 /* Returns the Monday of a weekly text's week, and 0 for any other message. */
 static sw_day week_of(const struct sw_engine *e, const struct sent *s)
 {
-    return strcmp(s->kind, "weekly") != 0 || s->is_forgotten
-               ? 0
-               : sw_monday(sw_zone_day(e->rules->schema->zone, s->at));
+    return strcmp(s->kind, "weekly") != 0 ? 0
+                                          : sw_monday(sw_zone_day(e->rules->schema->zone, s->at));
 }
 
 void check_weekly(struct checker *c, const struct play *p, const struct sw_engine *e, bool resends)
@@ -17,10 +16,11 @@ void check_weekly(struct checker *c, const struct play *p, const struct sw_engin
 
         if (week_of(e, s) == 0)
             continue;
-        s->is_forgotten = resends;
+        s->is_forgotten |= resends;
         c->applied[INV_WEEKLY]++;
-        for (const struct sent *old = p->sent; old < s && !resends; old++) {
-            if (strcmp(old->to, s->to) == 0 && week_of(e, old) == week_of(e, s))
+        for (const struct sent *old = p->sent; old < s; old++) {
+            if (strcmp(old->to, s->to) == 0 && week_of(e, old) == week_of(e, s) &&
+                !exempt(c, EX_WEEKLY_RESENT, old->is_forgotten || s->is_forgotten))
                 violated(c, INV_WEEKLY, "%s got %s and %s", s->to, old->id, s->id);
         }
     }
