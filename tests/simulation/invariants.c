@@ -536,6 +536,14 @@ static bool has_heard(const struct view *v, const char *phone, uint32_t number)
     return got_message_since(v->play, 0, phone, number);
 }
 
+/* Checks whether a reply, given in quotes, could have changed the case by confirming a lead. */
+static bool may_confirm_lead(const char *text, const struct case_memory *m, const struct sw_case *c)
+{
+    const bool has_new_finding = c->verdict != m->verdict && c->verdict != VERDICT_NONE;
+
+    return starts(text, "\"是\"") && c->closed == SW_DAY_NEVER && !has_new_finding;
+}
+
 static void check_reply(const struct view *v, const struct case_memory *m, const struct sw_case *c)
 {
     const char *text = strchr(v->line, '"');
@@ -552,11 +560,11 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
         is_other && got_message_since(v->play, 0, phone, c->number);
     if (!has_changed(m, c))
         return;
-    v->checker->applied[INV_REPLY_REFERS] += !is_other && strstr(text, "是") == NULL;
+    v->checker->applied[INV_REPLY_REFERS] += !is_other;
     if (is_other)
         violated(v->checker, INV_OTHER_FAMILY, "case %u changed", c->number);
     else if (!has_number(text, c->number) && !has_heard(v, phone, c->number) &&
-             !exempt(v->checker, EX_LEAD_CONFIRMED, strstr(text, "是") != NULL))
+             !exempt(v->checker, EX_LEAD_CONFIRMED, may_confirm_lead(text, m, c)))
         violated(v->checker, INV_REPLY_REFERS, "case %u changed, of which %s never heard",
                  c->number, phone);
 }
