@@ -16,8 +16,8 @@ typedef SW_ROWS(uint32_t) subject_list;
 struct twin {
     struct play play;
     uint32_t actor;
-    /* the twin's subjects whose difference was permitted, and that are no longer compared */
-    subject_list excused;
+    /* the twin's subjects whose case may differ, and those whose status may differ too */
+    subject_list excused, excused_roll;
     sw_day began;
     subject_list pinned; /* the subjects that had a pin at the beginning */
     char last_id[32];    /* the last event id given in a `meanwhile` line */
@@ -78,6 +78,7 @@ void twin_end(struct checker *c)
         return;
     play_end(&c->twin->play);
     free(c->twin->excused.at);
+    free(c->twin->excused_roll.at);
     free(c->twin->pinned.at);
     free(c->twin->reversed_early.at);
     free(c->twin);
@@ -330,6 +331,20 @@ static bool is_entered_by_news(const struct sw_engine *twin, uint32_t h, const c
            sw_is_monitored(twin, h);
 }
 
+/* Checks whether an earlier exemption applies. One for a case does not cover the roll. */
+static bool is_excused(const struct twin *t, uint32_t subject, bool changes_roll)
+{
+    return contains(&t->excused_roll, subject) || (!changes_roll && contains(&t->excused, subject));
+}
+
+static void excuse(struct twin *t, uint32_t subject, bool changes_roll)
+{
+    if (changes_roll)
+        *SW_ADD(t->excused_roll) = subject;
+    else
+        *SW_ADD(t->excused) = subject;
+}
+
 static void compare_subject(struct checker *c, const struct sw_engine *e, uint32_t subject,
                             const char *line)
 {
@@ -350,7 +365,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
     }
     if (!changes_roll && harm == NULL)
         return;
-    if (exempt(c, EX_ALREADY_EXCUSED, contains(&t->excused, same)))
+    if (exempt(c, EX_ALREADY_EXCUSED, is_excused(t, same, changes_roll)))
         return;
     if (same != SW_NONE &&
         (is_by_right(c, same, line, changes_roll) ||
@@ -363,7 +378,7 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
          exempt(c, EX_EARLY_REVERSAL,
                 is_news && !changes_roll && contains(&t->reversed_early, same)) ||
          exempt(c, EX_BILL_DILUTED, is_news && is_regrouped(&e->registry, &twin->registry, same))))
-        *SW_ADD(t->excused) = same;
+        excuse(t, same, changes_roll);
     else if (changes_roll)
         violated(c, INV_ALONE_ROLL, "%.*s %s after: %s", SW_STR_ARG(id),
                  is_on_roll(e, subject) ? "has entered" : "has left", line);
