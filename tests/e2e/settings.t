@@ -15,6 +15,7 @@ gateways='  sms:
 pages_config
 sed -i 's/ask: \[village, team, cadre\]/ask: []/' "$work/rules/people.yaml" # so that a bill gets a deadline
 echo "link: https://sw.example.cn/my" >>"$work/rules/messages.yaml"
+sed -i '/^2027:/,$d' "$work/rules/calendar.yaml" # the clerk enters that year
 clock_at "2026-12-29 10:00"
 start_daemon || exit 1
 like "$(shouwang setting set text.signature 清岭县防返贫 2>&1)" "still empty" "nothing is accepted that could not be stored"

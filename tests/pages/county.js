@@ -66,7 +66,8 @@ export class County {
 
   // With `majority`, the county has chosen the voting policy that asks about orange households too.
   // `saved` is a folder that save() has written, and the county continues from there.
-  async open({ households = 500, days = 0, majority = false, saved } = {}) {
+  // With `lacksNextYear`, its calendar has no holidays after 2026.
+  async open({ households = 500, days = 0, majority = false, lacksNextYear = false, saved } = {}) {
     const [own, proxy, gateways] = String(execFileSync(`${top}/tests/e2e/free-ports`, ['3'])).split('\n');
     const gateway = http.createServer((request, answer) => {
       if (request.url.includes(this.refused)) return answer.writeHead(400).end('Number denied');
@@ -90,6 +91,7 @@ export class County {
     fs.mkdirSync(`${this.work}/data`);
     fs.cpSync(shipped.rules, `${this.work}/rules`, { recursive: true });
     if (majority) this.edit('rules/voting.yaml', 'value: 1', 'value: 2');
+    if (lacksNextYear) this.edit('rules/calendar.yaml', /^2027:.*/ms, '');
     this.write('shouwang.yaml', `data: data
 rules: rules
 intake: {router: ["ipc://events"]}

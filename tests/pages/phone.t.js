@@ -7,7 +7,7 @@ import { browser, complaints, inspect, sees, slowDown, tap, visit } from './brow
 import { County, EVIL, VILLAGE, phoneOf, top, until } from './county.js';
 import { done, note, test } from './tap.js';
 
-const county = await new County().open();
+const county = await new County().open({ lacksNextYear: true });
 const textTo = (who, pattern) => until(`a text with ${pattern}`, () =>
   county.texts.filter(t => t.to.endsWith(phoneOf(who))).map(t => t.text.match(pattern)).find(Boolean));
 const page = await visit(county);

@@ -4,7 +4,7 @@ import { browser, complaints, inspect, sees, tap, visit } from './browser.js';
 import { County, until } from './county.js';
 import { done, test } from './tap.js';
 
-const county = await new County().open({ households: 30 });
+const county = await new County().open({ households: 30, lacksNextYear: true });
 const page = await visit(county, 'county', '/workbench#wording', { width: 1440 });
 const deputy = await county.login('deputy');
 const WIDTHS = [360, 1440];

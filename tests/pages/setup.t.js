@@ -5,7 +5,7 @@ import { complaints, inspect, sees, settled, tap, visit } from './browser.js';
 import { County, top, until } from './county.js';
 import { done, note, test } from './tap.js';
 
-const county = await new County().open({ households: 0 });
+const county = await new County().open({ households: 0, lacksNextYear: true });
 const [link] = (await county.tool('setup', 'link')).match(/https\S+/);
 const page = await visit(county, null, link, { width: 1440 });
 const SUPERVISOR = '13900000206';

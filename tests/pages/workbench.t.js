@@ -4,7 +4,7 @@ import { browser, complaints, inspect, sees, settled, slowDown, tap, visit } fro
 import { County, EVIL, TOWN, VILLAGE, phoneOf, until } from './county.js';
 import { done, note, test } from './tap.js';
 
-const county = await new County().open({ households: Number(process.env.HOUSEHOLDS) || 4000, days: 120 });
+const county = await new County().open({ households: Number(process.env.HOUSEHOLDS) || 4000, days: 120, lacksNextYear: true });
 const numbers = [await county.collapse('H1000'), await county.collapse('H1001')];
 const page = await visit(county, 'county', '/', { width: 1440 });
 const open = async (name, on = page) => {

@@ -52,9 +52,10 @@ static const struct {
     {"2024-02-29T08:00:00+08:00", 1, "2024-03-01T23:59:59+08:00", "from 29 February"},
     {"2028-02-28T08:00:00+08:00", 2, "2028-03-01T23:59:59+08:00",
      "29 February of a year without data"},
-    {"2026-12-31T08:00:00+08:00", 1, "2027-01-04T23:59:59+08:00",
+    {"2027-02-01T10:00:00+08:00", 5, "2027-02-15T23:59:59+08:00", "Spring Festival 2027"},
+    {"2027-12-31T08:00:00+08:00", 1, "2028-01-04T23:59:59+08:00",
      "a year without a notice has the statutory holidays"},
-    {"2027-10-01T08:00:00+08:00", 5, "2027-10-12T23:59:59+08:00", "National Day without a notice"},
+    {"2032-10-01T08:00:00+08:00", 5, "2032-10-12T23:59:59+08:00", "National Day without a notice"},
     {"2025-12-31T08:00:00+08:00", 1, "2026-01-04T23:59:59+08:00", "New Year 2026"},
 };
 
@@ -111,7 +112,7 @@ static const struct {
     {"2024-09-27T10:00:00+08:00", 2430, "2024-10-09T14:30:00+08:00",
      "National Day 2024: Fri 450, worked Sun 29 and Mon 30 540 each, then 8 and 9 October"},
     {"2026-10-07T12:00:00+08:00", 1, "2026-10-08T08:31:00+08:00", "the last day of a holiday"},
-    {"2027-10-01T08:00:00+08:00", 540, "2027-10-06T17:30:00+08:00",
+    {"2032-10-01T08:00:00+08:00", 540, "2032-10-06T17:30:00+08:00",
      "a year without a notice: three holidays and two days in lieu"},
 };
 
@@ -198,10 +199,10 @@ static void test_provisional_years(const struct shipped *s)
         is_str_named(sw_buf_view(&text), years[i].off, years[i].what);
         sw_buf_clear(&text);
     }
-    put_exceptions(s->c, 2027, &text);
-    is_str_named(sw_buf_view(&text), years[0].off, "the shipped calendar gives the same for 2027");
-    ok(sw_calendar_is_provisional(s->c, sw_day_of(2027, 1, 1)));
-    ok(!sw_calendar_is_provisional(s->c, sw_day_of(2026, 12, 31)));
+    put_exceptions(s->c, 2028, &text);
+    is_str_named(sw_buf_view(&text), years[1].off, "the shipped calendar gives the same for 2028");
+    ok(sw_calendar_is_provisional(s->c, sw_day_of(2028, 1, 1)));
+    ok(!sw_calendar_is_provisional(s->c, sw_day_of(2027, 12, 31)));
     sw_provisional_put(2064, &text);
     ok(strstr(text.p, "2064 is provisional:") != NULL);
     sw_provisional_put(2065, &text);
