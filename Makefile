@@ -326,8 +326,8 @@ test-programs:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog) $(worth_prog) $(manual)
 
 # Two tests per core, because many of them wait for a peer or the disk much of the time. Scenarios
-# restart after every fourth line here, and after every line in `make test-restarts`.
-test: export RESTART_EVERY ?= 4
+# restart after every seventh line here, and after every line in `make test-restarts`.
+test: export RESTART_EVERY ?= 7
 test: test-programs
 	@$(prove) -j$$((2 * $$(nproc))) $(call longest_first, \
 	    $(or $(suite_$(or $(SUITE),quick)),$(error tests/suites.mk has no suite $(SUITE))))

@@ -1,5 +1,5 @@
-/* main.c - plays one .scn file three times: without interruption, with a kill between its lines,
- * and with a clean restart between its lines. Every `expect` line is one TAP check. */
+/* main.c - plays one .scn file without interruption, and again with restarts between its lines.
+ * Every `expect` line is one TAP check. */
 #include "../tap.h"
 #include "golden.h"
 #include "play.h"
@@ -53,9 +53,11 @@ int main(int argc, char **argv)
     play_once(argv[1], rules, 0, false);
     if (every == 0)
         return done_testing();
-    note("once more, killed between its lines");
-    play_once(argv[1], rules, every, false);
-    note("once more, ended and started between its lines");
+    note("once more, restarted in turn with a new snapshot, without one, and with an old one");
     play_once(argv[1], rules, every, true);
+    if (every == 1) {
+        note("once more, killed after every line");
+        play_once(argv[1], rules, every, false);
+    }
     return done_testing();
 }

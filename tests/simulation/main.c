@@ -44,8 +44,8 @@ struct run {
     bool is_checked;
 };
 
-/* $SIM_RESTART_EVERY, or 0 while shortening a failure that is not about a restart. */
-static unsigned restart_every = 1;
+/* Lines between restarts; 0 for none, as while shortening a failure that is not about a restart. */
+static unsigned restart_every;
 
 void __wrap_sw_random(void *out, size_t n);
 
@@ -352,6 +352,22 @@ static void print_result(struct range *range, bool passed, const char *name)
     range->failures += !passed;
 }
 
+/* Sets the number of lines between restarts, unless $SIM_RESTART_EVERY overrides it. */
+static void plan_restarts(unsigned lines)
+{
+    const char *given = getenv("SIM_RESTART_EVERY");
+
+    restart_every = given == NULL ? lines : (unsigned)atoi(given);
+}
+
+/* Runs a seed like run(). Restarts after every line triple the time, so only one seed in ten has
+ * them. The others need an odd distance, because only even lines use the snapshot. */
+static bool run_seed(uint64_t seed, struct result *result, struct sw_buf *output)
+{
+    plan_restarts(seed % 10 == 0 ? 1 : 9);
+    return run(seed, NULL, result, output);
+}
+
 /* Runs seeds of the range until none is left. */
 static void work(struct range *range, const char *program)
 {
@@ -359,7 +375,7 @@ static void work(struct range *range, const char *program)
     struct sw_buf output = {0};
 
     for (uint64_t seed = range->next++; seed <= range->last; seed = range->next++) {
-        bool holds = run(seed, NULL, shared, &output);
+        bool holds = run_seed(seed, shared, &output);
         uint64_t digest = shared->digest;
         char name[600];
 
@@ -460,12 +476,11 @@ int main(int argc, char **argv)
     struct result *shared = shared_memory(sizeof(*shared));
 
     sw_i18n_init();
-    if (getenv("SIM_RESTART_EVERY") != NULL)
-        restart_every = (unsigned)atoi(getenv("SIM_RESTART_EVERY"));
+    plan_restarts(1);
     if (argc == 3 && strcmp(argv[1], "--print") == 0) {
         struct sw_buf output = {0};
 
-        run(strtoull(argv[2], NULL, 10), NULL, shared, &output);
+        run_seed(strtoull(argv[2], NULL, 10), shared, &output);
         fputs(shared->script, stdout);
         sw_buf_free(&output);
         return 0;
