@@ -152,7 +152,7 @@ like "$out" "SUCCESS" "all pass"
 before=$(status_of .active_rules.digest)
 shouwang rules reload >/dev/null
 ok $? "and is taken"
-wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .active_rules.digest)\" != $before ]"
+wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | gojq -r .active_rules.digest)\" != $before ]"
 ok $? "at once"
 
 # ---- exported and edited parameters --------------------------------------------------------------
@@ -170,7 +170,7 @@ like "$out" "$unread" "the reload also warns of the table"
 rm "$work/rules/params.csv"
 like "$out" "areas.yaml:3:12: warning: no area is called 石桥乡, so this changes nothing; did you mean 石桥村?" \
     "a place nobody knows is reported"
-wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .active_rules.params_edition)\" = 8 ]"
+wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | gojq -r .active_rules.params_edition)\" = 8 ]"
 ok $? "its edition is active"
 out=$(shouwang status)
 like "$out" "parameters, edition 8" "status names it"

@@ -106,7 +106,7 @@ is "$(code -X POST "$url?household=H100421")" 405 "only GET"
 # ---- new rules -----------------------------------------------------------------------------------
 sed -i 's/^med_line_poor: \(.*\)value: 5000/med_line_poor: \1value: 5500/' "$work/rules/params.yaml"
 shouwang rules reload >/dev/null
-wait_for sh -c "[ \"\$(curl -s --unix-socket '$work/data/control' '$url?household=H100421' | jq -r .digest)\" != \
+wait_for sh -c "[ \"\$(curl -s --unix-socket '$work/data/control' '$url?household=H100421' | gojq -r .digest)\" != \
     \"$(echo "$page" | jq -r .digest)\" ]"
 is "$(shouwang explain H100421 --format json | rule med_oop_12m '.terms[0].right_side.quantity')" 5500 \
     "after a reload the page is made with the new numbers"

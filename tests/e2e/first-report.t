@@ -39,7 +39,7 @@ like "$(rows periods .name)" "自11月启用起" "as the year's row says"
 is "$(rows funnel .by_figure 2026-10)" "[{}]" "an earlier month has no funnel"
 like "$(rows summary .text 2026-10)" "还没有启用" "and says why"
 is "$(control http://localhost/api/v1/screen/show | jq -c '.area_progress[0].trends | map(length)')" "[1,1,12]" "the wall knows the same months"
-is "$(rows income_follow_up '[.by_figure[]]')" "[[6,2,3500,12500,6,2500,10500],[1,6,0],[0,0,0]]" \
+is "$(rows income_follow_up '[.by_figure[]]')" "[[12500,10500,3500,2500,6,2,6],[1,6,0],[0,0,0]]" \
     "incomes are compared for the same households, if there are enough"
 stop_daemon
 clock_at "2026-11-11 10:00"

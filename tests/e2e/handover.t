@@ -116,7 +116,8 @@ is "$(new show H100422 '.kind.name, ([.other_events[] | select(.event_type.name 
 
 head -c 200 "$work/1.json" >"$work/cut.json"
 like "$(new import cut.json)" damaged "a cut file is refused"
-jq '.data += {into: "H100421", ended: true} | .events[0].type = "person.erase"' "$work/4.json" >"$work/forged.json"
+# The file is recognised by its first key, so this needs the real jq, which keeps the order.
+command jq '.data += {into: "H100421", ended: true} | .events[0].type = "person.erase"' "$work/4.json" >"$work/forged.json"
 like "$(new import forged.json)" "3: person.erase is no report" "a file holds no commands"
 is "$(new households)" 3 "and neither merges nor ends a household"
 

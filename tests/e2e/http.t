@@ -86,7 +86,7 @@ newest() { db "select body from event where body like '%capidentifier%' order by
 first=$(alert 01 Alert "" "$(info Extreme 610999101201 en-US; info Extreme 610999101201; info Extreme 610998)")
 is "$(cap <<<"${first/Actual/Exercise}")" "202 0" "a drill warns nobody"
 is "$(cap yibao <<<"$first")" "403 0" "nor does a department that has no weather"
-is "$(cap <<<"$first") $(newest .data)" "202 1 {\"kind\":\"rain\",\"level\":\"red\",\"until\":\"$(county_date -d '2 days' +%F)\",\"hour\":24}" \
+is "$(cap <<<"$first") $(newest .data)" "202 1 {\"hour\":24,\"kind\":\"rain\",\"level\":\"red\",\"until\":\"$(county_date -d '2 days' +%F)\"}" \
     "an alert is one event, whatever other languages and counties it has"
 red H100421 "who lives on a slope there is red"
 is "$(iconv -t gbk <<<"${first/UTF-8/GB2312}" | cap) $(counts)" "202 0 [0,1,0]" "again, in GBK: once"

@@ -96,6 +96,9 @@ done_testing() {
 }
 skip_all() { echo "1..0 # SKIP $1"; exit 0; }
 
+# jq 1.6 takes ten times as long to start as gojq. Unlike jq, gojq sorts the keys of an object.
+jq() { gojq "$@"; }
+
 free_ports() { "$top/tests/e2e/free-ports" "$1"; } # one per line
 
 # wait_for COMMAND…: repeats the command until it succeeds. A timeout fails the test.

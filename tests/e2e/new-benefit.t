@@ -19,7 +19,10 @@ add_team_leader 7 冯专干 county
 } | shouwang event publish - >/dev/null
 
 write_rule() { sed "${1:-}" "$top/tests/data/benefit.yaml" >"$work/rules/local.yaml"; } # write_rule [SED-SCRIPT]
-effects() { jq -r '.claim_effects[] | [.rule.name, (.[] | numbers)] | join(" ")' "$@"; }
+effects() {
+    jq -r '.claim_effects[] | [.rule.name, .gap_before_count, .gap_after_count, .unknown_before_count,
+        .unknown_after_count, .dropped_referral_count // empty] | join(" ")' "$@"
+}
 claims() { # claims HOUSEHOLD [RULE]
     shouwang explain --format json --rule "${2:-heating}" "$1" |
         jq -r '[.explained_claims[] | [.person_name // empty, .status.name, .missing_labels[]] | join(" ")] | join(", ")'
