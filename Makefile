@@ -323,14 +323,18 @@ prove = prove --timer --failures --exec tests/tap
 
 test-programs:
 	@.ci/packages test
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog) $(worth_prog) $(manual)
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog)
+
+long-programs: test-programs
+	@.ci/packages long
+	@$(MAKE) -s -j$$(nproc) --no-print-directory $(worth_prog) $(manual)
 
 # Two tests per core, because many of them wait for a peer or the disk much of the time. Scenarios
 # restart after every seventh line here, and after every line in `make test-restarts`.
+selected = $(or $(suite_$(or $(SUITE),test)),$(error tests/suites.mk has no suite $(SUITE)))
 test: export RESTART_EVERY ?= 7
-test: test-programs
-	@$(prove) -j$$((2 * $$(nproc))) $(call longest_first, \
-	    $(or $(suite_$(or $(SUITE),quick)),$(error tests/suites.mk has no suite $(SUITE))))
+test: $(if $(filter $(suite_long),$(selected)),long-programs,test-programs)
+	@$(prove) -j$$((2 * $$(nproc))) $(call longest_first,$(selected))
 
 test-long:
 	@$(MAKE) -s --no-print-directory test SUITE=long
@@ -376,7 +380,7 @@ coverage:
 	    CFLAGS='-std=gnu11 -O0 -U_FORTIFY_SOURCE --coverage' \
 	    LDFLAGS='-Wl,--wrap=_exit $(B)-coverage/tests/coverage/exit.o'
 	@tests/coverage/report $(B)-coverage
-.PHONY: test-programs test-long test-restarts test-postgres check-all coverage
+.PHONY: test-programs long-programs test-long test-restarts test-postgres check-all coverage
 
 # Rewrites the golden records after an intended change of behaviour; review the diff. STORIES="a.scn
 # b.scn" limits it to those scenarios.
@@ -612,7 +616,7 @@ $(B)/tests/worth/live: $(call obj,$(wildcard tests/worth/*.c)) $(B)/libedge.a $(
 $(B)/tests/worth/compare/compare: $(call obj,$(wildcard tests/worth/compare/*.c) tests/worth/county.c tests/worth/generate.c) $(B)/libshouwang.a
 	$(link) $(LIBS_pure)
 worth:
-	@.ci/packages test
+	@.ci/packages test demo
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(worth_prog) $(sql) $(B)/tests/e2e/clock.so >/dev/null
 	@tests/worth/years $(B) $(or $(if $(ABLATION),ablation),$(if $(SCORECARD),scorecard),$(if $(UPGRADE),upgrade),$(if $(BACKTEST),backtest),check)
 .PHONY: worth

@@ -28,7 +28,7 @@ long_unit := engine_arrival_order engine_explain engine_notices engine_rule_prun
              store_migration year
 suite_long := $(long_e2e:%=tests/e2e/%.t) $(long_crash:%=tests/crash/%.t) \
               $(long_unit:%=$(B)/tests/unit/%) tests/scenario/clues.scn
-suite_quick := $(filter-out $(suite_long),$(suite_all))
+suite_test := $(filter-out $(suite_long),$(suite_all))
 
 # CI runs `scenario`, `unit` and `input` under ASan, and `make check-all` adds `rest`. A test may be in
 # `rest` only if it feeds no untrusted input: these test crashes, scale and administration with

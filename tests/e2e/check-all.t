@@ -4,9 +4,9 @@
 
 unset MAKEFLAGS
 git init -q "$work/tree" && cd "$work/tree" || exit
-mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" .
+mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" . && ln -s /bin/true .ci/packages
 cat >Makefile <<'END'
-test-programs test-scripts test-long test-postgres test-pages test-client:
+test-programs long-programs test-scripts test-long test-postgres test-pages test-client:
 lint cppcheck tidy test asan simulate:
 	@echo $@ $(FIRST_SEED) >>../made; eval "$${ON_$@:-}"
 END
