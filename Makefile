@@ -259,7 +259,8 @@ help:
 	@echo 'make              build the daemon, the CLI and the library into $(B)/'
 	@echo 'make demo         follow one family, then let a county work (about a minute)'
 	@echo 'make demo-city    run three counties with standbys on PostgreSQL, and kill one daemon'
-	@echo 'make test         run the quick tests of every kind (at most 6 minutes on two recent cores)'
+	@echo 'make quick        before a commit: unit tests, scenarios and the main job (about 2 minutes)'
+	@echo 'make test         run tests of every kind (about 6 minutes on two cores)'
 	@echo 'make test-long    run the tests that are too long for make test'
 	@echo 'make check-all    run every check that has not yet passed on these sources; PARTS="lint fuzz"'
 	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit, scenario, input or rest'
@@ -333,8 +334,12 @@ long-programs: test-programs
 # restart after every seventh line here, and after every line in `make test-restarts`.
 selected = $(or $(suite_$(or $(SUITE),test)),$(error tests/suites.mk has no suite $(SUITE)))
 test: export RESTART_EVERY ?= 7
-test: $(if $(filter $(suite_long),$(selected)),long-programs,test-programs)
+test: $(if $(filter $(long_e2e:%=tests/e2e/%.t),$(selected)),long-programs,test-programs)
 	@$(prove) -j$$((2 * $$(nproc))) $(call longest_first,$(selected))
+
+quick:
+	@RESTART_EVERY=0 SIM_RESTART_EVERY=0 $(MAKE) -s --no-print-directory test SUITE=quick
+.PHONY: quick
 
 test-long:
 	@$(MAKE) -s --no-print-directory test SUITE=long

@@ -3,6 +3,7 @@
 # unless it is in crash/.
 
 scenarios := $(wildcard tests/scenario/*.scn)
+sequences := $(wildcard tests/simulation/found/*.sim)
 scripts := $(wildcard tests/crash/*.t tests/e2e/*.t) $(B)/tests/e2e/kannel
 
 # $(call longest_first,TESTS) moves the longest tests to the front, so that none of them runs alone
@@ -12,7 +13,7 @@ longest := %/unit/year %/unit/store_faults %/clues.scn %/roles.t %/worth.t %/pos
 longest_first = $(filter $(longest),$(1)) $(filter-out $(longest),$(1))
 
 suite_unit := $(unit_prog) tests/fuzz/corpus.t tests/contract/names.t
-suite_scenario := $(simulation) $(wildcard tests/simulation/found/*.sim) $(scenarios)
+suite_scenario := $(simulation) $(sequences) $(scenarios)
 suite_all := $(scripts) $(suite_unit) $(suite_scenario)
 
 # `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
@@ -29,6 +30,9 @@ long_unit := engine_arrival_order engine_explain engine_notices engine_rule_prun
 suite_long := $(long_e2e:%=tests/e2e/%.t) $(long_crash:%=tests/crash/%.t) \
               $(long_unit:%=$(B)/tests/unit/%) tests/scenario/clues.scn
 suite_test := $(filter-out $(suite_long),$(suite_all))
+
+# `make quick` plays these without restarts. Its one end-to-end test is the main job.
+suite_quick := tests/e2e/sms-shipped-rules.t $(filter-out $(suite_long),$(unit_prog)) $(sequences) $(scenarios)
 
 # CI runs `scenario`, `unit` and `input` under ASan, and `make check-all` adds `rest`. A test may be in
 # `rest` only if it feeds no untrusted input: these test crashes, scale and administration with
