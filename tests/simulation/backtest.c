@@ -144,7 +144,7 @@ bool check_backtest(struct checker *c, struct play *p)
     for (uint32_t i = 0; i < l->rises.n; i++) {
         const struct seen_rise *rise = &l->rises.at[i];
 
-        c->applied[INV_RISES]++;
+        c->applied[INV_RISES] += rise->exemption == NO_EXEMPTION;
         if (!has_rise(&results[0], l->rules, rise) &&
             !exempt(c, rise->exemption, rise->exemption != NO_EXEMPTION))
             violated(c, INV_RISES, "not that of %s to level %d", rise->household, rise->level);

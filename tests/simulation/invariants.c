@@ -1028,6 +1028,7 @@ static void check_cases(const struct view *v)
         check_budget(v, m, i);
         if (m->is_open && c->closed != SW_DAY_NEVER && !starts(v->line, "restore")) {
             m->closed_at = v->checker->n_sent;
+            m->is_erased_again = false;
             find_actor(v, m->closed_by);
         }
         if (starts(v->line, "restore")) {

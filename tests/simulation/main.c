@@ -149,7 +149,6 @@ static bool play_seed(struct run *r, uint64_t seed)
         holds = play_lines(r, sw_buf_view(&g.lines)) && (left != plots_at || play_plots(r, &g));
         if (holds && left == plots_at + 1) {
             generate_mistake(&g);
-            exempt(&r->checker, EX_UNDISTURBED_MISTAKE, true);
             holds = play_lines(r, sw_buf_view(&g.lines));
         }
     }
