@@ -83,6 +83,13 @@ static void log_lines(const char *msg, struct sw_str text)
         sw_log(SW_LOG_ERROR, "rules", msg, "at=\"%.*s\"", SW_STR_ARG(line));
 }
 
+static void log_warnings(const char *msg, const struct sw_diag *diag)
+{
+    for (const struct sw_diagnostic *f = diag->first; f != NULL; f = f->next)
+        sw_log(SW_LOG_WARN, "rules", msg, "line=%u warning=\"%.*s\" file=\"%.*s\"", f->at.line,
+               SW_STR_ARG(f->message), SW_STR_ARG(f->at.file));
+}
+
 static const struct sw_ruleset *active_rules(const struct sw_activator *a)
 {
     return sw_engine_rules(sw_service_engine(a->conf.service));
@@ -95,9 +102,7 @@ static void warn_of_areas(struct sw_activator *a, const struct sw_ruleset *rules
 
     sw_engine_check_areas(sw_service_engine(a->conf.service), rules, &diag);
     sw_diag_format(&diag, &a->text);
-    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next)
-        sw_log(SW_LOG_WARN, "rules", "areas.yaml", "line=%u warning=\"%.*s\"", f->at.line,
-               SW_STR_ARG(f->message));
+    log_warnings("areas.yaml", &diag);
     sw_diag_free(&diag);
 }
 
@@ -559,6 +564,9 @@ static struct sw_ruleset *load(struct sw_activator *a)
                       (rs != NULL && sw_str_is(a->why.origin, "start") && is_active(a, rs));
 
     sw_diag_format(&diag, &a->text);
+    /* At a start or after SIGHUP, nobody gets the report. */
+    if (rs != NULL && a->current.done == NULL)
+        log_warnings("the folder has a warning", &diag);
     sw_diag_free(&diag);
     if (rs == NULL || sw_rules_run_tests(a->conf.folder, rs, &a->text) == 0)
         return rs;
