@@ -259,11 +259,11 @@ help:
 	@echo 'make              build the daemon, the CLI and the library into $(B)/'
 	@echo 'make demo         follow one family, then let a county work (about a minute)'
 	@echo 'make demo-city    run three counties with standbys on PostgreSQL, and kill one daemon'
-	@echo 'make quick        before a commit: unit tests, scenarios and the main job (about 2 minutes)'
+	@echo 'make quick        before a commit: unit tests, scenarios and one real SMS (about 2 minutes)'
 	@echo 'make test         run tests of every kind (about 6 minutes on two cores)'
 	@echo 'make test-long    run the tests that are too long for make test'
 	@echo 'make check-all    run every check that has not yet passed on these sources; PARTS="lint fuzz"'
-	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit, scenario, input or rest'
+	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit (tests/suites.mk)'
 	@echo 'make coverage     report the lines and branches that the tests run, by folder'
 	@echo 'make test-client  lint the OpenAPI document, and run a TypeScript client generated from it'
 	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java, R)'
@@ -340,6 +340,11 @@ test: $(if $(filter $(long_e2e:%=tests/e2e/%.t),$(selected)),long-programs,test-
 quick:
 	@RESTART_EVERY=0 SIM_RESTART_EVERY=0 $(MAKE) -s --no-print-directory test SUITE=quick
 .PHONY: quick
+
+# Prints the documents that the tests of `make test` read, for .ci/run.
+test-documents:
+	@grep -oh '$(document_path)' $(filter %.t,$(suite_test)) | cut -d/ -f2-
+.PHONY: test-documents
 
 test-long:
 	@$(MAKE) -s --no-print-directory test SUITE=long

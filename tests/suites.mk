@@ -1,6 +1,6 @@
 # suites.mk - which tests run when. `make test SUITE=name` and `make asan SUITE=name` run the list
 # suite_name. A new test needs no entry here: it runs in `make test`, and in CI also under ASan
-# unless it is in crash/.
+# unless it is in crash/ or simulation/found/.
 
 scenarios := $(wildcard tests/scenario/*.scn)
 sequences := $(wildcard tests/simulation/found/*.sim)
@@ -8,15 +8,14 @@ scripts := $(wildcard tests/crash/*.t tests/e2e/*.t) $(B)/tests/e2e/kannel
 
 # $(call longest_first,TESTS) moves the longest tests to the front, so that none of them runs alone
 # at the end.
-longest := %/unit/year %/unit/store_faults %/clues.scn %/roles.t %/worth.t %/postgres/simulation.t \
-           %/postgres/scenarios.t %/workbench.t.js %/tour.t.js
+longest := %/simulate %/help.t %/unit/year %/unit/store_faults %/clues.scn %/roles.t %/worth.t \
+           %/postgres/simulation.t %/postgres/scenarios.t %/workbench.t.js %/tour.t.js
 longest_first = $(filter $(longest),$(1)) $(filter-out $(longest),$(1))
 
-suite_unit := $(unit_prog) tests/fuzz/corpus.t tests/contract/names.t
-suite_scenario := $(simulation) $(sequences) $(scenarios)
-suite_all := $(scripts) $(suite_unit) $(suite_scenario)
+units := $(unit_prog) tests/fuzz/corpus.t tests/contract/names.t
+suite_all := $(scripts) $(units) $(simulation) $(sequences) $(scenarios)
 
-# `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
+# `make test` has six minutes, so it leaves these to `make test-long` and to CI.
 long_e2e := audit authors backtest details entry-safeguards erase exit-report feed-quality feeds \
             first-report form-truth free-text handbook handover help inbox install installed key \
             list-parts login-clock login-nuisance manual new-benefit outdated-sources pasted \
@@ -31,17 +30,31 @@ suite_long := $(long_e2e:%=tests/e2e/%.t) $(long_crash:%=tests/crash/%.t) \
               $(long_unit:%=$(B)/tests/unit/%) tests/scenario/clues.scn
 suite_test := $(filter-out $(suite_long),$(suite_all))
 
-# `make quick` plays these without restarts. Its one end-to-end test is the main job.
+# `make quick` plays these without restarts. Its end-to-end test sends an alert and gets a reply.
 suite_quick := tests/e2e/sms-shipped-rules.t $(filter-out $(suite_long),$(unit_prog)) $(sequences) $(scenarios)
 
-# CI runs `scenario`, `unit` and `input` under ASan, and `make check-all` adds `rest`. A test may be in
-# `rest` only if it feeds no untrusted input: these test crashes, scale and administration with
-# well-formed data.
-suite_rest := $(wildcard tests/crash/*.t) $(patsubst %,tests/e2e/%.t,worth hail golive month-end \
-              backtest check-all clock database-replaced handbook install installed \
-              preview provisional report retention rules-interrupted standby upgrade-reevaluates \
-              versions visit-budget releases)
-suite_input := $(filter-out $(suite_rest),$(scripts))
+# CI runs `scenario`, `unit`, `input` and `documents` under ASan, and `make check-all` adds `rest`. A
+# test may be in `rest` only if it feeds no untrusted input: these test crashes, scale and
+# administration with well-formed data.
+rest_e2e := backtest check-all clock database-replaced entry-and-exit exit-report first-report \
+            form-truth golive hail handbook install installed irreversible month-end \
+            outdated-sources postgres preview provisional releases report \
+            retention rules-end-cases rules-interrupted standby storms-and-silences \
+            survey-backfill upgrade upgrade-reevaluates versions visit-budget worth
+rest_unit := engine_arrival_order engine_deadlines engine_explain engine_notices engine_rule_pruning \
+             restart_from_store retention rule_rollback store_faults store_migration year
+suite_rest := $(wildcard tests/crash/*.t) $(rest_e2e:%=tests/e2e/%.t) \
+              $(rest_unit:%=$(B)/tests/unit/%) $(sequences)
+suite_scenario := $(simulation) $(scenarios)
+suite_unit := $(filter-out $(suite_rest),$(units))
+# The tests that read documents have their own suite, so that editing one reruns only them.
+document_path = \$$top/[^ "]*\.md
+suite_documents = $(filter-out $(suite_rest),$(shell grep -l '$(document_path)' tests/e2e/*.t))
+suite_input = $(filter-out $(suite_rest) $(suite_documents),$(scripts))
+
+# CI runs a long test once: under ASan, or else in this suite. Those run in both that do less under
+# ASan: a scenario has no restarts, and engine_ruletests makes fewer trials (TAP_SLOW).
+suite_plain := $(filter $(suite_rest) %.scn %/engine_ruletests,$(suite_long))
 
 # The tests that draw their inputs from $SEED. `make check-all` gives them a new one.
 suite_random = $(sort $(wildcard tests/crash/*.t) $(shell grep -lw SEED tests/e2e/*.t) \

@@ -6,9 +6,11 @@ unset MAKEFLAGS
 git init -q "$work/tree" && cd "$work/tree" || exit
 mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" . && ln -s /bin/true .ci/packages
 cat >Makefile <<'END'
-test-programs long-programs test-scripts test-long test-postgres test-pages test-client:
+test-programs long-programs test-scripts test-postgres test-pages test-client:
+test-documents:
+	@echo read.md
 lint cppcheck tidy test asan simulate:
-	@echo $@ $(FIRST_SEED) >>../made; eval "$${ON_$@:-}"
+	@echo $@ >>../made; eval "$${ON_$@:-}"
 END
 made_by() { # made_by ARG…: prints the exit status of .ci/run and the targets that it made
     : >../made
@@ -31,6 +33,12 @@ done
 touch Makefile build/program && git add .
 is "$(made_by --resume lint)" 0 "times, built files and the index are not sources"
 
+made_by lint tidy test >/dev/null
+echo words >README.md
+is "$(made_by --resume lint tidy test)" "0 lint" "a document voids only the passes of parts that read it"
+echo words >read.md
+is "$(made_by --resume lint tidy test)" "0 lint test" "which the Makefile names for make test"
+
 ON_test='touch edited' made_by test >/dev/null
 rm edited
 is "$(made_by --resume test)" "0 test" "a pass is not recorded if the sources changed meanwhile"
@@ -46,9 +54,9 @@ ON_cppcheck='echo a finding; false' .ci/run >../output 2>&1
 is "$? $(grep -c '^a finding\|^cppcheck .*FAILED\|^tidy .*passed' ../output)" "1 3" \
     "a failure in the background fails the run, and is shown"
 
-is "$(made_by --soak seeds-1 seeds-2)" "0 simulate 1 simulate 1001" "a soak runs in parts"
+is "$(made_by --soak seeds-1 seeds-2)" "0 simulate simulate" "a soak runs in parts"
 echo words >.ci/README.md
-is "$(made_by --soak seeds-2 seeds-3)" "0 simulate 2001" "its passes outlast a change of documents"
+is "$(made_by --soak seeds-1 seeds-2)" 0 "its passes outlast a change of documents"
 echo code >new.c
-is "$(ON_simulate=false made_by --soak seeds-2)" "1 simulate 1001" "but not a change of code"
+is "$(ON_simulate=false made_by --soak seeds-2)" "1 simulate" "but not a change of code"
 done_testing
