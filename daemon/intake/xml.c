@@ -6,6 +6,11 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
+/* Expat 2.9 deprecates the function that earlier versions have. */
+#if XML_MAJOR_VERSION == 2 && XML_MINOR_VERSION < 9
+#define XML_GetCurrentLineNumber64 XML_GetCurrentLineNumber
+#endif
+
 struct xml_reader {
     XML_Parser parser;
     struct sw_arena *arena;
@@ -98,7 +103,7 @@ const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, const ch
     XML_SetStartDoctypeDeclHandler(r.parser, on_doctype);
     if (rc == SW_OK && XML_Parse(r.parser, text.p, (int)text.n, XML_TRUE) != XML_STATUS_OK)
         rc = sw_fail(err, SW_EINVALID, _("XML, line %lu: %s"),
-                     (unsigned long)XML_GetCurrentLineNumber(r.parser),
+                     (unsigned long)XML_GetCurrentLineNumber64(r.parser),
                      r.has_doctype ? _("a DOCTYPE is not taken")
                                    : XML_ErrorString(XML_GetErrorCode(r.parser)));
     XML_ParserFree(r.parser);
