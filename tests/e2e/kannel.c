@@ -241,8 +241,7 @@ int main(void)
     char out[256];
     struct sw_err err;
 
-    if (run("command -v bearerbox && command -v smsbox && ls /usr/lib/kannel/test/fakesmsc", out,
-            sizeof(out)) != 0) {
+    if (access("/usr/lib/kannel/test/fakesmsc", X_OK) != 0) {
         printf("1..0 # SKIP Kannel is not installed\n");
         return 0;
     }
