@@ -1,4 +1,5 @@
-#!/bin/sh
+#!/bin/bash
 # Like kill.t, but on a disk that sometimes fills up or fails to sync or write.
-build=${SHOUWANG_BUILD:-build}
-exec "$build/tests/crash/kill" "$build" "${KILLS:-8}" "${EVENTS:-1600}" faults
+. "$(dirname "$0")/../e2e/lib.sh"
+
+"$build/tests/crash/kill" "$build" "${KILLS:-8}" "${EVENTS:-1600}" faults

@@ -78,7 +78,7 @@ preload_clock() {
 
 # These tests always begin on the same Tuesday morning, and so does `date` in them. Only the shell's
 # own $EPOCHSECONDS keeps the real time. The other folders run software whose clock cannot be shifted.
-case $(realpath "$0") in "$top"/tests/e2e/* | "$top"/tests/crash/* | "$top"/tests/postgres/*)
+case $(realpath "$0") in */tests/e2e/* | */tests/crash/* | */tests/postgres/* | */tests/bench/load)
     export CLOCK_SHIFT=$(($(date -d "2026-12-15 10:00 +0800" +%s) - $(CLOCK_SHIFT=0 date +%s)))
     preload_clock
 esac
