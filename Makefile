@@ -576,7 +576,7 @@ bench-smoke: bench bench-rules bench-confirmations
 # Loads 106 000 households and a month-end list: reference scenario 10 at full size.
 bench-load:
 	@.ci/packages test
-	@$(MAKE) -s --no-print-directory all $(sql)
+	@$(MAKE) -s --no-print-directory all $(sql) $(B)/tests/e2e/clock.so
 	tests/bench/load
 confirmations := $(B)/tests/bench/confirmations
 $(confirmations): ALL_LDFLAGS += $(player_wraps) -Wl,--wrap=sw_realtime

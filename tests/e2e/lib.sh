@@ -69,10 +69,10 @@ run_test() { # run_test TEST [ARG…]: runs another test as one check
     ok "${PIPESTATUS[0]}" "$*"
 }
 
-# Loads clock.c into every program that this shell starts from now on. It uses a copy, because a path
-# in LD_PRELOAD cannot have a space. ASan insists on being loaded first, but the clock must be.
+# LD_PRELOAD cannot name a path with a space, so it uses a copy of the library, if that was built.
+[ ! -e "$build/tests/e2e/clock.so" ] || cp "$build/tests/e2e/clock.so" "$work"
+# Loads clock.so into every program that this shell starts from now on, and lets it come before ASan.
 preload_clock() {
-    [ -e "$work/clock.so" ] || cp "$build/tests/e2e/clock.so" "$work"
     export LD_PRELOAD=$work/clock.so ASAN_OPTIONS=verify_asan_link_order=0:${ASAN_OPTIONS:-}
 }
 
