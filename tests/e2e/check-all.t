@@ -10,7 +10,7 @@ test-programs long-programs test-scripts test-postgres test-pages test-client:
 test-documents:
 	@echo read.md
 lint cppcheck tidy test asan simulate:
-	@echo $@ >>../made; eval "$${ON_$@:-}"
+	@echo $@ >>../made; echo $(FIRST_SEED) >>../seeds; eval "$${ON_$@:-}"
 END
 made_by() { # made_by ARG…: prints the exit status of .ci/run and the targets that it made
     : >../made
@@ -55,6 +55,8 @@ is "$? $(grep -c '^a finding\|^cppcheck .*FAILED\|^tidy .*passed' ../output)" "1
     "a failure in the background fails the run, and is shown"
 
 is "$(made_by --soak seeds-1 seeds-2)" "0 simulate simulate" "a soak runs in parts"
+read -r first second < <(xargs <../seeds)
+ok $((second < first + 1000)) "whose seeds do not overlap"
 echo words >.ci/README.md
 is "$(made_by --soak seeds-1 seeds-2)" 0 "its passes outlast a change of documents"
 echo code >new.c
