@@ -6,7 +6,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
-/* Expat 2.9 deprecates the function that earlier versions have. */
+/* Expat 2.9 deprecates XML_GetCurrentLineNumber(), but older versions lack its replacement. */
 #if XML_MAJOR_VERSION == 2 && XML_MINOR_VERSION < 9
 #define XML_GetCurrentLineNumber64 XML_GetCurrentLineNumber
 #endif

@@ -564,7 +564,7 @@ static struct sw_ruleset *load(struct sw_activator *a)
                       (rs != NULL && sw_str_is(a->why.origin, "start") && is_active(a, rs));
 
     sw_diag_format(&diag, &a->text);
-    /* At a start or after SIGHUP, nobody gets the report. */
+    /* Log the warnings if no client is waiting to receive them, as at start-up or after SIGHUP. */
     if (rs != NULL && a->current.done == NULL)
         log_warnings("the folder has a warning", &diag);
     sw_diag_free(&diag);

@@ -118,7 +118,7 @@ int fstat(int fd, struct stat *st)
     return fstatat(fd, "", st, AT_EMPTY_PATH);
 }
 
-/* Takes the shift off the modification time, and then sets the file's times. */
+/* Sets a file's times, subtracting CLOCK_SHIFT so that stat() returns the time that was given. */
 static int set_times(int fd, const char *path, const struct timespec times[2], int flags)
 {
     struct timespec real[2] = {{0, UTIME_NOW}, {0, UTIME_NOW}};

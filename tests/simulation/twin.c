@@ -331,7 +331,8 @@ static bool is_entered_by_news(const struct sw_engine *twin, uint32_t h, const c
            sw_is_monitored(twin, h);
 }
 
-/* Checks whether an earlier exemption applies. One for a case does not cover the roll. */
+/* Checks whether an earlier exemption applies. An exemption for a household's case does not excuse
+ * a change in whether that household is monitored. */
 static bool is_excused(const struct twin *t, uint32_t subject, bool changes_roll)
 {
     return contains(&t->excused_roll, subject) || (!changes_roll && contains(&t->excused, subject));

@@ -18,7 +18,7 @@ enum sw_language { SW_LANGUAGE_DEFAULT, SW_LANGUAGE_ENGLISH, SW_LANGUAGE_CHINESE
 void sw_i18n_init(void);
 /* Switches the language of the calling thread, and returns the previous one. */
 enum sw_language sw_language_use(enum sw_language language);
-/* Returns whether messages are currently in Chinese, for tables that hold both languages. */
+/* Returns whether the calling thread's current language is Chinese. */
 bool sw_speaks_chinese(void);
 /* Returns the message in the current language: a static translation, or else `english` itself,
  * which may be NULL. */

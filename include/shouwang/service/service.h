@@ -165,7 +165,8 @@ struct sw_service_conf {
     /* The initial ruleset, used only if the log is empty. The service takes ownership of it in any
      * case. May be NULL if the log is not empty. */
     struct sw_ruleset *rules;
-    /* If `rules` is NULL and the log is empty, they are loaded from this folder. May be NULL. */
+    /* Path of the folder from which a new database loads its first ruleset, unless `rules` is set.
+     * May be NULL. */
     const char *rule_folder;
     /* What sw_replay_follow() has loaded, or NULL. It is zeroed if the service takes its engine. */
     struct sw_replay *followed;
@@ -274,7 +275,8 @@ enum sw_code sw_service_rotate_key(struct sw_service *p, struct sw_err *err) SW_
 /* Returns the engine. Do not store the pointer, because an erasure or a retention purge replaces
  * the engine. */
 const struct sw_engine *sw_service_engine(const struct sw_service *p);
-/* Checks whether another version of the program had the county before this start. */
+/* Returns true if sw_service_open() found that the database was last used by a different version of
+ * the program. */
 bool sw_service_was_upgraded(const struct sw_service *p);
 /* Checks whether the writer thread has the engine, for an erasure, after a retention purge, or for
  * a large county's change of rules. No input is taken meanwhile, and sw_service_engine() returns a
