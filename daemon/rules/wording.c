@@ -280,7 +280,8 @@ const struct sw_key *sw_text_key(size_t n, enum sw_template *which)
     for (size_t i = 0; i < SW_COUNTOF(messages_file); i++) {
         const struct sw_key *key = &messages_file[i];
 
-        if (key->kind != SW_KEY_TEXT || key->into == offsetof(struct sw_ruleset, sending.link))
+        if (key->kind != SW_KEY_TEXT || key->was_removed ||
+            key->into == offsetof(struct sw_ruleset, sending.link))
             continue;
         *which = (enum sw_template)((key->into - first) / sizeof(struct sw_str));
         if (*which != TEXT_SIGNATURE && *which != TEXT_REPLY && n-- == 0)
