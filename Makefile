@@ -161,7 +161,7 @@ next := $(B)/tests/e2e/next
 $(next)/migrate.c: daemon/store/sqlite/migrate.c
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed '/ sw_migrations.. = /,/^};/s/^};/{sample_migration, NULL}};/' $< >$@
-$(next)/migrate.o: $(next)/migrate.c $(B)/daemon/store/sqlite/schema.inc
+$(next)/migrate.o: $(next)/migrate.c
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -Idaemon/store/sqlite -I$(B)/daemon/store/sqlite \
 	    -include tests/sample_migration.h -MMD -MP -c -o $@ $<
 $(next)/shouwangd: $(next)/migrate.o $(B)/version.o $(B)/daemon/main.o $(B)/libedge.a $(B)/libshouwang.a
@@ -193,8 +193,9 @@ $(B)/tests/crash/kill: $(B)/tests/crash/kill.o $(B)/libedge.a $(B)/libshouwang.a
 $(B)/tests/crash/flaky_gateways: $(B)/tests/crash/flaky_gateways.o $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# schema.sql becomes one C string per line (a single literal could be longer than C allows).
-$(B)/daemon/store/sqlite/schema.inc: daemon/store/sqlite/schema.sql
+# A migration becomes one C string per line (a single literal could be longer than C allows).
+migrations := $(addprefix $(B)/daemon/store/sqlite/,schema.inc version2.inc)
+$(migrations): $(B)/%.inc: %.sql
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
 
@@ -202,7 +203,7 @@ $(B)/daemon/store/sqlite/sealed.inc: daemon/store/sqlite/sealed.awk daemon/store
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) awk -f $^ >$@
 
-$(B)/daemon/store/sqlite/migrate.o: $(B)/daemon/store/sqlite/schema.inc
+$(B)/daemon/store/sqlite/migrate.o $(next)/migrate.o: $(migrations)
 $(B)/daemon/store/keyring.o: $(B)/daemon/store/sqlite/sealed.inc
 $(B)/daemon/store/sqlite/migrate.o $(B)/daemon/store/keyring.o: ALL_CFLAGS += -I$(B)/daemon/store/sqlite
 

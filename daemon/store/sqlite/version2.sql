@@ -1,0 +1,2 @@
+-- version2.sql - the migration from the database of release 1.0 (schema.sql) to that of 2.0. A new
+-- database is made by running both files.
