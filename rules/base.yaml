@@ -1,6 +1,6 @@
 # 各规则共用的部分：原因分哪几类、预警分几级、家底和花销怎么算。
 #
-# 先问再派：部门报来的花销，和这一户的家底比。花得多了，先发短信问熟悉他家的人扛不扛得住，扛不住才派人入户。
+# 部门报来的花销，和这一户的家底、收入监测线比，定出等级；等级决定什么时候告诉责任人和工作队。
 ruleset: 防止返贫监测预警规则
 version: 2027.1
 effective: {from: 2023-01-01}
@@ -19,31 +19,29 @@ categories: # 一户为什么难。risk：纳入监测时记哪种致贫返贫�
   income: {label: 收支}
 
 levels: # 等级由规则的 hard 定，各是什么意思；cooldown 这么多天内同一级不重复通知
-  yellow: {label: 黄色, cooldown: 30d} # 先问熟悉他家的人；问几个、几票算数见 voting.yaml
-  orange: {label: 橙色, cooldown: 30d} # 照表决办法，不问就去，或者一个人说扛不住就去
-  red: {label: 红色, cooldown: 15d} # 不问，直接入户；以前看过没事的也一样
+  yellow: {label: 黄色, cooldown: 30d} # 第二天早上告诉责任人和工作队；去不去，问两个熟悉他家的人（voting.yaml）
+  orange: {label: 橙色, cooldown: 30d} # 马上通知责任人和工作队入户，夜里的等到早上；不表决
+  red: {label: 红色, cooldown: 15d} # 不分昼夜，马上通知责任人和工作队入户；不表决
 
 lists:
   poor_kinds: [out, unstable, edge, sudden] # 已脱贫户和三类监测对象；其余是一般农户
 
 # 念规则（rules show）、说原因（explain）时，下面的算式叫什么
 names:
-  {burden: 花销占家底, costs: 全部花销, means: 家底, income: 一年收入, assets: 家产系数, savings: 积蓄, wage: 一个劳动力的收入,
+  {burden: 花销占家底, costs: 全部花销, means: 家底, income: 一年收入, headroom: 收入宽裕的倍数, savings: 积蓄, wage: 一个劳动力的收入,
    jobless_steps: 失业的期数, maimed: 事故死残人数, new_fees: 升学的花费, health_cost: 看病花销, school_cost: 上学花销, harm_cost: 受灾损失, work_cost: 务工减收, accident_cost: 意外减收, benefit_cost: 待遇减少}
 
 macros:
   # ---- 家底：遇上坏年景，这一户拿得出多少钱。只用来和花销比，家底薄本身不是预警的理由。
-  # 家底 = 一年收入的四分之一（按名单上的车、房、生意、财政工资调整）+ 积蓄和能借到的钱，最少算 means_floor
+  # 家底 = 一年收入的四分之一 + 积蓄和能借到的钱，最少算 means_floor
   adults: members.filter(m, known(m.birth) && years_since(m.birth) >= 18 && years_since(m.birth) < 60).size()
   elders: members.filter(m, known(m.birth) && years_since(m.birth) >= 60).size()
   # 一年收入：名册、走访、年度核定里最新的那个数；都没有，按家里几个劳动力、几个老人估
   income: hh.income_12m.orValue((p.worker_income * adults + p.elder_income * elders).orValue(0))
-  # 登记的收入常常偏低，名单上有的东西说明实际过得更好；名单没有送来的不调整
-  assets: "(known(hh.car) ? (hh.car ? 1.4 : 0.9) : 1.0) * (hh.town_house.orValue(false) ? 1.7 : 1.0) * (hh.business.orValue(false) ? 1.7 : 1.0) * (hh.public_salary.orValue(false) ? 1.8 : 1.0)"
   # 积蓄和能借到的：村级信息员每年估一次，五档，约是一万元的 0.4、1、2、5、12 倍；没估过的，当作一年收入的六成，最多五万。
   # 一个人估高了，这一户就再也没有人问，所以两万以上的最多按一年收入算
-  savings: "!known(hh.cushion) ? math.least(income * assets * 0.6, p.savings_unit * 5) : math.least(math.greatest(income, p.savings_unit * 2), p.savings_unit * (hh.cushion == 0 ? 0.4 : hh.cushion == 1 ? 1.0 : hh.cushion == 2 ? 2.0 : hh.cushion == 3 ? 5.0 : 12.0))"
-  means: math.greatest(p.means_floor, income * assets * 0.25 + savings)
+  savings: "!known(hh.cushion) ? math.least(income * 0.6, p.savings_unit * 5) : math.least(math.greatest(income, p.savings_unit * 2), p.savings_unit * (hh.cushion == 0 ? 0.4 : hh.cushion == 1 ? 1.0 : hh.cushion == 2 ? 2.0 : hh.cushion == 3 ? 5.0 : 12.0))"
+  means: math.greatest(p.means_floor, income * 0.25 + savings)
 
   # 说原因时，估出来的数写明是估的
   income_is: 'known(hh.income_12m) ? "" : "估算"'
@@ -72,6 +70,8 @@ macros:
   benefit_cost: p.benefit_year * aid.stopped.within(days(365)).count() + aid.unpaid.within(days(365)).where(known(amount)).max(amount).orValue(0) * 12 + asset.stopped.within(days(365)).where(known(amount)).sum(amount)
   costs: health_cost + school_cost + harm_cost + work_cost + accident_cost + benefit_cost
   burden: 100 * (costs / means) # 花销占家底的百分之几
+  # 人均收入超过监测线一倍半的，橙色线、红色线按比例抬高，最多四倍：宽裕的人家先问再去。收入或人口不详的不抬
+  headroom: math.least(4.0, math.greatest(1.0, (hh.income_12m / (p.income_line * 1.5 * hh.members_n)).orValue(1.0)))
 
   # 鉴定为危房、之后没有改造、也没有重新鉴定为安全的
   bad_house: house.inspect.where(grade in ["C", "D"]).unless(house.repaired).unless(house.inspect.where(grade in ["A", "B"]))

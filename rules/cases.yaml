@@ -57,6 +57,7 @@ states:
   recheck: {label: 回头看, role: cadre, cleared: true, asks: true, deadline: {days: 10}, reply: "稳定回7,有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
+# unanswered 只见于1.0版办结的个案
 outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 不属实, cleared: 风险消除, merged: 并户, discarded: 预警作废, withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户, moved_away: 已移交外县, off_roll: 不再监测}
 
 # 手机回复的数字
@@ -144,11 +145,11 @@ conditions:
 # 不论这里怎么写，系统另外把关（手册“个案怎么走”）：信息员的话只算一票；橙色、红色和监测对象的个案，一个人办结、解除不了，
 # 只有本户的责任人、工作队入户看过的（红色除外）才算数；还是橙色、红色的户，乡镇或县里同意才能解除
 moves:
-  # 先问：够数的人说扛不住才入户；说扛得住就办结；三个工作日没有答复就问下一个人
+  # 先问（只有黄色）：够数的人说扛不住就入户，两个人说扛得住才办结。三个工作日都没有答复，就请责任人入户；只差一个人的，再问下一个
   - {state: asking, event: needs_help, next: open}
   - {state: asking, event: not_true, next: closed, outcome: copes}
   - {state: asking, event: helped, next: closed, outcome: named} # 问一个村的，指出来的户各自入户
-  - {state: asking, event: due, next: asking, last: closed, outcome: unanswered, action: ask_next}
+  - {state: asking, event: due, next: asking, action: ask_next}
   - {state: [asking, open, acknowledged, unreached], event: over, next: closed, outcome: over}
   # 收到、没遇到人、上交
   - {state: [open, acknowledged, passed_up], event: acknowledged, next: acknowledged}

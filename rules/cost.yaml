@@ -1,11 +1,10 @@
 # 花销：部门报来的每一笔，和这一户的家底比（怎么算见 base.yaml）。
-# 前六条各算一类，只说清钱花在哪里；最后三条把六类合起来，定问不问、去不去。
+# 前六条各算一类，只说清钱花在哪里；后面五条把六类合起来，定等级。
 # 分数就是占家底的百分之几：60分，就是花掉了家底的六成。
 # 写测试时的数字；县里改 params.yaml 不影响测试。测试里的人家，家底是 40000 元的四分之一加积蓄一万，共两万元
-test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000, savings_unit: 10000, means_floor: 4000, school_usual: 1500, college_year: 12000, funeral: 6000, benefit_year: 3600, well_off: 4, income_line: 8000}
+test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000, savings_unit: 10000, means_floor: 4000, school_usual: 1500, college_year: 12000, funeral: 6000, benefit_year: 3600, income_line: 8000}
 
 params:
-  well_off: {label: 人均收入超过监测线几倍就不问, unit: 倍, value: 7.0, min: 1.0, max: 100.0, group: 家底估算, source: 模拟测算：这样的人家很少扛不住；再往低定，漏掉的很快多起来}
   go_more: {label: 红色户再入户的线, unit: '%', value: 150, min: 1, max: 500, group: 重点风险, source: 模拟测算：红色的不问就去，不能每来一张账单就跑一趟}
 
 rules:
@@ -170,20 +169,21 @@ rules:
 
   # ---- 六类合起来：花了家底的多少
   # clear：降到线的八成才算过去，免得在线上来回跳
-  # again：有人说过扛得住的，又花了家底的百分之七，或者过了这么久，才再问一次；过了几条线的，照最高的那条
+  # again：有人说过扛得住的，又花了家底的百分之七，或者过了这么久，才再预警；过了几条线的，照最高的那条
+  # 橙色、红色的个案还没有办结，一笔就花了这么多的，也再告诉责任人和工作队
   - rule: burden_ask
-    label: 花销较大，先问熟人
+    label: 花销较大
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大
-    when: count_fired("cost") >= 1 && burden >= p.ask_line && !is_well_off
+    when: count_fired("cost") >= 1 && burden >= p.ask_line
     clear: burden < p.ask_line * 0.8
     score: 0
     hard: yellow
     ask: 2
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%。家底＝年收入{{income_is}}{{income}}元×家产系数{{assets}}÷4＋积蓄{{savings_is}}{{about(savings)}}{{floor_is}}。说过扛得住的，至少再花{{about(means * (p.ask_more / 100.0))}}才会再问"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%。家底＝年收入{{income_is}}{{income}}元÷4＋积蓄{{savings_is}}{{about(savings)}}{{floor_is}}。说过扛得住的，至少再花{{about(means * (p.ask_more / 100.0))}}才会再问"
     tests:
       - name: 花到家底的一成二才问，差一分不问；报销到账、降到线的八成以下就过去了
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -194,7 +194,7 @@ rules:
           - {on: 2024-04-02, medical.refund: {person: 张三, payer: relief, amount: 0.02}}
         expect:
           2024-03-01: {truth: "false", level: none}
-          2024-03-02: {truth: true, level: yellow, message: 近12个月花销共约2400元，是家底（约2万元）的12%。家底＝年收入40000元×家产系数1÷4＋积蓄约1万元。说过扛得住的，至少再花约1400元才会再问}
+          2024-03-02: {truth: true, level: yellow, message: 近12个月花销共约2400元，是家底（约2万元）的12%。家底＝年收入40000元÷4＋积蓄约1万元。说过扛得住的，至少再花约1400元才会再问}
           2024-04-01: on
           2024-04-02: off
       - name: 估算的写明是估算；没登记生日的人不算，也不碍着预警；别处多赔的钱不抵医药费
@@ -202,21 +202,11 @@ rules:
         members: {张三: {birth: 1950-05-01}, 李四: {}}
         events: [{on: 2024-02-01, insurance.paid: {amount: 9000}}, {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 1000}}]
         expect:
-          2024-03-01: {message: 近12个月花销共约1000元，是家底（约4000元）的25%。家底＝年收入估算3000元×家产系数1÷4＋积蓄估算约1800元，太少，按最低数算。说过扛得住的，至少再花约280元才会再问}
+          2024-03-01: {message: 近12个月花销共约1000元，是家底（约4000元）的25%。家底＝年收入估算3000元÷4＋积蓄估算约1800元，太少，按最低数算。说过扛得住的，至少再花约280元才会再问}
       - name: 同样的花销，家底厚的不问
-        household: {kind: none, income_12m: 40000, cushion: 3, car: true}
+        household: {kind: none, income_12m: 40000, cushion: 3}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 5000}}]
         expect: {2024-03-01: off}
-      - name: 人均收入超过监测线四倍的不问，花销到了橙色的线照样预警
-        household: {kind: none, members_n: 1, income_12m: 40000, cushion: 1}
-        events:
-          - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 9999}}
-          - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 1}}
-        expect: {2024-03-01: {truth: "false"}, 2024-03-02: {level: orange}}
-      - name: 同样的收入，两口人就问
-        household: {kind: none, members_n: 2, income_12m: 40000, cushion: 1}
-        events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 2400}}]
-        expect: {2024-03-01: on}
       - name: 村里估的积蓄和收入对不上，最多按一年收入算
         household: {kind: none, income_12m: 24000, cushion: 4}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 3600}}] # 家底 6000+24000
@@ -227,11 +217,10 @@ rules:
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大
-    when: count_fired("cost") >= 1 && burden >= p.one_line
-    clear: burden < p.one_line * 0.8
+    when: count_fired("cost") >= 1 && burden >= p.one_line * headroom
+    clear: burden < p.one_line * headroom * 0.8
     score: 0
     hard: orange
-    ask: 1
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
     message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%"
@@ -244,17 +233,74 @@ rules:
           - {on: 2024-03-11, disaster.loss: {kind: hail, loss: 0.01}}
           - {on: 2024-04-01, insurance.paid: {amount: 3000}}
         expect: {2024-03-10: {truth: "false", level: yellow}, 2024-03-11: {truth: true, level: orange, alert: orange}, 2024-04-01: off}
+      - name: 人均收入是监测线的三倍，橙色线抬高一倍
+        household: {kind: none, members_n: 2, income_12m: 48000, cushion: 1} # 家底 22000
+        events:
+          - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 21999}}
+          - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 1}}
+        expect: {2024-03-01: off, 2024-03-02: on}
+
+  - rule: burden_monitored
+    label: 监测对象花销较大
+    source: 自拟：监测对象本来就有返贫风险，过了黄色线就入户
+    category: income
+    sms: 花销大
+    when: fired("burden_ask") && hh.monitored
+    score: 0
+    hard: orange
+    blocks_exit: false # 消除风险以后这一条就不成立，所以不拦着消除
+    again: {more: p.ask_more, after: 365d}
+    unknown: "false"
+    message: "是监测对象，近12个月花销共{{about(costs)}}"
+    tests:
+      - name: 监测对象过了黄色线就是橙色，小账单不预警；不再监测就不算
+        household: {kind: unstable, monitored: true, income_12m: 40000, cushion: 1}
+        events:
+          - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 2399}}
+          - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 1}}
+          - {on: 2024-10-01, household: {monitored: false}}
+        expect: {2024-03-01: off, 2024-03-02: {truth: true, level: orange, alert: orange}, 2024-10-01: off}
+
+  - rule: burden_below_line
+    label: 收入减花销低于监测线
+    source: 模拟测算：只用登记的收入；连估算的也用，要多跑不少，找到的并不多
+    category: income
+    sms: 花销大
+    let: {remaining: (income_known - costs) / heads}
+    when: fired("burden_ask") && remaining < p.income_line
+    score: 0
+    hard: orange
+    again: {more: p.ask_more, after: 365d}
+    unknown: "false"
+    message: "登记的收入减去花销，人均{{about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元"
+    tests:
+      - name: 剩下的正好到线还是黄色，再少就是橙色；报销到账就过去
+        household: {kind: out, members_n: 4, income_12m: 40000, cushion: 1}
+        events:
+          - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 8000}}
+          - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 4}}
+          - {on: 2024-04-01, medical.refund: {person: 张三, payer: relief, amount: 3000}}
+        expect: {2024-03-01: off, 2024-03-02: {truth: true, level: orange, alert: orange}, 2024-04-01: off}
+      - name: 本来就低于线的，小账单不预警，没了工作就预警
+        household: {kind: out, members_n: 4, income_12m: 24000, cushion: 1}
+        events:
+          - {on: 2024-03-01, medical.bill: {person: 张三, kind: outpatient, self_paid: 300}}
+          - {on: 2024-04-01, work.lost: {person: 张三, reason: cut}}
+        expect: {2024-03-01: off, 2024-04-01: on}
+      - name: 没登记收入的不算
+        household: {kind: none, members_n: 4}
+        events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 1000}}]
+        expect: {2024-03-01: off}
 
   - rule: burden_go
     label: 花销远超家底，直接入户
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大
-    when: count_fired("cost") >= 1 && burden >= p.go_line
-    clear: burden < p.go_line * 0.8
+    when: count_fired("cost") >= 1 && burden >= p.go_line * headroom
+    clear: burden < p.go_line * headroom * 0.8
     score: 0
     hard: red
-    ask: 0
     again: {more: p.go_more, after: 365d}
     unknown: "false"
     message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%"

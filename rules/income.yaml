@@ -23,7 +23,7 @@ params:
 
 names:
   {heads: 家里的人数, income_known: 登记或核定的收入, rigid: 刚性支出, net_income: 人均收入减刚性支出, losses: 估算的支出和损失, transfers: 转移性收入,
-   left: 人均收入减估算的支出和损失, left_own: 不算转移性收入的人均结余, supported: 已有帮扶, is_well_off: 人均收入远在监测线以上,
+   left: 人均收入减估算的支出和损失, left_own: 不算转移性收入的人均结余, supported: 已有帮扶,
    is_beyond_aid: 人均收入远在救助范围以上, is_former: 原建档立卡脱贫户, still_needs_help: 还需要继续帮扶, worth_visit: 没有变化也值得走访}
 
 macros:
@@ -56,9 +56,7 @@ macros:
   # 结余没有明显下降的户，符合这一条才列入“本周顺路去看看”，每村每周至多一户。只在接近监测线的和 income_unknown 列出的户里挑
   # 收入不详的户很多，都去要多跑不少（模拟测算），所以只去看病花了钱的
   worth_visit: (left < p.income_line).orValue(health_cost >= p.income_line * 0.1) && !supported
-  # cost.yaml 不问这样的户。收入或人口不详的，照样问；花销到了橙色的线，也不看这一条
-  is_well_off: (income_known > p.income_line * p.well_off * hh.members_n).orValue(false)
-  # 政策找人用这一条：多问几户熟人，不等于多几户符合政策
+  # 政策找人不提示这样的户
   is_beyond_aid: (income_known > p.income_line * p.beyond_aid * hh.members_n).orValue(false)
 
 rules:

@@ -23,6 +23,10 @@ corrected: "更正:编号{{case}},{{place}}{{name}}应为{{level}}:{{cause}},请
 question: "{{place}}{{name}}近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,0说不准。编号{{case}}"
 questions: "{{place}}哪户扛不住?{{cases}}。回编号,其余算扛得住,没有回3"
 area_question: "{{place}}{{cause}}。{{question}}请回户主姓名,没有回3。编号{{case}}"
+# 橙色、红色的村不等表决：area_alert_question 当时就发给工作队（32 是“不属实：家里能应付”，见 cases.yaml）
+area_alert_question: "{{level}}预警:{{place}}{{cause}},请{{deadline}}核实。{{question}}回户主姓名,没有回32。编号{{case}}"
+# 黄色的户，第二天早上告诉没有被问到的责任人和工作队；被问到的，问题里就写着原因
+advisory: "{{level}}预警:{{place}}{{cases}}。正在问村里,要入户另行通知;已去过的回编号加1需帮2已帮"
 names: "已记{{count}}户。有的名字重名或没查到,请回他家另一个人的姓名,或户号加后四位。编号{{case}}"
 confirmation_asked: "已记:{{cases}}。错了回编号加数字"
 visit: "{{level}}预警:{{place}}{{name}}{{cause}},{{count}}人说扛不住,{{deadline}}入户。编号{{case}},回1需帮2已帮3不实4未遇"
@@ -31,6 +35,8 @@ area_over: "{{place}}{{cause}}已过去,不用再管。编号{{case}}"
 # 没有按时办理：remind 提醒责任人，escalate 报上一级（什么时候发，见下面的 clocks）
 remind: "催办({{level}}):{{place}}{{name}}{{cause}},{{left}}。编号{{case}},{{reply}}"
 escalate: "督办:请督促{{owner}},{{place}}{{name}}{{cause}}({{level}}){{left}}。编号{{case}},{{reply}}"
+# 一个人的几件催办合成一条（见下面的 group）
+reminders: "催办{{count}}件,最急的{{left}}:{{cases}}。回编号加数字"
 # 乡镇、县的人一天只收一条督办，红色也在里面（时刻同 budget 的 digest）。不止一件的这样写：levels 各级几件，cases 最急的几件
 overdue: "督办汇总:{{count}}件超时未办({{levels}})。最急:{{cases}}。请督促办理"
 # 村、乡镇的预警：count 是名单上要看的户数
@@ -61,7 +67,7 @@ drill: "每月一次的通道测试,不是预警,不用回复。"
 # 发到群里的：news 是预警、升级、催办等；只能用 level place cause count until case，写不进姓名和户号。链接由网关加在后面
 team: "{{news}}({{level}}):{{place}}{{cause}},涉及{{count}}户,请{{until}}办理。编号{{case}}"
 team_over: "{{place}}编号{{case}}的预警已解除,不用再管。"
-# 同村同因的几户合成一条；早间汇总（cases 编号）；预警激增（rule 规则，count 几户，usual 平常几户，number 激增号）
+# 同村同因的几户合成一条；短信多的日子，几件合成一条（cases 编号）；预警激增（rule 规则，count 几户，usual 平常几户，number 激增号）
 many: "{{level}}预警{{count}}户:{{place}}{{cause}},请{{deadline}}入户:{{cases}}。回编号加数字"
 digest: "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,回编号加数字"
 storm_alert: "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,已暂扣未发。请核对后放行或作废,激增号{{number}}"
@@ -149,21 +155,23 @@ clocks:
   weekly: [{do: escalate, at: 100}, {do: escalate, at: 150}, {do: escalate, at: 200, every: 100}]
 
 # ---- 少打扰 ----
-# 一条也不丢：该说而没有马上说的，或推迟、或并入汇总、或等人放行，个案的经过里写明原因和到什么时候。
+# 少发靠合并，不靠扣下。能让预警晚到的只有四样：免打扰、等几分钟合成一条、静默、激增排队；个案里写明原因和到什么时候。
+
 # 免打扰：这段时间不给个人发短信，推迟到结束时；最高级（红色）随时发。levels: [yellow] 可改成只推迟黄色；
 # counties: 里可给个别县另定：- {area: 平川县, from: "22:00", until: "06:30"}
 # groups 是群（teams.csv 里的网关）的免打扰，红色照样随时发；不写，群里夜里也发
 quiet: {from: "21:00", until: "07:00", groups: {from: "22:00", until: "07:00"}}
-# 一个人一天、一个月最多收几条预警，多出来的并成第二天早上一条汇总（按等级、时限排）；红色不受限。
-# questions：问题每天早上最多一条，一条问 bundle 户；花得不多的攒着问，匀到全月，一个月大致不超过这么多条。花得重的不等
-budget: {day: 5, month: 30, digest: "08:00", questions: 8, bundle: 4}
+# day：一个人当天收到这么多条以后，再来的等 group 的 minutes 分钟，合成一条（按等级、时限排）；红色不等。
+# digest：早上几点发黄色的户、问信息员；bundle：这样的短信一条最多写几户，写不下就多发一条
+budget: {day: 5, digest: "08:00", bundle: 8}
+
 # 每周短信：有事要办的人每周收一条，没有事的不发。day 星期几（放假顺延到本周下一个工作日），比 digest 早10分钟；
 # families 最多写几户的姓名。不占上面的条数。不写这一行就不发，照 clocks 的 all 逐件催办
 # 每月头一个整周有事就发；其余各周，本人的个案一周内到期、有集中排查或有要走访的户才发。
-# 当月已收到 busy 条预警、问题或催办的人，不再单为走访发；别人办的个案（红色除外）了结了，攒到下月1日一起告诉他
-week: {day: 1, families: 3, busy: 2}
+week: {day: 1, families: 3}
 # 同一个村、同一个原因的新个案，这么多分钟之内合成一条；first: now 头一个马上发，waits 头一个也等；红色不等
-group: {minutes: 30, first: now}
+# reminder_hours：一个人的催办（红色也一样）合成一条，两条之间至少隔这么多小时，夜里只催紧急的；写 0 就逐件催
+group: {minutes: 30, first: now, reminder_hours: 6}
 # 预警激增：一条规则一天的预警超过平常（近 days 天里有预警的日子，十天有九天不超过的数）的 factor 倍，又超过 least 户，
 # 就先扣住不发，告诉县里，等人放行或作废（shouwang storm）。全县合计按 least 的五倍算。
 # 灾情报到村里的不扣；不是改数字、改规则引起，又有 local 这么大一份集中在一个村、一个镇的，也不扣

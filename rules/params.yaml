@@ -7,10 +7,10 @@
 params: 3
 
 # ---- 花销到家底的百分之几，怎么办（cost.yaml）
-# 到先问的线，两个人说扛不住才入户；到一人说了算的线，一个人说就入户；再问的线：说过扛得住的，又花了这么多才再问
+# 到先问的线是黄色，其中监测对象、剩下的收入低于监测线的是橙色；再问的线：说过扛得住的，又花了这么多才再预警
 ask_line: {label: 先问的线, unit: '%', value: 12, min: 5, max: 100, group: 常用, source: 模拟测算：花到一成二开始有人家扛不住；试点后按本县结果调}
-one_line: {label: 一人说了算的线, unit: '%', value: 60, min: 10, max: 300, group: 常用, source: 模拟测算：花到六成，熟人一句话就靠得住；试点后按本县结果调}
-go_line: {label: 直接入户的线, unit: '%', value: 200, min: 50, max: 1000, group: 常用, source: 模拟测算：花到两倍多半扛不住，再问只会耽误；试点后按本县结果调}
+one_line: {label: 橙色线, unit: '%', value: 60, min: 10, max: 300, group: 常用, source: 模拟测算：花到六成，问了也得去；试点后按本县结果调}
+go_line: {label: 红色线, unit: '%', value: 200, min: 50, max: 1000, group: 常用, source: 模拟测算：花到两倍多半扛不住，等不得；试点后按本县结果调}
 ask_more: {label: 再问的线, unit: '%', value: 7, min: 1, max: 100, group: 常用, source: 模拟测算：有新的花销，旧的回答就不作数；只等日子会漏掉一半}
 
 # ---- 家底（base.yaml）

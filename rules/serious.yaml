@@ -1,5 +1,5 @@
 # 不管花多少钱都要问的事：房子、上学、有没有人照顾，还有本人和邻居说的。
-# hard 是等级，ask 是要几个人说扛不住才入户；红色的不问，直接入户。
+# hard 是等级。橙色、红色的不问，直接入户；黄色的，ask 写 2 就先问，写 1 是迹象重的（voting.yaml）。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {fire_big: 20000, dropout_days: 7, absent_days: 8}
 
@@ -7,7 +7,7 @@ lists:
   evacuate_kinds: [rain, flood, slide, typhoon] # 哪些灾种的橙色、红色预警要转移隐患点的户；灾种见 schema.yaml 的 danger
 
 rules:
-  # ---- 直接入户
+  # ---- 红色：不分昼夜通知入户
   - rule: house_lost
     label: 房屋因灾倒塌
     source: 住房安全有保障
@@ -16,8 +16,7 @@ rules:
     sms: 房屋因灾倒塌
     when: house.lost.where(damage == "collapsed").unless(house.repaired).count() >= 1
     score: 0
-    hard: red
-    ask: 0 # 今晚住哪里，等不得
+    hard: red # 今晚住哪里，等不得
     each_time: true # 上次办结了，又报来一次，就再去看
     unknown: "false"
     message: "房屋因灾倒塌，还没有重建"
@@ -39,7 +38,6 @@ rules:
     when: accident.fire.unless(house.repaired).within(days(365)).where(loss.orValue(p.fire_big) >= p.fire_big).count() >= 1
     score: 0
     hard: red
-    ask: 0
     each_time: true
     unknown: "false"
     message: "住房失火，损失满{{p.fire_big}}元或还没有查清，没有修好"
@@ -62,7 +60,6 @@ rules:
     when: hh.hazard_site && hazard.warning.open().where(kind in evacuate_kinds && level in ["orange", "red"]).count() >= 1
     score: 0
     hard: red
-    ask: 0
     each_time: true # 每场雨都要转移，不因为几天前通知过就不发
     unknown: "false"
     message: "所在地发布了橙色以上灾害预警信号，这户在隐患点名单上，请转移"
@@ -86,7 +83,7 @@ rules:
         events: [{on: 2024-07-01, area: 石桥村, hazard.warning: {kind: rain, level: red, until: 2024-07-03}}]
         expect: {2024-07-01: off}
 
-  # ---- 迹象重的（ask: 1）：照表决办法，不问就去，或者一个人说扛不住就去
+  # ---- 橙色：马上通知入户
   - rule: house_broken
     label: 房屋因灾严重损坏
     source: 住房安全有保障
@@ -95,7 +92,6 @@ rules:
     when: house.lost.where(damage == "severe").unless(house.repaired).count() >= 1
     score: 0
     hard: orange
-    ask: 1
     each_time: true
     unknown: "false"
     message: "房屋因灾严重损坏，还没有修好"
@@ -113,7 +109,6 @@ rules:
     when: bad_house.count() >= 1
     score: 0
     hard: orange
-    ask: 1
     unknown: "false"
     message: "住房鉴定为C级或D级，还没有改造"
     tests:
@@ -140,7 +135,6 @@ rules:
     when: edu.dropout.within(days(730)).unless(edu.back, person).unless(edu.exempt, person).unless(edu.enrolled, person).older_than(days(p.dropout_days)).count() >= 1
     score: 0
     hard: orange
-    ask: 1
     unknown: "false"
     message: "有孩子疑似辍学满{{p.dropout_days}}天，没有返校"
     tests:
@@ -168,7 +162,6 @@ rules:
     when: care.lost.unless(care.arranged, person).count() >= 1
     score: 0
     hard: orange
-    ask: 1
     each_time: true
     unknown: "false"
     message: "有人失去自理能力，还没有落实照护"

@@ -412,8 +412,7 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
          * is reviewed. */
         return timer->when;
     n = timer->who >> 32 == SW_TIMER_NOTICE ? sw_notice_get(e, which) : NULL;
-    if (n == NULL || n->index != index ||
-        (n->waits == WAIT_MORNING && !sw_question_is_pressing(e, n)))
+    if (n == NULL || n->index != index)
         return SW_TIME_NEVER;
     return timer->when;
 }

@@ -159,7 +159,7 @@ static void put_votes(struct description *r, const struct sw_voting *policy)
                                          .earlier = f,
                                          .has_only_sums = r->rule->again_after > 0,
                                          .points = INFINITY,
-                                         .is_red = r->rule->hard == r->rs->n_levels};
+                                         .is_serious = sw_ruleset_is_serious(r->rs, r->rule->hard)};
 
         visit[f] = sw_quorum_for(policy, &c).visit;
     }
@@ -202,7 +202,8 @@ static void put_asking(struct description *r)
             sw_buf_printf(r->out, "的%g倍", policy->again);
         sw_buf_cstr(r->out, "，或者");
     }
-    sw_buf_printf(r->out, "满%d天，再问\n", r->rule->again_after);
+    sw_buf_printf(r->out, "满%d天，%s\n", r->rule->again_after,
+                  sw_ruleset_is_serious(r->rs, r->rule->hard) ? "再预警" : "再问");
 }
 
 /* Appends to a rule's Chinese description the definitions of the macros (named expressions) that it
@@ -536,6 +537,8 @@ bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *o
         sw_buf_cstr(out, "  每次重新成立都通知，不受冷却期限制；办结后又有新的记录，也再通知\n");
     if (r.rule->emergency)
         sw_buf_cstr(out, "  紧急：不等入户名额\n");
+    if (r.rule->hard > 0 && !r.rule->blocks_exit)
+        sw_buf_cstr(out, "  不拦着消除风险\n");
     if (r.rule->owner_alone)
         sw_buf_cstr(out, "  只告诉帮扶责任人：整村的情况由另一条规则告诉工作队\n");
     if (source != NULL)

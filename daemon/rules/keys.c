@@ -84,6 +84,9 @@ static const struct sw_key rule[] = {
      N_("informants who must say that the household needs help before a visit, unless the voting "
         "policy says otherwise"),
      SW_INT(0, 3), SW_INTO(sw_rule, ask)},
+    {"blocks_exit",
+     N_("false: the level that this rule sets does not keep a household from leaving monitoring"),
+     SW_BOOL, SW_INTO(sw_rule, blocks_exit), .usual = "true"},
     {"question",
      N_("for an area rule with `ask`: the question that asks residents to name affected "
         "households"),

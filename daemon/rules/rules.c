@@ -236,6 +236,11 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
         rs->workflow->move[rs->workflow->asking][ON_HELPED].next == WORKFLOW_REFUSED)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "question")->key_at,
                     _("cases.yaml has to say where helped leads when households were named"));
+    if (r->ask > 0 && r->subject == OF_HOUSEHOLD && r->hard > 0 &&
+        sw_ruleset_is_serious(rs, r->hard))
+        sw_diag_add(diag, SW_WARNING, sw_yaml_get(y, "ask")->key_at,
+                    _("%s is ignored and can be deleted: %s"), "ask",
+                    _("an orange or red household is visited without asking"));
     if (list != NULL && r->subject == OF_HOUSEHOLD)
         sw_diag_add(diag, SW_ERROR, list->key_at,
                     _("list: is for rules about an area (subject: village, township or county)"));

@@ -187,6 +187,9 @@ struct sw_rule {
     /* The rule only contributes to a total: another rule, which has an `again` setting, refers to
      * it. That other rule raises new alerts, and this one does not. */
     bool is_summand;
+    /* false if the condition `case.serious` ignores the rule, as it must one that holds only
+     * because the household is monitored */
+    bool blocks_exit;
     bool is_tuned; /* the rule was disabled in the workbench */
     /* `notify: owner` in the rule file: alerts of this rule go only to the household's cadre and
      * not to the work team, which a separate village rule notifies. */
@@ -429,6 +432,12 @@ struct sw_ruleset {
     uint32_t fact[KNOWN_FACTS];
     struct sw_test *tests; /* linked list of the tests inside the rule files */
 };
+
+/* Checks whether a level is red (the highest) or orange (the next, unless that is the lowest). */
+static inline bool sw_ruleset_is_serious(const struct sw_ruleset *rs, uint8_t level)
+{
+    return level == rs->n_levels || (level > 1 && level + 1U == rs->n_levels);
+}
 
 /* Returns the file position of the rule's name, for diagnostics. */
 static inline struct sw_place sw_rule_at(const struct sw_rule *r)

@@ -214,7 +214,8 @@ void sw_index_rules(struct sw_ruleset *rs)
             sw_rules_add(&rs->daily, i);
         find_feeds(rs, r);
         for (uint32_t k = 0; k < rs->n_rules; k++)
-            r->is_summand |= k != i && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);
+            r->is_summand |=
+                r->again == NULL && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);
         r->needs_events = r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_events(r->when);
         index_setters(rs, i);
         if (reads_slot(r, SLOT_MEMBERS))

@@ -37,15 +37,12 @@ static const struct sw_key quiet[] = {
 const struct sw_keys sw_quiet_keys = {SW_TABLE("quiet", quiet)};
 
 static const struct sw_key budget[] = {
-    {"day",
-     N_("maximum messages per person and day; further ones go into the next morning's digest"),
+    {"day", N_("after this many texts to a person in a day, further ones below red are bundled"),
      SW_INT(1, BUDGET_MAX), SW_INTO(sw_ruleset, sending.per_day), SW_MUST},
-    {"month", N_("maximum messages per person and calendar month"), SW_INT(1, BUDGET_MAX),
-     SW_INTO(sw_ruleset, sending.per_month), SW_MUST},
-    {"digest", N_("time of day at which the digest and the questions to informants are sent"),
-     SW_CLOCK, SW_INTO(sw_ruleset, sending.digest_at), SW_MUST},
-    {"questions", N_("monthly messages per person beyond which only urgent questions are sent"),
-     SW_INT(1, BUDGET_MAX), SW_INTO(sw_ruleset, sending.questions)},
+    {"month", SW_REMOVED(N_("texts are bundled (day, group) and no longer limited"))},
+    {"digest", N_("time of the morning's texts: yellow cases, questions and ended cases"), SW_CLOCK,
+     SW_INTO(sw_ruleset, sending.digest_at), SW_MUST},
+    {"questions", SW_REMOVED(N_("every question is sent the next morning"))},
     {"bundle", N_("maximum number of households in one question"), SW_INT(1, BUNDLE_MAX),
      SW_INTO(sw_ruleset, sending.bundle)},
 };
@@ -56,8 +53,7 @@ static const struct sw_key week[] = {
      SW_INT(1, 5), SW_INTO(sw_ruleset, sending.week.day), SW_MUST},
     {"families", N_("the most families that the text names"), SW_INT(1, 10),
      SW_INTO(sw_ruleset, sending.week.families), .usual = "3"},
-    {"busy", N_("after so many texts in a month, those that can wait are put off"), SW_INT(1, 100),
-     SW_INTO(sw_ruleset, sending.week.busy)},
+    {"busy", SW_REMOVED(N_("texts are bundled (day, group) and no longer limited"))},
 };
 const struct sw_keys sw_week_keys = {SW_TABLE("week", week)};
 
@@ -71,6 +67,9 @@ static const struct sw_key group[] = {
      N_("now: the first case is sent at once; waits: it waits for the others; red cases never "
         "wait"),
      SW_WORD(firsts), SW_INTO(sw_ruleset, sending.group_first_waits)},
+    {"reminder_hours",
+     N_("a person's reminders share one text, at most once in this many hours; 0 sends each alone"),
+     SW_INT(0, 24), SW_INTO(sw_ruleset, sending.reminder_hours), .usual = "6"},
 };
 const struct sw_keys sw_group_keys = {SW_TABLE("group", group)};
 
@@ -202,8 +201,6 @@ static void load_budget(struct sw_ruleset *rs, const struct sw_yaml *y, struct s
         h++;
     if (is_within(h, m->digest_at))
         sw_diag_add(diag, SW_ERROR, digest->at, _("digest: lies in the quiet hours"));
-    if (m->per_month < m->per_day)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "month"), _("month: must not be less than day:"));
 }
 
 void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
@@ -212,6 +209,8 @@ void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct s
     const struct sw_yaml *y = sw_yaml_get(root, "quiet");
 
     rs->sending.quiet = &none;
+    if (sw_yaml_get(root, "group") == NULL)
+        rs->sending.reminder_hours = 0;
     if (rs->sending.visits_per_township == 0) {
         rs->sending.visits_per_township = VISITS_DEFAULT;
         rs->sending.visit_scope = VISITS_HELD;

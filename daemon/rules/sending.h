@@ -35,25 +35,23 @@ struct sw_sending {
     struct sw_quiet_hours group_quiet;
     /* One bit for each alert level whose messages are deferred until the quiet hours are over. */
     uint32_t quiet_levels;
-    /* the most messages that one person may get per day and per month; 0 for no limit */
-    int32_t per_day, per_month;
-    int32_t digest_at; /* time of the daily digest, in minutes after midnight */
-    /* The monthly number of messages to one informant beyond which low-priority questions about
-     * households are not sent (see sw_budget_has_questions()). 0 means no limit. */
-    int32_t questions;
+    /* the texts to one person in a day after which further ones are bundled; 0 if they never are */
+    int32_t per_day;
+    int32_t digest_at; /* time of the morning's texts, in minutes after midnight */
     /* the most households that one SMS may ask an informant about; 0 means BUNDLE_MAX */
     int32_t bundle;
     /* The weekly text: its day (1 is Monday, 0 means none), the most families that it names, and
      * the stages of a deadline that it precedes, or NULL if they are the usual ones. */
     struct {
         int32_t day, families;
-        int32_t busy; /* so many texts make a person's month busy; 0 means no limit */
         const struct sw_stage *stages;
     } week;
     /* new cases with the same cause and village within this many minutes share one message; 0
      * disables this */
     int32_t group_minutes;
     bool group_first_waits;
+    /* the least time between two reminder texts to one person; 0 if reminders are not bundled */
+    int32_t reminder_hours;
     uint8_t names;      /* an enum sw_names */
     uint8_t term;       /* the word for the monitored: 0 监测对象, 1 防止返贫致贫对象 */
     struct sw_str link; /* the web address that follows every SMS, or empty */
@@ -115,7 +113,9 @@ enum sw_template {
     TEXT_AREA_ASK,
     TEXT_QUESTION,
     TEXT_AREA_QUESTION,
+    TEXT_AREA_ALERT_QUESTION,
     TEXT_QUESTIONS,
+    TEXT_ADVISORY,
     TEXT_NAMES,
     TEXT_VISIT,
     TEXT_OVER,
@@ -124,6 +124,7 @@ enum sw_template {
     TEXT_TEAM_OVER,
     TEXT_MANY,
     TEXT_DIGEST,
+    TEXT_REMINDERS,
     TEXT_WEEKLY,
     TEXT_ENDED,
     TEXT_OVERDUE,
@@ -179,7 +180,7 @@ enum sw_template {
     TEXTS
 };
 
-enum { BUNDLE_MAX = 4 }; /* the most households that one SMS can ask an informant about */
+enum { BUNDLE_MAX = 8 }; /* the most households that one SMS can ask an informant about */
 
 /* Capacity in UCS-2 characters of one SMS and of two concatenated ones, including the signature. */
 enum { SMS_CHARACTERS = 70, SMS_TWO = 134 };

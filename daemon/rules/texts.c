@@ -93,7 +93,7 @@ static const struct sw_workflow_state *longest_state(const struct sw_workflow *l
 static bool is_of_area(enum sw_template text)
 {
     return (text >= TEXT_AREA_ALERT && text <= TEXT_AREA_ASK) || text == TEXT_AREA_WHO ||
-           text == TEXT_AREA_QUESTION || text == TEXT_AREA_OVER;
+           text == TEXT_AREA_QUESTION || text == TEXT_AREA_ALERT_QUESTION || text == TEXT_AREA_OVER;
 }
 
 static struct longest find_longest(const struct sw_ruleset *rs, enum sw_template text)
@@ -137,6 +137,7 @@ static struct sw_str some_cases(enum sw_template text)
     case TEXT_MANY: return SW_STR(FAMILY "12345、二组吐尔逊12346");
     case TEXT_WEEKLY: return SW_STR(VILLAGE FAMILY "12345(11月23日前)、二组吐尔逊(走访)等");
     case TEXT_ENDED: return SW_STR("不属实:" VILLAGE FAMILY "12345、二组吐尔逊12346");
+    case TEXT_ADVISORY: return SW_STR(FAMILY "看病花销大12345、二组吐尔逊没了工作12346");
     case TEXT_QUESTIONS: return SW_STR(FAMILY "12345、二组吐尔逊12346、三组艾力12347");
     case TEXT_CONFIRMATION_ASKED: return SW_STR(FAMILY "12345扛不住、二组吐尔逊12346扛得住");
     case TEXT_CONFIRMATION_MANY: return SW_STR(FAMILY "12345属实待帮扶、二组吐尔逊12346未遇到人");

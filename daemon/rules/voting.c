@@ -145,7 +145,7 @@ struct sw_quorum sw_quorum_for(const struct sw_voting *policy, const struct sw_v
     enum sw_earlier_finding earlier =
         sw_has_outgrown_visit(policy, c) ? EARLIER_NOTHING : c->earlier;
 
-    if (c->is_red)
+    if (c->is_serious)
         return (struct sw_quorum){.visit = 0};
     for (size_t i = 0; policy != NULL && c->rule_ask > 0 && i < policy->n; i++) {
         const struct sw_quorum *q = &policy->row[i];

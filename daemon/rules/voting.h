@@ -21,9 +21,9 @@ struct sw_voting_case {
     enum sw_earlier_finding earlier;
     /* its only new causes are rules with `again`, such as the lines for the sum of costs */
     bool has_only_sums;
-    double points; /* the points of its hits, multiplied by the policy's weights */
-    bool is_red;   /* a household at the highest level, on which no policy lets informants vote */
-    bool was_seen; /* the last visit found that the household can cope */
+    double points;      /* the points of its hits, multiplied by the policy's weights */
+    bool is_serious;    /* the case is orange or red, so no policy lets informants vote on it */
+    bool was_seen;      /* the last visit found that the household can cope */
     double seen_points; /* its points at that visit */
 };
 

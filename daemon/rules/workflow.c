@@ -477,9 +477,8 @@ static void check_outcome(const struct sw_ruleset *rs, const struct sw_workflow_
 
     if (ends && (m->outcome == 0 || m->outcome == WORKFLOW_OUTCOMES))
         sw_diag_add(diag, SW_ERROR, m->at, _("no case ends without an outcome: name one"));
-    if ((m->last != WORKFLOW_REFUSED) != (m->action == DO_NEXT_CHECK || m->action == DO_ASK_NEXT))
-        sw_diag_add(diag, SW_ERROR, m->at,
-                    _("last goes together with action: next_check or ask_next"));
+    if ((m->last != WORKFLOW_REFUSED) != (m->action == DO_NEXT_CHECK))
+        sw_diag_add(diag, SW_ERROR, m->at, _("last goes together with action: next_check"));
 }
 
 /* Reads the keys `if` and `then` of the entry `y` of `moves`. The safeguards for ending a case look
@@ -518,6 +517,13 @@ static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y,
     if (!sw_str_is(next->text, "same") &&
         (m->next = state_named(rs, next, diag)) == WORKFLOW_REFUSED)
         return false;
+    if (last != NULL && m->action == DO_ASK_NEXT) {
+        sw_diag_add(diag, SW_WARNING, last->key_at, _("%s is ignored and can be deleted: %s"),
+                    "last", _("an unanswered question becomes a visit, and has no outcome"));
+        last = NULL;
+    }
+    if (m->action == DO_ASK_NEXT)
+        outcome = NULL;
     if (last != NULL && (m->last = state_named(rs, last, diag)) == WORKFLOW_REFUSED)
         return false;
     if (outcome != NULL && sw_str_is(outcome->text, "none")) {

@@ -25,6 +25,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"feed", "数据报警"},
         {"warning", "预警信号待核对"},
         {"question", "询问"},
+        {"advisory", "黄色告知"},
         {"ask", "轮到办理"},
         {"many", "多户合一"},
         {"digest", "汇总"},

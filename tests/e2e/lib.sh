@@ -222,9 +222,9 @@ start_sink() { # starts a fake gateway on $sink_port that logs requests to $work
 }
 sink_mode() { curl -fs "http://127.0.0.1:$sink_port/mode?name=$1&mode=$2" >/dev/null; }
 
-# Starts Kannel with fake phones, and the daemon with Kannel as its only gateway. Call after
+# Starts Kannel with fake phones, and the daemon with Kannel as its SMS gateway. Call after
 # write_config.
-start_with_kannel() {
+start_with_kannel() { # start_with_kannel [YAML OF FURTHER GATEWAYS]
     eval "$("$top/tests/e2e/kannel.sh" start "$work/kannel")"
     [ -n "${KANNEL_SEND:-}" ] || return
     (umask 077 && echo "$KANNEL_PASSWORD" >"$work/password")
@@ -235,6 +235,7 @@ gateways:
     profile: kannel
     params: {base: "$KANNEL_SEND", username: "$KANNEL_USER", sender: "$KANNEL_SENDER", our_base: "http://127.0.0.1:$http_port"}
     secrets: {password_file: password}
+${1:-}
 END
     start_daemon && "$top/tests/e2e/kannel.sh" setup "$work/kannel" "$(shouwang gateway setup)"
 }

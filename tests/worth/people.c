@@ -290,7 +290,7 @@ static void answer_open(struct simulation *l, uint64_t phone, sw_time wait,
                           SW_STR_ARG(by_code ? sw_str_sub(h->id, h->id.n - 4, 4) : h->name));
     }
     if (b.n == 0)
-        sw_buf_char(&b, '3');
+        sw_buf_cstr(&b, has(m->body, "没有回32") ? "32" : "3");
     say(l, wait, phone, "%lld %.*s", (long long)m->number, SW_STR_ARG(sw_buf_view(&b)));
     sw_buf_free(&b);
 }
@@ -308,6 +308,18 @@ static void read_question(struct simulation *l, const struct sw_message_row *m, 
         answer_many(l, phone, wait, m);
     else
         say(l, wait, phone, "%lld %d", (long long)m->number, vote(l, phone, m->number));
+}
+
+/* Counts a reply that was asked back. If the text repeats a question about several families, answers
+ * it again, which does not count as new questions. */
+static void read_clarification(struct simulation *l, const struct sw_message_row *m, uint64_t phone)
+{
+    const size_t asked = l->questions.n;
+
+    l->asked_back++;
+    if (has(m->body, "哪户扛不住"))
+        answer_many(l, phone, HOUR, m);
+    l->questions.n = asked;
 }
 
 /* ---- visits ------------------------------------------------------------------------------- */
@@ -462,7 +474,7 @@ static void follow_up(struct simulation *l, const struct plan *p)
 
     service_case(p->number, &c);
     if (is(c.state, "open") && h == NULL)
-        word = "2";
+        word = "32";
     else if (is(c.state, "visited") || is(c.state, "monitoring") ||
              (is(c.state, "helping") && goes_on))
         word = "5 临时救助";
@@ -529,12 +541,12 @@ void people_read(void *simulation, const struct sw_message_row *m)
                            .action = RELEASE});
     else if (sw_str_is(m->kind, "backlog") || sw_str_is(m->kind, "long_wait"))
         return; /* the county keeps to its visit budget */
-    else if (sw_str_is(m->kind, "question"))
+    else if (sw_str_is(m->kind, "question") || has(m->body, "没有回32"))
         read_question(l, m, phone);
     else if (has(m->body, "重名"))
         answer_open(l, phone, 2 * HOUR, m);
     else if (sw_str_is(m->kind, "clarify"))
-        l->asked_back++;
-    else
+        read_clarification(l, m, phone);
+    else if (!sw_str_is(m->kind, "advisory"))
         read_alert(l, m, phone);
 }

@@ -205,9 +205,7 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
     const struct sw_workflow_state *usual = &e->rules->workflow->state[m->next];
     bool avoids_ending = m->has_branch && next == m->then && (usual->cleared || usual->end);
 
-    /* Set the case's outcome, unless the transition only asks the next informant. The outcome of
-     * such a transition is set by sw_case_to_last(), when no informant is left. */
-    if (m->outcome != WORKFLOW_OUTCOMES && m->action != DO_ASK_NEXT && !avoids_ending)
+    if (m->outcome != WORKFLOW_OUTCOMES && !avoids_ending)
         c->outcome = m->outcome;
     if (m->action == DO_PROPOSE && c->proposal == PROPOSAL_NONE)
         c->proposer = who;
@@ -241,16 +239,6 @@ void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event e
          * caller has just added to the case. */
         c->reason = REASON_FREE_TEXT;
     move(e, index, event, SW_NONE, NULL);
-}
-
-void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event event)
-{
-    struct sw_case *c = sw_case_edit(e, index);
-    const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
-
-    c->outcome = m->outcome;
-    c->reason = REASON_FREE_TEXT;
-    sw_case_enter(e, index, event, m->last, SW_NONE);
 }
 
 bool sw_case_due(struct sw_engine *e, uint32_t index)

@@ -7,13 +7,13 @@
  * an answer can change the decision. Enough "needs help" votes lead to a visit. Enough "can cope"
  * votes close the case, and that answer is remembered (evaluate/evaluate.c).
  *
- * When no informant is left, the difference between the votes for and against decides, so silence
- * about a heavy burden leads to a visit. A red household is always visited without asking. */
+ * A case that too few people have answered becomes a visit. An orange or red case is never voted
+ * on, although the informants of such an area are still asked to name its households. */
 #include "engine/cases/cases_internal.h"
 #include "rules/voting.h"
 
 enum {
-    VOTES_TO_END = 2,     /* the fewest votes that end a serious or monitored case */
+    VOTES_TO_END = 2,     /* the fewest votes that end a case */
     COPES_TO_OVERRULE = 3 /* "can cope" votes that close a case against a "needs help" */
 };
 
@@ -29,8 +29,7 @@ bool sw_case_ended_asking(const struct sw_engine *e, const struct sw_case *c)
     return l->asking != WORKFLOW_REFUSED && c->closed != SW_DAY_NEVER &&
            c->verdict == VERDICT_NONE && !sw_is_area(c->subject) &&
            sw_subject_of(e, c->subject)->newest_case == (uint32_t)(c - e->cases->at) &&
-           (c->outcome == l->move[l->asking][ON_NOT_TRUE].outcome ||
-            c->outcome == l->move[l->asking][ON_DUE].outcome);
+           c->outcome == l->move[l->asking][ON_NOT_TRUE].outcome;
 }
 
 void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state)
@@ -65,7 +64,7 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
     const struct sw_case *was = earlier(e, c);
     const struct sw_rule *r = &e->rules->rule[h->rule];
 
-    /* A case that ended in silence below the level that the rule forces did not cover the hit. */
+    /* A case without a finding, below the level that the rule forces, did not cover the hit. */
     if (was == NULL || (r->hard > was->level && was->verdict == VERDICT_NONE && !has_coped(was)))
         return false;
     return r->again_after == 0 && h->since < was->closed;
@@ -135,39 +134,18 @@ static const struct sw_case *seen_coping(const struct sw_engine *e, const struct
                : NULL;
 }
 
-/* Checks whether a serious burden has arisen wholly after the last visit. That holds also if the
- * visitor saw a larger one, whose bills have since been retracted or grown old. */
-static bool has_new_burden(const struct sw_engine *e, const struct sw_case *c)
-{
-    const struct sw_case *seen = seen_coping(e, c);
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
-    bool has_burden = false;
-
-    if (seen == NULL)
-        return false;
-    for (size_t i = 0; i < n; i++) {
-        if (!sw_is_cause(e, &hits[i]) || e->rules->rule[hits[i].rule].again == NULL)
-            continue;
-        if (hits[i].since <= seen->closed)
-            return false;
-        has_burden |= sw_level_is_serious(e, e->rules->rule[hits[i].rule].hard);
-    }
-    return has_burden;
-}
-
 /* Returns what was found earlier about the household. `only_grown` is the result of
  * has_only_grown(). */
 static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const struct sw_case *c,
                                                bool only_grown)
 {
-    if ((!has_coped(earlier(e, c)) && sw_vote_count(c, VOTE_COPES) == 0) || has_new_burden(e, c))
+    if (!has_coped(earlier(e, c)) && sw_vote_count(c, VOTE_COPES) == 0)
         return EARLIER_NOTHING;
     return only_grown && seen_coping(e, c) != NULL ? EARLIER_VISIT : EARLIER_COPES;
 }
 
 /* Checks whether the case falls in the county's calibration period. In that period, typically the
- * first month, informants are asked about a household with a heavy burden, and it is visited once
+ * first month, a household that informants are asked about is visited once,
  * however they vote. Only their first vote on a household shows how reliable they are, since later
  * votes repeat it. */
 static bool is_checked(const struct sw_engine *e, const struct sw_case *c)
@@ -175,7 +153,8 @@ static bool is_checked(const struct sw_engine *e, const struct sw_case *c)
     const struct sw_case *was = earlier(e, c);
 
     return e->today <= e->rules->routing.check_until && !sw_is_area(c->subject) &&
-           rule_ask(e, c) == 1 && (was == NULL || was->verdict == VERDICT_NONE);
+           !sw_level_is_serious(e, c->level) && rule_ask(e, c) > 0 &&
+           (was == NULL || was->verdict == VERDICT_NONE);
 }
 
 static const struct sw_voting *policy_of(const struct sw_engine *e, const struct sw_case *c)
@@ -192,8 +171,7 @@ struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw
                                    .earlier = earlier_finding(e, c, only_grown),
                                    .has_only_sums = only_grown,
                                    .points = sw_weighted_score(e, c->subject),
-                                   .is_red =
-                                       sw_level_is_urgent(e, c->level) && !sw_is_area(c->subject),
+                                   .is_serious = sw_level_is_serious(e, c->level),
                                    .was_seen = seen != NULL,
                                    .seen_points = seen == NULL ? 0 : seen->seen_points / 100.0};
 }
@@ -205,16 +183,13 @@ bool sw_case_has_outgrown_visit(const struct sw_engine *e, const struct sw_case 
     return !sw_is_area(c->subject) && sw_has_outgrown_visit(policy_of(e, c), &facts);
 }
 
-/* Returns the votes that decide a case with these facts, with the case's own `rule_ask`. The
- * policy's rows apply neither to areas nor to the cases of the calibration period. */
+/* Returns the votes that decide a case with these facts. The policy's rows apply neither to areas
+ * nor to the cases of the calibration period. */
 static struct sw_quorum quorum_with(const struct sw_engine *e, const struct sw_case *c,
                                     struct sw_voting_case facts)
 {
-    struct sw_quorum q =
-        sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c), &facts);
-
-    q.rule_ask = facts.rule_ask;
-    return q;
+    return sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c),
+                         &facts);
 }
 
 static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
@@ -336,42 +311,12 @@ static void send_there(struct sw_engine *e, uint32_t index)
     sw_case_mark_notified(e, index, true);
 }
 
-void sw_coping_shorten(struct sw_engine *e, uint32_t subject)
-{
-    struct sw_subject *st = sw_subject_of(e, subject);
-    int32_t lasts = 0;
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        int32_t after = e->rules->rule[hits[i].rule].again_after;
-
-        if (sw_is_cause(e, &hits[i]) && after > lasts)
-            lasts = after;
-    }
-    if (lasts > SILENT_DAYS)
-        /* Backdate the record that the household can cope, so that it expires in SILENT_DAYS.
-         * Closing the case has already marked the household for saving to the database. */
-        st->coping_since -= lasts - SILENT_DAYS;
-}
-
-static void end_unanswered(struct sw_engine *e, uint32_t index)
-{
-    struct sw_case *c = sw_case_edit(e, index);
-
-    sw_step(e, index, STEP_CLOSED, "%s，%d天后再问",
-            sw_vote_count(c, VOTE_COPES) > 0 ? "只有一个人答复" : "问过的人都没有答复",
-            SILENT_DAYS);
-    sw_case_to_last(e, index, ON_DUE);
-    sw_coping_shorten(e, c->subject);
-}
-
 /* Returns how many more "can cope" votes would close a case whose policy asks for `close`. */
-static int32_t copes_lacking(const struct sw_engine *e, const struct sw_case *c, int32_t close)
+static int32_t copes_lacking(const struct sw_case *c, int32_t close)
 {
     if (sw_vote_count(c, VOTE_NEEDY) > 0 && close < COPES_TO_OVERRULE)
         close = COPES_TO_OVERRULE;
-    if (sw_case_is_protected(e, c) && close < VOTES_TO_END)
+    if (close < VOTES_TO_END)
         close = VOTES_TO_END;
     return close - sw_vote_count(c, VOTE_COPES);
 }
@@ -385,46 +330,45 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index, struct sw_quor
     const struct sw_case *c = &e->cases->at[index];
     uint32_t question = sw_open_question(e, c->subject);
     int32_t needy = sw_vote_count(c, VOTE_NEEDY);
-    int32_t copes = copes_lacking(e, c, q.close);
+    int32_t copes = copes_lacking(c, q.close);
 
     if (question != SW_NONE) {
         int32_t ask = e->rules->rule[question].ask;
         int32_t least = policy_of(e, c)->area_ask;
 
-        if (least < VOTES_TO_END && sw_case_is_protected(e, c))
+        if (least < VOTES_TO_END)
             least = VOTES_TO_END;
         return (ask > least ? ask : least) - needy - sw_vote_count(c, VOTE_COPES);
     }
     return q.visit - needy < copes ? q.visit - needy : copes;
 }
 
-/* Checks whether the votes would call for a visit if the case were decided with these numbers. */
+/* Checks whether a household would be visited if its case were decided with these votes. */
 static bool votes_send(struct sw_quorum q, int32_t needy, int32_t copes)
 {
-    return needy >= q.visit || needy - copes >= q.rule_ask - 1;
+    return needy >= q.visit || needy >= copes || copes < VOTES_TO_END;
 }
 
-/* Checks whether the case is serious and has too few votes to be closed without a visit. */
-static bool lacks_second_vote(const struct sw_engine *e, const struct sw_case *c, int32_t copes)
+/* Checks whether the case becomes a visit if it is decided now. An area needs none once households
+ * have been named, because each of those gets its own. */
+static bool needs_visit(const struct sw_engine *e, const struct sw_case *c, struct sw_quorum q)
 {
-    return sw_level_is_serious(e, c->level) && copes < VOTES_TO_END;
+    const int32_t needy = sw_vote_count(c, VOTE_NEEDY);
+    const int32_t copes = sw_vote_count(c, VOTE_COPES);
+
+    if (sw_is_area(c->subject))
+        return q.visit == 0 || (needy == 0 && copes < VOTES_TO_END);
+    return votes_send(q, needy, copes) || is_checked(e, c);
 }
 
-/* Checks whether the answers about an area end its case. If no household is named in a red area,
- * somebody still goes to look. */
-static bool answers_end_area_case(const struct sw_engine *e, const struct sw_case *c,
-                                  struct sw_quorum q)
+/* Checks whether everybody who was asked has let the time pass without an answer. */
+static bool is_unanswered(const struct sw_case *c)
 {
-    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
-    int32_t answers = needy + sw_vote_count(c, VOTE_COPES);
-
-    return q.visit > 0 && (sw_level_is_urgent(e, c->level) ? needy : answers) > 0 &&
-           !lacks_second_vote(e, c, answers);
-}
-
-bool sw_votes_say_copes(const struct sw_engine *e, const struct sw_case *c)
-{
-    return sw_vote_count(c, VOTE_COPES) >= (sw_case_is_protected(e, c) ? VOTES_TO_END : 1);
+    for (size_t i = 0; i < ASKED_MAX; i++) {
+        if (c->vote[i].cadre != SW_NONE && c->vote[i].answer != VOTE_LATE)
+            return false;
+    }
+    return sw_vote_count(c, VOTE_LATE) > 0;
 }
 
 /* Adds the next informant to the case's list of voters. Returns that person, or SW_NONE. */
@@ -453,8 +397,7 @@ static bool is_settled(const struct sw_engine *e, const struct sw_case *c, struc
     if (sw_is_area(c->subject) || is_checked(e, c))
         return false;
     /* Count in further informants until their votes could change the decision. */
-    while (votes_send(q, needy, copes + left) || lacks_second_vote(e, c, copes + left) ||
-           !(votes_send(q, needy + left, copes) || lacks_second_vote(e, c, copes))) {
+    while (votes_send(q, needy, copes + left) || !votes_send(q, needy + left, copes)) {
         if (add_voter(e, &trial) == SW_NONE)
             return true;
         left++;
@@ -462,44 +405,44 @@ static bool is_settled(const struct sw_engine *e, const struct sw_case *c, struc
     return false;
 }
 
+/* Adds the step that says why the case becomes a visit. */
+static void explain_visit(struct sw_engine *e, uint32_t index, struct sw_quorum q)
+{
+    const struct sw_case *c = &e->cases->at[index];
+    const int32_t needy = sw_vote_count(c, VOTE_NEEDY);
+
+    if (is_checked(e, c))
+        sw_step(e, index, has_coped(earlier(e, c)) ? STEP_QUESTION : STEP_CHECK,
+                "核对期内，问过的都入户看一看");
+    else if (q.visit == 0)
+        sw_step(e, index, STEP_QUESTION, "不再问，直接入户");
+    else if (needy > 0)
+        sw_step(e, index, STEP_QUESTION, "%d人说扛不住，请入户", needy);
+    else if (c->vote[0].cadre == SW_NONE)
+        sw_step(e, index, STEP_QUESTION, "能问的人不够，请入户");
+    else if (is_unanswered(c))
+        sw_step(e, index, STEP_QUESTION, "没有人答复，请入户");
+    else
+        sw_step(e, index, STEP_QUESTION, "说扛得住的不到两个人，请入户");
+}
+
 /* Decides the case, when enough informants have answered or none is left to ask. */
 static void decide(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
-    struct sw_quorum q = quorum_of(e, c);
-    int32_t needed = q.visit;
-    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
-    int32_t copes = sw_vote_count(c, VOTE_COPES);
-    bool of_place = sw_is_area(c->subject);
-    bool sends = of_place || votes_send(q, needy, copes);
+    const struct sw_quorum q = quorum_of(e, c);
 
-    if (of_place && answers_end_area_case(e, c, q)) {
-        sw_step(e, index, STEP_QUESTION, needy > 0 ? "指出的户各自入户" : "没有指出哪一户");
-        sw_case_by_engine(e, index, needy > 0 ? ON_HELPED : ON_NOT_TRUE);
-        return;
-    }
-    if (sends)
-        sw_step(e, index, STEP_QUESTION,
-                needed == 0                         ? "不再问，直接入户"
-                : of_place && copes >= VOTES_TO_END ? "没有指出哪一户，请去看一看"
-                : of_place && needy + copes > 0     ? "答复的不到两个人，请去看一看"
-                : needy > 0                         ? "%d人说扛不住，请入户"
-                : c->vote[0].cadre == SW_NONE       ? "能问的人不够，请入户"
-                                                    : "没有人答复，请入户",
-                needy);
-    if (is_checked(e, c))
-        sw_step(e, index, has_coped(earlier(e, c)) ? STEP_QUESTION : STEP_CHECK,
-                "核对期内，问过的都入户看一看");
-    if (sends || is_checked(e, c)) {
+    if (needs_visit(e, c, q)) {
+        explain_visit(e, index, q);
         send_there(e, index);
-    } else if (lacks_second_vote(e, c, copes)) {
-        sw_step(e, index, STEP_QUESTION, "说扛得住的不到两个人，请入户");
-        send_there(e, index);
-    } else if (sw_votes_say_copes(e, c)) {
-        sw_step(e, index, STEP_QUESTION, "%d人说扛得住，不入户", copes);
-        sw_case_by_engine(e, index, ON_NOT_TRUE);
+    } else if (sw_is_area(c->subject)) {
+        const bool has_names = sw_vote_count(c, VOTE_NEEDY) > 0;
+
+        sw_step(e, index, STEP_QUESTION, has_names ? "指出的户各自入户" : "没有指出哪一户");
+        sw_case_by_engine(e, index, has_names ? ON_HELPED : ON_NOT_TRUE);
     } else {
-        end_unanswered(e, index);
+        sw_step(e, index, STEP_QUESTION, "%d人说扛得住，不入户", sw_vote_count(c, VOTE_COPES));
+        sw_case_by_engine(e, index, ON_NOT_TRUE);
     }
 }
 
@@ -511,7 +454,7 @@ static int32_t answers_wanted(const struct sw_engine *e, uint32_t index, struct 
     int32_t least = lacking(e, index, q);
     int32_t together;
 
-    if (least <= 0 || is_settled(e, c, q))
+    if (least <= 0 || is_unanswered(c) || is_settled(e, c, q))
         return 0;
     together = q.ask - sw_vote_count(c, VOTE_NEEDY) - sw_vote_count(c, VOTE_COPES);
     return least > together ? least : together;
@@ -550,13 +493,19 @@ void sw_case_ask(struct sw_engine *e, uint32_t index)
         decide(e, index);
 }
 
+void sw_case_ask_and_advise(struct sw_engine *e, uint32_t index)
+{
+    sw_case_ask(e, index);
+    if (sw_case_is_asking(e, sw_case_at(e, index)))
+        sw_case_request_notice(e, index, NOTICE_ADVISORY, NOTIFY_ALL, SW_NONE);
+}
+
 bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, const void *ctx)
 {
     struct sw_case *c = sw_case_edit(e, index);
     struct sw_voting_case facts = sw_voting_facts(e, c);
     struct sw_quorum q;
     int32_t added;
-    int32_t copes;
 
     c->route = sw_route_for(e, c);
     do {
@@ -567,12 +516,8 @@ bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, con
         q = quorum_with(e, c, facts);
         wanted = answers_wanted(e, index, q) - sw_vote_count(c, VOTE_NONE);
         for (added = 0; added < wanted && add_voter(e, c) != SW_NONE; added++) {}
-    } while (answer(ctx, added));
-    copes = sw_vote_count(c, VOTE_COPES);
-    if (sw_is_area(c->subject))
-        return !answers_end_area_case(e, c, q);
-    return votes_send(q, sw_vote_count(c, VOTE_NEEDY), copes) || is_checked(e, c) ||
-           lacks_second_vote(e, c, copes);
+    } while (!is_unanswered(c) && answer(ctx, added));
+    return needs_visit(e, c, q);
 }
 
 void sw_case_ask_others(struct sw_engine *e, uint32_t index)
@@ -617,7 +562,7 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
     sw_step_by(e, index, steps[said], sw_cadre_id(e, by), text);
     if (said == VOTE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOTE_DAYS &&
         sw_subject_of(e, c->subject)->level > 0 &&
-        (copes_lacking(e, c, quorum_of(e, c).close) > 0 || sw_votes_needed(e, c) <= 1 ||
+        (copes_lacking(c, quorum_of(e, c).close) > 0 || sw_votes_needed(e, c) <= 1 ||
          sw_vote_count(c, VOTE_NEEDY) >= sw_vote_count(c, VOTE_COPES))) {
         sw_case_resume(e, index, e->rules->workflow->asking);
         sw_case_ask_others(e, index);
@@ -626,9 +571,34 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
     }
 }
 
+/* Checks whether naming households is all that an area's alert asked of this person. That is so for
+ * the area's own team, below red, if every cause is a rule with a `question`. */
+static bool names_answer_alert(const struct sw_engine *e, const struct sw_case *c, uint32_t by)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (sw_is_cause(e, &hits[i]) && e->rules->rule[hits[i].rule].question.n == 0)
+            return false;
+    }
+    return e->rules->workflow->asking != WORKFLOW_REFUSED && !sw_case_is_asking(e, c) &&
+           sw_case_waits(e, c) && c->verdict == VERDICT_NONE && !sw_level_is_urgent(e, c->level) &&
+           sw_is_own_visitor(e, c, by);
+}
+
 void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n)
 {
+    const struct sw_workflow *l = e->rules->workflow;
+    struct sw_case *c = sw_case_edit(e, index);
+
     record_vote(e, index, by, VOTE_NEEDY, sw_arena_printf(&e->arena, "指出%u户，逐户入户", n));
+    if (!names_answer_alert(e, c, by))
+        return;
+    /* End the case with the same move as when informants have named households. */
+    c->outcome = l->move[l->asking][ON_HELPED].outcome;
+    c->reason = REASON_FREE_TEXT;
+    sw_case_enter(e, index, ON_HELPED, l->move[l->asking][ON_HELPED].next, by);
 }
 
 /* Adds an informant who answered without being asked to the case's list of voters, if the list has

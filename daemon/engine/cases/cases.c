@@ -369,7 +369,7 @@ static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
     if (is_new)
         sw_votes_clear(e, index, false);
     if (!e->ctx.backfill)
-        sw_case_ask(e, index);
+        sw_case_ask_and_advise(e, index);
 }
 
 /* Checks whether an area's open case should repeat a rule's `question`. Answers do not end a case
@@ -437,8 +437,11 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
 
     if (e->rules->workflow->state[c->state].cleared)
         return is_more ? NULL : "已解除，没有等级，不另发消息";
-    if (is_known && level < e->rules->n_levels)
+    if (is_known && !sw_level_is_serious(e, level))
         return "已经入户、正在帮扶，花销又多了不另派人";
+    /* The visitor has seen these costs. They turn orange when the family enters monitoring. */
+    if (is_known && !sw_level_is_urgent(e, level) && !f->has_more_points)
+        return "已经入户、正在帮扶，花销没有增加，不另发消息";
     return !is_more && f->by_standard ? "标准或规则调整带来的原因，等级没有变，不另发消息" : NULL;
 }
 
@@ -507,6 +510,16 @@ static void forget_coping(struct sw_subject *st)
     st->spent = 0;
 }
 
+/* Requests the message about a case's news. If the news is a large new cost, the message names that
+ * cost and not the largest one, of which people may have heard long ago. */
+static void request_alert(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind,
+                          const struct sw_evaluation *f)
+{
+    sw_case_request_notice(e, index, kind, NOTIFY_ALL, SW_NONE);
+    if (f->has_large_cost && (news_of(e, sw_case_at(e, index)->subject) & NEW_OTHER) == 0)
+        e->cases->requests.at[e->cases->requests.n - 1].rule = f->cost_rule;
+}
+
 /* Opens or updates the case for a new alert, which cancels any earlier answer that the household
  * can cope. A case that comes back is never a repeat: people last heard that it had ended. */
 static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
@@ -523,7 +536,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     bool is_known = !interrupts && news == NEW_SUM && is_helped(e, &e->cases->at[index]);
     const char *quiet =
         is_new || interrupts ? NULL : why_quiet(e, &e->cases->at[index], f, is_known);
-    bool asks = sw_case_is_asking(e, &e->cases->at[index]) || (news == NEW_QUESTION && !is_new);
+    bool asks = sw_case_is_asking(e, &e->cases->at[index]) ||
+                (news == NEW_QUESTION && !is_new && !has_serious_news(e, subject, risen));
     enum sw_step step = is_new ? STEP_RAISED : risen ? STEP_RISEN : STEP_CAUSE;
     bool comes_back = is_first && e->cases->at[index].earlier != SW_NONE;
     uint32_t rule = SW_NONE;
@@ -554,11 +568,11 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
             follow_serious_news(e, index);
         if ((is_new && !is_first) || (comes_back && !loud && !f->new_cause))
             renew_causes(e, subject);
-        sw_case_request_notice(e, index,
-                               is_new || again     ? NOTICE_ALERT
-                               : loud && !is_known ? NOTICE_RISE
-                                                   : NOTICE_CAUSE,
-                               NOTIFY_ALL, SW_NONE);
+        request_alert(e, index,
+                      is_new || again     ? NOTICE_ALERT
+                      : loud && !is_known ? NOTICE_RISE
+                                          : NOTICE_CAUSE,
+                      f);
         sw_case_mark_notified(e, index, loud || is_new || e->cases->at[index].alerted_level == 0);
     } else {
         sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送");
@@ -673,8 +687,6 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");
         sw_case_by_engine(e, index, ON_PAST);
     }
-    if (sw_case_is_asking(e, c) && sw_voting_facts(e, c).is_red)
-        follow_question(e, index, false);
     sw_change_of(e, index)->has_new_grounds = true;
     sw_case_changed(e, index);
 }
@@ -695,7 +707,7 @@ static void follow_score(struct sw_engine *e, uint32_t subject, const struct sw_
 
 /* Checks whether a cause forces a higher level than the one at which the subject's last case ended.
  * That case did not cover the cause, for example because its rule was switched off at the time.
- * Nor does a case without a visit cover a red level that points have reached since. */
+ * Nor does a case without a visit cover a serious level that points have reached since. */
 static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
@@ -704,7 +716,7 @@ static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
 
     if (st->has_open_case || st->newest_case == SW_NONE)
         return false;
-    if (sw_level_is_urgent(e, st->level) && st->level > e->cases->at[st->newest_case].level &&
+    if (sw_level_is_serious(e, st->level) && st->level > e->cases->at[st->newest_case].level &&
         e->cases->at[st->newest_case].verdict == VERDICT_NONE)
         return true;
     for (size_t i = 0; i < n; i++) {
@@ -746,6 +758,20 @@ static void defer_alert(struct sw_engine *e, uint32_t household)
     forget_coping(st);
 }
 
+/* Turns a case that waits for votes into a visit if it is orange or red. A merge, new levels or an
+ * upgrade can leave it so without a new cause. */
+static void end_voting_if_serious(struct sw_engine *e, uint32_t subject)
+{
+    const uint32_t index = sw_open_case(e, subject);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    if (c == NULL || e->ctx.backfill || !sw_case_is_asking(e, c) ||
+        !sw_level_is_serious(e, c->level))
+        return;
+    sw_case_ask(e, index);
+    sw_case_changed(e, index);
+}
+
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
@@ -764,6 +790,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
         follow_fall(e, subject, f);
     else if (sw_score(e, subject) != e->cases->at[sw_open_case(e, subject)].score)
         follow_score(e, subject, f);
+    end_voting_if_serious(e, subject);
     if (is_dormant && sw_open_case(e, subject) != SW_NONE)
         sw_case_note_ended(e, sw_open_case(e, subject));
     if (f->review != 0 && sw_open_case(e, subject) != SW_NONE)

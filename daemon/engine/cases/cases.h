@@ -290,6 +290,9 @@ enum sw_notice_kind {
     NOTICE_HANDOVER,
     NOTICE_ASK,      /* a notice that asks a person to take the next action on a case */
     NOTICE_QUESTION, /* a notice that asks an informant whether the household can cope */
+    /* A notice that gives cadre and team the name and cause of a yellow case, while informants are
+     * asked whether it needs a visit. */
+    NOTICE_ADVISORY,
     /* A notice that the case was closed, or that its household was declared out of risk. */
     NOTICE_ENDED,
     /* A notice that reports a storm. This kind of notice and all later ones in the enum are not
@@ -447,10 +450,6 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
 /* Triggers a workflow event on the engine's behalf. The caller must know that the case's state
  * allows the event. */
 void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event event);
-/* Moves the case on when no informant is left to ask. The workflow's transition for `event` has a
- * fallback state for this (`last`); the case enters that state and gets the transition's
- * outcome. */
-void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event event);
 /* Moves the case to its next workflow state because the time allowed for the current one has run
  * out. Returns false, and changes no state, if the workflow has no such transition. */
 bool sw_case_due(struct sw_engine *e, uint32_t index);
@@ -485,6 +484,9 @@ int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c);
 /* Asks further informants whether the case's household can cope, as many as could decide the case
  * with their votes. Decides the case if the votes already suffice or no answer is awaited. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);
+/* Does the same for a new cause. If the case then waits for votes, also requests an advisory for
+ * its cadre and team. */
+void sw_case_ask_and_advise(struct sw_engine *e, uint32_t index);
 /* Stops waiting for the informants who have not answered, and asks further ones or decides the
  * case. The former may still answer. */
 void sw_case_ask_others(struct sw_engine *e, uint32_t index);

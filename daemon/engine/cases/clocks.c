@@ -26,8 +26,7 @@ enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };
 enum { STARTED_PER_INPUT = 5 };
 
 /* The number of working days that a case may wait with no reminder scheduled before a person is
- * notified anyway, for the lowest, a middle and the highest alert level. The lowest level's wait is
- * long enough for a question to be postponed to next month's message budget. */
+ * notified anyway, for the lowest, a middle and the highest alert level. */
 enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
 
 /* The longest time before a deadline at which a reminder is sent, so that a person with months left
@@ -490,7 +489,7 @@ static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)
 static void start_after_backfill(struct sw_engine *e, uint32_t index)
 {
     if (sw_case_is_asking(e, &e->cases->at[index])) {
-        sw_case_ask(e, index);
+        sw_case_ask_and_advise(e, index);
         sw_case_changed(e, index);
         return;
     }

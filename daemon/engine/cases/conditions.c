@@ -37,8 +37,7 @@ static const struct sw_value *case_values(struct sw_engine *e, const struct sw_c
     /* Measures leave no history for an area, or if the schema lacks their event. */
     v[SLOT_CASE_HELPED] =
         sw_value_bool(is_area || e->rules->measure == 0 || sw_case_was_helped(e, c));
-    v[SLOT_CASE_SERIOUS] =
-        sw_value_bool(sw_level_is_serious(e, sw_subject_of(e, c->subject)->level));
+    v[SLOT_CASE_SERIOUS] = sw_value_bool(sw_level_blocks_exit(e, c->subject));
     return v;
 }
 

@@ -6,9 +6,6 @@
 #include "engine/cases/cases.h"
 #include "rules/voting.h"
 
-/* The days after which informants are asked again if none of them answered. */
-enum { SILENT_DAYS = 30 };
-
 /* The start of the text of a step that asks one informant; the Chinese for "ask". */
 #define SW_ASKED_PREFIX "问"
 /* The start of the text of a step that moves a case to the household that its own was merged into.
@@ -42,11 +39,6 @@ typedef bool sw_answer_fn(const void *ctx, int32_t n_asked);
 /* Chooses informants and lets `answer` vote for them, until the votes decide the case. Returns true
  * if they call for a visit. */
 bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, const void *ctx);
-/* Checks whether a case that the votes spare a visit ends as "can cope", and not as unanswered. */
-bool sw_votes_say_copes(const struct sw_engine *e, const struct sw_case *c);
-/* Makes the household's "can cope" status expire after SILENT_DAYS, by backdating it. This is for a
- * case that ended because no informant answered, which is weaker evidence than a vote. */
-void sw_coping_shorten(struct sw_engine *e, uint32_t subject);
 
 /* ---- for backtests only: assumptions that bypass the workflow ----------------------------- */
 

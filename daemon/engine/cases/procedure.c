@@ -240,6 +240,17 @@ bool sw_case_times_new_alerts(const struct sw_engine *e, const struct sw_case *c
             sw_is_monitored(e, c->subject));
 }
 
+/* Checks whether a hit began only because its household entered monitoring. */
+static bool began_with_entry(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h)
+{
+    struct sw_value since;
+
+    if (sw_is_area(c->subject) || e->rules->rule[h->rule].blocks_exit)
+        return false;
+    since = sw_known_fact(e, c->subject, FACT_SINCE);
+    return since.kind == SW_KDATE && since.i == h->since;
+}
+
 bool sw_new_alert_is_recent(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
@@ -250,7 +261,7 @@ bool sw_new_alert_is_recent(const struct sw_engine *e, const struct sw_case *c)
     if (st->waits || st->cleared || st->end || !sw_case_times_new_alerts(e, c))
         return false;
     for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
-        if (sw_is_cause(e, h) && sw_level_is_serious(e, e->rules->rule[h->rule].hard) &&
+        if (sw_is_cause(e, h) && sw_level_is_serious(e, e->rules->rule[h->rule].hard) && !began_with_entry(e, c, h) &&
             h->since > opened && e->today - h->since <= VOTE_DAYS)
             return true;
     }
@@ -318,7 +329,7 @@ static bool is_only_reported(const struct sw_engine *e, uint32_t household)
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
 
-        if (!sw_hit_counts(&hits[i]) || !sw_level_is_serious(e, r->hard))
+        if (!sw_hit_counts(&hits[i]) || !sw_level_is_serious(e, r->hard) || !r->blocks_exit)
             continue;
         if (reports == 0 || !sw_prog_reads_stream(r->when, reports))
             return false;

@@ -33,6 +33,9 @@ struct evaluation {
     bool by_time;
     bool is_trial; /* see sw_evaluate_trial() */
     sw_day due;
+    /* of the rules that are part of a sum, the one that has gained most points, and how many */
+    uint32_t cost_rule;
+    double gain;
 };
 
 static void due_by(struct evaluation *j, sw_day day)
@@ -270,6 +273,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool was_counting = sw_hit_counts(hit);
+    const double points_before = was_counting ? hit->score : 0;
     /* A rule that forces a minimum level (`hard`), such as one for a house collapse, takes effect
      * at once on a new event. Unlike other rules, it does not wait for an overdue feed whose data
      * might disprove it. */
@@ -297,6 +301,10 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     }
     sw_frame_set_fired(j->e, rule, true);
     set_score(j, hit);
+    if (r->is_summand && hit->score - points_before > j->gain) {
+        j->gain = hit->score - points_before;
+        j->cost_rule = rule;
+    }
 }
 
 /* Updates an active hit whose rule's condition is now false. The hit stays in effect while the
@@ -518,6 +526,28 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
     return j->e->today - h->noted >= cooldown;
 }
 
+/* Checks whether this event alone has added as many points as would make an orange or red cause
+ * alert again (`again.more`). Such a cost is news even if the sum passes no further line. */
+static bool has_large_cost(struct evaluation *j)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(j->e, j->subject, &n);
+
+    if (j->gain == 0 || j->read_new == NULL || !sw_rules_has(j->read_new, j->cost_rule))
+        return false;
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_rule *r = &j->e->rules->rule[hits[i].rule];
+        struct sw_value more;
+
+        if (r->again == NULL || !sw_level_is_serious(j->e, r->hard) || !sw_is_cause(j->e, &hits[i]))
+            continue;
+        more = value_of(j, r, EXPRESSION_AGAIN, r->again);
+        if (more.kind == SW_KDOUBLE && j->gain >= more.d)
+            return true;
+    }
+    return false;
+}
+
 static void find_news(struct evaluation *j, bool by_time)
 {
     const struct sw_engine *e = j->e;
@@ -535,7 +565,11 @@ static void find_news(struct evaluation *j, bool by_time)
         j->found.new_cause = true;
         real = real || !sw_by_standard(e, j->subject, hits[i].rule);
     }
-    j->found.by_standard = !real;
+    j->found.cost_rule = j->cost_rule;
+    j->found.has_more_points = j->gain > 0;
+    j->found.has_large_cost = has_large_cost(j);
+    j->found.new_cause |= j->found.has_large_cost && st->has_open_case && !copes;
+    j->found.by_standard = !real && !j->found.has_large_cost;
 }
 
 /* ---- households that an area rule lists --------------------------------------------------- */

@@ -37,6 +37,12 @@ struct sw_evaluation {
     bool is_rollback;
     enum sw_removal removal;
     uint32_t review; /* the review item that has just been asked to confirm a lowering, or 0 */
+    /* A rule that is part of a sum has gained points; `cost_rule` is the one that gained most. */
+    bool has_more_points;
+    /* An event has caused that gain, which is at least the `again.more` of an orange or red rule.
+     */
+    bool has_large_cost;
+    uint32_t cost_rule;
 };
 
 /* Checks whether the evaluation ended a hit because of a retraction or a change of rules, rather
@@ -197,6 +203,9 @@ bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
 /* Checks whether a level is serious, which normally means orange or red. The highest level is
  * always serious, and so is the second highest unless it is also the lowest. */
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);
+/* Checks whether the subject is orange or red even without the rules that have `blocks_exit:
+ * false`. */
+bool sw_level_blocks_exit(struct sw_engine *e, uint32_t subject);
 /* Checks whether points can reach or hold any level. In the shipped rules, only `hard` does. */
 bool sw_has_thresholds(const struct sw_ruleset *rs);
 /* Returns the level that `n` hits give a subject whose level is `held`, after any hold period. */

@@ -11,7 +11,7 @@ bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level)
 
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
 {
-    return sw_level_is_urgent(e, level) || (level > 1 && level + 1U == e->rules->n_levels);
+    return sw_ruleset_is_serious(e->rules, level);
 }
 
 /* Returns the highest minimum level (`hard`) that the rules of `n` hits impose, or 0. It considers
@@ -64,6 +64,20 @@ uint8_t sw_level_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits,
     const uint8_t entered = reached(rs, score, hard, (uint8_t)rs->n_levels, false);
 
     return entered >= held ? entered : reached(rs, score, hard, held, true);
+}
+
+bool sw_level_blocks_exit(struct sw_engine *e, uint32_t subject)
+{
+    const struct sw_subject *st = sw_subject_of(e, subject);
+    struct sw_hit *blocking = SW_ARENA_ARRAY(&e->arena, struct sw_hit, st->n_hits + 1U);
+    size_t n = 0;
+
+    for (size_t i = 0; i < st->n_hits; i++) {
+        if (!sw_is_cause(e, &st->hits[i]) || e->rules->rule[st->hits[i].rule].blocks_exit)
+            blocking[n++] = st->hits[i];
+    }
+    return sw_level_is_serious(
+        e, n == st->n_hits ? st->level : sw_level_of_hits(e->rules, blocking, n, st->level));
 }
 
 bool sw_has_thresholds(const struct sw_ruleset *rs)

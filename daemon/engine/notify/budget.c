@@ -1,5 +1,5 @@
-/* budget.c - protects people from too many messages: quiet hours, and the daily and monthly budgets
- * of each cadre. */
+/* budget.c - protects people from too many messages: quiet hours, the time of the morning's texts,
+ * and the daily number of texts after which a person's further ones are bundled. */
 #include "engine/notify/notify_internal.h"
 
 /* ---- quiet hours -------------------------------------------------------------------------- */
@@ -28,8 +28,10 @@ static sw_time at_minute(const struct sw_engine *e, sw_day day, int32_t minute)
     return sw_local_midnight(e, day) + (sw_time)minute * 60 * SW_SECOND;
 }
 
-bool sw_is_paperwork(const struct sw_engine *e, const struct sw_notice *n)
+bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *n)
 {
+    if (sw_is_bundled_reminder(e, n))
+        return !sw_is_emergency(e, n->index);
     return n->kind == NOTICE_ASK &&
            e->rules->workflow->state[sw_case_at(e, n->index)->state].procedure != PROCEDURE_NONE;
 }
@@ -42,7 +44,7 @@ sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
     sw_time from = at_minute(e, today, h->from);
     sw_time until = at_minute(e, today, h->until);
 
-    if (h->from == h->until || (n->index != SW_NONE && !sw_is_paperwork(e, n) &&
+    if (h->from == h->until || (n->index != SW_NONE && !sw_can_wait_for_morning(e, n) &&
                                 (e->rules->sending.quiet_levels >> sw_notice_level(e, n) & 1) == 0))
         return 0;
     if (over_night && e->now >= from)
@@ -50,6 +52,17 @@ sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
     if (over_night)
         return e->now < until ? until : 0;
     return e->now >= from && e->now < until ? until : 0;
+}
+
+sw_time sw_bundling_end(const struct sw_engine *e, const struct sw_notice *n, sw_time since)
+{
+    const struct sw_quiet_hours *h = hours_of(e, n);
+    const sw_day today = sw_local_day(e, e->now);
+    const sw_day night = at_minute(e, today, h->from) > e->now ? today : today + 1;
+    const sw_time last = at_minute(e, night, h->from - 1);
+    const sw_time end = since + (sw_time)e->rules->sending.group_minutes * 60 * SW_SECOND;
+
+    return h->from != h->until && last < end ? last : end;
 }
 
 /* ---- budgets ------------------------------------------------------------------------------ */
@@ -75,30 +88,17 @@ sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n)
     return quiet != 0 ? quiet : e->now;
 }
 
-bool sw_waits_for_today(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits)
-{
-    const struct sw_zone *zone = e->rules->schema->zone;
-
-    return n->waits == waits && sw_zone_day(zone, n->until) <= sw_zone_day(zone, e->now);
-}
-
 struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre)
 {
     struct sw_receiver *r = sw_receiver_of(e, cadre);
     sw_day day = sw_local_day(e, e->now);
-    struct sw_civil c = sw_civil_of(day);
-    int32_t month = c.year * 12 + c.month;
 
-    if (r->day != day || r->month != month)
-        sw_mark_dirty(e, TABLE_RECEIVER, cadre);
-    if (r->month != month)
-        r->in_month = 0;
     if (r->day != day) {
-        r->in_day = r->digests = 0;
-        r->had_questions = r->had_overdue = false;
+        sw_mark_dirty(e, TABLE_RECEIVER, cadre);
+        r->day = day;
+        r->in_day = 0;
+        r->had_overdue = false;
     }
-    r->month = month;
-    r->day = day;
     return r;
 }
 
@@ -107,45 +107,11 @@ bool sw_budget_allows(struct sw_engine *e, uint32_t cadre)
     const struct sw_sending *m = &e->rules->sending;
     const struct sw_receiver *r = sw_receiver_today(e, cadre);
 
-    return m->per_day == 0 || (r->in_day < m->per_day && r->in_month < m->per_month);
+    return m->per_day == 0 || r->in_day < m->per_day;
 }
 
-/* Checks whether the cadre may be sent another low-priority question within the monthly limit. A
- * question that has waited long (`is_old`) may use the whole limit.
- *
- * Other questions may use only five eighths of it, spread over the month's days. If the limit were
- * reached in the first week, those messages would be half empty, and a family that fell ill in the
- * second week would wait three weeks. */
-bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old)
+void sw_budget_spend(struct sw_engine *e, uint32_t cadre)
 {
-    int32_t most = e->rules->sending.questions;
-    int32_t day = sw_civil_of(sw_local_day(e, e->now)).day;
-    int32_t sent = sw_receiver_today(e, cadre)->in_month;
-
-    return most == 0 || sent < most * (is_old ? 1 : 5.0 / 8 * day / 31);
-}
-
-const char *sw_budget_text(struct sw_engine *e, uint32_t cadre)
-{
-    const struct sw_sending *m = &e->rules->sending;
-    const struct sw_receiver *r = sw_receiver_today(e, cadre);
-    bool day = r->in_day >= m->per_day;
-
-    return sw_arena_printf(&e->arena, "%s已发%d条（上限%d条），列入早间汇总", day ? "今日" : "本月",
-                           day ? r->in_day : r->in_month, day ? m->per_day : m->per_month)
-        .p;
-}
-
-void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest)
-{
-    struct sw_receiver *r = sw_receiver_today(e, cadre);
-
     sw_mark_dirty(e, TABLE_RECEIVER, cadre);
-    r->in_day++;
-    if (digest)
-        /* A digest sums up messages that exceeded a limit, so it does not itself count against the
-         * monthly limit. */
-        r->digests++;
-    else
-        r->in_month++;
+    sw_receiver_today(e, cadre)->in_day++;
 }

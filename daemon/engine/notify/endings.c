@@ -1,13 +1,11 @@
 /* endings.c - notifies every receiver that was alerted about a case when the case ends.
  *
  * An end notice asks for no action, so it waits for the next morning. All of a person's end notices
- * then go in one message, which does not count against the monthly budget. An end notice is sent at
+ * then go in one message. An end notice is sent at
  * once only if it may save a visit: the case was red, or the receiver was due to make the visit.
  * Quiet hours always apply. No silence or storm holds an end notice, and it is dropped only if the
- * case has opened again. In a busy month, the ends of other people's cases below red are collected
- * until the first morning of the next. */
+ * case has opened again. */
 #include "engine/notify/notify_internal.h"
-#include "engine/notify/weekly.h"
 #include <shouwang/base/utf8.h>
 
 /* The morning's messages about ended cases are sent this long before the questions to informants. A
@@ -187,11 +185,11 @@ static struct sw_str text_of(struct sw_engine *e, const struct sw_notice_bundle 
 
 /* Notifies a cadre of all the cases that have ended: in one message with the families' names if
  * they fit, and otherwise by case number in as few messages as possible. */
-static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
+static void send_bundle(struct sw_engine *e, uint32_t cadre)
 {
     struct sw_notice_bundle b = sw_notices_collect(e, cadre, select_ending, NULL);
 
-    sw_budget_spend(e, cadre, is_digest);
+    sw_budget_spend(e, cadre);
     while (b.n > 0) {
         size_t listed;
         struct sw_str text = text_of(e, &b, true, &listed);
@@ -228,20 +226,6 @@ static sw_time next_morning(const struct sw_engine *e)
     return at - BEFORE_QUESTIONS > e->now ? at - BEFORE_QUESTIONS : at;
 }
 
-/* Returns the morning on which to report that a case has ended, if that news is not urgent. */
-static sw_time morning_for(struct sw_engine *e, const struct sw_notice *n)
-{
-    const struct sw_case *c = sw_case_at(e, n->index);
-    sw_time at = next_morning(e);
-
-    if ((n->to & TEAM_BIT) != 0 || !n->as_team || sw_is_same_person(e, n->to, c->acting) ||
-        sw_level_is_urgent(e, sw_case_level(c)) || !sw_has_busy_month(e, n->to))
-        return at;
-    while (sw_civil_of(sw_local_day(e, at)).day != 1)
-        at += 86400 * SW_SECOND;
-    return at;
-}
-
 void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
 {
     /* The highest level ignores quiet hours, but a message that a case has ended must always
@@ -254,13 +238,13 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
     if (!has_ended(e, n)) {
         sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
     } else if (e->ctx.backfill || (!to_group && !n->waited && !may_save_visit(e, n))) {
-        sw_notice_wait(e, n, WAIT_GROUP, morning_for(e, n), SW_STR(""));
+        sw_notice_wait(e, n, WAIT_GROUP, next_morning(e), SW_STR(""));
     } else if (quiet != 0) {
         sw_notice_wait(e, n, WAIT_QUIET, quiet, SW_STR(""));
     } else if (to_group) {
         sw_send_notice(e, n);
         sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
     } else {
-        send_bundle(e, n->to, n->waited);
+        send_bundle(e, n->to);
     }
 }

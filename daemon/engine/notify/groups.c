@@ -1,5 +1,5 @@
 /* groups.c - builds one message about several cases: alerts with the same cause and place, cases
- * that a cadre takes over, and the morning digest of notices that exceeded a budget. Every listed
+ * that a cadre takes over, reminders, and the digest of a busy day's notices. Every listed
  * case has its family's name, because a number alone does not show a cadre where to go. */
 #include "engine/cases/routine.h"
 #include "engine/notify/notify_internal.h"
@@ -39,14 +39,14 @@ static uint32_t number(const struct sw_engine *e, const struct sw_due *member)
     return sw_case_number(e, e->notify->notices.at[(uint32_t)member->who].index);
 }
 
-/* Returns the level under which the morning digest lists the notice's case. That is the level at
+/* Returns the level under which a digest lists the notice's case. That is the level at
  * which action was requested, even if the risk has gone since. */
 static uint8_t level_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_case_shown_level(sw_case_at(e, n->index));
 }
 
-/* Returns the key by which a notice is sorted in the morning's summary of delayed notices: the
+/* Returns the key by which a notice is sorted in a digest: the
  * highest level first, then the earliest deadline, with withdrawals of alerts last. */
 static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
@@ -57,18 +57,26 @@ static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice
            (int64_t)(LEVELS_MAX - level_of(e, n)) << 56 | (due == 0 || due > latest ? latest : due);
 }
 
+bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return e->rules->sending.reminder_hours > 0 && sw_is_prompt(n->kind) &&
+           (n->to & TEAM_BIT) == 0 && n->knows && !n->only_asked &&
+           !sw_is_for_overdue_digest(e, n) && sw_silence_of(e, n) == SW_NONE;
+}
+
 /* Checks whether the notice `n` may share one message with the notice `ctx`, and sets *key so that
- * notices are sorted by case. If `ctx` is NULL, checks instead whether `n` was delayed by the
- * recipient's message limit and is now due in the morning's summary. */
+ * notices are sorted by case. If `ctx` is NULL, checks instead whether `n` waits for a digest. */
 static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
     const struct sw_notice *first = ctx;
 
     *key = n->index;
     if (first == NULL)
-        return n->waits == WAIT_BUDGET && n->until <= e->now;
+        return n->waits == WAIT_BUDGET;
     if (n == first) /* whatever it has waited for, since list_cases() must find it */
         return true;
+    if (sw_is_prompt(first->kind))
+        return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
     /* An alert whose visit has not been ordered must not leave together with another. */
     return n->index != SW_NONE && n->kind == first->kind &&
            sw_case_at(e, n->index)->visit_wanted == 0 &&
@@ -77,11 +85,12 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
 }
 
 /* Returns the notices for the recipient `to` that go into one message with `first`. If `first` is
- * NULL, returns those for the morning's summary of delayed notices, the most urgent first. Obsolete
+ * NULL, returns those for a digest, the most urgent first. Obsolete
  * notices are dropped. The array is in the engine's arena. */
 static struct group collect_group(struct sw_engine *e, uint32_t to, const struct sw_notice *first)
 {
     const struct sw_notice_bundle all = sw_notices_collect(e, to, select_similar, first);
+    const bool by_urgency = first == NULL || sw_is_prompt(first->kind);
     struct group g = {.at = all.at, .level = first == NULL ? 0 : sw_notice_level(e, first)};
 
     for (size_t i = 0; i < all.n; i++) {
@@ -90,13 +99,13 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
         if (sw_notice_drop_if_obsolete(e, m))
             continue;
         g.at[g.n] = g.at[i];
-        if (first == NULL)
+        if (by_urgency)
             g.at[g.n].when = place_in_digest(e, m);
         g.n++;
         if (first != NULL && sw_notice_level(e, m) > g.level)
             g.level = sw_notice_level(e, m);
     }
-    if (first == NULL)
+    if (by_urgency)
         qsort(g.at, g.n, sizeof(*g.at), sw_due_order);
     return g;
 }
@@ -155,16 +164,6 @@ struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *
     *n = put_cases(e, &out, index, all, &how);
     if (*n < all)
         sw_buf_cstr(&out, "等");
-    return sw_buf_move(&out, &e->arena);
-}
-
-struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n)
-{
-    uint32_t place = sw_place_of(e, sw_case_at(e, index[0])->subject);
-    const struct naming how = {.capacity = SIZE_MAX, .place = place};
-    struct sw_buf out = {0};
-
-    put_cases(e, &out, index, n, &how);
     return sw_buf_move(&out, &e->arena);
 }
 
@@ -375,6 +374,23 @@ static void send_handover(struct sw_engine *e, const struct sw_notice *first, st
     }
 }
 
+/* Sends one text that counts the reminders of `g`, and names as many of the most urgent as fit. */
+static void send_reminders(struct sw_engine *e, const struct group *g)
+{
+    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
+                              {"left", sw_clock_left(e, member(e, g, 0)->index)},
+                              {"cases", SW_STR("")}};
+    const size_t capacity = capacity_beside(e, TEXT_REMINDERS, pairs, SW_COUNTOF(pairs));
+    size_t named = g->n;
+
+    pairs[2].value = sw_list_cases(e, cases_of(e, g), &named, capacity > 0 ? capacity : 1, false);
+    send(e, g, named, sw_notice_kinds[member(e, g, 0)->kind],
+         sw_fill(e, e->rules->wording.text[TEXT_REMINDERS], pairs, SW_COUNTOF(pairs)), SW_STR(""));
+    for (size_t i = named; i < g->n; i++)
+        sw_notice_finish(e, member(e, g, i), STEP_SENT,
+                         SW_STR("算在一条催办汇总里，短信写不下这一户的姓名"));
+}
+
 static void send_alone(struct sw_engine *e, struct sw_notice *n)
 {
     sw_send_notice(e, n);
@@ -387,7 +403,7 @@ static void send_alone(struct sw_engine *e, struct sw_notice *n)
 
 static bool may_be_many(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return n->kind == NOTICE_HANDOVER ||
+    return n->kind == NOTICE_HANDOVER || sw_is_bundled_reminder(e, n) ||
            (n->kind == NOTICE_ALERT && n->rule != SW_NONE && e->rules->sending.group_minutes > 0 &&
             !sw_is_area(sw_case_at(e, n->index)->subject));
 }
@@ -399,16 +415,18 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first)
 
     if (first->index != SW_NONE && (first->to & TEAM_BIT) == 0 &&
         !(g.n > 1 && first->kind == NOTICE_HANDOVER))
-        sw_budget_spend(e, first->to, false);
+        sw_budget_spend(e, first->to);
     if (g.n < 2)
         send_alone(e, first);
     else if (first->kind == NOTICE_HANDOVER)
         send_handover(e, first, &g);
+    else if (sw_is_prompt(first->kind))
+        send_reminders(e, &g);
     else
         send_many(e, first, &g);
 }
 
-/* ---- the morning digest ------------------------------------------------------------------- */
+/* ---- the digest --------------------------------------------------------------------------- */
 
 static bool is_same_section(const struct sw_engine *e, const struct sw_notice *a,
                             const struct sw_notice *b)
@@ -469,7 +487,7 @@ static size_t send_digest_part(struct sw_engine *e, const struct group *g)
     pairs[2].value = sw_buf_move(&cases, &e->arena);
     send(e, g, listed, "digest",
          sw_fill(e, e->rules->wording.text[wording], pairs, SW_COUNTOF(pairs)),
-         sw_arena_printf(&e->arena, "列入发给%.*s的早间汇总",
+         sw_arena_printf(&e->arena, "列入发给%.*s的汇总",
                          SW_STR_ARG(sw_receiver_name(e, first->to))));
     return listed;
 }
@@ -478,27 +496,18 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
 {
     struct group g = collect_group(e, cadre, NULL);
 
-    /* A single notice that fell due while the daemon was down is sent in its usual wording, not as
-     * a digest. */
-    if (g.n == 1 && member(e, &g, 0)->missed)
+    if (g.n == 1)
         sw_send_group(e, member(e, &g, 0));
-    if (g.n == 0 || (g.n == 1 && member(e, &g, 0)->missed))
+    if (g.n < 2)
         return;
-    sw_budget_spend(e, cadre, true);
+    sw_budget_spend(e, cadre);
     for (int part = 0; part < PARTS_MAX && g.n > 0; part++) {
         size_t listed = send_digest_part(e, &g);
 
         g.at += listed;
         g.n -= listed;
     }
-    for (size_t i = 0; i < g.n; i++) {
-        struct sw_notice *n = member(e, &g, i);
-
-        sw_notice_wait(e, n, WAIT_BUDGET, sw_digest_at(e),
-                       SW_STR("今天的汇总写不下，列入明早的汇总"));
-        /* Withdrawals of alerts come last in a digest and might never fit. One that is left out is
-         * therefore sent as a notice that the case has ended. */
-        if (n->kind == NOTICE_WITHDRAWN)
-            sw_ending_queue(e, n);
-    }
+    /* Leave the rest to a later tick, so that one input does a bounded amount of work. */
+    for (size_t i = 0; i < g.n; i++)
+        sw_notice_wait(e, member(e, &g, i), WAIT_BUDGET, e->now + SW_SECOND, SW_STR(""));
 }

@@ -59,10 +59,22 @@ static void queue_handover(struct sw_engine *e, struct sw_due *t, size_t n)
     }
 }
 
+/* Queues an advisory for the cadre of a case that waits for votes, unless that phone has had one.
+ */
+static void advise_newcomer(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_notice_request request = sw_notice_request_for(e, index, NOTICE_ADVISORY);
+
+    if (sw_respondent_of_phone(e, c, e->registry.cadre[c->acting].phone) != SW_NONE)
+        return;
+    sw_notice_allow_answer(e, c->acting, index);
+    sw_notice_queue(e, c->acting, &request);
+}
+
 /* Queues a notice for every cadre who is in charge of an open case and has not been notified of it.
  * During quiet hours a cadre with several cases waits for the morning, since the cases may change
- * hands again. Cases that a storm holds, or on which informants are still being asked, are
- * skipped. */
+ * hands again. Cases that a storm holds are skipped. */
 static void queue_handovers(struct sw_engine *e)
 {
     const struct sw_notice many = {.index = SW_NONE, .place = SW_NONE};
@@ -73,8 +85,11 @@ static void queue_handovers(struct sw_engine *e)
     for (uint32_t i = 0; i < sw_open_count(e); i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
-        if (c->acting != SW_NONE && c->acting != c->notified &&
-            !sw_is_held(e, sw_open_index(e, i)) && !sw_case_is_asking(e, c))
+        if (c->acting == SW_NONE || c->acting == c->notified || sw_is_held(e, sw_open_index(e, i)))
+            continue;
+        if (sw_case_is_asking(e, c))
+            advise_newcomer(e, sw_open_index(e, i));
+        else
             t[n++] = (struct sw_due){(int64_t)c->acting << 8 | (LEVELS_MAX - c->level),
                                      sw_open_index(e, i)};
     }

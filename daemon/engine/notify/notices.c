@@ -263,7 +263,8 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
         return;
     }
     if (step == STEP_SENT) {
-        n->only_asked = n->kind == NOTICE_QUESTION && (n->only_asked || !n->knows);
+        n->only_asked =
+            sw_is_preliminary(n->kind) && (n->to & TEAM_BIT) == 0 && (n->only_asked || !n->knows);
         n->knows = n->kind != NOTICE_WITHDRAWN &&
                    !(n->kind == NOTICE_ENDED && sw_case_is_withdrawn(sw_case_at(e, n->index)));
     }
@@ -385,9 +386,10 @@ static bool replaces_kind(enum sw_notice_kind old, enum sw_notice_kind now)
         return true;
     if (old == NOTICE_ALERT)
         return false;
-    return now == NOTICE_RISE || old == NOTICE_COPY ||
-           (old == NOTICE_WITHDRAWN &&
-            (now == NOTICE_CAUSE || now == NOTICE_HANDOVER || now == NOTICE_QUESTION));
+    if (now == NOTICE_CAUSE && (sw_is_prompt(old) || old == NOTICE_QUESTION))
+        return true;
+    return now == NOTICE_RISE || old == NOTICE_COPY || old == NOTICE_ADVISORY ||
+           (old == NOTICE_WITHDRAWN && (now == NOTICE_HANDOVER || sw_is_alert(now)));
 }
 
 /* Checks whether the last alert that the receiver got needs a correction: its cause was wrong or no
@@ -448,10 +450,9 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         cancel_out(e, n, "原因又成立了");
         return true;
     }
-    /* If the unsent notice waits for a supervisor's daily summary of overdue cases, a further
-     * reminder, escalation or copy for information adds nothing. The caller has to queue any other
-     * news. */
-    if (n->waits == WAIT_OVERDUE)
+    /* If the unsent notice waits for a text of several reminders, a further reminder, escalation or
+     * copy for information adds nothing. The caller has to queue any other news. */
+    if (n->waits == WAIT_OVERDUE || (n->waits == WAIT_GROUP && sw_is_prompt(old)))
         return sw_is_prompt(t->kind) || t->kind == NOTICE_COPY;
     set_content(e, n, t);
     n->kind = (uint8_t)(replaces_kind(old, t->kind) ? t->kind : old);
@@ -462,7 +463,7 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         !sw_level_is_urgent(e, sw_notice_level(e, n)))
         return true;
     if (n->waits == WAIT_STORM || n->waits == WAIT_SILENCE ||
-        (n->waits == WAIT_MORNING && n->kind != NOTICE_QUESTION) ||
+        (n->waits == WAIT_MORNING && (!sw_is_preliminary(n->kind) || n->kind != old)) ||
         (n->waits != WAIT_NOTHING && n->waits != WAIT_TURN &&
          sw_level_is_urgent(e, sw_notice_level(e, n)))) {
         /* The notice has new content, so it no longer counts as delayed and is scheduled afresh. */

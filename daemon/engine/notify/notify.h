@@ -34,10 +34,10 @@ enum sw_wait {
     /* The notice waits for the end of quiet hours, during which people are not disturbed. */
     WAIT_QUIET,
     WAIT_GROUP, /* The notice waits so that it can share one message with similar notices. */
-    /* The receiver has had the most messages allowed, so the notice waits for the morning
-     * digest. */
+    /* The receiver has had many texts today, so the notice waits briefly for a digest, which is one
+     * text about several cases of any kind. */
     WAIT_BUDGET,
-    /* The notice is a question to an informant and waits for the morning's message of questions. */
+    /* The notice is a question or an advisory, and waits for the morning's texts. */
     WAIT_MORNING,
     WAIT_OVERDUE, /* The notice waits for a supervisor's daily digest of overdue cases. */
     WAIT_STORM,   /* A storm holds the notice until the storm is released or discarded. */
@@ -105,8 +105,8 @@ struct sw_notice {
     /* the notice was dropped when its storm was discarded; "storm.undo" brings it back */
     bool discarded;
     bool knows; /* the receiver was sent a message about the case, and no withdrawal since */
-    /* the notice's receiver has so far only been asked, as an informant, whether the case's family
-     * can cope */
+    /* the notice's receiver is a person who has so far got only questions or advisories about the
+     * case */
     bool only_asked;
 };
 
@@ -126,9 +126,6 @@ uint32_t sw_notices_waiting(const struct sw_engine *e);
 bool sw_is_held(const struct sw_engine *e, uint32_t index);
 /* Checks whether a storm or a silence holds the first alert or question about the case. */
 bool sw_is_withheld(const struct sw_engine *e, uint32_t index);
-/* Checks whether the question `n` to an informant is important enough to be sent even if the
- * informant has had this month's allowance of questions. */
-bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n);
 
 /* Creates notices from the requests to notify people that the case workflow (the folder cases/) has
  * queued, and empties that queue. */
@@ -197,9 +194,10 @@ struct sw_str sw_fill(struct sw_engine *e, struct sw_str wording, const struct s
  * values (at most two). The township's name is left out if that saves an SMS segment. */
 struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wording,
                            const struct sw_pair *more, size_t n);
-/* Returns the SMS that asks an informant whether the families of the `n` cases in `index`, which
- * lie in one village, can cope. */
-struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_t n);
+/* Returns the SMS that asks a person whether the families of the `n` cases in `index`, which lie in
+ * one village, can cope. It gives a cause only if the person is responsible for that family. */
+struct sw_str sw_question_text(struct sw_engine *e, uint32_t cadre, const uint32_t *index,
+                               size_t n);
 /* Returns a list of cases for an SMS, of at most `capacity` characters, such as
  * "石桥村张三因病142、李四因学143" (village, family, cause if `with_causes`, case number). `*n`
  * is the number of cases on entry and the number listed on return. The first is listed even if it

@@ -11,19 +11,9 @@
 
 /* The message counters and the list of notices of one cadre or chat group. */
 struct sw_receiver {
-    /* the day for which this receiver's messages are being counted in `in_day`, `digests` and the
-     * `had_` flags */
-    sw_day day;
-    /* the calendar month for which `in_month` counts the messages sent to this cadre or chat group,
-     * as year * 12 + month */
-    int32_t month;
-    /* how many messages the receiver was sent on `day` and in `month` */
-    uint16_t in_day, in_month;
-    /* how many digests (summaries of delayed notices) the receiver was sent on `day` */
-    uint16_t digests;
-    /* on `day`, this informant has already been sent the daily message that asks whether households
-     * can cope */
-    bool had_questions;
+    sw_time reminded_at; /* when the last reminder text was sent; 0 if there was none */
+    sw_day day;          /* the day that `in_day` and `had_overdue` refer to */
+    uint16_t in_day;     /* how many texts about cases the receiver was sent on `day` */
     /* the receiver has been sent the daily digest of overdue cases on `day` */
     bool had_overdue;
     sw_day weekly_on; /* the day of the last weekly text; 0 if there was none */
@@ -164,17 +154,24 @@ struct sw_notify {
 /* The names of enum sw_notice_kind in rows and messages, ending with NULL. */
 extern const char *const sw_notice_kinds[];
 
+/* Checks whether a kind of notice comes before any visit is requested: a question or an advisory.
+ */
+static inline bool sw_is_preliminary(uint8_t notice)
+{
+    return notice == NOTICE_QUESTION || notice == NOTICE_ADVISORY;
+}
+
 /* Checks whether a kind of notice reports a risk. Only these kinds count as alerts in a storm. */
 static inline bool sw_is_alert(uint8_t notice)
 {
     return notice == NOTICE_ALERT || notice == NOTICE_RISE || notice == NOTICE_CAUSE ||
-           notice == NOTICE_QUESTION;
+           sw_is_preliminary(notice);
 }
 
 /* Checks whether a kind of notice can be the first message about a case. */
 static inline bool sw_is_first(uint8_t notice)
 {
-    return notice == NOTICE_ALERT || notice == NOTICE_QUESTION;
+    return notice == NOTICE_ALERT || sw_is_preliminary(notice);
 }
 
 /* Checks whether a kind of notice withdraws or corrects an earlier message. */
@@ -309,44 +306,34 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* Returns the end of the quiet hours that apply to the notice now, or 0 if none apply. */
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n);
-/* Checks whether the notice asks for a step of entry or exit. That can wait for the morning even on
- * a red case, which matters because a public notice ends at midnight. */
-bool sw_is_paperwork(const struct sw_engine *e, const struct sw_notice *n);
-/* Returns the next time at which people are sent the morning's summary of their delayed notices. */
+/* Checks whether quiet hours apply to the notice even if its case is red. They do to a request for a
+ * step of entry or exit, and to a bundled reminder unless the case is an emergency. */
+bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *n);
+/* Returns the end of a wait for bundling that began at `since`. The wait is cut short before the
+ * quiet hours, so that it never lasts until the next day. */
+sw_time sw_bundling_end(const struct sw_engine *e, const struct sw_notice *n, sw_time since);
+/* Returns the next time of the morning's texts. */
 sw_time sw_digest_at(const struct sw_engine *e);
 /* Returns when a notice that goes into a once-a-day message (questions, overdue cases) is due: at
  * the time of the next morning digest or, if it fell due while the daemon was down, as soon as
  * quiet hours allow. Clears `n->missed`. */
 sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n);
-/* Checks whether a notice is being delayed for the reason `waits`, such as quiet hours, and that
- * delay ends today or has already ended. */
-bool sw_waits_for_today(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits);
-/* Returns the counters of the messages sent to a cadre, after resetting them if a new day or month
- * has begun. */
+/* Returns the counters of the texts sent to a cadre, after resetting them on a new day. */
 struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre);
-/* Checks whether the cadre may be sent another message within the daily and monthly limits. */
+/* Checks whether the cadre has had few enough texts today to get the next one on its own. */
 bool sw_budget_allows(struct sw_engine *e, uint32_t cadre);
-/* Returns a Chinese sentence for a case's record that says whether the cadre's daily or monthly
- * limit of messages has been reached. */
-const char *sw_budget_text(struct sw_engine *e, uint32_t cadre);
-/* Checks whether the cadre's monthly allowance of messages permits another low-priority question on
- * whether a household can cope. A question that has waited long (`is_old`) may use the whole
- * allowance, and any other only a share that grows through the month. */
-bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old);
-/* Counts one message towards the cadre's daily and monthly limits. A summary of delayed notices
- * (`digest`) counts only towards the daily limit. */
-void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest);
+/* Counts one more text to the cadre today. */
+void sw_budget_spend(struct sw_engine *e, uint32_t cadre);
 
 /* ---- questions.c, overdue.c, confirmations.c ---------------------------------------------- */
 
-/* Delays a question to an informant until the next morning. The case's deadline is paused until the
- * question is sent. */
-void sw_question_wait(struct sw_engine *e, struct sw_notice *n);
-/* Sends an informant (`cadre`) the daily message that asks whether the listed households can cope.
- * It is not sent if today's has gone already, or if no question is pressing and the monthly
- * allowance of messages does not permit it. Questions that are not sent wait for the next
- * morning. */
-void sw_questions_send(struct sw_engine *e, uint32_t cadre);
+/* Delays a question or an advisory until the next morning. The time for voting is paused until a
+ * question has been sent. */
+void sw_morning_wait(struct sw_engine *e, struct sw_notice *n);
+/* Sends a person or chat group all the advisories and questions that are due today. */
+void sw_morning_send(struct sw_engine *e, uint32_t to);
+/* Returns the template `wording` filled in for an area's case that has a rule with a `question`. */
+struct sw_str sw_area_question_text(struct sw_engine *e, uint32_t index, enum sw_template wording);
 /* Checks whether a notice is a reminder or escalation to a township or county official about an
  * overdue case. Such notices go into one digest a day. */
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
@@ -360,12 +347,11 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 /* Sends the notice `first` in one message with the similar notices for the same cadre or chat
  * group, or alone if there are none. */
 void sw_send_group(struct sw_engine *e, struct sw_notice *first);
-/* Sends the cadre one message that sums up the notices which were delayed because the cadre's limit
- * of messages had been reached. Those that do not fit wait for the next morning. */
+/* Sends the cadre all the notices that wait for a digest (WAIT_BUDGET), in as few texts as fit. */
 void sw_send_digest(struct sw_engine *e, uint32_t cadre);
-/* Returns the text that lists `n` cases of one village in an SMS, leaving none out. Each appears as
- * the family and the case number, without a cause: "三组张三142" (group 3, Zhang San, case 142). */
-struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n);
+/* Checks whether the notice is a reminder or escalation that may share a text with others. One that
+ * is a person's first news of its case may not, because such a text does not name every case. */
+bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- texts.c ------------------------------------------------------------------------------ */
 

@@ -52,6 +52,8 @@ static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_not
                        sw_open_question(e, subject) != SW_NONE
                    ? SW_STR("")
                    : SW_STR("发送前已有结果，不再问");
+    if (n->kind == NOTICE_ADVISORY && !sw_case_is_asking(e, sw_case_at(e, n->index)))
+        return SW_STR("发送前已有结果，不再告知");
     if (n->kind == NOTICE_ASK)
         return n->to == sw_case_at(e, n->index)->acting
                    ? SW_STR("")
@@ -72,10 +74,11 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
 
     if (why.n == 0)
         return false;
-    if (sw_case_at(e, n->index)->notified == n->to && n->waits != WAIT_OVERDUE)
+    if (sw_case_at(e, n->index)->notified == n->to && !sw_is_prompt(n->kind))
         /* The case records this cadre as notified. Undo that, since the notice is dropped. */
         sw_case_note_informed(e, n->index, SW_NONE);
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
-    sw_case_pass_over(e, n->index, n->to);
+    if (n->kind != NOTICE_ADVISORY)
+        sw_case_pass_over(e, n->index, n->to);
     return true;
 }

@@ -139,7 +139,7 @@ void sw_overdue_send(struct sw_engine *e, uint32_t cadre)
     if (drop_obsolete(e, &d) == 0)
         return;
     if (!sw_receiver_today(e, cadre)->had_overdue) {
-        sw_budget_spend(e, cadre, true);
+        sw_budget_spend(e, cadre);
         sw_receiver_today(e, cadre)->had_overdue = true;
         send_digest(e, cadre, &d);
         return;

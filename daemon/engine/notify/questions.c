@@ -1,104 +1,56 @@
-/* questions.c - asks informants whether a household can cope. Questions are sent in the morning,
- * several about one village in one message, the most important first.
+/* questions.c - the morning's texts about yellow cases. A question asks an informant whether a
+ * household can cope. An advisory gives its name and cause to a cadre or team that is not asked.
  *
- * A person gets at most one such message a day, so that a reply of a bare "3" is unambiguous. A
- * question about a weak signal waits until the monthly budget allows it. When a message is sent
- * anyway, it is filled with as many questions as fit. */
+ * The cases of one village share a text, and everything that is due is sent. Questions come last,
+ * because a reply without a case number refers to the last text. */
 #include "engine/notify/notify_internal.h"
-#include <math.h>
+#include "engine/cases/routine.h"
 
-#define PATIENCE (4 * 86400 * SW_SECOND)
+/* ---- wording ------------------------------------------------------------------------------ */
 
-/* Checks whether one more "needs help" vote, from the informant whom the notice `n` asks, would be
- * enough to order a visit to the household. */
-static bool vote_may_order_visit(const struct sw_engine *e, const struct sw_notice *n)
+/* Returns the case's cause in words, or an empty text if the person is only its informant. */
+static struct sw_str cause_for(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
-    const struct sw_case *c = sw_case_at(e, n->index);
+    const uint32_t rule = sw_leading_cause(e, index);
 
-    return sw_votes_needed(e, c) - sw_vote_count(c, VOTE_NEEDY) < 2;
+    if (rule == SW_NONE || (sw_case_roles(e, index, cadre) & ~SW_IS_INFORMANT) == 0)
+        return SW_STR("");
+    return sw_rule_cause(e, rule);
 }
 
-/* Checks whether a question to an informant is urgent enough to be sent even if the month's
- * allowance of questions is used up.
- *
- * For its first four days (PATIENCE), a question is urgent only if its case is above the lowest
- * level and no informant has said that the family copes. After that it is urgent if the case is
- * above the lowest level, concerns an area, or needs only one more vote for a visit. */
-bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n)
+/* Fills in a template about `n` cases of one village. Each is listed with its family, cause and
+ * number, as in "三组张三没了工作142" (group 3, Zhang San, lost a job, case 142). */
+static struct sw_str list_text(struct sw_engine *e, enum sw_template wording, uint32_t cadre,
+                               const uint32_t *index, size_t n)
 {
-    const struct sw_case *c = sw_case_at(e, n->index);
+    const struct sw_case *first = sw_case_at(e, index[0]);
+    struct sw_pair pairs[] = {{"cases", SW_STR("")},
+                              {"place", sw_place_name(e, first->subject, false)},
+                              {"level", sw_shown_level_label(e, sw_case_shown_level(first))}};
+    struct sw_buf list = {0};
 
-    if (e->now - n->since < PATIENCE)
-        return c->level > 1 && sw_vote_count(c, VOTE_COPES) == 0;
-    return c->level > 1 || sw_is_area(c->subject) || vote_may_order_visit(e, n);
-}
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_case *c = sw_case_at(e, index[i]);
 
-/* Returns the key by which a cadre's waiting questions are sorted, lowest first. Those for which
- * sw_question_is_pressing() holds come first. Within each half, questions about areas precede those
- * whose answer could order a visit, and then the rest; ties go to the higher score. */
-static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
-{
-    const struct sw_case *c = sw_case_at(e, n->index);
-    /* A question about an area ranks first, because it concerns many households. */
-    int rank = sw_is_area(c->subject) ? 0 : vote_may_order_visit(e, n) ? 1 : 2;
-
-    return (int64_t)(sw_question_is_pressing(e, n) ? rank : 3 + rank) * (INT64_C(1) << 40) -
-           (int64_t)fmin(sw_score(e, c->subject) * 100, 1e9);
-}
-
-/* Selects the questions that are due today, the most important first, and drops obsolete ones. */
-static bool select_question(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
-{
-    (void)ctx;
-    if (!sw_waits_for_today(e, n, WAIT_MORNING) || sw_notice_drop_if_obsolete(e, n))
-        return false;
-    *key = weight(e, n);
-    return true;
-}
-
-/* Chooses which of an informant's waiting questions `q` go into one SMS: the first, and others
- * about the same village as long as they fit. Removes them from `q`, stores their cases in `index`
- * and their notices in `chosen`, and returns their number. */
-static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t index[BUNDLE_MAX],
-                     struct sw_notice *chosen[BUNDLE_MAX])
-{
-    const struct sw_notice *first = sw_bundled_notice(e, q, 0);
-    /* A question about a whole area asks the informant to name households, and shares its message
-     * with no other case. */
-    bool is_open = sw_is_area(sw_case_at(e, first->index)->subject);
-    size_t bundle = (size_t)e->rules->sending.bundle;
-    size_t most = is_open ? 1 : bundle > 0 ? bundle : BUNDLE_MAX;
-    size_t n_left = 0;
-    size_t n = 0;
-
-    for (size_t i = 0; i < q->n; i++) {
-        struct sw_notice *m = sw_bundled_notice(e, q, i);
-
-        if (n < most)
-            index[n] = m->index;
-        if (i == 0 || (n < most && m->place == first->place &&
-                       !sw_is_area(sw_case_at(e, m->index)->subject) &&
-                       sw_sms_length(e, sw_question_text(e, index, n + 1)) <= SMS_TWO)) {
-            chosen[n++] = m;
-        } else {
-            q->at[n_left++] = q->at[i];
-        }
+        sw_buf_cstr(&list, i > 0 ? "、" : "");
+        sw_buf_str(&list, sw_name_in_sms(e, c->subject, SW_STR("")));
+        sw_buf_str(&list, cause_for(e, cadre, index[i]));
+        sw_buf_printf(&list, "%u", c->number);
     }
-    q->n = n_left;
-    return n;
+    pairs[0].value = sw_buf_move(&list, &e->arena);
+    return sw_fill(e, e->rules->wording.text[wording], pairs, SW_COUNTOF(pairs));
 }
 
-/* Returns the SMS that asks an informant to name households of an area, in the words of the rule's
- * `question`. The question of one other rule is added if that also applies, as when a flood takes
- * both the harvest and the drinking water. */
-static struct sw_str open_question(struct sw_engine *e, uint32_t index, uint32_t rule)
+struct sw_str sw_area_question_text(struct sw_engine *e, uint32_t index, enum sw_template wording)
 {
     const struct sw_case *c = sw_case_at(e, index);
+    const uint32_t rule = sw_open_question(e, c->subject);
     struct sw_pair pairs[] = {{"cause", sw_rule_cause(e, rule)},
                               {"question", e->rules->rule[rule].question}};
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
+    /* Add the question of one other rule, as when a flood takes both harvest and drinking water. */
     for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
         struct sw_str other = e->rules->rule[h->rule].question;
 
@@ -110,25 +62,32 @@ static struct sw_str open_question(struct sw_engine *e, uint32_t index, uint32_t
             sw_arena_printf(&e->arena, "%.*s%.*s", SW_STR_ARG(pairs[1].value), SW_STR_ARG(other));
         break;
     }
-    return sw_case_text(e, index, e->rules->wording.text[TEXT_AREA_QUESTION], pairs, 2);
+    return sw_case_text(e, index, e->rules->wording.text[wording], pairs, 2);
 }
 
-struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_t n)
+struct sw_str sw_question_text(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n)
 {
     const struct sw_str *wording = e->rules->wording.text;
-    uint32_t subject = sw_case_at(e, index[0])->subject;
-    uint32_t rule = sw_open_question(e, subject);
-    struct sw_pair pairs[] = {{"place", sw_place_name(e, subject, false)}, {"cases", SW_STR("")}};
-    const struct sw_pair cause = {"cause", SW_CAUSE_FOR_INFORMANTS};
+    const uint32_t subject = sw_case_at(e, index[0])->subject;
+    struct sw_pair cause = {"cause", cause_for(e, cadre, index[0])};
 
-    if (rule != SW_NONE)
-        return open_question(e, index[0], rule);
+    if (sw_open_question(e, subject) != SW_NONE)
+        return sw_area_question_text(e, index[0], TEXT_AREA_QUESTION);
     if (sw_is_area(subject))
         return sw_case_text(e, index[0], wording[TEXT_AREA_OVER], NULL, 0);
-    if (n == 1)
-        return sw_case_text(e, index[0], wording[TEXT_QUESTION], &cause, 1);
-    pairs[1].value = sw_list_households(e, index, n);
-    return sw_fill(e, wording[TEXT_QUESTIONS], pairs, SW_COUNTOF(pairs));
+    if (n > 1)
+        return list_text(e, TEXT_QUESTIONS, cadre, index, n);
+    if (cause.value.n == 0)
+        cause.value = SW_CAUSE_FOR_INFORMANTS;
+    return sw_case_text(e, index[0], wording[TEXT_QUESTION], &cause, 1);
+}
+
+/* Returns the question or advisory about `n` cases, of which `first` is the first notice. */
+static struct sw_str text_of(struct sw_engine *e, const struct sw_notice *first,
+                             const uint32_t *index, size_t n)
+{
+    return first->kind == NOTICE_ADVISORY ? list_text(e, TEXT_ADVISORY, first->to, index, n)
+                                          : sw_question_text(e, first->to, index, n);
 }
 
 /* Checks whether the template for a question about several families says that those which the reply
@@ -138,45 +97,106 @@ static bool says_rest_copes(const struct sw_engine *e)
     return sw_str_has(e->rules->wording.text[TEXT_QUESTIONS], "算扛得住");
 }
 
-static void ask(struct sw_engine *e, uint32_t cadre, struct sw_notice_bundle *q)
-{
-    struct sw_notice *chosen[BUNDLE_MAX];
-    uint32_t index[BUNDLE_MAX];
-    size_t n = choose(e, q, index, chosen);
+/* ---- sending ------------------------------------------------------------------------------ */
 
-    sw_budget_spend(e, cadre, false);
-    sw_receiver_today(e, cadre)->had_questions = true;
-    sw_send_text(e, cadre, index[0], sw_notice_kinds[NOTICE_QUESTION],
-                 sw_question_text(e, index, n));
-    for (size_t i = 0; i < n; i++) {
-        if (i > 0)
-            sw_message_add_case(e, index[i]);
-        sw_notice_mark_dirty(e, chosen[i]);
-        chosen[i]->rest_copes = n > 1 && says_rest_copes(e);
-        sw_notice_finish(e, chosen[i], STEP_SENT, SW_STR(""));
-        if (sw_case_is_asking(e, sw_case_at(e, index[i])) && sw_clock_resume(e, index[i]))
-            sw_case_changed(e, index[i]);
-    }
+static bool is_about_area(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return sw_is_area(sw_case_at(e, n->index)->subject);
 }
 
-/* Delays a question to an informant until the next morning. The case's deadline is paused, so that
- * the informant's time to answer does not run out before the question has been sent. */
-void sw_question_wait(struct sw_engine *e, struct sw_notice *n)
+/* Selects the notices of the kind *ctx that are due today, and drops obsolete ones. Households are
+ * sorted by village, and areas come last. */
+static bool select_due(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
-    sw_notice_wait(e, n, WAIT_MORNING, sw_daily_text_at(e, n), SW_STR(""));
-    if (sw_case_is_asking(e, sw_case_at(e, n->index)) && sw_clock_pause(e, n->index, SW_TIME_NEVER))
+    const enum sw_notice_kind *kind = ctx;
+
+    if (n->kind != *kind || n->waits != WAIT_MORNING ||
+        sw_local_day(e, n->until) > sw_local_day(e, e->now) || sw_notice_drop_if_obsolete(e, n))
+        return false;
+    *key = is_about_area(e, n) ? INT64_MAX : sw_place_of(e, sw_case_at(e, n->index)->subject);
+    return true;
+}
+
+/* Returns how many notices from the front of `due` share one text, and stores their cases in
+ * `index`. An area has a text of its own. */
+static size_t choose(struct sw_engine *e, const struct sw_notice_bundle *due,
+                     uint32_t index[BUNDLE_MAX])
+{
+    const struct sw_notice *first = sw_bundled_notice(e, due, 0);
+    const size_t bundle = (size_t)e->rules->sending.bundle;
+    const size_t most = is_about_area(e, first) ? 1 : bundle > 0 ? bundle : BUNDLE_MAX;
+    size_t n = 1;
+
+    index[0] = first->index;
+    for (; n < most && n < due->n && due->at[n].when == due->at[0].when; n++) {
+        index[n] = sw_bundled_notice(e, due, n)->index;
+        if (sw_sms_length(e, text_of(e, first, index, n + 1)) > SMS_TWO)
+            break;
+    }
+    return n;
+}
+
+/* Sends one message about the notices at the front of `due`, and returns their number. */
+static size_t send_part(struct sw_engine *e, const struct sw_notice_bundle *due)
+{
+    const struct sw_notice *first = sw_bundled_notice(e, due, 0);
+    uint32_t index[BUNDLE_MAX];
+    size_t n;
+
+    if ((first->to & TEAM_BIT) != 0) {
+        sw_send_notice(e, first);
+        return 1;
+    }
+    n = choose(e, due, index);
+    sw_send_text(e, first->to, index[0], sw_notice_kinds[first->kind], text_of(e, first, index, n));
+    for (size_t i = 1; i < n; i++)
+        sw_message_add_case(e, index[i]);
+    return n;
+}
+
+/* Marks a notice as sent. For a question, also starts the time for voting. */
+static void finish(struct sw_engine *e, struct sw_notice *n, bool was_listed)
+{
+    sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
+    if (n->kind != NOTICE_QUESTION)
+        return;
+    n->rest_copes = was_listed && says_rest_copes(e);
+    if (sw_case_is_asking(e, sw_case_at(e, n->index)) && sw_clock_resume(e, n->index))
         sw_case_changed(e, n->index);
 }
 
-void sw_questions_send(struct sw_engine *e, uint32_t cadre)
+static void send_all(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind)
 {
-    struct sw_notice_bundle q = sw_notices_collect(e, cadre, select_question, NULL);
+    struct sw_notice_bundle due = sw_notices_collect(e, to, select_due, &kind);
+    const size_t all = due.n;
 
-    if (q.n > 0 && !sw_receiver_today(e, cadre)->had_questions &&
-        (sw_question_is_pressing(e, sw_bundled_notice(e, &q, 0)) ||
-         sw_budget_has_questions(e, cadre,
-                                 e->now - sw_bundled_notice(e, &q, 0)->since >= 2 * PATIENCE)))
-        ask(e, cadre, &q);
-    for (size_t i = 0; i < q.n; i++)
-        sw_question_wait(e, sw_bundled_notice(e, &q, i));
+    while (due.n > 0) {
+        const size_t n = send_part(e, &due);
+
+        /* A bare digit could be meant for an earlier alert, or for another of these texts. */
+        if (kind == NOTICE_ADVISORY || n < all)
+            sw_message_require_number(e);
+        for (size_t i = 0; i < n; i++)
+            finish(e, sw_bundled_notice(e, &due, i), n > 1);
+        due.at += n;
+        due.n -= n;
+    }
+}
+
+void sw_morning_send(struct sw_engine *e, uint32_t to)
+{
+    send_all(e, to, NOTICE_ADVISORY);
+    send_all(e, to, NOTICE_QUESTION);
+}
+
+void sw_morning_wait(struct sw_engine *e, struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+
+    /* The question about an orange or red area waits only for the end of the quiet hours. */
+    n->missed |= sw_level_is_serious(e, c->level);
+    sw_notice_wait(e, n, WAIT_MORNING, sw_daily_text_at(e, n), SW_STR(""));
+    if (n->kind == NOTICE_QUESTION && sw_case_is_asking(e, c) &&
+        sw_clock_pause(e, n->index, SW_TIME_NEVER))
+        sw_case_changed(e, n->index);
 }

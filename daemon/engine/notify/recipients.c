@@ -211,7 +211,8 @@ static void notify_route(struct fanout *t)
     if (e->ctx.backfill && c->owner != SW_NONE)
         sw_step(e, index, STEP_NOT_SENT, "补录历史数据，未发送");
     notify_cadre(t, c->acting);
-    sw_case_note_informed(e, index, c->acting);
+    if (t->is.kind != NOTICE_ADVISORY)
+        sw_case_note_informed(e, index, c->acting);
     if (c->owner != SW_NONE && is_for_owner_alone(e, c->subject)) {
         notify_role(t, c->role);
         return;
@@ -266,8 +267,10 @@ static void notify_again(struct fanout *t)
 
         next = e->notify->notices.at[i].next;
         if (vote != NULL && (vote->answer > VOTE_LATE || is_still_asking) &&
-            e->notify->notices.at[i].kind == NOTICE_QUESTION)
+            sw_is_preliminary(e->notify->notices.at[i].kind))
             /* This informant was not sent on a visit, and has voted or is still to vote. */
+            continue;
+        if (is_still_asking && e->notify->notices.at[i].kind == NOTICE_ADVISORY)
             continue;
         if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
                                      is_new(t, e->registry.cadre[to].phone)))
@@ -297,7 +300,7 @@ static bool asks_again(const struct sw_engine *e, uint32_t i)
 {
     const struct sw_notice_request *t = sw_notice_request_at(e, i);
 
-    return i > 0 && t->kind == NOTICE_QUESTION && t[-1].kind == NOTICE_QUESTION &&
+    return i > 0 && t->kind == NOTICE_QUESTION && sw_is_alert(t[-1].kind) &&
            t[-1].index == t->index;
 }
 
@@ -314,7 +317,7 @@ static void take_requests(struct sw_engine *e, bool counts)
         struct fanout t = {.e = e, .is = *sw_notice_request_at(e, i)};
         bool asks_for_visit = t.is.kind == NOTICE_ALERT && t.is.whom == NOTIFY_ALL;
 
-        if (counts && sw_is_alert(t.is.kind) && !asks_again(e, i))
+        if (counts && sw_is_alert(t.is.kind) && t.is.kind != NOTICE_ADVISORY && !asks_again(e, i))
             sw_alerts_count(e, &t.is);
         handlers[t.is.whom](&t);
         if (asks_for_visit)

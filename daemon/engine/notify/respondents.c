@@ -33,12 +33,12 @@ uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case 
         if (!at[i].answers || e->registry.cadre[at[i].to].phone != phone ||
             !sw_has_charge(e, c, at[i].to))
             continue;
-        /* While informants are being asked about the case, accept any notified person with this
-         * phone. After that, prefer one who was sent more about the case than just an informant's
-         * questions. */
-        if (sw_case_is_asking(e, c) || (at[i].knows && !at[i].only_asked))
+        /* Prefer the person who was asked to act on the case, unless it waits for votes, and then
+         * one who was asked to vote. */
+        if (!sw_case_is_asking(e, c) && at[i].knows && !at[i].only_asked)
             return at[i].to;
-        first = first == SW_NONE ? at[i].to : first;
+        if (first == SW_NONE || sw_vote_of(c, at[i].to) != NULL)
+            first = at[i].to;
     }
     return first != SW_NONE ? first : officer_of_phone(e, c, phone);
 }
@@ -51,9 +51,9 @@ const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t inde
     const struct sw_notice *n = vote == NULL ? NULL : sw_notice_of(e, cadre, index);
 
     if (n == NULL || sw_case_is_asking(e, c) ||
-        (n->kind == NOTICE_QUESTION && vote->answer <= VOTE_LATE))
+        (sw_is_preliminary(n->kind) && vote->answer <= VOTE_LATE))
         return vote;
-    return n->sent == 0 && (n->kind == NOTICE_QUESTION || n->kind == NOTICE_WITHDRAWN ||
+    return n->sent == 0 && (sw_is_preliminary(n->kind) || n->kind == NOTICE_WITHDRAWN ||
                             (n->kind == NOTICE_ALERT && n->waits != WAIT_FINISHED))
                ? vote
                : NULL;

@@ -5,11 +5,11 @@
 #include <stdlib.h>
 
 const char *const sw_notice_kinds[] = {
-    "alert",        "rise",     "cause",        "withdrawn",    "corrected",
-    "remind",       "escalate", "copy",         "handover",     "ask",
-    "question",     "ended",    "storm",        "backlog",      "long_wait",
-    "witness",      "owners",   "applications", "feed",         "reviews",
-    "review_ended", "restored", "warning",      "confirmation", NULL};
+    "alert",        "rise",  "cause",    "withdrawn",    "corrected", "remind",
+    "escalate",     "copy",  "handover", "ask",          "question",  "advisory",
+    "ended",        "storm", "backlog",  "long_wait",    "witness",   "owners",
+    "applications", "feed",  "reviews",  "review_ended", "restored",  "warning",
+    "confirmation", NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",   "morning", "overdue",
                                     "storm",   "silence", "turn",  "finished", NULL};
 
@@ -107,14 +107,11 @@ const struct sw_persisted_table sw_sent_table = {
 static const struct sw_member receiver_columns[] = {
     WHICH("cadre", IS_CADRE),
     RECEIVER("day", day, IS_DAY),
-    RECEIVER("month", month, IS_INT),
     RECEIVER("in_day", in_day, IS_INT),
-    RECEIVER("in_month", in_month, IS_INT),
-    RECEIVER("digests", digests, IS_INT),
-    RECEIVER("had_questions", had_questions, IS_INT),
     RECEIVER("had_overdue", had_overdue, IS_INT),
     RECEIVER("weekly_on", weekly_on, IS_DAY),
     RECEIVER("asked_back", dialogue_stage, IS_INT),
+    RECEIVER("reminded_at", reminded_at, IS_TIME),
 };
 
 static void persist_receiver(struct sw_engine *e, uint64_t cadre)

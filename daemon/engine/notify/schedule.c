@@ -5,10 +5,9 @@
  * evaluated. A wrong parameter then shows in the number of alerts, before any message has been
  * sent.
  *
- * The checks are, in order: the storm guard, the visit budget, an area's case that already covers
- * the alert, silences, quiet hours, a similar alert sent a moment ago, and the receiver's budget.
- * One input handles a limited number of notices, the most urgent first. Ticks follow at once for
- * the rest. */
+ * The checks are, in order: the storm guard, the visit budget, silences, quiet hours, a similar
+ * alert sent a moment ago, and the receiver's budget. One input handles a limited number of
+ * notices, the most urgent first. Ticks follow at once for the rest. */
 #include "engine/notify/notify_internal.h"
 #include "engine/state/work.h"
 #include <shouwang/engine/accounts.h>
@@ -37,20 +36,17 @@ static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
     return sent;
 }
 
-/* Returns the time until which an alert waits to be grouped with similar ones, or 0 if it need not
- * wait. */
+/* Returns the time until which an alert waits to be grouped with similar ones. It lies in the past
+ * if the alert need not wait. */
 static sw_time gathers_until(struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_sending *m = &e->rules->sending;
-    sw_time length = (sw_time)m->group_minutes * 60 * SW_SECOND;
-    sw_time sent;
+    sw_time until;
 
-    if (length == 0 || n->kind != NOTICE_ALERT || n->rule == SW_NONE)
+    if (n->kind != NOTICE_ALERT || n->rule == SW_NONE)
         return 0;
-    sent = sent_lately(e, n);
-    if (sent != 0 && sent + length > e->now)
-        return sent + length;
-    return m->group_first_waits && n->since + length > e->now ? n->since + length : 0;
+    until = sw_bundling_end(e, n, sent_lately(e, n));
+    return until <= e->now && e->rules->sending.group_first_waits ? sw_bundling_end(e, n, n->since)
+                                                                  : until;
 }
 
 static bool hold_if_silenced(struct sw_engine *e, struct sw_notice *n)
@@ -92,6 +88,31 @@ static void delay(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, 
                                    SW_STR_ARG(sw_receiver_name(e, n->to)), text, text + 11));
 }
 
+/* Sends a reminder together with the person's other ones. It first waits briefly for those, and
+ * until `reminder_hours` have passed since the last such text. */
+static void schedule_reminder(struct sw_engine *e, struct sw_notice *n)
+{
+    const sw_time gathered = sw_bundling_end(e, n, n->since);
+    const sw_time spaced = sw_receiver_of(e, n->to)->reminded_at +
+                           (sw_time)e->rules->sending.reminder_hours * 3600 * SW_SECOND;
+    const sw_time until = gathered > spaced ? gathered : spaced;
+
+    if (until > e->now) {
+        sw_notice_wait(e, n, WAIT_GROUP, until, SW_STR(""));
+        return;
+    }
+    sw_mark_dirty(e, TABLE_RECEIVER, n->to);
+    sw_receiver_of(e, n->to)->reminded_at = e->now;
+    sw_send_group(e, n);
+}
+
+static void delay_for_digest(struct sw_engine *e, struct sw_notice *n)
+{
+    const sw_time until = sw_bundling_end(e, n, n->since);
+
+    delay(e, n, WAIT_BUDGET, until > e->now ? until : e->now, "今天的短信多，几件合成一条");
+}
+
 static void schedule(struct sw_engine *e, struct sw_notice *n)
 {
     bool to_group = (n->to & TEAM_BIT) != 0;
@@ -105,60 +126,24 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
     }
     if (sw_notice_drop_if_obsolete(e, n) || hold_if_silenced(e, n))
         return;
-    if (n->kind == NOTICE_QUESTION) {
-        sw_question_wait(e, n);
+    if (sw_is_preliminary(n->kind)) {
+        sw_morning_wait(e, n);
         return;
     }
     if (sw_is_for_overdue_digest(e, n))
         delay(e, n, WAIT_OVERDUE, sw_daily_text_at(e, n), "督办每天汇总一次");
-    else if ((!urgent || sw_is_paperwork(e, n)) && (until = sw_quiet_until(e, n)) != 0)
+    else if ((!urgent || sw_can_wait_for_morning(e, n)) && (until = sw_quiet_until(e, n)) != 0)
         delay(e, n, WAIT_QUIET, until, "免打扰时段");
     else if (n->missed)
         sw_notice_wait(e, n, WAIT_BUDGET, e->now, SW_STR(""));
-    else if (!urgent && (until = gathers_until(e, n)) != 0)
+    else if (sw_is_bundled_reminder(e, n))
+        schedule_reminder(e, n);
+    else if (!urgent && (until = gathers_until(e, n)) > e->now)
         delay(e, n, WAIT_GROUP, until, "同村同因的合并成一条");
     else if (!urgent && !to_group && n->index != SW_NONE && !sw_budget_allows(e, n->to))
-        delay(e, n, WAIT_BUDGET, sw_digest_at(e), sw_budget_text(e, n->to));
+        delay_for_digest(e, n);
     else
         sw_send_group(e, n);
-}
-
-/* Returns the open case of an area around the notice's household that reports the same disaster: a
- * rule that holds for the area reads the same type of event as the notice's rule. Returns SW_NONE
- * if there is none. */
-static uint32_t area_case(const struct sw_engine *e, const struct sw_notice *n)
-{
-    for (uint32_t a = sw_place_of(e, sw_case_at(e, n->index)->subject); a != SW_NONE;
-         a = e->registry.area[a].parent) {
-        uint32_t index = sw_open_case(e, AREA_BIT | a);
-        size_t n_hits;
-        const struct sw_hit *hits = sw_hits(e, AREA_BIT | a, &n_hits);
-
-        for (size_t i = 0; i < n_hits && index != SW_NONE; i++) {
-            if (sw_hit_counts(&hits[i]) && sw_rules_share(e->rules, hits[i].rule, n->rule))
-                return index;
-        }
-    }
-    return SW_NONE;
-}
-
-/* Drops a team's alert about one household if the case of an enclosing area already reports the
- * same disaster. Returns true if the notice was dropped. */
-static bool drop_if_covered_by_area(struct sw_engine *e, struct sw_notice *n)
-{
-    uint32_t index;
-
-    if (n->index == SW_NONE || !n->as_team || !n->of_disaster || n->kind != NOTICE_ALERT ||
-        sw_is_area(sw_case_at(e, n->index)->subject))
-        return false;
-    index = area_case(e, n);
-    if (index == SW_NONE)
-        return false;
-    sw_notice_finish(e, n, STEP_NOT_SENT,
-                     sw_arena_printf(&e->arena, "个案%u已把整片情况告知%.*s，不逐户另发",
-                                     sw_case_number(e, index),
-                                     SW_STR_ARG(sw_receiver_name(e, n->to))));
-    return true;
 }
 
 /* ---- the send queue ----------------------------------------------------------------------- */
@@ -243,7 +228,7 @@ static void queue_fresh(struct sw_engine *e)
             continue;
         if (!sw_notice_is_ready(e, n)) {
             m->fresh.at[n_left++] = m->fresh.at[i];
-        } else if (!drop_if_covered_by_area(e, n)) {
+        } else {
             sw_notice_make_due(e, n);
         }
     }
@@ -316,7 +301,7 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
         return;
     }
     if (n->waits == WAIT_MORNING && !e->ctx.outage) {
-        sw_questions_send(e, n->to);
+        sw_morning_send(e, n->to);
         return;
     }
     if (n->waits == WAIT_OVERDUE && !e->ctx.outage) {
@@ -333,8 +318,7 @@ void sw_notices_after_outage(struct sw_engine *e)
     for (uint32_t i = 0; i < e->notify->fresh.n; i++) {
         struct sw_notice *n = &e->notify->notices.at[e->notify->fresh.at[i]];
 
-        if (n->waits != WAIT_NOTHING || n->index == SW_NONE || (n->to & TEAM_BIT) != 0 ||
-            (!sw_is_prompt(n->kind) && n->kind != NOTICE_QUESTION))
+        if (n->waits != WAIT_NOTHING || !(sw_is_preliminary(n->kind) || (sw_is_prompt(n->kind) && (n->to & TEAM_BIT) == 0)))
             continue;
         sw_notice_mark_dirty(e, n);
         n->missed = true;

@@ -26,6 +26,7 @@ static const struct {
     [NOTICE_HANDOVER] = {TEXT_HANDOVER, TEXT_AREA_HANDOVER},
     [NOTICE_ASK] = {TEXT_ASK, TEXT_AREA_ASK},
     [NOTICE_QUESTION] = {TEXT_QUESTION, TEXT_AREA_QUESTION},
+    [NOTICE_ADVISORY] = {TEXT_ADVISORY, TEXT_ADVISORY},
     [NOTICE_ENDED] = {TEXT_ENDED, TEXT_ENDED},
 };
 
@@ -250,6 +251,16 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
     return fitting(e, index, &a, wording, more, n);
 }
 
+/* Checks whether the notice is an area's alert for a rule with a `question`, which informants are
+ * being asked too. */
+static bool asks_for_names(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+
+    return sw_is_alert(n->kind) && n->rule != SW_NONE && e->rules->rule[n->rule].question.n > 0 &&
+           sw_open_question(e, c->subject) != SW_NONE && c->vote[0].cadre != SW_NONE;
+}
+
 struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
@@ -265,6 +276,8 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
     bool of_area = sw_is_area(c->subject);
     enum sw_template text = of_area ? templates[n->kind].of_area : templates[n->kind].text;
 
+    if (asks_for_names(e, n))
+        return sw_area_question_text(e, n->index, TEXT_AREA_ALERT_QUESTION);
     if (n->kind == NOTICE_WITHDRAWN && c->cleared != SW_DAY_NEVER)
         /* The alert is withdrawn because a real risk has ended, so use a template that does not
          * call the alert a mistake. */
@@ -307,9 +320,10 @@ struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_
                            uint8_t level)
 {
     static const char *const news[SW_COUNTOF(templates)] = {
-        [NOTICE_RISE] = "升级",     [NOTICE_CAUSE] = "新情况",  [NOTICE_CORRECTED] = "更正",
-        [NOTICE_REMIND] = "催办",   [NOTICE_ESCALATE] = "督办", [NOTICE_COPY] = "抄送",
-        [NOTICE_HANDOVER] = "转办", [NOTICE_ASK] = "待办",      [NOTICE_QUESTION] = "请了解"};
+        [NOTICE_RISE] = "升级",      [NOTICE_CAUSE] = "新情况",  [NOTICE_CORRECTED] = "更正",
+        [NOTICE_REMIND] = "催办",    [NOTICE_ESCALATE] = "督办", [NOTICE_COPY] = "抄送",
+        [NOTICE_HANDOVER] = "转办",  [NOTICE_ASK] = "待办",      [NOTICE_QUESTION] = "请了解",
+        [NOTICE_ADVISORY] = "请了解"};
     const struct sw_case *c = sw_case_at(e, n->index);
     uint32_t cause = cases > 1 ? n->rule : cause_of(e, n);
     sw_time due = sw_clock_end(e, c);
@@ -358,10 +372,10 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
  * their case is red. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
-    static const char *const later[] = {
-        "remind",       "escalate", "copy",         "handover", "digest",    "owners",
-        "feed",         "ended",    "overdue",      "backlog",  "long_wait", "applicant",
-        "applications", "reviews",  "review_ended", "restored", "weekly"};
+    static const char *const later[] = {"remind",  "escalate",     "copy",      "handover",
+                                        "owners",  "feed",         "ended",     "overdue",
+                                        "backlog", "long_wait",    "applicant", "applications",
+                                        "reviews", "review_ended", "restored",  "weekly"};
 
     for (size_t i = 0; i < SW_COUNTOF(later); i++) {
         if (sw_str_is(kind, later[i]))

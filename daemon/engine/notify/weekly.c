@@ -325,13 +325,6 @@ static bool notify(struct part *p, uint32_t cadre)
     return true;
 }
 
-bool sw_has_busy_month(struct sw_engine *e, uint32_t cadre)
-{
-    const int32_t busy = e->rules->sending.week.busy;
-
-    return busy > 0 && (int32_t)sw_receiver_today(e, cadre)->in_month >= busy;
-}
-
 /* Checks whether the job is by itself a reason for a text this week. Any job is in a month's first
  * week. After that, tasks are not, since they stay open for months. A case has had its alert, so it
  * is a reason only for the person who handles it, from a week before its deadline. */
@@ -343,7 +336,7 @@ static bool causes_text(struct sw_engine *e, const struct job *j)
         return true;
     if (c != NULL)
         return c->acting == j->cadre && sw_local_day(e, c->due) <= e->today + 7;
-    return j->kind == JOB_LIST && !sw_has_busy_month(e, j->cadre);
+    return j->kind == JOB_LIST;
 }
 
 /* Notifies those for whom the subject's case waits. Returns false if notify() does. */

@@ -7,9 +7,6 @@
 /* Checks whether an open case asks nothing of anybody for now: it is routine or cleared, or the
  * family is being helped and the deadline is weeks away. */
 bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c);
-/* Checks whether the cadre has had so many texts this month that those which can wait are put off
- * until the next. Returns false if the county has set no such limit. */
-bool sw_has_busy_month(struct sw_engine *e, uint32_t cadre);
 /* Starts the timer if the weekly texts are due today, and gives up those of a past week. */
 void sw_weekly_pass_day(struct sw_engine *e);
 /* Returns when the next part of the weekly texts is due, or SW_TIME_NEVER. */

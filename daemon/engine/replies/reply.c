@@ -90,7 +90,7 @@ static bool ask_again(const struct dialogue *t, uint32_t about)
     if (n == 0 || (about == SW_NONE ? !sw_owes_vote(t->e, index[0], t->phone)
                                     : sw_vote_of_phone(t->e, about, t->phone) == NULL))
         return false;
-    respond(t, index[0], sw_question_text(t->e, index, n));
+    respond(t, index[0], sw_question_text(t->e, t->cadre, index, n));
     for (uint32_t i = 1; i < n; i++)
         sw_message_add_case(t->e, index[i]);
     return true;
@@ -266,7 +266,8 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
     uint8_t state;
 
     if (answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT &&
-        (a.is_vote || !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
+        (a.is_vote || sw_case_is_asking(e, sw_case_at(e, index)) ||
+         !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
         return; /* The reply is only a thank-you, so it does not change the case. */
     if (sw_case_needs_detail(e, index, &a)) {
         ask_words(t, index, answer, &a);

@@ -24,7 +24,7 @@ static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint3
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
     uint32_t index = sw_case_find(e, c->number);
 
-    if (sw_vote_of_phone(e, index, phone) != NULL)
+    if (sw_case_is_asking(e, c) || sw_vote_of_phone(e, index, phone) != NULL)
         return sw_owes_vote(e, index, phone);
     return c->has_new_alert || (st->waits && c->state != e->rules->workflow->confirming) ||
            (st->asks && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == phone);

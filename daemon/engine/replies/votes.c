@@ -23,10 +23,13 @@ bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
 bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text)
 {
     const struct sw_case *c = sw_case_at(e, index);
+    /* The sender was asked for a vote, and has only just been sent on the visit. */
+    const bool was_overtaken = sw_vote_of(c, sw_respondent_of_phone(e, c, phone)) != NULL &&
+                               c->verdict == VERDICT_NONE &&
+                               e->now - c->alerted_at < 86400 * SW_SECOND;
 
     return sw_vote_of_phone(e, index, phone) != NULL ||
-           (sw_vote_of(c, sw_respondent_of_phone(e, c, phone)) != NULL &&
-            c->verdict == VERDICT_NONE && e->now - c->alerted_at < 86400 * SW_SECOND &&
+           ((was_overtaken || sw_case_is_asking(e, c) || sw_case_ended_asking(e, c)) &&
             sw_has_word(text, "扛得住 扛不住 抗得住 抗不住") &&
             !sw_has_word(text, "去过 去了 看过 看了 入户"));
 }

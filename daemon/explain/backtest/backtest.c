@@ -381,7 +381,7 @@ static uint32_t values_that_name(struct sw_backtest *b, uint32_t household)
             continue;
         for (const struct sw_branch *br = c.branch; br != NULL; br = br->next) {
             if (br->followed == r->entries.at[i].number || br->state.level > 0 ||
-                (br->alerted != SW_DAY_NEVER && e->today - br->alerted <= SILENT_DAYS))
+                (br->alerted != SW_DAY_NEVER && e->today - br->alerted <= ALERT_VISIT_DAYS))
                 values |= br->values;
         }
         return values;

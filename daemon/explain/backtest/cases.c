@@ -112,12 +112,10 @@ static void enter(const struct sw_course *c, enum sw_phase phase, sw_day day, en
         sw_case_forget_notified(c->e, c->state->newest_case);
     else if (ends)
         cleared = day;
-    if (ends && (ending == ENDING_ANSWERED || ending == ENDING_SILENT)) {
+    if (ends && ending == ENDING_ANSWERED) {
         c->state->coping_since = day;
         c->state->spent = 0;
     }
-    if (ends && ending == ENDING_SILENT)
-        sw_coping_shorten(c->e, c->subject);
     if (before == PHASE_CLOSED) {
         c->state->coping_since = cleared = SW_DAY_NEVER;
         c->state->spent = 0;
@@ -159,11 +157,12 @@ static void estimate(const struct sw_course *c, sw_day day, bool asks)
     c->branch->followed = 0;
     c->branch->has_diverged = true;
     sw_course_count(c, SW_TALLY_UNKNOWN, day, is_unknown);
-    if (!asks) {
+    if (asks)
+        enter_for(c, PHASE_ASKING, day, fmax(1, sw_mean_or(c->b->outcomes->asking_days, 2)));
+    else
         call_for_visit(c, day);
+    if (!asks && sw_open_question(c->e, c->subject) == SW_NONE)
         return;
-    }
-    enter_for(c, PHASE_ASKING, day, fmax(1, sw_mean_or(c->b->outcomes->asking_days, 2)));
     c->branch->will_visit = sw_course_poll(c, day);
     sw_course_count(c, SW_TALLY_POLLS, day, c->branch->is_drawn);
     if (sw_is_area(c->subject) && is_unknown)
@@ -191,15 +190,6 @@ static void estimate_visit(const struct sw_course *c, sw_day day)
     enter(c, PHASE_CLOSED, day, ENDING_ANSWERED);
 }
 
-/* Returns how an estimated case will end. */
-static enum sw_ending estimated_ending(const struct sw_course *c)
-{
-    return c->branch->phase == PHASE_ASKING && !c->branch->will_visit &&
-                   !sw_votes_say_copes(c->e, newest_case(c))
-               ? ENDING_SILENT
-               : ENDING_ANSWERED;
-}
-
 static void end_estimated_phase(const struct sw_course *c)
 {
     const struct sw_branch *br = c->branch;
@@ -211,7 +201,7 @@ static void end_estimated_phase(const struct sw_course *c)
     else if (br->phase == PHASE_HELPING)
         enter_for(c, PHASE_CLEARED, br->phase_until, FOLLOW_UP_DAYS);
     else
-        enter(c, PHASE_CLOSED, br->phase_until, estimated_ending(c));
+        enter(c, PHASE_CLOSED, br->phase_until, ENDING_ANSWERED);
 }
 
 /* ---- cases that follow the record --------------------------------------------------------- */
@@ -454,24 +444,17 @@ bool sw_course_follow(const struct sw_course *c, const struct sw_evaluation *f)
 }
 
 /* Returns the first day on which the answer can expire if the case ends on the day `ends`. */
-static sw_day answer_expiry(const struct sw_course *c, sw_day ends, bool is_silent)
+static sw_day answer_expiry(const struct sw_course *c, sw_day ends)
 {
     int32_t shortest = INT32_MAX;
-    int32_t longest = 0;
 
     for (uint32_t i = 0; i < c->state->n_hits && ends != SW_DAY_NEVER; i++) {
         int32_t days = c->e->rules->rule[c->state->hits[i].rule].again_after;
 
-        if (days > 0 && sw_hit_counts(&c->state->hits[i])) {
-            shortest = days < shortest ? days : shortest;
-            longest = days > longest ? days : longest;
-        }
+        if (days > 0 && days < shortest && sw_hit_counts(&c->state->hits[i]))
+            shortest = days;
     }
-    if (longest == 0)
-        return SW_DAY_NEVER;
-    if (is_silent && longest > SILENT_DAYS) /* see sw_coping_shorten() */
-        shortest -= longest - SILENT_DAYS;
-    return ends + (shortest > 0 ? shortest : 1);
+    return shortest == INT32_MAX ? SW_DAY_NEVER : ends + shortest;
 }
 
 sw_day sw_course_due(const struct sw_course *c)
@@ -481,7 +464,7 @@ sw_day sw_course_due(const struct sw_course *c)
     sw_day due = SW_DAY_NEVER;
 
     if (br->followed == 0 && br->phase > PHASE_BACKFILL && br->phase != PHASE_CLEARED)
-        return answer_expiry(c, br->phase_until, estimated_ending(c) == ENDING_SILENT);
+        return answer_expiry(c, br->phase_until);
     /* A case that is reopened ends several times, and a later answer may expire sooner. */
     for (uint32_t i = br->position;
          br->followed != 0 && i < r->entries.n && r->entries.at[i].day < due; i++) {
@@ -497,8 +480,7 @@ sw_day sw_course_due(const struct sw_course *c)
             continue;
         if (is_rewound(x))
             return x->day + 1; /* the earlier answer may expire on any day */
-        /* The votes of an estimate are not drawn yet, so allow for the earliest expiry. */
-        expiry = answer_expiry(c, x->day, x->ending == ENDING_SILENT || outlasts_record(c, x));
+        expiry = answer_expiry(c, x->day);
         due = expiry < due ? expiry : due;
     }
     return due;

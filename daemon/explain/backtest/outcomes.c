@@ -87,7 +87,7 @@ static enum sw_ending ending_of(const struct sw_workflow *w, uint8_t outcome)
         if (results_from(w, outcome, w->start, by_engine[i]))
             return ENDING_BY_ENGINE;
     }
-    return results_from(w, outcome, w->asking, ON_DUE) ? ENDING_SILENT : ENDING_ANSWERED;
+    return ENDING_ANSWERED;
 }
 
 /* Fills *entry with the state in a step's data. Returns false if it has none that is known. */
@@ -293,7 +293,7 @@ static void measure_household(struct sw_outcomes *o, const struct sw_subject_rec
             visits = &o->visits[state.level == o->rules->n_levels];
             observe(visits, 1);
             /* A longer wait is that of a case from before go-live. */
-            if (state.value == PHASE_VISITING && x->day - state.day <= SILENT_DAYS)
+            if (state.value == PHASE_VISITING && x->day - state.day <= ALERT_VISIT_DAYS)
                 observe(&o->visit_days, x->day - state.day);
         } else if (x->value == state.value) {
             state.level = x->level;

@@ -18,10 +18,12 @@ enum sw_phase {
     PHASE_CLEARED /* declared out of risk, and open for the follow-up checks */
 };
 
+/* The most days by which a visit can follow an alert and still be taken for its result. */
+enum { ALERT_VISIT_DAYS = 30 };
+
 /* The reason why a case was closed or cleared. */
 enum sw_ending {
     ENDING_ANSWERED,  /* people found that the family copes */
-    ENDING_SILENT,    /* no informant answered */
     ENDING_BY_ENGINE, /* the risk was over, or the case was merged or discarded */
     ENDING_WITHDRAWN
 };

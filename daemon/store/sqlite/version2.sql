@@ -1,2 +1,10 @@
 -- version2.sql - the migration from the database of release 1.0 (schema.sql) to that of 2.0. A new
 -- database is made by running both files.
+
+-- A person's texts are bundled, and no longer limited by the month.
+ALTER TABLE receiver DROP COLUMN month;
+ALTER TABLE receiver DROP COLUMN in_month;
+ALTER TABLE receiver DROP COLUMN digests;
+ALTER TABLE receiver DROP COLUMN had_questions;
+ALTER TABLE receiver ADD COLUMN reminded_at INTEGER; -- time of the last reminder text
+UPDATE receiver SET reminded_at = 0;

@@ -15,8 +15,8 @@ clocks:
 
 # ---- 少打扰 ----
 quiet: {from: "21:00", until: "07:00"}
-budget: {day: 5, month: 30, digest: "08:00"}
-group: {minutes: 30, first: now}
+budget: {day: 5, digest: "08:00"}
+group: {minutes: 30, first: now, reminder_hours: 0}
 storm: {factor: 10, least: 30, days: 28, local: 0.8}
 silence: {share: 0.1, longest: 90d}
 activation: {households: 300, cases: 300, tasks: 1000}
