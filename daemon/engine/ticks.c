@@ -58,14 +58,14 @@ void sw_timers_drop_stale(struct sw_engine *e)
 
 /* Advances the engine's time to `when`, but not beyond the arrival time of the current input. First
  * sends the messages that are due at the old time. Returns false, without advancing, if there were
- * more of them than one tick may send. */
+ * more of them than one tick may send, or if one of them now waits for a time before `when`. */
 static bool advance_to(struct sw_engine *e, sw_time when)
 {
     if (when > e->ctx.received)
         when = e->ctx.received;
     if (when <= e->now)
         return true;
-    if (!sw_flush_cases(e))
+    if (!sw_flush_cases(e) || (next_timer(e) != NULL && next_timer(e)->when < when))
         return false;
     e->now = when;
     return true;

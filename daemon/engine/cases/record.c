@@ -261,16 +261,27 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
 
 /* ---- writing each case once --------------------------------------------------------------- */
 
+/* Checks whether a step of this input, which may be SW_NONE, was added at the present moment. One
+ * tick can pass through several moments. */
+static bool is_current(const struct sw_engine *e, uint32_t step)
+{
+    return step != SW_NONE && e->ctx.fx->steps.at[step].at == e->now;
+}
+
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
+    struct sw_change *change;
 
     if (c->change == 0) {
         *SW_ADD(e->cases->changes) = (struct sw_change){
             .index = index, .step = SW_NONE, .evidence = SW_NONE, .row = SW_NONE};
         c->change = e->cases->changes.n;
     }
-    return &e->cases->changes.at[c->change - 1];
+    change = &e->cases->changes.at[c->change - 1];
+    if (!is_current(e, change->step))
+        change->step = SW_NONE;
+    return change;
 }
 
 uint32_t sw_changed_case(const struct sw_engine *e, uint32_t i)
@@ -295,10 +306,10 @@ void sw_case_changed(struct sw_engine *e, uint32_t index)
 
 /* Returns the step in which the case's state and evidence are to be stored. That is the first step
  * added since the case's row was last written or, if there is none, the step used for that write.
- * If the input has added no step, as when only the deadline moved, one is added. */
+ * If this moment has no step, as when only the deadline moved, one is added. */
 static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *c)
 {
-    if (c->step == SW_NONE && c->evidence == SW_NONE)
+    if (c->step == SW_NONE && !is_current(e, c->evidence))
         sw_step(e, c->index, STEP_CHANGED, "现为%.4g分", e->cases->at[c->index].score);
     if (c->step != SW_NONE)
         c->evidence = c->step;
