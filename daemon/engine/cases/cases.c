@@ -446,9 +446,11 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
 }
 
 /* Checks whether the subject has just risen to orange or red, or has a new cause that sets such a
- * level by itself. */
-static bool has_serious_news(const struct sw_engine *e, uint32_t subject, bool risen)
+ * level by itself, or a large new cost at such a level. */
+static bool has_serious_news(const struct sw_engine *e, uint32_t subject,
+                             const struct sw_evaluation *f)
 {
+    const uint8_t level = sw_subject_of(e, subject)->level;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
@@ -457,7 +459,7 @@ static bool has_serious_news(const struct sw_engine *e, uint32_t subject, bool r
             sw_level_is_serious(e, e->rules->rule[hits[i].rule].hard))
             return true;
     }
-    return risen && sw_level_is_serious(e, sw_subject_of(e, subject)->level);
+    return f->has_large_cost || (level > f->level_before && sw_level_is_serious(e, level));
 }
 
 /* Checks whether serious news reaches a household that is about to leave monitoring. Somebody then
@@ -469,7 +471,7 @@ static bool interrupts_exit(const struct sw_engine *e, uint32_t subject,
 
     return index != SW_NONE && !f->is_rollback &&
            e->rules->workflow->state[e->cases->at[index].state].procedure == PROCEDURE_EXIT &&
-           has_serious_news(e, subject, sw_subject_of(e, subject)->level > f->level_before);
+           has_serious_news(e, subject, f);
 }
 
 /* Updates the case's clock after serious news. A pause until a date ends, because its approver did
@@ -537,7 +539,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     const char *quiet =
         is_new || interrupts ? NULL : why_quiet(e, &e->cases->at[index], f, is_known);
     bool asks = sw_case_is_asking(e, &e->cases->at[index]) ||
-                (news == NEW_QUESTION && !is_new && !has_serious_news(e, subject, risen));
+                (news == NEW_QUESTION && !is_new && !has_serious_news(e, subject, f));
     enum sw_step step = is_new ? STEP_RAISED : risen ? STEP_RISEN : STEP_CAUSE;
     bool comes_back = is_first && e->cases->at[index].earlier != SW_NONE;
     uint32_t rule = SW_NONE;
@@ -564,7 +566,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_step(e, index, STEP_NOT_SENT, "%s", quiet);
         sw_case_mark_notified(e, index, false);
     } else if (loud || f->new_cause || again || comes_back) {
-        if (has_serious_news(e, subject, risen))
+        if (has_serious_news(e, subject, f))
             follow_serious_news(e, index);
         if ((is_new && !is_first) || (comes_back && !loud && !f->new_cause))
             renew_causes(e, subject);
