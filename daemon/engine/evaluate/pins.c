@@ -55,6 +55,14 @@ static bool is_on(const struct sw_hit *hit)
     return hit != NULL && (hit->state == HIT_ON || hit->state == HIT_CARRIED);
 }
 
+/* Checks whether the rule holds only during monitoring, and the household's exit was approved
+ * today. Several people have agreed to that. */
+static bool ended_with_exit(const struct pinning *p, const struct sw_rule *r)
+{
+    return !r->blocks_exit && !sw_is_area(p->subject) && !sw_is_monitored(p->e, p->subject) &&
+           sw_subject_of(p->e, p->subject)->coping_since == p->e->today;
+}
+
 /* Checks whether `wanted` is a cause that the subject lacks now, or has with fewer points. */
 static bool is_weakened(const struct pinning *p, const struct sw_hit *wanted)
 {
@@ -62,7 +70,7 @@ static bool is_weakened(const struct pinning *p, const struct sw_hit *wanted)
     const struct sw_hit *now = sw_hit_find(p->e, p->subject, wanted->rule);
 
     return is_on(wanted) && !r->task && sw_rule_in_force(r, p->e->today) &&
-           (!is_on(now) || now->score < wanted->score);
+           (!is_on(now) || now->score < wanted->score) && !ended_with_exit(p, r);
 }
 
 /* Checks whether the points that the subject lacks of `wanted` cost it a serious level. `least` is
