@@ -59,9 +59,10 @@ static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice
 
 bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n)
 {
+    /* Before the clock's first stage, a reminder is made by hand or for an undelivered alert. */
     return e->rules->sending.reminder_hours > 0 && sw_is_prompt(n->kind) &&
-           (n->to & TEAM_BIT) == 0 && n->knows && !n->only_asked &&
-           !sw_is_for_overdue_digest(e, n) && sw_silence_of(e, n) == SW_NONE;
+           sw_case_at(e, n->index)->clock.done > 0 && (n->to & TEAM_BIT) == 0 && n->knows &&
+           !n->only_asked && !sw_is_for_overdue_digest(e, n) && sw_silence_of(e, n) == SW_NONE;
 }
 
 /* Checks whether the notice `n` may share one message with the notice `ctx`, and sets *key so that
