@@ -22,11 +22,17 @@ roles:
 # 例：红色的同时抄送乡镇
 #   - {route: 红色, levels: [red], copy: [township]}
 routes:
+  - route: 设施加灾情 # 设施还没修好，村里又停水、受灾：工作队也要知道
+    rules: [facility]
+    levels: [orange, red]
+    owner: [keeper, township, county]
+    notify: [keeper, team]
+    ask: [village, team]
   - route: 设施 # 坏了七天没修好，先找管护员，过了时限报乡镇
     rules: [facility]
     owner: [keeper, township, county]
     notify: [keeper]
-    ask: [village, team] # 这期间村里停水、受灾
+    ask: [village, team] # 这期间农产品卖不上价
   - route: 一般
     owner: [cadre, team, township, county]
     notify: [cadre, team]

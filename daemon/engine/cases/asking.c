@@ -216,6 +216,18 @@ uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject)
     return newest == NULL ? SW_NONE : newest->rule;
 }
 
+bool sw_has_only_questions(const struct sw_engine *e, uint32_t subject)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (sw_is_cause(e, &hits[i]) && e->rules->rule[hits[i].rule].question.n == 0)
+            return false;
+    }
+    return true;
+}
+
 int32_t sw_vote_count(const struct sw_case *c, enum sw_vote said)
 {
     int32_t n = 0;
@@ -575,16 +587,9 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
  * the area's own team, below red, if every cause is a rule with a `question`. */
 static bool names_answer_alert(const struct sw_engine *e, const struct sw_case *c, uint32_t by)
 {
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        if (sw_is_cause(e, &hits[i]) && e->rules->rule[hits[i].rule].question.n == 0)
-            return false;
-    }
     return e->rules->workflow->asking != WORKFLOW_REFUSED && !sw_case_is_asking(e, c) &&
            sw_case_waits(e, c) && c->verdict == VERDICT_NONE && !sw_level_is_urgent(e, c->level) &&
-           sw_is_own_visitor(e, c, by);
+           sw_is_own_visitor(e, c, by) && sw_has_only_questions(e, c->subject);
 }
 
 void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n)

@@ -504,6 +504,8 @@ const struct sw_asked *sw_vote_of(const struct sw_case *c, uint32_t cadre);
 /* Returns the rule with a `question` for residents that most recently began to hold for the
  * subject, or SW_NONE if no such rule holds. */
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject);
+/* Checks whether every cause of the subject is a rule with a `question`. */
+bool sw_has_only_questions(const struct sw_engine *e, uint32_t subject);
 /* Clears the case's list of the informants who were asked, with their votes. With `keeps_answers`,
  * removes only those whose answer is still awaited. */
 void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers);

@@ -128,15 +128,17 @@ uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index)
 }
 
 /* Returns the rule that a notice's message names as the cause. That is the rule for which the
- * notice was created, if it is still true and either the notice announces it as a new cause or no
- * rule sets the level by itself. Otherwise it is sw_leading_cause(). */
+ * notice was created, if it is still true and either the notice announces it as a new cause, or as
+ * an area's rise, or no rule sets the level by itself. Otherwise it is sw_leading_cause(). */
 static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_hit *hit =
         n->rule == SW_NONE ? NULL : sw_hit_find(e, sw_case_at(e, n->index)->subject, n->rule);
 
     return hit != NULL && sw_hit_counts(hit) &&
-                   (n->kind == NOTICE_CAUSE || level_setter(e, n->index) == SW_NONE)
+                   (n->kind == NOTICE_CAUSE ||
+                    (n->kind == NOTICE_RISE && sw_is_area(sw_case_at(e, n->index)->subject)) ||
+                    level_setter(e, n->index) == SW_NONE)
                ? n->rule
                : sw_leading_cause(e, n->index);
 }
@@ -252,12 +254,12 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
 }
 
 /* Checks whether the notice is an area's alert for a rule with a `question`, which informants are
- * being asked too. */
+ * being asked too. The case must have no other cause, since the answer "nobody" ends it. */
 static bool asks_for_names(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
 
-    return sw_is_alert(n->kind) && n->rule != SW_NONE && e->rules->rule[n->rule].question.n > 0 &&
+    return sw_is_alert(n->kind) && sw_has_only_questions(e, c->subject) &&
            sw_open_question(e, c->subject) != SW_NONE && c->vote[0].cadre != SW_NONE;
 }
 
