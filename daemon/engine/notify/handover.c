@@ -59,14 +59,13 @@ static void queue_handover(struct sw_engine *e, struct sw_due *t, size_t n)
     }
 }
 
-/* Queues an advisory for the cadre of a case that waits for votes, unless that phone has had one.
- */
+/* Queues an advisory for the cadre of a case that waits for votes, if the case is new to them. */
 static void advise_newcomer(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_notice_request request = sw_notice_request_for(e, index, NOTICE_ADVISORY);
 
-    if (sw_respondent_of_phone(e, c, e->registry.cadre[c->acting].phone) != SW_NONE)
+    if (sw_notice_of(e, c->acting, index) != NULL)
         return;
     sw_notice_allow_answer(e, c->acting, index);
     sw_notice_queue(e, c->acting, &request);

@@ -250,6 +250,19 @@ static void list_refused(const struct dialogue *t, uint32_t index,
     item->against = objects ? sw_case_at(e, index)->verdict_by : SW_NONE;
 }
 
+/* Credits "helped already" to the case's cadre if that phone was also asked for a vote. Only the
+ * cadre's advisory offers this answer. */
+static void credit_help_to_cadre(const struct dialogue *t, uint32_t index, struct sw_act *a)
+{
+    const struct sw_case *c = sw_case_at(t->e, index);
+
+    if (a->event != ON_HELPED || !sw_case_is_asking(t->e, c) || c->acting == SW_NONE ||
+        c->acting == a->by || t->e->registry.cadre[c->acting].phone != t->phone)
+        return;
+    a->by = c->acting;
+    a->is_vote = false;
+}
+
 static void apply_answer(const struct dialogue *t, uint32_t index,
                          const struct sw_reply_answer *answer)
 {
@@ -269,6 +282,7 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
         (a.is_vote || sw_case_is_asking(e, sw_case_at(e, index)) ||
          !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
         return; /* The reply is only a thank-you, so it does not change the case. */
+    credit_help_to_cadre(t, index, &a);
     if (sw_case_needs_detail(e, index, &a)) {
         ask_words(t, index, answer, &a);
         return;
