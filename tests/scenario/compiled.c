@@ -18,6 +18,7 @@ void __wrap_sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *print);
 struct compiled {
     struct sw_buf packed;
     struct sw_ruleset *rules;
+    struct sw_diag warnings;
     uint64_t print[RULES_MAX];
 };
 
@@ -52,6 +53,12 @@ static bool has_same_files(const struct sw_bundle *a, const struct sw_bundle *b)
     return is_same;
 }
 
+static void copy_diagnostics(struct sw_diag *to, const struct sw_diag *from)
+{
+    for (const struct sw_diagnostic *d = from->first; d != NULL; d = d->next)
+        sw_diag_add(to, d->severity, d->at, "%.*s", SW_STR_ARG(d->message));
+}
+
 struct sw_ruleset *__wrap_sw_ruleset_build(struct sw_bundle *b, const char *dir,
                                            struct sw_diag *diag)
 {
@@ -60,12 +67,14 @@ struct sw_ruleset *__wrap_sw_ruleset_build(struct sw_bundle *b, const char *dir,
     for (size_t i = 0; i < known.n; i++) {
         if (has_same_files(known.at[i].rules->bundle, b)) {
             sw_bundle_free(b);
+            copy_diagnostics(diag, &known.at[i].warnings);
             return sw_ruleset_ref(known.at[i].rules);
         }
     }
     made.rules = __real_sw_ruleset_build(b, dir, diag);
     if (made.rules == NULL)
         return NULL;
+    copy_diagnostics(&made.warnings, diag);
     sw_bundle_pack(made.rules->bundle, &made.packed);
     __real_sw_rules_fingerprint(made.rules, made.print);
     *SW_ADD(known) = made;

@@ -952,7 +952,10 @@ static void do_amend(struct play *p, struct sw_str *word, size_t n)
     sw_jw_end(&w);
     sw_ruleset_free(p->ruleset);
     p->ruleset = sw_ruleset_build(sw_bundle_unpack(sw_buf_view(&packed), NULL), "", &diag);
-    sw_diag_print(&diag, stdout);
+    if (p->ruleset == NULL)
+        sw_diag_print(&diag, stdout);
+    sw_buf_clear(&p->diagnostics);
+    sw_diag_format(&diag, &p->diagnostics);
     if (!found || p->ruleset == NULL)
         bail(p, "the amended rules do not load");
     sw_diag_free(&diag);
@@ -1671,14 +1674,24 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 static size_t length_limit(const struct sent *s)
 {
     enum { ALWAYS_LISTS = 7 }; /* the later kinds may also be about a single case */
-    static const char *const lists[] = {"many",    "digest", "handover", "clarify",     "ended",
-                                        "overdue", "weekly", "question", "confirmation"};
+    static const char *const lists[] = {"many",         "digest",   "handover", "clarify",
+                                        "ended",        "overdue",  "weekly",   "question",
+                                        "confirmation", "advisory", "remind",   "escalate"};
 
     for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
         if (strcmp(s->kind, lists[i]) == 0 && (i < ALWAYS_LISTS || strstr(s->body, "、") != NULL))
             return 134;
     }
     return 70;
+}
+
+/* expect diagnostic TEXT: a warning about the rules of the newest `amend` line contains the text */
+static bool expect_diagnostic(struct play *p, struct sw_str *word, size_t n)
+{
+    if (n < 3)
+        bail(p, "which text?");
+    return p->diagnostics.n > 0 &&
+           memmem(p->diagnostics.p, p->diagnostics.n, word[2].p, word[2].n) != NULL;
 }
 
 /* expect short: every text fits into one SMS segment, and every list into two */
@@ -1964,6 +1977,7 @@ static const struct {
     {"erased", expect_erased},
     {"confirmations", expect_messages},
     {"warnings", expect_warnings},
+    {"diagnostic", expect_diagnostic},
     {"work", expect_work},
     {"endings", expect_messages},
     {"next", expect_next},
@@ -2297,6 +2311,7 @@ void play_end(struct play *p)
     sw_buf_free(&p->register_diff);
     sw_buf_free(&p->preview);
     sw_buf_free(&p->ahead);
+    sw_buf_free(&p->diagnostics);
     free(p->snapshot);
     remove_folder(p->folder);
     if (p->is_on_postgres)

@@ -80,6 +80,7 @@ struct play {
     size_t n_type_counts, cap_type_counts;
     struct sw_buf preview;     /* preview of the newest rule change */
     struct sw_buf ahead;       /* preview for the day its dated parameters change; may be empty */
+    struct sw_buf diagnostics; /* warnings about the rules of the newest `amend` line */
     long crash_every;          /* lines between restarts; 0: none */
     bool is_another;           /* the state differed after a restart */
     bool is_surprised;         /* a rule change differed from its preview */
