@@ -1,6 +1,6 @@
 /* A property test of the limits on notifications. It simulates months of a county in which alerts
  * are randomly raised, escalated, retracted, answered, silenced and held. At all times:
- *   - only top-level alerts exceed a person's budget, and there is at most one digest a day;
+ *   - an alert waits only briefly to be bundled, and a person's lists of reminders are hours apart;
  *   - only top-level alerts are sent during quiet hours;
  *   - nothing is lost: a household's cadre receives the case number in some message, or the case
  *     records why not;
@@ -16,8 +16,8 @@ enum {
     HOUSEHOLDS = 48,
     CADRES = 6,
     DAYS = 100,
-    PER_DAY = 2,
-    PER_MONTH = 12,
+    BUNDLE_MINUTES = 30,
+    REMINDER_HOURS = 6,
     CASES_MAX = 4096,
     EVENTS_KEPT = 64
 };
@@ -57,7 +57,7 @@ static const char messages_text[] = "withdrawn: \"更正({{level}}):编号{{case
                                     "ask: \"待办({{level}}):编号{{case}}\"\n"
                                     "area_ask: \"待办({{level}}):编号{{case}}\"\n"
                                     "quiet: {from: \"21:00\", until: \"07:00\"}\n"
-                                    "budget: {day: 2, month: 12, digest: \"08:00\"}\n"
+                                    "budget: {day: 2, digest: \"08:00\"}\n"
                                     "group: {minutes: 30, first: now}\n"
                                     "storm: {factor: 2, least: 4, days: 28}\n"
                                     "silence: {share: 0.6, longest: 20d}\n";
@@ -71,13 +71,12 @@ struct seen {
     struct sw_ruleset *both[2]; /* the active rules are one of these */
     struct tap_random random;
     struct outside by_case[CASES_MAX][CADRES];
-    uint16_t in_day[CADRES][DAYS + 400], in_month[CADRES][40], digests[CADRES][DAYS + 400];
     uint16_t overdue[CADRES][DAYS + 400];
     sw_day first;
     char reversible[EVENTS_KEPT][2][32]; /* household, id */
     size_t n_reversible;
-    sw_time digest_at[CADRES];
-    size_t over_day, over_month, over_digests, in_quiet, too_long;
+    sw_time reminded_at[CADRES];
+    size_t delayed, early_reminders, over_digests, in_quiet, too_long;
     /* counters that prove each path was exercised */
     size_t messages, deferred, held, muted, grouped, digest, neutral;
 };
@@ -121,6 +120,7 @@ static bool is_list(const struct sw_message_row *m)
 {
     return sw_str_is(m->kind, "many") || sw_str_is(m->kind, "digest") ||
            sw_str_is(m->kind, "handover") || sw_str_is(m->kind, "overdue") ||
+           sw_str_has(m->body, "件,最急的") ||
            (sw_str_is(m->kind, "ended") && memmem(m->body.p, m->body.n, "了结1件", 10) == NULL);
 }
 
@@ -128,7 +128,6 @@ static void inspect_message(struct county *c, const struct sw_message_row *m)
 {
     const struct sw_zone *zone = c->rules->schema->zone;
     sw_day day = sw_zone_day(zone, m->created);
-    struct sw_civil civil = sw_civil_of(day);
     int64_t minute = (m->created - sw_zone_midnight(zone, day)) / (60 * SW_SECOND);
     uint32_t cadre = cadre_of(m->to);
 
@@ -143,26 +142,28 @@ static void inspect_message(struct county *c, const struct sw_message_row *m)
         c->seen.over_digests += ++c->seen.overdue[cadre][day - c->seen.first] > 1;
         return;
     }
+    if (sw_str_is(m->kind, "remind") && is_list(m)) {
+        c->seen.early_reminders +=
+            m->created - c->seen.reminded_at[cadre] < REMINDER_HOURS * 3600 * SW_SECOND;
+        c->seen.reminded_at[cadre] = m->created;
+    }
     if (is_red(m) && !sw_str_is(m->kind, "digest"))
         return;
     c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
-    if (sw_str_is(m->kind, "digest")) {
-        c->seen.digest++;
-        if (c->seen.digest_at[cadre] != m->created) /* one digest may take several messages */
-            c->seen.over_digests += ++c->seen.digests[cadre][day - c->seen.first] > 1;
-        c->seen.digest_at[cadre] = m->created;
-        return;
+    c->seen.digest += sw_str_is(m->kind, "digest");
+}
+
+/* Counts the notices, other than reminders and end notices, that wait too long to be bundled. */
+static void inspect_waits(struct county *c)
+{
+    const sw_time latest = c->e->now + BUNDLE_MINUTES * 60 * SW_SECOND;
+
+    for (uint32_t i = 0; i < c->e->notify->notices.n; i++) {
+        const struct sw_notice *n = sw_notice_get(c->e, i);
+
+        if (n->waits == WAIT_BUDGET || (n->waits == WAIT_GROUP && sw_is_alert(n->kind)))
+            c->seen.delayed += n->until > latest;
     }
-    if (memmem(m->body.p, m->body.n, "件在办", 9) != NULL)
-        return; /* a list of handed-over cases counts towards no budget */
-    /* No budget holds back the morning's end notices, and they count only towards the day's. */
-    if (sw_str_is(m->kind, "ended") && minute <= 8 * 60) {
-        c->seen.in_day[cadre][day - c->seen.first]++;
-        return;
-    }
-    c->seen.over_day += ++c->seen.in_day[cadre][day - c->seen.first] > PER_DAY;
-    c->seen.over_month +=
-        ++c->seen.in_month[cadre][civil.month + 12 * (civil.year - 2026)] > PER_MONTH;
 }
 
 static void inspect_step(struct county *c, const struct sw_step_row *s)
@@ -183,6 +184,7 @@ static void observe(struct county *c)
         inspect_message(c, &c->fx.messages.at[i]);
     for (size_t i = 0; i < c->fx.steps.n; i++)
         inspect_step(c, &c->fx.steps.at[i]);
+    inspect_waits(c);
     if (c->seq % 16 == 0)
         county_restart(c);
 }
@@ -445,9 +447,9 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
          "%zu settled with their correction",
          sw_case_count(c.e), c.seen.messages, c.seen.deferred, c.seen.held, c.seen.muted,
          c.seen.grouped, c.seen.digest, c.seen.neutral);
-    is_int_named((int64_t)c.seen.over_day, 0, "nobody gets more a day than the budget but red");
-    is_int_named((int64_t)c.seen.over_month, 0, "nor a month");
-    is_int_named((int64_t)c.seen.over_digests, 0, "nor more than one digest a day");
+    is_int_named((int64_t)c.seen.delayed, 0, "no alert waits long to be bundled");
+    is_int_named((int64_t)c.seen.early_reminders, 0, "a person's reminders are hours apart");
+    is_int_named((int64_t)c.seen.over_digests, 0, "overdue cases are summed up once a day");
     is_int_named((int64_t)c.seen.in_quiet, 0, "nobody is woken but by red");
     is_int_named((int64_t)c.seen.too_long, 0,
                  "a text of one family fits one message, one of several two");
@@ -566,14 +568,14 @@ static void test_held_once(void)
 
 /* ---- many at once ------------------------------------------------------------------------- */
 
-/* No storm is held, and the second of two villages' alerts must wait for the digest. */
+/* No storm is held, and the second of two villages' alerts exceeds the day's budget. */
 static const char tight_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
-                                 "budget: {day: 1, month: 40, digest: \"08:00\"}\n"
+                                 "budget: {day: 1, digest: \"08:00\"}\n"
                                  "group: {minutes: 30, first: now}\n"
                                  "storm: {factor: 2, least: 100000, days: 28}\n";
 
-/* At night, n cadres each get a case in two villages. Each must get one alert in the morning and a
- * digest an hour later. */
+/* At night, n cadres each get a case in two villages. Each must get both when the quiet hours
+ * end, since they have waited long enough. */
 static void notify_many(int n)
 {
     static struct county c;
@@ -602,9 +604,7 @@ static void notify_many(int n)
     }
     is_int_named(sw_notices_waiting(c.e), 2 * n, "two letters a cadre wait");
     pass_to(&c, midnight + 7 * 3600 * SW_SECOND);
-    is_int_named(sw_notices_waiting(c.e), n, "half of them go in the morning");
-    pass_to(&c, midnight + 8 * 3600 * SW_SECOND);
-    is_int_named(sw_notices_waiting(c.e), 0, "the others in digests");
+    is_int_named(sw_notices_waiting(c.e), 0, "all go in the morning");
     close_county(&c);
 }
 

@@ -1,11 +1,12 @@
 /* Simulates a year of a synthetic county on a fake clock, with rules that alert immediately. Cadres
  * answer late, wrongly, twice or never, and the engine is repeatedly restored from its last
  * snapshot and the log. After every input, each open case must have one owner and one timer, each
- * closed case must have an outcome and a reason, and only red alerts may exceed a person's budget.
+ * closed case must have an outcome and a reason, and no text may wait long for a digest.
  * SEED=n repeats a run, and HOUSEHOLDS=n sets the size of the county. */
 #include "../replica.h"
 #include "../tap.h"
 #include "county_help.h"
+#include "engine/notify/notify_internal.h"
 #include "snapshot_help.h"
 #include "year_restart.h"
 #include <shouwang/base/file.h>
@@ -24,20 +25,13 @@ struct answer {
     char phone[SW_PHONE_SIZE];
 };
 
-struct sent_to {
-    char phone[SW_PHONE_SIZE];
-    sw_day day;
-    int32_t month, in_day, in_month; /* numbers of alerts */
-};
-
 struct year {
     struct tap_random dice;
     struct sw_engine *e;
     struct sw_effects fx;
     struct sw_heap due; /* (instant, answer) */
     struct answer *answer;
-    struct sent_to *sent;
-    size_t answers, answer_cap, phones, phone_cap;
+    size_t answers, answer_cap;
     int64_t seq;
     struct books books;
     struct replica replica;
@@ -48,7 +42,7 @@ struct year {
     size_t logged, log_cap;
     uint32_t inputs, replies, kills;
     uint32_t refused, alerts, ended, cleared, relapsed;
-    uint32_t unowned, unclocked, nameless, overrun, changed;
+    uint32_t unowned, unclocked, nameless, delayed, changed;
 };
 
 /* ---- invariants --------------------------------------------------------------------------- */
@@ -134,47 +128,23 @@ static void inspect_ends(struct year *y)
     sw_arena_free(&arena);
 }
 
-static struct sent_to *page_of(struct year *y, struct sw_str phone)
-{
-    sw_day today = y->e->today;
-    int32_t month = sw_civil_of(today).month;
-    struct sent_to *p = NULL;
-
-    for (size_t i = 0; i < y->phones && p == NULL; i++) {
-        if (sw_str_is(phone, y->sent[i].phone))
-            p = &y->sent[i];
-    }
-    if (p == NULL) {
-        y->sent = sw_grow(y->sent, &y->phone_cap, y->phones + 1, sizeof(*y->sent));
-        p = &y->sent[y->phones++];
-        *p = (struct sent_to){.day = today};
-        snprintf(p->phone, sizeof(p->phone), "%.*s", SW_STR_ARG(phone));
-    }
-    if (p->month != month)
-        p->in_month = 0;
-    if (p->day != today)
-        p->in_day = 0;
-    p->day = today;
-    p->month = month;
-    return p;
-}
-
 static bool is_alert_kind(struct sw_str kind)
 {
     return sw_str_is(kind, "alert") || sw_str_is(kind, "rise") || sw_str_is(kind, "cause");
 }
 
-static void count_budget(struct year *y, const struct sw_message_row *m)
+/* Checks that no notice waits longer for a digest than `group.minutes`. */
+static void inspect_waits(struct year *y)
 {
     const struct sw_engine *e = y->e;
-    struct sent_to *p = page_of(y, m->to);
-    const struct sw_sending *bound = &e->rules->sending;
+    const sw_time latest = e->now + (sw_time)e->rules->sending.group_minutes * 60 * SW_SECOND;
 
-    if (!is_alert_kind(m->kind) || m->number == 0 ||
-        sw_level_is_urgent(e, sw_case_at(e, (uint32_t)(m->number - FIRST_CASE))->level))
-        return;
-    if ((++p->in_day > bound->per_day || ++p->in_month > bound->per_month) && y->overrun++ == 0)
-        note("%s: %d alerts on day %d, %d in its month", p->phone, p->in_day, p->day, p->in_month);
+    for (uint32_t i = 0; i < e->notify->notices.n; i++) {
+        const struct sw_notice *n = sw_notice_get(e, i);
+
+        if (n->waits == WAIT_BUDGET && n->until > latest && y->delayed++ == 0)
+            note("a notice of case %u waits too long on day %d", FIRST_CASE + n->index, e->today);
+    }
 }
 
 /* ---- cadres ------------------------------------------------------------------------------- */
@@ -246,10 +216,9 @@ static void react(struct year *y, const struct sw_message_row *m)
 static void take_effects(struct year *y)
 {
     inspect_ends(y);
+    inspect_waits(y);
     for (size_t i = 0; i < y->fx.messages.n; i++) {
         y->alerts += is_alert_kind(y->fx.messages.at[i].kind);
-        if (y->fx.messages.at[i].to.n > 0)
-            count_budget(y, &y->fx.messages.at[i]);
         react(y, &y->fx.messages.at[i]);
     }
     for (size_t i = 0; i < y->fx.steps.n; i++)
@@ -519,7 +488,7 @@ int main(int argc, char **argv)
     is_int_named(y.unowned, 0, "each open case has one owner at every moment");
     is_int_named(y.unclocked, 0, "each open case has one next deadline, or a pause with an end");
     is_int_named(y.nameless, 0, "no case ends without an outcome and a reason");
-    is_int_named(y.overrun, 0, "nobody is sent more than the day's budget but for what is red");
+    is_int_named(y.delayed, 0, "a busy day delays a text only briefly");
     ok_named(y.kills > 5, "the engine was killed again and again");
     is_int_named(y.changed, 0, "and came back as it was");
     replica_compare(&y.replica, y.e);
@@ -533,6 +502,5 @@ int main(int argc, char **argv)
     sw_arena_free(&y.bodies);
     free(y.log);
     free(y.answer);
-    free(y.sent);
     return done_testing();
 }
