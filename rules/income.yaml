@@ -1,4 +1,4 @@
-# 收入排队：人均收入减估算的支出和损失，和监测线比，找没有大花销、悄悄沉下去的户。不发短信，不立案。
+# 收入排队：主要按人均收入排先后，减去刚性支出和监测线比，找没有大花销、悄悄沉下去的户。不发短信，不立案。
 # 看一个村：shouwang income list --area 村的编码。页面按名字找这里的参数、算式和规则，名字不要改。
 # 写测试时的数字；县里改参数不影响测试
 test_params: {elder_age: 65}
@@ -18,12 +18,13 @@ params:
   income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, group: 收入排队, source: 自拟：登记的收入有出入，略高于线的也去看看}
   income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队, source: 自拟：工作队顺路看得过来；写0就不列入“本周顺路去看看”}
   income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, group: 收入排队, source: 自拟：没有变化的一年看一次，不重复入户}
-  income_fall: {label: 人均结余少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, group: 收入排队, source: 模拟测算：小的起落不值得跑一趟}
+  income_loss_weight: {label: 排先后时支出和损失按几倍扣, unit: 倍, value: 0.25, min: 0.0, max: 1.0, group: 收入排队, source: 住户调查数据测算：花得起钱的不一定最困难，全扣会把收入低的户挤到后面}
+  income_fall: {label: 人均收入减刚性支出少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, group: 收入排队, source: 模拟测算：小的起落不值得跑一趟}
   beyond_aid: {label: 人均收入超过监测线几倍就不提示救助, unit: 倍, value: 4.5, min: 1.0, max: 100.0, group: 救助标准, source: 自拟：收入这么高的，申请了也难获批准；已认定的救助对象照样提示}
 
 names:
   {heads: 家里的人数, income_known: 登记或核定的收入, rigid: 刚性支出, net_income: 人均收入减刚性支出, losses: 估算的支出和损失, transfers: 转移性收入,
-   left: 人均收入减估算的支出和损失, left_own: 不算转移性收入的人均结余, supported: 已有帮扶,
+   left: 排先后用的数, supported: 已有帮扶,
    is_beyond_aid: 人均收入远在救助范围以上, is_former: 原建档立卡脱贫户, still_needs_help: 还需要继续帮扶, worth_visit: 没有变化也值得走访}
 
 macros:
@@ -31,7 +32,7 @@ macros:
   # 收入只认登记的、核定的，哪个新用哪个。都没有就是不详，不估
   income_known: hh.income_12m
   # 刚性支出照民政的口径（民发〔2024〕57号），只算近12个月有记录的：看病、上学自付的，走访记下的生活开支和别的必要支出。
-  # 表格、政策找人和消除风险用这个数
+  # 页面、表格、低不低于监测线、政策找人和消除风险用这个数
   rigid: >-
     math.greatest(0, medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount))
     + math.greatest(0, edu.fee.within(days(365)).sum(self_paid) - edu.aid.within(days(365)).sum(amount))
@@ -40,11 +41,11 @@ macros:
   lacks_income: net_income < p.income_line
   # 排队用估算的数：base.yaml 的全部花销（含损失和少挣的），加上走访时记下的、部门没有报的刚性支出
   losses: costs + spend.record.within(days(365)).where(kind == "rigid").sum(amount).orValue(0)
-  left: (income_known - losses) / heads
+  # 只用来排先后，不显示，也不和监测线比
+  left: (income_known - losses * p.income_loss_weight) / heads
   # 不算低保金、养老金、补贴还剩多少：帮扶一停谁会掉下去。没登记转移性收入的，只扣得了民政发放的救助；那也没有，就是不详
   transfers: "aid.paid.within(days(365)).count() == 0 ? hh.transfers_12m : hh.transfers_12m.orValue(aid.paid.within(days(365)).sum(amount))"
   transfers_is: 'known(hh.transfers_12m) ? "" : "只扣了民政发放的救助"'
-  left_own: (math.greatest(0, income_known - transfers) - losses) / heads
   # 脱贫户分类：不算转移性收入就低于监测线的，建议继续帮扶。入户以后定了的（continued_help），照定的
   is_former: hh.kind == "out" || hh.lifted.orValue(false)
   # 没登记转移性收入的，扣掉已知的救助就低于线才说得准，否则是不详
@@ -53,9 +54,9 @@ macros:
     : (income_known - transfers.orValue(0)) / heads < p.income_line || (income_known - hh.transfers_12m) / heads < p.income_line
   # 已经有人管的排在后面，免得把没有人知道的户挤下去。只是名单上有、半年没有人去过的，不算有人管
   supported: (hh.monitored.orValue(false) || hh.dibao.orValue(false)) && visit.done.within(days(180)).count() > 0
-  # 结余没有明显下降的户，符合这一条才列入“本周顺路去看看”，每村每周至多一户。只在接近监测线的和 income_unknown 列出的户里挑
+  # 收入没有明显下降的户，符合这一条才列入“本周顺路去看看”，每村每周至多一户。只在接近监测线的和 income_unknown 列出的户里挑
   # 收入不详的户很多，都去要多跑不少（模拟测算），所以只去看病花了钱的
-  worth_visit: (left < p.income_line).orValue(health_cost >= p.income_line * 0.1) && !supported
+  worth_visit: lacks_income.orValue(health_cost >= p.income_line * 0.1) && !supported
   # 政策找人不提示这样的户
   is_beyond_aid: (income_known > p.income_line * p.beyond_aid * hh.members_n).orValue(false)
 
@@ -107,13 +108,13 @@ rules:
     source: 自拟：问一句比跑一趟省事
     category: income
     sms: 收入低
-    when: left < p.income_line && !supported && visit.done.within(days(p.income_visit_days)).count() == 0
+    when: lacks_income && !supported && visit.done.within(days(p.income_visit_days)).count() == 0
     score: 0
     hard: yellow
     ask: 2
     again: {after: 365d}
     unknown: "false"
-    message: "人均收入减估算的支出和损失：{{about(left, p.income_line)}}，低于监测线{{p.income_line}}元"
+    message: "人均收入减刚性支出：{{about(net_income, p.income_line)}}，低于监测线{{p.income_line}}元"
     tests:
       - name: 低于监测线的问；有人去过就不问
         household: {kind: none, members_n: 2, income_12m: 16600}

@@ -3,13 +3,13 @@
 
 static void income_cell(const struct sw_json *income, struct sw_buf *out)
 {
-    const struct sw_json *left = sw_json_get(income, "left_income");
-    const struct sw_json *own = sw_json_get(income, "left_own_income");
+    const struct sw_json *net = sw_json_get(income, "net_income");
+    const struct sw_json *own = sw_json_get(income, "net_own_income");
     const struct sw_json *line = sw_json_get(income, "income_line");
     const struct sw_json *remark = sw_json_get(income, "remark");
 
-    if (left != NULL)
-        sw_buf_printf(out, "人均收入减估算的支出和损失%.*s元", SW_STR_ARG(left->text));
+    if (net != NULL)
+        sw_buf_printf(out, "人均收入减刚性支出%.*s元", SW_STR_ARG(net->text));
     else
         sw_buf_cstr(out, "人均收入不详");
     if (line != NULL)
@@ -18,7 +18,7 @@ static void income_cell(const struct sw_json *income, struct sw_buf *out)
             SW_STR_ARG(line->text), sw_json_is_true(income, "is_line_example") ? "（示例）" : "");
     if (own != NULL)
         sw_buf_printf(out, "；不算转移性收入是%.*s元", SW_STR_ARG(own->text));
-    else if (left != NULL)
+    else if (net != NULL)
         sw_buf_cstr(out, "；转移性收入不详");
     if (remark != NULL)
         sw_buf_printf(out, "（%.*s）", SW_STR_ARG(remark->text));

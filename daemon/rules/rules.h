@@ -338,12 +338,13 @@ enum sw_rule_figure {
     FIGURE_COSTS,        /* the costs and losses of a year, in yuan */
     FIGURE_HEADS,        /* the number of members */
     FIGURE_INCOME,       /* the registered or assessed income of a year, in yuan; never a guess */
-    FIGURE_LEFT,         /* income minus rigid costs and losses, in yuan per head */
-    FIGURE_LEFT_OWN,     /* the same without transfers */
+    FIGURE_LEFT,         /* the amount by which the income list is ranked; never shown */
+    FIGURE_NET,          /* income minus recorded rigid costs, in yuan per head */
+    FIGURE_NET_OWN,      /* the same without transfers */
     FIGURE_TRANSFERS_IS, /* a text that is empty unless the transfers are known only in part */
     FIGURE_SUPPORTED,    /* 1 if the household gets regular support already, and otherwise 0 */
     FIGURE_LINE,         /* the income line, in yuan per head */
-    FIGURE_NEAR,         /* a household with less left than this is near the line */
+    FIGURE_NEAR,         /* a household with a lower net income is near the line */
     FIGURE_PLAN_DAYS,    /* the days between visits to a monitored household */
     FIGURE_VISIT_DAYS,   /* the days for which a visit is recent */
     FIGURE_WEEK,         /* the visits that the income list suggests per village and week */
@@ -351,7 +352,7 @@ enum sw_rule_figure {
     FIGURE_TRANSFERS,    /* the transfer income of a year, in yuan */
     FIGURE_FORMER,       /* 1 if the household was once registered as poor, and otherwise 0 */
     FIGURE_NEEDS_HELP,   /* 1 if such a household still needs help, and otherwise 0 */
-    FIGURE_FALL,         /* the share by which what is left must fall to be worth a visit */
+    FIGURE_FALL,         /* the share by which the net income must fall to be worth a visit */
     FIGURE_WORTH_VISIT,  /* 1 if the income list may suggest a visit without such a fall */
     FIGURE_ELDERLY,      /* 1 if a member is elderly, and otherwise 0 */
     FIGURE_DISABLED,     /* 1 if a member is disabled, and otherwise 0 */

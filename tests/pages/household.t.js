@@ -27,10 +27,10 @@ await test('cadre: answer an alert, learn which family it is, and telephone or f
   assert.match(page.url(), /\/c\/\d+$/);
   assert.equal(county.stateOf(number), 'acknowledged');
   await page.reload();
-  await sees(page, /减去支出和损失后\s*约7800元/);
+  await sees(page, /减去刚性支出后\s*7750元/);
   await tap(page, '这一户的情况');
   await tap(page, '全家的收支和积蓄');
-  for (const text of ['三组张德福', '河坝头12号', '低于监测线', '监测线（示例）8700元', '再减转移性收入后约7600元', '只扣了民政发放的救助',
+  for (const text of ['三组张德福', '河坝头12号', '低于监测线', '监测线（示例）8700元', '再减转移性收入后7600元', '只扣了民政发放的救助',
     '年收入40000元', '人均收入10000元', '花销、损失约9000元', '长期慢性病']) await sees(page, text);
   assert.equal(await page.getByText('打电话').getAttribute('href'), 'tel:15900001234');
   await inspect(page, 'household-phone', WIDTHS);
@@ -62,7 +62,7 @@ await test('cadre: see his households and his week', async () => {
   await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }],
     ['registry.household', 'household/H1041', { income_12m: null, labor_n: 0, cushion: 2 }, { source: 'import/register' }], county.bill(1041, 1000));
   await tap(page, '待办');
-  for (const text of ['最晚11月19日', '已脱贫户，系统里没有近365天的走访记录', '估算收入低于监测线']) await sees(page, text);
+  for (const text of ['最晚11月19日', '已脱贫户，系统里没有近365天的走访记录', '本周内 · 低于监测线']) await sees(page, text);
   assert.equal(await page.getByText('收入不详').count(), 0, 'the poorer household has the one place');
   await inspect(page, 'week', WIDTHS);
 });
@@ -75,12 +75,12 @@ await test('cadre: find out an unknown income; the household is ranked, and leav
   await county.ask(as.cadre, '/h/H1041', { income: 17000 });
   await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }]);
   const { items, total } = (await api('team', `income/list?area=${VILLAGE}&limit=3`)).json;
-  assert.deepEqual([total, ...items.map(h => [h.rank, h.household.id, h.left_income, h.is_visit_due, h.case])],
+  assert.deepEqual([total, ...items.map(h => [h.rank, h.household.id, h.net_income, h.is_visit_due, h.case])],
     [60, [1, 'H1041', 4000, false, undefined], [2, 'H1040', 5000, false, undefined], [3, 'H1000', 7750, false, Number(number)]]);
   assert.doesNotMatch((await county.ask(as.cadre, '/my')).text, /收入不详|H1041/);
   assert.doesNotMatch((await county.ask(as.neighbour, '/my')).text, /监测线/);
   for (const command of [['case', 'show', number], ['why', number], ['explain', 'H1000'], ['household', 'show', 'H1000']]) {
-    assert.match(await county.tool(...command.map(String)), /人均收入减估算的支出和损失7750元，低于监测线8700元/, command[0]);
+    assert.match(await county.tool(...command.map(String)), /人均收入减刚性支出7750元，低于监测线8700元/, command[0]);
   }
 });
 
@@ -244,7 +244,7 @@ await test("clerk: read a village's income list, and export it with real names",
   assert.match(county.workbook(await file.path()), /张德福.*7750.*7600.*8700/);
   assert.equal((await api('team', `income/list?format=csv&area=${VILLAGE}`)).status, 403);
   await tap(workbench, `预警${number}`);
-  await sees(workbench, '减估算的支出和损失：约7800元');
+  await sees(workbench, '减刚性支出：7750元');
 });
 
 await test('clerk: see the visits by route', async () => {

@@ -22,7 +22,7 @@ await test('forms have recorded costs without estimates, and assistance with its
   const form = await county.tool('form', 'fill', N, 'check');
   assert.match(form, /人均刚性支出\W+2000元.*刚性支出8000元，监测线未设定/s);
   assert.match(form, /低保对象（2026年11月18日在册）；刚性支出困难家庭（2026年3月1日认定）/);
-  assert.ok((await json('household', 'show', 'H1000')).means.income.left_income < 8000);
+  assert.equal((await json('household', 'show', 'H1000')).means.income.net_income, 8000);
   await sees(page, '刚性支出困难家庭2026-03-01认定');
   await page.goto('/h/H1000');
   await tap(page, '全家的收支和积蓄');

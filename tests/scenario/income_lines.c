@@ -23,10 +23,10 @@ static bool is_listed(struct sw_buf *got, const struct sw_str *word, size_t n)
 static void add_row(struct sw_buf *got, const struct sw_json *row)
 {
     sw_buf_printf(got, " %.*s", SW_STR_ARG(household_in(row)));
-    if (sw_json_get(row, "left_income") != NULL)
-        sw_buf_printf(got, "=%lld", (long long)sw_json_int(row, "left_income"));
-    if (sw_json_get(row, "left_own_income") != NULL)
-        sw_buf_printf(got, "/%lld%s", (long long)sw_json_int(row, "left_own_income"),
+    if (sw_json_get(row, "net_income") != NULL)
+        sw_buf_printf(got, "=%lld", (long long)sw_json_int(row, "net_income"));
+    if (sw_json_get(row, "net_own_income") != NULL)
+        sw_buf_printf(got, "/%lld%s", (long long)sw_json_int(row, "net_own_income"),
                       sw_json_get(row, "remark") != NULL ? "?" : "");
     sw_buf_cstr(got, sw_json_is_true(row, "is_below_line") ? "!" : "");
 }
@@ -39,7 +39,7 @@ bool expect_incomes(struct play *p, struct sw_str *word, size_t n)
     const char *args;
 
     if (n < 4 || sw_registry_area(&e->registry, word[2]) == SW_NONE)
-        bail(p, "expect incomes AREA HOUSEHOLD=LEFT…");
+        bail(p, "expect incomes AREA HOUSEHOLD=NET…");
     args = sw_arena_printf(&arena, "{\"area\":\"%.*s\"}", SW_STR_ARG(word[2])).p;
     for (const struct sw_json *row = read_listing(&sw_income_resource, e, args, &arena)->first;
          row != NULL; row = row->next)

@@ -1134,15 +1134,20 @@ static size_t income_group(const struct sw_json *row)
     return i;
 }
 
+static int64_t rank_key(struct sw_engine *view, const struct sw_json *row)
+{
+    return sw_income_of(view, sw_registry_household(&view->registry, household_in(row))).rank_key;
+}
+
 /* Checks that a row may follow `last`, which is NULL for the first. */
-static bool is_in_order(const struct sw_json *last, const struct sw_json *row)
+static bool is_in_order(struct sw_engine *view, const struct sw_json *last,
+                        const struct sw_json *row)
 {
     if (last == NULL || sw_json_int(last, "rank") == sw_json_int(last, "household_count"))
         return sw_json_int(row, "rank") == 1;
     return sw_json_int(row, "rank") == sw_json_int(last, "rank") + 1 &&
-           (income_group(row) == income_group(last)
-                ? sw_json_int(row, "left_income") >= sw_json_int(last, "left_income")
-                : income_group(row) > income_group(last));
+           (income_group(row) == income_group(last) ? rank_key(view, row) >= rank_key(view, last)
+                                                    : income_group(row) > income_group(last));
 }
 
 static bool agrees_with_household(struct sw_engine *view, const struct sw_json *row)
@@ -1150,8 +1155,9 @@ static bool agrees_with_household(struct sw_engine *view, const struct sw_json *
     const struct sw_income own =
         sw_income_of(view, sw_registry_household(&view->registry, household_in(row)));
 
-    return own.is_known == (sw_json_get(row, "left_income") != NULL) &&
-           own.left == sw_json_int(row, "left_income") &&
+    return own.is_known == (sw_json_get(row, "net_income") != NULL) &&
+           own.net == sw_json_int(row, "net_income") &&
+           sw_json_is_true(row, "is_below_line") == (own.is_known && own.net < own.line) &&
            (!sw_json_is_true(row, "is_visit_due") ||
             ((own.is_near || !own.is_known) && sw_json_text(row, "purpose_text").n > 0 &&
              sw_json_get(row, "case") == NULL));
@@ -1174,7 +1180,7 @@ static void check_incomes(const struct view *v)
     for (const struct sw_json *last = NULL, *row = rows->first; row != NULL;
          last = row, row = row->next) {
         v->checker->applied[INV_INCOMES]++;
-        if (!is_in_order(last, row) || !agrees_with_household(view, row))
+        if (!is_in_order(view, last, row) || !agrees_with_household(view, row))
             violated(v->checker, INV_INCOMES, "%.*s has rank %lld", SW_STR_ARG(household_in(row)),
                      (long long)sw_json_int(row, "rank"));
     }

@@ -25,8 +25,6 @@ int main(void)
         {"{{#zero|yuan}}{{.}}{{/zero|yuan}}{{none|yuan}}{{list|count}}{{empty|count}}", "0元2"},
         {"{{#sums}}{{.|about}} {{/sums}}{{none|about}}{{at|about}}",
          "支出超过收入 0元 99元 约280元 约6800元 约1万元 约4.4万元 "},
-        {"{{#near}}{{#sums}}{{.|about}} {{/sums}}{{/near}}",
-         "约8600元 8699元 8700元 8749元 约8800元 "},
         {"{{cause|sentence}}{{n|sentence}}", "花销大7"},
         {"{{n", "wrong"},
         {"{{}}", "wrong"},
@@ -40,7 +38,6 @@ int main(void)
         "{\"evil\":\"<户>\\\"'&{{n}}\",\"n\":7,\"zero\":0,\"empty\":[],\"list\":[{\"n\":1},{}],"
         "\"cause\":\"花销大。家底＝积蓄。\","
         "\"sums\":[-0.01,0,99.99,275,6849.99,9950,44120.5],"
-        "\"near\":{\"income_line\":8700,\"sums\":[8649,8699.99,8700,8749,8750]},"
         "\"level\":{\"name\":\"red\"},\"tones\":{\"red\":0},\"at\":\"2026-11-21T10:05:00+08:00\"}");
     struct sw_arena arena = {0};
     struct sw_json *root;

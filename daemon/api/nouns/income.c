@@ -1,5 +1,5 @@
 /* income.c - operations on the income list, which ranks each village's households by their income
- * per head minus estimated losses. */
+ * per head. */
 #include <shouwang/api/call.h>
 #include <shouwang/view/income.h>
 
@@ -15,10 +15,11 @@ static enum sw_status income_list(struct sw_call *call)
 const struct sw_operation sw_income_operations[] = {
     {
         .name = "income list",
-        .summary = N_("Rank each village's households by income minus estimated losses"),
+        .summary = N_("Rank each village's households by income per head"),
         .details = N_("Amounts are yuan per head and year. Households without support come first, "
                       "then those that are monitored or on an allowance and were visited recently, "
-                      "each with the least left first. Those with an unknown income come last."),
+                      "each by income minus a part of the estimated losses. Those with an unknown "
+                      "income come last."),
         .example = "--below",
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_WORKBENCH,

@@ -109,7 +109,7 @@ void sw_village_rank(struct sw_engine *view, uint32_t area, struct sw_village_ra
             continue;
         sw_arena_reset(&view->arena);
         income = sw_income_left(view, h, &f);
-        x.amount = income.left;
+        x.amount = income.rank_key;
         x.is_near = income.is_near;
         x.is_below = income.is_below;
         if (!income.is_known)

@@ -38,12 +38,12 @@ static struct sw_str describe_fall(struct sw_engine *view, uint32_t household)
     then = sw_income_left(view, household, &f);
     view->today = today;
     if (!then.is_known)
-        return sw_str(now.is_below ? "新登记了收入，结余低于监测线" : "");
+        return sw_str(now.is_below ? "新登记了收入，减去刚性支出低于监测线" : "");
     /* Measure the fall against at least half the income line. Otherwise a few yuan would count as
      * a large fall for a family whose income was already near zero. */
-    if ((double)(then.left - now.left) >= share * fmax((double)then.left, (double)now.line / 2))
-        return sw_arena_printf(&view->arena, "结余明显下降，人均少了%s",
-                               sw_fen_about((then.left - now.left) * 100, 0, fall));
+    if ((double)(then.net - now.net) >= share * fmax((double)then.net, (double)now.line / 2))
+        return sw_arena_printf(&view->arena, "收入减刚性支出明显下降，人均少了%s",
+                               sw_fen_about((then.net - now.net) * 100, 0, fall));
     return SW_STR("");
 }
 
@@ -106,5 +106,5 @@ struct sw_str sw_purpose_text(struct sw_engine *view, uint32_t household, enum s
         return describe_claim(view, household);
     if (purpose == PURPOSE_MISSING)
         return income.is_known ? describe_missing(view, household) : SW_STR("收入不详，请问清楚");
-    return sw_str(income.is_below ? "结余低于监测线，系统里没有近期的走访记录" : "");
+    return sw_str(income.is_below ? "收入减刚性支出低于监测线，系统里没有近期的走访记录" : "");
 }

@@ -1,11 +1,12 @@
-/* income.c - computes what is left of a household's income per head. */
+/* income.c - computes a household's net income per head. */
 #include "engine/state/examples.h"
 #include <math.h>
 #include <shouwang/engine/income.h>
 
 bool sw_engine_has_income_line(const struct sw_engine *e)
 {
-    return e->rules->figure[FIGURE_LEFT] != NULL && e->rules->figure[FIGURE_LINE] != NULL;
+    return e->rules->figure[FIGURE_LEFT] != NULL && e->rules->figure[FIGURE_NET] != NULL &&
+           e->rules->figure[FIGURE_LINE] != NULL;
 }
 
 bool sw_figure_is_known(double figure)
@@ -21,15 +22,16 @@ static int64_t whole(double figure)
 
 struct sw_income sw_income_left(struct sw_engine *view, uint32_t household, struct sw_frame *f)
 {
-    double left, line;
+    double net, line;
 
     sw_frame_for(view, household, f);
-    left = sw_figure(view, FIGURE_LEFT, f);
+    net = sw_figure(view, FIGURE_NET, f);
     line = sw_figure(view, FIGURE_LINE, f);
-    return (struct sw_income){.is_known = !isnan(left),
-                              .is_below = left < line,
-                              .is_near = left < sw_figure(view, FIGURE_NEAR, f),
-                              .left = whole(left),
+    return (struct sw_income){.is_known = !isnan(net),
+                              .is_below = net < line,
+                              .is_near = net < sw_figure(view, FIGURE_NEAR, f),
+                              .rank_key = whole(sw_figure(view, FIGURE_LEFT, f)),
+                              .net = whole(net),
                               .line = whole(line)};
 }
 
@@ -39,15 +41,15 @@ struct sw_income sw_income_of(struct sw_engine *view, uint32_t household)
     struct sw_frame f;
     struct sw_income income = sw_income_left(view, household, &f);
     double heads = sw_figure(view, FIGURE_HEADS, &f);
-    double own = sw_figure(view, FIGURE_LEFT_OWN, &f);
+    double own = sw_figure(view, FIGURE_NET_OWN, &f);
     struct sw_value text;
 
     income.is_line_example = sw_reads_example(view, household, view->rules->figure[FIGURE_LINE]);
     income.heads = whole(heads);
     income.per_head = whole(sw_figure(view, FIGURE_INCOME, &f) / heads);
-    income.has_left_own = !isnan(own);
-    income.left_own = whole(own);
-    text = remark != NULL && income.has_left_own ? sw_eval(remark, &f) : sw_value_unknown(0);
+    income.has_net_own = !isnan(own);
+    income.net_own = whole(own);
+    text = remark != NULL && income.has_net_own ? sw_eval(remark, &f) : sw_value_unknown(0);
     income.own_remark = text.kind == SW_KSTRING ? sw_value_text(text) : SW_STR("");
     return income;
 }

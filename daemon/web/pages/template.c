@@ -60,18 +60,14 @@ static struct sw_str format_time(struct sw_arena *arena, struct sw_str time, str
     return sw_str_is(format, "date") ? date : SW_STR("");
 }
 
-static struct sw_str format_estimate(struct sw_arena *arena, struct sw_str yuan,
-                                     const struct sw_json *line)
+static struct sw_str format_estimate(struct sw_arena *arena, struct sw_str yuan)
 {
     char text[SW_ABOUT_SIZE];
     int64_t fen;
-    int64_t line_fen;
 
     if (!sw_fen_parse(yuan, &fen))
         return SW_STR("");
-    if (line == NULL || !sw_fen_parse(line->text, &line_fen))
-        line_fen = 0;
-    return sw_arena_str(arena, sw_str(sw_fen_about(fen, line_fen, text)));
+    return sw_arena_str(arena, sw_str(sw_fen_about(fen, 0, text)));
 }
 
 static struct sw_str formatted(struct filling f, const struct sw_section *s,
@@ -92,7 +88,7 @@ static struct sw_str formatted(struct filling f, const struct sw_section *s,
     if (sw_str_is(format, "sentence"))
         return cut_at(&rest, "。", &first) ? first : v->text;
     if (sw_str_is(format, "about"))
-        return format_estimate(f.arena, v->text, look_up(s, SW_STR("income_line")));
+        return format_estimate(f.arena, v->text);
     if (!sw_str_is(format, "tone"))
         return format_time(f.arena, v->text, format);
     entry = sw_json_get_str(look_up(s, SW_STR("tones")), sw_json_text(v, "name"));

@@ -13,7 +13,7 @@
  *     due|date         a date or instant as 2026-11-21; |minute gives 2026-11-21 10:00, |day gives
  *                      11月21日, and |weekday gives 六
  *     income|yuan      an amount as 9500.5元, so that a section is shown for 0 too
- *     costs|about      an estimate as 约9500元, never rounded to or past the nearest "income_line"
+ *     costs|about      an estimate as 约9500元
  *     text|sentence    the first sentence; the others of a cause say how it was calculated
  *     causes|count     the length of a list, or nothing if it is empty
  *     .|more           whether another element follows this one

@@ -1,7 +1,7 @@
-/* income.h - what is left of a household's income per head after estimated costs and losses.
+/* income.h - a household's net income: its income per head minus recorded rigid costs.
  * Layer: engine.
  *
- * The formulas are macros in the rule files (`left`, `left_own`), and the line is the parameter
+ * The formulas are macros in the rule files (`net_income`, `left`), and the line is the parameter
  * `income_line`. Nothing is stored: every call computes from the engine's current state. */
 #ifndef SHOUWANG_ENGINE_INCOME_H
 #define SHOUWANG_ENGINE_INCOME_H
@@ -16,20 +16,21 @@ struct sw_frame;
 /* A household's income in whole yuan per head and year, rounded down. */
 struct sw_income {
     bool is_known;        /* false if the income is unknown; then only `heads` and `line` are set */
-    bool has_left_own;    /* false if the transfers are unknown */
-    bool is_below;        /* less is left than the line */
-    bool is_near;         /* less is left than the line times the parameter `income_near` */
+    bool has_net_own;     /* false if the transfers are unknown */
+    bool is_below;        /* `net` is below the line */
+    bool is_near;         /* `net` is below the line times the parameter `income_near` */
     bool is_line_example; /* the county has not set its own line */
     int64_t heads;
     int64_t per_head; /* the income before costs */
-    int64_t left;     /* the income minus estimated costs and losses; may be negative */
-    int64_t left_own; /* the same without transfers, such as pensions and allowances */
+    int64_t rank_key; /* orders the income list, and is never shown */
+    int64_t net;      /* the income minus recorded rigid costs; may be negative */
+    int64_t net_own;  /* the same without transfers, such as pensions and allowances */
     int64_t line;     /* the area's income line; 0 if none is in force */
     /* a remark if only some of the transfers are known, and otherwise empty */
     struct sw_str own_remark;
 };
 
-/* Checks whether the rule folder defines the macro `left` and the parameter `income_line`. */
+/* Checks whether the rule folder defines `left`, `net_income` and the parameter `income_line`. */
 bool sw_engine_has_income_line(const struct sw_engine *e);
 /* Checks that a number is not NAN, which stands for unknown, and its magnitude is below 1e15. */
 bool sw_figure_is_known(double figure);
@@ -40,7 +41,7 @@ bool sw_has_income(const struct sw_engine *e, uint32_t subject);
 struct sw_income sw_income_of(struct sw_engine *view, uint32_t household);
 /* Computes only the members that ranking needs, and leaves the household's frame in *f. */
 struct sw_income sw_income_left(struct sw_engine *view, uint32_t household, struct sw_frame *f);
-/* Returns how many visits of each kind the income list suggests per week in a household's area. */
+/* Returns how many visits the income list suggests per week in a household's area. */
 int64_t sw_income_weekly_visits(struct sw_engine *view, uint32_t household);
 
 #endif

@@ -10,10 +10,10 @@
 #define SW_INCOME_FIELDS(FIELD, FIELD_IF)                                                          \
     FIELD_IF(income.is_known, "income_per_head", AMOUNT, income.per_head * 100, "人均收入",        \
              "PER HEAD")                                                                           \
-    FIELD_IF(income.is_known, "left_income", AMOUNT, income.left * 100, "估算结余", "LEFT",        \
-             "The income per head and year, minus estimated costs and losses.")                    \
-    FIELD_IF(income.has_left_own, "left_own_income", AMOUNT, income.left_own * 100,                \
-             "再减转移性收入", "WITHOUT TRANSFERS")                                                \
+    FIELD_IF(income.is_known, "net_income", AMOUNT, income.net * 100, "减刚性支出后", "NET",       \
+             "The income per head and year, minus recorded rigid costs.")                          \
+    FIELD_IF(income.has_net_own, "net_own_income", AMOUNT, income.net_own * 100, "再减转移性收入", \
+             "WITHOUT TRANSFERS")                                                                  \
     FIELD_IF(income.line > 0, "income_line", AMOUNT, income.line * 100, "监测线", "LINE",          \
              .is_wide = true)                                                                      \
     FIELD_IF(income.is_line_example, "is_line_example", BOOLEAN, true, "监测线是示例",             \

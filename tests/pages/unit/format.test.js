@@ -24,17 +24,12 @@ test('an amount has fen only if it needs them', () => {
   ]);
 });
 
-test('an estimate is rounded, but not to or past the line beside it', () => {
-  const words = (sums, line) => sums.map(yuan => format.about(yuan, line)).join(' ');
+test('an estimate is rounded', () => {
+  const words = sums => sums.map(format.about).join(' ');
   assert.equal(
     words([-0.01, 0, 99.99, 275, 6849.99, 9950, 44120.5]),
     '支出超过收入 0元 99元 约280元 约6800元 约1万元 约4.4万元'
   );
-  assert.equal(
-    words([8649, 8699.99, 8700, 8749, 8750], 8700),
-    '约8600元 8699元 8700元 8749元 约8800元'
-  );
-  assert.equal(words([7130], 7128), '7130元');
 });
 
 test('a share is rounded', () => {

@@ -1,7 +1,7 @@
 // components.js - the components that all workbench pages share.
 import { html, useEffect, useState } from './view.js';
 import { me, refresh } from './data.js';
-import { about, amount } from './format.js';
+import { amount } from './format.js';
 
 /**
  * `actions` are links or buttons beside the title. A card that fills its page needs no title.
@@ -40,20 +40,20 @@ export const caseLevel = ({ level }) =>
   level.name === 'none' ? html`<b class="level">一户一策</b>` : html`<${Level} level=${level} />`;
 
 /**
- * Shows what is left of a household's income per head today, beside the income line.
+ * Shows a household's net income per head today, beside the income line.
  * @param {{income?: Schema<'Income'>}} props
  */
 export function Income({ income }) {
   if (!income) return null;
-  const left = about(income.left_income, income.income_line);
-  const own = about(income.left_own_income, income.income_line);
+  const net = amount(income.net_income);
+  const own = amount(income.net_own_income);
   const line = amount(income.income_line);
-  const isOverspent = (income.left_income || 0) < 0; // then the transfers make no difference
+  const isOverspent = (income.net_income || 0) < 0; // then the transfers make no difference
   const text = [
-    left ? `减估算的支出和损失：${left}` : '不详',
+    net ? `减刚性支出：${net}` : '不详',
     line &&
       `，${income.is_below_line ? '低于' : ''}监测线${line}${income.is_line_example ? '（示例）' : ''}`,
-    !isOverspent && (own ? `；不算转移性收入：${own}` : left && '；转移性收入不详'),
+    !isOverspent && (own ? `；不算转移性收入：${own}` : net && '；转移性收入不详'),
     !isOverspent && income.remark && `（${income.remark}）`,
   ]
     .filter(Boolean)

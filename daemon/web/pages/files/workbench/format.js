@@ -27,14 +27,13 @@ export const amount = yuan =>
 /**
  * Words an estimate as "85元", "约6800元" or "约4.4万元", as sw_fen_about() does in the daemon.
  * @param {number} [yuan]
- * @param {number} [line] if rounding would reach or cross this amount, whole yuan are shown
  */
-export function about(yuan, line = 0) {
+export function about(yuan) {
   if (yuan === undefined) return '';
   if (yuan < 0) return '支出超过收入';
   const step = yuan < 1000 ? 10 : yuan < 10000 ? 100 : 1000;
   const rounded = Math.round(yuan / step) * step;
-  if (yuan < 100 || (yuan - line) * (rounded - line) <= 0) return `${Math.floor(yuan)}元`;
+  if (yuan < 100) return `${Math.floor(yuan)}元`;
   return rounded < 10000 ? `约${rounded}元` : `约${rounded / 10000}万元`;
 }
 

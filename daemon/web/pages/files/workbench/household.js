@@ -43,7 +43,7 @@ const tagsOf = ({ level, kind, is_monitored, means }) => [
   tag(kind && kind.label),
   tag(is_monitored && '监测对象'),
   means.assistance.map(a => tag(a.assistance_category.label)),
-  tag(means.income && means.income.is_below_line && '估算低于监测线', 'bad'),
+  tag(means.income && means.income.is_below_line && '低于监测线', 'bad'),
 ];
 
 /** @param {{h: HouseholdPage}} props */

@@ -1,4 +1,4 @@
-// income.js - each village's households, ranked by their income per head minus estimated losses.
+// income.js - each village's households, ranked by their income per head.
 import { html } from './view.js';
 import { can, download, me, submit, useData } from './data.js';
 import {
@@ -13,24 +13,21 @@ import {
   table,
   toHousehold,
 } from './components.js';
-import { about, amount } from './format.js';
+import { amount } from './format.js';
 
 /** @param {number} [n] */
 const yuan = n => amount(n) || '不详';
 
-/** @type {(n?: number, line?: number) => string} */
-const estimate = (n, line) => about(n, line) || '不详';
-
 /** @typedef {Item<'income/list'>} Row */
 
 /** @type {Record<string, (h: Row) => Content>} */
-const LEFT_COLUMNS = {
-  '估算结余': h =>
+const NET_COLUMNS = {
+  '减刚性支出后': h =>
     h.is_below_line
-      ? html`<b class="bad">${estimate(h.left_income, h.income_line)}，低于线</b>`
-      : estimate(h.left_income, h.income_line),
+      ? html`<b class="bad">${yuan(h.net_income)}，低于线</b>`
+      : yuan(h.net_income),
   '再减转移性收入…': h => html`
-    ${estimate(h.left_own_income, h.income_line)}${h.remark && html`<small class="below">${h.remark}</small>`}
+    ${yuan(h.net_own_income)}${h.remark && html`<small class="below">${h.remark}</small>`}
   `,
   '监测线': h => html`${yuan(h.income_line)}${h.is_line_example && '（示例）'}`,
   '最近走访': h => h.visited_on,
@@ -63,8 +60,8 @@ const FORMER_COLUMNS = {
   `,
 };
 
-const LEFT_NOTE =
-  '各村先排没有帮扶的，再排监测对象、低保户，都是剩得少的在前；收入不详的在最后。结余减去了估算的支出和损失。';
+const NET_NOTE =
+  '各村先排没有帮扶的，再排监测对象、低保户，都是人均收入低的在前，花销、损失大的适当提前；收入不详的在最后。刚性支出只算有记录的。';
 const FORMER_NOTE =
   '不含转移性收入就低于监测线的，建议继续帮扶。入户以后再定，同时记一次走访；不再继续帮扶的照样预警。';
 
@@ -86,7 +83,7 @@ export function Incomes({ at, go, places }) {
     }).then(() => '导出了，已记下是你导出的。');
   return html`
     <${Chips}
-      labels=${{ '': '按估算结余', true: '脱贫户分类' }}
+      labels=${{ '': '按收入', true: '脱贫户分类' }}
       value=${at.former || ''}
       set=${former => go({ former })}
     />
@@ -102,7 +99,7 @@ export function Incomes({ at, go, places }) {
         <${Choice}
           label="范围"
           any="全部农户"
-          options=${options({ true: '估算结余低于监测线的' })}
+          options=${options({ true: '减刚性支出后低于监测线的' })}
           value=${at.below}
           set=${below => go({ below })}
         />
@@ -111,7 +108,7 @@ export function Incomes({ at, go, places }) {
       ${loaded(
         list,
         ({ total, items, next_cursor }) => html`
-          <p class="dim">共${total}户。${at.former ? FORMER_NOTE : LEFT_NOTE}金额是每人每年的。</p>
+          <p class="dim">共${total}户。${at.former ? FORMER_NOTE : NET_NOTE}金额是每人每年的。</p>
           ${table({
             label: '收入排队',
             id: h => h.household.id,
@@ -126,7 +123,7 @@ export function Incomes({ at, go, places }) {
                 </small>
               `,
               '人均收入': h => yuan(h.income_per_head),
-              ...(at.former ? FORMER_COLUMNS : LEFT_COLUMNS),
+              ...(at.former ? FORMER_COLUMNS : NET_COLUMNS),
             },
           })}
           <${Pager} page=${{ total, next_cursor }} trail=${at.trail} go=${trail => go({ trail })} />
