@@ -54,7 +54,7 @@ macros:
     : (income_known - transfers.orValue(0)) / heads < p.income_line || (income_known - hh.transfers_12m) / heads < p.income_line
   # 已经有人管的排在后面，免得把没有人知道的户挤下去。只是名单上有、半年没有人去过的，不算有人管
   supported: (hh.monitored.orValue(false) || hh.dibao.orValue(false)) && visit.done.within(days(180)).count() > 0
-  # 收入没有明显下降的户，符合这一条才列入“本周顺路去看看”，每村每周至多一户。只在接近监测线的和 income_unknown 列出的户里挑
+  # 收入没有明显下降的户，符合这一条才列入“本周顺路去看看”。只在接近监测线的和 income_unknown 列出的户里挑
   # 收入不详的户很多，都去要多跑不少（模拟测算），所以只去看病花了钱的
   worth_visit: lacks_income.orValue(health_cost >= p.income_line * 0.1) && !supported
   # 政策找人不提示这样的户

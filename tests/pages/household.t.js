@@ -63,7 +63,7 @@ await test('cadre: see his households and his week', async () => {
     ['registry.household', 'household/H1041', { income_12m: null, labor_n: 0, cushion: 2 }, { source: 'import/register' }], county.bill(1041, 1000));
   await tap(page, '待办');
   for (const text of ['最晚11月19日', '已脱贫户，系统里没有近365天的走访记录', '本周内 · 低于监测线']) await sees(page, text);
-  assert.equal(await page.getByText('收入不详').count(), 0, 'the poorer household has the one place');
+  await sees(page, '收入不详，请问清楚');
   await inspect(page, 'week', WIDTHS);
 });
 
@@ -76,7 +76,7 @@ await test('cadre: find out an unknown income; the household is ranked, and leav
   await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }]);
   const { items, total } = (await api('team', `income/list?area=${VILLAGE}&limit=3`)).json;
   assert.deepEqual([total, ...items.map(h => [h.rank, h.household.id, h.net_income, h.is_visit_due, h.case])],
-    [60, [1, 'H1041', 4000, false, undefined], [2, 'H1040', 5000, false, undefined], [3, 'H1000', 7750, false, Number(number)]]);
+    [60, [1, 'H1041', 4000, false, undefined], [2, 'H1040', 5000, true, undefined], [3, 'H1000', 7750, false, Number(number)]]);
   assert.doesNotMatch((await county.ask(as.cadre, '/my')).text, /收入不详|H1041/);
   assert.doesNotMatch((await county.ask(as.neighbour, '/my')).text, /监测线/);
   for (const command of [['case', 'show', number], ['why', number], ['explain', 'H1000'], ['household', 'show', 'H1000']]) {

@@ -75,3 +75,67 @@ void sw_visit_follow(struct sw_engine *e, const struct sw_envelope *env, const s
         !sw_need_is_known(e, ev->subject))
         sw_record_decision(e, ev->subject, FAMILY_NAMED, 0, SW_STR(""));
 }
+
+/* ---- one household's visits --------------------------------------------------------------- */
+
+sw_day sw_last_visit(const struct sw_engine *e, uint32_t household)
+{
+    struct sw_records r = sw_records_of(e, household, e->rules->visit, 0);
+    sw_day last = 0;
+
+    while (sw_records_next(&r) && r.day <= e->today)
+        last = r.day;
+    return last;
+}
+
+static enum sw_visit_route route_named(struct sw_str name)
+{
+    static const char *const names[BY_OTHER] = {"alert", "list", "survey"};
+    unsigned int route = BY_ALERT;
+
+    while (route < BY_OTHER && !sw_str_is(name, names[route]))
+        route++;
+    return (enum sw_visit_route)route;
+}
+
+/* Adds a record to its day's visit. A visit that had a purpose or found need keeps its route, even
+ * if the case that followed is answered on the same day. */
+static void add_record(struct sw_visit *v, struct sw_visit_record record)
+{
+    const enum sw_visit_route route = route_named(record.route);
+
+    if (route == BY_LIST || route == BY_SURVEY || (v->route == BY_OTHER && !v->is_needy))
+        v->route = route;
+    v->is_rated |= record.is_rated;
+    v->is_needy |= record.is_needy;
+}
+
+bool sw_visit_next(const struct sw_engine *e, uint32_t household, sw_day last, struct sw_visit *v)
+{
+    struct sw_records r = sw_records_of(e, household, e->rules->visit, v->day + 1);
+
+    *v = (struct sw_visit){.route = BY_OTHER};
+    while (sw_records_next(&r) && r.day <= last) {
+        last = v->day = r.day;
+        add_record(v, sw_visit_record_of(e, r.value));
+    }
+    return v->day != 0;
+}
+
+sw_day sw_list_visit_since(const struct sw_engine *e, uint32_t household, sw_day first)
+{
+    struct sw_visit v = {.day = first - 1};
+
+    while (sw_visit_next(e, household, e->today, &v)) {
+        if (v.route == BY_LIST)
+            return v.day;
+    }
+    return 0;
+}
+
+bool sw_awaits_alert_visit(const struct sw_engine *e, uint32_t household)
+{
+    const uint32_t open = sw_open_case(e, household);
+
+    return open != SW_NONE && sw_case_awaits_visit(e, sw_case_at(e, open));
+}

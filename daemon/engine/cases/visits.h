@@ -21,4 +21,24 @@ bool sw_need_is_known(const struct sw_engine *e, uint32_t household);
 /* Reports the household if the event is a visit from a feed or a table that has found new need. */
 void sw_visit_follow(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev);
 
+/* What sent somebody to the house. */
+enum sw_visit_route { BY_ALERT, BY_LIST, BY_SURVEY, BY_OTHER, ROUTES };
+
+/* All records of one day, because a cadre may both fill in the form and answer the case. */
+struct sw_visit {
+    sw_day day;
+    enum sw_visit_route route;
+    bool is_rated, is_needy;
+};
+
+/* Replaces *v by the household's first visit after v->day. Returns false if there is none up to the
+ * day `last`. */
+bool sw_visit_next(const struct sw_engine *e, uint32_t household, sw_day last, struct sw_visit *v);
+/* Checks whether the household has an alert for which nobody has visited it yet. */
+bool sw_awaits_alert_visit(const struct sw_engine *e, uint32_t household);
+/* Returns the day of the household's newest visit up to today, or 0 if there is none. */
+sw_day sw_last_visit(const struct sw_engine *e, uint32_t household);
+/* Returns the day of the household's earliest visit for the income list from `first` on, or 0. */
+sw_day sw_list_visit_since(const struct sw_engine *e, uint32_t household, sw_day first);
+
 #endif

@@ -8,6 +8,20 @@
 #include <shouwang/engine/income.h>
 #include <stdlib.h>
 
+/* For this long, a fall of income goes ahead of the other households' turns. */
+enum { NEWS_DAYS = 28 };
+
+struct candidate {
+    struct sw_ranked *ranked;
+    enum sw_purpose purpose;
+    bool is_visited; /* this week; it stays in the rota so that the others' turns do not shift */
+};
+
+/* Households that take turns. */
+struct rota {
+    SW_ROWS(struct candidate) all;
+};
+
 static int in_list_order(const void *a, const void *b)
 {
     const struct sw_ranked *x = a;
@@ -28,58 +42,82 @@ void sw_ranks_assign(struct sw_village_ranking *r)
     }
 }
 
-static bool has_purpose(struct sw_engine *view, uint32_t household, enum sw_purpose purpose)
-{
-    sw_arena_reset(&view->arena);
-    return sw_purpose_text(view, household, purpose).n > 0;
-}
-
-static bool had_fallen(struct sw_engine *view, uint32_t household, sw_day day)
+/* Returns the most pressing reason to visit the household on the given day. */
+static enum sw_purpose purpose_on(struct sw_engine *view, uint32_t household, sw_day day)
 {
     const sw_day today = view->today;
-    bool fell;
+    enum sw_purpose purpose = PURPOSE_FELL;
 
+    sw_arena_reset(&view->arena);
     view->today = day;
-    fell = has_purpose(view, household, PURPOSE_FELL);
+    while (purpose < PURPOSE_NONE && sw_purpose_text(view, household, purpose).n == 0)
+        purpose++;
     view->today = today;
-    return fell;
+    return purpose;
 }
 
-/* Gives up to `places` households this purpose, by rank. Returns their number. */
-static int64_t suggest(struct sw_engine *view, struct sw_village_ranking *r,
-                       enum sw_purpose purpose, int64_t places)
+static int by_purpose(const void *a, const void *b)
+{
+    const struct candidate *x = a;
+    const struct candidate *y = b;
+
+    if (x->purpose != y->purpose)
+        return x->purpose < y->purpose ? -1 : 1;
+    return in_list_order(x->ranked, y->ranked);
+}
+
+/* Suggests up to `places` households, going round from position `turn`. Returns their number. */
+static int64_t suggest(struct rota *rota, uint64_t turn, int64_t places)
 {
     int64_t n = 0;
 
-    for (struct sw_ranked *x = r->all.at; x < SW_ARRAY_END(r->all.at, r->all.n) && n < places;
-         x++) {
-        if (x->purpose == PURPOSE_NONE && (x->is_near || x->group == GROUP_WANTED) &&
-            sw_open_case(view, x->household) == SW_NONE &&
-            has_purpose(view, x->household, purpose)) {
-            x->purpose = purpose;
+    if (rota->all.n > 0)
+        qsort(rota->all.at, rota->all.n, sizeof(*rota->all.at), by_purpose);
+    for (uint32_t i = 0; i < rota->all.n && n < places; i++) {
+        const struct candidate *c = &rota->all.at[(turn + i) % rota->all.n];
+
+        if (!c->is_visited) {
+            c->ranked->purpose = c->purpose;
             n++;
         }
     }
     return n;
 }
 
-/* Fills the village's places. Only one a week goes to a household whose income has not fallen. */
+/* Fills the village's places. After a week with a list visit the list is moving, so the most
+ * pressing households are next. Otherwise all take turns, so that none can block the others. */
 static void mark_due(struct sw_engine *view, uint32_t area, struct sw_village_ranking *r)
 {
+    const sw_day monday = sw_monday(view->today);
     const int64_t most = sw_income_weekly_visits(view, r->all.at[0].household);
-    const int64_t share = sw_visit_share(view, area, &r->capacity);
-    int64_t places = share < most ? share : most;
-    bool has_unchanged = false;
+    uint64_t turn;
+    int64_t places = sw_visit_share(view, area, most > 0 ? (uint32_t)most : 0, &r->capacity, &turn);
+    struct rota news = {{0}}, others = {{0}};
 
-    for (const struct sw_ranked *x = r->all.at; x < SW_ARRAY_END(r->all.at, r->all.n); x++) {
-        const sw_day visited = sw_list_visit_this_week(view, x->household);
+    for (struct sw_ranked *x = r->all.at; x < SW_ARRAY_END(r->all.at, r->all.n) && places > 0;
+         x++) {
+        const sw_day earlier = sw_list_visit_since(view, x->household, monday - 7);
+        const sw_day visited = sw_list_visit_since(view, x->household, monday);
+        struct candidate c = {x, PURPOSE_NONE, visited != 0};
 
-        places -= visited != 0;
-        has_unchanged |= visited != 0 && !had_fallen(view, x->household, visited - 1);
+        if (earlier != 0 && earlier < monday)
+            turn = 0;
+        places -= c.is_visited;
+        if (c.is_visited)
+            c.purpose = purpose_on(view, x->household, visited - 1);
+        else if ((x->is_near || x->group == GROUP_WANTED) &&
+                 sw_open_case(view, x->household) == SW_NONE)
+            c.purpose = purpose_on(view, x->household, view->today);
+        if (c.purpose == PURPOSE_FELL &&
+            purpose_on(view, x->household, monday - NEWS_DAYS) != PURPOSE_FELL)
+            *SW_ADD(news.all) = c;
+        else if (c.purpose != PURPOSE_NONE)
+            *SW_ADD(others.all) = c;
     }
-    places -= suggest(view, r, PURPOSE_FELL, places);
-    for (unsigned int p = PURPOSE_CLAIM; p < PURPOSE_NONE && places > 0 && !has_unchanged; p++)
-        has_unchanged = suggest(view, r, (enum sw_purpose)p, 1) > 0;
+    places -= suggest(&news, turn, places);
+    suggest(&others, turn, places);
+    free(news.all.at);
+    free(others.all.at);
 }
 
 static bool has_task(const struct sw_engine *e, uint32_t household, uint32_t rule)

@@ -2,29 +2,10 @@
 #ifndef ENGINE_NOTIFY_VISIT_LIST_H
 #define ENGINE_NOTIFY_VISIT_LIST_H
 
+#include "engine/cases/visits.h"
 #include "engine/notify/notify.h"
 
 /* ---- visit_capacity.c --------------------------------------------------------------------- */
-
-/* What sent somebody to the house. */
-enum sw_visit_route { BY_ALERT, BY_LIST, BY_SURVEY, BY_OTHER, ROUTES };
-
-/* All records of one day, because a cadre may both fill in the form and answer the case. */
-struct sw_visit {
-    sw_day day;
-    enum sw_visit_route route;
-    bool is_rated, is_needy;
-};
-
-/* Replaces *v by the household's first visit after v->day. Returns false if there is none up to the
- * day `last`. */
-bool sw_visit_next(const struct sw_engine *e, uint32_t household, sw_day last, struct sw_visit *v);
-/* Checks whether the household has an alert for which nobody has visited it yet. */
-bool sw_awaits_alert_visit(const struct sw_engine *e, uint32_t household);
-/* Returns the day of the household's newest visit up to today, or 0 if there is none. */
-sw_day sw_last_visit(const struct sw_engine *e, uint32_t household);
-/* Returns the day on which the household was visited for the income list this week, or 0. */
-sw_day sw_list_visit_this_week(const struct sw_engine *e, uint32_t household);
 
 /* What a township's visit budget leaves for the income list this week. */
 struct sw_visit_capacity {
@@ -33,11 +14,11 @@ struct sw_visit_capacity {
     uint32_t visits;
 };
 
-/* Returns a village's part of its township's capacity, including list visits that were already
- * made. Households must live in the village. *capacity caches the last township, and begins as
- * zeros. */
-uint32_t sw_visit_share(const struct sw_engine *e, uint32_t village,
-                        struct sw_visit_capacity *capacity);
+/* Returns a village's part of its township's capacity, up to `most` and including list visits that
+ * were already made. Stores in *turn a count that grows by that part every week. Households must
+ * live in the village. *capacity caches the last township, and begins as zeros. */
+uint32_t sw_visit_share(const struct sw_engine *e, uint32_t village, uint32_t most,
+                        struct sw_visit_capacity *capacity, uint64_t *turn);
 
 /* ---- visit_purpose.c ---------------------------------------------------------------------- */
 

@@ -26,7 +26,7 @@ enum job_kind { JOB_RED_CASE, JOB_CASE, JOB_LIST, JOB_SURVEY, JOB_TASK, JOB_NONE
 /* One reason for one person to see a household or place. */
 struct job {
     enum job_kind kind;
-    int64_t order; /* a case's deadline, or else the household's rank in its village */
+    int64_t order; /* a case's deadline, or else the result of visit_order() */
     uint32_t subject, cadre;
     struct sw_notice *notice; /* the person's notice about the case, or NULL */
 };
@@ -121,6 +121,15 @@ static enum job_kind visit_kind(const struct sw_engine *e, const struct sw_ranke
     return has_task(e, x->household) ? JOB_TASK : JOB_NONE;
 }
 
+/* Returns the household's rank. The income list is shuffled weekly instead, so that a full text
+ * does not always leave out the same family. */
+static int64_t visit_order(const struct sw_engine *e, const struct sw_ranked *x)
+{
+    const struct sw_hash_key week = {(uint64_t)sw_monday(e->today), 0};
+
+    return x->purpose == PURPOSE_NONE ? x->rank : (uint32_t)sw_siphash(week, x->id.p, x->id.n);
+}
+
 /* Gives a job to the household's cadres and its work team's leader, or to their stand-ins. */
 static void assign(struct part *p, struct job job)
 {
@@ -152,7 +161,8 @@ static void find_visits(struct part *p, uint32_t area)
     p->n_households += p->ranking.all.n;
     for (uint32_t i = 0; i < p->ranking.all.n; i++) {
         const struct sw_ranked *x = &p->ranking.all.at[i];
-        const struct job job = {visit_kind(p->e, x), x->rank, x->household, SW_NONE, NULL};
+        const struct job job = {visit_kind(p->e, x), visit_order(p->e, x), x->household, SW_NONE,
+                                NULL};
 
         if (job.kind != JOB_NONE)
             assign(p, job);
@@ -208,13 +218,21 @@ static void sort_jobs(struct jobs *jobs)
     sw_intern_free(&seen);
 }
 
-/* Drops the tasks that the text will not name. Tasks have no deadline, so counting dozens of them
- * would overstate the week's work. The jobs must be sorted. */
-static void drop_unnamed_tasks(const struct sw_engine *e, struct jobs *jobs)
+/* Keeps the jobs that the text may name: the first few of the sorted jobs, and the income list,
+ * which no other text names. Returns the number of families to see. That leaves out unnamed tasks,
+ * which have no deadline and would overstate the week's work. */
+static uint32_t keep_named(const struct sw_engine *e, struct jobs *jobs)
 {
-    while (jobs->all.n > (uint32_t)e->rules->sending.week.families &&
-           jobs->all.at[jobs->all.n - 1].kind == JOB_TASK)
-        jobs->all.n--;
+    uint32_t kept = 0, unnamed = 0;
+
+    for (const struct job *j = jobs->all.at; j < SW_ARRAY_END(jobs->all.at, jobs->all.n); j++) {
+        if (kept < (uint32_t)e->rules->sending.week.families || j->kind == JOB_LIST)
+            jobs->all.at[kept++] = *j;
+        else
+            unnamed += j->kind != JOB_TASK;
+    }
+    jobs->all.n = kept;
+    return kept + unnamed;
 }
 
 /* Appends an entry such as "石桥村四组周伟103(11月23日前)" (village, group, name, case, deadline)
@@ -242,22 +260,23 @@ static void put_job(struct sw_engine *e, const struct job *j, const struct job *
 
 /* Returns the text, and stores in *named how many jobs it names: at least one, and no more than fit
  * into two segments together with the link. */
-static struct sw_str text_of(struct sw_engine *e, const struct jobs *jobs, uint32_t *named)
+static struct sw_str text_of(struct sw_engine *e, const struct jobs *jobs, uint32_t count,
+                             uint32_t *named)
 {
     const struct sw_sending *m = &e->rules->sending;
     const size_t link = m->link.n > 0 ? 1 + sw_utf8_length(m->link) : 0;
-    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", jobs->all.n)},
+    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", count)},
                               {"cases", SW_STR("")}};
     struct sw_buf list = {0};
     struct sw_str text = SW_STR("");
 
-    for (*named = 0; *named < jobs->all.n && *named < (uint32_t)m->week.families; ++*named) {
+    for (*named = 0; *named < jobs->all.n; ++*named) {
         const struct job *j = &jobs->all.at[*named];
         struct sw_str longer;
 
         put_job(e, j, *named > 0 ? j - 1 : NULL, &list);
         pairs[1].value = sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(sw_buf_view(&list)),
-                                         *named + 1 < jobs->all.n ? "等" : "");
+                                         *named + 1 < count ? "等" : "");
         longer = sw_fill(e, e->rules->wording.text[TEXT_WEEKLY], pairs, SW_COUNTOF(pairs));
         if (*named > 0 && sw_sms_length(e, longer) + link > SMS_TWO)
             break;
@@ -268,14 +287,15 @@ static struct sw_str text_of(struct sw_engine *e, const struct jobs *jobs, uint3
 }
 
 /* Sends the text, and records it on the cases that it names. */
-static void send_text(struct sw_engine *e, uint32_t cadre, const struct jobs *jobs)
+static void send_text(struct sw_engine *e, uint32_t cadre, struct jobs *jobs)
 {
+    const uint32_t count = keep_named(e, jobs);
     const struct job *first = jobs->all.at;
     uint32_t named;
 
     sw_send_text(e, cadre, first->notice == NULL ? SW_NONE : first->notice->index, "weekly",
-                 text_of(e, jobs, &named));
-    if (jobs->all.n > 1 || first->notice == NULL)
+                 text_of(e, jobs, count, &named));
+    if (count > 1 || first->notice == NULL)
         sw_message_require_number(e);
     for (const struct job *j = first; j < first + named && j->notice != NULL; j++) {
         if (j > first)
@@ -317,7 +337,6 @@ static bool notify(struct part *p, uint32_t cadre)
     }
     if (jobs.all.n > 0) {
         sort_jobs(&jobs);
-        drop_unnamed_tasks(e, &jobs);
         send_text(e, cadre, &jobs);
         p->n_texts++;
     }
