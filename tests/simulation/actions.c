@@ -3,6 +3,7 @@
  * To add an input or a command to the simulation, write a function that emits its line and add a
  * row to `actions` at the end of this file. */
 #include "engine/cases/routine.h"
+#include "engine/cases/visits.h"
 #include "engine/replies/replies_internal.h"
 #include "simulation.h"
 #include <shouwang/base/date.h>
@@ -695,6 +696,19 @@ static void reply(struct generator *g)
         emit(g, "reply %s \"100-199 %s\"\n", s->to, answer);
     else
         emit(g, "reply %s \"%lld %s\"\n", s->to, (long long)s->number, answer);
+}
+
+/* Answers with a household's visit number, from a phone that may have no right to. */
+static void report_list_visit(struct generator *g)
+{
+    static const char *const answers[] = {"1", "1", "2", "3", "扛得住", "4", "没人在家", "7", "呃"};
+    const struct sw_engine *e = sw_service_engine(g->play->service);
+    const struct sent *s = recent_message(g);
+    const uint32_t household = below(g, e->registry.household_id.count);
+
+    if (s != NULL)
+        emit(g, "reply %s \"" SW_VISIT_NUMBER " %s\"\n", s->to, sw_visit_number(e, household),
+             PICK(g, answers));
 }
 
 static void report_other_family(struct generator *g)
@@ -1394,6 +1408,7 @@ static const struct {
     {pass_time, 16},
 
     {reply, 16},
+    {report_list_visit, 4},
     {act_on_case, 16},
     {report_other_family, 4},
     {text_from_stranger, 1},

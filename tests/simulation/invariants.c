@@ -3,6 +3,7 @@
  * chosen, so a shortened sequence is checked in the same way as the original. */
 #include "../listing.h"
 #include "../unit/service_help.h"
+#include "engine/cases/visits.h"
 #include "engine/notify/notify_internal.h"
 #include "engine/viewer.h"
 #include "service/service_internal.h"
@@ -544,6 +545,19 @@ static bool may_confirm_lead(const char *text, const struct case_memory *m, cons
     return starts(text, "\"是\"") && c->closed == SW_DAY_NEVER && !has_new_finding;
 }
 
+/* Checks whether a reply, given in quotes, begins with a visit number of the case's household. */
+static bool has_visit_number(const struct sw_engine *e, const char *text, const struct sw_case *c)
+{
+    const struct sw_registry *r = &e->registry;
+
+    for (uint32_t h = 0; h < r->household_id.count; h++) {
+        if (sw_visit_number(e, h) == strtoul(text + 1, NULL, 10) &&
+            sw_registry_household(r, sw_intern_text(&r->household_id, h)) == c->subject)
+            return true;
+    }
+    return false;
+}
+
 static void check_reply(const struct view *v, const struct case_memory *m, const struct sw_case *c)
 {
     const char *text = strchr(v->line, '"');
@@ -561,6 +575,11 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
     if (!has_changed(m, c))
         return;
     v->checker->applied[INV_REPLY_REFERS] += !is_other;
+    if (text[1] == '0' && strspn(text + 1, "0123456789") == VISIT_NUMBER_LENGTH) {
+        if (!has_visit_number(v->engine, text, c) || c->closed != SW_DAY_NEVER)
+            violated(v->checker, INV_REPLY_REFERS, "a visit number changed case %u", c->number);
+        return;
+    }
     if (is_other)
         violated(v->checker, INV_OTHER_FAMILY, "case %u changed", c->number);
     else if (!has_number(text, c->number) && !has_heard(v, phone, c->number) &&

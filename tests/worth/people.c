@@ -218,7 +218,7 @@ static uint32_t listed(const struct sw_message_row *m, int64_t number[LISTED_MAX
         char *end;
         int64_t first = strtoll(p, &end, 10);
         int64_t last = *end == '-' ? strtoll(end + 1, &end, 10) : first;
-        bool is_case = first >= 100 && p[-1] != '(' && *end != ')' &&
+        bool is_case = first >= 100 && *p != '0' && p[-1] != '(' && *end != ')' &&
                        !sw_str_starts(sw_str(end), SW_STR("件"));
 
         while (is_case && first <= last && n < LISTED_MAX)

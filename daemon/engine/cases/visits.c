@@ -139,3 +139,22 @@ bool sw_awaits_alert_visit(const struct sw_engine *e, uint32_t household)
 
     return open != SW_NONE && sw_case_awaits_visit(e, sw_case_at(e, open));
 }
+
+/* ---- visit numbers ------------------------------------------------------------------------ */
+
+uint32_t sw_visit_number(const struct sw_engine *e, uint32_t household)
+{
+    enum { FIRST = 100000, COUNT = 900000 };
+    const struct sw_str id = sw_intern_text(&e->registry.household_id, household);
+
+    return FIRST + (uint32_t)(sw_siphash((struct sw_hash_key){0, 0}, id.p, id.n) % COUNT);
+}
+
+struct sw_str sw_visit_menu(struct sw_engine *e)
+{
+    const struct sw_workflow *workflow = e->rules->workflow;
+
+    return sw_arena_printf(
+        &e->arena, "%u需帮%u扛得住%u未遇", sw_workflow_digit(workflow, ON_NEEDS_HELP),
+        sw_workflow_digit(workflow, ON_NOT_TRUE), sw_workflow_digit(workflow, ON_UNREACHED));
+}

@@ -41,4 +41,15 @@ sw_day sw_last_visit(const struct sw_engine *e, uint32_t household);
 /* Returns the day of the household's earliest visit for the income list from `first` on, or 0. */
 sw_day sw_list_visit_since(const struct sw_engine *e, uint32_t household, sw_day first);
 
+/* A visit number identifies a household without a case in texts. It is written with a leading
+ * zero, which no case number has. */
+#define SW_VISIT_NUMBER "0%u"
+enum { VISIT_NUMBER_LENGTH = 7 };
+
+/* Returns the household's visit number. It is a hash of the id, so it survives restarts and
+ * restores, and a mistyped one almost never fits a neighbour. Two households may share one. */
+uint32_t sw_visit_number(const struct sw_engine *e, uint32_t household);
+/* Returns the digits that may follow a visit number, with their meanings, in the engine's arena. */
+struct sw_str sw_visit_menu(struct sw_engine *e);
+
 #endif

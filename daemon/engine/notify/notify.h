@@ -265,6 +265,8 @@ struct sw_unconfirmed {
  * after a day. `index` is the case concerned, or SW_NONE. */
 void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
                       struct sw_str body);
+/* Records that a reply to the message created last must say which case it means. */
+void sw_message_require_number(struct sw_engine *e);
 /* Sends a text at once to a member of the public, whose `phone` is a pseudonym. The message is
  * recorded on the case `index`, unless that is SW_NONE. */
 void sw_send_to_applicant(struct sw_engine *e, struct sw_str phone, uint32_t index,

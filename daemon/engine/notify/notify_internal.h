@@ -306,8 +306,8 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* Returns the end of the quiet hours that apply to the notice now, or 0 if none apply. */
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n);
-/* Checks whether quiet hours apply to the notice even if its case is red. They do to a request for a
- * step of entry or exit, and to a bundled reminder unless the case is an emergency. */
+/* Checks whether quiet hours apply to the notice even if its case is red. They do to a request for
+ * a step of entry or exit, and to a bundled reminder unless the case is an emergency. */
 bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *n);
 /* Returns the end of a wait for bundling that began at `since`. The wait is cut short before the
  * quiet hours, so that it never lasts until the next day. */
@@ -566,8 +566,6 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n);
 /* Records a new message in the table of sent messages. Unless `index` is SW_NONE, also adds a step
  * about the message to that case. */
 void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_message_row *m);
-/* Records that a reply to the message created last must say which case it means. */
-void sw_message_require_number(struct sw_engine *e);
 /* Sets the delivery status of a message to `state`, even if it had a more final one, and adds a
  * step with the author `by` to each of its cases. */
 void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str state,

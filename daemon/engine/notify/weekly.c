@@ -236,7 +236,7 @@ static uint32_t keep_named(const struct sw_engine *e, struct jobs *jobs)
 }
 
 /* Appends an entry such as "石桥村四组周伟103(11月23日前)" (village, group, name, case, deadline)
- * or "一组李桂兰(走访)" (visit). The village is left out if it is that of the entry `before`. */
+ * or "一组李桂兰0482913(走访)" (visit). Repeats neither the village nor the menu of `before`. */
 static void put_job(struct sw_engine *e, const struct job *j, const struct job *before,
                     struct sw_buf *out)
 {
@@ -250,7 +250,11 @@ static void put_job(struct sw_engine *e, const struct job *j, const struct job *
         sw_place_of(e, before->subject) != sw_place_of(e, j->subject))
         sw_buf_str(out, sw_place_name(e, j->subject, false));
     sw_buf_str(out, sw_name_in_sms(e, j->subject, SW_STR("")));
-    if (c == NULL)
+    if (j->kind == JOB_LIST)
+        sw_buf_printf(out, SW_VISIT_NUMBER, sw_visit_number(e, j->subject));
+    if (j->kind == JOB_LIST && (before == NULL || before->kind != JOB_LIST))
+        sw_buf_printf(out, "(%s,%.*s)", words[j->kind], SW_STR_ARG(sw_visit_menu(e)));
+    else if (c == NULL)
         sw_buf_printf(out, "(%s)", words[j->kind]);
     else if (sw_clock_is_late(c))
         sw_buf_printf(out, "%u(已超时限)", c->number);

@@ -308,6 +308,25 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
 
 /* ---- a cadre reports a family on a page --------------------------------------------------- */
 
+bool sw_lead_record(struct sw_engine *e, uint32_t household, struct sw_str by, struct sw_str text)
+{
+    const struct report report = {.household = household, .is_lead = true};
+
+    if (e->rules->decision[FAMILY_NAMED] == 0 ||
+        (!has_active_case(e, household) && !would_open_case(e, &report)))
+        return false;
+    record_report(e, &report);
+    follow_report(e, household, by, text);
+    return true;
+}
+
+struct sw_str sw_text_with_household(struct sw_engine *e, uint32_t household, struct sw_str text)
+{
+    return sw_arena_printf(&e->arena, "%.*s户号%.*s：%.*s",
+                           SW_STR_ARG(sw_place_name(e, household, false)),
+                           SW_STR_ARG(sw_household_tail(e, household)), SW_STR_ARG(text));
+}
+
 enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str by = sw_json_text(env->data, "by");
@@ -315,7 +334,6 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
     uint32_t cadre = sw_intern_find(&e->registry.cadre_id, by);
     struct sw_str id = env->subject;
     uint32_t household = sw_named_household(e, env->subject);
-    struct report report = {.household = household, .is_lead = true};
     const uint32_t area = household != SW_NONE              ? sw_place_of(e, household)
                           : sw_str_drop_front(&id, "area/") ? sw_registry_area(&e->registry, id)
                                                             : SW_NONE;
@@ -324,16 +342,10 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
 
     if (cadre == SW_NONE)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"), SW_STR_ARG(by));
-    if (!objects && household != SW_NONE && e->rules->decision[FAMILY_NAMED] != 0 &&
-        (has_active_case(e, household) || would_open_case(e, &report))) {
-        record_report(e, &report);
-        follow_report(e, household, by, text);
+    if (!objects && household != SW_NONE && sw_lead_record(e, household, by, text))
         return SW_VERDICT_ACCEPTED;
-    }
     if (household != SW_NONE)
-        text = sw_arena_printf(&e->arena, "%.*s户号%.*s：%.*s",
-                               SW_STR_ARG(sw_place_name(e, household, false)),
-                               SW_STR_ARG(sw_household_tail(e, household)), SW_STR_ARG(text));
+        text = sw_text_with_household(e, household, text);
     if (sw_utf8_length(text) > UNHANDLED_CHARACTERS)
         return sw_refuse(e, SW_REFUSED_BAD_FIELD, _("the report is too long; please shorten it"));
     if (objects && sw_unhandled_add_objection(e, phone_of(e, cadre), text, &draft, true))

@@ -93,7 +93,8 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
     uint32_t index[ANSWER_CASES_MAX];
     int64_t number;
 
-    if (cadre == SW_NONE)
+    /* A name beside a visit number must not become the number of a namesake's case. */
+    if (cadre == SW_NONE || sw_has_visit_number(text))
         return false;
     out->phone = e->registry.cadre[cadre].phone;
     index[0] = question_to(e, out->phone, text);

@@ -280,5 +280,37 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
  * an earlier reply is to be reported as a lead. Returns false if the text is no such
  * confirmation. */
 bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, enum sw_aside aside);
+/* Records a cadre's report of need. Returns false, changing nothing, if no case would follow. */
+bool sw_lead_record(struct sw_engine *e, uint32_t household, struct sw_str by, struct sw_str text);
+/* Returns the text after the household's village and number, by which a clerk can find it. */
+struct sw_str sw_text_with_household(struct sw_engine *e, uint32_t household, struct sw_str text);
+
+/* ---- list_visits.c ------------------------------------------------------------------------ */
+
+/* A reply that has visit numbers (cases/visits.h), and perhaps case numbers as well. */
+struct sw_visit_reply {
+    struct sw_engine *e;
+    uint32_t cadre, phone;
+    struct sw_str text; /* as it arrived */
+    struct sw_numbered_visit {
+        uint32_t number;
+        uint32_t household; /* SW_NONE unless the number fits exactly one of the sender's */
+        uint8_t finding;    /* an enum sw_case_event, or CASE_EVENTS if it is unclear */
+    } visit[ANSWERS_MAX];
+    struct sw_reply_answer on_case[ANSWERS_MAX];
+    size_t n_visits, n_on_cases;
+    bool has_other; /* the text may be about a family whose number it does not give */
+    bool is_clear;
+};
+
+/* Checks whether a reply, as it arrived, has something that is meant as a visit number. */
+bool sw_has_visit_number(struct sw_str text);
+/* Parses `text`, the reply without its signature, into *r, whose first four members must be set and
+ * the others zero. Returns false if the reply has no visit number. Changes nothing. */
+bool sw_visit_reply_read(struct sw_visit_reply *r, struct sw_str text);
+/* Records and confirms the visits of a clear reply. The caller applies the answers on cases. */
+void sw_visit_reply_apply(const struct sw_visit_reply *r);
+/* Lists an unclear reply for a person to read. With `responds`, also explains how to answer. */
+void sw_visit_reply_refuse(const struct sw_visit_reply *r, bool responds);
 
 #endif

@@ -619,6 +619,28 @@ static void queue_confirmations(const struct dialogue *t)
         sw_confirmation_queue(t->e, i);
 }
 
+/* Handles a reply that has visit numbers. Returns false, changing nothing, for any other reply. */
+static bool handle_visits(const struct dialogue *t)
+{
+    struct sw_visit_reply r = {.e = t->e, .cadre = t->cadre, .phone = t->phone, .text = t->text};
+    const uint8_t stage = stage_of(t);
+
+    if (!sw_visit_reply_read(&r, unsigned_text(t)))
+        return false;
+    if (!r.is_clear) {
+        sw_visit_reply_refuse(&r, stage != DIALOGUE_PASSED_ON);
+        note_stage(t, stage == DIALOGUE_ASKED || stage == DIALOGUE_PASSED_ON ? DIALOGUE_PASSED_ON
+                                                                             : DIALOGUE_ASKED);
+        return true;
+    }
+    note_stage(t, DIALOGUE_CLEAR);
+    sw_visit_reply_apply(&r);
+    for (size_t i = 0; i < r.n_on_cases; i++)
+        handle_answer(t, &r.on_case[i]);
+    queue_confirmations(t);
+    return true;
+}
+
 static void handle(const struct dialogue *t)
 {
     struct sw_reply_answer *answer =
@@ -629,6 +651,8 @@ static void handle(const struct dialogue *t)
     struct sw_str text;
     size_t n;
 
+    if (handle_visits(t))
+        return;
     if (sw_lead_confirm(t->e, t->cadre, t->text, aside)) {
         note_stage(t, DIALOGUE_SET_ASIDE);
         return;
