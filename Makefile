@@ -182,7 +182,7 @@ $(B)/tests/bench/webhooks: $(B)/tests/bench/webhooks.o $(B)/tests/bench/bench.o 
 # A daemon whose disk fails on demand (SW_FAULT) or that crashes (SW_POISON), and the test that
 # kills it.
 $(B)/tests/crash/shouwangd: ALL_LDFLAGS += -Wl,--wrap=sw_engine_apply,--wrap=sw_cap_read,--wrap=sw_assess_due,--wrap=sw_clock_fire
-$(B)/tests/crash/shouwangd: ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_ruleset_test
+$(B)/tests/crash/shouwangd: ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_ruleset_test,--wrap=sw_event_read,--wrap=sw_frame_for
 $(B)/tests/crash/shouwangd: $(B)/daemon/main.o $(B)/tests/crash/fault_vfs.o $(B)/tests/crash/poison.o \
                             $(B)/tests/crash/rule_work.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)

@@ -7,6 +7,7 @@
 #include "engine/cases/survey.h"
 #include "engine/cases/visits.h"
 #include "engine/evaluate/edits.h"
+#include "engine/evaluate/emergencies.h"
 #include "engine/evaluate/tasks.h"
 #include "engine/feeds/retraction.h"
 #include "engine/pipeline.h"
@@ -257,7 +258,7 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
     }
     for (uint32_t i = 0; i < e->pipeline->deferred.n; i++) {
         if (e->pipeline->deferred.at[i].n_streams == 0 ||
-            !sw_work_begin(e, WORK_EVALUATION, e->pipeline->deferred.at[i].household))
+            !sw_evaluation_begin_work(e, e->pipeline->deferred.at[i].household))
             continue;
         evaluate(e, &e->pipeline->deferred.at[i]);
         sw_notify_take_requests(e);
@@ -404,6 +405,16 @@ static enum sw_verdict apply_repeat(struct sw_engine *e, const struct sw_history
     return matters ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
 }
 
+/* Updates the lists that follow which events have entered a history. */
+static void note_recorded(struct sw_engine *e, const struct sw_envelope *env,
+                          const struct sw_event *ev)
+{
+    sw_import_count(e, env);
+    sw_import_record(e, env, ev);
+    sw_audit_report(e, env, ev);
+    sw_emergency_follow_event(e, env, ev);
+}
+
 static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                                    const struct sw_envelope *env)
 {
@@ -436,9 +447,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                          SW_STR_ARG(env->subject));
     case SW_RECORDED: break;
     }
-    sw_import_count(e, env);
-    sw_import_record(e, env, &ev);
-    sw_audit_report(e, env, &ev);
+    note_recorded(e, env, &ev);
     also = sw_other_stream_retracted(e, &ev, history);
     gone = ev.reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE;
     credit_feed(e, env, &ev);

@@ -1,5 +1,6 @@
 /* engine.c - creates and frees the engine, applies or replays one input, and answers simple
  * queries. */
+#include "engine/evaluate/emergencies.h"
 #include "engine/pipeline.h"
 #include "engine/state/search_index.h"
 #include <shouwang/base/mem.h>
@@ -93,6 +94,7 @@ static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const stru
     [SW_IN_BATCH] = sw_deferral_apply,
     [SW_IN_SALVAGED] = sw_salvaged_apply,
     [SW_IN_SET_ASIDE] = sw_set_aside_apply,
+    [SW_IN_EMERGENCY] = sw_emergency_apply,
 };
 
 /* Checks that the kind of input is valid. Events, replies and delivery reports also need a first

@@ -4,6 +4,7 @@
  * Whether an event waits can depend on a case, which a replay does not have, or on a household that
  * is erased later. The event is therefore logged with the attribute HELD_PART, and a replay follows
  * that attribute instead of deciding again. */
+#include "engine/evaluate/emergencies.h"
 #include "engine/feeds/retraction.h"
 #include "engine/pipeline.h"
 #include "engine/review/roll.h"
@@ -99,6 +100,7 @@ static enum sw_verdict hold(struct sw_engine *e, const struct sw_envelope *env)
                   sw_roll_entry(e, sw_roll_household(e, env), n));
     if (!e->ctx.replaying)
         sw_roll_hold(e, env);
+    sw_emergency_report_event(e, env, OBSTACLE_APPROVAL);
     return SW_VERDICT_ACCEPTED;
 }
 

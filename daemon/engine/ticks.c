@@ -5,6 +5,7 @@
  * often ticks came nor how long the machine was down. At one instant, a new day comes first, then
  * the subjects due on it, and then the timers. A tick does a bounded amount of work, and
  * sw_engine_next() asks for another tick for the rest. */
+#include "engine/evaluate/emergencies.h"
 #include "engine/feeds/retraction.h"
 #include "engine/notify/weekly.h"
 #include "engine/pipeline.h"
@@ -37,6 +38,7 @@ static const struct {
     [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, sw_applications_fire},
     [SW_TIMER_REVIEWS] = {sw_reminders_wanted, sw_reminders_fire},
     [SW_TIMER_WEEKLY] = {sw_weekly_wanted, sw_weekly_fire},
+    [SW_TIMER_EMERGENCIES] = {sw_emergencies_wanted, sw_emergencies_fire},
 };
 
 /* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are
@@ -184,7 +186,7 @@ static bool evaluate_due(struct sw_engine *e)
     for (int n = 0; n < DUE_PER_TICK && e->ctx.fx->steps.n - steps < STEPS_PER_TICK &&
                     (subject = sw_take_due(e)) != SW_NONE;
          n += sw_is_area(subject) ? AREA_WEIGHS : 1) {
-        if (!sw_work_begin(e, WORK_EVALUATION, subject))
+        if (!sw_evaluation_begin_work(e, subject))
             continue;
         sw_assess_due(e, subject);
         sw_notify_take_requests(e);

@@ -11,7 +11,7 @@ enum { SW_FATAL_CRASHES = 2 };
 
 /* What the daemon is doing with an input. Each stage counts its own crashes, so an input that was
  * set aside can still be retried. */
-enum sw_attempt_stage { SW_APPLYING, SW_PARSING, SW_RETRYING };
+enum sw_attempt_stage { SW_APPLYING, SW_PARSING, SW_RETRYING, SW_REPORTING };
 
 /* An attempt to handle one input. Attempts may nest, and a crash is blamed on the innermost. */
 struct sw_input_attempt {

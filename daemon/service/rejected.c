@@ -3,9 +3,11 @@
  *
  * Rejected inputs are not in the log, so the engine cannot count them. Instead, one SW_IN_REFUSALS
  * input is logged when a feed's rate jumps, and another when it returns to normal. */
+#include "crashes.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/emergency.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
@@ -218,6 +220,52 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
     p->counts.rejected++;
     sw_service_feed(p, o->feed)->rejected++;
     p->counts.by_reason[why]++;
+}
+
+/* ---- emergencies -------------------------------------------------------------------------- */
+
+/* Reads a rejected event's attributes as far as they are valid. Returns false if it lacks a type or
+ * subject, or if its feed may not send it. */
+static bool read_authorised(struct sw_service *p, const struct sw_offer *o, struct sw_envelope *env)
+{
+    const struct sw_feed *feed = sw_schema_feed(schema_of(p), o->feed);
+    struct sw_err err;
+
+    if (sw_envelope_read(&p->open->arena, o->body, env, &err) != SW_ACCEPTED) {
+        if (env->subject.n == 0) /* it is read after the other required attributes */
+            return false;
+        env->data = sw_json_get(env->whole, "data");
+    }
+    if (feed == NULL)
+        return o->feed.n == 0;
+    return sw_feed_authorise(schema_of(p), sw_engine_registry(p->engine), feed, env, &err) ==
+           SW_ACCEPTED;
+}
+
+void sw_service_report_emergency(struct sw_service *p, const struct sw_offer *o,
+                                 enum sw_refusal why)
+{
+    const bool is_form = o->source != NULL && strcmp(o->source->name, "api") == 0 && !o->is_row;
+    enum sw_readable readable = why == SW_REFUSED_FATAL ? SW_READ_SUBJECT : SW_READ_ALL;
+    struct sw_input_attempt attempt = {.stage = SW_REPORTING};
+    struct sw_envelope env;
+    unsigned int crashes;
+    struct sw_str input = SW_STR("");
+
+    /* The user of a form sees the refusal, and can correct anything but a crash. */
+    if (o->kind != SW_IN_EVENT || !o->has_pseudonyms || (is_form && why != SW_REFUSED_FATAL) ||
+        why == SW_REFUSED_TOO_OLD || !read_authorised(p, o, &env) ||
+        sw_is_about_erased(p->engine, &env))
+        return;
+    attempt.text = o->without_id.n > 0 ? o->without_id : o->body;
+    crashes = sw_attempt_begin(&attempt);
+    if (crashes > 0)
+        readable = SW_READ_TYPE;
+    if (crashes < SW_FATAL_CRASHES)
+        input = sw_emergency_input(p->engine, &env, readable, &p->open->arena);
+    sw_attempt_end(&attempt);
+    if (input.n > 0)
+        sw_service_apply_own(p, SW_IN_EMERGENCY, sw_service_now(p), input);
 }
 
 /* ---- rejection rates ---------------------------------------------------------------------- */

@@ -430,6 +430,7 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
     wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);
     if (refused->why == SW_REFUSED_FATAL)
         sw_service_report_fatal(p, o);
+    sw_service_report_emergency(p, o, refused->why);
 }
 
 /* Rejects an input if it has crashed the daemon too often, and then returns true. */

@@ -298,6 +298,9 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o);
  * stored rejected input is closed, and so are the refused rows of a file that it retracts. An event
  * that has just arrived from a feed updates that feed's rejection rate. */
 void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind);
+/* Logs an SW_IN_EMERGENCY input if a rejected event may be an emergency. */
+void sw_service_report_emergency(struct sw_service *p, const struct sw_offer *o,
+                                 enum sw_refusal why);
 /* Logs an SW_IN_REFUSALS input for each feed whose rejection rate has become high or has returned
  * to normal. The engine must have caught up with `now`. */
 void sw_service_report_reject_rates(struct sw_service *p, sw_time now);

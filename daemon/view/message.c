@@ -24,6 +24,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"owners", "责任人缺位"},
         {"feed", "数据报警"},
         {"warning", "预警信号待核对"},
+        {"emergency", "紧急情况未发预警"},
         {"question", "询问"},
         {"advisory", "黄色告知"},
         {"ask", "轮到办理"},

@@ -3,6 +3,7 @@
  * The file $SW_POISON is read at the start, and holds "PLACE HOW TEXT". The daemon dies when the
  * function for PLACE meets TEXT in its input, or in the id of its household. */
 #include "engine/cases/cases.h"
+#include <shouwang/engine/set_aside.h>
 #include <shouwang/intake/posted.h>
 #include <signal.h>
 #include <stdio.h>
@@ -14,6 +15,8 @@ WRAP(sw_engine_apply);
 WRAP(sw_cap_read);
 WRAP(sw_assess_due);
 WRAP(sw_clock_fire);
+WRAP(sw_event_read);
+WRAP(sw_frame_for);
 
 static char place[16], how[16], poison[64];
 
@@ -70,6 +73,7 @@ enum sw_refusal __wrap_sw_cap_read(const struct sw_post *in, struct sw_posted *o
 void __wrap_sw_assess_due(struct sw_engine *e, uint32_t subject)
 {
     taste("evaluation", id_of(e, subject));
+    taste("facts", id_of(e, subject));
     __real_sw_assess_due(e, subject);
 }
 
@@ -77,4 +81,20 @@ void __wrap_sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
 {
     taste("deadline", id_of(e, sw_case_at(e, index)->subject));
     __real_sw_clock_fire(e, index, is_withheld);
+}
+
+enum sw_refusal __wrap_sw_event_read(struct sw_arena *arena, const struct sw_schema *schema,
+                                     const struct sw_registry *registry,
+                                     const struct sw_envelope *in, sw_time now,
+                                     struct sw_event *out, struct sw_err *err)
+{
+    taste("subject", in->subject);
+    return __real_sw_event_read(arena, schema, registry, in, now, out, err);
+}
+
+void __wrap_sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
+{
+    if (sw_engine_work(e) != 0)
+        taste("facts", id_of(e, subject));
+    __real_sw_frame_for(e, subject, f);
 }

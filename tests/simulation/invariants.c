@@ -98,6 +98,8 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_ALONE_CASE] = "one account never ends, lowers, hides or suspends a serious case",
     [INV_ONE_APPROVAL] = "nobody gives two approvals in one entry or exit",
     [INV_REMINDED] = "somebody is reminded of every review item in time",
+    [INV_UNALERTED_EMERGENCY] =
+        "an emergency that cannot become an alert is texted within a minute",
     [INV_ONE_REMINDER] = "a person gets at most one reminder of review items a day",
     [INV_EXPIRY] = "proposals expire in time, and nothing else does",
     [INV_OWN_PROPOSAL] = "nobody approves their own proposal",

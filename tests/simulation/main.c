@@ -146,6 +146,8 @@ static bool play_seed(struct run *r, uint64_t seed)
             generate_decision(&g);
         if (tap_below(&g.random, STEPS) == 0)
             generate_rare_item(&g);
+        if (left % 25 == 0)
+            generate_emergency(&g);
         holds = play_lines(r, sw_buf_view(&g.lines)) && (left != plots_at || play_plots(r, &g));
         if (holds && left == plots_at + 1) {
             generate_mistake(&g);

@@ -1,5 +1,6 @@
 /* reviews.c - the invariants of review items, and the honest people who make and decide them.
  * The checks go through the table of kinds, so a new one is checked as soon as a seed makes one. */
+#include "engine/state/review_items.h"
 #include "simulation.h"
 #include <shouwang/model/calendar.h>
 
@@ -86,6 +87,46 @@ static void check_waiting(void *round, const struct sw_review_item *item)
     *SW_ADD(c->waits) = wait;
 }
 
+/* ---- emergencies that cannot become alerts ------------------------------------------------ */
+
+#define NO_ALERT "# no alert"
+
+/* Checks that a line of generate_emergency() is followed by a text to a county officer. It goes by
+ * the line alone, and so does not depend on the engine's recognising the emergency. */
+static void check_emergency(struct checker *c, const struct play *p, const char *line)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    const struct sw_review_item of_county = sw_review_draft(e, "emergency");
+
+    if (strstr(line, NO_ALERT) != NULL && !e->ctx.setup && !e->ctx.outage &&
+        c->emergency_due == 0) {
+        c->before_emergency = c->n_sent;
+        c->emergency_due = p->now + 60 * SW_SECOND;
+    }
+    if (c->emergency_due == 0 || p->now < c->emergency_due)
+        return;
+    c->emergency_due = 0;
+    c->applied[INV_UNALERTED_EMERGENCY]++;
+    for (size_t i = c->before_emergency; i < p->n_sent; i++) {
+        for (uint32_t cadre = 0; cadre < e->registry.cadre_id.count; cadre++) {
+            if (strcmp(p->sent[i].kind, "emergency") == 0 &&
+                sw_str_is(phone_of(e, cadre), p->sent[i].to) &&
+                sw_review_waits_for(e, &of_county, cadre))
+                return;
+        }
+    }
+    violated(c, INV_UNALERTED_EMERGENCY, "no county officer got a text");
+}
+
+void generate_emergency(struct generator *g)
+{
+    static const char *const fires[] = {"U1", "person/U2 personarea=白坝村 loss=900000",
+                                        "N1 loss=很大", "N2 rooms=3", "U3 on=2099-01-01"};
+
+    sw_buf_printf(&g->lines, "event accident.fire %s " NO_ALERT "\npass 1m\n",
+                  fires[tap_below(&g->random, SW_COUNTOF(fires))]);
+}
+
 /* ---- how items end ------------------------------------------------------------------------ */
 
 static void check_expiry(struct checker *c, const struct play *p, const struct sw_review_item *item)
@@ -164,6 +205,7 @@ void check_reviews(struct checker *c, const struct play *p, const char *line)
         check_expiry(c, p, item);
         check_approvers(c, e, item);
     }
+    check_emergency(c, p, line);
     /* A dead letter that an officer has sent again is not another reminder. */
     for (size_t i = c->n_sent; i < p->n_sent && sw_str_has(text, "retry"); i++)
         p->sent[i].is_forgotten |= is_reminder(&p->sent[i]);

@@ -111,6 +111,7 @@ enum invariant {
     INV_ONE_APPROVAL,
     INV_REMINDED,
     INV_ONE_REMINDER,
+    INV_UNALERTED_EMERGENCY,
     INV_EXPIRY,
     INV_OWN_PROPOSAL,
     INVARIANTS
@@ -228,6 +229,8 @@ struct checker {
     struct mistake *mistake;       /* NULL unless a wrong file is in effect */
     SW_ROWS(struct chain) chains;
     struct waits waits;
+    size_t before_emergency; /* how many messages preceded the last of generate_emergency() */
+    sw_time emergency_due;   /* when its text must have left, or 0 */
     SW_ROWS(struct progress) progress; /* by the index of the case */
     struct lived lived;
     struct before_restore restore;
@@ -357,6 +360,8 @@ bool has_other_approver(const struct checker *c, uint32_t number, uint32_t cadre
 
 /* Checks the reminders, expiry and approvers of all review items after `line` was played. */
 void check_reviews(struct checker *c, const struct play *p, const char *line);
+/* Adds an emergency that cannot become an alert to `g->lines`, and a minute's wait. */
+void generate_emergency(struct generator *g);
 /* Appends lines to `g->lines` that make a review item of a kind that no other action makes. */
 void generate_rare_item(struct generator *g);
 /* Appends somebody's attempt to decide a waiting item to `g->lines`, if there is such an item. */

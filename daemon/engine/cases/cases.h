@@ -310,6 +310,7 @@ enum sw_notice_kind {
     /* A notice that alerts the county to a hazard warning. It is sent even during the quiet
      * hours. */
     NOTICE_WARNING,
+    NOTICE_EMERGENCY, /* to officers, at any hour: an emergency has raised no alert */
     /* A notice that confirms to a cadre that an answer has arrived; see notify/confirmations.c. */
     NOTICE_CONFIRMATION
 };

@@ -9,6 +9,7 @@
  * a person drops it. Events with a doubtful identity also wait here, for the county's decision
  * (view/match.c). */
 #include "engine/evaluate/edits.h"
+#include "engine/evaluate/emergencies.h"
 #include "engine/feeds/feeds_internal.h"
 #include "engine/state/departures.h"
 #include "engine/state/review_items.h"
@@ -170,6 +171,15 @@ static struct sw_pending_event *find(struct sw_engine *e, uint64_t key, uint64_t
     return NULL;
 }
 
+/* Ends the review item of a pending emergency that is taken back. */
+static void end_emergency(struct sw_engine *e, const struct sw_pending_event *p)
+{
+    struct sw_envelope env;
+
+    if (!e->ctx.replaying && !sw_needs_second_person(e) && sw_pending_read(e, p, &env))
+        sw_emergency_end(e, &env);
+}
+
 static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
 {
     struct sw_pending_event *p = key == 0 ? NULL : find(e, key, subject);
@@ -177,6 +187,7 @@ static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
     if (p == NULL)
         return;
     p->withdrawn = true;
+    end_emergency(e, p);
     detach_task(e, p);
 }
 
@@ -258,14 +269,17 @@ static bool says_same(struct sw_engine *e, const struct sw_pending_event *p,
            sw_event_content(&e->registry, &was) == sw_event_content(&e->registry, env);
 }
 
-/* Checks whether another event can wait. Small bills must not crowd out a large one, and a replay
- * must not depend on what counts as large today. */
-static bool has_space(const struct sw_engine *e, const struct sw_event *ev, size_t bytes)
+/* Checks whether another event can wait. Small bills must not crowd out a large one, nor any bill
+ * an emergency. A replay must not depend on what counts as either today. */
+static bool has_space(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev,
+                      size_t bytes)
 {
     int64_t fen;
     const bool is_large =
         ev->stream->large != 0 && sw_event_amount(ev, &fen) && fen / 100 >= ev->stream->large;
-    const uint64_t factor = is_large || e->ctx.replaying ? 2 : 1;
+    const uint64_t factor = e->ctx.replaying || sw_event_is_emergency(e, env) ? 3
+                            : is_large                                        ? 2
+                                                                              : 1;
 
     return e->feeds->pending.n < factor * PENDING_EVENTS_MAX &&
            e->feeds->pending_bytes + bytes <= factor * PENDING_EVENT_BYTES_MAX;
@@ -308,7 +322,7 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
     }
     if ((p != NULL && !yields_to_repeat(e, p)) || was_dropped(e, ev->key, subject))
         return SW_VERDICT_DUPLICATE;
-    if (!has_space(e, ev, body.n))
+    if (!has_space(e, env, ev, body.n))
         return sw_refuse(
             e, SW_REFUSED_TOO_MANY,
             _("%u events wait for households and persons that are not registered; register "
@@ -343,8 +357,10 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
     sw_full_list_row(e, ev);
     withdraw(e, ev->reverses, subject);
     p->withdrawn = sw_json_get(env->whole, SW_IMPORT_ID) != NULL && has_reversal(e, p);
-    if (!p->withdrawn)
+    if (!p->withdrawn) {
         ask_the_county(e, p, env, ev);
+        sw_emergency_report_event(e, env, OBSTACLE_PENDING);
+    }
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -434,6 +450,8 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     case SW_RECORDED: break;
     }
     sw_import_record(e, &env, &ev);
+    if (!p->withdrawn)
+        sw_emergency_follow_event(e, &env, &ev);
     note_edits(e, &env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
     sw_departure_follow_event(e, &env, ev.subject);
@@ -570,6 +588,7 @@ void sw_pending_retract(struct sw_engine *e, struct sw_str import)
             reversed = find(e, sw_event_key(&e->registry, env.source, env.reverses), p->subject);
         if (reversed != NULL)
             reversed->withdrawn = false;
+        end_emergency(e, p);
         discard(e, p);
     }
     close_gaps(e);
@@ -596,6 +615,7 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
             e->ctx.why = SW_REFUSED_TOO_MANY;
             break;
         }
+        end_emergency(e, p);
         discard(e, p);
     }
     close_gaps(e);

@@ -5,11 +5,10 @@
 #include <stdlib.h>
 
 const char *const sw_notice_kinds[] = {
-    "alert",        "rise",  "cause",    "withdrawn",    "corrected", "remind",
-    "escalate",     "copy",  "handover", "ask",          "question",  "advisory",
-    "ended",        "storm", "backlog",  "long_wait",    "witness",   "owners",
-    "applications", "feed",  "reviews",  "review_ended", "restored",  "warning",
-    "confirmation", NULL};
+    "alert",        "rise",      "cause",   "withdrawn", "corrected",    "remind", "escalate",
+    "copy",         "handover",  "ask",     "question",  "advisory",     "ended",  "storm",
+    "backlog",      "long_wait", "witness", "owners",    "applications", "feed",   "reviews",
+    "review_ended", "restored",  "warning", "emergency", "confirmation", NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",   "morning", "overdue",
                                     "storm",   "silence", "turn",  "finished", NULL};
 

@@ -8,6 +8,7 @@
  * The checks are, in order: the storm guard, the visit budget, silences, quiet hours, a similar
  * alert sent a moment ago, and the receiver's budget. One input handles a limited number of
  * notices, the most urgent first. Ticks follow at once for the rest. */
+#include "engine/evaluate/emergencies.h"
 #include "engine/notify/notify_internal.h"
 #include "engine/state/work.h"
 #include <shouwang/engine/accounts.h>
@@ -116,7 +117,7 @@ static void delay_for_digest(struct sw_engine *e, struct sw_notice *n)
 static void schedule(struct sw_engine *e, struct sw_notice *n)
 {
     bool to_group = (n->to & TEAM_BIT) != 0;
-    bool urgent = n->index == SW_NONE ? n->kind == NOTICE_WARNING
+    bool urgent = n->index == SW_NONE ? n->kind == NOTICE_WARNING || n->kind == NOTICE_EMERGENCY
                                       : sw_level_is_urgent(e, sw_notice_level(e, n));
     sw_time until;
 
@@ -281,8 +282,13 @@ bool sw_notices_flush(struct sw_engine *e)
 
 bool sw_notice_begin_work(struct sw_engine *e, const struct sw_notice *n)
 {
-    return n->index == SW_NONE ? sw_work_begin(e, WORK_TEXT, n->kind)
-                               : sw_work_begin(e, WORK_NOTICE, sw_case_at(e, n->index)->subject);
+    if (n->index == SW_NONE)
+        return sw_work_begin(e, WORK_TEXT, n->kind);
+    if (sw_work_begin(e, WORK_NOTICE, sw_case_at(e, n->index)->subject))
+        return true;
+    if (sw_is_alert(n->kind))
+        sw_emergency_report_unsent(e, sw_case_at(e, n->index)->subject);
+    return false;
 }
 
 sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i)

@@ -6,6 +6,7 @@
 // clang-format off
 #define KINDS(KIND) \
     KIND(restore) \
+    KIND(emergency) \
     KIND(help) \
     KIND(warning) \
     KIND(storm) \

@@ -2,11 +2,16 @@
  *
  * On the morning of a working day, a person gets at most one message about everything that waits
  * for them. An item first goes to the nearest people who can decide it, and then also to each
- * higher level in turn. Reminders that change nothing come less and less often. */
+ * higher level in turn. Reminders that change nothing come less and less often.
+ *
+ * An emergency that has raised no alert is also texted at once, to all levels together. */
+#include "engine/evaluate/emergencies.h"
 #include "engine/review/review.h"
 
 #define MORNING (9 * 3600 * SW_SECOND)
 #define EVENING (18 * 3600 * SW_SECOND)
+/* The emergencies that arrive this soon after a text share the next one. */
+#define EMERGENCY_GAP (60 * SW_SECOND)
 enum {
     ESCALATE_AFTER_DAYS = 3, /* the working days that each level has before the next one hears */
     LONGEST_GAP_DAYS = 5     /* the most working days between two reminders */
@@ -19,6 +24,10 @@ struct tally {
     size_t kind;        /* the index of their most pressing kind */
     sw_day urgent_day;  /* the last day on which an urgent one reached this person, or 0 */
     uint32_t last_item; /* keeps a person with two posts from counting an item twice */
+    /* For emergencies: the first cause, the first known area, and whether there are others. */
+    struct sw_str cause;
+    uint32_t area;
+    bool has_other_causes, has_other_areas;
 };
 
 struct round {
@@ -26,6 +35,21 @@ struct round {
     struct tally *of_cadre; /* a person's tally is that of the first cadre with their phone */
     uint32_t item;          /* counts the items from 1 */
 };
+
+static void note_emergency(struct sw_engine *e, struct tally *t, const struct sw_review_item *item)
+{
+    const struct sw_str cause = sw_emergency_cause(e, item);
+    const uint32_t area = sw_review_area(e, item);
+
+    if (t->cause.n == 0) {
+        t->cause = cause;
+        t->area = area;
+    }
+    t->has_other_causes |= !sw_str_eq(cause, t->cause);
+    t->has_other_areas |= area != t->area;
+    if (t->area == SW_NONE)
+        t->area = area;
+}
 
 static void count_for(struct round *r, uint32_t cadre, const struct sw_review_item *item,
                       sw_day since)
@@ -41,6 +65,8 @@ static void count_for(struct round *r, uint32_t cadre, const struct sw_review_it
         t->kind = kind;
     if (sw_review_kind_of(item)->is_urgent && since > t->urgent_day)
         t->urgent_day = since;
+    if (strcmp(item->kind, EMERGENCY_REVIEW) == 0)
+        note_emergency(r->e, t, item);
     t->last_item = r->item;
     t->count++;
 }
@@ -173,6 +199,57 @@ void sw_reminders_fire(struct sw_engine *e, uint32_t unused)
         if (r.of_cadre[cadre].count > 0)
             remind(e, cadre, &r.of_cadre[cadre]);
     }
+}
+
+static void send_emergencies(struct sw_engine *e, uint32_t cadre, const struct tally *t)
+{
+    const struct sw_str place =
+        t->area == SW_NONE ? SW_STR("地点不详") : sw_place_name(e, AREA_BIT | t->area, true);
+    const struct sw_pair pairs[] = {
+        {"place",
+         sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(place), t->has_other_areas ? "等地" : "")},
+        {"cause", sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(t->cause),
+                                  t->has_other_causes ? "等" : "")},
+        {"count", sw_arena_printf(&e->arena, "%u", t->count)}};
+    const struct sw_str text =
+        sw_fill(e, e->rules->wording.text[TEXT_EMERGENCY], pairs, SW_COUNTOF(pairs));
+    struct sw_webhook hook;
+
+    sw_jw_member_int(sw_webhook_begin(e, &hook, "emergencies.waiting"), "count", t->count);
+    sw_notify_leader(e, cadre, NOTICE_EMERGENCY, text, sw_webhook_end(e, &hook));
+}
+
+sw_time sw_emergencies_wanted(const struct sw_engine *e, uint32_t unused)
+{
+    (void)unused;
+    return e->reviews->emergencies_at;
+}
+
+void sw_emergencies_fire(struct sw_engine *e, uint32_t unused)
+{
+    const uint32_t cadres = e->registry.cadre_id.count;
+    struct round r = {.e = e, .of_cadre = SW_ARENA_ARRAY(&e->arena, struct tally, cadres + 1)};
+    struct sw_reviews *all = e->reviews;
+    const struct sw_review_item *item;
+
+    (void)unused;
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        /* A closed item counts, so that one officer cannot keep it from the others. */
+        if (item->number <= all->emergencies_after || item->state == SW_REVIEW_OBSOLETE ||
+            strcmp(item->kind, EMERGENCY_REVIEW) != 0)
+            continue;
+        r.item++;
+        for (uint32_t area = sw_review_nearest_area(e, item); area != SW_NONE;
+             area = e->registry.area[area].parent)
+            count_in_area(&r, area, item, e->today);
+    }
+    for (uint32_t cadre = 0; cadre < cadres; cadre++) {
+        if (r.of_cadre[cadre].count > 0)
+            send_emergencies(e, cadre, &r.of_cadre[cadre]);
+    }
+    all->emergencies_after = all->last_number;
+    all->emergencies_at = r.item > 0 ? e->now + EMERGENCY_GAP : SW_TIME_NEVER;
+    sw_timer_set(e, all->emergencies_at, SW_TIMER_EMERGENCIES, 0);
 }
 
 void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *item)

@@ -65,6 +65,13 @@ void sw_reminders_plan(struct sw_engine *e);
 sw_time sw_reminders_wanted(const struct sw_engine *e, uint32_t unused);
 /* Sends each person at most one message about all the items that wait for that person. */
 void sw_reminders_fire(struct sw_engine *e, uint32_t unused);
+/* Returns when sw_emergencies_fire() is due, or SW_TIME_NEVER. */
+sw_time sw_emergencies_wanted(const struct sw_engine *e, uint32_t unused);
+/* Sends each officer of their townships and of the county one message about the new emergencies
+ * that have raised no alert. */
+void sw_emergencies_fire(struct sw_engine *e, uint32_t unused);
+/* Returns the cause of such an emergency, in the engine's arena. */
+struct sw_str sw_emergency_cause(struct sw_engine *e, const struct sw_review_item *item);
 /* Notifies the author that a proposal has expired, or that somebody else has declined it. */
 void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *item);
 

@@ -29,6 +29,7 @@ void sw_timers_restore(struct sw_engine *e)
     sw_notify_restore_timers(e);
     sw_timer_set(e, sw_applications_wanted(e, 0), SW_TIMER_APPLICATIONS, 0);
     sw_timer_set(e, sw_reminders_wanted(e, 0), SW_TIMER_REVIEWS, 0);
+    sw_timer_set(e, sw_emergencies_wanted(e, 0), SW_TIMER_EMERGENCIES, 0);
 }
 
 /* Schedules all work again, as a start does, since skipping has taken some out of the queues. */
@@ -58,6 +59,7 @@ static const char *label_of(uint8_t kind)
 {
     switch (kind) {
     case WORK_EVALUATION: return "风险的自动重算";
+    case WORK_EMERGENCY: return "紧急情况的检查";
     case WORK_DEADLINE: return "个案的催办和到期处理";
     case WORK_NOTICE: return "个案的消息";
     case WORK_TEXT: return "全县的一类通知";

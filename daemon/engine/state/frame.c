@@ -574,16 +574,62 @@ static bool next_of_nothing(void *ctx, struct sw_cursor *c)
 
 const struct sw_host sw_no_events = {open_nothing, next_of_nothing};
 
+static void clear_facts(struct sw_engine *e)
+{
+    for (size_t i = 0; i < HOUSEHOLD_SLOTS; i++)
+        e->frames->facts[i] = sw_value_unknown(0);
+    e->frames->facts[SLOT_REFERRALS] = sw_value_int(0);
+}
+
 void sw_frame_as_household(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
 {
     sw_frame_for(e, subject, f);
     if (!sw_is_area(subject))
         return;
-    for (size_t i = 0; i < HOUSEHOLD_SLOTS; i++)
-        e->frames->facts[i] = sw_value_unknown(0);
-    e->frames->facts[SLOT_REFERRALS] = sw_value_int(0);
+    clear_facts(e);
     f->host = &sw_no_events;
     f->reads = e->frames->reads;
+    sw_frame_begin(f);
+}
+
+static void open_single(void *event, struct sw_cursor *c)
+{
+    const struct sw_event *ev = event;
+
+    c->at = ev->stream->id == c->stream ? ev : NULL;
+}
+
+static bool next_of_single(void *unused, struct sw_cursor *c)
+{
+    const struct sw_event *ev = c->at;
+
+    (void)unused;
+    if (ev == NULL)
+        return false;
+    c->day = ev->day;
+    c->field = ev->value;
+    c->at = NULL;
+    return true;
+}
+
+void sw_frame_for_event(struct sw_engine *e, uint32_t area, struct sw_event *ev, struct sw_frame *f)
+{
+    static const struct sw_host single = {open_single, next_of_single};
+    const struct sw_param_cache *params = params_of(e, area);
+
+    clear_facts(e);
+    memset(e->frames->fired, SW_TRUTH_UNKNOWN, e->rules->n_rules);
+    *f = (struct sw_frame){
+        .bank = {[BANK_HOUSEHOLD] = e->frames->facts, [BANK_PARAMS] = params->value},
+        .fired = e->frames->fired,
+        .host = ev == NULL ? &sw_no_events : &single,
+        .ctx = ev,
+        .zone = e->rules->schema->zone,
+        .today = e->today,
+        .budget = HOUSEHOLD_BUDGET,
+        .reads = e->frames->reads,
+        .arena = &e->arena,
+    };
     sw_frame_begin(f);
 }
 

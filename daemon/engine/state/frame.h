@@ -18,6 +18,10 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
 /* Prepares a frame for expressions about a household, even if the subject is an area. An area then
  * has its parameters, but no known facts and no events. */
 void sw_frame_as_household(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
+/* Prepares a frame for a household of which nothing is known but its area, which may be SW_NONE,
+ * and the one event `ev`, which may be NULL. */
+void sw_frame_for_event(struct sw_engine *e, uint32_t area, struct sw_event *ev,
+                        struct sw_frame *f);
 /* Evaluates one of the ruleset's figures for the household whose frame is `f`. Returns NAN if the
  * rules do not define it or its value is unknown. */
 double sw_figure(const struct sw_engine *e, enum sw_rule_figure which, struct sw_frame *f);

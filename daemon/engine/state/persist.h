@@ -199,6 +199,8 @@ struct sw_county_row {
     sw_day alerts_day, storms_reviewed;
     uint32_t ownerless, review_part, weekly_area;
     sw_time applications_at, remind_at;
+    sw_time emergencies_at;
+    uint32_t emergencies_after;
     uint32_t last_application, last_review;
     int32_t codes_today, answers_today;
     bool rules_changed, owners_changed;

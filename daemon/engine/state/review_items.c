@@ -243,7 +243,7 @@ struct sw_reviews *sw_reviews_new(void)
     struct sw_reviews *all = sw_calloc(1, sizeof(*all));
 
     all->held = sw_calloc(1, sizeof(*all->held));
-    all->remind_at = SW_TIME_NEVER;
+    all->remind_at = all->emergencies_at = SW_TIME_NEVER;
     return all;
 }
 

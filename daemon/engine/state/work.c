@@ -3,7 +3,7 @@
 
 static bool has_subject(enum sw_work_kind kind)
 {
-    return kind >= WORK_EVALUATION && kind <= WORK_RECORD;
+    return (kind >= WORK_EVALUATION && kind <= WORK_RECORD) || kind == WORK_EMERGENCY;
 }
 
 uint64_t sw_work_key(const struct sw_engine *e, struct sw_work work)

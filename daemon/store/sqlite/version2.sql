@@ -8,3 +8,8 @@ ALTER TABLE receiver DROP COLUMN digests;
 ALTER TABLE receiver DROP COLUMN had_questions;
 ALTER TABLE receiver ADD COLUMN reminded_at INTEGER; -- time of the last reminder text
 UPDATE receiver SET reminded_at = 0;
+
+-- Officers are texted about emergencies that cannot become alerts.
+ALTER TABLE county ADD COLUMN emergencies_at INTEGER;    -- when the next such text is due
+ALTER TABLE county ADD COLUMN emergencies_after INTEGER; -- it covers the review items after this one
+UPDATE county SET emergencies_after = 0;

@@ -54,6 +54,9 @@ enum sw_input_kind {
     SW_IN_SALVAGED,
     /* A piece of work has crashed the daemon twice. The body is its key; see set_aside.h. */
     SW_IN_SET_ASIDE,
+    /* A refused event may be an emergency. The body is "KEY SUBJECT CAUSE", of which the first two
+     * are hashes; see emergency.h. */
+    SW_IN_EMERGENCY,
     SW_INPUTS
 };
 
