@@ -13,15 +13,16 @@ enum { COLUMNS_MAX = 32 };
  * column is one figure. */
 struct table {
     const char *key, *title, *first_heading;
-    const enum sw_figure *figures; /* ends with SW_FIGURES; NULL for texts or incomes */
+    const enum sw_figure *figures; /* ends with SW_FIGURES; NULL for texts, incomes or times */
     bool has_persons;              /* each figure has a second column, KEY_persons */
 };
 
 struct row {
     struct sw_str name, text;
-    const struct sw_tally *tally; /* NULL in a table of texts or incomes */
+    const struct sw_tally *tally; /* NULL in a table of texts, incomes or times */
     int period;                   /* that of the tally */
     const struct sw_follow_up *incomes;
+    const struct sw_alert_times *times;
 };
 
 struct writer {
@@ -49,6 +50,15 @@ static const char *persons_key(struct writer *r, enum sw_figure figure)
     COLUMN("without_transfers_count", "可扣转移性收入(户)", true, f->own.households)               \
     COLUMN("before_without_transfers", "扣除后纳入时(元)", f->own.has_medians, f->own.before)      \
     COLUMN("after_without_transfers", "扣除后该时点(元)", f->own.has_medians, f->own.after)
+/* Gives the same for the table of delivery times. */
+#define TIME_COLUMNS(COLUMN)                                                                       \
+    COLUMN("raised_count", "首次预警(件)", true, t->raised)                                        \
+    COLUMN("unsent_count", "未发出(件)", true, t->raised - t->accepted.count)                      \
+    COLUMN("accepted_median", "发出中位数(分钟)", t->accepted.count > 0, t->accepted.median)       \
+    COLUMN("accepted_longest", "发出最长(分钟)", t->accepted.count > 0, t->accepted.longest)       \
+    COLUMN("delivered_count", "有送达回执(件)", true, t->delivered.count)                          \
+    COLUMN("delivered_median", "送达中位数(分钟)", t->delivered.count > 0, t->delivered.median)    \
+    COLUMN("delivered_longest", "送达最长(分钟)", t->delivered.count > 0, t->delivered.longest)
 #define PUT_HEADING(key, heading, is_known, value) sw_jw_member(w, key, SW_STR(heading));
 #define PUT_CELL(key, heading, is_known, value)                                                    \
     if (is_known)                                                                                  \
@@ -59,6 +69,11 @@ static void put_incomes(const struct sw_follow_up *f, struct sw_jw *w)
     INCOME_COLUMNS(PUT_CELL)
 }
 
+static void put_times(const struct sw_alert_times *t, struct sw_jw *w)
+{
+    TIME_COLUMNS(PUT_CELL)
+}
+
 static void put_headings(struct writer *r)
 {
     struct sw_jw *w = r->out->w;
@@ -66,6 +81,10 @@ static void put_headings(struct writer *r)
     sw_jw_member(w, "name", sw_str(r->table.first_heading));
     if (r->rows.n > 0 && r->rows.at[0].incomes != NULL) {
         INCOME_COLUMNS(PUT_HEADING)
+        return;
+    }
+    if (r->rows.n > 0 && r->rows.at[0].times != NULL) {
+        TIME_COLUMNS(PUT_HEADING)
         return;
     }
     if (r->table.figures == NULL) {
@@ -87,6 +106,8 @@ static void put_figures(struct writer *r, const struct row *row)
 
     if (row->incomes != NULL)
         put_incomes(row->incomes, r->out->w);
+    if (row->times != NULL && r->p->month >= r->p->live_month)
+        put_times(row->times, r->out->w);
     for (const enum sw_figure *f = r->table.figures; f != NULL && *f != SW_FIGURES; f++) {
         struct sw_str value = sw_figure_text(t, *f, &r->arena);
 
@@ -401,6 +422,22 @@ static void put_follow_up(struct writer *r)
     end_table(r);
 }
 
+static void put_alert_times(struct writer *r)
+{
+    const struct sw_ruleset *rules = sw_engine_rules(r->p->engine);
+
+    begin_table(r, (struct table){"alert_times", "本月通知用时", "等级", NULL, false});
+    for (size_t level = sw_ruleset_levels(rules); level > 0; level--) {
+        struct sw_alert_times *times = SW_ARENA_NEW(&r->arena, struct sw_alert_times);
+        struct sw_str label =
+            sw_result_label(r->out, &sw_level_type, sw_ruleset_level(rules, level));
+
+        *times = sw_alert_times_of(r->p, level);
+        *SW_ADD(r->rows) = (struct row){label, .times = times};
+    }
+    end_table(r);
+}
+
 static void put_definitions(struct writer *r)
 {
     begin_texts(r, "definitions", "统计口径");
@@ -411,6 +448,9 @@ static void put_definitions(struct writer *r)
     add_text(r, "收入跟踪",
              SW_STR("已消除风险的户的人均年收入中位数，不含又被纳入的户。"
                     "只比较纳入时和该时点各有一次填报的同一批户，不足5户的不列。"));
+    add_text(r, "通知用时",
+             SW_STR("从收到引起预警的数据，到给责任人或工作队长的第一条短信发出（网关受理）、送达，"
+                    "含免打扰、排队等时间，算到月末。未发出的、没有回执的不计入相应用时。"));
     add_text(r, "启用前", SW_STR("系统里没有启用前的工作记录，写作“—”，不是0。"));
     add_text(r, "缺数据的指标",
              SW_STR("识别精准率、退出精准率要有上级抽查的结果；"
@@ -446,6 +486,7 @@ static void put_tables(struct writer *r)
                &p->total->kinds);
     put_total(r, "indicators", "其他指标", indicator_figures);
     put_follow_up(r);
+    put_alert_times(r);
     put_definitions(r);
     free(areas.groups.at);
 }

@@ -5,6 +5,7 @@
 #include "api_internal.h"
 #include <shouwang/api/status.h>
 #include <shouwang/base/version.h>
+#include <shouwang/engine/first_alert.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/view/backlog.h>
 #include <shouwang/view/feed.h>
@@ -14,7 +15,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-enum type { GAUGE, COUNTER, SUMMARY, INFO };
+enum type { GAUGE, COUNTER, SUMMARY, HISTOGRAM, INFO };
 
 struct page {
     struct sw_buf *out;
@@ -31,6 +32,7 @@ static void family(struct page *p, const char *name, enum type type, const char 
     } types[] = {[GAUGE] = {"gauge", "gauge", ""},
                  [COUNTER] = {"counter", "counter", "_total"},
                  [SUMMARY] = {"summary", "summary", ""},
+                 [HISTOGRAM] = {"histogram", "histogram", ""},
                  [INFO] = {"info", "gauge", "_info"}};
     const char *suffix = p->is_openmetrics ? "" : types[type].suffix;
 
@@ -344,10 +346,56 @@ static void put_gateways(struct page *p, const struct sw_api *api)
     PER_GATEWAY("shouwang_messages_waiting", GAUGE, "Messages not yet sent.", q->waiting);
     PER_GATEWAY("shouwang_messages_oldest_seconds", GAUGE, "Age of the oldest waiting message.",
                 q->oldest > 0 ? q->oldest / SW_SECOND : 0);
-    family(p, "shouwang_message_seconds", SUMMARY, "Time from an event's arrival to acceptance.");
+    family(p, "shouwang_message_seconds", SUMMARY, "Time from a message's creation to acceptance.");
     for (const struct sw_gateway_counts *q = queues; q < end; q++)
         put_latency(p, q->gateway, q->taken);
     free(queues);
+}
+
+/* Writes the histogram of one level's first alerts, up to their delivery or else their acceptance.
+ * It is counted from the stored cases, so a restart loses nothing. */
+static void put_alert_histogram(struct page *p, const struct sw_engine *e, size_t level,
+                                bool to_delivery)
+{
+    static const int bounds[] = {10, 60, 600, 3600, 4 * 3600, 12 * 3600, 86400, 3 * 86400};
+    const struct sw_str name = sw_ruleset_level(sw_engine_rules(e), level);
+    const struct sw_first_alert *alert;
+    uint32_t within[SW_COUNTOF(bounds)] = {0};
+    uint32_t position = 0, count = 0, area;
+    double sum = 0;
+
+    while ((alert = sw_first_alert_next(e, &position, &area)) != NULL) {
+        const sw_time end = to_delivery ? alert->delivered : alert->accepted;
+        const double seconds = (double)(end - alert->raised) / 1e6;
+
+        if (alert->level != level || end == 0)
+            continue;
+        for (size_t i = 0; i < SW_COUNTOF(bounds); i++)
+            within[i] += seconds <= bounds[i];
+        sum += seconds;
+        count++;
+    }
+    for (size_t i = 0; i < SW_COUNTOF(bounds); i++)
+        sw_buf_printf(p->out, "%s_bucket{level=\"%.*s\",le=\"%d.0\"} %u\n", p->name,
+                      SW_STR_ARG(name), bounds[i], within[i]);
+    sw_buf_printf(p->out, "%s_bucket{level=\"%.*s\",le=\"+Inf\"} %u\n", p->name, SW_STR_ARG(name),
+                  count);
+    sw_buf_printf(p->out, "%s_sum{level=\"%.*s\"} %.6f\n", p->name, SW_STR_ARG(name), sum);
+    sw_buf_printf(p->out, "%s_count{level=\"%.*s\"} %u\n", p->name, SW_STR_ARG(name), count);
+}
+
+static void put_first_alerts(struct page *p, const struct sw_engine *e)
+{
+    const size_t levels = sw_ruleset_levels(sw_engine_rules(e));
+
+    family(p, "shouwang_alert_accepted_seconds", HISTOGRAM,
+           "Time from an event's arrival until a gateway accepts a text to a responsible person.");
+    for (size_t level = 1; level <= levels; level++)
+        put_alert_histogram(p, e, level, false);
+    family(p, "shouwang_alert_delivered_seconds", HISTOGRAM,
+           "Time from an event's arrival until a text is delivered to a responsible person.");
+    for (size_t level = 1; level <= levels; level++)
+        put_alert_histogram(p, e, level, true);
 }
 
 /* ---- the whole page ----------------------------------------------------------------------- */
@@ -391,6 +439,7 @@ static void put_active(struct page *p, const struct sw_api *api)
     put_county(p, sw_service_engine(api->service));
     put_feeds(p, sw_service_engine(api->service));
     put_gateways(p, api);
+    put_first_alerts(p, sw_service_engine(api->service));
     put_disk(p, api);
 }
 

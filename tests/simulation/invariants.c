@@ -77,6 +77,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_RECORD] = "the record verifies",
     [INV_EXIT_ALERT] = "no household exits with an unanswered alert",
     [INV_ALERT_DEADLINE] = "a new alert has a deadline",
+    [INV_FIRST_ALERT] = "a first alert is raised, accepted and delivered in that order",
     [INV_NOTICE_END] = "no alert prolongs a public notice",
     [INV_ENTRY_MERGE] = "entry goes on after a merge",
     [INV_APPROVERS] = "review, audit and decision are by three people",
@@ -1031,6 +1032,16 @@ static bool is_erased(const struct sw_engine *e, const struct sw_case *c)
            sw_is_erased_name(sw_intern_text(&e->registry.household_id, c->subject));
 }
 
+static void check_first_alert(const struct view *v, const struct sw_case *c)
+{
+    const struct sw_first_alert *a = &c->first_alert;
+
+    v->checker->applied[INV_FIRST_ALERT] += a->accepted != 0;
+    if ((a->accepted != 0 && (a->raised == 0 || a->accepted < a->raised)) ||
+        (a->delivered != 0 && (a->accepted == 0 || a->delivered < a->accepted)))
+        violated(v->checker, INV_FIRST_ALERT, "that of case %u was not", c->number);
+}
+
 /* Compares each case with its state before the step, then remembers the new state. */
 static void check_cases(const struct view *v)
 {
@@ -1057,6 +1068,7 @@ static void check_cases(const struct view *v)
             if (c->closed == SW_DAY_NEVER)
                 m->closed_at = 0;
         }
+        check_first_alert(v, c);
         m->is_open = c->closed == SW_DAY_NEVER;
         m->state = c->state;
         m->outcome = c->outcome;

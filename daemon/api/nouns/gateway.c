@@ -33,7 +33,7 @@ static const struct sw_result_type state_type = {
     FIELD("rejected_count", INTEGER, q->ended[SW_DELIVERY_REJECTED], "被拒绝", "REJECTED")         \
     FIELD("expired_count", INTEGER, q->ended[SW_DELIVERY_EXPIRED], "已过期", "EXPIRED")            \
     FIELD("latency_p50", DURATION, sw_hist_quantile(q->taken, 0.5), "P50 秒", "P50 S",             \
-          "The median time from an event's arrival until the gateway accepts its message.")        \
+          "The median time from a message's creation until the gateway accepts it.")               \
     FIELD("latency_p99", DURATION, sw_hist_quantile(q->taken, 0.99), "P99 秒", "P99 S")            \
     FIELD("state", ENUM(state_type), sw_str(state), "状态", "STATE")                               \
     FIELD_IF(stopped > 0, "stopped_at", INSTANT, stopped, "开始时间", "SINCE", .is_rare = true)    \

@@ -6,6 +6,8 @@
 #include "engine/cases/owner.h"
 #include "engine/evaluate/evaluate.h"
 #include "rules/workflow.h"
+#include <shouwang/engine/delivery_status.h>
+#include <shouwang/engine/first_alert.h>
 #include <shouwang/rules/steps.h>
 
 enum { FIRST_CASE = 100, DUE_PER_TICK = 500 };
@@ -84,6 +86,7 @@ struct sw_case {
     /* When the public notice of the newest entry or exit began and ends; 0 without one. */
     sw_time posted_at, posted_until;
     struct sw_clock clock;
+    struct sw_first_alert first_alert;
     /* The subject's score when the case's row or points were last written to the database. */
     double score;
     uint32_t number; /* the number by which people refer to the case; ascending */
@@ -369,6 +372,22 @@ uint32_t sw_open_count(const struct sw_engine *e);
 uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
 /* Checks whether the subject has an open case that is orange or red. */
 bool sw_has_serious_case(const struct sw_engine *e, uint32_t subject);
+
+/* ---- first_alert.c --------------------------------------------------------------------------- */
+
+/* Checks whether a notice of this kind brings new trouble to the attention of its receiver. */
+static inline bool sw_is_alert(uint8_t kind)
+{
+    return kind == NOTICE_ALERT || kind == NOTICE_RISE || kind == NOTICE_CAUSE ||
+           kind == NOTICE_QUESTION || kind == NOTICE_ADVISORY;
+}
+
+/* Starts timing the case's first alert, unless it has had one. Does nothing during backfill. */
+void sw_first_alert_start(struct sw_engine *e, uint32_t index);
+/* Records the delivery status of a message about the case, which was created at `made`. `phone` is
+ * an id in the register's texts, or SW_NONE for a webhook. */
+void sw_first_alert_note_status(struct sw_engine *e, uint32_t index, uint32_t phone, sw_time made,
+                                enum sw_delivery_status status);
 
 /* ---- updates.c ---------------------------------------------------------------------------- */
 

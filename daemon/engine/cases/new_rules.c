@@ -116,6 +116,8 @@ void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
         struct sw_case *c = &e->cases->at[i];
 
         sw_level_carry(e, old, &c->level);
+        if (sw_level_carry(e, old, &c->first_alert.level))
+            sw_case_edit(e, i);
         if (sw_level_carry(e, old, &c->alerted_level))
             sw_case_edit(e, i);
     }

@@ -74,6 +74,10 @@ static const struct sw_member case_columns[] = {
     CASE("heard_late", heard_late, IS_INT),
     CASE("new_alert", has_new_alert, IS_INT),
     WORDS("origin", struct sw_case, kind, origins),
+    CASE("first_raised", first_alert.raised, IS_TIME),
+    CASE("first_accepted", first_alert.accepted, IS_TIME),
+    CASE("first_delivered", first_alert.delivered, IS_TIME),
+    CASE("first_level", first_alert.level, IS_LEVEL),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)

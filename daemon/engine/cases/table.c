@@ -70,6 +70,7 @@ uint32_t sw_case_copy(struct sw_engine *e, uint32_t index)
 {
     struct sw_case copy = e->cases->at[index];
 
+    copy.first_alert = (struct sw_first_alert){0};
     *SW_ADD(*e->cases) = copy;
     return e->cases->n - 1;
 }

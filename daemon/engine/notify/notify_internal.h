@@ -161,13 +161,6 @@ static inline bool sw_is_preliminary(uint8_t notice)
     return notice == NOTICE_QUESTION || notice == NOTICE_ADVISORY;
 }
 
-/* Checks whether a kind of notice reports a risk. Only these kinds count as alerts in a storm. */
-static inline bool sw_is_alert(uint8_t notice)
-{
-    return notice == NOTICE_ALERT || notice == NOTICE_RISE || notice == NOTICE_CAUSE ||
-           sw_is_preliminary(notice);
-}
-
 /* Checks whether a kind of notice can be the first message about a case. */
 static inline bool sw_is_first(uint8_t notice)
 {

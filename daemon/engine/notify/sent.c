@@ -136,8 +136,9 @@ static void status_step(struct sw_engine *e, uint32_t index, const struct sw_del
 void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str state,
                                struct sw_str detail, struct sw_str by)
 {
-    const struct sw_delivery_status_info *kind =
-        &sw_delivery_statuses[sw_delivery_status_parse(state)];
+    const enum sw_delivery_status status = sw_delivery_status_parse(state);
+    const struct sw_delivery_status_info *kind = &sw_delivery_statuses[status];
+    const struct sw_unconfirmed *u = sw_unconfirmed_find(e, id);
     struct sw_arena *a = &e->ctx.fx->arena;
     const struct sw_delivery_status_row f = {sw_sent_name(a, id), sw_arena_str(a, state),
                                              sw_arena_str(a, detail), e->now};
@@ -146,8 +147,10 @@ void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str st
     sw_mark_dirty(e, TABLE_SENT, (uint64_t)id);
     for (uint32_t i = 0; (s = sw_sent_of(e, id, i)) != NULL; i++) {
         s->rank = kind->rank;
-        if (s->index != SW_NONE)
-            status_step(e, s->index, &f, kind->chinese, by);
+        if (s->index == SW_NONE)
+            continue;
+        status_step(e, s->index, &f, kind->chinese, by);
+        sw_first_alert_note_status(e, s->index, s->phone, u == NULL ? e->now : u->made, status);
     }
     sw_fx_delivery_status(e, &f);
 }

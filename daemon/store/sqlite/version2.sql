@@ -13,3 +13,10 @@ UPDATE receiver SET reminded_at = 0;
 ALTER TABLE county ADD COLUMN emergencies_at INTEGER;    -- when the next such text is due
 ALTER TABLE county ADD COLUMN emergencies_after INTEGER; -- it covers the review items after this one
 UPDATE county SET emergencies_after = 0;
+
+-- The times of a case's first alert (struct sw_first_alert), each 0 until it is known.
+ALTER TABLE cases ADD COLUMN first_raised INTEGER;
+ALTER TABLE cases ADD COLUMN first_accepted INTEGER;
+ALTER TABLE cases ADD COLUMN first_delivered INTEGER;
+ALTER TABLE cases ADD COLUMN first_level TEXT;
+UPDATE cases SET first_raised = 0, first_accepted = 0, first_delivered = 0, first_level = 'none';

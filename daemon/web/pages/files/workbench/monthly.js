@@ -118,6 +118,7 @@ function Paper({ title, subtitle, figures, tables }) {
       <div class="annex">
         <${Counts} table=${tables.areas} figures=${figures} note="户；从“发现风险”起为近12个月" />
         <${Counts} table=${tables.periods} figures=${figures} note="户" />
+        <${Counts} table=${tables.alert_times} figures=${figures} note="从收到数据算起" />
         <${Counts} table=${tables.indicators} figures=${figures} />
         <${Counts} table=${tables.income_follow_up} figures=${figures} note="人均年收入的中位数" />
       </div>

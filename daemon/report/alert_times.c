@@ -1,0 +1,59 @@
+/* alert_times.c - how long a month's first alerts took to reach a responsible person. */
+#include "progress_internal.h"
+#include <shouwang/engine/first_alert.h>
+#include <stdlib.h>
+
+struct durations {
+    SW_ROWS(sw_time) all;
+};
+
+static bool is_in_month(const struct sw_progress *p, sw_time at)
+{
+    return at != 0 && sw_month_of(sw_zone_day(p->schema->zone, at)) == p->month;
+}
+
+static int shortest_first(const void *a, const void *b)
+{
+    const sw_time x = *(const sw_time *)a, y = *(const sw_time *)b;
+
+    return (x > y) - (x < y);
+}
+
+static int64_t minutes_of(sw_time duration)
+{
+    return (duration + 60 * SW_SECOND - 1) / (60 * SW_SECOND);
+}
+
+/* Summarises the durations, and frees them. */
+static struct sw_alert_minutes summarise(struct durations *d)
+{
+    const uint32_t n = d->all.n;
+    struct sw_alert_minutes minutes = {.count = n};
+
+    if (n > 0) {
+        qsort(d->all.at, n, sizeof(*d->all.at), shortest_first);
+        minutes.median = minutes_of((d->all.at[(n - 1) / 2] + d->all.at[n / 2]) / 2);
+        minutes.longest = minutes_of(d->all.at[n - 1]);
+    }
+    free(d->all.at);
+    return minutes;
+}
+
+struct sw_alert_times sw_alert_times_of(const struct sw_progress *p, size_t level)
+{
+    struct durations accepted = {0}, delivered = {0};
+    const struct sw_first_alert *alert;
+    uint32_t position = 0, raised = 0, area;
+
+    while ((alert = sw_first_alert_next(p->engine, &position, &area)) != NULL) {
+        if (alert->level != level || !is_in_month(p, alert->raised) ||
+            !(p->is_whole || sw_area_within(p->registry, area, p->area)))
+            continue;
+        raised++;
+        if (is_in_month(p, alert->accepted))
+            *SW_ADD(accepted.all) = alert->accepted - alert->raised;
+        if (is_in_month(p, alert->delivered))
+            *SW_ADD(delivered.all) = alert->delivered - alert->raised;
+    }
+    return (struct sw_alert_times){raised, summarise(&accepted), summarise(&delivered)};
+}
