@@ -6,6 +6,7 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/imports.h>
 #include <shouwang/view/case.h>
+#include <shouwang/view/notification.h>
 
 /* ---- fields ------------------------------------------------------------------------------- */
 
@@ -199,6 +200,8 @@ static const struct sw_result_type exception_type = {
                [EXCEPTION_MERGED] = SW_CHOICE("merged", "已经并户，撤不回"))};
 
 #define LISTED_CASE(FIELD, FIELD_IF)                                                               \
+    FIELD_IF(delay.n > 0, "delay", ENUM(sw_notification_state_type), delay, "通知", "MESSAGE",     \
+             "Why an alert or question has not been sent yet.", .is_rare = true)                   \
     FIELD("step_count", INTEGER, c->steps, NULL)                                                   \
     FIELD_IF(exception != EXCEPTION_NONE, "exception", CHOICE(exception_type), exception,          \
              "没有恢复的原因", "NOT RESTORED", "Only with the filter `retracted`.",                \
@@ -219,6 +222,7 @@ static void put_listed(const struct sw_result *out, uint32_t index, struct turn 
 {
     const struct sw_engine *e = out->engine;
     const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_str delay = sw_alert_delay(e, index);
 
     sw_case_put(out, index);
     SW_PUT_FIELDS(out, LISTED_CASE);
@@ -392,7 +396,7 @@ static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_
     case LATE: return sw_clock_is_late(c) || (sw_clock_due(c) != 0 && c->due < e->now);
     case UNVERIFIED: return sw_case_waits(e, c);
     case OWNERLESS: return c->owner == SW_NONE;
-    case HELD: return sw_case_waits_for(e, c, WAIT_STORM, 0);
+    case HELD: return sw_alert_delay(e, sw_item_index(item)).n > 0;
     case WAITING: return sw_is_in_backlog(e, sw_item_index(item));
     case SILENCED: return sw_case_waits_for(e, c, WAIT_SILENCE, 0);
     case MINE: return is_mine(e, l->out.viewer, c);

@@ -312,7 +312,7 @@ static const struct sw_result_type request_type = {
     SW_CHOICES(
         SW_CHOICE("vote", "这家扛得住吗？"), SW_CHOICE("name_households", "哪些户扛不住？"),
         SW_CHOICE("voting_ended", "已经问完了，谢谢你"),
-        SW_CHOICE("await_votes", "正在问熟悉情况的人，先不用去"),
+        SW_CHOICE("await_votes", "要先问熟悉情况的人，先不用去"),
         SW_CHOICE("visit", "请上门看一次"), SW_CHOICE("visit_area", "请去看一次"),
         SW_CHOICE("new_alert", "这户有新的预警，请上门看一次"),
         SW_CHOICE("new_highest_alert",

@@ -172,7 +172,7 @@ await test('exit takes the same chain, and the file of a long case has two pages
   assert.match(await print(page, 'exit_review'), /共71项/);
   assert.doesNotMatch(await print(page, 'exit_notice'), /\d{6}|病|症|元/);
   assert.match(await print(page, 'exit_approval'), /纳入时间.*2026-11.*系统里没有异议的记录.*不再是监测对象/s);
-  assert.match(await print(page, 'file', 2), /发出预警.*条从略.*不再是监测对象/s);
+  assert.match(await print(page, 'file', 2), /产生预警.*条从略.*不再是监测对象/s);
   assert.doesNotMatch(await county.tool('form', 'fill', N, 'approval'), /2027年/, 'the form of the entry keeps its own decisions');
   await tap(page, '附件：完整台账');
   await sees(page.locator('pre'), '指纹');

@@ -24,7 +24,7 @@ await test('a case has one primary action, and a menu that Escape closes', async
 
 await test('the timeline shows the opening, and folds the messages', async () => {
   const timeline = page.getByLabel('办理经过');
-  await sees(timeline, '发出预警');
+  await sees(timeline, '产生预警');
   assert.doesNotMatch(await timeline.innerText(), /短信通知/);
   await page.getByText('系统记录').click();
   await sees(timeline, '短信通知');

@@ -7,6 +7,7 @@
 #include <shouwang/store/record.h>
 #include <shouwang/view/case.h>
 #include <shouwang/view/message.h>
+#include <shouwang/view/notification.h>
 #include <stdlib.h>
 
 enum { VIEWS_SHOWN = 30, MESSAGES_SHOWN = 1000 };
@@ -17,6 +18,7 @@ struct reader {
     const struct sw_json *causes;  /* the first of them, or NULL */
     const struct sw_json *leading; /* the cause that set the level; it need not have most points */
     struct sw_str rules;
+    bool has_notified;
 };
 
 static void copy_step(void *ctx, const struct sw_step_row *step)
@@ -137,10 +139,21 @@ static void put_messages(struct sw_call *call, int64_t number)
     call->has_store_failed |= sw_query_queue(call->query, &f, put_message, call, &err) != SW_OK;
 }
 
+static void put_notifications(struct reader *r, int64_t number)
+{
+    r->has_notified =
+        sw_notifications_put(sw_call_result(r->call), number, sw_case_steps(r->call, number, 0));
+}
+
 #define RECORD(FIELD, FIELD_IF)                                                                    \
     FIELD("rules_digest", TEXT, r.rules, "规则版本", "RULES", "The rules of the last step.")       \
     FIELD("causes", LIST(OBJECT(cause_type)), put_causes(&r, &n_further), "风险原因", "CAUSES")    \
     FIELD("further_cause_count", INTEGER, n_further, NULL)                                         \
+    FIELD("notifications", LIST(OBJECT(sw_notification_type)), put_notifications(&r, number),      \
+          "通知情况", "NOTIFICATIONS",                                                             \
+          "The messages so far without repeated reminders, and then those that wait.")             \
+    FIELD("has_notified", BOOLEAN, r.has_notified, "已通知到人", "ANYBODY NOTIFIED",               \
+          "A message has left, and is not known to have failed.")                                  \
     FIELD_IF(with_views, "views", LIST(OBJECT(view_type)), put_views(call, number),                \
              .description = "Who has viewed the case lately.")                                     \
     FIELD_IF(call->caller == SW_CALLER_LOCAL, "messages", LIST(OBJECT(sw_message_type)),           \

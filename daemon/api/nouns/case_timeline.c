@@ -4,6 +4,7 @@
  * merged. The texts of messages are never shown, because a digest also names other families. The
  * complete record is `case proof`. */
 #include "case_timeline.h"
+#include "engine/cases/decisions.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/accounts.h>
@@ -26,7 +27,7 @@ static const struct {
     enum treatment treatment;
     const char *what, *text;
 } kinds[SW_STEP_KINDS + 1] = {
-    [STEP_RAISED] = {LEVEL, .what = "发出预警"},
+    [STEP_RAISED] = {LEVEL, .what = "产生预警"},
     [STEP_RISEN] = {.treatment = LEVEL},
     [STEP_LOWERED] = {.treatment = LEVEL},
     [STEP_EASED] = {AS_STORED, "风险降到预警线以下", ""},
@@ -88,6 +89,14 @@ struct timeline {
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
+struct sw_str sw_step_shown_text(struct sw_call *call, const struct sw_step_row *step)
+{
+    if (sw_step_by_name(step->kind) == STEP_QUESTION &&
+        sw_str_starts(step->text, SW_STR(SW_ASKED_PREFIX)))
+        return sw_arena_printf(&call->arena, "准备%.*s", SW_STR_ARG(step->text));
+    return step->text;
+}
+
 /* Returns the offset of `word` in `text`, or the length of `text` if it does not occur. */
 static size_t offset_of(struct sw_str text, const char *word)
 {
@@ -138,13 +147,12 @@ static struct sw_str without_codes(struct sw_str text, int64_t number)
 }
 
 /* Returns the name of the cadre who got a message about the case. Returns an empty string for a
- * webhook, a confirmation, and a question, which has a step of its own. */
+ * webhook, and for a response to a reply. */
 static struct sw_str receiver_of(struct sw_call *call, const struct sw_json *data)
 {
     struct sw_str kind = sw_json_text(data, "kind");
 
-    return sw_str_is(kind, "confirmation") || sw_str_is(kind, "clarify") ||
-                   sw_str_is(kind, "question")
+    return sw_str_is(kind, "confirmation") || sw_str_is(kind, "clarify")
                ? SW_STR("")
                : sw_cadre_name(sw_call_engine(call), sw_json_text(data, "cadre"));
 }
@@ -168,7 +176,7 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
                       .treatment = kinds[kind].treatment,
                       .what = SW_STR("其他"),
                       .who = author_of(t->call, step),
-                      .text = step->text,
+                      .text = sw_step_shown_text(t->call, step),
                       .times = kind == STEP_REMINDED || kind == STEP_ESCALATED,
                       .kind = kind,
                       .state = t->state,
@@ -327,7 +335,7 @@ static void put_milestones(const struct timeline *t, struct sw_str state)
     FIELD_IF(!sw_str_is(s->actor, "engine"), "by", TEXT, s->actor, "操作人", "BY")                 \
     FIELD_IF(name.n > 0 && !sw_str_eq(name, s->actor), "name", TEXT, name, "姓名", "NAME",         \
              .is_rare = true)                                                                      \
-    FIELD("text", TEXT, s->text, "内容", "TEXT")
+    FIELD("text", TEXT, sw_step_shown_text(call, s), "内容", "TEXT")
 
 static const struct sw_result_type step_type = {"CaseStep", SW_FIELDS(STEP)};
 

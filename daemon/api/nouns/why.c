@@ -5,6 +5,7 @@
  * Its page is always in Chinese, like the steps that it quotes. */
 #include "api/api_internal.h"
 #include "api/ids.h"
+#include "case_timeline.h"
 #include "overview.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/number.h>
@@ -17,6 +18,7 @@
 #include <shouwang/report/result_table.h>
 #include <shouwang/result/income.h>
 #include <shouwang/view/message.h>
+#include <shouwang/view/notification.h>
 #include <stdlib.h>
 
 enum { CASES_MAX = 50, REJECTED_SEARCHED = 100000, REJECTED_SHOWN = 20 };
@@ -217,10 +219,12 @@ static void on_step(void *ctx, const struct sw_sealed_step *s)
     struct sw_arena arena = {0};
     struct sw_buf text = {0};
     struct sw_json *step;
+    struct sw_sealed_step shown = *s;
     struct sw_err err;
 
+    shown.step.text = sw_step_shown_text(y->call, &s->step);
     put_cause(y, s->step.seq);
-    if (sw_proof_step_json(y->q, s, &(struct sw_jw){.out = &text}, &err) != SW_OK)
+    if (sw_proof_step_json(y->q, &shown, &(struct sw_jw){.out = &text}, &err) != SW_OK)
         sw_buf_printf(&y->page, "%s\n", err.text);
     SW_PUT_OBJECT(y->out, DECISION);
     if (sw_json_parse(&arena, sw_buf_move(&text, &arena), &step, NULL) == SW_OK &&
@@ -235,12 +239,54 @@ static void put_steps(struct why *y, int64_t number)
         y->rc = sw_query_record(y->q, number, on_step, y, &y->err);
 }
 
+/* Returns the daemon's page of a case, or NULL if it is down. */
+static const struct sw_json *ask_case(struct why *y, int64_t number)
+{
+    const struct sw_str id = sw_arena_printf(&y->call->arena, "%lld", (long long)number);
+    const struct sw_json *args = SW_OBJECT(y->call, {"case", id});
+    struct sw_json *result;
+    struct sw_err err;
+
+    return sw_call_daemon(y->call, "case show", args, &result, &err) == SW_STATUS_OK ? result
+                                                                                     : NULL;
+}
+
+static void put_time(struct why *y, const char *label, struct sw_str instant)
+{
+    char when[32];
+    sw_time at;
+
+    if (sw_rfc3339_parse(instant, &at))
+        sw_buf_printf(&y->page, "；%s %s", label, sw_local_time(at, when));
+}
+
+/* Copies the notifications from the result of `case show`. */
+static void put_notifications(struct why *y, const struct sw_json *shown)
+{
+    if (!sw_json_is_true(shown, "is_alert") && sw_json_first(shown, "notifications") == NULL)
+        return;
+    sw_buf_printf(&y->page, "\n-- 通知情况%s\n",
+                  sw_json_is_true(shown, "has_notified") ? "" : "：还没有通知到任何人");
+    for (const struct sw_json *n = sw_json_first(shown, "notifications"); n != NULL; n = n->next) {
+        sw_jw_value(y->out->w, n);
+        sw_buf_printf(&y->page, "   %.*s（%.*s）%.*s", SW_STR_ARG(sw_json_text(n, "name")),
+                      SW_STR_ARG(sw_json_text(sw_json_get(n, "kind"), "label")),
+                      SW_STR_ARG(sw_json_text(sw_json_get(n, "state"), "label")));
+        put_time(y, "生成于", sw_json_text(n, "at"));
+        put_time(y, "送达于", sw_json_text(n, "delivered_at"));
+        put_time(y, "预计", sw_json_text(n, "expected_at"));
+        sw_buf_char(&y->page, '\n');
+    }
+}
+
 #define CASE_HEAD(FIELD, FIELD_IF)                                                                 \
     FIELD("case", INTEGER, r->number, NULL)                                                        \
     FIELD("subject", TEXT, r->household.n > 0 ? r->household : r->area,                            \
           .description = "The household's id, or the area's code.")
 #define CASE_STEPS(FIELD, FIELD_IF)                                                                \
-    FIELD("recorded_steps", LIST(OBJECT(decision_type)), put_steps(y, y->number[i - 1]), NULL)
+    FIELD("recorded_steps", LIST(OBJECT(decision_type)), put_steps(y, y->number[i - 1]), NULL)     \
+    FIELD_IF(shown != NULL, "notifications", LIST(OBJECT(sw_notification_type)),                   \
+             put_notifications(y, shown), .description = "Only while the daemon runs.")
 #define HISTORY(FIELD, FIELD_IF) CASE_HEAD(FIELD, FIELD_IF) CASE_STEPS(FIELD, FIELD_IF)
 static const struct sw_result_type history_type = {"CaseHistory", SW_FIELDS(HISTORY)};
 
@@ -257,6 +303,8 @@ static void on_case(void *ctx, const struct sw_case_row *r)
 static void put_cases(struct why *y)
 {
     for (size_t i = y->n_numbers; i > 0 && y->rc == SW_OK; i--) {
+        const struct sw_json *shown = ask_case(y, y->number[i - 1]);
+
         y->last_input = 0;
         sw_jw_object(y->out->w);
         y->rc = sw_query_case(y->q, y->number[i - 1], on_case, y, &y->err);

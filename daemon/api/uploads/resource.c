@@ -4,6 +4,7 @@
 #include "uploads.h"
 #include <shouwang/api/register_diff.h>
 #include <shouwang/view/event.h>
+#include <shouwang/view/notification.h>
 #include <stdlib.h>
 
 const struct sw_result_type sw_upload_state_type = {
@@ -76,6 +77,14 @@ static void put_members(struct sw_jw *w, const struct sw_json *m, bool has_examp
     }
 }
 
+/* Checks whether the upload has stored rows that can cause alerts, and parses its import id. */
+static bool is_imported(const struct sw_upload_job *job, const char *import, uint64_t *id)
+{
+    return job->state == SW_UPLOAD_DONE && !job->is_retracted && !job->is_backfill &&
+           COUNT(STORED) + COUNT(PENDING) + COUNT(HELD) > 0 &&
+           sw_match_id_parse(sw_str(import), id);
+}
+
 #define UPLOAD(FIELD, FIELD_IF)                                                                    \
     FIELD("upload", INTEGER, job->id, "编号", "UPLOAD")                                            \
     PROGRESS(FIELD, FIELD_IF)                                                                      \
@@ -100,6 +109,9 @@ static void put_members(struct sw_jw *w, const struct sw_json *m, bool has_examp
              put_members(&call->w, sw_json_first(preview, "counts"), has_examples),                \
              .description =                                                                        \
                  "What the import will do. A file that is confirmed in advance has none.")         \
+    FIELD_IF(has_examples &&is_imported(job, import, &id), "notified",                             \
+             OBJECT(sw_import_notifications_type),                                                 \
+             sw_import_notifications_put(sw_call_result(call), id), "通知", "NOTIFIED")            \
     FIELD_IF(has_examples, "example_lines", LIST(TEXT),                                            \
              put_lines(&call->w, sw_json_text(changes, "examples")), NULL)                         \
     FIELD("refusals", LIST(OBJECT(refusal_type)), put_refusals(call, job), "拒收的行",             \
@@ -116,6 +128,7 @@ void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job)
     /* Examples show what the register holds now, so having sent the file is not enough. */
     bool has_examples = sw_upload_may_read_cells(call, job) && sw_call_may_read_rows(call);
     char import[SW_MATCH_SIZE];
+    uint64_t id;
 
     sw_upload_import_id(call->api->calls->uploads, job, import);
     while (saved != NULL && !sw_str_eq(saved->key, sw_json_text(summary, "layout")))

@@ -10,6 +10,8 @@
 #include <shouwang/base/file.h>
 #include <shouwang/import/parser.h>
 #include <shouwang/import/table.h>
+#include <shouwang/report/result_table.h>
+#include <shouwang/view/notification.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -135,6 +137,25 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
         save_refused(call, path, record, report);
 }
 
+/* Prints the recipients of the alerts that followed an import. */
+static void print_notified(const char *path, const struct sw_json *record)
+{
+    const struct sw_json *notified = sw_json_get(record, "notified");
+    const long long cases = sw_json_int(notified, "case_count");
+
+    if (cases > 0 || sw_json_is_true(notified, "is_evaluating"))
+        fprintf(stderr,
+                _("%s: cases with a new alert so far: %lld; to follow them: shouwang upload show "
+                  "%lld\n"),
+                path, cases, (long long)sw_json_int(record, "upload"));
+    else if (notified != NULL && !sw_json_is_true(record, "is_register"))
+        fprintf(stderr, _("%s: no new alert, so no cadre was notified\n"), path);
+    if (cases > 0)
+        sw_text_table_print(sw_result_table(&sw_notification_total_type,
+                                            sw_json_get(notified, "notification_totals"), false),
+                            stderr);
+}
+
 /* Prints what became of a file and adds it to the totals. Returns false if it was not imported. */
 static bool report(struct importer *im, const char *path, const struct sw_json *record)
 {
@@ -150,6 +171,8 @@ static bool report(struct importer *im, const char *path, const struct sw_json *
         sw_buf_printf(&text, "%s: %.*s\n", path, SW_STR_ARG(error.n > 0 ? error : state));
     if (!is_done || !sw_arg_flag(call, "quiet"))
         fwrite(text.p, 1, text.n, stderr);
+    if (!sw_arg_flag(call, "quiet"))
+        print_notified(path, record);
     sw_buf_free(&text);
     im->total.stored += (uint64_t)sw_json_int(record, "stored_count");
     im->total.waiting += (uint64_t)sw_json_int(record, "pending_count");

@@ -10,6 +10,7 @@
  * and no rule is evaluated until all are undone. */
 #include "engine/cases/checkpoints.h"
 #include "engine/feeds/feeds_internal.h"
+#include "engine/feeds/import_subjects.h"
 #include "engine/feeds/retraction.h"
 #include "engine/state/audit_trail.h"
 #include <shouwang/base/i18n.h>
@@ -231,6 +232,60 @@ void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
         .stated = declared->stated,
         .before = *before,
     };
+}
+
+/* ---- the subjects of a file ------------------------------------------------------------------ */
+
+static void mark_subject(const struct sw_engine *e, struct sw_import_subjects *file,
+                         uint32_t subject)
+{
+    const struct sw_registry *r = &e->registry;
+
+    if (subject != SW_NONE && !sw_is_area(subject))
+        subject = sw_household_after_merges(r, subject);
+    if (subject == SW_NONE)
+        return;
+    if (sw_is_area(subject))
+        file->whole_area[sw_area_of(subject)] = true;
+    else
+        file->household[subject] = true;
+    for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = r->area[a].parent)
+        file->part_of_area[a] = true;
+}
+
+struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    const uint32_t index = find(m, id);
+    struct sw_import_subjects file = {
+        .at = index == SW_NONE ? e->now : m->file.at[index].at,
+        .household = SW_ARENA_ARRAY(&e->arena, bool, sw_household_count(e) + 1),
+        .whole_area = SW_ARENA_ARRAY(&e->arena, bool, sw_area_count(e) + 1),
+        .part_of_area = SW_ARENA_ARRAY(&e->arena, bool, sw_area_count(e) + 1)};
+
+    for (uint32_t i = 0; i < m->row.n; i++) {
+        if (m->row.at[i].file == index)
+            mark_subject(e, &file, m->row.at[i].subject);
+    }
+    for (uint32_t i = 0; i < m->entry.n; i++) {
+        const struct sw_import_entry *row = &m->entry.at[i];
+
+        if (row->file == index && row->entity == SW_EHOUSEHOLD)
+            mark_subject(e, &file, row->entry);
+        else if (row->file == index && row->entity == SW_EPERSON)
+            mark_subject(e, &file, e->registry.person[row->entry].household);
+    }
+    return file;
+}
+
+bool sw_import_concerns(const struct sw_engine *e, const struct sw_import_subjects *file,
+                        uint32_t subject)
+{
+    for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = e->registry.area[a].parent) {
+        if (file->whole_area[a])
+            return true;
+    }
+    return sw_is_area(subject) ? file->part_of_area[sw_area_of(subject)] : file->household[subject];
 }
 
 /* ---- retracting --------------------------------------------------------------------------- */

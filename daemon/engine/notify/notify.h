@@ -110,6 +110,9 @@ struct sw_notice {
     bool only_asked;
 };
 
+/* The names of enum sw_notice_kind in rows and messages, ending with NULL. */
+extern const char *const sw_notice_kinds[];
+
 /* Returns the number of notices, including the finished ones. */
 uint32_t sw_n_notices(const struct sw_engine *e);
 /* Returns notice `i`, which must exist. The pointer is valid until a notice is added. */

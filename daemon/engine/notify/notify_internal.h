@@ -151,9 +151,6 @@ struct sw_notify {
     SW_ROWS(struct sw_phone) phones;
 };
 
-/* The names of enum sw_notice_kind in rows and messages, ending with NULL. */
-extern const char *const sw_notice_kinds[];
-
 /* Checks whether a kind of notice comes before any visit is requested: a question or an advisory.
  */
 static inline bool sw_is_preliminary(uint8_t notice)

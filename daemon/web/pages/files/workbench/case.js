@@ -16,6 +16,7 @@ import {
   weekday,
 } from './format.js';
 import { Members } from './means.js';
+import { CaseNotifications } from './notifications.js';
 import { Plan } from './plan.js';
 import { Descriptions, Moment, Profile, UNKNOWN, assignedNames, tag } from './profile.js';
 
@@ -119,7 +120,7 @@ function procedureOf(c) {
 /** @param {{c: CaseDetails}} props */
 const NextStep = ({ c }) => html`
   <div class="request unprinted">
-    ${!c.closed_on && html`<b>${isSupervising(c) && handlerOf(c) ? `等${handlerOf(c)}办理：` : '下一步：'}</b>`}${c.instruction || c.request.label}
+    ${!c.closed_on && html`<b>${isSupervising(c) && handlerOf(c) && (c.has_notified || !c.delay) ? `等${handlerOf(c)}办理：` : '下一步：'}</b>`}${c.instruction || c.request.label}
     ${
       c.is_held &&
       html`
@@ -369,6 +370,7 @@ export const Case = ({ id, at, go }) =>
             ${(c.objections || []).map(o => html`<${Objection} key=${o.review} ...${o} />`)}
             ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
             <${Causes} c=${c} />
+            <${CaseNotifications} c=${c} />
             ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
             <${Plan} plan=${c.plan} shown=${c.case} />
             <${IncomeCourse} rows=${c.income_course} />

@@ -115,6 +115,7 @@ export const CaseTable = ({ box, ...rest }) =>
         <span class=${c.is_held && toneOf(c.level) === 0 && 'bad'}>
           ${c.rank ? `排队第${c.rank}` : c.is_held ? '暂缓发送' : finalOutcome(c) || c.state.label}
         </span>
+        ${c.delay && html`<small class="below">${c.delay.label}</small>`}
       `,
       '时限': c =>
         c.is_late

@@ -18,6 +18,7 @@ import { Consequences, PreviewList, refusalTable } from './consequences.js';
 import { minute } from './format.js';
 import { NewVillage } from './handover.js';
 import { Matching, SavedLayouts, forget } from './matching.js';
+import { ImportNotifications } from './notifications.js';
 import { RefusedRows } from './refused.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
 import { WholeList } from './whole.js';
@@ -172,6 +173,7 @@ const Outcome = ({ record }) => html`
     <${Figure} n=${record.repeated_count} label="已经有" />
     <${Figure} n=${record.refused_count} label="没收下" calls />
   </div>
+  ${record.notified && !me.is_in_setup && html`<${ImportNotifications} record=${record} />`}
   ${
     record.held_count > 0 &&
     html`
@@ -570,7 +572,7 @@ function History({ uploads, open }) {
             '办理…': u => html`
               ${
                 u.upload &&
-                (u.state.name === 'failed' || u.refused_count > 0) &&
+                (u.state.name === 'failed' || u.refused_count > 0 || u.stored_count > 0) &&
                 html`<button onClick=${() => open(u)}>查看</button>`
               }
               ${

@@ -1,0 +1,24 @@
+/* import_subjects.h - the households and areas that an imported file is about. */
+#ifndef ENGINE_FEEDS_IMPORT_SUBJECTS_H
+#define ENGINE_FEEDS_IMPORT_SUBJECTS_H
+
+#include <shouwang/base/date.h>
+
+struct sw_engine;
+
+/* The arrays are indexed like the register, and are in the engine's arena. */
+struct sw_import_subjects {
+    sw_time at;         /* when the file was imported */
+    bool *household;    /* a row is about the household or one of its members */
+    bool *whole_area;   /* a row is about the area */
+    bool *part_of_area; /* a row is about something inside the area */
+};
+
+/* Finds the subjects of the new rows of the file with this keyed import id. A file that is unknown
+ * or retracted has none. Scans the rows of all recent imports. */
+struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id);
+/* Checks whether a row is about the subject, an area around it, or something inside it. */
+bool sw_import_concerns(const struct sw_engine *e, const struct sw_import_subjects *file,
+                        uint32_t subject);
+
+#endif
