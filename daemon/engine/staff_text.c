@@ -174,6 +174,16 @@ static enum sw_staff_change put_cadre(struct wording *w)
     return keeps_phone ? SW_CHANGE_OTHER : SW_CHANGE_PHONE;
 }
 
+static void put_chat_group(struct wording *w, struct sw_str before)
+{
+    const struct sw_str now = text_of(w, "gateway");
+
+    if (now.n == 0 && before.n > 0)
+        sw_buf_cstr(&w->text, "；不再发到工作群");
+    else if (!sw_str_eq(now, before))
+        sw_buf_printf(&w->text, "；工作群改为“%.*s”", SW_STR_ARG(now));
+}
+
 static enum sw_staff_change put_team(struct wording *w)
 {
     const struct sw_registry *r = &w->e->registry;
@@ -185,13 +195,14 @@ static enum sw_staff_change put_team(struct wording *w)
     if (team == SW_NONE || put_posts(w, team, w->out->role, SW_NONE) == 0)
         sw_buf_printf(&w->text, "%s“%.*s”", team == SW_NONE ? "新设" : "", SW_STR_ARG(name));
     sw_buf_printf(&w->text, "：由%.*s担任", SW_STR_ARG(w->out->person));
-    if (team == SW_NONE)
+    if (team == SW_NONE) {
+        put_chat_group(w, SW_STR(""));
         return SW_CHANGE_OTHER;
+    }
     sw_buf_printf(&w->text, "，原来是%s", registered_person(w->e, r->team[team].leader).p);
     if (!sw_str_eq(w->out->role, sw_registry_text(r, r->team[team].role)))
         sw_buf_cstr(&w->text, "；角色有改动");
-    if (!sw_str_eq(text_of(w, "gateway"), sw_registry_text(r, r->team[team].gateway)))
-        sw_buf_cstr(&w->text, "；工作群有改动");
+    put_chat_group(w, sw_registry_text(r, r->team[team].gateway));
     return SW_CHANGE_POST;
 }
 

@@ -334,6 +334,16 @@ static void choose_position(struct rewrite *w)
     }
 }
 
+/* Adds a team's present chat group to its row, because staff lists have no column for it. */
+static void keep_chat_group(struct rewrite *w)
+{
+    const uint32_t team = sw_intern_find(&w->r->team_id, w->id);
+
+    if (team != SW_NONE && w->r->team[team].gateway != SW_NONE &&
+        sw_json_get(w->data, "gateway") == NULL)
+        set(w, "gateway", sw_registry_text(w->r, w->r->team[team].gateway));
+}
+
 /* Resolves a team or an assignment. */
 static bool resolve_post(struct rewrite *w)
 {
@@ -351,6 +361,8 @@ static bool resolve_post(struct rewrite *w)
         w->id = sw_arena_printf(w->arena, "%.*s%.*s", SW_STR_ARG(subject), SW_STR_ARG(w->id));
         choose_position(w);
     }
+    if (sw_str_is(w->in->type, "registry.team"))
+        keep_chat_group(w);
     if (sw_json_get(w->data, "team") != NULL) {
         set(w, "team", w->id);
         set(w, "area", subject);

@@ -5,6 +5,7 @@
 #include <shouwang/result/fact.h>
 #include <shouwang/rules/settings.h>
 #include <shouwang/rules/term.h>
+#include <shouwang/view/gateway_use.h>
 #include <shouwang/view/session.h>
 
 static void put_permissions(const struct sw_result *out)
@@ -60,6 +61,16 @@ static void put_hardships(const struct sw_result *out)
         SW_PUT(out, OBJECT(sw_labelled_type), sw_enum_item_put(out, kinds, (int64_t)i));
 }
 
+static void put_unused(const struct sw_result *out, const struct sw_gateways *gateways)
+{
+    for (size_t i = 0; i < sw_gateways_count(gateways); i++) {
+        const struct sw_str name = sw_gateway_name(sw_gateway_at(gateways, i));
+
+        if (!sw_gateway_is_used(out->engine, name))
+            SW_PUT(out, TEXT, name);
+    }
+}
+
 #define SESSION(FIELD, FIELD_IF)                                                                   \
     FIELD("name", TEXT, v->name, "姓名", "NAME")                                                   \
     FIELD("title", TEXT, v->role, "岗位", "POST")                                                  \
@@ -73,6 +84,9 @@ static void put_hardships(const struct sw_result *out)
              .description = "A year whose holidays have yet to be entered.")                       \
     FIELD("is_line_outdated", BOOLEAN,                                                             \
           sw_any_line_is_outdated(out->rules, &out->engine->registry, out->engine->today), NULL)   \
+    FIELD_IF(gateways != NULL && (out->viewer->permissions & SW_PERMISSION_RESOLVE) != 0,          \
+             "unused_gateways", LIST(TEXT), put_unused(out, gateways),                             \
+             .description = "The configured gateways that get no messages.")                       \
     FIELD("permissions", LIST(TEXT), put_permissions(out), "权限", "PERMISSIONS")                  \
     FIELD("places", LIST(OBJECT(place_type)), put_places(out), "辖区", "AREAS")                    \
     FIELD("levels", LIST(LEVEL), put_levels(out), .description = "The highest comes first.")       \
@@ -83,7 +97,8 @@ static void put_hardships(const struct sw_result *out)
     FIELD("rules", LIST(RULE), put_rules(out), .description = "Those that can cause a case.")
 const struct sw_result_type sw_session_type = {SW_FIELDS(SESSION)};
 
-void sw_session_put(const struct sw_result *out, struct sw_str csrf_token)
+void sw_session_put(const struct sw_result *out, struct sw_str csrf_token,
+                    const struct sw_gateways *gateways)
 {
     const struct sw_viewer *v = out->viewer;
     const sw_day live = sw_engine_live_since(out->engine);

@@ -1,5 +1,6 @@
 /* gateway.c - operations on gateways, the SMS services and webhooks that carry messages. */
 #include "gateway.h"
+#include <shouwang/view/gateway_use.h>
 #include <stdlib.h>
 
 /* ---- the list ----------------------------------------------------------------------------- */
@@ -7,6 +8,7 @@
 static const struct sw_result_type state_type = {
     "GatewayState", SW_CHOICES(SW_CHOICE("works", "正常"), SW_CHOICE("paused", "已暂停", "PAUSED"),
                                SW_CHOICE("down", "不收消息", "TAKES NO MESSAGES"),
+                               SW_CHOICE("unused", "没有人用", "UNUSED"),
                                SW_CHOICE("unconfigured", "没有配置", "not configured"))};
 
 #define GATEWAY_QUEUE(FIELD, FIELD_IF)                                                             \
@@ -46,10 +48,12 @@ static void put_queue(struct sw_listing *l, const void *item)
     const struct sw_gateway_counts *q = (struct sw_gateway_counts *)l->shared + sw_item_index(item);
     const sw_time paused = sw_engine_paused(l->out.engine, q->gateway);
     const sw_time stopped = paused > 0 ? paused : q->down_since;
+    const bool is_used = sw_gateway_is_used(l->out.engine, q->gateway);
     const char *state = !q->is_configured ? "unconfigured"
                         : paused > 0      ? "paused"
                         : stopped > 0     ? "down"
-                                          : "works";
+                        : is_used         ? "works"
+                                          : "unused";
 
     SW_PUT_FIELDS(&l->out, GATEWAY_QUEUE);
 }

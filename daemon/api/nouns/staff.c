@@ -3,11 +3,13 @@
  * item. A form passes back the `version` that it has shown, and is refused if the entry has
  * changed since. */
 #include <shouwang/api/audit.h>
+#include <shouwang/api/daemon.h>
 #include <shouwang/api/staff.h>
 #include <shouwang/base/directory.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/view/gateway_use.h>
 #include <shouwang/view/staff.h>
 
 enum { NAME_CHARACTERS = 20, POSTS_MAX = 100 };
@@ -365,6 +367,8 @@ static enum sw_status staff_hand_over(struct sw_call *call)
 /* A post as the register has it, or as the form asks for it. */
 struct post {
     struct sw_str role, holder;    /* the role's label, and the cadre's id or an empty text */
+    struct sw_str gateway;         /* of the chat group, or an empty text */
+    bool keeps_gateway;            /* the form does not mention the chat group */
     struct sw_str id;              /* the id of the assignment, if it is registered */
     const struct sw_assignment *a; /* NULL if it is not */
     bool is_done;                  /* it has been matched with a post of the other list */
@@ -403,6 +407,7 @@ static struct posts *read_posts(struct sw_call *call)
         all->at[all->n++] = (struct post){
             .role = role_of(call, a),
             .holder = cadre == SW_NONE ? SW_STR("") : sw_intern_text(&r->cadre_id, cadre),
+            .gateway = sw_registry_text(r, r->team[a->who].gateway),
             .id = sw_intern_text(&r->assignment_id, id),
             .a = a};
     }
@@ -418,17 +423,31 @@ static void put_titles(const struct sw_result *out, uint32_t area)
         SW_PUT(out, TEXT, title);
 }
 
+static void put_chat_groups(struct sw_call *call)
+{
+    for (size_t i = 0; i < sw_gateways_count(call->api->gateways); i++) {
+        const struct sw_gateway *gateway = sw_gateway_at(call->api->gateways, i);
+
+        if (!sw_gateway_is_sms(gateway))
+            SW_PUT(sw_call_result(call), TEXT, sw_gateway_name(gateway));
+    }
+}
+
 #define POST(FIELD, FIELD_IF)                                                                      \
     FIELD("title", TEXT, p->role, "岗位", "ROLE")                                                  \
     FIELD_IF(cadre != SW_NONE, "cadre", CADRE, cadre, "姓名", "NAME")                              \
     FIELD_IF(cadre != SW_NONE, "phone", PHONE, sw_registry_text(r, r->cadre[cadre].phone),         \
              "手机号", "PHONE")                                                                    \
+    FIELD_IF(p->gateway.n > 0, "gateway", TEXT, p->gateway, "工作群", "CHAT GROUP",                \
+             .is_rare = true)                                                                      \
     FIELD("since", DATE, p->a->from, "从", "FROM")                                                 \
     FIELD_IF(p->a->until != SW_DAY_NEVER, "until", DATE, p->a->until, "到", "UNTIL")
 #define POSTS(FIELD, FIELD_IF)                                                                     \
     FIELD("version", TEXT, all->version, NULL)                                                     \
     FIELD("titles", LIST(TEXT), put_titles(sw_call_result(call), all->area),                       \
-          .description = "The labels of the roles that the area can have.")
+          .description = "The labels of the roles that the area can have.")                        \
+    FIELD("chat_groups", LIST(TEXT), put_chat_groups(call),                                        \
+          .description = "The configured gateways that a post can have as its chat group.")
 
 static enum sw_status staff_posts(struct sw_call *call)
 {
@@ -459,7 +478,25 @@ static bool is_role(struct form *f, const struct posts *old, struct sw_str role)
     return is_known;
 }
 
-/* Reads a post that is given as ROLE,NAME,PHONE. A role alone is a vacant post. */
+/* Checks that messages would reach the chat group of a post, unless its role has it already. */
+static void check_chat_group(struct form *f, const struct posts *old, const struct post *p)
+{
+    const struct sw_gateway *gateway = sw_gateway_find(f->call->api->gateways, p->gateway);
+
+    for (size_t i = 0; i < old->n; i++) {
+        if (sw_str_eq(old->at[i].role, p->role) && sw_str_eq(old->at[i].gateway, p->gateway))
+            return;
+    }
+    if (gateway == NULL || sw_gateway_is_sms(gateway))
+        FAIL(f, SW_STATUS_INVALID, _("no chat group called %.*s is configured"),
+             SW_STR_ARG(p->gateway));
+    if (!sw_role_gets_alerts(sw_call_rules(f->call), p->role))
+        FAIL(f, SW_STATUS_INVALID,
+             _("the role %.*s gets no alerts, so its chat group would get none either"),
+             SW_STR_ARG(p->role));
+}
+
+/* Reads a post that is given as ROLE,NAME,PHONE[,GROUP]. A role alone is a vacant post. */
 static struct post read_post(struct form *f, const struct posts *old, struct sw_str text)
 {
     struct sw_str role = SW_STR(""), name = SW_STR(""), phone = SW_STR("");
@@ -468,11 +505,14 @@ static struct post read_post(struct form *f, const struct posts *old, struct sw_
     sw_str_split(&text, ',', &role);
     sw_str_split(&text, ',', &name);
     sw_str_split(&text, ',', &phone);
+    p.keeps_gateway = !sw_str_split(&text, ',', &p.gateway);
     name = sw_str_trim(name);
     p.role = sw_post_label(sw_call_engine(f->call), old->area, sw_str_trim(role));
     if (!is_role(f, old, p.role))
         FAIL(f, SW_STATUS_INVALID, _("%.*s has no role %.*s"),
              SW_STR_ARG(sw_area_name(f->r, old->area)), SW_STR_ARG(p.role));
+    if (p.gateway.n > 0)
+        check_chat_group(f, old, &p);
     if (name.n + phone.n > 0)
         p.holder = find_or_add(f, name, read_person(f, name, phone));
     return p;
@@ -516,7 +556,7 @@ static void add_post(struct form *f, uint32_t area, const struct post *p)
                       {"name",
                        sw_arena_printf(&call->arena, "%.*s%.*s",
                                        SW_STR_ARG(sw_area_name(f->r, area)), SW_STR_ARG(p->role))},
-                      {"leader", p->holder}, {"role", p->role}));
+                      {"leader", p->holder}, {"gateway", p->gateway}, {"role", p->role}));
     propose(f, SW_EASSIGNMENT, id, SW_OBJECT(call, {"area", code}, {"team", id}));
 }
 
@@ -531,14 +571,17 @@ static void end_post(struct form *f, const struct post *p)
                       {"until", date_of(f->call, last)}));
 }
 
-/* Proposes another holder for a post. The post keeps its team, and therefore its group chat. */
-static void change_holder(struct form *f, const struct post *old, struct sw_str holder)
+/* Proposes another holder or chat group for a post, if `wanted` has one. */
+static void change_post(struct form *f, const struct post *old, const struct post *wanted)
 {
     const struct sw_team *team = &f->r->team[old->a->who];
+    const struct sw_str gateway = wanted->keeps_gateway ? old->gateway : wanted->gateway;
 
+    if (sw_str_eq(wanted->holder, old->holder) && sw_str_eq(gateway, old->gateway))
+        return;
     propose(f, SW_ETEAM, sw_intern_text(&f->r->team_id, old->a->who),
-            SW_OBJECT(f->call, {"name", sw_registry_text(f->r, team->name)}, {"leader", holder},
-                      {"gateway", sw_registry_text(f->r, team->gateway)},
+            SW_OBJECT(f->call, {"name", sw_registry_text(f->r, team->name)},
+                      {"leader", wanted->holder}, {"gateway", gateway},
                       {"role", sw_registry_text(f->r, team->role)}));
 }
 
@@ -571,18 +614,23 @@ static void fill_posts(struct form *f)
     }
     check_version(f, old->version);
     for (const struct sw_json *v = sw_arg_values(f->call, "posts"); v != NULL; v = v->next) {
+        const struct post *same;
+
         if (wanted->n == POSTS_MAX) {
             FAIL(f, SW_STATUS_INVALID, _("an area can have at most %d posts"), POSTS_MAX);
             return;
         }
         wanted->at[wanted->n] = read_post(f, old, v->text);
-        match(f, old, &wanted->at[wanted->n++], true);
+        same = match(f, old, &wanted->at[wanted->n], true);
+        if (same != NULL)
+            change_post(f, same, &wanted->at[wanted->n]);
+        wanted->n++;
     }
     for (struct post *p = wanted->at; p < SW_ARRAY_END(wanted->at, wanted->n); p++) {
         const struct post *succeeded = match(f, old, p, false);
 
         if (succeeded != NULL)
-            change_holder(f, succeeded, p->holder);
+            change_post(f, succeeded, p);
         else if (!p->is_done)
             add_post(f, old->area, p);
     }
@@ -650,7 +698,9 @@ const struct sw_operation sw_staff_operations[] = {
         .details = N_("Name every post that the area is to have, also those that stay. Posts "
                       "that are left out end. People with new numbers are added to the staff."),
         .args = SW_ARGS(AREA,
-                        {"posts", "ROLE,NAME,PHONE", N_("a role in people.yaml and its holder"),
+                        {"posts", "ROLE,NAME,PHONE",
+                         N_("a role in people.yaml and its holder; a fourth value sets the gateway "
+                            "of its chat group, or removes it if empty"),
                          .is_positional = true, .is_repeated = true},
                         VERSION),
         .example = "大溪镇 乡镇专干,李国强,13900139022",

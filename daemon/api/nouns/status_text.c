@@ -196,6 +196,17 @@ static void print_sources(const struct sw_json *status, FILE *out)
                 WORD(gaps, "missing_count"), WORD(gaps, "lost_count"));
 }
 
+static void print_unused_gateways(const struct sw_json *status, FILE *out)
+{
+    for (const struct sw_json *g = sw_json_first(status, "gateways"); g != NULL; g = g->next) {
+        if (sw_str_is(sw_json_text(sw_json_get(g, "state"), "name"), "unused"))
+            fprintf(out,
+                    _("gateway     %.*s is UNUSED: choose it as the chat group of a post in the "
+                      "workbench, or add it to channels in people.yaml\n"),
+                    WORD(g, "name"));
+    }
+}
+
 static void print_status(const struct sw_json *status, const struct sw_config *config, FILE *out)
 {
     fprintf(out, _("shouwangd %.*s, running for %.*s s\n"), WORD(status, "version"),
@@ -209,6 +220,7 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
     print_store(status, out);
     sw_api_backups_print(sw_json_get(status, "backup"), out);
     print_sources(status, out);
+    print_unused_gateways(status, out);
     if (sw_json_first(status, "gateways") != NULL)
         sw_text_table_print(
             sw_result_table(&sw_gateway_type, sw_json_get(status, "gateways"), false), out);

@@ -1,5 +1,6 @@
 /* workbench.c - the session and the totals that every page of the workbench needs. */
 #include "workbench.h"
+#include <shouwang/api/daemon.h>
 #include <shouwang/view/area_totals.h>
 #include <shouwang/view/review.h>
 #include <shouwang/view/session.h>
@@ -22,7 +23,8 @@ struct sw_str sw_call_csrf_token(struct sw_call *call)
 
 static enum sw_status workbench_session(struct sw_call *call)
 {
-    sw_session_put(sw_call_result(call), sw_call_csrf_token(call));
+    sw_session_put(sw_call_result(call), sw_call_csrf_token(call),
+                   call->api == NULL ? NULL : call->api->gateways);
     return SW_STATUS_OK;
 }
 

@@ -6,6 +6,7 @@
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/intake/endpoints.h>
 #include <shouwang/model/rights.h>
+#include <shouwang/view/gateway_use.h>
 #include <sys/stat.h>
 
 static void check_key(const char *file, struct sw_place at, struct sw_diag *diag)
@@ -53,10 +54,34 @@ static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_d
     sw_diag_free(&of_schema);
 }
 
+/* Warns about SMS gateways that the rules do not use. Only the register shows whether a webhook is
+ * used, so that gets a hint in `out`. */
+static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *g,
+                         struct sw_diag *diag, FILE *out)
+{
+    for (size_t i = 0; i < sw_gateways_count(g); i++) {
+        const struct sw_str name = sw_gateway_name(sw_gateway_at(g, i));
+
+        if (sw_rules_use_gateway(rs, name))
+            continue;
+        if (sw_gateway_is_sms(sw_gateway_at(g, i)))
+            sw_diag_add(
+                diag, SW_WARNING, (struct sw_place){.file = SW_STR("people.yaml")},
+                _("channels: the gateway %.*s is configured but not listed, so it sends nothing"),
+                SW_STR_ARG(name));
+        else
+            fprintf(out,
+                    _("  %.*s gets messages only as the chat group of a post; `shouwang status` "
+                      "shows whether it is one\n"),
+                    SW_STR_ARG(name));
+    }
+}
+
 /* Warns about each messaging channel in people.yaml whose gateway is not configured, cannot send
  * text messages, or lacks the delivery receipts that the channel expects. A missing gateway named
  * "sms" is not reported here, because loading the gateways reports it. */
-static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag)
+static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag,
+                           FILE *out)
 {
     const struct sw_place at = {.file = SW_STR("people.yaml")};
     /* errors in the rule files are discarded here, because `rules check` reports them */
@@ -77,6 +102,8 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
                           "write receipts: false"),
                         SW_STR_ARG(c->gateway));
     }
+    if (rs != NULL)
+        check_unused(rs, g, diag, out);
     sw_diag_free(&of_rules);
     sw_ruleset_free(rs);
 }
@@ -126,7 +153,7 @@ static enum sw_status config_check(struct sw_call *call)
         check_secrets(config, &diag);
     }
     if (gateways != NULL)
-        check_channels(config->rules, gateways, &diag);
+        check_channels(config->rules, gateways, &diag, call->text);
     if (sw_call_put_diagnostics(call, &diag))
         fprintf(call->text, _("  SUCCESS: %zu gateways\n"), sw_gateways_count(gateways));
     sw_diag_free(&diag);

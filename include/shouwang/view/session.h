@@ -3,11 +3,13 @@
 #ifndef SHOUWANG_VIEW_SESSION_H
 #define SHOUWANG_VIEW_SESSION_H
 
+#include <shouwang/delivery/gateway.h>
 #include <shouwang/result/result.h>
 
 extern const struct sw_result_type sw_session_type;
 
 /* Writes the members of the viewer's session. */
-void sw_session_put(const struct sw_result *out, struct sw_str csrf_token);
+void sw_session_put(const struct sw_result *out, struct sw_str csrf_token,
+                    const struct sw_gateways *gateways);
 
 #endif

@@ -14,6 +14,7 @@ import {
   table,
 } from './components.js';
 import { ownerName, placeName } from './format.js';
+import { UnusedGateways } from './todo.js';
 
 /**
  * @param {{label: string, text?: string, go: (to: {text: string}) => void, main?: boolean,
@@ -186,23 +187,31 @@ export function Staff({ at, go }) {
 
 // ---- posts ----
 
+/** @type {(posts: Result<'staff/posts'>, name: string) => string} */
+const groupLabel = (posts, name) =>
+  posts.chat_groups.includes(name) ? name : `${name}（没有接通）`;
+
 /**
  * Edits all posts of an area. `shown` is the result of `staff posts` from when the form was opened.
  * @param {{area: string, shown: Result<'staff/posts'>, close: () => void}} props
  */
 function PostsEditor({ area, shown, close }) {
-  /** @type {{key: number, role?: string, name?: string, phone?: string}[]} */
+  /** @type {{key: number, role?: string, name?: string, phone?: string, gateway?: string}[]} */
   const held = shown.items.map((p, key) => ({
     key,
     role: p.title,
     name: p.cadre && p.cadre.name,
     phone: p.phone,
+    gateway: p.gateway,
   }));
   const [rows, setRows] = useState(held.length > 0 ? held : [{ key: 0 }]);
   const roles = [...new Set([...shown.titles, ...shown.items.map(p => p.title)])].map(name => ({
     name,
     label: name,
   }));
+  const groups = [...new Set([...shown.chat_groups, ...held.map(p => p.gateway || '')])]
+    .filter(Boolean)
+    .map(name => ({ name, label: groupLabel(shown, name) }));
   /** @param {FormValues} values */
   const run = ({ once, ...values }) =>
     submit('staff/set-posts', {
@@ -210,7 +219,7 @@ function PostsEditor({ area, shown, close }) {
       once,
       version: shown.version,
       posts: rows.map(({ key }) =>
-        ['role', 'name', 'phone']
+        ['role', 'name', 'phone', 'gateway']
           .map(field => (values[field + key] || '').replace(/,/g, ' '))
           .join()
       ),
@@ -244,6 +253,18 @@ function PostsEditor({ area, shown, close }) {
               ...${PHONE}
               initial=${p.phone}
             />
+            ${
+              groups.length > 0 &&
+              html`
+                <${Field}
+                  label="工作群"
+                  name="gateway${p.key}"
+                  any="不发到群里"
+                  options=${groups}
+                  initial=${p.gateway}
+                />
+              `
+            }
             <button type="button" onClick=${() => setRows(rows.filter(row => row !== p))}>
               撤销这个岗位
             </button>
@@ -284,6 +305,7 @@ export function PostsForm({ area }) {
                 '岗位': 'title',
                 '姓名': p => (p.cadre ? p.cadre.name : '空缺'),
                 '手机号': 'phone',
+                '工作群…': p => (p.gateway ? groupLabel(data, p.gateway) : '没有'),
                 '设岗时间': term,
               },
             })}
@@ -302,6 +324,7 @@ export function Posts({ at, go, places }) {
   const area = at.area || (me.places[0] || {}).name;
   return html`
     <${Card} title="各地的岗位" note="驻村工作队、信息员、乡镇和县的专干">
+      <${UnusedGateways} />
       <div class="row">
         <${Choice} label="地点" options=${places} value=${area} set=${code => go({ area: code })} />
       </div>

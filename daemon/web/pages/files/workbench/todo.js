@@ -135,6 +135,23 @@ const Area = ({ own }) => html`
   <//>
 `;
 
+/**
+ * Warns of the gateways that get no messages.
+ * @param {{children?: Content}} props
+ */
+export function UnusedGateways({ children } = {}) {
+  const { data = me } = useData('workbench/session');
+  const names = data.unused_gateways || [];
+  return (
+    names.length > 0 &&
+    html`
+      <p class="doubts">
+        “${names.join('”“')}”已经接好，但没有人用，收不到任何预警。是工作群的，请在岗位的“调整或轮换”里选上；是短信通道的，请找管机器的人。${children}
+      </p>
+    `
+  );
+}
+
 /** Asks for this year's income line, unless it has been entered since the user logged in. */
 function OutdatedLine() {
   const { data = me } = useData('workbench/session', {}, { live: false });
@@ -223,6 +240,10 @@ export function Todo({ map }) {
           <div>
             ${hasCases && lesserWork}
             <${Area} own=${own} />
+            ${
+              (me.unused_gateways || []).length > 0 &&
+              html`<${UnusedGateways}><a href="#posts">去选工作群</a><//>`
+            }
             ${me.is_line_outdated && html`<${OutdatedLine} />`}
             ${
               me.provisional_year &&
