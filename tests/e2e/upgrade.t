@@ -24,6 +24,8 @@ event e1 house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' |
 wait_for all_sent
 stop_daemon
 before=$(decisions)
+old=$(db "pragma user_version")
+new=$((old + 1))
 head=$(db "select id || ':' || lower(hex(link)) from step order by id desc limit 1")
 
 # ---- the next release ----------------------------------------------------------------------------
@@ -34,21 +36,21 @@ next db backup "$work/backups" >"$work/backup.log"
 ok $? "an upgraded installation is backed up even before the new version has started"
 daemon=$build/tests/e2e/next/shouwangd
 start_daemon
-is "$(db "select user_version, sample from pragma_user_version, cases")" "2|100" "a start migrates the database"
+is "$(db "select user_version, sample from pragma_user_version, cases")" "$new|100" "a start migrates the database"
 is "$(decisions)" "$before" "cases and messages are unchanged"
 next db verify --head "$head" >"$work/verify.log"
 ok $? "and so is the record"
 call_in mo "id=r1&from=13800138001&text=100%202"
 becomes helped "a reply moves its case" db "select outcome from cases"
-is "$(sqlite3 "$database.v1" "pragma user_version")" 1 "the old database is kept"
+is "$(sqlite3 "$database.v$old" "pragma user_version")" "$old" "the old database is kept"
 next household erase --yes H100422 --by 孙主任 --reason 本人书面申请 >"$work/erase.log"
-[ ! -e "$database.v1" ]
+[ ! -e "$database.v$old" ]
 ok $? "until an erasure"
 stop_daemon
-like "$(refusal)" "has version 2, this program knows up to 1" "the earlier program refuses the new database"
+like "$(refusal)" "has version $new, this program knows up to $old" "the earlier program refuses the new database"
 
 next db restore --yes "$work/backups" >"$work/restore.log"
-is "$? $(db "pragma user_version")" "0 1" "a backup of the earlier version is restored"
+is "$? $(db "pragma user_version")" "0 $old" "a backup of the earlier version is restored"
 start_daemon
 is "$(db "select sample, outcome from cases")" "100|" "and migrated at the next start"
 stop_daemon
