@@ -67,18 +67,14 @@ drill: "每月一次的通道测试,不是预警,不用回复。"
 # 发到群里的：news 是预警、升级、催办等；只能用 level place cause count until case，写不进姓名和户号。链接由网关加在后面
 team: "{{news}}({{level}}):{{place}}{{cause}},涉及{{count}}户,请{{until}}办理。编号{{case}}"
 team_over: "{{place}}编号{{case}}的预警已解除,不用再管。"
-# 同村同因的几户合成一条；短信多的日子，几件合成一条（cases 编号）；预警激增（rule 规则，count 几户，usual 平常几户，number 激增号）
+# 同村同因的几户合成一条；短信多的日子，几件合成一条（cases 编号）；预警激增（rule 规则，count 还扣着几户，usual 平常几户，number 激增号）
 many: "{{level}}预警{{count}}户:{{place}}{{cause}},请{{deadline}}入户:{{cases}}。回编号加数字"
 digest: "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,回编号加数字"
-storm_alert: "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,已暂扣未发。请核对后放行或作废,激增号{{number}}"
+storm_alert: "预警激增:{{rule}}还有{{count}}户暂扣未发。请核对后放行或作废,激增号{{number}}"
 # 每周一条（见下面的 week）：count 一共几户，cases 最急的几户
 weekly: "本周{{count}}户要看:{{cases}}。有编号的回编号加数字"
 # 个案办结或解除了，告诉收到过预警的每个人（办结的人自己除外）：每天早上并成一条；红色的和正要入户的人当时就告诉，夜里不发
 ended: "预警了结{{count}}件,{{cases}}。有异议请找乡镇。"
-# 启用时有户排队等入户名额，告诉县里一次：count 还有几户，red 其中最高级的几户
-backlog: "排队等入户的还有{{count}}户,其中{{level}}{{red}}户,正按各乡镇的入户名额分批发出,急的在前。"
-# 红色排队满10个工作日，告诉乡镇和县里：count 几户，left 最久的等了多久
-long_wait: "入户排队:{{place}}有{{count}}户{{level}}久等未派,最久的{{left}}。请加派人手或调高入户名额。"
 # 部门的数据：一个部门不对（feed 部门，trouble 怎么不对），几个部门同时不对（count 几个，feed 前三个）
 feed_alert: "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。"
 feeds_alert: "数据报警:{{count}}个部门数据异常:{{feed}}。请登录查看,恢复后自动解除。"
@@ -175,14 +171,13 @@ week: {day: 1, families: 3}
 # reminder_hours：一个人的催办（红色也一样）合成一条，两条之间至少隔这么多小时，夜里只催紧急的；写 0 就逐件催
 group: {minutes: 30, first: now, reminder_hours: 6}
 # 预警激增：一条规则一天的预警超过平常（近 days 天里有预警的日子，十天有九天不超过的数）的 factor 倍，又超过 least 户，
-# 就先扣住不发，告诉县里，等人放行或作废（shouwang storm）。全县合计按 least 的五倍算。
+# 还超过近40天最多那天的两倍（每月一次的表不算激增），就先扣住，告诉县里，请人放行或作废（shouwang storm）。
+# 全县合计按 least 的五倍算，只扣黄色和改规则引起的。紧急的（规则里的 emergency：倒房、失火、转移）不扣也不算。
 # 灾情报到村里的不扣；不是改数字、改规则引起，又有 local 这么大一份集中在一个村、一个镇的，也不扣
 storm: {factor: 10, least: 30, days: 28, local: 0.8}
-# 入户名额：一个乡镇一期最多派几户入户（per_township）；period 写 day（每天）或 week（每周，从周一算）。
-# 有名额就马上发；没有就排队，每个工作日早上按轻重放出，时限从放出时算起（shouwang backlog show）。一天的名额有三分之一只给红色。
-# 问信息员、催办、村里的预警不占名额；紧急的（规则里的 emergency：倒房、失火、转移）不占也不等。
-# scope: all（不写就是它）管所有的入户；held 只管没有人处理的激增和启用前的存量预警
-visit_budget: {per_township: 10, period: day, scope: all}
+# 入户名额：一个乡镇一期能入户几户（per_township）；period 写 day（每天）或 week（每周，一天算五分之一）。
+# 没有人处理的激增和启用前的存量，每天早上按这个数发一批，急的在前；收入排队也按它安排。平常的预警不受它限制。
+visit_budget: {per_township: 10, period: day}
 # 农户申报（网页 /apply）：不写这一行就不开通。全县一天最多发 codes_per_day 条验证码（每条至多再跟一条回执）、
 # answers_per_day 条求助的答复；用完了照样收下，只是不发短信。一个网络地址一天能报 per_network 次。
 applications: {codes_per_day: 100, answers_per_day: 100, per_network: 30}

@@ -12,7 +12,7 @@ rules:
     label: 房屋因灾倒塌
     source: 住房安全有保障
     category: housing
-    emergency: true # 不等入户名额
+    emergency: true # 再多也不扣住
     sms: 房屋因灾倒塌
     when: house.lost.where(damage == "collapsed").unless(house.repaired).count() >= 1
     score: 0

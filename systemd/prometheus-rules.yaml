@@ -106,8 +106,8 @@ groups:
       - alert: ShouwangStormHeld
         expr: shouwang_storms_held > 0
         for: 30m
-        labels: {severity: page}
-        annotations: {summary: "一条规则的预警多得反常，全部扣着等人决定：shouwang storm list"}
+        labels: {severity: ticket}
+        annotations: {summary: "有激增或存量的预警扣着，没有人放行就每天发一批：shouwang storm list"}
       - alert: ShouwangCasesWithoutOwner
         expr: shouwang_cases_without_owner > 0
         for: 1d

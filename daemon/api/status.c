@@ -43,7 +43,7 @@ static void put_levels(const struct sw_result *out, const struct sw_engine_count
     FIELD("doubtful_count", INTEGER, c.doubtful, NULL)                                             \
     FIELD("notice_count", INTEGER, c.notices, NULL)                                                \
     FIELD("storm_count", INTEGER, c.storms, NULL)                                                  \
-    FIELD("backlog_count", INTEGER, sw_backlog_size(e), NULL)                                      \
+    FIELD("held_case_count", INTEGER, sw_held_case_count(e), NULL)                                 \
     FIELD("dead_letter_count", INTEGER, sw_engine_dead_letters(e), NULL)                           \
     FIELD("is_in_setup", BOOLEAN, sw_engine_in_setup(e), NULL)                                     \
     FIELD("is_in_backfill", BOOLEAN, sw_engine_in_backfill(e), NULL)                               \

@@ -21,7 +21,6 @@
     NOUN(erasure)                                                                                  \
     NOUN(staff)                                                                                    \
     NOUN(staff_access)                                                                             \
-    NOUN(backlog)                                                                                  \
     NOUN(match)                                                                                    \
     NOUN(silence)                                                                                  \
     NOUN(storm)                                                                                    \

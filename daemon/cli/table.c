@@ -36,7 +36,6 @@ const struct cli_noun cli_nouns[] = {
     {"task", N_("Visits and checks that are not cases"), NULL},
     {"application", N_("Families' own requests for help"), NULL},
     {"staff", N_("Cadres, their roles and their absences"), NULL},
-    {"backlog", N_("Cases that wait for their turn after go-live"), NULL},
     {"match", N_("Events whose person has to be identified"), NULL},
 
     {"silence", N_("Periods in which chosen alerts are not sent"), N_("Alerting")},

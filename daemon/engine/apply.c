@@ -599,6 +599,12 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
 
 /* ---- dispatch by event type --------------------------------------------------------------- */
 
+/* Refuses a command of an earlier release. Its type stays known, because old logs contain it. */
+static enum sw_verdict refuse_removed(struct sw_engine *e, const struct sw_envelope *env)
+{
+    return sw_refuse(e, SW_REFUSED_UNKNOWN_TYPE, _("there is no %.*s"), SW_STR_ARG(env->type));
+}
+
 enum handler_flag {
     /* Flag of an event handler: it handles every event type that begins with its `type` string, and
      * not only that exact type. */
@@ -653,7 +659,7 @@ static const struct handler {
     {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_DISCARD), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_UNDO), sw_storm_apply, IS_COMMAND},
-    {TYPE(SW_BACKLOG_RELEASE), sw_backlog_apply, IS_COMMAND},
+    {TYPE("backlog.release"), refuse_removed, IS_COMMAND},
     {TYPE(SW_SETUP_BEGIN), sw_setup_apply, 0},
     {TYPE(SW_SETUP_FINISH), sw_setup_apply, 0},
     {TYPE(SW_SILENCE_ADD), sw_silence_apply, IS_COMMAND},

@@ -257,7 +257,7 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
     sw_evaluator_count(e, out);
     out->notices = sw_notices_waiting(e);
     for (uint32_t i = 0; i < sw_n_storms(e); i++)
-        out->storms += sw_storm_get(e, i)->state == STORM_HELD && i != sw_backlog_find(e);
+        out->storms += sw_storm_get(e, i)->state == STORM_HELD;
     for (uint32_t i = 0; i < sw_n_pending(e); i++)
         out->doubtful += sw_pending_get(e, i)->doubt > SW_DOUBT_UNKNOWN &&
                          sw_pending_is_undecided(e, sw_pending_get(e, i));

@@ -33,7 +33,7 @@ void sw_flush_input(struct sw_engine *e, enum sw_input_kind kind)
     /* Leave the send queue to the ticks that are working through it. Many reports can arrive in one
      * turn of the event loop, and each would otherwise send as many messages as a whole tick. */
     sw_notify_take_requests(e);
-    sw_visits_follow(e);
+    sw_storms_follow(e);
     sw_notify_take_requests(e);
     sw_cases_write(e);
 }

@@ -127,7 +127,7 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in);
 /* ---- setup.c ------------------------------------------------------------------------------ */
 
 /* Begins or ends a backfill. Its end also ends a guided go-live and holds the
- * open cases as the backlog. */
+ * open cases as a storm. */
 void sw_backfill_set(struct sw_engine *e, bool begins);
 /* Applies "setup.begin" or "setup.finish". Refuses to begin in a county that has a register, and to
  * finish in one that has no supervisor. */

@@ -96,7 +96,7 @@ void sw_backfill_set(struct sw_engine *e, bool begins)
     if (!begins) {
         if (e->ctx.backtest == NULL) /* a backtest's cases have no clocks */
             sw_clocks_end_backfill(e);
-        sw_backlog_begin(e);
+        sw_storm_hold_go_live(e);
         e->ctx.setup = false;
     }
     /* After a backfill, e->today is still the day of its last event. */

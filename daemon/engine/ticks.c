@@ -31,7 +31,7 @@ static const struct {
     [SW_TIMER_CASE] = {sw_clock_wanted, fire_case},
     [SW_TIMER_PEOPLE] = {sw_people_wanted, sw_people_fire},
     [SW_TIMER_NOTICE] = {sw_notice_wanted, sw_notice_fire},
-    [SW_TIMER_STORMS] = {sw_storm_review_wanted, sw_storm_review_fire},
+    [SW_TIMER_STORMS] = {sw_storm_drain_wanted, sw_storm_drain_fire},
     [SW_TIMER_CHANNEL] = {sw_channel_wanted, sw_channel_fire},
     [SW_TIMER_DRILL] = {sw_drill_wanted, sw_drill_fire},
     [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
@@ -131,8 +131,6 @@ static bool fire_before(struct sw_engine *e, sw_time end)
              * for evaluation. Stop firing timers, so that they are evaluated before time
              * advances. */
             return false;
-        if (sw_storm_review_is_running(e) && due.who >> 32 == SW_TIMER_STORMS)
-            return false;
     }
     return true;
 }
@@ -164,15 +162,14 @@ static bool begin_day(struct sw_engine *e, sw_day day)
      * counts of alerts have to be saved under the day that is ending. */
     sw_persist_dirty(e);
     sw_alerts_pass_day(e);
-    run_daily(e, 1, sw_storm_review_plan);
     sw_feeds_pass_day(e);
     sw_feeds_notify(e);
-    run_daily(e, 2, sw_messages_pass_day);
-    run_daily(e, 3, sw_reviews_pass_day);
-    run_daily(e, 4, sw_drill_pass_day);
-    run_daily(e, 5, sw_unhandled_pass_day);
-    run_daily(e, 6, sw_applications_pass_day);
-    run_daily(e, 7, sw_weekly_pass_day);
+    run_daily(e, 1, sw_messages_pass_day);
+    run_daily(e, 2, sw_reviews_pass_day);
+    run_daily(e, 3, sw_drill_pass_day);
+    run_daily(e, 4, sw_unhandled_pass_day);
+    run_daily(e, 5, sw_applications_pass_day);
+    run_daily(e, 6, sw_weekly_pass_day);
     return true;
 }
 
@@ -319,7 +316,7 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
         return SW_VERDICT_ACCEPTED;
     while (sw_engine_is_ending_backfill(e)) {
         sw_clocks_end_backfill(e);
-        sw_backlog_begin(e);
+        sw_storm_hold_go_live(e);
         if (day == e->today)
             return SW_VERDICT_ACCEPTED;
     }
@@ -409,9 +406,9 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
         return SW_TIME_NEVER;
     if (timer->who >> 32 == SW_TIMER_CASE && which == index && !sw_is_withheld(e, index))
         return sw_clock_next_notice(e, index);
-    if (timer->who >> 32 == SW_TIMER_STORMS && sw_is_held(e, index))
+    if (timer->who >> 32 == SW_TIMER_STORMS && which == sw_storm_holding(e, index))
         /* A storm holds back the case's alert, and this timer begins a morning on which the storm
-         * is reviewed. */
+         * drains. */
         return timer->when;
     n = timer->who >> 32 == SW_TIMER_NOTICE ? sw_notice_get(e, which) : NULL;
     if (n == NULL || n->index != index)

@@ -486,8 +486,7 @@ static void put_storms(const struct comparison *c)
         const struct sw_storm *s = sw_storm_get(e, i);
         uint32_t rule = sw_rule_by_text(e, s->rule);
 
-        if (!sw_is_backlog(e, s))
-            SW_PUT_OBJECT(c->out, NEW_STORM);
+        SW_PUT_OBJECT(c->out, NEW_STORM);
     }
 }
 

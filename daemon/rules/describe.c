@@ -536,7 +536,7 @@ bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *o
     if (r.rule->each_time)
         sw_buf_cstr(out, "  每次重新成立都通知，不受冷却期限制；办结后又有新的记录，也再通知\n");
     if (r.rule->emergency)
-        sw_buf_cstr(out, "  紧急：不等入户名额\n");
+        sw_buf_cstr(out, "  紧急：再多也不扣住\n");
     if (r.rule->hard > 0 && !r.rule->blocks_exit)
         sw_buf_cstr(out, "  不拦着消除风险\n");
     if (r.rule->owner_alone)

@@ -111,8 +111,7 @@ static const struct sw_key rule[] = {
      N_("true: alert each time the rule begins to hold, even within the level's cooldown, and when "
         "a new event arrives after its case was closed"),
      SW_BOOL, SW_INTO(sw_rule, each_time)},
-    {"emergency", N_("true: the visit never waits for the visit budget"), SW_BOOL,
-     SW_INTO(sw_rule, emergency)},
+    {"emergency", N_("true: no storm holds the alert"), SW_BOOL, SW_INTO(sw_rule, emergency)},
     {"storm", N_("false, for task rules only: list all tasks at once, however many arise in a day"),
      SW_BOOL, SW_INTO(sw_rule, storm)},
     {"deadline",

@@ -198,7 +198,7 @@ struct sw_rule {
      * repeated alerts of one level. It also alerts if a new event for it arrives after the
      * subject's case was closed. */
     bool each_time;
-    /* If set, a visit that this rule calls for never waits for the visit budget. */
+    /* If set, no storm holds or counts this rule's alerts. */
     bool emergency;
     /* how many informants must answer "needs help" before the household is visited, unless the
      * voting policy says otherwise; 0 to visit without asking */

@@ -90,17 +90,13 @@ static const struct sw_key storm[] = {
 const struct sw_keys sw_storm_keys = {SW_TABLE("storm", storm)};
 
 static const char *const periods[] = {"day", "week", NULL};
-static const char *const scopes[] = {"held", "all", NULL};
 
 static const struct sw_key visit_budget[] = {
-    {"per_township", N_("how many household visits one township is ordered in a period"),
+    {"per_township", N_("how many household visits one township can make in a period"),
      SW_INT(1, VISITS_MAX), SW_INTO(sw_ruleset, sending.visits_per_township), SW_MUST},
     {"period", N_("a working day, or a week from Monday"), SW_WORD(periods),
      SW_INTO(sw_ruleset, sending.visit_period), .usual = "day"},
-    {"scope",
-     N_("all: every visit except an emergency; held: only cases from an undecided storm or from "
-        "before go-live"),
-     SW_WORD(scopes), SW_INTO(sw_ruleset, sending.visit_scope), .usual = "all"},
+    {"scope", SW_REMOVED(N_("only the cases of a storm wait for their turn"))},
 };
 const struct sw_keys sw_visit_budget_keys = {SW_TABLE("visit_budget", visit_budget)};
 
@@ -211,10 +207,8 @@ void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct s
     rs->sending.quiet = &none;
     if (sw_yaml_get(root, "group") == NULL)
         rs->sending.reminder_hours = 0;
-    if (rs->sending.visits_per_township == 0) {
+    if (rs->sending.visits_per_township == 0)
         rs->sending.visits_per_township = VISITS_DEFAULT;
-        rs->sending.visit_scope = VISITS_HELD;
-    }
     if (y != NULL && y->kind == SW_YMAP)
         load_quiet(rs, y, diag);
     y = sw_yaml_get(root, "budget");

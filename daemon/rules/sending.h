@@ -23,10 +23,6 @@ enum sw_names { NAMES_FULL, NAMES_MASKED };
 
 enum sw_visit_period { VISITS_PER_DAY, VISITS_PER_WEEK };
 
-/* The visits that the visit budget limits: only those that leave an undecided storm or the backlog
- * of go-live, or all. */
-enum sw_visit_scope { VISITS_HELD, VISITS_ALL };
-
 struct sw_sending {
     struct sw_limits limits;
     /* The quiet hours of each county, during which messages are deferred. The last entry is the
@@ -67,7 +63,6 @@ struct sw_sending {
     int32_t visits_per_township;
     /* whether visits_per_township applies per working day or per week: an enum sw_visit_period */
     uint8_t visit_period;
-    uint8_t visit_scope; /* an enum sw_visit_scope */
     /* The limits on families' applications; all 0 if the county takes none. */
     struct {
         int32_t codes_per_day, answers_per_day, per_network;
@@ -165,8 +160,6 @@ enum sw_template {
     TEXT_REVIEW_DECLINED,
     TEXT_REVIEW_EXPIRED,
     TEXT_STORM_ALERT,
-    TEXT_BACKLOG,
-    TEXT_LONG_WAIT,
     TEXT_OWNERS_MISSING,
     TEXT_DRILL,
     TEXT_FEED_ALERT,

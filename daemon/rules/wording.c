@@ -149,15 +149,10 @@ static const struct sw_key messages_file[] = {
      TEXT(OVERDUE, "督办汇总:{{count}}件超时未办({{levels}})。最急:{{cases}}。请督促办理")},
     {"storm_alert",
      N_("a rule gives far more alerts than usual; {{rule}}, {{count}}, {{usual}}, {{number}}"),
-     TEXT(STORM_ALERT, "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,"
-                       "已暂扣未发。请核对后放行或作废,激增号{{number}}")},
-    {"backlog", N_("at go-live, if cases wait for the visit budget; {{count}}, {{red}}"),
-     TEXT(BACKLOG, "排队等入户的还有{{count}}户,其中{{level}}{{red}}户,"
-                   "正按各乡镇的入户名额分批发出,急的在前。")},
-    {"long_wait",
-     N_("to township and county: red cases have waited ten working days; {{count}}, {{left}}"),
-     TEXT(LONG_WAIT, "入户排队:{{place}}有{{count}}户{{level}}久等未派,最久的{{left}}。"
-                     "请加派人手或调高入户名额。")},
+     TEXT(STORM_ALERT, "预警激增:{{rule}}还有{{count}}户暂扣未发。"
+                       "请核对后放行或作废,激增号{{number}}")},
+    {"backlog", SW_REMOVED(N_("storm_alert reports all held cases"))},
+    {"long_wait", SW_REMOVED(N_("storm_alert reports all held cases"))},
     {"feed_alert", N_("a department is silent, or its data look wrong; {{feed}}, {{trouble}}"),
      TEXT(FEED_ALERT, "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。")},
     {"feeds_alert", N_("several departments at once; {{count}}, {{feed}}: their names"),
@@ -275,8 +270,7 @@ static const struct sw_key messages_file[] = {
     {"group", N_("combines cases with the same cause and village into one message"),
      SW_MAP(sw_group_keys)},
     {"storm", N_("when a rule's alerts are held for a supervisor"), SW_MAP(sw_storm_keys)},
-    {"visit_budget",
-     N_("how many visits a township is ordered; by default 10 a day, of held cases only"),
+    {"visit_budget", N_("a township's visits for storms and the income list; by default 10 a day"),
      SW_MAP(sw_visit_budget_keys)},
     {"applications", N_("opens the public form for families, and limits its abuse"),
      SW_MAP(sw_applications_keys)},

@@ -100,8 +100,7 @@ static struct sw_str cause_of(struct sw_engine *e, uint32_t index)
     FIELD_IF(c->acting != SW_NONE && c->acting != c->owner, "stand_in", CADRE, c->acting,          \
              "代办人", "STAND-IN", .is_rare = true)                                                \
     FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && sw_case_waits_for(e, c, WAIT_STORM, 0),       \
-          "暂缓发送", "HELD", "A storm or the visit budget holds back the alert.",                 \
-          .is_rare = true)                                                                         \
+          "暂缓发送", "HELD", "A storm holds back the alert.", .is_rare = true)                    \
     FIELD("opened_at", INSTANT, c->opened, "建立时间", "OPENED")                                   \
     FIELD_IF(sw_clock_due(c) != 0, "due", INSTANT, c->due, "办理时限", "DUE")                      \
     FIELD("is_late", BOOLEAN, sw_clock_is_late(c), NULL)                                           \
@@ -151,7 +150,7 @@ static void put_time_left(const struct sw_result *out, const struct sw_case *c)
     SW_PUT_FIELDS(out, TIME_LEFT);
 }
 
-/* A case's place in line for the visit budget. The rank is 0 if it does not wait. */
+/* A case's place in line in its storm. The rank is 0 if it does not wait. */
 struct turn {
     uint32_t rank;
     int32_t days;
@@ -159,30 +158,30 @@ struct turn {
 
 /* The turns of all cases, by index. Ranking is slow, so it is done when a held case first needs it.
  */
-struct backlog {
+struct turns {
     bool is_ranked;
     struct turn *turn;
     struct sw_retracted_file retracted; /* of the filter "retracted", once a case has needed it */
 };
 
-static struct backlog *new_backlog(struct sw_engine *e)
+static struct turns *new_turns(struct sw_engine *e)
 {
-    struct backlog *b = SW_ARENA_NEW(&e->arena, struct backlog);
+    struct turns *t = SW_ARENA_NEW(&e->arena, struct turns);
 
-    b->turn = SW_ARENA_ARRAY(&e->arena, struct turn, sw_case_count(e) + 1);
-    return b;
+    t->turn = SW_ARENA_ARRAY(&e->arena, struct turn, sw_case_count(e) + 1);
+    return t;
 }
 
-static struct turn turn_of(struct sw_engine *e, struct backlog *b, uint32_t index)
+static struct turn turn_of(struct sw_engine *e, struct turns *t, uint32_t index)
 {
-    if (!b->is_ranked && sw_is_held(e, index)) {
+    if (!t->is_ranked && sw_is_held(e, index)) {
         const struct sw_ranking r = sw_waiting_ranked(e);
 
         for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++)
-            b->turn[w->index] = (struct turn){w->rank, w->days};
-        b->is_ranked = true;
+            t->turn[w->index] = (struct turn){w->rank, w->days};
+        t->is_ranked = true;
     }
-    return b->turn[index];
+    return t->turn[index];
 }
 
 static const struct sw_result_type exception_type = {
@@ -209,9 +208,8 @@ static const struct sw_result_type exception_type = {
     FIELD("is_new", BOOLEAN, c->state == e->rules->workflow->start, NULL)                          \
     FIELD_IF(sw_clock_due(c) != 0, "time_left", OBJECT(time_left_type), put_time_left(out, c),     \
              NULL)                                                                                 \
-    FIELD("is_in_backlog", BOOLEAN, sw_case_waits(e, c) && sw_is_in_backlog(e, index), NULL)       \
     FIELD_IF(turn.rank > 0, "rank", INTEGER, turn.rank,                                            \
-             .description = "The place in the township's line for the visit budget.")              \
+             .description = "The place among its storm's cases in the township.")                  \
     FIELD_IF(turn.rank > 0, "waited_days", INTEGER, turn.days, .description = "In working days.")
 
 const struct sw_result_type sw_listed_case_type = {"ListedCase", .base = &sw_case_type,
@@ -233,7 +231,7 @@ void sw_listed_case_put(const struct sw_result *out, uint32_t index)
     struct sw_engine *e = out->engine;
 
     put_listed(out, index,
-               sw_is_held(e, index) ? turn_of(e, new_backlog(e), index) : (struct turn){0},
+               sw_is_held(e, index) ? turn_of(e, new_turns(e), index) : (struct turn){0},
                EXCEPTION_NONE);
 }
 
@@ -328,14 +326,14 @@ static bool is_in_storm(const struct sw_listing *l, const void *item, struct sw_
 /* Returns why the file that the filter "retracted" names has left its mark on a case, if it has. */
 static enum sw_exception exception_of(const struct sw_listing *l, const void *item)
 {
-    struct backlog *b = l->shared;
+    struct turns *t = l->shared;
     uint64_t import;
 
     if (!sw_match_id_parse(sw_json_text(l->args, "retracted"), &import))
         return EXCEPTION_NONE;
-    if (b->retracted.changed == NULL)
-        b->retracted = sw_retracted_file_of(l->out.engine, import, &l->out.engine->arena);
-    return sw_case_exception(l->out.engine, sw_item_index(item), b->retracted);
+    if (t->retracted.changed == NULL)
+        t->retracted = sw_retracted_file_of(l->out.engine, import, &l->out.engine->arena);
+    return sw_case_exception(l->out.engine, sw_item_index(item), t->retracted);
 }
 
 static bool is_exception(const struct sw_listing *l, const void *item,
@@ -378,13 +376,13 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
             sw_case_is_unanswered(e, c) && sw_has_charge(e, c, notice->to));
 }
 
-enum group { LATE, UNVERIFIED, OWNERLESS, HELD, WAITING, SILENCED, MINE, APPROVAL };
+enum group { LATE, UNVERIFIED, OWNERLESS, HELD, SILENCED, MINE, APPROVAL };
 
 static const struct sw_result_type group_type = {SW_CHOICES(
     [LATE] = SW_CHOICE("late", "已逾期"), [UNVERIFIED] = SW_CHOICE("unverified", "未核查"),
     [OWNERLESS] = SW_CHOICE("ownerless", "无人负责"), [HELD] = SW_CHOICE("held", "暂缓发送"),
-    [WAITING] = SW_CHOICE("waiting", "排队等名额"), [SILENCED] = SW_CHOICE("silenced", "静默中"),
-    [MINE] = SW_CHOICE("mine", "我负责的"), [APPROVAL] = SW_CHOICE("approval", "待我审批"))};
+    [SILENCED] = SW_CHOICE("silenced", "静默中"), [MINE] = SW_CHOICE("mine", "我负责的"),
+    [APPROVAL] = SW_CHOICE("approval", "待我审批"))};
 
 static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
@@ -397,7 +395,6 @@ static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_
     case UNVERIFIED: return sw_case_waits(e, c);
     case OWNERLESS: return c->owner == SW_NONE;
     case HELD: return sw_alert_delay(e, sw_item_index(item)).n > 0;
-    case WAITING: return sw_is_in_backlog(e, sw_item_index(item));
     case SILENCED: return sw_case_waits_for(e, c, WAIT_SILENCE, 0);
     case MINE: return is_mine(e, l->out.viewer, c);
     case APPROVAL: return sw_viewer_approves(e, l->out.viewer, sw_item_index(item));
@@ -453,7 +450,7 @@ static void each_case(struct sw_listing *l)
 
     if (!check_retracted(l))
         return;
-    l->shared = new_backlog(e);
+    l->shared = new_turns(e);
     /* The other orders favour old cases, and need less sorting if those are offered first. */
     for (uint32_t i = 0; i < n; i++) {
         uint32_t at = l->order->is_natural ? n - 1 - i : i;
@@ -526,14 +523,13 @@ static void each_own_case(struct sw_listing *l)
     /* The index of open cases leaves out the routine ones. */
     const uint32_t n = is_later ? sw_case_count(e) : sw_open_count(e);
 
-    l->shared = new_backlog(e);
+    l->shared = new_turns(e);
     for (uint32_t i = 0; i < n; i++) {
         uint32_t index = is_later ? i : sw_open_index(e, i);
         const struct sw_case *c = sw_case_at(e, index);
 
-        if (*which == SW_CASES_IN_BACKLOG
-                ? sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) &&
-                      sw_is_in_backlog(e, index)
+        if (*which == SW_CASES_HELD
+                ? sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) && sw_is_held(e, index)
                 : c->closed == SW_DAY_NEVER && is_mine(e, v, c) &&
                       (sw_case_runs_on(e, c) || awaits_second(e, v, c)) == is_later)
             sw_listing_offer(l, &index);
@@ -556,7 +552,7 @@ uint32_t sw_own_cases_put(const struct sw_result *out, enum sw_own_cases which,
         .put = put_case,
         .each = each_own_case,
         .item_size = sizeof(uint32_t),
-        SW_ORDERS({"urgency", .key = which == SW_CASES_IN_BACKLOG ? by_rank : by_urgency}),
+        SW_ORDERS({"urgency", .key = which == SW_CASES_HELD ? by_rank : by_urgency}),
     };
     struct sw_listing l = {.resource = &own, .out = *out, .paging = paging, .context = &which};
 

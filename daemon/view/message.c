@@ -19,6 +19,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"copy", "抄送"},
         {"handover", "换人负责"},
         {"confirmation", "确认短信"},
+        /* Only release 1.0 sent the next two kinds. */
         {"backlog", "存量预警"},
         {"long_wait", "排队过久"},
         {"owners", "责任人缺位"},

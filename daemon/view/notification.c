@@ -96,8 +96,10 @@ static struct sw_str recipient_of(struct sw_engine *e, const struct sw_notice *n
 }
 
 /* Returns when a waiting notice will be sent at the earliest, or 0 if that is not known. */
-static sw_time due_of(const struct sw_notice *n)
+static sw_time due_of(const struct sw_engine *e, const struct sw_notice *n)
 {
+    if (n->waits == WAIT_STORM && sw_storm_get(e, n->holder)->state == STORM_HELD)
+        return sw_storm_get(e, n->holder)->drain_at;
     return state_of_wait(n->waits) == SENDING || n->until == SW_TIME_NEVER ? 0 : n->until;
 }
 
@@ -234,7 +236,7 @@ bool sw_notifications_put(const struct sw_result *out, int64_t number,
         if (n->waits != WAIT_FINISHED)
             *SW_ADD(h.rows) = (struct notification){.kind = sw_str(sw_notice_kinds[n->kind]),
                                                     .name = recipient_of(e, n),
-                                                    .due = due_of(n),
+                                                    .due = due_of(e, n),
                                                     .state = state_of_wait(n->waits)};
     }
     for (uint32_t i = 0; i < h.rows.n; i++) {
@@ -321,8 +323,8 @@ static void count_notice(struct sw_engine *e, struct total *t, const struct sw_n
 
     if (i < NAMES_SHOWN && t->name[i].n == 0)
         t->name[i] = recipient_of(e, n);
-    if (is_waiting_alert(n) && due_of(n) > t->due)
-        t->due = due_of(n);
+    if (is_waiting_alert(n) && due_of(e, n) > t->due)
+        t->due = due_of(e, n);
 }
 
 static void count_case(struct summary *s, const struct sw_case *c)

@@ -36,7 +36,8 @@ static uint32_t count_spared(const struct sw_storm_counts *counts)
 #define STORM(FIELD, FIELD_IF)                                                                     \
     FIELD("storm", INTEGER, sw_item_index(item) + 1, "激增号", "STORM")                            \
     FIELD("state", ENUM(storm_state), sw_str(sw_storm_states[s->state]), "状态", "STATE")          \
-    FIELD_IF(s->rule != SW_NONE, "rule", RULE, sw_registry_text(r, s->rule), NULL)                 \
+    FIELD_IF(s->rule != SW_NONE && !sw_storm_is_go_live(e, s), "rule", RULE,                       \
+             sw_registry_text(r, s->rule), NULL)                                                   \
     FIELD("label", TEXT, sw_storm_label(e, s), "规则", "RULE", "The storm's name in messages.")    \
     FIELD("held_count", INTEGER, is_held ? s->left : s->held, "扣住", "HELD")                      \
     FIELD("red_count", INTEGER, is_held ? counts.held[e->rules->n_levels] : s->red, "红色", "RED") \
@@ -47,7 +48,7 @@ static uint32_t count_spared(const struct sw_storm_counts *counts)
     FIELD("usual_count", INTEGER, s->usual, "平常", "USUAL")                                       \
     FIELD("threshold_count", INTEGER, s->bound, NULL)                                              \
     FIELD("at", INSTANT, s->at, "始于", "SINCE")                                                   \
-    FIELD_IF(review != SW_TIME_NEVER, "review_at", INSTANT, review, "下次放出红色", "NEXT REVIEW", \
+    FIELD_IF(review != SW_TIME_NEVER, "review_at", INSTANT, review, "下一批", "NEXT BATCH",        \
              .is_rare = true)                                                                      \
     FIELD_IF(s->ended != 0, "ended_at", INSTANT, s->ended, NULL)                                   \
     FIELD_IF(s->by != SW_NONE, "by", ACCOUNT, sw_registry_text(r, s->by), "操作人", "BY")          \
@@ -59,7 +60,7 @@ static void put_storm(struct sw_listing *l, const void *item)
     const struct sw_registry *r = &e->registry;
     const struct sw_storm *s = sw_storm_get(e, sw_item_index(item));
     bool is_held = s->state == STORM_HELD;
-    sw_time review = is_held ? sw_storm_next_review(e, s) : SW_TIME_NEVER;
+    sw_time review = sw_storm_drain_wanted(e, sw_item_index(item));
     struct sw_storm_counts counts = {.held = {0}};
 
     if (is_held)
@@ -71,10 +72,8 @@ static void each_storm(struct sw_listing *l)
 {
     const struct sw_engine *e = l->out.engine;
 
-    for (uint32_t i = 0; i < sw_n_storms(e); i++) {
-        if (!sw_is_backlog(e, sw_storm_get(e, i)))
-            sw_listing_offer(l, &i);
-    }
+    for (uint32_t i = 0; i < sw_n_storms(e); i++)
+        sw_listing_offer(l, &i);
 }
 
 const struct sw_resource sw_storm_resource = {
@@ -99,7 +98,7 @@ enum sw_code sw_storm_preview(const struct sw_result *out, int64_t number)
         number < 1 || number > sw_n_storms(e) ? NULL : sw_storm_get(e, (uint32_t)number - 1);
     struct sw_storm_counts counts;
 
-    if (s == NULL || sw_is_backlog(e, s))
+    if (s == NULL)
         return SW_ENOTFOUND;
     if (s->state != STORM_HELD)
         return SW_EINVALID;

@@ -7,8 +7,8 @@
 #include <shouwang/base/version.h>
 #include <shouwang/engine/first_alert.h>
 #include <shouwang/engine/setup.h>
-#include <shouwang/view/backlog.h>
 #include <shouwang/view/feed.h>
+#include <shouwang/view/storm.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -230,11 +230,9 @@ static void put_county(struct page *p, const struct sw_engine *e)
            sw_ruleset_missing_year(rs, sw_engine_day(e)) != 0);
     single(p, "shouwang_messages_held", GAUGE, "1 after a restore, until shouwang message release.",
            sw_engine_restored(e).holds);
-    single(p, "shouwang_backlog", GAUGE, "Cases that wait for their township's visit budget.",
-           sw_backlog_size(e));
-    single(p, "shouwang_backlog_red_wait_days", GAUGE,
-           "The longest wait of a red case for the visit budget, in working days.",
-           sw_backlog_longest_red(e));
+    single(p, "shouwang_storm_cases", GAUGE, "Cases that storms hold.", sw_held_case_count(e));
+    single(p, "shouwang_storm_red_wait_days", GAUGE,
+           "The longest wait of a red case in a storm, in working days.", sw_storm_longest_red(e));
     single(p, "shouwang_dead_letters", GAUGE, "Messages that no channel delivered.",
            (int64_t)sw_engine_dead_letters(e));
     single(p, "shouwang_replies_listed", GAUGE, "Unhandled replies, which a person has to read.",

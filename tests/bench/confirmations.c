@@ -373,7 +373,7 @@ static void work_on_cases(struct month *m)
         const struct sw_case *c = sw_case_at(m->e, i);
 
         if (c->closed == SW_DAY_NEVER && c->acting != SW_NONE && c->clock.paused == 0 &&
-            !sw_is_in_backlog(m->e, i) && percent(m, 50))
+            !sw_is_held(m->e, i) && percent(m, 50))
             work_on(m, *c);
     }
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests the first morning after a year's backfill. The open cases are a backlog and no storm, and
+# Tests the first morning after a year's backfill. The open cases are one storm, and
 # each township gets its share of them before anybody is reminded.
 . "$(dirname "$0")/lib.sh"
 use_plain_rules # a bill over a fixed line must open a case at once
@@ -17,8 +17,8 @@ test "$open" -gt 20
 ok $? "and left cases open"
 has_begun() { [ "$(db "select count(*) from step where text like '%轮到这一户%'")" -gt 0 ]; }
 wait_for has_begun
-is "$(items storm list | wc -l) $(status_of .county.storm_count)" "0 0" "they are no storm"
-like "$(shouwang status)" "wait for their turn" "but a backlog"
+is "$(items storm list | wc -l) $(status_of .county.storm_count)" "1 1" "they are one storm"
+like "$(shouwang status)" "wait for their turn" "which the status shows"
 is "$(db "select max(n) from (select count(*) as n from step join cases using (number)
           where text like '%轮到这一户%' group by substr(area, 1, 9))")" 10 "of which a township gets ten a day"
 shouwang event publish --quiet "$work/county/live.jsonl"

@@ -144,11 +144,6 @@ before_storm_list() { # a threshold of 20000 is mistyped
     shouwang rules reload >>setup.log 2>&1
     wait_for has_rows 1 storm list
 }
-# The backlog takes a number too, so the first storm need not be number 1.
-use_storm_number() { example=${example/1/$(shouwang storm list --format json | jq -r '.items[0].storm')}; }
-before_storm_discard() { use_storm_number; }
-before_storm_undo() { use_storm_number; }
-before_storm_release() { use_storm_number; }
 make_dead_letter() { # the gateway reports that the newest message has failed
     wait_for is_sent
     call_in dlr "id=$(shouwang message list --case 100 --format json | jq -r '.items[0].id')&type=2"
@@ -213,13 +208,6 @@ before_match_list() {
 }
 before_match_accept() { use_id_from match list; }
 before_match_decline() { use_id_from match list; }
-before_backlog_release() { # needs a county that has just gone live
-    enter_new_county
-    for n in $(seq 2 20); do event "loss$n" disaster.loss "household/H$((100420 + n))" '{"kind":"flood","loss":300000}'; done | publish
-    shouwang setting set visit_budget '{per_township: 1, period: week}' >>setup.log 2>&1
-    shouwang setup finish --yes >>setup.log 2>&1
-}
-after_backlog_release() { leave_new_county; }
 before_setup_link() { enter_new_county; }
 after_setup_finish() { leave_new_county; }
 before_route() {

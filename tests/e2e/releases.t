@@ -35,7 +35,8 @@ lost() { comm -23 <(decisions "$1" <"$stored/$1.jsonl") <(rows_of "$1" | decisio
 # ---- the API -------------------------------------------------------------------------------------
 
 losses() { "$top/tests/contract/losses" "$stored/openapi.json" /dev/stdin 2>&1; }
-is "$(shouwang schema openapi | losses)" "" "the API has lost nothing"
+is "$(shouwang schema openapi | losses | grep -vEf <(grep '^[^#]' "$top/tests/releases/dropped"))" "" \
+    "the API has lost only what ../releases/dropped lists"
 is "$(jq 'del(.paths["/api/v1/case/list"])
     | .paths["/api/v1/silence/add"].post |= (.["x-token"] = "never"
         | .requestBody.content[].schema.required += ["rule"]

@@ -14,7 +14,6 @@ gateways="  sms: $gateway
   team: $gateway"
 write_config
 echo 'storm: {factor: 2, least: 3, days: 28, local: 0.8}' >>"$work/rules/messages.yaml"
-echo 'visit_budget: {per_township: 10, period: day, scope: held}' >>"$work/rules/messages.yaml"
 # The rules' own tests would fail with the newer program.
 rm -r "$work/rules/tests"
 perl -ni -e '$test = /^ *tests:/ if /^ {0,4}\S/; print unless $test' "$work/rules"/*.yaml
@@ -36,7 +35,6 @@ statuses="select id, state, status from message order by id"
 
 # ---- a county with a history, a live day and some replies ----------------------------------------
 
-# It is a Saturday, because a held storm begins to be released after one working day.
 off=$(($(date -d "2026-11-21 10:00 +0800" +%s) - $(date +%s)))
 later 0
 program shouwangd
@@ -47,7 +45,7 @@ start_daemon
     shouwang event import --backfill --as-of "$(date -d "$today -301 days" +%F)" "$work/county"
     shouwang event publish --backfill "$work/county/history.jsonl"
     shouwang event end-backfill --yes
-    shouwang backlog release --by 县里 --reason 上线
+    shouwang storm release 1 --by 县里 --reason 上线
     shouwang event publish "$work/county/live.jsonl"
 } >"$work/publish.log" 2>&1
 db "select number, owner from cases where state = 'open' order by number desc limit 4" |
@@ -142,8 +140,8 @@ later 1
 wait_for passed
 is "$(db "attach '$work/evaluated/shouwang.db' as was;
     select number from was.notice where waits = 'storm' and number not in (select number from notice where waits = 'storm')
-    except select number from step where kind = 'cause' and seq > (select pos from was.service)")" "" \
-    "a day later all is held still for which nothing new came"
+    except select number from step where (kind = 'cause' or text like '%轮到这一户') and seq > (select pos from was.service)")" "" \
+    "a day later all is held still that has had neither news nor its turn"
 for storm in $(db "select number from storm where state = 'held'"); do
     shouwang storm release "$storm" --by 县里 --reason 核对过 >/dev/null
 done

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests that a case which waits for the visit budget is shown with its rank: on the command line, on
-# its cadre's phone pages and in the metrics. The order itself is in ../scenario/visit_budget.scn.
+# Tests that a case which waits in a storm is shown with its rank: on the command line, on
+# its cadre's phone pages and in the metrics. The order itself is in ../scenario/storm_rate.scn.
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/pages.sh"
 . "$top/tests/e2e/two_townships.sh"
@@ -20,23 +20,27 @@ small_county
     for n in 1 2 3; do echo "A$n,H10042$n,C1"; done
 } >"$work/county/assignments.csv"
 clock_at "2026-11-23 10:00"
-start_daemon && shouwang event import "$work/county" >/dev/null 2>&1
+start_daemon
+event begin setup.begin setup/county '{"by":"setup","reason":"启用"}' | shouwang event publish - >/dev/null 2>&1
+shouwang event import "$work/county" >/dev/null 2>&1
 shouwang setting set visit_budget '{per_township: 1, period: day}' >/dev/null 2>&1
-is "$(shouwang backlog show --format json | jq -r '"\(.per_township) \(.budget_period.name) \(.budget_scope.name)"')" "1 day all" "a new rate keeps the scope"
-loss H100421 50000 && loss H100422 51000 && loss H100423 60000
-is "$(shouwang backlog show --cases --format json | jq -c '[.waiting_cases[] | [.rank, .case]]')" "[[1,102],[2,101]]" "two wait, the heavier first"
-like "$(shouwang backlog show --cases)" "RANK" "the table has their ranks"
-like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_backlog 2" "the metric counts them"
+loss H100421 70000 && loss H100422 51000 && loss H100423 60000
+add_team_leader 7 冯专干 county
+add_team_leader 8 陈专干 county
+shouwang setup finish --yes >/dev/null 2>&1
+ranks() { shouwang case list --only held --sort rank --format json | jq -c '[.items[] | [.rank, .case]]'; }
+becomes "[[1,102],[2,101]]" "two wait after go-live, the heavier first" ranks
+like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_storm_cases 2" "the metric counts them"
 log_in C1 13800138001
-like "$(html /my)" "排队等入户名额的（2件）" "the cadre's list has them apart"
+like "$(html /my)" "排队待发的（2件）" "the cadre's list has them apart"
 like "$(html /c/101)" "本乡镇排第2，等了不到1个工作日" "and a case's page has its rank and wait"
 house_lost H100422
-is "$(shouwang backlog show --cases --format json | jq -c '[.waiting_cases[].case]')" "[102]" "an emergency leaves the line"
+is "$(ranks)" "[[1,102]]" "an emergency leaves the line"
 
-budget() { shouwang backlog show --format json | jq .per_township; }
+budget() { shouwang storm summary --format json | jq .per_township; }
 set_budget() { command_of C7 setting/set '{"name":"visit_budget","value":"per_township: '"$1"'"}'; }
-add_team_leader 7 冯专干 county && log_in C7 13800138007
-add_team_leader 8 陈专干 county && log_in C8 13800138008
+log_in C7 13800138007
+log_in C8 13800138008
 set_budget 9 >/dev/null
 is "$(budget)" 9 "one officer raises the budget"
 set_budget 2 >/dev/null

@@ -54,7 +54,7 @@ const table = [
       'setting/list', 'setting/show?name=text.alert', 'opinion/list', 'tuning/show', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'task/history', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
-  ['county', api('setup/show')], ['county', api('backlog/show')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
+  ['county', api('setup/show')], ['county', api('storm/summary')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
   command(HERE, 'task/close', { household: 'H1000', rule: 'loan', reason: '试' }),
   command(MANAGE, 'case/act', { case: N, act: 'remind' }),

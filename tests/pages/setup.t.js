@@ -120,7 +120,7 @@ await test("clerk: load last year's lists, untick a department, read the checks 
   assert.ok(screens <= 12);
 });
 
-await test('supervisor: log in by phone, and see a backlog and no storm', async () => {
+await test('supervisor: log in by phone, and release the cases of go-live', async () => {
   await tap(page, '县专干登录，看发送进度');
   const before = county.texts.length;
   await page.getByLabel('收预警短信的手机号').fill(SUPERVISOR);
@@ -128,12 +128,11 @@ await test('supervisor: log in by phone, and see a backlog and no storm', async 
   const { text } = await until('the code', () => county.texts.slice(before).find(t => /验证码/.test(t.text)));
   await page.getByLabel('短信里的或管理员给的验证码').fill(text.match(/\d{6}/)[0]);
   await page.getByRole('button', { name: '登录' }).click();
-  await screen('backlog', '各乡镇');
-  assert.doesNotMatch(county.texts.map(t => t.text).join() + await page.innerText('main'), /激增/);
-  await tap(page, '不再排队，全部发出');
-  await page.getByLabel('原因').fill('户数不多');
+  await screen('queue', '启用前的存量');
+  await tap(page, '放行');
+  await page.getByRole('textbox', { name: '原因' }).fill('户数不多');
   await page.keyboard.press('Enter');
-  await sees(page, '没有排队等入户名额的预警');
+  await sees(page, '已放行');
 });
 
 await test('clerk: export the roll of a county whose places were created by name', async () => {

@@ -74,7 +74,7 @@ export const stops = [
 
   ...[
     'todo', 'reviews', 'review/{correction}', 'assign/{reply}', 'applications', 'tasks',
-    'cases', 'case/{red.case}', 'unowned', 'quiet', 'backlog', 'messages', 'selfreport', 'posters',
+    'cases', 'case/{red.case}', 'unowned', 'quiet', 'messages', 'selfreport', 'posters',
     'households', 'household/{monitored}', 'incomes', 'benefits', 'national',
     'upload', 'refused', 'mismatches', 'differences', 'feeds',
     'overview', 'statistics', 'surveys', 'survey/{round}', 'report', 'passes',

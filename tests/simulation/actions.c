@@ -112,7 +112,7 @@ void generate_county(struct generator *g, uint64_t seed)
         emit(g, "event setup.begin setup/county by=setup reason=启用\n");
     emit(g, "area 610999000000 name=平川县\n");
     emit(g, "area 610999101000 name=大溪镇\narea 610999102000 name=青山镇\n");
-    /* With ten townships, the morning review of the backlog takes two ticks. */
+    /* Some townships have no villages. */
     if (seed % 3 == 0)
         emit(g, "many 8 area 61099920%%000 name=第%%乡\n");
     emit(g, "area %s name=石桥村\narea %s name=白坝村\narea %s name=牛泉村\n", villages[0],
@@ -626,7 +626,7 @@ static void decide_storm(struct generator *g)
     }
 }
 
-/* Loads some events and finishes go-live, which leaves a backlog. That takes several ticks, and a
+/* Loads some events and finishes go-live, which leaves a storm. That takes several ticks, and a
  * power cut may interrupt them. */
 static void go_live(struct generator *g)
 {
@@ -1480,8 +1480,6 @@ void generate_step(struct generator *g, unsigned steps_left)
         open_with_procedure(g);
     else if (sw_engine_in_setup(engine(g)) && one_in(g, 6))
         go_live(g);
-    else if (sw_backlog_size(engine(g)) > 0 && one_in(g, 40))
-        emit(g, "event backlog.release backlog/county by=X1 reason=集中排查\n");
     /* Only near the end, since a restart after each later step has to replay those years. */
     if (steps_left == LAST_STEPS && one_in(g, 6))
         pass_years(g);

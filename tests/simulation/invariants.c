@@ -13,6 +13,7 @@
 #include <ctype.h>
 #include <fcntl.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/setup.h>
 #include <shouwang/model/members.h>
 #include <shouwang/store/query.h>
 #include <shouwang/view/household.h>
@@ -53,8 +54,8 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_REPLY_REFERS] = "a reply changes only a case it refers to",
     [INV_ROWS_COUNTED] = "every row is accounted for",
     [INV_ROW_LISTED] = "a refused row is listed until it is settled",
-    [INV_BUDGET] = "no township is ordered more visits than its budget",
-    [INV_EMERGENCY] = "an emergency never waits for the budget",
+    [INV_DRAIN] = "a storm releases cases every morning",
+    [INV_EMERGENCY] = "an emergency never waits in a storm",
     [INV_WAITING_VISIT] = "no deadline runs while a visit waits",
     [INV_PARTS] = "a list in parts gives the same register",
     [INV_SAME_TABLE] = "the same table twice changes nothing",
@@ -450,7 +451,8 @@ static bool has_waiting_notice(const struct sw_engine *e, uint32_t index, uint32
     const struct sw_notice *n = sw_notice_of(e, cadre, index);
 
     return n != NULL && n->waits != WAIT_FINISHED &&
-           (n->waits == WAIT_STORM ? e->notify->review_at : n->until) != SW_TIME_NEVER;
+           (n->waits == WAIT_STORM ? sw_storm_drain_wanted(e, n->holder) : n->until) !=
+               SW_TIME_NEVER;
 }
 
 /* Checks whether the receiver of an alert may lack the notice that the case has ended. */
@@ -636,132 +638,54 @@ static void check_refused_rows(const struct view *v)
     }
 }
 
-/* ---- 6. No township is ordered more visits than its budget, emergencies apart ------------- */
+/* ---- 6. A storm drains, and holds neither an emergency nor a running deadline ------------- */
 
-/* Returns the first message of this step that sends somebody to the case's household, or NULL. */
-static const struct sent *new_order(const struct view *v, uint32_t number)
-{
-    for (size_t i = v->checker->n_sent; i < v->play->n_sent; i++) {
-        const struct sent *s = &v->play->sent[i];
-
-        if (sw_str_has(SW_STR("alert rise cause many handover digest"), s->kind) &&
-            is_about(s, number))
-            return s;
-    }
-    return NULL;
-}
-
-/* Returns the day, or the Monday of the week, to whose budget an order at this time is charged. */
-static sw_day period_of(const struct view *v, sw_time at)
-{
-    sw_day day = sw_zone_day(v->play->zone, at);
-
-    return v->checker->sending.visit_period == VISITS_PER_WEEK ? sw_monday(day) : day;
-}
-
-/* Returns the number of visits that the township was ordered in the period around this time. */
-static int32_t orders_of(const struct view *v, uint32_t township, sw_time at)
-{
-    const struct checker *k = v->checker;
-    sw_day period = period_of(v, at);
-    int32_t n = 0;
-
-    for (size_t i = 0; i < k->orders.n; i++)
-        n += k->orders.at[i].township == township && k->orders.at[i].period == period;
-    return n;
-}
-
-/* Charges an order to the township's budget, unless it has an exemption. */
-static void count_order(const struct view *v, uint32_t township, sw_time at,
-                        enum exemption exemption)
-{
-    struct checker *k = v->checker;
-    int32_t n = orders_of(v, township, at) + 1;
-
-    if (exemption != NO_EXEMPTION) {
-        exempt(k, exemption, n > k->sending.visits_per_township);
-        return;
-    }
-    *SW_ADD(k->orders) = (struct order){township, period_of(v, at)};
-    k->applied[INV_BUDGET] += n >= k->sending.visits_per_township;
-    if (n > k->sending.visits_per_township)
-        violated(k, INV_BUDGET, "%.*s was ordered %d",
-                 SW_STR_ARG(sw_area_name(&v->engine->registry, township)), n);
-}
-
-/* Checks whether the message hands over a case that a cadre has just moved past its visit, for
- * example into the green channel. */
-static bool is_past_visit(const struct view *v, const struct sw_case *c, const struct sent *s)
-{
-    char act[32], call[32];
-
-    snprintf(act, sizeof(act), "act %u ", c->number);
-    snprintf(call, sizeof(call), " act case=%u ", c->number);
-    return (starts(v->line, act) || strstr(v->line, call) != NULL) &&
-           strcmp(s->kind, "handover") == 0 && strstr(s->body, "入户") == NULL;
-}
-
-static bool releases_backlog(const char *line)
-{
-    return starts(line, "event backlog.release") || starts(line, "call backlog release");
-}
-
-/* Returns why the order `s` is not charged to the budget, or NO_EXEMPTION if it is. */
-static enum exemption exemption_of_order(const struct view *v, const struct case_memory *m,
-                                         uint32_t index, const struct sent *s)
-{
-    const struct sw_case *c = sw_case_at(v->engine, index);
-
-    /* An evacuation may begin and end within one step, so that only its text shows it. */
-    if (sw_is_emergency(v->engine, index) || m->was_emergency || strstr(s->body, "转移") != NULL)
-        return EX_EMERGENCY;
-    if (releases_backlog(v->line))
-        return EX_BACKLOG_RELEASED;
-    if (c->verdict_by != SW_NONE || c->proposer != SW_NONE || is_past_visit(v, c, s))
-        return EX_PAST_VISIT;
-    return NO_EXEMPTION;
-}
-
-/* Counts the first order about a case from the messages really sent. */
-static void check_budget(const struct view *v, struct case_memory *m, uint32_t index)
+static void check_held(const struct view *v, uint32_t index)
 {
     const struct sw_engine *e = v->engine;
     const struct sw_case *c = sw_case_at(e, index);
-    const struct sent *s = m->is_ordered ? NULL : new_order(v, c->number);
-    bool is_emergency = sw_is_emergency(e, index);
 
-    if (s != NULL && !sw_is_area(c->subject) &&
-        !exempt(v->checker, EX_ORDER_IN_DIGEST, strcmp(s->kind, "digest") == 0))
-        count_order(v, sw_township_of(e, c->subject), s->at, exemption_of_order(v, m, index, s));
-    m->is_ordered |= s != NULL || (c->closed == SW_DAY_NEVER && !sw_case_waits(e, c)) ||
-                     (releases_backlog(v->line) && m->was_in_backlog);
-    v->checker->applied[INV_EMERGENCY] += is_emergency && !m->was_emergency &&
-                                          !sw_is_area(c->subject) &&
-                                          orders_of(v, sw_township_of(e, c->subject), e->now) >=
-                                              v->checker->sending.visits_per_township;
-    m->was_emergency = is_emergency;
-    m->was_in_backlog = sw_is_in_backlog(e, index);
-    if (c->closed != SW_DAY_NEVER || !m->was_in_backlog)
+    if (c->closed != SW_DAY_NEVER)
         return;
-    if (is_emergency && c->visit_wanted != 0)
-        violated(v->checker, INV_EMERGENCY, "case %u does", c->number);
-    v->checker->applied[INV_WAITING_VISIT] += c->visit_wanted != 0;
-    if (c->visit_wanted != 0 && sw_clock_due(c) != 0)
-        violated(v->checker, INV_WAITING_VISIT, "case %u has one", c->number);
+    v->checker->applied[INV_EMERGENCY] += sw_is_emergency(e, index) && sw_held_case_count(e) > 0;
+    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        const struct sw_notice *n = sw_notice_get(e, i);
+
+        if (n->waits != WAIT_STORM)
+            continue;
+        if (sw_is_emergency(e, index))
+            violated(v->checker, INV_EMERGENCY, "case %u does", c->number);
+        v->checker->applied[INV_WAITING_VISIT] += n->kind == NOTICE_ALERT;
+        if (n->kind == NOTICE_ALERT && sw_clock_due(c) != 0)
+            violated(v->checker, INV_WAITING_VISIT, "case %u has one", c->number);
+    }
 }
 
-/* Starts counting afresh if the budget has changed, or a restore has undone earlier orders. */
-static void follow_budget(const struct view *v)
+/* Checks that each undecided storm of cases drains by tomorrow, and has shrunk if this step has let
+ * a whole day pass since it began. */
+static void check_storms(const struct view *v)
 {
+    const struct sw_engine *e = v->engine;
     struct checker *k = v->checker;
-    const struct sw_sending *now = &v->engine->rules->sending;
 
-    if (starts(v->line, "restore") || now->visit_period != k->sending.visit_period ||
-        now->visits_per_township != k->sending.visits_per_township) {
-        exempt(k, EX_ORDERS_FORGOTTEN, k->orders.n > 0);
-        k->orders.n = 0;
+    for (uint32_t i = 0; i < sw_n_storms(e); i++) {
+        const struct sw_storm *s = sw_storm_get(e, i);
+        struct storm_memory *was;
+
+        if (i == k->storms.n)
+            *SW_ADD(k->storms) = (struct storm_memory){e->today, s->left};
+        was = &k->storms.at[i];
+        if (s->state == STORM_HELD && !sw_storm_holds_tasks(e, s)) {
+            const bool has_day_passed = starts(v->line, "pass") && e->today > was->day + 1 &&
+                                        sw_local_day(e, s->at) < was->day;
+
+            k->applied[INV_DRAIN]++;
+            if (sw_local_day(e, s->drain_at) > e->today + 1 ||
+                (has_day_passed && s->left >= was->left))
+                violated(k, INV_DRAIN, "storm %u still holds %u", i + 1, s->left);
+        }
+        *was = (struct storm_memory){e->today, s->left};
     }
-    k->sending = *now;
 }
 
 /* ---- a table of the register counts once, and can be retracted ---------------------------- */
@@ -1057,7 +981,7 @@ static void check_cases(const struct view *v)
         }
         check_question(v, m, c);
         check_red(v, m, c);
-        check_budget(v, m, i);
+        check_held(v, i);
         if (m->is_open && c->closed != SW_DAY_NEVER && !starts(v->line, "restore")) {
             m->closed_at = v->checker->n_sent;
             m->is_erased_again = false;
@@ -1297,7 +1221,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_twin(c, v.engine, line);
     check_approvals(c, v.engine, line);
     check_reviews(c, p, line);
-    follow_budget(&v);
+    check_storms(&v);
     note_rises(c, p, line);
     note_officers(&v);
     check_cases(&v);

@@ -190,7 +190,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     free(r.checker.chains.at);
     free(r.checker.waits.at);
     free(r.checker.cases.at);
-    free(r.checker.orders.at);
+    free(r.checker.storms.at);
     free(r.checker.progress.at);
     free(r.checker.restore.waiting.at);
     free(r.checker.restore.objected.at);

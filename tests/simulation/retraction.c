@@ -70,7 +70,7 @@ static void describe(const struct sw_engine *e, uint32_t subject, char out[120])
 }
 
 /* Checks whether a case waited for its message when the file came, or has come about since. Its
- * deadline then depends on budgets and storms that it shares with the file's alerts. */
+ * deadline then depends on the storms that it shares with the file's alerts. */
 static bool shares_budget(const struct mistake *m, uint32_t subject)
 {
     const struct sw_engine *twin = sw_service_engine(m->twin.service);
@@ -81,21 +81,21 @@ static bool shares_budget(const struct mistake *m, uint32_t subject)
             sw_clock_is_held(sw_case_at(twin, index)));
 }
 
-/* Checks whether a deadline waits for a message that needs no place in the visit budget. The notice
+/* Checks whether a deadline waits for a message that no storm holds. The notice
  * of the retraction may then start it. */
 static bool awaits_message(const struct sw_engine *e, uint32_t subject)
 {
     const uint32_t index = sw_open_case(e, subject);
 
-    return index != SW_NONE && sw_clock_is_held(sw_case_at(e, index)) &&
-           sw_case_at(e, index)->visit_wanted == 0 && !sw_case_is_asking(e, sw_case_at(e, index));
+    return index != SW_NONE && sw_clock_is_held(sw_case_at(e, index)) && !sw_is_held(e, index) &&
+           !sw_case_is_asking(e, sw_case_at(e, index));
 }
 
 static bool awaits_order(const struct sw_engine *e, uint32_t subject)
 {
     const uint32_t index = sw_open_case(e, subject);
 
-    return index != SW_NONE && sw_case_at(e, index)->visit_wanted != 0;
+    return index != SW_NONE && sw_is_held(e, index);
 }
 
 /* Checks whether a hit is pinned by an edit that is forgotten once the hit holds by itself. If the

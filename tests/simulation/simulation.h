@@ -65,7 +65,7 @@ enum invariant {
     INV_REPLY_REFERS,
     INV_ROWS_COUNTED,
     INV_ROW_LISTED,
-    INV_BUDGET,
+    INV_DRAIN,
     INV_EMERGENCY,
     INV_WAITING_VISIT,
     INV_PARTS,
@@ -141,9 +141,6 @@ struct case_memory {
     uint8_t state, outcome, verdict;
     struct sw_asked vote[ASKED_MAX];
     bool is_open;
-    /* its first order to visit has been counted, or is not subject to the visit budget */
-    bool is_ordered;
-    bool was_emergency, was_in_backlog; /* before the current step */
     uint32_t question;    /* id of the notice of an urgent question that waits; 0: none */
     sw_day question_day;  /* when it was first seen waiting */
     sw_day new_phone_day; /* when its informant last got a new number, or 0 */
@@ -152,10 +149,10 @@ struct case_memory {
     bool is_erased_again; /* a restore has followed the erasure of its household */
 };
 
-/* An order to visit a household, as read from a message. */
-struct order {
-    uint32_t township;
-    sw_day period; /* the day, or the Monday of the week */
+/* The number of cases that a storm held before the current step, and the day of that count. */
+struct storm_memory {
+    sw_day day;
+    uint32_t left;
 };
 
 /* A rise of a household's level between two checks. */
@@ -235,8 +232,7 @@ struct checker {
     SW_ROWS(struct progress) progress; /* by the index of the case */
     struct lived lived;
     struct before_restore restore;
-    SW_ROWS(struct order) orders; /* since the visit budget last changed */
-    struct sw_sending sending;    /* the settings under which `orders` were counted */
+    SW_ROWS(struct storm_memory) storms;
     SW_ROWS(struct case_memory) cases;
     size_t n_sent;         /* messages sent before the current step */
     uint32_t n_cases;      /* cases before the current step */

@@ -150,7 +150,7 @@ static void test_end_of_backfill(void)
     ok_named(count_held() > 0 && count_held() < HOUSEHOLDS, "two commits start only some cases");
     clock_now += 7200 * SW_SECOND;
     sw_service_close(open_service(NULL, NULL));
-    is_int_named(count_held(), HOUSEHOLDS, "after a crash, each case joins the backlog once");
+    is_int_named(count_held(), HOUSEHOLDS, "after a crash, each case joins the storm once");
 }
 
 /* ---- an erasure --------------------------------------------------------------------------- */

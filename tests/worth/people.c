@@ -310,8 +310,8 @@ static void read_question(struct simulation *l, const struct sw_message_row *m, 
         say(l, wait, phone, "%lld %d", (long long)m->number, vote(l, phone, m->number));
 }
 
-/* Counts a reply that was asked back. If the text repeats a question about several families, answers
- * it again, which does not count as new questions. */
+/* Counts a reply that was asked back. If the text repeats a question about several families,
+ * answers it again, which does not count as new questions. */
 static void read_clarification(struct simulation *l, const struct sw_message_row *m, uint64_t phone)
 {
     const size_t asked = l->questions.n;
@@ -535,12 +535,12 @@ void people_read(void *simulation, const struct sw_message_row *m)
         return;
     }
     reader_of(l, phone)->texts[month_of(today(l))]++;
+    if (storm != NULL && has(m->body, "存量"))
+        return; /* the county lets the cases of go-live leave in turn */
     if (storm != NULL)
         plan(l, later(l, 4 * HOUR),
              (struct plan){.number = strtoll(storm + strlen("激增号"), NULL, 10),
                            .action = RELEASE});
-    else if (sw_str_is(m->kind, "backlog") || sw_str_is(m->kind, "long_wait"))
-        return; /* the county keeps to its visit budget */
     else if (sw_str_is(m->kind, "question") || has(m->body, "没有回32"))
         read_question(l, m, phone);
     else if (has(m->body, "重名"))

@@ -379,8 +379,7 @@ static enum sw_status propose_budget(struct sw_call *call, const struct sw_json 
 {
     sw_call_submit(call, SW_BUDGET_PROPOSE, SW_STR("budget/county"),
                    SW_OBJECT(call, {"per_township", sw_json_word(value, "per_township")},
-                             {"period", sw_json_word(value, "period")},
-                             {"scope", sw_json_word(value, "scope")}));
+                             {"period", sw_json_word(value, "period")}));
     return SW_STATUS_OK;
 }
 

@@ -27,14 +27,22 @@ static enum sw_status storm_discard(struct sw_call *call)
     return status == SW_STATUS_OK ? sw_call_event_command(call) : status;
 }
 
+static enum sw_status storm_summary(struct sw_call *call)
+{
+    sw_storm_summary_put(sw_call_result(call));
+    return SW_STATUS_OK;
+}
+
 #define STORM SW_ARG_NUMERIC_ID("storm", "STORM", N_("the storm's number in `storm list`"))
 
 const struct sw_operation sw_storm_operations[] = {
     {
         .name = "storm list",
         .summary = N_("List the storms, newest first, and how many cases each holds"),
-        .details = N_("A storm begins when a rule raises far more alerts than usual. Its alerts "
-                      "are held until a supervisor releases or discards them."),
+        .details = N_(
+            "A storm begins when a rule raises far more alerts than usual, and at go-live. "
+            "Unless a supervisor releases or discards it, each township gets one day's "
+            "visits from it every morning, the most serious first. It never holds an emergency."),
         .example = "",
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
@@ -43,10 +51,18 @@ const struct sw_operation sw_storm_operations[] = {
         .resource = &sw_storm_resource,
     },
     {
+        .name = "storm summary",
+        .summary = N_("Count the held cases by level and township"),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = storm_summary,
+        .result = &sw_storm_summary_type,
+    },
+    {
         .name = "storm release",
         .summary = N_("Send the alerts that a storm holds"),
-        .details =
-            N_("Visits that exceed a township's budget move to the backlog: see `backlog show`."),
         .args = SW_ARGS(STORM, SW_ARGS_SIGNED),
         .example = "1 --by 王芳 --reason 雹灾属实",
         .kind = SW_OP_COMMAND,

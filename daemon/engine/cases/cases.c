@@ -639,14 +639,13 @@ static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
 
 /* Checks whether the engine may close a case that no person has answered, because its risk is gone.
  * The risk must have been ended by an event; the mere passing of time suffices only while
- * informants are being asked. A retraction counts only while the visit waits for the budget, and is
+ * informants are being asked. A retraction counts only while the alert waits in a storm, and is
  * otherwise handled by sw_case_correct(). */
 static bool is_over(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_evaluation *f)
 {
     bool came = !sw_cause_was_retracted(f) && (!e->ctx.by_time || e->ctx.event_day != SW_DAY_NEVER);
-    bool is_in_line =
-        e->rules->sending.visit_scope == VISITS_ALL && c->visit_wanted != 0 && sw_clock_is_held(c);
+    bool is_in_line = sw_clock_is_held(c);
     bool is_gone = sw_case_is_asking(e, c)
                        ? c->level == 0 ||
                              (sw_is_area(c->subject) && sw_open_question(e, c->subject) == SW_NONE)

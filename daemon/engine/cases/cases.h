@@ -80,9 +80,6 @@ struct sw_case {
     sw_time opened;
     sw_time due;  /* the deadline for the next action; 0 if there is none */
     sw_time wake; /* when the case's timer fires next, or SW_TIME_NEVER */
-    /* Since when the case has needed a visit that is not ordered yet, or 0. notify/ sets and clears
-     * it (visit_order.c). */
-    sw_time visit_wanted;
     /* When the public notice of the newest entry or exit began and ends; 0 without one. */
     sw_time posted_at, posted_until;
     struct sw_clock clock;
@@ -301,9 +298,7 @@ enum sw_notice_kind {
     /* A notice that reports a storm. This kind of notice and all later ones in the enum are not
      * about a single case. */
     NOTICE_STORM,
-    NOTICE_BACKLOG,
-    NOTICE_LONG_WAIT, /* a report of red cases that have waited long for the visit budget */
-    NOTICE_WITNESS,   /* see notify/witnesses.c */
+    NOTICE_WITNESS, /* see notify/witnesses.c */
     NOTICE_OWNERS,
     NOTICE_APPLICATIONS, /* asks a cadre to speak to a family whose application was closed */
     NOTICE_FEED,
@@ -400,10 +395,6 @@ void sw_case_note_alert(struct sw_engine *e, uint32_t index, uint8_t level, sw_t
 /* Records that a cadre was asked to confirm or complete an answer, an enum sw_case_event. */
 void sw_case_note_incomplete_answer(struct sw_engine *e, uint32_t index, uint32_t cadre,
                                     uint8_t event);
-/* Records that the case needs a visit from now on, which is not ordered yet. */
-void sw_case_begin_visit_wait(struct sw_engine *e, uint32_t index);
-/* Records that the visit was ordered, or is no longer needed. */
-void sw_case_end_visit_wait(struct sw_engine *e, uint32_t index);
 
 /* ---- assess.c ----------------------------------------------------------------------------- */
 
@@ -589,8 +580,6 @@ bool sw_clock_is_late(const struct sw_case *c);
 /* Checks whether the countdown to the case's deadline is paused until a message about the case has
  * been sent, rather than until a date. */
 bool sw_clock_is_held(const struct sw_case *c);
-/* Checks whether the case's visit or deadline waits for a message to be sent. */
-bool sw_case_is_unsent(const struct sw_case *c);
 /* Ensures that an open case cannot wait for ever unnoticed. If the case has no timer, sets one that
  * notifies a person after a number of working days that depends on its level. */
 void sw_clock_bound(struct sw_engine *e, uint32_t index);

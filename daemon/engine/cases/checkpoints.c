@@ -348,7 +348,7 @@ void sw_checkpoints_confirm(struct sw_engine *e, uint32_t subject, uint64_t act)
  * waiting when the file reached it therefore counts. */
 static bool may_have_reordered(const struct sw_checkpoint *p)
 {
-    return p != NULL && (p->has_changed || sw_case_is_unsent(&p->was));
+    return p != NULL && (p->has_changed || sw_clock_is_held(&p->was));
 }
 
 struct sw_retracted_file sw_retracted_file_of(const struct sw_engine *e, uint64_t import,

@@ -465,11 +465,6 @@ bool sw_clock_is_held(const struct sw_case *c)
     return c->clock.runs && c->clock.paused > 0 && c->clock.until == SW_TIME_NEVER;
 }
 
-bool sw_case_is_unsent(const struct sw_case *c)
-{
-    return c->visit_wanted != 0 || sw_clock_is_held(c);
-}
-
 /* ---- pausing ------------------------------------------------------------------------------ */
 
 static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)
@@ -497,7 +492,7 @@ static void start_after_backfill(struct sw_engine *e, uint32_t index)
         return;
     sw_clock_restart(e, index);
     /* No message was sent during backfill, so the person who handles the case does not know of it.
-     * A case that awaits its visit gets its alert, which joins the backlog. Any other is handed
+     * A case that awaits its visit gets its alert, which waits in a storm. Any other is handed
      * over, and its deadline is paused until then. */
     if (sw_case_waits(e, &e->cases->at[index]) &&
         !e->rules->workflow->state[e->cases->at[index].state].asks) {

@@ -227,7 +227,7 @@ static bool eases_serious_case(const struct rewind *r, bool returns)
     c = sw_case_at(r->e, r->st->newest_case);
     return returns && (!is_same_case(r) || was->level < c->level || was->state != c->state ||
                        was->due > c->due || (c->has_new_alert && !was->has_new_alert) ||
-                       (sw_clock_due(c) != 0 && !sw_case_is_unsent(was) && sw_clock_due(was) == 0));
+                       (sw_clock_due(c) != 0 && !sw_clock_is_held(was) && sw_clock_due(was) == 0));
 }
 
 /* ---- returning ---------------------------------------------------------------------------- */
@@ -323,14 +323,13 @@ static void announce(const struct rewind *r, const struct sw_case *left)
     const bool is_wrong = sw_clear_wrong_names(e, c->subject);
     /* An alert that still waits will name the right level. A new notice could jump the queue. */
     const bool is_in_line =
-        left->visit_wanted != 0 && sw_clock_is_held(left) && sw_clock_is_held(&r->p->was);
+        sw_case_is_unanswered(e, left) && sw_clock_is_held(left) && sw_clock_is_held(&r->p->was);
 
     if (left->closed == SW_DAY_NEVER && left->state != c->state) {
         sw_case_request_notice(e, index, NOTICE_WITHDRAWN, NOTIFY_PREVIOUS, SW_NONE);
-        sw_case_end_visit_wait(e, index);
     } else if (sw_case_is_asking(e, c)) {
         return;
-    } else if (left->closed != SW_DAY_NEVER && sw_case_is_unsent(&r->p->was)) {
+    } else if (left->closed != SW_DAY_NEVER && sw_clock_is_held(&r->p->was)) {
         sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
     } else if (left->closed != SW_DAY_NEVER || (left->level < c->level && !is_in_line)) {
         sw_case_request_notice(e, index, NOTICE_CAUSE, NOTIFY_ALL, SW_NONE);

@@ -32,16 +32,6 @@ void sw_case_note_incomplete_answer(struct sw_engine *e, uint32_t index, uint32_
     c->asked = event;
 }
 
-void sw_case_begin_visit_wait(struct sw_engine *e, uint32_t index)
-{
-    sw_case_edit(e, index)->visit_wanted = e->now;
-}
-
-void sw_case_end_visit_wait(struct sw_engine *e, uint32_t index)
-{
-    sw_case_edit(e, index)->visit_wanted = 0;
-}
-
 /* ---- for backtests ------------------------------------------------------------------------ */
 
 void sw_case_assume_level(struct sw_engine *e, uint32_t index, uint8_t level)

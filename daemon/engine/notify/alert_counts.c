@@ -94,7 +94,8 @@ void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t)
     uint32_t place = sw_place_of(e, sw_case_at(e, t->index)->subject);
     struct sw_alerts here = {.day = e->notify->alerts_day};
 
-    if (t->rule == SW_NONE || (!t->by_standard && sw_is_disaster(e, place, t->rule)))
+    if (t->rule == SW_NONE || sw_is_emergency(e, t->index) ||
+        (!t->by_standard && sw_is_disaster(e, place, t->rule)))
         return;
     here.rule = sw_alerts_name(e, t->rule);
     here.place =
@@ -133,7 +134,7 @@ void sw_alerts_uncount(struct sw_engine *e, uint32_t index)
 
         a->n -= a->n > 0;
         a->held -= a->held > 0 && at[i].waits == WAIT_STORM &&
-                   !sw_is_backlog(e, sw_storm_get(e, at[i].holder));
+                   !sw_storm_is_go_live(e, sw_storm_get(e, at[i].holder));
     }
 }
 
@@ -147,6 +148,30 @@ static int by_size(const void *a, const void *b)
     return x < y ? -1 : x > y;
 }
 
+/* Returns the number of alerts on the day of `like` that were not held, or were released. */
+static uint32_t genuine(const struct sw_notify *m, const struct sw_alerts *like)
+{
+    const struct sw_alerts *a = find(m, like);
+
+    if (a == NULL)
+        return 0;
+    return a->released ? a->n : a->n > a->held ? a->n - a->held : 0;
+}
+
+uint32_t sw_alerts_peak(struct sw_engine *e, uint32_t rule, int32_t days)
+{
+    struct sw_alerts like = {.rule = sw_alerts_name(e, rule), .place = name_of(e, SW_STR("*"))};
+    const sw_day today = e->notify->alerts_day;
+    uint32_t peak = 0;
+
+    for (like.day = today - days; like.day < today; like.day++) {
+        const uint32_t n = genuine(e->notify, &like);
+
+        peak = n > peak ? n : peak;
+    }
+    return peak;
+}
+
 uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule)
 {
     struct sw_alerts like = {.rule = sw_alerts_name(e, rule), .place = name_of(e, SW_STR("*"))};
@@ -154,12 +179,9 @@ uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule)
     size_t n = 0;
 
     for (int32_t back = 1; back <= e->rules->sending.storm_days && back < STORM_DAYS_MAX; back++) {
-        const struct sw_alerts *a;
-
         like.day = e->notify->alerts_day - back;
-        a = find(e->notify, &like);
-        if (a != NULL && (a->released || a->n > a->held))
-            busy[n++] = a->released ? a->n : a->n - a->held;
+        busy[n] = genuine(e->notify, &like);
+        n += busy[n] > 0;
     }
     if (n == 0)
         return 0;

@@ -54,6 +54,11 @@ sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
     return e->now >= from && e->now < until ? until : 0;
 }
 
+sw_time sw_county_quiet_until(const struct sw_engine *e)
+{
+    return sw_quiet_until(e, &(struct sw_notice){.index = SW_NONE, .place = SW_NONE});
+}
+
 sw_time sw_bundling_end(const struct sw_engine *e, const struct sw_notice *n, sw_time since)
 {
     const struct sw_quiet_hours *h = hours_of(e, n);

@@ -78,9 +78,7 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
         return true;
     if (sw_is_prompt(first->kind))
         return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
-    /* An alert whose visit has not been ordered must not leave together with another. */
     return n->index != SW_NONE && n->kind == first->kind &&
-           sw_case_at(e, n->index)->visit_wanted == 0 &&
            (n->kind == NOTICE_HANDOVER || (n->place == first->place && n->rule == first->rule)) &&
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }

@@ -8,7 +8,7 @@ struct sw_notify *sw_notify_new(void)
 {
     struct sw_notify *m = sw_calloc(1, sizeof(*m));
 
-    m->review_at = m->count_at = SW_TIME_NEVER;
+    m->count_at = SW_TIME_NEVER;
     m->drill_at = m->weekly_at = SW_TIME_NEVER;
     return m;
 }
@@ -28,7 +28,6 @@ static void free_tables(struct sw_notify *m)
     free(m->alerts.at);
     free(m->storms.at);
     free(m->silences.at);
-    free(m->visits.at);
     free(m->sent.at);
     free(m->unconfirmed.at);
     sw_heap_free(&m->channel_due);
@@ -56,7 +55,6 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
     WALK_ROWS(w, m->alerts);
     WALK_ROWS(w, m->storms);
     WALK_ROWS(w, m->silences);
-    WALK_ROWS(w, m->visits);
     WALK_ROWS(w, m->sent);
     WALK_ROWS(w, m->unconfirmed);
     for (uint32_t i = 0; i < m->unconfirmed.n && m->unconfirmed.at != NULL; i++)
@@ -89,7 +87,6 @@ void sw_notify_persist_all(struct sw_engine *e)
     persist_rows(e, &sw_receiver_table, e->registry.cadre_id.count);
     persist_rows(e, &sw_storm_table, m->storms.n);
     persist_rows(e, &sw_silence_table, m->silences.n);
-    persist_rows(e, &sw_visit_count_table, m->visits.n);
     for (uint32_t i = 0; i < m->sent.n; i++)
         sw_persist_sent(e, i, false);
     for (uint32_t i = 0; i < m->unconfirmed.n; i++) {
@@ -107,14 +104,11 @@ void sw_notify_persist_all(struct sw_engine *e)
 void sw_notify_copy_county_row(struct sw_notify *m, struct sw_county_row *row, bool is_load)
 {
     COUNTY_COPY(is_load, row->restored, m->restored);
-    COUNTY_COPY(is_load, row->storm_review_at, m->review_at);
     COUNTY_COPY(is_load, row->count_at, m->count_at);
     COUNTY_COPY(is_load, row->ownerless_since, m->ownerless_since);
     COUNTY_COPY(is_load, row->drill_at, m->drill_at);
     COUNTY_COPY(is_load, row->weekly_at, m->weekly_at);
     COUNTY_COPY(is_load, row->weekly_area, m->weekly_area);
-    COUNTY_COPY(is_load, row->storms_reviewed, m->reviewed);
-    COUNTY_COPY(is_load, row->review_part, m->review_part);
     COUNTY_COPY(is_load, row->alerts_day, m->alerts_day);
     COUNTY_COPY(is_load, row->ownerless, m->ownerless);
     COUNTY_COPY(is_load, row->owners_changed, m->owners_changed);
@@ -127,7 +121,6 @@ void sw_notify_clear(struct sw_engine *e)
 
     free_tables(m);
     *m = (struct sw_notify){.restored = m->restored,
-                            .review_at = SW_TIME_NEVER,
                             .count_at = m->count_at,
                             .ownerless_since = m->ownerless_since,
                             .drill_at = m->drill_at,
@@ -146,7 +139,7 @@ void sw_notify_restore_timers(struct sw_engine *e)
     sw_timer_set(e, sw_channel_wanted(e, 0), SW_TIMER_CHANNEL, 0);
     sw_timer_set(e, m->drill_at, SW_TIMER_DRILL, 0);
     sw_timer_set(e, m->weekly_at, SW_TIMER_WEEKLY, 0);
-    sw_timer_set(e, m->review_at, SW_TIMER_STORMS, 0);
+    sw_storms_restore_timers(e);
     for (uint32_t i = 0; i < m->notices.n; i++)
         sw_timer_set(e, sw_notice_wanted(e, i), SW_TIMER_NOTICE, i);
 }

@@ -194,7 +194,8 @@ void sw_notice_renew(struct sw_engine *e, struct sw_notice *n)
     sw_notice_mark_dirty(e, n);
     sw_storm_leave(e, n);
     n->waits = WAIT_NOTHING;
-    n->holder = SW_NONE;
+    if (n->kind != NOTICE_STORM)
+        n->holder = SW_NONE;
     n->discarded = false;
     *SW_ADD(m->fresh) = (uint32_t)(n - m->notices.at);
 }
@@ -416,13 +417,6 @@ static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why
                                      SW_STR_ARG(sw_receiver_name(e, n->to)), why));
 }
 
-/* Checks whether the notice waits in the backlog of a county whose budget limits every visit. */
-static bool is_in_line(const struct sw_engine *e, const struct sw_notice *n)
-{
-    return n->waits == WAIT_STORM && e->rules->sending.visit_scope == VISITS_ALL &&
-           sw_is_backlog(e, sw_storm_get(e, n->holder));
-}
-
 /* Merges further news about a case, the request `t`, into the unsent notice `n` for the same
  * recipient. Returns true if that has dealt with the request, and false if the caller still has to
  * queue it. */
@@ -433,14 +427,15 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
 
     if (t->kind == NOTICE_WITHDRAWN) {
         /* An informant who voted, and whose order to visit was still in line, needs no news. */
-        bool has_only_voted = n->only_asked && old == NOTICE_ALERT && is_in_line(e, n);
+        bool has_only_voted = n->only_asked && old == NOTICE_ALERT && n->waits == WAIT_STORM;
 
         cancel_out(e, n, "原因已撤销");
         return !n->knows || has_only_voted;
     }
     if (t->kind == NOTICE_CORRECTED) {
         if ((old == NOTICE_RISE && n->level >= sw_notice_level(e, n)) ||
-            (old == NOTICE_CAUSE && !counts(e, n)))
+            (old == NOTICE_CAUSE && !counts(e, n)) ||
+            (old == NOTICE_COPY && n->waits == WAIT_STORM && !sw_is_held(e, n->index)))
             cancel_out(e, n, "原因已撤销");
         return n->waits != WAIT_FINISHED || !is_wrong(e, n, t);
     }
@@ -457,10 +452,8 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     set_content(e, n, t);
     n->kind = (uint8_t)(replaces_kind(old, t->kind) ? t->kind : old);
     n->place = place;
-    /* Leave a case that is not red in the backlog. A red one is scheduled again below, because it
-     * may use the part of the visit budget that is reserved for red. */
-    if (is_in_line(e, n) && n->kind == NOTICE_ALERT &&
-        !sw_level_is_urgent(e, sw_notice_level(e, n)))
+    /* Asking again is no news of the family, so the case keeps its place in its storm. */
+    if (n->waits == WAIT_STORM && sw_is_first(old) && sw_is_preliminary(t->kind))
         return true;
     if (n->waits == WAIT_STORM || n->waits == WAIT_SILENCE ||
         (n->waits == WAIT_MORNING && (!sw_is_preliminary(n->kind) || n->kind != old)) ||

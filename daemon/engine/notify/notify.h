@@ -40,7 +40,7 @@ enum sw_wait {
     /* The notice is a question or an advisory, and waits for the morning's texts. */
     WAIT_MORNING,
     WAIT_OVERDUE, /* The notice waits for a supervisor's daily digest of overdue cases. */
-    WAIT_STORM,   /* A storm holds the notice until the storm is released or discarded. */
+    WAIT_STORM,   /* A storm holds the notice until its turn or a supervisor's decision. */
     WAIT_SILENCE, /* A silence holds the notice until the silence ends. */
     /* The notice waits for its turn in the send queue, because the engine sends only a limited
      * number of notices per input. */
@@ -55,7 +55,7 @@ enum sw_wait {
 struct sw_notice {
     sw_time since; /* when it was decided to notify the receiver */
     /* When the notice's delay (see `waits`) ends. It is SW_TIME_NEVER if the notice is held until a
-     * supervisor's command or the periodic review of storms releases it. */
+     * supervisor's command or its turn in a storm releases it. */
     sw_time until;
     /* when the receiver was last sent an alert, a rise in level or a correction about the case; 0
      * if never */
@@ -76,9 +76,10 @@ struct sw_notice {
     /* the index of the area of the subject that the notice is about; alerts with the same rule and
      * area share one message */
     uint32_t place;
-    uint32_t holder; /* the index of the storm or silence that holds the notice */
-    uint8_t kind;    /* the kind of news, such as an alert or a reminder (enum sw_notice_kind) */
-    uint8_t waits;   /* why the notice has not been sent yet, or WAIT_FINISHED (enum sw_wait) */
+    /* the index of the storm or silence that holds the notice, or of the storm that it reports */
+    uint32_t holder;
+    uint8_t kind;  /* the kind of news, such as an alert or a reminder (enum sw_notice_kind) */
+    uint8_t waits; /* why the notice has not been sent yet, or WAIT_FINISHED (enum sw_wait) */
     /* the case's level when the notice's receiver was last sent an alert, a rise in level or a
      * correction */
     uint8_t level;
@@ -359,10 +360,11 @@ enum sw_storm_state { STORM_HELD, STORM_RELEASED, STORM_DISCARDED, STORM_OVER, S
 /* The names of enum sw_storm_state in rows and lists, ending with NULL. */
 extern const char *const sw_storm_states[];
 
-/* An unusual number of alerts or tasks on one day, held until a supervisor decides. People refer to
- * a storm by its index plus one. */
+/* An unusual number of alerts or tasks on one day, or the cases that go-live leaves. People refer
+ * to a storm by its index plus one. */
 struct sw_storm {
     sw_time at, ended;
+    sw_time drain_at; /* when the next cases leave, unless a supervisor decides first */
     /* the name of the rule that caused the storm, as an id in registry.texts; SW_NONE if the storm
      * is in the total of all rules */
     uint32_t rule;
@@ -416,64 +418,45 @@ struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number
 /* Returns the label of the rule that caused the storm, or "全县" (whole county) if the storm is in
  * the total of all rules. */
 struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
-/* Returns when a storm on which no supervisor has decided will next have its red cases released
- * (storm_review.c). */
-sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s);
-
-/* Puts the first messages about cases that have just been requested into the backlog (backlog.c).
- * Call it after each sw_clocks_end_backfill(). */
-void sw_backlog_begin(struct sw_engine *e);
-/* Checks whether an entry of the table of storms is the backlog. */
-bool sw_is_backlog(const struct sw_engine *e, const struct sw_storm *s);
-/* Returns the backlog's index in the table of storms, or SW_NONE if it holds no cases. */
-uint32_t sw_backlog_find(const struct sw_engine *e);
-/* Checks whether the backlog holds a message about the case. */
-bool sw_is_in_backlog(const struct sw_engine *e, uint32_t index);
+/* Holds the first messages about cases that have just been requested in the storm of go-live. Call
+ * it after each sw_clocks_end_backfill(). */
+void sw_storm_hold_go_live(struct sw_engine *e);
+/* Checks whether a storm is that of go-live, which has no rule. */
+bool sw_storm_is_go_live(const struct sw_engine *e, const struct sw_storm *s);
+/* Returns the index of the storm that holds a notice about the case, or SW_NONE. */
+uint32_t sw_storm_holding(const struct sw_engine *e, uint32_t index);
 
 /* Returns the Monday of the week that contains `day`. */
 sw_day sw_monday(sw_day day);
-/* Checks whether a rule with `emergency` is a cause of the case. The visit budget never holds such
- * a case, and is not charged for it. */
+/* Checks whether a rule with `emergency` is a cause of the case. No storm holds such a case. */
 bool sw_is_emergency(const struct sw_engine *e, uint32_t index);
-
-/* The working days after which a waiting case goes first within its level and, if red, is reported
- * to township and county. */
-enum { LONG_WAIT_DAYS = 10 };
 
 /* A case that waits for its turn in its township. */
 struct sw_waiting {
     double score;
-    sw_time retry_at; /* set by sw_visits_grant(): when to try the budget again, or 0 */
     uint32_t index;
-    uint32_t notice;   /* the index of one of the case's unsent notices */
+    uint32_t storm;    /* the index of the storm that holds it */
     uint32_t township; /* the result of sw_township_of() */
-    uint32_t rank;     /* the position within the township, from 1 */
+    uint32_t rank;     /* the position among the storm's cases in the township, from 1 */
     int32_t days;      /* the working days that it has waited */
     uint8_t level;
     /* a rule sets the level by itself without points, or sets a deadline of its own */
     bool has_hard_cause;
-    bool is_visit;  /* false for a question to informants, an area's case or further news */
-    bool may_leave; /* the argument and the result of sw_visits_grant() */
 };
 
-/* Waiting cases, sorted by township and rank. */
+/* Waiting cases, sorted by storm, township and rank. */
 struct sw_ranking {
     struct sw_waiting *at;
     size_t n;
 };
 
-/* Returns the cases in the backlog and the red ones that are due to leave a storm. The highest
- * level ranks first. Within a level come those that have waited LONG_WAIT_DAYS, the oldest first,
- * then those with a hard cause, and then the highest score. The array is in the engine's arena.
- * Takes O(open cases). */
+/* Returns the cases that storms hold. The highest level ranks first. Within a level come those with
+ * a hard cause, and then the highest score. The array is in the engine's arena. It may scan all
+ * notices. */
 struct sw_ranking sw_waiting_ranked(struct sw_engine *e);
-/* Does the same for red cases only. */
-struct sw_ranking sw_waiting_red(struct sw_engine *e);
-/* Updates the waiting cases that the current input has changed. A case leaves the backlog if it has
+/* Updates the held cases that the current input has changed. A case leaves its storm if it has
  * ended, has been answered or has become an emergency; otherwise its deadline stays paused. */
-void sw_visits_follow(struct sw_engine *e);
-/* Checks whether the morning review of storms and backlog has done only some of the townships. */
-bool sw_storm_review_is_running(const struct sw_engine *e);
+void sw_storms_follow(struct sw_engine *e);
 
 /* Returns the number of silences, including those that have ended. */
 uint32_t sw_n_silences(const struct sw_engine *e);
@@ -523,9 +506,6 @@ enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const ch
 /* Applies "storm.release", "storm.discard" or "storm.undo". Refuses to end a storm that is not
  * held, and to undo one that has discarded nothing. */
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies "backlog.release", which sends the whole backlog at once, without charging the visit
- * budget. Refuses it if there is none. */
-enum sw_verdict sw_backlog_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "silence.add" or "silence.end". Refuses a silence that is invalid or too broad, and the
  * end of one that has ended already. */
 enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *env);
@@ -551,10 +531,9 @@ void sw_messages_pass_day(struct sw_engine *e);
 /* Starts the timer for the monthly test messages (drill.c) if today is `drill_day` of
  * people.yaml. */
 void sw_drill_pass_day(struct sw_engine *e);
-/* Sets the timer for the next review of undecided storms (storm_review.c). Call it when a storm
- * begins to hold alerts, and once a day. */
-void sw_storm_review_plan(struct sw_engine *e);
-/* Resumes after the daemon was down: restarts the timer that reviews undecided storms, and marks
+/* Returns the end of the quiet hours for texts about no case, or 0 outside them. */
+sw_time sw_county_quiet_until(const struct sw_engine *e);
+/* Resumes after the daemon was down: restarts the timers of undecided storms, and marks
  * the reminders and questions that fell due meanwhile, so that each person gets them in one
  * message. */
 void sw_notices_after_outage(struct sw_engine *e);
@@ -575,11 +554,10 @@ sw_time sw_people_wanted(const struct sw_engine *e, uint32_t task);
 /* Notifies cadres of the cases that they have taken over (PEOPLE_HANDOVER), or counts the
  * households without a responsible cadre (PEOPLE_COUNT). */
 void sw_people_fire(struct sw_engine *e, uint32_t task);
-/* Returns when the next review of undecided storms (storm_review.c) is due. */
-sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index);
-/* Reviews the backlog and the storms held for over a working day: releases cases as far as the
- * visit budgets allow. */
-void sw_storm_review_fire(struct sw_engine *e, uint32_t index);
+/* Returns when the storm with index `number` drains next, or SW_TIME_NEVER. */
+sw_time sw_storm_drain_wanted(const struct sw_engine *e, uint32_t number);
+/* Releases one day's visits of each township from the storm with index `number`. */
+void sw_storm_drain_fire(struct sw_engine *e, uint32_t number);
 /* Returns the earliest time at which a message that has not arrived is due to be sent through the
  * next gateway. */
 sw_time sw_channel_wanted(const struct sw_engine *e, uint32_t index);
@@ -597,7 +575,7 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index);
 /* The descriptions of the database tables in which the notify module stores its state. */
 extern const struct sw_persisted_table sw_notice_table, sw_sent_table, sw_unconfirmed_table,
     sw_ref_table, sw_pause_table, sw_receiver_table, sw_alerts_table, sw_storm_table,
-    sw_silence_table, sw_phone_table, sw_visit_count_table;
+    sw_silence_table, sw_phone_table;
 
 /* Creates the engine's state for notifying people, with no notices, messages, storms or silences.
  * Free it with sw_notify_free(). */

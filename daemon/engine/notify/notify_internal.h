@@ -42,16 +42,6 @@ struct sw_alerts {
     bool released;
 };
 
-/* The use of one township's visit budget: `n` visits were ordered in the day or week that contains
- * `day` (visit_budget.c). The county has such a record too, for `reported`. */
-struct sw_visit_count {
-    sw_time at; /* when the last visit was ordered */
-    sw_day day;
-    uint32_t n;
-    /* the day on which the area's teams last got the report of long waits; 0 if never */
-    sw_day reported;
-};
-
 /* The state of a message that is not known to have arrived. */
 enum sw_course {
     /* the message has arrived, was sent again as a new message, or was given up */
@@ -90,9 +80,6 @@ struct sw_notify {
     /* when the database was last restored from a backup, and whether messages are still held back
      * because of that */
     struct sw_restored restored;
-    /* the time of the next review of storms that no supervisor has released or discarded; a review
-     * releases some red cases and reminds the county of the others (storm_review.c) */
-    sw_time review_at;
     sw_time count_at;        /* when the households without a responsible cadre are counted next */
     sw_time ownerless_since; /* since when `ownerless` has been above 0 */
     /* when to send the test messages that check unused gateways and phones once a month
@@ -101,10 +88,6 @@ struct sw_notify {
     /* when the next part of this week's texts is due, and the area at which it begins */
     sw_time weekly_at;
     uint32_t weekly_area;
-    /* the day on which the county was last reminded of storms that no supervisor has released or
-     * discarded */
-    sw_day reviewed;
-    uint32_t review_part; /* how many parts of the running review are done; otherwise 0 */
     /* the day for which `alerts` is currently counting; 0 before the first day */
     sw_day alerts_day;
     /* how many households had no responsible cadre when they were last counted */
@@ -126,8 +109,6 @@ struct sw_notify {
     SW_ROWS(struct sw_alerts) alerts;
     SW_ROWS(struct sw_storm) storms;
     SW_ROWS(struct sw_silence) silences;
-    /* the visits charged to each township's visit budget, indexed by area */
-    SW_ROWS(struct sw_visit_count) visits;
 
     /* the records of recent messages, in ascending order of message id */
     SW_ROWS(struct sw_sent) sent;
@@ -397,10 +378,12 @@ struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule);
  * that had alerts, or 0 if there were none. Alerts that a storm held and never released are left
  * out. */
 uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule);
+/* Returns the most alerts that the rule raised on one of the last `days`, counted in that way. */
+uint32_t sw_alerts_peak(struct sw_engine *e, uint32_t rule, int32_t days);
 /* Checks whether nearly all of today's alerts of the rule lie in one village or township. */
 bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule);
 /* Adds the alert that `t` requests to today's counts, which are used to detect storms. Alerts
- * caused by an event about a whole area, such as a flood, are not counted. */
+ * caused by an event about a whole area, such as a flood, and emergencies are not counted. */
 void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t);
 /* Takes the alert of the case `index` out of today's counts of alerts, which are used to detect
  * storms. It is called when an alert is withdrawn, and does nothing if the alert has already been
@@ -416,16 +399,15 @@ void sw_storm_guard(struct sw_engine *e);
  * released them. If `rule` is SW_NONE, checks the total of all rules, without the alerts that are
  * held already. */
 bool sw_storm_is_too_much(struct sw_engine *e, uint32_t rule);
-/* Returns the index of the storm that holds today's alerts of the rule, starting one if needed. */
-uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule);
-/* Holds a notice in the storm with index `number`, and gives its case a step with the text `why`.
- * Returns true if the storm held no notice of that case yet. */
-bool sw_storm_hold(struct sw_engine *e, struct sw_notice *n, uint32_t number, struct sw_str why);
-/* Releases or discards all notices that the storm with index `number` holds. */
-void sw_storm_end(struct sw_engine *e, uint32_t number, bool release);
-/* Notifies the county of every storm whose index is `from` or higher, and sets the timer for
- * reviewing them. */
-void sw_storms_notify(struct sw_engine *e, uint32_t from);
+/* Returns the index of the storm that holds today's alerts of the rule, starting one if needed. The
+ * county is then notified: at once if the count `is_complete`, and otherwise after a few minutes.
+ * That invalidates pointers to notices. */
+uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule, bool is_complete);
+/* Sends the county's notice of a storm with the present counts, unless the storm has ended. */
+void sw_storm_report_send(struct sw_engine *e, const struct sw_notice *n);
+/* Checks whether `n` is the first of its case's notices that its storm holds. This lets callers
+ * count each case once. */
+bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *n);
 /* Puts every notice that a storm holds into the send queue to be checked again, so that those whose
  * cause no longer exists are dropped. */
 void sw_storm_recheck(struct sw_engine *e);
@@ -440,9 +422,6 @@ void sw_storms_end(struct sw_engine *e);
  * or discarded if a supervisor has so decided on the storm; otherwise the case's notices are
  * dropped if they are no longer needed. */
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
-/* Releases the notices of one case from the storm with index `number`. If the first message about
- * the case is among them, the case's deadline starts now. */
-void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number);
 /* Recounts the cases that each storm holds after loading from the store. */
 void sw_storms_loaded(struct sw_engine *e);
 /* Checks whether one of two rules is about areas, the other is about households, and both read the
@@ -455,77 +434,31 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
 
 /* ---- visit_budget.c ----------------------------------------------------------------------- */
 
-/* In these functions `township` is the index of an area, from sw_township_of(). */
-
-/* Returns how many more visits the township may be ordered now for red cases, or for others. */
-uint32_t sw_visit_budget_left(const struct sw_engine *e, uint32_t township, bool is_red);
-/* Charges one visit to the township's budget. Does nothing for SW_NONE. */
-void sw_visit_budget_charge(struct sw_engine *e, uint32_t township);
-/* Charges visits that were ordered earlier, but whose alerts are sent only now, to the current day
- * or week. Skips a township that has already used some of that budget. */
-void sw_visit_budget_carry_over(struct sw_engine *e);
-/* Returns the time until which the township's new alerts are gathered so that they can be ranked,
- * or 0. They are gathered if half the budget is used and the last order was minutes ago. */
-sw_time sw_visit_burst_end(const struct sw_engine *e, uint32_t township);
-/* Returns a township's budget for one working day; a fifth of a weekly one, rounded up. */
+/* Returns a township's visits for one day; a fifth of a week's, rounded up. */
 uint32_t sw_visits_per_day(const struct sw_engine *e);
-/* Returns a township's visits for a whole week, without those that are reserved for red cases. */
+/* Returns a township's visits for a whole week. */
 uint32_t sw_visits_per_week(const struct sw_engine *e);
-/* Returns the record of an area, creating it if needed. Call sw_mark_dirty() after changing it. */
-struct sw_visit_count *sw_visit_count_of(struct sw_engine *e, uint32_t area);
 
-/* ---- visit_order.c ------------------------------------------------------------------------ */
+/* ---- storm_queue.c ------------------------------------------------------------------------ */
 
-/* Sets `visit_wanted` of a household's case to the present time, so that its visit has to pass the
- * township's visit budget. Does nothing if it is set already, or if the case has no unsent alert.
- */
-void sw_visit_want(struct sw_engine *e, uint32_t index);
-/* Marks the case's visit as ordered, without charging it, and starts its deadline if that was
- * paused. Does nothing if the case wants no visit. */
-void sw_visit_order(struct sw_engine *e, uint32_t index);
-/* Returns a held notice of the case that waits only for its turn, or NULL. It is in the backlog, in
- * a storm that is being released, or about a red case in a storm whose first working day is over.
- */
-const struct sw_notice *sw_notice_in_line(const struct sw_engine *e, uint32_t index);
-/* Orders and charges the visits in `r` that have `may_leave` set, as far as their townships'
- * budgets also suffice for all heavier visits. Clears `may_leave` of the others. With `gathers`,
- * those that are part of a burst get a `retry_at` instead of an order. Moves no notice. */
-void sw_visits_grant(struct sw_engine *e, struct sw_ranking *r, bool gathers);
-/* Orders the visits that the new notices ask for, or holds those notices in the backlog. The new
- * notices must be sorted by case. An alert that quiet hours or a silence will delay is left alone,
- * and comes here again when that delay ends. */
-void sw_visits_guard(struct sw_engine *e);
-/* Orders the heaviest visits of the storm with index `number`, which has just been released. */
-void sw_visits_grant_storm(struct sw_engine *e, uint32_t number);
-/* Takes a case out of the released storm or backlog with index `number`. A storm's case for which
- * sw_visits_grant_storm() had no budget moves to the backlog; any other is sent. */
-void sw_visit_release(struct sw_engine *e, uint32_t index, uint32_t number);
-/* Ranks like sw_waiting_ranked(), but only the townships whose index modulo `parts` is `part`, and
- * only the cases at `level` or above. */
-struct sw_ranking sw_waiting_ranked_in(struct sw_engine *e, uint32_t part, uint32_t parts,
-                                       uint8_t level);
-
-/* ---- storm_review.c ----------------------------------------------------------------------- */
-
-/* Returns the time one working day after the storm began. From then on its red cases are released
- * without a supervisor's decision. */
-sw_time sw_storm_grace_end(const struct sw_engine *e, const struct sw_storm *s);
-/* Checks whether any storm, or the backlog, holds a case or a task. */
-bool sw_storms_hold_any(const struct sw_engine *e);
-
-/* ---- backlog.c ---------------------------------------------------------------------------- */
-
-/* Returns the backlog's index in the table of storms, and plans its review if it was empty. That
- * may invalidate pointers to storms. */
-uint32_t sw_backlog_open(struct sw_engine *e);
-/* Reports the red cases that have waited LONG_WAIT_DAYS for a visit to the teams of their townships
- * and county, on the day on which a case reaches that wait. */
-void sw_long_waits_report(struct sw_engine *e);
-/* Notifies the county of the number of cases that the backlog still holds, if there are any. */
-void sw_backlog_report(struct sw_engine *e);
+/* Releases all held notices of one case. If the first message about the case is among them, its
+ * deadline starts now. */
+void sw_storm_release_case(struct sw_engine *e, uint32_t index);
+/* Does the same before the case's turn, with a step that says `why`, if a storm holds the case. */
+void sw_storm_release_early(struct sw_engine *e, uint32_t index, const char *why);
+/* Drops a case's held notices that are obsolete. Returns true if one was its first message. */
+bool sw_storm_drop_obsolete(struct sw_engine *e, uint32_t index);
+/* Returns the next time of day at which storms drain. */
+sw_time sw_storm_next_morning(const struct sw_engine *e);
+/* Sets the time at which the storm with index `number` drains next. */
+void sw_storm_plan_drain(struct sw_engine *e, uint32_t number, sw_time at);
+/* Queues the timer of every undecided storm. */
+void sw_storms_restore_timers(struct sw_engine *e);
 
 /* ---- tasks.c ------------------------------------------------------------------------------ */
 
+/* Checks whether a storm holds tasks instead of alerts. Such a storm does not drain. */
+bool sw_storm_holds_tasks(const struct sw_engine *e, const struct sw_storm *s);
 /* Puts the tasks that a new day or new rules have raised on the task list, or holds them as a storm
  * if a rule has raised too many. Does nothing until every subject that is due today has been
  * evaluated. */

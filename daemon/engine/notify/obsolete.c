@@ -23,15 +23,14 @@ bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
            (n->kind == NOTICE_ESCALATE && sw_clock_is_held(c) && n->since > c->clock.paused);
 }
 
-/* Checks whether the notice is an order to visit that the visit budget may have delayed. It stands
+/* Checks whether the notice is an order to visit that a storm may have delayed. It stands
  * even if its cause has meanwhile grown too old for the rule, since nobody has seen the family. An
  * event or retraction that ends the cause closes the case instead. */
 static bool outlasts_cause(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
 
-    return e->rules->sending.visit_scope == VISITS_ALL && n->kind == NOTICE_ALERT &&
-           !sw_is_area(c->subject) && sw_case_waits(e, c);
+    return n->kind == NOTICE_ALERT && !sw_is_area(c->subject) && sw_case_waits(e, c);
 }
 
 /* Returns the reason why a notice is obsolete, as the text of a step, or an empty string if the

@@ -315,13 +315,10 @@ static void take_requests(struct sw_engine *e, bool counts)
 
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {
         struct fanout t = {.e = e, .is = *sw_notice_request_at(e, i)};
-        bool asks_for_visit = t.is.kind == NOTICE_ALERT && t.is.whom == NOTIFY_ALL;
 
         if (counts && sw_is_alert(t.is.kind) && t.is.kind != NOTICE_ADVISORY && !asks_again(e, i))
             sw_alerts_count(e, &t.is);
         handlers[t.is.whom](&t);
-        if (asks_for_visit)
-            sw_visit_want(e, t.is.index);
     }
     sw_notice_requests_clear(e);
 }

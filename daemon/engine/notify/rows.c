@@ -5,10 +5,10 @@
 #include <stdlib.h>
 
 const char *const sw_notice_kinds[] = {
-    "alert",        "rise",      "cause",   "withdrawn", "corrected",    "remind", "escalate",
-    "copy",         "handover",  "ask",     "question",  "advisory",     "ended",  "storm",
-    "backlog",      "long_wait", "witness", "owners",    "applications", "feed",   "reviews",
-    "review_ended", "restored",  "warning", "emergency", "confirmation", NULL};
+    "alert",   "rise",      "cause",        "withdrawn", "corrected", "remind",       "escalate",
+    "copy",    "handover",  "ask",          "question",  "advisory",  "ended",        "storm",
+    "witness", "owners",    "applications", "feed",      "reviews",   "review_ended", "restored",
+    "warning", "emergency", "confirmation", NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",   "morning", "overdue",
                                     "storm",   "silence", "turn",  "finished", NULL};
 
@@ -184,6 +184,7 @@ static const struct sw_member storm_columns[] = {
     STORM("red", red, IS_INT),
     STORM("discarded", discarded, IS_INT),
     WORDS("state", struct sw_storm, state, sw_storm_states),
+    STORM("drain_at", drain_at, IS_TIME),
 };
 
 static void persist_storm(struct sw_engine *e, uint64_t i)

@@ -5,7 +5,7 @@
  * evaluated. A wrong parameter then shows in the number of alerts, before any message has been
  * sent.
  *
- * The checks are, in order: the storm guard, the visit budget, silences, quiet hours, a similar
+ * The checks are, in order: the storm guard, silences, quiet hours, a similar
  * alert sent a moment ago, and the receiver's budget. One input handles a limited number of
  * notices, the most urgent first. Ticks follow at once for the rest. */
 #include "engine/evaluate/emergencies.h"
@@ -186,7 +186,8 @@ void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n)
     sw_notice_mark_dirty(e, n);
     sw_storm_leave(e, n);
     n->waits = WAIT_TURN;
-    n->holder = SW_NONE;
+    if (n->kind != NOTICE_STORM)
+        n->holder = SW_NONE;
     sw_send_queue_push(e, n);
 }
 
@@ -241,7 +242,7 @@ bool sw_notices_flush(struct sw_engine *e)
     struct sw_notify *m = e->notify;
     size_t steps;
 
-    sw_visits_follow(e);
+    sw_storms_follow(e);
     if (e->ctx.outage)
         return true;
     if (m->recheck && sw_engine_due(e) > e->today)
@@ -250,8 +251,6 @@ bool sw_notices_flush(struct sw_engine *e)
     if (is_any_ready(e)) {
         sw_notices_sort_new(e);
         sw_storm_guard(e);
-        sw_visit_budget_carry_over(e);
-        sw_visits_guard(e);
         queue_fresh(e);
     }
     steps = e->ctx.fx->steps.n;
@@ -320,11 +319,14 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
 
 void sw_notices_after_outage(struct sw_engine *e)
 {
-    sw_timer_set(e, e->notify->review_at, SW_TIMER_STORMS, 0);
+    sw_storms_restore_timers(e);
+    /* Levels and deadlines may have changed while the queue stood still. */
+    sw_send_queue_rebuild(e);
     for (uint32_t i = 0; i < e->notify->fresh.n; i++) {
         struct sw_notice *n = &e->notify->notices.at[e->notify->fresh.at[i]];
 
-        if (n->waits != WAIT_NOTHING || !(sw_is_preliminary(n->kind) || (sw_is_prompt(n->kind) && (n->to & TEAM_BIT) == 0)))
+        if (n->waits != WAIT_NOTHING ||
+            !(sw_is_preliminary(n->kind) || (sw_is_prompt(n->kind) && (n->to & TEAM_BIT) == 0)))
             continue;
         sw_notice_mark_dirty(e, n);
         n->missed = true;

@@ -2,11 +2,12 @@
  * usually does in a day.
  *
  * The usual number is the 90th percentile of the recent days that had alerts. Alerts beyond
- * `factor` times that number, and beyond `least`, are held: their cases open, but no message is
- * sent until a supervisor releases or discards the storm. The county is notified at once, and is
- * reminded by storm_review.c. Alerts caused by events are held from the moment the bound is passed.
- * Alerts caused by a new day, rule or parameter are counted before any is sent, and are held as a
- * whole.
+ * `factor` times that number, beyond `least`, and beyond twice the last month's busiest day are
+ * held: their cases open, but their messages wait until a supervisor releases or discards the
+ * storm, or until their turn comes (storm_queue.c). Alerts caused by events are held from the
+ * moment the bound is passed. Alerts caused by a new day, rule or parameter are counted before any
+ * is sent, and are held as a whole. The cases that a new county starts with are a storm too. An
+ * emergency is neither counted nor held.
  *
  * A local disaster is not a storm. That covers alerts caused by an event over the whole area, and
  * alerts caused by events that nearly all lie in one village or township. Each household has only
@@ -21,15 +22,46 @@ enum {
     DISASTER_DAYS = 7,
     /* A storm can be in the alerts of one rule or in the total of all rules. The minimum number of
      * alerts for the second kind is this many times that for the first. */
-    COUNTY_LEAST = 5
+    COUNTY_LEAST = 5,
+    /* A department's monthly table may raise this many times as many alerts as its last one. */
+    PEAK_FACTOR = 2,
+    /* The longest gap between two such tables, allowing for a week of holidays. */
+    PEAK_DAYS = 40
 };
 
-static uint32_t bound_of(const struct sw_engine *e, uint32_t rule, uint32_t usual)
+/* The rule name of the storm of go-live. It is not a valid name for a real rule. */
+#define GO_LIVE "*go-live"
+/* The rows of a file are separate inputs, so the county's text waits this long for the rest. */
+#define REPORT_DELAY (5 * 60 * SW_SECOND)
+
+/* Returns the most alerts that the rule raised on one of the last PEAK_DAYS. Held ones count if a
+ * supervisor has released their storm, on whichever day. */
+static uint32_t peak_of(struct sw_engine *e, uint32_t rule)
+{
+    const uint32_t name = sw_alerts_name(e, rule);
+    uint32_t peak = sw_alerts_peak(e, rule, PEAK_DAYS);
+
+    for (uint32_t i = sw_n_storms(e); i-- > 0;) {
+        const struct sw_storm *s = sw_storm_get(e, i);
+        const bool is_part = rule == SW_NONE && sw_rule_by_text(e, s->rule) != SW_NONE;
+
+        if (sw_local_day(e, s->at) < e->today - PEAK_DAYS)
+            break;
+        if (s->state == STORM_RELEASED && s->bound + s->held > peak &&
+            (is_part || s->rule == (rule == SW_NONE ? SW_NONE : name)))
+            peak = s->bound + s->held;
+    }
+    return peak;
+}
+
+static uint32_t bound_of(struct sw_engine *e, uint32_t rule, uint32_t usual)
 {
     const struct sw_sending *m = &e->rules->sending;
     double least = m->storm_least * (rule == SW_NONE ? COUNTY_LEAST : 1.0);
     double bound = m->storm_factor * usual;
+    double monthly = (double)PEAK_FACTOR * peak_of(e, rule);
 
+    bound = monthly > bound ? monthly : bound;
     return (uint32_t)(bound > least ? bound : least);
 }
 
@@ -70,13 +102,76 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule)
     return false;
 }
 
+/* ---- the county's text -------------------------------------------------------------------- */
+
+static struct sw_str report_text(struct sw_engine *e, uint32_t number)
+{
+    const struct sw_storm *s = &e->notify->storms.at[number];
+    const struct sw_pair pairs[] = {
+        {"rule", sw_storm_label(e, s)},
+        {"count", sw_arena_printf(&e->arena, "%u", s->left)},
+        {"usual", sw_arena_printf(&e->arena, "%u", s->usual)},
+        {"number", sw_arena_printf(&e->arena, "%u", number + 1)},
+    };
+
+    return sw_fill(e, e->rules->wording.text[TEXT_STORM_ALERT], pairs, SW_COUNTOF(pairs));
+}
+
+static struct sw_str report_event(struct sw_engine *e, uint32_t number)
+{
+    const struct sw_storm *s = &e->notify->storms.at[number];
+    struct sw_webhook hook;
+    struct sw_jw *w = sw_webhook_begin(e, &hook, "storm.held");
+
+    sw_jw_member_int(w, "storm", number + 1);
+    sw_jw_member(w, "rule", sw_storm_label(e, s));
+    sw_jw_member_int(w, "households", s->left);
+    sw_jw_member_int(w, "red", sw_storm_count(e, number).held[e->rules->n_levels]);
+    sw_jw_member_int(w, "usual", s->usual);
+    return sw_webhook_end(e, &hook);
+}
+
+/* Queues the county's notices of a new storm for the time `at`. They are worded again when sent. */
+static void queue_report(struct sw_engine *e, uint32_t number, sw_time at)
+{
+    const uint32_t first = sw_n_notices(e);
+
+    sw_notify_county(e, NOTICE_STORM, report_text(e, number), report_event(e, number));
+    for (uint32_t i = first; i < sw_n_notices(e); i++) {
+        struct sw_notice *n = &e->notify->notices.at[i];
+
+        n->holder = number;
+        if (at > e->now)
+            sw_notice_wait(e, n, WAIT_GROUP, at, SW_STR(""));
+    }
+}
+
+void sw_storm_report_send(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_storm *s = sw_storm_get(e, n->holder);
+    struct sw_str text = report_text(e, n->holder);
+
+    if (s->state != STORM_HELD || s->left == 0)
+        return;
+    if ((n->to & TEAM_BIT) != 0)
+        text = sw_webhook_add_text(e, report_event(e, n->holder), text);
+    sw_send_text(e, n->to, SW_NONE, sw_notice_kinds[NOTICE_STORM], text);
+}
+
 /* ---- holding ------------------------------------------------------------------------------ */
+
+bool sw_storm_is_go_live(const struct sw_engine *e, const struct sw_storm *s)
+{
+    return s->rule != SW_NONE && sw_str_is(sw_registry_text(&e->registry, s->rule), GO_LIVE);
+}
 
 struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s)
 {
     uint32_t rule = sw_rule_by_text(e, s->rule);
     uint32_t of_tasks = sw_tasks_rule(e, s);
 
+    if (sw_storm_is_go_live(e, s))
+        return SW_STR("启用前的存量");
     if (of_tasks != SW_NONE)
         return sw_arena_printf(&e->arena, "%.*s（待办）",
                                SW_STR_ARG(e->rules->rule[of_tasks].label));
@@ -85,32 +180,53 @@ struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s)
                               : e->rules->rule[rule].label;
 }
 
-uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule)
+/* Returns the index of today's undecided storm with this rule name, or SW_NONE. */
+static uint32_t find_storm(const struct sw_engine *e, uint32_t name)
 {
-    struct sw_notify *m = e->notify;
-    const struct sw_zone *zone = e->rules->schema->zone;
-    uint32_t name = rule == SW_NONE ? SW_NONE : sw_alerts_name(e, rule);
-    uint32_t usual = sw_alerts_usual(e, rule);
+    for (uint32_t i = sw_n_storms(e); i-- > 0;) {
+        const struct sw_storm *s = sw_storm_get(e, i);
 
-    for (uint32_t i = m->storms.n; i-- > 0;) {
-        if (m->storms.at[i].state == STORM_HELD && m->storms.at[i].rule == name &&
-            sw_zone_day(zone, m->storms.at[i].at) == sw_zone_day(zone, e->now))
+        if (s->state == STORM_HELD && s->rule == name &&
+            sw_local_day(e, s->at) == sw_local_day(e, e->now))
             return i;
     }
-    *SW_ADD(m->storms) = (struct sw_storm){.at = e->now,
-                                           .rule = name,
-                                           .by = SW_NONE,
-                                           .reason = SW_NONE,
-                                           .usual = usual,
-                                           .bound = bound_of(e, rule, usual)};
-    return m->storms.n - 1;
+    return SW_NONE;
 }
 
-bool sw_storm_hold(struct sw_engine *e, struct sw_notice *n, uint32_t number, struct sw_str why)
+static uint32_t add_storm(struct sw_engine *e, uint32_t name, sw_time drain_at)
+{
+    const uint32_t number = sw_n_storms(e);
+
+    *SW_ADD(e->notify->storms) =
+        (struct sw_storm){.at = e->now, .rule = name, .by = SW_NONE, .reason = SW_NONE};
+    sw_storm_plan_drain(e, number, drain_at);
+    return number;
+}
+
+uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule, bool is_complete)
+{
+    const uint32_t name = rule == SW_NONE ? SW_NONE : sw_alerts_name(e, rule);
+    uint32_t number = find_storm(e, name);
+    struct sw_storm *s;
+
+    if (number != SW_NONE)
+        return number;
+    number = add_storm(e, name, sw_storm_next_morning(e));
+    s = &e->notify->storms.at[number];
+    s->usual = sw_alerts_usual(e, rule);
+    s->bound = bound_of(e, rule, s->usual);
+    queue_report(e, number, is_complete ? e->now : e->now + REPORT_DELAY);
+    return number;
+}
+
+/* Holds one notice. Returns true if the storm held no notice of that case yet. */
+static bool hold_notice(struct sw_engine *e, struct sw_notice *n, uint32_t number,
+                        struct sw_str why)
 {
     struct sw_storm *s = &e->notify->storms.at[number];
     bool is_new;
 
+    sw_storm_leave(e, n);
     n->holder = number;
     sw_mark_dirty(e, TABLE_STORM, number);
     is_new = !sw_notice_has_held_sibling(e, n, WAIT_STORM);
@@ -119,35 +235,87 @@ bool sw_storm_hold(struct sw_engine *e, struct sw_notice *n, uint32_t number, st
         s->held++;
         s->red += sw_level_is_urgent(e, sw_notice_level(e, n));
     }
-    if (sw_is_first(n->kind) || n->kind == NOTICE_RISE)
-        /* Pause the case's deadline, which must not run before a cadre has been notified of it. */
-        sw_clock_pause(e, n->index, SW_TIME_NEVER);
+    /* Pause the case's deadline, which must not run before a cadre has been notified of it. */
+    if ((sw_is_first(n->kind) || n->kind == NOTICE_RISE) &&
+        sw_clock_pause(e, n->index, SW_TIME_NEVER))
+        sw_case_changed(e, n->index);
     sw_notice_wait(e, n, WAIT_STORM, SW_TIME_NEVER, why);
     return is_new;
 }
 
-/* Holds a notice in today's storm for the rule. */
-static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
+/* Holds the notice `first`, the new alerts and copies of its case, and what another storm holds of
+ * it, so that they leave together. Returns true if the case is new to the storm. */
+static bool hold_case(struct sw_engine *e, uint32_t first, uint32_t number, struct sw_str why)
 {
-    uint32_t number = sw_storm_of(e, rule);
+    struct sw_notice *at = e->notify->notices.at;
+    const bool is_new = hold_notice(e, &at[first], number, why);
+
+    for (uint32_t i = sw_case_at(e, at[first].index)->notices; i != SW_NONE; i = at[i].next) {
+        const bool reports_risk = sw_is_alert(at[i].kind) || at[i].kind == NOTICE_COPY;
+
+        if ((at[i].waits == WAIT_NOTHING && reports_risk) ||
+            (at[i].waits == WAIT_STORM && at[i].holder != number))
+            hold_notice(e, &at[i], number, why);
+    }
+    return is_new;
+}
+
+/* Holds the case of notice `i` in today's storm for the rule. Invalidates pointers to notices. */
+static void hold(struct sw_engine *e, uint32_t i, uint32_t rule)
+{
+    uint32_t number = sw_storm_of(e, rule, sw_notice_get(e, i)->by_time);
     const struct sw_storm *s = &e->notify->storms.at[number];
     struct sw_str why = sw_arena_printf(
-        &e->arena, "预警激增%u：%.*s今日%u户，平常一天%u户，暂扣待县里放行", number + 1,
+        &e->arena, "预警激增%u：%.*s今日%u户，平常一天%u户，暂扣待县里放行或排队发出", number + 1,
         SW_STR_ARG(sw_storm_label(e, s)), sw_alerts_of(e, rule)->n, s->usual);
 
-    if (!sw_storm_hold(e, n, number, why))
+    if (!hold_case(e, i, number, why))
         return;
     sw_alerts_edit(e, rule)->held++;
     if (rule < OF_CORRECTIONS)
         sw_alerts_edit(e, SW_NONE)->held++;
 }
 
+/* Returns the index of the storm of go-live, starting it if needed. It begins to drain at once. */
+static uint32_t go_live_storm(struct sw_engine *e)
+{
+    const uint32_t name = sw_intern_add(&e->registry.texts, SW_STR(GO_LIVE));
+    uint32_t number = find_storm(e, name);
+
+    if (number == SW_NONE) {
+        number = add_storm(e, name, e->ctx.received);
+        queue_report(e, number, e->ctx.received + REPORT_DELAY);
+    }
+    return number;
+}
+
+void sw_storm_hold_go_live(struct sw_engine *e)
+{
+    struct sw_notify *m = e->notify;
+    uint32_t n_others = 0;
+
+    sw_notify_take_uncounted(e);
+    sw_notices_sort_new(e);
+    for (uint32_t k = 0; k < m->fresh.n; k++) {
+        const uint32_t i = m->fresh.at[k];
+        const struct sw_notice *n = sw_notice_get(e, i);
+
+        if (n->waits == WAIT_NOTHING && sw_is_first(n->kind) && !sw_is_emergency(e, n->index))
+            hold_case(e, i, go_live_storm(e),
+                      SW_STR("启用前就有的存量预警，按本乡镇的入户名额排队发出"));
+        else if (n->waits == WAIT_NOTHING)
+            m->fresh.at[n_others++] = i;
+    }
+    m->fresh.n = n_others;
+}
+
 bool sw_storm_is_too_much(struct sw_engine *e, uint32_t rule)
 {
     const struct sw_alerts *a = sw_alerts_of(e, rule);
+    const uint32_t n = a->n - (rule == SW_NONE ? a->held : 0);
 
-    return !a->released &&
-           a->n - (rule == SW_NONE ? a->held : 0) > bound_of(e, rule, sw_alerts_usual(e, rule));
+    return !a->released && n > (uint32_t)e->rules->sending.storm_least &&
+           n > bound_of(e, rule, sw_alerts_usual(e, rule));
 }
 
 static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
@@ -155,7 +323,8 @@ static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
     return n->waits == WAIT_NOTHING && sw_notice_is_ready(e, n) && n->index != SW_NONE &&
            !n->waited &&
            (sw_is_alert(n->kind) ? n->rule != SW_NONE && !n->of_disaster
-                                 : sw_is_correction(n->kind) && n->by_time);
+                                 : sw_is_correction(n->kind) && n->by_time) &&
+           !sw_is_emergency(e, n->index);
 }
 
 /* Adds to today's alert counts the cases that have a new notice which withdraws or corrects an
@@ -176,84 +345,67 @@ static void count_corrections(struct sw_engine *e)
     }
 }
 
-static struct sw_str storm_event(struct sw_engine *e, uint32_t number)
-{
-    const struct sw_storm *s = &e->notify->storms.at[number];
-    struct sw_webhook hook;
-    struct sw_jw *w = sw_webhook_begin(e, &hook, "storm.held");
+/* Whether a rule's alerts nearly all lie in one village or township. */
+enum spread { SPREAD_UNKNOWN, SPREAD_WIDE, SPREAD_LOCAL };
 
-    sw_jw_member_int(w, "storm", number + 1);
-    sw_jw_member(w, "rule", sw_storm_label(e, s));
-    sw_jw_member_int(w, "households", s->held);
-    sw_jw_member_int(w, "red", s->red);
-    sw_jw_member_int(w, "usual", s->usual);
-    return sw_webhook_end(e, &hook);
+/* Checks whether the notice is an orange or red alert that no change of rules has caused. It never
+ * waits because of other rules' alerts. */
+static bool is_ordinary_and_serious(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return !n->by_standard && sw_level_is_serious(e, sw_notice_level(e, n));
 }
 
-static void notify_county(struct sw_engine *e, uint32_t number)
+/* Holds the case of the new notice `i` if it is part of a flood. `spread` caches an enum spread for
+ * each rule. */
+static void guard(struct sw_engine *e, uint32_t i, uint8_t *spread)
 {
-    const struct sw_storm *s = &e->notify->storms.at[number];
-    const struct sw_pair pairs[] = {
-        {"rule", sw_storm_label(e, s)},
-        {"count", sw_arena_printf(&e->arena, "%u", s->held)},
-        {"usual", sw_arena_printf(&e->arena, "%u", s->usual)},
-        {"number", sw_arena_printf(&e->arena, "%u", number + 1)},
-    };
+    const struct sw_notice *n = sw_notice_get(e, i);
+    bool by_rule;
 
-    sw_notify_county(e, NOTICE_STORM,
-                     sw_fill(e, e->rules->wording.text[TEXT_STORM_ALERT], pairs, SW_COUNTOF(pairs)),
-                     storm_event(e, number));
+    if (sw_is_correction(n->kind)) {
+        if (sw_storm_is_too_much(e, OF_CORRECTIONS))
+            hold(e, i, OF_CORRECTIONS);
+        return;
+    }
+    by_rule = sw_storm_is_too_much(e, n->rule);
+    if (!by_rule && (is_ordinary_and_serious(e, n) || !sw_storm_is_too_much(e, SW_NONE)))
+        return;
+    if (spread[n->rule] == SPREAD_UNKNOWN) {
+        const bool are_many = sw_alerts_of(e, n->rule)->n > (uint32_t)e->rules->sending.storm_least;
+
+        spread[n->rule] = are_many && sw_alerts_are_local(e, n->rule) ? SPREAD_LOCAL : SPREAD_WIDE;
+    }
+    if (n->by_standard || spread[n->rule] == SPREAD_WIDE)
+        hold(e, i, by_rule ? n->rule : SW_NONE);
 }
 
-void sw_storms_notify(struct sw_engine *e, uint32_t from)
+/* Keeps a held case's notices together when it gets one that is no part of a flood. A new alert
+ * releases the case, and a question to one more informant waits with it. */
+static void keep_together(struct sw_engine *e, struct sw_notice *n)
 {
-    if (from < e->notify->storms.n)
-        sw_storm_review_plan(e);
-    for (; from < e->notify->storms.n; from++)
-        notify_county(e, from);
+    uint32_t number;
+
+    if (n->waits != WAIT_NOTHING || !sw_is_alert(n->kind) || !sw_notice_is_ready(e, n))
+        return;
+    number = sw_storm_holding(e, n->index);
+    if (!sw_is_preliminary(n->kind))
+        sw_storm_release_early(e, n->index, "有了新情况");
+    else if (sw_is_held(e, n->index) && sw_storm_get(e, number)->state == STORM_HELD)
+        hold_notice(e, n, number, SW_STR(""));
 }
 
 void sw_storm_guard(struct sw_engine *e)
 {
-    enum { UNKNOWN, NO, YES };
     struct sw_notify *m = e->notify;
-    uint32_t storms = m->storms.n;
-    /* Caches for each rule whether its alerts nearly all lie in one village or township. Such
-     * alerts are a local disaster and are not held. */
-    uint8_t *local = NULL;
-    /* The case whose notice a storm held last. Holding it may bring the county's total of alerts
-     * back below the threshold for a storm, but the case's other notices must be held too. */
-    uint32_t held = SW_NONE;
+    uint8_t *spread = SW_ARENA_ARRAY(&e->arena, uint8_t, e->rules->n_rules + 1);
 
     count_corrections(e);
     for (uint32_t i = 0; i < m->fresh.n && e->rules->sending.storm_factor != 0; i++) {
-        struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
-        bool by_rule;
-
-        if (!is_guarded(e, n))
-            continue;
-        if (sw_is_correction(n->kind)) {
-            if (sw_storm_is_too_much(e, OF_CORRECTIONS))
-                hold(e, n, OF_CORRECTIONS);
-            continue;
-        }
-        by_rule = sw_storm_is_too_much(e, n->rule);
-        if (!by_rule && n->index != held && !sw_storm_is_too_much(e, SW_NONE))
-            continue;
-        if (local == NULL)
-            local = SW_ARENA_ARRAY(&e->arena, uint8_t, e->rules->n_rules);
-        if (local[n->rule] == UNKNOWN)
-            local[n->rule] =
-                sw_alerts_of(e, n->rule)->n > (uint32_t)e->rules->sending.storm_least &&
-                        sw_alerts_are_local(e, n->rule)
-                    ? YES
-                    : NO;
-        if (!n->by_standard && local[n->rule] == YES)
-            continue;
-        hold(e, n, by_rule ? n->rule : SW_NONE);
-        held = n->index;
+        if (is_guarded(e, sw_notice_get(e, m->fresh.at[i])))
+            guard(e, m->fresh.at[i], spread);
     }
-    sw_storms_notify(e, storms);
+    for (uint32_t i = 0; i < m->fresh.n; i++)
+        keep_together(e, &m->notices.at[m->fresh.at[i]]);
 }
 
 /* ---- releasing and discarding ------------------------------------------------------------- */
@@ -277,12 +429,12 @@ static void dismiss(struct sw_engine *e, uint32_t index)
         sw_level_set(e, c->subject, 0);
 }
 
-/* Finishes a storm's hold on a case about which no message has been sent. With `discard` the case
- * is closed, if the workflow allows that; otherwise its deadline starts to run. */
-static void end_case(struct sw_engine *e, uint32_t index, bool discard)
+/* Closes a held case about which no message has been sent. If the workflow does not allow that,
+ * starts its deadline. */
+static void end_case(struct sw_engine *e, uint32_t index)
 {
-    if (discard && e->rules->workflow->move[sw_case_at(e, index)->state][ON_DISCARDED].next !=
-                       WORKFLOW_REFUSED)
+    if (e->rules->workflow->move[sw_case_at(e, index)->state][ON_DISCARDED].next !=
+        WORKFLOW_REFUSED)
         sw_case_by_engine(e, index, ON_DISCARDED);
     else
         sw_clock_resume(e, index);
@@ -316,10 +468,11 @@ void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
 
 static void hold_again(struct sw_engine *e, uint32_t number)
 {
-    sw_mark_dirty(e, TABLE_STORM, number);
-    e->notify->storms.at[number].state = STORM_HELD;
-    e->notify->storms.at[number].ended = 0;
-    sw_storm_review_plan(e);
+    struct sw_storm *s = &e->notify->storms.at[number];
+
+    s->state = STORM_HELD;
+    s->ended = 0;
+    sw_storm_plan_drain(e, number, s->drain_at > e->now ? s->drain_at : sw_storm_next_morning(e));
 }
 
 void sw_storms_end(struct sw_engine *e)
@@ -341,42 +494,18 @@ void sw_storms_end(struct sw_engine *e)
     }
 }
 
-/* Drops a case's held notices that new rules have made obsolete. The case is closed if it has no
- * cause left and no message about it was sent. */
+/* Adapts a held case to new rules, which may have made it an emergency or its notices obsolete. The
+ * case is closed if it has no cause left and no message about it was sent. */
 static void recheck_case(struct sw_engine *e, uint32_t index)
 {
-    struct sw_notice *at = e->notify->notices.at;
-    bool is_unknown = false;
-
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM && sw_notice_drop_if_obsolete(e, &at[i]))
-            is_unknown = is_unknown || sw_is_first(at[i].kind);
-    }
-    if (is_unknown && !sw_has_causes(e, sw_case_at(e, index)->subject))
-        end_case(e, index, true);
-}
-
-void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
-{
-    struct sw_notice *at = e->notify->notices.at;
-    bool is_backlog = sw_is_backlog(e, sw_storm_get(e, number));
-    /* true if the storm held the first message about the case, so that nobody knows of it yet */
-    bool is_unknown = false;
-
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits != WAIT_STORM || at[i].holder != number)
-            continue;
-        is_unknown = is_unknown || sw_is_first(at[i].kind);
-        /* This morning's questions to informants have been sent already. Mark a question from the
-         * backlog as missed, so that it does not wait until the next morning. */
-        at[i].missed |= is_backlog && at[i].kind == NOTICE_QUESTION;
-        sw_notice_make_due(e, &at[i]);
-    }
-    if (is_unknown)
-        end_case(e, index, false);
-    /* The cadre may have changed while the case was held. The new one has no notice yet. */
-    if (is_backlog && sw_case_at(e, index)->acting != sw_case_at(e, index)->notified)
-        sw_handover_at(e, e->now);
+    if (sw_is_emergency(e, index))
+        sw_storm_release_early(e, index, "紧急情况");
+    if (!sw_storm_drop_obsolete(e, index) || sw_is_held(e, index))
+        return;
+    if (sw_has_causes(e, sw_case_at(e, index)->subject))
+        sw_handover_at(e, e->now); /* the receivers have left, so notify their successor */
+    else
+        end_case(e, index);
 }
 
 /* Checks whether discarding the storm `number` must leave this case held: it is above the lowest
@@ -402,11 +531,9 @@ static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, 
                           const char *decision)
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
-    const char *name =
-        sw_is_backlog(e, s) ? "排队的预警" : sw_arena_printf(&e->arena, "预警激增%u", number + 1).p;
 
     sw_step_by(e, index, step, sw_registry_text(&e->registry, s->by),
-               sw_arena_printf(&e->arena, "%s%s：%.*s", name, decision,
+               sw_arena_printf(&e->arena, "预警激增%u%s：%.*s", number + 1, decision,
                                SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
 }
 
@@ -430,7 +557,7 @@ static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
     if (sw_case_at(e, index)->closed == SW_DAY_NEVER)
         dismiss(e, index);
     if (is_unknown)
-        end_case(e, index, true);
+        end_case(e, index);
 }
 
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)
@@ -441,19 +568,20 @@ void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)
         recheck_case(e, n->index);
     } else if (state == STORM_RELEASED) {
         note_decision(e, n->index, n->holder, STEP_RELEASED, "放行");
-        sw_visit_release(e, n->index, n->holder);
+        sw_storm_release_case(e, n->index);
     } else if (!is_spared(e, n->index, n->holder)) {
         discard_case(e, n->index, n->holder);
     }
 }
 
-/* Checks whether `n` is the first of its case's notices that its storm holds. This lets callers
- * count each case once. */
-static bool is_first(const struct sw_engine *e, const struct sw_notice *n)
+bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notify->notices.at;
-    uint32_t i = sw_case_at(e, n->index)->notices;
+    uint32_t i;
 
+    if (n->waits != WAIT_STORM)
+        return false;
+    i = sw_case_at(e, n->index)->notices;
     while (at[i].waits != WAIT_STORM || at[i].holder != n->holder)
         i = at[i].next;
     return &at[i] == n;
@@ -467,7 +595,7 @@ struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number
     for (uint32_t i = 0; i < m->notices.n; i++) {
         const struct sw_notice *n = &m->notices.at[i];
 
-        if (n->waits != WAIT_STORM || n->holder != number || !is_first(e, n))
+        if (n->holder != number || !sw_notice_is_first_held(e, n))
             continue;
         counts.held[sw_notice_level(e, n)]++;
         counts.spared[sw_notice_level(e, n)] += is_spared(e, n->index, number);
@@ -480,13 +608,14 @@ void sw_storms_loaded(struct sw_engine *e)
     struct sw_notify *m = e->notify;
 
     for (uint32_t i = 0; i < m->notices.n; i++) {
-        if (m->notices.at[i].waits == WAIT_STORM)
-            m->storms.at[m->notices.at[i].holder].left += is_first(e, &m->notices.at[i]);
+        if (sw_notice_is_first_held(e, &m->notices.at[i]))
+            m->storms.at[m->notices.at[i].holder].left++;
     }
     sw_tasks_loaded(e);
 }
 
-void sw_storm_end(struct sw_engine *e, uint32_t number, bool release)
+/* Releases or discards everything that a storm holds. */
+static void decide(struct sw_engine *e, uint32_t number, bool release)
 {
     struct sw_storm *s = &e->notify->storms.at[number];
     uint32_t rule = sw_rule_by_text(e, s->rule);
@@ -498,8 +627,6 @@ void sw_storm_end(struct sw_engine *e, uint32_t number, bool release)
         sw_local_day(e, s->at) == e->notify->alerts_day)
         sw_alerts_edit(e, rule)->released = true;
     sw_tasks_end(e, s, release);
-    if (release && !sw_is_backlog(e, s))
-        sw_visits_grant_storm(e, number);
     queue_held(e, number);
 }
 
@@ -517,7 +644,7 @@ static bool reopen(struct sw_engine *e, const struct sw_notice *first)
     const struct sw_workflow *l = e->rules->workflow;
     const struct sw_case *c = sw_case_at(e, first->index);
     const struct sw_subject *st = sw_subject_of(e, c->subject);
-    bool asks = first->kind == NOTICE_QUESTION && l->asking != WORKFLOW_REFUSED;
+    bool asks = sw_is_preliminary(first->kind) && l->asking != WORKFLOW_REFUSED;
     uint8_t state = asks ? l->asking : l->start;
 
     if (!sw_is_first(first->kind) || c->outcome != l->move[state][ON_DISCARDED].outcome ||
@@ -552,7 +679,6 @@ static void restore_case(struct sw_engine *e, const struct sw_notice *first, uin
     if (!is_back)
         return;
     sw_notices_relink(e, index);
-    sw_visit_want(e, index);
     if (sw_is_alert(first->kind))
         sw_case_mark_notified(e, index, first->kind == NOTICE_ALERT || first->kind == NOTICE_RISE);
     note_decision(e, index, number, STEP_HELD, "撤回作废，重新扣住");
@@ -587,9 +713,6 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     s = &e->notify->storms.at[number];
-    if (sw_is_backlog(e, s))
-        return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
-                         SW_STR_ARG(env->subject));
     if (undo && s->discarded == 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("storm %u has no discarded cases to bring back"),
                          number + 1);
@@ -601,6 +724,6 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
     if (undo)
         undo_discard(e, number);
     else
-        sw_storm_end(e, number, sw_str_is(env->type, SW_STORM_RELEASE));
+        decide(e, number, sw_str_is(env->type, SW_STORM_RELEASE));
     return SW_VERDICT_ACCEPTED;
 }

@@ -15,7 +15,7 @@ struct sw_str sw_tasks_name(struct sw_engine *e, uint32_t rule)
     return sw_arena_printf(&e->arena, PREFIX "%.*s", SW_STR_ARG(e->rules->rule[rule].name));
 }
 
-static bool holds_tasks(const struct sw_engine *e, const struct sw_storm *s)
+bool sw_storm_holds_tasks(const struct sw_engine *e, const struct sw_storm *s)
 {
     return s->rule != SW_NONE &&
            sw_str_starts(sw_registry_text(&e->registry, s->rule), SW_STR(PREFIX));
@@ -25,8 +25,9 @@ uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s)
 {
     struct sw_str name = s->rule == SW_NONE ? SW_STR("") : sw_registry_text(&e->registry, s->rule);
 
-    return holds_tasks(e, s) ? sw_rule_find(e->rules, sw_str_sub(name, strlen(PREFIX), name.n))
-                             : SW_NONE;
+    return sw_storm_holds_tasks(e, s)
+               ? sw_rule_find(e->rules, sw_str_sub(name, strlen(PREFIX), name.n))
+               : SW_NONE;
 }
 
 static void each_hit(struct sw_engine *e,
@@ -88,7 +89,7 @@ static void publish_tasks(struct sw_engine *e, uint32_t rule, sw_time since, uin
 
 static void hold(struct sw_engine *e, uint32_t rule, uint32_t n)
 {
-    uint32_t number = sw_storm_of(e, OF_TASKS + rule);
+    uint32_t number = sw_storm_of(e, OF_TASKS + rule, true);
     struct sw_storm *s = &e->notify->storms.at[number];
 
     sw_mark_dirty(e, TABLE_STORM, number);
@@ -107,7 +108,7 @@ static void recount(struct sw_engine *e, const uint32_t *held)
         struct sw_storm *s = &m->storms.at[i];
         uint32_t rule = sw_tasks_rule(e, s);
 
-        if (s->state != STORM_HELD || !holds_tasks(e, s))
+        if (s->state != STORM_HELD || !sw_storm_holds_tasks(e, s))
             continue;
         s->left = rule == SW_NONE ? 0 : held[rule];
     }
@@ -127,7 +128,6 @@ void sw_tasks_loaded(struct sw_engine *e)
 
 void sw_tasks_guard(struct sw_engine *e)
 {
-    uint32_t storms = e->notify->storms.n;
     uint32_t *n;
     uint32_t *to;
     SW_ROWS(uint32_t) with_new = {0}; /* the households that have new tasks */
@@ -157,7 +157,6 @@ void sw_tasks_guard(struct sw_engine *e)
         set_new_states(e, with_new.at[i], to);
     free(with_new.at);
     recount(e, n + e->rules->n_rules);
-    sw_storms_notify(e, storms);
 }
 
 /* Sets the state of the hit's task to to[1], if the hit belongs to the rule to[0] and a storm holds

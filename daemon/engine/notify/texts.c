@@ -374,10 +374,9 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
  * their case is red. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
-    static const char *const later[] = {"remind",  "escalate",     "copy",      "handover",
-                                        "owners",  "feed",         "ended",     "overdue",
-                                        "backlog", "long_wait",    "applicant", "applications",
-                                        "reviews", "review_ended", "restored",  "weekly"};
+    static const char *const later[] = {
+        "remind",  "escalate",  "copy",         "handover", "owners",       "feed",     "ended",
+        "overdue", "applicant", "applications", "reviews",  "review_ended", "restored", "weekly"};
 
     for (size_t i = 0; i < SW_COUNTOF(later); i++) {
         if (sw_str_is(kind, later[i]))
@@ -484,6 +483,8 @@ void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
 
     if (n->kind == NOTICE_CONFIRMATION)
         sw_confirmation_send(e, n->to);
+    else if (n->kind == NOTICE_STORM)
+        sw_storm_report_send(e, n);
     else if (n->index == SW_NONE)
         send_to(e, n->to, 0, kind, sw_str(n->text));
     else

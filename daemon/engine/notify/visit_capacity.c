@@ -18,7 +18,7 @@ static void add_workload(const struct sw_engine *e, uint32_t household, struct w
         (v.day < monday ? w->last_week : w->this_week)[v.route]++;
     if (sw_awaits_alert_visit(e, household)) {
         w->this_week[BY_ALERT]++;
-        w->has_backlog |= sw_is_in_backlog(e, sw_open_case(e, household));
+        w->has_backlog |= sw_is_held(e, sw_open_case(e, household));
     }
 }
 

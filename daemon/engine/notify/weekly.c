@@ -57,8 +57,7 @@ bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c)
 
 static bool is_held_back(const struct sw_engine *e, uint32_t index)
 {
-    return index != SW_NONE &&
-           (sw_case_at(e, index)->visit_wanted != 0 || sw_is_withheld(e, index));
+    return index != SW_NONE && sw_is_withheld(e, index);
 }
 
 /* Checks whether the notice's case waits for its receiver, who either handles the case, or works in

@@ -1,4 +1,4 @@
-/* held_alerts.c - alerts that a storm, the visit budget or a restore holds back. */
+/* held_alerts.c - alerts that a storm or a restore holds back. */
 #include "engine/review/review.h"
 
 static void each_storm(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
@@ -8,7 +8,7 @@ static void each_storm(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
         struct sw_review_item entry = sw_queue_entry(e, "storm");
 
         entry.key = i;
-        if (s->state == STORM_HELD && !sw_is_backlog(e, s))
+        if (s->state == STORM_HELD)
             sw_queue_count(&entry, s->left, s->at);
         sw_queue_visit(&entry, 1, visit, ctx);
     }
@@ -32,51 +32,6 @@ const struct sw_review_kind sw_storm_review = {
     .is_urgent = true,
     .describe = describe_storm,
     .each = each_storm,
-};
-
-static void count_backlog(const struct sw_engine *e, struct sw_review_item *entry)
-{
-    const uint32_t i = sw_backlog_find(e);
-
-    if (i != SW_NONE)
-        sw_queue_count(entry, sw_storm_get(e, i)->left, sw_storm_get(e, i)->at);
-}
-
-const struct sw_review_kind sw_backlog_review = {
-    .name = "backlog",
-    .label = "入户排队",
-    .permission = SW_PERMISSION_RESOLVE,
-    .remind_after_days = 4,
-    .describe = sw_queue_describe,
-    .counted = "户排队等入户名额，正分批发出",
-    .count = count_backlog,
-};
-
-static void each_long_wait(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
-{
-    const struct sw_ranking r = sw_waiting_red(e);
-    struct sw_review_item *entry = sw_queue_entries_by_area(e, "long_wait");
-
-    for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++) {
-        if (w->days >= LONG_WAIT_DAYS && w->township != SW_NONE)
-            sw_queue_count(&entry[w->township], 1, sw_notice_get(e, w->notice)->since);
-    }
-    sw_queue_visit(entry, sw_area_count(e), visit, ctx);
-}
-
-static struct sw_str describe_long_wait(struct sw_engine *e, const struct sw_review_item *item)
-{
-    return sw_arena_printf(&e->arena, "%u户%.*s久等未派，请加派人手或调高入户名额", item->count,
-                           SW_STR_ARG(e->rules->level[e->rules->n_levels].label));
-}
-
-const struct sw_review_kind sw_long_wait_review = {
-    .name = "long_wait",
-    .label = "排队过久",
-    .permission = SW_PERMISSION_MANAGE,
-    .remind_after_days = LONG_WAIT_DAYS + 1,
-    .describe = describe_long_wait,
-    .each = each_long_wait,
 };
 
 static void count_restore(const struct sw_engine *e, struct sw_review_item *entry)

@@ -19,7 +19,6 @@
     KIND(application) \
     KIND(large_bill) \
     KIND(unowned_case) \
-    KIND(long_wait) \
     KIND(clock) \
     KIND(effect) \
     KIND(handover) \
@@ -43,8 +42,7 @@
     KIND(unowned_household) \
     KIND(feed) \
     KIND(full_list) \
-    KIND(backlog) \
-    KIND(stranger) \
+    KIND(stranger)
 
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT) \

@@ -1,5 +1,5 @@
 /* visit_budget.c - the review item for a smaller visit budget, which makes serious cases wait
- * longer in the backlog.
+ * longer in a storm.
  *
  * The engine cannot activate rules, so the call that approves the item goes on to change the
  * setting (api/nouns/setting.c). If that fails, the item keeps waiting. Its details are the
@@ -12,13 +12,12 @@ enum { WORKDAYS = 5 };
 
 struct budget {
     int64_t visits; /* 0 if it is not valid */
-    bool is_weekly, covers_all;
+    bool is_weekly;
 };
 
 static struct budget read_budget(const struct sw_json *value)
 {
-    struct budget b = {.is_weekly = sw_str_is(sw_json_text(value, "period"), "week"),
-                       .covers_all = !sw_str_is(sw_json_text(value, "scope"), "held")};
+    struct budget b = {.is_weekly = sw_str_is(sw_json_text(value, "period"), "week")};
 
     if (!sw_str_int(sw_json_word(value, "per_township"), &b.visits) || b.visits < 0 ||
         b.visits > INT32_MAX)
@@ -30,8 +29,7 @@ static struct budget active_budget(const struct sw_engine *e)
 {
     const struct sw_sending *m = &e->rules->sending;
 
-    return (struct budget){m->visits_per_township, m->visit_period == VISITS_PER_WEEK,
-                           m->visit_scope == VISITS_ALL};
+    return (struct budget){m->visits_per_township, m->visit_period == VISITS_PER_WEEK};
 }
 
 static int64_t per_week(struct budget b)
@@ -43,8 +41,7 @@ bool sw_budget_needs_review(const struct sw_engine *e, const struct sw_json *val
 {
     const struct budget now = active_budget(e), wanted = read_budget(value);
 
-    return !e->ctx.backfill &&
-           (per_week(wanted) < per_week(now) || (wanted.covers_all && !now.covers_all));
+    return !e->ctx.backfill && per_week(wanted) < per_week(now);
 }
 
 enum sw_verdict sw_budget_propose(struct sw_engine *e, const struct sw_envelope *env)
@@ -60,18 +57,15 @@ enum sw_verdict sw_budget_propose(struct sw_engine *e, const struct sw_envelope 
         sw_review_end(e, earlier, SW_REVIEW_OBSOLETE, SW_STR(""));
     draft.author = sw_author_account(e);
     sw_review_add(e, draft,
-                  sw_arena_printf(&e->arena,
-                                  "{\"per_township\":%lld,\"period\":\"%s\",\"scope\":\"%s\"}",
-                                  (long long)b.visits, b.is_weekly ? "week" : "day",
-                                  b.covers_all ? "all" : "held"),
+                  sw_arena_printf(&e->arena, "{\"per_township\":%lld,\"period\":\"%s\"}",
+                                  (long long)b.visits, b.is_weekly ? "week" : "day"),
                   SW_STR(""));
     return SW_VERDICT_ACCEPTED;
 }
 
 static const char *words_for(struct sw_engine *e, struct budget b)
 {
-    return sw_arena_printf(&e->arena, "每%s%lld户%s", b.is_weekly ? "周" : "天",
-                           (long long)b.visits, b.covers_all ? "" : "，只管激增和存量")
+    return sw_arena_printf(&e->arena, "每%s%lld户", b.is_weekly ? "周" : "天", (long long)b.visits)
         .p;
 }
 
@@ -96,8 +90,7 @@ void sw_budget_follow_activation(struct sw_engine *e)
     if (e->ctx.replaying || item == NULL || item->state != SW_REVIEW_WAITING)
         return;
     wanted = read_budget(sw_review_details(e, item->details));
-    if (wanted.visits == now.visits && wanted.is_weekly == now.is_weekly &&
-        wanted.covers_all == now.covers_all)
+    if (wanted.visits == now.visits && wanted.is_weekly == now.is_weekly)
         sw_review_carried_out(e, item);
 }
 

@@ -32,7 +32,6 @@ enum sw_table_id {
     TABLE_SILENCE,
     TABLE_PHONE,
     TABLE_FEED,
-    TABLE_VISITS,
     TABLE_EDIT,
     TABLE_APPLICATION,
     TABLE_CASE_SCORE,
@@ -195,9 +194,9 @@ struct sw_county_row {
     uint32_t next_case, unstarted_case;
     struct sw_restored restored;
     struct sw_unfinished_act unfinished;
-    sw_time storm_review_at, handover_at, count_at, ownerless_since, drill_at, weekly_at;
-    sw_day alerts_day, storms_reviewed;
-    uint32_t ownerless, review_part, weekly_area;
+    sw_time handover_at, count_at, ownerless_since, drill_at, weekly_at;
+    sw_day alerts_day;
+    uint32_t ownerless, weekly_area;
     sw_time applications_at, remind_at;
     sw_time emergencies_at;
     uint32_t emergencies_after;

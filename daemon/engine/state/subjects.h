@@ -225,7 +225,7 @@ void sw_level_set(struct sw_engine *e, uint32_t subject, uint8_t level);
 uint32_t sw_level_count(const struct sw_engine *e, size_t level);
 /* Recounts the households on each level, after levels were set without sw_level_set(). */
 void sw_levels_recount(struct sw_engine *e);
-/* Returns the area whose visit budget is charged for visits to the subject: the subject's township,
+/* Returns the area whose visit budget covers the subject: the subject's township,
  * or else the county. Returns SW_NONE if no area is registered. */
 uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject);
 

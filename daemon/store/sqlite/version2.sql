@@ -20,3 +20,32 @@ ALTER TABLE cases ADD COLUMN first_accepted INTEGER;
 ALTER TABLE cases ADD COLUMN first_delivered INTEGER;
 ALTER TABLE cases ADD COLUMN first_level TEXT;
 UPDATE cases SET first_raised = 0, first_accepted = 0, first_delivered = 0, first_level = 'none';
+
+-- The visit budget no longer holds alerts, so those in the backlog leave now. Only the cases of
+-- go-live stay: they joined it in its first ten minutes, and no alert was sent before it began.
+UPDATE notice SET waits = 'turn', holder = NULL
+WHERE waits = 'storm' AND EXISTS (
+    SELECT 1 FROM storm s, cases c
+    WHERE s.number = notice.holder + 1 AND s.rule = '*backlog' AND c.number = notice.number
+        AND (c.visit_wanted > s.at + 600000000
+            OR s.at > (SELECT min(sent) FROM notice WHERE sent > 0)));
+-- Their cadres may have changed while they waited.
+UPDATE county SET handover_at = (SELECT max(since) FROM notice)
+WHERE EXISTS (SELECT 1 FROM notice WHERE waits = 'turn');
+DROP TABLE visit_count;
+ALTER TABLE cases DROP COLUMN visit_wanted;
+ALTER TABLE case_checkpoint DROP COLUMN visit_wanted;
+
+-- The rest of the backlog is a storm, and each storm drains by its own timer.
+UPDATE storm SET rule = '*go-live' WHERE rule = '*backlog';
+ALTER TABLE storm ADD COLUMN drain_at INTEGER; -- time at which its next cases leave
+UPDATE storm SET drain_at = at;
+ALTER TABLE county DROP COLUMN storm_review;
+ALTER TABLE county DROP COLUMN storms_reviewed;
+ALTER TABLE county DROP COLUMN review_part;
+
+-- An unsent text about a storm refers to it, so that it can be worded when it is sent.
+UPDATE notice SET holder = (
+    SELECT max(number) - 1 FROM storm WHERE at <= notice.since AND rule IS NOT '*go-live')
+WHERE notice = 'storm';
+DELETE FROM notice WHERE notice IN ('backlog', 'long_wait') OR (notice = 'storm' AND holder IS NULL);

@@ -28,7 +28,7 @@ enum sw_input_kind {
     /* A ruleset becomes active. The body is its digest; see sw_engine_set_rules(). */
     SW_IN_RULES,
     /* Backfill begins or ends. The input's body is "begin" or "end". At the end, the alerts of the
-     * open cases become the backlog. */
+     * open cases are held in a storm. */
     SW_IN_BACKFILL,
     /* An outage, in which the engine catches up on missed time, begins or ends: the input's body is
      * "begin" or "end". The body "restart" instead schedules every household for evaluation today,

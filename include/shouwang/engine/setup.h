@@ -1,18 +1,16 @@
-/* setup.h - the guided go-live of a new county, and the backlog that it leaves. Layer: engine.
+/* setup.h - the guided go-live of a new county, and the storm that it leaves. Layer: engine.
  *
  * Go-live lasts from the event "setup.begin" to "setup.finish". Meanwhile the county runs on the
  * real clock and opens cases, but sends no message and counts no deadline. The unanswered cases at
- * its end, or at the end of a backfill, form the backlog. Later alerts join it if their township's
- * visit budget is used up. */
+ * its end, or at the end of a backfill, are held in a storm. */
 #ifndef SHOUWANG_ENGINE_SETUP_H
 #define SHOUWANG_ENGINE_SETUP_H
 
 #include <shouwang/engine/viewer.h>
 
 /* The event types of the commands. All need the fields "by" and "reason". */
-#define SW_SETUP_BEGIN     "setup.begin"
-#define SW_SETUP_FINISH    "setup.finish"
-#define SW_BACKLOG_RELEASE "backlog.release"
+#define SW_SETUP_BEGIN  "setup.begin"
+#define SW_SETUP_FINISH "setup.finish"
 
 /* The account and viewer id of the person who has opened the installer's link. */
 #define SW_FIRST_ADMINISTRATOR "setup"
@@ -37,9 +35,7 @@ enum { SW_SUPERVISORS_MAX = 20 };
  * whole county, one for each phone. Returns their number. */
 size_t sw_setup_supervisors(const struct sw_engine *e, struct sw_str ids[SW_SUPERVISORS_MAX]);
 
-/* Returns the number of cases that the backlog still holds. */
-uint32_t sw_backlog_size(const struct sw_engine *e);
-/* Checks whether the visit budget limits every visit (`scope: all`), and not only held cases. */
-bool sw_budget_limits_all(const struct sw_engine *e);
+/* Returns the number of cases that storms hold, including the storm of go-live. */
+uint32_t sw_held_case_count(const struct sw_engine *e);
 
 #endif

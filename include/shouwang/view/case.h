@@ -12,7 +12,7 @@ extern const struct sw_result_type sw_case_type, sw_listed_case_type;
 /* Writes the fields of sw_case_type, none of which changes with the mere passing of time. A viewer
  * who sees the case in brief gets no score or rules, and an informant not even the cause. */
 void sw_case_put(const struct sw_result *out, uint32_t index);
-/* Writes the fields of sw_listed_case_type, which adds the time left and the rank in the backlog.
+/* Writes the fields of sw_listed_case_type, which adds the time left and the rank in a storm.
  * Takes O(open cases) if the case's alert is held. */
 void sw_listed_case_put(const struct sw_result *out, uint32_t index);
 
@@ -32,7 +32,7 @@ void sw_case_family_put(const struct sw_result *out, int64_t number);
 enum sw_own_cases {
     SW_CASES_TO_ANSWER,  /* the highest level first, and then by deadline */
     SW_CASES_RUNNING_ON, /* those that need nothing soon, in the same order */
-    SW_CASES_IN_BACKLOG  /* those in the viewer's charge that wait for the visit budget, by rank */
+    SW_CASES_HELD        /* those in the viewer's charge that a storm holds, by rank */
 };
 /* Writes one page of the viewer's own cases to the open array, and returns the number of all. The
  * viewer needs no permission for these. */

@@ -96,7 +96,6 @@ extra:
     cases: daily/supervisors.html#看一条预警打印存档
     unowned: daily/staff.html#无人负责
     quiet: cases/limits.html#预警激增
-    backlog: cases/limits.html#入户名额
     messages: daily/staff.html#短信未送达
     selfreport: daily/applications.html#农户来电申报困难
     posters: daily/applications.html#农户扫码申报

@@ -1,4 +1,4 @@
-# 短信的文字都用默认的，和 rules/messages.yaml 一样。不同的是：不先发自我介绍，新预警不等入户名额。
+# 短信的文字都用默认的，和 rules/messages.yaml 一样。不同的是：不先发自我介绍。
 signature: 平川县防返贫
 deadline:
   yellow: {days: 10, text: 10个工作日内}
@@ -20,4 +20,4 @@ group: {minutes: 30, first: now, reminder_hours: 0}
 storm: {factor: 10, least: 30, days: 28, local: 0.8}
 silence: {share: 0.1, longest: 90d}
 activation: {households: 300, cases: 300, tasks: 1000}
-visit_budget: {per_township: 10, period: day, scope: held}
+visit_budget: {per_township: 10, period: day}

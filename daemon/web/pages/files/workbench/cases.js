@@ -90,7 +90,7 @@ const filtersOf = ({ area, level, state, rule, role, only, storm, sort }) => ({
   role,
   only,
   storm,
-  sort: only === 'waiting' ? 'rank' : sort,
+  sort: sort || (only === 'held' || storm ? 'rank' : undefined),
 });
 
 /**
@@ -218,7 +218,6 @@ export function Cases({ at, go, places }) {
         late: '已逾期',
         ownerless: '无人负责',
         held: '暂缓发送',
-        waiting: '排队等名额',
         silenced: '静默中',
       }),
     ],

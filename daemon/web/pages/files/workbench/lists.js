@@ -14,6 +14,7 @@ import {
 } from './components.js';
 import { amount, date, minute, ownerName, placeName } from './format.js';
 import { isSamePlace } from './geojson.js';
+import { Queue } from './queue.js';
 import { AddHousehold } from './register.js';
 import { backToList } from './reviews.js';
 
@@ -286,9 +287,9 @@ function Storms({ rows }) {
                 <a href=${link('cases', { storm: s.storm, level: highest.name })}>
                   <b class="bad">${s.red_count}户</b>
                 </a>
-                ，${minute(s.review_at).slice(5)}起分批放出
               `,
-        '平常一天': s => `${s.usual_count}户`,
+        '下一批': s => s.review_at && minute(s.review_at).slice(5),
+        '平常一天': s => s.threshold_count > 0 && `${s.usual_count}户`,
         '办理…': s => html`
           ${s.by} ${s.reason}
           ${
@@ -314,7 +315,7 @@ export const Quiet = ({ places }) => html`
       listCard({
         path: 'storm/list',
         title: '预警激增',
-        note: '数量远超平常的预警暂缓发送，核对属实后放行',
+        note: '远超平常的预警和启用前的存量每天发一批，放行就全部发出',
         show: rows => html`<${Storms} rows=${rows} />`,
       })
     }
@@ -338,6 +339,7 @@ export const Quiet = ({ places }) => html`
     })}
     <${NewSilence} places=${places} />
   </div>
+  ${can('resolve') && html`<${Queue} />`}
 `;
 
 // ---- identity mismatches and pending events ----

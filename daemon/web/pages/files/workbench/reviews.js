@@ -29,8 +29,6 @@ export const workPages = {
   unowned_case: '#cases?only=ownerless',
   unowned_household: '#unowned',
   bad_phone: '#unowned',
-  long_wait: '#cases?only=held',
-  backlog: '#backlog',
   dead_letter: '#messages',
   upload: '#upload',
   refused_row: '#refused',

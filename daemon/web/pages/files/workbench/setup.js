@@ -3,7 +3,7 @@
 import { html, useState } from './view.js';
 import { me, post, useData } from './data.js';
 import { Action, Card, Choice, Field, Form, loaded, table } from './components.js';
-import { Levels, RateForm } from './backlog.js';
+import { Levels, RateForm } from './queue.js';
 import { LinkForm } from './cards.js';
 import { isLocalAddress, share } from './format.js';
 import { outermost, sum } from './map.js';
@@ -353,7 +353,7 @@ const billsFound = ({
 
 /** @param {StepProps} props */
 function Lists({ s, step }) {
-  const { data } = useData('backlog/show');
+  const { data } = useData('storm/summary');
   return html`
     <${Files}
       title="近一年的表"
@@ -491,17 +491,17 @@ const Finish = ({ s, map }) => html`
   <p>培训时可以给每人发一张<a href="#cards">干部扫码卡</a>。</p>
   <h3>存量预警</h3>
   ${loaded(
-    useData('backlog/show'),
-    backlog => html`
+    useData('storm/summary'),
+    queue => html`
       <p>
-        这些户在启用以前就有风险，数目多是正常的。为了不让干部一下子忙不过来，按乡镇的入户名额分批发，急的在前，时限从发出时算起。以后新出的预警也用这个名额；倒房、失火、转移不用等。
+        这些户在启用以前就有风险，数目多是正常的。为了不让干部一下子忙不过来，按乡镇的入户名额分批发，急的在前，时限从发出时算起。倒房、失火、转移和以后新出的预警不用等。
       </p>
-      <${Levels} backlog=${backlog} />
+      <${Levels} queue=${queue} />
       <p>
         <b>点“正式启用”，第一批短信马上发出（夜里就等到早上）。</b>
         安装时给的地址随即作废，以后每个人用自己的手机号登录。
       </p>
-      <${RateForm} backlog=${backlog} label="正式启用" then=${finish} />
+      <${RateForm} queue=${queue} label="正式启用" then=${finish} />
     `
   )}
 `;
@@ -536,7 +536,7 @@ export const Setup = ({ id, map }) =>
       return html`
         <p class="card">
           本县已经启用。
-          <a href="#backlog">看存量预警</a>
+          <a href="#quiet">看存量预警</a>
         </p>
       `;
     if (s.area && me.places.length === 0)

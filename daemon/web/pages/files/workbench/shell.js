@@ -20,7 +20,6 @@ const pages = {
   cases: ['预警列表', 'workbench', 'cases.Cases', '预警核查'],
   unowned: ['无人负责', 'workbench', 'lists.Unowned', '预警核查'],
   quiet: ['激增与静默', 'manage', 'lists.Quiet', '预警核查'],
-  backlog: ['入户排队', 'resolve', 'backlog.Backlog', '预警核查'],
   messages: ['短信未送达', 'resolve', 'lists.Messages', '预警核查'],
   selfreport: ['电话申报', 'manage', 'staff.SelfReport', '预警核查'],
   posters: ['申报海报', 'workbench', 'applications.Posters', '预警核查'],
