@@ -39,6 +39,7 @@ static const struct {
     [SW_TIMER_REVIEWS] = {sw_reminders_wanted, sw_reminders_fire},
     [SW_TIMER_WEEKLY] = {sw_weekly_wanted, sw_weekly_fire},
     [SW_TIMER_EMERGENCIES] = {sw_emergencies_wanted, sw_emergencies_fire},
+    [SW_TIMER_FEEDS] = {sw_feeds_report_wanted, sw_feeds_report_fire},
 };
 
 /* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are

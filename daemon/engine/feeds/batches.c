@@ -474,6 +474,29 @@ static struct sw_str phone_text(struct sw_engine *e, uint32_t first, uint32_t n)
     return text;
 }
 
+sw_time sw_feeds_report_wanted(const struct sw_engine *e, uint32_t minute)
+{
+    for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
+        if (e->feeds->watch[i].unreported != 0)
+            return (sw_time)minute * 60 * SW_SECOND;
+    }
+    return SW_TIME_NEVER;
+}
+
+void sw_feeds_report_plan(struct sw_engine *e)
+{
+    const sw_time quiet_until = sw_county_quiet_until(e);
+    const uint32_t minute = (uint32_t)((quiet_until != 0 ? quiet_until : e->now) / SW_SECOND / 60);
+
+    sw_timer_set(e, sw_feeds_report_wanted(e, minute), SW_TIMER_FEEDS, minute);
+}
+
+void sw_feeds_report_fire(struct sw_engine *e, uint32_t minute)
+{
+    (void)minute;
+    sw_feeds_notify(e);
+}
+
 void sw_feeds_notify(struct sw_engine *e)
 {
     uint32_t first = SW_NONE;
@@ -485,6 +508,10 @@ void sw_feeds_notify(struct sw_engine *e)
     }
     if (n == 0)
         return;
+    if (!e->ctx.replaying && !e->ctx.backfill && sw_county_quiet_until(e) != 0) {
+        sw_feeds_report_plan(e);
+        return;
+    }
     if (!e->ctx.replaying)
         sw_notify_county(e, NOTICE_FEED, phone_text(e, first, n), group_text(e));
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {

@@ -94,8 +94,14 @@ void sw_feeds_watch_from(struct sw_engine *e, sw_day day);
  * and after a change of rules. */
 void sw_feeds_pass_day(struct sw_engine *e);
 /* Notifies the county, in one message, of the problems with feeds that have begun since the last
- * call. */
+ * message. In quiet hours it sets a timer instead, so that the message is true when it is sent. */
 void sw_feeds_notify(struct sw_engine *e);
+/* Sets that timer, if any problem is unreported. Its index is its time, in minutes since 1970. */
+void sw_feeds_report_plan(struct sw_engine *e);
+/* Returns the time of that timer, or SW_TIME_NEVER if nothing is left to report. */
+sw_time sw_feeds_report_wanted(const struct sw_engine *e, uint32_t minute);
+/* Reports the problems that have outlasted the quiet hours. */
+void sw_feeds_report_fire(struct sw_engine *e, uint32_t minute);
 /* Returns a Chinese description of one of a feed's problems, such as having sent nothing for too
  * long. It is allocated in `arena`. */
 struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,

@@ -1,5 +1,6 @@
 /* set_aside.c - work that has crashed the daemon twice. It is skipped until its item is closed or
  * the program is upgraded. If it then crashes again, it gets a new item. */
+#include "engine/feeds/feeds.h"
 #include "engine/review/review.h"
 #include "engine/submissions/submissions.h"
 
@@ -27,6 +28,7 @@ void sw_timers_restore(struct sw_engine *e)
         sw_timer_set(e, sw_case_at(e, sw_open_index(e, i))->wake, SW_TIMER_CASE,
                      sw_open_index(e, i));
     sw_notify_restore_timers(e);
+    sw_feeds_report_plan(e);
     sw_timer_set(e, sw_applications_wanted(e, 0), SW_TIMER_APPLICATIONS, 0);
     sw_timer_set(e, sw_reminders_wanted(e, 0), SW_TIMER_REVIEWS, 0);
     sw_timer_set(e, sw_emergencies_wanted(e, 0), SW_TIMER_EMERGENCIES, 0);
