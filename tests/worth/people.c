@@ -314,7 +314,7 @@ static void read_question(struct simulation *l, const struct sw_message_row *m, 
  * answers it again, which does not count as new questions. */
 static void read_clarification(struct simulation *l, const struct sw_message_row *m, uint64_t phone)
 {
-    const size_t asked = l->questions.n;
+    const uint32_t asked = l->questions.n;
 
     l->asked_back++;
     if (has(m->body, "哪户扛不住"))

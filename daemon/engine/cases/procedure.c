@@ -241,7 +241,8 @@ bool sw_case_times_new_alerts(const struct sw_engine *e, const struct sw_case *c
 }
 
 /* Checks whether a hit began only because its household entered monitoring. */
-static bool began_with_entry(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h)
+static bool began_with_entry(const struct sw_engine *e, const struct sw_case *c,
+                             const struct sw_hit *h)
 {
     struct sw_value since;
 
@@ -261,8 +262,8 @@ bool sw_new_alert_is_recent(const struct sw_engine *e, const struct sw_case *c)
     if (st->waits || st->cleared || st->end || !sw_case_times_new_alerts(e, c))
         return false;
     for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
-        if (sw_is_cause(e, h) && sw_level_is_serious(e, e->rules->rule[h->rule].hard) && !began_with_entry(e, c, h) &&
-            h->since > opened && e->today - h->since <= VOTE_DAYS)
+        if (sw_is_cause(e, h) && sw_level_is_serious(e, e->rules->rule[h->rule].hard) &&
+            !began_with_entry(e, c, h) && h->since > opened && e->today - h->since <= VOTE_DAYS)
             return true;
     }
     return false;

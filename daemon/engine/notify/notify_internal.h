@@ -424,9 +424,6 @@ void sw_storms_end(struct sw_engine *e);
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
 /* Recounts the cases that each storm holds after loading from the store. */
 void sw_storms_loaded(struct sw_engine *e);
-/* Checks whether one of two rules is about areas, the other is about households, and both read the
- * same event type. Returns false if either is SW_NONE. */
-bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b);
 /* Checks whether the rule's alerts in the area `place` may be due to a disaster such as a flood:
  * that area, or one that contains it, had an event in the last seven days of a type that the rule
  * reads. */

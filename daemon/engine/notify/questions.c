@@ -3,8 +3,8 @@
  *
  * The cases of one village share a text, and everything that is due is sent. Questions come last,
  * because a reply without a case number refers to the last text. */
-#include "engine/notify/notify_internal.h"
 #include "engine/cases/routine.h"
+#include "engine/notify/notify_internal.h"
 
 /* ---- wording ------------------------------------------------------------------------------ */
 

@@ -67,19 +67,6 @@ static uint32_t bound_of(struct sw_engine *e, uint32_t rule, uint32_t usual)
 
 /* ---- local disasters ---------------------------------------------------------------------- */
 
-bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b)
-{
-    for (uint32_t s = 0; s < rs->schema->n_streams && a != SW_NONE && b != SW_NONE; s++) {
-        const struct sw_rule_set *of_area = &rs->area_by_stream[s];
-        const struct sw_rule_set *of_household = &rs->by_stream[s];
-
-        if ((sw_rules_has(of_area, a) && sw_rules_has(of_household, b)) ||
-            (sw_rules_has(of_household, a) && sw_rules_has(of_area, b)))
-            return true;
-    }
-    return false;
-}
-
 static bool has_event(const struct sw_engine *e, uint32_t place, const struct sw_stream *st)
 {
     for (uint32_t a = place; a != SW_NONE; a = e->registry.area[a].parent) {
