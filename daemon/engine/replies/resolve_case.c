@@ -196,6 +196,20 @@ static bool needs_number(const struct sw_engine *e, uint32_t phone, uint8_t even
     return false;
 }
 
+/* Checks whether an area's alert, other than the case `last`, waits for this phone. Its text
+ * invites a bare "not true", which must not close a family's case. */
+static bool has_other_area_alert(const struct sw_engine *e, const struct sw_answerable *found,
+                                 uint32_t last)
+{
+    for (uint32_t i = 0; i < found->waiting; i++) {
+        const struct sw_case *c = sw_case_at(e, found->index[i]);
+
+        if (found->index[i] != last && sw_is_area(c->subject) && !sw_case_is_asking(e, c))
+            return true;
+    }
+    return false;
+}
+
 uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
                                uint32_t phone, const struct sw_answerable *found, uint32_t *index)
 {
@@ -212,6 +226,8 @@ uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_
     }
     if (n > 0 && are_asked(e, phone, index, n))
         return resolve_vote(e, answer, phone, found->waiting, index, n);
+    if (n > 0 && answer->means == ON_NOT_TRUE && has_other_area_alert(e, found, index[0]))
+        return 0;
     if (n > 1) {
         n = keep_waiting(e, phone, index, n);
         return n == 1 || answer->all || answer->means == ON_ACKNOWLEDGED ? n : 0;
