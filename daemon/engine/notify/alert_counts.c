@@ -89,6 +89,22 @@ struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule)
     return a;
 }
 
+/* Returns the key under which today's orange and red alerts of a rule are counted a second time. */
+static struct sw_alerts serious_key(struct sw_engine *e, uint32_t rule)
+{
+    return (struct sw_alerts){.day = e->notify->alerts_day,
+                              .rule = sw_alerts_name(e, rule),
+                              .place = name_of(e, SW_STR("*serious"))};
+}
+
+uint32_t sw_alerts_serious(struct sw_engine *e, uint32_t rule)
+{
+    const struct sw_alerts key = serious_key(e, rule);
+    const struct sw_alerts *a = find(e->notify, &key);
+
+    return a == NULL ? 0 : a->n;
+}
+
 void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t)
 {
     uint32_t place = sw_place_of(e, sw_case_at(e, t->index)->subject);
@@ -104,6 +120,12 @@ void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t)
     mark_dirty(e, here.rule, here.place);
     sw_alerts_edit(e, t->rule)->n++;
     sw_alerts_edit(e, SW_NONE)->n++;
+    if (sw_level_is_serious(e, sw_case_at(e, t->index)->level)) {
+        const struct sw_alerts key = serious_key(e, t->rule);
+
+        make(e->notify, &key)->n++;
+        mark_dirty(e, key.rule, key.place);
+    }
 }
 
 void sw_alerts_uncount(struct sw_engine *e, uint32_t index)

@@ -380,6 +380,8 @@ struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule);
 uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule);
 /* Returns the most alerts that the rule raised on one of the last `days`, counted in that way. */
 uint32_t sw_alerts_peak(struct sw_engine *e, uint32_t rule, int32_t days);
+/* Returns how many of today's alerts of the rule were orange or red. */
+uint32_t sw_alerts_serious(struct sw_engine *e, uint32_t rule);
 /* Checks whether nearly all of today's alerts of the rule lie in one village or township. */
 bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule);
 /* Adds the alert that `t` requests to today's counts, which are used to detect storms. Alerts

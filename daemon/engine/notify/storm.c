@@ -336,7 +336,7 @@ static void count_corrections(struct sw_engine *e)
 enum spread { SPREAD_UNKNOWN, SPREAD_WIDE, SPREAD_LOCAL };
 
 /* Checks whether the notice is an orange or red alert that no change of rules has caused. It never
- * waits because of other rules' alerts. */
+ * waits because of yellow alerts, or those of other rules. */
 static bool is_ordinary_and_serious(const struct sw_engine *e, const struct sw_notice *n)
 {
     return !n->by_standard && sw_level_is_serious(e, sw_notice_level(e, n));
@@ -356,6 +356,9 @@ static void guard(struct sw_engine *e, uint32_t i, uint8_t *spread)
     }
     by_rule = sw_storm_is_too_much(e, n->rule);
     if (!by_rule && (is_ordinary_and_serious(e, n) || !sw_storm_is_too_much(e, SW_NONE)))
+        return;
+    if (is_ordinary_and_serious(e, n) &&
+        sw_alerts_serious(e, n->rule) <= bound_of(e, n->rule, sw_alerts_usual(e, n->rule)))
         return;
     if (spread[n->rule] == SPREAD_UNKNOWN) {
         const bool are_many = sw_alerts_of(e, n->rule)->n > (uint32_t)e->rules->sending.storm_least;
