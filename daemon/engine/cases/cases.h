@@ -205,14 +205,15 @@ struct sw_change {
 
 /* The recipients of a notice request:
  *
- *     NOTIFY_ALL      all the roles that the case's route notifies
- *     NOTIFY_CADRE    the person `to`
- *     NOTIFY_ROLE     the person `to`, and the others who hold the owner's role
- *     NOTIFY_AREA     the teams of the area `to`
- *     NOTIFY_PREVIOUS the people who were notified of the case before
- *     NOTIFY_NONE     no message: the case has reopened, and earlier recipients may answer again
- *     NOTIFY_ALERTED  the people who were alerted, except the person `to`
- *     NOTIFY_WITNESS  the person `to`, of what the person `by` has done
+ *     NOTIFY_ALL       all the roles that the case's route notifies
+ *     NOTIFY_CADRE     the person `to`
+ *     NOTIFY_ROLE      the person `to`, and the others who hold the owner's role
+ *     NOTIFY_AREA      the teams of the area `to`
+ *     NOTIFY_PREVIOUS  the people who were notified of the case before
+ *     NOTIFY_NONE      no message: the case has reopened, and earlier recipients may answer again
+ *     NOTIFY_ALERTED   the people who were alerted, except the person `to`
+ *     NOTIFY_WITNESS   the person `to`, of what the person `by` has done
+ *     NOTIFY_NEWCOMERS those of NOTIFY_ALL who have no notice about the case, except its owner
  */
 enum sw_audience {
     NOTIFY_ALL,
@@ -222,7 +223,8 @@ enum sw_audience {
     NOTIFY_PREVIOUS,
     NOTIFY_NONE,
     NOTIFY_ALERTED,
-    NOTIFY_WITNESS
+    NOTIFY_WITNESS,
+    NOTIFY_NEWCOMERS
 };
 
 /* A request to notify people of a case. This stage queues it, and notify/ handles it. See

@@ -87,11 +87,20 @@ static bool will_be_notified(const struct sw_engine *e, uint32_t index, uint32_t
 void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
 {
     struct sw_notice *at = e->notify->notices.at;
+    const bool is_serious = sw_level_is_serious(e, sw_case_at(e, t->index)->level);
     const bool is_closed = sw_case_at(e, t->index)->closed != SW_DAY_NEVER;
 
     for (uint32_t i = sw_case_at(e, t->index)->notices; i != SW_NONE; i = at[i].next) {
         uint32_t to = at[i].to;
 
+        /* If a person closes a serious case whose alert still waits, the others must hear of that.
+         */
+        if (is_serious && t->to != SW_NONE && at[i].kind == NOTICE_ALERT &&
+            at[i].waits != WAIT_FINISHED) {
+            sw_notice_mark_dirty(e, &at[i]);
+            at[i].knows = true;
+            at[i].only_asked = false;
+        }
         /* Drop the closed case's unsent notices here. Only delayed notices are checked again before
          * sending, so the others would go out as alerts about a case that has ended. */
         if (is_closed && at[i].waits != WAIT_FINISHED && !at[i].waited && !reports_end(&at[i]))

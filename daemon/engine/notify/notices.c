@@ -417,6 +417,22 @@ static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why
                                      SW_STR_ARG(sw_receiver_name(e, n->to)), why));
 }
 
+/* Checks whether the unsent alert `n` names a graver cause than the request `t` does: `t` brings a
+ * further cost, and `n` a larger one or a fact such as a damaged house. */
+static bool has_graver_cause(const struct sw_engine *e, const struct sw_notice *n,
+                             const struct sw_notice_request *t)
+{
+    const uint32_t subject = sw_case_at(e, n->index)->subject;
+    const struct sw_hit *cost = t->rule == SW_NONE ? NULL : sw_hit_find(e, subject, t->rule);
+
+    if (t->kind != NOTICE_CAUSE || cost == NULL || !e->rules->rule[t->rule].is_summand ||
+        !sw_is_alert(n->kind) || n->waits == WAIT_SILENCE || n->waits == WAIT_STORM ||
+        !counts(e, n))
+        return false;
+    return !e->rules->rule[n->rule].is_summand ||
+           sw_hit_find(e, subject, n->rule)->score > cost->score;
+}
+
 /* Merges further news about a case, the request `t`, into the unsent notice `n` for the same
  * recipient. Returns true if that has dealt with the request, and false if the caller still has to
  * queue it. */
@@ -424,6 +440,7 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
 {
     enum sw_notice_kind old = n->kind;
     uint32_t place = n->place;
+    const uint32_t rule = has_graver_cause(e, n, t) ? n->rule : t->rule;
 
     if (t->kind == NOTICE_WITHDRAWN) {
         /* An informant who voted, and whose order to visit was still in line, needs no news. */
@@ -452,6 +469,7 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     set_content(e, n, t);
     n->kind = (uint8_t)(replaces_kind(old, t->kind) ? t->kind : old);
     n->place = place;
+    n->rule = rule;
     /* Asking again is no news of the family, so the case keeps its place in its storm. */
     if (n->waits == WAIT_STORM && sw_is_first(old) && sw_is_preliminary(t->kind))
         return true;

@@ -33,6 +33,30 @@ static bool outlasts_cause(const struct sw_engine *e, const struct sw_notice *n)
     return n->kind == NOTICE_ALERT && !sw_is_area(c->subject) && sw_case_waits(e, c);
 }
 
+/* Checks whether the notice's receiver is no longer responsible for its case, or has a stand-in who
+ * should get this alert. */
+static bool has_left(const struct sw_engine *e, const struct sw_notice *n)
+{
+    uint32_t stand_in;
+
+    if ((n->to & TEAM_BIT) != 0)
+        return false;
+    stand_in = sw_stands_in(e, n->to);
+    return !sw_has_charge(e, sw_case_at(e, n->index), n->to) ||
+           (sw_is_alert(n->kind) && stand_in != n->to && stand_in != SW_NONE);
+}
+
+/* Passes an alert on to the people who have taken its receiver's place during the wait. */
+static void pass_to_newcomers(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+
+    if (sw_case_is_asking(e, c))
+        sw_case_request_notice(e, n->index, NOTICE_ADVISORY, NOTIFY_NEWCOMERS, SW_NONE);
+    else if (c->closed == SW_DAY_NEVER && !sw_is_preliminary(n->kind))
+        sw_case_request_notice(e, n->index, n->kind, NOTIFY_NEWCOMERS, SW_NONE);
+}
+
 /* Returns the reason why a notice is obsolete, as the text of a step, or an empty string if the
  * notice should still be sent. */
 static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
@@ -62,7 +86,7 @@ static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_not
         return SW_STR("发送前已有人办理，不再催");
     if (reports_causes(n->kind) && !sw_has_causes(e, subject) && !outlasts_cause(e, n))
         return SW_STR("发送前原因已消失，不再发送");
-    if ((n->to & TEAM_BIT) == 0 && !sw_has_charge(e, sw_case_at(e, n->index), n->to))
+    if (has_left(e, n))
         return SW_STR("发送前已换人负责，不再发给原来的人");
     return SW_STR("");
 }
@@ -77,6 +101,8 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
         /* The case records this cadre as notified. Undo that, since the notice is dropped. */
         sw_case_note_informed(e, n->index, SW_NONE);
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
+    if (sw_is_alert(n->kind) && has_left(e, n))
+        pass_to_newcomers(e, n);
     if (n->kind != NOTICE_ADVISORY)
         sw_case_pass_over(e, n->index, n->to);
     return true;

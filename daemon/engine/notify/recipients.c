@@ -35,10 +35,18 @@ static bool is_new(struct fanout *t, uint32_t receiver)
     return true;
 }
 
+/* Checks whether the request is only for newcomers, and the receiver is none. A new owner gets a
+ * hand-over instead. */
+static bool is_skipped(const struct fanout *t, uint32_t to)
+{
+    return t->is.whom == NOTIFY_NEWCOMERS && (sw_notice_of(t->e, to, t->is.index) != NULL ||
+                                              to == sw_case_at(t->e, t->is.index)->acting);
+}
+
 /* Queues a notice for the team's chat group, if the team has one. */
 static void notify_group(struct fanout *t, uint32_t team)
 {
-    if (t->e->registry.team[team].gateway != SW_NONE)
+    if (t->e->registry.team[team].gateway != SW_NONE && !is_skipped(t, TEAM_BIT | team))
         sw_notice_queue(t->e, TEAM_BIT | team, &t->is);
 }
 
@@ -138,7 +146,7 @@ void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, u
  * to nobody else. */
 static void notify_cadre(struct fanout *t, uint32_t cadre)
 {
-    if (cadre == SW_NONE)
+    if (cadre == SW_NONE || is_skipped(t, cadre))
         return;
     if (t->is.kind != NOTICE_COPY)
         sw_notice_allow_answer(t->e, cadre, t->is.index);
@@ -226,6 +234,21 @@ static void notify_route(struct fanout *t)
     }
 }
 
+static void notify_newcomers(struct fanout *t)
+{
+    const struct sw_case *c = sw_case_at(t->e, t->is.index);
+    const struct sw_route *r = sw_route_of(t->e, c);
+    const uint32_t first = sw_n_notices(t->e);
+
+    for (uint8_t i = 0; i < r->notify.n && !is_for_owner_alone(t->e, c->subject); i++)
+        notify_nearest(t, r, r->notify.role[i]);
+    /* This news has waited already, so no storm holds it, and it waits for no further morning. */
+    for (uint32_t i = first; i < sw_n_notices(t->e); i++) {
+        t->e->notify->notices.at[i].waited = true;
+        t->e->notify->notices.at[i].missed = t->is.kind == NOTICE_ADVISORY;
+    }
+}
+
 static void notify_one(struct fanout *t)
 {
     notify_cadre(t, t->is.to);
@@ -307,16 +330,18 @@ static bool asks_again(const struct sw_engine *e, uint32_t i)
 static void take_requests(struct sw_engine *e, bool counts)
 {
     static void (*const handlers[])(struct fanout * t) = {
-        [NOTIFY_ALL] = notify_route,       [NOTIFY_CADRE] = notify_one,
-        [NOTIFY_ROLE] = notify_owner_role, [NOTIFY_AREA] = notify_area,
-        [NOTIFY_PREVIOUS] = notify_again,  [NOTIFY_NONE] = relink_only,
-        [NOTIFY_ALERTED] = notify_alerted, [NOTIFY_WITNESS] = notify_witness,
+        [NOTIFY_ALL] = notify_route,           [NOTIFY_CADRE] = notify_one,
+        [NOTIFY_ROLE] = notify_owner_role,     [NOTIFY_AREA] = notify_area,
+        [NOTIFY_PREVIOUS] = notify_again,      [NOTIFY_NONE] = relink_only,
+        [NOTIFY_ALERTED] = notify_alerted,     [NOTIFY_WITNESS] = notify_witness,
+        [NOTIFY_NEWCOMERS] = notify_newcomers,
     };
 
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {
         struct fanout t = {.e = e, .is = *sw_notice_request_at(e, i)};
 
-        if (counts && sw_is_alert(t.is.kind) && t.is.kind != NOTICE_ADVISORY && !asks_again(e, i))
+        if (counts && sw_is_alert(t.is.kind) && t.is.kind != NOTICE_ADVISORY &&
+            t.is.whom != NOTIFY_NEWCOMERS && !asks_again(e, i))
             sw_alerts_count(e, &t.is);
         handlers[t.is.whom](&t);
     }

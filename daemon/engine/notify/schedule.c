@@ -185,6 +185,8 @@ void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n)
 {
     sw_notice_mark_dirty(e, n);
     sw_storm_leave(e, n);
+    if (n->index != SW_NONE && !n->of_disaster) /* the family may have moved meanwhile */
+        n->place = sw_place_of(e, sw_case_at(e, n->index)->subject);
     n->waits = WAIT_TURN;
     if (n->kind != NOTICE_STORM)
         n->holder = SW_NONE;
