@@ -17,7 +17,7 @@ rules:
     when: house.lost.where(damage == "collapsed").unless(house.repaired).count() >= 1
     score: 0
     hard: red # 今晚住哪里，等不得
-    each_time: true # 上次办结了，又报来一次，就再去看
+    each_time: true # 上次办结了，或者隔了七天以上，又报来一次，就再去看
     unknown: "false"
     message: "房屋因灾倒塌，还没有重建"
     tests:

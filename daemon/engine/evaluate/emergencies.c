@@ -318,16 +318,16 @@ enum sw_verdict sw_emergency_apply(struct sw_engine *e, const struct sw_input *i
 /* ---- work that is set aside --------------------------------------------------------------- */
 
 /* Lists a cause of a subject once for each value of `occasion`. */
-static void report_set_aside(struct sw_engine *e, uint32_t subject, struct sw_str cause,
-                             uint64_t occasion)
+static void report_cause(struct sw_engine *e, uint32_t subject, struct sw_str cause,
+                         uint64_t occasion, enum sw_obstacle obstacle)
 {
     const uint64_t key = sw_emergency_key(sw_siphash(e->registry.key, cause.p, cause.n) + occasion,
-                                          hash_of_subject(e, subject), OBSTACLE_SET_ASIDE);
+                                          hash_of_subject(e, subject), obstacle);
 
     report(e, (struct emergency){key, subject, cause});
 }
 
-void sw_emergency_report_unsent(struct sw_engine *e, uint32_t subject)
+void sw_emergency_report_unsent(struct sw_engine *e, uint32_t subject, enum sw_obstacle obstacle)
 {
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
@@ -336,7 +336,7 @@ void sw_emergency_report_unsent(struct sw_engine *e, uint32_t subject)
         const struct sw_rule *rule = &e->rules->rule[hits[i].rule];
 
         if (rule->emergency && sw_is_cause(e, &hits[i]))
-            report_set_aside(e, subject, cause_of(e, rule), (uint64_t)hits[i].since);
+            report_cause(e, subject, cause_of(e, rule), (uint64_t)hits[i].since, obstacle);
     }
 }
 
@@ -352,7 +352,7 @@ static void report_unevaluated(struct sw_engine *e, uint32_t subject)
 
         if (applies(e, rule, sw_subject_kind(e, subject)) && (hit == NULL || !sw_hit_counts(hit)) &&
             sw_eval_truth(rule->when, &frame, NULL) == SW_TRUE)
-            report_set_aside(e, subject, cause_of(e, rule), (uint64_t)e->today);
+            report_cause(e, subject, cause_of(e, rule), (uint64_t)e->today, OBSTACLE_SET_ASIDE);
     }
 }
 
@@ -364,8 +364,8 @@ bool sw_evaluation_begin_work(struct sw_engine *e, uint32_t subject)
     if (sw_work_begin(e, WORK_EMERGENCY, subject))
         report_unevaluated(e, subject);
     else
-        report_set_aside(e, subject, SW_STR("疑似险情"),
-                         sw_work_item(e, hash_of_subject(e, subject)));
+        report_cause(e, subject, SW_STR("疑似险情"), sw_work_item(e, hash_of_subject(e, subject)),
+                     OBSTACLE_SET_ASIDE);
     sw_work_end(e);
     return false;
 }

@@ -16,6 +16,7 @@ enum sw_obstacle {
     OBSTACLE_SET_ASIDE,
     OBSTACLE_APPROVAL,
     OBSTACLE_ENDED,
+    OBSTACLE_UNDELIVERED,
     OBSTACLES
 };
 
@@ -33,8 +34,8 @@ void sw_emergency_end(struct sw_engine *e, const struct sw_envelope *env);
  * and gets no case. */
 void sw_emergency_follow_event(struct sw_engine *e, const struct sw_envelope *env,
                                const struct sw_event *ev);
-/* Lists the emergencies among the causes of a subject whose alert is set aside. */
-void sw_emergency_report_unsent(struct sw_engine *e, uint32_t subject);
+/* Lists the emergencies among the causes of a subject whose alert is set aside or lost. */
+void sw_emergency_report_unsent(struct sw_engine *e, uint32_t subject, enum sw_obstacle obstacle);
 /* Calls sw_work_begin() for the evaluation of a subject. If that is set aside, lists the
  * emergencies that it would have found, and returns false. */
 bool sw_evaluation_begin_work(struct sw_engine *e, uint32_t subject);

@@ -261,11 +261,18 @@ static void set_score(struct evaluation *j, struct sw_hit *hit)
 /* Checks whether a new event should raise the rule's alert again although the rule already holds.
  * It should if the rule has `each_time` set, reads that event, and the subject has no open case.
  * Otherwise a second house collapse would go unnoticed once the case about the first had been
- * closed. */
-static bool begins_again(const struct evaluation *j, uint32_t rule)
+ * closed. An emergency is also raised again on an open case, once the event is too late to be
+ * another report of the first one. */
+static bool begins_again(const struct evaluation *j, const struct sw_hit *hit)
 {
-    return j->e->rules->rule[rule].each_time && !j->e->ctx.is_shadow && j->read_new != NULL &&
-           sw_rules_has(j->read_new, rule) && sw_open_case(j->e, j->subject) == SW_NONE;
+    enum { SAME_EMERGENCY_DAYS = 7 };
+    const struct sw_rule *r = &j->e->rules->rule[hit->rule];
+
+    if (!r->each_time || j->e->ctx.is_shadow || j->read_new == NULL ||
+        !sw_rules_has(j->read_new, hit->rule))
+        return false;
+    return sw_open_case(j->e, j->subject) == SW_NONE ||
+           (r->emergency && j->e->today - hit->since > SAME_EMERGENCY_DAYS);
 }
 
 static void turn_on(struct evaluation *j, uint32_t rule)
@@ -294,7 +301,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
         return;
     }
     hit->state = HIT_ON;
-    if (!was_counting || begins_again(j, rule)) {
+    if (!was_counting || begins_again(j, hit)) {
         hit->since = j->e->today;
         sw_rules_add(&j->begun, rule);
         j->found.gained_cause |= !r->task;

@@ -1,6 +1,7 @@
 /* delivery_status.c - applies the delivery reports that gateways send. It finds the message, checks
  * whether the report is new, and updates the message, the phone's record and the cases. The format
  * of a report is described in <shouwang/engine/delivery_status.h>. */
+#include "engine/evaluate/emergencies.h"
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>
@@ -113,7 +114,8 @@ static bool is_about_visit(const struct sw_engine *e, int64_t id)
 /* Reacts to a message about a case that no gateway could deliver. If the fault lies with the
  * gateway, an unanswered alert to the cadre in charge is also sent to the next person, since the
  * gateway may keep failing. A single message that the phone did not get is left to the case's
- * reminders. If the message was a question, another informant is asked. */
+ * reminders, unless it is about an emergency. If the message was a question, another informant is
+ * asked. */
 static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_delivery_status status)
 {
     const struct sw_case *c = sw_case_at(e, s.index);
@@ -124,6 +126,8 @@ static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_delivery
         cadre == c->acting && c->closed == SW_DAY_NEVER && sw_case_waits(e, c) &&
         !sw_case_is_asking(e, c) && !sw_number_is_bad(e, p))
         sw_pass_alert_on(e, s.index, cadre);
+    if (cadre != SW_NONE && cadre == c->acting && sw_case_is_unanswered(e, c))
+        sw_emergency_report_unsent(e, c->subject, OBSTACLE_UNDELIVERED);
     if (!is_about_visit(e, s.id))
         sw_case_pass_over(e, s.index, cadre);
 }

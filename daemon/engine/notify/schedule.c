@@ -288,7 +288,7 @@ bool sw_notice_begin_work(struct sw_engine *e, const struct sw_notice *n)
     if (sw_work_begin(e, WORK_NOTICE, sw_case_at(e, n->index)->subject))
         return true;
     if (sw_is_alert(n->kind))
-        sw_emergency_report_unsent(e, sw_case_at(e, n->index)->subject);
+        sw_emergency_report_unsent(e, sw_case_at(e, n->index)->subject, OBSTACLE_SET_ASIDE);
     return false;
 }
 
