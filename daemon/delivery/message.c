@@ -92,6 +92,15 @@ static struct sw_str without_signature(struct sw_str text)
     return at == NULL ? text : sw_str_sub(text, (size_t)(at - text.p) + end.n, text.n);
 }
 
+bool sw_gateway_lacks_template(const struct sw_gateway *gw, struct sw_str text,
+                               struct sw_arena *arena)
+{
+    struct eval e = {.gw = gw, .arena = arena};
+
+    return gw->profile->input[INPUT_TEMPLATE_ID] != NULL &&
+           (sw_eval_template(&e, without_signature(text)).p == NULL || e.shown.is_shortened);
+}
+
 static void give_text(struct eval *e, struct sw_str text)
 {
     const struct profile *p = e->gw->profile;

@@ -3,9 +3,11 @@
 #include "rules.h"
 #include "service/rulecheck.h"
 #include <shouwang/base/file.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/intake/endpoints.h>
 #include <shouwang/model/rights.h>
+#include <shouwang/rules/settings.h>
 #include <shouwang/view/gateway_use.h>
 #include <sys/stat.h>
 
@@ -77,8 +79,74 @@ static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *
     }
 }
 
+/* Checks whether a text of messages.yaml is an SMS, and neither part of one nor for chat groups. */
+static bool is_sms(const struct sw_message_text *t)
+{
+    static const char *const others[] = {"signature", "reply", "team", "team_over"};
+
+    for (size_t i = 0; i < SW_COUNTOF(others); i++) {
+        if (strcmp(t->name, others[i]) == 0)
+            return false;
+    }
+    return t->text.n > 0;
+}
+
+static struct sw_str sample_of(const struct sw_ruleset *rs, const char *name, struct sw_str wording,
+                               struct sw_arena *arena)
+{
+    struct sw_buf out = {0};
+
+    sw_message_text_sample(rs, name, wording, false, &out);
+    return sw_buf_move(&out, arena);
+}
+
+/* Returns a sample of the text for which the gateway has no template, or an empty string. A list of
+ * cases is also tried at greater lengths, because the engine fills two SMS segments with it. */
+static struct sw_str unfit_sample(const struct sw_ruleset *rs, const struct sw_gateway *gw,
+                                  const struct sw_message_text *t, struct sw_arena *arena)
+{
+    const struct sw_str cases = SW_STR("{{cases}}");
+    const bool cases_is_count = strcmp(t->name, "owners_missing") == 0;
+    struct sw_str wording = t->text;
+    struct sw_str sample = sample_of(rs, t->name, wording, arena);
+
+    while (!sw_gateway_lacks_template(gw, sample, arena)) {
+        const char *list = memmem(wording.p, wording.n, cases.p, cases.n);
+        size_t at;
+
+        if (list == NULL || cases_is_count)
+            return SW_STR("");
+        at = (size_t)(list - wording.p);
+        wording = sw_arena_printf(arena, "%.*s二组李秀英12346、%.*s", (int)at, wording.p,
+                                  (int)(wording.n - at), list);
+        sample = sample_of(rs, t->name, wording, arena);
+        if (sw_sms_segments(sw_utf8_length(sample)) > 2)
+            return SW_STR("");
+    }
+    return sample;
+}
+
+/* Warns about each text that a gateway cannot send in full for lack of an approved template. */
+static void check_templates(const struct sw_ruleset *rs, const struct sw_gateway *gw,
+                            struct sw_diag *diag)
+{
+    struct sw_arena arena = {0};
+    struct sw_message_text t;
+
+    for (size_t i = 0; sw_message_text_at(rs, i, &t); i++) {
+        const struct sw_str sample = is_sms(&t) ? unfit_sample(rs, gw, &t, &arena) : SW_STR("");
+
+        if (sample.n > 0)
+            sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = SW_STR(SW_MESSAGES_FILE)},
+                        _("%s: no template of the gateway %.*s carries this in full; have one "
+                          "approved: %.*s"),
+                        t.name, SW_STR_ARG(sw_gateway_name(gw)), SW_STR_ARG(sample));
+    }
+    sw_arena_free(&arena);
+}
+
 /* Warns about each messaging channel in people.yaml whose gateway is not configured, cannot send
- * text messages, or lacks the delivery receipts that the channel expects. A missing gateway named
+ * text messages, or lacks templates or the expected delivery receipts. A missing gateway named
  * "sms" is not reported here, because loading the gateways reports it. */
 static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag,
                            FILE *out)
@@ -101,6 +169,8 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
                         _("channels: %.*s gives no receipts, so every text would count as lost; "
                           "write receipts: false"),
                         SW_STR_ARG(c->gateway));
+        if (gw != NULL)
+            check_templates(rs, gw, diag);
     }
     if (rs != NULL)
         check_unused(rs, g, diag, out);

@@ -129,6 +129,10 @@ struct sw_rendered {
 enum sw_code sw_gateway_request(const struct sw_gateway *gw, const struct sw_attempt *attempt,
                                 struct sw_arena *arena, struct sw_http_request *out,
                                 struct sw_rendered *shown, struct sw_err *err);
+/* Checks whether the gateway takes only approved templates, of which none carries `text` without
+ * shortening it. `arena` is for temporary use. */
+bool sw_gateway_lacks_template(const struct sw_gateway *gw, struct sw_str text,
+                               struct sw_arena *arena);
 /* Returns a text for a test message: `text` itself if the gateway can carry it, otherwise the
  * gateway's first template filled with sample values, allocated in `arena`. */
 struct sw_str sw_gateway_sample(const struct sw_gateway *gw, struct sw_str text,
