@@ -117,7 +117,7 @@ stop_daemon() {
 
 # ---- one family ---------------------------------------------------------------------------------
 
-cadre_phone=13800138001 informant_phone=13800138002 zhang_idno=610999195804120110
+cadre_phone=13800138001 leader_phone=13800138002 zhang_idno=610999195804120110
 
 step() { # step DATE HH:MM ENGLISH 中文: moves the clock, and says what happens then
     set_clock "$1" "$2"
@@ -137,6 +137,11 @@ texts_to() { "$kannel" inbox "$work/kannel" | sed -n "s/^$1\t//p" | grep -m 1 "$
 quote_sms() { # quote_sms PHONE WORD 中文 ENGLISH…: waits for the text message with that word
     eventually texts_to "$1" "$2" || die "no text came to $1" "$1 没有收到短信"
     quote "$(say SMS 短信)" "$(texts_to "$1" "$2")" "${@:3}"
+}
+group_text() { jq -ers 'first(.[].body | fromjson | .data.text)' "$work/sent.jsonl"; }
+quote_group() { # quote_group 中文 ENGLISH…: waits for the first message to the team's chat group
+    eventually group_text || die "nothing came to the team's chat group" "工作群没有收到消息"
+    quote "$(say webhook 工作群)" "$(group_text)" "$@"
 }
 quote_page() { # quote_page PATH JQ_FILTER 中文 ENGLISH…: quotes from a page on the cadre's phone
     quote "$(say page 页面)" "$(page_values C1 "$1" "$2")" "${@:3}"
@@ -162,8 +167,8 @@ register_family() {
         610999101201,石桥村,610999101000 >areas.csv
     printf '%s\n' id,area,group,name,kind,members_n,income_12m,cushion H1,610999101201,三组,张三,none,4,40000,1 >households.csv
     printf '%s\n' id,household,name,idno P1,H1,张三,$zhang_idno >persons.csv
-    printf '%s\n' id,name,phone C1,王干部,$cadre_phone C2,李会计,$informant_phone >cadres.csv
-    printf '%s\n' id,name,leader,role T1,石桥村信息员,C2,village >teams.csv
+    printf '%s\n' id,name,phone C1,王干部,$cadre_phone C2,赵队长,$leader_phone >cadres.csv
+    printf '%s\n' id,name,leader,gateway T1,石桥村工作队,C2,team >teams.csv
     printf '%s\n' id,household,area,cadre,team A1,H1,,C1, A2,,610999101201,,T1 >assignments.csv
     cd "$top" || exit 1
     shouwang event import "$work/family/people" >"$work/family.out" 2>&1 ||
@@ -171,29 +176,38 @@ register_family() {
 }
 
 from_bill_to_alert() {
-    step 2026-07-07 07:50 "BILL. The medical insurance office reports Zhang San's stay in hospital." \
+    local alert="【平川县防返贫】橙色预警:大溪镇石桥村三组张三看病花销大,请5个工作日内入户。编号100,回1需帮 2已帮 3不实 4未遇"
+
+    step 2026-07-07 09:30 "BILL. The medical insurance office reports Zhang San's stay in hospital." \
         "账单。医保局报来张三的一笔住院费。"
     echo '{"specversion":"1.0","id":"1","source":"医保局","type":"medical.bill","subject":"household/H1","data":{"person":"P1","kind":"inpatient","self_paid":8000}}' |
         shouwang event publish --quiet - >>"$work/family.out" 2>&1 || die "the bill was refused" "住院费没有收下"
     quote "$(say case 个案)" "$(shouwang case show 100 | grep -o -m 1 '近12个月花销共[^。]*。')" \
         "近12个月花销共约8000元，是家底（约2万元）的40%。" \
         "Costs in the last 12 months are about 8 000 yuan, 40% of the family's means (about 20 000)."
+    quote "$(say case 个案)" "$(shouwang case show 100 | grep -o -m 1 '登记的收入减去花销.*监测线[0-9]*元')" \
+        "登记的收入减去花销，人均约8000元，低于监测线8700元" \
+        "Registered income less costs is about 8 000 yuan a head, below the income line of 8 700."
 
-    step 2026-07-07 08:00 "QUESTION. Before anybody travels, a neighbour is asked. The illness stays private." \
-        "先问。不急着派人，先问村里的信息员，不提病情。"
-    quote_sms $informant_phone 扛得住吗 \
-        "【平川县防返贫】大溪镇石桥村三组张三近来遇到难处,家里扛得住吗?回1扛不住,3扛得住,0说不准。编号100" \
-        "[Pingchuan County poverty prevention] Zhang San of group 3, Shiqiao village, Daxi township," \
-        "has had trouble lately. Can the family cope? Reply 1 cannot, 3 can, 0 unsure. Case 100."
+    step 2026-07-07 09:31 "ALERT. That is serious (orange), so the family's cadre is texted at once." \
+        "预警。低于监测线就是橙色，帮扶责任人已经收到短信。"
+    quote_sms $cadre_phone 色预警 "$alert" \
+        "[Pingchuan County poverty prevention] Orange alert: Zhang San of group 3, Shiqiao village," \
+        "Daxi township, has high medical costs. Visit within 5 working days. Case 100." \
+        "Reply 1 needs help, 2 helped, 3 not true, 4 not at home."
 
-    step 2026-07-07 08:20 "ALERT. The neighbour replies \"1\", so the family's cadre is alerted." \
-        "预警。信息员回了“1”，于是通知帮扶责任人。"
-    "$kannel" reply "$work/kannel" $informant_phone 1 || exit 1
-    quote_sms $cadre_phone 色预警 \
-        "【平川县防返贫】黄色预警:大溪镇石桥村三组张三看病花销大,1人说扛不住,10个工作日内入户。编号100,回1需帮2已帮3不实4未遇" \
-        "[Pingchuan County poverty prevention] Yellow alert: Zhang San of group 3, Shiqiao village," \
-        "Daxi township, has high medical costs. One person says that they cannot cope. Visit within" \
-        "10 working days. Case 100. Reply 1 needs help, 2 helped, 3 not true, 4 not at home."
+    step 2026-07-07 09:32 "TEAM. So is the village work team's leader. The team's chat group gets no name." \
+        "工作队。驻村工作队队长也收到了；发到工作群的不写姓名。"
+    quote_sms $leader_phone 色预警 "$alert" "(The same text.)"
+    quote_group "【平川县防返贫】预警(橙色):大溪镇石桥村看病花销大,涉及1户,请7月14日前办理。编号100" \
+        "Alert (orange): high medical costs in Shiqiao village, 1 household. Act by 14 July. Case 100."
+
+    step 2026-07-07 09:40 "REPLY. The cadre texts back \"0\", which means \"received\"." \
+        "回复。责任人回了“0”，表示收到。"
+    "$kannel" reply "$work/kannel" $cadre_phone 0 || exit 1
+    quote_sms $cadre_phone 已记 \
+        "【平川县防返贫】已记:编号100大溪镇石桥村三组张三已收到。请7月14日前办理,回1需帮 2已帮 3不实 4未遇" \
+        "Recorded: case 100, Zhang San, received. Act by 14 July, and reply 1, 2, 3 or 4 as above."
 }
 
 from_visit_to_help() {
@@ -295,8 +309,8 @@ print_funnel() {
         "events stored from the offices' reports" "条部门报来的事件入库"
     figure "$flagged" "families flagged by the rules, at go-live or since" "户被规则发现有风险，含上线时的存量"
     figure "$(query '.items[0].question_count' report stats --group-by all)" \
-        "questions by SMS (each person and case counts), which settled $only_asked families without a visit" \
-        "次短信询问（一人一案算一次），$only_asked 户问过就办结，不用入户"
+        "questions by SMS about weaker signs (per person and case); $only_asked families then needed no visit" \
+        "次短信询问（迹象轻的先问熟人，一人一案算一次），$only_asked 户问过就办结，不用入户"
     figure "$(query '.items[] | select(.route.name == "alert").visit_count' report visits --from "$went_live")" \
         "visits because of an alert" "户次因预警入户"
     figure "$confirmed" "families found in need on a visit" "户经入户核实确有困难"
