@@ -1,5 +1,5 @@
 # 固定的线：花了多少元就必须核实，不管家底厚薄。
-# 平时停用：家底厚的人家也会过线，多半白问。县里有文件要求过线必报的，把 enabled 改成 true。
+# 平时停用：家底厚的人家也会过线，多半白跑。县里有文件要求过线必报的，把 enabled 改成 true。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {med_line_poor: 5000, med_line_other: 20000}
 
@@ -14,7 +14,7 @@ rules:
     when: "paid >= (hh.kind in poor_kinds ? p.med_line_poor : p.med_line_other)"
     score: 0
     hard: yellow
-    ask: 1 # 问一个人就算核实，回答留在个案里
+    ask: 1 # 迹象重：问不问照 voting.yaml
     unknown: "false"
     message: "今年看病自付{{paid}}元，过了监测线"
     tests:

@@ -27,7 +27,7 @@ benefit_year: {label: 一项待遇一年多少, unit: 元, value: 3600, min: 500
 
 # ---- 收入监测线（income_line）等五个数在 income.yaml；抄到这里，就以这里的为准
 
-# ---- 不管花多少都要问的事（serious.yaml）
+# ---- 不管花多少都要预警的事（serious.yaml）
 fire_big: {label: 房子烧掉多少算大火, unit: 元, value: 20000, min: 1000, max: 500000, group: 重点风险, source: 本县专班拟定}
 dropout_days: {label: 疑似辍学多少天未返校, unit: 天, value: 7, min: 1, max: 60, group: 重点风险, source: 县教育局控辍保学台账}
 absent_days: {label: 30天里缺课多少天, unit: 天, value: 8, min: 3, max: 30, group: 重点风险, source: 模拟测算；县教育局控辍保学台账为10天}

@@ -102,7 +102,7 @@ household: # 户的当前状态，规则里用 hh. 读取
   product: {type: enum(product), optional: true, label: 主要农产品}
   product_share: {type: number, min: 0, max: 1, optional: true, label: 主要农产品占收入的比例}
   hazard_site: {type: bool, optional: true, strict: true, label: 在地质灾害隐患点名单上}
-  # 家底：公安、住建、市监、财政的名单上有没有这一户；积蓄和亲戚能借的，由村级信息员每年估一次
+  # 家产和积蓄：公安、住建、市监、财政的名单上有没有这一户；积蓄和亲戚能借的，由村级信息员每年估一次
   car: {type: bool, optional: true, label: 有小汽车}
   town_house: {type: bool, optional: true, label: 在城镇有住房}
   business: {type: bool, optional: true, label: 有经商办企业}

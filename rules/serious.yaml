@@ -1,4 +1,4 @@
-# 不管花多少钱都要问的事：房子、上学、有没有人照顾，还有本人和邻居说的。
+# 不管花多少钱都要预警的事：房子、上学、有没有人照顾，还有本人和邻居说的。
 # hard 是等级。橙色、红色的不问，直接入户；黄色的，ask 写 2 就先问，写 1 是迹象重的（voting.yaml）。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {fire_big: 20000, dropout_days: 7, absent_days: 8}
@@ -191,7 +191,7 @@ rules:
         events: [{on: 2024-03-01, family.named: {}}]
         expect: {2024-02-29: off, 2024-03-01: {truth: true, level: orange, alert: orange}, 2024-03-30: on, 2024-03-31: off}
 
-  # ---- 先问，说扛得住就不去
+  # ---- 黄色：去不去照表决办法
   - rule: self_report
     label: 农户申报困难
     source: 农户自主申报是发现困难的渠道之一，应当受理

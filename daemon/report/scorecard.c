@@ -57,7 +57,7 @@ void sw_scorecard_describe(const struct sw_scorecard *card, struct sw_buf *out)
     if (card->more_visits > 0)
         sw_buf_printf(out, _("That is about %llu visits. "), (unsigned long long)card->more_visits);
     sw_buf_cstr(out, _("To get them, set check_until in people.yaml to a later date: until then, "
-                       "families with heavy costs are visited whatever the informants answer."));
+                       "families at yellow are visited whatever the informants answer."));
 }
 
 /* Returns the probability of `k` or more successes in `n` trials that each succeed with probability

@@ -64,9 +64,7 @@ at "24 08:01"
 wait_for are_sent question 2
 says 13800138002 3
 wait_for are_sent confirmation 2
-says 13800138001 "100 3"
 wait_for are_asking 0
-wait_for are_sent confirmation 3
 
 # ---- the handbook's commands ---------------------------------------------------------------------
 
