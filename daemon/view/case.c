@@ -32,6 +32,20 @@ static bool sees_all(const struct sw_result *out, const struct sw_case *c)
            sw_viewer_visibility(e, out->viewer, c->number, &as) == SW_SEES_ALL;
 }
 
+/* Checks whether the reader knows of the case only as an informant. */
+static bool is_informant(const struct sw_result *out, uint32_t index)
+{
+    const struct sw_engine *e = out->engine;
+    const struct sw_case *c = sw_case_at(e, index);
+    struct sw_str as;
+
+    if (sees_all(out, c))
+        return false;
+    if (sw_viewer_visibility(e, out->viewer, c->number, &as) != SW_SEES_BRIEF)
+        return sw_viewer_asked(e, out->viewer, c) != SW_NONE;
+    return sw_case_roles(e, index, sw_intern_find(&e->registry.cadre_id, as)) == SW_IS_INFORMANT;
+}
+
 static sw_day day_of(const struct sw_engine *e, sw_time at)
 {
     return sw_local_day(e, at);
@@ -92,8 +106,8 @@ static struct sw_str cause_of(struct sw_engine *e, uint32_t index)
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
     FIELD_IF(has_household(e, c), "household", HOUSEHOLD, c->subject, "户编号", "HOUSEHOLD",       \
              "Absent if the case is about an area, or its household was erased.")                  \
-    FIELD_IF(is_informant || cause.n > 0, "cause", TEXT,                                           \
-             is_informant ? SW_CAUSE_FOR_INFORMANTS : cause, "原因", "CAUSE",                      \
+    FIELD_IF(hides_cause || cause.n > 0, "cause", TEXT,                                            \
+             hides_cause ? SW_CAUSE_FOR_INFORMANTS : cause, "原因", "CAUSE",                       \
              "The main cause as messages word it, without illnesses or amounts.", .is_wide = true) \
     FIELD_IF(has_details, "cause_rules", LIST(RULE), put_cause_rules(out, c), NULL)                \
     FIELD_IF(c->owner != SW_NONE, "owner", CADRE, c->owner, "责任人", "OWNER")                     \
@@ -117,8 +131,7 @@ void sw_case_put(const struct sw_result *out, uint32_t index)
     uint32_t area = sw_place_of(e, c->subject);
     struct sw_str cause = cause_of(e, index);
     bool has_details = sees_all(out, c);
-    bool is_informant =
-        !has_details && !sw_is_area(c->subject) && sw_viewer_asked(e, out->viewer, c) != SW_NONE;
+    bool hides_cause = !sw_is_area(c->subject) && is_informant(out, index);
 
     SW_PUT_FIELDS(out, CASE);
 }
@@ -205,7 +218,8 @@ static const struct sw_result_type exception_type = {
     FIELD_IF(exception != EXCEPTION_NONE, "exception", CHOICE(exception_type), exception,          \
              "没有恢复的原因", "NOT RESTORED", "Only with the filter `retracted`.",                \
              .is_rare = true)                                                                      \
-    FIELD("is_new", BOOLEAN, c->state == e->rules->workflow->start, NULL)                          \
+    FIELD("is_new", BOOLEAN, c->state == e->rules->workflow->start && !is_informant(out, index),   \
+          NULL)                                                                                    \
     FIELD_IF(sw_clock_due(c) != 0, "time_left", OBJECT(time_left_type), put_time_left(out, c),     \
              NULL)                                                                                 \
     FIELD_IF(turn.rank > 0, "rank", INTEGER, turn.rank,                                            \
@@ -358,19 +372,33 @@ static bool check_retracted(struct sw_listing *l)
     return false;
 }
 
+/* Checks whether the viewer has yet to answer a question about the case. */
+static bool owes_answer(const struct sw_engine *e, const struct sw_viewer *v,
+                        const struct sw_case *c)
+{
+    const struct sw_asked *vote = sw_vote_of(c, sw_viewer_asked(e, v, c));
+
+    if (vote == NULL || vote->answer > VOTE_LATE || !sw_has_charge(e, c, vote->cadre))
+        return false;
+    return sw_case_is_asking(e, c) ||
+           (sw_case_wants_names(e, c) &&
+            sw_case_roles(e, sw_case_find(e, c->number), vote->cadre) == SW_IS_INFORMANT);
+}
+
 /* Returns whether the case belongs on the to-do list of the web user `v`. A case whose alert is
  * held by a storm or silence is left out, so that the page causes no visit that the SMS would not.
  * It appears again once the need has been confirmed. */
 static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
 {
-    const struct sw_asked *vote = sw_vote_of(c, sw_viewer_asked(e, v, c));
     const struct sw_notice *notice = sw_viewer_notice(e, v, c);
 
     if (notice != NULL && notice->sent == 0 && sw_case_waits(e, c) &&
         (notice->waits == WAIT_STORM || notice->waits == WAIT_SILENCE))
         return false;
+    if (owes_answer(e, v, c))
+        return true;
     if (sw_case_is_asking(e, c))
-        return vote != NULL && vote->answer <= VOTE_LATE && sw_has_charge(e, c, vote->cadre);
+        return false;
     return sw_viewer_is(e, v, c->acting) ||
            (notice != NULL && notice->answers && notice->kind != NOTICE_QUESTION &&
             sw_case_is_unanswered(e, c) && sw_has_charge(e, c, notice->to));
@@ -514,11 +542,32 @@ static bool awaits_second(struct sw_engine *e, const struct sw_viewer *v, const 
            sw_viewer_is(e, v, c->proposer) && !sw_viewer_is(e, v, c->acting);
 }
 
+static bool can_wait(struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
+{
+    return !owes_answer(e, v, c) && (sw_case_runs_on(e, c) || awaits_second(e, v, c));
+}
+
+static bool is_own_case(const struct sw_result *out, uint32_t index, enum sw_own_cases which)
+{
+    struct sw_engine *e = out->engine;
+    const struct sw_viewer *v = out->viewer;
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (c->closed != SW_DAY_NEVER)
+        return false;
+    switch (which) {
+    case SW_CASES_TO_ANSWER: return is_mine(e, v, c) && !can_wait(e, v, c);
+    case SW_CASES_RUNNING_ON: return is_mine(e, v, c) && can_wait(e, v, c);
+    case SW_CASES_HELD:
+        return sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) && sw_is_held(e, index);
+    }
+    return false;
+}
+
 static void each_own_case(struct sw_listing *l)
 {
     const enum sw_own_cases *which = l->context;
     const bool is_later = *which == SW_CASES_RUNNING_ON;
-    const struct sw_viewer *v = l->out.viewer;
     struct sw_engine *e = l->out.engine;
     /* The index of open cases leaves out the routine ones. */
     const uint32_t n = is_later ? sw_case_count(e) : sw_open_count(e);
@@ -526,12 +575,8 @@ static void each_own_case(struct sw_listing *l)
     l->shared = new_turns(e);
     for (uint32_t i = 0; i < n; i++) {
         uint32_t index = is_later ? i : sw_open_index(e, i);
-        const struct sw_case *c = sw_case_at(e, index);
 
-        if (*which == SW_CASES_HELD
-                ? sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) && sw_is_held(e, index)
-                : c->closed == SW_DAY_NEVER && is_mine(e, v, c) &&
-                      (sw_case_runs_on(e, c) || awaits_second(e, v, c)) == is_later)
+        if (is_own_case(&l->out, index, *which))
             sw_listing_offer(l, &index);
     }
 }

@@ -27,6 +27,7 @@ struct page {
     const struct sw_workflow_state *state;
     const struct sw_asked *vote; /* the user's, if the user was asked */
     bool is_voting, sees_all;
+    bool can_name;  /* the user may name households of the area */
     bool has_form;  /* the user may record a visit to the household */
     bool can_visit; /* that is the main action */
 };
@@ -50,6 +51,11 @@ static const struct button before_a_visit[] = {
     {ON_GREEN, "很急：先帮，后补手续"},
     {ON_APPLIED, "申请纳入监测"},
     {CASE_EVENTS, NULL},
+};
+static const struct button beside_names[] = {
+    {ON_ACKNOWLEDGED, "收到，我会去看"},   {ON_NOT_TRUE, "去过了：没有这样的户"},
+    {ON_NEEDS_HELP, "去过了：全村都要帮"}, {ON_HELPED, "去过了：已经帮上了"},
+    {ON_PASSED_UP, "办不了，交给上级"},    {CASE_EVENTS, NULL},
 };
 static const struct button after_it[] = {
     {ON_AGREED, "同意"},
@@ -113,6 +119,27 @@ static bool offers_verdict(const struct page *p, enum sw_case_event event)
     return b->label != NULL && p->has_form && sw_case_is_unanswered(p->e, p->c) && offers(p, event);
 }
 
+static bool waits_for_visit(const struct sw_workflow_state *st)
+{
+    return st->waits && !st->votes && !st->asks;
+}
+
+/* Checks whether the user's answer counts as a vote. An orange or red area is not voted on, but
+ * its informants answer as if it were. */
+static bool is_voter(const struct page *p)
+{
+    if (p->vote == NULL)
+        return false;
+    return p->state->votes || (sw_case_wants_names(p->e, p->c) &&
+                               sw_case_roles(p->e, p->index, p->cadre) == SW_IS_INFORMANT);
+}
+
+/* Checks whether a list of households is all that an area's alert asks for. */
+static bool awaits_names(const struct page *p)
+{
+    return p->can_name && waits_for_visit(p->state) && sw_has_only_questions(p->e, p->c->subject);
+}
+
 static struct page page_of(const struct sw_result *out, uint32_t index)
 {
     struct sw_engine *e = out->engine;
@@ -123,7 +150,9 @@ static struct page page_of(const struct sw_result *out, uint32_t index)
     p.cadre = sw_intern_find(&e->registry.cadre_id, as);
     p.state = &e->rules->workflow->state[p.c->state];
     p.vote = sw_vote_of(p.c, p.cadre);
-    p.is_voting = p.state->votes && p.vote != NULL;
+    p.is_voting = is_voter(&p);
+    p.can_name =
+        (p.is_voting || sw_case_wants_names(e, p.c)) && sw_may_name_households(e, index, p.cadre);
     p.has_form = p.sees_all && !p.is_voting && !p.state->end && !sw_is_area(p.c->subject) &&
                  sw_viewer_may_visit(out, p.c->subject);
     p.can_visit = !p.state->votes && offers_verdict(&p, ON_NEEDS_HELP);
@@ -133,7 +162,7 @@ static struct page page_of(const struct sw_result *out, uint32_t index)
 /* Returns the answer that moves the case forward, or CASE_EVENTS if none is to stand out. */
 static enum sw_case_event primary_event(const struct page *p)
 {
-    if (p->state->votes || p->can_visit)
+    if (p->state->votes || p->is_voting || p->can_visit || awaits_names(p))
         return CASE_EVENTS;
     if (p->state->waits)
         return ON_NEEDS_HELP;
@@ -250,6 +279,8 @@ static const struct button *buttons_of(const struct page *p)
 {
     if (p->is_voting)
         return sw_is_area(p->c->subject) ? of_a_place : of_a_household;
+    if (awaits_names(p))
+        return beside_names;
     if (p->c->has_new_alert)
         return of_a_new_alert;
     return p->state->waits ? before_a_visit : p->state->cleared ? of_a_recheck : after_it;
@@ -287,11 +318,6 @@ static void put_households(const struct page *p)
     }
 }
 
-static bool waits_for_visit(const struct sw_workflow_state *st)
-{
-    return st->waits && !st->votes && !st->asks;
-}
-
 struct sw_str sw_accepting_states(struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow *l = e->rules->workflow;
@@ -314,6 +340,7 @@ static const struct sw_result_type request_type = {
         SW_CHOICE("voting_ended", "已经问完了，谢谢你"),
         SW_CHOICE("await_votes", "要先问熟悉情况的人，先不用去"),
         SW_CHOICE("visit", "请上门看一次"), SW_CHOICE("visit_area", "请去看一次"),
+        SW_CHOICE("visit_and_name", "请去核实，勾出扛不住的户"),
         SW_CHOICE("new_alert", "这户有新的预警，请上门看一次"),
         SW_CHOICE("new_highest_alert",
                   "这户有新的预警，请上门看一次。不属实的，要两个人答复，其中有乡镇或县里的"),
@@ -363,6 +390,10 @@ static struct request request_of(const struct page *p)
     if (p->c->has_new_alert)
         return (struct request){.name = p->c->level == p->e->rules->n_levels ? "new_highest_alert"
                                                                              : "new_alert"};
+    if (awaits_names(p))
+        return (struct request){"visit_and_name",
+                                sw_arena_printf(&p->e->arena, "请去核实：%.*s",
+                                                SW_STR_ARG(p->e->rules->rule[rule].question))};
     return (struct request){request_of_state(p), p->state->hint};
 }
 
@@ -515,8 +546,7 @@ static struct sw_str phone_to_call(const struct page *p)
     FIELD("if_state", TEXT, sw_accepting_states(p->e, c),                                          \
           .description = "The states in which these answers are valid, joined by commas.")         \
     FIELD_IF(p->is_voting, "has_voted", BOOLEAN, p->vote->answer > VOTE_LATE, NULL)                \
-    FIELD_IF(p->is_voting &&sw_is_area(c->subject), "household_choices", LIST(HOUSEHOLD),          \
-             put_households(p), NULL)                                                              \
+    FIELD_IF(p->can_name, "household_choices", LIST(HOUSEHOLD), put_households(p), NULL)           \
     FIELD_IF(p->sees_all &&sw_has_income(p->e, c->subject), "income", OBJECT(sw_income_type),      \
              sw_result_income(out, c->subject), "现在", "TODAY")                                   \
     FIELD_IF(advises &&sw_has_plan(p->e, c->subject), "plan", OBJECT(sw_plan_type),                \

@@ -770,7 +770,7 @@ static uint8_t reason_digit(const struct sw_workflow *l, struct sw_str reason)
     return 0;
 }
 
-/* Records that an informant, who was asked which households of an area need help, has named the
+/* Records that a person, in answer to which households of an area need help, has named the
  * household `id`. The answer is accepted until VOTE_DAYS after the area's case has closed. Returns
  * SW_ACCEPTED or the reason for refusing it. */
 static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const struct sw_act *a,
@@ -779,7 +779,7 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
     const struct sw_case *c = &e->cases->at[index];
     uint32_t household = sw_registry_household(&e->registry, id);
 
-    if (a->event != ON_NEEDS_HELP || !sw_is_area(c->subject) || sw_vote_of(c, a->by) == NULL ||
+    if (a->event != ON_NEEDS_HELP || !sw_may_name_households(e, index, a->by) ||
         c->closed < e->today - VOTE_DAYS || household == SW_NONE ||
         !sw_area_within(&e->registry, sw_place_of(e, household), sw_area_of(c->subject))) {
         sw_fail(e->ctx.err, SW_EINVALID,

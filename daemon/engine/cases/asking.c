@@ -228,6 +228,23 @@ bool sw_has_only_questions(const struct sw_engine *e, uint32_t subject)
     return true;
 }
 
+bool sw_case_wants_names(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_is_area(c->subject) && c->closed == SW_DAY_NEVER && c->vote[0].cadre != SW_NONE &&
+           sw_open_question(e, c->subject) != SW_NONE;
+}
+
+bool sw_may_name_households(const struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (!sw_is_area(c->subject))
+        return false;
+    return sw_vote_of(c, cadre) != NULL ||
+           (c->vote[0].cadre != SW_NONE &&
+            (sw_case_roles(e, index, cadre) & ~SW_IS_INFORMANT) != 0);
+}
+
 int32_t sw_vote_count(const struct sw_case *c, enum sw_vote said)
 {
     int32_t n = 0;

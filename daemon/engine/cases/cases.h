@@ -519,6 +519,11 @@ const struct sw_asked *sw_vote_of(const struct sw_case *c, uint32_t cadre);
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject);
 /* Checks whether every cause of the subject is a rule with a `question`. */
 bool sw_has_only_questions(const struct sw_engine *e, uint32_t subject);
+/* Checks whether people have been asked to name households for this open case of an area. */
+bool sw_case_wants_names(const struct sw_engine *e, const struct sw_case *c);
+/* Checks whether the cadre was asked to name an area's households, or is responsible for an area
+ * about which others were asked. */
+bool sw_may_name_households(const struct sw_engine *e, uint32_t index, uint32_t cadre);
 /* Clears the case's list of the informants who were asked, with their votes. With `keeps_answers`,
  * removes only those whose answer is still awaited. */
 void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers);

@@ -260,7 +260,7 @@ static bool asks_for_names(const struct sw_engine *e, const struct sw_notice *n)
     const struct sw_case *c = sw_case_at(e, n->index);
 
     return sw_is_alert(n->kind) && sw_has_only_questions(e, c->subject) &&
-           sw_open_question(e, c->subject) != SW_NONE && c->vote[0].cadre != SW_NONE;
+           sw_case_wants_names(e, c);
 }
 
 struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)

@@ -116,6 +116,7 @@ export function offersOf(c) {
   const remind = manages &&
     canRemind(c) && { label: '催办', run: () => actOn([c], { act: 'remind' }) };
   const print = { label: '打印表格', href: `/form/${c.case}/file` };
+  const names = c.household_choices && { label: '去勾选农户', href: `/c/${c.case}#names` };
   const main = c.can_visit ? visit : answers[acts.findIndex(a => a.is_primary)];
   const refusal = answers[acts.findIndex(a => a.act === 'disagreed')];
 
@@ -123,12 +124,12 @@ export function offersOf(c) {
   const arrange = (primary, beside) => ({
     primary,
     beside,
-    others: [visit, ...answers, remind, manages && assignOffer(c), print].flatMap(o =>
+    others: [visit, names, ...answers, remind, manages && assignOffer(c), print].flatMap(o =>
       o && o !== primary && !beside.includes(o) ? [o] : []
     ),
   });
-  if (c.household_choices) return arrange({ label: '去勾选农户', href: `/c/${c.case}` }, answers);
+  if (c.request.name === 'name_households') return arrange(names, answers);
   if (c.request.name === 'vote') return arrange(false, answers);
   if (isSupervising(c) && remind) return arrange(isPressing(c) ? remind : false, [main || print]);
-  return arrange(main, [refusal || print]);
+  return arrange(c.request.name === 'visit_and_name' ? names : main, [refusal || print]);
 }
