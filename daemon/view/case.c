@@ -547,6 +547,18 @@ static bool can_wait(struct sw_engine *e, const struct sw_viewer *v, const struc
     return !owes_answer(e, v, c) && (sw_case_runs_on(e, c) || awaits_second(e, v, c));
 }
 
+/* Checks whether the viewer is responsible for a case that waits for the votes of others. */
+static bool is_advised(const struct sw_result *out, uint32_t index)
+{
+    const struct sw_engine *e = out->engine;
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_notice *notice = sw_viewer_notice(e, out->viewer, c);
+
+    return sw_case_is_asking(e, c) && notice != NULL && sw_has_charge(e, c, notice->to) &&
+           !sw_is_withheld(e, index) && !owes_answer(e, out->viewer, c) &&
+           !is_informant(out, index);
+}
+
 static bool is_own_case(const struct sw_result *out, uint32_t index, enum sw_own_cases which)
 {
     struct sw_engine *e = out->engine;
@@ -558,6 +570,7 @@ static bool is_own_case(const struct sw_result *out, uint32_t index, enum sw_own
     switch (which) {
     case SW_CASES_TO_ANSWER: return is_mine(e, v, c) && !can_wait(e, v, c);
     case SW_CASES_RUNNING_ON: return is_mine(e, v, c) && can_wait(e, v, c);
+    case SW_CASES_ADVISED: return is_advised(out, index);
     case SW_CASES_HELD:
         return sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) && sw_is_held(e, index);
     }

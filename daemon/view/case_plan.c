@@ -37,10 +37,19 @@ static void put_measures(const struct sw_result *out, const struct sw_case *c, s
     sw_delivered_measures(out->engine, c->subject, put_measure, &list);
 }
 
-/* Returns the day by which a household that was last seen on the day `seen` is to be visited: today
- * if `seen` is 0, and SW_DAY_NEVER if the rules set no interval. */
-static sw_day next_visit(struct sw_engine *e, uint32_t household, sw_day seen)
+/* Returns the day on which the household entered monitoring, or 0 if that is unknown. */
+static sw_day entry_day(struct sw_engine *e, uint32_t household)
 {
+    const struct sw_value since = sw_known_fact(e, household, FACT_SINCE);
+
+    return since.kind == SW_KDATE ? (sw_day)since.i : 0;
+}
+
+sw_day sw_plan_next_visit(struct sw_engine *e, uint32_t household)
+{
+    const sw_day entered = entry_day(e, household);
+    const sw_day visited = sw_last_visit(e, household);
+    const sw_day seen = visited > entered ? visited : entered;
     struct sw_frame f;
     double days;
 
@@ -70,11 +79,10 @@ void sw_plan_put(const struct sw_result *out, uint32_t household)
 {
     struct sw_engine *e = out->engine;
     const struct sw_case *c = sw_case_at(e, sw_monitoring_case(e, household));
-    const struct sw_value since = sw_known_fact(e, household, FACT_SINCE);
     const struct sw_str risk = sw_monitoring_risk(e, household);
-    const sw_day entered = since.kind == SW_KDATE ? (sw_day)since.i : 0;
+    const sw_day entered = entry_day(e, household);
     const sw_day visited = sw_last_visit(e, household);
-    const sw_day next = next_visit(e, household, visited > entered ? visited : entered);
+    const sw_day next = sw_plan_next_visit(e, household);
 
     SW_PUT_FIELDS(out, PLAN);
 }

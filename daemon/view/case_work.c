@@ -371,8 +371,14 @@ static const char *request_of_state(const struct page *p)
 
 struct request {
     const char *name;
-    struct sw_str instruction; /* from the rule files; may be empty */
+    struct sw_str instruction; /* replaces the name's label; may be empty */
 };
+
+static bool is_regular_visit_due(const struct page *p)
+{
+    return sw_has_plan(p->e, p->c->subject) &&
+           sw_plan_next_visit(p->e, p->c->subject) <= p->e->today;
+}
 
 static struct request request_of(const struct page *p)
 {
@@ -394,6 +400,8 @@ static struct request request_of(const struct page *p)
         return (struct request){"visit_and_name",
                                 sw_arena_printf(&p->e->arena, "请去核实：%.*s",
                                                 SW_STR_ARG(p->e->rules->rule[rule].question))};
+    if (p->state->votes && p->sees_all && is_regular_visit_due(p))
+        return (struct request){"await_votes", SW_STR("定期走访到期了，去时把这件事一并问清")};
     return (struct request){request_of_state(p), p->state->hint};
 }
 
@@ -541,7 +549,7 @@ static struct sw_str phone_to_call(const struct page *p)
     FIELD_IF(phone.n > 0, "family_phone", PHONE, phone, NULL)                                      \
     FIELD("request", ENUM(request_type), sw_str(request.name), NULL)                               \
     FIELD_IF(request.instruction.n > 0, "instruction", TEXT, request.instruction,                  \
-             .description = "The request as the county's rules word it.")                          \
+             .description = "The request in more specific words than its label.")                  \
     FIELD("acts", LIST(OBJECT(sw_act_type)), put_acts(p), NULL)                                    \
     FIELD("if_state", TEXT, sw_accepting_states(p->e, c),                                          \
           .description = "The states in which these answers are valid, joined by commas.")         \
@@ -607,12 +615,15 @@ static bool may_call(const struct sw_result *out, uint32_t household)
 
 #define CARD(FIELD, FIELD_IF)                                                                      \
     FIELD_IF(phone.n > 0, "family_phone", PHONE, phone, NULL)                                      \
+    FIELD_IF(awaits_votes, "request", ENUM(request_type), sw_str(request_of(&p).name), NULL)       \
+    FIELD_IF(awaits_votes, "instruction", TEXT, request_of(&p).instruction, NULL)                  \
     FIELD_IF(number != 0, "can_visit", BOOLEAN, p.can_visit, NULL)
 
 void sw_visit_card_put(const struct sw_result *out, uint32_t household, int64_t number)
 {
     const struct page p =
         number != 0 ? page_of(out, sw_case_find(out->engine, number)) : (struct page){0};
+    const bool awaits_votes = number != 0 && p.state->votes && !p.is_voting;
     const bool has_call = household != SW_NONE && !p.is_voting && may_call(out, household);
     const struct sw_str phone = has_call ? sw_family_phone(out->engine, household) : SW_STR("");
 

@@ -130,6 +130,7 @@ enum sw_status sw_get_my(struct sw_request *r)
     work.draft.w = &(struct sw_jw){.out = &work.text};
     put_cases(&work, "cases", SW_CASES_TO_ANSWER, sw_field(r, "cursor"));
     put_visits(&work, (uint32_t)sw_number(sw_field(r, "sample")));
+    put_cases(&work, "advised", SW_CASES_ADVISED, SW_STR(""));
     put_cases(&work, "held", SW_CASES_HELD, SW_STR(""));
     put_tasks(&work);
     put_cases(&work, "later", SW_CASES_RUNNING_ON, SW_STR(""));

@@ -32,6 +32,7 @@ void sw_case_family_put(const struct sw_result *out, int64_t number);
 enum sw_own_cases {
     SW_CASES_TO_ANSWER,  /* the highest level first, and then by deadline */
     SW_CASES_RUNNING_ON, /* those that need nothing soon, in the same order */
+    SW_CASES_ADVISED,    /* those that wait for the votes of others, in the same order */
     SW_CASES_HELD        /* those in the viewer's charge that a storm holds, by rank */
 };
 /* Writes one page of the viewer's own cases to the open array, and returns the number of all. The
