@@ -167,6 +167,7 @@ static void put_time_left(const struct sw_result *out, const struct sw_case *c)
 struct turn {
     uint32_t rank;
     int32_t days;
+    sw_time expected;
 };
 
 /* The turns of all cases, by index. Ranking is slow, so it is done when a held case first needs it.
@@ -191,7 +192,7 @@ static struct turn turn_of(struct sw_engine *e, struct turns *t, uint32_t index)
         const struct sw_ranking r = sw_waiting_ranked(e);
 
         for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++)
-            t->turn[w->index] = (struct turn){w->rank, w->days};
+            t->turn[w->index] = (struct turn){w->rank, w->days, w->expected};
         t->is_ranked = true;
     }
     return t->turn[index];
@@ -224,6 +225,8 @@ static const struct sw_result_type exception_type = {
              NULL)                                                                                 \
     FIELD_IF(turn.rank > 0, "rank", INTEGER, turn.rank,                                            \
              .description = "The place among its storm's cases in the township.")                  \
+    FIELD_IF(turn.expected != 0, "release_at", INSTANT, turn.expected,                             \
+             .description = "When its storm is expected to release it, at this rank.")             \
     FIELD_IF(turn.rank > 0, "waited_days", INTEGER, turn.days, .description = "In working days.")
 
 const struct sw_result_type sw_listed_case_type = {"ListedCase", .base = &sw_case_type,

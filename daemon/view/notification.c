@@ -95,11 +95,23 @@ static struct sw_str recipient_of(struct sw_engine *e, const struct sw_notice *n
                            SW_STR_ARG(sw_registry_text(r, r->team[n->to & ~TEAM_BIT].name)));
 }
 
-/* Returns when a waiting notice will be sent at the earliest, or 0 if that is not known. */
-static sw_time due_of(const struct sw_engine *e, const struct sw_notice *n)
+/* Returns when storms are expected to release their cases, by the index of a case. */
+static const sw_time *release_times(struct sw_engine *e)
 {
-    if (n->waits == WAIT_STORM && sw_storm_get(e, n->holder)->state == STORM_HELD)
-        return sw_storm_get(e, n->holder)->drain_at;
+    const struct sw_ranking r = sw_waiting_ranked(e);
+    sw_time *times = SW_ARENA_ARRAY(&e->arena, sw_time, sw_case_count(e) + 1);
+
+    for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++)
+        times[w->index] = w->expected;
+    return times;
+}
+
+/* Returns when a waiting notice is expected to be sent, or 0 if that is not known. `release` is its
+ * case's entry in release_times(). */
+static sw_time due_of(const struct sw_notice *n, sw_time release)
+{
+    if (n->waits == WAIT_STORM)
+        return release;
     return state_of_wait(n->waits) == SENDING || n->until == SW_TIME_NEVER ? 0 : n->until;
 }
 
@@ -219,7 +231,9 @@ bool sw_notifications_put(const struct sw_result *out, int64_t number,
                           const struct sw_step_row *steps)
 {
     struct sw_engine *e = out->engine;
-    struct history h = {.e = e, .c = sw_case_at(e, sw_case_find(e, number))};
+    const uint32_t index = sw_case_find(e, number);
+    const sw_time release = sw_storm_holding(e, index) == SW_NONE ? 0 : release_times(e)[index];
+    struct history h = {.e = e, .c = sw_case_at(e, index)};
     bool has_notified = false;
 
     for (const struct sw_step_row *s = steps; s->number != 0; s++) {
@@ -236,7 +250,7 @@ bool sw_notifications_put(const struct sw_result *out, int64_t number,
         if (n->waits != WAIT_FINISHED)
             *SW_ADD(h.rows) = (struct notification){.kind = sw_str(sw_notice_kinds[n->kind]),
                                                     .name = recipient_of(e, n),
-                                                    .due = due_of(e, n),
+                                                    .due = due_of(n, release),
                                                     .state = state_of_wait(n->waits)};
     }
     for (uint32_t i = 0; i < h.rows.n; i++) {
@@ -263,6 +277,7 @@ struct total {
 struct summary {
     struct sw_engine *e;
     sw_time since;                 /* when the file was imported */
+    const sw_time *release;        /* the result of release_times() */
     bool *is_counted;              /* by the index of a case */
     const struct sw_sent **newest; /* the newest message, by the index of a notice */
     struct total total[STATES];
@@ -316,15 +331,16 @@ static void find_messages(struct summary *s)
     }
 }
 
-static void count_notice(struct sw_engine *e, struct total *t, const struct sw_notice *n)
+static void count_notice(const struct summary *s, struct total *t, const struct sw_notice *n)
 {
+    const sw_time due = due_of(n, s->release[n->index]);
     const uint32_t i =
         sw_intern_add(&t->receivers, (struct sw_str){(const char *)&n->to, sizeof(n->to)});
 
     if (i < NAMES_SHOWN && t->name[i].n == 0)
-        t->name[i] = recipient_of(e, n);
-    if (is_waiting_alert(n) && due_of(e, n) > t->due)
-        t->due = due_of(e, n);
+        t->name[i] = recipient_of(s->e, n);
+    if (is_waiting_alert(n) && due > t->due)
+        t->due = due;
 }
 
 static void count_case(struct summary *s, const struct sw_case *c)
@@ -341,7 +357,7 @@ static void count_case(struct summary *s, const struct sw_case *c)
             state = state_of_rank(s->newest[i]->rank, is_group(n));
         else
             continue;
-        count_notice(s->e, &s->total[state], n);
+        count_notice(s, &s->total[state], n);
         has_state[state] = true;
         has_state[NO_RECIPIENT] = false;
     }
@@ -394,6 +410,7 @@ void sw_import_notifications_put(const struct sw_result *out, uint64_t import)
     const struct sw_import_subjects file = sw_import_subjects_of(e, import);
     struct summary s = {.e = e,
                         .since = file.at,
+                        .release = release_times(e),
                         .is_counted = SW_ARENA_ARRAY(&e->arena, bool, sw_case_count(e) + 1),
                         .newest =
                             SW_ARENA_ARRAY(&e->arena, const struct sw_sent *, sw_n_notices(e) + 1)};

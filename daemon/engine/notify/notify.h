@@ -434,6 +434,7 @@ bool sw_is_emergency(const struct sw_engine *e, uint32_t index);
 /* A case that waits for its turn in its township. */
 struct sw_waiting {
     double score;
+    sw_time expected; /* when its turn comes at this rank; 0 if that is not known */
     uint32_t index;
     uint32_t storm;    /* the index of the storm that holds it */
     uint32_t township; /* the result of sw_township_of() */

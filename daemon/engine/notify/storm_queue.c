@@ -97,6 +97,24 @@ static int by_rank(const void *a, const void *b)
     return x->index < y->index ? -1 : x->index > y->index;
 }
 
+static sw_time morning_of(const struct sw_engine *e, sw_day day)
+{
+    const sw_time minute = e->rules->sending.digest_at - MINUTES_BEFORE_DIGEST;
+
+    return sw_local_midnight(e, day) + (minute > 0 ? minute : 0) * 60 * SW_SECOND;
+}
+
+/* Returns when the storm will release a ranked case by itself, or 0 if it is not draining. */
+static sw_time expected_release(const struct sw_engine *e, const struct sw_waiting *w)
+{
+    const sw_time next = sw_storm_drain_wanted(e, w->storm);
+    const sw_day days = (sw_day)((w->rank - 1) / sw_visits_per_day(e));
+
+    if (next == SW_TIME_NEVER)
+        return 0;
+    return days == 0 ? next : morning_of(e, sw_local_day(e, next) + days);
+}
+
 struct sw_ranking sw_waiting_ranked(struct sw_engine *e)
 {
     const uint32_t held = sw_held_case_count(e);
@@ -112,6 +130,7 @@ struct sw_ranking sw_waiting_ranked(struct sw_engine *e)
         const bool follows = w > r.at && w[-1].storm == w->storm && w[-1].township == w->township;
 
         w->rank = follows ? w[-1].rank + 1 : 1;
+        w->expected = expected_release(e, w);
     }
     return r;
 }
@@ -218,13 +237,6 @@ void sw_storms_follow(struct sw_engine *e)
 }
 
 /* ---- draining ----------------------------------------------------------------------------- */
-
-static sw_time morning_of(const struct sw_engine *e, sw_day day)
-{
-    const sw_time minute = e->rules->sending.digest_at - MINUTES_BEFORE_DIGEST;
-
-    return sw_local_midnight(e, day) + (minute > 0 ? minute : 0) * 60 * SW_SECOND;
-}
 
 sw_time sw_storm_next_morning(const struct sw_engine *e)
 {

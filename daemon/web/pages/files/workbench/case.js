@@ -125,7 +125,7 @@ const NextStep = ({ c }) => html`
       c.is_held &&
       html`
         <p class="bad">
-          这条预警暂缓发送，责任人还没有收到短信。${c.rank && `本乡镇排第${c.rank}，${waited(c)}。`}
+          这条预警暂缓发送，责任人还没有收到短信。${c.rank && `本乡镇排第${c.rank}，${waited(c)}。`}${c.release_at && `预计${monthDay(c.release_at)}轮到。`}
         </p>
       `
     }
