@@ -394,10 +394,16 @@ static void put_list(struct comparison *c, uint32_t most)
 
 /* ---- messages, storms, cases and tasks ------------------------------------------------------- */
 
+/* Counts the waiting notices by their reason. Advisories count as bundled, so that WAIT_MORNING has
+ * only the questions. */
 static void count_notices(const struct sw_engine *e, int64_t sign, int64_t waiting[WAITS])
 {
-    for (uint32_t i = 0; i < sw_n_notices(e); i++)
-        waiting[sw_notice_get(e, i)->waits] += sign;
+    for (uint32_t i = 0; i < sw_n_notices(e); i++) {
+        const struct sw_notice *n = sw_notice_get(e, i);
+        const bool is_advisory = n->waits == WAIT_MORNING && n->kind == NOTICE_ADVISORY;
+
+        waiting[is_advisory ? WAIT_GROUP : n->waits] += sign;
+    }
 }
 
 static void put_kinds(struct sw_jw *w, const struct sw_count_diff *c)

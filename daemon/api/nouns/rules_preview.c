@@ -113,7 +113,7 @@ static void print_messages(FILE *out, const struct sw_json *root)
         fprintf(out, _("  %.*s that would have been sent are not\n"),
                 SW_STR_ARG(sw_json_word(m, "fewer_count")));
     if (sw_json_int(m, "deferred_count") > 0)
-        fprintf(out, _("  %.*s more wait: quiet hours, grouping, or the recipient's daily limit\n"),
+        fprintf(out, _("  %.*s more wait: quiet hours, bundling, or the morning's text\n"),
                 SW_STR_ARG(sw_json_word(m, "deferred_count")));
     if (sw_json_int(m, "question_count") > 0)
         fprintf(out, _("  %.*s questions more, in the mornings, several households in one text\n"),
@@ -124,7 +124,7 @@ static void print_messages(FILE *out, const struct sw_json *root)
     for (const struct sw_json *s = sw_json_first(root, "new_storms"); s != NULL; s = s->next)
         fprintf(out,
                 _("  held: the alerts of %.*s households by \"%.*s\" (on a usual day: %.*s); "
-                  "nothing of it leaves until somebody releases it\n"),
+                  "unless released, they leave in turn each morning\n"),
                 SW_STR_ARG(sw_json_word(s, "held_count")), SW_STR_ARG(storm_label(s)),
                 SW_STR_ARG(sw_json_word(s, "usual_count")));
 }
