@@ -126,6 +126,26 @@ static struct longest find_longest(const struct sw_ruleset *rs, enum sw_template
     return l;
 }
 
+/* Replaces the longest cause, question and level by ones that a real text of this kind could have.
+ */
+static void use_ordinary_cause(const struct sw_ruleset *rs, enum sw_template text,
+                               struct longest *l)
+{
+    if (!is_of_area(text))
+        l->cause = sw_str(text == TEXT_EMERGENCY ? "房屋倒塌" : "因灾");
+    if (text != TEXT_AREA_QUESTION && text != TEXT_AREA_ALERT_QUESTION)
+        return;
+    for (const struct sw_rule *r = rs->rule; r < SW_ARRAY_END(rs->rule, rs->n_rules); r++) {
+        if (r->question.n > 0 && r->hard > 1) {
+            l->cause = r->sms;
+            l->question = r->question;
+            l->level = rs->level[r->hard].label;
+            l->deadline = rs->wording.deadline[r->hard].text;
+            return;
+        }
+    }
+}
+
 /* Returns a sample list of cases for the placeholder {{cases}} of the SMS template `text`, in the
  * format that real messages of that kind use. */
 static struct sw_str some_cases(enum sw_template text)
@@ -134,6 +154,7 @@ static struct sw_str some_cases(enum sw_template text)
     case TEXT_OWNERS_MISSING: return SW_STR("3");
     case TEXT_OVERDUE:
         return SW_STR("红色" VILLAGE FAMILY "因病12345(阿卜杜热合曼,已超时限26小时)等");
+    case TEXT_REMINDERS: return SW_STR(VILLAGE FAMILY "12345、二组吐尔逊12346");
     case TEXT_MANY: return SW_STR(FAMILY "12345、二组吐尔逊12346");
     case TEXT_WEEKLY:
         return SW_STR(VILLAGE FAMILY
@@ -193,8 +214,8 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
     struct sw_buf reasons = {0};
     bool fits = false;
 
-    if (!is_longest && !is_of_area(text))
-        l.cause = SW_STR("因灾");
+    if (!is_longest)
+        use_ordinary_cause(rs, text, &l);
     sw_workflow_reasons_put(rs->workflow, sw_workflow_digit(rs->workflow, ON_NOT_TRUE), &reasons);
     for (size_t i = 0; i < SW_COUNTOF(place) && !fits; i++) {
         const struct sw_pair pairs[] = {

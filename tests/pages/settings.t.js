@@ -49,6 +49,25 @@ await test('two clerks edit the same text: the second is stopped and keeps the d
   await until('the first version', async () => (await show()).value === filed);
 });
 
+await test('the texts of the three levels have a title and a likely sample, and can be edited', async () => {
+  for (const [title, sample] of [
+    ['正在问信息员的黄色户', /黄色预警:.*张大山看病花销大12345/],
+    ['几件催办合成一条', /催办2件.*张大山12345/],
+    ['请工作队指出哪些户', /橙色预警:.*停水未恢复.*挑不了水/],
+    ['紧急情况没能发出预警', /石桥村,新报房屋倒塌2件/],
+  ]) {
+    await tap(page, '← 全部短信');
+    await page.getByRole('link', { name: title }).click();
+    await sees(page, '手机上的样子');
+    await sees(page, sample);
+    const wording = page.getByLabel('写法'), before = await wording.inputValue();
+    assert.doesNotMatch(before, /[a-z]/);
+    await wording.fill(`${before}谢谢`);
+    await tap(page, '保存并启用');
+    await sees(page, '修改记录');
+  }
+});
+
 await test("add 2027's holidays, starting from the provisional ones", async () => {
   const spring = page.getByRole('group', { name: '春节' });
   await page.goto('/workbench#todo');
