@@ -23,9 +23,7 @@ const yuan = n => amount(n) || '不详';
 /** @type {Record<string, (h: Row) => Content>} */
 const NET_COLUMNS = {
   '减刚性支出后': h =>
-    h.is_below_line
-      ? html`<b class="bad">${yuan(h.net_income)}，低于线</b>`
-      : yuan(h.net_income),
+    h.is_below_line ? html`<b class="bad">${yuan(h.net_income)}，低于线</b>` : yuan(h.net_income),
   '再减转移性收入…': h => html`
     ${yuan(h.net_own_income)}${h.remark && html`<small class="below">${h.remark}</small>`}
   `,
