@@ -64,7 +64,7 @@ export class County {
     LD_LIBRARY_PATH: `${build}/tests/e2e`, LD_PRELOAD: 'clock.so', CLOCK_OFF: `${this.work}/clock`, ASAN_OPTIONS: 'verify_asan_link_order=0',
   };
 
-  // With `majority`, the county has chosen the voting policy that asks about orange households too.
+  // With `majority`, the county has chosen the voting policy in which one vote does not decide.
   // `saved` is a folder that save() has written, and the county continues from there.
   // With `lacksNextYear`, its calendar has no holidays after 2026.
   async open({ households = 500, days = 0, majority = false, lacksNextYear = false, saved } = {}) {
@@ -205,6 +205,9 @@ gateways:
     await this.publish(['house.lost', `household/${household}`, { cause: 'flood', damage: 'collapsed' }]);
     return this.caseOf(household);
   }
+
+  // Returns events that make a family yellow: a bill of 5000 to 9000 yuan, and an income that stays above the line.
+  yellowBill(n, yuan) { return [['registry.household', `household/H${n}`, { income_12m: 48000 }], this.bill(n, yuan)]; }
 
   bill(n, yuan) { return ['medical.bill', `household/H${n}`, { person: `P${n}`, kind: 'inpatient', self_paid: yuan }]; }
 

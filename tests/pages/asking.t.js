@@ -1,0 +1,92 @@
+// Tests what informant, cadre and team find on their phones while a village is being asked.
+import assert from 'node:assert/strict';
+import { browser, complaints, inspect, sees, tap, visit } from './browser.js';
+import { County, VILLAGE, until } from './county.js';
+import { done, test } from './tap.js';
+
+const county = await new County().open({ households: 30 });
+const cadre = await visit(county, 'cadre');
+const leader = await visit(county, 'team');
+const informant = await visit(county, 'neighbour');
+const look = (page, name) => inspect(page, `asking-${name}`, [360]);
+const wordsOf = page => page.locator('main').innerText();
+async function cardOf(page, number) {
+  await page.goto('/my');
+  return page.locator('article').filter({ has: page.locator(`a[href="/c/${number}"]`) });
+}
+async function name(page, ...tails) {
+  await tap(page, '有，我来打勾');
+  for (const tail of tails) await page.getByLabel(tail).check();
+  await tap(page, '就是打勾的这几户');
+  await sees(page, '县里已收到');
+  await until('a case each', () => tails.every(tail => county.caseOf(`H${tail}`)));
+}
+
+await test('of those who are asked about a yellow family, the leader sees the cause and the informant does not', async () => {
+  await county.publish(...county.yellowBill(1010, 5500));
+  const number = county.caseOf('H1010');
+  assert.equal(county.stateOf(number), 'asking');
+  for (const page of [leader, informant]) {
+    const card = await cardOf(page, number);
+    assert.equal(/病/.test(await card.innerText()), page === leader);
+    await tap(card, '去答复');
+    await sees(page, '这家扛得住吗？');
+    assert.equal(/病/.test(await wordsOf(page)), page === leader);
+  }
+  await tap(informant, '扛得住');
+  await sees(informant, '县里已收到');
+  assert.equal(await (await cardOf(informant, number)).count(), 0);
+});
+
+await test('the cadre finds the family of his advisory, need not go, and can report a visit', async () => {
+  const number = county.caseOf('H1010');
+  const card = await cardOf(cadre, number);
+  assert.match(await card.innerText(), /病.*先不用去/s);
+  await look(cadre, 'advised-my');
+  await cadre.goto(`/c/${number}`);
+  assert.match(await wordsOf(cadre), /先不用去.*5500/s);
+  assert.doesNotMatch(await wordsOf(cadre), /最晚/);
+  await look(cadre, 'advised-case');
+  await tap(await cardOf(cadre, number), '去过了');
+  for (const label of ['确实要帮', '记下这次走访']) await tap(cadre, label);
+  await until('the finding', () => county.stateOf(number) === 'visited');
+});
+
+await test('a monitored family whose regular visit is due is not one to stay away from', async () => {
+  await county.publish(['registry.household', 'household/H1011', { monitored: true }], ['aid.stopped', 'household/H1011', { kind: 'dibao' }]);
+  const number = county.sql("select number from cases where household = 'H1011' and state = 'asking'");
+  assert.match(await (await cardOf(cadre, number)).innerText(), /定期走访到期了/);
+  await cadre.goto(`/c/${number}`);
+  await sees(cadre, '该去了');
+  assert.doesNotMatch(await wordsOf(cadre), /先不用去/);
+});
+
+for (const [who, ask, event, tails] of [
+  ['who is asked too', '[village, team, cadre]', ['disaster.hail', `area/${VILLAGE}`, { severity: 4 }], ['1020', '1021', '1022']],
+  ['who is not asked', '[village]', ['water.outage', `area/${VILLAGE}`, {}, { time: '2026-11-10T09:00:00+08:00' }], ['1023', '1024', '1025']],
+]) {
+  await test(`an orange village: the informant names households, and the names of a leader ${who} end the case`, async () => {
+    county.edit('rules/people.yaml', 'ask: [village, team, cadre]', `ask: ${ask}`);
+    await county.tool('rules', 'reload');
+    await county.publish(event);
+    const number = await until('the alert', () => county.sql("select number from cases where household = '' and state = 'open'"));
+    const card = await cardOf(informant, number);
+    assert.doesNotMatch(await wordsOf(informant), /都收到了/);
+    await tap(card, '去答复');
+    await sees(informant, /^哪些户/);
+    await look(informant, 'area-informant');
+    await name(informant, tails[0]);
+    assert.equal(county.stateOf(number), 'open');
+    assert.equal(await (await cardOf(informant, number)).count(), 0);
+
+    await tap(await cardOf(leader, number), '去答复');
+    await sees(leader, '请去核实：哪些户');
+    await look(leader, 'area-leader');
+    await name(leader, ...tails.slice(1));
+    assert.equal(county.sql(`select state || ' ' || outcome from cases where number = ${number}`), 'closed named');
+  });
+}
+
+await test('no page has complained', async () => assert.deepEqual(complaints, []));
+await browser.close();
+await done(county);
