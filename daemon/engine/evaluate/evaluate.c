@@ -517,6 +517,9 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
         return false;
     if (r->each_time && sw_rules_has(&j->begun, h->rule))
         return true;
+    /* An answer about an area does not cover a trouble that has begun since. */
+    if (copes && r->question.n > 0 && r->again_after > 0 && h->since > h->noted)
+        return true;
     if (copes && r->again_after > 0)
         return !has_higher_line(j, r) && is_more(j, st, r);
     if (r->question.n > 0 && r->again_after > 0)
