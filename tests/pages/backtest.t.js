@@ -10,6 +10,8 @@ const plot = label => tap(page.locator('.param', { hasText: label }).first(), 'ç
 
 // Each household has means of 34 000 yuan, so the bills are 14, 16, 18 â€¦ % of them, and all below one_line.
 const numbers = [...Array(24).keys()].map(i => 1000 + i);
+// With two members, each stays above the income line, and so is yellow.
+await county.publish(...numbers.map(n => ['registry.household', `household/H${n}`, { members_n: 2 }]));
 await county.publish(...numbers.map((n, i) => county.bill(n, 340 * Math.min(14 + 2 * i, 58) + 10)));
 
 await test('parameters are grouped and searchable, and edits survive a change of group', async () => {

@@ -103,7 +103,7 @@ await test('cadre: record income, spending and a note without network; it counts
   await sees(page, '县里已收到');
   const h = await show('H1001');
   assert.deepEqual([h.means.income_per_head, h.means.savings.label, h.level.label, h.open_tasks, h.other_events.find(e => e.event_type.label === '入户走访').reported_facts.map(f => Object.values(f.stated)[0]).map(v => v.label ?? v)],
-    [4000, '几千元', '黄色', [], ['王建国', 12000, '老伴常年吃药', '日常走访', false]]);
+    [4000, '几千元', '橙色', [], ['王建国', 12000, '老伴常年吃药', '日常走访', false]]);
   const { text } = await county.ask(as.cadre, '/events/H1001');
   assert.match(text, /走访人：王建国，[^，]*12000元，备注：老伴常年吃药/);
   assert.match(text, /刚性支出[^<]*2500元/);

@@ -166,7 +166,7 @@ await test('received, for all that are new', async () => {
 });
 
 await test('a neighbour is asked, without amounts; of a village, with names to tick', async () => {
-  await county.publish(county.bill(1010, 8765), ['water.outage', `area/${VILLAGE}`, {}, { time: '2026-11-10T09:00:00+08:00' }]);
+  await county.publish(...county.yellowBill(1010, 8765), ['water.outage', `area/${VILLAGE}`, {}, { time: '2026-11-10T09:00:00+08:00' }]);
   const own = await visit(county, 'neighbour', `/c/${county.caseOf('H1010')}`);
   assert.doesNotMatch(await own.content(), /8765|经过|tel:/);
   const brief = await own.evaluate(async () => (await fetch(location.href, { headers: { accept: 'application/json' } })).json());

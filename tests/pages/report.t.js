@@ -255,7 +255,7 @@ await test('without the map the schematic returns; nothing was loaded from anoth
 });
 
 await test('a family that informants say can cope counts as asked, but not as visited', async () => {
-  await county.publish(...[1056, 1057, 1058].map(n => county.bill(n, 9000)));
+  await county.publish(...[1056, 1057, 1058].flatMap(n => county.yellowBill(n, 9000)));
   const cases = ['H1056', 'H1057', 'H1058'].map(household => county.caseOf(household));
   for (const by of ['neighbour', 'team', 'cadre', 'colleague']) {
     for (const number of cases.filter(number => county.stateOf(number) === 'asking')) {

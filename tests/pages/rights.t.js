@@ -153,7 +153,7 @@ await test('a case gets one reminder a day', async () => {
 });
 
 await test('a word for the household is heard though it comes late', async () => {
-  const [doubted, asked] = [await county.collapse('H1003'), await county.publish(county.bill(1004, 7000)).then(() => county.caseOf('H1004'))];
+  const [doubted, asked] = [await county.collapse('H1003'), await county.publish(...county.yellowBill(1004, 7000)).then(() => county.caseOf('H1004'))];
   for (const who of [as.cadre, as.team]) await county.ask(who, `/c/${doubted}`, { act: 'not_true', reason: '重复' });
   assert.equal(await status(as.cadre, `/c/${doubted}`, { act: 'needs_help', if_state: 'open' }), 200);
   assert.equal(county.stateOf(doubted), 'disputed');
@@ -164,7 +164,7 @@ await test('a word for the household is heard though it comes late', async () =>
 });
 
 await test('an informant only votes, and nobody is offered what would be refused', async () => {
-  await county.publish(county.bill(1030, 30000));
+  await county.publish(...county.yellowBill(1030, 9000));
   const voted = county.caseOf('H1030'), red = await county.collapse('H1031');
   const offered = async (who, number) => [...(await county.ask(who, `/c/${number}`)).text.matchAll(/name="(?:act|verdict)" value="(\w+)"/g)].map(m => m[1]);
   await county.ask(as.neighbour, `/c/${voted}`, { act: 'not_true' });

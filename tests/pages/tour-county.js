@@ -56,7 +56,7 @@ async function liveMonth(county) {
   for (const word of ['needs_help', 'applied']) await act('approval', word, 'cadre');
   for (const by of ['cadre', 'town', 'team']) await act('approval', 'agreed', by);
   await on('12-16', ...['red', 'visited', 'doubted', 'long', 'evil'].map(collapse),
-    county.bill(families.red, 43721.56), county.bill(families.orange, 30000), county.bill(families.yellow, 8765), county.bill(families.corrected, 90000),
+    county.bill(families.red, 43721.56), county.bill(families.orange, 30000), ...county.yellowBill(families.yellow, 8765), county.bill(families.corrected, 90000),
     event('loan.overdue', 'indebted', { amount: 30000 }));
   await act('visited', 'needs_help', 'cadre');
   await act('doubted', 'not_true', 'cadre');

@@ -37,7 +37,7 @@ await test('only what was tried is proposed, only another agrees, and to nothing
 
 await test('not when it has come to concern others', async () => {
   const proposal = await propose(line('45'));
-  await county.publish(...[1000, 1001, 1002].map(n => county.bill(n, 7000)));
+  await county.publish(...[1000, 1001, 1002].flatMap(n => county.yellowBill(n, 7000)));
   assert.match((await post(second, 'approve', proposal)).text, /影响0户，现在影响3户/);
   assert.deepEqual(await states(2), ['waiting', 'declined']);
   assert.equal(await valueOf('ask_line'), filed);
@@ -141,7 +141,8 @@ await test('a rollback that only lowers a red case needs a second person too', a
 });
 
 await test("a standard is an example or unset until two people make it the county's own", async () => {
-  const reason = rule => county.tool('explain', 'H1000', '--rule', rule);
+  await county.publish(county.bill(1020, 7000));
+  const reason = rule => county.tool('explain', 'H1020', '--rule', rule);
   assert.match(await reason('dibao_margin'), /暂按示例，不是本县的数：低保标准、低保边缘的倍数/);
   assert.match(await reason('medical_aid'), /起付线还没有设定/);
   const page = await visit(county, 'county', '/workbench#tune?rule=medical_aid', { width: 1440 });
@@ -181,7 +182,7 @@ await test('the history writes a ratio as a bare number', async () => {
 });
 
 await test('a proposal holds for a week', async () => {
-  const proposal = await propose(line('21'));
+  const proposal = await propose({ params: { water_days: '5' } });
   for (const days of [4, 4]) {
     county.pass(days * 86400);
     await county.tool('clock', 'confirm', '--yes');

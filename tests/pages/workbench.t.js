@@ -135,7 +135,15 @@ await test('a discard is previewed, spares red and is undone; the wrong file is 
   await open('todo');
   await page.getByRole('link', { name: RegExp(`^红色预警暂缓发送 ?${allRed}$`) }).click();
   await sees(page, `共${allRed}条`);
-  await row('暂缓发送').waitFor();
+  await row('排队第').waitFor();
+  const session = await county.login('county');
+  const get = async path => (await county.ask(session, `/api/v1/${path}`)).json;
+  const ranked = (await get('case/list?only=held&limit=1000')).items.filter(c => c.rank).sort((a, b) => a.rank - b.rank);
+  const last = await get(`case/show?case=${ranked.at(-1).case}`);
+  assert.ok(last.release_at > ranked[0].release_at);
+  assert.equal(last.notifications.find(n => n.state.name === 'flood').expected_at, last.release_at);
+  await open(`case/${last.case}`);
+  await sees(page, /预计\d+月\d+日轮到/);
   await open('quiet');
   await tap(row('受灾损失'), '作废');
   await sees(page, '不能作废');
@@ -216,7 +224,12 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await sees(deputy, '入冬了，早点问；先问的线改为9%');
   await until('as many cases as were foretold', () => openCases() === before + more);
   await say(deputy, '撤回最近这一次', '问得太多');
-  await sees(deputy, '已经撤回');
+  await sees(deputy, '还没有撤回'); // the families below the income line have become orange
+  await tap(deputy, '看过了，提交审批');
+  await sees(deputy, '撤销申请');
+  await page.reload();
+  await tap(page, '看影响哪些户');
+  await tap(page, '名单看过了，同意生效');
   await until('as many as before', () => openCases() === before);
   await deputy.context().close();
 });
@@ -240,6 +253,7 @@ await test('switching a rule off is approved below the list of the red cases tha
   await until('it is closed', () => county.stateOf(number) === 'closed');
   await sees(deputy, '消防另有办法；');
   await say(deputy, '撤回最近这一次', '还是要');
+  await sees(deputy, '已经撤回');
   await until('it is open again', () => county.stateOf(number) === 'open');
   await deputy.context().close();
 });
