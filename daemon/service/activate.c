@@ -86,8 +86,8 @@ static void log_lines(const char *msg, struct sw_str text)
 static void log_warnings(const char *msg, const struct sw_diag *diag)
 {
     for (const struct sw_diagnostic *f = diag->first; f != NULL; f = f->next)
-        sw_log(SW_LOG_WARN, "rules", msg, "line=%u warning=\"%.*s\" file=\"%.*s\"", f->at.line,
-               SW_STR_ARG(f->message), SW_STR_ARG(f->at.file));
+        sw_log(SW_LOG_WARN, "rules", msg, "at=\"%.*s:%u: %.*s\"", SW_STR_ARG(f->at.file),
+               f->at.line, SW_STR_ARG(f->message));
 }
 
 static const struct sw_ruleset *active_rules(const struct sw_activator *a)
