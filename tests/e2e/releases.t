@@ -11,11 +11,17 @@ if [ $# -eq 0 ]; then
     exit
 fi
 . "$top/tests/releases/county.sh"
+archive=$1
+is_release() { [[ $(basename "$archive") = "$1".* ]]; }
 
 # To keep the archive small, its only copy of the database is in the backup.
-tar -x -I zstd --no-same-owner -C "$work" -f "$1" && unpack "$work"/backups/*.age "$work/backup" &&
-    cp "$work/backup/shouwang.db" "$store" || exit 1
-configure
+unpack_county() {
+    store=$work/data/shouwang.db
+    tar -x -I zstd --no-same-owner -C "$work" -f "$archive" && unpack "$work"/backups/*.age "$work/backup" &&
+        cp "$work/backup/shouwang.db" "$store" || exit 1
+    configure
+}
+unpack_county
 
 works() { does "${@:2}"; ok $? "$1"; } # works NAME COMMAND…
 declare -A decided=(
@@ -56,6 +62,11 @@ for noun in "${!decided[@]}"; do
 done
 is "$(rows_of message | wc -l)" "$(wc -l <"$stored/message.jsonl")" "the upgrade notifies no one"
 works "the rule folder passes its tests and is activated" rules reload
+if is_release 1.0; then
+    is "$(shouwang rules check 2>&1 | grep -oP '\w+(?= is ignored and can be deleted: .)' | sort -u | xargs)" \
+        "ask backlog busy last long_wait month questions scope" "each of its removed keys gets a warning"
+    like "$(<"$work/daemon.log")" "/messages.yaml:159: month is ignored" "which a start logs with its place"
+fi
 works "a printed proof can be verified" db verify "$stored/proof.txt"
 is "$(curl -s -H "Authorization: Bearer $(jq -r .token "$stored/token.json")" \
     "http://127.0.0.1:$http_port/api/v1/case/list?level=red" | jq -c '[.items[].case] | sort')" \
@@ -113,4 +124,25 @@ configure
 start_daemon && stop_daemon
 like "$(tables data)" "CREATE TABLE cases" "a new county gets its tables"
 is "$(diff <(tables upgraded) <(tables data))" "" "they equal the upgraded ones, so no released migration was edited"
+
+# ---- an alert that waited for the visit budget of 1.0 --------------------------------------------
+
+if is_release 1.0; then
+    rm -r "$work"/{data,data-backup,backups}
+    unpack_county
+    # The stored county has no such alert, so that of case 104 is put back into the backlog.
+    change_db "DELETE FROM message WHERE state <> 2;
+        INSERT INTO storm (number, at, ended, rule, usual, bound, held, red, discarded, state)
+            SELECT 1, opened, 0, '*backlog', 0, 0, 1, 1, 0, 'held' FROM cases WHERE number = 104;
+        UPDATE notice SET waits = 'storm', holder = 0, until = NULL, sent = 0, knows = 0, waited = 1
+            WHERE number = 104;
+        UPDATE cases SET visit_wanted = opened, clock_paused = opened, clock_until = NULL, wakes = NULL
+            WHERE number = 104" || exit 1
+    clock_at "2026-11-24 11:23"
+    start_daemon || exit 1
+    becomes "cadre/C1 cadre/C2 team/T1" "an alert in the backlog goes to cadre and team after the upgrade" \
+        db "select group_concat(r, ' ') from (select receiver r from notice where number = 104 and sent > 0 order by 1)"
+    is "$(case_of H8 '"\(.is_held) \(.due[:13])"')" "false 2026-11-25T11" "and its deadline runs"
+    is "$(items storm list | jq 'select(.state.name == "held")')" "" "no storm is left for a supervisor to decide"
+fi
 done_testing
