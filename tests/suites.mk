@@ -18,11 +18,11 @@ suite_all := $(scripts) $(units) $(simulation) $(sequences) $(scenarios)
 # `make test` has six minutes, so it leaves these to `make test-long` and to CI.
 long_e2e := audit authors backtest details entry-safeguards erase exit-report feed-quality feeds \
             first-report form-truth free-text handbook handover help inbox install installed key \
-            list-parts login-clock login-nuisance manual new-benefit outdated-sources pasted \
-            problems record recovery referrals refused-rows releases roles route route-queue \
-            schema settings sizes survey survey-backfill tokens upgrade-reevaluates \
+            list-parts login-clock login-nuisance manual new-benefit notified outdated-sources \
+            pasted problems record recovery referrals refused-rows releases roles route \
+            route-queue schema settings sizes survey survey-backfill tokens upgrade-reevaluates \
             upload-preview vendors versions visit-answers visit-facts visit-routes worth
-long_crash := disk endpoints fatal kill
+long_crash := disk emergency endpoints fatal kill
 long_unit := engine_arrival_order engine_explain engine_notices engine_rule_pruning \
              engine_ruletests record restart_from_store rule_rollback store_faults \
              store_migration year
