@@ -1,7 +1,7 @@
 /* alerts.c - rows 15, 16 and 21: a disaster that raises an alert for every household of a county.
  *
- * With the plain rules it is one hailstorm. The shipped rules would only ask each village about
- * that, so there every house is reported as collapsed.
+ * With the plain rules it is one hailstorm. The shipped rules would open only one case for
+ * each village, so there every house is reported as collapsed.
  *
  * Every household is poor and has land, so each gets a case and a notification. The program
  * measures the CPU time per alert, from the event until no notice is waiting, and compares it with

@@ -96,7 +96,7 @@ async function assertEqualToDaemon(copy: Copy) {
   const households = await readAll(c => copy.api.GET('/api/v1/household/list', query(c)));
   const listed = await readAll(c => copy.api.GET('/api/v1/case/list', query(c)));
   const cases = listed.map(
-    ({ step_count, is_new, time_left, rank, waited_days, ...record }) => record
+    ({ delay, step_count, is_new, time_left, rank, waited_days, ...record }) => record
   );
   const byId = byKey(households, h => h.household.id);
   const expected = new Map([...measures].filter(([, id]) => byId.has(id)));

@@ -10,6 +10,7 @@ for n in 3 4; do
     echo "H10042$n,610999101201,王老$n,none,3,60000,true" >>"$work/county/households.csv"
     echo "P$n,H10042$n,王老$n" >>"$work/county/persons.csv"
 done
+echo "A4,H100423,,C1,,2026-01-01," >>"$work/county/assignments.csv" # a vote needs two people
 clock_at "2026-03-02 10:00"
 start_daemon
 shouwang event import "$work/county" >"$work/import.log" 2>&1
@@ -21,7 +22,7 @@ change() { echo "{\"params\":{\"$1\":\"$2\"}}"; }
 
 # Each household has means of 51 000 yuan, so a bill of 8 000 is 16 %.
 bill late P1 8000 ',"time":"2026-02-01T10:00:00+08:00"'
-{ event typo medical.bill person/P2 '{"kind":"inpatient","self_paid":150000}'
+{ event typo medical.bill person/P2 '{"kind":"inpatient","self_paid":250000}'
   event fix medical.bill person/P2 '{"kind":"inpatient","self_paid":150}' ',"reverses":"typo"'
 } | shouwang event publish --quiet - >>"$work/publish.log" 2>&1
 bill small P3 4000

@@ -82,9 +82,9 @@ curl -s -D "$work/head" "http://127.0.0.1:$http_port/metrics" >"$work/metrics"
 like "$(cat "$work/head")" "text/plain; version=0.0.4" "who does not ask for it gets the older format"
 # In the older format, a metric family has the name of its samples and one of the classic types.
 is "$(awk '/^# TYPE/ { type[$3] = $4; next } /^#/ { next }
-    { name = $1; sub(/{.*/, "", name); base = name; sub(/_(sum|count)$/, "", base)
-      if (!(name in type) && type[base] != "summary") print name }
-    END { for (t in type) if (type[t] !~ /^(gauge|counter|summary)$/) print t, type[t] }' "$work/metrics")" "" \
+    { name = $1; sub(/{.*/, "", name); base = name; sub(/_(sum|count|bucket)$/, "", base)
+      if (!(name in type) && type[base] != "histogram" && (type[base] != "summary" || name ~ /_bucket$/)) print name }
+    END { for (t in type) if (type[t] !~ /^(gauge|counter|summary|histogram)$/) print t, type[t] }' "$work/metrics")" "" \
     "which holds to its own rules"
 documented=$(cat "$top/daemon/web/metrics.md")
 is "$(sed -n 's/^# TYPE \([^ ]*\) .*/\1/p' "$work/metrics" | while read -r name; do
