@@ -275,6 +275,15 @@ static bool begins_again(const struct evaluation *j, const struct sw_hit *hit)
            (r->emergency && j->e->today - hit->since > SAME_EMERGENCY_DAYS);
 }
 
+/* Remembers the hit if it is part of a sum, and has gained more points than any other so far. */
+static void note_gain(struct evaluation *j, const struct sw_hit *hit, double points_before)
+{
+    if (j->e->rules->rule[hit->rule].is_summand && hit->score - points_before > j->gain) {
+        j->gain = hit->score - points_before;
+        j->cost_rule = hit->rule;
+    }
+}
+
 static void turn_on(struct evaluation *j, uint32_t rule)
 {
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
@@ -308,10 +317,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     }
     sw_frame_set_fired(j->e, rule, true);
     set_score(j, hit);
-    if (r->is_summand && hit->score - points_before > j->gain) {
-        j->gain = hit->score - points_before;
-        j->cost_rule = rule;
-    }
+    note_gain(j, hit, points_before);
 }
 
 /* Updates an active hit whose rule's condition is now false. The hit stays in effect while the
@@ -809,6 +815,8 @@ static void recount_causes(struct evaluation *j, struct sw_hit_list before,
         const bool counted = i < before.n && sw_hit_counts(&before.at[i]);
 
         has_loss |= counted && !sw_hit_counts(&hits[i]);
+        if (sw_hit_counts(&hits[i])) /* an unconfirmed income must not make a new cost look small */
+            note_gain(j, &hits[i], counted ? before.at[i].score : 0);
         if (!counted && sw_is_cause(j->e, &hits[i])) {
             sw_rules_add(&j->begun, hits[i].rule);
             j->found.gained_cause = true;
