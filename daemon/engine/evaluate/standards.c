@@ -4,6 +4,7 @@
  * of level is notified as usual. If a household stays on its level and only gains a cause that way,
  * the cause is recorded in its case and no message is sent. */
 #include "engine/evaluate/evaluate.h"
+#include "engine/state/records.h"
 
 static bool param_changes(const struct sw_engine *e, uint32_t area, uint32_t param, sw_day day)
 {
@@ -69,13 +70,23 @@ bool sw_rule_in_force(const struct sw_rule *r, sw_day day)
     return r->enabled && day >= r->from && day <= r->until;
 }
 
+/* Checks whether somebody has reported the family today, and the rule reads such reports. They are
+ * evaluated in a tick, as a change of rules is. */
+static bool is_reported_today(const struct sw_engine *e, uint32_t subject, uint32_t rule)
+{
+    const uint16_t stream = e->rules->decision[FAMILY_NAMED];
+
+    return stream != 0 && sw_rules_has(&e->rules->by_stream[stream], rule) &&
+           sw_first_record_day(e, subject, stream, e->today) <= e->today;
+}
+
 bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule)
 {
     const struct sw_ruleset *rs = e->rules;
     uint32_t area = sw_place_of(e, subject);
 
-    if (e->ctx.event_day != SW_DAY_NEVER)
-        /* An event about the subject's area caused this evaluation, and not a change of rules. */
+    if (e->ctx.event_day != SW_DAY_NEVER || is_reported_today(e, subject, rule))
+        /* An area's event or a report caused this evaluation, and not a change of rules. */
         return false;
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (sw_rules_has(&rs->needs[rule], k) &&
