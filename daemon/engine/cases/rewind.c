@@ -351,7 +351,7 @@ static bool restore_clock(const struct rewind *r, const struct sw_case *left)
     if (has_moved && sw_case_is_asking(e, was) &&
         (left->closed != SW_DAY_NEVER || sw_clock_due(was) <= e->now)) {
         sw_votes_clear(e, index, true);
-        sw_case_ask(e, index);
+        sw_case_ask_and_advise(e, index);
         return false;
     }
     if (sw_clock_is_held(was) && !(sw_clock_is_held(left) && !has_moved)) {
