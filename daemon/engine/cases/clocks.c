@@ -499,7 +499,7 @@ static void start_after_backfill(struct sw_engine *e, uint32_t index)
         sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
         sw_case_mark_notified(e, index, true);
     } else if (e->cases->at[index].acting != SW_NONE) {
-        pause_clock(e, index, SW_TIME_NEVER);
+        sw_clock_pause(e, index, SW_TIME_NEVER);
         sw_case_edit(e, index)->notified = SW_NONE;
         sw_handover_at(e, e->now);
     }
