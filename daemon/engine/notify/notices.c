@@ -462,6 +462,10 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         cancel_out(e, n, "原因又成立了");
         return true;
     }
+    /* A request to take a step will be dropped if another person has the case now. An alert must
+     * not be lost with it. */
+    if (old == NOTICE_ASK && sw_is_alert(t->kind) && n->to != sw_case_at(e, n->index)->acting)
+        old = t->kind;
     /* If the unsent notice waits for a text of several reminders, a further reminder, escalation or
      * copy for information adds nothing. The caller has to queue any other news. */
     if (n->waits == WAIT_OVERDUE || (n->waits == WAIT_GROUP && sw_is_prompt(old)))
@@ -479,6 +483,8 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
          sw_level_is_urgent(e, sw_notice_level(e, n)))) {
         /* The notice has new content, so it no longer counts as delayed and is scheduled afresh. */
         n->waited = false;
+        /* An advisory that becomes a question as it falls due must not wait for another morning. */
+        n->missed |= n->waits == WAIT_MORNING && sw_is_preliminary(n->kind) && n->until <= e->now;
         sw_notice_renew(e, n);
     }
     return true;

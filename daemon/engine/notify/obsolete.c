@@ -95,8 +95,12 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
 {
     struct sw_str why = n->index == SW_NONE ? SW_STR("") : why_unwanted(e, n);
 
-    if (why.n == 0)
+    if (why.n == 0) {
+        /* The receiver may have given up one of two posts, as a cadre who stood in for a leader. */
+        if (sw_is_alert(n->kind) && n->waited && n->waits != WAIT_STORM)
+            pass_to_newcomers(e, n);
         return false;
+    }
     if (sw_case_at(e, n->index)->notified == n->to && !sw_is_prompt(n->kind))
         /* The case records this cadre as notified. Undo that, since the notice is dropped. */
         sw_case_note_informed(e, n->index, SW_NONE);
