@@ -465,6 +465,8 @@ static void run_until(struct play *p, sw_time end)
 
         p->now = next > p->now && next < end ? next : end;
         while (sw_service_pass_time(p->service)) {}
+        if (p->woken != NULL)
+            p->woken(p);
         report_deliveries(p);
     }
 }

@@ -57,6 +57,8 @@ struct play {
     struct sw_service *service;
     /* called before and after the service rebuilds its engine; may be NULL */
     void (*rebuilding)(void *play, bool begins);
+    /* called whenever the service has done the work due at a moment of `pass`; may be NULL */
+    void (*woken)(void *play);
     struct sw_query *reader; /* see play_reader() */
     const struct sw_zone *zone;
     sw_time now; /* the true time */

@@ -417,7 +417,8 @@ static void erase(struct generator *g)
 
 /* ---- events ------------------------------------------------------------------------------- */
 
-/* With means of 20 000 yuan, 2 400 in costs is yellow, 14 000 orange and 40 000 red. */
+/* With means of 20 000 yuan, 2 400 in costs is yellow, 12 000 orange and 40 000 red. The last two
+ * are higher for a family of one, and a monitored family is orange instead of yellow. */
 static unsigned any_amount(struct generator *g)
 {
     static const unsigned amounts[] = {500, 3000, 5000, 9000, 16000, 22000, 45000};
@@ -482,13 +483,21 @@ static void send_batch(struct generator *g)
          any_amount(g) / 40);
 }
 
-/* Makes two neighbours orange within a day, so that the second question has to wait. */
+/* Gives two neighbours a loss within a day. If it is orange, the second alert waits to be bundled.
+ * If it is yellow, they share a question, which informant and team leader may answer. */
 static void strike_neighbours(struct generator *g)
 {
-    unsigned h = 1 + below(g, HOUSEHOLDS - VILLAGES);
+    static const char *const answers[] = {"3", "3", "3", "1", "0"};
+    const unsigned h = 1 + below(g, HOUSEHOLDS - VILLAGES);
+    const unsigned loss = one_in(g, 3) ? 16000 : 3000;
+    const unsigned number = (unsigned)sw_engine_next_case(engine(g));
 
-    emit(g, "event disaster.loss H%u kind=flood loss=16000\npass 3h\n", h);
-    emit(g, "event disaster.loss H%u kind=flood loss=16000\npass 1d\n", h + VILLAGES);
+    emit(g, "event disaster.loss H%u kind=flood loss=%u\npass 10m\n", h, loss);
+    emit(g, "event disaster.loss H%u kind=flood loss=%u\npass 1d\n", h + VILLAGES, loss);
+    for (unsigned who = CADRES + h % VILLAGES; who < CADRES + 2 * VILLAGES; who += VILLAGES) {
+        if (!one_in(g, 4))
+            emit(g, "reply 138001380%02u \"%u %s\"\n", who + 1, number, PICK(g, answers));
+    }
 }
 
 static void retract_event(struct generator *g)
@@ -1024,8 +1033,8 @@ static void tune(struct generator *g)
         const char *file, *passage;
         unsigned values[3];
     } lines[] = {{"params.yaml", "先问的线, unit: '%', value: ", {8, 12, 30}},
-                 {"params.yaml", "一人说了算的线, unit: '%', value: ", {40, 60, 100}},
-                 {"params.yaml", "直接入户的线, unit: '%', value: ", {110, 200, 400}},
+                 {"params.yaml", "橙色线, unit: '%', value: ", {40, 60, 100}},
+                 {"params.yaml", "红色线, unit: '%', value: ", {110, 200, 400}},
                  {"benefits.yaml", "from: 2025-01-01, value: ", {3000, 7128, 20000}},
                  {"voting.yaml", "表决办法, value: ", {1, 2, 2}}};
     size_t i = below(g, SW_COUNTOF(lines));
@@ -1465,7 +1474,7 @@ static const struct {
     {change_roll, 2},
     {correct_row, 3},
     {follow_procedure, 3},
-    {strike_neighbours, 1},
+    {strike_neighbours, 3},
     {import_payer_list, 2},
     {enter_facts, 3},
 };

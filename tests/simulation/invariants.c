@@ -47,8 +47,11 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_POINTS] = "an open case shows today's points",
     [INV_OWNER] = "an open case has an owner",
     [INV_DATE] = "an open case has a date",
-    [INV_QUESTION_BOUND] = "no question waits without bound",
-    [INV_RED_VISITED] = "informants never decide on a red household",
+    [INV_QUESTION_BOUND] = "every question and advisory leaves by the next morning",
+    [INV_ALERTED] = "cadre and team hear of an orange or red cause within the hour",
+    [INV_YELLOW_HEARD] = "cadre and team hear of a yellow case by the next morning",
+    [INV_ANSWERED] = "no case ends for lack of an answer",
+    [INV_RED_VISITED] = "informants never decide on an orange or red case",
     [INV_END_NOTICE] = "everybody alerted hears of the end",
     [INV_OTHER_FAMILY] = "a reply about another family changes no case",
     [INV_REPLY_REFERS] = "a reply changes only a case it refers to",
@@ -67,7 +70,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_POWER_CUT] = "an acknowledged input survives a power cut",
     [INV_PSEUDONYMS] = "the register has only pseudonyms, and each has its value",
     [INV_GATEWAY] = "no pseudonym reaches a gateway",
-    [INV_DISCRETION] = "a question names no illness or disability",
+    [INV_DISCRETION] = "no message gives an informant a health cause",
     [INV_SEARCH] = "the search finds every name",
     [INV_INCOMES] = "the income list is sorted and agrees with each household",
     [INV_TWO_PEOPLE] = "a proposed change of staff waits for two people",
@@ -142,7 +145,7 @@ static bool has_number(const char *text, uint32_t number)
     return false;
 }
 
-static bool is_about(const struct sent *s, uint32_t number)
+bool is_about(const struct sent *s, uint32_t number)
 {
     return s->number == number || has_number(s->body, number);
 }
@@ -256,7 +259,7 @@ static void check_heavy_event(const struct view *v)
     }
 }
 
-/* ---- 2. Every open case has an owner and a date; no wait is unbounded --------------------- */
+/* ---- 2. Every open case has an owner and a date ------------------------------------------- */
 
 static void check_shown_points(void *ctx, const struct sw_case_row *row)
 {
@@ -310,67 +313,14 @@ static void check_open_cases(const struct view *v)
     }
 }
 
-static bool was_asked_since(const struct play *p, struct sw_str phone, sw_time since)
-{
-    for (size_t i = p->n_sent; i > 0 && p->sent[i - 1].at >= since; i--) {
-        if (strcmp(p->sent[i - 1].kind, "question") == 0 && sw_str_is(phone, p->sent[i - 1].to))
-            return true;
-    }
-    return false;
-}
-
-/* Returns the waiting question about a case that is at least orange and has no "copes" vote, or
- * NULL. The monthly budget does not hold such a question back. */
-static const struct sw_notice *urgent_question(const struct sw_engine *e, const struct sw_case *c)
-{
-    if (c->level < LEVEL_ORANGE || !sw_case_is_asking(e, c) || sw_vote_count(c, VOTE_COPES) > 0)
-        return NULL;
-    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
-        if (sw_notice_get(e, i)->waits == WAIT_MORNING)
-            return sw_notice_get(e, i);
-    }
-    return NULL;
-}
-
-/* A date alone is not enough, since it could be put off every day. So while the service runs in the
- * daytime, an informant with an urgent question left from yesterday must have been sent a question
- * today. */
-static void check_question(const struct view *v, struct case_memory *m, const struct sw_case *c)
-{
-    const struct sw_engine *e = v->engine;
-    const struct sw_notice *n = urgent_question(e, c);
-    sw_time midnight = sw_zone_midnight(v->play->zone, e->today);
-    /* If the machine's clock was put back, the county's time stands still until it catches up. */
-    sw_time now = v->play->now > e->now ? v->play->now : e->now;
-    bool is_daytime = now >= midnight + 8 * HOUR && now < midnight + 21 * HOUR;
-    struct sw_str phone = n == NULL ? SW_STR("") : phone_of(e, n->to);
-    bool has_new_phone = phone.n > 0 && starts(v->line, "event registry.cadre") &&
-                         memmem(v->line, strlen(v->line), phone.p, phone.n) != NULL;
-    bool is_due = m->question != 0 && m->question_day < e->today && is_daytime;
-    bool is_clock_in_doubt = e->ctx.outage || sw_service_leap(v->play->service) > 0;
-
-    if (has_new_phone)
-        m->new_phone_day = e->today;
-    v->checker->applied[INV_QUESTION_BOUND] += is_due && !is_clock_in_doubt;
-    if (n == NULL || n->id != m->question ||
-        exempt(v->checker, EX_QUESTION_FORGOTTEN, starts(v->line, "restore"))) {
-        m->question = n == NULL ? 0 : n->id;
-        m->question_day = e->today;
-    } else if (is_due && !was_asked_since(v->play, phone, midnight) &&
-               !exempt(v->checker, EX_QUESTION_IN_OUTAGE, is_clock_in_doubt) &&
-               !exempt(v->checker, EX_NEW_PHONE, m->new_phone_day == e->today)) {
-        violated(v->checker, INV_QUESTION_BOUND, "%.*s has still not been asked about case %u",
-                 SW_STR_ARG(phone), c->number);
-    }
-}
-
-/* Checks that a red household's case neither waits for votes, nor has just been ended by them. */
-static void check_red(const struct view *v, const struct case_memory *m, const struct sw_case *c)
+/* Checks that an orange or red case neither waits for votes, nor has just been ended by them. */
+static void check_serious(const struct view *v, const struct case_memory *m,
+                          const struct sw_case *c)
 {
     const struct sw_ruleset *rs = v->engine->rules;
     struct sw_str outcome = rs->workflow->outcome[c->outcome].name;
 
-    if (!m->is_open || sw_is_area(c->subject) || c->level != rs->n_levels)
+    if (!m->is_open || c->level < LEVEL_ORANGE)
         return;
     v->checker->applied[INV_RED_VISITED]++;
     if (sw_case_is_asking(v->engine, c) &&
@@ -979,8 +929,7 @@ static void check_cases(const struct view *v)
         } else if (m->is_open) {
             check_reply(v, m, c);
         }
-        check_question(v, m, c);
-        check_red(v, m, c);
+        check_serious(v, m, c);
         check_held(v, i);
         if (m->is_open && c->closed != SW_DAY_NEVER && !starts(v->line, "restore")) {
             m->closed_at = v->checker->n_sent;
@@ -1036,10 +985,6 @@ static void check_identities(const struct view *v)
         if (sw_is_pseudonym(sw_str(m->to)) ||
             sw_pseudonym_next(&(struct sw_str){m->body, strlen(m->body)}, &p))
             violated(v->checker, INV_GATEWAY, "%s %s", m->to, m->body);
-        v->checker->applied[INV_DISCRETION] += strcmp(m->kind, "question") == 0;
-        if (strcmp(m->kind, "question") == 0 &&
-            (strstr(m->body, "病") != NULL || strstr(m->body, "残") != NULL))
-            violated(v->checker, INV_DISCRETION, "%s", m->body);
     }
 }
 
@@ -1224,6 +1169,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_storms(&v);
     note_rises(c, p, line);
     note_officers(&v);
+    check_alerts(c, p, line);
     check_cases(&v);
     check_procedure(c, v.engine, line);
     check_routine(c, v.engine);

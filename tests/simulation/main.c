@@ -65,6 +65,14 @@ static void on_rebuilding(void *play, bool begins)
     check_purge(&r->checker, r->play.service, begins);
 }
 
+static void on_woken(void *play)
+{
+    struct run *r = play;
+
+    if (r->is_checked)
+        check_alerts(&r->checker, &r->play, "pass");
+}
+
 /* Plays and checks one line. Returns false if it has broken an invariant. */
 static bool play_line(struct run *r, char *line)
 {
@@ -170,6 +178,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     tap_failures = 0;
     alarm(HANG_SECONDS);
     r.play.rebuilding = on_rebuilding;
+    r.play.woken = on_woken;
     play_begin(&r.play, true);
     memcpy(result->folder, r.play.folder, sizeof(result->folder));
     if ((script == NULL ? play_seed(&r, seed) : play_lines(&r, sw_str(script))) &&
@@ -187,6 +196,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     mistake_end(&r.checker);
     play_end(&r.play);
     sw_engine_free(r.checker.standby.engine);
+    alerts_free(r.checker.alerts);
     free(r.checker.chains.at);
     free(r.checker.waits.at);
     free(r.checker.cases.at);

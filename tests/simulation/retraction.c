@@ -81,16 +81,6 @@ static bool shares_budget(const struct mistake *m, uint32_t subject)
             sw_clock_is_held(sw_case_at(twin, index)));
 }
 
-/* Checks whether a deadline waits for a message that no storm holds. The notice
- * of the retraction may then start it. */
-static bool awaits_message(const struct sw_engine *e, uint32_t subject)
-{
-    const uint32_t index = sw_open_case(e, subject);
-
-    return index != SW_NONE && sw_clock_is_held(sw_case_at(e, index)) && !sw_is_held(e, index) &&
-           !sw_case_is_asking(e, sw_case_at(e, index));
-}
-
 static bool awaits_order(const struct sw_engine *e, uint32_t subject)
 {
     const uint32_t index = sw_open_case(e, subject);
@@ -211,7 +201,6 @@ static bool is_specified(struct checker *c, const struct difference *d)
     const bool has_gateway_failed = c->mistake->twin.gateway == GATEWAY_FAILS && d->has_time_passed;
 
     return exempt(c, EX_SHARED_BUDGET, d->is_only_deadline && shares_budget(c->mistake, s)) ||
-           exempt(c, EX_UNSENT_MESSAGE, d->is_only_deadline && awaits_message(d->twin, s)) ||
            exempt(c, EX_FAILING_GATEWAY, has_gateway_failed && still_asks(d->engine, d->twin, s)) ||
            exempt(c, EX_NO_MEMBER_LEFT,
                   h != NULL && h->is_empty && sw_open_case(d->engine, s) == SW_NONE) ||
@@ -329,6 +318,7 @@ static void check_undone(struct checker *c, struct play *p, struct sw_str file)
     uint64_t import;
 
     approve(c->mistake, p);
+    check_alerts(c, p, "undone");
     sw_import_id(file, id);
     sw_import_id_key(&sw_service_engine(p->service)->registry, id);
     if (sw_match_id_parse(sw_str(id), &import) &&

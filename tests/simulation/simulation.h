@@ -59,6 +59,9 @@ enum invariant {
     INV_OWNER,
     INV_DATE,
     INV_QUESTION_BOUND,
+    INV_ALERTED,
+    INV_YELLOW_HEARD,
+    INV_ANSWERED,
     INV_RED_VISITED,
     INV_END_NOTICE,
     INV_OTHER_FAMILY,
@@ -141,9 +144,6 @@ struct case_memory {
     uint8_t state, outcome, verdict;
     struct sw_asked vote[ASKED_MAX];
     bool is_open;
-    uint32_t question;    /* id of the notice of an urgent question that waits; 0: none */
-    sw_day question_day;  /* when it was first seen waiting */
-    sw_day new_phone_day; /* when its informant last got a new number, or 0 */
     size_t closed_at;     /* how many messages had been sent before the step that closed it */
     char closed_by[16];   /* phone of the person who closed it, or empty */
     bool is_erased_again; /* a restore has followed the erasure of its household */
@@ -225,6 +225,7 @@ struct checker {
     uint64_t exempted[EXEMPTIONS]; /* how often each exemption was used */
     struct twin *twin;             /* NULL unless one account is acting alone */
     struct mistake *mistake;       /* NULL unless a wrong file is in effect */
+    struct alerts *alerts;         /* NULL before the first check */
     SW_ROWS(struct chain) chains;
     struct waits waits;
     size_t before_emergency; /* how many messages preceded the last of generate_emergency() */
@@ -261,6 +262,16 @@ void violated(struct checker *c, enum invariant invariant, const char *format, .
 /* Copies the service's files to a new folder, as kill -9 would leave them. From PostgreSQL, the
  * copy is a backup. */
 void copy_county(struct play *p, const char *folder);
+/* Checks whether a message is about the case with this number. */
+bool is_about(const struct sent *s, uint32_t number);
+
+/* ---- alerts.c ----------------------------------------------------------------------------- */
+
+/* Checks who has heard of what, and how cases end. Call it after every line, and with the line
+ * "pass" whenever the service has woken while time passes. */
+void check_alerts(struct checker *c, const struct play *p, const char *line);
+/* Frees what those checks remember. `a` may be NULL. */
+void alerts_free(struct alerts *a);
 
 /* ---- exemptions.c ------------------------------------------------------------------------- */
 

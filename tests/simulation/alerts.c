@@ -1,0 +1,581 @@
+/* alerts.c - checks that a family in trouble reaches its cadre and its team in time, that no case
+ * ends for lack of an answer, and that informants learn nothing about health.
+ *
+ * The checks run after every line, and whenever the service wakes while time passes. Hits and
+ * levels show what is new, the register shows who must hear of it, and the gateway's messages show
+ * who has. A notice is read only for the reason that it gives for a delay, which is then verified.
+ * The hours and amounts below repeat the shipped rules, so that a change of those is noticed. */
+#include "engine/notify/notify.h"
+#include "engine/state/departures.h"
+#include "simulation.h"
+
+#define MINUTE (60 * SW_SECOND)
+#define HOUR   (60 * MINUTE)
+
+enum { QUIET_FROM = 21, QUIET_UNTIL = 7, MORNING = 8 /* hours of the day */ };
+enum { COOLDOWN_DAYS = 30, LARGE_COST_POINTS = 7, HOLDERS_MAX = 16, RULES_SEEN = 128 };
+
+enum post { POST_CADRE, POST_TEAM, POST_INFORMANT, POST_OTHER };
+enum news { NEWS_CAUSE, NEWS_COST, NEWS_YELLOW };
+
+/* A household or area at the last check. It is kept by id, because an erasure changes indexes. */
+struct subject_memory {
+    char id[64];
+    struct sw_rule_set causes;    /* the orange and red ones */
+    sw_day last_held[RULES_SEEN]; /* the last day on which each of those held, or 0 */
+    double score;
+    uint32_t open_case; /* its number, or 0 */
+    uint8_t level;
+    bool is_asking;
+};
+
+/* News that the holders of one post have yet to get. */
+struct owed {
+    struct subject_memory before;
+    enum news news;
+    enum post post;
+    uint32_t rule; /* for NEWS_CAUSE */
+    uint32_t line; /* the line that brought the news */
+    size_t n_sent; /* how many messages preceded the news */
+    sw_time due;
+    enum exemption exemption; /* applies if no message comes; may be NO_EXEMPTION */
+};
+
+/* A question or advisory that neither a storm nor a silence holds. */
+struct morning_text {
+    uint32_t notice;
+    sw_time since, due;
+};
+
+struct alerts {
+    SW_ROWS(struct subject_memory) subjects;
+    SW_ROWS(struct owed) owed;
+    SW_ROWS(struct morning_text) morning;
+    size_t n_sent;                  /* messages at the last check */
+    bool was_stopped, was_restored; /* since the last check */
+};
+
+/* One check's view of the county. */
+struct view {
+    struct checker *checker;
+    struct alerts *alerts;
+    const struct play *play;
+    const struct sw_engine *engine;
+    const char *line;
+    sw_time now;
+};
+
+/* Checks whether the first word of `text` is among `words`, each of which has a space on both
+ * sides. */
+static bool is_one_of(const char *text, const char *words)
+{
+    char word[40];
+
+    snprintf(word, sizeof(word), " %.*s ", (int)strcspn(text, " "), text);
+    return strstr(words, word) != NULL;
+}
+
+/* Returns the next time at which the county's clocks show this hour. */
+static sw_time next_hour(const struct view *v, int hour)
+{
+    const sw_time midnight = sw_zone_midnight(v->play->zone, sw_zone_day(v->play->zone, v->now));
+
+    return midnight + (midnight + hour * HOUR > v->now ? hour : hour + 24) * HOUR;
+}
+
+/* ---- who holds which post ----------------------------------------------------------------- */
+
+struct holders {
+    uint32_t cadre[HOLDERS_MAX];
+    size_t n;
+};
+
+static void add_holder(struct holders *holders, uint32_t cadre)
+{
+    SW_ASSERT(holders->n < HOLDERS_MAX);
+    if (cadre != SW_NONE)
+        holders->cadre[holders->n++] = cadre;
+}
+
+static enum post post_of_team(const struct sw_engine *e, uint32_t team, uint32_t area)
+{
+    const struct sw_str role = sw_registry_text(&e->registry, e->registry.team[team].role);
+    const enum sw_subject_kind kind = sw_subject_kind(e, AREA_BIT | area);
+
+    if (sw_str_is(role, "village"))
+        return POST_INFORMANT;
+    return role.n > 0 || kind == OF_TOWNSHIP || kind == OF_COUNTY ? POST_OTHER : POST_TEAM;
+}
+
+/* Returns the people who hold a post for the subject today, including absent ones. */
+static struct holders holders_of(const struct sw_engine *e, uint32_t subject, enum post post)
+{
+    const struct sw_registry *r = &e->registry;
+    struct holders holders = {.n = 0};
+    uint32_t at = sw_is_area(subject) ? SW_NONE : r->household[subject].assignment;
+    uint32_t who;
+
+    while (post == POST_CADRE && (who = sw_assigned_next(r, e->today, &at)) != SW_NONE)
+        add_holder(&holders, who);
+    for (uint32_t area = sw_place_of(e, subject); area != SW_NONE; area = r->area[area].parent) {
+        at = r->area[area].assignment;
+        while ((who = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
+            if (post_of_team(e, who, area) == post)
+                add_holder(&holders, r->team[who].leader);
+        }
+        if (post == POST_TEAM && holders.n > 0)
+            break; /* a village that was merged into another keeps its own team */
+    }
+    return holders;
+}
+
+/* Checks whether the phone belongs to a holder of the post, or to a stand-in. */
+static bool holds(const struct sw_engine *e, const char *phone, uint32_t subject, enum post post)
+{
+    const struct holders holders = holders_of(e, subject, post);
+
+    for (size_t i = 0; i < holders.n; i++) {
+        const uint32_t present = sw_stands_in(e, holders.cadre[i]);
+
+        if (sw_str_is(phone_of(e, holders.cadre[i]), phone) ||
+            (present != SW_NONE && sw_str_is(phone_of(e, present), phone)))
+            return true;
+    }
+    return false;
+}
+
+/* ---- informants learn nothing about health ------------------------------------------------ */
+
+/* Checks whether a message gives illness or disability as the cause of this case. */
+static bool gives_health_cause(const struct sent *s, uint32_t number)
+{
+    const bool has_cause_per_family = strstr(s->body, "、") != NULL && strcmp(s->kind, "many") != 0;
+    const char *start = s->body;
+    const char *end = s->body + strlen(s->body);
+    char digits[16];
+    struct sw_str part;
+
+    snprintf(digits, sizeof(digits), "%u", number);
+    if (has_cause_per_family && strstr(s->body, digits) != NULL) {
+        end = strstr(s->body, digits);
+        for (const char *at = start; (at = strstr(at + 1, "、")) != NULL && at < end;)
+            start = at;
+    }
+    part = (struct sw_str){start, (size_t)(end - start)};
+    return sw_str_has(part, "病") || sw_str_has(part, "残");
+}
+
+static void check_discretion(const struct view *v, const struct sent *s)
+{
+    const struct sw_engine *e = v->engine;
+
+    for (uint32_t i = 0; i < sw_case_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, i);
+
+        if (!is_about(s, c->number) || !holds(e, s->to, c->subject, POST_INFORMANT) ||
+            holds(e, s->to, c->subject, POST_CADRE) || holds(e, s->to, c->subject, POST_TEAM) ||
+            holds(e, s->to, c->subject, POST_OTHER))
+            continue;
+        v->checker->applied[INV_DISCRETION]++;
+        if (gives_health_cause(s, c->number))
+            violated(v->checker, INV_DISCRETION, "%s to %s: %s", s->kind, s->to, s->body);
+    }
+}
+
+/* ---- the reasons for a delay -------------------------------------------------------------- */
+
+/* Returns the end of the silence that holds a notice, or 0 if it does not apply. */
+static sw_time silence_end(const struct view *v, const struct sw_notice *n, uint32_t subject)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_silence *s = sw_silence_get(e, n->holder);
+    const uint32_t household =
+        s->household == SW_NONE ? subject
+                                : sw_registry_household(&e->registry, subject_id(e, s->household));
+
+    if (s->ended != 0 || s->until < e->today || household != subject ||
+        s->level < sw_subject_of(e, subject)->level)
+        return 0;
+    return sw_zone_midnight(v->play->zone, s->until + 1);
+}
+
+/* Returns when the reason that a notice gives for its delay ends, or 0 if it gives no true one.
+ * Bundling is none, because it has to fit into the hour that every alert is allowed. */
+static sw_time reason_end(const struct view *v, const struct sw_notice *n, uint32_t subject)
+{
+    const bool is_red = sw_subject_of(v->engine, subject)->level == LEVEL_RED;
+    const bool is_night = next_hour(v, QUIET_UNTIL) < next_hour(v, QUIET_FROM);
+
+    if (n->waits == WAIT_QUIET && is_night && !is_red)
+        return next_hour(v, QUIET_UNTIL);
+    if (n->waits == WAIT_SILENCE && !is_red)
+        return silence_end(v, n, subject);
+    /* A storm wakes the service every morning. Another invariant checks that it shrinks. */
+    if (n->waits == WAIT_STORM && sw_storm_get(v->engine, n->holder)->state == STORM_HELD)
+        return v->now + 48 * HOUR;
+    return 0;
+}
+
+static bool is_emergency(const struct view *v, const struct owed *o)
+{
+    return o->news == NEWS_CAUSE && v->engine->rules->rule[o->rule].emergency;
+}
+
+/* Returns when the message is due if nothing delays it from now on. */
+static sw_time due_from_now(const struct view *v, const struct owed *o)
+{
+    if (o->news == NEWS_YELLOW)
+        return next_hour(v, MORNING) + HOUR;
+    return v->now + (is_emergency(v, o) ? MINUTE : HOUR);
+}
+
+/* Moves the time by which the message is due, as a reason for a delay begins or ends. Any notice of
+ * the case may give the reason, since one that waits goes to its receiver's successor. */
+static void follow_reason(const struct view *v, struct owed *o, uint32_t subject)
+{
+    const struct sw_engine *e = v->engine;
+    const uint32_t index = sw_open_case(e, subject);
+    uint32_t i = index == SW_NONE || is_emergency(v, o) ? SW_NONE : sw_case_at(e, index)->notices;
+    struct view at_end = *v;
+
+    for (at_end.now = 0; i != SW_NONE && at_end.now == 0; i = sw_notice_get(e, i)->next)
+        at_end.now = reason_end(v, sw_notice_get(e, i), subject);
+    if (at_end.now != 0)
+        o->due = due_from_now(&at_end, o);
+    else if (due_from_now(v, o) < o->due)
+        o->due = due_from_now(v, o);
+}
+
+/* ---- news reaches cadre and team ---------------------------------------------------------- */
+
+static enum invariant invariant_of(const struct owed *o)
+{
+    return o->news == NEWS_YELLOW ? INV_YELLOW_HEARD : INV_ALERTED;
+}
+
+/* Checks whether a message is of a kind that gives this news, and is no mere reminder. */
+static bool reports(const struct sent *s, enum news news)
+{
+    return is_one_of(s->kind,
+                     " alert rise cause many digest handover ask copy corrected escalate ") ||
+           (news == NEWS_YELLOW && is_one_of(s->kind, " advisory question "));
+}
+
+static bool has_heard(const struct view *v, const struct owed *o, uint32_t subject, uint32_t cadre)
+{
+    const uint32_t index = sw_subject_of(v->engine, subject)->newest_case;
+
+    for (size_t i = o->n_sent; i < v->play->n_sent && index != SW_NONE; i++) {
+        const struct sent *s = &v->play->sent[i];
+
+        if (sw_str_is(phone_of(v->engine, cadre), s->to) && reports(s, o->news) &&
+            is_about(s, sw_case_number(v->engine, index)))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether every holder of the post who is present, or a stand-in, has got the news. */
+static bool have_all_heard(const struct view *v, const struct owed *o, uint32_t subject)
+{
+    const struct holders holders = holders_of(v->engine, subject, o->post);
+
+    for (size_t i = 0; i < holders.n; i++) {
+        const uint32_t cadre = sw_stands_in(v->engine, holders.cadre[i]);
+
+        if (!exempt(v->checker, EX_NO_STAND_IN, cadre == SW_NONE) &&
+            !has_heard(v, o, subject, cadre))
+            return false;
+    }
+    return true;
+}
+
+static bool is_still_true(const struct sw_engine *e, const struct owed *o, uint32_t subject)
+{
+    const struct sw_hit *hit;
+
+    if (o->news != NEWS_CAUSE)
+        return sw_subject_of(e, subject)->level >= (o->news == NEWS_COST ? LEVEL_ORANGE : 1);
+    hit = sw_hit_find(e, subject, o->rule);
+    return hit != NULL && sw_is_cause(e, hit);
+}
+
+/* Returns the subject with this id, or SW_NONE if it was erased or merged into another. */
+static uint32_t find_subject(const struct sw_engine *e, const char *id)
+{
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        if (sw_str_is(subject_id(e, s), id))
+            return sw_is_area(s) || e->registry.household[s].merged_into == SW_NONE ? s : SW_NONE;
+    }
+    return SW_NONE;
+}
+
+static void report_late(const struct view *v, const struct owed *o)
+{
+    const struct sw_str what = o->news == NEWS_CAUSE  ? v->engine->rules->rule[o->rule].name
+                               : o->news == NEWS_COST ? SW_STR("a large cost")
+                                                      : SW_STR("the case");
+
+    if (!exempt(v->checker, o->exemption, o->exemption != NO_EXEMPTION))
+        violated(v->checker, invariant_of(o), "the %s of %s has not heard of %.*s (line %u)",
+                 o->post == POST_CADRE ? "cadre" : "team", o->before.id, SW_STR_ARG(what), o->line);
+}
+
+/* Checks one piece of news. Returns true if it is still owed. */
+static bool check_owed(const struct view *v, struct owed *o)
+{
+    const uint32_t subject = find_subject(v->engine, o->before.id);
+
+    if (exempt(v->checker, EX_SERVICE_STOPPED, v->alerts->was_stopped))
+        o->due = due_from_now(v, o);
+    if (v->now > o->due) {
+        report_late(v, o);
+        return false;
+    }
+    if (subject == SW_NONE || !is_still_true(v->engine, o, subject))
+        return false;
+    if (have_all_heard(v, o, subject)) {
+        exempt(v->checker, EX_RETRACTED_COST_SENT,
+               o->news == NEWS_COST && sw_score(v->engine, subject) == o->before.score);
+        return false;
+    }
+    if (o->news == NEWS_YELLOW && sw_open_case(v->engine, subject) != SW_NONE &&
+        sw_case_at(v->engine, sw_open_case(v->engine, subject))->verdict_by != SW_NONE)
+        o->exemption = EX_VISITED_MEANWHILE;
+    follow_reason(v, o, subject);
+    return true;
+}
+
+/* ---- what is new -------------------------------------------------------------------------- */
+
+/* Checks whether the line only undoes the end of a cause or case, of which no text has spoken. */
+static bool is_restored(const struct view *v, const struct owed *o, const struct sw_case *c)
+{
+    bool is_known = false;
+
+    if (!is_one_of(v->line, " retract undone rollback ") ||
+        (o->news == NEWS_CAUSE && o->before.last_held[o->rule] == 0))
+        return false;
+    for (size_t i = 0; i < o->n_sent; i++) {
+        if (is_about(&v->play->sent[i], c->number))
+            is_known = !is_one_of(v->play->sent[i].kind, " withdrawn ended ");
+    }
+    return is_known;
+}
+
+/* Returns the exemption under which this news needs no message, or NO_EXEMPTION. */
+static enum exemption exemption_for(const struct view *v, const struct owed *o, uint32_t subject)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_subject *st = sw_subject_of(e, subject);
+    const struct sw_case *c = st->newest_case == SW_NONE ? NULL : sw_case_at(e, st->newest_case);
+    const struct sw_rule *rule = o->news == NEWS_CAUSE ? &e->rules->rule[o->rule] : NULL;
+    const bool is_sum = o->news == NEWS_COST || (rule != NULL && rule->again != NULL);
+
+    if (c != NULL && is_restored(v, o, c))
+        return EX_CAUSE_RESTORED;
+    if (o->news == NEWS_YELLOW)
+        return sw_is_area(subject) && sw_open_question(e, subject) == SW_NONE ? EX_KEEPER_ALONE
+                                                                              : NO_EXEMPTION;
+    if (sw_is_handed_over(e, subject) && !st->has_open_case)
+        return EX_IN_OTHER_COUNTY;
+    if (c == NULL)
+        return NO_EXEMPTION;
+    if (strstr(v->line, "setup.finish") != NULL && c->verdict_by != SW_NONE)
+        return EX_VISITED_BEFORE_GO_LIVE;
+    if (is_sum && sw_answer_holds(e, subject) && c->verdict != VERDICT_NONE)
+        return EX_VISIT_COVERS;
+    if (is_sum && c->verdict == VERDICT_TRUE && st->level < LEVEL_RED &&
+        sw_score(e, subject) <= o->before.score)
+        return EX_COSTS_SEEN;
+    if (is_one_of(v->line, " amend rollback ") && st->level <= o->before.level)
+        return EX_ONLY_RULES_CHANGED;
+    if (rule != NULL && !rule->each_time && (o->before.open_case != 0 || !st->has_open_case) &&
+        o->before.last_held[o->rule] > e->today - COOLDOWN_DAYS)
+        return EX_CAUSE_RETURNS;
+    return NO_EXEMPTION;
+}
+
+static void owe(const struct view *v, uint32_t subject, struct owed o)
+{
+    o.n_sent = v->alerts->n_sent;
+    o.line = v->play->line;
+    o.due = due_from_now(v, &o);
+    o.exemption = exemption_for(v, &o, subject);
+    v->checker->applied[invariant_of(&o)]++;
+    for (o.post = POST_CADRE; o.post <= POST_TEAM; o.post++)
+        *SW_ADD(v->alerts->owed) = o;
+}
+
+/* Checks whether the line is a single new bill or loss. */
+static bool is_new_cost(const char *line)
+{
+    return is_one_of(line, " event ") &&
+           (strstr(line, " self_paid=") != NULL || strstr(line, " loss=") != NULL);
+}
+
+/* Notes what is new about a subject since it was as in `m`, and brings `m` up to date. */
+static void note_news(const struct view *v, uint32_t subject, struct subject_memory *m)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_subject *st = sw_subject_of(e, subject);
+    const struct sw_case *c = st->has_open_case ? sw_case_at(e, st->newest_case) : NULL;
+    const struct subject_memory before = *m;
+    bool had_serious_sum = false;
+
+    m->causes = (struct sw_rule_set){{0}};
+    m->level = st->level;
+    m->score = sw_score(e, subject);
+    m->open_case = c == NULL ? 0 : c->number;
+    m->is_asking = c != NULL && sw_case_is_asking(e, c);
+    for (size_t i = 0; i < st->n_hits; i++) {
+        const uint32_t rule = st->hits[i].rule;
+
+        if (!sw_is_cause(e, &st->hits[i]) || e->rules->rule[rule].hard < LEVEL_ORANGE)
+            continue;
+        SW_ASSERT(rule < SW_COUNTOF(m->last_held));
+        sw_rules_add(&m->causes, rule);
+        m->last_held[rule] = e->today;
+        if (sw_rules_has(&before.causes, rule))
+            had_serious_sum |= e->rules->rule[rule].again != NULL;
+        else
+            owe(v, subject, (struct owed){before, NEWS_CAUSE, .rule = rule});
+    }
+    if (had_serious_sum && is_new_cost(v->line) && m->score > before.score + LARGE_COST_POINTS)
+        owe(v, subject, (struct owed){before, .news = NEWS_COST});
+    if (c != NULL && before.open_case != c->number && st->level == 1)
+        owe(v, subject, (struct owed){before, .news = NEWS_YELLOW});
+}
+
+/* ---- no case ends for lack of an answer --------------------------------------------------- */
+
+static bool is_answered(const struct sw_case *c)
+{
+    return c->verdict_by != SW_NONE || sw_vote_count(c, VOTE_COPES) >= 2 ||
+           (sw_is_area(c->subject) && sw_vote_count(c, VOTE_NEEDY) > 0);
+}
+
+/* Checks whether a case that has just ended did so because of an input or of its cause's end. */
+static bool needs_no_answer(const struct view *v, const struct subject_memory *m,
+                            const struct sw_case *c)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_str outcome = e->rules->workflow->outcome[c->outcome].name;
+
+    if (is_one_of(v->line, " pass until down freeze confirm "))
+        return exempt(v->checker, EX_YELLOW_EXPIRES,
+                      m->is_asking && sw_subject_of(e, c->subject)->level == 0);
+    return !sw_str_is(outcome, "copes") && !sw_str_is(outcome, "unanswered");
+}
+
+/* Checks the case that was open when its subject was as in `m`, if it has ended since. */
+static void check_ended(const struct view *v, const struct subject_memory *m)
+{
+    const struct sw_engine *e = v->engine;
+    const uint32_t index = m->open_case == 0 ? SW_NONE : sw_case_find(e, m->open_case);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    if (c == NULL)
+        return;
+    v->checker->applied[INV_ANSWERED] += m->is_asking && !sw_case_is_asking(e, c);
+    if (c->closed == SW_DAY_NEVER)
+        return;
+    if (!is_answered(c) && !needs_no_answer(v, m, c))
+        violated(v->checker, INV_ANSWERED, "case %u ended as %.*s", c->number,
+                 SW_STR_ARG(e->rules->workflow->outcome[c->outcome].name));
+    for (size_t i = 0; i < v->alerts->owed.n; i++) {
+        struct owed *o = &v->alerts->owed.at[i];
+
+        if (strcmp(o->before.id, m->id) == 0 && o->due >= v->now)
+            o->exemption = EX_ENDED_MEANWHILE;
+    }
+}
+
+/* ---- questions and advisories leave the next morning -------------------------------------- */
+
+static void check_morning_texts(const struct view *v)
+{
+    struct alerts *a = v->alerts;
+    struct morning_text *old = a->morning.at;
+    const size_t n_old = a->was_stopped ? 0 : a->morning.n;
+
+    memset(&a->morning, 0, sizeof(a->morning));
+    for (uint32_t i = 0; i < sw_n_notices(v->engine); i++) {
+        const struct sw_notice *n = sw_notice_get(v->engine, i);
+        struct morning_text text = {n->id, n->since, next_hour(v, MORNING)};
+
+        if ((n->kind != NOTICE_QUESTION && n->kind != NOTICE_ADVISORY) ||
+            n->waits == WAIT_FINISHED || n->waits == WAIT_STORM || n->waits == WAIT_SILENCE)
+            continue;
+        for (size_t k = 0; k < n_old; k++) {
+            if (old[k].notice == n->id && old[k].since == n->since)
+                text = old[k];
+        }
+        v->checker->applied[INV_QUESTION_BOUND]++;
+        if (v->now > text.due || n->until > text.due)
+            violated(v->checker, INV_QUESTION_BOUND, "the %s about case %u is put off",
+                     sw_notice_kinds[n->kind], sw_case_number(v->engine, n->index));
+        *SW_ADD(a->morning) = text;
+    }
+    free(old);
+}
+
+/* ---- all together ------------------------------------------------------------------------- */
+
+static struct subject_memory *memory_of(struct alerts *a, struct sw_str id)
+{
+    struct subject_memory *m;
+
+    for (size_t i = 0; i < a->subjects.n; i++) {
+        if (sw_str_is(id, a->subjects.at[i].id))
+            return &a->subjects.at[i];
+    }
+    m = SW_ADD(a->subjects);
+    *m = (struct subject_memory){.level = 0};
+    snprintf(m->id, sizeof(m->id), "%.*s", SW_STR_ARG(id));
+    return m;
+}
+
+void check_alerts(struct checker *c, const struct play *p, const char *line)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    struct alerts *a = c->alerts != NULL ? c->alerts : sw_calloc(1, sizeof(*a));
+    /* If the machine's clock was put back, the county's time stands still until it catches up. */
+    const struct view v = {c, a, p, e, line, p->now > e->now ? p->now : e->now};
+    const bool is_clock_in_doubt = e->ctx.outage || sw_service_leap(p->service) > 0;
+    uint32_t n_owed = 0;
+
+    c->alerts = a;
+    a->was_stopped |= is_clock_in_doubt || is_one_of(line, " down freeze ");
+    a->was_restored |= is_one_of(line, " restore ");
+    if (e->ctx.setup || is_clock_in_doubt)
+        return;
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        struct subject_memory *m = memory_of(a, subject_id(e, s));
+
+        if (!a->was_restored)
+            check_ended(&v, m);
+        note_news(&v, s, m);
+    }
+    if (exempt(c, EX_NEWS_FORGOTTEN, a->was_restored))
+        a->owed.n = a->morning.n = 0;
+    for (size_t i = 0; i < a->owed.n; i++) {
+        if (check_owed(&v, &a->owed.at[i]))
+            a->owed.at[n_owed++] = a->owed.at[i];
+    }
+    a->owed.n = n_owed;
+    check_morning_texts(&v);
+    for (; a->n_sent < p->n_sent; a->n_sent++)
+        check_discretion(&v, &p->sent[a->n_sent]);
+    a->was_stopped = a->was_restored = false;
+}
+
+void alerts_free(struct alerts *a)
+{
+    if (a == NULL)
+        return;
+    free(a->subjects.at);
+    free(a->owed.at);
+    free(a->morning.at);
+    free(a);
+}
