@@ -62,6 +62,31 @@ rules:
           - {on: 2024-06-03, area: 石桥村, disaster.hail: {severity: 3}}
         expect: {2024-06-01: off, 2024-06-03: on, 2024-07-02: on, 2024-07-03: off}
 
+  - rule: struck_again
+    subject: village
+    label: 村里再次遭灾
+    source: 自拟：上一条30天内一直成立，第二场灾要另外通知
+    category: disaster
+    sms: 又遭了灾
+    let:
+      reports: disaster.area.within(days(30))
+      hailed: disaster.hail.within(days(30)).max(severity).orValue(0) >= p.hail_severity
+    when: reports.count() >= 2 || (hailed && reports.where(kind != "hail").count() >= 1)
+    score: 0
+    hard: orange
+    ask: 2
+    question: 哪些户又受了损失?
+    unknown: "false"
+    message: "{{area.name}}近30天不止一次遭灾"
+    tests:
+      - name: 冰雹和它的灾情报告是一场灾，随后的洪灾是另一场
+        household: {kind: none, village: 石桥村}
+        events:
+          - {on: 2024-06-03, area: 石桥村, disaster.hail: {severity: 3}}
+          - {on: 2024-06-04, area: 石桥村, disaster.area: {kind: hail}}
+          - {on: 2024-06-12, area: 石桥村, disaster.area: {kind: flood}}
+        expect: {2024-06-11: off, 2024-06-12: on, 2024-07-04: off}
+
   - rule: slump
     subject: village
     label: 农产品大跌价或滞销
