@@ -74,7 +74,7 @@ rules:
     when: harm_cost > 0
     score: 100 * (harm_cost / means)
     unknown: "false"
-    message: "近12个月受灾损失{{about(harm_cost)}}（保险赔付已扣除）"
+    message: "近12个月受灾损失{{about(harm_cost)}}（产业损失算七成，有赔付的已扣除）"
     tests:
       - name: 灾损全算，产业损失算七成，赔付抵掉损失
         household: {kind: none, income_12m: 40000, cushion: 1}
