@@ -187,8 +187,8 @@ struct sw_rule {
     /* The rule only contributes to a total: another rule, which has an `again` setting, refers to
      * it. That other rule raises new alerts, and this one does not. */
     bool is_summand;
-    /* false if the condition `case.serious` ignores the rule, as it must one that holds only
-     * because the household is monitored */
+    /* If false, the workflow condition `case.serious` ignores this rule. A rule that holds only for
+     * monitored households needs that, or it would keep them from ever leaving monitoring. */
     bool blocks_exit;
     bool is_tuned; /* the rule was disabled in the workbench */
     /* `notify: owner` in the rule file: alerts of this rule go only to the household's cadre and

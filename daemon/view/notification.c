@@ -1,6 +1,6 @@
-/* notification.c - the people who have been notified, and those who will be. A waiting notice gives
- * the future. The past is taken from the records of messages, so nothing counts as sent while no
- * text exists. */
+/* notification.c - the people who have been notified, and those who will be. Future messages are
+ * read from the notices that still wait. Past ones are read from the records of messages, so a
+ * person counts as notified only if a message to them really exists. */
 #include "engine/feeds/import_subjects.h"
 #include "engine/notify/notify.h"
 #include <shouwang/view/message.h>

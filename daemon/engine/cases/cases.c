@@ -440,7 +440,8 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
         return is_more ? NULL : "已解除，没有等级，不另发消息";
     if (is_known && !sw_level_is_serious(e, level))
         return "已经入户、正在帮扶，花销又多了不另派人";
-    /* The visitor has seen these costs. They turn orange when the family enters monitoring. */
+    /* Entering monitoring makes a family orange without any new cost. The person who visited knows
+     * those costs already, so no message is needed. */
     if (is_known && !has_turned_red && !f->has_more_points)
         return "已经入户、正在帮扶，花销没有增加，不另发消息";
     return !is_more && f->by_standard ? "标准或规则调整带来的原因，等级没有变，不另发消息" : NULL;

@@ -497,8 +497,8 @@ int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c);
 /* Asks further informants whether the case's household can cope, as many as could decide the case
  * with their votes. Decides the case if the votes already suffice or no answer is awaited. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);
-/* Does the same for a new cause. If the case then waits for votes, also requests an advisory for
- * its cadre and team. */
+/* Calls sw_case_ask() for a case with a new cause. If the case then waits for votes, also requests
+ * an advisory for its cadre and team. */
 void sw_case_ask_and_advise(struct sw_engine *e, uint32_t index);
 /* Stops waiting for the informants who have not answered, and asks further ones or decides the
  * case. The former may still answer. */

@@ -369,7 +369,7 @@ struct sw_retracted_file sw_retracted_file_of(const struct sw_engine *e, uint64_
 }
 
 /* Checks whether an open visit or question was sent only after the file had changed a case of its
- * township, or is not sent yet. It has then shared a budget with the file. */
+ * township, or is not sent yet. The file's cases may then have gone ahead of it in a storm. */
 static bool has_queued(const struct sw_engine *e, const struct sw_case *c,
                        struct sw_retracted_file file)
 {

@@ -261,8 +261,8 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
 
 /* ---- writing each case once --------------------------------------------------------------- */
 
-/* Checks whether a step of this input, which may be SW_NONE, was added at the present moment. One
- * tick can pass through several moments. */
+/* Checks whether a step of this input, which may be SW_NONE, was added at the engine's current
+ * time. That time can advance several times within one tick. */
 static bool is_current(const struct sw_engine *e, uint32_t step)
 {
     return step != SW_NONE && e->ctx.fx->steps.at[step].at == e->now;

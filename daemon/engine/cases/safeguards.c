@@ -18,7 +18,8 @@ static bool is_serious(const struct sw_engine *e, const struct sw_case *c)
     return sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
 }
 
-bool sw_case_is_protected(const struct sw_engine *e, const struct sw_case *c)
+/* Checks whether the case's subject is orange, red or monitored. */
+static bool is_protected(const struct sw_engine *e, const struct sw_case *c)
 {
     return is_serious(e, c) || sw_subject_of(e, c->subject)->monitored;
 }
@@ -87,7 +88,7 @@ bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_
     const enum sw_move_effect effect = sw_move_effect(e, c, event);
     uint32_t first;
 
-    if (effect == MOVE_ORDINARY || (effect != MOVE_MONITORS && !sw_case_is_protected(e, c)))
+    if (effect == MOVE_ORDINARY || (effect != MOVE_MONITORS && !is_protected(e, c)))
         return false;
     /* The new alert may have been answered already, and a branch may lead past the ending. */
     if (effect == MOVE_DENIES_ALERT ? !c->has_new_alert
@@ -110,8 +111,7 @@ static bool ends_help(const struct sw_engine *e, const struct sw_case *c, enum s
     if (sw_is_area(c->subject) || (effect != MOVE_CLOSES && effect != MOVE_CLEARS))
         return false;
     if (event == ON_NOT_TRUE)
-        return c->state == l->confirming && c->verdict == VERDICT_TRUE &&
-               sw_case_is_protected(e, c);
+        return c->state == l->confirming && c->verdict == VERDICT_TRUE && is_protected(e, c);
     return is_serious(e, c) &&
            (event == ON_AGREED || event == ON_PROPOSED || effect == MOVE_CLEARS);
 }

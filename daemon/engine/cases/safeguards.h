@@ -14,8 +14,6 @@
 /* Returns what `event` would do to the case today. */
 enum sw_move_effect sw_move_effect(const struct sw_engine *e, const struct sw_case *c,
                                    enum sw_case_event event);
-/* Checks whether the case's subject is orange, red or monitored. */
-bool sw_case_is_protected(const struct sw_engine *e, const struct sw_case *c);
 /* Checks whether `event` from the cadre `by`, or from the engine if that is SW_NONE, has to wait
  * for a second person. */
 bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_case_event event,

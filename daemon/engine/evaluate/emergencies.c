@@ -1,5 +1,5 @@
-/* emergencies.c - recognises emergencies that cannot become alerts. Every route ends in report().
- */
+/* emergencies.c - recognises emergencies that cannot become alerts. Whatever the obstacle is,
+ * report() adds the review item for it. */
 #include "engine/evaluate/emergencies.h"
 #include "engine/evaluate/evaluate.h"
 #include "engine/state/departures.h"
@@ -91,7 +91,8 @@ static uint32_t area_called(struct sw_engine *e, struct sw_str name)
  * event. Failing that, returns the area that its sender gives, or SW_NONE. */
 static uint32_t subject_of(struct sw_engine *e, const struct sw_envelope *env)
 {
-    /* A reversal is the one form of an event that needs no fields. */
+    /* Read the event as if it were a reversal, which needs no fields, so that an invalid field
+     * cannot prevent the lookup of its subject. */
     const struct sw_envelope bare = {.id = env->id,
                                      .source = env->source,
                                      .type = env->type,
@@ -144,7 +145,8 @@ static bool is_watched(const struct sw_engine *e, const struct sw_stream *st)
     return false;
 }
 
-/* Returns the type of an event that has to be put to the rules, and otherwise NULL. */
+/* Returns the event's type if an emergency rule reads it. Returns NULL for other types, and for an
+ * event that only reverses an earlier one. */
 static const struct sw_stream *watched_type(const struct sw_engine *e,
                                             const struct sw_envelope *env)
 {

@@ -261,8 +261,8 @@ static void set_score(struct evaluation *j, struct sw_hit *hit)
 /* Checks whether a new event should raise the rule's alert again although the rule already holds.
  * It should if the rule has `each_time` set, reads that event, and the subject has no open case.
  * Otherwise a second house collapse would go unnoticed once the case about the first had been
- * closed. An emergency is also raised again on an open case, once the event is too late to be
- * another report of the first one. */
+ * closed. An emergency is also raised again on an open case, if more than SAME_EMERGENCY_DAYS have
+ * passed. An earlier event is taken for a second report of the same emergency. */
 static bool begins_again(const struct evaluation *j, const struct sw_hit *hit)
 {
     enum { SAME_EMERGENCY_DAYS = 7 };

@@ -39,8 +39,8 @@ struct sw_evaluation {
     uint32_t review; /* the review item that has just been asked to confirm a lowering, or 0 */
     /* A rule that is part of a sum has gained points; `cost_rule` is the one that gained most. */
     bool has_more_points;
-    /* An event has caused that gain, which is at least the `again.more` of an orange or red rule.
-     */
+    /* A single event has added points to `cost_rule`, and at least as many as the `again.more` of
+     * an orange or red rule. */
     bool has_large_cost;
     uint32_t cost_rule;
 };
@@ -198,7 +198,8 @@ void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 
 /* ---- level.c ------------------------------------------------------------------------------ */
 
-/* Checks whether `level` is the highest one, which ignores silences, quiet hours and budgets. */
+/* Checks whether `level` is the highest one, which ignores silences, quiet hours and the wait for
+ * bundling. */
 bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
 /* Checks whether a level is serious, which normally means orange or red. The highest level is
  * always serious, and so is the second highest unless it is also the lowest. */

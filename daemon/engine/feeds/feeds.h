@@ -96,7 +96,8 @@ void sw_feeds_pass_day(struct sw_engine *e);
 /* Notifies the county, in one message, of the problems with feeds that have begun since the last
  * message. In quiet hours it sets a timer instead, so that the message is true when it is sent. */
 void sw_feeds_notify(struct sw_engine *e);
-/* Sets that timer, if any problem is unreported. Its index is its time, in minutes since 1970. */
+/* Sets the timer for the message about problems with feeds, if any is unreported. The timer's index
+ * is its time, in minutes since 1970. */
 void sw_feeds_report_plan(struct sw_engine *e);
 /* Returns the time of that timer, or SW_TIME_NEVER if nothing is left to report. */
 sw_time sw_feeds_report_wanted(const struct sw_engine *e, uint32_t minute);

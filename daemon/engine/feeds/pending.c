@@ -171,7 +171,7 @@ static struct sw_pending_event *find(struct sw_engine *e, uint64_t key, uint64_t
     return NULL;
 }
 
-/* Ends the review item of a pending emergency that is taken back. */
+/* Ends the review item of a pending emergency that is retracted or dropped. */
 static void end_emergency(struct sw_engine *e, const struct sw_pending_event *p)
 {
     struct sw_envelope env;
@@ -270,7 +270,8 @@ static bool says_same(struct sw_engine *e, const struct sw_pending_event *p,
 }
 
 /* Checks whether another event can wait. Small bills must not crowd out a large one, nor any bill
- * an emergency. A replay must not depend on what counts as either today. */
+ * an emergency. A replay always uses the highest limit, because the rules that define large bills
+ * and emergencies may have changed since the event was accepted. */
 static bool has_space(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev,
                       size_t bytes)
 {

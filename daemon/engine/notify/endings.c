@@ -1,12 +1,10 @@
 /* endings.c - notifies every receiver that was alerted about a case when the case ends.
  *
  * An end notice asks for no action, so it waits for the next morning. All of a person's end notices
- * then go in one message. An end notice is sent at
- * once only if it may save a visit: the case was red, or the receiver was due to make the visit.
- * Quiet hours always apply. No silence or storm holds an end notice, and it is dropped only if the
- * case has opened again. */
+ * then go in one message. An end notice is sent at once only if it may save a visit: the case was
+ * red, or the receiver was due to make the visit. Quiet hours always apply. No silence or storm
+ * holds an end notice, and it is dropped only if the case has opened again. */
 #include "engine/notify/notify_internal.h"
-#include <shouwang/base/utf8.h>
 
 /* The morning's messages about ended cases are sent this long before the questions to informants. A
  * reply without a case number refers to the last message, which must be the questions. */

@@ -4,7 +4,6 @@
 #include "engine/cases/routine.h"
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
-#include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
 /* The most messages of one group of alerts, hand-over or digest. That is more than a hundred
@@ -59,7 +58,8 @@ static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice
 
 bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n)
 {
-    /* Before the clock's first stage, a reminder is made by hand or for an undelivered alert. */
+    /* While `clock.done` is 0, no scheduled reminder has been due. This one was then requested by a
+     * person or replaces an undelivered alert, and must not wait. */
     return e->rules->sending.reminder_hours > 0 && sw_is_prompt(n->kind) &&
            sw_case_at(e, n->index)->clock.done > 0 && (n->to & TEAM_BIT) == 0 && n->knows &&
            !n->only_asked && !sw_is_for_overdue_digest(e, n) && sw_silence_of(e, n) == SW_NONE;
@@ -304,7 +304,7 @@ static void send(struct sw_engine *e, const struct group *g, size_t listed, cons
 }
 
 /* Sends the alerts of `g` in as many messages as their names need, up to PARTS_MAX. Together these
- * count once against the recipient's budget. */
+ * count as one of the recipient's texts of the day. */
 static void send_many(struct sw_engine *e, const struct sw_notice *first, struct group *g)
 {
     for (int part = 0; part < PARTS_MAX && g->n > 0; part++) {

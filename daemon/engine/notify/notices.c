@@ -443,7 +443,8 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     const uint32_t rule = has_graver_cause(e, n, t) ? n->rule : t->rule;
 
     if (t->kind == NOTICE_WITHDRAWN) {
-        /* An informant who voted, and whose order to visit was still in line, needs no news. */
+        /* An informant who voted, and whose order to visit a storm still held, need not hear of the
+         * withdrawal. */
         bool has_only_voted = n->only_asked && old == NOTICE_ALERT && n->waits == WAIT_STORM;
 
         cancel_out(e, n, "原因已撤销");

@@ -152,11 +152,8 @@ void sw_notify_county(struct sw_engine *e, enum sw_notice_kind kind, struct sw_s
  * can delay it. For a chat group the text is a webhook body. Does nothing during backfill. */
 void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,
                           struct sw_str text);
-/* Notifies the teams of one area, as sw_notify_county() does those of the county. */
-void sw_notify_area(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
-                    struct sw_str text, struct sw_str event);
-/* Does the same, and also posts `event` to the chat group of a team that the person leads, where it
- * arrives even if no SMS does. */
+/* Queues such a text for a cadre, and also posts `event` to the chat group of a team that the
+ * person leads, where it arrives even if no SMS does. */
 void sw_notify_leader(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind kind,
                       struct sw_str text, struct sw_str event);
 /* Returns the leader of the county-level team above the case, or SW_NONE if there is no leader. If
@@ -546,8 +543,8 @@ void sw_notices_after_outage(struct sw_engine *e);
 /* Returns when the delay of notice `i` ends, or SW_TIME_NEVER if it needs no timer. */
 sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i);
 /* Handles the end of the delay of notice `i`. If it was waiting to be combined with others into one
- * message a day, such as a digest, sends that message. Otherwise decides again whether the notice
- * can be sent. */
+ * message, such as a digest or the morning's questions, sends that message. Otherwise decides again
+ * whether the notice can be sent. */
 void sw_notice_fire(struct sw_engine *e, uint32_t i);
 /* Returns when one of two jobs is due: notifying cadres of the cases that they have taken over
  * (PEOPLE_HANDOVER), or counting the households without a responsible cadre (PEOPLE_COUNT). */

@@ -286,7 +286,7 @@ sw_time sw_bundling_end(const struct sw_engine *e, const struct sw_notice *n, sw
 /* Returns the next time of the morning's texts. */
 sw_time sw_digest_at(const struct sw_engine *e);
 /* Returns when a notice that goes into a once-a-day message (questions, overdue cases) is due: at
- * the time of the next morning digest or, if it fell due while the daemon was down, as soon as
+ * the time of the next morning's texts or, if it fell due while the daemon was down, as soon as
  * quiet hours allow. Clears `n->missed`. */
 sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n);
 /* Returns the counters of the texts sent to a cadre, after resetting them on a new day. */
@@ -378,7 +378,8 @@ struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule);
  * that had alerts, or 0 if there were none. Alerts that a storm held and never released are left
  * out. */
 uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule);
-/* Returns the most alerts that the rule raised on one of the last `days`, counted in that way. */
+/* Returns the most alerts that the rule raised on one of the last `days` days, without those that a
+ * storm held and never released. */
 uint32_t sw_alerts_peak(struct sw_engine *e, uint32_t rule, int32_t days);
 /* Returns how many of today's alerts of the rule were orange or red. */
 uint32_t sw_alerts_serious(struct sw_engine *e, uint32_t rule);
@@ -443,7 +444,8 @@ uint32_t sw_visits_per_week(const struct sw_engine *e);
 /* Releases all held notices of one case. If the first message about the case is among them, its
  * deadline starts now. */
 void sw_storm_release_case(struct sw_engine *e, uint32_t index);
-/* Does the same before the case's turn, with a step that says `why`, if a storm holds the case. */
+/* Releases a case from its storm before its turn, and adds a step that says `why`. Does nothing if
+ * no storm holds the case. */
 void sw_storm_release_early(struct sw_engine *e, uint32_t index, const char *why);
 /* Drops a case's held notices that are obsolete. Returns true if one was its first message. */
 bool sw_storm_drop_obsolete(struct sw_engine *e, uint32_t index);

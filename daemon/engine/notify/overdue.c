@@ -6,7 +6,6 @@
  * names the most urgent ones. */
 #include "engine/cases/routine.h"
 #include "engine/notify/notify_internal.h"
-#include <shouwang/base/utf8.h>
 
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
 {

@@ -35,8 +35,9 @@ static bool is_new(struct fanout *t, uint32_t receiver)
     return true;
 }
 
-/* Checks whether the request is only for newcomers, and the receiver is none. A new owner gets a
- * hand-over instead. */
+/* Checks whether a NOTIFY_NEWCOMERS request leaves out this receiver. It leaves out anybody who
+ * already has a notice about the case, and the cadre in charge, who gets a hand-over message
+ * instead. */
 static bool is_skipped(const struct fanout *t, uint32_t to)
 {
     return t->is.whom == NOTIFY_NEWCOMERS && (sw_notice_of(t->e, to, t->is.index) != NULL ||
@@ -377,8 +378,8 @@ uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)
     return SW_NONE;
 }
 
-void sw_notify_area(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
-                    struct sw_str text, struct sw_str event)
+static void notify_teams_of(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
+                            struct sw_str text, struct sw_str event)
 {
     uint32_t at = e->registry.area[area].assignment;
     uint32_t team;
@@ -394,6 +395,6 @@ void sw_notify_county(struct sw_engine *e, enum sw_notice_kind kind, struct sw_s
 {
     for (uint32_t area = 0; area < e->registry.area_code.count; area++) {
         if (e->registry.area[area].parent == SW_NONE)
-            sw_notify_area(e, area, kind, text, event);
+            notify_teams_of(e, area, kind, text, event);
     }
 }

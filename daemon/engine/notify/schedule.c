@@ -5,9 +5,9 @@
  * evaluated. A wrong parameter then shows in the number of alerts, before any message has been
  * sent.
  *
- * The checks are, in order: the storm guard, silences, quiet hours, a similar
- * alert sent a moment ago, and the receiver's budget. One input handles a limited number of
- * notices, the most urgent first. Ticks follow at once for the rest. */
+ * The checks are, in order: the storm guard, silences, quiet hours, a similar alert sent a moment
+ * ago, and the number of texts that the receiver has had today. One input handles a limited number
+ * of notices, the most urgent first. Ticks follow at once for the rest. */
 #include "engine/evaluate/emergencies.h"
 #include "engine/notify/notify_internal.h"
 #include "engine/state/work.h"

@@ -154,7 +154,8 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index)
     const bool is_past_digest = sw_local_day(e, sw_digest_at(e)) > sw_local_day(e, e->now);
     struct sw_notice *at = e->notify->notices.at;
 
-    /* The level may have changed during the wait, so the time that was left is no guide. */
+    /* The level may have changed during the wait, so an alert gets the full deadline of its present
+     * level. */
     if (sw_clock_is_held(c) && holds_alert(e, index))
         sw_clock_restart(e, index);
     else if (sw_clock_is_held(c) && sw_is_held(e, index))
@@ -270,7 +271,8 @@ void sw_storm_drain_fire(struct sw_engine *e, uint32_t number)
     const sw_time quiet_until = sw_county_quiet_until(e);
     struct sw_ranking r;
 
-    /* Missed mornings count as one. sw_notices_after_outage() restarts the timer. */
+    /* Release nothing while catching up on an outage, so that all the missed mornings together
+     * release only one batch. sw_notices_after_outage() restarts the timer. */
     if (e->ctx.outage)
         return;
     if (quiet_until != 0) {

@@ -6,7 +6,6 @@
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/utf8.h>
 #include <shouwang/rules/term.h>
 
 #define ANSWER_LIFETIME (86400 * SW_SECOND)

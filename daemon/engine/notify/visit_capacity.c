@@ -6,7 +6,7 @@
 /* The visits of one township. This week's alerts include those that are still to be visited. */
 struct workload {
     uint32_t this_week[ROUTES], last_week[ROUTES];
-    bool has_backlog;
+    bool has_held_case;
 };
 
 static void add_workload(const struct sw_engine *e, uint32_t household, struct workload *w)
@@ -18,7 +18,7 @@ static void add_workload(const struct sw_engine *e, uint32_t household, struct w
         (v.day < monday ? w->last_week : w->this_week)[v.route]++;
     if (sw_awaits_alert_visit(e, household)) {
         w->this_week[BY_ALERT]++;
-        w->has_backlog |= sw_is_held(e, sw_open_case(e, household));
+        w->has_held_case |= sw_is_held(e, sw_open_case(e, household));
     }
 }
 
@@ -34,7 +34,7 @@ static bool is_village_of(const struct sw_engine *e, uint32_t area, uint32_t tow
 static struct sw_visit_capacity capacity_of(const struct sw_engine *e, uint32_t township)
 {
     struct sw_visit_capacity capacity = {.township = township};
-    struct workload w = {.has_backlog = false};
+    struct workload w = {.has_held_case = false};
     uint32_t taken;
 
     for (uint32_t area = 0; area < sw_area_count(e); area++) {
@@ -48,7 +48,7 @@ static struct sw_visit_capacity capacity_of(const struct sw_engine *e, uint32_t 
     taken = w.this_week[BY_ALERT] > w.last_week[BY_ALERT] ? w.this_week[BY_ALERT]
                                                           : w.last_week[BY_ALERT];
     taken += w.this_week[BY_OTHER];
-    if (!w.has_backlog && taken < sw_visits_per_week(e))
+    if (!w.has_held_case && taken < sw_visits_per_week(e))
         capacity.visits = sw_visits_per_week(e) - taken;
     return capacity;
 }

@@ -8,7 +8,7 @@
 #include <shouwang/engine/income.h>
 #include <stdlib.h>
 
-/* For this long, a fall of income goes ahead of the other households' turns. */
+/* For this many days after its income has fallen, a household is suggested before all others. */
 enum { NEWS_DAYS = 28 };
 
 struct candidate {
@@ -84,8 +84,9 @@ static int64_t suggest(struct rota *rota, uint64_t turn, int64_t places)
     return n;
 }
 
-/* Fills the village's places. After a week with a list visit the list is moving, so the most
- * pressing households are next. Otherwise all take turns, so that none can block the others. */
+/* Chooses the village's households to visit this week. If somebody visited a household of the
+ * income list last week, the most pressing ones are chosen. Otherwise the choice rotates weekly, so
+ * that households which nobody visits cannot block the others. */
 static void mark_due(struct sw_engine *view, uint32_t area, struct sw_village_ranking *r)
 {
     const sw_day monday = sw_monday(view->today);

@@ -115,7 +115,8 @@ static size_t position_of(const struct sw_visit_reply *r, int64_t number)
     return i;
 }
 
-/* Lets every number begin an answer, so that a mistyped number's is never read as another's. */
+/* Lets every number begin an answer, so that the digit after a mistyped number is never applied to
+ * another family. */
 static bool accept_any_number(const void *ctx, int64_t number)
 {
     (void)ctx;
@@ -123,8 +124,8 @@ static bool accept_any_number(const void *ctx, int64_t number)
     return true;
 }
 
-/* Divides the answers between the visits and r->on_case. Returns false if a visit is left without
- * a sure finding, as the second mention of a number always is. */
+/* Divides the answers between the visits and r->on_case. Returns false if a visit is left without a
+ * known household or a clear finding, or if a visit number occurs twice. */
 static bool read_answers(struct sw_visit_reply *r, struct sw_str text)
 {
     struct sw_reply_answer all[ANSWERS_MAX];

@@ -234,7 +234,8 @@ void sw_emergencies_fire(struct sw_engine *e, uint32_t unused)
 
     (void)unused;
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
-        /* A closed item counts, so that one officer cannot keep it from the others. */
+        /* A closed item counts, so that one officer cannot hide an emergency from the others by
+         * closing it before the text is sent. */
         if (item->number <= all->emergencies_after || item->state == SW_REVIEW_OBSOLETE ||
             strcmp(item->kind, EMERGENCY_REVIEW) != 0)
             continue;

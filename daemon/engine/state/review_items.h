@@ -48,8 +48,8 @@ struct sw_reviews {
     volatile struct sw_work work;           /* the piece of work in progress */
     uint32_t last_number;
     sw_time remind_at; /* the next round of reminders, or SW_TIME_NEVER */
-    /* When new emergencies are next texted, or SW_TIME_NEVER, and `last_number` when they last
-     * were. */
+    /* The next text about emergencies is due at `emergencies_at`, which may be SW_TIME_NEVER. It
+     * covers the items whose number is above `emergencies_after`. */
     sw_time emergencies_at;
     uint32_t emergencies_after;
 };
