@@ -87,7 +87,8 @@ struct sw_notice_bundle sw_notices_collect(struct sw_engine *e, uint32_t to,
 
     for (uint32_t i = first; i != SW_NONE; i = at[i].next_to)
         most++;
-    b.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, most);
+    /* An empty arena returns NULL for zero elements, which qsort() must not be given. */
+    b.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, most + 1);
     for (uint32_t i = first; i != SW_NONE; i = at[i].next_to) {
         if (filter(e, &at[i], ctx, &key))
             b.at[b.n++] = (struct sw_due){key, i};
