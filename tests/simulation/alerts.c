@@ -385,7 +385,8 @@ static enum exemption exemption_for(const struct view *v, const struct owed *o, 
         return EX_VISITED_BEFORE_GO_LIVE;
     if (is_sum && sw_answer_holds(e, subject) && c->verdict != VERDICT_NONE)
         return EX_VISIT_COVERS;
-    if (is_sum && c->verdict == VERDICT_TRUE && st->level < LEVEL_RED &&
+    if (is_sum && c->verdict == VERDICT_TRUE &&
+        (st->level < LEVEL_RED || o->before.level == LEVEL_RED) &&
         sw_score(e, subject) <= o->before.score)
         return EX_COSTS_SEEN;
     if (is_one_of(v->line, " amend rollback ") && st->level <= o->before.level)
