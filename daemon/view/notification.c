@@ -284,14 +284,18 @@ struct summary {
     uint32_t cases;
 };
 
-static bool has_alert_since(const struct sw_engine *e, const struct sw_case *c, sw_time since)
+/* Checks whether the file has opened the case or raised a further alert in it. */
+static bool has_alert_from(const struct sw_engine *e, const struct sw_case *c,
+                           const struct sw_import_subjects *file)
 {
     for (const struct sw_notice *n = notice_at(e, c->notices); n != NULL;
          n = notice_at(e, n->next)) {
-        if (is_waiting_alert(n) || (sw_is_alert(n->kind) && n->since >= since))
+        if ((is_waiting_alert(n) || sw_is_alert(n->kind)) &&
+            sw_import_raised(e, file, c->subject, n->since))
             return true;
     }
-    return c->alerted_at >= since || (c->kind == CASE_ALERT && c->opened >= since);
+    return sw_import_raised(e, file, c->subject, c->alerted_at) ||
+           (c->kind == CASE_ALERT && sw_import_raised(e, file, c->subject, c->opened));
 }
 
 /* Checks whether a message went to the receiver of a notice. `u` tracks the message. It is NULL
@@ -353,7 +357,7 @@ static void count_case(struct summary *s, const struct sw_case *c)
 
         if (is_waiting_alert(n))
             state = state_of_wait(n->waits);
-        else if (s->newest[i] != NULL)
+        else if (s->newest[i] != NULL && (n->since >= s->since || n->sent >= s->since))
             state = state_of_rank(s->newest[i]->rank, is_group(n));
         else
             continue;
@@ -394,7 +398,7 @@ static void put_totals(const struct sw_result *out, const struct summary *s)
 
 #define SUMMARY(FIELD, FIELD_IF)                                                                   \
     FIELD("case_count", INTEGER, s.cases, "有新预警的个案", "CASES WITH A NEW ALERT",              \
-          "The cases of the file's families and areas with an alert since the import.")            \
+          "The cases in which the file has raised an alert.")                                      \
     FIELD("is_evaluating", BOOLEAN, sw_engine_due(e) <= e->today,                                  \
           .description = "Further alerts may follow.")                                             \
     FIELD("notification_totals", LIST(OBJECT(sw_notification_total_type)), put_totals(out, &s),    \
@@ -417,12 +421,8 @@ void sw_import_notifications_put(const struct sw_result *out, uint64_t import)
 
     for (enum state state = 0; state < STATES; state++)
         sw_intern_init(&s.total[state].receivers, e->registry.key);
-    for (uint32_t i = 0; i < sw_case_count(e); i++) {
-        const struct sw_case *c = sw_case_at(e, i);
-
-        s.is_counted[i] =
-            sw_import_concerns(e, &file, c->subject) && has_alert_since(e, c, file.at);
-    }
+    for (uint32_t i = 0; i < sw_case_count(e); i++)
+        s.is_counted[i] = has_alert_from(e, sw_case_at(e, i), &file);
     find_messages(&s);
     for (uint32_t i = 0; i < sw_case_count(e); i++) {
         if (s.is_counted[i])

@@ -6,19 +6,27 @@
 
 struct sw_engine;
 
-/* The arrays are indexed like the register, and are in the engine's arena. */
+/* When the first of some files that has such a row was imported, or 0 if none has. The arrays are
+ * indexed like the register, and are in the engine's arena. */
+struct sw_import_times {
+    sw_time *household;    /* a row is about the household or one of its members */
+    sw_time *whole_area;   /* a row is about the area */
+    sw_time *part_of_area; /* a row is about something inside the area */
+};
+
 struct sw_import_subjects {
-    sw_time at;         /* when the file was imported */
-    bool *household;    /* a row is about the household or one of its members */
-    bool *whole_area;   /* a row is about the area */
-    bool *part_of_area; /* a row is about something inside the area */
+    sw_time at;                   /* when the file was imported */
+    struct sw_import_times own;   /* of the file itself */
+    struct sw_import_times later; /* of the files after it */
 };
 
 /* Finds the subjects of the new rows of the file with this keyed import id. A file that is unknown
  * or retracted has none. Scans the rows of all recent imports. */
 struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id);
-/* Checks whether a row is about the subject, an area around it, or something inside it. */
-bool sw_import_concerns(const struct sw_engine *e, const struct sw_import_subjects *file,
-                        uint32_t subject);
+/* Checks whether an alert at the time `at` is put down to the file: the file had just been
+ * imported, and was the newest with a row about the subject, an area around it, or something inside
+ * it. */
+bool sw_import_raised(const struct sw_engine *e, const struct sw_import_subjects *file,
+                      uint32_t subject, sw_time at);
 
 #endif

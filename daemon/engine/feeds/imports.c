@@ -25,6 +25,9 @@ enum {
     UNDONE_PER_INPUT = 500 /* rows of a retracted file */
 };
 
+/* The time that a file is allowed for arriving and being evaluated. */
+#define EVALUATED_WITHIN (1800 * SW_SECOND)
+
 #define SHRINK(rows)                                                                               \
     ((rows).cap = (rows).n, (rows).at = sw_realloc((rows).at, (rows).n * sizeof(*(rows).at)))
 
@@ -236,9 +239,17 @@ void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
 
 /* ---- the subjects of a file ------------------------------------------------------------------ */
 
-static void mark_subject(const struct sw_engine *e, struct sw_import_subjects *file,
+/* Lowers *earliest to `at`. In both, 0 stands for no time. */
+static void keep_earliest(sw_time *earliest, sw_time at)
+{
+    if (at != 0 && (*earliest == 0 || at < *earliest))
+        *earliest = at;
+}
+
+static void mark_subject(const struct sw_engine *e, struct sw_import_times *times, uint32_t file,
                          uint32_t subject)
 {
+    const sw_time at = e->feeds->imports.file.at[file].at;
     const struct sw_registry *r = &e->registry;
 
     if (subject != SW_NONE && !sw_is_area(subject))
@@ -246,46 +257,71 @@ static void mark_subject(const struct sw_engine *e, struct sw_import_subjects *f
     if (subject == SW_NONE)
         return;
     if (sw_is_area(subject))
-        file->whole_area[sw_area_of(subject)] = true;
+        keep_earliest(&times->whole_area[sw_area_of(subject)], at);
     else
-        file->household[subject] = true;
+        keep_earliest(&times->household[subject], at);
     for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = r->area[a].parent)
-        file->part_of_area[a] = true;
+        keep_earliest(&times->part_of_area[a], at);
+}
+
+/* Finds the subjects of the files with indexes from `from` to `to` - 1. */
+static struct sw_import_times times_of(struct sw_engine *e, uint32_t from, uint32_t to)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    struct sw_import_times times = {
+        .household = SW_ARENA_ARRAY(&e->arena, sw_time, sw_household_count(e) + 1),
+        .whole_area = SW_ARENA_ARRAY(&e->arena, sw_time, sw_area_count(e) + 1),
+        .part_of_area = SW_ARENA_ARRAY(&e->arena, sw_time, sw_area_count(e) + 1)};
+
+    for (uint32_t i = 0; i < m->row.n; i++) {
+        if (m->row.at[i].file >= from && m->row.at[i].file < to)
+            mark_subject(e, &times, m->row.at[i].file, m->row.at[i].subject);
+    }
+    for (uint32_t i = 0; i < m->entry.n; i++) {
+        const struct sw_import_entry *row = &m->entry.at[i];
+
+        if (row->file < from || row->file >= to)
+            continue;
+        if (row->entity == SW_EHOUSEHOLD)
+            mark_subject(e, &times, row->file, row->entry);
+        else if (row->entity == SW_EPERSON)
+            mark_subject(e, &times, row->file, e->registry.person[row->entry].household);
+    }
+    return times;
 }
 
 struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id)
 {
     const struct sw_imports *m = &e->feeds->imports;
     const uint32_t index = find(m, id);
-    struct sw_import_subjects file = {
-        .at = index == SW_NONE ? e->now : m->file.at[index].at,
-        .household = SW_ARENA_ARRAY(&e->arena, bool, sw_household_count(e) + 1),
-        .whole_area = SW_ARENA_ARRAY(&e->arena, bool, sw_area_count(e) + 1),
-        .part_of_area = SW_ARENA_ARRAY(&e->arena, bool, sw_area_count(e) + 1)};
+    const uint32_t next = index == SW_NONE ? SW_NONE : index + 1;
 
-    for (uint32_t i = 0; i < m->row.n; i++) {
-        if (m->row.at[i].file == index)
-            mark_subject(e, &file, m->row.at[i].subject);
-    }
-    for (uint32_t i = 0; i < m->entry.n; i++) {
-        const struct sw_import_entry *row = &m->entry.at[i];
-
-        if (row->file == index && row->entity == SW_EHOUSEHOLD)
-            mark_subject(e, &file, row->entry);
-        else if (row->file == index && row->entity == SW_EPERSON)
-            mark_subject(e, &file, e->registry.person[row->entry].household);
-    }
-    return file;
+    return (struct sw_import_subjects){.at = index == SW_NONE ? e->now : m->file.at[index].at,
+                                       .own = times_of(e, index, next),
+                                       .later = times_of(e, next, m->file.n)};
 }
 
-bool sw_import_concerns(const struct sw_engine *e, const struct sw_import_subjects *file,
-                        uint32_t subject)
+/* Returns when the first of the files reached the subject, or 0 if none did. */
+static sw_time reached_at(const struct sw_engine *e, const struct sw_import_times *times,
+                          uint32_t subject)
 {
-    for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = e->registry.area[a].parent) {
-        if (file->whole_area[a])
-            return true;
-    }
-    return sw_is_area(subject) ? file->part_of_area[sw_area_of(subject)] : file->household[subject];
+    sw_time at =
+        sw_is_area(subject) ? times->part_of_area[sw_area_of(subject)] : times->household[subject];
+
+    for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = e->registry.area[a].parent)
+        keep_earliest(&at, times->whole_area[a]);
+    return at;
+}
+
+bool sw_import_raised(const struct sw_engine *e, const struct sw_import_subjects *file,
+                      uint32_t subject, sw_time at)
+{
+    sw_time until = file->at + EVALUATED_WITHIN;
+
+    if (at < file->at || reached_at(e, &file->own, subject) == 0)
+        return false;
+    keep_earliest(&until, reached_at(e, &file->later, subject));
+    return at < until;
 }
 
 /* ---- retracting --------------------------------------------------------------------------- */
