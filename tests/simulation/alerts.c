@@ -267,8 +267,14 @@ static bool has_heard(const struct view *v, const struct owed *o, uint32_t subje
 
     for (size_t i = o->n_sent; i < v->play->n_sent && index != SW_NONE; i++) {
         const struct sent *s = &v->play->sent[i];
+        /* A visitor who brought the news gets it back as a confirmation. */
+        const bool confirms_report =
+            o->news == NEWS_CAUSE && is_one_of(s->kind, " confirmation ") &&
+            sw_rules_has(&v->engine->rules->by_stream[v->engine->rules->decision[FAMILY_NAMED]],
+                         o->rule);
 
-        if (sw_str_is(phone_of(v->engine, cadre), s->to) && reports(s, o->news) &&
+        if (sw_str_is(phone_of(v->engine, cadre), s->to) &&
+            (reports(s, o->news) || confirms_report) &&
             is_about(s, sw_case_number(v->engine, index)))
             return true;
     }

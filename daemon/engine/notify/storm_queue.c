@@ -4,6 +4,7 @@
  * the most serious first. A storm takes in cases on one day only and drains independently of other
  * storms, so every wait has a bound. */
 #include "engine/notify/notify_internal.h"
+#include "engine/notify/visit_list.h"
 #include <shouwang/engine/setup.h>
 #include <stdlib.h>
 
@@ -185,6 +186,32 @@ static bool is_answered(const struct sw_engine *e, const struct sw_case *c)
     return !c->has_new_alert && (!sw_case_waits(e, c) || e->rules->workflow->state[c->state].asks);
 }
 
+/* Returns the kind of notice that gives the news of the alert `n` and asks for no visit. */
+static uint8_t kind_without_visit(const struct sw_case *c, const struct sw_notice *n)
+{
+    return n->to == c->acting ? NOTICE_HANDOVER : NOTICE_COPY;
+}
+
+void sw_alerts_follow_visit(struct sw_engine *e, uint32_t index, uint32_t visitor)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    sw_notify_take_requests(e);
+    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        struct sw_notice *n = &e->notify->notices.at[i];
+
+        if (n->waits == WAIT_FINISHED || n->waits == WAIT_STORM || !sw_is_alert(n->kind))
+            continue;
+        sw_notice_mark_dirty(e, n);
+        n->kind = kind_without_visit(c, n);
+        if (n->to == visitor && e->rules->sending.confirmations != CONFIRMATIONS_NONE) {
+            sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
+            n->knows = true;
+            n->only_asked = false;
+        }
+    }
+}
+
 /* Releases a case that somebody has answered without an alert. The others still hear of it, but are
  * no longer asked to visit. */
 static void release_answered(struct sw_engine *e, uint32_t index)
@@ -195,7 +222,7 @@ static void release_answered(struct sw_engine *e, uint32_t index)
     for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits != WAIT_STORM || at[i].kind != NOTICE_ALERT)
             continue;
-        at[i].kind = at[i].to == c->acting ? NOTICE_HANDOVER : NOTICE_COPY;
+        at[i].kind = kind_without_visit(c, &at[i]);
         if (at[i].to == c->verdict_by)
             sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR(""));
     }

@@ -5,6 +5,7 @@
  * reply is applied. */
 #include "engine/cases/visits.h"
 #include "engine/evaluate/own_events.h"
+#include "engine/notify/visit_list.h"
 #include "engine/replies/replies_internal.h"
 #include <ctype.h>
 #include <shouwang/base/utf8.h>
@@ -248,27 +249,31 @@ static bool awaits_finding(const struct sw_engine *e, uint32_t household)
 }
 
 /* Reports new need, and answers the alert that this raises, so that no second visit is owed. An
- * alert that was waiting already needs an answer of its own. */
-static void report_need(const struct sw_visit_reply *r, uint32_t household)
+ * alert that was waiting already needs an answer of its own. Returns true if the case has taken the
+ * answer, and will confirm it. */
+static bool report_need(const struct sw_visit_reply *r, const struct sw_numbered_visit *v)
 {
     struct sw_engine *e = r->e;
+    const uint32_t household = v->household;
     const bool was_waiting = awaits_finding(e, household);
-    struct sw_act a = {.event = ON_NEEDS_HELP, .text = r->text};
+    struct sw_act a = {.event = v->finding, .text = r->text};
     uint32_t index;
 
     if (!sw_lead_record(e, household, sw_cadre_id(e, r->cadre), SW_STR("走访时发现有困难")) &&
         !list_reply(r, household, UNHANDLED_OTHER))
         respond(r, "clarify", sw_fill(e, e->rules->wording.text[TEXT_LIST_FULL], NULL, 0));
     if (was_waiting || !awaits_finding(e, household))
-        return;
+        return false;
     index = sw_open_case(e, household);
     /* One phone may hold several posts, of which only one has a role in the case. */
     for (a.by = r->cadre; a.by != SW_NONE; a.by = e->registry.cadre[a.by].next_same_phone) {
         if (sw_case_roles(e, index, a.by) != 0 && sw_case_act(e, index, &a).n == 0) {
+            sw_alerts_follow_visit(e, index, a.by);
             sw_confirmation_owe(e, a.by, index);
-            return;
+            return true;
         }
     }
+    return false;
 }
 
 /* Appends an entry of the confirmation. It points to a case that the finding has not settled. */
@@ -286,16 +291,17 @@ static void put_finding(const struct sw_visit_reply *r, const struct sw_numbered
     sw_buf_printf(out, "%s%.*s" SW_VISIT_NUMBER "%s", out->n > 0 ? "、" : "",
                   SW_STR_ARG(sw_name_in_sms(e, v->household, SW_STR(""))), v->number,
                   labels[v->finding]);
-    if (open != SW_NONE && (v->finding == ON_NOT_TRUE || sw_awaits_alert_visit(e, v->household)))
+    if (open != SW_NONE && (v->finding == ON_NOT_TRUE || v->finding == ON_HELPED ||
+                            sw_awaits_alert_visit(e, v->household)))
         sw_buf_printf(out, "(编号%u还在办,要另外答复)", sw_case_number(e, open));
 }
 
 void sw_visit_reply_apply(const struct sw_visit_reply *r)
 {
     struct sw_engine *e = r->e;
-    struct sw_pair pairs[] = {{.name = "cases"},
-                              {"count", sw_arena_printf(&e->arena, "%zu", r->n_visits)}};
+    struct sw_pair pairs[] = {{.name = "cases"}, {.name = "count"}};
     struct sw_buf findings = {0};
+    size_t count = 0;
 
     sw_unhandled_resolve(e, sw_registry_text(&e->registry, r->phone));
     for (const struct sw_numbered_visit *v = r->visit; v < r->visit + r->n_visits; v++) {
@@ -303,12 +309,14 @@ void sw_visit_reply_apply(const struct sw_visit_reply *r)
 
         if (is_needy || v->finding == ON_NOT_TRUE)
             record_visit(r, v->household, is_needy);
-        if (is_needy && !sw_need_is_known(e, v->household))
-            report_need(r, v->household);
+        if (is_needy && !sw_need_is_known(e, v->household) && report_need(r, v))
+            continue;
         put_finding(r, v, &findings);
+        count++;
     }
     pairs[0].value = sw_buf_move(&findings, &e->arena);
-    if (e->rules->sending.confirmations != CONFIRMATIONS_NONE)
+    pairs[1].value = sw_arena_printf(&e->arena, "%zu", count);
+    if (count > 0 && e->rules->sending.confirmations != CONFIRMATIONS_NONE)
         respond(
             r, "confirmation",
             sw_fill(e, e->rules->wording.text[TEXT_CONFIRMATION_ASKED], pairs, SW_COUNTOF(pairs)));

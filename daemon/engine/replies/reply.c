@@ -10,6 +10,7 @@
  *
  * A reply that may be about another family (mentions.c) reaches no case. Nor does the sender's next
  * reply, unless it names one of the sender's cases, because it may continue the first. */
+#include "engine/notify/visit_list.h"
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
@@ -641,6 +642,26 @@ static bool handle_visits(const struct dialogue *t)
     return true;
 }
 
+/* Handles a reply that only names a family of this week's income list, and says that it can cope or
+ * was not at home. Returns false, changing nothing, for any other reply. */
+static bool handle_named_visit(const struct dialogue *t, const struct sw_mentions *m)
+{
+    struct sw_visit_reply r = {.e = t->e, .cadre = t->cadre, .phone = t->phone, .text = t->text};
+    struct sw_str numbered;
+
+    if (m->households != 1 || m->n_own > 0)
+        return false;
+    numbered = sw_arena_printf(&t->e->arena, SW_VISIT_NUMBER " %.*s",
+                               sw_visit_number(t->e, m->household), SW_STR_ARG(unsigned_text(t)));
+    if (!sw_visit_reply_read(&r, numbered) || !r.is_clear || r.n_on_cases > 0 ||
+        (r.visit[0].finding != ON_NOT_TRUE && r.visit[0].finding != ON_UNREACHED) ||
+        sw_suggested_purpose(t->e, m->household) == PURPOSE_NONE)
+        return false;
+    note_stage(t, DIALOGUE_CLEAR);
+    sw_visit_reply_apply(&r);
+    return true;
+}
+
 static void handle(const struct dialogue *t)
 {
     struct sw_reply_answer *answer =
@@ -662,6 +683,8 @@ static void handle(const struct dialogue *t)
         return;
     }
     m = sw_mentions_find(t->e, t->phone, unsigned_text(t));
+    if (handle_named_visit(t, &m))
+        return;
     text = sw_vote_to_digits(t->e, t->phone, with_numbers(t, &m, &unsure), &rest_copes);
     n = sw_reply_parse(&t->e->arena, t->e->rules, text, is_own_case, t, answer);
     if (object_to_notice(t, &m, aside, answer, n)) {
