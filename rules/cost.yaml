@@ -272,7 +272,7 @@ rules:
     hard: orange
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "登记的收入减去花销，人均{{about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元"
+    message: '登记的收入减去花销，人均{{remaining < 0 ? "不到0元" : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元'
     tests:
       - name: 剩下的正好到线还是黄色，再少就是橙色；报销到账就过去
         household: {kind: out, members_n: 4, income_12m: 40000, cushion: 1}
@@ -281,6 +281,10 @@ rules:
           - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 4}}
           - {on: 2024-04-01, medical.refund: {person: 张三, payer: relief, amount: 3000}}
         expect: {2024-03-01: off, 2024-03-02: {truth: true, level: orange, alert: orange}, 2024-04-01: off}
+      - name: 花销比收入还多
+        household: {kind: out, members_n: 4, income_12m: 40000, cushion: 1}
+        events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 50000}}]
+        expect: {2024-03-01: {message: 登记的收入减去花销，人均不到0元，低于监测线8000元}}
       - name: 本来就低于线的，小账单不预警，没了工作就预警
         household: {kind: out, members_n: 4, income_12m: 24000, cushion: 1}
         events:

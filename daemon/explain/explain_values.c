@@ -121,7 +121,10 @@ static void put_field(struct sw_page *p, const struct sw_field *f, struct sw_val
         return;
     }
     sw_buf_str(out, sw_label_or_name(f->label, f->name));
-    sw_value_put(sw_page_lang(p), v, out);
+    if (f->type == SW_FBOOL)
+        sw_buf_cstr(out, v.b ? "：是" : "：否");
+    else
+        sw_value_put(sw_page_lang(p), v, out);
     if (v.kind == SW_KMONEY)
         sw_buf_cstr(out, "元");
 }

@@ -90,8 +90,17 @@ static void put_values(struct sw_buf *out, const char *what, const char *key,
     }
 }
 
+/* Returns a field's recorded value, with true and false in Chinese. */
+static struct sw_str in_words(struct sw_str value)
+{
+    if (sw_str_is(value, "true"))
+        return SW_STR("：是");
+    return sw_str_is(value, "false") ? SW_STR("：否") : value;
+}
+
 /* Appends an event from its day and field values, with the words of its `stream` in a legend. */
-static void put_event(struct sw_buf *out, const struct sw_json *stream, const struct sw_json *day)
+static void put_event(struct sw_buf *out, const struct sw_json *stream, const struct sw_json *day,
+                      bool in_brief)
 {
     const struct sw_json *field = sw_json_first(stream, "fields");
     const char *between = "";
@@ -103,7 +112,8 @@ static void put_event(struct sw_buf *out, const struct sw_json *stream, const st
         if (v->kind == SW_JNULL)
             continue;
         sw_buf_printf(out, "%s%.*s%.*s%.*s", between, SW_STR_ARG(sw_json_word(field, "label")),
-                      SW_STR_ARG(v->text), SW_STR_ARG(sw_json_word(field, "unit")));
+                      SW_STR_ARG(in_brief ? in_words(v->text) : v->text),
+                      SW_STR_ARG(sw_json_word(field, "unit")));
         between = "，";
     }
     sw_buf_char(out, '\n');
@@ -124,7 +134,7 @@ static void put_reads(struct sw_buf *out, const struct sw_json *legend,
         for (const struct sw_json *e = events == NULL ? NULL : events->first; e != NULL;
              e = e->next) {
             if (e->first != NULL)
-                put_event(out, s, e->first);
+                put_event(out, s, e->first, in_brief);
         }
     }
 }
@@ -147,14 +157,18 @@ static void put_causes(struct sw_buf *out, const struct sw_json *data, const str
     }
 }
 
-/* Appends the text `what`, then a person's id, and then the person's name unless it is empty. */
-static void put_person(struct sw_buf *out, const char *what, struct sw_str id, struct sw_str name)
+/* Appends the text `what`, then a person's id and name. In brief, a name replaces the id. */
+static void put_person(struct sw_buf *out, const char *what, struct sw_str id, struct sw_str name,
+                       bool in_brief)
 {
-    sw_buf_printf(out, "%s%.*s%s%.*s", what, SW_STR_ARG(id), name.n > 0 ? " " : "",
-                  SW_STR_ARG(name));
+    if (in_brief && name.n > 0)
+        sw_buf_printf(out, "%s%.*s", what, SW_STR_ARG(name));
+    else
+        sw_buf_printf(out, "%s%.*s%s%.*s", what, SW_STR_ARG(id), name.n > 0 ? " " : "",
+                      SW_STR_ARG(name));
 }
 
-static void put_state(struct sw_buf *out, const struct sw_json *data, int32_t offset)
+static void put_state(struct sw_buf *out, const struct sw_json *data, int32_t offset, bool in_brief)
 {
     if (sw_json_word(data, "row").n == 0)
         /* Append nothing for a step that does not record the case's state, such as one about a
@@ -166,7 +180,8 @@ static void put_state(struct sw_buf *out, const struct sw_json *data, int32_t of
     if (sw_json_word(data, "outcome").n > 0)
         sw_buf_printf(out, "，结果：%.*s", SW_STR_ARG(sw_json_word(data, "outcome_label")));
     if (sw_json_word(data, "owner").n > 0)
-        put_person(out, "，责任人 ", sw_json_word(data, "owner"), sw_json_word(data, "owner_name"));
+        put_person(out, "，责任人 ", sw_json_word(data, "owner"), sw_json_word(data, "owner_name"),
+                   in_brief);
     if (sw_json_int(data, "due_us") > 0) {
         sw_buf_cstr(out, "，期限 ");
         put_when(out, sw_json_int(data, "due_us"), offset);
@@ -189,12 +204,13 @@ void sw_proof_step(const struct sw_json *step, int32_t offset, bool in_brief,
         sw_buf_cstr(out, "内容已删除）\n");
         return;
     }
-    put_person(out, "", label_of(sw_json_word(step, "actor")), sw_json_word(data, "actor_name"));
+    put_person(out, "", label_of(sw_json_word(step, "actor")), sw_json_word(data, "actor_name"),
+               in_brief);
     sw_buf_printf(out, "）%.*s\n", SW_STR_ARG(sw_json_word(step, "text")));
     if (data == NULL)
         return;
     put_causes(out, data, sw_json_first(step, "legends"), in_brief, arena);
-    put_state(out, data, offset);
+    put_state(out, data, offset, in_brief);
 }
 
 /* ---- the page ----------------------------------------------------------------------------- */
