@@ -464,9 +464,10 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         cancel_out(e, n, "原因又成立了");
         return true;
     }
-    /* A request to take a step will be dropped if another person has the case now. An alert must
-     * not be lost with it. */
-    if (old == NOTICE_ASK && sw_is_alert(t->kind) && n->to != sw_case_at(e, n->index)->acting)
+    /* A request to take a step waits for the morning, and is dropped if another person has the case
+     * now. A red alert must not wait with it, and no alert may be lost with it. */
+    if (old == NOTICE_ASK && sw_is_alert(t->kind) &&
+        (n->to != sw_case_at(e, n->index)->acting || sw_level_is_urgent(e, sw_notice_level(e, n))))
         old = t->kind;
     /* If the unsent notice waits for a text of several reminders, a further reminder, escalation or
      * copy for information adds nothing. The caller has to queue any other news. */
