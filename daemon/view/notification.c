@@ -290,8 +290,7 @@ static bool has_alert_from(const struct sw_engine *e, const struct sw_case *c,
 {
     for (const struct sw_notice *n = notice_at(e, c->notices); n != NULL;
          n = notice_at(e, n->next)) {
-        if ((is_waiting_alert(n) || sw_is_alert(n->kind)) &&
-            sw_import_raised(e, file, c->subject, n->since))
+        if (sw_is_alert(n->kind) && sw_import_raised(e, file, c->subject, n->since))
             return true;
     }
     return sw_import_raised(e, file, c->subject, c->alerted_at) ||

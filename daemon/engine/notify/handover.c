@@ -76,9 +76,8 @@ static void advise_newcomer(struct sw_engine *e, uint32_t index)
  * hands again. Cases that a storm holds are skipped. */
 static void queue_handovers(struct sw_engine *e)
 {
-    const struct sw_notice many = {.index = SW_NONE, .place = SW_NONE};
     struct sw_due *t = SW_ARENA_ARRAY(&e->arena, struct sw_due, sw_open_count(e) + 1);
-    sw_time quiet = sw_quiet_until(e, &many);
+    sw_time quiet = sw_county_quiet_until(e);
     size_t n = 0;
 
     for (uint32_t i = 0; i < sw_open_count(e); i++) {

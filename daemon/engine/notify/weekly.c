@@ -435,8 +435,7 @@ sw_time sw_weekly_wanted(const struct sw_engine *e, uint32_t index)
 
 void sw_weekly_fire(struct sw_engine *e, uint32_t index)
 {
-    const sw_time quiet =
-        sw_quiet_until(e, &(struct sw_notice){.index = SW_NONE, .place = SW_NONE});
+    const sw_time quiet = sw_county_quiet_until(e);
 
     (void)index;
     if (e->ctx.backfill || e->rules->sending.week.day == 0)
