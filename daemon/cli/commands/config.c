@@ -79,7 +79,8 @@ static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *
     }
 }
 
-/* Checks whether a text of messages.yaml is an SMS, and neither part of one nor for chat groups. */
+/* Checks whether a text of messages.yaml is a whole SMS. The other texts are fragments, such as the
+ * signature, and messages for chat groups. */
 static bool is_sms(const struct sw_message_text *t)
 {
     static const char *const others[] = {"signature", "reply", "team", "team_over"};

@@ -64,7 +64,8 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
     const struct sw_case *was = earlier(e, c);
     const struct sw_rule *r = &e->rules->rule[h->rule];
 
-    /* A case without a finding, below the level that the rule forces, did not cover the hit. */
+    /* Treat the hit as new if the previous case closed without anyone's judgement of the household,
+     * and at a lower level than this rule forces. */
     if (was == NULL || (r->hard > was->level && was->verdict == VERDICT_NONE && !has_coped(was)))
         return false;
     return r->again_after == 0 && h->since < was->closed;

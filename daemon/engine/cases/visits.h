@@ -24,7 +24,8 @@ void sw_visit_follow(struct sw_engine *e, const struct sw_envelope *env, const s
 /* What sent somebody to the house. */
 enum sw_visit_route { BY_ALERT, BY_LIST, BY_SURVEY, BY_OTHER, ROUTES };
 
-/* All records of one day, because a cadre may both fill in the form and answer the case. */
+/* One visit to a household. All records of the same day count as one visit, because a cadre may
+ * both fill in the visit form and answer the case. */
 struct sw_visit {
     sw_day day;
     enum sw_visit_route route;

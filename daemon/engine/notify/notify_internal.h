@@ -458,7 +458,8 @@ void sw_storms_restore_timers(struct sw_engine *e);
 
 /* ---- tasks.c ------------------------------------------------------------------------------ */
 
-/* Checks whether a storm holds tasks instead of alerts. Such a storm does not drain. */
+/* Checks whether a storm holds tasks instead of alerts. Held alerts are released automatically,
+ * some each day, but held tasks are not. */
 bool sw_storm_holds_tasks(const struct sw_engine *e, const struct sw_storm *s);
 /* Puts the tasks that a new day or new rules have raised on the task list, or holds them as a storm
  * if a rule has raised too many. Does nothing until every subject that is due today has been

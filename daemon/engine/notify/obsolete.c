@@ -96,7 +96,8 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
     struct sw_str why = n->index == SW_NONE ? SW_STR("") : why_unwanted(e, n);
 
     if (why.n == 0) {
-        /* The receiver may have given up one of two posts, as a cadre who stood in for a leader. */
+        /* The receiver still gets the alert, but may have held two roles when it was queued, such
+         * as cadre and acting team leader. A successor in either role needs it too. */
         if (sw_is_alert(n->kind) && n->waited && n->waits != WAIT_STORM)
             pass_to_newcomers(e, n);
         return false;

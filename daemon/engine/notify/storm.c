@@ -29,7 +29,8 @@ enum {
     PEAK_DAYS = 40
 };
 
-/* The rule name of the storm of go-live. It is not a valid name for a real rule. */
+/* A storm is named after the rule that caused it. The alerts found when a county goes live come
+ * from many rules, so their storm gets this name, which no rule can have. */
 #define GO_LIVE "*go-live"
 /* The rows of a file are separate inputs, so the county's text waits this long for the rest. */
 #define REPORT_DELAY (5 * 60 * SW_SECOND)
