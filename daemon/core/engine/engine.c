@@ -259,8 +259,7 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
     for (uint32_t i = 0; i < sw_n_storms(e); i++)
         out->storms += sw_storm_get(e, i)->state == STORM_HELD;
     for (uint32_t i = 0; i < sw_n_pending(e); i++)
-        out->doubtful += sw_pending_get(e, i)->doubt > SW_DOUBT_UNKNOWN &&
-                         sw_pending_is_undecided(e, sw_pending_get(e, i));
+        out->doubtful += sw_pending_needs_match(e, sw_pending_get(e, i));
     for (uint32_t i = 0; i < sw_open_count(e); i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 

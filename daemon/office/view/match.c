@@ -438,8 +438,7 @@ static bool is_doubtful(const struct sw_listing *l, const void *item, struct sw_
     const struct entry *t = item;
 
     (void)wanted;
-    return t->events > 0 && t->doubt > SW_DOUBT_UNKNOWN &&
-           sw_pending_is_undecided(l->out.engine, t->event[0]);
+    return t->events > 0 && sw_pending_needs_match(l->out.engine, t->event[0]);
 }
 
 static bool is_other(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)

@@ -123,7 +123,7 @@ static bool is_unknown(const struct sw_listing *l, const void *item, struct sw_f
     const struct sw_pending_event *p = ((const struct sw_pending_person *)item)->first;
 
     (void)wanted;
-    return p->doubt <= SW_DOUBT_UNKNOWN || !sw_pending_is_undecided(l->out.engine, p);
+    return !sw_pending_needs_match(l->out.engine, p);
 }
 
 static bool is_large(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)

@@ -232,9 +232,9 @@ struct sw_str sw_pending_task_id(const struct sw_engine *e, struct sw_str subjec
 /* Returns the number that identifies a pending event in lists and in the command that discards it
  * ("pending.drop"). It is never 0. */
 uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_event *p);
-/* Checks whether a pending event is about a person whom the county has yet to match with the
- * register or to decline. */
-bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_event *p);
+/* Checks whether a pending event waits for the county to match its person with the register or to
+ * decline that. One with an unknown identity number only waits for a registration. */
+bool sw_pending_needs_match(const struct sw_engine *e, const struct sw_pending_event *p);
 /* Checks whether a pending event has an open task and may be an emergency, such as a fire. */
 bool sw_pending_is_emergency(const struct sw_engine *e, const struct sw_pending_event *p);
 

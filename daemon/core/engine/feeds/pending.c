@@ -54,9 +54,14 @@ uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_ev
     return (sw_siphash(e->registry.key, both, sizeof(both)) & SW_KEY_MASK) | 1;
 }
 
-bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_event *p)
+static bool is_decided(const struct sw_engine *e, const struct sw_pending_event *p)
 {
-    return p->identity != 0 && sw_match_find(&e->registry, p->identity) == NULL;
+    return p->identity != 0 && sw_match_find(&e->registry, p->identity) != NULL;
+}
+
+bool sw_pending_needs_match(const struct sw_engine *e, const struct sw_pending_event *p)
+{
+    return p->doubt > SW_DOUBT_UNKNOWN && p->identity != 0 && !is_decided(e, p);
 }
 
 /* ---- tasks about serious pending events --------------------------------------------------- */
@@ -146,7 +151,7 @@ static void ask_the_county(struct sw_engine *e, struct sw_pending_event *p,
     const struct sw_str name = SW_LABEL_OR_NAME(st);
 
     if (e->ctx.replaying || e->ctx.backfill || ev->has_data == false ||
-        !sw_stream_can_raise_red(e, st->id) || (p->identity != 0 && !sw_pending_is_undecided(e, p)))
+        !sw_stream_can_raise_red(e, st->id) || is_decided(e, p))
         return;
     p->task = hash_of(e, env->subject, env->type);
     e->feeds->pending_red++;

@@ -6,11 +6,6 @@
 /* The most persons with large bills who are items at one time. The next largest then move up. */
 enum { LARGE_BILLS_LISTED = 100 };
 
-static bool needs_match(const struct sw_engine *e, const struct sw_pending_event *p)
-{
-    return p->doubt > SW_DOUBT_UNKNOWN && sw_pending_is_undecided(e, p);
-}
-
 /* Counts the persons who need a match, or else the others. Each is one row of a clerk's list. */
 static void count_persons(struct sw_engine *e, bool is_match, sw_review_visitor *visit, void *ctx)
 {
@@ -20,7 +15,7 @@ static void count_persons(struct sw_engine *e, bool is_match, sw_review_visitor 
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {
         const struct sw_pending_event *p = sw_pending_get(e, i);
 
-        if (person[i]->first == p && needs_match(e, p) == is_match)
+        if (person[i]->first == p && sw_pending_needs_match(e, p) == is_match)
             sw_queue_count(&entry, 1, p->arrived);
     }
     sw_queue_visit(&entry, 1, visit, ctx);
