@@ -84,6 +84,20 @@ static void put_household(struct sw_engine *e, const struct sw_envelope *env,
         put_fact(e, env, d, i, out);
 }
 
+static void put_new_number(const struct sw_engine *e, const struct sw_envelope *env,
+                           const struct sw_person *p, struct sw_str name, struct sw_buf *out)
+{
+    const struct sw_str new_name = sw_json_text(env->data, "name");
+    const struct sw_str number = sw_json_text(env->data, "idno");
+    const struct sw_str old_number =
+        p->idno == SW_NONE ? SW_STR("空") : sw_intern_text(&e->registry.idno, p->idno);
+
+    PUT(out, "成员%.*s更换身份证号，原为%.*s，改为%.*s", SW_STR_ARG(name), SW_STR_ARG(old_number),
+        SW_STR_ARG(number.n > 0 ? number : SW_STR("空")));
+    if (new_name.n > 0 && !sw_str_eq(new_name, name))
+        sw_buf_printf(out, "，姓名为%.*s", SW_STR_ARG(new_name));
+}
+
 static void put_person(struct sw_engine *e, const struct sw_envelope *env,
                        const struct sw_row_change *d, struct sw_buf *out)
 {
@@ -108,8 +122,7 @@ static void put_person(struct sw_engine *e, const struct sw_envelope *env,
     if (p != NULL && held_field(env, "idno") != NULL &&
         sw_stream_field(d->fields, SW_STR("idno"), &idno) != NULL &&
         d->field[idno] == SW_FIELD_CHANGED)
-        PUT(out, "成员%.*s更换身份证号%s%.*s", SW_STR_ARG(name), given.n > 0 ? "，姓名为" : "",
-            SW_STR_ARG(given));
+        put_new_number(e, env, p, name, out);
 }
 
 /* Appends what the pending events that a drop or a match decision names are about. */
