@@ -44,6 +44,21 @@ await test('one list has every kind, and each person once', async () => {
   await inspect(page, 'differences-all', [360, 1440]);
 });
 
+await test('an export of rejected inputs has only the rows that its button stands for', async () => {
+  const saved = async button => {
+    const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
+    return county.workbook(await file.path()).split('\n').slice(1);
+  };
+  await county.publish(['no.such.type', 'household/H1030', {}]).catch(() => 'it is rejected, and belongs to no feed');
+  await open('upload');
+  const button = row('没写来源的').getByRole('button', { name: /^导出\d+条$/ }), count = Number((await button.innerText()).match(/\d+/));
+  const anonymous = await saved(button);
+  assert.equal(anonymous.length, count);
+  assert.doesNotMatch(anonymous.join(), /医保局/);
+  await open('differences?kind=rejected_event');
+  assert.equal((await saved(page.getByText('导出全部没收下的'))).length, await countOf('rejected_event'));
+});
+
 await test('a rejected event is dropped in its row', async () => {
   const before = await countOf('rejected_event'), event = row('填写有误');
   await tap(event, '不要这一条');

@@ -134,19 +134,25 @@ static bool is_row_of(const struct sw_rejected_row *r, struct sw_str import)
     return is;
 }
 
-static void offer_input(void *listing, const struct sw_rejected_row *r)
+static bool is_wanted(const struct sw_listing *l, const struct sw_rejected_row *r)
 {
-    struct sw_listing *l = listing;
     const struct sw_rejected_context *context = l->context;
-    const struct sw_str import = sw_listing_filter(l, "import").text;
 
-    if (sw_listing_filter(l, "events").text.n > 0 ? r->feed.n > 0 && !is_row_of(r, SW_STR(""))
-                                                  : !context->is_counted || is_row_of(r, import))
-        sw_listing_offer(l, r);
+    if (sw_listing_filter(l, "anonymous").text.n > 0)
+        return r->feed.n == 0;
+    if (sw_listing_filter(l, "events").text.n > 0)
+        return r->feed.n > 0 && !is_row_of(r, SW_STR(""));
+    return !context->is_counted || is_row_of(r, sw_listing_filter(l, "import").text);
 }
 
-/* Reads one page of rejected inputs. If only table rows or only events are wanted, it reads all
- * inputs instead, because SQL cannot distinguish the two kinds. */
+static void offer_input(void *listing, const struct sw_rejected_row *r)
+{
+    if (is_wanted(listing, r))
+        sw_listing_offer(listing, r);
+}
+
+/* Reads one page of rejected inputs. If only one kind is wanted, it reads all inputs instead,
+ * because the query cannot select a kind. */
 static void each_input(struct sw_listing *l)
 {
     struct sw_rejected_context *context = l->context;
@@ -157,9 +163,9 @@ static void each_input(struct sw_listing *l)
         .limit = INT32_MAX,
     };
 
-    context->is_counted = sw_listing_filter(l, "rows").text.n > 0 ||
-                          sw_listing_filter(l, "import").text.n > 0 ||
-                          sw_listing_filter(l, "events").text.n > 0;
+    context->is_counted =
+        sw_listing_filter(l, "rows").text.n > 0 || sw_listing_filter(l, "import").text.n > 0 ||
+        sw_listing_filter(l, "events").text.n > 0 || sw_listing_filter(l, "anonymous").text.n > 0;
     if (!context->is_counted && l->paging->limit < INT32_MAX) {
         filter.before = -l->paging->after.first;
         filter.limit = l->paging->limit + 1;
@@ -184,6 +190,7 @@ const struct sw_resource sw_rejected_input_resource = {
          .values = &sw_rejection_kind_type},
         {.arg = {"rows", NULL, N_("only rows of tables"), .type = SW_ARG_FLAG}},
         {.arg = {"events", NULL, N_("only events that feeds have sent"), .type = SW_ARG_FLAG}},
+        {.arg = {"anonymous", NULL, N_("only inputs whose feed is unknown"), .type = SW_ARG_FLAG}},
         {.arg = {"import", "IMPORT",
                  .help = N_("only rows of the file with this id in `upload list`")}},
         {.arg = {"all", NULL, N_("include inputs that were dropped or accepted on retry"),

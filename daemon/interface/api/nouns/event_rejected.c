@@ -40,7 +40,7 @@ bool sw_rejected_read_filter(struct sw_call *call, struct sw_rejected_filter *fi
 
 #define ROW_COUNT(FIELD, FIELD_IF)                                                                 \
     FIELD_IF(context.is_counted, "row_count", INTEGER, context.total,                              \
-             .description = "With `rows`, `events` or `import`, the number on all pages.")
+             .description = "With a filter for one kind of input, the number on all pages.")
 
 const struct sw_result_type sw_rejected_list_type = {SW_FIELDS(ROW_COUNT)};
 

@@ -301,7 +301,7 @@ export function Differences({ at, go, map, places }) {
   /** @type {Record<string, Content>} */
   const tools = {
     refused_row: !isHidden && html`<${Action} label="导出没收下的行" run=${rows.saveRows} />`,
-    rejected_event: html`<${Action} label="导出全部没收下的" run=${() => saveRejected()} />`,
+    rejected_event: html`<${Action} label="导出全部没收下的" run=${() => saveRejected({ events: true })} />`,
     difference: html`
       <${Choice}
         label="地点"

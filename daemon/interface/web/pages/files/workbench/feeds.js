@@ -139,7 +139,7 @@ export const Departments = ({ isTroubled } = {}) => html`
               : html`
                   <${Action}
                     label=${f.refused_count ? `导出${f.refused_count}条` : '导出'}
-                    run=${() => saveRejected(f.feed)}
+                    run=${() => saveRejected({ feed: f.feed, anonymous: !f.feed })}
                   />
                 `,
           '办理': can('tune') && items.some(canSwitch) && (f => reminderSwitch(f, items)),

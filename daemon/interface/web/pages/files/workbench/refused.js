@@ -148,9 +148,12 @@ export function useRefused(args) {
   };
 }
 
-/** Exports the rejected inputs of one feed, or of all, for the department to read. */
-export const saveRejected = (feed = '') =>
-  download(`${feed}没收下的-${me.today}`, 'event/rejected', { feed }).then(() => '');
+/**
+ * Exports rejected inputs for a department to read.
+ * @param {Args<'event/rejected'>} filter
+ */
+export const saveRejected = filter =>
+  download(`${filter.feed || ''}没收下的-${me.today}`, 'event/rejected', filter).then(() => '');
 
 /**
  * Lists the open refused rows of one import.
