@@ -66,6 +66,17 @@ await test('a rejected event is dropped in its row', async () => {
   await event.getByLabel('原因').press('Enter');
   await sees(page, '不再导入');
   await until('the count', async () => (await countOf('rejected_event') ?? 0) === before - 1);
+});
+
+await test('a page of rejected events is dropped at once, and the refused rows stay', async () => {
+  await county.publish(...[1, 2, 3].map(yuan => bill(KNOWN, yuan, '张三丰', '体检'))).catch(() => 'they are rejected');
+  await open('differences?kind=rejected_event');
+  await tap(page, '这一页都不要了');
+  await page.getByLabel('原因').fill('已退回医保局');
+  await page.getByLabel('原因').press('Enter');
+  await sees(page, '没有要核对的');
+  await until('the count', async () => !await countOf('rejected_event'));
+  assert.equal(await countOf('refused_row'), 1);
   assert.deepEqual(complaints, []);
 });
 

@@ -261,6 +261,9 @@ export function Differences({ at, go, map, places }) {
   const rows = useRefused(
     isShown('refused_row') && can('details') && { rows: true, ...page('refused_row') }
   );
+  const events = useRefused(
+    isShown('rejected_event') && { events: true, ...page('rejected_event') }
+  );
   /** @type {Record<string, Loading<Problems>>} */
   const lists = {
     large_bill: pending,
@@ -272,9 +275,7 @@ export function Differences({ at, go, map, places }) {
       mismatch(m)
     ),
     refused_row: rows,
-    rejected_event: useRefused(
-      isShown('rejected_event') && { events: true, ...page('rejected_event') }
-    ),
+    rejected_event: events,
     difference: described(
       useData('feed/compare', { area, ...page('difference') }, { seconds: 600 }),
       difference
@@ -301,7 +302,10 @@ export function Differences({ at, go, map, places }) {
   /** @type {Record<string, Content>} */
   const tools = {
     refused_row: !isHidden && html`<${Action} label="导出没收下的行" run=${rows.saveRows} />`,
-    rejected_event: html`<${Action} label="导出全部没收下的" run=${() => saveRejected({ events: true })} />`,
+    rejected_event: html`
+      <${Action} label="导出全部没收下的" run=${() => saveRejected({ events: true })} />
+      ${events.data && events.data.items.length > 1 && withReason('这一页都不要了', events.dropAll)}
+    `,
     difference: html`
       <${Choice}
         label="地点"

@@ -81,7 +81,8 @@ function Correction({ row, close, remove }) {
  * Loads the open rejected inputs that `args` select, or none without `args`. Each loading counts as
  * an export in the audit trail, so the list is not reloaded after every correction.
  * @param {Args<'event/rejected'> | Nothing} args
- * @returns {Loading<Problems> & {saveRows: () => Promise<string>}}
+ * @returns {Loading<Problems> & {saveRows: () => Promise<string>,
+ *   dropAll: (reason: string) => Promise<string>}}
  */
 export function useRefused(args) {
   const { data, ...state } = useData(args && 'event/rejected', args || {}, { live: false });
@@ -89,20 +90,19 @@ export function useRefused(args) {
   const [opened, open] = useState(0);
   const { items = [], row_count = 0, next_cursor } = data || {};
   const rows = items.filter(row => !done.includes(row)).reverse();
+  /** @type {(some: Item<'event/rejected'>[], reason: string) => Promise<string>} */
+  async function dropRows(some, reason) {
+    const numbers = some.map(row => row.number);
+    const { done_count } = await post('event/drop', { numbers, reason });
+    setDone(old => [...old, ...some.slice(0, done_count)]);
+    return done_count < some.length ? '系统正忙，剩下的请再点一次。' : '已记下，不再导入。';
+  }
   /** @type {(row: Item<'event/rejected'>) => Problem} */
   function problemOf(row) {
     const remove = () => setDone(old => [...old, row]);
     /** @type {(label: string) => Content} */
-    const drop = label => html`
-      <${Action}
-        label=${label}
-        asks="原因"
-        run=${reason =>
-          post('event/drop', { numbers: [row.number], reason })
-            .then(remove)
-            .then(() => '已记下，不再导入。')}
-      />
-    `;
+    const drop = label =>
+      html`<${Action} label=${label} asks="原因" run=${reason => dropRows([row], reason)} />`;
     const id = `refused ${row.number}`;
     if (!row.cells)
       return {
@@ -141,6 +141,7 @@ export function useRefused(args) {
   return {
     ...state,
     data: data && { items: rows.map(problemOf), total, next_cursor },
+    dropAll: reason => dropRows(rows, reason),
     saveRows: () =>
       download(`没收下的行-${me.today}`, 'event/refused-rows', {
         number: rows.length > 0 && rows[0].number,
