@@ -41,6 +41,7 @@ for (const [name, kind, text] of [
 await test('one list has every kind, and each person once', async () => {
   await open('differences');
   for (const text of ['章三丰', '欧阳大', '欧阳小', '很多', '填写有误']) assert.equal(await row(text).count(), 1, text);
+  assert.doesNotMatch(await row('章三丰').innerText(), RegExp(VILLAGE), 'a village is named, and not given by its code');
   await inspect(page, 'differences-all', [360, 1440]);
 });
 

@@ -372,8 +372,7 @@ static bool is_declined(const struct sw_listing *l, const void *item)
     FIELD("name", TEXT, t->who.name, "姓名", "NAME")                                               \
     FIELD_IF(t->who.has_birth, "birth_year", INTEGER, sw_civil_of(t->who.birth).year, "出生年",    \
              "BORN", .is_rare = true)                                                              \
-    FIELD_IF(t->who.area.n > 0, "reported_area", TEXT, t->who.area, "地点", "PLACE",               \
-             .is_rare = true)                                                                      \
+    FIELD_IF(place.n > 0, "reported_area", TEXT, place, "地点", "PLACE", .is_rare = true)          \
     FIELD_IF(t->number.n > 0, "last_four", TEXT, sw_pseudonym_last_digits(t->number), "证件尾号",  \
              "ENDS IN", .is_rare = true)                                                           \
     FIELD_IF(t->number.n > 0, "idno", IDNO, t->number, NULL)                                       \
@@ -391,8 +390,9 @@ static bool is_declined(const struct sw_listing *l, const void *item)
 static void put_entry(struct sw_listing *l, const void *item)
 {
     const struct entry *t = item;
-    const struct sw_engine *e = l->out.engine;
+    struct sw_engine *e = l->out.engine;
     const struct sw_registry *r = &e->registry;
+    const struct sw_str place = sw_reported_place(e, &(struct sw_envelope){.who = t->who});
     const struct sw_match *m = sw_match_find(r, t->identity);
     const char *state = m == NULL ? "open" : m->person == SW_NONE ? "declined" : "accepted";
     struct sw_str number = sw_str(number_of(r, t));
