@@ -19,6 +19,8 @@ await test('county: start a round', async () => {
 
 await test('county: a second round is refused, and no department is blamed for that', async () => {
   await desk.reload();
+  await sees(desk, '下一页');
+  assert.ok((await desk.getByText('开始集中排查，看历次排查').boundingBox()).y < 600, 'a full page of tasks does not hide the surveys');
   await tap(desk, '开始集中排查，看历次排查');
   await desk.locator('[name=area]').selectOption({ label: '大溪镇' });
   await tap(desk, '开始排查');

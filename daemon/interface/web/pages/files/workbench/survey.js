@@ -47,7 +47,7 @@ function ending({ area, until, is_partial, is_cancelled }) {
 const Start = ({ places }) => html`
   <div>
     <h3>开始一次排查</h3>
-    <p>要排查的户会列在上面和干部手机的“待办”里，不另发短信。</p>
+    <p>要排查的户会列在下面和干部手机的“待办”里，不另发短信。</p>
     <${Form} label="开始排查" run=${start}>
       <${Field}
         label="地点"

@@ -45,6 +45,7 @@ export function Tasks({ at, go, places }) {
   ]);
   return html`
     <${RunningSurveys} />
+    <${Surveys} places=${places} />
     <${Card}>
       <div class="row filters">
         <${Choice}
@@ -91,6 +92,5 @@ export function Tasks({ at, go, places }) {
         `
       )}
     <//>
-    <${Surveys} places=${places} />
   `;
 }
