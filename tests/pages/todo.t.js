@@ -143,6 +143,12 @@ await test('cases are filtered by stage, and found by a name only where the user
   assert.equal(await page.getByLabel('姓名、电话或编号').inputValue(), '刘有才');
 });
 
+await test('a deadline that is counted in hours shows them', async () => {
+  const number = await county.collapse('H1003');
+  await page.goto('/workbench#todo?kind=red');
+  await sees(page.getByRole('row', { name: `编号${number} ` }), /还剩2\d小时/);
+});
+
 // Counts the rows of the list on the screen, through all of its pages.
 async function lengthOfList(on) {
   const next = on.getByRole('button', { name: '下一页' });

@@ -63,9 +63,11 @@ export const progressOf = c => html`
 `;
 
 /** @param {ListedCase} c */
-export const deadlineOf = c =>
-  c.is_late
-    ? html`<span class="bad">${timeLeft(c.time_left)}</span>`
-    : c.time_left && c.time_left.is_provisional
-      ? `${monthDay(c.due)}（暂定）`
-      : monthDay(c.due) || waited(c);
+export function deadlineOf(c) {
+  const left = c.time_left;
+  if (c.is_late) return html`<span class="bad">${timeLeft(left)}</span>`;
+  if (left && left.is_provisional) return `${monthDay(c.due)}（暂定）`;
+  if (left && left.time_unit.name === 'hours')
+    return html`${monthDay(c.due)}<small class="below">${timeLeft(left)}</small>`;
+  return monthDay(c.due) || waited(c);
+}
