@@ -226,5 +226,23 @@ await test('every count on the first screen is the length of the list that it op
   assert.deepEqual(complaints, []);
 });
 
+await test('a page that is left open stops asking once its login has expired', async () => {
+  const desk = await visit(county, 'county', null, { width: 1440 });
+  await desk.clock.install();
+  await desk.goto('/workbench#households');
+  await settled(desk);
+  county.pass(13 * 3600);
+  await until('the request to log in', async () => {
+    await desk.clock.fastForward(600000);
+    return await desk.getByText('去验证').count() > 0;
+  });
+  await desk.evaluate(() => {
+    window.asked = [];
+    window.fetch = url => new Promise(() => window.asked.push(url));
+  });
+  await desk.clock.fastForward(600000);
+  assert.deepEqual((await desk.evaluate(() => window.asked)).filter(url => url.includes('household/list')), []);
+});
+
 await browser.close();
 await done(county);

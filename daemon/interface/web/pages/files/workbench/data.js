@@ -184,22 +184,28 @@ export function useData(operation, args, { live = true, headers, seconds = 30, k
     if (!operation) return;
     let newest = 0;
     let answered = 0;
+    let needsLogin = false;
     const load = (more = {}) => {
       const turn = ++newest;
+      needsLogin = false;
       get(operation, args, { headers: { ...headers, ...more } })
         .finally(() => answered++)
         .then(
           data => turn === newest && set({ path, data }),
-          error =>
-            turn === newest && set(old => ({ ...(old.path === path && old), path, error, reload }))
+          error => {
+            if (turn !== newest) return;
+            needsLogin = error.needsLogin;
+            set(old => ({ ...(old.path === path && old), path, error, reload }));
+          }
         );
     };
     const reload = () => load();
-    // X-Background keeps an unattended page from counting as use of the login.
-    const timer = setInterval(
-      () => live && answered === newest && !document.hidden && load({ 'X-Background': '1' }),
-      1000 * seconds
-    );
+    // X-Background keeps an unattended page from counting as use of the login. Once the login has
+    // expired, each request would be audited as a refusal of this user.
+    const timer = setInterval(() => {
+      if (live && answered === newest && !needsLogin && !document.hidden)
+        load({ 'X-Background': '1' });
+    }, 1000 * seconds);
     if (live) addEventListener('changed', reload);
     reload();
     return () => {
