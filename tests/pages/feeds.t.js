@@ -40,6 +40,16 @@ await test('a feed that is not connected says so at once, and the county gets a 
   await until('the text', () => county.texts.some(t => t.to === phoneOf('county') && t.text.includes('应急局连接中断')));
 });
 
+await test('the to-do page counts the departments in trouble, and leads to exactly those', async () => {
+  const desk = await visit(county, 'deputy', '/workbench#todo', { width: 1440 });
+  await tap(desk, '部门未报送或数据异常 1');
+  await sees(desk, '共1件');
+  await tap(desk.getByRole('row', { name: '应急局' }), '去办理');
+  await sees(desk, '没有连上');
+  assert.deepEqual(await desk.locator('tbody tr > :first-child').allInnerTexts(), ['应急局']);
+  await desk.context().close();
+});
+
 await test('the warning ends by itself', async () => {
   publish(dead, []);
   await until('the recovery', async () => (await feed('应急局')).troubles.length === 0);
