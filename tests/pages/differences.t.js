@@ -81,5 +81,10 @@ await test('a page of rejected events is dropped at once, and the refused rows s
   assert.deepEqual(complaints, []);
 });
 
+await test('more than a hundred persons with large bills are all counted', async () => {
+  await county.publish(...Array.from({ length: 101 }, (_, n) => ['medical.bill', `person/Q${n}`, { kind: 'inpatient', self_paid: 20000 }]));
+  assert.equal(await countOf('large_bill'), 102);
+});
+
 await browser.close();
 await done(county);

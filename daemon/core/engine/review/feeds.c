@@ -1,10 +1,6 @@
 /* feeds.c - departments' data that a person has to look into. */
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/review/review_internal.h"
-#include <stdlib.h>
-
-/* The most persons with large bills who are items at one time. The next largest then move up. */
-enum { LARGE_BILLS_LISTED = 100 };
 
 /* Counts the persons who need a match, or else the others. Each is one row of a clerk's list. */
 static void count_persons(struct sw_engine *e, bool is_match, sw_review_visitor *visit, void *ctx)
@@ -51,35 +47,18 @@ const struct sw_review_kind sw_pending_review = {
     .each = each_pending,
 };
 
-static int by_amount(const void *a, const void *b)
-{
-    const struct sw_pending_person *x = a;
-    const struct sw_pending_person *y = b;
-
-    if (x->amount != y->amount)
-        return x->amount > y->amount ? -1 : 1;
-    return (x->first > y->first) - (x->first < y->first);
-}
-
 static void each_large_bill(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
 {
     const struct sw_pending_person *const *person = sw_pending_persons(e);
-    SW_ROWS(struct sw_pending_person) large = {0};
+    struct sw_review_item entry = sw_review_draft(e, "large_bill");
 
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {
-        if (person[i]->large_since != 0 && person[i]->first == sw_pending_get(e, i))
-            *SW_ADD(large) = *person[i];
-    }
-    if (large.n > LARGE_BILLS_LISTED)
-        qsort(large.at, large.n, sizeof(*large.at), by_amount);
-    for (uint32_t i = 0; i < large.n && i < LARGE_BILLS_LISTED; i++) {
-        struct sw_review_item entry = sw_review_draft(e, "large_bill");
-
-        entry.key = large.at[i].number;
-        entry.at = large.at[i].large_since;
+        if (person[i]->large_since == 0 || person[i]->first != sw_pending_get(e, i))
+            continue;
+        entry.key = person[i]->number;
+        entry.at = person[i]->large_since;
         visit(ctx, &entry);
     }
-    free(large.at);
 }
 
 static struct sw_str describe_large_bill(struct sw_engine *e, const struct sw_review_item *item)
