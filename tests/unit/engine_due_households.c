@@ -1,8 +1,11 @@
 /* Tests many households that are due on the same day. They are spread over several ticks, those
  * whose level is unchanged cause no output, and a restart between two ticks changes nothing.
- * The retraction of a large import is spread in the same way. */
+ * The retraction of a large import is spread in the same way. Points that such an evaluation
+ * computes again are not saved. */
 #include "../tap.h"
 #include "core/engine/cases/cases.h"
+#include "core/engine/state/persist.h"
+#include "core/engine/state/schedule.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/engine.h>
@@ -229,11 +232,59 @@ static void test_retraction(void)
     county_close(&c);
 }
 
+/* Sends a bill for the household H0, and returns the points in the row that this writes for its
+ * first hit. Returns -1 if it writes no row. */
+static double saved_points(struct county *c, const char *bill)
+{
+    enum { RULE = 1, POINTS = 4 };
+    struct sw_cell cell[SW_PERSISTED_COLUMNS];
+
+    send_event(c, "bill", "household/H0", bill);
+    for (size_t i = 0; i < c->fx.persisted.n; i++) {
+        const struct sw_persisted_row *row = &c->fx.persisted.at[i];
+
+        sw_row_unpack(row->cells, cell, row->n);
+        if (row->table == TABLE_HIT && sw_str_is(cell[RULE].s, "costs"))
+            return cell[POINTS].d;
+    }
+    return -1;
+}
+
+static void test_unsaved_points(void)
+{
+    const struct rule_file files[] = {
+        {"schema.yaml", sw_str(schema_text)},
+        {"rules.yaml",
+         SW_STR("categories: {health: {label: 因病}}\n"
+                "levels: {yellow: {label: 黄色, enter: 4, leave: 4}}\n"
+                "rules:\n"
+                "  - {rule: costs, label: 医疗费, category: health, message: m, unknown: 'false',\n"
+                "     when: 'bill.count() > 0', score: 'bill.count()'}\n")}};
+    struct county c;
+    size_t n;
+
+    county_open(&c, must_build_rules(files, SW_COUNTOF(files)));
+    tick(&c, sw_day_of(2025, 6, 1));
+    send_event(&c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
+    send_event(&c, "registry.household", "household/H0", "\"area\":\"610999000000\"");
+    ok_named(saved_points(&c, "\"paid\":1") == 0, "a hit below any level is saved without points");
+    ok_named(saved_points(&c, "\"paid\":2") == -1, "and not again when only they move");
+    sw_hits(c.e, 0, &n)->score = 0;
+    sw_households_due(c.e);
+    pass_to(&c, c.now);
+    ok_named(sw_score(c.e, 0) == 2, "the evaluation after a start computes them again");
+    saved_points(&c, "\"paid\":3");
+    ok_named(saved_points(&c, "\"paid\":4") == 4, "they are saved once there is a level");
+    ok_named(saved_points(&c, "\"paid\":5") == 5, "and then whenever they move");
+    county_close(&c);
+}
+
 int main(void)
 {
     test_new_year();
     test_standard();
     test_question();
     test_retraction();
+    test_unsaved_points();
     return done_testing();
 }

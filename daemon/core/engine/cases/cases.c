@@ -12,6 +12,7 @@ void sw_case_list(struct sw_engine *e, uint32_t index)
     for (; i > 0 && e->cases->open.at[i - 1] > index; i--)
         e->cases->open.at[i] = e->cases->open.at[i - 1];
     e->cases->open.at[i] = index;
+    sw_subject_mark_dirty(e, e->cases->at[index].subject);
     st->newest_case = index;
     st->has_open_case = true;
 }
@@ -132,6 +133,7 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
     sw_case_edit(e, index)->closed = e->today;
     sw_duties_resume(e, index);
     sw_clock_update(e, index);
+    sw_subject_mark_dirty(e, e->cases->at[index].subject);
     if (st->newest_case == index)
         st->has_open_case = false;
     if (sw_has_edits(e, e->cases->at[index].subject))

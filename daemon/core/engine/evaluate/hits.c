@@ -63,6 +63,7 @@ static enum sw_truth condition(struct evaluation *j, uint32_t rule)
                                             : SW_TRUTH_UNKNOWN;
 }
 
+/* Computes the hit's points, or leaves them as they are if they are unknown. */
 static void set_score(struct evaluation *j, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[hit->rule];
@@ -71,10 +72,11 @@ static void set_score(struct evaluation *j, struct sw_hit *hit)
     if (r->score == NULL)
         return;
     v = value_of(j, r, EXPRESSION_SCORE, r->score);
-    if (v.kind == SW_KDOUBLE)
-        hit->score = v.d;
-    else if (v.kind == SW_KINT)
-        hit->score = (double)v.i;
+    if (v.kind != SW_KDOUBLE && v.kind != SW_KINT)
+        return;
+    hit->score = v.kind == SW_KDOUBLE ? v.d : (double)v.i;
+    /* With `keep`, or with a condition that may become unknown, a hit can retain old points. */
+    hit->is_recomputed = r->keep == 0 && r->unknown != SW_UNKNOWN_TASK;
 }
 
 /* Checks whether a new event should raise the rule's alert again although the rule already holds.
@@ -144,6 +146,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
 static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
+    const struct sw_subject *st = sw_subject_of(j->e, j->subject);
     bool counted = sw_hit_counts(hit);
     enum sw_removal gone = hit->state == HIT_CARRIED ? REMOVAL_RULES : j->removal;
     const bool may_stay = !is_moot(j, rule);
@@ -171,7 +174,7 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     /* A retraction leaves the day on which the cause last ended, if it has held before. */
     if (gone != REMOVAL_RETRACTED)
         hit->ended = counted && gone == REMOVAL_NONE ? j->e->today : 0;
-    if (!counted || gone != REMOVAL_NONE)
+    if (!counted || gone != REMOVAL_NONE || (st->level == 0 && !st->has_open_case))
         hit->score = 0;
     if (gone != REMOVAL_NONE || hit->noted == SW_DAY_NEVER)
         /* The hit was retracted, or a supervisor discarded its alert. Forget that people were
@@ -198,6 +201,8 @@ static void step_rule(struct evaluation *j, uint32_t rule)
     enum sw_truth t = condition(j, rule);
     struct sw_hit *hit = sw_hit_find(j->e, j->subject, rule);
 
+    if (hit != NULL)
+        hit->is_recomputed = false;
     if (t == SW_TRUE || (t == SW_FALSE && hit != NULL && resumes(j, r, hit))) {
         turn_on(j, rule);
         if (r->task)

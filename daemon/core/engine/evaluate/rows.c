@@ -151,12 +151,34 @@ void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_st
         sw_fx_persisted(e, TABLE_HIT, true, key, SW_COUNTOF(key));
 }
 
-static bool is_same_hit(const struct sw_hit *a, const struct sw_hit *b)
+/* Checks whether no decision compares a household's next points with its present ones. A level or
+ * an open case asks whether costs have grown, and so does an answer that the household can cope.
+ * A hit that its `clear` condition has ended resumes if a retraction brings points back. */
+static bool is_untroubled(const struct sw_engine *e, const struct sw_subject *st, uint32_t subject)
 {
-    return a->score == b->score && a->since == b->since && a->ended == b->ended &&
-           a->asked == b->asked && a->noted == b->noted && a->rule == b->rule &&
-           a->state == b->state && a->task == b->task && a->is_named == b->is_named &&
-           a->pin == b->pin;
+    for (const struct sw_hit *h = st->hits; h < SW_ARRAY_END(st->hits, st->n_hits); h++) {
+        if (h->state == HIT_OFF && h->since != 0 && h->rule < e->rules->n_rules &&
+            e->rules->rule[h->rule].clear != NULL)
+            return false;
+    }
+    return !sw_is_area(subject) && !e->ctx.is_shadow && st->level == 0 && !st->has_open_case &&
+           st->coping_since == SW_DAY_NEVER;
+}
+
+/* Returns a hit as it is saved. Nearly every bill moves the points of a household that is in no
+ * trouble. Those are saved as 0, because the evaluation after a start computes them again. */
+static struct sw_hit row_of_hit(struct sw_hit hit, bool untroubled)
+{
+    if (untroubled && hit.state == HIT_ON && hit.is_recomputed)
+        hit.score = 0;
+    return hit;
+}
+
+static bool is_same_hit(struct sw_hit a, struct sw_hit b)
+{
+    return a.score == b.score && a.since == b.since && a.ended == b.ended && a.asked == b.asked &&
+           a.noted == b.noted && a.rule == b.rule && a.state == b.state && a.task == b.task &&
+           a.is_named == b.is_named && a.pin == b.pin;
 }
 
 void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)
@@ -164,6 +186,8 @@ void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)
     struct sw_subject *st = sw_subject_of(e, was->subject);
     const struct sw_subject before = row_of(e, &was->is, was->subject);
     const struct sw_subject now = row_of(e, st, was->subject);
+    const bool was_untroubled = is_untroubled(e, &was->is, was->subject);
+    const bool untroubled = is_untroubled(e, st, was->subject);
     size_t n;
     const struct sw_hit *hits = sw_hits(e, was->subject, &n);
 
@@ -173,8 +197,10 @@ void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)
     /* Write the hits that the input has changed or added. Hits are only appended or dropped all at
      * once, so the current ones can be compared with their earlier copies by position. */
     for (size_t i = 0; i < n; i++) {
-        if (i >= was->is.n_hits || !is_same_hit(&hits[i], &was->is.hits[i]))
-            sw_put_row(e, hits_of(e), &hits[i], was->subject, false);
+        const struct sw_hit row = row_of_hit(hits[i], untroubled);
+
+        if (i >= was->is.n_hits || !is_same_hit(row, row_of_hit(was->is.hits[i], was_untroubled)))
+            sw_put_row(e, hits_of(e), &row, was->subject, false);
     }
     for (size_t i = n; i < was->is.n_hits; i++)
         sw_put_row(e, hits_of(e), &was->is.hits[i], was->subject, true);

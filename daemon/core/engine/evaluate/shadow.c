@@ -331,6 +331,7 @@ static void restore_hit(struct sw_hit *h, const struct sw_hit *found)
     h->since = found->since;
     h->ended = found->ended;
     h->score = found->score;
+    h->is_recomputed = false;
     h->noted = h->noted > found->noted ? h->noted : found->noted;
 }
 

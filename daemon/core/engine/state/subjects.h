@@ -61,7 +61,7 @@ enum sw_hit_task { TASK_NONE, TASK_OPEN, TASK_NEW, TASK_HELD };
  * for it. */
 struct sw_hit {
     /* The points that the hit adds to the subject's score. In HIT_OFF, the points that it had when
-     * it ended, or 0 if it was retracted. */
+     * it ended, or 0 if it was retracted, or if the subject then had no level and no case. */
     double score;
     /* The day on which the hit took effect. In HIT_WAITING, the day on which the rule's condition
      * became true. */
@@ -79,6 +79,8 @@ struct sw_hit {
     uint8_t state;
     uint8_t task;  /* the state of the task that the rule has created, an enum sw_hit_task */
     bool is_named; /* True if a message has named this rule as a reason for the alert. */
+    /* True if the next evaluation computes the points anew, so that they need not be saved. */
+    bool is_recomputed;
     /* A sequence number that keeps a subject's hits in order of creation when they are loaded. */
     uint32_t n;
     /* The number of the subject's unconfirmed edit that would end the hit or reduce its points, or

@@ -1,8 +1,8 @@
 /* persisted.c - the tables that hold the engine's decisions. Their SQL is generated from the
  * engine's description (sw_persisted_shape()), so each column is declared only once.
  *
- * SQLite writes a whole page for a changed row, twice. Nearly every bill changes a hit on a page of
- * its own, which would cost sixty times the bill's size. Such a table therefore has a journal,
+ * SQLite writes a whole page for a changed row, twice. A bill often changes a hit on a page of its
+ * own, which would cost sixty times the bill's size. Such a table therefore has a journal,
  * NAME_journal, to which changes are appended. A full journal is merged into its table in key
  * order, so that many changes share a page. Until then a key's newest entry overrides the table.
  * PostgreSQL logs only the changed row, so there the journals stay empty. */
