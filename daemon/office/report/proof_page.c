@@ -81,11 +81,12 @@ static void put_values(struct sw_buf *out, const char *what, const char *key,
         const struct sw_json *v =
             sw_json_get_str(sw_json_get(values, key), sw_json_word(words, "name"));
 
-        if (v != NULL && v->kind == SW_JOBJECT)
+        if (v == NULL)
+            put_value(out, what, words, sw_json_word(words, "value"), words);
+        else if (v->kind == SW_JOBJECT)
             put_value(out, what, words, sw_json_word(v, "text"), v);
         else
-            put_value(out, what, words, v == NULL || v->kind == SW_JNULL ? SW_STR("") : v->text,
-                      words);
+            put_value(out, what, words, v->kind == SW_JNULL ? SW_STR("") : v->text, words);
     }
 }
 

@@ -11,6 +11,7 @@
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/state/work.h"
+#include <math.h>
 #include <shouwang/base/mem.h>
 
 /* ---- numbers ------------------------------------------------------------------------------ */
@@ -206,7 +207,7 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
         sw_jw_member(&w, "rule", r->name);
         sw_jw_member(&w, "label", r->label);
         sw_jw_key(&w, "points");
-        sw_jw_double(&w, hits[i].score);
+        sw_jw_double(&w, round(hits[i].score * 100) / 100);
         sw_jw_member(&w, "text", v.kind == SW_KSTRING ? sw_value_text(v) : r->label);
         if (r->list != NULL) {
             put_listed(e, subject, hits[i].rule, &w);

@@ -1,8 +1,8 @@
 /* evidence.c - finds the parameter values, facts and newest events that a rule read, and writes
  * them as the evidence in a case's step.
  *
- * A step gets the values alone, because their words are the same for every household; they are in
- * the rule's legend. */
+ * A step gets only what differs between households. The words are in the rule's legend, and so is
+ * the value of a parameter that has only one. */
 #include "core/engine/evaluate/evidence.h"
 
 /* ---- values ------------------------------------------------------------------------------- */
@@ -210,6 +210,19 @@ static void put_household_words(const struct sw_ruleset *rs, const struct sw_rul
     sw_jw_end(w);
 }
 
+/* Writes the member "value" if the parameter has only one, which steps then need not repeat. */
+static void put_only_value(const struct sw_ruleset *rs, const struct sw_param *param,
+                           struct sw_jw *w)
+{
+    struct sw_buf text = {0};
+
+    if (param->n != 1)
+        return;
+    sw_value_put(rs->lang, param->value[0].value, &text);
+    sw_jw_member(w, "value", sw_buf_view(&text));
+    sw_buf_free(&text);
+}
+
 void sw_legend_put(const struct sw_ruleset *rs, const struct sw_rule *r, struct sw_jw *w)
 {
     uint32_t slot[PARAMS_MAX];
@@ -220,6 +233,7 @@ void sw_legend_put(const struct sw_ruleset *rs, const struct sw_rule *r, struct 
     for (size_t i = 0; i < n; i++) {
         sw_jw_object(w);
         put_param_words(w, &rs->param[slot[i]]);
+        put_only_value(rs, &rs->param[slot[i]], w);
         sw_jw_member(w, "rests_on", usual_source(&rs->param[slot[i]]));
         sw_jw_end(w);
     }
@@ -277,10 +291,13 @@ static void put_param_value(struct sw_page *p, uint32_t slot)
 {
     const struct sw_param *param = &p->view->rules->param[slot];
     struct sw_value v = p->frame.bank[BANK_PARAMS][slot];
+    const bool is_usual = sw_page_override(p, slot) == NULL &&
+                          sw_str_eq(sw_param_source_on(param, p->day), usual_source(param));
 
+    if (is_usual && param->n == 1 && param->value[0].from <= p->day)
+        return;
     sw_jw_key_str(&p->w, param->name);
-    if (sw_page_override(p, slot) == NULL &&
-        sw_str_eq(sw_param_source_on(param, p->day), usual_source(param))) {
+    if (is_usual) {
         put_bare(p, NULL, v);
         return;
     }
@@ -301,9 +318,13 @@ static void put_stream_values(struct sw_page *p, const struct sw_stream *st)
     sw_jw_key_str(&p->w, st->name);
     sw_jw_array(&p->w);
     for (size_t i = 0; i < l.n; i++) {
+        uint32_t end = st->n_fields; /* the last fields are optional, and mostly unknown */
+
+        while (end > 0 && l.field[i][end - 1].kind == SW_KUNKNOWN)
+            end--;
         sw_jw_array(&p->w);
         sw_jw_str(&p->w, sw_str(sw_date_format(l.day[i], day)));
-        for (uint32_t k = 0; k < st->n_fields; k++) {
+        for (uint32_t k = 0; k < end; k++) {
             if (sw_is_shown_field(&st->fields[k]))
                 put_bare(p, &st->fields[k], l.field[i][k]);
         }
