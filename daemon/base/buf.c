@@ -1,4 +1,5 @@
 /* buf.c - a byte buffer that grows as needed. */
+#include "base/number.h"
 #include <shouwang/base/arena.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/mem.h>
@@ -44,6 +45,13 @@ void sw_buf_char(struct sw_buf *b, char c)
     sw_buf_reserve(b, 1);
     b->p[b->n++] = c;
     b->p[b->n] = '\0';
+}
+
+void sw_buf_int(struct sw_buf *b, int64_t i)
+{
+    char text[SW_INT_SIZE];
+
+    sw_buf_put(b, text, sw_int_format(i, text));
 }
 
 void sw_buf_vprintf(struct sw_buf *b, const char *fmt, va_list ap)

@@ -91,17 +91,39 @@ bool sw_fen_parse(struct sw_str s, int64_t *fen)
     return true;
 }
 
+/* Writes the digits of `value` without a NUL, and returns their end. */
+static char *put_digits(char *out, uint64_t value)
+{
+    if (value >= 10)
+        out = put_digits(out, value / 10);
+    *out = (char)('0' + value % 10);
+    return out + 1;
+}
+
+size_t sw_int_format(int64_t i, char out[SW_INT_SIZE])
+{
+    char *end;
+
+    out[0] = '-';
+    end = put_digits(out + (i < 0), i < 0 ? -(uint64_t)i : (uint64_t)i);
+    *end = '\0';
+    return (size_t)(end - out);
+}
+
 char *sw_fen_format(int64_t fen, char out[SW_FEN_SIZE])
 {
-    uint64_t size = fen < 0 ? -(uint64_t)fen : (uint64_t)fen;
-    int cents = (int)(size % 100);
-    int n =
-        snprintf(out, SW_FEN_SIZE, "%s%llu", fen < 0 ? "-" : "", (unsigned long long)(size / 100));
+    const uint64_t size = fen < 0 ? -(uint64_t)fen : (uint64_t)fen;
+    char *end;
 
-    if (cents % 10 != 0)
-        snprintf(out + n, SW_FEN_SIZE - (size_t)n, ".%02d", cents);
-    else if (cents != 0)
-        snprintf(out + n, SW_FEN_SIZE - (size_t)n, ".%d", cents / 10);
+    out[0] = '-';
+    end = put_digits(out + (fen < 0), size / 100);
+    if (size % 100 != 0) {
+        *end++ = '.';
+        end = put_digits(end, size / 10 % 10);
+    }
+    if (size % 10 != 0)
+        end = put_digits(end, size % 10);
+    *end = '\0';
     return out;
 }
 
@@ -154,6 +176,8 @@ char *sw_double_format(double d, char out[SW_DOUBLE_SIZE])
         return strcpy(out, d < 0 ? "-Infinity" : "Infinity");
     if (d == 0)
         return strcpy(out, signbit(d) ? "-0" : "0");
+    if (fabs(d) < 1e12 && round(d * 100) / 100 == d) /* as scores and most parameters are */
+        return sw_fen_format(llround(d * 100), out);
     for (int precision = 15; precision <= 17; precision++) {
         snprintf(out, SW_DOUBLE_SIZE, "%.*g", precision, d);
         if (strtod(out, NULL) == d)

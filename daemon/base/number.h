@@ -10,6 +10,9 @@
  * floating point. Returns false if the text is not a number, has a fraction of a fen or is outside
  * ±9e16 fen. */
 bool sw_fen_parse(struct sw_str s, int64_t *fen);
+#define SW_INT_SIZE 21
+/* Writes a decimal number and a NUL, and returns the number's length. */
+size_t sw_int_format(int64_t i, char out[SW_INT_SIZE]);
 #define SW_FEN_SIZE 24
 /* Formats fen as yuan without trailing zeros, and returns `out`. For example, 1200000 gives "12000"
  * and 950050 gives "9500.5". */

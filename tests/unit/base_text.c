@@ -145,7 +145,13 @@ static void test_numbers(void)
     is_str(sw_str(sw_fen_format(1200000, text)), "12000");
     is_str(sw_str(sw_fen_format(950050, text)), "9500.5");
     is_str(sw_str(sw_fen_format(-101, text)), "-1.01");
+    is_str(sw_str(sw_fen_format(-5, text)), "-0.05");
+    is_str(sw_str(sw_fen_format(INT64_MIN, text)), "-92233720368547758.08");
+    is_str(((struct sw_str){text, sw_int_format(0, text)}), "0");
+    is_str(((struct sw_str){text, sw_int_format(INT64_MIN, text)}), "-9223372036854775808");
     is_str(sw_str(sw_double_format(0.1, number)), "0.1");
+    is_str(sw_str(sw_double_format(-66.07, number)), "-66.07");
+    is_str(sw_str(sw_double_format(0.001, number)), "0.001");
     is_str(sw_str(sw_double_format(1e30, number)), "1e+30");
     is_str(sw_str(sw_double_format(0.1 + 0.2, number)), "0.30000000000000004");
     ok(sw_double_parse(SW_STR("-1.5e3"), &d) && d < -1499 && d > -1501);

@@ -114,7 +114,7 @@ void sw_value_put(const struct sw_lang *l, struct sw_value v, struct sw_buf *out
     switch ((int)v.kind) {
     case SW_KNULL: sw_buf_cstr(out, "null"); break;
     case SW_KBOOL: sw_buf_cstr(out, v.b ? _("true") : _("false")); break;
-    case SW_KINT: sw_buf_printf(out, "%lld", (long long)v.i); break;
+    case SW_KINT: sw_buf_int(out, v.i); break;
     case SW_KUINT: sw_buf_printf(out, "%llu", (unsigned long long)v.u); break;
     case SW_KDOUBLE: put_number(l, v.d, out); break;
     case SW_KSTRING: sw_buf_str(out, sw_value_text(v)); break;

@@ -115,20 +115,28 @@ static struct walk walk_of(struct sw_service *p)
 
 static struct sw_str hashed(struct walk *w, const char *prefix, struct sw_str text)
 {
-    char letters[SW_MATCH_SIZE];
+    char *name = sw_arena_alloc(&w->arena, strlen(prefix) + 1 + SW_MATCH_SIZE);
+    char *slash = stpcpy(name, prefix);
 
-    sw_match_id_format(sw_siphash(w->r->key, text.p, text.n), letters);
-    return sw_arena_printf(&w->arena, "%s/%s", prefix, letters);
+    *slash = '/';
+    sw_match_id_format(sw_siphash(w->r->key, text.p, text.n), slash + 1);
+    return sw_str(name);
 }
 
 /* Visits a grant, which three texts identify in any copy of the county. */
 static void visit(struct walk *w, enum grant_kind kind, uint32_t index, struct sw_str who,
                   struct sw_str what, struct sw_str how)
 {
-    w->visit(w, kind, index,
-             hashed(w, "grant",
-                    sw_arena_printf(&w->arena, "%d\n%.*s\n%.*s\n%.*s", (int)kind, SW_STR_ARG(who),
-                                    SW_STR_ARG(what), SW_STR_ARG(how))));
+    const struct sw_str part[] = {who, what, how};
+    struct sw_buf text = {0};
+
+    sw_buf_int(&text, kind);
+    for (size_t i = 0; i < SW_COUNTOF(part); i++) {
+        sw_buf_char(&text, '\n');
+        sw_buf_str(&text, part[i]);
+    }
+    w->visit(w, kind, index, hashed(w, "grant", sw_buf_view(&text)));
+    sw_buf_free(&text);
 }
 
 static struct sw_str cadre_id(const struct walk *w, uint32_t cadre)

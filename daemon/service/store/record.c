@@ -6,8 +6,15 @@
 
 static void put_field(struct sw_buf *out, struct sw_str text)
 {
-    sw_buf_printf(out, "%zu:", text.n);
+    sw_buf_int(out, (int64_t)text.n);
+    sw_buf_char(out, ':');
     sw_buf_str(out, text);
+    sw_buf_char(out, '\n');
+}
+
+static void put_number(struct sw_buf *out, int64_t number)
+{
+    sw_buf_int(out, number);
     sw_buf_char(out, '\n');
 }
 
@@ -42,8 +49,9 @@ static void put_frame(struct sw_buf *out, const struct sw_seal *before,
                       const struct sw_step_row *step)
 {
     put_seal(out, before);
-    sw_buf_printf(out, "%lld\n%lld\n%lld\n", (long long)step->number, (long long)step->at,
-                  (long long)step->seq);
+    put_number(out, step->number);
+    put_number(out, step->at);
+    put_number(out, step->seq);
     put_field(out, step->kind);
 }
 
@@ -82,7 +90,7 @@ struct sw_seal sw_step_link(const struct sw_seal *before, int64_t position,
 
     sw_buf_cstr(&bytes, "shouwang link 1\n");
     put_seal(&bytes, before);
-    sw_buf_printf(&bytes, "%lld\n", (long long)position);
+    put_number(&bytes, position);
     put_seal(&bytes, hash);
     return seal_of(&bytes);
 }

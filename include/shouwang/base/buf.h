@@ -25,6 +25,8 @@ void sw_buf_str(struct sw_buf *b, struct sw_str s);
 void sw_buf_cstr(struct sw_buf *b, const char *s);
 /* Appends one byte. */
 void sw_buf_char(struct sw_buf *b, char c);
+/* Appends a decimal number, several times as fast as printf(). */
+void sw_buf_int(struct sw_buf *b, int64_t i);
 /* Appends text formatted as by printf(). */
 void sw_buf_printf(struct sw_buf *b, const char *fmt, ...) SW_PRINTF(2, 3);
 /* Appends text formatted as by vprintf(). */

@@ -118,7 +118,8 @@ void sw_case_row_digest(const struct sw_case_row *row, char out[65])
     sw_buf_printf(&bytes, "%lld\n%.17g\n%lld\n%lld\n%lld\n", (long long)row->number, row->score,
                   (long long)row->opened, (long long)row->updated, (long long)row->due);
     for (size_t i = 0; i < SW_COUNTOF(text); i++) {
-        sw_buf_printf(&bytes, "%zu:", text[i]->n);
+        sw_buf_int(&bytes, (int64_t)text[i]->n);
+        sw_buf_char(&bytes, ':');
         sw_buf_str(&bytes, *text[i]);
     }
     sw_sha256_hex(sw_buf_view(&bytes), out);

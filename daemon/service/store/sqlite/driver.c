@@ -1,6 +1,7 @@
 /* driver.c - a thin wrapper around SQLite: connections, cached statements, parameters, columns and
  * error codes. */
 #include "base/i18n.h"
+#include "base/number.h"
 #include "service/store/sql/sealed.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>
@@ -70,18 +71,23 @@ static struct sw_str bytes_of(sqlite3_value *v)
 
 static void convert(sqlite3_context *call, int n, sqlite3_value **arg, bool seals)
 {
+    char digits[SW_INT_SIZE];
+    struct sw_str row = SW_STR("");
     struct sw_str value;
-    struct sw_err err = {.code = SW_OK};
+    struct sw_err err;
     enum sw_code rc;
 
     if (sqlite3_value_type(arg[1]) == SQLITE_NULL || (n == 2 && sqlite3_value_bytes(arg[1]) == 0)) {
         sqlite3_result_value(call, arg[1]);
         return;
     }
+    if (n == 3 && sqlite3_value_type(arg[2]) == SQLITE_INTEGER) /* SQLite would allocate for this */
+        row = (struct sw_str){digits, sw_int_format(sqlite3_value_int64(arg[2]), digits)};
+    else if (n == 3)
+        row = bytes_of(arg[2]);
     value = bytes_of(arg[1]);
-    rc = (seals ? sw_sealer_seal : sw_sealer_unseal)(sqlite3_user_data(call), bytes_of(arg[0]),
-                                                     n == 3 ? bytes_of(arg[2]) : SW_STR(""), &value,
-                                                     &err);
+    rc = (seals ? sw_sealer_seal : sw_sealer_unseal)(sqlite3_user_data(call), bytes_of(arg[0]), row,
+                                                     &value, &err);
     if (rc != SW_OK) {
         sqlite3_result_error(call, err.text, -1);
         sqlite3_result_error_code(call, rc == SW_EUNKNOWN ? SQLITE_CORRUPT : SQLITE_AUTH);
