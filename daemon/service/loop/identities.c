@@ -155,11 +155,12 @@ static bool key_imported_row(const struct sw_registry *r, struct sw_str *event,
 {
     enum { LETTERS = SW_MATCH_SIZE - 1 };
     struct sw_str rest = *event;
-    struct sw_str row = {event->p, 0};
+    struct sw_str row = SW_STR("");
     struct sw_str source = SW_STR("");
     struct sw_buf out = {0};
     char id[SW_MATCH_SIZE] = "";
     uint64_t number;
+    char *keyed;
 
     if (!sw_str_drop_end(&rest, "\"}") || rest.n < LETTERS)
         return false;
@@ -172,13 +173,18 @@ static bool key_imported_row(const struct sw_registry *r, struct sw_str *event,
     if (may_have_hash(rest))
         return false;
     sw_import_id_key(r, id);
-    sw_buf_reserve(&out, event->n);
-    sw_buf_put(&out, event->p, (size_t)(row.p - event->p));
-    if (row.n > 0)
+    if (row.n > 0) {
+        sw_buf_reserve(&out, event->n);
+        sw_buf_put(&out, event->p, (size_t)(row.p - event->p));
         sw_event_keyed_id(r, source, sw_event_key(r, source, row), &out);
-    sw_buf_str(&out, sw_str_sub(*event, (size_t)(row.p - event->p) + row.n, event->n));
-    memcpy(out.p + out.n - strlen("\"}") - LETTERS, id, LETTERS);
-    *event = sw_buf_move(&out, arena);
+        sw_buf_str(&out, sw_str_sub(*event, (size_t)(row.p - event->p) + row.n, event->n));
+        *event = sw_buf_view(&out);
+    }
+    keyed = memcpy(sw_arena_alloc(arena, event->n + 1), event->p, event->n);
+    keyed[event->n] = '\0';
+    memcpy(keyed + event->n - strlen("\"}") - LETTERS, id, LETTERS);
+    event->p = keyed;
+    sw_buf_free(&out);
     return true;
 }
 
