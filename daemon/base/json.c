@@ -344,11 +344,6 @@ enum sw_code sw_json_parse_data(struct sw_arena *arena, struct sw_str text, stru
     return parse(&b, out, err);
 }
 
-struct sw_json *sw_json_get(const struct sw_json *object, const char *key)
-{
-    return sw_json_get_str(object, sw_str(key));
-}
-
 struct sw_json *sw_json_get_str(const struct sw_json *object, struct sw_str key)
 {
     struct sw_json *m = object == NULL || object->kind != SW_JOBJECT ? NULL : object->first;
@@ -562,7 +557,7 @@ void sw_jw_raw(struct sw_jw *w, struct sw_str json)
 void sw_jw_int(struct sw_jw *w, int64_t i)
 {
     separate(w);
-    sw_buf_printf(w->out, "%lld", (long long)i);
+    sw_buf_int(w->out, i);
 }
 
 void sw_jw_double(struct sw_jw *w, double d)

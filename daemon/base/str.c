@@ -12,11 +12,6 @@ int sw_str_cmp(struct sw_str a, struct sw_str b)
     return (a.n > b.n) - (a.n < b.n);
 }
 
-bool sw_str_starts(struct sw_str s, struct sw_str prefix)
-{
-    return s.n >= prefix.n && (prefix.n == 0 || memcmp(s.p, prefix.p, prefix.n) == 0);
-}
-
 bool sw_str_ends(struct sw_str s, struct sw_str suffix)
 {
     if (suffix.n == 0 || suffix.n > s.n)
@@ -61,13 +56,6 @@ bool sw_text_has(struct sw_str text, struct sw_str part)
             return false;
     }
     return memmem(text.p + at, text.n - at, part.p, part.n) != NULL;
-}
-
-bool sw_str_has(struct sw_str s, const char *text)
-{
-    const struct sw_str wanted = sw_str(text);
-
-    return wanted.n == 0 || sw_text_has(s, wanted);
 }
 
 bool sw_str_drop_front(struct sw_str *s, const char *prefix)

@@ -34,9 +34,14 @@ enum sw_code sw_json_parse_data(struct sw_arena *arena, struct sw_str text, stru
                                 struct sw_err *err) SW_MUST_USE;
 /* Returns the member `key` of an object, by linear search. Returns NULL if the member is absent, or
  * if `object` is NULL or not an object. The accessors below accept the same arguments. */
-struct sw_json *sw_json_get(const struct sw_json *object, const char *key);
-/* Returns a member as sw_json_get() does, for a key that is not a C string. */
 struct sw_json *sw_json_get_str(const struct sw_json *object, struct sw_str key);
+
+/* Returns a member as sw_json_get_str() does, for a key that is a C string. */
+static inline struct sw_json *sw_json_get(const struct sw_json *object, const char *key)
+{
+    return sw_json_get_str(object, sw_str(key));
+}
+
 /* Removes the object's direct members that are null, so that they read as absent. */
 void sw_json_drop_nulls(struct sw_json *object);
 /* Returns the text of a string member, or an empty string if it is absent or not a string. */

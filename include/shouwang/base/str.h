@@ -33,17 +33,26 @@ static inline bool sw_str_is(struct sw_str a, const char *cstr)
     return sw_str_eq(a, sw_str(cstr));
 }
 
+/* Checks whether `s` starts with `prefix`. */
+static inline bool sw_str_starts(struct sw_str s, struct sw_str prefix)
+{
+    return s.n >= prefix.n && (prefix.n == 0 || memcmp(s.p, prefix.p, prefix.n) == 0);
+}
+
 /* Compares bytewise like strcmp() and returns <0, 0 or >0. A prefix sorts before a longer
  * string. */
 int sw_str_cmp(struct sw_str a, struct sw_str b);
-/* Checks whether `s` starts with `prefix`. */
-bool sw_str_starts(struct sw_str s, struct sw_str prefix);
 /* Checks whether `s` ends with `suffix`. */
 bool sw_str_ends(struct sw_str s, struct sw_str suffix);
-/* Checks whether `s` contains the NUL-terminated `text`. Every string contains an empty text. */
-bool sw_str_has(struct sw_str s, const char *text);
 /* Checks whether `text` contains `part`, unless that is empty. */
 bool sw_text_has(struct sw_str text, struct sw_str part);
+
+/* Checks whether `s` contains the NUL-terminated `text`. Every string contains an empty text. */
+static inline bool sw_str_has(struct sw_str s, const char *text)
+{
+    return sw_str(text).n == 0 || sw_text_has(s, sw_str(text));
+}
+
 /* Removes `prefix` from the start of *s. Returns false, changing nothing, if it is not there. */
 bool sw_str_drop_front(struct sw_str *s, const char *prefix);
 /* Removes `suffix` from the end of *s. Returns false, changing nothing, if it is not there. */
