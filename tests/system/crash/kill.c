@@ -14,6 +14,7 @@
 #include "base/file.h"
 #include "service/intake/publisher.h"
 #include "service/store/record.h"
+#include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
 #include <pthread.h>
@@ -299,8 +300,8 @@ static void forget_answers(void)
 
 /* ---- checking the results ----------------------------------------------------------------- */
 
-/* Implements the SQL function keyless(TEXT), which removes the keyed part of every pseudonym, since
- * each run has a key of its own. */
+/* Implements the SQL function keyless(TEXT). It removes the keyed part of every pseudonym, since
+ * each run has a key of its own, and the minutes of a time, since each takes its own time. */
 static void keyless(sqlite3_context *call, int n, sqlite3_value **arg)
 {
     enum { HASH = 24 };
@@ -312,6 +313,9 @@ static void keyless(sqlite3_context *call, int n, sqlite3_value **arg)
         sw_buf_char(&out, *c);
         if (*c == '~' && strspn(c + 1, "abcdefghijklmnop") >= HASH)
             c += HASH;
+        else if (*c == ':' && out.n > 1 && isdigit((unsigned char)c[-1]) &&
+                 strspn(c + 1, "0123456789") == 2)
+            c += 2;
     }
     sqlite3_result_text(call, out.p, (int)out.n, SQLITE_TRANSIENT);
     sw_buf_free(&out);
