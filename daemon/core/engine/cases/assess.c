@@ -66,6 +66,10 @@ void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
     } else if (sw_evaluate_subject(e, subject, why, &now)) {
         now.event = why->event;
         sw_case_follow(e, subject, &now);
+        /* A household without members keeps a returned cause only if its case has returned too. */
+        if (why->removal == REMOVAL_RETRACTED && now.gained_cause &&
+            sw_subject_has_ended(e, subject) && sw_open_case(e, subject) == SW_NONE)
+            sw_set_due(e, subject, e->today);
     }
     if (why->removal == REMOVAL_RETRACTED && !e->ctx.replaying && e->ctx.backtest == NULL)
         sw_case_follow_lost_help(e, subject);
