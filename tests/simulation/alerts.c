@@ -312,8 +312,10 @@ static bool reports(const struct sent *s, enum news news)
 static bool has_heard(const struct view *v, const struct owed *o, uint32_t subject, uint32_t cadre)
 {
     const uint32_t index = sw_subject_of(v->engine, subject)->newest_case;
+    /* A merge can replace a yellow case by another, of which people may have heard before. */
+    const size_t first = o->news == NEWS_YELLOW && o->before.open_case != 0 ? 0 : o->n_sent;
 
-    for (size_t i = o->n_sent; i < v->play->n_sent && index != SW_NONE; i++) {
+    for (size_t i = first; i < v->play->n_sent && index != SW_NONE; i++) {
         const struct sent *s = &v->play->sent[i];
         /* A visitor who brought the news gets it back as a confirmation. */
         const bool confirms_report =
