@@ -232,14 +232,14 @@ static void test_retraction(void)
     county_close(&c);
 }
 
-/* Sends a bill for the household H0, and returns the points in the row that this writes for its
- * first hit. Returns -1 if it writes no row. */
-static double saved_points(struct county *c, const char *bill)
+/* Sends a bill, and returns the points in the row that this writes for the rule `costs`. Returns -1
+ * if it writes none. */
+static double saved_points(struct county *c, const char *household, const char *bill)
 {
     enum { RULE = 1, POINTS = 4 };
     struct sw_cell cell[SW_PERSISTED_COLUMNS];
 
-    send_event(c, "bill", "household/H0", bill);
+    send_event(c, "bill", household, bill);
     for (size_t i = 0; i < c->fx.persisted.n; i++) {
         const struct sw_persisted_row *row = &c->fx.persisted.at[i];
 
@@ -252,30 +252,41 @@ static double saved_points(struct county *c, const char *bill)
 
 static void test_unsaved_points(void)
 {
-    const struct rule_file files[] = {
-        {"schema.yaml", sw_str(schema_text)},
-        {"rules.yaml",
-         SW_STR("categories: {health: {label: 因病}}\n"
-                "levels: {yellow: {label: 黄色, enter: 4, leave: 4}}\n"
-                "rules:\n"
-                "  - {rule: costs, label: 医疗费, category: health, message: m, unknown: 'false',\n"
-                "     when: 'bill.count() > 0', score: 'bill.count()'}\n")}};
+    static const char rules[] =
+        "categories: {health: {label: 因病}}\n"
+        "levels: {yellow: {label: 黄色, enter: 4, leave: 4}}\n"
+        "rules:\n"
+        "  - {rule: costs, label: 医疗费, category: health, message: m, unknown: 'false',\n"
+        "     when: 'bill.count() > 0', score: 'bill.count()'}\n"
+        "  - {rule: large, label: 大额, category: health, message: m, score: 0,\n"
+        "     when: 'bill.within(days(2)).sum(paid) > 90',\n"
+        "     clear: 'bill.within(days(2)).sum(paid) < 50'}\n";
+    const struct rule_file files[] = {{"schema.yaml", sw_str(schema_text)},
+                                      {"rules.yaml", sw_str(rules)}};
+    const char *const small = "\"paid\":1";
+    const char *const first = "household/H0";
+    const char *const second = "household/H1";
     struct county c;
     size_t n;
 
     county_open(&c, must_build_rules(files, SW_COUNTOF(files)));
     tick(&c, sw_day_of(2025, 6, 1));
     send_event(&c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
-    send_event(&c, "registry.household", "household/H0", "\"area\":\"610999000000\"");
-    ok_named(saved_points(&c, "\"paid\":1") == 0, "a hit below any level is saved without points");
-    ok_named(saved_points(&c, "\"paid\":2") == -1, "and not again when only they move");
+    send_event(&c, "registry.household", first, "\"area\":\"610999000000\"");
+    send_event(&c, "registry.household", second, "\"area\":\"610999000000\"");
+    ok_named(saved_points(&c, first, small) == 0, "a hit below any level is saved without points");
+    ok_named(saved_points(&c, first, small) == -1, "and not again when only they move");
     sw_hits(c.e, 0, &n)->score = 0;
     sw_households_due(c.e);
     pass_to(&c, c.now);
     ok_named(sw_score(c.e, 0) == 2, "the evaluation after a start computes them again");
-    saved_points(&c, "\"paid\":3");
-    ok_named(saved_points(&c, "\"paid\":4") == 4, "they are saved once there is a level");
-    ok_named(saved_points(&c, "\"paid\":5") == 5, "and then whenever they move");
+    saved_points(&c, first, small);
+    ok_named(saved_points(&c, first, small) == 4, "they are saved once there is a level");
+    ok_named(saved_points(&c, first, small) == 5, "and then whenever they move");
+
+    saved_points(&c, second, "\"paid\":100");
+    pass_to_date(&c, "2025-06-09");
+    ok_named(saved_points(&c, second, small) == 2, "so they are beside a hit that could resume");
     county_close(&c);
 }
 

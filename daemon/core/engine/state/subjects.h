@@ -79,7 +79,7 @@ struct sw_hit {
     uint8_t state;
     uint8_t task;  /* the state of the task that the rule has created, an enum sw_hit_task */
     bool is_named; /* True if a message has named this rule as a reason for the alert. */
-    /* True if the next evaluation computes the points anew, so that they need not be saved. */
+    /* True if the next evaluation computes the points again, so that they need not be saved. */
     bool is_recomputed;
     /* A sequence number that keeps a subject's hits in order of creation when they are loaded. */
     uint32_t n;
