@@ -49,9 +49,8 @@ void sw_buf_char(struct sw_buf *b, char c)
 
 void sw_buf_int(struct sw_buf *b, int64_t i)
 {
-    char text[SW_INT_SIZE];
-
-    sw_buf_put(b, text, sw_int_format(i, text));
+    sw_buf_reserve(b, SW_INT_SIZE);
+    b->n += sw_int_format(i, b->p + b->n);
 }
 
 void sw_buf_vprintf(struct sw_buf *b, const char *fmt, va_list ap)

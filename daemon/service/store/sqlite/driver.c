@@ -74,7 +74,7 @@ static void convert(sqlite3_context *call, int n, sqlite3_value **arg, bool seal
     char digits[SW_INT_SIZE];
     struct sw_str row = SW_STR("");
     struct sw_str value;
-    struct sw_err err;
+    struct sw_err err = {.code = SW_OK};
     enum sw_code rc;
 
     if (sqlite3_value_type(arg[1]) == SQLITE_NULL || (n == 2 && sqlite3_value_bytes(arg[1]) == 0)) {
