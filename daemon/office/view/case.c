@@ -216,7 +216,7 @@ struct turns {
     bool is_ranked;
     struct turn *turn;
     struct sw_import_times retracted; /* of the filter "retracted", once a case has needed it */
-    /* whether the filter "search" finds each household; NULL until a case has needed it */
+    /* by household index, whether it matches the filter "search"; NULL until first used */
     bool *is_found;
 };
 

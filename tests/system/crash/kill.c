@@ -301,7 +301,7 @@ static void forget_answers(void)
 /* ---- checking the results ----------------------------------------------------------------- */
 
 /* Implements the SQL function keyless(TEXT). It removes the keyed part of every pseudonym, since
- * each run has a key of its own, and the minutes of a time, since each takes its own time. */
+ * each run has a key of its own, and the minutes of any time of day, since runs differ in speed. */
 static void keyless(sqlite3_context *call, int n, sqlite3_value **arg)
 {
     enum { HASH = 24 };

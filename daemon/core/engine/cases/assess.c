@@ -66,7 +66,9 @@ void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
     } else if (sw_evaluate_subject(e, subject, why, &now)) {
         now.event = why->event;
         sw_case_follow(e, subject, &now);
-        /* A household without members keeps a returned cause only if its case has returned too. */
+        /* A retraction can make a rule hold again for a household whose members are all gone, so
+         * that a wrongly closed case can reopen. If none has, evaluate the household once more,
+         * which turns that hit off again. */
         if (why->removal == REMOVAL_RETRACTED && now.gained_cause &&
             sw_subject_has_ended(e, subject) && sw_open_case(e, subject) == SW_NONE)
             sw_set_due(e, subject, e->today);

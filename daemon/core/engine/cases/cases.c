@@ -103,7 +103,9 @@ static void reopen_for_alert(struct sw_engine *e, uint32_t index, const struct s
         return;
     }
     sw_case_edit(e, index)->state = e->rules->workflow->start;
-    /* A new visit may be due on the same day as the old one, but not after a change of holidays. */
+    /* Drop the new visit that reopening has added, so that the old visit always takes its place.
+     * Both may be due on the same day now, but the new one would be due later if the calendar of
+     * holidays changed. */
     sw_visits_end(e, index);
     sw_duties_join(e, index, &before);
     if (level < sw_case_level(sw_case_at(e, index)))

@@ -210,7 +210,8 @@ static void put_household_words(const struct sw_ruleset *rs, const struct sw_rul
     sw_jw_end(w);
 }
 
-/* Writes the member "value" if the parameter has only one, which steps then need not repeat. */
+/* Writes a parameter's value into the legend, as the JSON member "value", unless the parameter has
+ * different values for different dates. Steps can then leave the parameter out. */
 static void put_only_value(const struct sw_ruleset *rs, const struct sw_param *param,
                            struct sw_jw *w)
 {

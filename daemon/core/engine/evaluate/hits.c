@@ -75,7 +75,8 @@ static void set_score(struct evaluation *j, struct sw_hit *hit)
     if (v.kind != SW_KDOUBLE && v.kind != SW_KINT)
         return;
     hit->score = v.kind == SW_KDOUBLE ? v.d : (double)v.i;
-    /* With `keep`, or with a condition that may become unknown, a hit can retain old points. */
+    /* A hit stays on with its last points during the rule's `keep` days, or while its condition is
+     * unknown. The points of such a rule cannot always be computed again, so they must be saved. */
     hit->is_recomputed = r->keep == 0 && r->unknown != SW_UNKNOWN_TASK;
 }
 

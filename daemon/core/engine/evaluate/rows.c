@@ -151,9 +151,10 @@ void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_st
         sw_fx_persisted(e, TABLE_HIT, true, key, SW_COUNTOF(key));
 }
 
-/* Checks whether no decision compares a household's next points with its present ones. A level or
- * an open case asks whether costs have grown, and so does an answer that the household can cope.
- * A hit that its `clear` condition has ended resumes if a retraction brings points back. */
+/* Checks whether a household's present points can be forgotten without changing a decision. They
+ * are needed to measure growth if it has a level or an open case, or if informants have said that
+ * it can cope. They are also needed if a rule with a `clear` condition has ended, because that rule
+ * holds again when a retraction raises the points (see resumes() in hits.c). */
 static bool is_untroubled(const struct sw_engine *e, const struct sw_subject *st, uint32_t subject)
 {
     for (const struct sw_hit *h = st->hits; h < SW_ARRAY_END(st->hits, st->n_hits); h++) {
