@@ -52,10 +52,10 @@ clean_up() {
     find "$work" -name shouwang.yaml -exec sed -i '/^control:/d; /^inbox:/d' {} +
     rm -rf "$short"
 }
-trap clean_up EXIT
+. "$top/tests/system/e2e/wait.sh"
+at_exit clean_up
 trap 'exit 130' INT TERM
 
-. "$top/tests/system/e2e/wait.sh"
 . "$top/tests/system/e2e/pages.sh"
 
 ln -s "$build/tests/system/e2e/clock.so" "$short"

@@ -35,7 +35,7 @@ finish() {
     rm -rf "$work"
     exit $((failed || status))
 }
-trap finish EXIT
+at_exit finish
 trap 'exit 1' INT TERM
 
 ok() { # ok STATUS NAME

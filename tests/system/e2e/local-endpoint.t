@@ -8,7 +8,7 @@ group=$(id -Gn | tr ' ' '\n' | tail -1)
 write_config
 small_county
 sockets=$(mktemp -d) && chmod 755 "$sockets"
-trap 'rm -rf "$sockets"; finish' EXIT
+at_exit '(status=$?; rm -rf "$sockets"; exit $status); finish'
 listen() { # listen ADDRESS GROUP
     sed -i "s#^intake:.*#intake: {router: [\"$1\"], group: $2}#" "$SHOUWANG_CONFIG"
 }

@@ -1,4 +1,4 @@
-# wait.sh - waiting for conditions, for lib.sh, kannel.sh and demo.sh (bash).
+# wait.sh - waiting for conditions and cleaning up, for lib.sh, kannel.sh and demo.sh (bash).
 
 # The one timeout of all tests, in seconds. Only a failing test ever waits this long.
 patience=${TEST_TIMEOUT:-120}
@@ -21,3 +21,7 @@ eventually() {
 
 # has_ended PID: a zombie counts as ended, since it stays for ever if no init reaps orphans.
 has_ended() { [ ! -e "/proc/$1" ] || grep -qs '^State:.*Z' "/proc/$1/status"; }
+
+# at_exit COMMAND: runs the command when this shell ends. A plain EXIT trap would also run in a
+# background job that is killed just after the fork, before bash has reset the job's traps.
+at_exit() { trap "case \$BASHPID in $BASHPID) $1 ;; esac" EXIT; }
