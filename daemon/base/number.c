@@ -168,6 +168,11 @@ bool sw_double_parse(struct sw_str s, double *out)
     return true;
 }
 
+double sw_hundredths(double d)
+{
+    return isfinite(d * 100) ? round(d * 100) / 100 : d;
+}
+
 char *sw_double_format(double d, char out[SW_DOUBLE_SIZE])
 {
     if (isnan(d))
@@ -176,7 +181,7 @@ char *sw_double_format(double d, char out[SW_DOUBLE_SIZE])
         return strcpy(out, d < 0 ? "-Infinity" : "Infinity");
     if (d == 0)
         return strcpy(out, signbit(d) ? "-0" : "0");
-    if (fabs(d) < 1e12 && round(d * 100) / 100 == d) /* as scores and most parameters are */
+    if (fabs(d) < 1e12 && sw_hundredths(d) == d) /* as scores and most parameters are */
         return sw_fen_format(llround(d * 100), out);
     for (int precision = 15; precision <= 17; precision++) {
         snprintf(out, SW_DOUBLE_SIZE, "%.*g", precision, d);

@@ -43,6 +43,8 @@ bool sw_version_is_later(const char *version, const char *than);
 /* Parses all of `s` as a JSON number, so a leading '+' is rejected. Returns false if the text is
  * malformed or the value is not finite. */
 bool sw_double_parse(struct sw_str s, double *out);
+/* Rounds a number to two decimals. Returns it unchanged if it is too large for that, or NaN. */
+double sw_hundredths(double d);
 #define SW_DOUBLE_SIZE 32
 /* Writes the shortest text that parses back to the same double, such as "0.1", "1e+30" or "10", and
  * returns `out`. Special values are written as "NaN", "Infinity" and "-Infinity". */

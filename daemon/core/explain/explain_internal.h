@@ -3,9 +3,9 @@
 #ifndef EXPLAIN_EXPLAIN_INTERNAL_H
 #define EXPLAIN_EXPLAIN_INTERNAL_H
 
+#include "base/number.h"
 #include "core/engine/cases/cases.h"
 #include "core/result/result.h"
-#include <math.h>
 
 enum { AHEAD_DAYS = 3 * 366 };
 
@@ -58,12 +58,6 @@ extern const struct sw_result_type sw_rule_category_type, sw_explained_rule_type
 
 /* Gives the result into which a struct sw_page is written. */
 #define RESULT_OF(p) (&(const struct sw_result){&(p)->w, (p)->view->rules, (p)->view, NULL})
-
-/* Rounds a number to two decimals. */
-static inline double sw_hundredths(double d)
-{
-    return isfinite(d * 100) ? round(d * 100) / 100 : d;
-}
 
 /* Checks whether the rule applies to the subject and was asked for. */
 static inline bool sw_is_explained(const struct sw_page *p, uint32_t rule)

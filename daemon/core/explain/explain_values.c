@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "core/engine/evaluate/evidence.h"
 #include "explain_internal.h"
+#include <math.h>
 
 /* ---- values ------------------------------------------------------------------------------- */
 

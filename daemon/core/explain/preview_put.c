@@ -4,7 +4,6 @@
  * messages. */
 #include "core/engine/cases/routine.h"
 #include "preview_internal.h"
-#include <math.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -327,18 +326,13 @@ static void put_marked(const struct comparison *c, bool (*is)(uint8_t mark))
     }
 }
 
-static double rounded_score(const struct sw_engine *e, uint32_t subject)
-{
-    return round(sw_score(e, subject) * 100) / 100;
-}
-
 #define AFFECTED(FIELD, FIELD_IF)                                                                  \
     FIELD_IF(!sw_is_area(subject), "household", HOUSEHOLD, subject, "户编号", "HOUSEHOLD")         \
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
     FIELD("level_before", LEVEL, e->rules->level[level_before(c, subject)].name, "现在", "NOW")    \
-    FIELD("score_before", NUMBER, rounded_score(c->from, subject), "分数", "SCORE")                \
+    FIELD("score_before", NUMBER, sw_score(c->from, subject), "分数", "SCORE")                     \
     FIELD("level", LEVEL, after->name, "改后", "THEN")                                             \
-    FIELD("score", NUMBER, rounded_score(e, subject), "分数", "SCORE")                             \
+    FIELD("score", NUMBER, sw_score(e, subject), "分数", "SCORE")                                  \
     FIELD_IF(falls(c, subject), "falls_on", DATE,                                                  \
              sw_subject_of(e, subject)->low_since + after->hold, "降级日期", "FALLS ON",           \
              .is_rare = true)                                                                      \

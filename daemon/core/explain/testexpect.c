@@ -129,7 +129,7 @@ static void unmet(struct target *l, const struct sw_yaml *at, const char *fmt, .
 
 static const char *points_text(double points, char out[SW_DOUBLE_SIZE])
 {
-    return sw_double_format(round(points * 100) / 100, out);
+    return sw_double_format(sw_hundredths(points), out);
 }
 
 static void describe_hits(const struct target *l, struct sw_buf *out)

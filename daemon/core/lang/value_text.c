@@ -14,7 +14,7 @@ enum { LONGEST = 64 * 1024 };
 static void put_rounded(double d, struct sw_buf *out)
 {
     char text[SW_SHORTEST_SIZE];
-    double rounded = round(d * 100) / 100;
+    double rounded = sw_hundredths(d);
 
     if (!(fabs(d) < 1e15))
         rounded = d;

@@ -8,10 +8,10 @@
  * When only the points move, there is no step. Only the score is stored, in a table of its own,
  * and the causes are put into words when they are shown. */
 #include "base/crypt.h"
+#include "base/number.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/state/work.h"
-#include <math.h>
 #include <shouwang/base/mem.h>
 
 /* ---- numbers ------------------------------------------------------------------------------ */
@@ -208,7 +208,7 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
         sw_jw_member(&w, "rule", r->name);
         sw_jw_member(&w, "label", r->label);
         sw_jw_key(&w, "points");
-        sw_jw_double(&w, round(hits[i].score * 100) / 100);
+        sw_jw_double(&w, sw_hundredths(hits[i].score));
         sw_jw_member(&w, "text", v.kind == SW_KSTRING ? sw_value_text(v) : r->label);
         if (r->list != NULL) {
             put_listed(e, subject, hits[i].rule, &w);

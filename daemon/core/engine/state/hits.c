@@ -1,7 +1,7 @@
 /* hits.c - finds and adds the hits of a subject, and computes from them its score and the rule to
  * name in a message. Most subjects have no hits. */
+#include "base/number.h"
 #include "core/engine/state/persist.h"
-#include <math.h>
 #include <shouwang/base/mem.h>
 
 struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
@@ -37,7 +37,7 @@ double sw_score_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, 
     }
     for (size_t c = 0; c < rs->n_categories; c++)
         total += sum[c] < rs->category[c].cap ? sum[c] : rs->category[c].cap;
-    return round(total * 100) / 100;
+    return sw_hundredths(total);
 }
 
 double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day)
