@@ -45,6 +45,13 @@ struct sw_evaluator {
     uint64_t evaluations, rule_errors;
 };
 
+/* Checks whether a subject has a level or an open case. Only then are its points kept in order to
+ * measure their growth, both when a rule ends (hits.c) and in the database (rows.c). */
+static inline bool sw_has_level_or_case(const struct sw_subject *st)
+{
+    return st->level > 0 || st->has_open_case;
+}
+
 /* Saves or loads the shadow ruleset with its hits and levels. */
 void sw_shadow_walk(struct sw_walk *w, struct sw_engine *e);
 

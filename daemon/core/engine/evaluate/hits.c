@@ -175,7 +175,7 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     /* A retraction leaves the day on which the cause last ended, if it has held before. */
     if (gone != REMOVAL_RETRACTED)
         hit->ended = counted && gone == REMOVAL_NONE ? j->e->today : 0;
-    if (!counted || gone != REMOVAL_NONE || (st->level == 0 && !st->has_open_case))
+    if (!counted || gone != REMOVAL_NONE || !sw_has_level_or_case(st))
         hit->score = 0;
     if (gone != REMOVAL_NONE || hit->noted == SW_DAY_NEVER)
         /* The hit was retracted, or a supervisor discarded its alert. Forget that people were

@@ -157,13 +157,15 @@ void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_st
  * holds again when a retraction raises the points (see resumes() in hits.c). */
 static bool is_untroubled(const struct sw_engine *e, const struct sw_subject *st, uint32_t subject)
 {
+    if (sw_is_area(subject) || e->ctx.is_shadow || sw_has_level_or_case(st) ||
+        st->coping_since != SW_DAY_NEVER)
+        return false;
     for (const struct sw_hit *h = st->hits; h < SW_ARRAY_END(st->hits, st->n_hits); h++) {
         if (h->state == HIT_OFF && h->since != 0 && h->rule < e->rules->n_rules &&
             e->rules->rule[h->rule].clear != NULL)
             return false;
     }
-    return !sw_is_area(subject) && !e->ctx.is_shadow && st->level == 0 && !st->has_open_case &&
-           st->coping_since == SW_DAY_NEVER;
+    return true;
 }
 
 /* Returns a hit as it is saved. Nearly every bill moves the points of a household that is in no
