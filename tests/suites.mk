@@ -16,16 +16,21 @@ units := $(unit_prog) tests/fuzz/corpus.t tests/system/contract/names.t
 suite_all := $(scripts) $(units) $(simulation) $(sequences) $(scenarios)
 
 # `make test` has six minutes, so it leaves these to `make test-long` and to CI.
-long_e2e := audit authors backtest benefit-periods details entry-safeguards erase exit-report feed-quality feeds \
-            first-report form-truth free-text handbook help inbox install installed key \
-            list-parts login-clock login-nuisance lost-hours manual new-benefit notified outdated-sources \
-            pasted problems record recovery referrals refused-rows releases roles route \
-            changing-rows schema settings sizes survey survey-backfill tokens trial typed-number \
-            upgrade-reevaluates upgrade-rules upload-preview vendors versions visit-answers \
-            visit-facts visit-routes worth
-long_crash := disk emergency endpoints fatal kill
-long_unit := engine_arrival_order engine_explain engine_notices engine_rule_pruning \
-             engine_ruletests record restart_from_store rule_rollback store_faults \
+long_e2e := apply audit authors backtest backup benefit-periods changing-rows check-all clock \
+            colleague county-files details entry-safeguards erase exit-report exports feed-quality \
+            feeds first-report form-truth free-text gaps golive handbook help household-work inbox \
+            install installed irreversible key links list-parts lists login-clock login-limits \
+            login-nuisance lost-hours manual month-end new-benefit notified offices \
+            outdated-sources pasted preview problems record recovery referrals refused-rows \
+            register releases report resend-after-restore retention roles roll route \
+            rules-end-cases rules-interrupted schema sessions settings setup sizes sms-templates \
+            standby storms-and-silences subscribe survey survey-backfill tables thief tokens totp \
+            trial typed-number upgrade-reevaluates upgrade-rules upload-preview vendors versions \
+            visit-answers visit-budget visit-facts visit-routes workbooks worth
+long_crash := disk emergency endpoints fatal kill kill-shipped-rules
+long_unit := engine_arrival_order engine_deadlines engine_explain engine_notices \
+             engine_rule_pruning engine_ruletests mutants record restart_from_store retention \
+             rule_rollback rules_compare store_commit store_encryption store_faults \
              store_migration year
 suite_long := $(long_e2e:%=tests/system/e2e/%.t) $(long_crash:%=tests/system/crash/%.t) \
               $(long_unit:%=$(B)/tests/unit/%) tests/scenario/clues.scn
@@ -54,8 +59,8 @@ suite_documents = $(filter-out $(suite_rest),$(shell grep -l '$(document_path)' 
 suite_input = $(filter-out $(suite_rest) $(suite_documents),$(scripts))
 
 # CI runs a long test once: under ASan, or else in this suite. Those run in both that do less under
-# ASan: a scenario has no restarts, and engine_ruletests makes fewer trials (TAP_SLOW).
-suite_plain := $(filter $(suite_rest) %.scn %/engine_ruletests,$(suite_long))
+# ASan: a scenario has no restarts, and two unit tests make fewer trials (TAP_SLOW).
+suite_plain := $(filter $(suite_rest) %.scn %/engine_ruletests %/mutants,$(suite_long))
 
 # The tests that draw their inputs from $SEED. `make check-all` gives them a new one.
 suite_random = $(sort $(wildcard tests/system/crash/*.t) $(shell grep -lw SEED tests/system/e2e/*.t) \
