@@ -22,20 +22,29 @@ fire() { # opens one more red case
 kill_child() { kill -KILL "$child" && wait_for has_ended "$child"; }
 fire_meanwhile() { fire && kill -CONT "$child"; }
 paused_child() { grep -ls "^PPid:.$daemon_pid\$" /proc/[0-9]*/status | xargs -r grep -ls '^State:.T' | cut -d/ -f3 | head -1; }
+activations() { db "select count(*) from activation"; }
+decisions() { grep -E 'component=rules msg="(active|held)' "$work/daemon.log"; }
 
 # reload ACTION [ARG…]: reloads the rules, and runs ACTION whenever a $child has paused. Sets $output,
 # and sets $result to the exit status and the number of new activations.
 reload() {
-    local before=$(db "select count(*) from activation") client
+    local before=$(activations) decided=$(decisions | wc -l) client status
     touch "$work/pause"
     run "$build/shouwang" rules reload "${@:2}" >"$work/reload.log" 2>&1 &
     client=$!
     pids="$pids $client"
-    has_paused_or_ended() { child=$(paused_child) && [ -n "$child" ] || has_ended $client; }
+    # On a slow machine the client gives up after 25 seconds, and only the log tells the decision.
+    gave_up() { grep -q 'still trying' "$work/reload.log"; }
+    is_over() { has_ended $client && { ! gave_up || [ "$(decisions | wc -l)" -gt "$decided" ]; }; }
+    has_paused_or_ended() { child=$(paused_child) && [ -n "$child" ] || is_over; }
     while wait_for has_paused_or_ended || exit; [ -n "$child" ]; do "$1" || exit; done
     wait $client
-    result="$? $(($(db "select count(*) from activation") - before))"
-    output=$(<"$work/reload.log")
+    status=$? output=$(<"$work/reload.log")
+    if gave_up; then
+        output=$(decisions | tail -n +$((decided + 1)))
+        [[ $output = *'msg="active"'* ]] && wait_for prints $((before + 1)) activations || status=1
+    fi
+    result="$status $(($(activations) - before))"
     rm "$work/pause"
 }
 release=(--release --by 李主任 --reason 试)
