@@ -32,6 +32,24 @@ static bool predates_retracted_causes(const struct sw_engine *e, uint32_t subjec
            sw_local_day(e, visit->raised) < first_wrong;
 }
 
+/* Returns the highest level that the subject has had since a visit arose, without retracted data.
+ */
+static uint8_t level_since_visit(const struct sw_engine *e, const struct sw_case *c,
+                                 const struct sw_duty *visit)
+{
+    return sw_level_since(e, c->subject, sw_local_day(e, visit->raised));
+}
+
+/* Checks whether a serious cause calls for the visit even without the retracted data, and the visit
+ * has a higher level than that data gave. It then has that level for another reason, such as a
+ * merge with a red household. */
+static bool outranks_retracted_causes(const struct sw_engine *e, const struct sw_case *c,
+                                      const struct sw_duty *visit, const struct sw_evaluation *f)
+{
+    return f->removal == REMOVAL_RETRACTED && visit->level > f->level_before &&
+           sw_level_is_serious(e, level_since_visit(e, c, visit));
+}
+
 /* Returns the highest level that the case would have reached if the retracted event had never
  * arrived, or 0 if there would have been no case. While informants are being asked, returns the
  * case's current level. */
@@ -125,12 +143,13 @@ static bool calm(struct sw_engine *e, uint32_t index, uint8_t level)
     return true;
 }
 
-/* Checks whether a visit is owed for a level that the subject has had without the retracted data.
- */
-static bool has_founded_visit(const struct sw_engine *e, const struct sw_case *c)
+/* Checks whether a visit is owed even without the retracted data. */
+static bool has_founded_visit(const struct sw_engine *e, const struct sw_case *c,
+                              const struct sw_evaluation *f)
 {
     for (const struct sw_duty *d = &c->duty[DUTY_YELLOW]; d < c->duty + DUTY_KINDS; d++) {
-        if (d->raised != 0 && sw_level_since(e, c->subject, sw_local_day(e, d->raised)) >= d->level)
+        if (d->raised != 0 &&
+            (level_since_visit(e, c, d) >= d->level || outranks_retracted_causes(e, c, d, f)))
             return true;
     }
     return false;
@@ -149,11 +168,11 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, const struct sw_evalua
         level = c->alerted_level;
     for (const struct sw_duty *d = &c->duty[DUTY_ORANGE]; d < c->duty + DUTY_KINDS; d++) {
         if (f->removal == REMOVAL_RETRACTED && d->level > level &&
-            predates_retracted_causes(e, c->subject, d))
+            (predates_retracted_causes(e, c->subject, d) || outranks_retracted_causes(e, c, d, f)))
             level = d->level;
     }
     sw_step_by(e, index, steps[f->removal].step, SW_STR("engine"), sw_str(steps[f->removal].text));
-    if (!sw_level_is_serious(e, c->level) && !has_founded_visit(e, c))
+    if (!sw_level_is_serious(e, c->level) && !has_founded_visit(e, c, f))
         sw_new_alert_end(e, index);
     if (!ends || level > 0) {
         if (!calm(e, index, level) && !was_unanswered)
