@@ -194,8 +194,8 @@ bool expect_register(struct play *p, struct sw_str *word, size_t n)
 bool expect_to_enter(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
-    const struct sw_json *rows =
-        read_listing(&sw_to_enter_resource, sw_service_engine(p->service), "{}", &arena);
+    const struct sw_engine *e = sw_service_engine(p->service);
+    const struct sw_json *rows = read_listing(&sw_to_enter_resource, e, "{}", &arena);
     bool is_same = true;
     size_t i = 2;
 
@@ -207,7 +207,7 @@ bool expect_to_enter(struct play *p, struct sw_str *word, size_t n)
         for (const struct sw_json *c = sw_json_first(row, "cells_to_enter"); c != NULL; c = c->next)
             got =
                 sw_arena_printf(&arena, "%s %.*s=%.*s", got.p, SW_STR_ARG(sw_json_text(c, "label")),
-                                SW_STR_ARG(sw_json_text(c, "registered_value")));
+                                SW_STR_ARG(sw_revealed(e, sw_json_text(c, "registered_value"))));
         if (i >= n || !sw_str_eq(got, word[i])) {
             note("got \"%s\"", got.p);
             is_same = false;

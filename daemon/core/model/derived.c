@@ -121,6 +121,7 @@ static void settle_person(struct sw_registry_change *c, uint32_t person)
 
     if (c->schema->persons == NULL ||
         (idno != SW_NONE && p->idno != SW_NONE &&
+         !sw_is_listed_idno(c->r, p, sw_change_text(c, idno)) &&
          !sw_str_eq(sw_change_text(c, idno), sw_intern_text(&c->r->idno, p->idno))))
         return;
     sw_history_stated(&c->r->household[p->household].history, c->schema->persons,

@@ -83,6 +83,11 @@ void sw_person_set_idno(struct sw_registry *r, uint32_t person, uint32_t idno)
     *link = person;
 }
 
+bool sw_is_listed_idno(const struct sw_registry *r, const struct sw_person *p, struct sw_str token)
+{
+    return p->listed_idno != SW_NONE && sw_str_eq(token, sw_intern_text(&r->idno, p->listed_idno));
+}
+
 void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token)
 {
     struct sw_registry *r = c->r;
@@ -91,9 +96,13 @@ void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct
                     (c->event.day == p->idno_since && c->event.moment < p->idno_moment);
     uint32_t idno = number_of(r, token);
 
-    if (is_older && p->idno != SW_NONE)
+    if (c->event.is_imported && idno == p->listed_idno && idno != p->idno)
         return;
-    p->idno_since = c->event.day;
-    p->idno_moment = c->event.moment;
-    sw_person_set_idno(r, person, idno);
+    if (!is_older || p->idno == SW_NONE) {
+        p->idno_since = c->event.day;
+        p->idno_moment = c->event.moment;
+        sw_person_set_idno(r, person, idno);
+    }
+    if (c->event.is_imported && idno == p->idno)
+        p->listed_idno = idno;
 }

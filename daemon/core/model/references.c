@@ -207,13 +207,27 @@ static bool resolve_household(struct rewrite *w)
     return true;
 }
 
+/* Returns the member of a household who was last imported with this identity number, or SW_NONE. */
+static uint32_t member_listed_as(const struct sw_registry *r, uint32_t household,
+                                 struct sw_str idno)
+{
+    uint32_t p = r->household[household].first_person;
+
+    while (p != SW_NONE && !sw_is_listed_idno(r, &r->person[p], idno))
+        p = r->person[p].next_in_household;
+    return p;
+}
+
 static bool resolve_person(struct rewrite *w)
 {
+    const struct sw_str idno = sw_json_text(w->data, "idno");
     uint32_t n;
-    uint32_t person = sw_registry_idno(w->r, sw_json_text(w->data, "idno"), &n);
+    uint32_t person = sw_registry_idno(w->r, idno, &n);
     uint32_t household = sw_registry_household(w->r, sw_json_text(w->data, "household"));
 
     if (n == 0 && household != SW_NONE)
+        person = member_listed_as(w->r, household, idno);
+    if (n == 0 && household != SW_NONE && person == SW_NONE)
         person = sw_local_member_called(w->r, household,
                                         sw_name_hash(w->r, sw_json_text(w->data, "name")));
     if (person != SW_NONE && sw_registry_person(w->r, w->id) == SW_NONE)

@@ -8,8 +8,8 @@
  *     cadre      the mobile number
  *     household  the attributes `personname` and `personarea`, in an assignment without `household`
  *                or SW_MEMBER_IDNOS, if its number is new and the county has numbered it itself
- *     person     `idno`, if the id in the subject is not registered; or the name within the
- *                household, if the person was added by hand without one
+ *     person     `idno`, if the id in the subject is not registered; or, within the household, the
+ *                number last imported, or the name if the person was added by hand without one
  *     @          in the id of a team or assignment: the id of its place or household
  *     N?PHONE    at the end of such an id, after a dash: the position that this cadre holds, or
  * else the first vacant one from N on

@@ -95,8 +95,10 @@ static inline struct sw_str sw_change_text(const struct sw_registry_change *c, u
 /* Stores the pseudonym of the identity number in the event's `idno` field in *token, or an empty
  * string if the field is absent. Returns SW_REFUSED_BAD_FIELD if the identity number is invalid. */
 enum sw_refusal sw_change_idno(struct sw_registry_change *c, struct sw_str *token);
+/* Checks whether `token` is the pseudonym of the number that an import last gave the person. */
+bool sw_is_listed_idno(const struct sw_registry *r, const struct sw_person *p, struct sw_str token);
 /* Sets the pseudonym of a person's identity number to `token`, unless a more recent event has
- * already set one. */
+ * already set one, or an import repeats a number that has been corrected since. */
 void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token);
 /* Gives a person the identity number with this id in sw_registry.idno, or none for SW_NONE. */
 void sw_person_set_idno(struct sw_registry *r, uint32_t person, uint32_t idno);

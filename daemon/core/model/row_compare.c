@@ -1,7 +1,8 @@
 /* row_compare.c - compares a row of an imported register or staff table with the registry.
  *
- * The facts of households and persons, a person's household, and whether an entry is listed are
- * compared with what was last imported. Everything else is compared with what is in force. */
+ * The facts of households and persons, a person's household and identity number, and whether an
+ * entry is listed are compared with what was last imported. Everything else is compared with what
+ * is in force. */
 #include "core/model/facts.h"
 #include "core/model/imported.h"
 #include "core/model/members.h"
@@ -253,6 +254,24 @@ static void compare_membership(const struct sw_registry_change *c, const struct 
         d->field[0] = SW_FIELD_NOTED;
 }
 
+/* Compares the identity number in a person's row with the one that was last imported. */
+static void compare_idno(const struct sw_registry_change *c, const struct sw_person *p,
+                         struct sw_row_change *d)
+{
+    const uint32_t i = index_of(d, "idno");
+    const bool is_as_listed = sw_is_listed_idno(c->r, p, sw_change_text(c, i));
+
+    if (!sw_change_given(c, i))
+        return;
+    d->before[i] = text_value(&c->r->idno, p->idno);
+    if (sw_is_same_fact(d->before[i], d->after[i]))
+        d->field[i] = c->event.is_imported && !is_as_listed ? SW_FIELD_NOTED : SW_FIELD_SAME;
+    else if (c->event.is_imported && is_as_listed)
+        d->field[i] = SW_FIELD_KEPT;
+    else if (p->idno == SW_NONE || sw_change_stamp(c) >= sw_stamp(p->idno_since, p->idno_moment))
+        d->field[i] = SW_FIELD_CHANGED;
+}
+
 static void compare_person(const struct sw_registry_change *c, struct sw_row_change *d)
 {
     const struct sw_registry *r = c->r;
@@ -267,8 +286,7 @@ static void compare_person(const struct sw_registry_change *c, struct sw_row_cha
     if (name != 0 && name != p->name &&
         (p->name == 0 || at >= sw_stamp(p->name_since, p->name_moment)))
         compare_field(d, "name", text_value(&r->texts, p->shown));
-    if (p->idno == SW_NONE || at >= sw_stamp(p->idno_since, p->idno_moment))
-        compare_given(d, "idno", text_value(&r->idno, p->idno));
+    compare_idno(c, p, d);
     if (index_of(d, "birth") >= sw_person_fact_count(c->schema) &&
         (p->birth == SW_DAY_NEVER || at >= sw_stamp(p->birth_since, p->birth_moment)))
         compare_given(d, "birth", date_value(p->birth));

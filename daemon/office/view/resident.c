@@ -23,6 +23,11 @@ static struct sw_str area_above(const struct sw_registry *r, uint32_t area, int 
     return area == SW_NONE ? SW_STR("") : sw_area_name(r, area);
 }
 
+static struct sw_str idno_text(const struct sw_registry *r, uint32_t idno)
+{
+    return idno == SW_NONE ? SW_STR("") : sw_intern_text(&r->idno, idno);
+}
+
 /* Stores a fact in *v, and checks whether it is known and of this kind. */
 static bool has(const struct sw_facts *all, const char *name, int kind, struct sw_value *v)
 {
@@ -152,7 +157,7 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     FIELD("户编号", OBJECT(id_type), put_id(out, sw_household_number(r, h)), "户编号", "户编号")   \
     IF_ANY(FIELD_IF, "人编号", !sw_str_eq(id, idno), OBJECT(id_type), put_id(out, id))             \
     ALWAYS(FIELD, "姓名", row->name)                                                               \
-    ALWAYS(FIELD, "证件号码", idno)                                                                \
+    ALWAYS(FIELD, "证件号码", row->has_listed_idno ? listed : idno)                                \
     IF_ANY(FIELD_IF, "人数", has(&family, "members_n", SW_KINT, &v), INTEGER, v.i)                 \
     ALWAYS(FIELD, "与户主关系", p == NULL ? SW_STR("户主") : text_of(e, &own, "relation"))         \
     TEXT_IF_ANY(FIELD_IF, "性别", text_of(e, &own, "sex"))                                         \
@@ -204,8 +209,8 @@ void sw_national_row_put(const struct sw_result *out, const struct sw_national_r
     const uint32_t h = row->household;
     const struct sw_person *p = row->person == SW_NONE ? NULL : &r->person[row->person];
     struct sw_str id = p == NULL ? SW_STR("") : sw_intern_text(&r->person_id, row->person);
-    struct sw_str idno =
-        p == NULL || p->idno == SW_NONE ? SW_STR("") : sw_intern_text(&r->idno, p->idno);
+    struct sw_str idno = p == NULL ? SW_STR("") : idno_text(r, p->idno);
+    struct sw_str listed = p == NULL ? SW_STR("") : idno_text(r, p->listed_idno);
     const struct sw_facts family = row->family, own = row->own;
     struct measures measures = {.out = out};
     const sw_time now = e->now / SW_SECOND * SW_SECOND;

@@ -9,7 +9,8 @@ struct sw_national_row {
     uint32_t household, area, person;
     struct sw_str name;
     struct sw_facts family, own;
-    bool has_measures; /* the row includes the household's measures of help */
+    bool has_measures;    /* the row includes the household's measures of help */
+    bool has_listed_idno; /* the row has the imported identity number, and not the one in force */
 };
 
 /* Writes the row into the open object, with the columns' titles as keys. */

@@ -222,7 +222,10 @@ static void offer_person(struct sw_listing *l, uint32_t person, uint32_t positio
         it.imported.household = p->listed_in;
     if (sw_person_is_member(p))
         read_imported(e, p->household, person, &it.imported.own);
-    if (it.kind == NOTHING && facts_differ(&it.imported.own, &it.today.own) &&
+    it.imported.has_listed_idno =
+        it.kind != JOINED && sw_person_is_member(p) && p->listed_idno != p->idno;
+    if (it.kind == NOTHING &&
+        (it.imported.has_listed_idno || facts_differ(&it.imported.own, &it.today.own)) &&
         compare_cells(&l->out, &it, false) > 0)
         it.kind = CORRECTED;
     if (it.kind != NOTHING)

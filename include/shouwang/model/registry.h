@@ -99,7 +99,7 @@ struct sw_person {
     sw_day joined;      /* the day on which the person came from another household, or 0 */
     /* when the person died or left according to an event, from sw_stamp(); otherwise 0 */
     uint32_t left_at;
-    uint32_t pad;
+    uint32_t listed_idno; /* like `idno`, the number that an import last gave the person */
 };
 
 /* Checks whether a person still counts as a member of their household. */

@@ -76,6 +76,29 @@ END
 shouwang event import typed.csv 2>>import.log
 is "$(items household to-enter)" "" "the next national export ticks it all off"
 
+# The id of 李四 is his first identity number, and that of 唐有福 is a local one.
+local_id=$(items household list | jq -r '.household.id | select(startswith("LS"))')
+printf '%s\n' type,subject,household,idno registry.person,person/610999198001010018,000421,610999197001010013 \
+    "registry.person,person/$local_id,000423,610999195807070059" >events.csv
+shouwang event import events.csv 2>>import.log
+numbers() { items household to-enter | jq -r '.cells_to_enter[] | select(.label | test("号")) | .imported_value, .registered_value' | xargs; }
+corrections="610999198001010018 610999197001010013 610999197011080154 610999195807070059"
+is "$(numbers)" "$corrections" "corrected identity numbers have to be typed in"
+sed s/桥头/桥尾/ typed.csv >old-numbers.csv
+shouwang event import old-numbers.csv 2>>import.log
+is "$(numbers)" "$corrections" "an export with the old numbers does not bring them back"
+is "$(items household export | jq -r '.["姓名"]' | grep -c '李四\|唐有福')" 2 "and registers nobody twice"
+stop_daemon
+shouwang db verify --log >>import.log 2>&1
+ok $? "the log gives the same decisions"
+rm "$work/data/shouwang.snapshot"
+start_daemon || exit 1
+is "$(numbers)" "$corrections" "and the same list"
+is "$(db 'select body from event' | grep -raE "${corrections// /|}" - "$work/data")" "" "no number is stored in clear"
+sed 's/610999198001010018/610999197001010013/; s/610999197011080154/610999195807070059/' typed.csv >new-numbers.csv
+shouwang event import new-numbers.csv 2>>import.log
+is "$(items household to-enter)" "" "an export with the new numbers ticks them off"
+
 # The daemon prints a long roll in batches. Without the daemon, the tool prints it at once.
 {
     echo 县,乡,村,户编号,姓名,证件号码,与户主关系,家庭住址

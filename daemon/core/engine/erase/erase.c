@@ -19,19 +19,23 @@ static void add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
     sw_identifiers_add_id(x->identifiers, kind, id);
 }
 
-/* Adds a person's id and identity number to the identifiers to erase. An identity number that other
- * persons are registered with too is left out. */
+/* Adds a person's id and identity number to the identifiers to erase, and the imported number if
+ * that has been corrected. An identity number that belongs to other persons too is left out. */
 static void add_person(struct sw_erasure *x, uint32_t person)
 {
     const struct sw_registry *r = &x->e->registry;
     struct sw_str id = sw_intern_text(&r->person_id, person);
     uint32_t idno = r->person[person].idno;
+    uint32_t listed = r->person[person].listed_idno;
 
     add_id(x, SW_STR("person"), id);
     *SW_ADD(x->persons) = person;
     if (idno != SW_NONE && r->person_of_idno[idno] == person &&
         r->person[person].next_same_idno == SW_NONE)
         add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
+    if (listed != SW_NONE && r->person_of_idno[listed] == SW_NONE &&
+        sw_match_of_number(r, sw_intern_text(&r->idno, listed)) == NULL)
+        add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, listed));
     for (uint32_t i = 0; i < r->matches; i++) {
         if (sw_str_eq(sw_registry_text(r, r->match[i].person), id))
             *SW_ADD(x->matched) = r->match[i].identity_hash;

@@ -282,7 +282,7 @@ const forms = {
     <//>
   `,
   '成员信息、换户主': props => html`
-    <p class="dim">只写要改的。身份证号请同时在国家系统里改，“待录国家系统”不提醒这一项。</p>
+    <p class="dim">只写要改的。</p>
     <${Member} ...${props}>
       <${Identity} label="姓名" />
       <${Details} any="不改" />
