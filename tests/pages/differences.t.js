@@ -81,6 +81,17 @@ await test('a page of rejected events is dropped at once, and the refused rows s
   assert.deepEqual(complaints, []);
 });
 
+await test('a person on a list who matches nobody has the name and place that the file gives', async () => {
+  county.write('低保人员查询.csv', '乡镇,村,户主姓名,姓名,身份证号,低保证号\n大溪镇,石桥村,司马春,司马秋,610999196604120022,D1\n');
+  county.write('低保家庭查询.csv', '户主姓名,身份证号,低保证号\n上官冬,610999195807070059,D2\n');
+  county.write('低保名单.csv', '姓名,户主姓名,户主身份证号,低保证号\n诸葛小,诸葛夏,610999197011080154,D3\n');
+  for (const file of ['低保人员查询', '低保家庭查询', '低保名单']) await county.tool('event', 'import', `${county.work}/${file}.csv`);
+  await open('differences?kind=pending');
+  assert.match(await row('尾号0022').innerText(), /司马秋\s*大溪镇石桥村/);
+  assert.match(await row('尾号0059').innerText(), /上官冬/);
+  assert.match(await row('尾号0154').innerText(), /诸葛夏/);
+});
+
 await test('more than a hundred persons with large bills are all counted', async () => {
   await county.publish(...Array.from({ length: 101 }, (_, n) => ['medical.bill', `person/Q${n}`, { kind: 'inpatient', self_paid: 20000 }]));
   assert.equal(await countOf('large_bill'), 102);

@@ -436,19 +436,19 @@ static void put_who(const struct row *r, struct sw_jw *w)
     }
 }
 
-/* Returns a cell that describes the payer, short enough never to get its bill refused. */
-static struct sw_str payer_cell(struct table_sheet *t, size_t position)
+/* Returns a cell that describes the person, short enough never to get its row refused. */
+static struct sw_str person_cell(struct table_sheet *t, size_t position)
 {
     const struct sw_str cell = sw_cell_clean(table_at(&t->row, position));
 
     return table_is_blank(t->layout, &t->row_arena, cell) ? SW_STR("") : sw_utf8_cut(cell, 48);
 }
 
-static void put_payer(struct table_sheet *t, struct sw_jw *w)
+static void put_description(struct table_sheet *t, struct sw_jw *w)
 {
-    const struct sw_str name = payer_cell(t, t->payer.name);
-    const struct sw_str township = payer_cell(t, t->payer.township);
-    const struct sw_str village = payer_cell(t, t->payer.village);
+    const struct sw_str name = person_cell(t, t->person.name);
+    const struct sw_str township = person_cell(t, t->person.township);
+    const struct sw_str village = person_cell(t, t->person.village);
 
     sw_jw_flag(w, SW_BY_NUMBER, name.n > 0);
     if (name.n > 0)
@@ -472,7 +472,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
 
     sw_cloudevent_begin(&w, sw_str(r->id), source, r->l->stream->name, subject);
     put_who(r, &w);
-    put_payer(r->t, &w);
+    put_description(r->t, &w);
     sw_jw_flag(&w, SW_BY_NAMES, r->l->subject == SW_BY_AREA && sw_str_has(r->subject, "/"));
     sw_jw_member(&w, "time", sw_str(r->time));
     if (r->recorded[0] != '\0')

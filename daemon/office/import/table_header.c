@@ -253,17 +253,25 @@ static size_t find_column(struct table_sheet *t, const char *titles)
     return SIZE_MAX;
 }
 
-/* Finds the payer's columns by their usual titles, so that a clerk's own layout has them too. */
-static void find_payer(struct table_sheet *t)
+/* Finds the columns that describe a row's person by their usual titles, so that a clerk's own
+ * layout has them too. The head's name is taken if there is no other, or if the number is the
+ * head's. */
+static void find_person(struct table_sheet *t)
 {
     const struct sw_layout *l = t->layout;
+    size_t head;
 
-    t->payer.name = t->payer.township = t->payer.village = SIZE_MAX;
-    if (l->stream->large == 0 || l->subject != SW_BY_IDNO || l->who_column[SW_WHO_NAME] != SIZE_MAX)
+    t->person.name = t->person.township = t->person.village = SIZE_MAX;
+    if (l->kind != SW_LAYOUT_EVENTS || l->subject != SW_BY_IDNO ||
+        l->who_column[SW_WHO_NAME] != SIZE_MAX)
         return;
-    t->payer.name = find_column(t, " 姓名 人员姓名 患者姓名 参保人 参保人姓名 psn_name ");
-    t->payer.township = find_column(t, " 乡镇 乡 乡(镇) 乡镇(街道) 所在乡镇 所属乡镇 ");
-    t->payer.village = find_column(t, " 村 行政村 村名 村(社区) 所在村 所属村 户籍村 ");
+    head = find_column(t, " 户主姓名 ");
+    t->person.name = find_column(t, " 姓名 人员姓名 学生姓名 患者姓名 参保人 参保人姓名 psn_name ");
+    if (t->person.name == SIZE_MAX ||
+        (head != SIZE_MAX && find_column(t, " 户主身份证号 ") == t->cell[l->subject_column]))
+        t->person.name = head;
+    t->person.township = find_column(t, " 乡镇 乡 乡(镇) 乡镇(街道) 所在乡镇 所属乡镇 ");
+    t->person.village = find_column(t, " 村 行政村 村名 村(社区) 所在村 所属村 户籍村 ");
 }
 
 enum sw_code table_take_header(struct table_sheet *t, const struct table_match *m,
@@ -280,12 +288,12 @@ enum sw_code table_take_header(struct table_sheet *t, const struct table_match *
     t->head_to = m->to;
     memcpy(t->cell, m->cell, sizeof(t->cell));
     table_read_titles(t);
-    find_payer(t);
+    find_person(t);
     for (size_t i = 0; i < t->width; i++) {
         struct sw_str name = sw_layout_normalise(&t->row_arena, t->title[i]);
 
-        if (!is_read(m, i, l->n_columns) && !is_ignored(l, name) && i != t->payer.name &&
-            i != t->payer.township && i != t->payer.village)
+        if (!is_read(m, i, l->n_columns) && !is_ignored(l, name) && i != t->person.name &&
+            i != t->person.township && i != t->person.village)
             sw_buf_printf(&unused, "%s%.*s", unused.n == 0 ? "" : "、", SW_STR_ARG(name));
     }
     t->unused = sw_buf_move(&unused, &t->head_arena);

@@ -119,11 +119,11 @@ struct table_sheet {
     struct sw_str unused; /* titles of the columns that are neither read nor ignored */
     size_t key_cell;      /* position of the column SW_KEY_TITLE, or SIZE_MAX */
     size_t exported_cell; /* the same for SW_EXPORTED_TITLE */
-    /* In a table of bills whose layout has no `who:`, the positions of the columns that describe
-     * the payer, or SIZE_MAX. */
+    /* In a table of identity numbers whose layout has no `who:`, the positions of the columns that
+     * describe the person, or SIZE_MAX. */
     struct {
         size_t name, township, village;
-    } payer;
+    } person;
     bool is_rest, is_other_unit;
     sw_time as_of;          /* when the sheet was drawn up, or 0 if that is unknown */
     sw_time not_before;     /* the earliest that this can be; 0 unless the sheet has residents */
