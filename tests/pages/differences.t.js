@@ -92,6 +92,24 @@ await test('a person on a list who matches nobody has the name and place that th
   assert.match(await row('尾号0154').innerText(), /诸葛夏/);
 });
 
+await test('a row whose person has been added waits for approval, and is offered again if that is declined', async () => {
+  const button = () => row('欧阳小').getByRole('button', { name: '补登' });
+  await open('differences?kind=pending');
+  await button().click();
+  await page.getByLabel('所在村').waitFor();
+  await tap(page, '加入名册');
+  await sees(row('欧阳小'), '等另一位专干批准');
+  assert.equal(await button().count(), 0);
+  assert.equal(await row('司马秋').getByRole('button', { name: '补登' }).count(), 1);
+  await inspect(page, 'differences-held', [360, 1440]);
+  const review = county.sql("select max(number) from review_item where kind = 'effect' and state = 'waiting'");
+  await county.tool('review', 'decline', review, '--by', 'deputy', '--reason', '再问问');
+  await until('the button', async () => {
+    await open('differences?kind=pending');
+    return await button().count() === 1;
+  });
+});
+
 await test('more than a hundred persons with large bills are all counted', async () => {
   await county.publish(...Array.from({ length: 101 }, (_, n) => ['medical.bill', `person/Q${n}`, { kind: 'inpatient', self_paid: 20000 }]));
   assert.equal(await countOf('large_bill'), 102);

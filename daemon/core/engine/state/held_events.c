@@ -47,6 +47,24 @@ bool sw_subject_is_held(const struct sw_engine *e, struct sw_str subject)
     return false;
 }
 
+bool sw_idno_is_held(struct sw_engine *e, struct sw_str token)
+{
+    const struct sw_held_events *all = e->reviews->held;
+
+    for (uint32_t i = 0; i < all->open.n; i++) {
+        /* The person is the first event that a form holds. */
+        const struct sw_str body = sw_intern_text(&all->open.at[i].bodies, 0);
+        struct sw_envelope env;
+        struct sw_err err;
+
+        if (sw_text_has(body, token) &&
+            sw_envelope_read(&e->arena, body, &env, &err) == SW_ACCEPTED &&
+            sw_str_is(env.type, "registry.person"))
+            return true;
+    }
+    return false;
+}
+
 uint32_t sw_held_skipped(const struct sw_engine *e, const struct sw_review_item *item)
 {
     const struct sw_held_batch *batch = sw_held_of(e, item);
