@@ -110,6 +110,15 @@ await test('a row whose person has been added waits for approval, and is offered
   });
 });
 
+await test('a difference in 低保 says whom to ask', async () => {
+  await county.publish(['registry.household', 'household/H1030', { dibao: false }]);
+  county.write('低保名单-补报.csv', `姓名,身份证号,低保证号\n章三丰,${KNOWN},D4\n`);
+  await county.tool('event', 'import', `${county.work}/低保名单-补报.csv`);
+  await open('differences?kind=difference');
+  await sees(row('享受低保'), '请向民政局核实');
+  await inspect(page, 'differences-dibao', [360, 1440]);
+});
+
 await test('more than a hundred persons with large bills are all counted', async () => {
   await county.publish(...Array.from({ length: 101 }, (_, n) => ['medical.bill', `person/Q${n}`, { kind: 'inpatient', self_paid: 20000 }]));
   assert.equal(await countOf('large_bill'), 102);

@@ -148,6 +148,7 @@ const difference = d => ({
       ${d.feed}：${d.label}，${d.listed_value || d.kind.label}${' '}<small>${d.listed_on}</small>
     </div>
     <div>名册上：${d.registered_value}${' '}<small>${d.registered_on}</small></div>
+    ${d.fact_name === 'dibao' && html`<small class="below">低保不在“修改名册”里改，请向${d.feed}核实：名单有错，请他们重报；名册有错，在国家系统里改了再导入。</small>`}
   `,
   actions: withReason('核实过，不用改', reason =>
     act('feed/resolve', { feed: d.feed, ids: [d.id], household: d.household.id, reason }).then(
