@@ -558,8 +558,10 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         (n->waits == WAIT_MORNING && (!sw_is_preliminary(n->kind) || n->kind != old)) ||
         (n->waits != WAIT_NOTHING && n->waits != WAIT_TURN &&
          sw_level_is_urgent(e, sw_notice_level(e, n)))) {
-        /* The notice has new content, so it no longer counts as delayed and is scheduled afresh. */
-        n->waited = false;
+        /* The notice has new content, so it is scheduled afresh. An alert that has passed the storm
+         * guard still counts as delayed, or else a storm could hold it for getting worse. */
+        n->waited = sw_is_alert(old) && !sw_is_preliminary(old) && n->waits != WAIT_STORM &&
+                    n->waits != WAIT_SILENCE;
         /* An advisory that becomes a question as it falls due must not wait for another morning. */
         n->missed |= n->waits == WAIT_MORNING && sw_is_preliminary(n->kind) && n->until <= e->now;
         sw_notice_renew(e, n);

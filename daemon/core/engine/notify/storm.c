@@ -310,10 +310,22 @@ static bool passes_case_up(const struct sw_engine *e, const struct sw_notice *n)
     return n->kind == NOTICE_ALERT && c->nearest != OF_HOUSEHOLD && !sw_is_held(e, n->index);
 }
 
+/* Checks whether the notice, or a new alert to anybody about its case, has waited already. */
+static bool has_waited(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_notice *at = e->notify->notices.at;
+
+    for (uint32_t i = sw_case_at(e, n->index)->notices; i != SW_NONE; i = at[i].next) {
+        if (at[i].waits == WAIT_NOTHING && at[i].waited && sw_is_alert(at[i].kind))
+            return true;
+    }
+    return n->waited;
+}
+
 static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->waits == WAIT_NOTHING && sw_notice_is_ready(e, n) && n->index != SW_NONE &&
-           !n->waited &&
+           !has_waited(e, n) &&
            (sw_is_alert(n->kind) ? n->rule != SW_NONE && !n->of_disaster
                                  : sw_is_correction(n->kind) && n->by_time) &&
            !sw_is_emergency(e, n->index) && !passes_case_up(e, n);
