@@ -33,7 +33,7 @@ reload() {
     run "$build/shouwang" rules reload "${@:2}" >"$work/reload.log" 2>&1 &
     client=$!
     pids="$pids $client"
-    # On a slow machine the client gives up after 25 seconds, and only the log tells the decision.
+    # On a slow machine the client gives up after 25 seconds, and only the log has the decision.
     gave_up() { grep -q 'still trying' "$work/reload.log"; }
     is_over() { has_ended $client && { ! gave_up || [ "$(decisions | wc -l)" -gt "$decided" ]; }; }
     has_paused_or_ended() { child=$(paused_child) && [ -n "$child" ] || is_over; }
