@@ -165,7 +165,8 @@ static void fold_persons(uint64_t *digest, const struct sw_registry *r)
         struct sw_person p = r->person[i];
 
         sw_fold_text(digest, r, p.shown);
-        p.shown = 0;
+        sw_fold_text(digest, r, p.listed_name);
+        p.shown = p.listed_name = 0;
         sw_fold(digest, &p, sizeof(p));
     }
     for (uint32_t i = 0; i < r->matches; i++) {

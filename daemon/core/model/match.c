@@ -191,6 +191,24 @@ static bool is_older(const struct sw_registry_change *c, sw_day day, uint16_t mo
     return c->event.day < day || (c->event.day == day && c->event.moment < moment);
 }
 
+/* Sets a person's name to the pseudonym `token`, unless a more recent event has already set one, or
+ * an import repeats a name that has been corrected since. */
+static void update_name(struct sw_registry_change *c, struct sw_person *p, struct sw_str token)
+{
+    const uint32_t text = sw_intern_add(&c->r->texts, token);
+
+    if (c->event.is_imported && text == p->listed_name && text != p->shown)
+        return;
+    if (p->name == 0 || !is_older(c, p->name_since, p->name_moment)) {
+        p->name = sw_name_hash(c->r, token);
+        p->shown = text;
+        p->name_since = c->event.day;
+        p->name_moment = c->event.moment;
+    }
+    if (c->event.is_imported && text == p->shown)
+        p->listed_name = text;
+}
+
 void sw_person_update_details(struct sw_registry_change *c, uint32_t person)
 {
     struct sw_person *p = &c->r->person[person];
@@ -200,13 +218,8 @@ void sw_person_update_details(struct sw_registry_change *c, uint32_t person)
 
     if (sw_stream_field(c->event.stream, SW_STR("name"), &name) != NULL &&
         c->event.stream->fields[name].type == SW_FSTRING &&
-        sw_pseudonym_is_name(sw_change_text(c, name), &shown) &&
-        (p->name == 0 || !is_older(c, p->name_since, p->name_moment))) {
-        p->name = sw_name_hash(c->r, sw_change_text(c, name));
-        p->shown = sw_intern_add(&c->r->texts, sw_change_text(c, name));
-        p->name_since = c->event.day;
-        p->name_moment = c->event.moment;
-    }
+        sw_pseudonym_is_name(sw_change_text(c, name), &shown))
+        update_name(c, p, sw_change_text(c, name));
     if (sw_stream_field(c->event.stream, SW_STR("birth"), &birth) != NULL &&
         c->event.stream->fields[birth].type == SW_FDATE && sw_change_given(c, birth) &&
         (p->birth == SW_DAY_NEVER || !is_older(c, p->birth_since, p->birth_moment))) {

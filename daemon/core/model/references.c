@@ -276,7 +276,8 @@ static bool has_head(const struct rewrite *w, uint32_t household, struct sw_str 
     uint32_t field;
 
     /* Reading the facts is slow, so first look for a member of that name. */
-    while (person != SW_NONE && w->r->person[person].shown != text)
+    while (person != SW_NONE && w->r->person[person].shown != text &&
+           w->r->person[person].listed_name != text)
         person = w->r->person[person].next_in_household;
     if ((h->first_person != SW_NONE && person == SW_NONE) ||
         sw_stream_field(facts, SW_STR("name"), &field) == NULL)

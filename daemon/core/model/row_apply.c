@@ -144,6 +144,7 @@ static void restore_person(struct sw_registry *r, const struct sw_schema *schema
     restore_standing(&p->standing, &was->standing, &set->standing);
     p->listed_in = was->listed_in;
     p->listed_idno = was->listed_idno;
+    p->listed_name = was->listed_name;
     RESTORE(p, was, set, name);
     RESTORE(p, was, set, shown);
     RESTORE(p, was, set, birth);
@@ -221,7 +222,7 @@ void sw_person_retract(struct sw_registry *r, uint32_t person, uint32_t at)
 
     end_as_retracted(&p->standing, at);
     sw_person_set_idno(r, person, SW_NONE);
-    p->listed_in = p->listed_idno = p->shown = SW_NONE;
+    p->listed_in = p->listed_idno = p->listed_name = p->shown = SW_NONE;
     p->name = 0;
     p->birth = SW_DAY_NEVER;
     p->since = 0; /* so that a file of any date can register the person again */

@@ -1,8 +1,8 @@
 /* row_compare.c - compares a row of an imported register or staff table with the registry.
  *
- * The facts of households and persons, a person's household and identity number, and whether an
- * entry is listed are compared with what was last imported. Everything else is compared with what
- * is in force. */
+ * The facts of households and persons, a person's household, name and identity number, and whether
+ * an entry is listed are compared with what was last imported. Everything else is compared with
+ * what is in force. */
 #include "core/model/facts.h"
 #include "core/model/imported.h"
 #include "core/model/members.h"
@@ -254,21 +254,21 @@ static void compare_membership(const struct sw_registry_change *c, const struct 
         d->field[0] = SW_FIELD_NOTED;
 }
 
-/* Compares the identity number in a person's row with the one that was last imported. */
-static void compare_idno(const struct sw_registry_change *c, const struct sw_person *p,
-                         struct sw_row_change *d)
+/* Compares the field `name` of a person's row with `listed`, which was last imported. The value in
+ * force is `before`, and was set at the stamp `since`. */
+static void compare_listed(const struct sw_registry_change *c, struct sw_row_change *d,
+                           const char *name, struct sw_value listed, struct sw_value before,
+                           uint32_t since)
 {
-    const uint32_t i = index_of(d, "idno");
-    const bool is_as_listed = sw_is_listed_idno(c->r, p, sw_change_text(c, i));
+    const uint32_t i = index_of(d, name);
+    const bool is_as_listed = sw_is_same_fact(listed, d->after[i]);
 
-    if (!sw_change_given(c, i))
-        return;
-    d->before[i] = text_value(&c->r->idno, p->idno);
-    if (sw_is_same_fact(d->before[i], d->after[i]))
+    d->before[i] = before;
+    if (sw_is_same_fact(before, d->after[i]))
         d->field[i] = c->event.is_imported && !is_as_listed ? SW_FIELD_NOTED : SW_FIELD_SAME;
     else if (c->event.is_imported && is_as_listed)
         d->field[i] = SW_FIELD_KEPT;
-    else if (p->idno == SW_NONE || sw_change_stamp(c) >= sw_stamp(p->idno_since, p->idno_moment))
+    else if (before.kind == SW_KUNKNOWN || sw_change_stamp(c) >= since)
         d->field[i] = SW_FIELD_CHANGED;
 }
 
@@ -276,17 +276,18 @@ static void compare_person(const struct sw_registry_change *c, struct sw_row_cha
 {
     const struct sw_registry *r = c->r;
     const struct sw_person *p = &r->person[d->entry];
-    uint64_t name = sw_name_hash(r, sw_change_text(c, index_of(d, "name")));
     uint32_t at = sw_change_stamp(c);
 
     compare_membership(c, p, d);
     if (c->schema->persons != NULL)
         compare_facts(c, c->schema->persons, p->household, d->entry, d);
     compare_standing(c, &p->standing, d);
-    if (name != 0 && name != p->name &&
-        (p->name == 0 || at >= sw_stamp(p->name_since, p->name_moment)))
-        compare_field(d, "name", text_value(&r->texts, p->shown));
-    compare_idno(c, p, d);
+    if (sw_name_hash(r, sw_change_text(c, index_of(d, "name"))) != 0)
+        compare_listed(c, d, "name", text_value(&r->texts, p->listed_name),
+                       text_value(&r->texts, p->shown), sw_stamp(p->name_since, p->name_moment));
+    if (sw_change_given(c, index_of(d, "idno")))
+        compare_listed(c, d, "idno", text_value(&r->idno, p->listed_idno),
+                       text_value(&r->idno, p->idno), sw_stamp(p->idno_since, p->idno_moment));
     if (index_of(d, "birth") >= sw_person_fact_count(c->schema) &&
         (p->birth == SW_DAY_NEVER || at >= sw_stamp(p->birth_since, p->birth_moment)))
         compare_given(d, "birth", date_value(p->birth));

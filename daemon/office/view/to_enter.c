@@ -81,7 +81,8 @@ static uint32_t compare_cells(const struct sw_result *out, const struct item *it
     uint32_t n = 0;
 
     for (const struct sw_result_field *f = sw_resident_resource.type->fields; f->key != NULL; f++) {
-        struct sw_str title = sw_str(strcmp(f->key, "姓名") == 0 ? "户主姓名" : f->key);
+        const bool is_head = it->today.person == SW_NONE && strcmp(f->key, "姓名") == 0;
+        struct sw_str title = sw_str(is_head ? "户主姓名" : f->key);
         struct sw_str imported = cell_text(before, f->key);
         struct sw_str today = cell_text(after, f->key);
 
@@ -213,6 +214,8 @@ static void offer_person(struct sw_listing *l, uint32_t person, uint32_t positio
     const struct sw_person *p = &e->registry.person[person];
     struct item it = {membership_change(e, person), position,
                       .today = {p->household, SW_NONE, person, .name = SW_STR("")}};
+    const bool is_listed = it.kind != JOINED && sw_person_is_member(p);
+    const bool is_renamed = is_listed && p->listed_name != SW_NONE && p->listed_name != p->shown;
 
     sw_facts_of_person(e, person, &it.today.own);
     it.imported = it.today;
@@ -222,10 +225,14 @@ static void offer_person(struct sw_listing *l, uint32_t person, uint32_t positio
         it.imported.household = p->listed_in;
     if (sw_person_is_member(p))
         read_imported(e, p->household, person, &it.imported.own);
-    it.imported.has_listed_idno =
-        it.kind != JOINED && sw_person_is_member(p) && p->listed_idno != p->idno;
+    it.imported.has_listed_idno = is_listed && p->listed_idno != p->idno;
+    if (is_renamed) {
+        it.imported.name = sw_registry_text(&e->registry, p->listed_name);
+        it.today.name = sw_registry_text(&e->registry, p->shown);
+    }
     if (it.kind == NOTHING &&
-        (it.imported.has_listed_idno || facts_differ(&it.imported.own, &it.today.own)) &&
+        (is_renamed || it.imported.has_listed_idno ||
+         facts_differ(&it.imported.own, &it.today.own)) &&
         compare_cells(&l->out, &it, false) > 0)
         it.kind = CORRECTED;
     if (it.kind != NOTHING)

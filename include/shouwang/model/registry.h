@@ -100,6 +100,8 @@ struct sw_person {
     /* when the person died or left according to an event, from sw_stamp(); otherwise 0 */
     uint32_t left_at;
     uint32_t listed_idno; /* like `idno`, the number that an import last gave the person */
+    uint32_t listed_name; /* like `shown`, the name that an import last gave the person */
+    uint32_t pad;
 };
 
 /* Checks whether a person still counts as a member of their household. */

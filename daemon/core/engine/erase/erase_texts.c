@@ -110,8 +110,13 @@ void sw_erasure_find_names(struct sw_erasure *x)
 {
     const struct sw_registry *r = &x->e->registry;
 
-    for (uint32_t i = 0; i < x->persons.n; i++)
-        add_name(x, sw_registry_text(r, r->person[x->persons.at[i]].shown));
+    for (uint32_t i = 0; i < x->persons.n; i++) {
+        const struct sw_person *p = &r->person[x->persons.at[i]];
+
+        add_name(x, sw_registry_text(r, p->shown));
+        if (p->listed_name != p->shown)
+            add_name(x, sw_registry_text(r, p->listed_name));
+    }
     for (uint32_t i = 0; x->person == SW_NONE && i < x->household_ids.n; i++)
         add_name(x,
                  sw_head_pseudonym(x->e, sw_intern_find(&r->household_id, x->household_ids.at[i])));
