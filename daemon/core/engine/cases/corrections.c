@@ -40,12 +40,19 @@ static uint8_t level_since_visit(const struct sw_engine *e, const struct sw_case
     return sw_level_since(e, c->subject, sw_local_day(e, visit->raised));
 }
 
-/* Checks whether a serious cause calls for the visit even without the retracted data, and the visit
- * has a higher level than that data gave. It then has that level for another reason, such as a
- * merge with a red household. */
+/* Checks whether a serious cause calls for the visit even without the retracted data, and none of
+ * the subject's causes, true or wrong, has ever forced the visit's level. That level then came from
+ * another household, in a merge. */
 static bool outranks_retracted_causes(const struct sw_engine *e, const struct sw_case *c,
                                       const struct sw_duty *visit, const struct sw_evaluation *f)
 {
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (hits[i].since != 0 && e->rules->rule[hits[i].rule].hard >= visit->level)
+            return false;
+    }
     return f->removal == REMOVAL_RETRACTED && visit->level > f->level_before &&
            sw_level_is_serious(e, level_since_visit(e, c, visit));
 }
