@@ -93,7 +93,8 @@ struct sw_notice {
     /* the notice's receiver is addressed as part of a team: it is a chat group, or is neither the
      * case's owner nor a cadre of the household */
     bool as_team;
-    /* the notice was delayed, so before it is sent it must be checked that it is still needed */
+    /* The notice was delayed, so before it is sent it must be checked that it is still needed. The
+     * storm guard does not look at it again. */
     bool waited;
     /* the notice fell due while the daemon was down; a person gets all such notices in one
      * message */

@@ -310,8 +310,9 @@ static bool passes_case_up(const struct sw_engine *e, const struct sw_notice *n)
     return n->kind == NOTICE_ALERT && c->nearest != OF_HOUSEHOLD && !sw_is_held(e, n->index);
 }
 
-/* Checks whether the notice, or a new alert to anybody about its case, has waited already. */
-static bool has_waited(const struct sw_engine *e, const struct sw_notice *n)
+/* Checks whether the notice, or an alert about its case that is being scheduled again, has passed
+ * the storm guard before. */
+static bool has_passed_guard(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notify->notices.at;
 
@@ -325,7 +326,7 @@ static bool has_waited(const struct sw_engine *e, const struct sw_notice *n)
 static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->waits == WAIT_NOTHING && sw_notice_is_ready(e, n) && n->index != SW_NONE &&
-           !has_waited(e, n) &&
+           !has_passed_guard(e, n) &&
            (sw_is_alert(n->kind) ? n->rule != SW_NONE && !n->of_disaster
                                  : sw_is_correction(n->kind) && n->by_time) &&
            !sw_is_emergency(e, n->index) && !passes_case_up(e, n);
