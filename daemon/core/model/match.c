@@ -229,6 +229,14 @@ void sw_person_update_details(struct sw_registry_change *c, uint32_t person)
     }
 }
 
+bool sw_person_is_called(const struct sw_registry *r, uint32_t person, struct sw_str token)
+{
+    const struct sw_person *p = &r->person[person];
+
+    return token.n > 0 && (sw_str_eq(token, sw_registry_text(r, p->shown)) ||
+                           sw_str_eq(token, sw_registry_text(r, p->listed_name)));
+}
+
 enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person,
                          const struct sw_person_details *who)
 {
@@ -236,7 +244,8 @@ enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person,
 
     if (name == 0 || r->person[person].name == 0)
         return SW_FIT_UNKNOWN;
-    return name == r->person[person].name ? SW_FITS : SW_FIT_NOT;
+    return name == r->person[person].name || sw_person_is_called(r, person, who->name) ? SW_FITS
+                                                                                       : SW_FIT_NOT;
 }
 
 enum sw_fit sw_birth_fits(const struct sw_registry *r, uint32_t person,

@@ -448,11 +448,13 @@ const struct sw_match *sw_match_of_number(const struct sw_registry *r, struct sw
 /* Returns a non-zero hash of `token`, the pseudonym of a person's name. Returns 0 if `token` is not
  * such a pseudonym. */
 uint64_t sw_name_hash(const struct sw_registry *r, struct sw_str token);
+/* Checks whether `token` is the pseudonym of the person's name, or of the name last imported. */
+bool sw_person_is_called(const struct sw_registry *r, uint32_t person, struct sw_str token);
 
 /* The result of comparing a detail in an event with the registry. It is unknown if either side
  * lacks the detail. */
 enum sw_fit { SW_FIT_UNKNOWN, SW_FITS, SW_FIT_NOT };
-/* Compares the name in an event with the person's registered name. */
+/* Compares the name in an event with the person's, as sw_person_is_called() does. */
 enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person,
                          const struct sw_person_details *who);
 /* Compares the date of birth in an event with the person's registered date of birth. */

@@ -19,6 +19,16 @@ static void add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
     sw_identifiers_add_id(x->identifiers, kind, id);
 }
 
+/* Checks whether an import has given anybody else the number that it last gave this person. */
+static bool shares_listed_idno(const struct sw_registry *r, uint32_t person)
+{
+    for (uint32_t p = 0; p < r->person_id.count; p++) {
+        if (p != person && r->person[p].listed_idno == r->person[person].listed_idno)
+            return true;
+    }
+    return false;
+}
+
 /* Adds a person's id and identity number to the identifiers to erase, and the imported number if
  * that has been corrected. An identity number that belongs to other persons too is left out. */
 static void add_person(struct sw_erasure *x, uint32_t person)
@@ -34,6 +44,7 @@ static void add_person(struct sw_erasure *x, uint32_t person)
         r->person[person].next_same_idno == SW_NONE)
         add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
     if (listed != SW_NONE && r->person_of_idno[listed] == SW_NONE &&
+        !shares_listed_idno(r, person) &&
         sw_match_of_number(r, sw_intern_text(&r->idno, listed)) == NULL)
         add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, listed));
     for (uint32_t i = 0; i < r->matches; i++) {
@@ -147,7 +158,8 @@ static void describe_family(struct sw_erasure *x)
     x->village = sw_arena_str(&x->arena, sw_place_name(view, x->household, false));
     x->family = sw_arena_str(&x->arena, sw_family_name(view, x->household));
     if (x->person != SW_NONE &&
-        !sw_text_has(x->family, sw_registry_text(r, r->person[x->person].shown)))
+        !sw_text_has(x->family, sw_registry_text(r, r->person[x->person].shown)) &&
+        !sw_text_has(x->family, sw_registry_text(r, r->person[x->person].listed_name)))
         x->family = SW_STR("");
     sw_view_close(view);
 }

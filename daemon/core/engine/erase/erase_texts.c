@@ -39,10 +39,9 @@ static bool is_their_household(const struct sw_erasure *x, uint32_t household)
 static bool has_namesake(const struct sw_erasure *x, struct sw_str name)
 {
     const struct sw_registry *r = &x->e->registry;
-    const uint64_t hash = sw_name_hash(r, name);
 
     for (uint32_t p = 0; p < r->person_id.count; p++) {
-        if (r->person[p].name == hash && !is_their_household(x, r->person[p].household))
+        if (sw_person_is_called(r, p, name) && !is_their_household(x, r->person[p].household))
             return true;
     }
     for (uint32_t h = 0; h < r->household_id.count; h++) {
@@ -222,15 +221,13 @@ enum whose { OF_OTHERS, OTHERS_WITH_THEM, THEIRS };
 static bool is_head(const struct sw_erasure *x, const struct sw_envelope *env, struct sw_str name)
 {
     const struct sw_registry *r = &x->e->registry;
-    struct sw_str shown;
     struct sw_str id = env->subject;
     struct sw_str kind;
 
     if (x->person == SW_NONE || !sw_str_is(env->type, "registry.household") ||
         !sw_str_split(&id, '/', &kind) || sw_registry_household(r, id) != x->household)
         return false;
-    shown = sw_registry_text(r, r->person[x->person].shown);
-    return shown.n == 0 || sw_str_eq(shown, name);
+    return r->person[x->person].shown == SW_NONE || sw_person_is_called(r, x->person, name);
 }
 
 /* Checks whether an event's subject is the household that is erased, or that of the erased person.
