@@ -20,7 +20,7 @@ params:
   income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, group: 收入排队, source: 自拟：登记的收入有出入，略高于线的也去看看}
   income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队, source: 自拟：工作队顺路看得过来；写0就不列入“本周顺路去看看”}
   income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, group: 收入排队, source: 自拟：没有变化的一年看一次，不重复入户}
-  income_loss_weight: {label: 排先后时支出和损失按几倍扣, unit: 倍, value: 0.25, min: 0.0, max: 1.0, group: 收入排队, source: 住户调查数据测算：花得起钱的不一定最困难，全扣会把收入低的户挤到后面}
+  income_loss_weight: {label: 排先后时支出和损失按几倍扣, unit: 倍, value: 0.25, min: 0.0, max: 1.0, group: 收入排队, source: 自拟，参考了国外的住户调查：花得起钱的不一定最困难，全扣会把收入低的户挤到后面}
   income_fall: {label: 人均收入减刚性支出少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, group: 收入排队, source: 模拟测算：小的起落不值得跑一趟}
   beyond_aid: {label: 人均收入超过监测线几倍就不提示救助, unit: 倍, value: 4.5, min: 1.0, max: 100.0, group: 救助标准, source: 自拟：收入这么高的，申请了也难获批准；已认定的救助对象照样提示}
 

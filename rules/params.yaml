@@ -25,28 +25,28 @@ funeral: {label: 办一场丧事的花费, unit: 元, value: 6000, min: 0, max: 
 benefit_year: {label: 一项待遇一年多少, unit: 元, value: 3600, min: 500, max: 20000, group: 花销估算, source: 按低保、补贴每月约300元估，请换成本县的数}
 
 # ---- 不管花多少都要预警的事（serious.yaml）
-fire_big: {label: 房子烧掉多少算大火, unit: 元, value: 20000, min: 1000, max: 500000, group: 重点风险, source: 本县专班拟定}
-dropout_days: {label: 疑似辍学多少天未返校, unit: 天, value: 7, min: 1, max: 60, group: 重点风险, source: 县教育局控辍保学台账}
-absent_days: {label: 30天里缺课多少天, unit: 天, value: 8, min: 3, max: 30, group: 重点风险, source: 模拟测算；县教育局控辍保学台账为10天}
+fire_big: {label: 房子烧掉多少算大火, unit: 元, value: 20000, min: 1000, max: 500000, group: 重点风险, source: 自拟：请按本县情况调整}
+dropout_days: {label: 疑似辍学多少天未返校, unit: 天, value: 7, min: 1, max: 60, group: 重点风险, source: 示例：请照本县教育局的控辍保学台账}
+absent_days: {label: 30天里缺课多少天, unit: 天, value: 8, min: 3, max: 30, group: 重点风险, source: 模拟测算；请对照本县教育局的控辍保学台账}
 
 # ---- 村里的事（village.yaml）
-water_days: {label: 断水多少天就问村里, unit: 天, value: 3, min: 1, max: 30, group: 村级风险, source: 县水利局抢修时限}
-hail_severity: {label: 冰雹几级就问村里, unit: 级, value: 3, min: 1, max: 5, group: 村级风险, source: 县气象局分级}
-fault_days: {label: 设施故障多少天未修好就催管护员, unit: 天, value: 7, min: 1, max: 60, group: 村级风险, source: 本县专班拟定}
+water_days: {label: 断水多少天就问村里, unit: 天, value: 3, min: 1, max: 30, group: 村级风险, source: 示例：请照本县水利局的抢修时限}
+hail_severity: {label: 冰雹几级就问村里, unit: 级, value: 3, min: 1, max: 5, group: 村级风险, source: 示例：请照本县气象局的分级}
+fault_days: {label: 设施故障多少天未修好就催管护员, unit: 天, value: 7, min: 1, max: 60, group: 村级风险, source: 自拟：请按本县情况调整}
 
 # ---- 工作清单（tasks.yaml、visits.yaml）
-report_days: {label: 自主申报几天内受理, unit: 天, value: 2, min: 1, max: 15, group: 走访和任务, source: 自主申报2日内受理}
-measure_days: {label: 帮扶措施多少天看成效, unit: 天, value: 180, min: 30, max: 365, group: 走访和任务, source: 半年一评}
-loan_due_days: {label: 贷款到期前多少天提醒, unit: 天, value: 90, min: 7, max: 180, group: 走访和任务, source: 小额信贷到期前3个月提醒}
-debt_line: {label: 因病欠债多少列入清单, unit: 元, value: 20000, min: 1000, max: 200000, group: 走访和任务, source: 县入户调查分档（2万、5万）}
-unsold_days: {label: 滞销多少天列入清单, unit: 天, value: 30, min: 7, max: 120, group: 村级风险, source: 本县专班拟定}
-price_drop: {label: 农产品比三年均价跌多少算大跌, unit: '%', value: 30, min: 5, max: 90, group: 村级风险, source: 本县专班拟定}
-product_share: {label: 收入占比多少算靠它吃饭, unit: 比例, value: 0.3, min: 0.1, max: 1.0, group: 村级风险, help: 一种农产品占全家收入的比例，0.3 就是三成, source: 本县专班拟定}
-elder_age: {label: 独居老人的年龄, unit: 岁, value: 65, min: 55, max: 90, group: 走访和任务, source: 高龄独居老人巡访口径}
-elder_days: {label: 独居老人多少天没有任何发放, unit: 天, value: 90, min: 30, max: 365, group: 走访和任务, source: 本县专班拟定}
+report_days: {label: 自主申报几天内受理, unit: 天, value: 2, min: 1, max: 15, group: 走访和任务, source: 示例：自主申报2日内受理}
+measure_days: {label: 帮扶措施多少天看成效, unit: 天, value: 180, min: 30, max: 365, group: 走访和任务, source: 自拟：半年一评}
+loan_due_days: {label: 贷款到期前多少天提醒, unit: 天, value: 90, min: 7, max: 180, group: 走访和任务, source: 示例：小额信贷到期前3个月提醒}
+debt_line: {label: 因病欠债多少列入清单, unit: 元, value: 20000, min: 1000, max: 200000, group: 走访和任务, source: 示例：请照本县入户调查的欠债分档}
+unsold_days: {label: 滞销多少天列入清单, unit: 天, value: 30, min: 7, max: 120, group: 村级风险, source: 自拟：请按本县情况调整}
+price_drop: {label: 农产品比三年均价跌多少算大跌, unit: '%', value: 30, min: 5, max: 90, group: 村级风险, source: 自拟：请按本县情况调整}
+product_share: {label: 收入占比多少算靠它吃饭, unit: 比例, value: 0.3, min: 0.1, max: 1.0, group: 村级风险, help: 一种农产品占全家收入的比例，0.3 就是三成, source: 自拟：请按本县情况调整}
+elder_age: {label: 独居老人的年龄, unit: 岁, value: 65, min: 55, max: 90, group: 走访和任务, source: 示例：请照本县巡访独居老人的口径}
+elder_days: {label: 独居老人多少天没有任何发放, unit: 天, value: 90, min: 30, max: 365, group: 走访和任务, source: 自拟：请按本县情况调整}
 visit_monitored_days: {label: 监测对象多少天没有走访就列入清单, unit: 天, value: 90, min: 15, max: 365, group: 走访和任务, source: 监测对象每季度走访}
 visit_former_days: {label: 已脱贫户多少天没有走访就列入清单, unit: 天, value: 365, min: 90, max: 730, group: 走访和任务, source: 已脱贫户每年走访}
 
 # ---- 只给改过、因而没有随升级换掉的 1.0 版 lines.yaml 用；现在的线在 lines.yaml 里
-med_line_poor: {label: 脱贫户年自付医疗费监测线, unit: 元, value: 5000, min: 1000, max: 50000, group: 重点风险, retired: true, source: 县医保局按月推送口径}
-med_line_other: {label: 一般农户年自付医疗费监测线, unit: 元, value: 20000, min: 5000, max: 100000, group: 重点风险, retired: true, source: 县医保局按月推送口径}
+med_line_poor: {label: 脱贫户年自付医疗费监测线, unit: 元, value: 5000, min: 1000, max: 50000, group: 重点风险, retired: true, source: 示例：请照本县医保局的推送口径}
+med_line_other: {label: 一般农户年自付医疗费监测线, unit: 元, value: 20000, min: 5000, max: 100000, group: 重点风险, retired: true, source: 示例：请照本县医保局的推送口径}
