@@ -41,11 +41,11 @@ $(B)/tests/unit/base_memory: $(wipe)
 # it can simulate upgrades.
 scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
-player := $(call obj,$(addprefix tests/scenario/,play.c postgres.c operations.c register_lines.c refused_lines.c review_lines.c income_lines.c identified.c program.c compiled.c) tests/system/crash/fault_vfs.c) \
+player := $(call obj,$(addprefix tests/scenario/player/,play.c postgres.c operations.c register_lines.c refused_lines.c review_lines.c income_lines.c identified.c program.c compiled.c) tests/system/crash/fault_vfs.c) \
           $(B)/libedge.a $(B)/libshouwang.a
 player_wraps := -Wl,--wrap=sw_ruleset_build,--wrap=sw_bundle_unpack,--wrap=sw_rules_fingerprint,--wrap=nanosleep,--wrap=PQconsumeInput
 $(scenario) $(simulation): ALL_LDFLAGS += $(player_wraps)
-$(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)
+$(scenario): $(call obj,tests/scenario/player/main.c tests/scenario/player/golden.c) $(player)
 	$(link) $(LIBS)
 $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random,--wrap=sw_realtime,--wrap=pthread_create
 $(simulation): $(call obj,$(wildcard tests/simulation/*.c)) $(player)
@@ -225,10 +225,10 @@ coverage:
 # Rewrites the golden records after an intended change of behaviour; review the diff. STORIES="a.scn
 # b.scn" limits it to those scenarios.
 golden: $(scenario)
-	@status=0; for file in $(or $(addprefix tests/scenario/,$(notdir $(STORIES))),$(scenarios)); do \
+	@status=0; for file in $(or $(foreach name,$(notdir $(STORIES)),tests/scenario/*/$(name)),$(scenarios)); do \
 	    out=$$(GOLDEN=write RESTART_EVERY=0 $(scenario) $$file 2>&1) && continue; \
 	    status=1; echo "$$file fails:"; printf '%s\n' "$$out" | grep -E '^(not ok|Bail out)'; \
-	done; git --no-pager diff --stat tests/scenario/golden; exit $$status
+	done; git --no-pager diff --stat tests/scenario/*/golden; exit $$status
 
 test-client:
 	@.ci/packages test pages

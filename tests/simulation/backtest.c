@@ -16,7 +16,7 @@ int __wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(
                           void *arg);
 
 /* Refuses to start a thread, so that backtests run in turn. The cache of compiled rules
- * (../scenario/compiled.c) would otherwise give two threads the same ruleset. */
+ * (../scenario/player/compiled.c) would otherwise give two threads the same ruleset. */
 int __wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(*run)(void *),
                           void *arg)
 {

@@ -2,7 +2,7 @@
 #ifndef TESTS_SIMULATION_H
 #define TESTS_SIMULATION_H
 
-#include "../scenario/play.h"
+#include "../scenario/player/play.h"
 #include "../tap.h"
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/replies/replies.h"

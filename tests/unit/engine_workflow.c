@@ -16,7 +16,8 @@ static const char params[] = "params: 1\n"
 /* The expected transitions of the shipped workflow; NULL means refused. The actor is both the cadre
  * and the leader of every team, so nothing is refused for lack of permission. The schema has
  * neither measures nor monitoring, so the household counts as helped and never meets the conditions
- * for exit. tests/scenario/entry.scn and exit.scn cover the other branches. */
+ * for exit. tests/scenario/monitoring/entry_step_by_step.scn and monitoring/exit_conditions.scn
+ * cover the other branches. */
 static const struct {
     const char *state;
     const char *next[CASE_EVENTS];

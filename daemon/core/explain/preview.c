@@ -4,7 +4,7 @@
  * activates the new ones. Both are made by saving and loading a snapshot, as in a restart. They
  * then receive the same clock ticks as the service would send, in the same order. The second copy
  * therefore reaches exactly the state that the real engine has after the activation.
- * tests/scenario/play.c checks this at every change of rules. */
+ * tests/scenario/player/play.c checks this at every change of rules. */
 #include "base/i18n.h"
 #include "core/rules/describe_parts.h"
 #include "preview_internal.h"

@@ -1,5 +1,6 @@
-# apply.pl PORT FIRST LAST - sends the hostile applications with these numbers for apply.t, 25 at a
-# time. Prints the status of each, or "leak" if a response has something that it must not have.
+# apply.pl PORT FIRST LAST - sends the hostile applications with these numbers for
+# public-form-flood.t, 25 at a time. Prints the status of each, or "leak" if a response has
+# something that it must not have.
 use strict;
 use warnings;
 use IO::Socket::INET;

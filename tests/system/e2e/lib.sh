@@ -1,7 +1,7 @@
 # lib.sh - helpers for end-to-end tests: TAP output, and a private daemon in a temporary folder on
 # free ports of 127.0.0.1. Sourced by *.t. All started processes are stopped when the test ends.
 set -u
-top=$(cd "$(dirname "$0")/../../.." && pwd)
+top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 plain=$top/tests/data/plain # rules that alert immediately
 rule_folder=$top/rules
 build=${SHOUWANG_BUILD:-$top/build}

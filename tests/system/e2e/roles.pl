@@ -1,5 +1,5 @@
-# roles.pl refused|admitted URL FOLDER - makes the requests of roles.t that should have this outcome.
-# Prints one line per caller: its name, the number of requests, and the unexpected answers.
+# roles.pl refused|admitted URL FOLDER - makes the requests of roles.t that should have this
+# outcome. Prints one line per caller: its name, the number of requests, and the unexpected answers.
 #
 # The document supplies each operation's permission and scope. The rights of the callers, the
 # operations that must stay closed and the check for data of the other township are written here,

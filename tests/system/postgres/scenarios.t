@@ -5,5 +5,5 @@
 start_postgres
 cd "$top" || exit
 export TEST_POSTGRES=$pg RESTART_EVERY=${RESTART_EVERY:-0}
-for test in tests/scenario/*.scn; do run_test "$test"; done
+for test in tests/scenario/*/*.scn; do run_test "$test"; done
 done_testing

@@ -5,6 +5,8 @@
 start_postgres
 cd "$top" || exit
 export TEST_POSTGRES=$pg
-for test in tests/system/e2e/{settings,refused-rows,report,queue,tokens}.t; do run_test "$test"; done
+for name in rules/settings feeds/refused-rows reports/office-reports delivery/message-queue access/tokens; do
+    run_test "tests/system/e2e/$name.t"
+done
 run_test "$build/tests/simulation/simulate" 1 "${SEEDS:-10}"
 done_testing

@@ -1,4 +1,4 @@
-# county.sh - what `store` and ../e2e/releases.t share. Source after lib.sh.
+# county.sh - what `store` and ../e2e/operation/upgrade-releases.t share. Source after lib.sh.
 . "$top/tests/system/e2e/pages.sh"
 . "$top/tests/system/e2e/login.sh"
 stored=$work/stored # the configuration's template, and what the release has printed

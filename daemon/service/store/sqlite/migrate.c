@@ -1,9 +1,9 @@
 /* migrate.c - the versions of the database, as an ordered list of migrations. Each migration is one
  * transaction that ends by setting PRAGMA user_version, so it is applied completely or not at all.
  *
- * Never change schema.sql or a released migration; add a new one. tests/system/e2e/releases.t
- * checks that. A file that is newer than the program is refused, because an older program could
- * corrupt data that it does not know about. */
+ * Never change schema.sql or a released migration; add a new one.
+ * tests/system/e2e/operation/upgrade-releases.t checks that. A file that is newer than the program
+ * is refused, because an older program could corrupt data that it does not know about. */
 #include "base/crypt.h"
 #include "base/i18n.h"
 #include "base/log.h"

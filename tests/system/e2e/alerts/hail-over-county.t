@@ -1,0 +1,23 @@
+#!/bin/bash
+# Simulates daytime hail over a whole county. Every case must be notified, and the service must stay
+# responsive. HOUSEHOLDS=100000 tests a large county within 1 GiB of address space.
+. "$(dirname "$0")/../lib.sh"
+use_plain_rules # hail must alert every household, not only its village
+households=${HOUSEHOLDS:-5000}
+
+big_county "$households"
+[ "$households" -lt 50000 ] || ulimit -Sv 1048576 # large runs only; sanitizers need far more
+start_daemon
+ulimit -Sv unlimited
+shouwang event import "$work/county"
+is "$(status_of .county.household_count)" "$households" "a county of $households households"
+
+watch_health
+event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang event publish -
+ok $? "hail over all of it"
+wait_for all_notified
+is "$(unnotified)" 0 "of each of $(status_of .county.open_case_count) cases a person is notified"
+ask_health
+stop_daemon
+is "$daemon_status" 0 "it ends well"
+done_testing

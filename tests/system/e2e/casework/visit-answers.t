@@ -1,0 +1,94 @@
+#!/bin/bash
+# One visit records a verdict, a measure, facts and referrals, and loses none of them when the form
+# is stale, is sent twice, or its client leaves. Also checks the list of work that leads to it.
+. "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/e2e/pages.sh"
+. "$top/tests/system/e2e/two_townships.sh"
+
+pages_config
+# The county limits incomes, so that the engine refuses one which the form accepts.
+sed -i 's/^  income_12m: {type: money,/& max: 1000000,/' "$work/rules/schema.yaml"
+clock_at "2026-03-02 10:00"
+start_daemon || exit 1
+two_townships
+for n in 1 2 3 4 5 6; do
+    event "family-$n" registry.household "household/V$n" \
+        '{"area":"610999101201","name":"周'$n'","kind":"none","members_n":2,"income_12m":40000,"phone":"1590000000'$n'"}'
+    event "cadre-$n" registry.assignment "assignment/V$n" '{"household":"V'$n'","cadre":"C1"}'
+done | shouwang event publish - 2>>"$work/publish.log"
+for n in 1 2 3; do house_lost V$n; done # cases 102 to 104
+log_in C1 13800138001
+log_in C2 13800138002
+record() { # record HOUSEHOLD: prints its cases' states, its income, and the numbers of visits and measures
+    shouwang household show "$1" --format json | jq -r '.recent_cases[].state.name, .means.yearly_income,
+        ([.other_events[], .help_events[] | .event_type.name] | (indices("visit.done"), indices("measure.logged")) | length)' | xargs
+}
+
+is "$(page_values C1 /my '.cases.items[] | select(.case == 102) | .can_visit, .family_phone')" "true 15900000001" "a card offers the visit and a call"
+is "$(page_values C1 /c/102 .family_phone) $(page_values C2 /c/102 .family_phone)" "15900000001 null" "a case's page offers no call to a masked number"
+is "$(page_values C2 /my '.cases.items[] | select(.case == 102) | .family_phone')" 15900000001 "the leader calls from the card"
+is "$(page_values C1 /c/102 '.visit_form.verdicts[].act, (.acts | any(.is_primary))')" "needs_help helped not_true unreached false" "the form has the verdicts"
+is "$(page_values C1 /c/102 .visit_form)" "$(page_values C1 /h/V1 .visit_form)" "the household has the same form"
+
+for wrong in verdict=agreed verdict=not_true 'verdict=helped&needy=true' 'verdict=helped&case=103' amount=5 refer=nonsense \
+    measure=教育资助 measure=临时救助\&{verdict=unreached,needy=false,amount=-1,delivered=2027-01-01}; do
+    like "$(page C2 /h/V1 "$wrong&case=102&income=30000")" status=422 "$wrong is refused"
+done
+is "$(record V1)" "open 40000 0 0" "and records nothing"
+
+form='case=102&if_state=open&once=a&seen=2&verdict=needs_help&reason=信息有误&measure=住房改造&amount=3000&income=6000'
+like "$(page C1 /h/V1 "$form")" 帮扶措施已记下 "one form takes a verdict, a measure and an income"
+is "$(record V1)" "helping 6000 1 1" "and is one visit"
+is "$(shouwang case show 102 | grep -c 信息有误)" 0 "a reason that stayed ticked is ignored"
+is "$(page_values C1 /my '[.cases, .later | any(.items[]; .case == 102)][]')" "false true" "the case moves down the list"
+like "$(page C1 /h/V1 "$form")" 帮扶措施已记下 "a repeat has the same outcome"
+is "$(record V1)" "helping 6000 1 1" "and changes nothing"
+referable() { page_values C1 /h/V1 '.visit_form.referrals | any(.value == "dibao")'; }
+is "$(referable)" true "the form offers a referral"
+like "$(page C1 /h/V1 'refer=dibao@nobody&refer=dibao')" 有1项转介没有记 "one that does not apply gives a note"
+is "$(referable)" false "and the other is recorded"
+
+page C1 /h/V2 'case=103&verdict=unreached' >/dev/null
+is "$(record V2)" "unreached 40000 0 0" "meeting nobody is no visit"
+shouwang case act 103 needs_help --by C2 >>"$work/act.log"
+like "$(page C1 /h/V2 'case=103&if_state=open&verdict=helped&measure=临时救助&income=30000')" 核实结果没有记上 "a stale verdict is refused"
+is "$(record V2)" "helping 30000 1 1" "but not its income and measure"
+
+like "$(page C1 /h/V3 needy=true)" 还在等答复 "without a verdict today's red alert still waits"
+like "$(page C1 /h/V3 'case=104&verdict=not_true&note=房子没塌')" 另一个人复核 "one person cannot deny a red alert"
+finding() { page_values C1 /h/V3 '.level.name, .finding.name'; }
+is "$(finding)" "red null" "which is not settled yet"
+shouwang case act 104 not_true --reason 信息有误 --by C3 >>"$work/act.log"
+is "$(finding)" "red not_true" "after the second, the finding stands beside the colour"
+page C1 /h/H100421 measure=临时救助 >/dev/null
+is "$(record H100421)" "helping 60000 1 1" "a measure implies the verdict"
+page C1 /h/V4 'needy=true&facts=unsafe_house=true' >/dev/null
+is "$(items message list --case 105 | jq -r '.kind.name? // .kind' | sort -u | xargs)" "confirmation copy" "no text sends anybody back"
+is "$(record V4)" "visited 40000 1 0" "need without a case opens one that asks for no second visit"
+
+coproc sqlite3 -cmd '.timeout 5000' "$work/data/shouwang.db"
+echo "BEGIN IMMEDIATE; SELECT 'locked';" >&"${COPROC[1]}"
+read -r _ <&"${COPROC[0]}"
+like "$(page C1 /h/V5 'measure=临时救助&once=b')" status=503 "the client leaves while the store cannot write"
+echo .quit >&"${COPROC[1]}"
+becomes "helping 40000 1 1" "the case, its verdict and the measure still follow" record V5
+page C1 /h/V5 'measure=临时救助&once=b' >/dev/null
+is "$(record V5)" "helping 40000 1 1" "and the phone's second attempt adds nothing"
+
+house_lost V6
+like "$(page C1 /h/V6 'revision=2&measure=临时救助')" 还在等答复 "a form that showed no case does not answer a red alert"
+is "$(record V6)" "open 40000 1 0" "which keeps its deadline"
+page C1 /h/V5 'measure=临时救助&note=第二次&once=c' >/dev/null
+shouwang case act 106 applied --by C1 --reason 收入太低 >>"$work/act.log"
+house_lost V5
+like "$(page C1 /h/V5 'measure=临时救助&note=第二次&once=c')" 还在等答复 "nor does a form that is sent again after the alert"
+for stale in 'if_state=consent' 'if_state=open&verdict=helped'; do
+    page C1 /h/V5 "case=106&revision=2&measure=临时救助&$stale" >/dev/null
+    is "$(page_values C1 /c/106 .request.name)" new_highest_alert "a measure with $stale does not answer the new alert of its case"
+done
+page C1 /h/V5 'case=106&if_state=consent&verdict=helped&measure=临时救助' >/dev/null
+is "$(page_values C1 /c/106 '.request.name == "new_highest_alert"')" false "a verdict does"
+
+like "$(page C1 /h/V4 'measure=临时救助&income=2000000')" 收支和家庭情况有没记上的 "a refused correction gives a note"
+is "$(record V4 | cut -d' ' -f1,2,4)" "helping 40000 1" "and the measure is still recorded"
+done_testing

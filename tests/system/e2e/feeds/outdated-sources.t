@@ -1,0 +1,36 @@
+#!/bin/bash
+# Checks two warnings about old data: of a feed that was listed as absent, and of the income line.
+. "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/e2e/pages.sh"
+. "$top/tests/system/e2e/two_townships.sh"
+
+pages_config
+clock_at "2026-03-02 10:00"
+start_daemon || exit 1
+two_townships
+
+is_outdated_with() { # is_outdated_with AREA FIRST_DAY: gives only that area a line of its own
+    echo "overrides: [{area: $1, from: $2, until: 2026-12-31, set: {income_line: 9000}, reason: 另定, by: 县里}]" >"$work/rules/areas.yaml"
+    shouwang rules reload >>"$work/rules.log" 2>&1
+    status_of .is_line_outdated
+}
+is "$(is_outdated_with 610999000000 2026-01-01)" false "an example that applies nowhere gives no warning"
+is "$(is_outdated_with 610999101000 2026-01-01)" true "one that applies in a township does"
+sed -i '/value: 8700/a\      - {from: 2026-01-01, value: 9100, source: 本省的线}' "$work/rules/income.yaml"
+is "$(is_outdated_with 610999101000 2026-01-01)" false "until the county has this year's line"
+is "$(is_outdated_with 610999101000 2025-01-01)" true "a township's line from last year gives a warning"
+
+list_absent() { shouwang setting set absent_feeds "[$1]" 2>&1; }
+feed() { items feed list | jq -r 'select(.feed == "医保局") | "\(.is_absent) \(.troubles | length)"'; }
+list_absent 医保局 >/dev/null
+is "$(feed)" "true 0" "a feed is listed as absent"
+event bill medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":10}' | shouwang event publish - >/dev/null 2>&1
+for day in 08 14 20 26; do
+    clock_at "2026-03-$day 10:00"
+    house_lost H100421
+done
+becomes "false 1" "once it has sent data, its silence is reported" feed
+like "$(list_absent 医保局@2027-01-01)" "write 医保局@2026-03-02" "it cannot be excused in advance"
+list_absent 医保局@2026-03-02 >/dev/null
+like "$(feed)" true "the operator can list it again"
+done_testing

@@ -1,0 +1,26 @@
+#!/bin/bash
+# Small bills of unregistered people leave space for serious events, also after a restart.
+. "$(dirname "$0")/../lib.sh"
+
+write_config
+start_daemon
+publish() { event "$@" | shouwang event publish - 2>&1; }
+bill() { echo "{\"kind\":\"outpatient\",\"self_paid\":$1}"; }
+
+seq 12000 | sed "s|.*|$(event 'b&' medical.bill 'person/T&' "$(bill 35)")|" >"$work/bills"
+like "$(shouwang event publish "$work/bills" 2>&1 | tail -5)" "10000 stored" "small bills fill their space"
+like "$(publish e1 house.lost household/N1 '{"cause":"wind","damage":"collapsed"}')" "1 stored" "a collapsed house is stored"
+like "$(publish e2 house.lost household/N2 '{"cause":"wind","damage":"severe"}')" "1 stored" "and a damaged one"
+like "$(publish e3 disaster.loss household/N3 '{"kind":"flood","loss":90000}')" "1 stored" "and a lost harvest"
+like "$(publish e4 medical.bill person/N4 "$(bill 45000)")" "1 stored" "and a large bill"
+like "$(publish e5 medical.bill person/N4 null ',"reverses":"e4"')" "1 stored" "and its reversal"
+like "$(publish e6 pension.listed person/N5 '{}')" "0 stored" "but no entry of a list"
+
+pending() { shouwang status --format json | jq -c '[.. | objects | to_entries[] | select(.key | test("pending"))]'; }
+before=$(pending)
+like "$before" 10005 "all of them are pending"
+stop_daemon
+start_daemon
+is "$(pending)" "$before" "a restart keeps them and their tasks"
+stop_daemon
+done_testing

@@ -1,0 +1,67 @@
+#!/bin/bash
+# Refused rows hold addresses and diagnoses, so only a person with the permission `details` gets
+# their cells. A row is corrected once, however many people try.
+. "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/e2e/pages.sh"
+. "$top/tests/system/e2e/two_townships.sh"
+. "$top/tests/system/e2e/login.sh"
+
+pages_config
+sed -i 's/^  auditor: /  typist: {label: 录入员, of: county, permissions: [workbench, resolve]}\n&/' "$work/rules/people.yaml"
+clock_at "2026-11-23 09:00"
+start_daemon && two_townships
+add_team_leader 6 郑录入 typist
+event p registry.person person/P1 '{"household":"H100421","idno":"11010519491231002X"}' | shouwang event publish - 2>/dev/null
+log_in C4 13800138004
+log_in C6 13800138006
+
+list() { printf '%s\n' 证件号码,医疗类别,结算日期,个人负担,结算单号,家庭住址 "${@/#/11010519491231002X,}"; }
+send() { # send CADRE NAME: uploads stdin, and sets $upload and $import
+    command_of "$1" upload/send "$(jq -Rsc --arg name "$2" '{key: $name, $name, size: utf8bytelength, data: @base64, confirm: true}')" >/dev/null
+    upload=$(jq .upload "$work/body")
+    is_done() { [ "$(shouwang upload show "$upload" --wait --format json 2>/dev/null | jq -r .state.name)" = done ]; }
+    wait_for is_done
+    import=$(shouwang upload list --format json | jq -r '.items[0].import')
+}
+secrets() { grep -o '肺癌\|槐树巷' "$work/body" | sort -u | wc -l; }
+reading() { echo "$(visit "$1" "/api/v1/$2") $(secrets)"; }
+
+send C6 一.csv < <(list 肺癌,2026-11-01,10,A1,槐树巷七号)
+number=$(shouwang event rejected --format json | jq '.items[0].number')
+is "$(db "select count(*), sum(body like '%槐树巷%') from rejected")" "1|0" "the stored row has a pseudonym for the address"
+for path in event/refused-rows "upload/refused?upload=$upload"; do
+    is "$(reading C4 "$path"), $(reading C6 "$path")" "200 2, 403 0" "${path%\?*} needs the permission"
+done
+is "$(reading C4 event/rejected), $(reading C6 event/rejected)" "200 2, 200 0" "without it, the list has no cells or reasons"
+is "$(command_of C6 event/correct "{\"number\": $number}") $(secrets)" "403 0" "nor does a correction quote them"
+is "$(visit C6 /api/v1/upload/list) $(visit C6 '/api/v1/upload/list?format=csv') $(visit C4 '/api/v1/upload/list?format=csv')" \
+    "200 403 200" "a list as a spreadsheet needs the permission to export"
+token=$(shouwang token create other --area 610999000000 --days 1 --allow 'event rejected' --allow free-text --format json | jq -r .token)
+curl -s -o "$work/body" -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/event/rejected"
+is "$(jq '.items | length' "$work/body") $(secrets)" "1 0" "a token gets none either"
+
+rows_of() { shouwang event rejected --import "$1" --format json | jq -r '[.items[].event_id] | sort | join(" ")'; }
+first=$import
+send C4 二.csv < <(list 普通住院,2026-11-02,很多,A2,)
+is "$(rows_of "$first"), $(rows_of "$import")" "一.csv:2, 二.csv:2" "each file lists its own rows"
+send C4 三.csv < <(list 普通住院,2026-11-03,30,A3, 普通住院,2026-11-02,很多,A2,)
+is "$(rows_of "$import")" "三.csv:3" "a row that is refused again belongs to the newer file"
+send C4 四.csv < <(list 普通住院,2026-11-04,40,A4, 普通住院,2026-11-02,很多,A2, 普通住院,2026-11-05,不少,A5,)
+shouwang event retract "$import" --by 王芳 --reason 导错了 >/dev/null 2>&1
+is "$(rows_of "$import") $(shouwang event rejected --all --format json | jq -r '.items[0].reason')" "四.csv:3 王芳: 导错了" \
+    "a retraction closes the rows that no other file has brought"
+
+# Each request would give the row another key, so only the daemon can keep it from counting twice.
+correct() { control -o /dev/null -w '%{http_code}\n' http://localhost/api/v1/event/correct -d "{\"number\": $number, \"cells\": [\"医疗类别=住院\", \"结算单号=B$1\"]}"; }
+kill -STOP "$daemon_pid"
+for n in 1 2 3 4; do correct $n & done >"$work/statuses"
+has_all() { [ "$(grep -c "$work/data/control$" /proc/net/unix)" -ge 5 ]; }
+wait_for has_all
+kill -CONT "$daemon_pid"
+becomes 4 "four people correct one row at once" grep -c . "$work/statuses"
+is "$(grep -c 200 "$work/statuses") $(db "select count(*) from event where body like '%\"self_paid\":10%'")" "1 1" "and it counts once"
+is "$(db "select count(*) from event where body like '%\"self_paid\":10%account/C6%'")" 1 \
+    "a row that the operator sends again stays its uploader's, and so stays guarded"
+stop_daemon
+is "$daemon_status" 0 "the daemon stops cleanly"
+done_testing

@@ -1,0 +1,67 @@
+#!/bin/bash
+# The reader's configuration and schedule, and a province's table, with SQLite's ODBC driver.
+# ../../postgres/subscribe.t tests changing rows and failures on real servers.
+. "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/postgres/department.sh"
+cd "$work" || exit 1
+
+clock_at "2026-12-15 10:00"
+start_county 3
+(umask 077 && echo unused >yibao.password)
+sqlite3 bills.db "CREATE TABLE setl_d (setl_id, certno, setl_time, med_type, psn_pay);
+    INSERT INTO setl_d VALUES ('a', '${idno[1]}', '2026-12-14', 21, 100), ('b', '${idno[2]}', '2026-05-01', 21, 200)"
+
+# ---- mistakes in the configuration ---------------------------------------------------------------
+
+odbc="Driver=SQLite3; Pwd=hunter2" subscribe
+like "$(read_table)" "subscriptions.yaml:5:11: error: move the password" "a password in the connection string is refused"
+odbc='"Driver=SQLite3;PWD=hunter2' subscribe
+read_table >/dev/null
+is "$? $(grep -c hunter2 reader.log)" "1 0" "no error quotes it"
+odbc="Driver=DM8" subscribe
+like "$(read_table)" "'DM8'" "a missing driver is named"
+like "$(shouwang status)" "医保结算 is NOT READ" "the status names the table at once"
+like "$(shouwang feed list)" "DOWN" "and so does the list of feeds"
+odbc="Driver=SQLite3;Database=$work/bills.db"
+subscribe "SELECT * FROM setl_d"
+like "$(read_table)" "both window: and a ?" "a window needs its place in the query"
+like "$(read_table 低保)" "no subscription 低保" "an unknown name is refused"
+
+# ---- the schedule --------------------------------------------------------------------------------
+
+subscribe
+mkfifo -m 600 stalls
+sed -i "2a\\  stalled: {layout: 医保局, odbc: x, password_file: stalls, query: x}" "$subscriptions"
+start_reader
+wait_for grep -q ' 2 new or changed' reader.log
+is "$(costs 1 2)" "100 200" "the first read has the long window, and does not wait for a stalled subscription"
+sqlite3 bills.db "UPDATE setl_d SET psn_pay = psn_pay + 1"
+clock_at "2026-12-15 11:05"
+becomes "101 200" "an hour later, the short window is read" costs 1 2
+wait_for grep -q ' 1 new or changed' reader.log
+clock_at "2026-12-16 02:01"
+becomes "101 201" "and at night the long one" costs 1 2
+kill_reader
+becomes 0 "no process outlives the reader" pgrep -cf "$subscriptions"
+
+# ---- a province's table --------------------------------------------------------------------------
+
+mkdir tokens
+(umask 077 && shouwang token create router --area 610999000000 --days 1 --allow 'register hashes' >tokens/lookup 2>>setup.log)
+digest=$(shouwang feed keygen --token tokens/医保局 2>>setup.log)
+sed -i "s/^intake: {/&feeds: {医保局: [{token_sha256: \"$digest\", until: 2027-12-31}]}, /" "$SHOUWANG_CONFIG"
+echo "counties: {\"610999\": {url: \"http://127.0.0.1:$http_port\", tokens: tokens}}" >route.yaml
+sqlite3 bills.db "DELETE FROM setl_d;
+    INSERT INTO setl_d VALUES ('c', '${idno[3]}', '2026-12-14', 21, 300), ('d', '${idno[4]}', '2026-12-14', 21, 400)"
+subscribe "" "routes: route.yaml"
+stop_daemon
+like "$(read_table)" "not every county got its rows" "a read fails while a county is down"
+start_daemon
+like "$(read_table)" "1 stored, 0 repeated" "the next one gives the county its share"
+like "$(<医保结算.report.csv)" ",3,registered in no county" "the router's report lists the rest"
+read_table >/dev/null
+is "$? $(costs 3)" "0 300" "a row that is read again counts once"
+sqlite3 bills.db "UPDATE setl_d SET psn_pay = 350"
+read_table >/dev/null
+is "$(costs 3)" 350 "a changed row is corrected"
+done_testing

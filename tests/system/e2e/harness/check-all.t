@@ -1,0 +1,64 @@
+#!/bin/bash
+# Tests .ci/run in a tiny checkout, whose Makefile only notes the targets that were made.
+. "$(dirname "$0")/../lib.sh"
+
+unset MAKEFLAGS
+git init -q "$work/tree" && cd "$work/tree" || exit
+mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" . && ln -s /bin/true .ci/packages
+cat >Makefile <<'END'
+test-programs long-programs test-scripts test-postgres test-pages test-client:
+test-documents:
+	@echo read.md
+lint cppcheck tidy test asan simulate:
+	@echo $@ >>../made; echo $(FIRST_SEED) >>../seeds; eval "$${ON_$@:-}"
+END
+made_by() { # made_by ARG…: prints the exit status of .ci/run and the targets that it made
+    : >../made
+    .ci/run "$@" >../output 2>&1
+    echo $? $(cat ../made)
+}
+
+is "$(ON_tidy=false made_by --resume lint tidy test)" "1 lint tidy test" "it continues after a failure, and fails"
+like "$(grep '^tidy ' ../output)" "FAILED, see build/checks/tidy.log" "the table names the failure"
+is "$(made_by --resume lint tidy test)" "0 tidy" "the next run repeats only the failed part"
+like "$(grep '^lint ' ../output)" "passed earlier" "the table shows the skipped parts"
+is "$(ON_lint=false made_by lint)" "1 lint" "CI skips nothing"
+is "$(made_by --resume lint test)" "0 lint" "a failure cancels an earlier pass"
+
+for change in 'echo a >new.c' 'echo b >new.c' 'chmod +x new.c' 'ln -s .ci link' 'ln -sfn new.c link' \
+    'git add . && rm new.c'; do
+    eval "$change"
+    is "$(made_by --resume lint)" "0 lint" "a part runs again after: $change"
+done
+touch Makefile build/program && git add .
+is "$(made_by --resume lint)" 0 "times, built files and the index are not sources"
+
+made_by lint tidy test >/dev/null
+echo words >README.md
+is "$(made_by --resume lint tidy test)" "0 lint" "a document voids only the passes of parts that read it"
+echo words >read.md
+is "$(made_by --resume lint tidy test)" "0 lint test" "which the Makefile names for make test"
+
+ON_test='touch edited' made_by test >/dev/null
+rm edited
+is "$(made_by --resume test)" "0 test" "a pass is not recorded if the sources changed meanwhile"
+is "$(made_by lint tset)" 2 "an unknown part is refused before anything runs"
+
+# Each of the two parts waits for the other at a pipe, so they pass only if they run at the same time.
+mkfifo ../pipe
+ON_tidy="timeout $patience sh -c 'nice >../pipe'" \
+    ON_asan="[ -e ../niceness ] || timeout $patience cat ../pipe >../niceness" .ci/run >../output 2>&1
+is "$? $(cat ../niceness)" "0 19" "a whole run analyzes the code beside other parts, at the lowest priority"
+is "$(made_by --resume cppcheck tidy)" 0 "a pass in the background is recorded"
+ON_cppcheck='echo a finding; false' .ci/run >../output 2>&1
+is "$? $(grep -c '^a finding\|^cppcheck .*FAILED\|^tidy .*passed' ../output)" "1 3" \
+    "a failure in the background fails the run, and is shown"
+
+is "$(made_by --soak seeds-1 seeds-2)" "0 simulate simulate" "a soak runs in parts"
+read -r first second < <(xargs <../seeds)
+ok $((second < first + 1000)) "whose seeds do not overlap"
+echo words >.ci/README.md
+is "$(made_by --soak seeds-1 seeds-2)" 0 "its passes outlast a change of documents"
+echo code >new.c
+is "$(ON_simulate=false made_by --soak seeds-2)" "1 simulate" "but not a change of code"
+done_testing

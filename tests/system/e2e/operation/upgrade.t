@@ -1,0 +1,89 @@
+#!/bin/bash
+# Upgrades a county to a pretend next release with one migration (tests/sample_migration.h). Cases,
+# messages and the record must be unchanged, and no one may be notified twice. Databases from before
+# 1.0 must be refused and left as they are.
+. "$(dirname "$0")/../lib.sh"
+
+start_sink
+(umask 077 && echo pw >"$work/password")
+gateway="{profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
+gateways="  sms: $gateway
+  team: $gateway"
+write_config
+small_county
+clock_at "2026-11-23 10:00"
+database=$work/data/shouwang.db
+next() { (run "$build/tests/system/e2e/next/shouwang" "$@" 2>&1); }
+refusal() { (run timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1); }
+all_sent() { [ "$(db "select min(state) from message")" = 2 ]; }
+decisions() { db "select number, household, state, level, owner, due from cases; select id, state, attempts from message"; }
+
+start_daemon
+shouwang event import "$work/county" >"$work/import.log" 2>&1
+event e1 house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish -
+wait_for all_sent
+stop_daemon
+before=$(decisions)
+old=$(db "pragma user_version")
+new=$((old + 1))
+head=$(db "select id || ':' || lower(hex(link)) from step order by id desc limit 1")
+
+# ---- the next release ----------------------------------------------------------------------------
+
+like "$(next db verify)" "start the service once" "tables of an earlier version are recognised"
+mkdir "$work/backups"
+next db backup "$work/backups" >"$work/backup.log"
+ok $? "an upgraded installation is backed up even before the new version has started"
+daemon=$build/tests/system/e2e/next/shouwangd
+start_daemon
+is "$(db "select user_version, sample from pragma_user_version, cases")" "$new|100" "a start migrates the database"
+is "$(decisions)" "$before" "cases and messages are unchanged"
+next db verify --head "$head" >"$work/verify.log"
+ok $? "and so is the record"
+call_in mo "id=r1&from=13800138001&text=100%202"
+becomes helped "a reply moves its case" db "select outcome from cases"
+is "$(sqlite3 "$database.v$old" "pragma user_version")" "$old" "the old database is kept"
+next household erase --yes H100422 --by 孙主任 --reason 本人书面申请 >"$work/erase.log"
+[ ! -e "$database.v$old" ]
+ok $? "until an erasure"
+stop_daemon
+like "$(refusal)" "has version $new, this program knows up to $old" "the earlier program refuses the new database"
+
+next db restore --yes "$work/backups" >"$work/restore.log"
+is "$? $(db "pragma user_version")" "0 $old" "a backup of the earlier version is restored"
+start_daemon
+is "$(db "select sample, outcome from cases")" "100|" "and migrated at the next start"
+stop_daemon
+
+# ---- databases from before 1.0 -------------------------------------------------------------------
+
+advice="is from a Shouwang before 1.0 and cannot be upgraded"
+declare -A application_ids=([0.3]=0x53576462 [0.4]=0x53574442)
+make_old() { # make_old FILE RELEASE/VERSION: leaves the last commit in the WAL, as a kill would
+    rm -f "$1" "$1"-*
+    sqlite3 "$1" ".dbconfig no_ckpt_on_close on" "pragma application_id = $((${application_ids[${2%/*}]}));
+        pragma user_version = ${2#*/}; pragma journal_mode = wal; create table meta (name, value)" >/dev/null
+}
+files() { sha256sum "$database" "$database-wal" "$work/data/shouwang.key"; }
+
+unpack "$work"/backups/*.age "$work/old"
+make_old "$work/old/shouwang.db" 0.4/1
+tar -c --format ustar -I zstd -C "$work/old" shouwang.db |
+    age -e -i "$work/data-backup/recovery-kit.txt" >"$work/old.tar.zst.age"
+before=$(files)
+like "$(shouwang db restore --yes "$work/old.tar.zst.age" 2>&1)" "$advice" "a backup with such a database is refused"
+is "$(files)" "$before" "and replaces nothing"
+
+for version in 0.3/{1,15,30} 0.4/1; do
+    make_old "$database" $version
+    before=$(files)
+    like "$(refusal)" "$advice" "the daemon refuses the old version $version"
+    like "$(shouwang db verify 2>&1)" "$advice" "so does a reader"
+    is "$(files)" "$before" "and its files are untouched"
+done
+
+sed -i 's/retention:/keep:/' "$work/rules/schema.yaml"
+out=$(shouwang rules check 2>&1)
+is "$? $(grep -c ': error:' <<<"$out")" "1 1" "a rule folder of 0.3 gets one error"
+like "$out" "these rules are from Shouwang 0.3 or earlier" "which names the cause"
+done_testing

@@ -1,0 +1,62 @@
+#!/bin/bash
+# Tests the commands that list rules, read them back in words and show their details, in both
+# languages and with the exit codes that scripts rely on.
+. "$(dirname "$0")/../lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
+write_config
+cd "$work" || exit 1
+
+shouwang rules list rules >list.txt
+is $? 0 "the rules are listed"
+like "$(grep '^job_loss ' list.txt)" "work.lost, work.hired" "with the events each reads"
+items rules list >list.jsonl
+is "$(wc -l <list.jsonl)" "$(grep -c '  - rule: ' rules/*.yaml | awk -F: '{n += $2} END {print n}')" \
+    "each rule of the configured folder is one line of JSON"
+is "$(jq -r 'select(.name == "job_loss") | .stream_names | join(" ")' list.jsonl)" "work.lost work.hired" \
+    "that names its events"
+is "$(jq -r 'select(.name == "job_loss") | "\(.is_enabled) \(.subject_kind.name) \(.since // "")\(.until // "")"' list.jsonl)" \
+    "true household " "and how it stands"
+
+shouwang rules show job_loss rules >one.txt 2>one.err
+is $? 0 "one rule is read back"
+like "$(head -1 one.txt)" "】计入“务工”（封顶" "with its heading"
+is "$(cat one.err)" "" "and nothing is left without words"
+shouwang rules show >all.txt
+is "$(grep -c '^【' all.txt)" "$(wc -l <list.jsonl)" "without a name all of them are"
+is "$(LANG=zh_CN.UTF-8 LC_ALL= shouwang rules show job_loss)" "$(cat one.txt)" \
+    "in the same words whatever the language of the terminal"
+shouwang rules show jobloss rules >/dev/null 2>near.txt
+is $? 1 "a rule that is not there is a failure"
+like "$(cat near.txt)" "did you mean job_loss?" "which suggests the nearest"
+is "$(shouwang rules show --help 2>&1 | head -1)" "usage: shouwang rules show [RULE] [FOLDER] [OPTION…]" \
+    "--help behind a verb prints its usage"
+shouwang rules show --help >/dev/null
+is $? 0 "which is no failure"
+shouwang rules --help >help.txt
+is $? 0 "nor is it behind half a verb"
+like "$(cat help.txt)" "rules rollback" "that shows them all"
+shouwang rules show rules extra more >/dev/null 2>&1
+is $? 2 "too many words are wrong usage"
+
+cp -r rules masked
+echo 'names_in_sms: masked' >>masked/messages.yaml
+shouwang rules check masked >masked.txt 2>&1
+is $? 1 "masked names without a link are rejected"
+like "$(cat masked.txt)" 'add a `link:`' "with what to do"
+echo 'link: https://sw.example.gov.cn/my' >>masked/messages.yaml
+shouwang rules check masked >masked.txt 2>&1
+is $? 0 "and accepted with one"
+
+like "$(shouwang rules show job_loss)" "就业登记" "a rule's description names the events whose absence makes it true"
+
+cp -r rules broken
+sed -i 's/work\.hired, person/work.hird, person/' broken/*.yaml
+shouwang rules show broken >/dev/null 2>broken.txt
+is $? 1 "rules that do not compile cannot be read"
+like "$(cat broken.txt)" "work.hired" "and the finding says why"
+
+sed -i 's/, label: 种植面积(亩)//' rules/schema.yaml
+shouwang rules show hail_village rules >bare.txt 2>bare.err
+like "$(cat bare.txt)" '`hh.land_mu`' "what has no label is shown as it is written"
+like "$(cat bare.err)" "backquotes" "and reported"
+done_testing

@@ -1,0 +1,185 @@
+#!/bin/bash
+# Tests texts and holidays that are changed without editing the rule folder: what is refused, the
+# history, and how the changes live together with the folder and with tuning.
+. "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/e2e/pages.sh"
+. "$top/tests/system/e2e/two_townships.sh"
+. "$top/tests/system/e2e/login.sh"
+
+echo pw >"$work/secret" && chmod 600 "$work/secret"
+gateways='  sms:
+    profile: aliyun
+    params: {base: "http://127.0.0.1:1", access_key_id: id, sign_name: 平川县防返贫}
+    secrets: {access_key_secret_file: secret}
+    templates: [{id: SMS_1, text: "每月一次的通道测试,${what},不用回复。"}]'
+pages_config
+sed -i 's/ask: \[village, team, cadre\]/ask: []/' "$work/rules/people.yaml" # so that a bill gets a deadline
+echo "link: https://sw.example.cn/my" >>"$work/rules/messages.yaml"
+sed -i '/^2027:/,$d' "$work/rules/calendar.yaml" # the clerk enters that year
+clock_at "2026-12-29 10:00"
+start_daemon || exit 1
+like "$(shouwang setting set text.signature 清岭县防返贫 2>&1)" "still empty" "nothing is accepted that could not be stored"
+two_townships
+add_team_leader 7 冯专干 county
+
+get() { control -G "http://localhost/api/v1/$1" | jq -r "$2"; }            # get PATH FILTER
+post() { control -d "$2" "http://localhost/api/v1/$1" | jq -r '.detail // (select(.is_done) | "done")'; } # post PATH JSON
+wording() { get "setting/show?name=text.$1" "${2:-.value}"; }
+change() { post setting/set "$(jq -n '{name: $ARGS.positional[0], value: $ARGS.positional[1], version: $ARGS.positional[2]}' --args "$@")"; }
+word() { change "text.$1" "${@:2}"; }
+holidays() { get 'setting/show?name=holidays.2027' "$1"; }
+activations() { db "select count(*) from activation"; }
+
+# ---- texts ---------------------------------------------------------------------------------------
+
+alert=$(wording alert) question=$(wording question) before=$(activations)
+while IFS='|' read -r name text problem why; do
+    like "$(word "$name" "$text")" "$problem" "refused: $why"
+done <<END
+alert|$alert{{nmae}}|{{nmae}} cannot be used|a misspelt placeholder
+alert|$alert{{cases}}|{{cases}} cannot be used|a placeholder of another text
+alert|$alert{case}|two half-width braces|single braces
+alert|${alert/\{\{name\}\}/}|keep "{{name}}"|an alert that does not say which family is meant
+alert|$alert补助5000元|amount|an amount
+alert|${alert}11010519491231002X|identity number|an identity number
+alert|$alert$alert|shorten it|a text that would be cut off
+question|${question}是不是生病了|illness|illness in a question to an informant
+question|${question/1扛不住,3扛得住/3扛不住,1扛得住}|keep "1扛不住"|swapped reply digits
+over|$(wording over){{cause}}|{{cause}} cannot be used|the cause in another text that informants get
+reply|$(wording reply) 5残疾|illness|illness in the menu, which a question can include
+team|$(wording team){{name}}|{{name}} cannot be used|a name in a group message
+signature|大病救助办|illness|illness in the signature, which heads every question
+signature|{{name}}|no placeholders|a name in the signature
+signature|【清岭县】|black brackets|a signature with its brackets
+login|请登录|keep "{{code}}"|a login message without the code
+phone_replaced|天气转凉,注意保暖。|keep "手机号已改"|a notice that hides the replacement of a phone
+drill|这是测试|approve a template|a text that the provider has no template for
+link|https://example.com|there is no setting|a key that is no text
+END
+is "$(activations)" "$before" "none of them has changed the rules"
+is "$(get 'setting/list?kind=text' '[.items[].title | select(length == 0)] | length')" 0 "every text has a title"
+is "$(control -H 'Accept-Language: zh-CN' 'http://localhost/api/v1/setting/list?kind=text' | jq -c '[.items[] | .title, .sample_sms.text | sub(" https.*"; "") | select(test("[a-z{]"))]')" \
+    "[]" "no title or sample shows an identifier"
+like "$(wording alert .sample_sms.text)" "4未遇 https://sw.example.cn/my" "the preview includes the county's link"
+
+version=$(wording signature .version)
+is "$(word signature 清岭县防返贫 "$version") $(word signature 清岭县防返贫 "$version")" "done done" "a repeated change succeeds"
+like "$(word signature 别的县 "$version")" "changed this meanwhile" "another change from the same version is refused"
+is "$(($(activations) - before)) $(wording signature '[.edits[] | .by, .value] | join(" ")')" \
+    "1 本机账号 $(id -un) 清岭县防返贫" "there is one activation and one audit record, with the real account"
+like "$(wording drill '.sample_sms.text + .sample_sms.delivered_text')" "【清岭县防返贫】每月一次的通道测试,不是预警,不用回复。【平川县防返贫】" \
+    "the preview shows that the provider still signs with the old name"
+
+# ---- holidays ------------------------------------------------------------------------------------
+
+is "$(holidays '[.is_built_in, (.value | fromjson.holidays[] | .name + .from[5:] + "/" + (.to // "")[5:])] | join(" ")')" \
+    "true 元旦01-01/01-03 春节02-05/02-10 清明节04-03/04-05 劳动节05-01/05-04 端午节06-09/ 中秋节09-15/ 国庆节10-01/10-05" \
+    "next year is offered with its statutory holidays"
+while IFS='|' read -r args problem why; do
+    like "$(change holidays.2027 "{holidays: $args}")" "$problem" "refused: $why"
+done <<END
+[{name: 春节, from: 2027-02-12, to: 2027-02-05}]|ends before it begins|dates in the wrong order
+[{name: 春节, from: 2027-02-05, to: 2027-03-12}]|compare it with the notice|a wrong month
+[{name: 春节, from: 2028-02-05}]|no day of 2027|a wrong year
+[{name: 春节, from: 2月5日}]|expected a date|a malformed date
+[{name: 春节, from: 2027-02-05, to: 2027-02-12}], workdays: [2027-02-06]|entered twice|a working day within a holiday
+[$(printf '{name: 假, from: 2027-0%d-01, to: 2027-0%d-12},' 3 3 4 4 5 5 6 6)]|at most 45 days|too many days off
+[]|at least one holiday|a year without holidays
+END
+event bill medical.bill person/P2 '{"kind":"inpatient","self_paid":20000}' | shouwang event publish - >/dev/null 2>&1
+due() { db "select date(due / 1000000 + 8 * 3600, 'unixepoch') from cases where household = 'H100422'"; }
+was=$(due)
+shouwang setting set holidays.2027 '{holidays: [{name: 元旦, from: 2027-01-01, to: 2027-01-05}], workdays: [2027-01-09]}' >/dev/null
+is "$(status_of 'if .missing_year then true else null end') $(holidays .is_built_in)" "null false" "the year is entered"
+like "$(shouwang rules check)" "2028 is provisional" "rules check knows it too"
+[[ $(due) > $was ]]
+ok $? "the deadline of an open case has moved from $was to $(due)"
+
+# ---- with tuning ---------------------------------------------------------------------------------
+
+for name in water_days params.water_days rules.absence; do
+    like "$(change $name 9)" "there is no setting" "one person cannot set $name"
+done
+sign_in first 4
+sign_in second 7
+changes='{"params":{"water_days":"9"}}'
+visit first /api/v1/rules/preview -G --data-urlencode "changes=$changes" >/dev/null
+command_of first tuning/propose "$(jq -c --arg changes "$changes" '{$changes, seal, seen, reason: "试"}' "$work/body")" >/dev/null
+word alert "$alert,谢谢" >/dev/null
+is "$(command_of second review/approve "{\"review\":$(get 'review/list?kind=tuning' '.items[0].review')}")" 200 "a proposal outlasts the change of a text"
+word question "请问,$question" >/dev/null
+water() { get tuning/show '.tunable_parameters[] | select(.name == "water_days") | .value'; }
+is "$(water) $(wording alert)" "9 $alert,谢谢" "parameters and texts keep each other"
+is "$(command_of first rules/rollback '{"activation":1,"reason":"试"}')" 409 "one person cannot go back further than the newest change"
+is "$(command_of first rules/rollback "{\"activation\":\"$(get tuning/show .rollback_activation)\",\"reason\":\"试\"}") $(wording question)" \
+    "200 请问,$question" "the tuning is reverted after a later change of a text, which stays"
+[ "$(water)" != 9 ]
+ok $? "and the parameter is back"
+
+# ---- a second person for texts, holidays and layouts ---------------------------------------------
+
+propose() { command_of first "$1" "$2" >/dev/null && jq -c '{review}' "$work/body"; } # propose PATH JSON
+value_of() { jq -nc --arg name "$1" --arg value "$2" '{$name, $value}'; }
+shown() { control -G "http://localhost/api/v1/review/show?review=$(jq .review <<<"$1")" | jq -r '[.. | strings] | join(" ")'; }
+reworded="$alert,问13912345678"
+item=$(propose setting/set "$(value_of text.alert "$reworded")")
+rival=$(command_of second setting/set "$(value_of text.alert "不必去,$alert")" >/dev/null && jq -c '{review}' "$work/body")
+is "$(command_of first review/approve "$item") $(wording alert)" "409 $alert,谢谢" "one officer cannot reword an alert"
+like "$(shown "$rival")" "改为：不必去,{{等级}}预警" "the second reads the new wording"
+is "$(command_of second review/approve "$item") $(wording alert)" "200 $reworded" "an approved text keeps its hotline"
+is "$(command_of first review/approve "$rival")" 409 "and ends a proposal that was based on the old text"
+word alert "$alert,谢谢" >/dev/null
+propose setting/reset '{"name":"text.alert"}' >/dev/null
+is "$(wording alert)" "$alert,谢谢" "a reset waits too"
+
+was=$(due)
+item=$(propose setting/set "$(value_of holidays.2027 '{holidays: [{name: 庙会, from: 2027-01-01, to: 2027-01-08}]}')")
+like "$(due) $(shown "$item")" "$was 改为：放假：庙会2027-01-01至2027-01-08" "invented holidays move no deadline"
+
+layouts() { get upload/targets '.saved_layouts | join(" ")'; }
+matching='{"event":"house.repaired","columns":{"subject.idno":"身份证号","time":"鉴定日期"}}'
+item=$(propose upload/save-layout "$(jq -nc --arg matching "$matching" '{name: "住建局的表", $matching}')")
+like "$(shown "$item") [$(layouts)]" "住建局的表，每一行读作“危房改造完成” []" "one officer's layout reads no department's table"
+is "$(command_of second review/approve "$item") $(layouts)" "200 住建局的表" "until a second one approves it"
+item=$(propose upload/forget-layout '{"name":"住建局的表"}')
+is "$(layouts) $(command_of second review/approve "$item") [$(layouts)]" "住建局的表 200 []" "and so it is with its deletion"
+
+# ---- a second person for permissions -------------------------------------------------------------
+
+assign() { command_of first household/assign '{"household":"H100422","cadre":"'"$1"'"}' >/dev/null; }
+owner() { get 'household/show?household=H100422' .owner.name; }
+command_of first staff/set '{"name":"假人","phone":"13800138009"}' >/dev/null
+assign 13800138009
+proposal=$(jq -r .review "$work/body")
+is "$(owner)" 王干部 "one officer cannot give a household, and so a login, to a phone without duties"
+version=$(get "review/show?review=$proposal" .review_item.revision)
+approve() { command_of second review/approve '{"review":"'"$proposal"'","revision":"'"$1"'"}'; }
+is "$(approve "1$version") $(approve "$version") $(owner)" "409 200 假人" "a second one approves the version that was read"
+assign C5
+is "$(owner)" 孙干部 "a cadre who has households gets another at once"
+
+# ---- with the rule folder ------------------------------------------------------------------------
+
+sed -i 's/^signature: .*/signature: 文件里的县/' "$work/rules/messages.yaml"
+like "$(shouwang rules reload 2>&1)" "signature was changed here" "a later edit of the folder is reported"
+is "$(wording signature) $(wording alert)" "文件里的县 $alert,谢谢" "it takes precedence, for that text only"
+shouwang setting reset text.alert >/dev/null
+is "$(wording alert) $(wording alert .is_edited)" "$alert false" "a text is reset"
+
+sed -i 's/^bad_number_after: 3/bad_number_after: 4/' "$work/rules/people.yaml"
+shouwang rules reload >/dev/null 2>&1
+over="$(wording over),谢谢"
+word over "$over" >/dev/null
+shouwang rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
+is "$(grep ^bad_number_after "$work/rules/people.yaml") $(wording over)" "bad_number_after: 3 $over" \
+    "a rollback undoes the last change of rules, and not a later change of a text"
+
+sed -i '/^alert:/s/{{name}}/{{nmae}}/; /^questions:/s/哪户/哪户有病人,哪户/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
+output=$(shouwang rules check 2>&1)
+is "$? $(grep -c 'messages.yaml:[0-9:]* error' <<<"$output")" "1 3" "rules check finds the same faults in the folder"
+stop_daemon KILL
+start_daemon
+is "$(wording alert) $(wording question) $(holidays .is_built_in)" "$alert 请问,$question false" \
+    "after a crash the daemon starts with the texts and holidays that were active"
+stop_daemon
+done_testing

@@ -1,0 +1,88 @@
+#!/bin/bash
+# Tests storms and silences through the CLI. The alerts from a mistyped threshold are held, listed
+# and discarded. A silence is previewed, refused if too broad, added, listed and ended.
+. "$(dirname "$0")/../lib.sh"
+use_plain_rules # the test edits or quotes their fixed lines
+
+write_config
+small_county
+echo "H100423,610999101201,王五,none,3,60000,true" >>"$work/county/households.csv"
+echo "P3,H100423,王五" >>"$work/county/persons.csv"
+cat >>"$work/rules/messages.yaml" <<END
+storm: {factor: 10, least: 1, days: 28}
+silence: {share: 0.5, longest: 90d}
+END
+# Only yellow cases can be discarded: the rule becomes yellow, and loses its tests, which expect orange.
+sed -i '/rule: med_ytd_other/,/^$/{s/hard: orange/hard: yellow/; /^    tests:/,/^$/d}' "$work/rules/health.yaml"
+start_daemon
+shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
+{
+    event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":3000}'
+    event b2 medical.bill household/H100423 '{"person":"P3","kind":"inpatient","self_paid":3000}'
+} | shouwang event publish -
+is "$(status_of .county.open_case_count)" 0 "two bills of 3000 yuan are below every line"
+
+# ---- a threshold of 20000 mistyped as 2000 -------------------------------------------------------
+sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/rules/params.yaml"
+shouwang rules reload >/dev/null
+is_held() { [ "$(status_of .county.storm_count)" = 1 ]; }
+wait_for is_held
+is "$(status_of .county.storm_count)" 1 "new lines that raise many are held"
+is "$(items message list | wc -l)" 0 "and not one message has left"
+like "$(shouwang status)" "shouwang storm list" "status says so"
+text=$(shouwang storm list)
+like "$text" "held" "it is on the list"
+is "$(items storm list | jq -r .state.name)" held "also for programs"
+out=$(shouwang storm discard 1 --by 李主任 2>&1)
+is $? 2 "without a reason nothing is done"
+like "$out" "--reason is required" "and it is said why"
+out=$(shouwang storm discard 7 --by 李主任 --reason 少写一个零 2>&1)
+is $? 1 "a storm that is none"
+like "$out" "there is no storm/7" "is said to be none"
+is "$(items case list | jq -r .is_held | uniq)" true "the list of cases says that they are held"
+is "$(items storm list | jq -c '[.spared_count, (.held_levels[] | .level.name, .discardable_count)]')" \
+    '[0,"yellow",2]' "the list shows by level what a discard would do"
+out=$(shouwang storm discard 1 --by 李主任 --reason 点错了 2>&1)
+like "$(tr -s ' ' <<<"$out")" "yellow 2 2 0" "and so does the discard"
+like "$out" "shouwang event retract FILE" "which names the remedy for a wrong file"
+shouwang storm undo 1 --by 李主任 --reason 点错了 2>/dev/null
+is "$(items storm list | jq -r '"\(.state.name) \(.held_count)"')" "held 2" "a discard can be undone"
+shouwang storm discard 1 --by 李主任 --reason 少写一个零 >/dev/null 2>&1
+is $? 0 "discarded"
+is "$(items storm list | jq -r '.state.name + " " + .by + " " + .reason')" \
+    "discarded 李主任 少写一个零" "with name and reason"
+is "$(status_of .county.notice_count)" 0 "nothing waits any more"
+
+# ---- corrected, mistyped and corrected again within a second -------------------------------------
+write_line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min/\1$1, min/" "$work/rules/params.yaml"; }
+for line in 20000 2000 20000; do
+    write_line $line
+    shouwang rules reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null
+done
+is_calm() { [ "$(status_of .county.is_evaluating)" = false ] && [ "$(status_of .county.open_case_count)" = 0 ]; }
+wait_for is_calm
+is "$(status_of .county.open_case_count)" 0 "a typo that was put right at once leaves no case"
+is "$(status_of .county.storm_count)" 0 "and no storm"
+is "$(items message list | wc -l)" 0 "and no one was notified"
+
+# ---- silences --------------------------------------------------------------------------------------
+until=$(county_date -d '+10 days' +%F)
+text=$(shouwang silence preview --household H100421 --until "$until")
+is $? 0 "the effect of a silence is shown"
+like "$text" "H100421" "with the household"
+is "$(items silence list | wc -l)" 0 "and nothing is done"
+shouwang silence preview --area 610999000000 --until "$until" >/dev/null 2>&1
+is $? 1 "over the whole county: too broad already when shown"
+out=$(shouwang silence add --area 610999000000 --until "$until" --by 李主任 --reason 太吵 2>&1)
+is $? 1 "and refused when made"
+like "$out" "too broad" "with the reason"
+shouwang silence add --household H100421 --until "$until" --by 王干部 --reason 昨天刚去过 2>/dev/null
+is $? 0 "one household, until a day, by somebody, for a reason"
+is "$(items silence list | jq -r '.state.name + " " + .household.id + " " + .until + " " + .by')" \
+    "active H100421 $until 王干部" "is on the list"
+shouwang silence expire 1 --by 王干部 --reason 情况有变 2>/dev/null
+is $? 0 "ended before its time"
+is "$(items silence list | jq -r '.state.name + " " + .ended_by')" "ended 王干部" "by name"
+
+stop_daemon
+done_testing
