@@ -41,11 +41,12 @@ $(B)/tests/unit/base_memory: $(wipe)
 # it can simulate upgrades.
 scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
-player := $(call obj,$(addprefix tests/scenario/player/,play.c postgres.c operations.c register_lines.c refused_lines.c review_lines.c income_lines.c identified.c program.c compiled.c) tests/system/crash/fault_vfs.c) \
-          $(B)/libedge.a $(B)/libshouwang.a
+runner_src := tests/scenario/player/main.c tests/scenario/player/golden.c
+player := $(call obj,$(filter-out $(runner_src),$(wildcard tests/scenario/player/*.c))) \
+          $(B)/tests/system/crash/fault_vfs.o $(B)/libedge.a $(B)/libshouwang.a
 player_wraps := -Wl,--wrap=sw_ruleset_build,--wrap=sw_bundle_unpack,--wrap=sw_rules_fingerprint,--wrap=nanosleep,--wrap=PQconsumeInput
 $(scenario) $(simulation): ALL_LDFLAGS += $(player_wraps)
-$(scenario): $(call obj,tests/scenario/player/main.c tests/scenario/player/golden.c) $(player)
+$(scenario): $(call obj,$(runner_src)) $(player)
 	$(link) $(LIBS)
 $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random,--wrap=sw_realtime,--wrap=pthread_create
 $(simulation): $(call obj,$(wildcard tests/simulation/*.c)) $(player)

@@ -96,8 +96,6 @@ void play_begin(struct play *p, bool with_snapshots);
 void play_end(struct play *p);
 /* Plays one line. Ends the process with "Bail out!" if the line is malformed. */
 void run_line(struct play *p, char *line);
-/* Plays a line that is already split into `n` words. */
-void run_command(struct play *p, struct sw_str *word, size_t n);
 /* Prints the current line's position and `why` as a TAP "Bail out!", and ends the process. */
 _Noreturn void bail(struct play *p, const char *why);
 
@@ -121,12 +119,27 @@ bool awaits_purge(const struct play *p);
 void do_crash(struct play *p, struct sw_str *word, size_t n);
 /* Sends one input to the service. The answer is left in `p->ack`. */
 void offer(struct play *p, enum sw_input_kind kind, struct sw_str body);
+/* Replaces `p->ruleset` by the rules of a folder, without activating them. */
+void load_rules(struct play *p, const char *dir);
 /* Activates `p->ruleset`. Sets `p->is_surprised` if the result differs from its preview. */
 void activate(struct play *p);
 /* Returns true if the stored record verifies and replaying the log reproduces every step. */
 bool has_proof(struct play *p);
 /* Removes a folder and everything in it. */
 void remove_folder(const char *path);
+
+/* ---- commands.c ---------------------------------------------------------------------------- */
+
+/* Plays a line that is already split into `n` words. */
+void run_command(struct play *p, struct sw_str *word, size_t n);
+
+/* ---- expectations.c ------------------------------------------------------------------------ */
+
+/* Plays an `expect` line as one TAP check. */
+void do_expect(struct play *p, struct sw_str *word, size_t n);
+/* Returns the mismatch entry for a masked name or for the last four digits of an identity number,
+ * or NULL if there is none. */
+struct sw_json *find_mismatch(struct play *p, struct sw_arena *arena, struct sw_str who);
 
 /* ---- operations.c ------------------------------------------------------------------------- */
 
@@ -185,6 +198,7 @@ void do_correct(struct play *p, struct sw_str *word, size_t n);
 
 /* Checks the scenario line `expect identified`. */
 bool expect_identified(struct play *p, struct sw_str *word, size_t n);
+
 /* ---- review_lines.c ----------------------------------------------------------------------- */
 
 /* Plays the scenario line `review`. */
