@@ -3,7 +3,7 @@
 # unless it is in crash/ or simulation/found/.
 
 scenarios := $(wildcard tests/scenario/*/*.scn)
-sequences := $(wildcard tests/simulation/found/*.sim)
+sequences := $(wildcard tests/simulation/found/*/*.sim)
 scripts := $(wildcard tests/system/crash/*.t tests/system/e2e/*/*.t) $(B)/tests/system/e2e/kannel
 
 # $(call longest_first,TESTS) moves the longest tests to the front, so that none of them runs alone

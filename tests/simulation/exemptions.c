@@ -56,11 +56,9 @@ void report_exemptions(const uint64_t uses[EXEMPTIONS], bool with_unused)
 
 void check_faults_occur(const uint64_t uses[EXEMPTIONS], const char *path)
 {
-    const char *slash = strrchr(path, '/');
-    const char *file = slash == NULL ? path : slash + 1;
-
     for (size_t i = 0; i < EXEMPTIONS; i++) {
-        if (exemptions[i].kind != KIND_FAULT || strcmp(exemptions[i].sequence, file) != 0)
+        if (exemptions[i].kind != KIND_FAULT ||
+            !sw_str_ends(sw_str(path), sw_str(exemptions[i].sequence)))
             continue;
         if (!ok_named(uses[i] > 0, "the sequence still shows its known fault"))
             note("if %s is cured, delete it from exemptions.def", exemptions[i].name);
@@ -72,7 +70,7 @@ bool has_sequence_for_every_fault(void)
     bool has_all = true;
 
     for (size_t i = 0; i < EXEMPTIONS; i++) {
-        char path[PATH_SIZE];
+        char path[256];
 
         if (exemptions[i].kind != KIND_FAULT)
             continue;
