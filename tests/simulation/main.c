@@ -500,13 +500,38 @@ static void run_seeds(uint64_t first, uint64_t last, const char *program)
     report_exemptions(exempted, true);
 }
 
+/* Appends a saved sequence to `script`, with the text of FILE in place of each line `include FILE`.
+ * Prints the reason and returns false if a file cannot be read. */
+static bool read_sequence(const char *path, struct sw_buf *script)
+{
+    struct sw_buf text = {0};
+    struct sw_err err;
+    bool is_read = sw_file_read(path, SCRIPT_MAX, &text, &err) == SW_OK;
+    struct sw_str rest = sw_buf_view(&text);
+    struct sw_str line;
+
+    if (!is_read)
+        note("%s", err.text);
+    while (is_read && rest.n > 0 && sw_str_split(&rest, '\n', &line)) {
+        if (sw_str_drop_front(&line, "include ")) {
+            char *included = sw_str_dup(line);
+
+            is_read = read_sequence(included, script);
+            free(included);
+        } else {
+            sw_buf_printf(script, "%.*s\n", SW_STR_ARG(line));
+        }
+    }
+    sw_buf_free(&text);
+    return is_read;
+}
+
 static void replay(const char *path, struct result *shared)
 {
     struct sw_buf script = {0};
     struct sw_buf output = {0};
-    struct sw_err err;
 
-    if (!ok_named(sw_file_read(path, SCRIPT_MAX, &script, &err) == SW_OK &&
+    if (!ok_named(read_sequence(path, &script) && script.n > 0 &&
                       strstr(script.p, FIRST_STEP "\n") != NULL,
                   "the file has steps"))
         return;
