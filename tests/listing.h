@@ -3,7 +3,7 @@
 #define TESTS_LISTING_H
 
 #include "core/engine/state/state.h"
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 #include "office/view/resource.h"
 
 /* Returns the items that match `args`, a JSON object of strings, as an array in `arena`. */

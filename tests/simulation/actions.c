@@ -2,10 +2,10 @@
  *
  * To add an input or a command to the simulation, write a function that emits its line and add a
  * row to `actions` at the end of this file. */
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/visits.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/engine/replies/replies_internal.h"
-#include "core/engine/setup.h"
 #include "simulation.h"
 #include <shouwang/base/date.h>
 

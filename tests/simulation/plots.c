@@ -2,7 +2,7 @@
  * filled in when its turn comes, because it may refer to what the one before has caused. */
 #include "../listing.h"
 #include "base/file.h"
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/submissions/applications.h"
 #include "interface/api/operation.h"
 #include "office/view/event.h"

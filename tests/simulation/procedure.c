@@ -1,7 +1,7 @@
 /* procedure.c - the invariants of entry into monitoring and exit from it. The order of the steps is
  * written out here, so that a mistake in cases.yaml is found too. */
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/objections.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/monitoring/objections.h"
 #include "core/model/members.h"
 #include "simulation.h"
 

@@ -1,6 +1,6 @@
 /* routine.c - checks that every monitored household has a case, and that routine cases are quiet.
  */
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "simulation.h"
 
 static bool is_on_roll(const struct sw_engine *e, uint32_t household)

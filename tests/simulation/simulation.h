@@ -5,10 +5,10 @@
 #include "../scenario/player/play.h"
 #include "../tap.h"
 #include "core/engine/feeds/feeds.h"
+#include "core/engine/held/staff.h"
+#include "core/engine/lifecycle/restore.h"
 #include "core/engine/replies/replies.h"
-#include "core/engine/restore.h"
 #include "core/engine/review.h"
-#include "core/engine/staff.h"
 #include "core/engine/state/held_events.h"
 #include "service/store/replay.h"
 

@@ -1,5 +1,5 @@
 /* survey.c - checks that a survey round freezes every household of its area. */
-#include "core/engine/cases/survey.h"
+#include "core/engine/cases/monitoring/survey.h"
 #include "core/engine/state/work.h"
 #include "simulation.h"
 #include <stdlib.h>

@@ -9,7 +9,7 @@
 #include "../tap.h"
 #include "base/file.h"
 #include "core/engine/cases/cases.h"
-#include "core/engine/delivery_status.h"
+#include "core/engine/notify/delivery_status.h"
 
 enum { FIRST = 5155, HOUSEHOLDS = 3, WRITTEN_MAX = 4000 };
 

@@ -2,7 +2,7 @@
  * queries. */
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/emergencies.h"
-#include "core/engine/held_events.h"
+#include "core/engine/held/held_events.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/search_index.h"
 #include <shouwang/base/mem.h>

@@ -4,9 +4,9 @@
 #define ENGINE_PIPELINE_INTERNAL_H
 
 #include "core/engine/feeds/feeds.h"
+#include "core/engine/held/staff.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/review/review.h"
-#include "core/engine/staff.h"
 #include "core/engine/submissions/submissions.h"
 
 /* The events of one household that are recorded but not yet evaluated. See apply.c. */

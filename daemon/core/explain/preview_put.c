@@ -2,7 +2,7 @@
  * engine once with the active rules and once with the new ones. This file writes the differences:
  * the hits of each rule, the level of each household and area, and the resulting cases, tasks and
  * messages. */
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "preview_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* result.c - opens results, and looks up the fields and values of a type. */
 #include "core/result/result.h"
 #include "core/engine/state/state.h"
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 
 struct sw_result sw_result_open(const struct sw_engine *e, const struct sw_viewer *viewer,
                                 struct sw_jw *w)

@@ -1,8 +1,8 @@
 /* call.c - the life cycle of a call: its environment, where it runs, and its result. */
 #include "base/clock.h"
 #include "base/log.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/engine/review.h"
-#include "core/engine/setup.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/access/totp.h"
 #include "interface/api/api_internal.h"

@@ -7,7 +7,7 @@
 #ifndef API_CALL_H
 #define API_CALL_H
 
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 #include "interface/api/operation.h"
 #include "office/view/caller.h"
 

@@ -1,10 +1,10 @@
-/* staff.h - proposes changes of staff on behalf of a caller. engine/staff.h describes proposals.
- * Layer: api. Only in the daemon. Returned strings belong to the call's arena. */
+/* staff.h - proposes changes of staff on behalf of a caller. engine/held/staff.h describes
+ * proposals. Layer: api. Only in the daemon. Returned strings belong to the call's arena. */
 #ifndef API_STAFF_H
 #define API_STAFF_H
 
-#include "core/engine/held_events.h"
-#include "core/engine/staff.h"
+#include "core/engine/held/held_events.h"
+#include "core/engine/held/staff.h"
 #include "interface/api/call.h"
 
 /* Checks whether the caller may change staff without a second person's approval. This is true of

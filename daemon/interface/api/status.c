@@ -2,7 +2,7 @@
  * only, and nothing about a household or a person. */
 #include "interface/api/status.h"
 #include "base/version.h"
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/rules/settings.h"
 #include "interface/api/backups.h"
 #include "interface/api/links.h"

@@ -4,7 +4,7 @@
 #include "api_internal.h"
 #include "base/version.h"
 #include "core/engine/cases/first_alert.h"
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "interface/api/api.h"
 #include "interface/api/backups.h"
 #include "interface/api/links.h"

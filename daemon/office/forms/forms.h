@@ -3,7 +3,7 @@
 #define FORMS_FORMS_H
 
 #include "base/i18n.h"
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 #include "core/result/result.h"
 
 /* The `file` of the settings that hold a county's own templates, by the names of the forms. */

@@ -2,7 +2,7 @@
 #ifndef FORMS_JOB_H
 #define FORMS_JOB_H
 
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 
 enum { SW_PRINT_CASES_MAX = 50 };
 

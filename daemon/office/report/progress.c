@@ -1,7 +1,7 @@
 /* progress.c - merges the milestones of each household's cases, adds what the register says about
  * the household, and counts it once in each area that contains it. */
 #include "core/engine/cases/household.h"
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/model/members.h"
 #include "core/rules/causes.h"
 #include "core/rules/workflow.h"

@@ -3,7 +3,7 @@
  * the database.
  *
  * The page is in Chinese in every locale, because county offices read it. */
-#include "core/engine/delivery_status.h"
+#include "core/engine/notify/delivery_status.h"
 #include "core/rules/steps.h"
 #include "office/report/proof.h"
 #include <stdlib.h>

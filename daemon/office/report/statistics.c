@@ -2,7 +2,7 @@
  * the case to the result rows that it belongs to, such as those of its month, township or rule. */
 #include "office/report/statistics.h"
 #include "base/utf8.h"
-#include "core/engine/delivery_status.h"
+#include "core/engine/notify/delivery_status.h"
 #include "scan_internal.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>

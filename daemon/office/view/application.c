@@ -1,7 +1,7 @@
 /* application.c - families' own applications, and the villages that the public form offers. */
 #include "office/view/application.h"
 #include "core/engine/submissions/applications.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "core/result/fact.h"
 
 /* ---- fields --------------------------------------------------------------------------------- */

@@ -1,7 +1,7 @@
 /* case.c - cases. An item is the index of a case; the engine keeps closed ones for ever. */
 #include "office/view/case.h"
 #include "base/utf8.h"
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/imports.h"
 #include "core/engine/notify/weekly.h"

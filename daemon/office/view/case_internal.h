@@ -2,7 +2,7 @@
 #ifndef VIEW_CASE_INTERNAL_H
 #define VIEW_CASE_INTERNAL_H
 
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/case.h"
 
 /* Checks whether the case waits for an approval or ruling that the user `v` may give. Any officer

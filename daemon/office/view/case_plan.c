@@ -1,6 +1,6 @@
 /* case_plan.c - the plan of a monitored household: its risk, measures, next visit and what exit
  * requires. All is read from the household's history, so each of its cases shows the same plan. */
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/income_list/visit_list.h"
 #include "office/view/case_plan_internal.h"
 #include "office/view/facts.h"

@@ -1,8 +1,8 @@
 /* case_work.c - the page of one case for one user: its subject, the request to that user, and the
  * possible answers. */
-#include "core/engine/cases/objections.h"
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/monitoring/objections.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/result/fact.h"
 #include "core/result/income.h"
 #include "office/view/answer_facts.h"

@@ -3,7 +3,7 @@
  * An item is a struct sw_found. The list is ordered by its rank, and then by registration. */
 #include "office/view/household.h"
 #include "core/engine/notify/notify.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "core/model/members.h"
 #include "office/view/facts.h"
 #include <stdlib.h>

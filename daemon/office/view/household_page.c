@@ -1,6 +1,6 @@
 /* household_page.c - the document of one household, which the phone and the workbench share. */
 #include "core/engine/benefits/referrals.h"
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/records.h"

@@ -2,7 +2,7 @@
  * that engine/income_list/visit_list.c suggests. */
 #include "core/result/income.h"
 #include "core/engine/income_list/visit_list.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/facts.h"
 #include "office/view/household.h"
 #include "office/view/income.h"

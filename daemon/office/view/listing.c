@@ -1,6 +1,6 @@
 /* listing.c - applies areas, filters, sorting and paging to the items of any resource. */
 #include "core/engine/state/state.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/resource.h"
 #include <shouwang/base/diag.h>
 #include <shouwang/base/mem.h>

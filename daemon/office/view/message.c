@@ -1,6 +1,6 @@
 /* message.c - the stored messages with their delivery status. An item is a struct sw_queue_row. */
 #include "office/view/message.h"
-#include "core/engine/delivery_status.h"
+#include "core/engine/notify/delivery_status.h"
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                     struct sw_str *label)

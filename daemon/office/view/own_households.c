@@ -1,7 +1,7 @@
 /* own_households.c - a user's access to households, and the phone's lists of them: the user's own,
  * and those whose savings an informant estimates. */
 #include "core/engine/submissions/fact_corrections.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/household.h"
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
  * household or person is not registered, or while the county has not decided which person it is
  * about. */
 #include "core/engine/feeds/feeds.h"
-#include "core/engine/held_events.h"
+#include "core/engine/held/held_events.h"
 #include "office/view/event.h"
 #include <shouwang/base/pseudonym.h>
 

@@ -1,7 +1,7 @@
 /* person.c - finds whether the person with an identity number is monitored. */
 #include "office/view/person.h"
 #include "core/engine/evaluate/evaluate.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/resource.h"
 
 /* If several persons have one number, the highest status counts. */

@@ -3,7 +3,7 @@
 #ifndef VIEW_REQUIREMENT_INTERNAL_H
 #define VIEW_REQUIREMENT_INTERNAL_H
 
-#include "core/engine/cases/conditions.h"
+#include "core/engine/cases/monitoring/conditions.h"
 #include "core/result/result.h"
 
 extern const struct sw_result_type sw_requirement_type;

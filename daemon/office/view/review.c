@@ -1,8 +1,8 @@
 /* review.c - review items, and the rows of one item. An item is a struct sw_review_item. */
 #include "core/engine/review/review.h"
-#include "core/engine/cases/objections.h"
+#include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/review/tuning.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/review.h"
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,

@@ -8,7 +8,7 @@
 #include "base/utf8.h"
 #include "core/engine/state/search_index.h"
 #include "core/engine/state/state.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "core/model/members.h"
 #include "office/view/household.h"
 

@@ -1,8 +1,8 @@
 /* session.c - what the workbench needs to know before it draws any page. */
 #include "office/view/session.h"
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/engine/submissions/application_queries.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "core/result/fact.h"
 #include "core/rules/settings.h"
 #include "core/rules/term.h"

@@ -1,7 +1,7 @@
 /* setup.c - describes a county that is being set up. */
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "base/utf8.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/notify/notify.h"
 #include "office/view/setup.h"

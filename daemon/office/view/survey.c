@@ -1,8 +1,8 @@
 /* survey.c - the rounds of a survey, the households to visit, the progress and the miss rates. */
-#include "core/engine/cases/survey.h"
+#include "core/engine/cases/monitoring/survey.h"
 #include "base/share.h"
 #include "base/strata.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/household.h"
 #include "office/view/survey.h"
 #include <math.h>

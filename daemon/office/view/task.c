@@ -1,11 +1,11 @@
 /* task.c - the open tasks, which the engine has, and the record of all tasks in the database. */
 #include "office/view/task.h"
 #include "core/engine/cases/cases.h"
-#include "core/engine/cases/survey_queries.h"
+#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/evaluate/tasks.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/state/income.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/household.h"
 #include "service/store/query.h"
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* visit_form.c - what a visitor can record at one household. The pages of the case and of the
  * household have the same form. */
 #include "office/view/visit_form.h"
-#include "core/engine/cases/routine.h"
-#include "core/engine/cases/survey_queries.h"
+#include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/submissions/applications.h"
 #include "core/model/members.h"
 #include "office/view/case_internal.h"

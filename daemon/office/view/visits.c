@@ -1,6 +1,6 @@
 /* visits.c - reports the visits of each route, and the families that they have found. */
 #include "office/view/visits.h"
-#include "core/engine/cases/survey_queries.h"
+#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/income_list/visit_list.h"
 
 /* A case that opens within this many days after a visit found need is that visit's find. */

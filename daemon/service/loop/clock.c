@@ -13,7 +13,7 @@
  * during the outage are sent when it ends. */
 #include "base/i18n.h"
 #include "base/log.h"
-#include "core/engine/held_events.h"
+#include "core/engine/held/held_events.h"
 #include "service_internal.h"
 
 #define HOUR (3600 * SW_SECOND)

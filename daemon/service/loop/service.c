@@ -1,7 +1,7 @@
 /* service.c - applies one input to the engine, and reports the state of the service. Inputs from
  * outside arrive through offers.c, and batch.c commits their effects. */
 #include "base/clock.h"
-#include "core/engine/held_events.h"
+#include "core/engine/held/held_events.h"
 #include "crashes.h"
 #include "service/loop/rehearsal.h"
 #include "service_internal.h"

@@ -4,7 +4,7 @@
 #define SERVICE_INTERNAL_H
 
 #include "base/ranges.h"
-#include "core/engine/restore.h"
+#include "core/engine/lifecycle/restore.h"
 #include "service/loop/crashes.h"
 #include "service/loop/service.h"
 #include <ev.h>

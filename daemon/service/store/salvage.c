@@ -5,7 +5,7 @@
 #include "service/store/salvage.h"
 #include "base/i18n.h"
 #include "core/engine/erase/erase.h"
-#include "core/engine/restore.h"
+#include "core/engine/lifecycle/restore.h"
 #include "query_internal.h"
 #include "service/store/backup.h"
 #include <glob.h>

@@ -7,7 +7,7 @@
  * area decides. */
 #include "base/i18n.h"
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/cases/conditions.h"
+#include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/records.h"

@@ -1,6 +1,6 @@
 /* assess.c - evaluates a household or area and then updates its case. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/cases/survey.h"
+#include "core/engine/cases/monitoring/survey.h"
 #include "core/engine/evaluate/edits.h"
 
 /* Turns a case that waits for votes into a visit if it is orange or red. A merge, new levels or an

@@ -6,8 +6,8 @@
 #include "core/engine/cases/duties.h"
 #include "core/engine/cases/first_alert.h"
 #include "core/engine/cases/owner.h"
-#include "core/engine/delivery_status.h"
 #include "core/engine/evaluate/evaluate.h"
+#include "core/engine/notify/delivery_status.h"
 #include "core/rules/steps.h"
 #include "core/rules/workflow.h"
 

@@ -4,12 +4,12 @@
 #define ENGINE_CASES_INTERNAL_H
 
 #include "core/engine/cases/cases.h"
-#include "core/engine/cases/conditions.h"
 #include "core/engine/cases/decisions.h"
-#include "core/engine/cases/objections.h"
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/routine.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/monitoring/conditions.h"
+#include "core/engine/cases/monitoring/objections.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/visits.h"
 
 /* For how many days a closed case bears on the household's next one. */

@@ -3,7 +3,7 @@
 #ifndef ENGINE_CASES_HOUSEHOLD_H
 #define ENGINE_CASES_HOUSEHOLD_H
 
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 
 /* Event type: a visitor corrects facts of household/ID. The data has `by` (a cadre's id), `reason`,
  * and the facts, such as income_12m (yuan), members_n and cushion. */

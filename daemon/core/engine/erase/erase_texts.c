@@ -8,7 +8,7 @@
  * Every string of an event is free text, unless is_free_text() knows better from its declaration.
  * A new field, or a new argument of a command, therefore needs no change here. */
 #include "base/utf8.h"
-#include "core/engine/cases/objections.h"
+#include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/erase/erase_internal.h"
 #include "core/engine/review.h"
 #include "core/model/cloudevent.h"

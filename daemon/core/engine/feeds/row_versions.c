@@ -1,7 +1,7 @@
 /* row_versions.c - the index from a table's row to its versions, across households. It is derived
  * from the log, so erasure, retention and restores need nothing from it. */
 #include "core/engine/feeds/feeds_internal.h"
-#include "core/engine/held_events.h"
+#include "core/engine/held/held_events.h"
 #include "core/model/imported.h"
 
 #define BYTES_OF(x) ((struct sw_str){(const char *)&(x), sizeof(x)})

@@ -5,8 +5,8 @@
  * the morning for answers that came at night. It is worded when it is sent, so it describes the
  * case as it is then. */
 #include "base/utf8.h"
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/troubles.h"
 #include "core/engine/notify/notify_internal.h"
 

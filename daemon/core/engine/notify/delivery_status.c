@@ -1,6 +1,6 @@
 /* delivery_status.c - applies the delivery reports that gateways send. It finds the message, checks
  * whether the report is new, and updates the message, the phone's record and the cases. The format
- * of a report is described in core/engine/delivery_status.h. */
+ * of a report is described in core/engine/notify/delivery_status.h. */
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "core/engine/evaluate/emergencies.h"

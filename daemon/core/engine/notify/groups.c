@@ -1,8 +1,8 @@
 /* groups.c - builds one message about several cases: alerts with the same cause and place, cases
  * that a cadre takes over, reminders, and the digest of a busy day's notices. Every listed
  * case has its family's name, because a number alone does not show a cadre where to go. */
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <stdlib.h>

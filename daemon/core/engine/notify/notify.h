@@ -15,7 +15,7 @@
 #define ENGINE_NOTIFY_H
 
 #include "core/engine/cases/cases.h"
-#include "core/engine/delivery_status.h"
+#include "core/engine/notify/delivery_status.h"
 #include "core/engine/state/persist.h"
 #include "core/engine/state/walk.h"
 

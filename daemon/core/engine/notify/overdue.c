@@ -4,7 +4,7 @@
  * wait for the digest hour, red ones too. A digest is sent on each day on which at least one of
  * them waits. It counts every case that was reported to this supervisor and is still overdue, and
  * names the most urgent ones. */
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)

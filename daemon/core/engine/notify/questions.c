@@ -3,7 +3,7 @@
  *
  * The cases of one village share a text, and everything that is due is sent. Questions come last,
  * because a reply without a case number refers to the last text. */
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* ---- wording ------------------------------------------------------------------------------ */

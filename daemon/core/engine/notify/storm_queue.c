@@ -4,8 +4,8 @@
  * the most serious first. A storm takes in cases on one day only and drains independently of other
  * storms, so every wait has a bound. */
 #include "core/engine/cases/visits.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/engine/notify/notify_internal.h"
-#include "core/engine/setup.h"
 #include <stdlib.h>
 
 /* Storms drain this many minutes before the morning's texts, so that their questions join those. */

@@ -1,8 +1,8 @@
 /* texts.c - words notices and creates the messages: an SMS for a phone, and a webhook event for a
  * team's chat group. recipients.c chooses the receivers. */
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/routine.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/rules/causes.h"
 #include "core/rules/term.h"

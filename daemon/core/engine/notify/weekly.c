@@ -6,7 +6,7 @@
  * of it, including that in other areas. */
 #include "core/engine/notify/weekly.h"
 #include "base/utf8.h"
-#include "core/engine/cases/survey_queries.h"
+#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/state/income.h"

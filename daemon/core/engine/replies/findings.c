@@ -4,8 +4,8 @@
  * input, so people hear of the family without being sent to it. The answer is an ordinary action,
  * to which the workflow and the rules about a second person apply. */
 #include "core/engine/cases/household.h"
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/replies/replies_internal.h"
 #include "core/engine/state/records.h"

@@ -4,7 +4,7 @@
  * to the case, as it does for every visit. If any visit of a reply is unclear, nothing in the
  * reply is applied. */
 #include "base/utf8.h"
-#include "core/engine/cases/survey_queries.h"
+#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/replies/findings.h"

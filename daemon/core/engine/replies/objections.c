@@ -5,8 +5,8 @@
  * doubt it or take it for a report about another family. Meanwhile the notice would run out. Only
  * the beginning of such a reply is therefore parsed, and the rest is taken as its reason. */
 #include "base/utf8.h"
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/replies/replies_internal.h"
 
 /* ---- the county's words ------------------------------------------------------------------- */

@@ -5,7 +5,7 @@
 #ifndef ENGINE_REPLIES_INTERNAL_H
 #define ENGINE_REPLIES_INTERNAL_H
 
-#include "core/engine/cases/objections.h"
+#include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/replies/findings.h"
 #include "core/engine/replies/parse_internal.h"
 #include "core/engine/replies/replies.h"

@@ -6,7 +6,7 @@
  */
 #include "base/i18n.h"
 #include "base/utf8.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/replies/replies_internal.h"
 
 enum {

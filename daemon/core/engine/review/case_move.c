@@ -1,5 +1,6 @@
-/* case_move.c - the effect of an answer that waits for a second person (cases/held_moves.c). */
-#include "core/engine/cases/safeguards.h"
+/* case_move.c - the effect of an answer that waits for a second person
+ * (cases/second_person/held_moves.c). */
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/review/review.h"
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_held_effect *held)

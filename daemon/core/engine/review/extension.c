@@ -1,6 +1,6 @@
 /* extension.c - extends the deadline of an orange or red case once a second person has confirmed a
- * report of help. cases/extensions.c asks for that confirmation. */
-#include "core/engine/cases/safeguards.h"
+ * report of help. cases/second_person/extensions.c asks for that confirmation. */
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/review/review.h"
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_held_effect *held)

@@ -1,6 +1,6 @@
 /* lost_hours.c - what a person has to check after a restore. ../restore.c adds the items. */
-#include "core/engine/cases/procedure.h"
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/review/review.h"
 
 static struct sw_str describe_answer(struct sw_engine *e, const struct sw_review_item *item)

@@ -1,5 +1,5 @@
 /* pause.c - the effect that pauses the deadline of an orange or red case. */
-#include "core/engine/cases/safeguards.h"
+#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/review/review.h"
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_held_effect *held)

@@ -5,8 +5,8 @@
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/feeds/typed_numbers.h"
+#include "core/engine/held/staff.h"
 #include "core/engine/review/review_internal.h"
-#include "core/engine/staff.h"
 #include "core/engine/state/held_events.h"
 #include "core/model/members.h"
 

@@ -1,10 +1,11 @@
 /* roll.h - recognises the events by which one account would take back or lower a record, change
- * whose record it is, or change who is monitored. engine/guard.c holds them for a second person. */
+ * whose record it is, or change who is monitored. engine/held/guard.c holds them for a second
+ * person. */
 #ifndef ENGINE_REVIEW_ROLL_H
 #define ENGINE_REVIEW_ROLL_H
 
 #include "core/engine/feeds/feeds.h"
-#include "core/engine/held_events.h"
+#include "core/engine/held/held_events.h"
 #include "core/engine/review/review.h"
 #include "core/model/register_rows.h"
 

@@ -1,5 +1,5 @@
 /* roll_effect.c - describes the held events of roll.h to the second person. Logged steps apply them
- * after an approval (engine/held_steps.c), so the effect has no function for that. */
+ * after an approval (engine/held/held_steps.c), so the effect has no function for that. */
 #include "core/engine/review/review_internal.h"
 #include "core/engine/state/held_events.h"
 

@@ -1,5 +1,5 @@
-/* staff.c - the review item for changes of staff. engine/staff.c holds their events. */
-#include "core/engine/staff.h"
+/* staff.c - the review item for changes of staff. engine/held/staff.c holds their events. */
+#include "core/engine/held/staff.h"
 #include "core/engine/review/review.h"
 #include "core/engine/state/held_events.h"
 
@@ -68,7 +68,8 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
     return sw_buf_move(&text, &e->arena);
 }
 
-/* Does nothing. Once the item is approved, engine/held_steps.c applies the changes of staff. */
+/* Does nothing. Once the item is approved, engine/held/held_steps.c applies the changes of staff.
+ */
 static void approve(struct sw_engine *e, const struct sw_review_item *item)
 {
     (void)e;

@@ -1,7 +1,7 @@
 /* accounts.c - the labels of accounts, and the hashed subjects of audit records. */
 #include "core/engine/state/accounts.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/engine/review.h"
-#include "core/engine/setup.h"
 #include "core/engine/state/state.h"
 
 /* The accounts that are not cadres. One that ends with a slash is followed by a name. */

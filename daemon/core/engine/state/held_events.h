@@ -2,11 +2,11 @@
  *
  * Items are decisions and are not replayed, whereas the register is rebuilt from the log. Held
  * events are therefore derived from the log as well: they are held again during a replay, and
- * logged steps apply or discard them (engine/held_steps.c). */
+ * logged steps apply or discard them (engine/held/held_steps.c). */
 #ifndef ENGINE_STATE_HELD_EVENTS_H
 #define ENGINE_STATE_HELD_EVENTS_H
 
-#include "core/engine/held_events.h"
+#include "core/engine/held/held_events.h"
 #include "core/engine/state/review_items.h"
 
 /* One held event. Its index is also its id in its batch's `subjects` and `bodies`. */

@@ -6,7 +6,7 @@
 #ifndef ENGINE_STATE_INCOME_H
 #define ENGINE_STATE_INCOME_H
 
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 
 struct sw_frame;
 

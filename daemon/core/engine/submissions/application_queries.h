@@ -3,7 +3,7 @@
 #ifndef ENGINE_SUBMISSIONS_APPLICATION_QUERIES_H
 #define ENGINE_SUBMISSIONS_APPLICATION_QUERIES_H
 
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 
 /* ---- events ------------------------------------------------------------------------------- */
 

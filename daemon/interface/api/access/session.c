@@ -18,7 +18,7 @@
 #include "base/clock.h"
 #include "base/crypt.h"
 #include "base/file.h"
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/daemon.h"
 #include <ctype.h>

@@ -1,7 +1,7 @@
 /* household.c - operations on registered households: listing and ending them. */
 #include "office/view/household.h"
 #include "core/engine/cases/cases.h"
-#include "core/engine/cases/routine.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "workbench_internal.h"
 #include <shouwang/model/registry.h>
 

@@ -2,7 +2,7 @@
  * workbench share. */
 #include "base/number.h"
 #include "base/utf8.h"
-#include "core/engine/cases/survey_queries.h"
+#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/submissions/application_queries.h"

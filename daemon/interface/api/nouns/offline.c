@@ -4,7 +4,7 @@
 #include "base/utf8.h"
 #include "core/engine/benefits/claims.h"
 #include "core/engine/benefits/referrals.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 #include "interface/api/access/limit.h"
 #include "workbench_internal.h"
 

@@ -4,8 +4,8 @@
  * A message text, the calendar, a layout (upload.c) and a smaller visit budget need a second
  * person. The audit records are also a setting's history, so any earlier value can be set again. */
 #include "base/crypt.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/engine/review/tuning.h"
-#include "core/engine/setup.h"
 #include "core/rules/term.h"
 #include "office/report/result_table.h"
 #include "rules.h"

@@ -1,6 +1,6 @@
 /* setting_feeds.c - the list of the feeds that the county does not have, as a setting. */
 #include "core/engine/evaluate/evaluate.h"
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/model/rights.h"
 #include "setting_internal.h"
 

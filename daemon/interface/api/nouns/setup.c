@@ -3,7 +3,7 @@
 #include "interface/api/nouns/setup.h"
 #include "base/crypt.h"
 #include "base/file.h"
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/access/limit.h"
 #include "interface/api/daemon.h"

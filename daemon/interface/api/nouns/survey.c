@@ -1,5 +1,5 @@
 /* survey.c - operations on survey rounds: their progress, and the miss rate. */
-#include "core/engine/cases/survey.h"
+#include "core/engine/cases/monitoring/survey.h"
 #include "interface/api/call.h"
 #include "office/view/survey.h"
 

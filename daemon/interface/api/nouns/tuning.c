@@ -12,7 +12,7 @@
  * the list of these cases from their own preview, and the list is still the same. */
 #include "base/crypt.h"
 #include "base/utf8.h"
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/rules/describe.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests.h"

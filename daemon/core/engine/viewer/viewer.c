@@ -1,9 +1,9 @@
 /* viewer.c - identifies a user from today's register, and finds that user's permissions. */
 #include "core/engine/feeds/typed_numbers.h"
+#include "core/engine/held/staff.h"
 #include "core/engine/review.h"
-#include "core/engine/staff.h"
 #include "core/engine/submissions/applications.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 
 /* Returns whether the web user `v` is this cadre or stands in for that cadre today. The first such
  * match sets v->id. This matters for a shared office phone, which stays registered to cadres who

@@ -3,10 +3,10 @@
  * To the engine's modules, go-live is a backfill: cases open, but no message is sent, no informant
  * is asked and no deadline runs. Unlike a backfill it happens at the present time, so the service
  * takes logins, audit records and changes of rules as usual. */
-#include "core/engine/setup.h"
+#include "core/engine/lifecycle/setup.h"
 #include "base/i18n.h"
 #include "core/engine/pipeline_internal.h"
-#include "core/engine/viewer_cases.h"
+#include "core/engine/viewer/viewer_cases.h"
 
 bool sw_engine_in_setup(const struct sw_engine *e)
 {

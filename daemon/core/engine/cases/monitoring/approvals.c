@@ -5,7 +5,7 @@
  * people who are refused here, so the step goes to a colleague or up a level. Turning a proposal
  * down, and a step that only records a fact, are open to everybody whom the workflow admits. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/cases/objections.h"
+#include "core/engine/cases/monitoring/objections.h"
 
 /* Returns a refusal if the cadre's earlier part in the case rules out an approval in state `st`. */
 static struct sw_str earlier_part(const struct sw_engine *e, const struct sw_case *c,

@@ -7,7 +7,7 @@
 #ifndef ENGINE_STAFF_H
 #define ENGINE_STAFF_H
 
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 #include "core/model/staff.h"
 
 #define SW_STAFF_REVIEW "staff" /* the kind of review item */

@@ -1,5 +1,5 @@
 /* staff.c - applies changes of staff, or holds them for a review item. See
- * core/engine/staff.h. */
+ * core/engine/held/staff.h. */
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "core/engine/pipeline_internal.h"

@@ -4,11 +4,11 @@
  * lost hours is therefore salvaged from the replaced database, as rows of its tables. No salvaged
  * answer is applied, since the facts and steps that it followed may be missing: it is listed for a
  * person. The salvage can fail, so staff are notified and public notices are held in any event. */
-#include "core/engine/restore.h"
+#include "core/engine/lifecycle/restore.h"
 #include "base/i18n.h"
 #include "base/utf8.h"
-#include "core/engine/cases/objections.h"
-#include "core/engine/cases/procedure.h"
+#include "core/engine/cases/monitoring/objections.h"
+#include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/pipeline_internal.h"
 

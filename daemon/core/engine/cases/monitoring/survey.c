@@ -3,7 +3,7 @@
  * All of it is in the histories. A round is an event of its area. On its first day the engine adds
  * a `survey.frozen` event to each household there, so that no later or backdated record can turn a
  * miss into a warning. An ordinary visit then says whether the family is in need. */
-#include "core/engine/cases/survey.h"
+#include "core/engine/cases/monitoring/survey.h"
 #include "base/i18n.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/visits.h"

@@ -6,7 +6,7 @@
 #ifndef ENGINE_SETUP_H
 #define ENGINE_SETUP_H
 
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 
 /* The event types of the commands. All need the fields "by" and "reason". */
 #define SW_SETUP_BEGIN  "setup.begin"

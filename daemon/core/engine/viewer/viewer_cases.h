@@ -3,7 +3,7 @@
 #define ENGINE_VIEWER_CASES_H
 
 #include "core/engine/notify/notify.h"
-#include "core/engine/viewer.h"
+#include "core/engine/viewer/viewer.h"
 
 /* Returns whether the cadre with this index has the phone number of the web user `v`. */
 static inline bool sw_viewer_is(const struct sw_engine *e, const struct sw_viewer *v,

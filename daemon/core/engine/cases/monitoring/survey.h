@@ -2,7 +2,7 @@
 #ifndef ENGINE_CASES_SURVEY_H
 #define ENGINE_CASES_SURVEY_H
 
-#include "core/engine/cases/survey_queries.h"
+#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/state/state.h"
 
 /* One `survey.round` event. */

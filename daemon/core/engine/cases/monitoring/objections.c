@@ -3,7 +3,7 @@
  * Whether a case is held is derived from the waiting review items. Its steps record only the first
  * arrival and the last answer, so a flood of texts adds none. The family's cadre reads the steps,
  * which therefore have neither the objector's phone nor words. */
-#include "core/engine/cases/objections.h"
+#include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/state/audit_trail.h"
 
