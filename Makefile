@@ -154,7 +154,7 @@ manual := $(B)/manual/sections.js
 $(manual): $(B)/shouwang rules/schema.yaml daemon/interface/web/pages/files/tokens.css \
            $(shell find systemd daemon/manual -type f) $(shell find daemon -name '*.md')
 	$(call q,DOC,$(@D)) PYTHONDONTWRITEBYTECODE=1 \
-	    mkdocs build -f systemd/package/mkdocs/mkdocs.yml -d "$(abspath $(@D))" >$(@D).log 2>&1 || \
+	    mkdocs build -f daemon/manual/mkdocs/mkdocs.yml -d "$(abspath $(@D))" >$(@D).log 2>&1 || \
 	    { cat $(@D).log; rm -rf $(@D); exit 1; }
 
 $(B)/%.o: %.c | $(B)/libraries
@@ -191,7 +191,7 @@ help-all:: help
 run:
 	@.ci/packages run
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all
-	@systemd/trial/run $(B)
+	@tests/demo/trial $(B)
 
 manual:
 	@.ci/packages manual

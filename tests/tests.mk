@@ -90,7 +90,7 @@ $(next)/migrate.c: daemon/service/store/sqlite/migrate.c
 	$(call q,GEN,$@) sed '/ sw_migrations.. = /,/^};/s/^};/{sample_migration, NULL}};/' $< >$@
 $(next)/migrate.o: $(next)/migrate.c $(migrations)
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -Idaemon/service/store/sqlite -I$(B)/daemon/service/store/sqlite \
-	    -include tests/sample_migration.h -MMD -MP -c -o $@ $<
+	    -include tests/lib/sample_migration.h -MMD -MP -c -o $@ $<
 $(next)/shouwangd: $(next)/migrate.o $(B)/version.o $(B)/daemon/main.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 $(next)/shouwang: $(next)/migrate.o $(B)/version.o $(cli_obj) $(B)/libedge.a $(B)/libshouwang.a
@@ -148,7 +148,7 @@ demo:
 	@.ci/packages demo
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/system/e2e/sink $(sql) $(B)/tests/system/e2e/clock.so
 	@[ -z "$(KEEP)" ] || $(MAKE) -s --no-print-directory manual
-	@tests/demo.sh $(B)
+	@tests/demo/demo.sh $(B)
 
 include tests/suites.mk
 prove = prove --timer --failures --exec tests/tap

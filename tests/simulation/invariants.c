@@ -1,7 +1,7 @@
 /* invariants.c - the invariants that must hold after every step: no family is lost silently, and a
  * restart gives the same state. The checks depend only on the lines played, not on how they were
  * chosen, so a shortened sequence is checked in the same way as the original. */
-#include "../listing.h"
+#include "../lib/listing.h"
 #include "../unit/service_help.h"
 #include "base/utf8.h"
 #include "core/engine/cases/visits.h"

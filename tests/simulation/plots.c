@@ -1,6 +1,6 @@
 /* plots.c - turns the paragraphs of plots.txt into the lines of a dishonest actor. Each line is
  * filled in when its turn comes, because it may refer to what the one before has caused. */
-#include "../listing.h"
+#include "../lib/listing.h"
 #include "base/file.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/submissions/applications.h"

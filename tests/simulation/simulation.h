@@ -2,8 +2,8 @@
 #ifndef TESTS_SIMULATION_H
 #define TESTS_SIMULATION_H
 
+#include "../lib/tap.h"
 #include "../scenario/player/play.h"
-#include "../tap.h"
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/held/staff.h"
 #include "core/engine/lifecycle/restore.h"

@@ -6,7 +6,7 @@
  * The engine may ask back about a reply that it does not understand, but a reply must never change
  * a case that it does not refer to. No line of other-families.txt may change the sender's case, in
  * any state. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/file.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/notify/delivery_status.h"

@@ -1,5 +1,5 @@
 /* Tests the JSON, YAML and CSV parsers: accepted input, rejected input and error positions. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/csv.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/json.h>

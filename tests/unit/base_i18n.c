@@ -1,5 +1,5 @@
 /* base_i18n.c - tests translation in the locale "C", as on a machine that has no other. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/i18n.h"
 #include <pthread.h>
 

@@ -1,5 +1,5 @@
 /* base_log.c - tests the log lines on stderr, in logfmt and in the journal's format. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/file.h"
 #include "base/log.h"
 #include <shouwang/base/diag.h>

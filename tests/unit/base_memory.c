@@ -1,5 +1,5 @@
 /* Tests the containers: interned strings, blobs, the queue of due times, and arenas. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/heap.h"
 #include "base/hist.h"
 #include <shouwang/base/arena.h>

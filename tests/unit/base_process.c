@@ -1,6 +1,6 @@
 /* base_process.c - checks that a forked child can allocate memory, whatever another thread of its
  * parent was doing. Under AddressSanitizer that depends on ../tools/asan/fork_lock.c. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/process.h"
 #include <pthread.h>
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* base_pseudonyms.c - tests identity numbers against the standard's examples and by changing each
  * digit, and checks that pseudonymisation removes them from a text in any context. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include <shouwang/base/arena.h>
 #include <shouwang/base/directory.h>
 #include <shouwang/base/json.h>

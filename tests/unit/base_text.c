@@ -1,5 +1,5 @@
 /* Tests the parsing and formatting of strings, UTF-8, numbers and dates. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/crypt.h"
 #include "base/number.h"
 #include "base/share.h"

@@ -6,7 +6,7 @@
 #ifndef TESTS_UNIT_COUNTY_FIXTURE_H
 #define TESTS_UNIT_COUNTY_FIXTURE_H
 
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "ruleset_help.h"
 #include "snapshot_help.h"
 #include <shouwang/base/date.h>

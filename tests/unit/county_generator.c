@@ -2,7 +2,7 @@
  *
  * The generator is run as a user would run it. Its files are parsed with the project's own readers
  * and applied to a register, so that its expected counts can be compared with the model's. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/file.h"
 #include "base/utf8.h"
 #include "county_help.h"

@@ -3,7 +3,7 @@
 #ifndef TESTS_UNIT_DELIVERY_HELP_H
 #define TESTS_UNIT_DELIVERY_HELP_H
 
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "interface/web/httpd.h"
 #include "service/delivery/gateway.h"
 #include <ev.h>

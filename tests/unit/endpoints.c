@@ -3,7 +3,7 @@
  * nothing and must be repeated, and the end of a large message is handled in the next loop
  * iteration. */
 #include "service/intake/endpoints.h"
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "service/intake/publisher.h"
 #include "service_help.h"
 #include <ev.h>

@@ -15,7 +15,7 @@
  * conditions count as false (`unknown: false`), since otherwise the previous day's result would
  * persist. Facts with the same timestamp keep their arrival order, so each gets a distinct
  * timestamp. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/state/frame_internal.h"
 
 static bool forgets_drops;

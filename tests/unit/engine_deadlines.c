@@ -3,7 +3,7 @@
  * answer must always have a timer.
  *
  * Each random sequence of inputs runs on five engines that are ticked differently. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/cases/cases_internal.h"
 #include "ruleset_help.h"
 #include "snapshot_help.h"

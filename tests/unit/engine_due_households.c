@@ -2,7 +2,7 @@
  * whose level is unchanged cause no output, and a restart between two ticks changes nothing.
  * The retraction of a large import is spread in the same way. Points that such an evaluation
  * computes again are not saved. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/state/persist.h"
 #include "core/engine/state/schedule.h"

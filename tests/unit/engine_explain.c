@@ -1,7 +1,7 @@
 /* Tests the explanation of a household. In a small county, checks its values, gaps and missing
  * facts. For random rules and households, checks its forecast against the engine running through
  * those days. Explaining must not change the state's digest. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
 #include "core/explain/explain.h"
 #include <shouwang/base/json.h>

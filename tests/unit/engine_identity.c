@@ -3,7 +3,7 @@
  * name alone, and the county's matching decisions. These are fed in order and shuffled, with
  * snapshots along the way. Each household's history must end with the same bytes, and the same
  * number of events must be pending. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/feeds/feeds.h"
 #include "ruleset_help.h"
 #include "snapshot_help.h"

@@ -5,7 +5,7 @@
  *   - nothing is lost: a household's cadre receives the case number in some message, or the case
  *     records why not;
  *   - the state survives a snapshot. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/utf8.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>

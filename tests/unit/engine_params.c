@@ -1,6 +1,6 @@
 /* Tests params.yaml: the message and position of each mistake, and that exported parameters load to
  * the same values. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/charset.h"
 #include "core/engine/cases/cases.h"
 #include "ruleset_help.h"

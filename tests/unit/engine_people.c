@@ -2,8 +2,8 @@
  * have the one owner that its route and the register determine, and the person acting for it must
  * be notified once. The expected owner is computed independently from plain lists, following the
  * description in people.yaml. */
-#include "../listing.h"
-#include "../tap.h"
+#include "../lib/listing.h"
+#include "../lib/tap.h"
 #include "core/engine/notify/notify.h"
 #include "office/view/household.h"
 #include <shouwang/base/mem.h>

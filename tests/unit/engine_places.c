@@ -1,7 +1,7 @@
 /* Tests places. A village without any events is evaluated once a day. A village that gets a new
  * code and a new town keeps its indices, parameters and events under either code. A storm over a
  * township of 20 000 households causes few messages and is evaluated in bounded slices. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/evaluate/evaluate_internal.h"
 #include <shouwang/base/mem.h>

@@ -2,7 +2,7 @@
  * prunes rules and one that does not. After every input both must have the same state and output;
  * only the days of fruitless evaluations may differ. A third engine is repeatedly reloaded from its
  * snapshot and must equal the first byte for byte. SEED=n repeats a run. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/state/frame_internal.h"
 #include "ruleset_help.h"

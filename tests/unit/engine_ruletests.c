@@ -1,7 +1,7 @@
 /* Tests the rule test runner: the accepted syntax and the diagnostic for each mistake, several
  * households and places in one test, messages for unmet expectations, and separate test files.
  * Mutated tests must never crash it or be rejected without a diagnostic. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/utf8.h"
 #include "core/explain/ruletest.h"
 #include <shouwang/base/json.h>

@@ -1,7 +1,7 @@
 /* Tests the subjects of rules and the data they can see: members and their ages, villages and
  * counties with their listed households, the engine's own decisions, and silent feeds. Each test
  * uses the real engine and reloads it from a snapshot after every step. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
 #include "office/view/event.h"
 #include "office/view/feed.h"

@@ -1,6 +1,6 @@
 /* Tests versions of rules and parameters: the metadata and effective dates of rule files, the
  * checks on a whole folder at load time, and the version that a case records. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/explain/ruletest.h"
 #include "ruleset_help.h"
 #include <shouwang/base/date.h>

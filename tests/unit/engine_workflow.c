@@ -2,7 +2,7 @@
  * actions and their reasons, invalid workflow files, and a county in which people act at random.
  * Every case must always have an owner and a next step, and must end with an outcome and a
  * reason. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/cases/cases_internal.h"
 #include "ruleset_help.h"
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* Tests fairness at intake, counted in events rather than time. A month-end flood over many
  * connections must not delay another feed or connection, or use more than its share of memory. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "ruleset_help.h"
 #include "service/intake/fair_queue_internal.h"
 #include "service_help.h"

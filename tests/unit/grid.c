@@ -1,7 +1,7 @@
 /* Tests reading files as grids. Each cell yields its stored value, whatever program wrote it, and
  * damaged or hostile files are refused with advice. */
 #include "office/import/grid/grid.h"
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/file.h"
 #include "compound_fixture.h"
 #include "zip_fixture.h"

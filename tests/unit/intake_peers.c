@@ -1,5 +1,5 @@
 /* Tests the table of peers of the acknowledged endpoint, including more peers than it can hold. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "service/intake/peers_internal.h"
 #include <stdio.h>
 

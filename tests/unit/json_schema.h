@@ -6,7 +6,7 @@
 #ifndef TESTS_JSON_SCHEMA_H
 #define TESTS_JSON_SCHEMA_H
 
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/number.h"
 #include "base/utf8.h"
 #include <math.h>

@@ -1,5 +1,5 @@
 /* An imported row gets the same keyed ids, whether or not its event has to be parsed for that. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/model/imported.h"
 #include "service/loop/service_internal.h"
 

@@ -1,7 +1,7 @@
 /* Tests plain CEL function by function: each expression's value and type, the expressions that the
  * checker must reject, and that untyped evaluation gives the same values. Written from the language
  * definition; lang_conformance runs the official suite. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/lang/lang.h>
 

@@ -5,7 +5,7 @@
  * a small tree for the oracle, which has no spans, horizons, shared reads or bytecode. Histories
  * contain late, missing, negative and future events, unknown fields, parameters and household data
  * that change on some day, and another rule that starts firing on some day. */
-#include "../tap.h"
+#include "../lib/tap.h"
 
 static bool plants_fault;
 

@@ -1,6 +1,6 @@
 /* Tests the bytecode: the verifier, the disassembly, sharing of equal reads, allocation-free
  * evaluation of plain conditions, and an exhausted budget. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/lang/code_internal.h"
 #include "lang_ask.h"
 

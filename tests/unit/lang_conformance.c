@@ -4,7 +4,7 @@
  * A case is one line of JSON with the members id, expr, container, check, macros, types, vars,
  * expect and type. Values are written as {"int":"-1"}, {"list":[…]}, {"map":[[k,v],…]} and so on.
  * If a case expects an error, any error passes. Skipped cases are counted by extension. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/crypt.h"
 #include "base/file.h"
 #include "base/number.h"

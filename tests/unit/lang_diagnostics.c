@@ -1,6 +1,6 @@
 /* Tests the diagnostics for common mistakes in rules: their position and their text. For an
  * expression that looks odd but is valid, the table gives its value on 2024-03-10. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "lang_ask.h"
 
 static const struct {

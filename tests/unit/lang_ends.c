@@ -1,7 +1,7 @@
 /* Tests changes caused by events ending and people ageing. The predicted day is compared with daily
  * re-evaluation over three years, starting once all events are known, since later arrivals cannot
  * be predicted. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "lang_ask.h"
 
 static const char *const texts[] = {

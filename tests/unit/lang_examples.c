@@ -1,7 +1,7 @@
 /* Tests the handbook's twenty example rules. Every expression must compile and give the expected
  * result on the days of its tests. Features that need a rule's state (for, keep, clear, levels) are
  * tested with the engine. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "lang_county.h"
 #include <math.h>
 #include <shouwang/base/buf.h>

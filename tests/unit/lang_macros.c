@@ -1,7 +1,7 @@
 /* Tests that a macro is compiled once: its size does not count at each use, macros that nest
  * exponentially stay cheap, and what cannot be cheap is refused with a reason. A failure of the
  * second kind shows as a test that never ends. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/lang/readback_internal.h"
 #include "core/lang/subexpr.h"
 #include "lang_ask.h"

@@ -1,5 +1,5 @@
 /* Mistakes are found when the files are loaded, at the right place, with the right suggestion. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/i18n.h"
 #include "lang_county.h"
 #include <shouwang/base/buf.h>

@@ -3,7 +3,7 @@
 #ifndef TESTS_LANG_ORACLE_H
 #define TESTS_LANG_ORACLE_H
 
-#include "../tap.h"
+#include "../lib/tap.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/date.h>
 #include <shouwang/lang/lang.h>

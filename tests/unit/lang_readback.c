@@ -1,6 +1,6 @@
 /* Tests the Chinese read-back of expressions, which is shown to the officials who approve the
  * rules. An expression without a Chinese wording must appear in backquotes and be reported. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "lang_county.h"
 #include <shouwang/base/buf.h>
 

@@ -1,6 +1,6 @@
 /* Tests the values of rule expressions for one household on 2024-03-10: windows, conditions, folds,
  * partial coverage, unless(), groups, three-valued logic, money, days, enums and points. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "lang_ask.h"
 
 static const struct {

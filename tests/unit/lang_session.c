@@ -1,6 +1,6 @@
 /* Tests a compile session: lets, macros, lists, templates, the dependencies that programs report,
  * size limits, and diagnostics that appear only once. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "lang_ask.h"
 
 static struct county c;

@@ -1,7 +1,7 @@
 /* Tests the decomposition of conditions into subexpressions. Thousands of random conditions are
  * taken apart. Their comparisons are recomputed from the operands and recombined with three-valued
  * logic, which must give the condition's own result. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/lang/subexpr.h"
 #include "lang_ask.h"
 #include "lang_oracle.h"

@@ -3,7 +3,7 @@
  * Reads syntax-dev.jsonl from the CEL test data ($SW_CEL_DATA, or shared/data/cel beside the
  * checkout) and is skipped without it. Cases whose environment is not in the file, and cases that
  * use extensions or messages, are counted separately. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "lang_data.h"
 #include "lang_tree.h"
 #include <shouwang/base/json.h>

@@ -1,6 +1,6 @@
 /* Tests the shipped layouts on their samples, and what a layout can do beyond mapping one column to
  * one field: sums, skipped rows, refunds, households, staff, and the cells of workbooks. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/file.h"
 #include "base/name.h"
 #include "office/import/matching.h"

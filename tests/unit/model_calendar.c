@@ -1,6 +1,6 @@
 /* Tests working days: the shipped calendar against times computed by hand from the official
  * notices, and the diagnostics for invalid calendars. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/file.h"
 #include <shouwang/model/calendar.h>
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_MODEL_HELP_H
 #define TESTS_MODEL_HELP_H
 
-#include "../tap.h"
+#include "../lib/tap.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/registry.h>
 

@@ -2,7 +2,7 @@
  * mutated rule files. Nothing may crash or leak (this also runs under ASan and UBSan), every
  * refusal must have a reason, and valid input must still be accepted. MUTANTS=n changes the
  * count. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/file.h"
 #include "base/utf8.h"
 #include "core/rules/describe.h"

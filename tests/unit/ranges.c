@@ -1,6 +1,6 @@
 /* Compares range sets with an array of flags. */
 #include "base/ranges.h"
-#include "../tap.h"
+#include "../lib/tap.h"
 #include <stdlib.h>
 
 enum { N = 200 };

@@ -2,7 +2,7 @@
  * any removed, added, moved or truncated step. The same log gives the same steps however it is
  * batched. The text of steps can be erased without breaking either hash chain. */
 #include "service/store/record.h"
-#include "../plain_db.h"
+#include "../lib/plain_db.h"
 #include "service/store/query_internal.h"
 #include "service/store/sqlite/sqlite.h"
 #include "service_help.h"

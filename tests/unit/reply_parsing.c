@@ -1,6 +1,6 @@
 /* Tests the reply parser alone, with the vocabulary of cases.yaml: case numbers, answer, reason and
  * certainty. answers.c runs hundreds of realistic replies through the engine. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/replies/parse_internal.h"
 #include <shouwang/base/mem.h>
 

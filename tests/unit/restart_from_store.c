@@ -1,7 +1,7 @@
 /* Applies random inputs (people, places, rules, silences, storms, replies, dead phones, outages)
  * and checks that an engine restarted from the store alone behaves like an uninterrupted one.
  * SEED=n repeats a run, and INPUTS=n makes it longer. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/notify/notify.h"
 #include "year_restart.h"
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* Checks the declared results of every operation: no object has a key twice, and the Chinese output
  * has the same columns as the English. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "interface/api/operation.h"
 #include <string.h>
 

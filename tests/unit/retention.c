@@ -1,7 +1,7 @@
 /* Tests retention. A county runs for three years and retains events for one. The database must stop
  * growing, a start must read no more in the third year than in the second, and each start must give
  * the same state. */
-#include "../plain_db.h"
+#include "../lib/plain_db.h"
 #include "service/store/replay.h"
 #include "service_help.h"
 #include "store_fixture.h"

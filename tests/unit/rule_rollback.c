@@ -4,7 +4,7 @@
  * alerted only because of the change must get exactly one correction.
  *
  *     rule_rollback [COUNTIES [SEED]]        a few counties in CI, many in make soak */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/engine/notify/notify.h"
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* Tests that a county's numbers and rules cannot fail the shipped tests while mistakes still do,
  * that every shipped parameter has an effect, and that values can begin on a date. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/explain/ruletest.h"
 #include "core/rules/describe_parts.h"
 #include "core/rules/settings.h"

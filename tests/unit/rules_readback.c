@@ -1,6 +1,6 @@
 /* Tests the Chinese read-back of whole rules. The shipped rules must be rendered entirely in words,
  * so that the approving official never sees an expression. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "core/rules/describe.h"
 #include "ruleset_help.h"
 

@@ -1,6 +1,6 @@
 /* sandbox.c - what the parser process can and cannot do once it has confined itself. Each attempt
  * runs in a child of its own. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "base/charset.h"
 #include "base/file.h"
 #include "office/import/grid/grid.h"

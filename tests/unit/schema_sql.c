@@ -1,7 +1,7 @@
 /* Checks that the tables of schema.sql match the engine's descriptions of its rows, and the list of
  * encrypted columns. */
-#include "../plain_db.h"
-#include "../tap.h"
+#include "../lib/plain_db.h"
+#include "../lib/tap.h"
 
 /* Creates the table `wanted`, with a row for each column that the engine describes. `pk` is the
  * column's place in the primary key, or 0. */

@@ -1,8 +1,8 @@
 /* Tests the scorecard, which compares informants' votes with the results of visits, and the random
  * sample of households to visit. */
 #include "office/report/scorecard.h"
-#include "../stat_names.h"
-#include "../tap.h"
+#include "../lib/stat_names.h"
+#include "../lib/tap.h"
 #include "arrays.h"
 #include "office/report/sample.h"
 

@@ -1,6 +1,6 @@
 /* Shows that a store backend is only a table of functions: this one answers from arrays, and the
  * code that reads stores works with it unchanged. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "arrays.h"
 #include "office/report/statistics.h"
 #include "service/store/record.h"

@@ -1,6 +1,6 @@
 /* A spool returns what was put into it, and its file holds nothing in clear. */
 #include "interface/api/spool.h"
-#include "../tap.h"
+#include "../lib/tap.h"
 #include <fcntl.h>
 #include <stdlib.h>
 #include <sys/stat.h>

@@ -1,6 +1,6 @@
 /* Tests the SQLite backend: reading back commits, write ownership, and rejected files.
  * With the URLs of empty PostgreSQL schemas as arguments, it runs the portable tests there. */
-#include "../plain_db.h"
+#include "../lib/plain_db.h"
 #include "service/store/sqlite/sqlite.h"
 #include "store_fixture.h"
 #include <fcntl.h>

@@ -1,6 +1,6 @@
 /* store_encryption.c - tests encryption at rest, key rotation and the detection of changed bytes.
  */
-#include "../plain_db.h"
+#include "../lib/plain_db.h"
 #include "base/file.h"
 #include "service/store/backup.h"
 #include "store_fixture.h"

@@ -3,7 +3,7 @@
 #ifndef TESTS_STORE_FIXTURE_H
 #define TESTS_STORE_FIXTURE_H
 
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "service/store/query.h"
 #include "service/store/query_internal.h"
 #include <shouwang/base/err.h>

@@ -1,7 +1,7 @@
 /* Interrupts a start that migrates the database, at each of its writes, truncations and syncs. The
  * database must then be wholly old or wholly new and undamaged, and the next start must complete
- * the migration. This program is linked with the migration of ../sample_migration.h. */
-#include "../plain_db.h"
+ * the migration. This program is linked with the migration of ../lib/sample_migration.h. */
+#include "../lib/plain_db.h"
 #include "../system/crash/fault_vfs.h"
 #include "base/file.h"
 #include "base/log.h"

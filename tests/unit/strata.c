@@ -1,6 +1,6 @@
 /* Tests the miss rate of a stratified sample. tests/system/peers/survey.t compares it with R. */
 #include "base/strata.h"
-#include "../tap.h"
+#include "../lib/tap.h"
 #include <math.h>
 
 enum { STRATA = 3, ROUNDS = 100, AT_HOME_PERCENT = 90 };

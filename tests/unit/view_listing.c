@@ -1,6 +1,6 @@
 /* Pages through a resource whose items come and go between the requests. Every item that stays must
  * be listed exactly once and in order, however the listing selects its page. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "office/view/resource.h"
 #include <shouwang/base/mem.h>
 

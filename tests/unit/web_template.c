@@ -1,5 +1,5 @@
 /* Tests the page templates: every kind of tag and every kind of error. */
-#include "../tap.h"
+#include "../lib/tap.h"
 #include "interface/web/pages/template_internal.h"
 
 static struct sw_str file(struct sw_str name)

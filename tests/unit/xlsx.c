@@ -1,6 +1,6 @@
 /* A table that does not fit a workbook is refused, and never cut. */
 #include "office/report/xlsx.h"
-#include "../tap.h"
+#include "../lib/tap.h"
 
 /* Converts a heading, n times `piece`, and a last letter. */
 static enum sw_code convert(const char *piece, int n)

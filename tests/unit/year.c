@@ -3,8 +3,8 @@
  * snapshot and the log. After every input, each open case must have one owner and one timer, each
  * closed case must have an outcome and a reason, and no text may wait long for a digest.
  * SEED=n repeats a run, and HOUSEHOLDS=n sets the size of the county. */
-#include "../replica.h"
-#include "../tap.h"
+#include "../lib/replica.h"
+#include "../lib/tap.h"
 #include "base/file.h"
 #include "core/engine/notify/notify_internal.h"
 #include "county_help.h"

@@ -3,8 +3,8 @@
 #ifndef TESTS_YEAR_STATISTICS_H
 #define TESTS_YEAR_STATISTICS_H
 
-#include "../stat_names.h"
-#include "../tap.h"
+#include "../lib/stat_names.h"
+#include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
 #include "office/report/statistics.h"
 #include "service/store/record.h"

@@ -1,6 +1,6 @@
 /* service.c - runs the daemon for a simulated county; see service.h. */
 #include "service.h"
-#include "../../plain_db.h"
+#include "../../lib/plain_db.h"
 #include "interface/web/httpd.h"
 #include "service/delivery/http.h"
 #include "service/intake/publisher.h"

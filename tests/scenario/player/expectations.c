@@ -1,8 +1,8 @@
 /* expectations.c - the `expect` lines of the scenario language. */
-#include "../../listing.h"
-#include "../../plain_db.h"
-#include "../../stat_names.h"
-#include "../../tap.h"
+#include "../../lib/listing.h"
+#include "../../lib/plain_db.h"
+#include "../../lib/stat_names.h"
+#include "../../lib/tap.h"
 #include "base/file.h"
 #include "base/utf8.h"
 #include "core/engine/feeds/import_subjects.h"

@@ -1,6 +1,6 @@
 /* golden.c - writes and compares golden records; see golden.h. */
 #include "golden.h"
-#include "../../tap.h"
+#include "../../lib/tap.h"
 #include "base/file.h"
 #include "core/rules/steps.h"
 #include "service/store/record.h"

@@ -1,6 +1,6 @@
 /* identified.c - the scenario line `expect identified`, which reads messages as a villager would.
  */
-#include "../../tap.h"
+#include "../../lib/tap.h"
 #include "base/utf8.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/state/state.h"

@@ -1,6 +1,6 @@
 /* income_lines.c - the scenario lines that check the income list and the week's work from it. */
-#include "../../listing.h"
-#include "../../tap.h"
+#include "../../lib/listing.h"
+#include "../../lib/tap.h"
 #include "office/view/income.h"
 #include "play.h"
 

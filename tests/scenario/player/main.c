@@ -1,6 +1,6 @@
 /* main.c - plays one .scn file without interruption, and again with restarts between its lines.
  * Every `expect` line is one TAP check. */
-#include "../../tap.h"
+#include "../../lib/tap.h"
 #include "base/i18n.h"
 #include "golden.h"
 #include "play.h"

@@ -1,6 +1,6 @@
 /* play.c - runs the service, splits lines into words and checks the record: see play.h. */
 #include "play.h"
-#include "../../tap.h"
+#include "../../lib/tap.h"
 #include "../../unit/service_help.h"
 #include "base/utf8.h"
 #include "core/explain/preview.h"

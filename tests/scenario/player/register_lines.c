@@ -1,7 +1,7 @@
 /* register_lines.c - the scenario line `register`, which imports a table of the register in the
  * steps that an upload takes, and `expect register`, which checks its dry run. */
-#include "../../listing.h"
-#include "../../tap.h"
+#include "../../lib/listing.h"
+#include "../../lib/tap.h"
 #include "core/model/cloudevent.h"
 #include "core/model/imported.h"
 #include "office/uploads/register_diff.h"

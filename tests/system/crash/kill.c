@@ -9,8 +9,8 @@
  *   - every acknowledged event is in the log, and no event is there twice;
  *   - cases and messages equal those of the undisturbed run;
  *   - every message reached its gateway, and a repeated message has the same id and text. */
-#include "../../plain_db.h"
-#include "../../tap.h"
+#include "../../lib/plain_db.h"
+#include "../../lib/tap.h"
 #include "base/file.h"
 #include "service/intake/publisher.h"
 #include "service/store/record.h"

@@ -27,7 +27,7 @@ def links():
 
 
 def contents():
-    config = (top / "systemd/package/mkdocs/mkdocs.yml").read_text("utf-8")
+    config = (top / "daemon/manual/mkdocs/mkdocs.yml").read_text("utf-8")
     shell = (top / "daemon/interface/web/pages/files/workbench/shell.js").read_text("utf-8")
     yield from (path for path in sources if f"- {path.relative_to(manual)}\n" not in config)
     yield from set(re.findall(r"(?m)^  (\w+): \[", shell)) ^ {path.stem for path in site.glob("help/*")}
@@ -50,6 +50,7 @@ def commands():
     }
     yield from (name for name in known if f">{name}</h3>" not in pages[site / "reference/commands.html"])
     known["version"] = set()
+    del sources[manual / "NEWS.md"]  # It also names commands that have been removed.
     for path, text in sources.items():
         for line in re.findall(r"(?m)(?:^ *|[`(]|[$|] )(?:sudo -u shouwang )?shouwang ([a-z][^`|#)\n]*)", text):
             name = max((name for name in known if f"{line} ".startswith(f"{name} ")), key=len, default=None)

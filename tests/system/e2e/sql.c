@@ -5,7 +5,7 @@
  *     sql dump KEY_FILE DATABASE         prints every encrypted value, decrypted
  *
  * A database on PostgreSQL is read through a backup, and cannot be written. */
-#include "../../plain_db.h"
+#include "../../lib/plain_db.h"
 #include "service/store/backup.h"
 #include <stdio.h>
 #include <unistd.h>

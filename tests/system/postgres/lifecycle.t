@@ -43,7 +43,7 @@ like "$(shouwang db check 2>&1)" "is from a Shouwang before 1.0" "and so does th
 query "ALTER TABLE shouwang RENAME schema_version TO user_version"
 is "$(record)" "$before" "they are left as they were"
 
-# From here on, the programs are those of a pretend next release (tests/sample_migration.h).
+# From here on, the programs are those of a pretend next release (tests/lib/sample_migration.h).
 daemon=$build/tests/system/e2e/next/shouwangd
 shouwang() { (run "$build/tests/system/e2e/next/shouwang" "$@"); }
 like "$(shouwang db check 2>&1)" "start the service once" "tables of an earlier version are recognised"

@@ -37,7 +37,7 @@ count() { county "$1" list --format json | jq '.items | length'; }
 
 make_run() { # make_run [REGISTER]: returns once it runs or has ended
     : >"$screen"
-    REGISTER=${1:-} run "$top/systemd/trial/run" build >>"$screen" 2>&1 &
+    REGISTER=${1:-} run "$top/tests/demo/trial" build >>"$screen" 2>&1 &
     trial=$!
     pids="$pids $trial"
     has_settled() { grep -q 'Ctrl-C stops' "$screen" || has_ended $trial; }
@@ -64,7 +64,7 @@ is $? 1 "the job loss has not been sent"
 type_in "$readme" 3
 check "the new rule makes the job loss orange" is_shown 3
 check "and it reaches cadre and team" are_alerted $cadre 王五
-like "$( (run "$top/systemd/trial/run" build) 2>&1)" "already running" "a second trial is refused"
+like "$( (run "$top/tests/demo/trial" build) 2>&1)" "already running" "a second trial is refused"
 press_ctrl_c
 is "$? $(curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$HTTP_PORT/-/healthy")" "0 000" "Ctrl-C stops the daemon too"
 

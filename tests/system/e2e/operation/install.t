@@ -112,9 +112,9 @@ grep -q __asan_init "$build/shouwangd" ||
 
 # ---- the version ---------------------------------------------------------------------------------
 
-mkdir -p "$work/source/systemd/package" && cd "$work/source" || exit 1
+mkdir -p "$work"/source/{systemd/package,daemon/manual} && cd "$work/source" || exit 1
 cp "$top/.gitattributes" . && cp "$top/systemd/package/version" systemd/package
-printf '## %s\n' 1.2.3 1.2.2 >systemd/NEWS.md
+printf '## %s\n' 1.2.3 1.2.2 >daemon/manual/NEWS.md
 commit() {
     GIT_COMMITTER_DATE=2027-01-02T03:04:00Z git -c user.name=test -c user.email=test@example.org commit -qam test
     snapshot=1.2.3+20270102.0304.$(git log -1 --format=%h)
@@ -125,7 +125,7 @@ versions() { # of the checkout and of its archive
 }
 git init -q && git add . && commit && git tag v1.2.3
 is "$(versions)" "1.2.3 1.2.3" "a tagged release has its number alone"
-echo >>systemd/NEWS.md
+echo >>daemon/manual/NEWS.md
 is "$(systemd/package/version)" "$snapshot.changed" "unless it was edited"
 commit
 is "$(versions)" "$snapshot $snapshot" "a later commit adds its time and hash"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Upgrades a county to a pretend next release with one migration (tests/sample_migration.h). Cases,
+# Upgrades a county to a pretend next release with one migration (tests/lib/sample_migration.h). Cases,
 # messages and the record must be unchanged, and no one may be notified twice. Databases from before
 # 1.0 must be refused and left as they are.
 . "$(dirname "$0")/../lib.sh"

@@ -122,6 +122,8 @@ def target_of(link, file):
 
 def on_files(files, config):
     """Attaches each file that the manual links to elsewhere in the source tree, as a page."""
+    for file in [file for file in files if file.src_uri.startswith("mkdocs/")]:
+        files.remove(file)  # This folder builds the manual, and is no part of it.
     targets = {
         target_of(link, file)
         for file in files.documentation_pages()
@@ -163,7 +165,7 @@ def plain(content):
 def on_page_content(content, page, **_):
     """Joins Chinese lines, which a browser would separate by a space, and indexes the sections."""
     content = re.sub(r"(?s)(<pre.*?</pre>)|(?<=[\u3000-\uffef])\n *", lambda m: m[1] or "", content)
-    if not page.file.src_uri.startswith("attached/"):
+    if not page.file.src_uri.startswith(("attached/", "NEWS.md")):
         for anchor, title, text in SECTION.findall(content):
             title = " › ".join(dict.fromkeys([page.title, plain(title)]))
             search_index.append({"url": f"{page.url}#{anchor}", "title": title, "text": plain(text)})

@@ -1,6 +1,6 @@
 # The manual's table of contents. `make manual` builds it.
 site_name: 守望手册
-docs_dir: ../../../daemon/manual
+docs_dir: ..
 strict: true
 use_directory_urls: false # so that it also works from disk
 # MkDocs's own themes need inline scripts, which the daemon forbids, and cannot search Chinese.
@@ -86,6 +86,7 @@ nav:
       - reference/settings.md
       - reference/events.md
       - reference/language.md
+  - NEWS.md
 
 extra:
   # The section that each page of the workbench (shell.js) opens, through help/PAGE.html.

@@ -11,7 +11,7 @@
 #   DAYS_LIVE=66             the days since it went live, less than a year
 #   KEEP=1                   print the logins, and keep the county running
 set -u
-top=$(cd "$(dirname "$0")/.." && pwd)
+top=$(cd "$(dirname "$0")/../.." && pwd)
 build=$(cd "${1:-$top/build}" && pwd) || exit 2
 work=$build/demo
 today=2026-09-24 # a working day, after three months without a public holiday
@@ -294,8 +294,8 @@ one_family() {
 make_county() {
     mkdir "$work/county" "$work/staff"
     "$build/tests/data/county/county" --seed "${SEED:-7}" --households "${HOUSEHOLDS:-5000}" --start $today "$work/county" &&
-        "$top/tests/demo-months.pl" staff "$work/county" "$work/staff" &&
-        "$top/tests/demo-months.pl" lists "$work/county" "$went_live" >"$work/lists.jsonl" ||
+        "$top/tests/demo/demo-months.pl" staff "$work/county" "$work/staff" &&
+        "$top/tests/demo/demo-months.pl" lists "$work/county" "$went_live" >"$work/lists.jsonl" ||
         die "the county cannot be made" "造不出县的数据"
     sed -i '2s/,[^,]*/,平川县/' "$work/county/areas.csv" # the name that signs the shipped messages
     LC_ALL=C awk -v day="$went_live" -v to="$work/before.jsonl" -v later="$work/since.jsonl" '
@@ -323,7 +323,7 @@ live_months() {
     households=$(query .county.household_count status)
     say "It has $households households and a year of events. Playing the $days_live days since go-live…" \
         "全县 $households 户，有一年的事件。正在放上线以来的 $days_live 天……"
-    CLOCK_OFF=$work/clock "$top/tests/demo-months.pl" live "$work" "$went_live" $today \
+    CLOCK_OFF=$work/clock "$top/tests/demo/demo-months.pl" live "$work" "$went_live" $today \
         "${clock[@]}" "$build/shouwang" >>"$work/receipts.jsonl" 2>>"$work/load.log" ||
         die "the months were not played; see $work/load.log" "这几个月没有放完，见 $work/load.log"
 }
