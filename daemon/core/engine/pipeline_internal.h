@@ -1,5 +1,5 @@
-/* pipeline_internal.h - the state and functions shared by the engine's top-level files, which apply
- * each input, fire timers, and then produce the resulting messages and database rows. */
+/* pipeline_internal.h - the state and functions shared by the code that drives the stages: the
+ * engine's top-level files, apply/, held/ and lifecycle/. */
 #ifndef ENGINE_PIPELINE_INTERNAL_H
 #define ENGINE_PIPELINE_INTERNAL_H
 
@@ -51,14 +51,22 @@ struct sw_pipeline {
     struct sw_str marked;
 };
 
-/* ---- apply.c ------------------------------------------------------------------------------ */
+/* ---- apply/dispatch.c ------------------------------------------------------------------------ */
 
 /* Applies an SW_IN_EVENT input: parses the CloudEvent and calls the handler for its type. */
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in);
 /* Checks whether events of this type are decisions, whose data no replay reads. */
 bool sw_is_decision(struct sw_str type);
-/* Applies an event about an area, household, person or match, whether or not it is proposed. */
-enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies an event, or a part of one, that does not wait or no longer waits for a second person. */
+enum sw_verdict sw_unheld_event_apply(struct sw_engine *e, struct sw_str body,
+                                      const struct sw_envelope *env);
+
+/* ---- apply/apply.c --------------------------------------------------------------------------- */
+
+/* Applies an event of a type that schema.yaml declares. `body` is its text, which is kept if the
+ * event has to wait for the registration of its subject. */
+enum sw_verdict sw_apply_event(struct sw_engine *e, struct sw_str body,
+                               const struct sw_envelope *env);
 /* Applies an SW_IN_BATCH input. It either puts off further evaluations of the household that was
  * evaluated last, or evaluates all households that were put off. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
@@ -67,11 +75,15 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
  * the insurer's feed. An entry made on a page belongs to no batch. */
 void sw_event_credit_feed(struct sw_engine *e, const struct sw_envelope *env,
                           const struct sw_event *ev);
-/* Applies an event, or a part of one, that does not wait or no longer waits for a second person. */
-enum sw_verdict sw_unheld_event_apply(struct sw_engine *e, struct sw_str body,
-                                      const struct sw_envelope *env);
 
-/* ---- guard.c ------------------------------------------------------------------------------ */
+/* ---- apply/register.c ------------------------------------------------------------------------ */
+
+/* Applies an event about an area, household, person or match, whether or not it is proposed. */
+enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Gives every newly registered household and area its evaluation state. */
+void sw_grow_registered(struct sw_engine *e);
+
+/* ---- held/guard.c ---------------------------------------------------------------------------- */
 
 /* Holds the part of an event that needs a second person, applies the rest, and sets *verdict.
  * Returns false, having done nothing, if there is no such part. */
@@ -87,7 +99,7 @@ bool sw_guard_keeps_bills(const struct sw_engine *e, const struct sw_envelope *e
 bool sw_guard_completes_registration(const struct sw_engine *e, const struct sw_envelope *env,
                                      uint32_t household);
 
-/* ---- staff.c and staff_text.c ------------------------------------------------------------- */
+/* ---- held/staff.c and staff_text.c ----------------------------------------------------------- */
 
 struct sw_held_batch;
 
@@ -110,7 +122,7 @@ struct sw_staff_text {
 struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_held_batch *batch,
                                        const struct sw_row_change *change);
 
-/* ---- held_steps.c ------------------------------------------------------------------------- */
+/* ---- held/held_steps.c ----------------------------------------------------------------------- */
 
 /* Applies SW_HELD_APPLY or SW_HELD_DISCARD. */
 enum sw_verdict sw_held_step(struct sw_engine *e, const struct sw_envelope *env);
@@ -134,7 +146,7 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_BACKFILL or SW_IN_OUTAGE input, which begins or ends backfill or an outage. */
 enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in);
 
-/* ---- setup.c ------------------------------------------------------------------------------ */
+/* ---- lifecycle/setup.c ----------------------------------------------------------------------- */
 
 /* Begins or ends a backfill. Its end also ends a guided go-live and holds the
  * open cases as a storm. */
@@ -164,20 +176,20 @@ void sw_persist_input(struct sw_engine *e);
  * the meaning of their keys changes, such as when a new day begins. */
 void sw_persist_dirty(struct sw_engine *e);
 
-/* ---- reload.c ----------------------------------------------------------------------------- */
+/* ---- lifecycle/reload.c ---------------------------------------------------------------------- */
 
 /* Applies an SW_IN_RULES input. Rejects it unless sw_engine_set_rules() has set the ruleset with
  * that digest. */
 enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in);
 
-/* ---- erased.c ----------------------------------------------------------------------------- */
+/* ---- apply/erased.c -------------------------------------------------------------------------- */
 
 /* Prepares for replaying an event. Erased households appear in the log under placeholder ids such
  * as "~412", and each one that the event names is registered. If the event is itself an erasure,
  * the hashes of the erased ids are recorded. */
 void sw_erased_replay(struct sw_engine *e, const struct sw_envelope *env);
 
-/* ---- upgrade.c ---------------------------------------------------------------------------- */
+/* ---- lifecycle/upgrade.c --------------------------------------------------------------------- */
 
 /* Initialises a new engine with this program's fingerprint and version, and with no upgrade in
  * progress. */
@@ -193,7 +205,7 @@ void sw_upgrade_hold(struct sw_engine *e);
  * changed. */
 enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in);
 
-/* ---- restore.c ---------------------------------------------------------------------------- */
+/* ---- lifecycle/restore.c --------------------------------------------------------------------- */
 
 /* Applies an SW_IN_SALVAGED input, which is always accepted. */
 enum sw_verdict sw_salvaged_apply(struct sw_engine *e, const struct sw_input *in);

@@ -1,0 +1,136 @@
+/* register.c - applies a change of the register, and evaluates the households that it affects. */
+#include "core/engine/cases/household.h"
+#include "core/engine/cases/monitoring/survey.h"
+#include "core/engine/evaluate/edits.h"
+#include "core/engine/evaluate/tasks.h"
+#include "core/engine/feeds/retraction.h"
+#include "core/engine/feeds/typed_numbers.h"
+#include "core/engine/pipeline_internal.h"
+#include "core/engine/state/audit_trail.h"
+#include "core/model/imported.h"
+
+void sw_grow_registered(struct sw_engine *e)
+{
+    sw_subjects_grow(e, e->registry.household_id.count, e->registry.area_code.count);
+}
+
+/* Returns the identity number that the person of a "registry.person" event has before the change,
+ * or SW_NONE. */
+static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct sw_str id = env->subject;
+    struct sw_str kind;
+    uint32_t person;
+
+    if (!sw_str_is(env->type, "registry.person") || !sw_str_split(&id, '/', &kind))
+        return SW_NONE;
+    person = sw_registry_person(&e->registry, id);
+    return person == SW_NONE ? SW_NONE : e->registry.person[person].idno;
+}
+
+/* Returns the household that is an event's subject. Returns SW_NONE if there is none, or if it was
+ * registered only by an import that has been retracted. */
+static uint32_t registered_household(const struct sw_engine *e, const struct sw_envelope *env)
+{
+    const uint32_t h = sw_named_household(e, env->subject);
+
+    return h != SW_NONE && e->registry.household[h].standing.ended != SW_END_RETRACTED ? h
+                                                                                       : SW_NONE;
+}
+
+/* Notes a change of the register as an edit. `restated` is the household whose own facts the event
+ * gives again, or SW_NONE. */
+static void note_register_edit(struct sw_engine *e, const struct sw_envelope *env,
+                               const struct sw_changed *c, uint32_t restated)
+{
+    if (!sw_needs_second_person(e) || c->household == SW_NONE || c->merged)
+        return;
+    if (restated != SW_NONE)
+        sw_edit_note_record(e, restated, SW_FACTS,
+                            c->undo != NULL ? c->undo->key
+                                            : sw_event_key(&e->registry, env->source, env->id));
+    else if (env->has_time && env->time > e->now && sw_is_protected(e, c->household))
+        sw_edit_note_other(e, c->household, REMOVAL_NONE, sw_local_day(e, env->time) + 1);
+}
+
+/* Evaluates the areas that contain a household after a change of the register has retracted one of
+ * the household's events. Does nothing unless a rule about areas reads that type of event. */
+static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw_changed *c)
+{
+    const struct sw_household *h = &e->registry.household[c->household];
+    const struct sw_stream *st = sw_stream_retracted(e, &h->history, c->reverses, SW_FACTS);
+
+    if (st != NULL && !sw_rules_is_empty(&e->rules->area_by_stream[st->id]))
+        sw_assess_around(e, c->household, st->id, REMOVAL_RETRACTED);
+}
+
+/* Evaluates the households that a change of the register has affected. */
+static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool is_new)
+{
+    const struct sw_occasion occasion = {.removal =
+                                             c->reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE};
+
+    if (c->household == SW_NONE)
+        return;
+    if (c->left != SW_NONE)
+        sw_follow_members(e, c->left);
+    sw_follow_members(e, c->household);
+    sw_check_missed(e, c->household, is_new);
+    sw_survey_freeze(e, c->household);
+    sw_assess(e, c->household, &occasion);
+    if (c->left != SW_NONE && !c->merged) {
+        sw_assess(e, c->left, &occasion);
+        sw_evaluate_lists(e, c->left);
+    }
+    evaluate_areas_after_retraction(e, c);
+    sw_evaluate_lists(e, c->household);
+}
+
+enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env)
+{
+    uint32_t areas = e->registry.area_code.count;
+    uint32_t known = registered_household(e, env);
+    bool is_new = known == SW_NONE ? sw_str_starts(env->subject, SW_STR("household/"))
+                                   : sw_guard_completes_registration(e, env, known);
+    uint32_t idno = idno_of(e, env);
+    struct sw_changed changed;
+
+    if (sw_edits_refuse_more(e, known))
+        return SW_VERDICT_REJECTED;
+    e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
+                                   e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
+        return SW_VERDICT_REJECTED;
+    if (changed.repeat)
+        /* An erasure can leave a logged row with nothing to change. */
+        return e->ctx.replaying && sw_is_register_row(env) ? SW_VERDICT_ACCEPTED
+                                                           : SW_VERDICT_DUPLICATE;
+    if (sw_is_register_row(env))
+        sw_register_import_record(e, env, changed.undo);
+    sw_audit_register(e, env, &changed);
+    if (changed.match != 0) {
+        sw_pending_retry_match(e, &changed);
+        return SW_VERDICT_ACCEPTED;
+    }
+    sw_grow_registered(e);
+    if (e->registry.area_code.count > areas || sw_str_is(env->type, "registry.area"))
+        sw_forget_params(e);
+    if (changed.recoded != SW_NONE)
+        sw_follow_recode(e, changed.recoded);
+    sw_follow_moves(e, &changed);
+    sw_applications_link(e, changed.household);
+    if (changed.merged)
+        sw_corrections_drop(e, changed.left);
+    if (changed.reverses != 0)
+        sw_pending_withdraw(e, env, changed.reverses);
+    note_register_edit(e, env, &changed, known);
+    if (sw_event_destination(env).n > 0)
+        sw_case_end_by_departure(e, changed.household);
+    assess_changed(e, &changed, is_new);
+    if (sw_people_follow(e, &changed))
+        sw_owners_mark_changed(e);
+    if (sw_guard_keeps_bills(e, env) || !sw_needs_second_person(e))
+        sw_typed_number_note(e, env, !sw_needs_second_person(e));
+    sw_pending_retry(e, env, idno, sw_guard_keeps_bills(e, env));
+    return SW_VERDICT_ACCEPTED;
+}
