@@ -4,7 +4,7 @@
  * input. The other members point to modules whose structs are private to their own file or folder.
  * An input passes through the stages state/, evaluate/, cases/, notify/, submissions/, replies/,
  * feeds/ and review/, and a stage may call only the stages before it in that list
- * (tests/tools/lint/stages checks this). */
+ * (tests/tools/lint/layers checks this). */
 #ifndef ENGINE_ENGINE_STRUCT_H
 #define ENGINE_ENGINE_STRUCT_H
 

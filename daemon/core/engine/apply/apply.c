@@ -27,12 +27,87 @@
  * decisions do not depend on how its events were grouped into commits. */
 enum { SHORT_HISTORY = 512 };
 
+/* One event on its way through sw_apply_event(). */
+struct arrival {
+    const struct sw_envelope *env;
+    struct sw_event event;
+    enum sw_verdict verdict;
+    bool is_new;             /* false if a later statement has replaced this one already */
+    enum sw_removal removal; /* how the event takes earlier data away, if it does */
+    /* The type of the event that it retracts, if that is another type; otherwise NULL. */
+    const struct sw_stream *retracted;
+    struct sw_help_before help;
+};
+
+/* ---- parsing --------------------------------------------------------------------------------- */
+
 /* Checks whether an event with an unknown subject may wait for its registration. In a rule test it
  * may not, because no registration will follow. */
 static bool may_wait(const struct sw_engine *e, const struct sw_event *ev)
 {
     return ev->missing.n > 0 && !e->rules->schema->refuse_unknown && !e->registry.lenient;
 }
+
+/* Checks whether the event is older than the retention period of its type. Such an event is
+ * refused, because it could be a repeat of one that has been purged. */
+static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
+{
+    return ev->stream->retention > 0 && !e->ctx.replaying && !e->registry.lenient &&
+           ev->day <= sw_retention_start(e->today, ev->stream->retention);
+}
+
+/* Reads an event into *ev, with the outcome in e->ctx.why, and announces whose data it may change.
+ */
+static void read_event(struct sw_engine *e, const struct sw_envelope *env, struct sw_event *ev)
+{
+    e->ctx.why =
+        sw_event_read(&e->arena, e->rules->schema, &e->registry, env, e->now, ev, e->ctx.err);
+    if (sw_referral_is_forged(e, env, ev->stream))
+        (void)sw_refuse(e, SW_REFUSED_BAD_FIELD,
+                        _("recorder must be the person who sends this event; leave it out"));
+    sw_survey_check(e, ev);
+    if (e->ctx.why == SW_ACCEPTED && !ev->is_area && ev->stream->replaces == SW_REPLACES_NONE)
+        sw_before_change(e, ev->subject);
+    else
+        sw_before_change(e, SW_NONE);
+}
+
+static enum sw_verdict refuse_as_too_old(struct sw_engine *e, const struct sw_envelope *env,
+                                         const struct sw_event *ev)
+{
+    return sw_refuse(e, SW_REFUSED_TOO_OLD,
+                     _("events of type %.*s are kept for %d days (retention: in schema.yaml); this "
+                       "one is older"),
+                     SW_STR_ARG(env->type), ev->stream->retention);
+}
+
+/* Refuses an event that could hide a later alert, if it can no longer be noted as an edit. */
+static bool is_one_edit_too_many(struct sw_engine *e, const struct sw_event *ev)
+{
+    return sw_needs_second_person(e) && !ev->is_area &&
+           sw_can_hide_later_alert(e, ev->stream->id) && sw_edits_refuse_more(e, ev->subject);
+}
+
+/* Reads and checks the event. Returns false, with a verdict, if it is not to be recorded now. */
+static bool parse(struct sw_engine *e, struct sw_str body, struct arrival *a)
+{
+    struct sw_event *ev = &a->event;
+
+    read_event(e, a->env, ev);
+    if ((e->ctx.why == SW_ACCEPTED || ev->missing.n > 0) && is_too_old(e, ev))
+        a->verdict = refuse_as_too_old(e, a->env, ev);
+    else if (sw_row_note_sighting(e, a->env, ev))
+        a->verdict = SW_VERDICT_ACCEPTED;
+    else if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, ev))
+        a->verdict = sw_pending_add(e, body, a->env, ev);
+    else if (e->ctx.why != SW_ACCEPTED || is_one_edit_too_many(e, ev))
+        a->verdict = SW_VERDICT_REJECTED;
+    else
+        return true;
+    return false;
+}
+
+/* ---- scoring --------------------------------------------------------------------------------- */
 
 /* Evaluates a household, and the areas that contain it, after the events that `u` describes. Only
  * the rules that read those types of event are evaluated. Returns false if no rule about households
@@ -143,29 +218,33 @@ static void spread(struct sw_engine *e)
     e->pipeline->spread_is_statement = e->ctx.is_statement;
 }
 
-static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env,
-                              const struct sw_event *ev, const struct sw_stream *also,
-                              enum sw_removal gone, bool is_new)
+static void follow_area_event(struct sw_engine *e, const struct arrival *a)
 {
-    if (is_new)
-        sw_area_due(e, ev->subject, ev->stream->id, gone);
-    if (also != NULL)
-        sw_area_due(e, ev->subject, also->id, gone);
+    const struct sw_event *ev = &a->event;
+
+    if (a->is_new)
+        sw_area_due(e, ev->subject, ev->stream->id, a->removal);
+    if (a->retracted != NULL)
+        sw_area_due(e, ev->subject, a->retracted->id, a->removal);
     if (ev->has_data) {
         sw_expiry_plan(e, ev->stream, ev->value);
-        sw_warning_arrived(e, env, ev);
+        sw_warning_arrived(e, a->env, ev);
     }
     sw_survey_follow(e, ev);
     spread(e);
 }
 
-/* Checks whether the event is older than the retention period of its type. Such an event is
- * refused, because it could be a repeat of one that has been purged. */
-static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
+/* Evaluates the rules that read the event, and updates the cases of the subjects that it affects.
+ */
+static void score(struct sw_engine *e, const struct arrival *a)
 {
-    return ev->stream->retention > 0 && !e->ctx.replaying && !e->registry.lenient &&
-           ev->day <= sw_retention_start(e->today, ev->stream->retention);
+    if (a->event.is_area)
+        follow_area_event(e, a);
+    else if (a->is_new)
+        follow_event(e, &a->event, a->retracted, a->removal);
 }
+
+/* ---- the office's records -------------------------------------------------------------------- */
 
 void sw_event_credit_feed(struct sw_engine *e, const struct sw_envelope *env,
                           const struct sw_event *ev)
@@ -180,6 +259,31 @@ void sw_event_credit_feed(struct sw_engine *e, const struct sw_envelope *env,
     if (feed == ev->stream->feed_number && sw_is_batch_row(env))
         sw_batch_count(e, ev);
 }
+
+/* Enters a recorded event in the lists of imports and feeds, and in the audit trail. */
+static void keep_office_records(struct sw_engine *e, const struct sw_envelope *env,
+                                const struct sw_event *ev)
+{
+    sw_import_count(e, env);
+    sw_import_record(e, env, ev);
+    sw_row_note(e, env, ev);
+    sw_typed_number_follow_event(e, env, ev);
+    sw_audit_report(e, env, ev);
+    sw_emergency_follow_event(e, env, ev);
+    sw_event_credit_feed(e, env, ev);
+}
+
+/* Enters the visit or the help that an event reports on the household's case. */
+static void update_casework(struct sw_engine *e, const struct arrival *a)
+{
+    if (a->event.is_area)
+        return;
+    if (a->is_new)
+        sw_finding_follow_event(e, a->env, &a->event);
+    sw_help_follow_event(e, &a->event, a->help);
+}
+
+/* ---- recording ------------------------------------------------------------------------------- */
 
 /* Withdraws the event that a household's reversal refers to, if that event is pending. If the
  * reversal has SW_NEEDS_ORIGINAL and the history lacks the original, sets SW_REFUSED_CONFLICT as
@@ -203,38 +307,6 @@ static void follow_register(struct sw_engine *e, const struct sw_event *ev,
         sw_follow_members(e, ev->subject);
     if (ev->reverses != 0) /* the household may have come back */
         sw_survey_freeze(e, ev->subject);
-}
-
-/* Reads an event into *ev, with the outcome in e->ctx.why, and announces whose data it may change.
- */
-static void read_event(struct sw_engine *e, const struct sw_envelope *env, struct sw_event *ev)
-{
-    e->ctx.why =
-        sw_event_read(&e->arena, e->rules->schema, &e->registry, env, e->now, ev, e->ctx.err);
-    if (sw_referral_is_forged(e, env, ev->stream))
-        (void)sw_refuse(e, SW_REFUSED_BAD_FIELD,
-                        _("recorder must be the person who sends this event; leave it out"));
-    sw_survey_check(e, ev);
-    if (e->ctx.why == SW_ACCEPTED && !ev->is_area && ev->stream->replaces == SW_REPLACES_NONE)
-        sw_before_change(e, ev->subject);
-    else
-        sw_before_change(e, SW_NONE);
-}
-
-static enum sw_verdict refuse_as_too_old(struct sw_engine *e, const struct sw_envelope *env,
-                                         const struct sw_event *ev)
-{
-    return sw_refuse(e, SW_REFUSED_TOO_OLD,
-                     _("events of type %.*s are kept for %d days (retention: in schema.yaml); this "
-                       "one is older"),
-                     SW_STR_ARG(env->type), ev->stream->retention);
-}
-
-/* Refuses an event that could hide a later alert, if it can no longer be noted as an edit. */
-static bool is_one_edit_too_many(struct sw_engine *e, const struct sw_event *ev)
-{
-    return sw_needs_second_person(e) && !ev->is_area &&
-           sw_can_hide_later_alert(e, ev->stream->id) && sw_edits_refuse_more(e, ev->subject);
 }
 
 static void note_event_edit(struct sw_engine *e, const struct sw_event *ev, bool is_new)
@@ -264,76 +336,69 @@ static enum sw_verdict apply_repeat(struct sw_engine *e, const struct sw_history
     return matters ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
 }
 
-/* Updates the lists that follow which events have entered a history. */
-static void note_recorded(struct sw_engine *e, const struct sw_envelope *env,
-                          const struct sw_event *ev)
+/* Updates the earlier data that a recorded event retracts or replaces, and what follows from it. */
+static void update_earlier_data(struct sw_engine *e, struct sw_history *history, struct arrival *a)
 {
-    sw_import_count(e, env);
-    sw_import_record(e, env, ev);
-    sw_row_note(e, env, ev);
-    sw_typed_number_follow_event(e, env, ev);
-    sw_audit_report(e, env, ev);
-    sw_emergency_follow_event(e, env, ev);
-    sw_event_credit_feed(e, env, ev);
+    struct sw_event *ev = &a->event;
+
+    a->retracted = sw_other_stream_retracted(e, ev, history);
+    a->removal = ev->reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE;
+    a->is_new = true;
+    if (sw_may_replace(e->rules->schema, ev)) {
+        a->is_new = sw_replace(e, ev, history, &a->removal);
+        sw_full_list_row(e, ev);
+    }
+    e->ctx.event_day = sw_event_case_day(e, ev);
+    e->ctx.is_statement = ev->stream->replaces != SW_REPLACES_NONE;
+    note_event_edit(e, ev, a->is_new);
+    if (ev->is_area)
+        return;
+    if (ev->reverses != 0)
+        follow_reversal(e, a->env, ev);
+    sw_seen_add(e, ev->stream->id, ev->subject);
+    follow_register(e, ev, a->retracted);
 }
+
+/* Adds the event to its subject's history. Returns false, with a verdict, if it is a repeat or is
+ * refused. */
+static bool record(struct sw_engine *e, struct arrival *a)
+{
+    struct sw_event *ev = &a->event;
+    struct sw_history *history = sw_history_of(e, sw_event_subject(ev));
+
+    if (!ev->is_area)
+        /* Prefetch the household's hits and level, which score() needs. */
+        __builtin_prefetch(sw_subject_of(e, ev->subject));
+    ev->is_row = sw_str_starts(a->env->source, SW_STR(SW_TABLE_SOURCE));
+    a->help = sw_help_before_event(e, ev);
+    switch (sw_history_add(history, ev)) {
+    case SW_RECORDED_REPEAT: a->verdict = apply_repeat(e, history, ev); return false;
+    case SW_RECORDED_REUSED:
+        e->ctx.why = sw_event_reused(a->env, e->ctx.err);
+        a->verdict = SW_VERDICT_REJECTED;
+        return false;
+    case SW_RECORDED_FULL:
+        a->verdict = sw_refuse(e, SW_REFUSED_TOO_MANY, _("the history of %.*s is full"),
+                               SW_STR_ARG(a->env->subject));
+        return false;
+    case SW_RECORDED: break;
+    }
+    keep_office_records(e, a->env, ev);
+    update_earlier_data(e, history, a);
+    return true;
+}
+
+/* ---- the path of an event -------------------------------------------------------------------- */
 
 enum sw_verdict sw_apply_event(struct sw_engine *e, struct sw_str body,
                                const struct sw_envelope *env)
 {
-    const struct sw_stream *also;
-    struct sw_history *history;
-    struct sw_help_before help;
-    struct sw_event ev;
-    enum sw_removal gone;
-    bool is_new = true;
+    struct arrival a;
 
-    read_event(e, env, &ev);
-    if ((e->ctx.why == SW_ACCEPTED || ev.missing.n > 0) && is_too_old(e, &ev))
-        return refuse_as_too_old(e, env, &ev);
-    if (sw_row_note_sighting(e, env, &ev))
-        return SW_VERDICT_ACCEPTED;
-    if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
-        return sw_pending_add(e, body, env, &ev);
-    if (e->ctx.why != SW_ACCEPTED || is_one_edit_too_many(e, &ev))
-        return SW_VERDICT_REJECTED;
-    if (!ev.is_area)
-        /* Prefetch the household's hits and level, which the evaluation below needs. */
-        __builtin_prefetch(sw_subject_of(e, ev.subject));
-    history = sw_history_of(e, sw_event_subject(&ev));
-    ev.is_row = sw_str_starts(env->source, SW_STR(SW_TABLE_SOURCE));
-    help = sw_help_before_event(e, &ev);
-    switch (sw_history_add(history, &ev)) {
-    case SW_RECORDED_REPEAT: return apply_repeat(e, history, &ev);
-    case SW_RECORDED_REUSED:
-        e->ctx.why = sw_event_reused(env, e->ctx.err);
-        return SW_VERDICT_REJECTED;
-    case SW_RECORDED_FULL:
-        return sw_refuse(e, SW_REFUSED_TOO_MANY, _("the history of %.*s is full"),
-                         SW_STR_ARG(env->subject));
-    case SW_RECORDED: break;
-    }
-    note_recorded(e, env, &ev);
-    also = sw_other_stream_retracted(e, &ev, history);
-    gone = ev.reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE;
-    if (sw_may_replace(e->rules->schema, &ev)) {
-        is_new = sw_replace(e, &ev, history, &gone);
-        sw_full_list_row(e, &ev);
-    }
-    e->ctx.event_day = sw_event_case_day(e, &ev);
-    e->ctx.is_statement = ev.stream->replaces != SW_REPLACES_NONE;
-    note_event_edit(e, &ev, is_new);
-    if (ev.is_area) {
-        follow_area_event(e, env, &ev, also, gone, is_new);
-        return SW_VERDICT_ACCEPTED;
-    }
-    if (ev.reverses != 0)
-        follow_reversal(e, env, &ev);
-    sw_seen_add(e, ev.stream->id, ev.subject);
-    follow_register(e, &ev, also);
-    if (is_new) {
-        follow_event(e, &ev, also, gone);
-        sw_finding_follow_event(e, env, &ev);
-    }
-    sw_help_follow_event(e, &ev, help);
+    a.env = env;
+    if (!parse(e, body, &a) || !record(e, &a))
+        return a.verdict;
+    score(e, &a);
+    update_casework(e, &a);
     return SW_VERDICT_ACCEPTED;
 }
