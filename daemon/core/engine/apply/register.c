@@ -78,7 +78,9 @@ static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool
     sw_check_missed(e, c->household, is_new);
     sw_survey_freeze(e, c->household);
     sw_assess(e, c->household, &occasion);
-    if (c->left != SW_NONE && !c->merged) {
+    if (c->merged) {
+        sw_visits_follow_merge(e, c->household);
+    } else if (c->left != SW_NONE) {
         sw_assess(e, c->left, &occasion);
         sw_evaluate_lists(e, c->left);
     }

@@ -8,55 +8,6 @@
 
 enum { BACK_DAYS = 30 };
 
-/* Checks whether the visit, and a cause that still holds, are older than all retracted causes that
- * force its level. It then has another reason, such as an absorbed household's alert. The visit's
- * age alone proves nothing, because a merge makes all causes begin again. */
-static bool predates_retracted_causes(const struct sw_engine *e, uint32_t subject,
-                                      const struct sw_duty *visit)
-{
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-    sw_day first_true = SW_DAY_NEVER;
-    sw_day first_wrong = SW_DAY_NEVER;
-
-    for (size_t i = 0; i < n; i++) {
-        const struct sw_hit *h = &hits[i];
-
-        if (sw_is_cause(e, h) && h->since < first_true)
-            first_true = h->since;
-        if (h->state == HIT_OFF && h->noted == 0 && h->since != 0 && h->since < first_wrong &&
-            e->rules->rule[h->rule].hard >= visit->level)
-            first_wrong = h->since;
-    }
-    return first_wrong != SW_DAY_NEVER && first_true < first_wrong &&
-           sw_local_day(e, visit->raised) < first_wrong;
-}
-
-/* Returns the highest level that the subject has had since a visit arose, without retracted data.
- */
-static uint8_t level_since_visit(const struct sw_engine *e, const struct sw_case *c,
-                                 const struct sw_duty *visit)
-{
-    return sw_level_since(e, c->subject, sw_local_day(e, visit->raised));
-}
-
-/* Checks whether a serious cause calls for the visit even without the retracted data, and none of
- * the subject's causes, true or wrong, has ever forced the visit's level. That level then came from
- * another household, in a merge. */
-static bool outranks_retracted_causes(const struct sw_engine *e, const struct sw_case *c,
-                                      const struct sw_duty *visit, const struct sw_evaluation *f)
-{
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        if (hits[i].since != 0 && e->rules->rule[hits[i].rule].hard >= visit->level)
-            return false;
-    }
-    return f->removal == REMOVAL_RETRACTED && visit->level > f->level_before &&
-           sw_level_is_serious(e, level_since_visit(e, c, visit));
-}
-
 /* Returns the highest level that the case would have reached if the retracted event had never
  * arrived, or 0 if there would have been no case. While informants are being asked, returns the
  * case's current level. */
@@ -156,7 +107,8 @@ static bool has_founded_visit(const struct sw_engine *e, const struct sw_case *c
 {
     for (const struct sw_duty *d = &c->duty[DUTY_YELLOW]; d < c->duty + DUTY_KINDS; d++) {
         if (d->raised != 0 &&
-            (level_since_visit(e, c, d) >= d->level || outranks_retracted_causes(e, c, d, f)))
+            ((d->is_from_merge && f->removal == REMOVAL_RETRACTED) ||
+             sw_level_since(e, c->subject, sw_local_day(e, d->raised)) >= d->level))
             return true;
     }
     return false;
@@ -174,8 +126,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, const struct sw_evalua
     if (f->removal == REMOVAL_RETRACTED && c->level == f->level_before && c->alerted_level > level)
         level = c->alerted_level;
     for (const struct sw_duty *d = &c->duty[DUTY_ORANGE]; d < c->duty + DUTY_KINDS; d++) {
-        if (f->removal == REMOVAL_RETRACTED && d->level > level &&
-            (predates_retracted_causes(e, c->subject, d) || outranks_retracted_causes(e, c, d, f)))
+        if (f->removal == REMOVAL_RETRACTED && d->level > level && d->is_from_merge)
             level = d->level;
     }
     sw_step_by(e, index, steps[f->removal].step, SW_STR("engine"), sw_str(steps[f->removal].text));

@@ -27,7 +27,9 @@ struct sw_duty {
     uint8_t pace;      /* the enum sw_pace of `allowed` and `paused` */
     uint8_t level;     /* the level whose time and reminders apply */
     bool is_announced; /* an alert has asked for this visit, so nothing holds it any more */
-    uint8_t pad[1];
+    /* A merge left this visit above its household's level. The household's records then no longer
+     * explain it, so no retraction lowers it. */
+    bool is_from_merge;
 };
 
 /* ---- computing deadlines ------------------------------------------------------------------ */
@@ -54,6 +56,9 @@ sw_time sw_earlier_visit_due(const struct sw_engine *e, const struct sw_case *c)
 /* Adds a visit at the case's level, and ends any pause. Returns false, and does neither, if such a
  * visit is owed already and is due no later. */
 bool sw_visit_add(struct sw_engine *e, uint32_t index);
+/* Sets `is_from_merge` on the visits of a household that has just absorbed another. Call it after
+ * evaluating the household. */
+void sw_visits_follow_merge(struct sw_engine *e, uint32_t household);
 /* Ends the visits of a new alert if all of them are held, because it will never be sent. */
 void sw_visits_discard(struct sw_engine *e, uint32_t index);
 

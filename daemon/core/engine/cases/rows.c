@@ -148,6 +148,7 @@ static const struct sw_member duty_columns[] = {
     DUTY(paused, IS_INT),
     DUTY(stages_done, IS_INT),
     DUTY(is_announced, IS_INT),
+    DUTY(is_from_merge, IS_INT),
 };
 
 static void persist_duty(struct sw_engine *e, uint64_t which)

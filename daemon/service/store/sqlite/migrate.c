@@ -13,12 +13,15 @@
 /* The ids of abandoned formats, "SWdb" and "SWDB". Their versions also counted from 1. */
 enum { APPLICATION_ID_0_3 = 0x53576462, APPLICATION_ID_0_4 = 0x53574442 };
 
-/* The Makefile turns the lines of schema.sql and version2.sql into these C strings. */
+/* The Makefile turns the lines of the SQL files into these C strings. */
 static const char *const schema[] = {
 #include "schema.inc"
     NULL};
 static const char *const version2[] = {
 #include "version2.inc"
+    NULL};
+static const char *const version3[] = {
+#include "version3.inc"
     NULL};
 
 static enum sw_code put_meta(struct sw_db *db, const char *name, struct sw_str value, bool is_blob,
@@ -61,6 +64,7 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
 const struct sw_migration sw_migrations[] = {
     {schema, make_identity},
     {version2, NULL},
+    {version3, NULL},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

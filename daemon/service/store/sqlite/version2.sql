@@ -1,5 +1,5 @@
 -- version2.sql - the migration from the database of release 1.0 (schema.sql) to that of 2.0. A new
--- database is made by running both files.
+-- database is made by running all migrations.
 
 -- A person's texts are bundled, and no longer limited by the month.
 ALTER TABLE receiver DROP COLUMN month;
