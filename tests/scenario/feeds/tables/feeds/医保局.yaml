@@ -1,4 +1,4 @@
-# 医保局的结算清单，写的是登记表里的人员编号，不是身份证号
+# The insurer's list of bills, with the register's person ids instead of identity numbers.
 feed: 医保局
 event: medical.bill
 files: ["医保局*.csv"]
