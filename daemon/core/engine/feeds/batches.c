@@ -324,12 +324,8 @@ static sw_day last_heard(const struct sw_engine *e, uint32_t feed)
 
 void sw_feed_heard(struct sw_engine *e, uint32_t feed)
 {
-    struct sw_feed_watch *w = &e->feeds->watch[feed];
-
-    if (!sw_feed_mark_heard(e, feed) || w->trouble[SW_FEED_SILENT] == 0)
-        return;
-    sw_mark_dirty(e, TABLE_FEED, feed);
-    w->trouble[SW_FEED_SILENT] = 0;
+    if (sw_feed_mark_heard(e, feed))
+        set(e, &e->feeds->watch[feed], SW_FEED_SILENT, false);
 }
 
 void sw_feeds_watch_from(struct sw_engine *e, sw_day day)
