@@ -37,6 +37,7 @@ static uint32_t count_merged(const struct sw_engine *e, uint32_t household)
 
 static void note_owner(struct duty *d, const struct sw_engine *e, const struct sw_case *c)
 {
+    d->has_answered &= d->owner == c->acting && d->number == c->number;
     d->owner = c->acting;
     d->number = c->number;
     snprintf(d->phone, sizeof(d->phone), "%.*s", SW_STR_ARG(phone_of(e, c->acting)));
@@ -49,9 +50,24 @@ static sw_time visit_due(const struct sw_engine *e, struct sw_case c)
     return sw_case_due(e, &c);
 }
 
-static void remember(struct duties *all, const struct sw_engine *e)
+/* Checks whether the owner has given a finding on the case, even if another's has followed it. */
+static bool has_owner_answered(const struct duties *before, const struct sw_case *c)
 {
-    all->n = 0;
+    for (size_t i = 0; i < before->n; i++) {
+        const struct duty *d = &before->at[i];
+
+        if (d->number == c->number && d->owner == c->acting && d->has_answered &&
+            sw_visit_owed_since(c) == 0)
+            return true;
+    }
+    return c->verdict_by == c->acting;
+}
+
+/* Replaces *all by today's duties. `before` has those of the previous step, and may be `all`. */
+static void remember(struct duties *all, const struct duties *before, const struct sw_engine *e)
+{
+    struct duties now = {0};
+
     for (uint32_t i = 0; i < sw_open_count(e) && !e->ctx.setup; i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
         struct duty d = {.visit_due = visit_due(e, *c), .level = c->level};
@@ -67,8 +83,11 @@ static void remember(struct duties *all, const struct sw_engine *e)
         snprintf(d.rules, sizeof(d.rules), "%s", sw_ruleset_digest(e->rules));
         d.n_merged = count_merged(e, c->subject);
         note_owner(&d, e, c);
-        *SW_ADD(*all) = d;
+        d.has_answered = has_owner_answered(before, c);
+        *SW_ADD(now) = d;
     }
+    free(all->at);
+    *all = now;
 }
 
 /* ---- the owner is notified ---------------------------------------------------------------- */
@@ -112,7 +131,8 @@ static bool awaits_text(struct checker *checker, const struct play *p, struct du
     if (d->due == 0 || p->now <= d->due)
         return true;
     if (!exempt(checker, EX_OWN_FINDING,
-                c->verdict_by == c->acting && (!d->has_new_number || (n != NULL && n->discarded))))
+                (d->has_answered || c->verdict_by == c->acting) &&
+                    (!d->has_new_number || (n != NULL && n->discarded))))
         violated(checker, INV_STILL_OWED, "%s has had no text about case %u", d->phone, c->number);
     return false;
 }
@@ -183,7 +203,7 @@ void check_duties(struct checker *c, const struct play *p, const char *line)
             c->unannounced.at[kept++] = c->unannounced.at[i];
     }
     c->unannounced.n = kept;
-    remember(&c->duties, e);
+    remember(&c->duties, before, e);
     if (strcmp(line, "backup") == 0)
-        remember(&c->backed_up, e);
+        remember(&c->backed_up, &c->duties, e);
 }

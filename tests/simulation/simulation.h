@@ -228,7 +228,8 @@ struct duty {
     char rules[65];       /* the digest of the ruleset */
     uint8_t level;
     bool has_new_number;
-    bool is_visit; /* for an orange or red alert; otherwise it is any other step */
+    bool has_answered; /* the owner has given a finding since the last alert */
+    bool is_visit;     /* for an orange or red alert; otherwise it is any other step */
 };
 
 struct duties {
