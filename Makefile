@@ -209,12 +209,16 @@ install: all
 uninstall:
 	@systemd/package/uninstall
 
-# Installs the library and its headers for use by other programs.
+# Installs the library, its headers and shouwang.pc for use by other programs.
+dev_prefix = $(or $(prefix),/usr)
 install-dev: all
-	install -D -m 644 -t $(DESTDIR)$(or $(prefix),/usr)/lib $(B)/libshouwang.a
-	ar r $(DESTDIR)$(or $(prefix),/usr)/lib/libshouwang.a $(B)/version.o
+	install -D -m 644 -t $(DESTDIR)$(dev_prefix)/lib $(B)/libshouwang.a
+	ar r $(DESTDIR)$(dev_prefix)/lib/libshouwang.a $(B)/version.o
 	cd include && find shouwang -name '*.h' \
-	    -exec install -D -m 644 {} $(DESTDIR)$(or $(prefix),/usr)/include/{} \;
+	    -exec install -D -m 644 {} $(DESTDIR)$(dev_prefix)/include/{} \;
+	sed 's,@prefix@,$(dev_prefix),; s/@version@/$(VERSION)/; s/@requires@/$(modules_pure)/' \
+	    systemd/package/shouwang.pc.in | \
+	    install -D -m 644 /dev/stdin $(DESTDIR)$(dev_prefix)/lib/pkgconfig/shouwang.pc
 
 deb:
 	@.ci/packages deb

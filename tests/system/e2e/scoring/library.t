@@ -1,5 +1,5 @@
 #!/bin/bash
-# Compiles the example of include/README.md against include/ alone, and scores its household.
+# Compiles the example of include/README.md against the installed library, and scores its household.
 . "$(dirname "$0")/../lib.sh"
 
 sed -n '/^```c$/,/^```$/{/^```/!p}' "$top/include/README.md" >"$work/score.c"
@@ -9,9 +9,10 @@ flags=
 symbols=$(nm -u "$build/libshouwang.a")
 [[ $symbols != *__asan_* ]] || flags=-fsanitize=address,undefined
 [[ $symbols != *__gcov_* ]] || flags=--coverage
-gcc -std=c11 -Wall -Wextra -Werror $flags -I"$top/include" -MMD -MF "$work/used" -o "$work/score" \
-    "$work/score.c" "$build/libshouwang.a" -lyaml -lyajl -lcrypto -lm
-ok $? "it compiles and links"
+MAKEFLAGS= make -s -C "$top" --old-file=all install-dev B="$build" prefix="$work/usr"
+gcc -std=c11 -Wall -Wextra -Werror $flags -MMD -MF "$work/used" -o "$work/score" "$work/score.c" \
+    $(PKG_CONFIG_PATH=$work/usr/lib/pkgconfig pkg-config --cflags --libs shouwang)
+ok $? "it compiles and links with the flags of shouwang.pc"
 is "$("$work/score" "$top/rules" 2>&1)" "H1 is orange with 125 points" "it scores the household"
 like "$("$work/score" "$work/nothing" 2>&1)" "cannot load" "it reports a missing folder"
 is "$(grep -o 'shouwang/[a-z]*/[a-z0-9_]*\.h' "$work/used" | sort -u)" \
