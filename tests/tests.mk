@@ -17,7 +17,7 @@ help-all::
 	@echo 'make soak         run the random and crash tests at full size, for hours; PARTS="kills province"'
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
-	@echo 'make lint         check layers, purity, sizes, texts, words, scenarios and format'
+	@echo 'make lint         check layers, purity, sizes, texts, words, scenarios, shell scripts and format'
 	@echo 'make format       format the C sources as make lint expects'
 	@echo 'make tidy         run clang-tidy'
 	@echo 'make cppcheck     run cppcheck'
@@ -300,6 +300,7 @@ lint:
 	tests/tools/lint/words --cli $(B)/shouwang
 	tests/tools/lint/scenarios
 	tests/tools/lint/links
+	shellcheck --severity=warning $$(git grep -lE '^#!/bin/(ba)?sh' systemd .ci)
 	@clang-format --dry-run -Werror $(sources)
 
 format:
