@@ -70,8 +70,8 @@ rest_e2e := alerts/hail-over-county deadlines/provisional-year feeds/outdated-so
 rest_unit := engine_arrival_order engine_deadlines engine_explain engine_notices engine_rule_pruning \
              restart_from_store retention rule_rollback store_faults store_migration year
 suite_rest := $(wildcard tests/system/crash/*.t) $(rest_e2e:%=tests/system/e2e/%.t) \
-              $(rest_unit:%=$(B)/tests/unit/%) $(sequences)
-suite_scenario := $(simulation) $(scenarios)
+              $(rest_unit:%=$(B)/tests/unit/%) $(sequences) $(filter %.scn,$(suite_long))
+suite_scenario := $(simulation) $(filter-out $(suite_rest),$(scenarios))
 suite_unit := $(filter-out $(suite_rest),$(units))
 # The tests that read documents have their own suite, so that editing one reruns only them.
 document_path = \$$top/[^ "]*\.md
@@ -79,8 +79,8 @@ suite_documents = $(filter-out $(suite_rest),$(shell grep -l '$(document_path)' 
 suite_input = $(filter-out $(suite_rest) $(suite_documents),$(scripts))
 
 # CI runs a long test once: under ASan, or else in this suite. Those run in both that do less under
-# ASan: a scenario has no restarts, and two unit tests make fewer trials (TAP_SLOW).
-suite_plain := $(filter $(suite_rest) %.scn %/engine_ruletests %/mutants,$(suite_long))
+# ASan: two unit tests make fewer trials (TAP_SLOW).
+suite_plain := $(filter $(suite_rest) %/engine_ruletests %/mutants,$(suite_long))
 
 # The tests that draw their inputs from $SEED. `make check-all` gives them a new one.
 suite_random = $(sort $(wildcard tests/system/crash/*.t) $(shell grep -lw SEED tests/system/e2e/*/*.t) \

@@ -231,10 +231,14 @@ golden: $(scenario)
 	    status=1; echo "$$file fails:"; printf '%s\n' "$$out" | grep -E '^(not ok|Bail out)'; \
 	done; git --no-pager diff --stat tests/scenario/*/golden; exit $$status
 
+node_modules := tests/pages/node_modules/.package-lock.json
+$(node_modules): tests/pages/package.json tests/pages/package-lock.json
+	cd tests/pages && npm ci --no-fund --no-audit
+
 test-client:
 	@.ci/packages test pages
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(B)/tests/system/e2e/clock.so
-	cd tests/pages && npm ci --no-fund --no-audit
+	@$(MAKE) -s --no-print-directory $(node_modules)
 	@$(prove) tests/system/contract/client.t
 
 test-peers:
@@ -249,12 +253,12 @@ test-pages:
 	@.ci/packages test pages
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/system/e2e/clock.so $(manual) \
 	    $(B)/tests/system/e2e/rogue
-	cd tests/pages && npm ci --no-fund --no-audit
+	@$(MAKE) -s --no-print-directory $(node_modules)
 	prove --timer --comments -j2 --exec node $(page_tests)
 test-scripts:
 	@.ci/packages scripts
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all
-	cd tests/pages && npm ci --no-fund --no-audit
+	@$(MAKE) -s --no-print-directory $(node_modules)
 	tests/pages/check-scripts
 # Regenerates the manual's screenshots after a visible change.
 pictures: export HOUSEHOLDS = 18490

@@ -564,6 +564,6 @@ int main(int argc, char **argv)
     else if (argc == 3)
         run_seeds(strtoull(argv[1], NULL, 10), strtoull(argv[2], NULL, 10), argv[0]);
     else
-        run_seeds(1, 10, argv[0]);
+        run_seeds(1, getenv("SEEDS") == NULL ? 10 : strtoull(getenv("SEEDS"), NULL, 10), argv[0]);
     return done_testing();
 }

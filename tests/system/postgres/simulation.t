@@ -8,5 +8,5 @@ export TEST_POSTGRES=$pg
 for name in rules/settings feeds/refused-rows reports/office-reports delivery/message-queue access/tokens; do
     run_test "tests/system/e2e/$name.t"
 done
-run_test "$build/tests/simulation/simulate" 1 "${SEEDS:-10}"
+run_test "$build/tests/simulation/simulate"
 done_testing
