@@ -275,7 +275,7 @@ test-boot:
 	prove --timer --comments tests/system/boot/*.t
 
 # Runs SEEDS seeds of tests/simulation on all cores, and prints how often each invariant applied.
-SEEDS = 300
+SEEDS ?= 300
 FIRST_SEED = 1
 simulate: $(simulation)
 	@JOBS=$$(nproc) prove --timer --failures --comments --exec '' $(simulation) :: \
