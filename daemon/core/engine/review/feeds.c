@@ -47,35 +47,43 @@ const struct sw_review_kind sw_pending_review = {
     .each = each_pending,
 };
 
-static void each_large_bill(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
+/* Counts the persons whose pending bills are large. The entry takes its key and time from the
+ * newest, so that officers hear of each further person the next morning. */
+static void count_large_bills(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
 {
     const struct sw_pending_person *const *person = sw_pending_persons(e);
-    struct sw_review_item entry = sw_review_draft(e, "large_bill");
+    struct sw_review_item entry = sw_queue_entry(e, "large_bill");
 
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {
         if (person[i]->large_since == 0 || person[i]->first != sw_pending_get(e, i))
             continue;
-        entry.key = person[i]->number;
-        entry.at = person[i]->large_since;
-        visit(ctx, &entry);
+        if (entry.count++ == 0 || person[i]->large_since > entry.at) {
+            entry.key = person[i]->number;
+            entry.at = person[i]->large_since;
+        }
     }
+    sw_queue_visit(&entry, 1, visit, ctx);
 }
 
-static struct sw_str describe_large_bill(struct sw_engine *e, const struct sw_review_item *item)
+static struct sw_str describe_large_bills(struct sw_engine *e, const struct sw_review_item *item)
 {
     const struct sw_pending_person person = sw_pending_person(e, item->key);
+    const struct sw_str newest = sw_pending_person_text(e, &person);
 
-    return sw_pending_person_text(e, &person);
+    return item->count == 1 ? newest
+                            : sw_arena_printf(&e->arena, "共%u人，最近一位是%.*s", item->count,
+                                              SW_STR_ARG(newest));
 }
 
-/* Lasts until the person is registered or identified, or two people drop the bills (roll.c). */
+/* Counts a person until they are registered or identified, or two people drop the bills (roll.c).
+ */
 const struct sw_review_kind sw_large_bill_review = {
     .name = "large_bill",
     .label = "大额费用查无此人",
     .permission = SW_PERMISSION_RESOLVE,
     .is_urgent = true,
-    .describe = describe_large_bill,
-    .each = each_large_bill,
+    .describe = describe_large_bills,
+    .each = count_large_bills,
 };
 
 static bool owes_lost_events(const struct sw_engine *e, uint32_t feed)
