@@ -3,13 +3,14 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "core/engine/erase/erase.h"
+#include "core/engine/evaluate/evaluate.h"
 #include "core/engine/feeds/imports.h"
 #include "office/uploads/uploads_internal.h"
 #include "service/config/config.h"
 #include <stdlib.h>
 
-/* An upload is deleted this long after its last change, so it cannot be imported again after the
- * restore of an older backup. */
+/* An upload's file is deleted this long after its last change, so it cannot be imported again after
+ * the restore of an older backup. */
 #define KEPT SW_RESTORE_REMINDER_PERIOD
 /* An upload is given up if no bytes arrive, or if nobody confirms it, for this long. */
 #define RECEIVING_PATIENCE (3600 * SW_SECOND)
@@ -296,6 +297,26 @@ static void give_up(struct sw_uploads *all, struct sw_upload_job *job, const cha
     sw_language_use(before);
 }
 
+static void delete_contents(struct sw_uploads *all, struct sw_upload_job *job)
+{
+    sw_sealed_delete(all, job->id, SW_PART_FILE);
+    sw_sealed_delete(all, job->id, SW_PART_REFUSED);
+    sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
+    job->has_file = false;
+    sw_upload_clear_texts(job);
+}
+
+/* Deletes an imported file and its quoted cells. Its name and sender stay, because a clerk who
+ * wants to retract the import has to recognise it. */
+static void expire_contents(struct sw_uploads *all, struct sw_upload_job *job)
+{
+    const struct sw_str name = job->name;
+
+    delete_contents(all, job);
+    job->name = name;
+    sw_upload_save(all, job);
+}
+
 /* Deletes the file of an idle upload, and all stored data that may quote the file. A file cannot be
  * searched reliably for one family, so an erasure removes every file that arrived before the
  * erasure. */
@@ -303,12 +324,8 @@ static void erase_contents(struct sw_uploads *all, struct sw_upload_job *job, in
 {
     if (job->state == SW_UPLOAD_RECEIVING) /* its sender's next piece is refused */
         sw_upload_move(all, job, SW_UPLOAD_CANCELLED);
-    sw_sealed_delete(all, job->id, SW_PART_FILE);
-    sw_sealed_delete(all, job->id, SW_PART_REFUSED);
-    sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
-    job->has_file = false;
+    delete_contents(all, job);
     job->erasures = erasures;
-    sw_upload_clear_texts(job);
     if (job->state == SW_UPLOAD_READY || job->state == SW_UPLOAD_FAILED)
         give_up(all, job, N_("an erasure of personal data has deleted this file; send it again"));
     else
@@ -344,6 +361,13 @@ static size_t kind_of(const struct sw_upload_job *job)
     return sw_upload_is_read(job) ? READS : job->is_posted ? POSTS : FILES;
 }
 
+/* Returns how long an upload's record is kept after its last change. */
+static sw_time record_lifetime(const struct sw_upload_job *job)
+{
+    return kind_of(job) == FILES && job->state == SW_UPLOAD_DONE ? IMPORT_DAYS * (86400 * SW_SECOND)
+                                                                 : KEPT;
+}
+
 void sw_uploads_sweep(struct sw_uploads *all)
 {
     int64_t erasures = all->first == NULL ? 0 : digest_erasures(all);
@@ -357,6 +381,8 @@ void sw_uploads_sweep(struct sw_uploads *all)
             sw_upload_move(all, job, SW_UPLOAD_CANCELLED);
         if (job->erasures != erasures && is_at_rest(job))
             erase_contents(all, job, erasures);
+        if (job->has_file && record_lifetime(job) > KEPT && now - job->changed >= KEPT)
+            expire_contents(all, job);
         usage[kind_of(job)].uploads++;
         usage[kind_of(job)].bytes += job->has_file ? job->received : 0;
     }
@@ -365,7 +391,7 @@ void sw_uploads_sweep(struct sw_uploads *all)
         struct usage *used = &usage[kind_of(job)];
 
         if (job->state < SW_UPLOAD_DONE || !sw_upload_is_saved(job) ||
-            (now - job->changed < KEPT && used->uploads <= KEPT_UPLOADS &&
+            (now - job->changed < record_lifetime(job) && used->uploads <= KEPT_UPLOADS &&
              used->bytes <= KEPT_BYTES && !sw_read_is_obsolete(job)) ||
             is_awaited(all, job)) {
             link = &job->next;

@@ -137,6 +137,17 @@ kill -CONT "$daemon_pid"
 wait $tool
 like "$(cat "$work/import.txt")" "医保局1.csv: the file is damaged, or needs more memory or time" "a file on which the parser dies is set aside"
 like "$(cat "$work/import.txt")" "医保局2.csv: 4 rows: 1 stored" "and the next one is imported"
+
+# ---- an old import keeps its name while it can be retracted --------------------------------------
+
+stop_daemon
+clock $((45 * 86400))
+up=/-/healthy start_daemon
+wait_for shouwang clock confirm --yes
+count_named() { shouwang upload list --format json | grep -c "$1"; }
+becomes 0 "after 45 days a failed file is forgotten" count_named 医保局1.csv
+is "$(count_named 医保局2.csv)" 1 "but an imported one keeps its name"
+is "$(ls "$work/data/uploads" | grep -c 'file\|refused\|preview')" 0 "although no contents are left"
 stop_daemon
 is "$daemon_status" 0 "the daemon stops cleanly"
 done_testing
