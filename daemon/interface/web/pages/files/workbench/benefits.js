@@ -220,7 +220,7 @@ function Totals({ totals: { benefits = [], villages = [] }, at }) {
           t => html`
             <${Figure}
               calls
-              n=${t.gap_count + t.unknown_count === 0 ? '已清零' : t.gap_count}
+              n=${t.gap_count + t.unknown_count === 0 ? '未发现' : t.gap_count}
               label=${html`${t.benefit.label}${below(t.unknown_count > 0 && `另有${counted(t, t.unknown_count)}不详`)}`}
               href=${linkTo(t, at.area)}
             />
