@@ -306,7 +306,7 @@ static void test_recognition(void)
 
 #define ASKS "which list is this?"
 
-/* The exports of 民政 (civil affairs) differ only in their names (report 90). */
+/* The exports of 民政 (civil affairs) differ only in their names. */
 static void test_lists_with_same_titles(void)
 {
     static const char *const lists[][3] = {{"城镇低保", "民政局-低保", "2 dibao.listed"},

@@ -1,9 +1,9 @@
-# 意外、案件、家庭变故（R20、R21）。住房火灾（R19）见 housing.yaml。
+# 意外、案件、家庭变故。住房火灾见 housing.yaml。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {accident_days: 180, death_days: 180}
 
 rules:
-  # R20：意外事故致残或死亡
+  # 意外事故致残或死亡
   - rule: accident
     label: 家庭成员意外致残或死亡
     category: accident
@@ -27,7 +27,7 @@ rules:
           - {on: 2024-03-03, reverses: a1}
         expect: {2024-03-02: on, 2024-03-03: off}
 
-  # R20：刑事案件致残或死亡
+  # 刑事案件致残或死亡
   - rule: crime
     label: 家庭成员因案件致残或死亡
     category: accident
@@ -47,7 +47,7 @@ rules:
         events: [{on: 2024-04-01, crime.victim: {person: 张三, outcome: injury}}]
         expect: {2024-04-01: off}
 
-  # R20：主要劳动力受伤。是不是主要劳动力由报送部门写明，没写按不是
+  # 主要劳动力受伤。是不是主要劳动力由报送部门写明，没写按不是
   - rule: earner_injured
     label: 主要劳动力受伤
     category: accident
@@ -76,7 +76,7 @@ rules:
         events: [{on: 2024-03-02, crime.victim: {person: 李四, outcome: injury, main_earner: true}}]
         expect: {2024-03-02: on}
 
-  # R21：主要劳动力去世，不论原因
+  # 主要劳动力去世，不论原因
   - rule: earner_death
     label: 主要劳动力去世
     category: accident

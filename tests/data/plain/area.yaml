@@ -1,11 +1,11 @@
-# 按村、乡镇看的规则（R09、R16、R24、R33、R34）：一个地方一个个案，发给那里的工作队，附重点户名单（每户一个核实任务），不逐户发短信。
+# 按村、乡镇看的规则：一个地方一个个案，发给那里的工作队，附重点户名单（每户一个核实任务），不逐户发短信。
 # subject: 看什么地方，事件是那里所有户的事件（多一个字段 household）加上那个地方的事件；list: 哪些户列入名单。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {cluster_n: 3, cluster_new_n: 2, cluster_days: 90, reports_n: 3, reports_days: 30, disaster_days: 30, hail_severity: 3, layoff_n: 2, price_drop: 30, price_days: 90,
   unsold_days: 30, product_share: 0.3, silent_days: 60, silent_usual: 3, jobless_days: 90, elder_age: 65}
 
 rules:
-  # R09：同一类大病累计人数多
+  # 同一类大病累计人数多
   - rule: illness_cluster
     subject: village
     label: 村里同类大病较多
@@ -36,7 +36,7 @@ rules:
           - {on: 2024-02-01, of: 乙户, health.severe: {person: 王五, illness: dust}}
         expect: {2024-02-01: off}
 
-  # R09：近期新发大病多，不分病种
+  # 近期新发大病多，不分病种
   - rule: illness_new
     subject: village
     label: 村里新发大病较多
@@ -72,7 +72,7 @@ rules:
           - {on: 2024-04-09, of: 乙户, health.severe: {person: 李四, illness: heart}}
         expect: {2024-04-09: off}
 
-  # R09：同一类困难的申报扎堆，先看是不是同一件事
+  # 同一类困难的申报扎堆，先看是不是同一件事
   - rule: reports_cluster
     subject: village
     label: 村里同类困难申报集中
@@ -100,7 +100,7 @@ rules:
           2024-02-08: on
           2024-02-09: off
 
-  # R16：灾情报告或者冰雹覆盖一个村：一个村一条，名单上只列重点户
+  # 灾情报告或者冰雹覆盖一个村：一个村一条，名单上只列重点户
   - rule: disaster_village
     subject: village
     label: 村里发生灾情
@@ -135,7 +135,7 @@ rules:
           - {on: 2024-06-04, reverses: d1}
         expect: {2024-06-02: off, 2024-06-03: on, 2024-06-04: off}
 
-  # R24：一个乡镇30天里被裁、关停而失业、还没有再就业的人多
+  # 一个乡镇30天里被裁、关停而失业、还没有再就业的人多
   - rule: mass_layoff
     subject: township
     label: 乡镇集中失业
@@ -167,7 +167,7 @@ rules:
           - {on: 2024-03-31, of: 丙户, work.lost: {person: 王五, reason: cut}}
         expect: {2024-03-10: off, 2024-03-31: off}
 
-  # R24：厂点关停
+  # 厂点关停
   - rule: site_closed
     subject: village
     label: 村里厂点关停
@@ -191,7 +191,7 @@ rules:
         events: [{on: 2024-03-01, area: 东沟村, work.closed: {workers: 30}}]
         expect: {2024-03-01: off}
 
-  # R33：动植物疫情，没有解除之前
+  # 动植物疫情，没有解除之前
   - rule: epidemic
     subject: village
     label: 村里动植物疫情
@@ -216,7 +216,7 @@ rules:
         events: [{on: 2024-03-02, farm.loss: {amount: 9000}}]
         expect: {2024-03-02: off}
 
-  # R34：农产品价格比三年均价跌三成以上
+  # 农产品价格比三年均价跌三成以上
   - rule: price_fall
     subject: township
     label: 主要农产品大跌价
@@ -239,7 +239,7 @@ rules:
         events: [{on: 2024-09-01, area: 大溪镇, market.price: {product: fruit, change: -29.9}}]
         expect: {2024-09-01: off}
 
-  # R34：滞销满30天
+  # 滞销满30天
   - rule: unsold
     subject: village
     label: 农产品滞销

@@ -1,10 +1,10 @@
-# 叠加、问效、回头看（R37、R39、R40）：看别的规则，和系统自己的决定（升级预警、等级回落、个案办结）。
+# 叠加、问效、回头看：看别的规则，和系统自己的决定（升级预警、等级回落、个案办结）。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {measure_days: 180, relapse_days: 365, disabled_days: 180, support_days: 90, absent_days: 10, dropout_days: 7, dropout_red_days: 30,
   jobless_days: 90, farm_line: 5000, farm_share: 0.3, loan_days: 30, loan_red_days: 90, benefit_days: 60}
 
 rules:
-  # R37：两类不同原因的黄色。标签 yellow 打在单独黄色的规则上，一类只数一次
+  # 两类不同原因的黄色。标签 yellow 打在单独黄色的规则上，一类只数一次
   - rule: many_yellow
     label: 多项风险叠加
     category: combined
@@ -29,7 +29,7 @@ rules:
           - {on: 2024-03-02, edu.absence: {person: 小明, days_absent: 12}}
         expect: {2024-03-02: off}
 
-  # R37：两类不同原因的橙色
+  # 两类不同原因的橙色
   - rule: many_orange
     label: 多项严重风险叠加
     category: combined
@@ -54,7 +54,7 @@ rules:
           - {on: 2024-03-10, complaint: {kind: support}}
         expect: {2024-03-10: off}
 
-  # R39：措施落实满180天，风险没有回落过，现在还有风险事实
+  # 措施落实满180天，风险没有回落过，现在还有风险事实
   - rule: measure_no_effect
     label: 帮扶措施未见成效
     category: follow
@@ -80,7 +80,7 @@ rules:
           - {on: 2024-06-01, care.lost: {person: 李四}}
         expect: {2024-07-08: off}
 
-  # R40：一年内回落到没有风险，又出现橙色以上
+  # 一年内回落到没有风险，又出现橙色以上
   - rule: relapse
     label: 风险消除后又反复
     category: follow
@@ -108,7 +108,7 @@ rules:
           - {on: 2025-03-03, care.lost: {person: 李四}}
         expect: {2025-03-03: off}
 
-  # R40：消除后30、90、180天各看一次（任务）
+  # 消除后30、90、180天各看一次（任务）
   - rule: recheck
     kind: task
     label: 风险消除后回头看

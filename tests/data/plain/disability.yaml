@@ -1,9 +1,9 @@
-# 因残、失能、赡养（R10、R11、R36）。
+# 因残、失能、赡养。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {elder_age: 65, elder_days: 90, disabled_days: 180, support_days: 90}
 
 rules:
-  # R10：新评一、二级，两项补贴没落实之前
+  # 新评一、二级，两项补贴没落实之前
   - rule: disabled_severe
     label: 新评重度残疾
     category: disabled
@@ -28,7 +28,7 @@ rules:
           - {on: 2024-03-03, aid.granted: {kind: dibao}}
         expect: {2024-03-01: off, 2024-03-02: on, 2024-03-03: on, 2024-08-28: on, 2024-08-29: off}
 
-  # R10：三、四级
+  # 三、四级
   - rule: disabled_light
     label: 新评三、四级残疾
     category: disabled
@@ -47,7 +47,7 @@ rules:
         events: [{on: 2024-03-01, disability.granted: {person: 张三, grade: 2}}]
         expect: {2024-03-01: off}
 
-  # R10：一户多残，不论等级，注销的不算
+  # 一户多残，不论等级，注销的不算
   - rule: disabled_second
     label: 一户多残
     category: disabled
@@ -73,7 +73,7 @@ rules:
           - {on: 2024-03-01, disability.granted: {person: 张三, grade: 3}}
         expect: {2024-03-01: off}
 
-  # R11：生活不能自理，照护没落实之前
+  # 生活不能自理，照护没落实之前
   - rule: care_lost
     label: 有人失去自理能力
     category: disabled
@@ -99,7 +99,7 @@ rules:
           - {on: 2024-03-05, reverses: c1}
         expect: {2024-03-04: on, 2024-03-05: off}
 
-  # R36：赡养纠纷的投诉；独居老人的部分见下一条
+  # 赡养纠纷的投诉；独居老人的部分见下一条
   - rule: support_dispute
     label: 老人赡养未落实
     category: support
@@ -122,7 +122,7 @@ rules:
           - {on: 2024-03-01, complaint: {kind: support}}
         expect: {2024-02-29: off, 2024-05-29: on, 2024-05-30: off}
 
-  # R36：独居老人，没有低保特困，近90天也没有任何待遇和接济
+  # 独居老人，没有低保特困，近90天也没有任何待遇和接济
   - rule: elder_alone
     label: 独居老人无人接济
     category: support

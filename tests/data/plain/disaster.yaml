@@ -1,9 +1,9 @@
-# 因灾（R16 的冰雹、R17、R18）。倒损住房见 housing.yaml，整村的灾情见 area.yaml。
+# 因灾。倒损住房见 housing.yaml，整村的灾情见 area.yaml。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {hail_severity: 3, hail_land: 2, disaster_line: 10000, disaster_ratio: 0.2, disaster_full: 40000}
 
 rules:
-  # R16：冰雹落在村上，重点户里种地的逐户核
+  # 冰雹落在村上，重点户里种地的逐户核
   - rule: hail_village
     label: 所在村遭遇冰雹且有种植面积
     category: disaster
@@ -29,7 +29,7 @@ rules:
         events: [{on: 2024-06-03, area: 石桥村, disaster.hail: {severity: 4}}]
         expect: {2024-06-03: off}
 
-  # R17：90天里各种灾损加在一起，到定额线
+  # 90天里各种灾损加在一起，到定额线
   - rule: disaster_loss
     label: 近90天因灾损失较大
     category: disaster
@@ -52,7 +52,7 @@ rules:
         events: [{on: 2024-06-03, disaster.loss: {kind: hail, loss: 9999.99}}]
         expect: {2024-06-03: off}
 
-  # R17：不到定额线，但到了家庭年收入的两成
+  # 不到定额线，但到了家庭年收入的两成
   - rule: disaster_share
     label: 因灾损失占收入比例高
     category: disaster
@@ -76,7 +76,7 @@ rules:
         events: [{on: 2024-06-03, disaster.loss: {kind: hail, loss: 800}}]
         expect: {2024-06-02: {truth: "false"}, 2024-06-03: {truth: unknown, points: 0, task: true}}
 
-  # R18：橙色以上预警信号有效期内，隐患点名单上的户
+  # 橙色以上预警信号有效期内，隐患点名单上的户
   - rule: hazard_site
     emergency: true
     label: 灾害预警期内的隐患点农户

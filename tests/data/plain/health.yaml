@@ -1,10 +1,10 @@
-# 因病之一：医疗费（R01—R05、R29 的医疗部分）。大病、参保、欠债见 illness.yaml。
+# 因病之一：医疗费。大病、参保、欠债见 illness.yaml。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {med_line_poor: 5000, med_line_other: 20000, med_full: 60000, med_floor: 3000, med_ratio: 0.5, drug_line: 500,
   pcdi: 23000, med_pcdi_poor: 0.5, med_pcdi_other: 1.0, stay_line_poor: 6000, stay_line_other: 10000, med_line_low: 7000, drug_months: 3}
 
 rules:
-  # R01：脱贫户和监测户，按人、按日历年，扣除各方报销后的自付。定额线和人均可支配收入的比例，先到哪条算哪条
+  # 脱贫户和监测户，按人、按日历年，扣除各方报销后的自付。定额线和人均可支配收入的比例，先到哪条算哪条
   - rule: med_ytd_poor
     label: 脱贫户或监测户有人本年度自付医疗费过线
     category: health
@@ -42,7 +42,7 @@ rules:
         events: [{on: 2024-02-10, medical.bill: {person: 李四, kind: inpatient, self_paid: 19000}}]
         expect: {2024-02-10: off}
 
-  # R02：一般农户，同一算法，线高
+  # 一般农户，同一算法，线高
   - rule: med_ytd_other
     label: 一般农户有人本年度自付医疗费过线
     category: health
@@ -66,7 +66,7 @@ rules:
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 30000}}]
         expect: {2024-03-01: off}
 
-  # R01、R02 的全家口径：连续12个月，跨年不清零
+  # 医疗费的全家口径：连续12个月，跨年不清零
   - rule: med_oop_12m
     label: 近12个月自付医疗费过高
     category: health
@@ -104,7 +104,7 @@ rules:
         events: [{on: 2024-02-10, recorded: 2024-04-01, medical.bill: {person: 李四, kind: inpatient, self_paid: 6000}}]
         expect: {2024-03-31: off, 2024-04-01: on, 2025-02-08: on, 2025-02-09: off}
 
-  # R03：一次住院留下大额账单，看一站式结算和后续报销到没到位
+  # 一次住院留下大额账单，看一站式结算和后续报销到没到位
   - rule: med_stay
     label: 单次住院自付过高
     category: health
@@ -131,7 +131,7 @@ rules:
           - {on: 2024-03-20, medical.refund: {person: 张三, payer: manual, amount: 2000}}
         expect: {2024-03-01: off, 2024-03-02: {points: 20, level: yellow}, 2024-03-20: off}
 
-  # R04：本来收入就低的人，线再低一些
+  # 本来收入就低的人，线再低一些
   - rule: med_low_income
     label: 低保户有人本年度自付医疗费过线
     category: health
@@ -153,7 +153,7 @@ rules:
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 9000}}]
         expect: {2024-03-01: off}
 
-  # R05：长期吃药，近4个整月有3个月超线
+  # 长期吃药，近4个整月有3个月超线
   - rule: drug_3of4
     label: 长期用药负担
     category: health
@@ -180,7 +180,7 @@ rules:
           - {on: 2024-04-08, medical.bill: {person: 张三, kind: chronic, self_paid: 600}}
         expect: {2024-05-01: off}
 
-  # R05 的提前信号：只看近30天，只加分，不单独预警
+  # 长期吃药的提前信号：只看近30天，只加分，不单独预警
   - rule: drug_burden
     label: 门诊慢特病月自付偏高
     category: health
@@ -201,7 +201,7 @@ rules:
         events: [{on: 2024-03-05, medical.bill: {person: 赵六, kind: chronic, self_paid: 499.99}}]
         expect: {2024-03-05: off}
 
-  # R29 的医疗部分：只加分，收入不详时派核实任务
+  # 刚性支出的医疗部分：只加分，收入不详时派核实任务
   - rule: med_burden
     label: 自付医疗费占家庭收入比例过高
     category: health

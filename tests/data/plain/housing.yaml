@@ -1,9 +1,9 @@
-# 住房、饮水（R14、R15、R19，R17 的住房部分）。
+# 住房、饮水。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {house_days: 90, house_years: 30, water_days: 3}
 
 rules:
-  # R14：C级（D级另见 house_d）
+  # C级（D级另见 house_d）
   - rule: house_danger
     label: 唯一住房为C级或D级危房
     category: housing
@@ -32,7 +32,7 @@ rules:
         events: [{on: 2024-03-01, house.inspect: {grade: C}}]
         expect: {2024-03-01: off}
 
-  # R14：D级，直接红色
+  # D级，直接红色
   - rule: house_d
     label: D级危房且在住
     category: housing
@@ -53,7 +53,7 @@ rules:
         events: [{on: 2024-03-01, house.inspect: {grade: C}}]
         expect: {2024-03-01: {points: 0, level: orange}}
 
-  # R14：90天没有解决，升级
+  # 90天没有解决，升级
   - rule: house_overdue
     label: 危房长期未解决
     category: housing
@@ -74,7 +74,7 @@ rules:
         events: [{on: 2024-03-01, house.inspect: {grade: C}}, {on: 2024-05-29, house.repaired: {}}]
         expect: {2024-05-29: off, 2024-05-30: off}
 
-  # R14：B级又住了30年以上的老房，列入巡查（任务）
+  # B级又住了30年以上的老房，列入巡查（任务）
   - rule: house_watch
     kind: task
     label: 老旧住房巡查
@@ -94,7 +94,7 @@ rules:
           - {on: 2024-03-02, house.inspect: {grade: A}}
         expect: {2024-03-01: {truth: true}, 2024-06-01: {truth: "false"}}
 
-  # R19：住房着火
+  # 住房着火
   - rule: house_fire
     emergency: true
     label: 住房火灾
@@ -118,7 +118,7 @@ rules:
           - {on: 2024-03-03, house.lost: {cause: flood, damage: severe}}
         expect: {2024-03-01: on, 2024-03-02: off, 2024-03-03: off}
 
-  # R17：因灾倒房、严重损坏
+  # 因灾倒房、严重损坏
   - rule: house_lost
     emergency: true
     label: 因灾倒房或严重损坏
@@ -139,7 +139,7 @@ rules:
         events: [{on: 2024-07-01, house.lost: {cause: wind, damage: slight}}]
         expect: {2024-07-01: off}
 
-  # R15：断水超过72小时
+  # 断水超过72小时
   - rule: water
     label: 断水超过期限
     category: housing
@@ -161,7 +161,7 @@ rules:
         events: [{on: 2024-07-01, area: 石桥村, water.outage: {}}]
         expect: {2024-07-04: off, 2024-07-30: off}
 
-  # R15：水质不达标
+  # 水质不达标
   - rule: water_unsafe
     label: 饮水水质不达标
     category: housing

@@ -1,11 +1,11 @@
-# 因病之二：大病、参保、因病欠债（R06—R08）。
+# 因病之二：大病、参保、因病欠债。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {severe_days: 90, monitor_line: 8000, low_factor: 1.5, uninsured_days: 90, debt_orange: 20000, debt_red: 50000,
   med_line_poor: 5000, med_line_other: 20000, med_full: 60000, pcdi: 23000, med_pcdi_poor: 0.5, med_pcdi_other: 1.0,
   stay_line_poor: 6000, stay_line_other: 10000, med_floor: 3000, med_ratio: 0.5, drug_line: 500, drug_months: 3, rigid_min: 10000, rigid_ratio: 0.75}
 
 rules:
-  # R06：新确诊大病，收入又偏低
+  # 新确诊大病，收入又偏低
   - rule: severe_ill
     label: 收入偏低家庭有人确诊大病
     category: health
@@ -29,7 +29,7 @@ rules:
         events: [{on: 2024-03-01, health.severe: {person: 张三, illness: cancer}}]
         expect: {2024-03-01: {truth: unknown, points: 0, task: true}}
 
-  # R06：只有一个劳动力的家庭，直接橙色
+  # 只有一个劳动力的家庭，直接橙色
   - rule: severe_ill_earner
     label: 单劳力家庭有人确诊大病
     category: health
@@ -50,7 +50,7 @@ rules:
         events: [{on: 2024-03-01, health.severe: {person: 张三, illness: kidney}}]
         expect: {2024-03-01: {points: 0, level: yellow}}
 
-  # R07：今年没参保
+  # 今年没参保
   - rule: uninsured
     label: 有人今年未参加医保
     category: health
@@ -75,7 +75,7 @@ rules:
           - {on: 2024-01-01, insured.status: {person: 李四, status: paid}}
         expect: {2023-12-31: on, 2024-01-01: off}
 
-  # R07：名册里登记着未参保
+  # 名册里登记着未参保
   - rule: uninsured_registry
     label: 名册登记有人未参保
     category: health
@@ -100,7 +100,7 @@ rules:
         events: []
         expect: {2024-03-01: off}
 
-  # R07：没参保就住了院，全额自费，红色
+  # 没参保就住了院，全额自费，红色
   - rule: uninsured_bill
     label: 未参保住院
     category: health
@@ -123,7 +123,7 @@ rules:
           - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 100, insured: false}}
         expect: {2024-03-02: off}
 
-  # R08：因病欠债，三档。debt.medical 报的是现在还欠多少，看最近一次
+  # 因病欠债，三档。debt.medical 报的是现在还欠多少，看最近一次
   - rule: debt_small
     label: 因病欠债
     category: health

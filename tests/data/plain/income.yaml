@@ -1,10 +1,10 @@
-# 收入、支出（R27—R30）。这几条是由别的事实算出来的，不打 yellow、orange 标签，不重复计入叠加（R37）。
+# 收入、支出。这几条是由别的事实算出来的，不打 yellow、orange 标签，不重复计入叠加。
 # 写测试时的数字；县里改 params.yaml 不影响测试。监测线不固定：第一条规则测的正是它按日期换
 test_params: {rigid_min: 10000, rigid_ratio: 0.75, pcdi: 23000, trend_drop: 0.1, jobless_days: 90, med_line_poor: 5000, med_line_other: 20000,
   med_pcdi_poor: 0.5, med_pcdi_other: 1.0, med_full: 60000, med_floor: 3000, med_ratio: 0.5, stay_line_poor: 6000, stay_line_other: 10000}
 
 rules:
-  # R27 的收入部分：收入线单独成立只加分，不单独预警
+  # 收入线单独成立只加分，不单独预警
   - rule: income_low
     label: 人均年收入低于监测线
     category: income
@@ -26,7 +26,7 @@ rules:
           - {on: 2024-09-01, household: {income_12m: 35000}}
         expect: {2024-05-31: 15, 2024-06-01: 15, 2024-08-31: 15, 2024-09-01: off}
 
-  # R27：收入低于监测线，又有一项风险事实，才预警
+  # 收入低于监测线，又有一项风险事实，才预警
   - rule: income_low_risk
     label: 收入低于监测线且有风险
     category: income
@@ -45,7 +45,7 @@ rules:
         events: [{on: 2024-06-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 20000}}]
         expect: {2024-06-01: off}
 
-  # R28：收入够线，扣掉刚性支出就不够
+  # 收入够线，扣掉刚性支出就不够
   - rule: balance
     label: 收支失衡（扣除刚性支出后人均低于监测线）
     category: income
@@ -74,7 +74,7 @@ rules:
         events: [{on: 2024-05-06, medical.bill: {person: 张三, kind: inpatient, self_paid: 12000}}]
         expect: {2024-05-20: {truth: unknown, points: 0, task: true}}
 
-  # R28：入不敷出，红色
+  # 入不敷出，红色
   - rule: balance_red
     label: 入不敷出
     category: income
@@ -100,7 +100,7 @@ rules:
           - {on: 2024-06-07, medical.refund: {person: 张三, payer: serious, amount: 5000}}
         expect: {2024-05-20: off, 2024-06-08: off, 2024-06-20: off}
 
-  # R29：刚性支出占收入的比例（各地60%至80%），人均收入又低于全县平均
+  # 刚性支出占收入的比例（各地60%至80%），人均收入又低于全县平均
   - rule: rigid_share
     label: 刚性支出占收入比例过高
     category: income
@@ -127,7 +127,7 @@ rules:
         events: [{on: 2024-05-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 18000}}]
         expect: {2024-05-01: off}
 
-  # R30：年度收入核定（发生日写那一年的12月31日），连降两年每年一成以上，或连降三年
+  # 年度收入核定（发生日写那一年的12月31日），连降两年每年一成以上，或连降三年
   - rule: income_trend
     label: 收入逐年下降
     category: income

@@ -1,9 +1,9 @@
-# 产业、贷款（R31—R33）。疫情、价格、滞销（R33、R34）见 area.yaml。
+# 产业、贷款。疫情、价格、滞销见 area.yaml。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {loan_due_days: 90, jobless_days: 90, loan_days: 30, loan_red_days: 90, farm_line: 5000, farm_share: 0.3}
 
 rules:
-  # R31：贷款90天内到期，又收入低或失业
+  # 贷款90天内到期，又收入低或失业
   - rule: loan_due
     label: 贷款将到期且还款困难
     category: industry
@@ -27,7 +27,7 @@ rules:
         events: [{on: 2023-06-01, loan.issued: {amount: 50000, due: 2024-06-01}}]
         expect: {2024-05-01: off}
 
-  # R32：逾期第一天
+  # 逾期第一天
   - rule: loan_late
     label: 小额信贷刚逾期
     category: industry
@@ -48,7 +48,7 @@ rules:
         events: [{on: 2024-03-01, loan.overdue: {amount: 30000}}, {on: 2024-03-01, loan.repaid: {}}]
         expect: {2024-03-02: off}
 
-  # R32：逾期30天
+  # 逾期30天
   - rule: loan_overdue
     label: 小额信贷逾期未还
     category: industry
@@ -72,7 +72,7 @@ rules:
           - {on: 2024-03-20, loan.repaid: {}}
         expect: {2024-04-10: off}
 
-  # R32：逾期90天
+  # 逾期90天
   - rule: loan_overdue_long
     label: 小额信贷长期逾期
     category: industry
@@ -92,7 +92,7 @@ rules:
         events: [{on: 2024-03-01, loan.overdue: {amount: 30000}}, {on: 2024-05-29, loan.repaid: {}}]
         expect: {2024-05-30: off}
 
-  # R33：没投保的损失累计到线
+  # 没投保的损失累计到线
   - rule: farm_loss
     label: 半年内产业损失较大
     category: industry
@@ -115,7 +115,7 @@ rules:
         events: [{on: 2024-03-01, farm.loss: {amount: 9000, kind: animal, share: 0.1, insured: true}}]
         expect: {2024-03-01: off}
 
-  # R33：一次损失占存栏或面积三成
+  # 一次损失占存栏或面积三成
   - rule: farm_share
     label: 产业损失占比高
     category: industry

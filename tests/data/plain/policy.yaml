@@ -1,9 +1,9 @@
-# 待遇停发、自主申报（R35、R38）。
+# 待遇停发、自主申报。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {benefit_days: 60, report_days: 2, report_visit_days: 7}
 
 rules:
-  # R35：低保、特困、补贴停发或渐退期满
+  # 低保、特困、补贴停发或渐退期满
   - rule: benefit_stopped
     label: 待遇停发
     category: policy
@@ -22,7 +22,7 @@ rules:
         events: [{on: 2024-02-01, aid.granted: {kind: living}}, {on: 2024-03-01, aid.stopped: {kind: dibao}}]
         expect: {2024-02-01: off, 2024-04-29: on, 2024-04-30: off}
 
-  # R35：停发满60天，派一次复核任务
+  # 停发满60天，派一次复核任务
   - rule: benefit_recheck
     kind: task
     label: 停发待遇复核
@@ -39,7 +39,7 @@ rules:
         events: [{on: 2024-03-01, aid.stopped: {kind: dibao}}, {on: 2024-04-15, visit.done: {}}]
         expect: {2024-04-30: {truth: "false", task: false}}
 
-  # R38：收到申报
+  # 收到申报
   - rule: self_report
     label: 农户自主申报
     category: report
@@ -61,7 +61,7 @@ rules:
         events: [{on: 2024-03-01, self.report: {kind: ill}}]
         expect: {2024-03-30: on, 2024-03-31: off}
 
-  # R38：两天没受理，或一周没入户，升橙色
+  # 两天没受理，或一周没入户，升橙色
   - rule: report_overdue
     label: 自主申报超期未办
     category: report

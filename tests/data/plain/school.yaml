@@ -1,9 +1,9 @@
-# 因学：控辍保学、教育支出（R12、R13）。
+# 因学：控辍保学、教育支出。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {monitor_line: 8000, low_factor: 1.5, absent_days: 10, dropout_days: 7, dropout_red_days: 30, edu_line: 10000, school_line: 10000}
 
 rules:
-  # R13：报告当天先提醒
+  # 报告当天先提醒
   - rule: dropout_seen
     label: 有学生疑似辍学
     category: school
@@ -28,7 +28,7 @@ rules:
         events: [{on: 2024-09-05, edu.dropout: {person: 小红}}, {on: 2024-09-06, edu.exempt: {person: 小红}}]
         expect: {2024-09-05: on, 2024-09-06: off}
 
-  # R13：一周没返校
+  # 一周没返校
   - rule: dropout
     label: 义务教育阶段疑似辍学未返校
     category: school
@@ -48,7 +48,7 @@ rules:
         events: [{on: 2024-09-05, edu.dropout: {person: 小红}}]
         expect: {2024-09-11: off, 2024-09-12: {points: 25, level: orange}}
 
-  # R13：30天没返校，到那天由时间触发
+  # 30天没返校，到那天由时间触发
   - rule: dropout_long
     label: 疑似辍学长期未返校
     category: school
@@ -71,7 +71,7 @@ rules:
           - {on: 2024-10-04, edu.back: {person: 小红}}
         expect: {2024-10-05: off, 2024-10-06: on}
 
-  # R13 的提前信号
+  # 辍学的提前信号
   - rule: absence
     label: 30天内缺课较多
     category: school
@@ -92,7 +92,7 @@ rules:
         events: [{on: 2024-09-05, edu.absence: {person: 小红, days_absent: 9}}]
         expect: {2024-09-05: off}
 
-  # R12：按学年（9月1日起）算，扣除资助
+  # 按学年（9月1日起）算，扣除资助
   - rule: school_cost
     label: 学年教育支出过高
     category: school
@@ -118,7 +118,7 @@ rules:
           - {on: 2024-09-01, edu.fee: {person: 小明, self_paid: 8000}}
         expect: {2024-08-31: off, 2024-09-01: off}
 
-  # R12：收入偏低，又供两个以上非义务教育阶段的学生
+  # 收入偏低，又供两个以上非义务教育阶段的学生
   - rule: students_two
     label: 收入偏低供多名学生
     category: school
@@ -142,7 +142,7 @@ rules:
         events: [{on: 2024-05-01, members: {小刚: {student: primary}}}, {on: 2024-05-01, household: {income_12m: 10000}}]
         expect: {2024-04-30: off, 2024-05-01: off}
 
-  # R12 的连续12个月口径：只加分
+  # 教育支出的连续12个月口径：只加分
   - rule: edu_cost
     label: 年教育自付费用过高
     category: school

@@ -1,9 +1,9 @@
-# 务工（R22、R23、R25、R26）。厂点关停（R24）见 area.yaml。
+# 务工。厂点关停见 area.yaml。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {post_days: 30, jobless_days: 90, jobless_long_days: 180, wage_drop: 0.3}
 
 rules:
-  # R22：失业90天没有再就业，到那天由时间触发，期间没有任何新事件
+  # 失业90天没有再就业，到那天由时间触发，期间没有任何新事件
   - rule: job_loss
     label: 失业后长期未再就业
     category: work
@@ -45,7 +45,7 @@ rules:
           - {on: 2024-03-01, recorded: 2024-04-20, work.hired: {person: 张三}}
         expect: {2024-04-19: on, 2024-04-20: off}
 
-  # R22：家里唯一的劳动力失业，当天就提醒
+  # 家里唯一的劳动力失业，当天就提醒
   - rule: job_loss_earner
     label: 唯一劳动力失业
     category: work
@@ -65,7 +65,7 @@ rules:
         events: [{on: 2024-01-10, work.lost: {person: 张三, reason: cut}}]
         expect: {2024-01-10: off}
 
-  # R22：180天还没有再就业，请乡镇出面（工作任务，不计分）
+  # 180天还没有再就业，请乡镇出面（工作任务，不计分）
   - rule: job_loss_long
     kind: task
     label: 长期失业请乡镇出面
@@ -83,7 +83,7 @@ rules:
         events: [{on: 2024-01-10, work.lost: {person: 张三, reason: cut}}, {on: 2024-07-07, work.hired: {person: 张三}}]
         expect: {2024-07-08: {truth: "false", task: false}}
 
-  # R23：有劳动能力的人一个也没有工作，持续30天
+  # 有劳动能力的人一个也没有工作，持续30天
   - rule: zero_job
     label: 零就业家庭
     category: work
@@ -118,7 +118,7 @@ rules:
           - {on: 2024-03-01, members: {张三: {job: none}}}
         expect: {2024-03-01: off}
 
-  # R25：公益岗30天内到期，没有续聘
+  # 公益岗30天内到期，没有续聘
   - rule: post_ending
     label: 公益岗即将到期
     category: work
@@ -141,7 +141,7 @@ rules:
           - {on: 2024-01-01, work.post: {person: 李四, kind: welfare, until: 2024-03-31}}
         expect: {2024-02-29: off, 2024-03-01: on, 2024-03-31: on, 2024-04-01: off, 2024-06-20: off}
 
-  # R26：近90天工资不到上年季均的三成。上年没有记账则不判断
+  # 近90天工资不到上年季均的三成。上年没有记账则不判断
   - rule: wage_collapse
     label: 工资收入骤降
     category: work

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests dead phone numbers. After two failed deliveries the number is listed for the county, and the
-# case also goes to the team's group chat. A reply from the phone clears it. (H11)
+# case also goes to the team's group chat. A reply from the phone clears it.
 . "$(dirname "$0")/../lib.sh"
 use_plain_rules # messages must go out at once, at any hour
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests the import of departments' lists (H04, H12):
+# Tests the import of departments' lists:
 #   - a GB18030 table with title and footer rows is imported, and its bad rows (one in a hundred)
 #     are reported by line and saved;
 #   - importing a list again counts once, even if the daemon is killed in the middle;

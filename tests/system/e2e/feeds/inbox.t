@@ -1,5 +1,5 @@
 #!/bin/bash
-# The inbox is an endpoint for strangers (findings A3, A7 and A10):
+# The inbox is an endpoint for strangers:
 #   - each folder has the permissions of its feed, and only the county's takes the register;
 #   - links are never followed, and the inbox's socket gives nothing else away;
 #   - a file that kills the parser is set aside, and the next one is imported;

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A register or a department's list that comes in several files (reports 63 and 67).
+# A register or a department's list that comes in several files.
 . "$(dirname "$0")/../lib.sh"
 
 write_config

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Plays a thief who has everything but the key (findings A2 and A10): the database with its WAL, the
+# Plays a thief who has everything but the key: the database with its WAL, the
 # snapshot, a backup, the logs and the processed inbox files. The thief searches the bytes, and then
 # guesses: identity numbers from birth dates and last digits, and whole rows from their hashes.
 . "$(dirname "$0")/../lib.sh"

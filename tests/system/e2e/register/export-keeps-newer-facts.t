@@ -17,7 +17,7 @@ like "$(load "监测_$(ago 30 %Y%m%d)093000.csv" "$titles,性别,户类型,监�
     "$head,女,一般农户,边缘易致贫户,是,9000" "$wife,女,,,,")" "dated $(ago 30 %F)" "a file's name dates it"
 is "$(show "$income")" "18000 $(ago 30 %F) imported" "and its facts"
 
-# Report 65, and the other facts that a table only implies.
+# Facts that a table only implies.
 load "户主$(ago 25 %Y.%-m.%-d).csv" "$titles,户类型,人均纯收入" "$head,一般农户,9500" >/dev/null
 is "$(show .kind.name)" edge "a table without the category keeps it"
 is "$(show '.member_count, .means.yearly_income')" "2 19000" "a list of heads keeps the size, and multiplies by it"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests staff management. Households without a cadre are listed, assignments and leave are imported
-# as tables and take effect at once, and bad rows are reported by line. (S72, S77, S78)
+# as tables and take effect at once, and bad rows are reported by line.
 . "$(dirname "$0")/../lib.sh"
 use_plain_rules # a bill over a fixed line must open a case at once
 

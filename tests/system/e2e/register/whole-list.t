@@ -28,27 +28,27 @@ before=$(logged)
 like "$(load county)" "0 stored, 18 known already" "the same tables again change nothing"
 is "$before $(logged)" "18 18" "and none of their rows is logged again"
 
-# "无" replaces "是" (report 53).
+# "无" replaces "是".
 table no/households.csv id,car,hazard_site,income_12m H2,无,,- H1,,无,
 like "$(load no/households.csv)" "有小汽车：是 → 否" "a change is shown with both values"
 is "$(fact H2 '.facts | .car.is_true, .income_12m.amount') $(fact H1 .facts.hazard_site.is_true)" "false null false" "无 is no, and a dash is unknown"
 shouwang event retract "$work/no/households.csv" --by 王芳 --reason 导错了 2>/dev/null
 is "$(fact H2 '.facts | .car.is_true, .income_12m.amount') $(fact H1 .facts.hazard_site.is_true)" "true 20000 true" "a retraction restores them"
 
-# The right table again, on the same day (report 54).
+# The right table again, on the same day.
 table wrong/cadres.csv id,name,phone C1,王干部,13900000009
 load wrong/cadres.csv >/dev/null
 like "$(load county/cadres.csv)" "1 stored" "the earlier table is stored again"
 like "$(shouwang register find 13800138001) $(shouwang register find 13900000009 | grep -c C1)" "C1 0" \
     "and its phone number holds"
 
-# One number, two families (report 56).
+# One number, two families.
 table twice/households.csv id,area,name,kind H7,610999101201,孙七,unstable H7,610999102201,周八,none
 like "$(load twice/households.csv | grep 'households.csv:3:')" "line 2" "a second family under one number is refused"
 is "$(fact H7 .head_name)" 孙七 "and the first stays"
 shouwang event retract "$work/twice/households.csv" --by 王芳 --reason 导错了 2>/dev/null
 
-# A household is gone from the next whole list (report 51).
+# A household is gone from the next whole list.
 table next/households.csv id,area,name,kind,members_n H1,610999101201,张三,unstable,2 H2,610999101201,李四,unstable,1
 load next/households.csv >/dev/null
 load next/households.csv --whole 大溪镇 >/dev/null
@@ -69,7 +69,7 @@ is "$(status_of .county.household_count) $(roll .household.id --ended)" "2 H3 H7
 shouwang household restore H3 --by 王芳 --reason 又迁回来了 2>/dev/null
 is "$(roll .household.id)" "H1 H2 H3" "a person can bring it back"
 
-# The dead stop counting (report 57).
+# The dead stop counting.
 { event d1 person.death person/P1 '{}'; event d2 person.death person/P2 '{}'; } | shouwang event publish - 2>/dev/null
 is "$(fact H1 '.person_count, .facts.members_n.integer, .head_name')" "1 1 刘小梅" "the widow is the household"
 is "$(shouwang household list --format csv | awk -F, '$1 == "H1" { print $7 }')" 1 "as the roll's 家庭人口 says"
@@ -77,7 +77,7 @@ like "$(shouwang task list)" "登记新户主" "and a new head is asked for"
 is "$(roll 'select(.household.id == "H2") | (.person_count | tostring) + .level.label + .end_reason.label' --ended)" "0成员都已去世或迁出" \
     "a household without members has ended, without an alert"
 
-# Long household numbers (report 49). The last is an identity number, and so is personal data.
+# Long household numbers. The last is an identity number, and so is personal data.
 long="610999101201000001 6109991012010002 610999101201003 61099910120100000004"
 table long/households.csv id,area,name $(printf '%s,610999101201,孙七 ' $long 610999196208150019)
 load long/households.csv >/dev/null
