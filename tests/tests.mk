@@ -303,6 +303,7 @@ lint:
 	tests/tools/lint/texts
 	tests/tools/lint/words --cli $(B)/shouwang
 	tests/tools/lint/scenarios
+	tests/tools/lint/folders
 	tests/tools/lint/links
 	shellcheck --severity=warning $$(git grep -lE '^#!/bin/(ba)?sh' systemd .ci)
 	@clang-format --dry-run -Werror $(sources)
