@@ -2,7 +2,7 @@
 #
 # A node is one daemon, with its files in $work/NODE. A county's first node is named by its code,
 # such as 610901, and its standby is 610901b. All counties send their texts to one fake gateway.
-. "$(dirname "$0")/../e2e/lib.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/../e2e/lib.sh"
 
 declare -A port pid # of each node, and of the router
 declare -A database # of each county that is not on SQLite
