@@ -26,8 +26,8 @@ static const struct sw_key query_key[] = {
      SW_DAYS, SW_INTO(sw_table_query, window)},
     {"nightly_window", N_("how many days the reads at start-up and at 02:00 go back"), SW_DAYS,
      SW_INTO(sw_table_query, nightly_window)},
-    {"routes", N_("the router's configuration, if the table covers several counties"), SW_FILLED,
-     SW_INTO(sw_table_query, routes)},
+    {"routes", .refused = N_("a subscription no longer feeds the router; subscribe in each county, "
+                             "with a query for its own rows, and delete this line")},
 };
 static const struct sw_keys query_keys = {SW_TABLE("subscription", query_key)};
 static const struct sw_keys queries_keys = {SW_EACH("subscriptions", SW_MAP(query_keys), SW_LATER)};
@@ -88,7 +88,6 @@ static void add_query(struct sw_reader_config *config, const char *path, const s
     q->every = duration_of(q->every_text);
     q->timeout = duration_of(q->timeout_text);
     resolve(config, path, &q->password_file);
-    resolve(config, path, &q->routes);
     if (q->name.n == 0 || q->name.n > NAME_BYTES || strpbrk(q->name.p, "/ \t\r\n\"") != NULL)
         sw_diag_add(diag, SW_ERROR, y->key_at,
                     _("give the subscription a short name without spaces, quotes or slashes"));

@@ -12,7 +12,6 @@
 /* One query. Its strings are NUL-terminated, or {NULL, 0} if they are not configured. */
 struct sw_table_query {
     struct sw_str name, layout, odbc, password_file, sql;
-    struct sw_str routes; /* the router's configuration, if the table is a province's */
     struct sw_str every_text, timeout_text;
     sw_time every, timeout;
     int32_t window, nightly_window; /* in days; both are 0 if the whole table is read */

@@ -1,16 +1,10 @@
-/* feed_read.c - `feed read`: passes the tables that subscribe/ reads to the daemon or the router.
- */
+/* feed_read.c - `feed read`: passes the tables that subscribe/ reads to the daemon. */
 #include "base/crypt.h"
-#include "base/file.h"
 #include "base/log.h"
-#include "base/process.h"
 #include "event_import_internal.h"
 #include "interface/subscribe/subscribe.h"
 #include "office/import/parser.h"
 #include "service/config/config.h"
-#include <errno.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 enum { PATIENCE_SECONDS = 30, KEY_BYTES = 16 };
 
@@ -70,7 +64,7 @@ static void send_error(struct reading *r)
 {
     struct sw_json *args = new_upload_args(r);
 
-    if (r->is_dry_run || r->query->routes.n > 0)
+    if (r->is_dry_run)
         return;
     sw_call_add_member(r->call, args, "error", SW_JSTRING, r->err.text);
     sw_transfer_run(r->call, &(struct sw_transfer){.args = args});
@@ -137,73 +131,6 @@ static bool send_to_daemon(struct reading *r)
     return true;
 }
 
-/* ---- to the router ------------------------------------------------------------------------ */
-
-static bool copy_table(struct reading *r, int file)
-{
-    while (r->fetch.piece.n > 0) {
-        if (sw_file_write_all(file, r->fetch.piece.p, r->fetch.piece.n, &r->err) != SW_OK ||
-            !next_piece(r, &r->err))
-            return false;
-    }
-    return true;
-}
-
-/* Runs `shouwang route` on the table in `file`. Returns its result, or NULL if there is none. */
-static const struct sw_json *run_router(struct reading *r, int file)
-{
-    const struct sw_table_query *q = r->query;
-    const char *report = sw_arena_printf(&r->call->arena, "%s.report.csv", q->name.p).p;
-    const struct sw_process router = {
-        .argv = SW_ARGV("/proc/self/exe", "route", "/dev/stdin", "--routes", q->routes.p, "--feed",
-                        q->layout.p, "--report", report, "--wait", "0", "--format", "json"),
-        .in = file};
-    struct sw_buf text = {0};
-    char part[BUFSIZ];
-    int output;
-    const pid_t child = sw_process_start_piped(router, &output);
-
-    if (child < 0)
-        return NULL;
-    for (ssize_t n; (n = read(output, part, sizeof(part))) > 0;)
-        sw_buf_put(&text, part, (size_t)n);
-    close(output);
-    sw_process_wait(child);
-    return sw_json_get(sw_call_parse(r->call, sw_buf_move(&text, &r->call->arena)), "routed");
-}
-
-/* Reports the router's result. Returns whether every county has got its share. */
-static bool put_shares(struct reading *r, const struct sw_json *routed)
-{
-    bool is_complete = routed != NULL;
-
-    for (const struct sw_json *c = sw_json_first(routed, "county_shares"); c != NULL; c = c->next)
-        is_complete &= sw_json_is_true(c, "is_complete");
-    if (routed != NULL)
-        sw_buf_printf(&r->report, _("%.*s: %lld stored, %lld repeated, %lld refused\n"),
-                      SW_STR_ARG(r->query->name), (long long)sw_json_int(routed, "stored_count"),
-                      (long long)sw_json_int(routed, "repeated_count"),
-                      (long long)sw_json_int(routed, "refused_count"));
-    if (!is_complete)
-        sw_fail(&r->err, SW_EIO,
-                _("not every county got its rows; the next read sends them again"));
-    return is_complete;
-}
-
-static bool send_to_router(struct reading *r)
-{
-    const int file = memfd_create("table", MFD_CLOEXEC);
-    bool good;
-
-    if (file < 0) {
-        sw_fail(&r->err, SW_EIO, "%s", strerror(errno));
-        return false;
-    }
-    good = copy_table(r, file) && (r->is_dry_run || put_shares(r, run_router(r, file)));
-    close(file);
-    return good;
-}
-
 /* ---- the command -------------------------------------------------------------------------- */
 
 static bool deliver(struct reading *r, int32_t days)
@@ -219,7 +146,7 @@ static bool deliver(struct reading *r, int32_t days)
     if (r->is_dry_run && sw_str_split(&rest, '\n', &columns))
         sw_buf_printf(&r->report, _("%s: a dry run, which stores nothing. The columns: %.*s\n"),
                       r->query->name.p, SW_STR_ARG(columns));
-    return r->query->routes.n > 0 ? send_to_router(r) : send_to_daemon(r);
+    return send_to_daemon(r);
 }
 
 static bool read_table(void *ctx, const struct sw_table_query *query, int32_t days)

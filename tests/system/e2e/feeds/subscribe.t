@@ -1,5 +1,5 @@
 #!/bin/bash
-# The reader's configuration and schedule, and a province's table, with SQLite's ODBC driver.
+# The reader's configuration and schedule, with SQLite's ODBC driver.
 # ../../postgres/subscribe.t tests changing rows and failures on real servers.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/postgres/department.sh"
@@ -26,6 +26,9 @@ odbc="Driver=SQLite3;Database=$work/bills.db"
 subscribe "SELECT * FROM setl_d"
 like "$(read_table)" "both window: and a ?" "a window needs its place in the query"
 like "$(read_table 低保)" "no subscription 低保" "an unknown name is refused"
+subscribe "" "routes: route.yaml"
+like "$(read_table)" "subscriptions.yaml:10:5: error: routes: a subscription no longer feeds the router; subscribe in each county" \
+    "a city's table of release 2.0 is not read into one county"
 
 # ---- the schedule --------------------------------------------------------------------------------
 
@@ -43,25 +46,4 @@ clock_at "2026-12-16 02:01"
 becomes "101 201" "and at night the long one" costs 1 2
 kill_reader
 becomes 0 "no process outlives the reader" pgrep -cf "$subscriptions"
-
-# ---- a province's table --------------------------------------------------------------------------
-
-mkdir tokens
-(umask 077 && shouwang token create router --area 610999000000 --days 1 --allow 'register hashes' >tokens/lookup 2>>setup.log)
-digest=$(shouwang feed keygen --token tokens/医保局 2>>setup.log)
-sed -i "s/^intake: {/&feeds: {医保局: [{token_sha256: \"$digest\", until: 2027-12-31}]}, /" "$SHOUWANG_CONFIG"
-echo "counties: {\"610999\": {url: \"http://127.0.0.1:$http_port\", tokens: tokens}}" >route.yaml
-sqlite3 bills.db "DELETE FROM setl_d;
-    INSERT INTO setl_d VALUES ('c', '${idno[3]}', '2026-12-14', 21, 300), ('d', '${idno[4]}', '2026-12-14', 21, 400)"
-subscribe "" "routes: route.yaml"
-stop_daemon
-like "$(read_table)" "not every county got its rows" "a read fails while a county is down"
-start_daemon
-like "$(read_table)" "1 stored, 0 repeated" "the next one gives the county its share"
-like "$(<医保结算.report.csv)" ",3,registered in no county" "the router's report lists the rest"
-read_table >/dev/null
-is "$? $(costs 3)" "0 300" "a row that is read again counts once"
-sqlite3 bills.db "UPDATE setl_d SET psn_pay = 350"
-read_table >/dev/null
-is "$(costs 3)" 350 "a changed row is corrected"
 done_testing
