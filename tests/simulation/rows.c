@@ -27,6 +27,8 @@ struct trial {
     struct play county;
     struct bill table[ROWS];
     bool is_subscribed;
+    bool is_purged;       /* the table has dropped the rows before its last day */
+    struct sw_str missed; /* the rows that the last read lacked */
 };
 
 #define PLAY(t, ...) play_text(t, sw_arena_printf(&(t)->arena, __VA_ARGS__))
@@ -67,9 +69,13 @@ static struct sw_str write_table(struct trial *t, char separator)
     struct sw_buf out = {0};
 
     sw_buf_cstr(&out, "SETL_ID,CERTNO,SETL_TIME,MED_TYPE,PSN_PAY,VALI_FLAG,INIT_SETL_ID");
+    if (t->is_subscribed && !t->is_purged) /* a stranger's small bill, older than all others */
+        sw_buf_printf(&out, "%cold,%s,2026-02-20,11,9,1,", separator, idnos[PERSONS]);
     for (unsigned row = 0; row < ROWS; row++) {
         const struct bill *b = &t->table[row];
 
+        if (t->is_purged && b->day == 1)
+            continue;
         if (b->standing != DELETED)
             sw_buf_printf(&out, "%cB%u,%s,2026-03-0%u,21,%u,%d,", separator, row, idnos[b->person],
                           b->day, b->yuan, b->standing != VOIDED);
@@ -80,12 +86,22 @@ static struct sw_str write_table(struct trial *t, char separator)
     return sw_buf_move(&out, &t->arena);
 }
 
-/* Offers the table as uploads/apply.c offers a confirmed read. */
-static void read_table(struct trial *t)
+static unsigned count_serious(const struct sw_engine *e)
+{
+    unsigned n = 0;
+
+    for (uint32_t h = 0; h < sw_household_count(e); h++)
+        n += sw_has_serious_case(e, h);
+    return n;
+}
+
+/* Offers the table as uploads/apply.c offers a long read. */
+static void read_table(struct checker *c, struct trial *t)
 {
     struct play *p = &t->county;
     const struct sw_engine *e = sw_service_engine(p->service);
-    struct sw_absence_search s = sw_absence_begin(SW_STR("医保局"), SW_STR("结算"), 0, &t->arena);
+    struct sw_absence_search s =
+        sw_absence_begin(SW_STR("医保局"), SW_STR("结算"), 0, t->missed, &t->arena);
     const struct sw_table_request request = {.schema = sw_ruleset_schema(p->ruleset),
                                              .layouts = &t->layouts,
                                              .now = p->now,
@@ -103,11 +119,17 @@ static void read_table(struct trial *t)
         o.body = sw_absence_note(&s, p->service, sw_buf_view(&text), &t->arena);
         SW_ASSERT(sw_service_push(p->service, &o));
     }
-    while (sw_absence_continue(&s, e, &t->arena)) {}
+    while (sw_absence_continue(&s, e)) {}
+    t->missed = sw_buf_move(&s.missing_keys, &t->arena);
     o.has_pseudonyms = true;
     for (uint32_t i = 0; i < s.absent.n; i++) {
+        const unsigned serious = count_serious(e);
+
         o.body = sw_row_retraction(e, s.source, s.absent.at[i], &t->arena);
+        o.body = sw_absence_doubt(&s, p->now, o.body, &t->arena);
         SW_ASSERT(sw_service_push(p->service, &o));
+        if (count_serious(e) < serious)
+            violated(c, INV_CHANGING_ROWS, "an absent row has ended a serious case");
     }
     sw_absence_free(&s);
     sw_table_close(table);
@@ -175,12 +197,16 @@ static void play_round(struct checker *c, struct trial *t, unsigned round)
         return;
     }
     t->is_subscribed = true;
-    read_table(t);
+    read_table(c, t);
+    read_table(c, t); /* a deleted row takes two reads */
     compare(c, t, true);
     facts = sw_engine_facts(sw_service_engine(t->county.service));
-    read_table(t);
+    t->is_purged = round % 2 == 1;
+    read_table(c, t);
+    read_table(c, t);
+    t->is_purged = false;
     if (facts != sw_engine_facts(sw_service_engine(t->county.service)))
-        violated(c, INV_CHANGING_ROWS, "an unchanged table has changed the county");
+        violated(c, INV_CHANGING_ROWS, "an unchanged or purged table has changed the county");
 }
 
 bool check_changing_rows(struct checker *c, struct play *p, uint64_t seed)

@@ -32,14 +32,14 @@ static int follow(void *ctx)
     signal(SIGPIPE, SIG_IGN);
     for (;;) {
         const sw_day night = current_night(q);
-        const bool is_nightly = q->nightly_window > q->window && night != night_done;
+        const bool is_nightly = night != night_done;
         sw_time due;
 
         /* A long read that always times out must not hold back new rows. It comes second, so that
          * its error remains visible. */
-        if (is_nightly && has_failed)
-            s->read_table(s->ctx, q, q->window);
-        has_failed = !s->read_table(s->ctx, q, is_nightly ? q->nightly_window : q->window);
+        if (is_nightly && has_failed && q->nightly_window > q->window)
+            s->read_table(s->ctx, q, true);
+        has_failed = !s->read_table(s->ctx, q, !is_nightly);
         if (!has_failed)
             night_done = night;
         due = sw_uptime() + (has_failed && q->every > RETRY_AFTER ? RETRY_AFTER : q->every);

@@ -68,8 +68,9 @@ enum sw_code sw_odbc_write_csv(const struct sw_table_query *query, sw_day from, 
 
 /* ---- schedule.c --------------------------------------------------------------------------- */
 
-/* Reads and delivers the last `days` days of a table. Returns whether that succeeded. */
-typedef bool (*sw_table_reader)(void *ctx, const struct sw_table_query *query, int32_t days);
+/* Reads and delivers a table's `window` if `is_recent`, and otherwise its `nightly_window`. Returns
+ * whether that succeeded. */
+typedef bool (*sw_table_reader)(void *ctx, const struct sw_table_query *query, bool is_recent);
 /* Calls `read_table` whenever a query is due, in one process for each query. Returns only if such a
  * process cannot start or has died. The others end when the caller's process does. */
 enum sw_code sw_reader_run(const struct sw_reader_config *config, sw_table_reader read_table,

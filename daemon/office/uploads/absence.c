@@ -1,18 +1,14 @@
 /* absence.c - finds the rows that a complete read of a subscription no longer has. */
 #include "office/uploads/absence.h"
 #include "core/engine/feeds/row_versions.h"
+#include "core/engine/state/state.h"
 #include "core/model/imported.h"
 #include <stdlib.h>
 
 enum {
     STEP = 100, /* rows that one call examines */
-    /* Absent rows are suspicious if they exceed both FEW and PERCENT, or MOST, or if more than
-     * SERIOUS_MOST of them belong to families at orange or red. */
-    FEW = 2,
-    PERCENT = 5,
-    MOST = 200,
-    SERIOUS_MOST = 5,
-    FEW_REDUCED = 5 /* replaces FEW for reduced rows, since corrections and refunds are routine */
+    /* The most missing rows that are remembered. Further ones take their turn in later reads. */
+    MISSING_MAX = 20000
 };
 
 static struct sw_str bytes_of(const uint64_t *key)
@@ -21,17 +17,22 @@ static struct sw_str bytes_of(const uint64_t *key)
 }
 
 struct sw_absence_search sw_absence_begin(struct sw_str feed, struct sw_str subscription,
-                                          sw_day since, struct sw_arena *arena)
+                                          sw_day since, struct sw_str missed,
+                                          struct sw_arena *arena)
 {
     struct sw_absence_search s = {
-        .source = sw_arena_printf(arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(feed)), .since = since};
+        .source = sw_arena_printf(arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(feed)),
+        .since = since,
+        .oldest = SW_TIME_NEVER};
 
     sw_import_id(subscription, s.id);
+    for (struct sw_str key; missed.n > 0 && sw_str_split(&missed, ' ', &key);)
+        sw_intern_add(&s.missed, key);
     return s;
 }
 
-/* Returns the id that follows `opening` in one of the parser's objects, where ids precede the data
- * and need no escapes. Returns an empty text if there is none. */
+/* Returns the id or time that follows `opening` in one of the parser's objects, where they precede
+ * the data and need no escapes. Returns an empty text if there is none. */
 static struct sw_str id_after(struct sw_str object, struct sw_str opening)
 {
     const char *at = memmem(object.p, object.n, opening.p, opening.n);
@@ -67,7 +68,10 @@ struct sw_str sw_absence_note(struct sw_absence_search *s, struct sw_service *se
     const char *import = memmem(event.p, event.n, mark, strlen(mark));
     const uint64_t key = key_of(service, s->source, id_of(event), arena);
     const struct sw_str reverses = id_after(event, SW_STR("\"reverses\":\""));
+    sw_time time;
 
+    if (sw_rfc3339_parse(id_after(event, SW_STR("\"time\":\"")), &time) && time < s->oldest)
+        s->oldest = time;
     sw_intern_add(&s->listed, bytes_of(&key));
     if (reverses.n > 0) { /* a voided or refunded row is not absent as well */
         const uint64_t reversed = key_of(service, s->source, reverses, arena);
@@ -86,8 +90,31 @@ struct sw_str sw_absence_note(struct sw_absence_search *s, struct sw_service *se
     return sw_arena_printf(arena, "%.*s,\"" SW_SUBSCRIPTION "\":\"%s\"}", SW_STR_ARG(event), s->id);
 }
 
-bool sw_absence_continue(struct sw_absence_search *s, const struct sw_engine *e,
-                         struct sw_arena *arena)
+/* Notes that the read lacks a row. `is_expected` says that a sound table would have had it. Returns
+ * true if the row is now absent. */
+static bool lacks_again(struct sw_absence_search *s, uint64_t key, bool is_expected)
+{
+    const bool counts = is_expected && !s->is_recent;
+    char hash[SW_MATCH_SIZE];
+    bool was_missing;
+
+    sw_match_id_format(key >> 16, hash);
+    was_missing = sw_intern_find(&s->missed, sw_str(hash)) != SW_NONE;
+    if (was_missing && counts)
+        return true;
+    if ((was_missing || counts) && s->missing++ < MISSING_MAX)
+        sw_buf_printf(&s->missing_keys, "%s ", hash);
+    return false;
+}
+
+/* Checks whether the read has rows of an earlier day. A table that drops its old rows has none. */
+static bool has_rows_before(const struct sw_absence_search *s, const struct sw_engine *e,
+                            sw_day day)
+{
+    return s->oldest < sw_local_midnight(e, day);
+}
+
+bool sw_absence_continue(struct sw_absence_search *s, const struct sw_engine *e)
 {
     const uint32_t subscription = sw_subscription_number(e, s->source, sw_str(s->id));
     const uint32_t from = s->searched;
@@ -95,13 +122,12 @@ bool sw_absence_continue(struct sw_absence_search *s, const struct sw_engine *e,
     for (; s->searched < sw_sighting_count(e) && s->searched < from + STEP; s->searched++) {
         struct sw_subscribed_row row;
 
-        if (!sw_subscribed_row_at(e, subscription, s->searched, &row, arena) || row.day < s->since)
+        if (!sw_subscribed_row_at(e, subscription, s->searched, &row) ||
+            sw_intern_find(&s->listed, bytes_of(&row.row)) != SW_NONE)
             continue;
-        s->expected++;
-        if (sw_intern_find(&s->listed, bytes_of(&row.row)) != SW_NONE)
-            continue;
-        *SW_ADD(s->absent) = row.version;
-        s->serious += row.has_serious_case;
+        if (lacks_again(s, row.version,
+                        row.day >= s->since && s->keyless <= 0 && has_rows_before(s, e, row.day)))
+            *SW_ADD(s->absent) = row.version;
     }
     return s->searched > from;
 }
@@ -114,27 +140,36 @@ bool sw_absence_is_disputed(const struct sw_absence_search *s, struct sw_service
     return sw_intern_find(&s->unread, bytes_of(&key)) != SW_NONE;
 }
 
-bool sw_absence_reduces_many(const struct sw_absence_search *s)
+bool sw_absence_lacks_entry(struct sw_absence_search *s, const struct sw_engine *e,
+                            struct sw_str ending, struct sw_arena *arena)
 {
-    const uint64_t n = s->reduced;
+    struct sw_envelope env;
+    struct sw_err err;
 
-    return (n > FEW && n >= s->expected) ||
-           (n > FEW_REDUCED && n * 100 > (uint64_t)s->expected * PERCENT) || n > MOST ||
-           s->seriously_reduced > SERIOUS_MOST;
+    /* The ending's id will not do as a key, because it contains the time of the read. */
+    return sw_envelope_read(arena, ending, &env, &err) == SW_ACCEPTED &&
+           lacks_again(s,
+                       sw_event_key(&e->registry, env.type, env.subject) ^
+                           sw_json_digest(e->registry.key, env.data),
+                       true);
 }
 
-bool sw_absence_is_suspicious(const struct sw_absence_search *s)
+struct sw_str sw_absence_doubt(const struct sw_absence_search *s, sw_time read_at,
+                               struct sw_str event, struct sw_arena *arena)
 {
-    const uint64_t n = s->absent.n;
+    char read[SW_MATCH_SIZE];
 
-    return (n > 0 && (s->listed.count == 0 || s->keyless > 0)) || (n > 1 && 2 * n >= s->expected) ||
-           (n > FEW && n * 100 > (uint64_t)s->expected * PERCENT) || n > MOST ||
-           s->serious > SERIOUS_MOST;
+    if (!sw_str_drop_end(&event, "}"))
+        return event;
+    sw_import_id(sw_arena_printf(arena, "%s %lld", s->id, (long long)read_at), read);
+    return sw_arena_printf(arena, "%.*s,\"" SW_ROW_DOUBTED "\":\"%s\"}", SW_STR_ARG(event), read);
 }
 
 void sw_absence_free(struct sw_absence_search *s)
 {
     sw_intern_free(&s->listed);
     sw_intern_free(&s->unread);
+    sw_intern_free(&s->missed);
+    sw_buf_free(&s->missing_keys);
     free(s->absent.at);
 }

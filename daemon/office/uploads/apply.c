@@ -17,10 +17,12 @@
 
 #define SLICE (SW_SECOND / 100)
 
+enum { FEW_REWRITTEN = 5 /* rows; see rewrites_many() */ };
+
 /* A read's change of a stored row. It is evaluated when all rows have been seen. */
 struct change {
     struct sw_offer offer;
-    bool is_reduction;
+    bool is_reversal;
 };
 
 struct sw_apply {
@@ -44,6 +46,7 @@ struct sw_apply {
     struct sw_absence_search absence;
     SW_ROWS(struct change) changes;
     uint32_t changes_done;
+    uint32_t rewritten;   /* the changes that are neither a void nor a refund */
     uint32_t retractions; /* how many of the absent rows have been dealt with */
     ev_timer slice;
 };
@@ -184,12 +187,6 @@ static bool push(struct sw_apply *a, const struct sw_offer *o)
                        : sw_service_refuse(service, o, SW_REFUSED_FOREIGN_TYPE, why);
 }
 
-/* Checks whether nobody has looked at a read, or is going to. A preview includes what is absent. */
-static bool is_unattended(const struct sw_upload_job *job)
-{
-    return job->is_confirmed && !job->is_reviewed;
-}
-
 static bool declares_whole_list(struct sw_apply *a, struct sw_str event)
 {
     const struct sw_ruleset *rules = sw_engine_rules(sw_service_engine(a->all->service));
@@ -212,10 +209,20 @@ static void defer_if_change(struct sw_apply *a, struct sw_offer *o)
     if (impact == SW_IMPACT_NONE)
         return;
     o->body = sw_arena_str(&a->arena, o->body);
-    *SW_ADD(a->changes) = (struct change){*o, impact >= SW_IMPACT_REDUCTION};
-    a->absence.reduced += impact >= SW_IMPACT_REDUCTION;
-    a->absence.seriously_reduced += impact == SW_IMPACT_SERIOUS_REDUCTION;
+    *SW_ADD(a->changes) = (struct change){*o, impact == SW_IMPACT_REVERSAL};
+    a->rewritten += impact == SW_IMPACT_CHANGE;
     o->body = SW_STR("");
+}
+
+/* Returns the event that ends an entry which a subscribed list omits, or an empty text if it is too
+ * early. Losing a benefit is bad news, so only a list that omits many has to do so twice. */
+static struct sw_str adapt_ending(struct sw_apply *a, struct sw_str ending)
+{
+    if (a->job->omits_many &&
+        !sw_absence_lacks_entry(&a->absence, sw_service_engine(a->all->service), ending,
+                                &a->scratch))
+        return SW_STR("");
+    return sw_absence_doubt(&a->absence, a->job->created, ending, &a->scratch);
 }
 
 /* Makes an offer that of a subscription, or empties its body if it is to be left out. Returns false
@@ -223,22 +230,19 @@ static void defer_if_change(struct sw_apply *a, struct sw_offer *o)
 static bool adapt_to_read(struct sw_apply *a, struct sw_offer *o, bool is_ending)
 {
     const struct sw_upload_job *job = a->job;
-    const bool is_doubted = job->omits_many && is_unattended(job);
 
-    if (is_ending && job->is_reviewed) /* it is the act of the account that confirmed it */
-        return true;
     if (sw_service_postpones(a->all->service, o->source))
         return false;
     o->author = job->sender;
     o->body = sw_absence_note(&a->absence, a->all->service, o->body, &a->scratch);
-    if (!is_ending && o->body.n > 0)
+    if (is_ending)
+        o->body = adapt_ending(a, o->body);
+    else if (o->body.n > 0)
         defer_if_change(a, o);
-    if (is_ending && is_doubted)
-        o->body = SW_STR("");
     if (o->is_row || !declares_whole_list(a, o->body))
         return true;
     o->feed = SW_STR(""); /* the county declares it */
-    if (is_doubted || job->count[SW_OUTCOME_STORED] + job->retracted == 0)
+    if (job->retracted == 0 && (job->omits_many || job->count[SW_OUTCOME_STORED] == 0))
         o->body = SW_STR("");
     return a->unanswered == 0;
 }
@@ -275,7 +279,6 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
         return false;
     a->absence.keyless += packet.kind == SW_PACKET_REFUSED;
     a->job->retracted += is_ending && o.body.n > 0;
-    a->job->missing += is_ending && o.body.n == 0;
     if (row != 0) {
         a->row = row;
         a->line = packet.line;
@@ -330,16 +333,23 @@ static void queue_resent(struct sw_apply *a, struct sw_str feed)
     queue_event(a, &text);
 }
 
-/* Offers the next deferred change, unless it needs a person or another row contradicts it. Returns
- * false if the service cannot take it yet. */
+/* Checks whether a read changes so many rows that the table may have been loaded wrongly. */
+static bool rewrites_many(const struct sw_apply *a)
+{
+    return a->rewritten > FEW_REWRITTEN || (a->rewritten > 1 && a->rewritten > a->job->rows / 2);
+}
+
+/* Offers the next deferred change, unless another row contradicts it. Returns false if the service
+ * cannot take it yet. */
 static bool offer_change(struct sw_apply *a)
 {
     const struct change *c = &a->changes.at[a->changes_done];
+    struct sw_offer o = c->offer;
 
-    if (c->is_reduction && is_unattended(a->job) && sw_absence_reduces_many(&a->absence)) {
-        a->job->missing++;
-    } else if (!sw_absence_is_disputed(&a->absence, a->all->service, c->offer.body, &a->scratch)) {
-        if (!submit(a, &c->offer))
+    if (!sw_absence_is_disputed(&a->absence, a->all->service, o.body, &a->scratch)) {
+        if (!c->is_reversal && rewrites_many(a))
+            o.body = sw_absence_doubt(&a->absence, a->job->created, o.body, &a->scratch);
+        if (!submit(a, &o))
             return false;
         a->job->retracted += !c->offer.is_row; /* a voided row has no outcome of its own */
     }
@@ -357,31 +367,27 @@ static bool finish_read(struct sw_apply *a)
                          .kind = SW_IN_EVENT,
                          .has_pseudonyms = true,
                          .feed = feed_of(a->job),
-                         .author = a->job->author};
-    struct sw_buf marked = {0};
+                         .author = a->job->sender};
     bool is_taken;
 
     if (sw_service_postpones(a->all->service, o.source))
         return false;
-    if (sw_absence_continue(&a->absence, e, &a->scratch))
+    if (sw_absence_continue(&a->absence, e))
         return true;
     if (a->changes_done < a->changes.n)
         return offer_change(a);
-    if (a->retractions == a->absence.absent.n ||
-        (is_unattended(a->job) && sw_absence_is_suspicious(&a->absence))) {
-        a->job->missing += a->absence.absent.n - a->retractions;
+    if (a->retractions == a->absence.absent.n) {
+        a->job->missing = a->absence.missing;
+        a->job->missing_keys = sw_buf_move(&a->absence.missing_keys, &a->job->arena);
         a->has_queued_closing = true;
         return true;
     }
     o.body =
         sw_row_retraction(e, a->absence.source, a->absence.absent.at[a->retractions], &a->scratch);
-    if (a->job->is_reviewed) /* a second person then decides on all of them together */
-        o.body = sw_import_mark(
-            o.body, sw_arena_str(&a->scratch, sw_json_text(a->summary, "import")).p, &marked);
+    o.body = sw_absence_doubt(&a->absence, a->job->created, o.body, &a->scratch);
     is_taken = o.body.n == 0 || submit(a, &o);
     a->retractions += is_taken;
     a->job->retracted += is_taken;
-    sw_buf_free(&marked);
     return is_taken;
 }
 
@@ -486,7 +492,9 @@ void sw_apply_start(struct sw_uploads *all)
         sw_sealed_open(&a->rows, all, job->id, SW_PART_ROWS, O_RDONLY, &err) != SW_OK)
         a->later = sw_arena_str(&a->arena, sw_str(err.text));
     a->summary = summary;
-    a->absence = sw_absence_begin(job->folder, job->subscription, (sw_day)job->since, &a->arena);
+    a->absence = sw_absence_begin(job->folder, job->subscription, (sw_day)job->since,
+                                  sw_read_missed(all, job), &a->arena);
+    a->absence.is_recent = job->is_recent != 0;
     job->retracted = job->missing = 0;
     if (job->changes.n > 0 && !job->is_backfill) {
         struct sw_buf opening = {0};

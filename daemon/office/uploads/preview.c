@@ -174,8 +174,7 @@ void sw_previewing_start(struct sw_uploads *all)
     pid_t pid = -1;
 
     job->preview = SW_STR("");
-    if (job->missing == 0)
-        job->waiting = SW_STR("");
+    job->waiting = SW_STR("");
     /* A child that was killed may still be writing to the old file. */
     sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
     if (sw_sealed_open(&file, all, job->id, SW_PART_PREVIEW, O_WRONLY | O_TRUNC, NULL) == SW_OK)

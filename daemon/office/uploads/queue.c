@@ -204,19 +204,7 @@ void sw_upload_conclude(struct sw_uploads *all)
         job->succeeded = time_of(all);
         job->error = SW_STR("");
     }
-    if (job->missing == 0) {
-        sw_upload_move(all, job, SW_UPLOAD_DONE);
-        return;
-    }
-    job->waiting = sw_arena_printf(&job->arena,
-                                   _("%lld rows of the department's table are gone, voided, "
-                                     "lowered, backdated or moved; confirm "
-                                     "this read only if that is intended"),
-                                   (long long)job->missing);
-    job->is_confirmed = false;
-    job->parser_refused_bytes = job->refused.n;
-    job->state = SW_UPLOAD_READING;
-    sw_previewing_start(all);
+    sw_upload_move(all, job, SW_UPLOAD_DONE);
 }
 
 bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job *job)

@@ -107,6 +107,13 @@ void sw_read_follow_last(struct sw_uploads *all, struct sw_upload_job *job)
     sw_read_supersede(all, job);
 }
 
+struct sw_str sw_read_missed(const struct sw_uploads *all, const struct sw_upload_job *job)
+{
+    const struct sw_upload_job *last = last_success(all, job->subscription);
+
+    return last == NULL ? SW_STR("") : last->missing_keys;
+}
+
 /* ---- refused rows ------------------------------------------------------------------------- */
 
 /* Returns the hash of a refused row's cells, with which its record begins. */

@@ -118,6 +118,7 @@ static const struct member texts[] = {
     KEPT(sender), KEPT(key), KEPT(author), MEMBER(name), KEPT(feed), KEPT(folder),
     MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample), MEMBER(preview),
     MEMBER(whole), KEPT(parts), MEMBER(changes), KEPT(subscription), KEPT(columns), MEMBER(listed),
+    MEMBER(missing_keys),
 };
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),
@@ -125,7 +126,7 @@ static const struct member numbers[] = {
     MEMBER(created), MEMBER(changed), MEMBER(is_retracted), MEMBER(losses), MEMBER(needs_recheck),
     MEMBER(first_imported), MEMBER(starts), MEMBER(erasures), MEMBER(has_file), MEMBER(rows),
     MEMBER(is_lost), MEMBER(is_posted), MEMBER(since), MEMBER(is_trial), MEMBER(succeeded),
-    MEMBER(retracted), MEMBER(missing), OUTCOME("unregistered", UNREGISTERED),
+    MEMBER(retracted), MEMBER(missing), MEMBER(is_recent), OUTCOME("unregistered", UNREGISTERED),
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
     OUTCOME("held", HELD), OUTCOME("refused", REFUSED),
 };

@@ -90,7 +90,7 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
              "不在名册", "UNREGISTERED", .is_rare = true)                                          \
     FIELD_IF(sw_upload_is_read(job), "retracted_count", INTEGER, job->retracted, "已撤回的行",     \
              "RETRACTED", .is_rare = true)                                                         \
-    FIELD_IF(sw_upload_is_read(job), "missing_count", INTEGER, job->missing, "待确认的行",         \
+    FIELD_IF(sw_upload_is_read(job), "missing_count", INTEGER, job->missing, "没读到的行",         \
              "MISSING", .is_rare = true)                                                           \
     FIELD("skipped_count", INTEGER, sw_json_int(summary, "skipped"), NULL)                         \
     FIELD("size_bytes", INTEGER, job->size, NULL)                                                  \

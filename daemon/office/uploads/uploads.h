@@ -97,9 +97,11 @@ struct sw_upload_job {
     struct sw_str columns;      /* the titles that the layout has read, each between newlines */
     struct sw_str listed;       /* the refused rows that this read or an earlier one has listed */
     int64_t since;              /* the first whole day of the window; 0 for the whole table */
+    int64_t is_recent;          /* it is one of the frequent reads between two long ones */
     int64_t is_trial;           /* it is only a dry run */
     int64_t succeeded;          /* when its rows were stored, or 0 */
-    int64_t retracted, missing; /* absent rows that were retracted, and that wait for a person */
+    int64_t retracted, missing; /* rows that were retracted, and that one long read has lacked */
+    struct sw_str missing_keys; /* hashes of the latter; see absence.h */
     /* The remaining members are not stored. */
     bool omits_many;    /* a subscribed list lacks suspiciously many entries */
     bool is_unreadable; /* the stored record could not be read, so the sender is unknown */

@@ -28,8 +28,7 @@ void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, 
  * next state. A non-empty `later` is the reason why the service could not accept the rows for
  * now. */
 void sw_upload_applied(struct sw_uploads *all, struct sw_str later);
-/* Ends the current upload after its refused rows are listed, unless absent rows wait for a person.
- */
+/* Ends the current upload after its refused rows are listed. */
 void sw_upload_conclude(struct sw_uploads *all);
 /* Answers the calls and starts the work that have waited for records to be saved. */
 void sw_uploads_saved(struct sw_uploads *all);
@@ -39,6 +38,8 @@ void sw_uploads_saved(struct sw_uploads *all);
 /* Continues from the subscription's last success, once a read is parsed. A read that lacks one of
  * its columns has to be confirmed. */
 void sw_read_follow_last(struct sw_uploads *all, struct sw_upload_job *job);
+/* Returns the `missing_keys` of the subscription's last successful read, or an empty text. */
+struct sw_str sw_read_missed(const struct sw_uploads *all, const struct sw_upload_job *job);
 /* Removes the rows that were listed before from a read's `records`, and adds notices that close the
  * entries of those that have been corrected or deleted. */
 void sw_read_select_records(struct sw_upload_job *job);

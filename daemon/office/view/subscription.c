@@ -12,7 +12,7 @@
     FIELD("row_count", INTEGER, s->rows, "行数", "ROWS")                                           \
     FIELD("refused_count", INTEGER, s->refused, "拒收", "REFUSED")                                 \
     FIELD("unregistered_count", INTEGER, s->unregistered, "不在名册", "UNREGISTERED")              \
-    FIELD("missing_count", INTEGER, s->missing, "待确认的行", "MISSING")                           \
+    FIELD("missing_count", INTEGER, s->missing, "没读到的行", "MISSING")                           \
     FIELD_IF(s->error.n > 0, "error", TEXT, s->error, "原因", "ERROR")
 
 const struct sw_result_type sw_subscription_status_type = {"SubscriptionStatus",

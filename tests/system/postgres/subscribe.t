@@ -13,7 +13,8 @@ bill() { # bill ID PERSON YUAN [TIME]: prints the statement
     echo "INSERT INTO setl_d (setl_id, certno, psn_pay, setl_time) VALUES ('$1', '${idno[$2]}', $3, '${4:-2026-12-10 06:00}');"
 }
 change() { echo "UPDATE setl_d SET $2 WHERE setl_id = '$1';"; } # change ID ASSIGNMENT
-open_cases() { status_of .county.open_case_count; }
+orange_cases() { items case list --level orange | wc -l; }
+read_twice() { read_table >/dev/null && read_table >/dev/null; }
 manual_block() { sed -n "/^\`\`\`$1/,/^\`\`\`/{/^\`/!p}" "$top/daemon/manual/feeds/subscriptions.md"; }
 
 follow_the_manual() {
@@ -58,7 +59,6 @@ changing_rows() {
     is "$(costs 4)" 27000 "raised"
     is "$(costs 5)" 2700 "lowered by relief"
     is "$(costs 6)" 27000 "with its year corrected"
-    is "$(costs 7)" 0 "deleted"
     is "$(costs 9 10)" "0 27000" "moved to the right person"
     is "$(costs 11)" 27000 "committed late"
     is "$(costs 12)" 27000 "also in a spreadsheet"
@@ -66,6 +66,7 @@ changing_rows() {
     change again "vali_flag = '1'" | department
     read_table >/dev/null
     is "$(costs 8 3)" "27000 0" "valid again, while the refunded bill stays refunded"
+    is "$(costs 7) $(read_table >/dev/null; costs 7)" "27000 0" "deleted, once two long reads lack it"
     [ "$dbms" = mariadb ] || return 0
     department "ALTER TABLE setl_d ADD yx bit(1); UPDATE setl_d SET yx = (vali_flag = '1')"
     subscribe "SELECT setl_id, certno, setl_time, med_type, psn_pay, init_setl_id, yx AS vali_flag FROM setl_d WHERE setl_time > ?"
@@ -89,16 +90,57 @@ unchanged_rows() {
     read_table >/dev/null
     is "$? $(traces)" "0 $before" "nor do a new binary column and long texts"
 
-    before="$(open_cases) $(costs {1..13})"
+    before="$(orange_cases) $(costs {1..13})"
     department "CREATE TABLE copy AS SELECT * FROM setl_d; TRUNCATE setl_d"
     read_table >/dev/null
-    is "$? $(open_cases) $(costs {1..13})" "0 $before" "a read of the emptied table closes no case"
+    is "$? $(orange_cases) $(costs {1..13})" "0 $before" "a read of the emptied table closes no case"
     department "INSERT INTO setl_d SELECT * FROM copy WHERE setl_id < 'm'"
     read_table >/dev/null
-    is "$(open_cases) $(costs {1..13})" "$before" "nor does one in the middle of the reload"
+    is "$(orange_cases) $(costs {1..13})" "$before" "nor does one in the middle of the reload"
     department "INSERT INTO setl_d SELECT * FROM copy WHERE setl_id >= 'm'"
     read_table >/dev/null
-    is "$(open_cases) $(costs {1..13}) $(feed_state .missing_count)" "$before 0" "after the reload, no row is missing"
+    is "$(orange_cases) $(costs {1..13}) $(feed_state .missing_count)" "$before 0" "after the reload, no row is missing"
+}
+
+damaged_tables() {
+    local n cases sums item
+
+    proposals() { items review list | grep 请先问部门 | jq -r .review; }
+    reload() { department "TRUNCATE setl_d; INSERT INTO setl_d SELECT * FROM copy WHERE ${1:-1 = 1}"; }
+    approve() { for n in X1 X2; do shouwang review approve "$1" --by $n >>setup.log 2>&1; done; }
+    for n in X1 X2; do
+        event "$n" registry.cadre "cadre/$n" "{\"name\":\"专干$n\",\"phone\":\"1380013810${n#X}\"}"
+        event "t$n" registry.team "team/T$n" "{\"name\":\"专班$n\",\"leader\":\"$n\",\"role\":\"county\"}"
+        event "a$n" registry.assignment "assignment/A$n" "{\"area\":\"610999000000\",\"team\":\"T$n\"}"
+    done | shouwang event publish - 2>>setup.log
+    cases=$(orange_cases) item=$(proposals)
+    : >sink.jsonl && clock_at "2026-12-16 09:05"
+    wait_for grep -aq '"to":"13800138101".*复核' sink.jsonl
+    ok $? "an officer is texted about the deleted bill"
+    read_table --recent >/dev/null
+    approve "$item"
+    becomes $((cases - 1)) "the deleted bill's case ends when officers approve, under a number that lasts" orange_cases
+
+    for n in {14..19}; do bill "stay$n" "$n" 34000 "2026-08-$n"; done | department
+    department "DROP TABLE copy; CREATE TABLE copy AS SELECT * FROM setl_d"
+    read_table >/dev/null
+    cases=$(orange_cases) sums=$(costs 1 13 14 19)
+    reload "setl_time > '2026-10-01'" && read_twice
+    is "$(orange_cases) $(costs 1 13 14 19) $(proposals)" "$cases $sums " "a purge of old rows takes nothing back, and asks nobody"
+    reload "setl_time < '2026-08-01'" && read_twice
+    is "$(orange_cases) $(proposals | wc -l)" "$cases 1" "a reload that is stuck for two nights ends no case, and is one proposal"
+    reload && read_table >/dev/null
+    is "$(orange_cases) $(costs 1 13 14 19) $(proposals)" "$cases $sums " "which goes when the rows are back"
+
+    department "UPDATE setl_d SET psn_pay = psn_pay / 100 WHERE setl_id <> 'stay19';
+        $(bill back19 19 -34000) $(change back19 "init_setl_id = 'stay19'")"
+    read_table >/dev/null
+    is "$(orange_cases) $(costs 19) $(proposals | wc -l)" "$((cases - 1)) 0 1" \
+        "a table that is replaced by one in another unit ends only the case whose refund it states"
+    reload && read_table >/dev/null
+    for n in {14..19}; do bill "back$n" "$n" -34000 && change "back$n" "init_setl_id = 'stay$n'"; done | department
+    read_table --recent >/dev/null
+    is "$(orange_cases) $(costs 14 19) $(proposals)" "$((cases - 6)) 0 0 " "any number of refunds apply at once"
 }
 
 journal_table() {
@@ -108,7 +150,7 @@ journal_table() {
         INSERT INTO setl_journal SELECT d.*, 3, 'D' FROM setl_d d WHERE setl_id = 'edge';
         GRANT SELECT ON setl_journal TO reader"
     subscribe "$(manual_block sql | tr '\n' ' ')"
-    read_table >/dev/null
+    read_twice
     is "$(costs 11 13)" "26000 500" "the manual's query for a journal takes each bill's newest row"
 }
 
@@ -197,23 +239,20 @@ chaos() {
         fi
         kill_reader
     done
-    read_table | sed 's/^/# /'
-    # So large a share of voided, lowered and moved rows waits for a person.
-    if [ "$(feed_state .missing_count)" != 0 ]; then
-        shouwang upload confirm "$(items upload list | jq -s 'map(select(.state.name == "ready").upload) | max')" >/dev/null
-        wait_for prints "" wrong_families
-    fi
+    read_twice
     is "$(wrong_families)" "" "after $changes random changes and the kills, every family's sum is SQL's"
     change new "psn_pay = psn_pay + 0.01" | department
     is "$(wrong_families | cut -d: -f1)" H1 "control: one unread change fails that check"
 }
 
 for dbms in ${DBMS:-mariadb postgresql}; do
+    clock_at "2026-12-15 10:00"
     create_department
     start_county "$families"
     [ "$dbms" != mariadb ] || follow_the_manual
     changing_rows
     unchanged_rows
+    damaged_tables
     journal_table
     failing_reads
     chaos

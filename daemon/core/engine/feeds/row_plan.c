@@ -128,7 +128,8 @@ static struct sw_str retraction_of(const struct row *r, const struct sw_found_ve
                                    bool is_refund)
 {
     static const char *const of_person[] = {SW_NAME_KEY, "personbirth", "personarea", SW_BY_NUMBER};
-    static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_IMPORT_ID, SW_AUTHOR};
+    static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_ROW_DOUBTED, SW_IMPORT_ID,
+                                            SW_AUTHOR};
     const struct sw_envelope old = address_of(r, f);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
@@ -515,10 +516,5 @@ enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_str eve
     find_versions(&r);
     if (r.current.state != SW_RECORD_LIVE || (r.ev.has_data && is_unchanged(&r)))
         return SW_IMPACT_NONE;
-    if (r.current.history == NULL || (r.ev.has_data && has_same_holder(&r) &&
-                                      r.ev.day >= r.current.day && amount_change(&r) >= 0))
-        return SW_IMPACT_CHANGE;
-    return sw_level_is_serious(e, sw_subject_of(e, r.current.holder)->level)
-               ? SW_IMPACT_SERIOUS_REDUCTION
-               : SW_IMPACT_REDUCTION;
+    return r.ev.has_data ? SW_IMPACT_CHANGE : SW_IMPACT_REVERSAL;
 }

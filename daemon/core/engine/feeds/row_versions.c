@@ -128,27 +128,19 @@ uint32_t sw_sighting_count(const struct sw_engine *e)
 }
 
 bool sw_subscribed_row_at(const struct sw_engine *e, uint32_t subscription, uint32_t i,
-                          struct sw_subscribed_row *out, struct sw_arena *arena)
+                          struct sw_subscribed_row *out)
 {
     struct sw_found_version f;
-    struct sw_envelope env;
-    struct sw_err err;
     struct sighting s;
 
     memcpy(&s, sw_intern_text(&e->feeds->rows.sightings, i).p, sizeof(s));
     if (s.subscription != subscription)
         return false;
     f = sw_version_find(e, s.version, SW_NONE);
-    if (f.pending != NULL &&
-        sw_envelope_read(arena, sw_str(f.pending->body), &env, &err) == SW_ACCEPTED)
-        f.day = sw_local_day(e, env.time);
-    *out = (struct sw_subscribed_row){
-        .row = sw_version_key(e, sw_version_at(e, s.version)->first),
-        .version = f.key,
-        .day = f.day,
-        .has_serious_case =
-            f.holder != SW_NONE && sw_level_is_serious(e, sw_subject_of(e, f.holder)->level)};
-    return f.state == SW_RECORD_LIVE;
+    *out = (struct sw_subscribed_row){.row = sw_version_key(e, sw_version_at(e, s.version)->first),
+                                      .version = f.key,
+                                      .day = f.day};
+    return f.state == SW_RECORD_LIVE && f.pending == NULL;
 }
 
 /* ---- recording ---------------------------------------------------------------------------- */

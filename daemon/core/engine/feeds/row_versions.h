@@ -31,8 +31,7 @@ struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_str event, s
 enum sw_row_impact {
     SW_IMPACT_NONE, /* it says the same, or no version counts */
     SW_IMPACT_CHANGE,
-    SW_IMPACT_REDUCTION, /* its family loses it, or it gets a lower amount or an earlier day */
-    SW_IMPACT_SERIOUS_REDUCTION /* the same, for a family at orange or red */
+    SW_IMPACT_REVERSAL /* the department has voided or refunded it */
 };
 
 /* Compares an event like sw_row_plan(), but only classifies the difference. */
@@ -43,7 +42,6 @@ enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_str eve
 struct sw_subscribed_row {
     uint64_t row, version; /* the keys of its first and its current event */
     sw_day day;
-    bool has_serious_case; /* its family is at orange or red */
 };
 
 /* Returns the number that stands for a subscription, given its events' `source` and
@@ -51,10 +49,10 @@ struct sw_subscribed_row {
 uint32_t sw_subscription_number(const struct sw_engine *e, struct sw_str source, struct sw_str id);
 /* Returns how many versions all subscriptions together have seen. */
 uint32_t sw_sighting_count(const struct sw_engine *e);
-/* Fills *out from the i-th of those. Returns false if it is another subscription's, or no longer
- * counts. */
+/* Fills *out from the i-th of those. Returns false if it is another subscription's, no longer
+ * counts, or is pending and thus left to a person. */
 bool sw_subscribed_row_at(const struct sw_engine *e, uint32_t subscription, uint32_t i,
-                          struct sw_subscribed_row *out, struct sw_arena *arena);
+                          struct sw_subscribed_row *out);
 /* Returns the pseudonymised event that retracts a version, or an empty text if it does not count.
  */
 struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source, uint64_t version,

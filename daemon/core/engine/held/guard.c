@@ -169,7 +169,7 @@ bool sw_guard_holds(struct sw_engine *e, struct sw_envelope env, enum sw_verdict
     const struct sw_str logged = sw_json_text(env.whole, HELD_PART);
     const struct sw_str part = e->ctx.replaying ? logged : sw_roll_part(e, &env);
 
-    if (part.n == 0 && logged.n == 0)
+    if ((part.n == 0 && logged.n == 0) || sw_str_is(e->ctx.author.type, ACT_OF_READ))
         return false;
     /* An event has the attribute already if the log is being verified, or if it was forged. */
     if (is_marked && !sw_str_eq(part, logged))

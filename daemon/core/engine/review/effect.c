@@ -1,6 +1,7 @@
 /* effect.c - the review item that lists the serious effects of one person's act. */
 #include "core/engine/review/review.h"
 #include "core/engine/state/audit_trail.h"
+#include "core/engine/state/held_events.h"
 #include <stdlib.h>
 
 static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uint32_t *at,
@@ -20,14 +21,15 @@ static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uin
     return false;
 }
 
-/* Names the act if it concerned a file. Any other act is evident from its effects. */
+/* Names the act if it concerned a table. Any other act is evident from its effects. */
 static const char *act_of(struct sw_engine *e, const struct sw_review_item *item)
 {
     const struct sw_str type = sw_json_text(sw_review_details(e, item->details), "type");
 
     return sw_str_is(type, "import")            ? "导入表格："
            : sw_str_is(type, SW_IMPORT_RETRACT) ? "撤回导入的表格："
-                                                : "";
+           : sw_str_is(type, ACT_OF_READ) ? "部门的表里少了行或成批改了，请先问部门："
+                                          : "";
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)

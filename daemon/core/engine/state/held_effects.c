@@ -3,7 +3,8 @@
 #include "base/utf8.h"
 #include "core/engine/held/staff.h"
 #include "core/engine/state/audit_trail.h"
-#include "core/engine/state/review_items.h"
+#include "core/engine/state/held_events.h"
+#include "core/model/imported.h"
 
 /* ---- the author --------------------------------------------------------------------------- */
 
@@ -18,6 +19,19 @@ static bool is_department(struct sw_str account)
 {
     return sw_str_starts(account, SW_STR("feed/")) ||
            (sw_str_starts(account, SW_STR("inbox/")) && !sw_str_is(account, "inbox/county"));
+}
+
+/* Makes a department's event that its subscription doubts a part of one guarded act, the read. */
+static void guard_if_doubted(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_str read = sw_json_text(env->whole, SW_ROW_DOUBTED);
+
+    if (read.n == 0)
+        return;
+    e->ctx.author.is_guarded = true;
+    e->ctx.author.act = sw_event_key(&e->registry, env->source, read);
+    e->ctx.author.type = SW_STR(ACT_OF_READ);
+    e->ctx.author.reason = SW_STR("");
 }
 
 void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_command)
@@ -50,6 +64,8 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
     author->type = file.n > 0 ? SW_STR("import") : sw_arena_str(&e->ctx.fx->arena, env->type);
     if (file.n == 0)
         author->reason = sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->data, "reason"));
+    if (!is_command && is_department(account))
+        guard_if_doubted(e, env);
 }
 
 struct sw_account sw_author_account(struct sw_engine *e)

@@ -9,6 +9,11 @@
 #include "core/engine/held/held_events.h"
 #include "core/engine/state/review_items.h"
 
+/* The `type` in struct sw_author of an event with SW_ROW_DOUBTED. Such an event is never held,
+ * since the table's next read may undo it. Only the serious hits that it takes away wait for
+ * approval. */
+#define ACT_OF_READ "table read"
+
 /* One held event. Its index is also its id in its batch's `subjects` and `bodies`. */
 struct sw_held_event {
     uint64_t before;  /* the version of the entry that it changes, when it was held */

@@ -232,6 +232,7 @@ static void begin_read(struct sw_call *call, struct sw_uploads *all, struct sw_u
     read_window(call, &since);
     job->subscription = sw_arena_str(&job->arena, sw_arg(call, "subscription"));
     job->since = since;
+    job->is_recent = sw_arg_flag(call, "recent");
     job->is_trial = !job->is_confirmed;
     job->as_of = job->created / SW_SECOND * SW_SECOND;
     if (since == 0)
@@ -755,6 +756,8 @@ const struct sw_operation sw_upload_operations[] = {
             {"subscription", "NAME", N_("the file is a complete read of this subscription"),
              .type = SW_ARG_TEXT},
             {"since", "DATE", N_("the start of that read's window"), .type = SW_ARG_TEXT},
+            {"recent", NULL, N_("that read lies between two nightly ones, and makes no row absent"),
+             .type = SW_ARG_FLAG},
             {"last", NULL, N_("that read ends with this piece, before its size"),
              .type = SW_ARG_FLAG},
             {"error", "TEXT", N_("why that read has failed"), .type = SW_ARG_TEXT},

@@ -12,7 +12,7 @@ struct reading {
     struct sw_call *call;
     const struct sw_table_query *query;
     struct sw_fetch fetch;
-    bool is_dry_run;
+    bool is_dry_run, is_recent;
     struct sw_buf report;
     struct sw_err err; /* filled by each function here that returns false */
 };
@@ -56,6 +56,7 @@ static struct sw_json *new_upload_args(struct reading *r)
     return SW_OBJECT(call, {"subscription", q->name}, {"feed", q->layout},
                      {"key", sw_random_hex(&call->arena, KEY_BYTES)},
                      {"name", sw_arena_printf(&call->arena, "%s.csv", q->name.p)},
+                     {"recent", sw_str(r->is_recent ? "true" : "")},
                      {"confirm", sw_str(r->is_dry_run ? "" : "true")});
 }
 
@@ -85,7 +86,7 @@ static void put_outcome(struct reading *r, const struct sw_json *record)
     sw_buf_printf(
         &r->report,
         _("%s: %lld rows: %lld new or changed, %lld refused, %lld of unregistered people; "
-          "%lld retracted, %lld to review\n"),
+          "%lld retracted, %lld missing but still counted\n"),
         name, (long long)sw_json_int(record, "row_count"),
         (long long)sw_json_int(record, "stored_count"),
         (long long)sw_json_int(record, "refused_count"),
@@ -94,7 +95,7 @@ static void put_outcome(struct reading *r, const struct sw_json *record)
         (long long)sw_json_int(record, "missing_count"));
 }
 
-/* Checks whether the daemon took the read. If absent rows wait for a person, it is "ready". */
+/* Checks whether the daemon took the read. A dry run ends as "ready". */
 static bool check_record(struct reading *r, const struct sw_json *record)
 {
     const struct sw_str state = sw_transfer_state(record);
@@ -133,8 +134,9 @@ static bool send_to_daemon(struct reading *r)
 
 /* ---- the command -------------------------------------------------------------------------- */
 
-static bool deliver(struct reading *r, int32_t days)
+static bool deliver(struct reading *r)
 {
+    const int32_t days = r->is_recent ? r->query->window : r->query->nightly_window;
     struct sw_str rest;
     struct sw_str columns;
 
@@ -149,15 +151,18 @@ static bool deliver(struct reading *r, int32_t days)
     return send_to_daemon(r);
 }
 
-static bool read_table(void *ctx, const struct sw_table_query *query, int32_t days)
+static bool read_table(void *ctx, const struct sw_table_query *query, bool is_recent)
 {
     struct sw_call *call = ctx;
     const struct sw_arena saved = call->arena;
-    struct reading r = {.call = call, .query = query, .is_dry_run = sw_arg_flag(call, "dry_run")};
+    struct reading r = {.call = call,
+                        .query = query,
+                        .is_dry_run = sw_arg_flag(call, "dry_run"),
+                        .is_recent = is_recent};
     bool good;
 
     call->arena = (struct sw_arena){0};
-    good = deliver(&r, days);
+    good = deliver(&r);
     if (r.report.n > 0)
         sw_log_text(SW_LOG_INFO, sw_buf_view(&r.report));
     if (!good)
@@ -181,7 +186,7 @@ static enum sw_status read_once(struct sw_call *call, const struct sw_reader_con
         if (name.n > 0 && !sw_str_eq(name, q->name))
             continue;
         is_found = true;
-        if (!read_table(call, q, sw_arg_flag(call, "recent") ? q->window : q->nightly_window))
+        if (!read_table(call, q, sw_arg_flag(call, "recent")))
             call->exit_code = 1;
     }
     return is_found

@@ -59,7 +59,7 @@ for route in file post read; do
     bill raised 4 18000 && bill lowered 5 1800 && bill year 6 18000 && bill moved 10 18000 && bill late 11 18000 2026-11-02
     unset "table[${route}deleted]"
     by_$route
-    [ $route = read ] && deleted=0 || deleted=18000 # only a read is known to be complete
+    [ $route = read ] && by_read && deleted=0 || deleted=18000 # only a read is known to be complete
     is "$(costs {1..12})" "18000 0 0 18000 1800 18000 $deleted 0 0 18000 18000 18000" "$route: changed rows correct the records"
     restart
     bill again 8 18000 && bill raised 4 180 && bill refund2 1 -1800 "" 1 ${route}lowered
@@ -89,18 +89,28 @@ is "$(costs 25) $(answer '[.state.name, .preview.stored_count]')" '18000 ["ready
 row readnew 25 18000
 retract $((files - 1))
 is "$? $(costs 36)" "0 18000" "retracting a file leaves the row that the subscription has too"
-csv | grep -v readlate | send '"confirm":true,"since":"2026-12-01",'
-is "$(costs 35) $(answer .state.name)" "18000 done" "a row before the window is not absent"
+twice() { cat >twice.csv && send "$@" <twice.csv && send "$@" <twice.csv; }
+csv | grep -v readnew | twice '"confirm":true,"since":"2026-12-09",'
+is "$(costs 25) $(answer .missing_count)" "18000 0" "a row before the window is not absent"
+csv | grep -v readlate | twice
+is "$(costs 35) $(answer .missing_count)" "18000 0" "nor is the oldest, which may have been purged"
+csv | head -1 | twice
+is "$(costs 25 35) $(answer .state.name)" "18000 18000 done" "an emptied table takes nothing back"
 
-before=$(status_of .county.open_case_count)
-csv | head -1 | send
-is "$(answer '[.state.name, .missing_count]') $(status_of .county.open_case_count)" "[\"ready\",7] $before" "an emptied table closes no case"
-row fresh 37 700 && csv | grep 'SETL\|fresh\|readnew' | send
-is "$(costs 37 35) $(items review list | grep -c '"upload"')" "700 18000 1" "during a reload new rows count, and absent ones are a review item"
-shouwang upload confirm "$(answer .upload)" >/dev/null
-becomes "0 18000" "a confirmation retracts them" costs 35 25
+recent='"confirm":true,"recent":true,'
+row fresh 37 700 && csv | grep -v readnew | send
+is "$(costs 37 25) $(answer .missing_count)" "700 18000 1" "during a reload new rows count, and so do missing ones"
+csv | send "$recent" && csv | grep -v readnew | send
+is "$(costs 25)" 18000 "a read that has the row in between starts the count again"
+csv | grep -v readnew | twice "$recent"
+is "$(costs 25) $(answer .missing_count)" "18000 1" "hourly reads neither retract it nor forget it"
+proposals() { items review list | grep -c "请先问部门"; }
+before="$(status_of .county.open_case_count)" waiting=$(proposals)
+restart && csv | grep -v readnew | send
+is "$(costs 25) $(status_of .county.open_case_count) $(proposals)" "0 $before $((waiting + 1))" \
+    "the second long read retracts it, also after a restart, and its case waits for a person"
 by_read
-is "$(costs 35 36)" "18000 18000" "and the next read brings them back"
+is "$(costs 25) $(status_of .county.open_case_count) $(proposals)" "18000 $before $waiting" "if it comes back, nobody has to decide"
 
 csv | cut -d, -f1-5,7 | send
 like "$(costs 26) $(answer .error)" "0 the table no longer has the column 有效标志" "a lost column alters no figure"
@@ -122,20 +132,18 @@ by_read
 is "$(costs 34) $(answer '[.stored_count, .unregistered_count, .refused_count]')" "18000 [0,1,0]" "erasure: no row comes back, and one that had moved away counts once"
 
 seven() { for n in {46..52}; do row "many$n" "${4:-$n}" "${@:1:3}"; done && by_read; } # seven YUAN [DAY VALID PERSON]
-seven 900
-row meanwhile 53 70 && seven 1
-is "$(costs 46 53) $(answer .missing_count)" "900 70 7" "many lowered rows wait, while a new one counts"
-seven 900 "" 0
-is "$(costs 46) $(answer .missing_count)" "900 7" "so do many voided rows"
-seven 900 "" 1 59
-is "$(costs 46) $(answer .missing_count)" "900 7" "and many that move to a stranger"
-shouwang upload confirm "$(answer .upload)" >/dev/null
-becomes "0 0" "a confirmation applies them" costs 46 52
+seven 19000
+before=$(status_of .county.open_case_count) waiting=$(proposals)
+row meanwhile 53 70 && seven 19000 "" 1 59
+is "$(costs 46 53) $(status_of .county.open_case_count) $(proposals)" "0 70 $before $((waiting + 1))" \
+    "many rows that move to a stranger end no case, and are one proposal"
+seven 19000 && seven 19000 "" 0
+is "$(costs 46) $(status_of .county.open_case_count) $(proposals)" "0 $((before - 7)) $waiting" "many voided rows end theirs at once"
 seven 900 && seven 950
 is "$(costs 46) $(answer .state.name)" "950 done" "many raised rows count at once"
-csv | sed s/^many47// | send
-is "$(costs 47) $(answer '[.refused_count, .missing_count]')" "950 [1,1]" "a row that loses its key keeps its bill"
-csv | sed "1a many48,${idno[48]},2026-12-08,21,3,1," | grep -v meanwhile | send
+csv | sed s/^many47// | twice
+is "$(costs 47) $(answer '[.refused_count, .missing_count]')" "950 [1,0]" "a row that loses its key keeps its bill"
+csv | sed "1a many48,${idno[48]},2026-12-08,21,3,1," | grep -v meanwhile | twice
 is "$(costs 48 53) $(answer .refused_count)" "950 0 1" "a duplicate key keeps the current version, and delays no deletion"
 row many49 49 950 "" 0 && by_read
 is "$(costs 49) $(answer .retracted_count)" "0 1" "a voided row counts as retracted"
@@ -150,6 +158,8 @@ list {2..27} {34..55} | send
 is "$(answer '[.retracted_count, .missing_count]')" "[1,0]" "an entry that it omits ends"
 covered=2 list 2 | send
 is "$(answer '[.stored_count, .retracted_count, .missing_count]')" "[1,0,47]" "unless it omits very many"
+wait_for_next_second && covered=2 list 2 | send
+is "$(answer '[.retracted_count, .missing_count]')" "[47,0]" "which takes a second long read"
 layout=
 
 large() { csv && seq "${ROWS:-3000}" | awk -v all="${idno[*]:46:10}" '{ split(all, id); print "L" $1 "," id[1 + $1 % 10] ",2026-12-01,11,1,1," }'; }

@@ -47,7 +47,7 @@ function subscriptionLine(s) {
     `;
   if (s.is_down)
     return connectionLine(`${s.subscription}：读取停了`, `${minute(s.read_at)}以后没有再读`, 'bad');
-  const missing = s.missing_count > 0 ? `，${s.missing_count}行少了或改小了，等人确认` : '';
+  const missing = s.missing_count > 0 ? `，${s.missing_count}行不见了，暂时照算` : '';
   return connectionLine(`${s.subscription}：读取正常`, `上次读到${s.row_count}行${missing}`);
 }
 
