@@ -114,7 +114,8 @@ is "$(inside 'journalctl -u shouwangd | grep -c "cannot filter"; true')" 0 "the 
 output=$(inside "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends mariadb-server &&
     systemctl start mariadb && mariadb --default-character-set=utf8mb4 -e \"CREATE DATABASE yb; USE yb;
         CREATE TABLE setl_d AS SELECT 'JS002' setl_id, '11010519491231002X' certno, NOW() - INTERVAL 1 HOUR setl_time,
-            '普通住院' med_type, 9000 medfee_sumamt, 4321.09 psn_pay;
+            '普通住院' med_type, 9000 medfee_sumamt, 4321.09 psn_pay, 4678.91 hifp_pay, 0 hifmi_pay, 0 maf_pay,
+            '' init_setl_id, '1' vali_flag, '390' insutype;
         GRANT SELECT ON yb.* TO reader@localhost IDENTIFIED BY 'secret'\" &&
     mkdir typed && printf secret >typed/password && export CREDENTIALS_DIRECTORY=~/typed")
 passes $? "a department has a database" "$output"

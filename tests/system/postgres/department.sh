@@ -56,6 +56,8 @@ create_department() {
     (umask 077 && echo "$password" >"$work/yibao.password")
     department "CREATE TABLE setl_d (setl_id varchar(30) PRIMARY KEY, certno varchar(18), setl_time $instant NULL,
             psn_pay decimal(16, 2), init_setl_id varchar(30), vali_flag char(1) DEFAULT '1',
+            medfee_sumamt decimal(16, 2), hifp_pay decimal(16, 2), hifmi_pay decimal(16, 2), maf_pay decimal(16, 2),
+            insutype char(3) DEFAULT '390',
             med_type varchar(9) DEFAULT '普通住院', fixmedins_name text DEFAULT '平川县人民医院,\"东区\"');
         GRANT SELECT ON setl_d TO reader"
 }

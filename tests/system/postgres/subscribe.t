@@ -69,7 +69,8 @@ changing_rows() {
     is "$(costs 7) $(read_table >/dev/null; costs 7)" "27000 0" "deleted, once two long reads lack it"
     [ "$dbms" = mariadb ] || return 0
     department "ALTER TABLE setl_d ADD yx bit(1); UPDATE setl_d SET yx = (vali_flag = '1')"
-    subscribe "SELECT setl_id, certno, setl_time, med_type, psn_pay, init_setl_id, yx AS vali_flag FROM setl_d WHERE setl_time > ?"
+    subscribe "SELECT setl_id, certno, setl_time, med_type, psn_pay, medfee_sumamt, hifp_pay, hifmi_pay, maf_pay,
+        init_setl_id, yx AS vali_flag FROM setl_d WHERE setl_time > ?"
     read_table >/dev/null
     is "$? $(costs 2 8)" "0 0 27000" "a flag of the type BIT is understood"
     subscribe "SELECT * FROM setl_d WHERE setl_time > ?"
@@ -141,6 +142,15 @@ damaged_tables() {
     for n in {14..19}; do bill "back$n" "$n" -34000 && change "back$n" "init_setl_id = 'stay$n'"; done | department
     read_table --recent >/dev/null
     is "$(orange_cases) $(costs 14 19) $(proposals)" "$((cases - 6)) 0 0 " "any number of refunds apply at once"
+}
+
+dates_in_other_types() {
+    local stored="to_char(setl_time, 'YYYY-MM-DD HH24:MI:SS')" function=to_char report
+
+    [ "$dbms" != mariadb ] || stored="CAST(setl_time AS UNSIGNED)" function=DATE_FORMAT
+    report=$(subscribe && read_table --recent)
+    subscribe "SELECT * FROM setl_d WHERE $stored >= $(grep -o "$function([^)]*)" "$top/daemon/manual/feeds/subscriptions.md")"
+    is "$(read_table --recent)" "$report" "the manual's comparison with a date that is text or a number finds the same rows"
 }
 
 journal_table() {
@@ -253,6 +263,7 @@ for dbms in ${DBMS:-mariadb postgresql}; do
     changing_rows
     unchanged_rows
     damaged_tables
+    dates_in_other_types
     journal_table
     failing_reads
     chaos
