@@ -143,10 +143,15 @@ static bool open_connection(struct session *s)
            check(s, s->SQLAllocHandle(SQL_HANDLE_STMT, s->connection, &s->statement));
 }
 
-/* Makes the databases that we know give times in the county's zone. Drivers drop the offset. */
-static bool set_time_zone(struct session *s)
+enum { DAY_SECONDS = 86400 };
+
+/* Makes the databases that we know give times in the county's zone. Drivers drop the offset.
+ * PostgreSQL also gets the deadline, since it keeps waiting for a lock after its client is gone.
+ * That is a second later than the reader's own, whose error says what to change. */
+static bool set_up_session(struct session *s)
 {
     const int minutes = sw_zone_offset(s->query->zone, sw_realtime()) / 60;
+    const long long seconds = s->query->timeout / SW_SECOND + 1;
     char product[64] = "";
     char offset[32];
 
@@ -155,7 +160,9 @@ static bool set_time_zone(struct session *s)
     s->SQLGetInfo(s->connection, SQL_DBMS_NAME, product, sizeof(product), NULL);
     sw_buf_clear(&s->text);
     if (strcmp(product, "PostgreSQL") == 0)
-        sw_buf_printf(&s->text, "SET TIME ZONE INTERVAL '%s' HOUR TO MINUTE", offset);
+        sw_buf_printf(&s->text,
+                      "SET TIME ZONE INTERVAL '%s' HOUR TO MINUTE; SET statement_timeout = '%llds'",
+                      offset, seconds < DAY_SECONDS ? seconds : DAY_SECONDS);
     else if (strcmp(product, "MariaDB") == 0 || strcmp(product, "MySQL") == 0)
         sw_buf_printf(&s->text, "SET time_zone = '%s'", offset);
     return s->text.n == 0 ||
@@ -285,7 +292,7 @@ enum sw_code sw_odbc_write_csv(const struct sw_table_query *query, sw_day from, 
                                  .day = (SQLUSMALLINT)date.day},
                         .err = err};
     const bool good = load_library(&s) && read_password(&s) && open_connection(&s) &&
-                      set_time_zone(&s) && execute(&s) && put_column_names(&s) &&
+                      set_up_session(&s) && execute(&s) && put_column_names(&s) &&
                       write_rows(&s, fd);
 
     /* This keeps a warning out of the department's log. The handles end with the process. */

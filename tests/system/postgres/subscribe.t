@@ -202,6 +202,7 @@ failing_reads() {
     echo "    timeout: 1s" >>"$subscriptions"
     fails_with "timeout: 1s" "nor a read that passes its deadline"
     is "$(pgrep -cf "$subscriptions")" 0 "whose child is killed"
+    [ "$dbms" = mariadb ] || becomes "" "and whose query does not stay on the server" department "$running"
     subscribe
     read_table >/dev/null
     is "$(costs 4) $(feed_state .error)" "28000 null" "the next read catches up"
