@@ -173,6 +173,21 @@ void sw_read_select_records(struct sw_upload_job *job)
 
 /* ---- status ------------------------------------------------------------------------------- */
 
+bool sw_subscription_forget(struct sw_uploads *all, struct sw_str name)
+{
+    bool is_known = false;
+
+    for (struct sw_upload_job *job = all->first; job != NULL; job = job->next) {
+        if (!sw_upload_is_read(job) || !sw_str_eq(job->subscription, name) || !has_outcome(job) ||
+            job == all->current)
+            continue;
+        is_known = true;
+        job->succeeded = 0;
+        sw_upload_move(all, job, SW_UPLOAD_CANCELLED);
+    }
+    return is_known;
+}
+
 struct sw_subscription_status *sw_subscription_statuses(const struct sw_uploads *all,
                                                         struct sw_arena *arena)
 {

@@ -201,6 +201,9 @@ struct sw_str sw_layout_feed(const struct sw_uploads *all, struct sw_str layout,
 /* Ends the earlier reads of a subscription that were cut off. If `job` is being worked on, also
  * ends those that wait, whose rows are out of date. */
 void sw_read_supersede(struct sw_uploads *all, const struct sw_upload_job *job);
+/* Removes a subscription from the status, until it is read again. Returns false if it is unknown.
+ */
+bool sw_subscription_forget(struct sw_uploads *all, struct sw_str name);
 /* Returns the list of subscriptions (view/subscription.h). Its texts belong to the uploads. */
 struct sw_subscription_status *sw_subscription_statuses(const struct sw_uploads *all,
                                                         struct sw_arena *arena);

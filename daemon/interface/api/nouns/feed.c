@@ -4,9 +4,11 @@
 #include "core/engine/state/state.h"
 #include "feed_internal.h"
 #include "interface/api/access/audit.h"
+#include "interface/api/api.h"
 #include "interface/api/daemon.h"
 #include "interface/api/ids.h"
 #include "interface/api/links.h"
+#include "office/uploads/uploads.h"
 #include <shouwang/engine/engine.h>
 #include <shouwang/model/event.h>
 #include <stdlib.h>
@@ -157,6 +159,23 @@ static enum sw_status feed_drop_gaps(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+/* ---- subscriptions ------------------------------------------------------------------------ */
+
+static enum sw_status feed_forget(struct sw_call *call)
+{
+    const struct sw_str name = sw_arg(call, "subscription");
+
+    if (!sw_subscription_forget(call->api->calls->uploads, name))
+        return sw_call_fail(
+            call, SW_STATUS_NOT_FOUND,
+            _("no subscription of that name has been read; see `shouwang feed show`"));
+    sw_audit_about(call, "subscription", name);
+    fputs(_("its records still count; delete it from subscriptions.yaml too, or its next read "
+            "brings it back\n"),
+          call->text);
+    return SW_STATUS_OK;
+}
+
 /* ---- villages without data ---------------------------------------------------------------- */
 
 static enum sw_status feed_silent_areas(struct sw_call *call)
@@ -238,6 +257,15 @@ const struct sw_operation sw_feed_operations[] = {
         .kind = SW_OP_COMMAND,
         .handler = feed_drop_gaps,
         .result = SW_RESULT(GIVEN_UP),
+    },
+    {
+        .name = "feed forget",
+        .summary = N_("Remove an ended or renamed subscription from the status"),
+        .args = SW_ARGS({"subscription", "NAME", N_("a subscription in `feed show`"),
+                         .is_required = true, .is_positional = true}),
+        .example = "旧结算",
+        .kind = SW_OP_COMMAND,
+        .handler = feed_forget,
     },
     {
         .name = "feed silent-areas",

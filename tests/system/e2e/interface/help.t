@@ -200,6 +200,9 @@ before_feed_read() {
     echo "{control: data/control, subscriptions: {结算: {layout: 医保局, query: SELECT * FROM bills,
         odbc: Driver=SQLite3;Database=department.db}}}" >subscriptions.yaml
 }
+before_feed_forget() {
+    shouwang upload send --subscription 旧结算 --feed 医保局 --key old --name old.csv --size 0 --confirm --error 停用 >>setup.log 2>&1
+}
 before_feed_resolve() { use_id_from feed compare 残联; }
 before_feed_gaps() {
     for n in 1 3; do bill "s$n" person/P4 100 ",\"sequence\":\"$(printf %020d $n)\""; done | sed s,e2e,/yibao, | publish
