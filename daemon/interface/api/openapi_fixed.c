@@ -80,7 +80,6 @@ static void put_literal_schemas(struct sw_jw *w)
         "properties": {"stored": {"type": "integer"}, "repeated": {"type": "integer"},
             "refused": {"type": "integer"},
             "waiting": {"type": "integer", "description": "Their subject is not registered yet."},
-            "unclaimed": {"type": "integer", "description": "From a router: of no county."},
             "queued": {"type": "integer", "description": "From a router: to be delivered later."},
             "shared": {"type": "integer", "description": "From a router: of several counties."}}});
     PUT_JSON(w, "IntakeProblem", {"type": "object", "additionalProperties": false,
@@ -90,7 +89,7 @@ static void put_literal_schemas(struct sw_jw *w)
             "code": {"$ref": "#/components/schemas/ProblemCode"}, "detail": {"type": "string"},
             "stored": {"type": "integer"}, "repeated": {"type": "integer"},
             "refused": {"type": "integer"}, "waiting": {"type": "integer"},
-            "unclaimed": {"type": "integer"}, "shared": {"type": "integer"},
+            "shared": {"type": "integer"},
             "queued": {"type": "integer"},
             "errors": {"type": "array", "items": {"type": "object", "additionalProperties": false,
                 "required": ["index", "reason", "detail"],

@@ -344,6 +344,7 @@ static void on_response(void *share, const struct sw_http_result *result)
 
     if (s->batch->is_alert ? !count_alert(s, result->status, body) : !count_response(s, body))
         route_failure(result, &s->error);
+    s->lacks_token = s->error.code != SW_OK && result->status == 401;
     continue_share(s);
 }
 
@@ -376,8 +377,12 @@ static bool send_next(struct route_share *s)
 
 static void continue_share(struct route_share *s)
 {
-    if (s->is_deferred || s->error.code != SW_OK || s->sent == s->queue.n || !send_next(s))
+    if (s->is_deferred || s->error.code != SW_OK || s->sent == s->queue.n) {
         end_share(s->batch);
+    } else if (!send_next(s)) {
+        s->lacks_token = true;
+        end_share(s->batch);
+    }
 }
 
 void route_share_send(struct route_share *s, void (*done)(struct route_batch *batch))
@@ -441,6 +446,26 @@ void route_batch_send(struct route_batch *b, void (*done)(struct route_batch *ba
 }
 
 /* ---- results ------------------------------------------------------------------------------ */
+
+void route_batch_refuse_rest(struct route_batch *b)
+{
+    for (uint32_t i = 0; i < b->events.n; i++) {
+        if (b->events.at[i].outcome == ROUTE_UNCLAIMED)
+            refuse(&b->events.at[i], "unroutable",
+                   _("no county is known to have this subject; send it again under person-idno/ "
+                     "with the village's code in personarea, or notify the county yourself"));
+    }
+    for (const struct route_share *s = b->share; s < b->share + b->router->n_counties; s++) {
+        for (uint32_t i = s->sent; s->lacks_token && i < s->queue.n; i++)
+            refuse(&b->events.at[s->queue.at[i]], "county_token",
+                   sw_arena_printf(
+                       &b->arena,
+                       _("county %s does not accept the router's token for this feed; the event is "
+                         "queued until the city renews it, so phone the county if it is urgent"),
+                       s->county->code.p)
+                       .p);
+    }
+}
 
 struct route_totals route_batch_totals(const struct route_batch *b)
 {

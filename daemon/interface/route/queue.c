@@ -33,6 +33,7 @@ struct lane {
     int64_t refused;
     struct backoff backoff;
     bool is_sending;
+    bool lacks_token;         /* at this router's last attempt */
     struct route_batch batch; /* the events on their way to the county */
     struct sw_buf ids;        /* their rows */
 };
@@ -315,6 +316,8 @@ static void on_attempted(struct route_batch *b)
             b->n_queued += !is_queued[s->queue.at[i]];
             is_queued[s->queue.at[i]] = true;
         }
+        if (s->sent < s->queue.n)
+            lane_of(all, s->county->code, b->feed)->lacks_token = s->lacks_token;
         if (s->is_deferred && s->is_unchecked)
             look_up(&all->lookup[s - b->share]);
     }
@@ -342,8 +345,10 @@ static void on_lanes_checked(void *batch, const struct sw_route_result *result)
     for (struct route_share *s = b->share; s < b->share + b->router->n_counties; s++)
         s->is_deferred = is_awaited(s->county);
     for (const struct lane *l = b->router->queues->lanes; l != NULL; l = l->next) {
-        if (l->length > 0 && l->county != NULL && sw_str_eq(l->feed, b->feed))
+        if (l->length > 0 && l->county != NULL && sw_str_eq(l->feed, b->feed)) {
             b->share[l->county - b->router->county].is_deferred = true;
+            b->share[l->county - b->router->county].lacks_token = l->lacks_token;
+        }
     }
     route_batch_send(b, on_attempted);
 }
@@ -394,6 +399,7 @@ static void on_sent(struct route_batch *b)
     struct lane *l = SW_CONTAINER(b, struct lane, batch);
     const struct route_share *s = share_of(l);
 
+    l->lacks_token = s->lacks_token;
     record_attempt(&l->backoff, s->error.code != SW_OK);
     if (s->error.code == SW_OK) {
         l->refused += s->refused;

@@ -122,6 +122,7 @@ struct route_share {
     int64_t stored, repeated, refused, waiting;
     struct sw_err error; /* why the last attempt failed, as from route_failure(); or SW_OK */
     bool is_deferred;    /* the county is not contacted, because earlier events wait for it */
+    bool lacks_token;    /* the feed's token for the county is missing, wrong or expired */
     bool is_unchecked;   /* its hashes were missing or too old at the assignment */
 };
 
@@ -157,6 +158,9 @@ void route_batch_add_alert(struct route_batch *b, struct sw_str text);
 void route_batch_send(struct route_batch *b, void (*done)(struct route_batch *batch));
 /* Makes such an attempt for one share as it is, without a lookup or an assignment. */
 void route_share_send(struct route_share *s, void (*done)(struct route_batch *batch));
+/* Marks as refused the events that no county can take, so that their sender hears of them. Those
+ * that are queued stay so. */
+void route_batch_refuse_rest(struct route_batch *b);
 
 struct route_totals {
     int64_t stored, repeated, waiting;

@@ -95,7 +95,6 @@ static void put_totals(struct route_totals all, struct sw_jw *w)
     sw_jw_member_int(w, "repeated", all.repeated);
     sw_jw_member_int(w, "refused", all.by_outcome[ROUTE_REFUSED]);
     sw_jw_member_int(w, "waiting", all.waiting);
-    sw_jw_member_int(w, "unclaimed", all.by_outcome[ROUTE_UNCLAIMED]);
     sw_jw_member_int(w, "shared", all.by_outcome[ROUTE_SHARED]);
 }
 
@@ -105,6 +104,7 @@ static void respond_to_events(struct request *r)
     struct sw_jw w = {.out = &out};
     int status = 202;
 
+    route_batch_refuse_rest(&r->batch);
     sw_jw_object(&w);
     put_totals(route_batch_totals(&r->batch), &w);
     sw_jw_member_int(&w, "queued", r->batch.n_queued);

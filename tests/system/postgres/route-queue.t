@@ -32,8 +32,8 @@ is "$(bill first-1 $a 1 | send) $(bill first-2 $b 1 | send) $(status /-/ready)" 
 start_node $b
 becomes "$a $b key" "the hashes are fetched and stored" sql "SELECT county FROM register ORDER BY 1"
 stop $b
-is "$({ bill stop-1 $a 1; bill stop-2 $b 1; bill stop-3 0 1; bill stop-4 $b 1 | sed s/inpatient/spa/; } | send) $(jq -c '[.stored, .queued, .unclaimed]' response)" \
-    "202 [1,2,1]" "events for a stopped county are acknowledged"
+is "$({ bill stop-1 $a 1; bill stop-2 $b 1; bill stop-3 0 1; bill stop-4 $b 1 | sed s/inpatient/spa/; } | send) $(jq -c '[.stored, .queued, .refused]' response)" \
+    "422 [1,2,1]" "events for a stopped county are queued, and a stranger's is refused"
 is "$(flood stop-5 H$a-1 | send 应急局 yingji) $(ids $a stop)" "202 1 5" "the other county gets its events at once"
 is "$(iconv -t GBK <<END | post 气象局 text/xml
 <?xml version="1.0" encoding="GBK"?>
@@ -56,7 +56,7 @@ is "$(bill wrong-key $b 1 | send)" 503 "with another key it accepts nothing"
 stop router
 mv away.key queue.key
 start_router
-is "$({ bill stop-6 $b 2; bill stop-7 $a 2; bill stop-8 0 2; bill stop-9 $b 3 ",\"personarea\":\"${a}101201\""; } | send)" 202 \
+is "$({ bill stop-6 $b 2; bill stop-7 $a 2; bill stop-9 $b 3 ",\"personarea\":\"${a}101201\""; } | send)" 202 \
     "a restarted router acknowledges as well"
 { flood house-1 H$a-2; flood house-2 H$b-2; flood house-3 H7; } | send 应急局 yingji >/dev/null
 is "$(ids $a stop), $(ids $a house) $(jq -c '[.errors[].index]' response)" "1 5 7, 1 [2]" "it still knows the stopped county's people and households"
@@ -85,7 +85,7 @@ event left person.left person/P4 '{"why":"married"}' | on $b event publish - 2>>
 bill moved-3 $a 1 | send >/dev/null
 becomes 2 "members' events do not wait for a refused lookup" ids $b moved
 is "$(for n in 1 2; do yes "$(bill filler 0 1)" | head -30 | send; done) $(sql "SELECT count(*) FROM queue WHERE county ~ 'unclaimed'")" \
-    "202202 31" "unclaimed events stop at the limit, and cause no 503"
+    "422422 31" "unclaimed events stop at the limit, and cause no 503"
 repair lookup
 is "$(got moved)" "3 | 2 1" "no event is lost because the register changed while lookups failed"
 
@@ -99,12 +99,14 @@ repair lookup
 is "$(got both)" "1 | 2" "and the second still gets its new member's event"
 
 spoil 医保局
-is "$(bill token-1 $b 1 | send) $(flood token-2 H$b-3 | send 应急局 yingji) $(ids $b token)" "202 202 2" \
+is "$(bill token-1 $b 1 | send) $(flood token-2 H$b-3 | send 应急局 yingji) $(ids $b token)" "422 202 2" \
     "a refused token delays only its own feed"
+is "$(bill token-1 $b 1 | send) $(jq -r '.queued, .errors[].reason' response | xargs)" "422 1 county_token" \
+    "whose sender keeps hearing of it"
 postgres stop
 is "$(bill away $b 1 | send)" 503 "nothing is acknowledged while the database is away"
 postgres start
-wait_for prints 202 eval 'bill token-3 $b 1 | send'
+wait_for prints 422 eval 'bill token-3 $b 1 | send'
 sql "UPDATE queue SET body = body || 'x' WHERE id = (SELECT max(id) FROM queue)" >/dev/null
 
 backend=$(sql "SELECT pid FROM pg_stat_activity WHERE application_name = 'shouwang router'")

@@ -50,7 +50,7 @@ is "$(logged $a batch.closed | jq .data.part | xargs)" "null true" "without --wh
 start_router
 from() { sed "s/\"e2e\"/\"$1\"/" | jq -sc .; } # from SOURCE: makes a batch of the events on stdin
 bill() { event "$1" medical.bill "$2" '{"kind":"inpatient","self_paid":100}' "${3:-}"; } # bill ID SUBJECT [MORE]
-send() { echo "$(from yibao | post 医保局): $(jq -r "$totals" response)"; }
+send() { echo "$(from yibao | post 医保局): $(jq -r '.stored, (.errors[]? | .index, .reason)' response | xargs)"; }
 
 event named registry.person person/P50 "{\"household\":\"H$c-1\",\"name\":\"孙七妹\"}" | publish $c
 old_form=$(idno $b 2 | sed -E 's/^(.{6})..(.{9}).$/\1\2/')
@@ -59,7 +59,7 @@ is "$({
     bill short-number "person-idno/$old_form"
     bill stranger "person-idno/$(idno 0 1)"
     bill newcomer "person-idno/$(idno 0 2)" ",\"personarea\":\"${c}101201\",\"personname\":\"孙七妹\""
-} | send)" "202: 3 stored, 0 repeated, 0 refused, 1 unclaimed" "a batch is acknowledged"
+} | send)" "422: 3 2 unroutable" "a batch is stored, apart from the event that no county can take"
 is "$(holders resident), $(holders short-number), $(holders stranger), $(holders newcomer)" \
     "$a, $b, , $c" "and goes by register, or else by personarea"
 is "$(event alive feed.heartbeat feed/住建局 null | from zhujian | post 住建局) $(holders alive)" "202 $a $b $c" \
