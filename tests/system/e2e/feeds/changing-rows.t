@@ -160,6 +160,12 @@ covered=2 list 2 | send
 is "$(answer '[.stored_count, .retracted_count, .missing_count]')" "[1,0,47]" "unless it omits very many"
 wait_for_next_second && covered=2 list 2 | send
 is "$(answer '[.retracted_count, .missing_count]')" "[47,0]" "which takes a second long read"
+
+houses() { printf '%s\n' 户主身份证号,灾种,受灾日期,损毁程度 "${idno[54]},洪涝,2026-12-02,一般损坏" "$@"; }
+layout=应急局-倒损住房
+houses "${idno[55]},地震,2026-12-13,倒塌" "${idno[60]},地震,2026-12-13,倒塌" | send && houses | twice
+is "$(answer .retracted_count) $(items case list --level red | grep -c '"F55"')" "1 1" "an absent collapse keeps its red case"
+is "$(items event pending | grep -c house.lost)" 1 "and an unregistered family's stays pending"
 layout=
 
 large() { csv && seq "${ROWS:-3000}" | awk -v all="${idno[*]:46:10}" '{ split(all, id); print "L" $1 "," id[1 + $1 % 10] ",2026-12-01,11,1,1," }'; }
