@@ -29,7 +29,7 @@ macros:
   margin_limit: dibao_limit * p.margin_ratio
 
   # ---- 低保、低保边缘的收入：扣减住院和慢特病的自付。去世的人花掉的照样扣
-  illness_bills: medical.bill.within(days(365)).where(kind != "outpatient")
+  illness_bills: medical.bill.within(days(365)).where((kind != "outpatient").orValue(true))
   illness_costs: math.greatest(0, illness_bills.sum(self_paid) - medical.refund.within(days(365)).sum(amount))
   income_assessed: income_known - illness_costs * p.dibao_deduction
   is_below_dibao: income_assessed < dibao_limit

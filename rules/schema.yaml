@@ -4,9 +4,9 @@
 # 每种事件写明：label 叫法，feed 由谁报送，fields 有哪些字段。
 #   type:     money 元（两位小数）  int 整数  number 小数  bool 是否  date 日期  string 文字
 #             person 人员编号  area 地区编码  enum(名) 取值见 enums
-#   min、max: 允许的范围，超出的事件会被拒绝（多半是录错或单位错，如把元当万元）
-#   optional: true 可以没有；没有时按“不详”处理，不当作 0
-#   strict:   true 这一项决定报不报警、是不是监测对象：表里写了认不出的说法就拒收这一行，等人改正；不写则只把这一格当作不详
+#   min、max: 允许的范围，超出的算读不懂（多半是录错或单位错，如把元当万元）
+#   optional: true 可以没有；没有或读不懂时按“不详”处理，不当作 0。不决定报不报警的字段都应这样写
+#   strict:   true 可以没有，但它决定报不报警、是不是监测对象：写了却读不懂，就同必填的一样拒收这一条，等人改正
 #   personal: name 姓名  phone 电话  text 住址等：文字字段是个人信息，加密保存，只给有权限的人看；规则里读到的是假名
 #   scope:    area 表示按地区发生（一条覆盖整个村或乡镇），不写则按户
 #   leaves:   true 表示从这天起这个人不再算家庭成员（撤销后恢复）
@@ -194,7 +194,7 @@ events:
     retention: 3y
     fields:
       person: {type: person}
-      kind: {type: enum(bill_kind)}
+      kind: {type: enum(bill_kind), optional: true}
       total: {type: money, optional: true, label: 医疗费总额}
       self_paid: {type: money, min: 0, max: 5000000, label: 自付费用}
       insured: {type: bool, optional: true, label: 参保结算}
@@ -229,7 +229,7 @@ events:
     label: 确诊大病
     feed: 卫健局
     while_member: true
-    fields: {person: {type: person}, illness: {type: enum(illness), label: 病种大类}}
+    fields: {person: {type: person}, illness: {type: enum(illness), optional: true, label: 病种大类}}
     sets: [{fact: health, value: severe}]
   health.chronic:
     label: 认定慢特病
@@ -278,7 +278,7 @@ events:
     feed: 人社局
     while_member: true
     retention: 3y
-    fields: {person: {type: person}, reason: {type: enum(lost_reason)}}
+    fields: {person: {type: person}, reason: {type: enum(lost_reason), optional: true}}
   work.hired:
     label: 就业登记
     feed: 人社局
@@ -304,7 +304,7 @@ events:
     feed: 人社局
     retention: 3y
     scope: area
-    fields: {workers: {type: int, min: 1, max: 100000, label: 涉及务工人数}}
+    fields: {workers: {type: int, optional: true, min: 1, max: 100000, label: 涉及务工人数}}
   income.record:
     label: 收入记账
     feed: 入户核实
@@ -469,17 +469,17 @@ events:
       person: {type: person}
       outcome: {type: enum(outcome), label: 后果}
       kind: {type: enum(accident), optional: true, label: 事故种类}
-      main_earner: {type: bool, optional: true, strict: true, label: 是主要劳动力}
+      main_earner: {type: bool, optional: true, label: 是主要劳动力}
   accident.fire:
     label: 住房火灾
     feed: 消防队
     retention: 3y
-    fields: {loss: {type: money, optional: true, strict: true, min: 0, max: 10000000, label: 损失金额}}
+    fields: {loss: {type: money, optional: true, min: 0, max: 10000000, label: 损失金额}}
   crime.victim:
     label: 刑事案件被害
     feed: 公安局
     retention: 3y
-    fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果}, main_earner: {type: bool, optional: true, strict: true, label: 是主要劳动力}}
+    fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果}, main_earner: {type: bool, optional: true, label: 是主要劳动力}}
   person.death:
     label: 死亡登记
     feed: 公安局
@@ -510,7 +510,7 @@ events:
     feed: 农业农村局
     retention: 3y
     scope: area
-    fields: {kind: {type: enum(farm_kind), label: 种类}}
+    fields: {kind: {type: enum(farm_kind), optional: true, label: 种类}}
   farm.controlled:
     label: 疫情解除(按村)
     feed: 农业农村局
@@ -546,7 +546,7 @@ events:
   loan.issued:
     label: 小额信贷发放
     feed: 银行
-    fields: {amount: {type: money, min: 0, max: 50000, label: 贷款金额}, due: {type: date, label: 到期日}}
+    fields: {amount: {type: money, optional: true, min: 0, max: 50000, label: 贷款金额}, due: {type: date, label: 到期日}}
     end: due
   loan.extended:
     label: 小额信贷展期
@@ -556,7 +556,7 @@ events:
   loan.overdue:
     label: 小额信贷逾期
     feed: 银行
-    fields: {amount: {type: money, label: 逾期金额}}
+    fields: {amount: {type: money, optional: true, label: 逾期金额}}
   loan.repaid:
     label: 小额信贷还清
     feed: 银行
@@ -605,7 +605,7 @@ events:
     feed: 12317
     retention: 3y
     fields:
-      kind: {type: enum(report_kind), label: 困难类型}
+      kind: {type: enum(report_kind), optional: true, label: 困难类型}
       channel: {type: enum(channel), optional: true, label: 申报渠道}
       proxy: {type: bool, optional: true, label: 别人代报}
   report.accepted:
@@ -619,10 +619,10 @@ events:
     fields:
       changed: {type: bool, optional: true, label: 情况有变化} # false：无变化
       visitor: {type: string, optional: true, label: 走访人} # 在页面上记的走访，由系统填
-      income_12m: {type: money, optional: true, min: 0, max: 10000000, label: 问到的年收入} # 同上
+      income_12m: {type: money, optional: true, min: 0, max: 10000000, strict: true, label: 问到的年收入} # 同上
       note: {type: string, optional: true, personal: text, label: 备注}
       kind: {type: enum(visit_route), optional: true, label: 走访来由} # 由系统填
-      needy: {type: bool, optional: true, label: 确有困难}
+      needy: {type: bool, optional: true, strict: true, label: 确有困难}
   visit.unreached: # 去了，家里没人；不算走访过
     label: 上门没遇到人
     feed: 乡镇
@@ -800,8 +800,8 @@ events:
     fields:
       percent: {type: int, min: 1, max: 100, label: 抽样比例}
       until: {type: date, label: 截止日期}
-      ends: {type: bool, optional: true, label: 提前结束} # true：不是新的排查，这个地方正在进行的排查到今天为止
-      cancels: {type: bool, optional: true, label: 取消排查} # true：同上，但马上停止，列为已取消
+      ends: {type: bool, optional: true, strict: true, label: 提前结束} # true：不是新的排查，这个地方正在进行的排查到今天为止
+      cancels: {type: bool, optional: true, strict: true, label: 取消排查} # true：同上，但马上停止，列为已取消
   survey.frozen: # 排查开始那天，系统给每户记一条
     label: 排查前的情况
     feed: engine

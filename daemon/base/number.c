@@ -59,7 +59,7 @@ static bool parse_decimal(struct sw_str s, struct decimal *d)
     return s.n == 0;
 }
 
-bool sw_fen_parse(struct sw_str s, int64_t *fen)
+static bool read_fen(struct sw_str s, bool rounds, int64_t *fen)
 {
     const int64_t limit = INT64_C(90000000000000000);
     struct decimal d;
@@ -74,8 +74,10 @@ bool sw_fen_parse(struct sw_str s, int64_t *fen)
     for (size_t i = 0; i < d.whole.n + d.fraction.n; i++, place--) {
         int digit = (i < d.whole.n ? d.whole.p[i] : d.fraction.p[i - d.whole.n]) - '0';
 
-        if (place <= 0 && digit != 0)
+        if (place <= 0 && digit != 0 && !rounds)
             return false;
+        if (place == 0 && digit >= 5)
+            value++;
         if (place <= 0)
             continue;
         if (value > limit / 10 - 1)
@@ -89,6 +91,16 @@ bool sw_fen_parse(struct sw_str s, int64_t *fen)
     }
     *fen = d.negative ? -value : value;
     return true;
+}
+
+bool sw_fen_parse(struct sw_str s, int64_t *fen)
+{
+    return read_fen(s, false, fen);
+}
+
+bool sw_fen_round(struct sw_str s, int64_t *fen)
+{
+    return read_fen(s, true, fen);
 }
 
 /* Writes the digits of `value` without a NUL, and returns their end. */

@@ -10,6 +10,8 @@
  * floating point. Returns false if the text is not a number, has a fraction of a fen or is outside
  * ±9e16 fen. */
 bool sw_fen_parse(struct sw_str s, int64_t *fen);
+/* Parses like sw_fen_parse(), but rounds a fraction of a fen, with halves away from zero. */
+bool sw_fen_round(struct sw_str s, int64_t *fen);
 #define SW_INT_SIZE 21
 /* Writes a decimal number and a NUL, and returns the number's length. */
 size_t sw_int_format(int64_t i, char out[SW_INT_SIZE]);

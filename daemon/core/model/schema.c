@@ -272,24 +272,25 @@ static const struct sw_field person_others[] = {
     {.name = {"birth", 5}, .type = SW_FDATE, .optional = true},
     {.name = {"relation", 8}, .type = SW_FSTRING, .optional = true},
     /* the identity number, which is stored only as a pseudonym */
-    {.name = {"idno", 4}, .type = SW_FSTRING, .optional = true},
-    {.name = {"ended", 5}, .type = SW_FBOOL, .optional = true},
+    {.name = {"idno", 4}, .type = SW_FSTRING, .optional = true, .is_strict = true},
+    {.name = {"ended", 5}, .type = SW_FBOOL, .optional = true, .is_strict = true},
 };
 
 /* The built-in fields of registry.household: `into` for a merge, `from` for a split, and `ended` to
  * end or restore a household, with `by` and `reason` for the decision and `moved_to` for its
  * destination. For `national_id`, see local.c. */
 static const struct sw_field household_others[] = {
-    {.name = {"into", 4}, .type = SW_FSTRING, .optional = true},
-    {.name = {"from", 4}, .type = SW_FSTRING, .optional = true},
-    {.name = {"ended", 5}, .type = SW_FBOOL, .optional = true},
-    {.name = {"by", 2}, .type = SW_FSTRING, .optional = true},
-    {.name = {"reason", 6}, .type = SW_FSTRING, .optional = true},
-    {.name = {"moved_to", 8}, .type = SW_FSTRING, .optional = true},
+    {.name = {"into", 4}, .type = SW_FSTRING, .optional = true, .is_strict = true},
+    {.name = {"from", 4}, .type = SW_FSTRING, .optional = true, .is_strict = true},
+    {.name = {"ended", 5}, .type = SW_FBOOL, .optional = true, .is_strict = true},
+    {.name = {"by", 2}, .type = SW_FSTRING, .optional = true, .is_strict = true},
+    {.name = {"reason", 6}, .type = SW_FSTRING, .optional = true, .is_strict = true},
+    {.name = {"moved_to", 8}, .type = SW_FSTRING, .optional = true, .is_strict = true},
     {.name = {"national_id", 11},
      .label = {"全国户编号", 15},
      .type = SW_FSTRING,
-     .optional = true},
+     .optional = true,
+     .is_strict = true},
 };
 
 static void list_household_fields(struct loader *l, const struct sw_yaml *declared)

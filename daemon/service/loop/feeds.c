@@ -31,6 +31,11 @@ void sw_service_count_wait(struct sw_service *p, struct sw_str feed)
     sw_service_feed(p, feed)->waits++;
 }
 
+void sw_service_count_ignored(struct sw_service *p, struct sw_str feed, uint64_t n)
+{
+    sw_service_feed(p, feed)->ignored += n;
+}
+
 bool sw_service_report_link(struct sw_service *p, struct sw_str feed, bool is_down)
 {
     const sw_time now = sw_service_now(p);

@@ -325,11 +325,14 @@ struct sw_feed_counts {
     /* how many of the sequence numbers that the feed gives its events were skipped, that is, still
      * missing when a higher one arrived */
     uint64_t skipped;
+    uint64_t ignored;  /* unknown or unreadable fields of records that counted without them */
     uint32_t in_batch; /* number of this feed's inputs in the batch that is being collected */
 };
 /* Adds one to the feed's counter of inputs that had to wait. An endpoint calls this when it has no
  * capacity for the feed's events. */
 void sw_service_count_wait(struct sw_service *p, struct sw_str feed);
+/* Adds `n` to the feed's counter of fields and cells that were ignored (model/details.h). */
+void sw_service_count_ignored(struct sw_service *p, struct sw_str feed, uint64_t n);
 /* Logs that a subscription to the feed is down, or that all are up again. The county is notified of
  * the former. Returns false if the service cannot take the input now. */
 bool sw_service_report_link(struct sw_service *p, struct sw_str feed, bool is_down);

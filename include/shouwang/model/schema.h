@@ -39,7 +39,7 @@ struct sw_field {
     struct sw_str name, label;
     enum sw_field_type type;
     bool optional;
-    bool is_strict; /* a word that cannot be read refuses a table's row, even if it is optional */
+    bool is_strict; /* an unreadable value refuses the record, even if the field is optional */
     /* The kind of personal data in a string field (enum sw_personal), or 0. Events and rules then
      * hold a pseudonym in place of the value. */
     uint8_t personal;
