@@ -514,8 +514,8 @@ static void put_string(struct sw_buf *out, struct sw_str s)
         from = i + 1;
         if (c == '"' || c == '\\')
             sw_buf_printf(out, "\\%c", c);
-        else if (c == '\n')
-            sw_buf_cstr(out, "\\n");
+        else if (c == '\n' || c == '\t')
+            sw_buf_cstr(out, c == '\n' ? "\\n" : "\\t");
         else
             sw_buf_printf(out, "\\u%04x", c);
     }

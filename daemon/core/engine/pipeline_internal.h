@@ -49,6 +49,7 @@ struct sw_pipeline {
     uint32_t evaluated;
     /* The text to log for the last input if guard.c has marked it, in the arena of its effects. */
     struct sw_str marked;
+    const struct sw_envelope *parsed; /* the current event if the caller has parsed it, or NULL */
 };
 
 /* ---- apply/dispatch.c ------------------------------------------------------------------------ */

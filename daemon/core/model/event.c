@@ -1,9 +1,10 @@
 /* event.c - converts a CloudEvents 1.0 JSON text to a typed event. The envelope is validated first,
- * without any lookup, and then the data against the schema and the registry. Only the first error
- * is reported. */
+ * without any lookup, and then the data against the schema and the registry. Of the data, only the
+ * first error is reported. */
 #include "base/i18n.h"
 #include "base/number.h"
 #include "base/utf8.h"
+#include "core/model/event_tree.h"
 #include "event_internal.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/event.h>
@@ -37,8 +38,23 @@ const char *sw_entity_name(enum sw_entity e)
     return entity_names[e];
 }
 
+/* Appends a fault to those in err->text, and returns false. */
+SW_PRINTF(2, 3) static bool add_fault(struct sw_err *err, const char *format, ...)
+{
+    const struct sw_err earlier = *err;
+    struct sw_err fault;
+    va_list arguments;
+
+    va_start(arguments, format);
+    sw_vfail(&fault, SW_EINVALID, format, arguments);
+    va_end(arguments);
+    sw_fail(err, SW_EINVALID, "%s%s%s", earlier.text, earlier.text[0] == '\0' ? "" : "; ",
+            fault.text);
+    return false;
+}
+
 /* Reads an attribute that must be a string of 1 to `max` bytes. An absent optional attribute gives
- * an empty string. Returns false and sets *err if the attribute is invalid. */
+ * an empty string. Returns false and adds to *err if the attribute is invalid. */
 static bool read_attribute(const struct sw_json *event, const char *name, size_t max, bool required,
                            struct sw_str *out, struct sw_err *err)
 {
@@ -47,15 +63,10 @@ static bool read_attribute(const struct sw_json *event, const char *name, size_t
     *out = (struct sw_str){NULL, 0};
     if (v == NULL && !required)
         return true;
-    if (v == NULL) {
-        sw_fail(err, SW_EINVALID, _("the attribute %s is missing"), name);
-        return false;
-    }
-    if (v->kind != SW_JSTRING || v->text.n == 0 || v->text.n > max) {
-        sw_fail(err, SW_EINVALID, _("the attribute %s must be a string of 1 to %zu bytes"), name,
-                max);
-        return false;
-    }
+    if (v == NULL)
+        return add_fault(err, _("the attribute %s is missing"), name);
+    if (v->kind != SW_JSTRING || v->text.n == 0 || v->text.n > max)
+        return add_fault(err, _("the attribute %s must be a string of 1 to %zu bytes"), name, max);
     *out = v->text;
     return true;
 }
@@ -68,28 +79,22 @@ static bool read_instant(const struct sw_json *event, const char *name, sw_time 
     if (!read_attribute(event, name, 64, false, &text, err))
         return false;
     *has = text.n > 0;
-    if (*has && !sw_rfc3339_parse(text, out)) {
-        sw_fail(err, SW_EINVALID,
-                _("%s must be an RFC 3339 instant such as 2026-11-21T09:40:00+08:00, not \"%.*s\""),
-                name, SW_STR_ARG(text));
-        return false;
-    }
+    if (*has && !sw_rfc3339_parse(text, out))
+        return add_fault(
+            err,
+            _("%s must be an RFC 3339 instant such as 2026-11-21T09:40:00+08:00, not \"%.*s\""),
+            name, SW_STR_ARG(text));
     return true;
 }
 
-static bool read_who(const struct sw_json *event, struct sw_person_details *out, struct sw_err *err)
+static bool read_birth(const struct sw_json *event, struct sw_person_details *out,
+                       struct sw_err *err)
 {
-    struct sw_str birth;
+    const struct sw_json *birth = sw_json_get(event, "personbirth");
 
-    if (!read_attribute(event, SW_NAME_KEY, SW_ID_MAX, false, &out->name, err) ||
-        !read_attribute(event, "personarea", SW_ID_MAX, false, &out->area, err) ||
-        !read_attribute(event, "personbirth", 64, false, &birth, err))
-        return false;
-    out->has_birth = birth.n > 0;
-    if (out->has_birth && !sw_date_parse(birth, &out->birth)) {
-        sw_fail(err, SW_EINVALID, _("personbirth must be a date such as 1962-03-01"));
-        return false;
-    }
+    out->has_birth = birth != NULL && sw_date_parse(birth->text, &out->birth);
+    if (birth != NULL && !out->has_birth)
+        return add_fault(err, _("personbirth must be a date such as 1962-03-01"));
     return true;
 }
 
@@ -100,15 +105,11 @@ static bool read_data(const struct sw_json *event, struct sw_envelope *out, stru
     out->data = sw_json_get(event, "data");
     if (!read_attribute(event, "datacontenttype", 128, false, &content, err))
         return false;
-    if (content.n > 0 && !sw_str_starts(content, SW_STR("application/json"))) {
-        sw_fail(err, SW_EINVALID, _("datacontenttype must be application/json"));
-        return false;
-    }
+    if (content.n > 0 && !sw_str_starts(content, SW_STR("application/json")))
+        return add_fault(err, _("datacontenttype must be application/json"));
     if (sw_json_get(event, "data_base64") != NULL ||
-        (out->data != NULL && out->data->kind != SW_JOBJECT)) {
-        sw_fail(err, SW_EINVALID, _("data must be a JSON object"));
-        return false;
-    }
+        (out->data != NULL && out->data->kind != SW_JOBJECT))
+        return add_fault(err, _("data must be a JSON object"));
     return true;
 }
 
@@ -116,30 +117,54 @@ static bool read_data(const struct sw_json *event, struct sw_envelope *out, stru
 static bool check_sizes(const struct sw_json *event, const struct sw_json *data, struct sw_err *err)
 {
     for (const struct sw_json *m = event->first; m != NULL; m = m->next) {
-        if (event->count > SW_ATTRIBUTES_MAX || m->key.n > SW_ATTRIBUTE_NAME_MAX) {
-            sw_fail(err, SW_EINVALID,
-                    _("an event may have %d attributes, with names of at most %d bytes"),
-                    SW_ATTRIBUTES_MAX, SW_ATTRIBUTE_NAME_MAX);
-            return false;
-        }
+        if (event->count > SW_ATTRIBUTES_MAX || m->key.n > SW_ATTRIBUTE_NAME_MAX)
+            return add_fault(err,
+                             _("an event may have %d attributes, with names of at most %d bytes"),
+                             SW_ATTRIBUTES_MAX, SW_ATTRIBUTE_NAME_MAX);
         if (m != data &&
-            (m->kind == SW_JOBJECT || m->kind == SW_JARRAY || m->text.n > SW_ATTRIBUTE_BYTES_MAX)) {
-            sw_fail(err, SW_EINVALID,
-                    _("the attribute %.*s must be a single value of at most %d bytes"),
-                    SW_STR_ARG(m->key), SW_ATTRIBUTE_BYTES_MAX);
-            return false;
-        }
+            (m->kind == SW_JOBJECT || m->kind == SW_JARRAY || m->text.n > SW_ATTRIBUTE_BYTES_MAX))
+            return add_fault(err,
+                             _("the attribute %.*s must be a single value of at most %d bytes"),
+                             SW_STR_ARG(m->key), SW_ATTRIBUTE_BYTES_MAX);
     }
     return true;
 }
 
-enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
-                                 struct sw_envelope *out, struct sw_err *err)
+enum sw_refusal sw_envelope_of(const struct sw_json *event, struct sw_envelope *out,
+                               struct sw_err *err)
+{
+    struct sw_str version;
+    struct sw_err faults;
+
+    *out = (struct sw_envelope){.whole = event};
+    faults.text[0] = '\0';
+    if (read_attribute(event, "specversion", 8, true, &version, &faults) &&
+        !sw_str_is(version, "1.0"))
+        add_fault(&faults, _("specversion must be 1.0"));
+    read_attribute(event, "id", SW_ID_MAX, true, &out->id, &faults);
+    read_attribute(event, "source", SW_ID_MAX, true, &out->source, &faults);
+    read_attribute(event, "type", TYPE_MAX, true, &out->type, &faults);
+    read_attribute(event, "subject", SW_ID_MAX, true, &out->subject, &faults);
+    read_attribute(event, "reverses", SW_ID_MAX, false, &out->reverses, &faults);
+    read_instant(event, "time", &out->time, &out->has_time, &faults);
+    read_instant(event, "recordedtime", &out->known, &out->has_known, &faults);
+    read_attribute(event, SW_NAME_KEY, SW_ID_MAX, false, &out->who.name, &faults);
+    read_attribute(event, "personarea", SW_ID_MAX, false, &out->who.area, &faults);
+    read_birth(event, &out->who, &faults);
+    read_data(event, out, &faults);
+    check_sizes(event, out->data, &faults);
+    if (faults.text[0] == '\0')
+        return SW_ACCEPTED;
+    sw_fail(err, SW_EINVALID, "%s", faults.text);
+    return SW_REFUSED_ENVELOPE;
+}
+
+enum sw_refusal sw_event_parse(struct sw_arena *arena, struct sw_str text, struct sw_json **out,
+                               struct sw_err *err)
 {
     struct sw_json *event;
-    struct sw_str version;
 
-    *out = (struct sw_envelope){0};
+    *out = NULL;
     if (text.n > SW_EVENT_BYTES_MAX) {
         sw_fail(err, SW_EINVALID, _("%zu bytes are more than the %d an event may have"), text.n,
                 SW_EVENT_BYTES_MAX);
@@ -152,23 +177,18 @@ enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
         return SW_REFUSED_ENVELOPE;
     }
     sw_json_drop_nulls(event); /* null means unset (CloudEvents JSON format, section 2.2) */
-    out->whole = event;
-    if (!read_attribute(event, "specversion", 8, true, &version, err) ||
-        !read_attribute(event, "id", SW_ID_MAX, true, &out->id, err) ||
-        !read_attribute(event, "source", SW_ID_MAX, true, &out->source, err) ||
-        !read_attribute(event, "type", TYPE_MAX, true, &out->type, err) ||
-        !read_attribute(event, "subject", SW_ID_MAX, true, &out->subject, err) ||
-        !read_attribute(event, "reverses", SW_ID_MAX, false, &out->reverses, err) ||
-        !read_instant(event, "time", &out->time, &out->has_time, err) ||
-        !read_instant(event, "recordedtime", &out->known, &out->has_known, err) ||
-        !read_who(event, &out->who, err) || !read_data(event, out, err) ||
-        !check_sizes(event, out->data, err))
-        return SW_REFUSED_ENVELOPE;
-    if (!sw_str_is(version, "1.0")) {
-        sw_fail(err, SW_EINVALID, _("specversion must be 1.0"));
-        return SW_REFUSED_ENVELOPE;
-    }
+    *out = event;
     return SW_ACCEPTED;
+}
+
+enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
+                                 struct sw_envelope *out, struct sw_err *err)
+{
+    struct sw_json *event;
+    const enum sw_refusal why = sw_event_parse(arena, text, &event, err);
+
+    *out = (struct sw_envelope){0};
+    return why == SW_ACCEPTED ? sw_envelope_of(event, out, err) : why;
 }
 
 /* ---- fields ------------------------------------------------------------------------------- */

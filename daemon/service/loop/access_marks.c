@@ -327,7 +327,7 @@ static void apply(struct walk *w, const char *type, struct sw_str subject,
     offer.body = sw_buf_move(&body, &w->arena);
     sw_service_pseudonymise_offer(p, &offer, &w->arena);
     sw_service_keep_identities(p, &offer);
-    if (sw_service_apply(p, SW_IN_EVENT, p->now, offer.body, &refused) == SW_VERDICT_REJECTED)
+    if (sw_service_apply(p, &offer, p->now, &refused) == SW_VERDICT_REJECTED)
         sw_log(SW_LOG_ERROR, "store", "access that was taken away is back",
                "type=%s subject=%.*s error=\"%s\"", type, SW_STR_ARG(subject), refused.err.text);
     else

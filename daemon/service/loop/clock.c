@@ -246,8 +246,6 @@ bool sw_service_end_backfill(struct sw_service *p, const struct sw_source *sourc
  * later, if the log is still empty and the system date is implausible. */
 static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *now)
 {
-    struct sw_envelope env;
-    struct sw_err err;
     sw_time off;
 
     *now = sw_service_clock(p, &off);
@@ -256,9 +254,7 @@ static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *n
                          _("this machine's clock is wrong; the county can begin when it is set"));
         return false;
     }
-    if ((off > 0 || p->boot.leap > 0) && o->kind == SW_IN_EVENT &&
-        sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
-        confirms_clock(p, o, &env)) {
+    if ((off > 0 || p->boot.leap > 0) && o->is_valid && confirms_clock(p, o, &o->event)) {
         sw_service_confirm_clock(p);
         *now = sw_service_now(p);
     }
@@ -267,35 +263,12 @@ static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *n
 
 bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why)
 {
-    struct sw_envelope env;
-    struct sw_err err;
-
-    return why == SW_REFUSED_NOT_YET &&
-           sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
-           may_be_now(p, &env);
-}
-
-/* Checks, without parsing it, whether an event was certainly recorded at `latest` or before. That
- * holds for all rows of a table after the first. */
-static bool is_recorded_by(struct sw_str event, sw_time latest)
-{
-    const struct sw_str key = SW_STR(",\"recordedtime\":\"");
-    const char *found = event.n == 0 ? NULL : memmem(event.p, event.n, key.p, key.n);
-    struct sw_str rest, text;
-    sw_time recorded;
-
-    if (found == NULL || memrchr(event.p, '{', (size_t)(found - event.p)) != event.p)
-        return false; /* it may be a member of the data */
-    rest = sw_str_sub(event, (size_t)(found - event.p) + key.n, event.n);
-    return sw_str_split(&rest, '"', &text) && sw_rfc3339_parse(text, &recorded) &&
-           recorded <= latest;
+    return why == SW_REFUSED_NOT_YET && o->is_valid && may_be_now(p, &o->event);
 }
 
 bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time *now)
 {
     struct sw_refused refused;
-    struct sw_arena *arena = &p->open->arena;
-    struct sw_envelope env;
     sw_time clock;
 
     if (!o->backfill && sw_engine_in_backfill(p->engine)) {
@@ -312,14 +285,13 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
         return false;
     }
     clock = p->conf.hooks.now(p->conf.hooks.ctx);
-    if (is_recorded_by(o->body, p->now < clock ? p->now : clock) ||
-        sw_envelope_read(arena, o->body, &env, &refused.err) != SW_ACCEPTED) {
+    if (!o->is_valid) {
         /* A backfill event is applied at its own time, unless that has passed. The service's time
          * also does for one that cannot be parsed, since the engine will reject it. */
         *now = p->now;
         return true;
     }
-    *now = env.has_known ? env.known : env.has_time ? env.time : p->now;
+    *now = o->event.has_known ? o->event.known : o->event.has_time ? o->event.time : p->now;
     if (*now > clock) {
         /* Reject a backfill event that is dated in the future, because it would move the county's
          * time forward permanently. */

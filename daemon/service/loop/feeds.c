@@ -76,19 +76,17 @@ static void defer_undeclared(struct sw_service *p, const struct sw_offer *o)
     sw_service_later(p, o, err.text);
 }
 
-bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
-                       struct sw_arena *arena)
+bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
 {
     const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(p->engine));
     const struct sw_feed *feed = sw_schema_feed(schema, o->feed);
+    struct sw_envelope *env = &o->event;
     enum sw_refusal why;
     struct sw_err err;
 
-    if (o->kind != SW_IN_EVENT || (o->feed.n == 0 && !sw_str_has(o->body, "\"sequence\"")))
+    if (o->kind != SW_IN_EVENT || o->feed.n == 0)
         return true;
-    why = sw_envelope_read(arena, o->body, env, &err);
-    if (o->feed.n == 0)
-        return true;
+    why = o->is_valid ? SW_ACCEPTED : sw_envelope_read(arena, o->body, env, &err);
     if (feed == NULL || (feed->source.n == 0 &&
                          (why != SW_ACCEPTED || !sw_feed_has_table_source(feed, env->source)))) {
         defer_undeclared(p, o);
@@ -97,7 +95,7 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
     if (why == SW_ACCEPTED)
         why = sw_feed_authorise(schema, sw_engine_registry(p->engine), feed, env, &err);
     if (why == SW_ACCEPTED) {
-        o->body = sw_feed_set_actor(arena, feed, env, o->body);
+        sw_offer_set_body(o, sw_feed_set_actor(arena, feed, env, o->body), arena);
         if (o->author.n == 0 && feed->types != NULL && sw_is_built_in_type(env->type))
             o->author = sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(o->feed));
         return true;

@@ -1,6 +1,7 @@
 /* identities.c - stores the values that pseudonyms stand for, fills them into messages, and keeps
  * plain hashes of them out of the log. */
 #include "base/crypt.h"
+#include "core/model/event_tree.h"
 #include "service_internal.h"
 
 /* ---- values ------------------------------------------------------------------------------- */
@@ -124,98 +125,29 @@ static bool put_keyed(const struct sw_registry *r, enum sw_input_kind kind, stru
     return out->n > 0;
 }
 
-/* Checks quickly whether the text of an event may contain an id that has to be keyed. */
-static bool may_have_hash(struct sw_str text)
+bool sw_key_ids(const struct sw_registry *r, enum sw_input_kind kind, struct sw_json *input,
+                struct sw_arena *arena)
 {
-    return sw_str_has(text, "\"import") || sw_str_has(text, "\"row-") ||
-           sw_str_has(text, "\"batch-");
-}
+    const struct sw_str source = sw_json_text(input, kind == SW_IN_EVENT ? "source" : "gateway");
+    bool has_changed = false;
 
-/* Removes from *event its attributes up to the source, if it begins as the event of a table's row
- * does. It then stores the id and the source, and otherwise changes nothing. */
-static void take_row_id(struct sw_str *event, struct sw_str *id, struct sw_str *source)
-{
-    struct sw_str rest = *event;
-    struct sw_str row, from;
+    for (struct sw_json *m = input->first; m != NULL && source.n <= ID_MAX; m = m->next) {
+        struct sw_buf keyed = {0};
 
-    if (!sw_str_drop_front(&rest, "{\"specversion\":\"1.0\",\"id\":\"") ||
-        !sw_str_split(&rest, '"', &row) || !sw_str_drop_front(&rest, ",\"source\":\"") ||
-        !sw_str_split(&rest, '"', &from) || rest.n == 0 || !is_hashed_id(SW_IN_EVENT, row) ||
-        event->n - rest.n > ID_MAX || memchr(event->p, '\\', event->n - rest.n) != NULL)
-        return;
-    *event = rest;
-    *id = row;
-    *source = from;
-}
-
-/* Keys the import id that sw_import_mark() has appended to *event, and the id of its row, without
- * parsing the event. Returns false and changes nothing unless those are the event's only hashes. */
-static bool key_imported_row(const struct sw_registry *r, struct sw_str *event,
-                             struct sw_arena *arena)
-{
-    enum { LETTERS = SW_MATCH_SIZE - 1 };
-    struct sw_str rest = *event;
-    struct sw_str row = SW_STR("");
-    struct sw_str source = SW_STR("");
-    struct sw_buf out = {0};
-    char id[SW_MATCH_SIZE] = "";
-    uint64_t number;
-    char *keyed;
-
-    if (!sw_str_drop_end(&rest, "\"}") || rest.n < LETTERS)
-        return false;
-    rest.n -= LETTERS;
-    memcpy(id, rest.p + rest.n, LETTERS);
-    if (!sw_str_drop_end(&rest, ",\"" SW_IMPORT_ID "\":\"") ||
-        !sw_match_id_parse(sw_str(id), &number))
-        return false;
-    take_row_id(&rest, &row, &source);
-    if (may_have_hash(rest))
-        return false;
-    sw_import_id_key(r, id);
-    if (row.n > 0) {
-        sw_buf_reserve(&out, event->n);
-        sw_buf_put(&out, event->p, (size_t)(row.p - event->p));
-        sw_event_keyed_id(r, source, sw_event_key(r, source, row), &out);
-        sw_buf_str(&out, sw_str_sub(*event, (size_t)(row.p - event->p) + row.n, event->n));
-        *event = sw_buf_view(&out);
+        if (m->kind != SW_JSTRING || m->text.n > ID_MAX || !put_keyed(r, kind, source, m, &keyed))
+            continue;
+        m->text = sw_buf_move(&keyed, arena);
+        has_changed = true;
     }
-    keyed = memcpy(sw_arena_alloc(arena, event->n + 1), event->p, event->n);
-    keyed[event->n] = '\0';
-    memcpy(keyed + event->n - strlen("\"}") - LETTERS, id, LETTERS);
-    event->p = keyed;
-    sw_buf_free(&out);
-    return true;
+    return has_changed;
 }
 
 struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind kind,
                                 struct sw_str body, struct sw_arena *arena)
 {
-    struct sw_buf keyed = {0};
-    struct sw_buf out = {0};
-    struct sw_str source;
-    struct sw_json *root;
-    size_t copied = 0;
+    struct sw_json *input;
 
-    if ((kind == SW_IN_EVENT && (key_imported_row(r, &body, arena) || !may_have_hash(body))) ||
-        sw_json_parse(arena, body, &root, NULL) != SW_OK || root->kind != SW_JOBJECT)
+    if (sw_json_parse(arena, body, &input, NULL) != SW_OK || !sw_key_ids(r, kind, input, arena))
         return body;
-    source = sw_json_text(root, kind == SW_IN_EVENT ? "source" : "gateway");
-    for (const struct sw_json *m = root->first; m != NULL && source.n <= ID_MAX; m = m->next) {
-        /* A string without escapes, as every hash is, points into the body. */
-        size_t at = (uintptr_t)m->text.p - (uintptr_t)body.p;
-
-        sw_buf_clear(&keyed);
-        if (m->kind != SW_JSTRING || at >= body.n || m->text.n > ID_MAX ||
-            !put_keyed(r, kind, source, m, &keyed))
-            continue;
-        sw_buf_put(&out, body.p + copied, at - copied);
-        sw_buf_str(&out, sw_buf_view(&keyed));
-        copied = at + m->text.n;
-    }
-    sw_buf_free(&keyed);
-    if (copied == 0)
-        return body;
-    sw_buf_put(&out, body.p + copied, body.n - copied);
-    return sw_buf_move(&out, arena);
+    return sw_event_text(input, arena);
 }

@@ -144,7 +144,7 @@ static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *
     enum sw_verdict verdict;
 
     sw_service_keep_identities(p, o);
-    verdict = sw_service_apply(p, o->kind, now, o->body, refused);
+    verdict = sw_service_apply(p, o, now, refused);
     if (verdict == SW_VERDICT_REJECTED || verdict == SW_VERDICT_ERASES)
         sw_service_drop_identities(p, identities);
     return verdict;
@@ -154,9 +154,9 @@ static bool is_table_row(const struct sw_offer *o)
 {
     /* A voided row counts as skipped, so its reversal is offered without a line. The router sends
      * rows as a feed's events. */
-    return o->kind == SW_IN_EVENT && (o->is_row || sw_str_has(o->body, "\"" SW_ROW_VOID "\"") ||
+    return o->kind == SW_IN_EVENT && (o->is_row || sw_json_get(o->tree, SW_ROW_VOID) != NULL ||
                                       (o->feed.n > 0 && o->rejected == 0 &&
-                                       sw_str_has(o->body, "\"source\":\"" SW_TABLE_SOURCE)));
+                                       sw_str_starts(o->event.source, SW_STR(SW_TABLE_SOURCE))));
 }
 
 /* Applies the events that bring the county up to date with a table's row, all in one commit. Sets
@@ -179,7 +179,7 @@ static enum sw_verdict apply_row(struct sw_service *p, const struct sw_offer *o,
         struct sw_offer step = *o;
         enum sw_verdict result;
 
-        step.body = plan.event[i];
+        sw_offer_set_body(&step, plan.event[i], arena);
         if (step.body.p != o->body.p)
             sw_offer_prune_identities(&step, arena);
         result = apply_offer(p, &step, now, &outcome);
@@ -197,8 +197,8 @@ static void list_if_missed(struct sw_service *p, const struct sw_offer *o, struc
 {
     struct sw_refused refused;
 
-    if (o->kind != SW_IN_EVENT || !sw_str_has(o->body, "\"reverses\"") || is_table_row(o) ||
-        o->backfill || sw_last_input_is_held(p->engine))
+    if (o->event.reverses.n == 0 || is_table_row(o) || o->backfill ||
+        sw_last_input_is_held(p->engine))
         return;
     if (p->search.second != p->now / SW_SECOND) {
         p->search.second = p->now / SW_SECOND;
@@ -295,12 +295,14 @@ static bool is_text(const struct sw_offer *original, const struct sw_offer *pseu
 static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
-    const bool has_members = o->is_row && sw_str_has(o->body, SW_MEMBER_IDNOS);
+    const bool has_members = o->is_row && sw_json_get(o->tree, SW_MEMBER_IDNOS) != NULL;
+    struct sw_str body = o->body;
 
     if (o->is_row)
-        refused.why = sw_registry_resolve(sw_engine_registry(p->engine), arena,
-                                          sw_ruleset_schema(sw_engine_rules(p->engine)), &o->body,
-                                          &refused.err);
+        refused.why =
+            sw_registry_resolve(sw_engine_registry(p->engine), arena,
+                                sw_ruleset_schema(sw_engine_rules(p->engine)), &body, &refused.err);
+    sw_offer_set_body(o, body, arena);
     if (refused.why != SW_ACCEPTED)
         sw_service_reject(p, o, &refused);
     else if (has_members) /* their own rows may yet be refused, as after an erasure */
@@ -313,7 +315,6 @@ static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_ar
 static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsigned int crashes,
                           struct sw_arena *arena)
 {
-    struct sw_envelope env = {.whole = NULL};
     struct sw_offer pseudonymised = *o;
     /* Senders number their events, and the service tracks which numbers are missing. This event's
      * number must stay missing if the service asks for it to be sent again later, or rejects it
@@ -324,7 +325,7 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsign
 
     if (crashes >= UNREADABLE_CRASHES)
         return reject_if_fatal(p, o, crashes);
-    sw_service_pseudonymise_offer(p, &pseudonymised, arena);
+    sw_service_prepare(p, &pseudonymised, arena);
     if (!is_text(o, &pseudonymised)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_JSON};
 
@@ -332,34 +333,30 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsign
         sw_service_reject(p, &pseudonymised, &refused);
         return true;
     }
-    if (o->kind == SW_IN_EVENT || !o->is_retry)
+    if (o->kind != SW_IN_EVENT && !o->is_retry)
         pseudonymised.body =
             sw_with_keyed_ids(sw_engine_registry(p->engine), o->kind, pseudonymised.body, arena);
     if (o->kind == SW_IN_REPLY && !o->is_retry)
         pseudonymised.body = sw_service_replace_names(p, pseudonymised.body, arena);
-    if (resolve_names(p, &pseudonymised, arena) &&
-        sw_service_admits(p, &pseudonymised, &env, arena) &&
+    if (resolve_names(p, &pseudonymised, arena) && sw_service_admits(p, &pseudonymised, arena) &&
         !reject_if_fatal(p, &pseudonymised, crashes) && !answer_if_ineffective(p, &pseudonymised)) {
-        if (o->kind == SW_IN_EVENT)
-            pseudonymised.body = sw_event_stamp(pseudonymised.body, pseudonymised.author, arena);
+        sw_offer_stamp(&pseudonymised, arena);
         if (!take(p, &pseudonymised, arena))
             return false;
     }
-    if (env.whole != NULL && *unresolved == before)
-        sw_service_gaps_note(p, o, env.whole);
+    if (pseudonymised.tree != NULL && *unresolved == before)
+        sw_service_gaps_note(p, o, pseudonymised.tree);
     return true;
 }
 
 struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, struct sw_str author,
                                     struct sw_arena *arena)
 {
-    struct sw_offer o = {.kind = SW_IN_EVENT, .body = event};
+    struct sw_offer o = {.kind = SW_IN_EVENT, .body = event, .author = author};
 
-    sw_service_pseudonymise_offer(p, &o, arena);
-    o.body = sw_event_stamp(o.body, author, arena);
-    return (struct sw_input){
-        p->applied_pos + 1, sw_engine_now(p->engine), o.kind,
-        sw_with_keyed_ids(sw_engine_registry(p->engine), o.kind, o.body, arena)};
+    sw_service_prepare(p, &o, arena);
+    sw_offer_stamp(&o, arena);
+    return (struct sw_input){p->applied_pos + 1, sw_engine_now(p->engine), o.kind, o.body};
 }
 
 static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
@@ -417,11 +414,13 @@ bool sw_service_refuse(struct sw_service *p, const struct sw_offer *o, enum sw_r
                        const char *text)
 {
     struct sw_refused refused = {.why = why};
+    struct sw_offer kept = *o;
 
     if (!has_capacity(p, o))
         return false;
+    sw_offer_set_body(&kept, o->body, &p->open->arena);
     sw_fail(&refused.err, SW_EINVALID, "%s", text);
-    sw_service_reject(p, o, &refused);
+    sw_service_reject(p, &kept, &refused);
     end_offer(p, o);
     return true;
 }
@@ -466,7 +465,7 @@ static void apply_status(struct sw_service *p, struct sw_str message, struct sw_
     o.body = sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, arena);
     o.body = sw_with_keyed_ids(sw_engine_registry(p->engine), o.kind, o.body, arena);
     if (!reject_if_fatal(p, &o, sw_attempt_begin(&attempt)))
-        sw_service_apply(p, o.kind, sw_service_now(p), o.body, &refused);
+        sw_service_apply(p, &o, sw_service_now(p), &refused);
     sw_attempt_end(&attempt);
 }
 

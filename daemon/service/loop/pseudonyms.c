@@ -14,6 +14,7 @@ struct scan {
     struct sw_service *service;
     enum sw_text_kind what;
     struct sw_str text;
+    struct sw_str type; /* of an event that has been parsed; otherwise empty */
     struct sw_arena *arena;
     const struct sw_field *field[SW_FIELDS_MAX]; /* the personal fields that the text may have */
     size_t n_fields;
@@ -116,9 +117,14 @@ static bool has_quoted(struct sw_str text, struct sw_str word)
     return false;
 }
 
+static bool may_have_type(const struct scan *s, struct sw_str type)
+{
+    return s->type.n > 0 ? sw_str_eq(s->type, type) : has_quoted(s->text, type);
+}
+
 static void add_fields(struct scan *s, struct sw_str type, const struct sw_field *f, size_t n)
 {
-    if (!has_quoted(s->text, type))
+    if (!may_have_type(s, type))
         return;
     for (size_t i = 0; i < n && s->n_fields < SW_COUNTOF(s->field); i++) {
         if (f[i].personal != SW_PERSONAL_NONE)
@@ -170,7 +176,7 @@ static void find_fields(struct scan *s)
     }
     add_fields(s, SW_STR(SW_APPLICATION_ADD), form, SW_COUNTOF(form));
     add_fields(s, SW_STR(SW_APPLICATION_CONFIRM), &form[1], 1);
-    if (sw_str_has(s->text, "\"registry.")) {
+    if (s->type.n > 0 || sw_str_has(s->text, "\"registry.")) {
         add_fields(s, SW_STR("registry.cadre"), staff, SW_COUNTOF(staff));
         add_fields(s, SW_STR("registry.household"), schema->household_fields,
                    schema->n_household_fields);
@@ -266,7 +272,7 @@ static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
     if (s->what != SW_TEXT_EVENT)
         return false;
     if (found->kind == SW_PERSONAL_STAFF || (sw_str_ends(found->before, SW_STR("\"idno\":\"")) &&
-                                             has_quoted(s->text, SW_STR("registry.match"))))
+                                             may_have_type(s, SW_STR("registry.match"))))
         return true;
     for (size_t i = 0; i < SW_COUNTOF(id_places); i++)
         is_id |= sw_str_ends(found->before, sw_str(id_places[i]));
@@ -275,11 +281,14 @@ static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
                      sw_intern_find(&r->cadre_id, found->token) != SW_NONE);
 }
 
-void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+/* Returns the pseudonymised text of an offer, and adds the new values to o->identities. */
+static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o,
+                                       struct sw_arena *arena)
 {
     struct scan s = {.service = p,
                      .what = o->kind == SW_IN_REPLY ? SW_TEXT_REPLY : SW_TEXT_EVENT,
                      .text = o->body,
+                     .type = o->event.type,
                      .arena = arena,
                      .identities = o->identities};
     struct sw_buf disarmed = {0};
@@ -287,8 +296,14 @@ void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, str
     if (!o->has_pseudonyms && o->rejected == 0 &&
         sw_pseudonyms_disarm(o->body, is_harmless, &s, &disarmed))
         s.text = sw_buf_move(&disarmed, arena);
-    o->body = pseudonymise(&s);
+    s.text = pseudonymise(&s);
     o->identities = s.identities;
+    return s.text;
+}
+
+void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+{
+    sw_offer_set_body(o, pseudonymise_body(p, o, arena), arena);
     o->has_pseudonyms = true;
 }
 
@@ -297,8 +312,7 @@ struct sw_str sw_service_pseudonymise_event(struct sw_service *p, struct sw_str 
 {
     struct sw_offer o = {.kind = SW_IN_EVENT, .body = event};
 
-    sw_service_pseudonymise_offer(p, &o, arena);
-    return o.body;
+    return pseudonymise_body(p, &o, arena);
 }
 
 struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,

@@ -34,24 +34,14 @@ static const struct sw_schema *schema_of(const struct sw_service *p)
 }
 
 /* Returns the name of the feed that the submitted input `o` belongs to. For an event whose sender
- * did not authenticate as a feed, this is the feed of its type. The type is found by a plain text
- * search, because this runs for every event, including malformed ones. */
+ * did not authenticate as a feed, this is the feed of its type. */
 static struct sw_str feed_of(const struct sw_service *p, const struct sw_offer *o)
 {
-    const struct sw_str key = SW_STR("\"type\"");
     const struct sw_stream *st;
-    struct sw_str rest;
-    struct sw_str type;
-    const char *at;
 
-    if (o->feed.n > 0 || o->kind != SW_IN_EVENT || o->body.n == 0)
+    if (o->feed.n > 0 || o->event.type.n == 0)
         return o->feed;
-    at = memmem(o->body.p, o->body.n, key.p, key.n);
-    if (at == NULL)
-        return o->feed;
-    rest = sw_str_sub(o->body, (size_t)(at - o->body.p) + key.n, o->body.n);
-    sw_str_split(&rest, '"', &type);
-    st = sw_str_split(&rest, '"', &type) ? sw_schema_stream(schema_of(p), type) : NULL;
+    st = sw_schema_stream(schema_of(p), o->event.type);
     return st == NULL || st->of_engine ? o->feed : st->feed;
 }
 
@@ -75,12 +65,7 @@ static struct sw_str shorten(struct sw_arena *arena, struct sw_str text)
 /* Checks whether an input is about an erased person, even if it was rejected for another reason. */
 static bool is_about_erased(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why)
 {
-    struct sw_envelope env;
-    struct sw_err err;
-
-    return why == SW_REFUSED_ERASED ||
-           (sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
-            sw_is_about_erased(p->engine, &env));
+    return why == SW_REFUSED_ERASED || (o->is_valid && sw_is_about_erased(p->engine, &o->event));
 }
 
 /* Fills in the body of a newly rejected input's row, and stores the values of its pseudonyms. */
@@ -173,12 +158,9 @@ static int64_t import_number(struct sw_str id)
 static void close_retracted(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_arena *arena = &p->open->arena;
-    struct sw_envelope env;
-    struct sw_err err;
+    struct sw_envelope env = o->event;
 
-    if (o->kind != SW_IN_EVENT || !sw_str_has(o->body, "\"" SW_IMPORT_RETRACT "\"") ||
-        sw_envelope_read(arena, o->body, &env, &err) != SW_ACCEPTED ||
-        !sw_str_is(env.type, SW_IMPORT_RETRACT) || !sw_str_drop_front(&env.subject, "import/"))
+    if (!sw_str_is(env.type, SW_IMPORT_RETRACT) || !sw_str_drop_front(&env.subject, "import/"))
         return;
     *SW_ADD(p->open->rejected) = (struct sw_rejected_row){
         .import = import_number(env.subject),
@@ -232,11 +214,9 @@ static bool read_authorised(struct sw_service *p, const struct sw_offer *o, stru
     const struct sw_feed *feed = sw_schema_feed(schema_of(p), o->feed);
     struct sw_err err;
 
-    if (sw_envelope_read(&p->open->arena, o->body, env, &err) != SW_ACCEPTED) {
-        if (env->subject.n == 0) /* it is read after the other required attributes */
-            return false;
-        env->data = sw_json_get(env->whole, "data");
-    }
+    *env = o->event;
+    if (env->id.n == 0 || env->source.n == 0 || env->type.n == 0 || env->subject.n == 0)
+        return false;
     if (feed == NULL)
         return o->feed.n == 0;
     return sw_feed_authorise(schema_of(p), sw_engine_registry(p->engine), feed, env, &err) ==

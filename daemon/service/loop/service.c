@@ -1,6 +1,7 @@
 /* service.c - applies one input to the engine, and reports the state of the service. Inputs from
  * outside arrive through offers.c, and batch.c commits their effects. */
 #include "base/clock.h"
+#include "core/engine/apply/dispatch.h"
 #include "core/engine/held/held_events.h"
 #include "crashes.h"
 #include "service/loop/rehearsal.h"
@@ -37,19 +38,20 @@ void sw_service_add_input(struct sw_service *p, struct sw_input in)
         claim_messages(p);
 }
 
-enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, sw_time now,
-                                 struct sw_str body, struct sw_refused *refused)
+enum sw_verdict sw_service_apply(struct sw_service *p, const struct sw_offer *o, sw_time now,
+                                 struct sw_refused *refused)
 {
     struct batch *b = p->open;
-    struct sw_input in = {.now = now, .kind = kind, .body = body};
+    struct sw_input in = {.now = now, .kind = o->kind, .body = o->body};
     enum sw_verdict verdict;
 
-    if (kind != SW_IN_EVENT && kind != SW_IN_BATCH)
+    if (o->kind != SW_IN_EVENT && o->kind != SW_IN_BATCH)
         /* Evaluate the households that were put off until the end of the batch, because inputs
          * other than events depend on their current state. */
         sw_service_evaluate_deferred(p);
     in.seq = p->applied_pos + 1;
-    verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
+    verdict = sw_engine_apply_parsed(p->engine, &in, o->is_valid ? &o->event : NULL, &b->fx,
+                                     &refused->why, &refused->err);
     p->now = now;
     if (verdict == SW_VERDICT_ACCEPTED)
         sw_service_add_input(p, sw_input_as_logged(p->engine, in));
@@ -59,11 +61,12 @@ enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, 
 void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time now,
                           struct sw_str body)
 {
+    const struct sw_offer own = {.kind = kind, .body = body};
     struct sw_input_attempt attempt = {.engine = p->engine};
     struct sw_refused refused;
 
     sw_attempt_begin(&attempt);
-    SW_ASSERT(sw_service_apply(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
+    SW_ASSERT(sw_service_apply(p, &own, now, &refused) == SW_VERDICT_ACCEPTED);
     sw_attempt_end(&attempt);
 }
 

@@ -287,10 +287,17 @@ void sw_service_reset_shares(struct sw_service *p);
 /* Checks that the feed from which the incoming event `o` came is permitted to send it. If not,
  * rejects the event and returns false; if the rules do not declare that feed, the sender is asked
  * to try again later instead. An event without a feed is admitted. o->body may be replaced by a
- * copy in `arena` (see sw_feed_set_actor()). *env receives the parsed event, and is left unchanged
- * for an event that has neither a feed nor a sequence number. */
-bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
-                       struct sw_arena *arena);
+ * copy in `arena` (see sw_feed_set_actor()). */
+bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena);
+
+/* ---- arrival.c ---------------------------------------------------------------------------- */
+
+/* Pseudonymises an offer. An event is also parsed, and gets one spelling and keyed ids. */
+void sw_service_prepare(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena);
+/* Replaces an offer's text. Parses it if it is an event, unless that has been done. */
+void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *arena);
+/* Makes o->author the author of a parsed event, whatever its sender wrote. */
+void sw_offer_stamp(struct sw_offer *o, struct sw_arena *arena);
 
 /* ---- gaps.c ------------------------------------------------------------------------------- */
 
@@ -350,6 +357,9 @@ void sw_service_drop_identities(struct sw_service *p, uint32_t from);
  * `r` is used. The result is `body` itself or is allocated in `arena`. */
 struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind kind,
                                 struct sw_str body, struct sw_arena *arena);
+/* Does the same in a parsed input. Returns true if it has changed an id. */
+bool sw_key_ids(const struct sw_registry *r, enum sw_input_kind kind, struct sw_json *input,
+                struct sw_arena *arena);
 /* Passes a stored message to delivery, with values in place of its pseudonyms. */
 void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, bool claimed);
 
@@ -554,8 +564,8 @@ void sw_service_note_activation(struct sw_service *p, const struct sw_rebuild *r
 void sw_service_add_input(struct sw_service *p, struct sw_input in);
 /* Applies an input to the engine at time `now` and returns the engine's verdict. An accepted input
  * and its effects join the open batch. For a rejected input, *refused gives the reason. */
-enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, sw_time now,
-                                 struct sw_str body, struct sw_refused *refused);
+enum sw_verdict sw_service_apply(struct sw_service *p, const struct sw_offer *o, sw_time now,
+                                 struct sw_refused *refused);
 /* Asks the engine to put off further evaluations of the rules for the household that it just
  * evaluated, until the current batch of inputs is committed. That costs extra log rows, so it is
  * done only if the household is also among the batch's recent evaluations. It is never done in

@@ -143,6 +143,32 @@ void load_rules(struct play *p, const char *dir)
 
 /* ---- sending inputs ----------------------------------------------------------------------- */
 
+/* Returns JSON with a space after each comma and colon, as Python writes it, with `\/` as PHP does,
+ * and with the escapes that both use beyond ASCII. */
+static struct sw_str respell(struct sw_str json, struct sw_buf *out)
+{
+    bool is_in_string = false;
+
+    for (size_t at = 0; at < json.n;) {
+        const unsigned int c = (unsigned int)sw_utf8_next(json, &at);
+
+        is_in_string ^= c == '"';
+        if (c > 0xffff)
+            sw_buf_printf(out, "\\u%04x\\u%04x", 0xd7c0 + (c >> 10), 0xdc00 + (c & 0x3ff));
+        else if (c > 0x7f)
+            sw_buf_printf(out, "\\u%04x", c);
+        else if (c == '/')
+            sw_buf_cstr(out, "\\/");
+        else
+            sw_buf_char(out, (char)c);
+        if (c == '\\' && at < json.n)
+            sw_buf_char(out, json.p[at++]);
+        if (!is_in_string && (c == ',' || c == ':'))
+            sw_buf_char(out, ' ');
+    }
+    return sw_buf_view(out);
+}
+
 void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 {
     static struct sw_source source = {"scenario", NULL, on_ack, NULL};
@@ -152,7 +178,12 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
                          .author = p->author,
                          .is_row = p->is_row,
                          .more = p->in_batch};
+    struct sw_buf respelt = {0};
 
+    /* The events of rows come only from the importer. */
+    if (getenv("SPELLING") != NULL && kind == SW_IN_EVENT && !o.is_row &&
+        sw_utf8_check(body) == body.n)
+        o.body = respell(body, &respelt);
     if (sw_str_drop_front(&o.author, "feed/")) {
         o.feed = o.author;
         o.author = SW_STR("");
@@ -161,6 +192,7 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
     p->ack = (struct sw_ack){.kind = SW_ACK_LATER, .reason = ""};
     if (!sw_service_push(p->service, &o))
         bail(p, "the part turned an input away");
+    sw_buf_free(&respelt);
     while (!p->in_batch && sw_service_pass_time(p->service)) {}
     if (sw_utf8_check(sw_str(p->ack_text)) < strlen(p->ack_text))
         bail(p, "the reason for a refusal is not UTF-8");

@@ -2,6 +2,7 @@
  *
  * The table `handlers` lists the commands and the other types that the engine handles itself. Every
  * other event is a department's report, and goes to apply.c. */
+#include "core/engine/apply/dispatch.h"
 #include "base/i18n.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/edits.h"
@@ -243,6 +244,12 @@ static const struct handler *find_handler(struct sw_str type)
     return NULL;
 }
 
+bool sw_engine_knows_type(const struct sw_engine *e, struct sw_str type)
+{
+    return find_handler(type) != NULL || sw_str_is(type, SW_PERSON_ERASE) ||
+           sw_schema_stream(e->rules->schema, type) != NULL;
+}
+
 bool sw_is_decision(struct sw_str type)
 {
     const struct handler *h = find_handler(type);
@@ -291,7 +298,10 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     if (e->ctx.replaying && in->body.n == 0)
         /* An erasure has emptied this logged event, so there is nothing to replay. */
         return SW_VERDICT_ACCEPTED;
-    e->ctx.why = sw_envelope_read(&e->arena, in->body, &env, e->ctx.err);
+    if (e->pipeline->parsed != NULL)
+        env = *e->pipeline->parsed;
+    else
+        e->ctx.why = sw_envelope_read(&e->arena, in->body, &env, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (handle_erased(e, &env, &verdict))
@@ -308,5 +318,17 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     visited = sw_finding_before_facts(e, &env);
     verdict = (h->flags & IS_ONCE) == IS_ONCE ? apply_once(e, h, &env) : h->apply(e, &env);
     sw_finding_after_facts(e, visited);
+    return verdict;
+}
+
+enum sw_verdict sw_engine_apply_parsed(struct sw_engine *e, const struct sw_input *in,
+                                       const struct sw_envelope *parsed, struct sw_effects *fx,
+                                       enum sw_refusal *why, struct sw_err *err)
+{
+    enum sw_verdict verdict;
+
+    e->pipeline->parsed = parsed;
+    verdict = sw_engine_apply(e, in, fx, why, err);
+    e->pipeline->parsed = NULL;
     return verdict;
 }

@@ -11,6 +11,7 @@
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/review/roll.h"
 #include "core/engine/state/held_events.h"
+#include "core/model/event_tree.h"
 
 /* How many events of one act may be held: for each household, and in all for the events that are
  * about no registered household. */
@@ -36,14 +37,6 @@ static struct sw_envelope select_fields(struct sw_engine *e, struct sw_envelope 
     *link = NULL;
     env.data = data;
     return env;
-}
-
-static struct sw_str text_of(const struct sw_json *event, struct sw_arena *arena)
-{
-    struct sw_buf text = {0};
-
-    sw_jw_value(&(struct sw_jw){.out = &text}, event);
-    return sw_buf_move(&text, arena);
 }
 
 /* Removes the attribute `name` from *env, and returns the event's new text. The text gets the id in
@@ -85,7 +78,7 @@ static bool mark(struct sw_engine *e, struct sw_envelope *env, struct sw_str par
 
     whole.first = &attribute;
     whole.count++;
-    e->pipeline->marked = text_of(&whole, &e->ctx.fx->arena);
+    e->pipeline->marked = sw_event_text(&whole, &e->ctx.fx->arena);
     e->ctx.why = sw_envelope_read(&e->arena, e->pipeline->marked, env, e->ctx.err);
     return e->ctx.why == SW_ACCEPTED;
 }
@@ -140,7 +133,8 @@ static enum sw_verdict hold(struct sw_engine *e, const struct sw_envelope *env)
     const uint32_t household = sw_roll_household(e, env);
     const uint32_t n = count_held(e, batch, household);
     const bool is_repeat =
-        batch != NULL && sw_intern_find(&batch->bodies, text_of(env->whole, &e->arena)) != SW_NONE;
+        batch != NULL &&
+        sw_intern_find(&batch->bodies, sw_event_text(env->whole, &e->arena)) != SW_NONE;
     enum sw_verdict verdict;
 
     if (n >= (household == SW_NONE ? OTHERS_MAX : PER_HOUSEHOLD_MAX) && !e->ctx.replaying)

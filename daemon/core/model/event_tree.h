@@ -1,0 +1,23 @@
+/* event_tree.h - parses an event into a tree that can be changed, and writes it again.
+ * Layer: model. Pure. sw_envelope_read() is sw_event_parse() followed by sw_envelope_of(). */
+#ifndef MODEL_EVENT_TREE_H
+#define MODEL_EVENT_TREE_H
+
+#include <shouwang/model/event.h>
+
+/* Parses an event, without its null attributes. *out is NULL if the text is refused. */
+enum sw_refusal sw_event_parse(struct sw_arena *arena, struct sw_str text, struct sw_json **out,
+                               struct sw_err *err);
+/* Validates an event's attributes. If it is refused, *err names all faults, and *out still has the
+ * valid attributes. */
+enum sw_refusal sw_envelope_of(const struct sw_json *event, struct sw_envelope *out,
+                               struct sw_err *err);
+/* Returns an event as JSON without white space and needless escapes. */
+struct sw_str sw_event_text(const struct sw_json *event, struct sw_arena *arena);
+/* Returns the length that a value has without white space and without any escapes. */
+size_t sw_plain_json_length(const struct sw_json *value);
+/* Sets the attribute SW_AUTHOR, or removes it if `author` is empty. Returns false if there was
+ * nothing to do. */
+bool sw_event_set_author(struct sw_json *event, struct sw_str author, struct sw_arena *arena);
+
+#endif

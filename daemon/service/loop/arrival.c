@@ -1,0 +1,49 @@
+/* arrival.c - parses an event when it arrives, and gives it the form in which it is logged.
+ *
+ * All later steps, and the engine, ask the tree. The text is written again when the tree changes,
+ * and parsed again when the text changes, so a replay of the log sees what the engine saw. */
+#include "core/model/event_tree.h"
+#include "service_internal.h"
+
+static void read_envelope(struct sw_offer *o)
+{
+    o->event = (struct sw_envelope){0};
+    o->is_valid = o->tree != NULL && sw_envelope_of(o->tree, &o->event, NULL) == SW_ACCEPTED &&
+                  o->body.n <= SW_EVENT_BYTES_MAX;
+}
+
+static void write_body(struct sw_offer *o, struct sw_arena *arena)
+{
+    o->body = sw_event_text(o->tree, arena);
+    read_envelope(o);
+}
+
+void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *arena)
+{
+    const bool is_parsed = o->tree != NULL && body.p == o->body.p;
+
+    o->body = body;
+    if (is_parsed || o->kind != SW_IN_EVENT)
+        return;
+    (void)sw_event_parse(arena, body, &o->tree, NULL);
+    read_envelope(o);
+}
+
+void sw_offer_stamp(struct sw_offer *o, struct sw_arena *arena)
+{
+    if (o->tree != NULL && sw_event_set_author(o->tree, o->author, arena))
+        write_body(o, arena);
+}
+
+void sw_service_prepare(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+{
+    /* The importer has written a row's event, so that is parsed only once it has its pseudonyms. */
+    if (!o->is_row)
+        sw_offer_set_body(o, o->body, arena);
+    /* Pseudonyms are put into the text, which must therefore have one spelling. */
+    if (o->tree != NULL && sw_plain_json_length(o->tree) != o->body.n)
+        write_body(o, arena);
+    sw_service_pseudonymise_offer(p, o, arena);
+    if (o->tree != NULL && sw_key_ids(sw_engine_registry(p->engine), o->kind, o->tree, arena))
+        write_body(o, arena);
+}
