@@ -276,6 +276,10 @@ static void put_bare(struct sw_page *p, const struct sw_field *f, struct sw_valu
         sw_jw_raw(&p->w, SW_STR("null"));
         return;
     }
+    if (v.kind == SW_KBOOL) { /* not translated, because a replay must write the same step */
+        sw_jw_cstr(&p->w, v.b ? "true" : "false");
+        return;
+    }
     if (item != NULL) {
         sw_jw_str(&p->w, sw_label_or_name(item->label, item->name));
         return;

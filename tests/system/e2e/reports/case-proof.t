@@ -15,7 +15,7 @@ small_county
 start_daemon
 shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
-    event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}'
+    event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000,"away":false}'
     event b2 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":"many"}'
     event b3 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}'
 } | shouwang event publish -
@@ -41,8 +41,8 @@ out=$(shouwang db verify)
 is $? 0 "the record is as it was written"
 head=$(echo "$out" | sed -n 's/^its end: //p')
 like "$head" "$(db 'select count(*) from step'):" "its end has the number of steps"
-out=$(shouwang db verify --log 2>&1)
-is $? 0 "the log brings about the same steps"
+out=$(LANGUAGE=zh_CN shouwang db verify --log 2>&1)
+is $? 0 "the log brings about the same steps, in whichever language"
 
 # ---- the proof -----------------------------------------------------------------------------------
 shouwang case proof 100 >"$work/proof.txt"
