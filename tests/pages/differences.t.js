@@ -6,12 +6,12 @@ import { County, VILLAGE, until } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 30 });
-const bill = (idno, self_paid, personname, kind = 'inpatient') => ['medical.bill', `person-idno/${idno}`, { kind, self_paid }, { personname, personarea: VILLAGE }];
+const bill = (idno, self_paid, personname) => ['medical.bill', `person-idno/${idno}`, { kind: 'inpatient', self_paid }, { personname, personarea: VILLAGE }];
 const KNOWN = '11010519491231002X', LARGE = '610999194803120026';
 await county.publish(['registry.person', 'person/P1030', { household: 'H1030', name: '张三丰', idno: KNOWN }],
   bill(KNOWN, 300, '章三丰'), bill(KNOWN, 400, '章三丰'),
   bill(LARGE, 30000, '欧阳大'), bill(LARGE, 58, '欧阳大'), bill('610999195001010014', 800, '欧阳小'));
-await county.publish(bill(KNOWN, 20, '张三丰', '牙科')).catch(() => 'it is rejected');
+await county.publish(bill(KNOWN, -20, '张三丰')).catch(() => 'it is rejected');
 county.write('医保局.csv', `结算单号,身份证号,结算日期,医疗类别,个人负担\nJS1,${KNOWN},2026-10-20,普通住院,很多\n`);
 county.write('不认得.csv', '甲,乙\n1,2\n');
 for (const file of ['医保局.csv', '不认得.csv']) await county.tool('event', 'import', `${county.work}/${file}`).catch(() => 'it is refused');
@@ -70,7 +70,7 @@ await test('a rejected event is dropped in its row', async () => {
 });
 
 await test('a page of rejected events is dropped at once, and the refused rows stay', async () => {
-  await county.publish(...[1, 2, 3].map(yuan => bill(KNOWN, yuan, '张三丰', '体检'))).catch(() => 'they are rejected');
+  await county.publish(...[1, 2, 3].map(yuan => bill(KNOWN, -yuan, '张三丰'))).catch(() => 'they are rejected');
   await open('differences?kind=rejected_event');
   await tap(page, '这一页都不要了');
   await page.getByLabel('原因').fill('已退回医保局');

@@ -18,19 +18,19 @@ function publish(address, lines) {
   process.on('exit', () => publisher.kill());
   publisher.stdin.end(lines.join('\n'));
 }
-const bill = (id, day, kind = 'outpatient') => JSON.stringify({
-  specversion: '1.0', id, source: 'yibao', type: 'medical.bill', subject: 'person/P1001', time: `${day}T09:00:00+08:00`, data: { kind, self_paid: 20 } });
+const bill = (id, day, self_paid = 20) => JSON.stringify({
+  specversion: '1.0', id, source: 'yibao', type: 'medical.bill', subject: 'person/P1001', time: `${day}T09:00:00+08:00`, data: { kind: 'outpatient', self_paid } });
 const feed = async name => JSON.parse(await county.tool('feed', 'list', '--format', 'json')).items.find(f => f.feed === name);
 const clerk = await visit(county, 'county', '/workbench#upload', { width: 1440 });
 const row = name => clerk.getByRole('group', { name: '各部门报送情况' }).getByRole('row', { name });
 
 await test('a feed that is connected, with its delay and refusals', async () => {
-  publish(live, ['weather\t{}', bill('a', '2026-11-17'), bill('b', '2026-11-12'), bill('c', '2026-08-01'), bill('d', '2026-11-17', '牙科')]);
+  publish(live, ['weather\t{}', bill('a', '2026-11-17'), bill('b', '2026-11-12'), bill('c', '2026-08-01'), bill('d', '2026-11-17', '二十')]);
   await until('the refusal', async () => (await feed('医保局')).refused_count === 1);
   await clerk.reload();
   assert.match(await row('医保局').innerText(), /已连接\s+已略过订阅范围以外的1条.*2026-11-18 10:\d\d\s+15天\s+6天/s);
   const [file] = await Promise.all([clerk.waitForEvent('download'), tap(row('医保局'), '导出1条')]);
-  assert.match(county.workbook(await file.path()), /牙科/);
+  assert.match(county.workbook(await file.path()), /二十/);
 });
 
 await test('a feed that is not connected says so at once, and the county gets a text after an hour', async () => {

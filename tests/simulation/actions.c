@@ -448,7 +448,7 @@ static const struct event_kind {
     bool has_person;
 } event_kinds[] = {
     {"medical.bill", "kind=inpatient", "self_paid", true},
-    {"medical.bill", "kind=chronic", "self_paid", true},
+    {"medical.bill", "kind=9902 fund=0.125", "self_paid", true},
     {"disaster.loss", "kind=sinkhole", "loss", false},
     {"house.lost", "cause=flood damage=collapsed", NULL, false},
     /* Only the kinds above come in storms. */
@@ -456,7 +456,7 @@ static const struct event_kind {
     {"insurance.paid", "", "amount", false},
     {"house.inspect", "grade=D", NULL, false},
     {"house.repaired", "", NULL, false},
-    {"work.lost", "reason=cut", NULL, true},
+    {"work.lost", "reason=07 employer=砖厂", NULL, true},
     {"work.hired", "", NULL, true},
     {"edu.dropout", "", NULL, true},
     {"care.lost", "", NULL, true},

@@ -12,4 +12,28 @@ static inline bool sw_field_is_essential(const struct sw_field *f)
     return !f->optional || f->is_strict || f->type == SW_FPERSON || f->type == SW_FAREA;
 }
 
+/* What sw_event_tidy() has done to an event. */
+struct sw_tidied {
+    bool has_changed;
+    uint32_t ignored; /* the number of fields and attributes that were left out */
+    /* The first few of their names. One that could itself be personal data is written as "?". */
+    struct sw_str names;
+};
+
+/* Removes the unknown and unreadable details from a report, or from a household's or person's
+ * facts. Also rounds amounts, and rewrites values whose meaning is certain, such as "3" for 3. What
+ * stays wrong is left for sw_event_read() to refuse. Commands and changes of staff are not touched.
+ * `is_valid` says whether sw_envelope_of() accepts the event. */
+struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event, bool is_valid,
+                               struct sw_arena *arena);
+/* Appends to the reason for a refusal the other faults of the event's data, and then the fields of
+ * its type. Appends nothing if the data has no fault. */
+void sw_event_put_faults(const struct sw_schema *schema, const struct sw_envelope *event,
+                         struct sw_buf *reason);
+/* Returns the event type that a sender probably means by an unknown name, or an empty string. */
+struct sw_str sw_nearest_type(const struct sw_schema *schema, struct sw_str type);
+/* Explains in *err that there is no such event type, and returns SW_REFUSED_UNKNOWN_TYPE. */
+enum sw_refusal sw_refuse_type(const struct sw_schema *schema, struct sw_str type,
+                               struct sw_err *err);
+
 #endif

@@ -1,9 +1,10 @@
 /* event.c - converts a CloudEvents 1.0 JSON text to a typed event. The envelope is validated first,
  * without any lookup, and then the data against the schema and the registry. Of the data, only the
- * first error is reported. */
+ * first error is reported; details.c finds the others. */
 #include "base/i18n.h"
 #include "base/number.h"
 #include "base/utf8.h"
+#include "core/model/details.h"
 #include "core/model/event_tree.h"
 #include "event_internal.h"
 #include <shouwang/base/pseudonym.h>
@@ -383,8 +384,8 @@ enum sw_refusal sw_field_read(struct sw_arena *arena, const struct sw_field *f,
     return r == SW_ACCEPTED ? check_bounds(f, v, *out, err) : r;
 }
 
-static enum sw_refusal unknown_field(const struct sw_stream *st, struct sw_str name,
-                                     struct sw_err *err)
+enum sw_refusal sw_refuse_unknown_field(const struct sw_stream *st, struct sw_str name,
+                                        struct sw_err *err)
 {
     struct sw_str names[SW_FIELDS_MAX];
     struct sw_str near;
@@ -416,7 +417,7 @@ enum sw_refusal sw_event_read_fields(struct sw_arena *arena, const struct sw_str
         enum sw_refusal r;
 
         if (f == NULL && !skips)
-            return unknown_field(st, m->key, err);
+            return sw_refuse_unknown_field(st, m->key, err);
         if (f == NULL || (m->kind == SW_JNULL && f->optional))
             continue;
         r = sw_field_read(arena, f, registry, m, &value[i], err);
@@ -566,7 +567,7 @@ static enum sw_refusal read_pending_field(struct sw_arena *arena,
     const struct sw_field *f = sw_stream_field(e->stream, m->key, &i);
 
     if (f == NULL)
-        return unknown_field(e->stream, m->key, err);
+        return sw_refuse_unknown_field(e->stream, m->key, err);
     if (m->kind == SW_JNULL && f->optional)
         return SW_ACCEPTED;
     if (f->type != SW_FPERSON || m->kind != SW_JSTRING)
@@ -626,10 +627,8 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
     uint32_t person = SW_NONE;
 
     *out = (struct sw_event){.stream = sw_schema_stream(schema, in->type)};
-    if (out->stream == NULL) {
-        sw_fail(err, SW_EINVALID, _("no event type %.*s in the schema"), SW_STR_ARG(in->type));
-        return SW_REFUSED_UNKNOWN_TYPE;
-    }
+    if (out->stream == NULL)
+        return sw_refuse_type(schema, in->type, err);
     if (out->stream->of_engine && !registry->lenient) {
         sw_fail(err, SW_EINVALID, _("events of type %.*s are made by this service alone"),
                 SW_STR_ARG(in->type));

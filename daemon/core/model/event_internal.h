@@ -60,6 +60,9 @@ enum sw_refusal sw_event_stated(const struct sw_envelope *in, sw_time now, uint3
 enum sw_refusal sw_event_read_fields(struct sw_arena *arena, const struct sw_stream *st,
                                      const struct sw_registry *registry, const struct sw_json *data,
                                      struct sw_value *value, struct sw_err *err);
+/* Explains in *err that a type has no such field, and returns SW_REFUSED_UNKNOWN_FIELD. */
+enum sw_refusal sw_refuse_unknown_field(const struct sw_stream *st, struct sw_str name,
+                                        struct sw_err *err);
 
 /* Returns the index of the item `unknown`, which stands for every word that the enum lacks, or -1
  * if the enum has no such item and so refuses other words. */

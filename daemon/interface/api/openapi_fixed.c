@@ -80,6 +80,7 @@ static void put_literal_schemas(struct sw_jw *w)
         "properties": {"stored": {"type": "integer"}, "repeated": {"type": "integer"},
             "refused": {"type": "integer"},
             "waiting": {"type": "integer", "description": "Their subject is not registered yet."},
+            "warning": {"type": "string", "description": "What was ignored in a stored event."},
             "queued": {"type": "integer", "description": "From a router: to be delivered later."},
             "shared": {"type": "integer", "description": "From a router: of several counties."}}});
     PUT_JSON(w, "IntakeProblem", {"type": "object", "additionalProperties": false,
@@ -90,7 +91,7 @@ static void put_literal_schemas(struct sw_jw *w)
             "stored": {"type": "integer"}, "repeated": {"type": "integer"},
             "refused": {"type": "integer"}, "waiting": {"type": "integer"},
             "shared": {"type": "integer"},
-            "queued": {"type": "integer"},
+            "queued": {"type": "integer"}, "warning": {"type": "string"},
             "errors": {"type": "array", "items": {"type": "object", "additionalProperties": false,
                 "required": ["index", "reason", "detail"],
                 "properties": {"index": {"type": "integer"}, "detail": {"type": "string"},

@@ -52,6 +52,7 @@ struct request {
     int status;
     /* the entries of the response's "errors" array, separated by commas */
     struct sw_buf errors;
+    struct sw_str warning; /* the first remark on a stored event */
     struct sw_posted posted;
 };
 
@@ -128,6 +129,8 @@ static void send_verdicts(struct request *r)
     sw_jw_member_int(&w, "repeated", (int64_t)r->repeated);
     sw_jw_member_int(&w, "refused", (int64_t)r->refused);
     sw_jw_member_int(&w, "waiting", (int64_t)r->waiting);
+    if (r->warning.n > 0)
+        sw_jw_member(&w, "warning", r->warning);
     sw_events_send_object(r->x, r->status, &w);
     r->x = NULL;
 }
@@ -178,6 +181,8 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     r->stored += a->kind == SW_ACK_STORED;
     r->waiting += a->kind == SW_ACK_STORED && a->reason[0] != '\0';
     r->repeated += a->kind == SW_ACK_REPEATED;
+    if (a->kind == SW_ACK_STORED && a->text.n > 0 && r->warning.n == 0)
+        r->warning = sw_arena_str(&r->posted.arena, a->text);
     if (a->kind == SW_ACK_LATER || r->why != SW_ACCEPTED)
         fail_request(r, a->kind == SW_ACK_LATER ? 503 : sw_events_status_of(r->why),
                      sw_arena_str(&r->posted.arena, a->text).p);

@@ -110,6 +110,11 @@ static void on_socket_event(void *ctx, int event)
     if (event == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && r->zap != NULL)
         sw_log(SW_LOG_WARN, "intake", "a handshake failed: no CURVE, or not for our public key",
                NULL);
+    if (event == ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL && r->zap == NULL)
+        sw_log(
+            SW_LOG_WARN, "intake",
+            "a handshake failed: connect a DEALER socket, or list a PUB socket under intake: sub:",
+            NULL);
 }
 
 const struct sw_link *sw_router_link(const struct sw_router *r, size_t i)

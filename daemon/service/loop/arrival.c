@@ -35,15 +35,28 @@ void sw_offer_stamp(struct sw_offer *o, struct sw_arena *arena)
         write_body(o, arena);
 }
 
-void sw_service_prepare(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+bool sw_offer_is_form(const struct sw_offer *o)
 {
+    return o->source != NULL && strcmp(o->source->name, "api") == 0 && !o->is_row;
+}
+
+struct sw_tidied sw_service_prepare(struct sw_service *p, struct sw_offer *o,
+                                    struct sw_arena *arena)
+{
+    const struct sw_ruleset *rules =
+        p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine);
+    struct sw_tidied tidied = {0};
+
     /* The importer has written a row's event, so that is parsed only once it has its pseudonyms. */
     if (!o->is_row)
         sw_offer_set_body(o, o->body, arena);
+    if (o->tree != NULL && !sw_offer_is_form(o))
+        tidied = sw_event_tidy(sw_ruleset_schema(rules), o->tree, o->is_valid, arena);
     /* Pseudonyms are put into the text, which must therefore have one spelling. */
-    if (o->tree != NULL && sw_plain_json_length(o->tree) != o->body.n)
+    if (o->tree != NULL && (tidied.has_changed || sw_plain_json_length(o->tree) != o->body.n))
         write_body(o, arena);
     sw_service_pseudonymise_offer(p, o, arena);
     if (o->tree != NULL && sw_key_ids(sw_engine_registry(p->engine), o->kind, o->tree, arena))
         write_body(o, arena);
+    return tidied;
 }

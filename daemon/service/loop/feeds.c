@@ -3,6 +3,7 @@
  * of its own. */
 #include "base/i18n.h"
 #include "base/log.h"
+#include "core/engine/apply/dispatch.h"
 #include "core/model/rights.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
@@ -100,8 +101,8 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_arena
             o->author = sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(o->feed));
         return true;
     }
-    sw_log(SW_LOG_WARN, "intake", "an event is not admitted", "feed=%.*s reason=%s",
-           SW_STR_ARG(o->feed), sw_refusal_name(why));
+    if (why == SW_REFUSED_FOREIGN_TYPE && !sw_engine_knows_type(p->engine, env->type))
+        why = sw_refuse_type(schema, env->type, &err);
     sw_service_reject(p, o, &(struct sw_refused){why, err});
     return false;
 }

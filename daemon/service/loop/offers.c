@@ -223,10 +223,24 @@ static void start_held_events(struct sw_service *p)
         sw_service_apply_own(p, SW_IN_EVENT, p->now, step);
 }
 
+/* Counts and logs the fields that a stored event has lost, and returns the warning for its sender.
+ */
+static struct sw_str warn_of_ignored(struct sw_service *p, const struct sw_offer *o,
+                                     const struct sw_tidied *tidied, struct sw_arena *arena)
+{
+    sw_service_count_ignored(p, o->feed, tidied->ignored);
+    sw_log(SW_LOG_WARN, "intake", "unknown or unreadable fields are ignored",
+           "feed=%.*s type=%.*s fields=\"%.*s\"", SW_STR_ARG(o->feed), SW_STR_ARG(o->event.type),
+           SW_STR_ARG(tidied->names));
+    return sw_arena_printf(arena, _("stored without these unknown or unreadable fields: %.*s"),
+                           SW_STR_ARG(tidied->names));
+}
+
 /* Advances the engine to the time of the input `o`, which is already pseudonymised, applies the
  * input and queues its acknowledgement. Returns false, without taking the input, if the engine is
  * still catching up with the clock. */
-static bool take(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
+static bool take(struct sw_service *p, const struct sw_offer *o, const struct sw_tidied *tidied,
+                 struct sw_arena *arena)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
     enum sw_verdict verdict;
@@ -260,7 +274,8 @@ static bool take(struct sw_service *p, const struct sw_offer *o, struct sw_arena
                         sw_last_input_is_held(p->engine) ? SW_NEEDS_APPROVAL
                         : refused.why == SW_ACCEPTED     ? ""
                                                          : sw_refusal_name(refused.why),
-                        action_refusal(p));
+                        tidied->ignored > 0 ? warn_of_ignored(p, o, tidied, arena)
+                                            : action_refusal(p));
         list_if_missed(p, o, arena);
         sw_service_defer_if_repeated(p);
         start_held_events(p);
@@ -322,10 +337,11 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsign
      * reveals that. */
     const uint64_t *unresolved = has_no_ack(o) ? &p->counts.rejected : &p->counts.later;
     uint64_t before = *unresolved;
+    struct sw_tidied tidied;
 
     if (crashes >= UNREADABLE_CRASHES)
         return reject_if_fatal(p, o, crashes);
-    sw_service_prepare(p, &pseudonymised, arena);
+    tidied = sw_service_prepare(p, &pseudonymised, arena);
     if (!is_text(o, &pseudonymised)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_JSON};
 
@@ -341,7 +357,7 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsign
     if (resolve_names(p, &pseudonymised, arena) && sw_service_admits(p, &pseudonymised, arena) &&
         !reject_if_fatal(p, &pseudonymised, crashes) && !answer_if_ineffective(p, &pseudonymised)) {
         sw_offer_stamp(&pseudonymised, arena);
-        if (!take(p, &pseudonymised, arena))
+        if (!take(p, &pseudonymised, &tidied, arena))
             return false;
     }
     if (pseudonymised.tree != NULL && *unresolved == before)
@@ -352,7 +368,8 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsign
 struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, struct sw_str author,
                                     struct sw_arena *arena)
 {
-    struct sw_offer o = {.kind = SW_IN_EVENT, .body = event, .author = author};
+    /* The daemon has written the event itself, as it does a row's, so it is not tidied. */
+    struct sw_offer o = {.kind = SW_IN_EVENT, .body = event, .author = author, .is_row = true};
 
     sw_service_prepare(p, &o, arena);
     sw_offer_stamp(&o, arena);

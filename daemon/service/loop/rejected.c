@@ -4,7 +4,10 @@
  * Rejected inputs are not in the log, so the engine cannot count them. Instead, one
  * SW_IN_FEED_STATE input is logged when a feed's rate jumps, and another when it returns to normal.
  */
+#include "base/i18n.h"
+#include "base/log.h"
 #include "base/utf8.h"
+#include "core/engine/apply/dispatch.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/emergency.h"
 #include "core/model/imported.h"
@@ -102,6 +105,41 @@ static void keep_whole_body(struct sw_service *p, const struct sw_offer *o,
     sw_service_keep_identities(p, o);
 }
 
+/* Returns the reason for a refusal, with whatever else the sender's program has to correct. */
+static struct sw_str explain(struct sw_service *p, const struct sw_offer *o,
+                             const struct sw_refused *refused)
+{
+    struct sw_arena *arena = &p->open->arena;
+    struct sw_buf text = {0};
+
+    sw_buf_cstr(&text, refused->err.text);
+    if (refused->why == SW_REFUSED_NOT_JSON && o->kind == SW_IN_EVENT && o->source != NULL &&
+        o->source->ack == NULL)
+        sw_buf_cstr(&text, _("; publish the event alone, or after a topic and a space, or in a "
+                             "frame after the topic's"));
+    else if (o->has_pseudonyms && !sw_offer_is_form(o) && refused->why != SW_REFUSED_FATAL &&
+             !is_about_erased(p, o, refused->why))
+        sw_event_put_faults(schema_of(p), &o->event, &text);
+    return sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, sw_buf_move(&text, arena), arena);
+}
+
+/* Logs a refusal without any of the sender's own words, which may be personal data. */
+static void log_refusal(const struct sw_service *p, const struct sw_offer *o,
+                        const struct sw_rejected_row *row)
+{
+    const bool is_declared =
+        o->event.type.n > 0 && sw_schema_stream(schema_of(p), o->event.type) != NULL;
+    const struct sw_str type = is_declared ? o->event.type : SW_STR("other");
+    /* Each message has its own rate limit, so a flood of mistakes cannot hide a trespass. */
+    const char *message = sw_str_starts(row->reason, SW_STR("foreign_"))
+                              ? "an event is not admitted"
+                              : "an event is refused; see `shouwang event rejected`";
+
+    if (o->kind == SW_IN_EVENT && !sw_offer_is_form(o) && !p->is_rehearsal)
+        sw_log(SW_LOG_WARN, "intake", message, "feed=%.*s reason=%s type=%.*s endpoint=%s",
+               SW_STR_ARG(row->feed), row->reason.p, SW_STR_ARG(type), row->endpoint.p);
+}
+
 struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_offer *o,
                                         const struct sw_refused *refused)
 {
@@ -111,8 +149,7 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     *row = (struct sw_rejected_row){
         .id = o->rejected,
         .reason = sw_str(sw_refusal_name(refused->why)),
-        .text = sw_arena_str(
-            arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, sw_str(refused->err.text), arena)),
+        .text = explain(p, o, refused),
     };
     /* A retried input was rejected again. It is already stored and counted, so only its reason is
      * updated. */
@@ -126,6 +163,7 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
                     ? row->sender
                     : sw_arena_str(arena, feed_of(p, o));
     row->kind = o->kind;
+    log_refusal(p, o, row);
     if (is_about_erased(p, o, refused->why))
         row->body = SW_STR("");
     else if (refused->why == SW_REFUSED_FATAL && o->has_pseudonyms && o->body.n <= ROW_BYTES)
@@ -207,18 +245,25 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
 
 /* ---- emergencies -------------------------------------------------------------------------- */
 
-/* Reads a rejected event's attributes as far as they are valid. Returns false if it lacks a type or
- * subject, or if its feed may not send it. */
+/* Reads a rejected event's attributes as far as they are valid, and corrects a misspelt type or
+ * source. Returns false if it has no type, or if its feed may not send that type or about that
+ * area. */
 static bool read_authorised(struct sw_service *p, const struct sw_offer *o, struct sw_envelope *env)
 {
     const struct sw_feed *feed = sw_schema_feed(schema_of(p), o->feed);
+    struct sw_offer parsed = *o;
     struct sw_err err;
 
-    *env = o->event;
-    if (env->id.n == 0 || env->source.n == 0 || env->type.n == 0 || env->subject.n == 0)
+    sw_offer_set_body(&parsed, o->body, &p->open->arena);
+    *env = parsed.event;
+    if (env->type.n > 0 && !sw_engine_knows_type(p->engine, env->type))
+        env->type = sw_nearest_type(schema_of(p), env->type);
+    if (env->type.n == 0)
         return false;
     if (feed == NULL)
         return o->feed.n == 0;
+    if (!sw_feed_has_source(feed, env->source) && !sw_feed_has_table_source(feed, env->source))
+        env->source = feed->source;
     return sw_feed_authorise(schema_of(p), sw_engine_registry(p->engine), feed, env, &err) ==
            SW_ACCEPTED;
 }
@@ -226,7 +271,7 @@ static bool read_authorised(struct sw_service *p, const struct sw_offer *o, stru
 void sw_service_report_emergency(struct sw_service *p, const struct sw_offer *o,
                                  enum sw_refusal why)
 {
-    const bool is_form = o->source != NULL && strcmp(o->source->name, "api") == 0 && !o->is_row;
+    const bool is_form = sw_offer_is_form(o);
     enum sw_readable readable = why == SW_REFUSED_FATAL ? SW_READ_SUBJECT : SW_READ_ALL;
     struct sw_input_attempt attempt = {.stage = SW_REPORTING};
     struct sw_envelope env;

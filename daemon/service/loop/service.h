@@ -52,7 +52,7 @@ struct sw_ack {
     const char *reason;
     /* An explanation, for people, of the input's outcome. It is valid during the acknowledgement
      * callback. For a stored input it is empty, unless the input was an action on a case that the
-     * case did not accept; then it gives the reason. */
+     * case did not accept; then it gives the reason. It also names the fields that were ignored. */
     struct sw_str text;
     /* The number of the review item in which some of the input's effects wait, or 0. */
     uint32_t review;

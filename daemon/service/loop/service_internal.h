@@ -5,6 +5,7 @@
 
 #include "base/ranges.h"
 #include "core/engine/lifecycle/restore.h"
+#include "core/model/details.h"
 #include "service/loop/crashes.h"
 #include "service/loop/service.h"
 #include <ev.h>
@@ -292,8 +293,12 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_arena
 
 /* ---- arrival.c ---------------------------------------------------------------------------- */
 
-/* Pseudonymises an offer. An event is also parsed, and gets one spelling and keyed ids. */
-void sw_service_prepare(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena);
+/* Pseudonymises an offer. An event is also parsed, and gets one spelling and keyed ids. Unless a
+ * form or the importer has written it, it is tidied first; returns what that has done. */
+struct sw_tidied sw_service_prepare(struct sw_service *p, struct sw_offer *o,
+                                    struct sw_arena *arena);
+/* Checks whether an offer comes from a form or command, whose user sees a refusal at once. */
+bool sw_offer_is_form(const struct sw_offer *o);
 /* Replaces an offer's text. Parses it if it is an event, unless that has been done. */
 void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *arena);
 /* Makes o->author the author of a parsed event, whatever its sender wrote. */

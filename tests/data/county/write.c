@@ -93,8 +93,11 @@ enum source event_source(enum type t)
 
 uint8_t event_has(enum type t)
 {
-    return (uint8_t)((types[t].money != NULL ? NEEDS_MONEY : 0) |
-                     (types[t].word != NULL ? NEEDS_WORD : 0) |
+    /* The service ignores a fault in a field that decides no alert. */
+    const bool needs_word = t != BILL && t != LOST && t != INCOME && t != LOSS && t != REPORT;
+
+    return (uint8_t)((types[t].money != NULL && t != OVERDUE ? NEEDS_MONEY : 0) |
+                     (types[t].word != NULL && needs_word ? NEEDS_WORD : 0) |
                      (types[t].count != NULL ? NEEDS_COUNT : 0) |
                      (types[t].person ? NEEDS_PERSON : 0) |
                      (types[t].subject == OF_VILLAGE ? NEEDS_AREA : 0) |
@@ -183,9 +186,8 @@ static void put_leader(struct line *l)
 
 static bool has_data(const struct event *e)
 {
-    uint8_t fields = NEEDS_MONEY | NEEDS_WORD | NEEDS_COUNT | NEEDS_PERSON;
-
-    return (event_has(e->type) & fields) != 0 || types[e->type].more != NULL;
+    return types[e->type].money != NULL || types[e->type].word != NULL ||
+           types[e->type].count != NULL || types[e->type].person || types[e->type].more != NULL;
 }
 
 static void put_data(struct line *l)

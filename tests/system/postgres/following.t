@@ -75,7 +75,7 @@ like "$(collapse H20002)" "1 stored" "a standby forgets the inputs that a fail-o
 
 # A rejected input stores a name without moving the log.
 wait_for is_alerted H20002
-reject_name() { register H33 上官怀瑾 'x","members_n":"y'; stand_by b; }
+reject_name() { register H33 上官怀瑾 'x","ended":"y'; stand_by b; }
 lose_commits_of a b reject_name
 register H33 上官怀瑾
 halt b KILL

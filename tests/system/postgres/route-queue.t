@@ -32,7 +32,7 @@ is "$(bill first-1 $a 1 | send) $(bill first-2 $b 1 | send) $(status /-/ready)" 
 start_node $b
 becomes "$a $b key" "the hashes are fetched and stored" sql "SELECT county FROM register ORDER BY 1"
 stop $b
-is "$({ bill stop-1 $a 1; bill stop-2 $b 1; bill stop-3 0 1; bill stop-4 $b 1 | sed s/inpatient/spa/; } | send) $(jq -c '[.stored, .queued, .refused]' response)" \
+is "$({ bill stop-1 $a 1; bill stop-2 $b 1; bill stop-3 0 1; bill stop-4 $b 1 | sed s/self_paid/x/; } | send) $(jq -c '[.stored, .queued, .refused]' response)" \
     "422 [1,2,1]" "events for a stopped county are queued, and a stranger's is refused"
 is "$(flood stop-5 H$a-1 | send 应急局 yingji) $(ids $a stop)" "202 1 5" "the other county gets its events at once"
 is "$(iconv -t GBK <<END | post 气象局 text/xml

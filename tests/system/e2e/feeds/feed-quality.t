@@ -11,7 +11,8 @@ at() { echo ",\"time\":\"$(ago "$1")T09:30:00+08:00\""; }
 ids() { items event rejected "$@" | jq -r .event_id | xargs; }
 
 # ---- rejected ------------------------------------------------------------------------------------
-{ bill d1 dental; bill '=cmd|x' '\u001b[2J'; event t1 visit.done household/H100421 {} | from yibao; } | batch | post yibao >/dev/null
+refund() { event "$1" medical.refund person/P1 "{\"payer\":\"$2\",\"amount\":10}" | from yibao; }
+{ refund d1 union; refund '=cmd|x' '\u001b[2J'; event t1 visit.done household/H100421 {} | from yibao; } | batch | post yibao >/dev/null
 {
     event a1 water.outage area/610999101203 {}
     event e1 storm.release storm/1 '{"by":"x","reason":"y"}'
@@ -20,22 +21,22 @@ ids() { items event rejected "$@" | jq -r .event_id | xargs; }
 is "$(ids --feed 医保局 --for bad_field), $(ids --feed 水利局)" "=cmd|x d1, a1" "by feed and reason; at the county's local endpoint the type identifies the feed"
 is "$(ids --feed 医保局 --for 填写有误)" "=cmd|x d1" "a reason may be given by its label"
 like "$(shouwang event rejected --feed 医保 2>&1)" "there is: 医保局" "a mistyped feed is no empty list"
-like "$(shouwang event rejected --feed 医保局 --format csv)" "medical.bill,'=cmd|x,bad_field" "the table to send back has the department's ids, and no formula"
+like "$(shouwang event rejected --feed 医保局 --format csv)" "medical.refund,'=cmd|x,bad_field" "the table to send back has the department's ids, and no formula"
 cursor=$(shouwang event rejected --limit 2 --format json | jq -r .next_cursor)
 is "$(ids --limit 2 --cursor "$cursor")" "a1 t1" "the second page continues the first"
-like "$(shouwang event show 1)" '"kind":"dental"' "one with what was sent"
+like "$(shouwang event show 1)" '"payer":"union"' "one with what was sent"
 is "$(shouwang event show 2 | grep -c $'\e')" 0 "and nothing that a terminal would obey"
 shouwang event drop --yes --reason all 2>/dev/null
 is $? 2 "nothing means all by being left out"
 
-sed -i 's/bill_kind: {\(.*\)}/bill_kind: {\1, dental: 牙科}/' "$work/rules/schema.yaml"
-shouwang rules reload --by 县 --reason 牙科 --release >"$work/reload.log" 2>&1
+sed -i 's/^  payer: {\(.*\)}/  payer: {\1, union: 工会互助}/' "$work/rules/schema.yaml"
+shouwang rules reload --by 县 --reason 工会互助 --release >"$work/reload.log" 2>&1
 { event n1 registry.area area/610999101203 '{"name":"新村"}'; event n2 registry.person person/P9 '{"household":"H100422"}'; } | own
 is "$(shouwang event retry --all)" "2 taken, 3 refused again, 1 that only their sender can send again" "schema and registry are fixed"
 stop_daemon KILL
 start_daemon
 is "$(ids) $(db 'select sum(n) from refusal')" "c1 e1 t1 =cmd|x 6" "no feed gained a right, no old order was carried out, nothing is counted twice"
-is "$(bill d1 dental | post yibao) $(answer .repeated)" "202 1" "what was taken counts once"
+is "$(refund d1 union | post yibao) $(answer .repeated)" "202 1" "what was taken counts once"
 is "$(db "select count(*) from event, rejected r where r.id = 1 and event.kind = 1 and event.body ->> 'id' = 'd1'
     and unixepoch(substr(event.body ->> 'time', 1, 19)) = r.at / 1000000")" 1 "at the time when it first came"
 is "$(shouwang event drop --yes 2 3 --by 小李 --reason 已退回) $(ids)" "2 dropped c1 e1" "dropped"
@@ -53,10 +54,10 @@ is "$(shouwang event retry --all | grep -c 'is left out\|^0 taken')" 3 "what was
 
 troubles() { items feed list | jq -r 'select(.feed == "医保局") | .troubles[].kind.name'; }
 has() { [ "$(troubles)" = "$1" ]; }
-many() { seq "$2" | sed "s,.*,$(bill "$1&" "${3:-}" "$(at 2)" | sed 's/,/\\,/g')," | batch | post yibao >/dev/null; }
+many() { seq "$2" | sed "s,.*,$(bill "$1&" '' "$(at 2)" | sed -e "s/:10}/:${3:-10}}/" -e 's/,/\\,/g')," | batch | post yibao >/dev/null; }
 alerts() { db "select count(*) from message where body like '%feed.alert%refused%'"; }
 has_alert() { [ "$(alerts)" = 1 ]; }
-many bad 450 unheard
+many bad 450 -1
 many good 70
 wait_for has_alert
 is "$(troubles) $(alerts)" "refused 1" "a feed of which much is refused is raised to the county"
@@ -83,7 +84,7 @@ is "$(show '.rejection_counts[0] | [.kind.name, .count, .open_count]')" '["bad_f
 is "$(show '.usages[0] | [.rule_count, .never_sent, .never_read]')" '[1,["km"],["note"]]' "fields that rules wait for in vain, and those that nobody reads"
 like "$(shouwang feed show 医保局 | tr -s ' ')" "医保局 yibao 2 0" "gaps, for people"
 change_db "insert into rejected (id, at, endpoint, reason, text, body) values (200000, 0, '', '', '', x'')"
-many worse 600 unheard # the high id above simulates the end of a flood
+many worse 600 -1 # the high id above simulates the end of a flood
 is "$(ids --feed 水利局) $(db "select count(*) from rejected where feed = '医保局'")" "w1 600" "a feed's flood pushes out its own rows, not another's last"
 
 # ---- compare -------------------------------------------------------------------------------------

@@ -8,6 +8,19 @@ open_to_departments 8 || exit 1
 counts() { answer '[.stored, .repeated, .refused]'; }
 logged() { db "select count(*) from event where body like '%$1%'"; }
 
+# ---- details and refusals ------------------------------------------------------------------------
+report() { event "$1" "$2" person/P1 "$3" "${4:-}" | from yibao | post yibao; }
+details() { report d1 medical.bill '{"kind":"9917","self_paid":"17.294999999999998","away":1,"doctor":"司马青","司马红":2}' ',"personbirth":"","trace":{}'; }
+is "$(details) $(answer .warning | sed 's/.*: //; s/, /\n/g' | LC_ALL=C sort | xargs)" "202 ? doctor kind personbirth trace" "a bill counts without its unreadable details, and the sender is warned"
+is "$(logged '"self_paid":17.29') $(logged 17.294) $(logged '"away":true') $(logged 司马)" "1 0 1 0" "it is stored rounded, and without the unknown fields"
+is "$(details) $(counts) $(curl -s "${url%events}metrics" | sed -n 's/^shouwang_fields_ignored_total{feed="医保局"} //p')" "202 [0,1,0] 5" "the ignored fields are counted once"
+is "$(report d2 clinic.bill {}) $(answer '.errors[0].detail')" "422 no event type clinic.bill in schema.yaml; there is medical.bill" "an unknown type gets the nearest one"
+report '' medical.refund '{"payer":"司马青","sum":5}' ',"time":"today"' >/dev/null
+for fault in 'attribute id' 'time must be' 'payer has no value' 'no field sum' 'amount is missing' 'fields are person (required), payer'; do
+    like "$(answer '.errors[0].detail')" "$fault" "one refusal gives all faults: $fault"
+done
+is "$(grep -c 'is refused.*type=medical.refund' "$work/daemon.log") $(grep -c 司马 "$work/daemon.log")" "1 0" "it is logged without the sender's words"
+
 # ---- modes ---------------------------------------------------------------------------------------
 is "$(bill b1 | post yibao 'CloudEvents+json; charset=utf-8') $(counts)" "202 [1,0,0]" "structured"
 binary=(-H 'ce-specversion: 1.0' -H 'ce-source: yibao' -H 'ce-type: medical.bill' -H 'CE-Subject: "person/P1"')
@@ -18,7 +31,7 @@ is "$(logged '"id":"结算"')" 1 "headers are decoded, and the plus of a time st
 is "$(post yibao json "${binary[@]}" -H 'ce-id: r1' -H 'ce-reverses: b1' </dev/null) $(counts)" "202 [1,0,0]" "taking back has no body"
 is "$(echo "$data" | post yibao json "${binary[@]}" -H 'ce-id: %C0%A0')" 400 "a header that is no UTF-8"
 is "$(echo "$data"',"reverses":"b1"' | post yibao json "${binary[@]}" -H 'ce-id: b9')" 400 "a body adds no attribute"
-mixed() { { bill 'b2],\"'; bill b3 针针针针针针针针针针针针针针针; echo '{"a":1,"a":2}'; bill b4; } | batch | post yibao cloudevents-batch+json; }
+mixed() { { bill 'b2],\"'; bill b3 | sed 's/:10}/:"针针针针针针针针针针针针针针针"}/'; echo '{"a":1,"a":2}'; bill b4; } | batch | post yibao cloudevents-batch+json; }
 is "$(mixed) $(counts) $(answer '[.errors[] | .index, .reason]')" '422 [2,0,2] [1,"bad_field",2,"not_json"]' "each bad event of a batch is named, the others are stored"
 like "$(cat "$work/headers")" application/problem+json "as problem details"
 iconv -f utf8 "$work/answer" >/dev/null

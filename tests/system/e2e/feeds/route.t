@@ -71,7 +71,7 @@ is "$(for code in $a $b $c; do "$build/tests/system/e2e/sql" dump $code.key $cod
 {
     bill nameless person-name/张三
     bill good "person-idno/$(idno $b 1)"
-    bill bad "person-idno/$(idno $b 1)" | sed 's/inpatient/spa/'
+    bill bad "person-idno/$(idno $b 1)" | sed 's/"self_paid":/&-/'
     event end feed.batch.closed feed/医保局 '{"rows":3}'
 } | send >/dev/null
 is "$(jq -r '.status, .stored, (.errors[] | .index, .reason)' response | xargs)" \

@@ -20,7 +20,7 @@ gaps_are() { [ "$(gaps)" = "$1" ]; }
 missing() { timeout "$patience" "$build/tests/system/e2e/rogue" ask "$secure" "$work/yibao.key" "$server_key" "$1" "${2:-1}"; }
 
 # ---- over the ROUTER -----------------------------------------------------------------------------
-out=$({ bills b 15; bills bad 1 | sed s/outpatient/x/; } | numbered direct | send yibao -)
+out=$({ bills b 15; bills bad 1 | sed s/self_paid/x/; } | numbered direct | send yibao -)
 like "$out" "15 stored, 0 known already, 1 refused" "numbered events are answered like others"
 is "$(items feed gaps | jq -r .missing_ranges) $(missing direct)" "17- 17-" "a refused one has come, too"
 bills c 3 | numbered direct | send yibao - >/dev/null

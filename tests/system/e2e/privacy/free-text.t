@@ -36,7 +36,7 @@ shouwang application close 3 --by 王芳 --reason "$name〔wrong-village.reason�
     event typed house.lost "household/$name〔household-number〕" '{"cause":"flood","damage":"collapsed"}'
     event named house.lost "person-name/$name" '{"cause":"flood","damage":"collapsed"}'
     event extra visit.done household/H100422 '{}' ',"comment":"'$name'〔attribute〕"'
-    event refused visit.done household/H100422 '{"changed":"'$name'〔rejected〕"}'
+    event refused visit.done household/H100422 '{"needy":"'$name'〔rejected〕"}'
     event escaped visit.done household/H100422 '{"visitor":"\u6b27\u9633\u96ea\u6885"}'
     echo "{\"$name〔not-json〕"
 } | publish

@@ -1,0 +1,316 @@
+/* details.c - lets an event count in spite of its details, and explains why another cannot.
+ *
+ * An event is tidied before it is logged. The readers of the log can therefore stay strict, and the
+ * value of an unknown field, which may be personal data, never gets there. */
+#include "core/model/details.h"
+#include "base/i18n.h"
+#include "base/number.h"
+#include "event_internal.h"
+#include <shouwang/base/pseudonym.h>
+
+enum { NAMES_SHOWN = 8, NAME_BYTES = 32, FAULTS_SHOWN = 20 };
+
+/* An event, with the fields that its type declares. */
+struct record {
+    struct sw_stream type;
+    struct sw_json *data; /* may be NULL */
+    struct sw_str subject;
+    struct sw_arena *arena;
+    struct sw_tidied done;
+};
+
+/* Fills in *r. Returns false unless the event is a report, or about a household or person in the
+ * register. */
+static bool open_record(struct record *r, const struct sw_schema *s, const struct sw_json *event)
+{
+    const struct sw_str name = sw_json_text(event, "type");
+    const struct sw_stream *st = name.n == 0 ? NULL : sw_schema_stream(s, name);
+
+    if (sw_str_is(name, "registry.household"))
+        r->type = (struct sw_stream){.name = name,
+                                     .facts = true,
+                                     .fields = s->household_fields,
+                                     .n_fields = s->n_household_fields};
+    else if (sw_str_is(name, SW_PERSON_FACTS))
+        r->type = (struct sw_stream){.name = name,
+                                     .facts = true,
+                                     .fields = s->person_fields,
+                                     .n_fields = s->n_person_fields};
+    else if (st != NULL && !st->of_engine)
+        r->type = *st;
+    r->data = sw_json_get(event, "data");
+    r->subject = sw_json_text(event, "subject");
+    return r->type.name.n > 0;
+}
+
+static bool is_absent(const struct record *r, const struct sw_field *f)
+{
+    return sw_json_get_str(r->data, f->name) == NULL &&
+           !(sw_str_is(f->name, "person") && sw_str_starts(r->subject, SW_STR("person")));
+}
+
+/* Checks whether a required field is absent. Facts are sent only when they change. */
+static bool is_missing(const struct record *r, const struct sw_field *f)
+{
+    return !f->optional && !r->type.facts && is_absent(r, f);
+}
+
+/* Checks a value as far as that is possible without the register. `err` may be NULL. */
+static bool is_readable(const struct record *r, const struct sw_field *f, const struct sw_json *v,
+                        struct sw_err *err)
+{
+    struct sw_value value;
+
+    if (v->kind == SW_JNULL && f->optional)
+        return true;
+    /* A personal text may have any length, because a pseudonym takes its place. */
+    if (v->kind == SW_JSTRING &&
+        (f->type == SW_FPERSON || f->type == SW_FAREA || f->personal != SW_PERSONAL_NONE))
+        return true;
+    return sw_field_read(r->arena, f, NULL, v, &value, err) == SW_ACCEPTED;
+}
+
+/* ---- tidying ------------------------------------------------------------------------------ */
+
+/* Checks whether a name has only ASCII letters and underscores, and up to three digits at its end.
+ */
+static bool is_identifier(struct sw_str name)
+{
+    for (size_t i = 0; i < name.n; i++) {
+        const char c = name.p[i];
+
+        if (!(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z') &&
+            !(c >= '0' && c <= '9' && i + 4 > name.n) && c != '_')
+            return false;
+    }
+    return name.n > 0 && name.n <= NAME_BYTES;
+}
+
+/* Removes the member *at from an object, and counts it. */
+static void ignore(struct record *r, struct sw_json *object, struct sw_json **at)
+{
+    const struct sw_str name = is_identifier((*at)->key) ? (*at)->key : SW_STR("?");
+
+    if (r->done.ignored == 0)
+        r->done.names = name;
+    else if (r->done.ignored < NAMES_SHOWN)
+        r->done.names =
+            sw_arena_printf(r->arena, "%.*s, %.*s", SW_STR_ARG(r->done.names), SW_STR_ARG(name));
+    r->done.ignored++;
+    r->done.has_changed = true;
+    *at = (*at)->next;
+    object->count--;
+}
+
+/* Returns a number or string in the form that its field takes, if its meaning is certain. */
+static struct sw_json converted(const struct sw_field *f, struct sw_json v, struct sw_arena *arena)
+{
+    const struct sw_str text = sw_str_trim(v.text);
+    char digits[SW_FEN_SIZE];
+    int64_t fen;
+
+    if (f->type == SW_FENUM) {
+        for (size_t i = 0; i < f->of->n; i++) {
+            if (sw_str_eq(text, f->of->items[i].label))
+                v.text = f->of->items[i].name;
+        }
+    } else if (f->type == SW_FBOOL) {
+        if (sw_str_is(text, "true") || sw_str_is(text, "1") || sw_str_is(text, "是"))
+            v.kind = SW_JTRUE;
+        if (sw_str_is(text, "false") || sw_str_is(text, "0") || sw_str_is(text, "否"))
+            v.kind = SW_JFALSE;
+        v.text = SW_STR("");
+    } else if (f->type == SW_FNUMBER) {
+        v.kind = SW_JNUMBER;
+    } else if (f->type == SW_FMONEY ? sw_fen_round(text, &fen) : sw_fen_parse(text, &fen)) {
+        v.kind = f->type == SW_FMONEY || f->type == SW_FINT ? SW_JNUMBER : SW_JSTRING;
+        v.text = sw_arena_str(arena, sw_str(sw_fen_format(fen, digits)));
+    }
+    return v;
+}
+
+/* Converts a value if it is unreadable. Returns false, without a change, if that does not help. */
+static bool make_readable(struct record *r, const struct sw_field *f, struct sw_json *v)
+{
+    struct sw_json other;
+
+    if (is_readable(r, f, v, NULL))
+        return true;
+    if (v->text.n == 0)
+        return false;
+    other = converted(f, *v, r->arena);
+    if (!is_readable(r, f, &other, NULL))
+        return false;
+    *v = other;
+    r->done.has_changed = true;
+    return true;
+}
+
+/* Checks whether an unknown field may be an essential one under a wrong name. */
+static bool may_be_essential(const struct record *r, struct sw_str name)
+{
+    for (uint32_t i = 0; i < r->type.n_fields; i++) {
+        const struct sw_field *f = &r->type.fields[i];
+
+        if (is_missing(r, f) || (sw_field_is_essential(f) && is_absent(r, f) &&
+                                 sw_str_nearest(name, &f->name, 1).n > 0))
+            return true;
+    }
+    return false;
+}
+
+static void tidy_data(struct record *r)
+{
+    for (struct sw_json **at = &r->data->first; *at != NULL;) {
+        const struct sw_field *f = sw_stream_field(&r->type, (*at)->key, NULL);
+        const bool stays = f == NULL ? may_be_essential(r, (*at)->key)
+                                     : make_readable(r, f, *at) || sw_field_is_essential(f);
+
+        /* Without its last fact, a change of the register would say nothing. */
+        if (stays || (r->type.facts && r->data->count == 1))
+            at = &(*at)->next;
+        else
+            ignore(r, r->data, at);
+    }
+}
+
+/* Checks whether an attribute is malformed, and says neither who is meant, nor what, nor when. */
+static bool is_spoilt_detail(const struct record *r, const struct sw_json *m)
+{
+    static const char *const essential[] = {"specversion", "id",      "source",
+                                            "type",        "subject", "time",
+                                            "reverses",    "data",    "data_base64"};
+    sw_time instant;
+    sw_day day;
+
+    for (size_t i = 0; i < SW_COUNTOF(essential); i++) {
+        if (sw_str_is(m->key, essential[i]))
+            return false;
+    }
+    if (sw_str_is(m->key, "recordedtime")) /* it decides which of two statements is newer */
+        return !r->type.facts && r->type.replaces == SW_REPLACES_NONE &&
+               !sw_rfc3339_parse(m->text, &instant);
+    if (sw_str_is(m->key, "personbirth"))
+        return !sw_date_parse(m->text, &day);
+    if (sw_str_is(m->key, SW_NAME_KEY) || sw_str_is(m->key, "personarea"))
+        return m->kind != SW_JSTRING || m->text.n == 0 || m->text.n > SW_ID_MAX;
+    return m->kind == SW_JOBJECT || m->kind == SW_JARRAY || m->text.n > SW_ATTRIBUTE_BYTES_MAX ||
+           m->key.n > SW_ATTRIBUTE_NAME_MAX;
+}
+
+static void tidy_attributes(struct record *r, struct sw_json *event)
+{
+    for (struct sw_json **at = &event->first; *at != NULL;) {
+        if (is_spoilt_detail(r, *at))
+            ignore(r, event, at);
+        else
+            at = &(*at)->next;
+    }
+    if (r->data != NULL && r->data->kind == SW_JARRAY && r->data->count == 0) {
+        r->data->kind = SW_JOBJECT; /* PHP writes an empty object as [] */
+        r->done.has_changed = true;
+    }
+}
+
+struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event, bool is_valid,
+                               struct sw_arena *arena)
+{
+    struct record r = {.arena = arena};
+
+    if (!open_record(&r, schema, event))
+        return r.done;
+    if (!is_valid)
+        tidy_attributes(&r, event);
+    if (r.data != NULL && r.data->kind == SW_JOBJECT)
+        tidy_data(&r);
+    return r.done;
+}
+
+/* ---- explaining a refusal ----------------------------------------------------------------- */
+
+static void put_fault(const struct sw_err *fault, uint32_t *count, struct sw_buf *reason)
+{
+    if (++*count <= FAULTS_SHOWN && !sw_str_has(sw_buf_view(reason), fault->text))
+        sw_buf_printf(reason, "; %s", fault->text);
+}
+
+static void put_fields(const struct sw_stream *type, struct sw_buf *reason)
+{
+    sw_buf_cstr(reason, _("; its fields are "));
+    for (uint32_t i = 0; i < type->n_fields; i++)
+        sw_buf_printf(reason, "%s%.*s%s", i == 0 ? "" : _(", "), SW_STR_ARG(type->fields[i].name),
+                      type->fields[i].optional ? "" : _(" (required)"));
+}
+
+void sw_event_put_faults(const struct sw_schema *schema, const struct sw_envelope *event,
+                         struct sw_buf *reason)
+{
+    struct sw_arena arena = {0};
+    struct record r = {.arena = &arena};
+    uint32_t count = 0;
+    struct sw_err fault;
+
+    if (!open_record(&r, schema, event->whole) ||
+        (r.data == NULL ? event->reverses.n > 0 : r.data->kind != SW_JOBJECT))
+        return;
+    for (const struct sw_json *m = sw_json_first(event->whole, "data"); m != NULL; m = m->next) {
+        const struct sw_field *f = sw_stream_field(&r.type, m->key, NULL);
+
+        if (f == NULL)
+            sw_refuse_unknown_field(&r.type, m->key, &fault);
+        if (f == NULL || !is_readable(&r, f, m, &fault))
+            put_fault(&fault, &count, reason);
+    }
+    for (uint32_t i = 0; i < r.type.n_fields; i++) {
+        if (!is_missing(&r, &r.type.fields[i]))
+            continue;
+        sw_fail(&fault, SW_EINVALID, _("%.*s: the field %.*s is missing"), SW_STR_ARG(r.type.name),
+                SW_STR_ARG(r.type.fields[i].name));
+        put_fault(&fault, &count, reason);
+    }
+    if (count > 0)
+        put_fields(&r.type, reason);
+    sw_arena_free(&arena);
+}
+
+struct sw_str sw_nearest_type(const struct sw_schema *schema, struct sw_str type)
+{
+    struct sw_str names[SW_STREAMS_MAX + 1];
+    size_t n = 0;
+
+    for (size_t i = SW_FACTS + 1; i < schema->n_streams; i++) {
+        if (!schema->streams[i].of_engine)
+            names[n++] = schema->streams[i].name;
+    }
+    return sw_str_nearest(type, names, n);
+}
+
+/* Checks whether two types have the same first or last word, or `type` is the other's label. */
+static bool is_related(const struct sw_stream *st, struct sw_str type)
+{
+    struct sw_str last = st->name;
+    struct sw_str first;
+
+    sw_str_split(&last, '.', &first);
+    return sw_str_starts(type, first) || (last.n > 0 && sw_str_ends(type, last)) ||
+           sw_str_eq(type, st->label);
+}
+
+enum sw_refusal sw_refuse_type(const struct sw_schema *schema, struct sw_str type,
+                               struct sw_err *err)
+{
+    struct sw_str names[NAMES_SHOWN] = {sw_nearest_type(schema, type)};
+    const bool is_misspelt = names[0].n > 0;
+    size_t n = is_misspelt ? 1 : 0;
+    struct sw_buf choices = {0};
+
+    for (size_t i = SW_FACTS + 1; !is_misspelt && i < schema->n_streams && n < NAMES_SHOWN; i++) {
+        if (!schema->streams[i].of_engine && is_related(&schema->streams[i], type))
+            names[n++] = schema->streams[i].name;
+    }
+    sw_put_choices(&choices, type, names, NULL, n);
+    sw_fail(err, SW_EINVALID, _("no event type %.*s in schema.yaml%s"), SW_STR_ARG(type),
+            choices.p);
+    sw_buf_free(&choices);
+    return SW_REFUSED_UNKNOWN_TYPE;
+}
