@@ -64,10 +64,12 @@ static void follow_end(struct sw_engine *e, uint32_t index, sw_time imported)
     sw_case_changed(e, index);
 }
 
-static void follow_return(struct sw_engine *e, uint32_t index)
+/* Records that a household is back. If only a retracted file had ended it, its steps stay valid. */
+static void follow_return(struct sw_engine *e, uint32_t index, bool was_mistake)
 {
     sw_step(e, index, STEP_HOUSEHOLD_BACK, "这户又回到名册里");
-    sw_procedure_repeat(e, index, true, "这户一度不在名册里");
+    if (!was_mistake)
+        sw_procedure_repeat(e, index, true, "这户一度不在名册里");
     sw_case_task_end(e, index);
     sw_case_changed(e, index);
 }
@@ -145,7 +147,7 @@ void sw_follow_undone_members(struct sw_engine *e, uint32_t household, sw_time i
     if (index != SW_NONE && sw_household_has_ended(h))
         follow_end(e, index, imported);
     else if (index != SW_NONE)
-        follow_return(e, index);
+        follow_return(e, index, imported != 0);
     else if (!sw_household_has_ended(h))
         renew_alert(e, sw_subject_of(e, household)->newest_case);
 }
