@@ -35,6 +35,7 @@ await test('message, link, code, tap: the case has moved', async () => {
   await page.keyboard.press('Enter');
   await sees(page.locator('h1'), '张德福');
   await sees(page, /倒塌/); // the cause that set the level, though the bill has more points
+  assert.match(await page.locator('.steps li', { hasText: '医保局' }).innerText(), /新情况[^]*9000元/);
   await sees(page, '最晚11月19日');
   await inspect(page, 'phone');
   const button = await page.locator('.primary:visible').boundingBox();
@@ -166,7 +167,7 @@ await test('a neighbour is asked, without amounts; of a village, with names to t
   const own = await visit(county, 'neighbour', `/c/${county.caseOf('H1010')}`);
   assert.doesNotMatch(await own.content(), /8765|经过|tel:/);
   const brief = await own.evaluate(async () => (await fetch(location.href, { headers: { accept: 'application/json' } })).json());
-  assert.deepEqual([brief.cause, ...['score', 'cause_rules', 'causes', 'income', 'timeline'].filter(key => key in brief)], ['遇到难处']);
+  assert.deepEqual([brief.cause, ...['score', 'cause_rules', 'causes', 'case_events', 'income', 'timeline'].filter(key => key in brief)], ['遇到难处']);
   assert.equal(new Set(await own.locator('#acts button').evaluateAll(all => all.map(b => b.getBoundingClientRect().top))).size, 1);
   await inspect(own, 'question', [360]);
   await tap(own, '扛不住');

@@ -22,6 +22,10 @@ await test('a case has one primary action, and a menu that Escape closes', async
   assert.deepEqual(await page.locator('.main').allInnerTexts(), ['去过了']);
 });
 
+await test('the case shows the record behind it as new, with its office', async () => {
+  assert.match(await page.getByLabel('相关记录').innerText(), /住房损毁.*新情况.*应急局.*倒塌/s);
+});
+
 await test('the timeline shows the opening, and folds the messages', async () => {
   const timeline = page.getByLabel('办理经过');
   await sees(timeline, '产生预警');

@@ -37,6 +37,13 @@ struct sw_record_author {
  * `authors` ends with an entry whose key is 0. */
 void sw_household_document_put(const struct sw_result *out, uint32_t household,
                                const struct sw_record_author *authors);
+
+struct sw_records;
+
+extern const struct sw_result_type sw_household_event_type;
+/* Writes the fields of that type for the event that `r` has just read. */
+void sw_household_event_put(const struct sw_result *out, const struct sw_records *r,
+                            const struct sw_record_author *authors);
 /* Returns how many times a household's income, size or savings have been stated. A form sends this
  * number back, so that a change by another person is noticed. */
 uint32_t sw_household_revision(const struct sw_engine *e, uint32_t household);

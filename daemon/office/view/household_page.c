@@ -194,7 +194,27 @@ static struct sw_str author_of(const struct sw_record_author *authors, uint64_t 
     FIELD_IF(by.n > 0, "by", ACCOUNT, by, "填报人", "BY",                                          \
              "Who entered or uploaded it. A department's own report has none.", .is_rare = true)
 
-static const struct sw_result_type event_type = {"HouseholdEvent", SW_FIELDS(EVENT)};
+const struct sw_result_type sw_household_event_type = {"HouseholdEvent", SW_FIELDS(EVENT)};
+
+static struct event event_of(struct sw_engine *e, const struct sw_records *r)
+{
+    return (struct event){.day = r->day,
+                          .key = r->marks.key,
+                          .stream = r->stream,
+                          .name = r->stream->name,
+                          .label = r->stream->label,
+                          .value = copy_values(e, r->stream, r->value)};
+}
+
+void sw_household_event_put(const struct sw_result *out, const struct sw_records *r,
+                            const struct sw_record_author *authors)
+{
+    const struct event reported = event_of(out->engine, r);
+    const struct event *event = &reported;
+    const struct sw_str by = author_of(authors, event->key);
+
+    SW_PUT_FIELDS(out, EVENT);
+}
 
 /* Writes the newest events that offices and visitors reported: either those that are help, or all
  * others. Stores the number of older ones in *n_older. */
@@ -209,12 +229,7 @@ static void put_events(const struct sw_result *out, uint32_t household, bool of_
         if (st->facts || st->of_engine || st->is_help != of_help)
             continue;
         for (struct sw_records r = sw_records_of(e, household, st->id, 0); sw_records_next(&r);)
-            add_event(&list, (struct event){.day = r.day,
-                                            .key = r.marks.key,
-                                            .stream = st,
-                                            .name = st->name,
-                                            .label = st->label,
-                                            .value = copy_values(e, st, r.value)});
+            add_event(&list, event_of(e, &r));
     }
     if (!of_help)
         list_changes(e, household, &list);
@@ -383,10 +398,10 @@ static void put_forwarded(const struct sw_result *out, uint32_t household)
              sw_visit_form_put(out, household, &claims), NULL)                                     \
     FIELD_IF(purpose != PURPOSE_NONE, "purpose_text", TEXT,                                        \
              sw_purpose_text(out->engine, household, purpose), "本周走访", "PURPOSE")              \
-    FIELD("help_events", LIST(OBJECT(event_type)),                                                 \
+    FIELD("help_events", LIST(OBJECT(sw_household_event_type)),                                    \
           put_events(out, household, true, authors, &n_older), "得到的帮扶", "HELP")               \
     FIELD("older_help_count", INTEGER, n_older, NULL)                                              \
-    FIELD("other_events", LIST(OBJECT(event_type)),                                                \
+    FIELD("other_events", LIST(OBJECT(sw_household_event_type)),                                   \
           put_events(out, household, false, authors, &n_older), "发生过的事", "EVENTS")            \
     FIELD("older_event_count", INTEGER, n_older, NULL)
 

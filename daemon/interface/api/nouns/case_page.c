@@ -2,6 +2,7 @@
  * timeline from the database. The phone page and the workbench show the same document. */
 #include "case_timeline_internal.h"
 #include "office/view/case.h"
+#include "office/view/case_records.h"
 #include "office/view/message.h"
 #include "office/view/notification.h"
 #include "service/store/query.h"
@@ -109,6 +110,21 @@ static void put_causes(const struct reader *r, int64_t *n_further)
     }
 }
 
+/* Writes the events behind the case, unless the household's own page would withhold them. */
+static void put_events(const struct reader *r, int64_t number, uint32_t *n_others)
+{
+    const struct sw_engine *e = sw_call_engine(r->call);
+    const struct sw_result *out = sw_call_result(r->call);
+    struct sw_case_row row;
+
+    sw_engine_case(e, number, &row);
+    if (row.household.n == 0)
+        *n_others = sw_case_records_put(out, number, r->causes, &(struct sw_record_author){0});
+    else if (sw_viewer_access(e, sw_call_viewer(r->call), row.household) >= SW_ACCESS_STAFF)
+        *n_others = sw_case_records_put(out, number, r->causes,
+                                        sw_household_authors(r->call, row.household));
+}
+
 #define VIEW(FIELD, FIELD_IF)                                                                      \
     FIELD("at", INSTANT, t->at, NULL)                                                              \
     FIELD("by", ACCOUNT, t->by, NULL)
@@ -149,6 +165,11 @@ static void put_notifications(struct reader *r, int64_t number)
     FIELD("rules_digest", TEXT, r.rules, "规则版本", "RULES", "The rules of the last step.")       \
     FIELD("causes", LIST(OBJECT(cause_type)), put_causes(&r, &n_further), "风险原因", "CAUSES")    \
     FIELD("further_cause_count", INTEGER, n_further, NULL)                                         \
+    FIELD("case_events", LIST(OBJECT(sw_case_record_type)), put_events(&r, number, &n_others),     \
+          "相关记录", "RECORDS",                                                                   \
+          "The main events that the causes read: new ones first, then by amount.")                 \
+    FIELD_IF(n_others > 0, "further_event_count", INTEGER, n_others, "没有列出的记录",             \
+             "FURTHER RECORDS")                                                                    \
     FIELD("notifications", LIST(OBJECT(sw_notification_type)), put_notifications(&r, number),      \
           "通知情况", "NOTIFICATIONS",                                                             \
           "The messages so far without repeated reminders, and then those that wait.")             \
@@ -169,6 +190,7 @@ static void put_record(struct sw_call *call, int64_t number, struct sw_str leadi
     struct sw_query *q = sw_call_database(call);
     struct reader r = {.call = call};
     int64_t n_further = 0;
+    uint32_t n_others = 0;
     struct sw_err err;
 
     if (q == NULL || sw_query_recorded_case(q, number, copy_causes, &r, &err) != SW_OK) {

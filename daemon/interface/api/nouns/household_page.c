@@ -55,12 +55,12 @@ static bool can_record_visits(struct sw_call *call)
            sw_stream_field(visit, SW_STR("visitor"), NULL) != NULL;
 }
 
-/* Reads from a household's audit records who has added to its history, newest first. */
-static const struct sw_record_author *authors_of(struct sw_call *call, struct sw_str id)
+const struct sw_record_author *sw_household_authors(struct sw_call *call, struct sw_str id)
 {
     struct sw_record_author *authors =
         SW_ARENA_ARRAY(&call->arena, struct sw_record_author, CHANGES_SEARCHED + 1);
-    struct sw_str subject = sw_audit_subject(call, sw_call_subject(call, "household", id));
+    struct sw_str subject =
+        sw_hashed_subject(sw_call_engine(call), SW_STR("household"), id, &call->arena);
     size_t n = 0;
 
     for (const struct sw_audit_row *r =
@@ -84,7 +84,8 @@ enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
         sw_audit_view(call, sw_call_subject(call, "household", id));
     call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
                            sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
-    sw_household_document_put(sw_call_result(call), index_of(call, id), authors_of(call, id));
+    sw_household_document_put(sw_call_result(call), index_of(call, id),
+                              sw_household_authors(call, id));
     return SW_STATUS_OK;
 }
 

@@ -11,6 +11,10 @@
  * whose number is 0 follows the last. Sets call->has_store_failed if the store does not answer. */
 const struct sw_step_row *sw_case_steps(struct sw_call *call, int64_t number, uint32_t newest);
 
+/* Reads from a household's audit records who has added to its history, newest first. `id` is
+ * spelt as in the register. */
+const struct sw_record_author *sw_household_authors(struct sw_call *call, struct sw_str id);
+
 /* Queues a correction of a household's facts, typed as for a visit. A local caller names the cadre
  * in the argument "by". */
 enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,

@@ -8,6 +8,7 @@ import { IncomeCourse, Requirements, metCount } from './exit.js';
 import {
   amount,
   date,
+  factText,
   factValue,
   minute,
   monthDay,
@@ -69,6 +70,27 @@ function Timeline({ steps }) {
     <//>
   `;
 }
+
+/** @param {Schema<'CaseEvent'>} e */
+const record = e => html`
+  <${Moment}
+    when=${e.day}
+    title=${html`${e.event_type.label} ${tag(e.is_new && '新情况', 'bad')}`}
+    by=${[e.feed, e.by && `${e.by}填报`].filter(Boolean).join(' · ')}
+    tone=${e.is_new && 'marked'}
+    >${e.reported_facts.map(factText).join('，')}<//
+  >
+`;
+
+/** @param {{c: CaseDetails}} props */
+const Records = ({ c }) => html`
+  <${Card} title="相关记录" note="新情况、金额大的在前">
+    <ol class="timeline" aria-label="相关记录">
+      ${c.case_events.map(record)}
+    </ol>
+    ${c.further_event_count && html`<p class="dim">还有${c.further_event_count}条没有列出。</p>`}
+  <//>
+`;
 
 /**
  * Shows the first sentence of each cause, which says what happened. The calculation is folded.
@@ -370,6 +392,7 @@ export const Case = ({ id, at, go }) =>
             ${(c.objections || []).map(o => html`<${Objection} key=${o.review} ...${o} />`)}
             ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
             <${Causes} c=${c} />
+            ${c.case_events.length > 0 && html`<${Records} c=${c} />`}
             <${CaseNotifications} c=${c} />
             ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
             <${Plan} plan=${c.plan} shown=${c.case} />

@@ -85,3 +85,12 @@ export const isLocalAddress = (address = '') =>
  * @param {{unit: string}} param
  */
 export const suffix = ({ unit }) => (unit === '比例' ? '' : unit);
+
+/**
+ * Returns "自付费用9000元". A person or a choice needs no label.
+ * @param {Schema<'Fact'>} fact
+ */
+export function factText({ label, stated = {} }) {
+  if (stated.choice || stated.person_name) return factValue(stated);
+  return `${label}${'amount' in stated ? '' : '：'}${factValue(stated)}`;
+}

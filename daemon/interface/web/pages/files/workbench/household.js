@@ -5,7 +5,7 @@ import { handlerOf } from './handling.js';
 import { Card, Phone, caseLevel, householdLevel, loaded, table } from './components.js';
 import { can, useData } from './data.js';
 import { Guarantees, IncomeCourse } from './exit.js';
-import { date, factValue, monthDay, ownerName, placeName } from './format.js';
+import { date, factText, factValue, monthDay, ownerName, placeName } from './format.js';
 import { Means, Members } from './means.js';
 import { Plan } from './plan.js';
 import { Descriptions, Moment, Profile, assignedNames, tag } from './profile.js';
@@ -24,15 +24,6 @@ const changesText = row =>
   row.fact_changes
     .map(c => `${c.label}：${factValue(c.formerly) || '不详'}改为${factValue(c.stated)}`)
     .join('；');
-
-/**
- * Returns "自付费用9000元". A person or a choice needs no label.
- * @param {Schema<'Fact'>} fact
- */
-function factText({ label, stated = {} }) {
-  if (stated.choice || stated.person_name) return factValue(stated);
-  return `${label}${'amount' in stated ? '' : '：'}${factValue(stated)}`;
-}
 
 /** @param {Schema<'HouseholdEvent'>} event */
 const eventText = event => event.reported_facts.map(factText).join('，') || changesText(event);
