@@ -3,8 +3,8 @@
 # 退费时，原来那一行不变，另有一行写着“原结算ID”，所以不看“退费结算标志”。
 #
 # 表头都有出处：中文名见 jsdcdzkj/ybpt；字段名和“个人支付金额 = 个人账户支出 + 现金支付金额”见 GitHub 上公开的 nhsa.setl_d 建表语句。
-# 医疗类别代码出自公开的医院信息系统源码（OpenHIS 的 EncounterYbClass），没有同国家的代码表核对过；各省自己加的代码请问医保局后添上。
-# 假定的：每个代码算住院、门诊还是慢特病；14 开头的都是慢特病；有效标志 0 是无效。
+# 医疗类别代码出自公开的医院信息系统源码（OpenHIS 的 EncounterYbClass），没有同国家的代码表核对过；各省自己加的代码可以问医保局后添上。
+# 假定的：每个代码算住院、门诊还是慢特病；14 开头的都是慢特病，21 开头的都是住院；有效标志 0 是无效。
 feed: 医保局
 event: medical.bill
 subject: {idno: [证件号码, CERTNO]}
@@ -12,12 +12,12 @@ time: [结算时间, SETL_TIME]
 key: [[结算ID, SETL_ID]]
 reverses: [原结算ID, INIT_SETL_ID]
 refunds: true # 没写原结算ID的负数行，撤回金额正好相反的那一笔
-cancelled: [{header: [有效标志, VALI_FLAG], is: ["0", 无效]}]
+cancelled: [{header: [有效标志, VALI_FLAG], is: ["0", "0.0", "N", "false", f, 否, 无效, 作废], others: ["1", "1.0", "Y", "true", t, 是, 有效]}]
 fields:
-  kind: # 对不上的代码会拒收、列出来，不会悄悄丢掉
+  kind: # 对不上的代码当作类别不详，费用照算，报告里写明是哪几行
     header: [医疗类别, MED_TYPE]
     words: {"11": outpatient, "12": outpatient, "13": outpatient, "41": outpatient, "51": outpatient, "14*": chronic,
-            "21": inpatient, "22": inpatient, "23": inpatient, "24": inpatient, "25": inpatient, "26": inpatient, "28": inpatient, "52": inpatient,
+            "21*": inpatient, "22": inpatient, "23": inpatient, "24": inpatient, "25": inpatient, "26": inpatient, "28": inpatient, "52": inpatient,
             "*住院*": inpatient, "日间*": inpatient, "*慢*": chronic, "*特*病*": chronic, "双通道*": chronic, 门诊单病种: chronic,
             "*门诊*": outpatient, 急诊: outpatient, "*购药": outpatient}
   total: {header: [医疗费总额, MEDFEE_SUMAMT], unit: 元}

@@ -10,10 +10,10 @@ time: 结算日期
 key: [结算ID]
 refunds: true # 金额是负数的行，撤回金额正好相反的那一笔
 cancelled: # 这样的行不计入；以前的表里计入过的，撤回
-  - {header: 是否有效, is: [否, 无效, "0"]}
-  - {header: 是否冲销, is: [是, 已冲销, "1"]}
+  - {header: 是否有效, is: [否, 无效, 作废, "0", "N"], others: [是, 有效, "1", "Y"]}
+  - {header: 是否冲销, is: [是, 已冲销, "1", "Y"], others: [否, 未冲销, "0", "N"]}
 fields:
-  kind: # 对不上的医疗类别会拒收、列出来，不会悄悄丢掉
+  kind: # 对不上的医疗类别当作不详，费用照算，报告里写明是哪几行
     header: 医疗类别
     words: {"*住院*": inpatient, "日间*": inpatient, "*慢*": chronic, "*特*病*": chronic, "双通道*": chronic, 门诊单病种: chronic,
             "*门诊*": outpatient, 急诊: outpatient, "*购药": outpatient}

@@ -15,7 +15,9 @@ fields:
             "草原*火*": wildfire, "*虫*": pest, 风灾: wind, "其他*": other}
   damage: # 没写程度的看间数，取最重的一种
     - header: [损毁程度, 倒损程度, 受损程度, 倒损类型, 倒损情况]
-      words: {"倒塌*": collapsed, 全部倒塌: collapsed, 部分倒塌: collapsed, 全倒: collapsed, 冲毁: collapsed, 烧毁: collapsed,
+      words: {"倒塌*": collapsed, "垮塌*": collapsed, "坍塌*": collapsed, "全*塌": collapsed, "完全*塌": collapsed, "整体*塌": collapsed,
+              部分倒塌: collapsed, 局部倒塌: collapsed, 房屋倒塌: collapsed, 住房倒塌: collapsed, 已倒塌: collapsed,
+              全倒: collapsed, 全毁: collapsed, 冲毁: collapsed, 烧毁: collapsed,
               "严重*": severe, 严损: severe, "一般*": slight, "轻微*": slight}
     - {header: [倒塌房屋间数, 倒塌房屋间数(间), 倒塌住房间数, 倒塌住房间数(间), 倒塌间数, 倒塌间数(间)], words: {"*": collapsed}}
     - {header: [严重损坏房屋间数, 严重损坏房屋间数(间), 严重损坏住房间数, 严重损坏住房间数(间), 严重损坏间数, 严重损坏间数(间)], words: {"*": severe}}

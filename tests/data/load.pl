@@ -83,7 +83,7 @@ my @bad = (
     [2, "2099/3/5", "2099-03-05"],
     [3, "五百", "五百"],
     [3, "", "个人负担: the cell is empty"],
-    [1, "看病", "看病"],
+    [3, "1.2.3", "1.2.3"],
 );
 open my $expected, ">:utf8", "$dir/bad.tsv" or die "$dir/bad.tsv: $!\n";
 table("list.csv", "utf8", sub {

@@ -104,14 +104,14 @@ await test('clerk: say which list a file is', async () => {
 });
 
 const faulty = file('十一月.csv', TITLES, `${LUO},普通住院,2026-11-01,101,A1,`, `${LUO},普通住院,2026-11-02,很多,A2,`,
-  `${LUO},不详,2026-11-03,103,A3,"${EVIL.replace('"', '""')}"`, `${LUO},普通住院,十一月,104,A4,`, `${LUO},普通住院,2026-11-05,不详,A5,`);
+  `${LUO},普通住院,2026-11-03,不详,A3,"${EVIL.replace('"', '""')}"`, `${LUO},普通住院,十一月,104,A4,`, `${LUO},普通住院,2026-11-05,不详,A5,`);
 const entry = (line, on = page) => on.getByRole('row').filter({ hasText: `第${line}行 罗长贵` });
 
 await test('clerk: see refused rows', async () => {
   const it = await choose(faulty);
   await sees(it.getByRole('row').filter({ hasText: '第3行' }), '很多');
   assert.equal(await confirm(it), '1 0 4');
-  await sees(entry(4), '医疗类别');
+  await sees(entry(4), '个人负担');
   await other.goto('/workbench#differences?kind=refused_row');
   await sees(entry(3, other), '十一月.csv');
 });
@@ -137,7 +137,7 @@ await test('clerk: fix and resend them, beside a second clerk', async () => {
   const [saved] = await Promise.all([page.waitForEvent('download'), tap(page, '导出没收下的行')]);
   const table = county.workbook(await saved.path()).split('\n');
   assert.equal(table.length, 3);
-  const fixed = table.map(row => row.replace(',不详,', ',住院,').replace(',十一月,', ',2026-11-04,').split(',')).map(cells => [...cells.slice(0, 6), cells.at(-1)].join());
+  const fixed = table.map(row => row.replace(',不详,', ',103,').replace(',十一月,', ',2026-11-04,').split(',')).map(cells => [...cells.slice(0, 6), cells.at(-1)].join());
   assert.equal(await confirm(await choose(file('改好的.csv', ...fixed))), '2 0 0');
   await reload(other);
   await sees(other, '没有要核对的');

@@ -560,8 +560,8 @@ static void correct_row(struct generator *g)
     unsigned amount = any_amount(g);
 
     if (g->refused_line != 0)
-        emit(g, "correct 医保局%u.csv %u 医疗类别=%s 个人负担=%u\n", g->tables, g->refused_line,
-             one_in(g, 4) ? "不详" : "普通住院", amount);
+        emit(g, "correct 医保局%u.csv %u 个人负担=%s%u\n", g->tables, g->refused_line,
+             one_in(g, 4) ? "约" : "", amount);
 }
 
 /* A settlement list with good, repeated, unknown and malformed rows; often long enough to storm.
@@ -580,7 +580,7 @@ static void import_table(struct generator *g)
         bool has_bad_amount = one_in(g, 10);
         bool is_refund = line > 2 && !has_bad_kind && one_in(g, 8);
 
-        if (has_bad_kind || has_bad_amount)
+        if (has_bad_amount)
             g->refused_line = line;
         if (!is_refund) {
             person = 1 + below(g, HOUSEHOLDS + 1);

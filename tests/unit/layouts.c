@@ -242,7 +242,7 @@ static void test_residents(void)
     has(got, "household/H3 2026-12-21 "
              "{\"members_n\":2,\"name\":\"赵六\",\"income_12m\":200,");
     has(got, "5 refused: the person has neither");
-    has(got, "7 refused: the household's facts in line 8 are refused: column 人均纯收入");
+    has(got, "household/H4 2026-12-21 {\"members_n\":2,\"name\":\"孙九\",\"area\"");
     /* The head's row comes back alone, and must not make a household of one. */
     has(import(rest, NULL), "household/H3 2026-12-21 "
                             "{\"name\":\"赵六\",\"members_n\":2,\"income_12m\":200,");
@@ -389,7 +389,7 @@ static void test_patterns(void)
                         ",户主,别的,\n丙村,H2,李四," B ",户主,脱贫户,会开车\n"),
                  NULL);
     has(got, "2 refused: column 户类型: one of these is expected");
-    has(got, "\"labor\":null,\"skill\":null");
+    ok_named(!sw_str_has(got, "labor"), "an unreadable cell does not clear a fact");
     has(got, "column 劳动技能: 1 cells are not understood and are read as unknown; lines: 3\n");
     ok_named(!sw_str_has(sw_str_sub(got, 0, (size_t)(strchr(got.p, '\n') - got.p)), "*"),
              "a reason shows no pattern");
@@ -406,12 +406,40 @@ static void test_unknown_words(void)
 
     has(got, "2 registry.person");
     has(got, "column 危房户: 1 cells");
-    has(got, "column 人均纯收入: 1 cells");
+    has(got, "column 人均纯收入: 2 cells");
     has(got, "3 refused: column 风险是否消除");
-    has(got, "4 refused: column 人均纯收入");
+    has(got, "4 registry.person");
     got = import(SW_STR("id,household,health,ended\nP1,H1,欠佳,也许\n"), NULL);
-    has(got, "\"health\":null,\"ended\":\"也许\"");
+    has(got, "\"household\":\"H1\",\"ended\":\"也许\"");
     has(got, "column health: 1 cells");
+}
+
+static void test_unreadable_details(void)
+{
+    struct sw_str got = import(
+        SW_STR("SETL_ID,CERTNO,SETL_TIME,PSN_PAY,VALI_FLAG,INIT_SETL_ID,DOCTOR,MAF_PAY,MAF_PAY\n"
+               "S1," A ",2026-03-01,700.0999999999,Y,\\N,李\xef\xbf\xbd,1,2\n"
+               "S2," A ",2026-03-01,800,N,(null),,,\n"
+               "S3," A ",2026-03-01,900,X,(NULL),,,\n"),
+        NULL);
+
+    has(got, "{\"self_paid\":700.1,\"insured\"");
+    has(got, "1 rows are skipped, the first in line 3");
+    has(got, "{\"self_paid\":900,");
+    has(got, "column VALI_FLAG: 1 cells are not understood and are read as unknown; lines: 4");
+    got = import(SW_STR("村,户编号,证件号码,与户主关系,出生日期,风险是否消除\n"
+                        "丙村,H1," A ",户主,50年,\n丙村,H2,6.1E+17,户主,,部分\n丙村,H2," B
+                        ",配偶,,\n"),
+                 NULL);
+    has(got, "\"birth\":\"1950-01-01\"");
+    has(got, "not \"部分\"; column 证件号码: Excel");
+    has(got, "4 refused: the household's facts in line 3 are refused");
+    got = import(
+        SW_STR("id,area,phone,land_mu\nH1,610999101201,1.39E+10,3亩半\n5.7E+09,6.1E+11,,\n"), NULL);
+    has(got, "household/H1 2026-12-21 {\"area\":\"610999101201\"}");
+    has(got, "3 refused: id: Excel");
+    has(got, "; area: Excel");
+    has(import(SW_STR("身份证号,登记日期\n" A ",2026-03-01\n"), NULL), ASKS);
 }
 
 static void test_place_names(void)
@@ -499,6 +527,7 @@ int main(int argc, char **argv)
         test_disaster_kinds();
         test_patterns();
         test_unknown_words();
+        test_unreadable_details();
         test_place_names();
         test_matching();
     }

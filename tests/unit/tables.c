@@ -237,7 +237,7 @@ static void test_values(void)
         {"paid", "1,2345", ""},
         {"paid", ",123", ""},
         {"paid", "1.2,345", ""},
-        {"paid", "12.345", ""},
+        {"paid", "12.345", "12.35"},
         {"paid", "1.2E+04", ""},
         {"paid", "1e3", ""},
         {"paid", "12x", ""},
@@ -248,7 +248,7 @@ static void test_values(void)
         {"paid", "/", ""},
         {"total", "1.23456", "12345.6"},
         {"total", "0.000001", "0.01"},
-        {"total", "0.0000001", ""},
+        {"total", "0.0000001", "0"},
         {"total", "1.1", "11000"},
         {"total", "500元", "500"},
         {"total", "-0.5", "-5000"},
@@ -644,8 +644,9 @@ static void test_who(void)
         {"张三,,,,2026-03-01\n", "column 号码: the cell is empty; nor is there a name",
          SW_ROW_REFUSED},
         {",1.1E+17,1962/3/1,东沟村,2026-03-01\n", "nor is there a name with", SW_ROW_REFUSED},
-        {"张三,,六二年,,2026-03-01\n", "column 出生: a date such as", SW_ROW_REFUSED},
-        {"张三,,1962/3/1,6.1E+11,2026-03-01\n", "column 村: Excel has turned", SW_ROW_REFUSED},
+        {"张三,,六二年,,2026-03-01\n", "nor is there a name with", SW_ROW_REFUSED},
+        {"张三,11010119900307783X,六二年,,2026-03-01\n", "张三\",\"time\"", SW_ROW_EVENT},
+        {"张三,,1962/3/1,6.1E+11,2026-03-01\n", "\"1962-03-01\",\"time\"", SW_ROW_EVENT},
     };
     struct sw_layout *before = layout;
     struct sw_buf text = {0};

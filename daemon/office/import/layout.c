@@ -176,6 +176,7 @@ static struct sw_layout_condition read_condition(struct layout_loader *r, const 
     struct sw_layout_condition c = {.column = column, .is_negated = is == NULL};
 
     c.word = texts_of(r, is != NULL ? is : sw_yaml_get(map, "is_not"), true, &c.n_words);
+    c.other = texts_of(r, sw_yaml_get(map, "others"), true, &c.n_others);
     return c;
 }
 

@@ -61,6 +61,10 @@ struct sw_layout_condition {
     size_t column;       /* index into the layout's columns */
     struct sw_str *word; /* normalised words, in which * stands for any text */
     size_t n_words;
+    /* The column's other known words. If there are any, a cell that matches neither list is
+     * reported as not understood. */
+    struct sw_str *other;
+    size_t n_others;
     bool is_negated; /* the condition holds if the cell is filled and matches none of the words */
 };
 

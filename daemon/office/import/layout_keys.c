@@ -46,6 +46,9 @@ static const struct sw_key condition[] = {
     {"is", N_("the words for which the condition holds; * stands for any text"), HEADERS,
      SW_ONE_OF},
     {"is_not", N_("the words for which the condition does not hold"), HEADERS, SW_ONE_OF},
+    {"others",
+     N_("the column's other known words; a row with any further word counts, with a warning"),
+     HEADERS},
 };
 static const struct sw_keys condition_map = {SW_TABLE("feed_condition", condition)};
 #define CONDITIONS SW_LIST_TO(10, SW_MAP(condition_map))

@@ -198,6 +198,7 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
     bool is_register = false;
     bool is_list = false;
     uint64_t skipped = 0;
+    uint64_t ignored = 0;
 
     sw_jw_list(w, "closings");
     for (const struct sw_table_facts *f = sw_table_facts(r->table); f != NULL; f = f->next) {
@@ -210,11 +211,13 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
         is_register |= f->is_register;
         is_list |= is_list_of_families(f);
         skipped += f->skipped;
+        ignored += f->ignored;
     }
     sw_jw_end(w);
     sw_jw_flag(w, "is_register", is_register);
     sw_jw_flag(w, "is_list", is_list);
     sw_jw_member_int(w, "skipped", (int64_t)skipped);
+    sw_jw_member_int(w, "ignored", (int64_t)ignored);
     sw_jw_member(w, "layout", sw_buf_view(&names));
     sw_buf_clear(&names);
     sw_table_columns(r->table, &names);

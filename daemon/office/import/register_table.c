@@ -3,6 +3,7 @@
  * A row of areas.csv becomes a registry.area event, and so on; events.csv names the type in a
  * column. An event's id is a hash of its row, so importing a table twice changes nothing, whereas a
  * corrected row is a new event. */
+#include "base/charset.h"
 #include "base/csv.h"
 #include "base/i18n.h"
 #include "core/model/cloudevent.h"
@@ -148,9 +149,17 @@ struct sw_json table_cleared(const struct sw_field *f, struct sw_str cell)
     return (struct sw_json){.kind = SW_JNULL};
 }
 
+/* Checks whether a row counts without its cell `i`, whose field `f` may be NULL. Every cell about
+ * places and staff is needed, because those decide who is alerted. */
+static bool is_detail(const struct table_sheet *t, const struct sw_field *f, size_t i)
+{
+    return (table_has_residents(t) || t->kind == SW_REGISTER_EVENTS) &&
+           !is_attribute(t->kind, t->top[0].field[i]) && (f == NULL || !sw_field_is_essential(f));
+}
+
 /* Writes cell `i` as a member of the event's data. Dates, booleans and numbers may have the forms
  * that Excel gives them. A cell that cannot be converted is sent as text, so that the daemon
- * reports it, unless it is dispensable. */
+ * reports it, unless it is a detail. */
 static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_field *f, size_t i)
 {
     const struct sw_layout *bare = &t->file->bare;
@@ -160,13 +169,13 @@ static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_fie
     struct sw_json v = text;
     struct sw_err why;
     bool has_facts = entity == SW_EHOUSEHOLD || entity == SW_EPERSON;
+    bool is_typed = f != NULL && f->type != SW_FSTRING && f->type != SW_FPERSON;
     bool is_read;
 
     if (f != NULL && f->type == SW_FMONEY)
         cell = t->row.field[i] = table_money_text(&t->row_arena, sw_grid_at(t->typed, i), 0);
-    is_read =
-        f != NULL && f->type != SW_FSTRING && f->type != SW_FPERSON &&
-        table_value(&t->row_arena, bare, &(struct sw_layout_column){.field = f}, cell, &v, &why);
+    is_read = is_typed && table_value(&t->row_arena, bare, &(struct sw_layout_column){.field = f},
+                                      cell, &v, &why);
     if (!is_read)
         v = text;
     if (f != NULL && has_facts && (!is_read || v.kind == SW_JNULL) &&
@@ -174,10 +183,9 @@ static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_fie
         v = table_cleared(f, text.text);
     else if (v.kind == SW_JNULL)
         return;
-    if (!is_read && f != NULL && (has_facts || entity == SW_ENTITIES) &&
-        !table_is_blank(bare, &t->row_arena, text.text) && table_is_dispensable(f, text.text)) {
+    else if (!is_read && is_typed && is_detail(t, f, i)) {
         table_note_unread(t, i);
-        v = (struct sw_json){.kind = SW_JNULL};
+        return;
     }
     sw_jw_key_str(w, t->top[0].field[i]);
     sw_jw_value(w, &v);
@@ -299,17 +307,16 @@ static void begin_listed_event(struct table_sheet *t, struct sw_jw *w)
     }
 }
 
-/* Returns why the current row has a damaged cell, or NULL if it has none. */
-static const char *cell_fault(const struct table_sheet *t)
+/* Returns how the current row's cell `i` is damaged, or NULL if it is not. */
+static const char *cell_fault(const struct table_sheet *t, size_t i)
 {
-    for (size_t i = 0; i < t->row.n && i < t->width; i++) {
-        if (t->typed->cells[i].kind == SW_GRID_ERROR && !sw_str_is(t->row.field[i], "#N/A"))
-            return _("a cell holds an error of the spreadsheet, or a formula without its result");
-        if (sw_cell_is_scientific(sw_cell_clean(t->row.field[i])))
-            return _(
-                "Excel has turned a long number into something like 1.1E+17 and its digits are "
-                "lost; set the column to text (文本) and export it again");
-    }
+    if (t->typed->cells[i].kind == SW_GRID_ERROR && !sw_str_is(t->row.field[i], "#N/A"))
+        return _("a cell holds an error of the spreadsheet, or a formula without its result");
+    if (sw_cell_is_scientific(sw_cell_clean(t->row.field[i])))
+        return _("Excel has turned a long number into something like 1.1E+17 and its digits are "
+                 "lost; set the column to text (文本) and export it again");
+    if (sw_str_has(t->row.field[i], SW_REPLACEMENT_CHAR))
+        return _("bytes that do not fit the file's encoding");
     return NULL;
 }
 
@@ -338,17 +345,18 @@ void table_convert_register(struct table_sheet *t)
     struct sw_jw w = {.out = &t->file->text};
 
     t->file->bare.schema = t->file->request.schema;
-    if (cell_fault(t) != NULL) {
-        table_refuse(t, SIZE_MAX, "%s", cell_fault(t));
-        return;
-    }
     (t->kind == SW_REGISTER_EVENTS ? begin_listed_event : begin_register_event)(t, &w);
     sw_cloudevent_data(&w);
     for (size_t i = 0; i < t->width && i < t->row.n; i++) {
         struct sw_str name = t->top[0].field[i];
         const struct sw_field *f = field_of(t->file->request.schema, t->kind, type, name);
+        const char *fault = cell_fault(t, i);
 
-        if (sw_cell_clean(t->row.field[i]).n == 0 || is_attribute(t->kind, name))
+        if (fault != NULL && is_detail(t, f, i))
+            table_note_unread(t, i);
+        else if (fault != NULL)
+            table_refuse(t, SIZE_MAX, "%.*s: %s", SW_STR_ARG(name), fault);
+        if (fault != NULL || sw_cell_clean(t->row.field[i]).n == 0 || is_attribute(t->kind, name))
             continue;
         /* In a list of events, an amount that is merged over several rows counts in the first. */
         if (f != NULL && f->type == SW_FMONEY && t->kind == SW_REGISTER_EVENTS &&
@@ -358,7 +366,9 @@ void table_convert_register(struct table_sheet *t)
             put_cell(t, &w, f, i);
     }
     sw_cloudevent_end(&w);
-    if (t->file->pays_help && t->file->postponed.n < POSTPONED_MAX && has_amount(t, false))
+    if (t->file->why.n > 0)
+        sw_buf_clear(w.out);
+    else if (t->file->pays_help && t->file->postponed.n < POSTPONED_MAX && has_amount(t, false))
         table_postpone(t);
     else
         table_emit_reversible(t, column(t, &t->row, "id"));

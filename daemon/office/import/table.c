@@ -26,7 +26,7 @@ void sw_table_columns(const struct sw_table *t, struct sw_buf *out)
     const struct table_sheet *sheet = t->sheets.at[0];
 
     for (size_t i = 0; sheet->layout != NULL && i < sheet->layout->n_columns; i++) {
-        if (table_has(sheet, i))
+        if (table_has(sheet, i) || table_is_detail(sheet->layout, i))
             sw_buf_printf(out, "%.*s\n", SW_STR_ARG(sheet->layout->column[i].label));
     }
 }
@@ -179,13 +179,14 @@ void table_note_unread(struct table_sheet *t, size_t cell)
     if (i == t->unread.n)
         *SW_ADD(t->unread) = (struct table_unread){.cell = cell};
     u = &t->unread.at[i];
-    /* Several fields may read the same cell. */
-    if (u->last == t->row.line)
+    /* Several fields may read the same cell, and a survey reads the rows beforehand. */
+    if (u->last >= t->row.line)
         return;
     u->last = t->row.line;
     if (u->count < SW_COUNTOF(u->line))
         u->line[u->count] = t->row.line;
     u->count++;
+    t->part->facts.ignored++;
 }
 
 /* If the current row comes from a table of refused rows, emits the notice that closes its entry in

@@ -86,6 +86,7 @@ struct sw_table_facts {
     uint64_t rows;                     /* data rows read so far */
     uint64_t skipped; /* other rows so far: footers, repeated headers, rows that the layout skips */
     uint64_t hidden;  /* data rows that are hidden in the sheet; they are imported too */
+    uint64_t ignored; /* unreadable cells that did not keep their rows from counting */
     bool is_other_unit; /* a sheet declares a different unit of money than the layout */
     /* The table consists of rows that were refused before, as written by sw_refused_table(). */
     bool is_rest;
@@ -107,7 +108,8 @@ size_t sw_table_sheets(const struct sw_table *t);
 /* Returns the name of one of those sheets, by its SW_LINE_SHEET(). */
 struct sw_str sw_table_sheet_name(const struct sw_table *t, size_t index);
 /* Appends one line for each column of the first sheet that the layout reads. The line has the
- * column's title as the layout spells it. */
+ * column's title as the layout spells it. Inessential columns are always listed, so that a
+ * subscription does not wait for one that has gone. */
 void sw_table_columns(const struct sw_table *t, struct sw_buf *out);
 
 /* Appends lines for a report: how each sheet was recognised or why it was not read, the columns

@@ -1,6 +1,7 @@
 /* table_cell.c - parses cells as people and spreadsheets write them. Ambiguous values are refused
  * instead of guessed, and amounts of money are never converted to floating point. */
 #include "base/cell.h"
+#include "base/charset.h"
 #include "base/i18n.h"
 #include "base/number.h"
 #include "base/utf8.h"
@@ -25,8 +26,9 @@ static bool fail(struct sw_err *why, const char *wanted, struct sw_str got)
 
 bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw_str cell)
 {
-    static const char *const words[] = {"-",  "--", "—",    "——",   "/",   "\\",
-                                        "无", "空", "null", "#n/a", "n/a", "暂无"};
+    static const char *const words[] = {"-",   "--",     "—",      "——",    "/",   "\\",
+                                        "无",  "空",     "null",   "#n/a",  "n/a", "暂无",
+                                        "\\n", "(null)", "<null>", "[null]"};
     struct sw_str plain;
 
     if (cell.n == 0)
@@ -305,9 +307,17 @@ bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *w
     if (sw_cell_is_scientific(cell))
         return fail_rounded(why, cell);
     if (is_share(cell) || !read_amount(cell, shift, &a) ||
-        !sw_fen_parse((struct sw_str){a.text, a.n}, fen) || *fen > most || *fen < -most)
-        return fail(why, _("an amount is expected, fen the smallest"), cell);
+        !sw_fen_round((struct sw_str){a.text, a.n}, fen) || *fen > most || *fen < -most)
+        return fail(why, _("an amount is expected"), cell);
     return true;
+}
+
+bool table_is_whole_fen(struct sw_str cell, int64_t shift)
+{
+    struct amount a;
+
+    return !sw_cell_is_scientific(cell) && read_amount(cell, shift, &a) &&
+           sw_fen_parse((struct sw_str){a.text, a.n}, &(int64_t){0});
 }
 
 static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c, struct sw_str cell,
@@ -456,6 +466,10 @@ static bool convert(struct sw_arena *arena, const struct sw_layout *l,
                     const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
                     struct sw_err *why)
 {
+    if (sw_str_has(cell, SW_REPLACEMENT_CHAR)) {
+        sw_fail(why, SW_EINVALID, _("bytes that do not fit the file's encoding"));
+        return false;
+    }
     switch (c->field->type) {
     case SW_FMONEY: return read_money(arena, c, cell, out, why);
     case SW_FINT:
@@ -507,21 +521,4 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
     labelled.name = c->label.n > 0 ? c->label : labelled.name;
     return c->field->type == SW_FPERSON || c->field->type == SW_FAREA ||
            sw_field_read(arena, &labelled, NULL, out, &typed, why) == SW_ACCEPTED;
-}
-
-bool table_is_dispensable(const struct sw_field *f, struct sw_str cell)
-{
-    char buffer[SW_NUMBER_SIZE];
-
-    if (!f->optional || f->is_strict || f->type == SW_FSTRING || f->type == SW_FPERSON ||
-        f->type == SW_FAREA || sw_str_is(f->name, "ended"))
-        return false;
-    if (f->type == SW_FENUM || f->type == SW_FBOOL)
-        return true;
-    cell = narrow(cell, buffer, sizeof(buffer));
-    for (size_t i = 0; i < cell.n; i++) {
-        if (is_digit(cell.p[i]))
-            return false;
-    }
-    return !is_error(cell);
 }

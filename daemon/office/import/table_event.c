@@ -5,6 +5,7 @@
  * damaged, the event carries the name with the date of birth or village, and the engine asks the
  * county to identify the person. */
 #include "base/cell.h"
+#include "base/charset.h"
 #include "base/i18n.h"
 #include "base/name.h"
 #include "base/utf8.h"
@@ -37,54 +38,38 @@ struct row {
     struct sw_buf *why;            /* collects the reasons for refusal, separated by semicolons */
 };
 
-static void refuse_date(struct row *r, size_t column, struct sw_str cell)
-{
-    table_refuse(r->t, column, _("a date such as 2024-03-01 is expected, not \"%.*s\""),
-                 SW_STR_ARG(sw_utf8_cut(cell, 60)));
-}
-
 /* ---- subject and time --------------------------------------------------------------------- */
 
-static void read_birth(struct row *r, struct sw_str cell)
+/* Returns a person's name, date of birth or village as an event gives it, or an empty string if the
+ * cell is unreadable. An area code is normalised, and a village's name is not. */
+static struct sw_str who_from(struct row *r, enum sw_layout_who what, struct sw_str cell)
 {
-    size_t column = r->l->who_column[SW_WHO_BIRTH];
+    struct sw_arena *arena = &r->t->row_arena;
     char text[SW_DATE_SIZE];
+    struct sw_str code;
+    struct sw_err why;
     sw_day day;
     sw_time of_day;
 
-    if (sw_cell_date(cell, r->l->schema->zone, &day, &of_day))
-        r->who[SW_WHO_BIRTH] = sw_arena_str(&r->t->row_arena, sw_str(sw_date_format(day, text)));
-    else
-        refuse_date(r, column, cell);
-}
-
-/* Reads the cell with the village of the row's person into r->who. An area code is normalised, and
- * a village name is stored unchanged. Refuses the row if the cell is damaged. */
-static void read_village(struct row *r, struct sw_str cell)
-{
-    size_t column = r->l->who_column[SW_WHO_AREA];
-    struct sw_str code;
-    struct sw_err why;
-
-    if (!table_code(&r->t->row_arena, SW_FAREA, cell, &code, &why))
-        table_refuse(r->t, column, "%s", why.text);
-    else
-        r->who[SW_WHO_AREA] = code.p[0] >= '0' && code.p[0] <= '9' ? code : cell;
+    if (what == SW_WHO_BIRTH)
+        return sw_cell_date(cell, r->l->schema->zone, &day, &of_day)
+                   ? sw_arena_str(arena, sw_str(sw_date_format(day, text)))
+                   : SW_STR("");
+    if (sw_str_has(cell, SW_REPLACEMENT_CHAR) || !table_code(arena, SW_FAREA, cell, &code, &why))
+        return SW_STR("");
+    return what == SW_WHO_AREA && code.p[0] >= '0' && code.p[0] <= '9' ? code : cell;
 }
 
 static void read_who(struct row *r)
 {
-    for (size_t i = 0; i < SW_WHO_COLUMNS; i++) {
-        struct sw_str cell = table_cell(r->t, r->l->who_column[i]);
+    for (enum sw_layout_who i = 0; i < SW_WHO_COLUMNS; i++) {
+        const struct sw_str cell = table_filled(r->t, r->l->who_column[i]);
 
-        if (table_is_blank(r->l, &r->t->row_arena, cell))
+        if (cell.n == 0)
             continue;
-        if (i == SW_WHO_BIRTH)
-            read_birth(r, cell);
-        else if (i == SW_WHO_AREA)
-            read_village(r, cell);
-        else
-            r->who[i] = cell;
+        r->who[i] = who_from(r, i, cell);
+        if (r->who[i].n == 0)
+            table_note_unread(r->t, r->t->cell[r->l->who_column[i]]);
     }
 }
 
@@ -122,25 +107,50 @@ static void read_subject(struct row *r)
         table_refuse(r->t, SIZE_MAX, _("nor is there a name with a day of birth or a village"));
 }
 
-static sw_time read_instant(struct row *r, size_t column, char text[SW_RFC3339_SIZE])
+/* Reads a column's date into `text` and returns it. A row without a readable one gets `otherwise`,
+ * or is refused if that is 0. */
+static sw_time read_instant(struct row *r, size_t column, sw_time otherwise,
+                            char text[SW_RFC3339_SIZE])
 {
     struct sw_str cell = table_cell(r->t, column);
+    sw_time at = otherwise;
     sw_day day;
     sw_time of_day;
-    sw_time at;
 
-    if (!table_has(r->t, column)) {
-        day = sw_zone_day(r->l->schema->zone, table_time(r->t));
-        of_day = 0;
-    } else if (!table_date(r->l, cell, &day, &of_day)) {
-        refuse_date(r, column, cell);
+    if (table_date(r->l, cell, &day, &of_day)) {
+        at = sw_zone_midnight(r->l->schema->zone, day) + of_day;
+    } else if (otherwise == 0) {
+        table_refuse(r->t, column, _("a date such as 2024-03-01 is expected, not \"%.*s\""),
+                     SW_STR_ARG(sw_utf8_cut(cell, 60)));
         return 0;
+    } else if (table_has(r->t, column)) {
+        table_note_unread(r->t, r->t->cell[column]);
     }
-    at = sw_zone_midnight(r->l->schema->zone, day) + of_day;
     sw_rfc3339_format(at, sw_zone_offset(r->l->schema->zone, at), text);
     return at;
 }
 
+static sw_time day_of_import(const struct row *r)
+{
+    const struct sw_zone *zone = r->l->schema->zone;
+
+    return sw_zone_midnight(zone, sw_zone_day(zone, table_time(r->t)));
+}
+
+/* Reads the row's date. If the layout can do without one, an unreadable date is that of the list's
+ * first row, or else the day of the import. */
+static void read_time(struct row *r)
+{
+    const sw_time first = r->t->part->facts.time;
+    sw_time otherwise = 0;
+
+    if (r->l->is_undated)
+        otherwise = first != 0 && table_has(r->t, r->l->time_column) ? first : day_of_import(r);
+    r->at = read_instant(r, r->l->time_column, otherwise, r->time);
+}
+
+/* Reads when the row was reported. An unreadable date is the earliest possible one, the row's own.
+ */
 static void read_stated(struct row *r)
 {
     size_t column = r->l->stated_column == SIZE_MAX ? r->l->time_column : r->l->stated_column;
@@ -154,7 +164,8 @@ static void read_stated(struct row *r)
         table_refuse(r->t, column,
                      _("it is not in this table: say when the list was drawn up with --as-of"));
     } else {
-        r->stated = read_instant(r, column, r->recorded);
+        r->stated = read_instant(r, column, table_has(r->t, column) ? r->at : day_of_import(r),
+                                 r->recorded);
     }
 }
 
@@ -243,32 +254,38 @@ static bool is_named_with_township(const struct row *r)
            table_has(r->t, r->l->place_column[SW_AT_TOWNSHIP]);
 }
 
+/* Refuses a row for a cell of its key, unless that is only one inessential field among several. */
+static void refuse_key(struct row *r, size_t column, const char *why)
+{
+    const struct sw_field *f = r->l->column[column].field;
+
+    if (f != NULL && !sw_field_is_essential(f) && r->l->n_keys > 1)
+        return;
+    table_refuse(r->t, column, "%s", why);
+    r->lacks_key = true;
+}
+
 static void put_key_cell(struct row *r, size_t column, struct sw_buf *key)
 {
     struct sw_str cell = table_cell(r->t, column);
     struct sw_str plain = {NULL, 0};
     struct sw_err why;
-    sw_day day;
-    sw_time of_day;
 
     if (r->by_name && r->t->cell[column] == r->t->cell[r->l->subject_column]) {
         put_person(r, key);
-    } else if (column == r->l->time_column &&
-               (!table_has(r->t, column) || table_date(r->l, cell, &day, &of_day))) {
+    } else if (column == r->l->time_column && r->time[0] != '\0') {
         sw_buf_cstr(key, r->time);
     } else if (column == r->l->subject_column && is_named_with_township(r)) {
         sw_buf_str(key, r->subject);
     } else if (r->l->column[column].if_blank.n > 0 && table_filled(r->t, column).n == 0) {
         sw_buf_str(key, r->l->column[column].if_blank);
     } else if (table_is_blank(r->l, &r->t->row_arena, cell)) {
-        table_refuse(r->t, column, _("the cell is empty, and it is part of the key"));
-        r->lacks_key = true;
+        refuse_key(r, column, _("the cell is empty, and it is part of the key"));
     } else if (table_code(&r->t->row_arena, SW_FSTRING, cell, &plain, &why)) {
         sw_buf_str(key, sw_layout_normalise(&r->t->row_arena, plain));
         r->is_key_rounded |= !r->t->file->request.is_subscribed && looks_rounded(plain);
     } else {
-        table_refuse(r->t, column, "%s", why.text);
-        r->lacks_key = true;
+        refuse_key(r, column, why.text);
     }
     sw_buf_char(key, '\0');
 }
@@ -334,7 +351,7 @@ static void read_amounts(struct row *r, struct table_bill *b)
 
         if (source == SIZE_MAX)
             continue;
-        is_positive |= !table_sum(r->t, source, &fen) || fen > 0;
+        is_positive |= table_sum(r->t, source, &fen) ? fen > 0 : sw_field_is_essential(c->field);
         if (!c->field->optional && (first == NULL || c->field < first)) {
             first = c->field;
             b->fen = fen;
@@ -511,9 +528,8 @@ static void begin_row(struct row *r, struct table_sheet *t, struct table_bill *b
     sw_buf_clear(&t->file->data);
     read_who(r);
     read_subject(r);
-    r->at = read_instant(r, r->l->time_column, r->time);
-    if (r->why->n == 0)
-        read_stated(r);
+    read_time(r);
+    read_stated(r);
     read_reverses(r);
     read_amounts(r, b);
     if (b->is_charge) {

@@ -44,20 +44,29 @@ struct sw_str table_number(struct table_sheet *t, size_t column, enum sw_field_t
     return SW_STR("");
 }
 
+static bool matches_any(const struct sw_str *word, size_t n, struct sw_str plain)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (plain.n == 0 ? sw_str_is(word[i], "(空白)") : sw_layout_matches(word[i], plain))
+            return true;
+    }
+    return false;
+}
+
 const struct sw_layout_condition *table_meets(struct table_sheet *t,
                                               const struct sw_layout_condition *c, size_t n)
 {
     for (; n > 0; n--, c++) {
         struct sw_str plain = sw_layout_normalise(&t->row_arena, table_cell(t, c->column));
-        bool matches = false;
+        bool matches = matches_any(c->word, c->n_words, plain);
 
         if (!table_has(t, c->column))
             continue;
-        for (size_t i = 0; i < c->n_words && !matches; i++)
-            matches = plain.n == 0 ? sw_str_is(c->word[i], "(空白)")
-                                   : sw_layout_matches(c->word[i], plain);
         if (c->is_negated ? plain.n > 0 && !matches : matches)
             return c;
+        if (c->n_others > 0 && !matches && !matches_any(c->other, c->n_others, plain) &&
+            table_filled(t, c->column).n > 0)
+            table_note_unread(t, t->cell[c->column]);
     }
     return NULL;
 }
@@ -81,6 +90,25 @@ struct sw_str table_place(struct table_sheet *t, enum sw_layout_level level, str
 }
 
 /* ---- fields ------------------------------------------------------------------------------- */
+
+bool table_is_detail(const struct sw_layout *l, size_t column)
+{
+    const struct sw_layout_column *c = &l->column[column];
+
+    for (size_t i = 0; i < SW_WHO_COLUMNS; i++) {
+        if (l->who_column[i] == column)
+            return true;
+    }
+    return c->is_marker || (c->field != NULL && !c->required && !sw_field_is_essential(c->field));
+}
+
+static void report_fault(struct table_sheet *t, size_t column, const struct sw_err *why)
+{
+    if (sw_field_is_essential(t->layout->column[column].field))
+        table_refuse(t, column, "%s", why->text);
+    else if (table_has(t, column))
+        table_note_unread(t, t->cell[column]);
+}
 
 bool table_is_complete(const struct sw_layout *l, const size_t *cell, size_t column)
 {
@@ -135,7 +163,7 @@ bool table_sum(struct table_sheet *t, size_t column, int64_t *fen)
         if (table_fen(cell, t->shift[i], &term, &why)) {
             *fen += t->layout->column[i].is_subtracted ? -term : term;
         } else {
-            table_refuse(t, i, "%s", why.text);
+            report_fault(t, i, &why);
             good = false;
         }
     }
@@ -177,11 +205,6 @@ bool table_field(struct table_sheet *t, size_t column, struct sw_json *out)
     }
     if (table_value(&t->row_arena, t->layout, &c, cell, out, &why))
         return true;
-    if (table_has(t, column) && table_is_dispensable(c.field, cell)) {
-        table_note_unread(t, t->cell[column]);
-        *out = (struct sw_json){.kind = SW_JNULL};
-        return true;
-    }
-    table_refuse(t, column, "%s", why.text);
+    report_fault(t, column, &why);
     return false;
 }

@@ -157,7 +157,11 @@ static void place_columns(struct table_sheet *t, struct table_match *m)
             m->cell[c] = SIZE_MAX;
             continue;
         }
-        if (twice[c])
+        /* A detail with two possible columns is read from neither, and both are listed as unread.
+         */
+        if (twice[c] && table_is_detail(l, c))
+            m->cell[c] = l->column[c].is_marker ? m->cell[c] : SIZE_MAX;
+        else if (twice[c])
             m->twice = c + 1;
         m->fits += m->cell[c] != SIZE_MAX && !is_read(m, m->cell[c], c);
     }

@@ -3,6 +3,7 @@
 #define IMPORT_TABLE_INTERNAL_H
 
 #include "base/cell.h"
+#include "core/model/details.h"
 #include "office/import/grid/grid.h"
 #include "office/import/table.h"
 #include <shouwang/base/json.h>
@@ -28,12 +29,11 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 bool table_value(struct sw_arena *arena, const struct sw_layout *l,
                  const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
                  struct sw_err *why);
-/* Checks whether a cell that table_value() has refused is only an unknown word in a field that can
- * do without it. A damaged number or date is not, because somebody has to correct it. */
-bool table_is_dispensable(const struct sw_field *f, struct sw_str cell);
-/* Converts a cell to fen, with any sign and size; `shift` is as in struct sw_layout_column. Returns
+/* Rounds a cell to fen, with any sign and size; `shift` is as in struct sw_layout_column. Returns
  * false with the reason in *why. */
 bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *why);
+/* Checks whether table_fen() would read a cell without rounding. */
+bool table_is_whole_fen(struct sw_str cell, int64_t shift);
 /* Parses a date like sw_cell_date(), and also a month if the layout allows that. */
 bool table_date(const struct sw_layout *l, struct sw_str cell, sw_day *day, sw_time *of_day);
 /* Checks whether a layout may give `words:` for a field. */
@@ -81,7 +81,7 @@ struct table_skipped {
     uint32_t first;
 };
 
-/* The cells of one column whose words are not understood. */
+/* The cells of one column that are not understood, in rows that count without them. */
 struct table_unread {
     size_t cell;
     uint32_t count, last;
@@ -210,6 +210,9 @@ struct sw_str table_title(const struct table_sheet *t, size_t column);
 /* Adds a reason for refusing the current row. `column` is the layout column at fault, or SIZE_MAX.
  */
 void table_refuse(struct table_sheet *t, size_t column, const char *fmt, ...) SW_PRINTF(3, 4);
+/* Checks whether rows count without a layout's column. It is neither their subject, date or key,
+ * nor a condition or an essential field. */
+bool table_is_detail(const struct sw_layout *l, size_t column);
 /* Returns the current row's cell like table_cell(), but empty if it is a word for "no value". */
 struct sw_str table_filled(struct table_sheet *t, size_t column);
 /* Returns the cell normalised by table_code(). If it is blank or damaged, refuses the row and
@@ -224,11 +227,12 @@ bool table_is_complete(const struct sw_layout *l, const size_t *cell, size_t col
 /* Returns the alternative of a field's column that applies to the current row: the first with a
  * value, or else the last that the sheet has. Returns SIZE_MAX if the sheet has none. */
 size_t table_source(struct table_sheet *t, size_t column);
-/* Computes the amount of a money column and its terms, with blank cells as 0. Returns false, and
- * refuses the row, if a cell is not an amount. */
+/* Computes the amount of a money column and its terms, with blank cells as 0. Returns false if
+ * a cell is not an amount, and reports that like table_field(). */
 bool table_sum(struct table_sheet *t, size_t column, int64_t *fen);
 /* Converts the column that table_source() returned to a JSON value, which is SW_JNULL if it is
- * blank or dispensable. Returns false, and refuses the row, if the value does not fit the field. */
+ * blank. Returns false if the value does not fit the field. That refuses the row if the field is
+ * essential, and is otherwise only noted for the report. */
 bool table_field(struct table_sheet *t, size_t column, struct sw_json *out);
 /* Returns the path of names of the current row's place, from the county to `level`, such as
  * 平川县/大溪镇. An unnamed county is *. Unless `last` is empty, it is the name at `level`. */

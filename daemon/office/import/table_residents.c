@@ -131,21 +131,25 @@ static struct sw_str read_idno(struct table_sheet *t)
                            idno.p[IDNO - 1] == 'x' ? 'X' : idno.p[IDNO - 1]);
 }
 
-/* Checks whether the layout has this field of a person, but the table has no column for it. */
-static bool lacks_column(struct table_sheet *t, const char *field)
+/* Checks whether the layout has this field of a person, but the table has no column for it, or the
+ * current row has an unreadable cell there. */
+static bool lacks_field(struct table_sheet *t, const char *field)
 {
     size_t column = column_of(t->layout, field, true);
 
-    return column != SIZE_MAX && table_source(t, column) == SIZE_MAX;
+    if (column == SIZE_MAX)
+        return false;
+    column = table_source(t, column);
+    return column == SIZE_MAX || !table_field(t, column, &(struct sw_json){0});
 }
 
 /* Writes the date of birth and the sex that a valid identity number holds (GB 11643), if the table
- * has no columns for them. Some exports leave them out, but rules depend on the members' ages. */
+ * does not give them. Some exports leave them out, but rules depend on the members' ages. */
 static void put_implied(struct table_sheet *t, struct sw_jw *w, struct sw_str idno)
 {
     enum { YEAR = 6, MONTH = 10, DAY = 12, SEX = 16 };
-    bool lacks_birth = lacks_column(t, "birth");
-    bool lacks_sex = lacks_column(t, "sex");
+    bool lacks_birth = lacks_field(t, "birth");
+    bool lacks_sex = lacks_field(t, "sex");
     char n[SW_IDNO_SIZE];
 
     if (!(lacks_birth || lacks_sex) || sw_idno_read(idno, SW_DAY_NEVER, n) != SW_IDNO_GOOD)
@@ -166,7 +170,7 @@ static void put_card_grade(struct table_sheet *t, struct sw_jw *w)
     struct sw_str card = table_number(t, column_of(t->layout, "idno", true), SW_FPERSON);
 
     if (card.n > GRADE && card.p[GRADE] >= '1' && card.p[GRADE] <= '4' &&
-        lacks_column(t, "disabled"))
+        lacks_field(t, "disabled"))
         sw_jw_member_int(w, "disabled", card.p[GRADE] - '0');
 }
 
@@ -405,9 +409,9 @@ static void emit_person(struct table_sheet *t, struct sw_str number)
                      table_line_text(t, before));
     if (t->file->why.n > 0)
         return;
-    if (lacks_column(t, "birth"))
+    if (lacks_field(t, "birth"))
         note_inferred(t, SW_STR("birth"));
-    if (lacks_column(t, "sex"))
+    if (lacks_field(t, "sex"))
         note_inferred(t, SW_STR("sex"));
     table_emit_entry(t, "person", id, sw_buf_view(w.out), SW_STR(""), SW_STR(""));
 }
@@ -431,10 +435,9 @@ void table_convert_resident(struct table_sheet *t)
     } else if (h->is_refused) {
         table_refuse(t, SIZE_MAX, _("the household's facts in line %s are refused: %s"),
                      table_line_text(t, h->line), h->facts.p);
-    } else {
-        if (!h->is_registered || !has_members(t->layout))
-            emit_household(t, number, h);
-        if (has_members(t->layout))
-            emit_person(t, number);
+    } else if (!h->is_registered || !has_members(t->layout)) {
+        emit_household(t, number, h);
     }
+    if (has_members(t->layout)) /* in a refused row, this only adds the person's own faults */
+        emit_person(t, number);
 }

@@ -27,16 +27,14 @@ struct sw_str table_money_text(struct sw_arena *arena, const struct sw_grid_cell
                                int64_t shift)
 {
     char text[SW_FEN_SIZE];
-    struct sw_err ignored;
     int64_t stored = cell->scale == shift ? 0 : shift;
-    int64_t fen;
     double exact;
 
     if (cell->kind != SW_GRID_NUMBER || cell->is_percent)
         return cell->is_merged_right ? cell->text : text_of(arena, cell);
     for (int64_t i = 0; cell->unit != NULL && table_unit_name(i) != NULL; i++)
         stored = strcmp(table_unit_name(i), cell->unit) == 0 ? i : stored;
-    if (stored == shift && table_fen(cell->text, shift, &fen, &ignored))
+    if (stored == shift && table_is_whole_fen(cell->text, shift))
         return cell->text;
     /* Going through 15 decimal digits makes 1.005, which is stored as 1.00499…, round up. */
     if (!sw_double_parse(
@@ -194,6 +192,16 @@ const char *table_why_no_data(struct table_sheet *t)
     return is_continuation(t) ? N_("merged with the row above") : NULL;
 }
 
+/* Checks whether a layout's rows cannot count without the cell at this position. */
+static bool is_needed(const struct table_sheet *t, size_t cell)
+{
+    for (size_t i = 0; t->layout != NULL && i < t->layout->n_columns; i++) {
+        if (t->cell[i] == cell && !table_is_detail(t->layout, i))
+            return true;
+    }
+    return false;
+}
+
 const char *table_shape_fault(const struct table_sheet *t)
 {
     /* In delimited text, one separator too many or too few would shift all later cells. */
@@ -210,7 +218,7 @@ const char *table_shape_fault(const struct table_sheet *t)
     for (size_t i = 0; i < t->row.n; i++) {
         struct sw_str cell = t->row.field[i];
 
-        if (cell.n > 0 && sw_str_has(cell, SW_REPLACEMENT_CHAR))
+        if (cell.n > 0 && sw_str_has(cell, SW_REPLACEMENT_CHAR) && is_needed(t, i))
             return _("bytes that do not fit the file's encoding");
     }
     return NULL;

@@ -5,6 +5,7 @@
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/feeds/imports.h"
+#include "office/import/inbox.h"
 #include "office/uploads/uploads_internal.h"
 #include "service/config/config.h"
 #include <stdlib.h>
@@ -172,11 +173,31 @@ static void on_refused_table_done(struct sw_uploads *all, struct sw_str error)
     sw_apply_records(all);
 }
 
+/* Logs one warning if an applied upload had refused rows or unreadable cells, and counts the cells.
+ * The reasons quote cells, so the log only says where they are listed. */
+static void report_faults(struct sw_uploads *all, struct sw_upload_job *job)
+{
+    const struct sw_str feed = sw_str_is(job->folder, SW_INBOX_COUNTY) ? SW_STR("") : job->folder;
+    struct sw_json *summary;
+    int64_t ignored = 0;
+
+    if (sw_json_parse(&job->arena, job->summary, &summary, NULL) == SW_OK)
+        ignored = sw_json_int(summary, "ignored");
+    if (ignored > 0)
+        sw_service_count_ignored(all->service, feed, (uint64_t)ignored);
+    if (ignored > 0 || job->count[SW_OUTCOME_REFUSED] > 0)
+        sw_log(SW_LOG_WARN, "upload", "a table has faults, which `upload show` lists",
+               "upload=%lld feed=%.*s refused_rows=%lld ignored_cells=%lld", (long long)job->id,
+               SW_STR_ARG(feed), (long long)job->count[SW_OUTCOME_REFUSED], (long long)ignored);
+}
+
 void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
 {
     struct sw_upload_job *job = all->current;
 
     sw_upload_list_refusals(job);
+    if (later.n == 0)
+        report_faults(all, job);
     if (later.n > 0 && (job->folder.n == 0 || job->is_posted)) {
         /* The upload did not come from the inbox, so a user is waiting for it. Report the reason
          * instead of retrying. */

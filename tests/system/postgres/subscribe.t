@@ -80,7 +80,7 @@ unchanged_rows() {
     local before binary="bytea DEFAULT '\\x00ff22'"
 
     traces() { echo "$(logged_events) $(db 'select count(*) from message') $(db 'select count(*) from rejected')"; }
-    { bill bad 14 100 && change bad "med_type = '不详'"; } | department
+    { bill bad 14 100 && change bad "psn_pay = NULL"; } | department
     like "$(read_table)" " 1 refused" "a bad row is refused"
     before=$(traces)
     read_table >/dev/null && read_table --recent >/dev/null

@@ -27,7 +27,7 @@ is "$(db "select count(*) from event where body like '%person/%~赵*%' or body l
 cp "$work/persons-utf8.csv" "$work/persons-odd.csv"
 printf 'P89,H100421,\xff赵,1950-01-01\n' >>"$work/persons-odd.csv"
 shouwang event import "$work/persons-odd.csv" 2>"$work/import.txt"
-like "$(cat "$work/import.txt")" "persons-odd.csv:4: bytes that do not fit the file's encoding" "a spoilt name is refused by its line"
+like "$(cat "$work/import.txt")" "column name: 1 cells are not understood and are read as unknown; lines: 4" "a spoilt name is reported by its line"
 printf '{"specversion":"1.0","id":"x","source":"e2e","type":"registry.person","subject":"person/P99","data":{"household":"H100421","name":"\xd5\xd4\xd2\xbb"}}\n' |
     shouwang event publish - >"$work/publish.txt" 2>&1
 is $? 1 "an event that is no UTF-8 is refused"

@@ -40,7 +40,7 @@ is "$(items case list | jq -r 'select(.level.name == "red") | .household.id')" 5
 # ---- refused rows --------------------------------------------------------------------------------
 cat >"$work/补报.csv" <<END
 $titles
-R1,,唐有福,$tang,2026-12-01,9107,200,200
+R1,,唐有福,$tang,2026年12月,11,200,200
 R2,,唐有福,${tang%4}5,2026-12-02,11,30,10
 R3,,唐有福,$tang,2026-12-03,11,30,1O
 R4,K99,唐有福,$tang,2026-12-04,11,-30,-10
@@ -53,7 +53,7 @@ like "$out" "共 6 行：存入 2 条，重复 1 条，被拒绝 3 条" "every r
 like "$out" "跳过 1 行" "and so is the total"
 is "$(open_rows .event_id)" "补报.csv:2 补报.csv:3 补报.csv:4 补报.csv:5 " "refused rows and the reversal without a bill are listed"
 is "$(LANGUAGE=zh_CN shouwang event rejected --format csv | sed 1d | grep -c '[a-z]_[a-z]\|idno\|upload\|medical')" 0 "without internal codes"
-like "$(open_rows .detail)" 9107 "an unknown kind of care is named"
+like "$(open_rows .detail)" 2026年12月 "an unreadable date is quoted"
 take "$work/补报.csv" >/dev/null
 is "$(open_rows .event_id | wc -w)" 4 "the same file again adds no entries"
 is "$(cat "$work"/data/shouwang.db* | grep -a -c "${tang%4}5")" 0 "the database holds no cell in the clear" 
@@ -63,8 +63,8 @@ like "$(shouwang event correct "$(number 4)" 个人支付金额=十 2>&1)" "colu
 like "$(shouwang event correct "$(number 3)" 医疗费总额=31 2>&1)" "check digit" "also by the daemon"
 shouwang event correct "$(number 4)" 个人支付金额=10 2>/dev/null
 ok $? "one row is corrected in place"
-sed -i 's/"11": outpatient/&, "9107": outpatient/' "$work/rules/feeds/医保局-国家平台.yaml"
-like "$(shouwang event retry "$(number 2)")" "1 taken" "another is retried once the layout knows its code"
+echo 'months: true' >>"$work/rules/feeds/医保局-国家平台.yaml"
+like "$(shouwang event retry "$(number 2)")" "1 taken" "another is retried once the layout allows a month"
 shouwang event refused-rows >"$work/退回.csv"
 like "$(cat "$work/退回.csv")" "$titles,原行号,拒收原因" "the rest is exported under its own titles"
 like "$(cat "$work/退回.csv")" "R2,,唐有福,=\"${tang%4}5\",2026-12-02,11,30,10,3," "with its cells"

@@ -85,7 +85,7 @@ cp "$work/rules/feeds/医保局.yaml" "$work/first-layout.yaml"
 block yaml >"$work/rules/feeds/医保局.yaml"
 shouwang event import "$work/page/医保局3月.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "2 stored, 0 known already, 2 refused" "the page's example does what the page says"
-like "$(cat "$work/import.txt")" "医保局3月.csv:7: column 医疗类别: " "with its reasons"
+like "$(cat "$work/import.txt")" "医保局3月.csv:7: column 个人负担: " "with its reasons"
 shown=$(block console | sed -n 's/^医保局3月.csv:\([0-9]*\):.*/\1/p' | tr '\n' ' ')
 is "$(sed -n 's/.*3月.csv:\([0-9]*\):.*/\1/p' "$work/import.txt" | tr '\n' ' ')" "$shown" "in the lines it shows"
 

@@ -37,7 +37,7 @@ like "$(db "select body from event where body like '%household/H8\"%'")" \
 printf 'type,subject,time,kind\nself.report,household/H9,%s 9:05,ill\n' "$(county_date +%Y/%-m/%-d)" >"$work/events-9.csv"
 is "$(take "$work/events-9.csv")" "1 stored, 0 known already, 0 refused" "and times"
 printf 'id,area,name\n1.1E+17,610999101201,郑十\n' >"$work/households-7.csv"
-like "$(shouwang event import "$work/households-7.csv" 2>&1)" "households-7.csv:2: Excel has turned a long number" "a spoilt code is no id"
+like "$(shouwang event import "$work/households-7.csv" 2>&1)" "households-7.csv:2: id: Excel has turned a long number" "a spoilt code is no id"
 
 printf 'id,area,name\n610999101201123000,610999101201,郑一\n610999101201124000,610999101201,郑二\n' >"$work/households-6.csv"
 like "$(shouwang event import "$work/households-6.csv" 2>&1)" "households-6.csv: column id: all long numbers end in 0" \

@@ -8,6 +8,7 @@
 
 pages_config
 sed -i 's/^  auditor: /  typist: {label: 录入员, of: county, permissions: [workbench, resolve]}\n&/' "$work/rules/people.yaml"
+sed -i "s/^intake: {/&feeds: {应急局: [{token_sha256: \"$(printf yingji | sha256sum | cut -c-64)\", until: 2099-12-31}]}, /" "$SHOUWANG_CONFIG"
 clock_at "2026-11-23 09:00"
 start_daemon && two_townships
 add_team_leader 6 郑录入 typist
@@ -26,7 +27,7 @@ send() { # send CADRE NAME: uploads stdin, and sets $upload and $import
 secrets() { grep -o '肺癌\|槐树巷' "$work/body" | sort -u | wc -l; }
 reading() { echo "$(visit "$1" "/api/v1/$2") $(secrets)"; }
 
-send C6 一.csv < <(list 肺癌,2026-11-01,10,A1,槐树巷七号)
+send C6 一.csv < <(list 住院,2026-11-01,肺癌,A1,槐树巷七号)
 number=$(shouwang event rejected --format json | jq '.items[0].number')
 is "$(db "select count(*), sum(body like '%槐树巷%') from rejected")" "1|0" "the stored row has a pseudonym for the address"
 for path in event/refused-rows "upload/refused?upload=$upload"; do
@@ -52,7 +53,7 @@ is "$(rows_of "$import") $(shouwang event rejected --all --format json | jq -r '
     "a retraction closes the rows that no other file has brought"
 
 # Each request would give the row another key, so only the daemon can keep it from counting twice.
-correct() { control -o /dev/null -w '%{http_code}\n' http://localhost/api/v1/event/correct -d "{\"number\": $number, \"cells\": [\"医疗类别=住院\", \"结算单号=B$1\"]}"; }
+correct() { control -o /dev/null -w '%{http_code}\n' http://localhost/api/v1/event/correct -d "{\"number\": $number, \"cells\": [\"个人负担=10\", \"结算单号=B$1\"]}"; }
 kill -STOP "$daemon_pid"
 for n in 1 2 3 4; do correct $n & done >"$work/statuses"
 has_all() { [ "$(grep -c "$work/data/control$" /proc/net/unix)" -ge 5 ]; }
