@@ -19,7 +19,7 @@ fields:
               部分倒塌: collapsed, 局部倒塌: collapsed, 房屋倒塌: collapsed, 住房倒塌: collapsed, 已倒塌: collapsed,
               全倒: collapsed, 全毁: collapsed, 冲毁: collapsed, 烧毁: collapsed,
               "严重*": severe, 严损: severe, "一般*": slight, "轻微*": slight}
-    - {header: [倒塌房屋间数, 倒塌房屋间数(间), 倒塌住房间数, 倒塌住房间数(间), 倒塌间数, 倒塌间数(间)], words: {"*": collapsed}}
-    - {header: [严重损坏房屋间数, 严重损坏房屋间数(间), 严重损坏住房间数, 严重损坏住房间数(间), 严重损坏间数, 严重损坏间数(间)], words: {"*": severe}}
-    - {header: [一般损坏房屋间数, 一般损坏房屋间数(间), 一般损坏住房间数, 一般损坏住房间数(间), 一般损坏间数, 一般损坏间数(间)], words: {"*": slight}}
+    - {header: [倒塌房屋间数, 倒塌住房间数, 倒塌间数], words: {"*": collapsed}}
+    - {header: [严重损坏房屋间数, 严重损坏住房间数, 严重损坏间数], words: {"*": severe}}
+    - {header: [一般损坏房屋间数, 一般损坏住房间数, 一般损坏间数], words: {"*": slight}}
 ignore: [序号, 乡镇, 家庭人口, 家庭类型, 房屋结构, 联系电话, 备注]

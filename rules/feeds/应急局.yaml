@@ -18,7 +18,7 @@ fields:
     words: {"*洪*": flood, "*涝*": flood, "暴雨*": flood, "*旱*": drought, "*台风*": typhoon, "*雹*": hail, "*冻*": frost, "*雪*": snow,
             "沙尘*": dust, "地震*": quake, "*滑坡*": slide, "*泥石流*": slide, "*崩塌*": slide, 风暴潮: sea, "森林*火*": wildfire,
             "草原*火*": wildfire, "*虫*": pest, 风灾: wind, "其他*": other}
-  affected: {header: [受灾人口, 受灾人口(人)]}
-  houses: {header: [倒损房屋, 倒损房屋间数, 倒损房屋间数(间), 倒塌房屋间数, 倒塌房屋间数(间)]}
+  affected: {header: [受灾人口]}
+  houses: {header: [倒损房屋, 倒损房屋间数, 倒塌房屋间数]}
   loss: {header: [直接经济损失, 直接经济损失(万元)], unit: 万元}
 ignore: [序号, 乡镇, 村, 备注]

@@ -442,6 +442,54 @@ static void test_unreadable_details(void)
     has(import(SW_STR("身份证号,登记日期\n" A ",2026-03-01\n"), NULL), ASKS);
 }
 
+/* Returns a sample with `decoration` after each title, and one more column. */
+static struct sw_str decorated(struct sw_str sample, long header_line, const char *decoration)
+{
+    struct sw_buf out = {0};
+    struct sw_str line, cell;
+
+    for (long number = 1; sample.n > 0 && sw_str_split(&sample, '\n', &line); number++) {
+        for (line = sw_str_trim(line); sw_str_split(&line, ',', &cell);)
+            sw_buf_printf(&out, "%.*s%s,", SW_STR_ARG(cell),
+                          number == header_line && cell.n > 0 ? decoration : "");
+        sw_buf_cstr(&out, "另加的一列\n");
+    }
+    return sw_buf_move(&out, &arena);
+}
+
+/* Returns the events among the results of an import. */
+static struct sw_str events_of(struct sw_str results)
+{
+    struct sw_buf out = {0};
+    struct sw_str line;
+
+    while (sw_str_split(&results, '\n', &line)) {
+        if (sw_str_has(line, " {") || sw_str_has(line, " reverses ") || sw_str_has(line, " ends"))
+            sw_buf_str(&out, line);
+    }
+    return sw_buf_move(&out, &arena);
+}
+
+static void test_decorated_titles(void)
+{
+    for (size_t i = 0; i < layouts.n; i++) {
+        const struct sw_str name = layouts.layout[i]->name;
+        const struct sw_str want = file("layouts", name, ".txt");
+        const long line =
+            strtol(strstr(want.p, "titles in line") + strlen("titles in line"), NULL, 10);
+
+        is_str_named(
+            events_of(import(decorated(file("layouts", name, ".csv"), line, "（必填）*"), NULL)),
+            events_of(want).p, layouts.layout[i]->path.p);
+    }
+    has(import(SW_STR("1.结算单号：,★身份证号（18位）,（3）结算日期(YYYY-MM-DD),"
+                      "4、个人负担【万元】*\nJ1," A ",2026-03-01,2\n"),
+               NULL),
+        "\"self_paid\":20000,");
+    has(import(SW_STR("结算单号,身份证号（监护人）,结算日期,个人负担（必填，万元/人）\n"), NULL),
+        "lacks 身份证号、个人负担");
+}
+
 static void test_place_names(void)
 {
     struct sw_str rest = file(".", SW_STR("place-names"), ".txt");
@@ -528,6 +576,7 @@ int main(int argc, char **argv)
         test_patterns();
         test_unknown_words();
         test_unreadable_details();
+        test_decorated_titles();
         test_place_names();
         test_matching();
     }

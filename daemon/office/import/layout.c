@@ -85,6 +85,9 @@ struct sw_layout_column *layout_add_column(struct layout_loader *r, const struct
     }
     *c = (struct sw_layout_column){.required = true};
     c->header = texts_of(r, header, true, &c->n_headers);
+    c->bare = SW_ARENA_ARRAY(&r->l->arena, struct sw_str, c->n_headers + 1);
+    for (size_t i = 0; i < c->n_headers; i++)
+        c->bare[i] = table_bare_title(c->header[i]);
     if (c->n_headers > 0)
         c->label = header->kind == SW_YLIST ? header->first->text : header->text;
     else

@@ -21,6 +21,7 @@ struct sw_layout_column {
     /* The titles by which this column is recognised in a spreadsheet's header, normalised by
      * sw_layout_normalise(). */
     struct sw_str *header;
+    struct sw_str *bare; /* the same titles without decoration, such as "*" or "(必填)" */
     /* The number of titles by which this column is recognised in a spreadsheet. It is 0 if the
      * column is not read from the spreadsheet, and every row gets the fixed value `constant`. */
     size_t n_headers;

@@ -8,6 +8,59 @@
 
 /* ---- titles ------------------------------------------------------------------------------- */
 
+/* Removes a column's number, such as "3.", "3、" or "(3)", from the start of a title. */
+static void drop_number(struct sw_str *title)
+{
+    struct sw_str rest = *title;
+    size_t digits = 0;
+
+    sw_str_drop_front(&rest, "(");
+    while (digits < rest.n && rest.p[digits] >= '0' && rest.p[digits] <= '9')
+        digits++;
+    rest = sw_str_sub(rest, digits, rest.n);
+    if (digits > 0 && (sw_str_drop_front(&rest, ".") || sw_str_drop_front(&rest, "、") ||
+                       sw_str_drop_front(&rest, ")")))
+        *title = rest;
+}
+
+/* Removes brackets from the end of a title if they only say how to fill in the column. Others may
+ * change whose number it is, or its unit: 身份证号(监护人), 收入(人均), 金额(万元,必填). */
+static void drop_instruction(struct sw_str *title)
+{
+    static const char *const instructions[] = {
+        "(*必填*)", "(选填*)",   "(可不填)", "(*选择*)", "(*格式*)", "(yyyy*)",
+        "(年*月*)", "(如*)",     "(例*)",    "(*位)",    "(*级)",    "(是/否)",
+        "(*/*/*)",  "(*、*、*)", "(人)",     "(户)",     "(间)"};
+    const char *start = title->n == 0 ? NULL : memrchr(title->p, '(', title->n);
+    struct sw_str note;
+
+    if (start == NULL)
+        return;
+    note = sw_str_sub(*title, (size_t)(start - title->p), title->n);
+    if (sw_str_has(note, "元") || sw_str_has(note, "万"))
+        return;
+    for (size_t i = 0; i < SW_COUNTOF(instructions); i++) {
+        if (sw_layout_matches(sw_str(instructions[i]), note))
+            title->n = (size_t)(start - title->p);
+    }
+}
+
+struct sw_str table_bare_title(struct sw_str title)
+{
+    static const char *const marks[] = {"*", "(*)", "★", "☆", "▲", "※", ":"};
+
+    for (size_t before = 0; before != title.n;) {
+        before = title.n;
+        for (size_t i = 0; i < SW_COUNTOF(marks); i++) {
+            sw_str_drop_front(&title, marks[i]);
+            sw_str_drop_end(&title, marks[i]);
+        }
+        drop_number(&title);
+        drop_instruction(&title);
+    }
+    return title;
+}
+
 static size_t width_of(const struct table_row *rows, size_t from, size_t to)
 {
     return rows[from].n > rows[to - 1].n ? rows[from].n : rows[to - 1].n;
@@ -43,19 +96,21 @@ static struct sw_str lower_title(const struct sw_layout *l, struct sw_str title)
 
 /* Scores how well a normalised title matches the layout column `c`; 0 means no match. An exact
  * match beats one that ignores the unit of money, and an earlier spelling in the layout beats a
- * later. */
-static size_t rank_of(const struct sw_layout_column *c, struct sw_str name)
+ * later. Decoration only breaks a tie; `name` is the title without it, and `full` with it. */
+static size_t rank_of(const struct sw_layout_column *c, struct sw_str name, struct sw_str full)
 {
     enum { SPELLINGS = 64 };
     bool is_money = c->field != NULL && c->field->type == SW_FMONEY;
     size_t best = 0;
 
-    for (size_t i = 0; i < c->n_headers && name.n > 0; i++) {
-        if (sw_str_eq(c->header[i], name))
-            return 2 * SPELLINGS - i;
+    for (size_t i = 0; i < c->n_headers && full.n > 0; i++) {
+        const bool is_exact = sw_str_eq(c->header[i], full);
+
+        if (is_exact || sw_str_eq(c->bare[i], name))
+            return 2 * (2 * SPELLINGS - i) + is_exact;
         /* Stripping a unit is slow, so compare the first character beforehand. */
-        if (is_money && best == 0 && sw_str_starts(name, sw_utf8_prefix(c->header[i], 1)) &&
-            sw_str_eq(table_without_unit(c->header[i]), table_without_unit(name)))
+        if (is_money && best == 0 && sw_str_starts(name, sw_utf8_prefix(c->bare[i], 1)) &&
+            sw_str_eq(table_without_unit(c->bare[i]), table_without_unit(name)))
             best = SPELLINGS - i;
     }
     return best;
@@ -116,7 +171,7 @@ static void find_titles(struct table_sheet *t, struct table_match *m, size_t pho
     size_t from = phone == SIZE_MAX ? 0 : phone;
     size_t to = phone == SIZE_MAX ? l->n_columns : phone + 1;
     size_t best[SW_LAYOUT_COLUMNS] = {0};
-    struct sw_str upper = SW_STR("");
+    struct sw_str upper = SW_STR(""), full_upper = SW_STR("");
 
     sw_arena_reset(&t->row_arena);
     for (size_t c = from; c < to; c++) {
@@ -124,14 +179,16 @@ static void find_titles(struct table_sheet *t, struct table_match *m, size_t pho
         twice[c] = false;
     }
     for (size_t i = 0; i < width_of(t->plain, m->from, m->to); i++) {
-        struct sw_str name = title_of(&t->row_arena, t->plain, m->from, m->to, i, &upper);
+        struct sw_str name = title_of(&t->row_arena, t->bare, m->from, m->to, i, &upper);
+        struct sw_str full = title_of(&t->row_arena, t->plain, m->from, m->to, i, &full_upper);
         struct sw_str lower = lower_title(l, name);
 
         if (phone != SIZE_MAX && may_be_familys(m, i, lower.n > 0 ? lower : name))
             continue;
-        for (size_t c = from; c < to && name.n > 0; c++) {
-            size_t whole = rank_of(&l->column[c], name);
-            size_t rank = whole > 0 ? 2 * whole + 1 : 2 * rank_of(&l->column[c], lower);
+        for (size_t c = from; c < to && full.n > 0; c++) {
+            size_t whole = rank_of(&l->column[c], name, full);
+            size_t rank =
+                whole > 0 ? 2 * whole + 1 : 2 * rank_of(&l->column[c], lower, lower_title(l, full));
 
             if (rank == 0 || rank < best[c])
                 continue;
@@ -246,7 +303,7 @@ static bool is_ignored(const struct sw_layout *l, struct sw_str name)
 static size_t find_column(struct table_sheet *t, const char *titles)
 {
     for (size_t i = 0; i < t->width; i++) {
-        struct sw_str name = sw_layout_normalise(&t->row_arena, t->title[i]);
+        struct sw_str name = table_bare_title(sw_layout_normalise(&t->row_arena, t->title[i]));
         struct sw_str lower = lower_title(t->layout, name);
 
         if (strstr(titles,
@@ -296,7 +353,8 @@ enum sw_code table_take_header(struct table_sheet *t, const struct table_match *
     for (size_t i = 0; i < t->width; i++) {
         struct sw_str name = sw_layout_normalise(&t->row_arena, t->title[i]);
 
-        if (!is_read(m, i, l->n_columns) && !is_ignored(l, name) && i != t->person.name &&
+        if (!is_read(m, i, l->n_columns) && !is_ignored(l, name) &&
+            !is_ignored(l, table_bare_title(name)) && i != t->person.name &&
             i != t->person.township && i != t->person.village)
             sw_buf_printf(&unused, "%s%.*s", unused.n == 0 ? "" : "、", SW_STR_ARG(name));
     }

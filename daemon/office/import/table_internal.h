@@ -97,8 +97,9 @@ struct table_sheet {
     uint32_t base;                  /* added to a row's number, it gives the row's line */
     struct sw_str name;
     struct sw_arena head_arena, row_arena;
-    /* The first rows, with long cells cut, and the same rows normalised for comparison. */
-    struct table_row top[TABLE_TOP_ROWS], plain[TABLE_TOP_ROWS];
+    /* The first rows, with long cells cut, and the same rows normalised for comparison, with and
+     * without the decoration of titles. */
+    struct table_row top[TABLE_TOP_ROWS], plain[TABLE_TOP_ROWS], bare[TABLE_TOP_ROWS];
     size_t n_top;
     /* The header is top[head_from] to top[head_to - 1], followed by a line of units if `has_units`.
      */
@@ -167,7 +168,7 @@ struct sw_table {
 
 /* ---- rows (table_row.c) ------------------------------------------------------------------- */
 
-/* Reads the sheet's first rows into t->top and t->plain. */
+/* Reads the sheet's first rows into t->top, t->plain and t->bare. */
 enum sw_code table_read_top(struct table_sheet *t, struct sw_err *err);
 /* Moves to the top of the sheet, so that table_next_row() returns the first row below the header.
  */
@@ -298,6 +299,9 @@ static inline bool table_is_readable(const struct table_match *m)
     return m->lacks == m->lacks_markers;
 }
 
+/* Strips from a normalised title what does not change its meaning: a number or mark before it, and
+ * marks or instructions after it. 3.结算日期(必填)* becomes 结算日期. */
+struct sw_str table_bare_title(struct sw_str title);
 /* Finds the rows at the top of a sheet that best match a layout's header. */
 void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct table_match *best);
 /* Appends the titles of the required columns that a match lacks. */

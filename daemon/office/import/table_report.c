@@ -198,10 +198,10 @@ static struct sw_str title_with_unit(struct table_sheet *t, size_t cell)
         const struct sw_layout_column *c = &t->layout->column[i];
 
         if (t->cell[i] == cell && t->shift[i] != c->shift)
-            return sw_arena_printf(
-                &t->row_arena, "%.*s(%s)",
-                SW_STR_ARG(table_without_unit(sw_layout_normalise(&t->row_arena, t->title[cell]))),
-                table_unit_name(t->shift[i]));
+            return sw_arena_printf(&t->row_arena, "%.*s(%s)",
+                                   SW_STR_ARG(table_without_unit(table_bare_title(
+                                       sw_layout_normalise(&t->row_arena, t->title[cell])))),
+                                   table_unit_name(t->shift[i]));
     }
     return t->title[cell];
 }

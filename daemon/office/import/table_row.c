@@ -78,19 +78,22 @@ enum sw_code table_read_top(struct table_sheet *t, struct sw_err *err)
 
     while (rc == SW_OK && t->n_top < TABLE_TOP_ROWS && (g = sw_grid_next(t->file->grid)) != NULL) {
         struct table_row *row = &t->top[t->n_top];
+        struct table_row *bare = &t->bare[t->n_top];
         struct table_row *plain = &t->plain[t->n_top++];
 
-        *plain = *row = (struct table_row){.line = g->line, .n = g->n, .fault = g->fault};
+        *bare = *plain = *row = (struct table_row){.line = g->line, .n = g->n, .fault = g->fault};
         row->field = SW_ARENA_ARRAY(arena, struct sw_str, g->n);
+        bare->field = SW_ARENA_ARRAY(arena, struct sw_str, g->n);
         plain->field = SW_ARENA_ARRAY(arena, struct sw_str, g->n);
         for (size_t i = 0; i < g->n; i++) {
             struct sw_str text = g->cells[i].is_merged_right ? SW_STR("") : g->cells[i].text;
 
-            row->field[i] = plain->field[i] = SW_STR("");
+            row->field[i] = plain->field[i] = bare->field[i] = SW_STR("");
             if (text.n == 0)
                 continue;
             row->field[i] = sw_arena_str(arena, sw_cell_clean(sw_utf8_cut(text, TOP_CELL_BYTES)));
             plain->field[i] = sw_layout_normalise(arena, row->field[i]);
+            bare->field[i] = table_bare_title(plain->field[i]);
         }
     }
     return rc == SW_OK ? sw_grid_status(t->file->grid, err) : rc;

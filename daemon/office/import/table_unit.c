@@ -119,7 +119,8 @@ static const struct unit *take_unit(struct sw_str *title)
     while (sw_str_drop_end(title, ":") || sw_str_drop_end(title, "单位") ||
            sw_str_drop_end(title, "(") || sw_str_drop_end(title, "[") ||
            sw_str_drop_end(title, "/") || sw_str_drop_end(title, ",") ||
-           sw_str_drop_end(title, "-") || sw_str_drop_end(title, "_"))
+           sw_str_drop_end(title, "-") || sw_str_drop_end(title, "_") ||
+           sw_str_drop_end(title, "【"))
         continue;
     return unit;
 }
@@ -230,20 +231,13 @@ static bool is_line_of_units(struct table_sheet *t, const struct table_row *row)
     return any && (subject >= row->n || sw_cell_clean(row->field[subject]).n == 0);
 }
 
-static const struct unit *unit_in(struct table_sheet *t, const struct table_row *row, size_t i)
-{
-    struct sw_str plain =
-        i < row->n ? sw_layout_normalise(&t->row_arena, row->field[i]) : (struct sw_str){NULL, 0};
-
-    return take_unit(&plain);
-}
-
-static int64_t shift_of(struct table_sheet *t, size_t column)
+static int64_t shift_of(const struct table_sheet *t, size_t column)
 {
     size_t cell = t->cell[column];
 
     for (size_t i = t->head_to + t->has_units; i > t->head_from; i--) {
-        const struct unit *unit = unit_in(t, &t->top[i - 1], cell);
+        struct sw_str title = table_at(&t->bare[i - 1], cell);
+        const struct unit *unit = take_unit(&title);
 
         if (unit != NULL)
             return unit->shift;
