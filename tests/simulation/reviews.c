@@ -123,6 +123,15 @@ void generate_emergency(struct generator *g)
     static const char *const fires[] = {"U1", "person/U2 personarea=白坝村 loss=900000",
                                         "N1 loss=很大", "N2 rooms=3", "U3 on=2099-01-01"};
 
+    if (tap_below(&g->random, 4) == 0) {
+        const unsigned number = (unsigned)tap_below(&g->random, 1000000);
+
+        sw_buf_printf(&g->lines,
+                      "table 倒房%u.csv 序号,身份证号,受灾日期,损毁程度 %u,,昨夜,倒塌 " NO_ALERT
+                      "\npass 1m\n",
+                      number, number);
+        return;
+    }
     sw_buf_printf(&g->lines, "event accident.fire %s " NO_ALERT "\npass 1m\n",
                   fires[tap_below(&g->random, SW_COUNTOF(fires))]);
 }

@@ -11,6 +11,9 @@
  * "layout". "asof" gives the time of the import's as-of date in seconds since 1970. A cell with a
  * name or an address is wrapped in an object, so that the daemon pseudonymises it.
  *
+ * If the parser refused a department's row, the second member is "event": a text with the readable
+ * parts of the row as a CloudEvent. The service checks it for an emergency, and does not store it.
+ *
  * Layer: import. Pure. */
 #ifndef IMPORT_REFUSED_H
 #define IMPORT_REFUSED_H

@@ -601,6 +601,29 @@ static void emit_unread(const struct row *r)
     table_emit(r->t, false);
 }
 
+struct sw_str table_partial_event(struct table_sheet *t, const char *id)
+{
+    struct table_bill b;
+    struct row r;
+
+    begin_row(&r, t, &b);
+    read_fields(&r);
+    if (r.subject.n + r.who[SW_WHO_NAME].n == 0 && r.at == 0 &&
+        sw_str_is(sw_buf_view(&t->file->data), "{}"))
+        return SW_STR("");
+    if (table_shape_fault(t) != NULL) { /* the cells may have slipped into other columns */
+        sw_buf_clear(&t->file->data);
+        sw_buf_cstr(&t->file->data, "{}");
+    }
+    if (r.subject.n == 0)
+        r.subject = SW_STR("unknown");
+    if (r.at == 0)
+        sw_rfc3339_format(table_time(t), 0, r.time);
+    snprintf(r.id, sizeof(r.id), "%s", id);
+    put_event(&r, &t->file->text);
+    return sw_buf_move(&t->file->text, &t->row_arena);
+}
+
 bool table_convert_event(struct table_sheet *t)
 {
     struct table_bill b;

@@ -335,6 +335,9 @@ enum sw_code table_check_codes(struct table_sheet *t, struct sw_err *err);
 /* Converts a row of a department's table. Returns false if it counted the row as skipped instead.
  */
 bool table_convert_event(struct table_sheet *t);
+/* Returns an event with this id and the readable parts of the current row, which is refused.
+ * Returns an empty string if no part is readable, as in a note below the table. */
+struct sw_str table_partial_event(struct table_sheet *t, const char *id);
 /* Notes a bill or a refund, so that the two can be paired. */
 void table_survey_event(struct table_sheet *t);
 /* Converts a row of residents: its place and household, unless an earlier row had them, and a

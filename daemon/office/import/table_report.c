@@ -304,17 +304,15 @@ static void put_pairs(struct sw_jw *w, const struct pair *p, size_t n)
     sw_jw_end(w);
 }
 
-/* Writes the key of a record: a hash of its titles and cells, in letters so that no spreadsheet
+/* Computes the key of a record: a hash of its titles and cells, in letters so that no spreadsheet
  * takes it for a number. */
-static void put_key(struct sw_jw *w, const struct pair *p, size_t n)
+static void key_of(const struct pair *p, size_t n, char key[SW_MATCH_SIZE])
 {
-    char key[SW_MATCH_SIZE];
     struct sw_buf all = {0};
 
     for (size_t i = 0; i < n; i++)
         sw_buf_printf(&all, "%.*s\t%.*s\n", SW_STR_ARG(p[i].title), SW_STR_ARG(p[i].cell));
     sw_import_id(sw_buf_view(&all), key);
-    sw_jw_member(w, SW_ROW_REFUSED_KEY, sw_str(key));
     sw_buf_free(&all);
 }
 
@@ -325,9 +323,13 @@ static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct
     struct sw_jw w = {.out = out};
     size_t n;
     const struct pair *p = pairs_of(t, &n);
+    char key[SW_MATCH_SIZE];
 
+    key_of(p, n, key);
     sw_jw_object(&w);
-    put_key(&w, p, n);
+    sw_jw_member(&w, SW_ROW_REFUSED_KEY, sw_str(key));
+    if (l != NULL && l->kind == SW_LAYOUT_EVENTS && row->code.n == 0)
+        sw_jw_member(&w, "event", table_partial_event(t, key));
     sw_jw_member(&w, "code",
                  row->code.n > 0 ? row->code : sw_str(sw_refusal_name(SW_REFUSED_BAD_FIELD)));
     row->why = explain(t, row);

@@ -119,12 +119,25 @@ static void forget_rows(struct sw_upload_job *job)
     job->preview = job->refusals = SW_STR("");
 }
 
+/* Reports a department's table that fits no layout. A file of the same size, or any read of a
+ * subscription, counts once a day. */
+static void note_unknown_table(struct sw_uploads *all, struct sw_upload_job *job)
+{
+    if (job->sample.n == 0 || job->folder.n == 0 || !job->is_confirmed)
+        return;
+    sw_service_note_unknown_table(
+        all->service, job->folder,
+        sw_arena_printf(&job->arena, "%d-%lld", (int)sw_engine_day(sw_service_engine(all->service)),
+                        sw_upload_is_read(job) ? 0 : (long long)job->size));
+}
+
 static void on_dry_run_done(struct sw_uploads *all, struct sw_str error)
 {
     struct sw_upload_job *job = all->current;
 
     if (error.n > 0) {
         forget_rows(job);
+        note_unknown_table(all, job);
         sw_upload_fail(all, job, error);
         return;
     }

@@ -9,6 +9,7 @@
 #include "core/engine/held/held_events.h"
 #include "core/engine/notify/delivery_status.h"
 #include "core/engine/review.h"
+#include "core/model/cloudevent.h"
 #include "core/model/imported.h"
 #include "core/model/references.h"
 #include "core/rules/steps.h"
@@ -456,6 +457,27 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *o)
         (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR(""), 0}};
     end_offer(p, o);
     return true;
+}
+
+void sw_service_note_unknown_table(struct sw_service *p, struct sw_str feed, struct sw_str id)
+{
+    const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(p->engine));
+    struct sw_offer o = {.kind = SW_IN_EVENT, .has_pseudonyms = true};
+
+    if (!has_capacity(p, &o))
+        return;
+    for (uint32_t i = 0; i < schema->n_streams; i++) {
+        struct sw_buf event = {0};
+        struct sw_jw w = {.out = &event};
+
+        if (!sw_str_eq(schema->streams[i].feed, feed))
+            continue;
+        sw_cloudevent_begin(&w, id, feed, schema->streams[i].name, SW_STR("household/unknown"));
+        sw_cloudevent_end(&w);
+        o.body = sw_buf_move(&event, &p->open->arena);
+        sw_service_report_emergency(p, &o, SW_REFUSED_BAD_FIELD);
+    }
+    end_offer(p, &o);
 }
 
 bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o)

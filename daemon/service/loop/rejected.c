@@ -207,6 +207,28 @@ static void close_retracted(struct sw_service *p, const struct sw_offer *o)
                                 SW_STR_ARG(sw_json_text(env.data, "reason")))};
 }
 
+/* Reports the "event" of a refused row's record if it may be an emergency, and returns the record
+ * without it. */
+static struct sw_str take_partial_event(struct sw_service *p, const struct sw_offer *o)
+{
+    struct sw_arena *arena = &p->open->arena;
+    struct sw_offer partial = {.kind = SW_IN_EVENT, .feed = o->feed};
+    struct sw_buf rest = {0};
+    struct sw_json *record, *event;
+
+    if (sw_json_parse(arena, o->body, &record, NULL) != SW_OK ||
+        (event = sw_json_get(record, "event")) == NULL || record->first->next != event)
+        return o->body;
+    partial.body = sw_json_text(record, "event");
+    record->first->next = event->next;
+    sw_jw_value(&(struct sw_jw){.out = &rest}, record);
+    if (partial.body.n > 0) {
+        sw_service_pseudonymise_offer(p, &partial, arena);
+        sw_service_report_emergency(p, &partial, SW_REFUSED_BAD_FIELD);
+    }
+    return sw_buf_move(&rest, &p->open->arena);
+}
+
 void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_arena *arena = &p->open->arena;
@@ -215,6 +237,7 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
     struct sw_rejected_row *row;
     struct sw_json *notice;
 
+    kept.body = take_partial_event(p, o);
     sw_service_pseudonymise_offer(p, &kept, arena);
     kept.body = sw_with_keyed_ids(sw_engine_registry(p->engine), SW_IN_EVENT, kept.body, arena);
     if (sw_json_parse(arena, kept.body, &notice, NULL) != SW_OK || notice->first == NULL)

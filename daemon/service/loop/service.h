@@ -208,6 +208,9 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
  * which is o->body: adds a refused row unless it is listed already, or closes the entry of a
  * resubmitted row. Returns false, like sw_service_push(), if there is no capacity. */
 bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o);
+/* Reports a suspected emergency, once for each `id`, if a feed that reports emergencies has sent a
+ * table which fits no layout. Does nothing while the service takes no inputs. */
+void sw_service_note_unknown_table(struct sw_service *p, struct sw_str feed, struct sw_str id);
 /* Adds a change of a message's state in the outbox to the batch that is committed next.
  * hooks.changed() is called after the commit unless `token` is 0. If `status` is not empty, it is
  * applied as the body of an SW_IN_DELIVERY_REPORT input in the same commit. */

@@ -36,6 +36,7 @@ void list_refused_rows(struct play *p, struct sw_table *t, struct sw_refused_row
         if (!sw_service_note_row(p->service, &o))
             bail(p, "the service turned a refused row away");
     }
+    while (sw_service_pass_time(p->service)) {}
     sw_buf_free(&records);
     sw_buf_free(&marked);
 }

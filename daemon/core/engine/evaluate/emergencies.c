@@ -253,6 +253,19 @@ void sw_emergency_end(struct sw_engine *e, const struct sw_envelope *env)
     }
 }
 
+/* Ends the items about a household's refused reports, now that an emergency of its own has taken
+ * effect. A corrected row cannot be recognised by its id, which may depend on its content. */
+static void end_refused(struct sw_engine *e, uint32_t household)
+{
+    for (uint32_t i = 0; i < e->reviews->items.n; i++) {
+        const struct sw_review_item *item = &e->reviews->items.at[i];
+
+        if (item->household == household && item->state == SW_REVIEW_WAITING &&
+            (uint8_t)item->key == OBSTACLE_REFUSED && strcmp(item->kind, EMERGENCY_REVIEW) == 0)
+            sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
+    }
+}
+
 static bool gets_no_case(const struct sw_engine *e, uint32_t subject)
 {
     return sw_subject_has_ended(e, subject) && !sw_subject_of(e, subject)->has_open_case &&
@@ -269,6 +282,8 @@ void sw_emergency_follow_event(struct sw_engine *e, const struct sw_envelope *en
         sw_emergency_end(e, env);
     if (gets_no_case(e, sw_event_subject(ev)))
         sw_emergency_report_event(e, env, OBSTACLE_ENDED);
+    else if (sw_event_is_emergency(e, env))
+        end_refused(e, sw_event_subject(ev));
 }
 
 /* ---- refused events ----------------------------------------------------------------------- */

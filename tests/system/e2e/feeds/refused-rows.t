@@ -63,6 +63,15 @@ becomes 4 "four people correct one row at once" grep -c . "$work/statuses"
 is "$(grep -c 200 "$work/statuses") $(db "select count(*) from event where body like '%\"self_paid\":10%'")" "1 1" "and it counts once"
 is "$(db "select count(*) from event where body like '%\"self_paid\":10%account/C6%'")" 1 \
     "a row that the operator sends again stays its uploader's, and so stays guarded"
+
+post() { printf '%s\n' "$@" | curl -s -o "$work/body" -w '%{http_code}' -H 'Authorization: Bearer yingji' -H 'Content-Type: text/csv' --data-binary @- "http://127.0.0.1:$http_port/events"; }
+emergencies() { shouwang review list --format json | jq '[.items[] | select(.kind.name == "emergency")] | length'; }
+is "$(post 身份证号,受灾日期,灾种,损毁程度 11010519491231002X,2026-11-22,地陷,只剩山墙)" 422 "a posted row with an unknown damage is refused"
+becomes 1 "and is a suspected emergency" emergencies
+is "$(grep -c 'feed=应急局 refused_rows=1 ignored_cells=1' "$work/daemon.log") $(grep -c 山墙 "$work/daemon.log")" "1 0" "the log has its faults, but not its cells"
+like "$(curl -s "http://127.0.0.1:$http_port/metrics")" 'shouwang_fields_ignored_total{feed="应急局"} 1' "the unknown cause is counted"
+for _ in 1 2; do post 户主证号,房屋情况 11010519491231002X,倒塌 >/dev/null; done
+becomes 2 "a table of that department with unknown titles is one too, once" emergencies
 stop_daemon
 is "$daemon_status" 0 "the daemon stops cleanly"
 done_testing
