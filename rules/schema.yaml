@@ -665,6 +665,7 @@ events:
       person: {type: person}
       grade: {type: int, min: 1, max: 4, label: 残疾等级}
       category: {type: enum(disability), optional: true, label: 残疾类别}
+      since: {type: date, optional: true, strict: true, label: 评定或发证日期}
     sets: [{fact: disability, field: category}]
     compare: {fact: disabled, field: grade, all: [1, 2, 3, 4], denied_by: {fact: health, is: [well, chronic]}}
   edu.listed:

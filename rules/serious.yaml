@@ -316,7 +316,9 @@ rules:
     source: 新增重度残疾按月推送（烟台市）
     category: disabled
     sms: 新增照料负担
-    when: new_disabled.within(days(60)).count() >= 1
+    let: # 名单每月重报，所以看证上的日期，不看名单的日期
+      severe_cards: disability.listed.where(grade <= 2 && known(since)).unless(disability.expired, person)
+    when: new_disabled.within(days(60)).count() >= 1 || (severe_cards.exists() && today - severe_cards.max(since) < days(60))
     score: 0
     hard: yellow
     ask: 2
@@ -331,6 +333,15 @@ rules:
           - {on: 2024-03-10, disability.expired: {person: 李四}}
           - {on: 2024-04-01, disability.granted: {person: 王五, grade: 1}}
         expect: {2024-02-01: off, 2024-03-01: {truth: true, level: yellow}, 2024-03-10: off, 2024-05-30: on, 2024-05-31: off}
+      - name: 残联名单上新发的证也算，重报不延长；老证、三级、没写日期的不算
+        household: {kind: none, members_n: 4, income_12m: 40000, cushion: 4}
+        events:
+          - {on: 2024-03-01, disability.listed: {person: 张三, grade: 1, since: 2015-06-01}}
+          - {on: 2024-03-01, disability.listed: {person: 李四, grade: 3, since: 2024-02-20}}
+          - {on: 2024-03-01, disability.listed: {person: 王五, grade: 2}}
+          - {on: 2024-04-10, disability.listed: {person: 李四, grade: 2, since: 2024-04-01}}
+          - {on: 2024-05-10, disability.listed: {person: 李四, grade: 2, since: 2024-04-01}}
+        expect: {2024-03-01: off, 2024-04-10: {truth: true, level: yellow}, 2024-05-30: on, 2024-05-31: off}
 
   - rule: left_alone
     label: 亲人去世后只剩老人孩子

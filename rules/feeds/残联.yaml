@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/feed.json
-# 残联的持证残疾人名单。一张表就是一份全量名单，只同台账比对（shouwang feed compare 残联）。
+# 残联的持证残疾人名单。一张表就是一份全量名单，同台账比对（shouwang feed compare 残联）。
+# 近60天评定或发证的一级、二级残疾会预警；表里没有这个日期，就看不出谁是新评的。
 # 没有找到公开的样表：所有表头和说法都是假定的。
 feed: 残联
 event: disability.listed
@@ -16,4 +17,5 @@ fields:
   grade: {header: 残疾等级, words: {"*一级": 1, "*二级": 2, "*三级": 3, "*四级": 4, "1级": 1, "2级": 2, "3级": 3, "4级": 4,
                                   "*壹级": 1, "*贰级": 2, "*叁级": 3, "*肆级": 4}}
   category: {header: 残疾类别, words: {"多重*": multiple, "视力*": sight, "听力*": hearing, "言语*": speech, "肢体*": body, "智力*": mind, "精神*": mental}}
-ignore: [序号, 乡镇, 村, 姓名, 性别, 残疾人证号, 残疾证号, 发证日期, 联系电话, 备注]
+  since: {header: [评定日期, 评定时间, 发证日期, 发证时间, 办证日期, 办证时间, 批准日期, 初次发证日期, 初次办证时间]}
+ignore: [序号, 乡镇, 村, 姓名, 性别, 残疾人证号, 残疾证号, 联系电话, 备注]
