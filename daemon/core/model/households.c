@@ -212,6 +212,7 @@ static uint32_t add_person(struct sw_registry_change *c, uint32_t household)
                                            .listed_in = SW_NONE,
                                            .listed_idno = SW_NONE,
                                            .listed_name = SW_NONE,
+                                           .earlier_listed_name = SW_NONE,
                                            .birth = SW_DAY_NEVER};
     join_household(r, person, household);
     return person;

@@ -2,7 +2,8 @@
  * (base/pseudonym.h).
  *
  * Persons that share a number are linked in a list, in order of arrival. Such a conflict is left
- * for the county to resolve. */
+ * for the county to resolve. A replaced number stays an alias of its holder, because departments
+ * go on using it for years. */
 #include "base/i18n.h"
 #include "registry_internal.h"
 #include <shouwang/base/mem.h>
@@ -61,7 +62,9 @@ static uint32_t number_of(struct sw_registry *r, struct sw_str token)
     if (idno == known) {
         r->person_of_idno =
             sw_grow(r->person_of_idno, &r->idno_cap, known + 1, sizeof(*r->person_of_idno));
-        r->person_of_idno[idno] = SW_NONE;
+        r->former_holder =
+            sw_grow(r->former_holder, &r->former_holder_cap, known + 1, sizeof(*r->former_holder));
+        r->person_of_idno[idno] = r->former_holder[idno] = SW_NONE;
     }
     return idno;
 }
@@ -88,6 +91,49 @@ bool sw_is_listed_idno(const struct sw_registry *r, const struct sw_person *p, s
     return p->listed_idno != SW_NONE && sw_str_eq(token, sw_intern_text(&r->idno, p->listed_idno));
 }
 
+uint32_t sw_idno_alias_of(const struct sw_registry *r, struct sw_str token)
+{
+    const uint32_t idno = sw_intern_find(&r->idno, token);
+    const uint32_t person = idno == SW_NONE ? SW_NONE : r->former_holder[idno];
+    const struct sw_match *decided;
+
+    if (person == SW_NONE || r->person_of_idno[idno] != SW_NONE ||
+        r->person[person].standing.ended == SW_END_RETRACTED)
+        return SW_NONE;
+    decided = sw_match_of_number(r, token);
+    if (decided != NULL && sw_registry_person(r, sw_registry_text(r, decided->person)) != person)
+        return SW_NONE;
+    return person;
+}
+
+void sw_idno_disown(struct sw_registry *r, uint32_t idno, uint32_t person)
+{
+    if (idno != SW_NONE && r->former_holder[idno] == person)
+        r->former_holder[idno] = SW_NONE;
+}
+
+/* Gives a person another number. The old one becomes an alias, unless a second person has it too or
+ * the event calls it a mistake. */
+static void replace_idno(struct sw_registry_change *c, uint32_t person, uint32_t idno)
+{
+    const uint32_t old = c->r->person[person].idno;
+
+    sw_person_set_idno(c->r, person, idno);
+    if (old == SW_NONE || c->r->person_of_idno[old] != SW_NONE)
+        return;
+    if (sw_json_is_true(c->in->data, "was_mistaken"))
+        sw_idno_disown(c->r, old, person);
+    else
+        c->r->former_holder[old] = person;
+}
+
+bool sw_row_predates_correction(const struct sw_registry_change *c, sw_day corrected,
+                                bool is_former_value)
+{
+    return c->event.is_imported && is_former_value &&
+           (c->event.is_undated || c->event.day < corrected);
+}
+
 void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token)
 {
     struct sw_registry *r = c->r;
@@ -98,10 +144,13 @@ void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct
 
     if (c->event.is_imported && idno == p->listed_idno && idno != p->idno)
         return;
+    if (idno == p->idno &&
+        sw_row_predates_correction(c, p->idno_since, r->former_holder[idno] == person))
+        return;
     if (!is_older || p->idno == SW_NONE) {
         p->idno_since = c->event.day;
         p->idno_moment = c->event.moment;
-        sw_person_set_idno(r, person, idno);
+        replace_idno(c, person, idno);
     }
     if (c->event.is_imported && idno == p->idno)
         p->listed_idno = idno;

@@ -199,14 +199,19 @@ static void update_name(struct sw_registry_change *c, struct sw_person *p, struc
 
     if (c->event.is_imported && text == p->listed_name && text != p->shown)
         return;
+    if (text == p->shown &&
+        sw_row_predates_correction(c, p->name_since, text == p->earlier_listed_name))
+        return;
     if (p->name == 0 || !is_older(c, p->name_since, p->name_moment)) {
         p->name = sw_name_hash(c->r, token);
         p->shown = text;
         p->name_since = c->event.day;
         p->name_moment = c->event.moment;
     }
-    if (c->event.is_imported && text == p->shown)
+    if (c->event.is_imported && text == p->shown && text != p->listed_name) {
+        p->earlier_listed_name = p->listed_name;
         p->listed_name = text;
+    }
 }
 
 void sw_person_update_details(struct sw_registry_change *c, uint32_t person)
@@ -302,8 +307,9 @@ static enum sw_refusal doubt(struct sw_event *e, enum sw_doubt what, const char 
 }
 
 /* Finds the person with an identity number, given its pseudonym `token`, and stores the index in
- * *person. Returns SW_ACCEPTED if exactly one person is registered with the number, or if the
- * county has linked the number to a registered person. Otherwise returns the reason for refusal. */
+ * *person. Returns SW_ACCEPTED if exactly one person is registered with the number, if the
+ * county has linked the number to a registered person, or if it is an alias. Otherwise returns the
+ * reason for refusal. */
 static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str token,
                                     const struct sw_person_details *who, struct sw_event *e,
                                     uint32_t *person, struct sw_err *err)
@@ -327,6 +333,9 @@ static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str t
         *person = sw_registry_person(r, id);
         return *person == SW_NONE ? not_registered(e, "person", id, err) : SW_ACCEPTED;
     }
+    *person = sw_idno_alias_of(r, token);
+    if (*person != SW_NONE)
+        return SW_ACCEPTED;
     sw_fail(err, SW_ENOTFOUND,
             n == 0 ? _("nobody is registered with the identity number ending in %.*s")
                    : _("several persons are registered with the identity number ending in %.*s"),
@@ -381,7 +390,9 @@ bool sw_find_person(const struct sw_registry *r, const struct sw_envelope *in, s
         e->identity_hash = sw_identity_hash(r, in->subject, &who);
     if (e->identity_hash != 0 && find_decided(r, e, person, rc, err))
         return true;
-    if (who.name.n > 0 && sw_json_is_true(in->whole, SW_BY_NUMBER))
+    /* A former number may have been a stranger's, so the name has to agree with it. */
+    if (who.name.n > 0 && sw_json_is_true(in->whole, SW_BY_NUMBER) &&
+        (sw_idno_alias_of(r, id) == SW_NONE || sw_match_of_number(r, id) != NULL))
         who.name = SW_STR("");
     if (by_idno) {
         *rc = find_by_idno(r, id, &who, e, person, err);

@@ -49,6 +49,7 @@ void sw_registry_free(struct sw_registry *r)
     free(r->current_absence);
     free(r->cadre_of_phone);
     free(r->person_of_idno);
+    free(r->former_holder);
     free(r->full_list);
     free(r->match);
     *r = (struct sw_registry){0};

@@ -100,6 +100,11 @@ bool sw_is_listed_idno(const struct sw_registry *r, const struct sw_person *p, s
 /* Sets the pseudonym of a person's identity number to `token`, unless a more recent event has
  * already set one, or an import repeats a number that has been corrected since. */
 void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token);
+/* Checks whether a row that has a person's present name or number may come from an old table, and
+ * so does not show that the national system has adopted the correction of the day `corrected`.
+ * `is_former_value` says that the correction went back to a value that had been replaced. */
+bool sw_row_predates_correction(const struct sw_registry_change *c, sw_day corrected,
+                                bool is_former_value);
 /* Gives a person the identity number with this id in sw_registry.idno, or none for SW_NONE. */
 void sw_person_set_idno(struct sw_registry *r, uint32_t person, uint32_t idno);
 

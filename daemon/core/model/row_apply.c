@@ -141,10 +141,13 @@ static void restore_person(struct sw_registry *r, const struct sw_schema *schema
     }
     if (p->idno == set->idno)
         sw_person_set_idno(r, u->entry, was->idno);
+    else if (set->idno != was->idno)
+        sw_idno_disown(r, set->idno, u->entry);
     restore_standing(&p->standing, &was->standing, &set->standing);
     p->listed_in = was->listed_in;
     p->listed_idno = was->listed_idno;
     p->listed_name = was->listed_name;
+    p->earlier_listed_name = was->earlier_listed_name;
     RESTORE(p, was, set, name);
     RESTORE(p, was, set, shown);
     RESTORE(p, was, set, birth);
@@ -221,8 +224,9 @@ void sw_person_retract(struct sw_registry *r, uint32_t person, uint32_t at)
     struct sw_person *p = &r->person[person];
 
     end_as_retracted(&p->standing, at);
+    sw_idno_disown(r, p->listed_idno, person);
     sw_person_set_idno(r, person, SW_NONE);
-    p->listed_in = p->listed_idno = p->listed_name = p->shown = SW_NONE;
+    p->listed_in = p->listed_idno = p->listed_name = p->earlier_listed_name = p->shown = SW_NONE;
     p->name = 0;
     p->birth = SW_DAY_NEVER;
     p->since = 0; /* so that a file of any date can register the person again */

@@ -255,17 +255,19 @@ static void compare_membership(const struct sw_registry_change *c, const struct 
 }
 
 /* Compares the field `name` of a person's row with `listed`, which was last imported. The value in
- * force is `before`, and was set at the stamp `since`. */
+ * force is `before`, and was set at the stamp `since`. It `is_former_value` if it was restored. */
 static void compare_listed(const struct sw_registry_change *c, struct sw_row_change *d,
                            const char *name, struct sw_value listed, struct sw_value before,
-                           uint32_t since)
+                           uint32_t since, bool is_former_value)
 {
     const uint32_t i = index_of(d, name);
     const bool is_as_listed = sw_is_same_fact(listed, d->after[i]);
+    const bool is_adopted = c->event.is_imported && !is_as_listed &&
+                            !sw_row_predates_correction(c, sw_stamp_day(since), is_former_value);
 
     d->before[i] = before;
     if (sw_is_same_fact(before, d->after[i]))
-        d->field[i] = c->event.is_imported && !is_as_listed ? SW_FIELD_NOTED : SW_FIELD_SAME;
+        d->field[i] = is_adopted ? SW_FIELD_NOTED : SW_FIELD_SAME;
     else if (c->event.is_imported && is_as_listed)
         d->field[i] = SW_FIELD_KEPT;
     else if (before.kind == SW_KUNKNOWN || sw_change_stamp(c) >= since)
@@ -284,10 +286,12 @@ static void compare_person(const struct sw_registry_change *c, struct sw_row_cha
     compare_standing(c, &p->standing, d);
     if (sw_name_hash(r, sw_change_text(c, index_of(d, "name"))) != 0)
         compare_listed(c, d, "name", text_value(&r->texts, p->listed_name),
-                       text_value(&r->texts, p->shown), sw_stamp(p->name_since, p->name_moment));
+                       text_value(&r->texts, p->shown), sw_stamp(p->name_since, p->name_moment),
+                       p->shown == p->earlier_listed_name);
     if (sw_change_given(c, index_of(d, "idno")))
         compare_listed(c, d, "idno", text_value(&r->idno, p->listed_idno),
-                       text_value(&r->idno, p->idno), sw_stamp(p->idno_since, p->idno_moment));
+                       text_value(&r->idno, p->idno), sw_stamp(p->idno_since, p->idno_moment),
+                       p->idno != SW_NONE && r->former_holder[p->idno] == d->entry);
     if (index_of(d, "birth") >= sw_person_fact_count(c->schema) &&
         (p->birth == SW_DAY_NEVER || at >= sw_stamp(p->birth_since, p->birth_moment)))
         compare_given(d, "birth", date_value(p->birth));

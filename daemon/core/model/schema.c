@@ -271,6 +271,8 @@ static const struct sw_field person_others[] = {
     {.name = {"sex", 3}, .type = SW_FSTRING, .optional = true},
     {.name = {"birth", 5}, .type = SW_FDATE, .optional = true},
     {.name = {"relation", 8}, .type = SW_FSTRING, .optional = true},
+    /* the number that `idno` replaces was never this person's, and so becomes no alias */
+    {.name = {"was_mistaken", 12}, .type = SW_FBOOL, .optional = true},
     /* the identity number, which is stored only as a pseudonym */
     {.name = {"idno", 4}, .type = SW_FSTRING, .optional = true, .is_strict = true},
     {.name = {"ended", 5}, .type = SW_FBOOL, .optional = true, .is_strict = true},

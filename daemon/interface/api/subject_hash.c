@@ -101,6 +101,13 @@ struct sw_str sw_subject_hashes(struct sw_call *call, struct sw_hash_key key)
         if (r->person[i].idno != SW_NONE)
             add_person(&h, i, sw_intern_text(&r->idno, r->person[i].idno));
     }
+    for (uint32_t i = 0; i < r->idno.count; i++) {
+        const struct sw_str number = sw_intern_text(&r->idno, i);
+
+        /* A county in which it is somebody's present number comes first. */
+        if (r->former_holder[i] != SW_NONE && sw_idno_alias_of(r, number) != SW_NONE)
+            add(&h, SW_HASHED_IDNO, number, false);
+    }
     add_linked_numbers(&h, call->api->service);
     /* Sort the hashes, because the register's order would disclose which persons live together. */
     if (h.all.n > 0)

@@ -167,7 +167,8 @@ static void put_fields(struct sw_jw *w, const char *section, const struct sw_fie
         [SW_FPERSON] = "person", [SW_FAREA] = "area", [SW_FENUM] = "enum"};
     /* The fields that the subject or the place fills, and those that merge, split or move
      * households. */
-    static const char implied[] = " person household area into from moved_to national_id ";
+    static const char implied[] =
+        " person household area into from moved_to national_id was_mistaken ";
     struct sw_arena arena = {0};
 
     for (; n > 0; n--, f++) {

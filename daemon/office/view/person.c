@@ -26,6 +26,7 @@ static enum status status_of_number(const struct sw_result *out, struct sw_str i
 {
     const struct sw_registry *r = &out->engine->registry;
     const struct sw_match *match = sw_match_of_number(r, idno);
+    const uint32_t alias = sw_idno_alias_of(r, idno);
     uint32_t number = sw_intern_find(&r->idno, idno);
     uint32_t i = number == SW_NONE ? SW_NONE : r->person_of_idno[number];
     enum status highest = UNKNOWN;
@@ -36,6 +37,8 @@ static enum status status_of_number(const struct sw_result *out, struct sw_str i
         i = sw_registry_person(r, sw_registry_text(r, match->person));
         return i == SW_NONE ? UNKNOWN : status_of_person(out, &r->person[i]);
     }
+    if (alias != SW_NONE)
+        return status_of_person(out, &r->person[alias]);
     for (; i != SW_NONE; i = r->person[i].next_same_idno) {
         enum status status = status_of_person(out, &r->person[i]);
 

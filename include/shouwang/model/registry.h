@@ -99,9 +99,9 @@ struct sw_person {
     sw_day joined;      /* the day on which the person came from another household, or 0 */
     /* when the person died or left according to an event, from sw_stamp(); otherwise 0 */
     uint32_t left_at;
-    uint32_t listed_idno; /* like `idno`, the number that an import last gave the person */
-    uint32_t listed_name; /* like `shown`, the name that an import last gave the person */
-    uint32_t pad;
+    uint32_t listed_idno;         /* like `idno`, the number that an import last gave the person */
+    uint32_t listed_name;         /* like `shown`, the name that an import last gave the person */
+    uint32_t earlier_listed_name; /* the value that `listed_name` had before, or SW_NONE */
 };
 
 /* Checks whether a person still counts as a member of their household. */
@@ -271,9 +271,11 @@ struct sw_registry {
     uint32_t *cadre_of_phone;
     /* for each identity number's id in `idno`, the first person with that number, or SW_NONE */
     uint32_t *person_of_idno;
+    /* likewise, the last person who gave the number up for another, or SW_NONE */
+    uint32_t *former_holder;
     struct sw_match *match;
     size_t household_cap, person_cap, area_cap, cadre_cap, team_cap, assignment_cap, current_cap,
-        phone_cap, idno_cap, absence_cap, current_absence_cap, match_cap;
+        phone_cap, idno_cap, former_holder_cap, absence_cap, current_absence_cap, match_cap;
     uint32_t matches;
     uint32_t recodes; /* number of area code and parent changes not yet in effect */
     /* number of elements in the registry's arrays `assignment` and `cadre_of_phone` */
@@ -388,6 +390,11 @@ void sw_area_other_codes(const struct sw_registry *r, struct sw_str begin,
  * Persons whom the register has ended count only if nobody else has it.
  * Returns the person's index if there is exactly one, and SW_NONE otherwise. */
 uint32_t sw_registry_idno(const struct sw_registry *r, struct sw_str token, uint32_t *n);
+/* Returns the person whom a former identity number still identifies. Returns SW_NONE if there is
+ * none, or if the register or a match decision has given the number to somebody else. */
+uint32_t sw_idno_alias_of(const struct sw_registry *r, struct sw_str token);
+/* Records that a former identity number, an id in r->idno or SW_NONE, was never the person's. */
+void sw_idno_disown(struct sw_registry *r, uint32_t idno, uint32_t person);
 /* Returns a translated explanation of why the identity number with the pseudonym `token` is
  * invalid, or NULL if it is valid. The string is static. */
 const char *sw_idno_fault_text(struct sw_str token);

@@ -131,6 +131,7 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     assess_changed(e, &changed, is_new);
     if (sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);
+    sw_typed_number_follow_change(e, idno);
     if (sw_guard_keeps_bills(e, env) || !sw_needs_second_person(e))
         sw_typed_number_note(e, env, !sw_needs_second_person(e));
     sw_pending_retry(e, env, idno, sw_guard_keeps_bills(e, env));

@@ -19,34 +19,49 @@ static void add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
     sw_identifiers_add_id(x->identifiers, kind, id);
 }
 
-/* Checks whether an import has given anybody else the number that it last gave this person. */
-static bool shares_listed_idno(const struct sw_registry *r, uint32_t person)
+/* Checks whether a pending event gives a number with another name or date of birth than the
+ * register. */
+static bool is_contested(const struct sw_engine *e, struct sw_str number)
 {
-    for (uint32_t p = 0; p < r->person_id.count; p++) {
-        if (p != person && r->person[p].listed_idno == r->person[person].listed_idno)
+    for (uint32_t i = 0; i < sw_n_pending(e); i++) {
+        const struct sw_pending_event *p = sw_pending_get(e, i);
+
+        if (p->doubt == SW_DOUBT_DIFFERS && sw_text_has(sw_str(p->body), number))
             return true;
     }
     return false;
 }
 
-/* Adds a person's id and identity number to the identifiers to erase, and the imported number if
- * that has been corrected. An identity number that belongs to other persons too is left out. */
+static void add_aliases(struct sw_erasure *x, uint32_t person)
+{
+    const struct sw_registry *r = &x->e->registry;
+
+    for (uint32_t i = 0; i < r->idno.count; i++) {
+        const struct sw_str number = sw_intern_text(&r->idno, i);
+
+        if (r->former_holder[i] != person || sw_idno_alias_of(r, number) != person)
+            continue;
+        if (is_contested(x->e, number))
+            x->has_contested_alias = true;
+        else
+            add_id(x, SW_STR(SW_IDNO_SUBJECT), number);
+    }
+}
+
+/* Adds a person's id, identity number and former numbers to the identifiers to erase. A number that
+ * belongs to other persons too is left out. */
 static void add_person(struct sw_erasure *x, uint32_t person)
 {
     const struct sw_registry *r = &x->e->registry;
     struct sw_str id = sw_intern_text(&r->person_id, person);
     uint32_t idno = r->person[person].idno;
-    uint32_t listed = r->person[person].listed_idno;
 
     add_id(x, SW_STR("person"), id);
     *SW_ADD(x->persons) = person;
     if (idno != SW_NONE && r->person_of_idno[idno] == person &&
         r->person[person].next_same_idno == SW_NONE)
         add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
-    if (listed != SW_NONE && r->person_of_idno[listed] == SW_NONE &&
-        !shares_listed_idno(r, person) &&
-        sw_match_of_number(r, sw_intern_text(&r->idno, listed)) == NULL)
-        add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, listed));
+    add_aliases(x, person);
     for (uint32_t i = 0; i < r->matches; i++) {
         if (sw_str_eq(sw_registry_text(r, r->match[i].person), id))
             *SW_ADD(x->matched) = r->match[i].identity_hash;
@@ -259,7 +274,7 @@ static bool find_unregistered(struct sw_erasure *x, struct sw_str idno)
     uint32_t bearers;
 
     if (sw_idno_fault_text(idno) != NULL || sw_registry_idno(r, idno, &bearers) != SW_NONE ||
-        bearers > 0 || sw_match_of_number(r, idno) != NULL)
+        bearers > 0 || sw_idno_alias_of(r, idno) != SW_NONE || sw_match_of_number(r, idno) != NULL)
         return false;
     x->is_unregistered = true;
     x->households = SW_STR("[]");

@@ -24,6 +24,8 @@ struct sw_erasure {
     /* Hashes of the personal details under which offices reported an erased person, and which the
      * county has matched to that person. */
     SW_ROWS(uint64_t) matched;
+    /* A former number is not among `ids`, because somebody else is reported under it too. */
+    bool has_contested_alias;
     char name[MARK_SIZE]; /* the placeholder that replaces the erased id, such as "~412" */
     int64_t seq;
     struct sw_str body;

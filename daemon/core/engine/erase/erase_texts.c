@@ -197,6 +197,20 @@ static bool is_decided(const struct sw_erasure *x, const struct sw_envelope *env
     return false;
 }
 
+/* Checks whether an event's subject is an erased person's former number, with no other name or date
+ * of birth than theirs. */
+static bool is_under_their_alias(const struct sw_erasure *x, const struct sw_envelope *env,
+                                 struct sw_str number)
+{
+    const struct sw_registry *r = &x->e->registry;
+    const uint32_t person = sw_idno_alias_of(r, number);
+
+    return person != SW_NONE &&
+           has_id(x, SW_STR("person"), sw_intern_text(&r->person_id, person)) &&
+           sw_name_fits(r, person, &env->who) != SW_FIT_NOT &&
+           sw_birth_fits(r, person, &env->who) != SW_FIT_NOT;
+}
+
 /* Checks whether a pending event has, in place of a number, an erased name that nobody else bears.
  */
 static bool gives_only_their_name(const struct sw_erasure *x, const struct sw_envelope *env)
@@ -297,7 +311,8 @@ static enum whose about(const struct sw_erasure *x, const struct sw_envelope *en
     struct sw_str id = env->subject;
     struct sw_str kind;
 
-    if (sw_str_split(&id, '/', &kind) && (has_id(x, kind, id) || is_decided(x, env)))
+    if (sw_str_split(&id, '/', &kind) &&
+        (has_id(x, kind, id) || is_decided(x, env) || is_under_their_alias(x, env, id)))
         return THEIRS;
     if (is_about_their_application(x, env))
         return THEIRS;
@@ -443,7 +458,7 @@ static bool edit_reply(struct sw_erasure *x, struct sw_json *reply, bool in_case
  * erased. Most inputs do not, and can be skipped. */
 static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool in_case)
 {
-    if (in_case || x->matched.n > 0 || sw_str_has(body, "\"reason\"") ||
+    if (in_case || x->matched.n > 0 || x->has_contested_alias || sw_str_has(body, "\"reason\"") ||
         sw_str_has(body, SW_APPLICATION_ADD) || sw_text_has(body, x->number))
         return true;
     for (uint32_t i = 0; i < x->household_ids.n; i++) {

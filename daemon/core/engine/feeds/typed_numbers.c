@@ -43,6 +43,16 @@ void sw_typed_number_note(struct sw_engine *e, const struct sw_envelope *env, bo
         add_note(e, household, is_confirmed ? CONFIRMED : TYPED, number);
 }
 
+void sw_typed_number_follow_change(struct sw_engine *e, uint32_t before)
+{
+    struct sw_registry *r = &e->registry;
+    const uint32_t person = before == SW_NONE ? SW_NONE : r->former_holder[before];
+
+    if (person != SW_NONE &&
+        sw_number_is_typed(e, r->person[person].household, sw_intern_text(&r->idno, before)))
+        sw_idno_disown(r, before, person);
+}
+
 void sw_typed_number_follow_event(struct sw_engine *e, const struct sw_envelope *env,
                                   const struct sw_event *ev)
 {

@@ -14,6 +14,9 @@
 void sw_typed_number_note(struct sw_engine *e, const struct sw_envelope *env, bool is_confirmed);
 /* Checks whether a number, given as its pseudonym, awaits confirmation in this household. */
 bool sw_number_is_typed(const struct sw_engine *e, uint32_t household, struct sw_str number);
+/* Keeps a replaced number from becoming an alias if nobody had confirmed it. `before` is a person's
+ * number before a register event, as an id in sw_registry.idno, or SW_NONE. */
+void sw_typed_number_follow_change(struct sw_engine *e, uint32_t before);
 /* Notes it if an event has reached its household through a typed number. */
 void sw_typed_number_follow_event(struct sw_engine *e, const struct sw_envelope *env,
                                   const struct sw_event *ev);

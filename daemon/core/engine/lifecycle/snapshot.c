@@ -38,6 +38,7 @@ static void walk_registry(struct sw_walk *w, struct sw_registry *r)
     WALK_ARRAY(w, r->current_absence, r->absence_id.count, r->current_absence_cap);
     WALK_ARRAY(w, r->cadre_of_phone, r->phones, r->phone_cap);
     WALK_ARRAY(w, r->person_of_idno, r->idno.count, r->idno_cap);
+    WALK_ARRAY(w, r->former_holder, r->idno.count, r->former_holder_cap);
     WALK_ARRAY(w, r->full_list, r->full_lists, r->full_list_cap);
     WALK_FIELD(w, r->matches);
     WALK_ARRAY(w, r->match, r->matches, r->match_cap);
@@ -166,7 +167,8 @@ static void fold_persons(uint64_t *digest, const struct sw_registry *r)
 
         sw_fold_text(digest, r, p.shown);
         sw_fold_text(digest, r, p.listed_name);
-        p.shown = p.listed_name = 0;
+        sw_fold_text(digest, r, p.earlier_listed_name);
+        p.shown = p.listed_name = p.earlier_listed_name = 0;
         sw_fold(digest, &p, sizeof(p));
     }
     for (uint32_t i = 0; i < r->matches; i++) {
@@ -179,6 +181,7 @@ static void fold_persons(uint64_t *digest, const struct sw_registry *r)
         sw_fold(digest, &m, sizeof(m));
     }
     FOLD(digest, r->person_of_idno, r->idno.count);
+    FOLD(digest, r->former_holder, r->idno.count);
 }
 
 static void fold_people(uint64_t *digest, const struct sw_registry *r)

@@ -217,7 +217,7 @@ static bool reassigns_number(const struct sw_engine *e, const struct sw_envelope
         if (r->person[p].standing.ended != SW_END_RETRACTED)
             return true;
     }
-    return false;
+    return sw_idno_alias_of(r, sw_json_text(env->data, "idno")) != SW_NONE;
 }
 
 static struct sw_str part_of_person(struct sw_engine *e, const struct sw_envelope *env,
@@ -239,7 +239,7 @@ static struct sw_str part_of_person(struct sw_engine *e, const struct sw_envelop
     if (joins_or_leaves || !sw_is_register_row(env))
         return SW_STR(HELD_WHOLE);
     return sw_arena_printf(&e->arena, "%s%s", moves ? "household " : "",
-                           is_renumbered ? "idno name birth " : "");
+                           is_renumbered ? "idno was_mistaken name birth " : "");
 }
 
 /* Returns the part of a register event that needs a second person, given its comparison with the

@@ -94,6 +94,8 @@ static void put_new_number(const struct sw_engine *e, const struct sw_envelope *
 
     PUT(out, "成员%.*s更换身份证号，原为%.*s，改为%.*s", SW_STR_ARG(name), SW_STR_ARG(old_number),
         SW_STR_ARG(number.n > 0 ? number : SW_STR("空")));
+    if (sw_json_is_true(env->data, "was_mistaken"))
+        sw_buf_cstr(out, "，原号码不是本人的");
     if (new_name.n > 0 && !sw_str_eq(new_name, name))
         sw_buf_printf(out, "，姓名为%.*s", SW_STR_ARG(new_name));
 }

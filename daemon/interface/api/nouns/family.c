@@ -411,6 +411,11 @@ static void set_member(struct form *f, uint32_t person)
     if (was_head && relation.n > 0 && !sw_str_is(relation, HEAD))
         FAIL(f, SW_STATUS_CONFLICT, _("make another member the head first"));
     add_idno(f, data);
+    if (sw_arg_flag(call, "was_mistaken")) {
+        sw_call_add_member(call, data, "was_mistaken", SW_JTRUE, "true");
+        if (person == SW_NONE || f->idno[0] == '\0' || f->holder == person)
+            FAIL(f, SW_STATUS_INVALID, _("--was-mistaken needs --member and a new --idno"));
+    }
     if (person == SW_NONE)
         add_member(f, data);
     else if (f->holder != SW_NONE && f->holder != person)
@@ -513,6 +518,9 @@ const struct sw_operation sw_family_operations[] = {
             SW_ARG_HOUSEHOLD,
             {"member", "ID", .help = N_("an id in `household show`; without it a member is added")},
             NAME_ARG, IDNO_ARG, PHONE_ARG,
+            {"was_mistaken", NULL,
+             N_("the old number was never this person's, so its later records are not theirs"),
+             .type = SW_ARG_FLAG},
             {"relation", "RELATION", N_("the relation to the head"),
              .choices = HEAD "|配偶|之子|之女|之儿媳|之女婿|之孙子|之孙女|之父|之母|其他"},
             {"sex", "SEX", N_("by default from the identity number"), .choices = "男|女"},
