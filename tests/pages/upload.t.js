@@ -103,6 +103,21 @@ await test('clerk: say which list a file is', async () => {
   await reload(page);
 });
 
+await test('clerk: say that a bill with a new number is the same one', async () => {
+  const bill = number => file(`单号${number}.csv`, TITLES, `${LUO},普通住院,2026-10-17,63,${number},`);
+  await county.tool('event', 'import', bill('Y1'));
+  const it = await choose(bill('Z1'));
+  await sees(it, '只是单号不同');
+  await inspect(page, 'upload-same-bill', [1440]);
+  await tap(it, '是同一笔，按这张表算');
+  await sees(it, '有1行要另一个人同意才生效');
+  await tap(it, '不是同一笔，都要算');
+  await tap(it, '两笔都算，确认导入');
+  await sees(it, '已导入');
+  assert.equal(await figures(it), '1 0 0');
+  await reload(page);
+});
+
 const faulty = file('十一月.csv', TITLES, `${LUO},普通住院,2026-11-01,101,A1,`, `${LUO},普通住院,2026-11-02,很多,A2,`,
   `${LUO},普通住院,2026-11-03,不详,A3,"${EVIL.replace('"', '""')}"`, `${LUO},普通住院,十一月,104,A4,`, `${LUO},普通住院,2026-11-05,不详,A5,`);
 const entry = (line, on = page) => on.getByRole('row').filter({ hasText: `第${line}行 罗长贵` });

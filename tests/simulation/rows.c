@@ -1,7 +1,8 @@
 /* rows.c - the property that a county's bills equal the rows of a changing table.
  *
  * The line `rows SEED` starts a small county. A table changes at random, and comes first in files,
- * some of which are retracted, and then by subscription. Persons move, and the service crashes. */
+ * some of which are retracted, and then by subscription. Old files come again, the table
+ * regenerates its keys, persons move or get new identity numbers, and the service crashes. */
 #include "core/engine/feeds/row_versions.h"
 #include "office/import/table.h"
 #include "office/uploads/absence.h"
@@ -14,6 +15,10 @@ enum standing { DELETED, VALID, VOIDED, REFUNDED };
 static const char *const idnos[PERSONS + 1] = {"610999195001010014", "610999194803120026",
                                                "610999197006070031", "11010519491231002X"};
 
+/* The numbers that the register may give them, of which the table never learns. */
+static const char *const new_idnos[PERSONS] = {"610999197001010013", "610999197001010048",
+                                               "610999197001010080"};
+
 struct bill {
     enum standing standing;
     unsigned person, day;
@@ -25,6 +30,8 @@ struct trial {
     struct sw_arena arena;
     struct sw_layouts layouts;
     struct play county;
+    unsigned first_key; /* the number in the key of row 0 */
+    bool has_retracted;
     struct bill table[ROWS];
     bool is_subscribed;
     bool is_purged;       /* the table has dropped the rows before its last day */
@@ -77,11 +84,11 @@ static struct sw_str write_table(struct trial *t, char separator)
         if (t->is_purged && b->day == 1)
             continue;
         if (b->standing != DELETED)
-            sw_buf_printf(&out, "%cB%u,%s,2026-03-0%u,21,%u,%d,", separator, row, idnos[b->person],
-                          b->day, b->yuan, b->standing != VOIDED);
+            sw_buf_printf(&out, "%cB%u,%s,2026-03-0%u,21,%u,%d,", separator, t->first_key + row,
+                          idnos[b->person], b->day, b->yuan, b->standing != VOIDED);
         if (b->standing == REFUNDED)
-            sw_buf_printf(&out, "%cR%u,%s,2026-03-02,21,-%u,1,B%u", separator, row,
-                          idnos[draw(t, PERSONS)], b->yuan, row);
+            sw_buf_printf(&out, "%cR%u,%s,2026-03-02,21,-%u,1,B%u", separator, t->first_key + row,
+                          idnos[draw(t, PERSONS)], b->yuan, t->first_key + row);
     }
     return sw_buf_move(&out, &t->arena);
 }
@@ -108,6 +115,8 @@ static void read_table(struct checker *c, struct trial *t)
                                              .puts_reversed_last = true,
                                              .is_subscribed = true};
     struct sw_offer o = {.kind = SW_IN_EVENT, .is_row = true, .author = SW_STR("inbox/医保局")};
+    struct sw_table_match match = {0};
+    SW_ROWS(struct sw_str) rows = {0};
     struct sw_buf text = {0};
     struct sw_table *table;
     struct sw_err err;
@@ -115,9 +124,17 @@ static void read_table(struct checker *c, struct trial *t)
 
     if (sw_table_choose(&table, &request, write_table(t, '\n'), &err) != SW_OK)
         bail(p, err.text);
-    while (sw_table_next(table, &line, &text) == SW_ROW_EVENT) {
-        o.body = sw_absence_note(&s, p->service, sw_buf_view(&text), &t->arena);
-        SW_ASSERT(sw_service_push(p->service, &o));
+    while (sw_table_next(table, &line, &text) == SW_ROW_EVENT)
+        *SW_ADD(rows) = sw_absence_note(&s, p->service, sw_buf_view(&text), &t->arena);
+    o.table = &match;
+    for (uint32_t i = 0; i < rows.n; match.round++) {
+        for (const uint32_t end = rows.n; i < end; i++) {
+            o.body = rows.at[i];
+            match.remark = SW_REMARK_NONE;
+            SW_ASSERT(sw_service_push(p->service, &o));
+            if (match.remark == SW_REMARK_POSTPONED)
+                *SW_ADD(rows) = o.body;
+        }
     }
     while (sw_absence_continue(&s, e)) {}
     t->missed = sw_buf_move(&s.missing_keys, &t->arena);
@@ -132,6 +149,8 @@ static void read_table(struct checker *c, struct trial *t)
             violated(c, INV_CHANGING_ROWS, "an absent row has ended a serious case");
     }
     sw_absence_free(&s);
+    sw_table_match_free(&match);
+    free(rows.at);
     sw_table_close(table);
     sw_buf_free(&text);
 }
@@ -177,6 +196,25 @@ static void compare(struct checker *c, const struct trial *t, bool is_current)
     }
 }
 
+/* Imports the table under today's date, and then perhaps repeats or retracts a file. */
+static void import_file(struct checker *c, struct trial *t, unsigned round)
+{
+    enum { FIRST_DATE = 20260303 };
+
+    PLAY(t, "table 结算%u.csv %s", FIRST_DATE + round, write_table(t, ' ').p);
+    compare(c, t, true);
+    if (!t->has_retracted) {
+        PLAY(t, "import 结算%u.csv", FIRST_DATE + draw(t, round + 1));
+        compare(c, t, true);
+    }
+    if (round > 2 && draw(t, 2) == 0) {
+        PLAY(t, "retract 结算%u.csv by=X1 reason=报错了", FIRST_DATE + draw(t, round + 1));
+        t->has_retracted = true;
+    }
+    compare(c, t, false);
+    PLAY(t, "pass 1d");
+}
+
 static void play_round(struct checker *c, struct trial *t, unsigned round)
 {
     const unsigned person = draw(t, PERSONS);
@@ -188,12 +226,10 @@ static void play_round(struct checker *c, struct trial *t, unsigned round)
     if (draw(t, 4) == 0)
         PLAY(t, "person P%u household=H%u", person, draw(t, PERSONS));
     PLAY(t, "%s", draw(t, 10) == 0 ? "crash" : "pass 5m");
+    if (draw(t, 8) == 0)
+        PLAY(t, "person P%u household=H%u idno=%s", person, person, new_idnos[person]);
     if (round < FILES) {
-        PLAY(t, "table 结算%u.csv %s", round, write_table(t, ' ').p);
-        compare(c, t, true);
-        if (draw(t, 2) == 0)
-            PLAY(t, "retract 结算%u.csv by=X1 reason=报错了", draw(t, round + 1));
-        compare(c, t, false);
+        import_file(c, t, round);
         return;
     }
     t->is_subscribed = true;
@@ -207,6 +243,11 @@ static void play_round(struct checker *c, struct trial *t, unsigned round)
     t->is_purged = false;
     if (facts != sw_engine_facts(sw_service_engine(t->county.service)))
         violated(c, INV_CHANGING_ROWS, "an unchanged or purged table has changed the county");
+    if (draw(t, 4) == 0) {
+        t->first_key += ROWS;
+        read_table(c, t);
+        compare(c, t, true);
+    }
 }
 
 bool check_changing_rows(struct checker *c, struct play *p, uint64_t seed)

@@ -36,6 +36,10 @@
 /* A boolean attribute of a row whose key a spreadsheet may have rounded. Other rows may have the
  * same key, so it corrects none. */
 #define SW_ROW_ROUNDED "rowrounded"
+/* A boolean attribute of a row whose layout has no key, so that its id changes with its content. */
+#define SW_ROW_KEYLESS "rowkeyless"
+/* An attribute of a file's row: when its table was drawn up. Midnight stands for the whole day. */
+#define SW_TABLE_TIME "tabletime"
 /* An attribute of the events of a subscription: a hash of its name. */
 #define SW_SUBSCRIPTION "subscription"
 /* An attribute of a subscription's event that the department may not have meant, such as the

@@ -1,5 +1,6 @@
 /* posted_rows.c - makes an upload of the rows that a program posts, as if they were a file in its
  * feed's inbox folder. */
+#include "base/cell.h"
 #include "base/clock.h"
 #include "base/url.h"
 #include "base/utf8.h"
@@ -68,6 +69,8 @@ static void send_counts(struct sw_exchange *x, const struct sw_upload_job *job)
     sw_jw_member_int(&w, "repeated", count[SW_OUTCOME_REPEATED]);
     sw_jw_member_int(&w, "refused", count[SW_OUTCOME_REFUSED]);
     sw_jw_member_int(&w, "waiting", waiting);
+    if (job->outdated > 0)
+        sw_jw_member_int(&w, "outdated", job->outdated);
     sw_events_send_object(x, status, &w);
 }
 
@@ -97,6 +100,22 @@ static int count_unfinished(const struct sw_uploads *all, struct sw_str feed)
     return n;
 }
 
+/* Returns the time in the query's `as_of`, or 0 if that is missing or unreadable. */
+static sw_time table_time(const struct sw_uploads *all, const struct sw_http_incoming *in)
+{
+    const struct sw_zone *zone =
+        sw_ruleset_schema(sw_engine_rules(sw_service_engine(all->service)))->zone;
+    struct sw_buf text = {0};
+    sw_time at = 0, time_of_day;
+    sw_day day;
+
+    if (sw_query_get(in->query, "as_of", &text) &&
+        sw_cell_date(sw_buf_view(&text), zone, &day, &time_of_day))
+        at = sw_zone_midnight(zone, day) + time_of_day;
+    sw_buf_free(&text);
+    return at;
+}
+
 static struct sw_upload_job *add_upload(struct sw_uploads *all, struct sw_str feed,
                                         const struct sw_http_incoming *in)
 {
@@ -111,6 +130,7 @@ static struct sw_upload_job *add_upload(struct sw_uploads *all, struct sw_str fe
     sw_buf_free(&layout);
     job->sender = job->author = sw_arena_printf(&job->arena, "feed/%s", job->folder.p);
     job->name = sw_arena_printf(&job->arena, "%s.csv", job->folder.p);
+    job->as_of = table_time(all, in);
     job->caller = SW_CALLER_TOKEN;
     job->language = sw_speaks_chinese() ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH;
     job->size = job->received = (int64_t)in->body.n;

@@ -1,4 +1,4 @@
-/* table_dating.c - determines when a table of households or persons was drawn up.
+/* table_dating.c - determines when a table of households, persons or reports was drawn up.
  *
  * The sender's date comes first, then a note above the header, then the file's name. The times in
  * a file's properties are not used, because saving or forwarding the file renews them. */
@@ -49,6 +49,16 @@ static sw_day date_in_note(const struct table_row *row, const struct sw_zone *zo
     return day;
 }
 
+/* Checks whether a sheet's rows are reports with their own dates. Other rows take their date, and
+ * with it their id, from the table. */
+static bool has_dated_reports(const struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+
+    return l != NULL && l->kind == SW_LAYOUT_EVENTS && l->stream->replaces == SW_REPLACES_NONE &&
+           table_has(t, l->time_column);
+}
+
 void table_find_date(struct table_sheet *t)
 {
     const struct sw_table_request *rq = &t->file->request;
@@ -56,8 +66,8 @@ void table_find_date(struct table_sheet *t)
     sw_day today, day = 0;
 
     t->as_of = rq->as_of;
-    if (rq->schema == NULL || rq->backfill || !table_has_residents(t) ||
-        t->exported_cell != SIZE_MAX)
+    if (rq->schema == NULL || rq->backfill ||
+        (table_has_residents(t) ? t->exported_cell != SIZE_MAX : !has_dated_reports(t)))
         return;
     zone = rq->schema->zone;
     today = sw_zone_day(zone, rq->now);
@@ -68,6 +78,8 @@ void table_find_date(struct table_sheet *t)
         day = date_in(sw_str(rq->name), zone, today);
     if (t->as_of == 0 && day != 0)
         t->as_of = sw_zone_midnight(zone, day);
+    if (!table_has_residents(t))
+        return;
     t->not_before =
         t->as_of != 0 ? t->as_of : sw_zone_midnight(zone, today - rq->schema->undated_days);
     t->is_of_today = t->as_of == sw_zone_midnight(zone, today);

@@ -494,6 +494,8 @@ static void put_event(const struct row *r, struct sw_buf *out)
     sw_jw_member(&w, "time", sw_str(r->time));
     if (r->recorded[0] != '\0')
         sw_jw_member(&w, "recordedtime", sw_str(r->recorded));
+    else if (r->t->as_of != 0 && !r->t->file->request.is_subscribed)
+        sw_cloudevent_time(&w, SW_TABLE_TIME, r->t->as_of, 0);
     if (r->reverses[0] != '\0') {
         bool is_valid;
         const bool has_bill = table_has_bill(r->t, r->reverses, &is_valid);
@@ -513,6 +515,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
                        table_person_total(r->t, r->key) / 100 >= r->l->stream->large);
         sw_jw_flag(&w, SW_ENDS_ENTRY, r->is_ending);
         sw_jw_flag(&w, SW_ROW_ROUNDED, r->is_key_rounded);
+        sw_jw_flag(&w, SW_ROW_KEYLESS, r->l->n_keys == 0);
         sw_jw_key(&w, "data");
         sw_jw_raw(&w, sw_buf_view(&r->t->file->data));
     }

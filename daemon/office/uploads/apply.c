@@ -42,6 +42,11 @@ struct sw_apply {
     bool has_read_rows, has_queued_closing;
     bool lists_records;  /* the packets are the records of refused rows, not events */
     struct sw_str later; /* why the service cannot take the events now; empty while it can */
+    struct sw_table_match table;
+    /* The rows that wait for a later round of `table`, how many of them have been offered again,
+     * and where the present round ends. */
+    SW_ROWS(struct sw_offer) postponed;
+    uint32_t postponed_done, round_end;
     /* for a subscription's read: */
     struct sw_absence_search absence;
     SW_ROWS(struct change) changes;
@@ -203,8 +208,8 @@ static void defer_if_change(struct sw_apply *a, struct sw_offer *o)
 {
     struct sw_service *service = a->all->service;
     const struct sw_input input = sw_service_input_of(service, o->body, o->author, &a->scratch);
-    const enum sw_row_impact impact = sw_row_impact_of(sw_service_engine(service), input.body,
-                                                       sw_service_now(service), &a->scratch);
+    const enum sw_row_impact impact = sw_row_impact_of(
+        sw_service_engine(service), &a->table, input.body, sw_service_now(service), &a->scratch);
 
     if (impact == SW_IMPACT_NONE)
         return;
@@ -247,14 +252,68 @@ static bool adapt_to_read(struct sw_apply *a, struct sw_offer *o, bool is_ending
     return a->unanswered == 0;
 }
 
+/* Counts a row that is outdated or resembles a stored one, and lists it if a person should look. */
+static void count_remark(struct sw_apply *a, uint32_t line, enum sw_row_remark remark)
+{
+    struct sw_upload_job *job = a->job;
+    const char *code = sw_refusal_name(SW_REFUSED_CONFLICT);
+
+    job->outdated += remark == SW_REMARK_OUTDATED || remark == SW_REMARK_OUTDATED_WORSE;
+    job->similar += remark == SW_REMARK_MAY_REPEAT || remark == SW_REMARK_MAY_CORRECT;
+    if (job->is_reviewed) /* the preview has listed it */
+        return;
+    if (remark == SW_REMARK_OUTDATED_WORSE)
+        note_refusal(a, line, code,
+                     sw_str(_("this row was corrected or voided since, so it is left out; if this "
+                              "table is the newer one, import it again with its date")));
+    else if (remark == SW_REMARK_MAY_CORRECT)
+        note_refusal(a, line, code,
+                     sw_str(_("an earlier table has another amount for this person and day; both "
+                              "count, unless this table is imported as a correction")));
+    else if (remark == SW_REMARK_MAY_REPEAT && !job->is_confirmed)
+        note_refusal(
+            a, line, code,
+            sw_str(_("an earlier table has this person, day and amount under another "
+                     "number; both count, unless this table is imported as a correction")));
+}
+
 /* Offers an event whose answer is awaited. Returns false if the service cannot take it yet. */
 static bool submit(struct sw_apply *a, const struct sw_offer *o)
 {
+    struct sw_offer row = *o;
+
+    row.table = &a->table;
+    a->table.remark = SW_REMARK_NONE;
     a->unanswered++;
-    if (push(a, o))
-        return true;
-    a->unanswered--;
-    return false;
+    if (!push(a, &row)) {
+        a->unanswered--;
+        return false;
+    }
+    count_remark(a, (uint32_t)row.token, a->table.remark);
+    if (a->table.remark == SW_REMARK_POSTPONED) {
+        row.body = sw_arena_str(&a->arena, row.body);
+        row.more = false;
+        *SW_ADD(a->postponed) = row;
+    }
+    return true;
+}
+
+/* Offers the next postponed row. Returns false if the service cannot take it yet. */
+static bool offer_postponed(struct sw_apply *a)
+{
+    struct sw_offer o = a->postponed.at[a->postponed_done];
+
+    if (a->postponed_done == a->round_end) {
+        a->round_end = a->postponed.n;
+        a->table.round++;
+    }
+    /* From this round on a row may lower another, which the department has not stated. */
+    if (a->table.round == SW_SAME_TOTAL && sw_upload_is_read(a->job))
+        o.body = sw_absence_doubt(&a->absence, a->job->created, o.body, &a->scratch);
+    if (!submit(a, &o))
+        return false;
+    a->postponed_done++;
+    return true;
 }
 
 /* Passes one packet to the service. Returns false if the service cannot take it yet. */
@@ -408,6 +467,8 @@ static bool refill(struct sw_apply *a)
             a->later = sw_arena_str(&a->arena, sw_str(err.text));
         return true;
     }
+    if (a->postponed_done < a->postponed.n)
+        return offer_postponed(a);
     if (sw_upload_is_read(a->job) && !a->has_queued_closing)
         return finish_read(a);
     if (a->unanswered > 0 || a->has_queued_closing)
@@ -492,6 +553,8 @@ void sw_apply_start(struct sw_uploads *all)
         sw_sealed_open(&a->rows, all, job->id, SW_PART_ROWS, O_RDONLY, &err) != SW_OK)
         a->later = sw_arena_str(&a->arena, sw_str(err.text));
     a->summary = summary;
+    a->table.corrects = job->corrects != 0;
+    job->outdated = job->similar = 0;
     a->absence = sw_absence_begin(job->folder, job->subscription, (sw_day)job->since,
                                   sw_read_missed(all, job), &a->arena);
     a->absence.is_recent = job->is_recent != 0;
@@ -548,6 +611,8 @@ void sw_apply_stop(struct sw_uploads *all)
     sw_arena_free(&a->scratch);
     sw_absence_free(&a->absence);
     free(a->changes.at);
+    sw_table_match_free(&a->table);
+    free(a->postponed.at);
     free(a->outcome);
     free(a);
     all->apply = NULL;

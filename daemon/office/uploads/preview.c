@@ -55,6 +55,8 @@ static struct sw_str summarise(struct sw_upload_job *job, const struct sw_conseq
     sw_jw_object(&w);
     sw_jw_member_int(&w, "losses",
                      found->losses == 0 ? 0 : 1 + (int64_t)(found->losses % LOSSES_MAX));
+    sw_jw_member_int(&w, "outdated", job->outdated);
+    sw_jw_member_int(&w, "similar", job->similar);
     sw_jw_key(&w, "counts");
     SW_PUT_OBJECT(&out, PREVIEW);
     sw_jw_end(&w);
@@ -133,6 +135,8 @@ static void take_result(struct sw_uploads *all, struct sw_upload_job *job)
         job->preview = head[0];
         job->refusals = head[1];
         job->losses = sw_json_int(summary, "losses");
+        job->outdated = sw_json_int(summary, "outdated");
+        job->similar = sw_json_int(summary, "similar");
         COUNT(REFUSED) = sw_json_int(sw_json_get(summary, "counts"), "refused_count");
     }
     sw_sealed_close(&file);

@@ -92,6 +92,11 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
              "RETRACTED", .is_rare = true)                                                         \
     FIELD_IF(sw_upload_is_read(job), "missing_count", INTEGER, job->missing, "没读到的行",         \
              "MISSING", .is_rare = true)                                                           \
+    FIELD_IF(job->outdated > 0, "outdated_count", INTEGER, job->outdated, "过时的行", "OUTDATED",  \
+             "Rows that are left out, because a newer version is stored.")                         \
+    FIELD_IF(job->similar > 0, "similar_count", INTEGER, job->similar, "可能重复的行", "SIMILAR",  \
+             "Rows that count, but would replace a stored row with `corrects`.")                   \
+    FIELD_IF(job->corrects != 0, "is_correction", BOOLEAN, true, NULL)                             \
     FIELD("skipped_count", INTEGER, sw_json_int(summary, "skipped"), NULL)                         \
     FIELD("size_bytes", INTEGER, job->size, NULL)                                                  \
     FIELD("received_bytes", INTEGER, job->received, NULL)                                          \

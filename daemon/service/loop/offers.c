@@ -166,7 +166,8 @@ static enum sw_verdict apply_row(struct sw_service *p, const struct sw_offer *o,
                                  struct sw_refused *refused, const char **remark,
                                  struct sw_arena *arena)
 {
-    const struct sw_row_plan plan = sw_row_plan(p->engine, o->body, now, sw_is_about_erased, arena);
+    const struct sw_row_plan plan =
+        sw_row_plan(p->engine, o->table, o->body, now, sw_is_about_erased, arena);
     enum sw_verdict verdict = SW_VERDICT_DUPLICATE;
 
     *remark = plan.is_unregistered ? SW_UNREGISTERED : "";

@@ -85,6 +85,7 @@ struct sw_offer {
      * If it is refused, it is not stored as rejected: the caller passes the row to
      * sw_service_note_row(). */
     bool is_row;
+    struct sw_table_match *table; /* the rest of that table (row_versions.h), or NULL */
     /* more inputs follow at once, so the commit may wait for them */
     bool more;
     /* The body is already pseudonymised, so its pseudonyms are left intact. This is implied for a

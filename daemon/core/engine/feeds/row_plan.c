@@ -19,6 +19,7 @@ struct row {
     uint32_t newest; /* the index of that row's newest version, or SW_NONE */
     struct sw_found_version current; /* the newest version that is not absent, if there is one */
     bool is_subscribed;
+    struct sw_table_match *table; /* or NULL */
     struct sw_row_plan plan;
 };
 
@@ -65,7 +66,7 @@ static void add_version(struct row *r, uint64_t key, uint64_t reverses)
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
 
-    if (key == r->key) {
+    if (key == r->key && reverses == 0) {
         add(r, r->text);
         return;
     }
@@ -129,7 +130,7 @@ static struct sw_str retraction_of(const struct row *r, const struct sw_found_ve
 {
     static const char *const of_person[] = {SW_NAME_KEY, "personbirth", "personarea", SW_BY_NUMBER};
     static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_ROW_DOUBTED, SW_IMPORT_ID,
-                                            SW_AUTHOR};
+                                            SW_AUTHOR, SW_TABLE_TIME};
     const struct sw_envelope old = address_of(r, f);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
@@ -230,6 +231,43 @@ static bool is_unchanged(const struct row *r)
     return sw_history_says(r->current.history, r->current.key, &ev);
 }
 
+/* Checks whether the row says what the version with this index says. */
+static bool equals_version(const struct row *r, uint32_t index)
+{
+    struct row other = *r;
+
+    other.current = sw_version_find(r->e, index, r->place.holder);
+    return is_unchanged(&other);
+}
+
+/* Checks whether a table has said the same of this row before, and was superseded. */
+static bool was_superseded(const struct row *r)
+{
+    for (uint32_t i = r->newest; i != SW_NONE; i = sw_version_before(r->e, i)) {
+        const enum sw_record_state state = sw_version_find(r->e, i, r->place.holder).state;
+
+        if (state != SW_RECORD_ABSENT && state != SW_RECORD_LIVE &&
+            (r->ev.has_data ? equals_version(r, i) : sw_version_at(r->e, i)->is_voided))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether a file's row is older than the version with this index. A read never is. */
+static bool is_older_than(const struct row *r, uint32_t index)
+{
+    const struct sw_row_version *v = sw_version_at(r->e, index);
+    const sw_time stated = r->place.stated * SW_SECOND;
+    const sw_day day = sw_local_day(r->e, v->stated * SW_SECOND);
+
+    if (r->origin != ROW_OF_FILE || (r->place.is_dated && r->place.stated > v->stated))
+        return false;
+    if (r->place.is_dated && v->is_dated && r->place.stated < v->stated &&
+        stated != sw_zone_midnight(r->e->rules->schema->zone, day))
+        return true;
+    return was_superseded(r);
+}
+
 /* Returns by how many fen the row exceeds its current version, which is in a history. A missing
  * amount counts as 0. */
 static int64_t amount_change(const struct row *r)
@@ -292,6 +330,21 @@ static bool is_refunded(const struct row *r)
 
 /* ---- planning ----------------------------------------------------------------------------- */
 
+static void remark(const struct row *r, enum sw_row_remark what)
+{
+    if (r->table != NULL)
+        r->table->remark = what;
+}
+
+/* Leaves the row out if it is older than the version with this index, and then returns true. */
+static bool skip_if_older(const struct row *r, uint32_t index, bool is_worse)
+{
+    if (!is_older_than(r, index))
+        return false;
+    remark(r, is_worse ? SW_REMARK_OUTDATED_WORSE : SW_REMARK_OUTDATED);
+    return true;
+}
+
 /* Refuses a file's change of a subscribed row, and then returns true. */
 static bool refuse_if_subscribed(struct row *r)
 {
@@ -345,6 +398,9 @@ static void plan_reversal(struct row *r)
     }
     if (r->current.state == SW_RECORD_LIVE && refuse_if_subscribed(r))
         return;
+    if (r->current.state == SW_RECORD_LIVE && sw_json_is_true(r->env.whole, SW_ROW_VOID) &&
+        skip_if_older(r, r->current.index, false))
+        return;
     if (r->origin == ROW_OF_FILE && !r->is_subscribed && reverses_as_written(r))
         add(r, r->text);
     else
@@ -377,6 +433,50 @@ static uint64_t next_version_key(const struct row *r)
     return unused_key(r, "version", r->key, history);
 }
 
+/* Checks whether a stored row goes on counting in place of this one, which stands for it. */
+static bool twin_stays(const struct row *r, const struct sw_twin *twin)
+{
+    if (sw_version_is_seen(r->e, twin->index, r->origin))
+        return false;
+    /* Two subscriptions must not take a row from each other at every read. */
+    if (sw_version_at(r->e, twin->index)->is_subscribed)
+        return r->origin == ROW_OF_FILE || r->newest != SW_NONE;
+    if (r->origin == ROW_OF_FILE && r->place.is_keyless && equals_version(r, twin->index))
+        return true;
+    return skip_if_older(r, twin->index, twin->excess > 0);
+}
+
+/* Plans a row that does not count yet, if it stands for a stored row with another key or has to
+ * wait for a later round. Returns false otherwise. */
+static bool plan_twin(struct row *r)
+{
+    const struct sw_twin twin = sw_twin_find(r->e, r->table, &r->env, &r->ev, r->arena);
+
+    if (twin.likeness == SW_UNLIKE)
+        return false;
+    if (twin.likeness > r->table->round) {
+        remark(r, SW_REMARK_POSTPONED);
+        return true;
+    }
+    if (!twin.is_certain && !r->table->corrects) {
+        remark(r, twin.excess == 0 ? SW_REMARK_MAY_REPEAT : SW_REMARK_MAY_CORRECT);
+        return false;
+    }
+    sw_table_note_twin(r->e, r->table, &twin);
+    if (!twin_stays(r, &twin))
+        add_version(r, next_version_key(r), sw_version_key(r->e, twin.index));
+    return true;
+}
+
+/* Checks whether the row would give a family a record, or a higher amount. */
+static bool is_worse(const struct row *r)
+{
+    int64_t fen;
+
+    return r->current.state != SW_RECORD_LIVE || !has_same_holder(r) ||
+           !sw_event_amount(&r->ev, &fen) || fen > current_amount(r);
+}
+
 static void plan_change(struct row *r)
 {
     const bool is_live = r->current.state == SW_RECORD_LIVE;
@@ -399,6 +499,10 @@ static void plan_change(struct row *r)
         return;
     }
     r->plan.is_unregistered = is_slight_and_unregistered(r);
+    if (!is_live && !r->plan.is_unregistered && r->table != NULL && plan_twin(r))
+        return;
+    if (r->current.state != SW_RECORD_ABSENT && skip_if_older(r, r->current.index, is_worse(r)))
+        return;
     /* Within a household too, a correction stays with one person, who may move or be erased. */
     if (is_live && !r->plan.is_unregistered && has_same_holder(r) &&
         sw_version_at(r->e, r->current.index)->person == r->place.person)
@@ -483,10 +587,11 @@ static bool read_row(struct row *r, sw_time now)
             r->ev.missing.n > 0);
 }
 
-struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_str event, sw_time now,
-                               sw_erasure_test *is_erased, struct sw_arena *arena)
+struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match *table,
+                               struct sw_str event, sw_time now, sw_erasure_test *is_erased,
+                               struct sw_arena *arena)
 {
-    struct row r = {.e = e, .arena = arena, .is_erased = is_erased, .text = event};
+    struct row r = {.e = e, .arena = arena, .is_erased = is_erased, .table = table, .text = event};
 
     if (!read_row(&r, now)) {
         add(&r, event);
@@ -495,6 +600,8 @@ struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_str event, s
     r.origin = sw_row_origin(e, &r.env);
     r.place = sw_version_of_event(e, &r.env, &r.ev);
     find_versions(&r);
+    if (table != NULL)
+        sw_table_note_row(e, table, r.key);
     if (r.ev.stream->replaces != SW_REPLACES_NONE)
         plan_statement(&r);
     else if (r.ev.has_data)
@@ -504,8 +611,8 @@ struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_str event, s
     return r.plan;
 }
 
-enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_str event, sw_time now,
-                                    struct sw_arena *arena)
+enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_table_match *table,
+                                    struct sw_str event, sw_time now, struct sw_arena *arena)
 {
     struct row r = {.e = e, .arena = arena, .text = event};
 
@@ -514,6 +621,7 @@ enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_str eve
         return SW_IMPACT_NONE;
     r.place = sw_version_of_event(e, &r.env, &r.ev);
     find_versions(&r);
+    sw_table_note_row(e, table, r.key);
     if (r.current.state != SW_RECORD_LIVE || (r.ev.has_data && is_unchanged(&r)))
         return SW_IMPACT_NONE;
     return r.ev.has_data ? SW_IMPACT_CHANGE : SW_IMPACT_REVERSAL;

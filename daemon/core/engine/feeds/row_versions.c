@@ -4,8 +4,6 @@
 #include "core/engine/held/held_events.h"
 #include "core/model/imported.h"
 
-#define BYTES_OF(x) ((struct sw_str){(const char *)&(x), sizeof(x)})
-
 struct sighting {
     uint32_t subscription, version;
 };
@@ -163,8 +161,17 @@ struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struc
                                           const struct sw_event *ev)
 {
     const uint32_t field = sw_stream_person(ev->stream);
+    const struct sw_str file = sw_json_text(env->whole, SW_IMPORT_ID);
+    sw_time drawn_up = 0;
+    const bool is_dated =
+        sw_rfc3339_parse(sw_json_text(env->whole, SW_TABLE_TIME), &drawn_up) && drawn_up > 0;
 
     return (struct sw_row_version){
+        .table = file.n > 0 ? (uint32_t)sw_siphash(e->registry.key, file.p, file.n)
+                            : sw_row_origin(e, env),
+        .stated = (uint32_t)((is_dated && drawn_up < e->now ? drawn_up : e->now) / SW_SECOND),
+        .is_dated = is_dated,
+        .is_keyless = sw_json_is_true(env->whole, SW_ROW_KEYLESS),
         .holder = ev->missing.n > 0 ? SW_NONE : sw_event_subject(ev),
         .person = field != SW_NONE && ev->value[field].kind == SW_KPERSON
                       ? (uint32_t)ev->value[field].i
@@ -213,10 +220,17 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
         v->person = place.person;
         v->subject = place.subject;
     }
-    if (ev->has_data)
+    v->stated = place.stated;
+    v->is_dated = place.is_dated;
+    if (ev->has_data) {
+        v->table = place.table;
+        v->is_keyless = place.is_keyless;
         add_sighting(e, i, sw_row_origin(e, env));
-    else if (!sw_json_is_true(env->whole, SW_ROW_VOID))
+    } else if (sw_json_is_true(env->whole, SW_ROW_VOID)) {
+        v->is_voided = sw_version_newest(e, i) == i; /* otherwise it has moved */
+    } else {
         v->refunded_by = sw_row_origin(e, env) & (UINT32_MAX >> 2);
+    }
 }
 
 bool sw_row_note_sighting(struct sw_engine *e, const struct sw_envelope *env,
@@ -255,6 +269,8 @@ bool sw_version_release(struct sw_engine *e, uint64_t key, bool was_added)
     v->holder = present_holder(e, v->holder, key); /* the forwarding record is about to go */
     if (was_added)
         return !v->is_subscribed;
+    if (v->is_voided || v->refunded_by != 0)
+        v->is_dated = v->is_voided = false;
     v->refunded_by = 0;
     v->is_overruled = last_word(e, i).index > i;
     return !v->is_overruled;

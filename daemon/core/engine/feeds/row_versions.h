@@ -3,6 +3,7 @@
 #ifndef ENGINE_FEEDS_ROW_VERSIONS_H
 #define ENGINE_FEEDS_ROW_VERSIONS_H
 
+#include <shouwang/base/intern.h>
 #include <shouwang/engine/engine.h>
 #include <shouwang/model/event.h>
 
@@ -10,6 +11,34 @@
 #define SW_UNREGISTERED "unregistered"
 
 enum { SW_ROW_EVENTS_MAX = 8 };
+
+/* How much a row has in common with a stored one that has another key, but the same person and day.
+ * The closest comes first. */
+enum sw_likeness { SW_SAME_AMOUNT = 1, SW_SAME_TOTAL, SW_SAME_DAY, SW_UNLIKE };
+
+/* What the sender of a table has to know about one of its rows. */
+enum sw_row_remark {
+    SW_REMARK_NONE,
+    SW_REMARK_POSTPONED,      /* it has to be offered again in the next round */
+    SW_REMARK_OUTDATED,       /* a newer version stays */
+    SW_REMARK_OUTDATED_WORSE, /* the same, but the row would have added or raised a record */
+    SW_REMARK_MAY_REPEAT,     /* it counts, but may be a stored row under another number */
+    SW_REMARK_MAY_CORRECT     /* it counts, but may be a stored row with another amount */
+};
+
+/* One table, while its rows are offered. Round 0 has all rows, and each further round those that
+ * were postponed. A row is matched in the round of its enum sw_likeness, so close matches win. */
+struct sw_table_match {
+    struct sw_intern listed; /* the keys of the rows that the table has, or has been matched with */
+    /* the earlier tables of which it repeats a row under the same key, and under another key */
+    struct sw_intern repeated, renumbered;
+    uint32_t round;
+    bool corrects;             /* a person has said that doubtful rows are the stored ones */
+    enum sw_row_remark remark; /* about the last row; the caller resets it */
+};
+
+/* Frees the members of *table. */
+void sw_table_match_free(struct sw_table_match *table);
 
 /* The events that make the county's records equal to one row. An unchanged row may need none. */
 struct sw_row_plan {
@@ -23,9 +52,11 @@ struct sw_row_plan {
 typedef bool sw_erasure_test(const struct sw_engine *e, const struct sw_envelope *env);
 
 /* Compares a pseudonymised event from the parser with its row's current version. Any other event,
- * and an invalid one, is returned as it is. New texts are in `arena`. */
-struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_str event, sw_time now,
-                               sw_erasure_test *is_erased, struct sw_arena *arena);
+ * and an invalid one, is returned as it is. New texts are in `arena`. If `table` is NULL, the row
+ * is recognised only by its key. */
+struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match *table,
+                               struct sw_str event, sw_time now, sw_erasure_test *is_erased,
+                               struct sw_arena *arena);
 
 /* What a row would do to its current version. */
 enum sw_row_impact {
@@ -35,8 +66,8 @@ enum sw_row_impact {
 };
 
 /* Compares an event like sw_row_plan(), but only classifies the difference. */
-enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_str event, sw_time now,
-                                    struct sw_arena *arena);
+enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_table_match *table,
+                                    struct sw_str event, sw_time now, struct sw_arena *arena);
 
 /* A row that counts, and that a subscription has seen in its current version. */
 struct sw_subscribed_row {

@@ -287,6 +287,7 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
     job->whole = sw_arena_str(&job->arena, sw_arg(call, "whole"));
     job->parts = sw_arena_str(&job->arena, sw_arg(call, "with"));
     job->is_backfill = sw_arg_flag(call, "backfill");
+    job->corrects = sw_arg_flag(call, "corrects");
     job->is_confirmed = sw_arg_flag(call, "confirm");
     if (sw_arg(call, "subscription").n > 0)
         begin_read(call, all, job);
@@ -467,8 +468,10 @@ static enum sw_status upload_retry(struct sw_call *call)
             _("only a failed or unconfirmed upload whose file is still kept can be retried"));
     if (sw_arg(call, "feed").n > 0)
         job->feed = sw_arena_str(&job->arena, sw_utf8_cut(sw_arg(call, "feed"), TEXT_MAX));
-    else if (job->state == SW_UPLOAD_READY && job->caller == SW_CALLER_PERSON)
+    else if (job->state == SW_UPLOAD_READY && job->caller == SW_CALLER_PERSON &&
+             sw_arg_flag(call, "corrects") == (job->corrects != 0))
         job->feed = SW_STR(""); /* the clerk takes back her choice of a layout */
+    job->corrects = sw_arg_flag(call, "corrects");
     take_over(call, job);
     job->is_reviewed = false;
     job->error = SW_STR("");
@@ -739,7 +742,10 @@ const struct sw_operation sw_upload_operations[] = {
             {"data", "BASE64", N_("the piece"), .type = SW_ARG_TEXT},
             {"feed", "FEED", N_("the feed or layout, if the file name does not identify it"),
              .kind = "feed"},
-            {"as_of", "DATE", N_("the date of register rows and full lists"), .type = SW_ARG_TEXT},
+            {"as_of", "DATE", N_("the day on which the table was drawn up"), .type = SW_ARG_TEXT},
+            {"corrects", NULL,
+             N_("rows replace stored ones of the same person and day that the table lacks"),
+             .type = SW_ARG_FLAG},
             {"whole", "AREAS",
              N_("the files are the whole list of these areas (with commas), or of their own "
                 "`villages`: what they omit ends"),
@@ -817,9 +823,13 @@ const struct sw_operation sw_upload_operations[] = {
     {
         .name = "upload retry",
         .summary = N_("Read a failed upload again, for example after adding its layout"),
-        .args = SW_ARGS(UPLOAD, {"feed", "FEED",
-                                 N_("the feed or layout, if the file name does not identify it"),
-                                 .kind = "feed"}),
+        .args = SW_ARGS(
+            UPLOAD,
+            {"feed", "FEED", N_("the feed or layout, if the file name does not identify it"),
+             .kind = "feed"},
+            {"corrects", NULL,
+             N_("rows replace stored ones of the same person and day that the table lacks"),
+             .type = SW_ARG_FLAG}),
         .example = "1",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,

@@ -67,7 +67,10 @@ const struct sw_operation cli_event_commands[] = {
              .is_repeated = true},
             {"feed", "FEED", N_("the feed or layout, if the file name does not identify it"),
              .kind = "feed"},
-            {"as_of", "DATE", N_("the date of register rows and full lists"), .type = SW_ARG_TEXT},
+            {"as_of", "DATE", N_("the day on which the table was drawn up"), .type = SW_ARG_TEXT},
+            {"corrects", NULL,
+             N_("rows replace stored ones of the same person and day that the table lacks"),
+             .type = SW_ARG_FLAG},
             {"whole", "AREAS",
              N_("the files are the whole list of these areas (with commas), or of their own "
                 "`villages`: what they omit ends"),

@@ -105,7 +105,19 @@ void sw_transfer_put_preview(struct sw_call *call, const char *path, const struc
 void sw_transfer_put_remarks(struct sw_buf *report, const char *path, const struct sw_json *record)
 {
     long long unlisted = sw_json_int(record, "refused_count");
+    const long long outdated = sw_json_int(record, "outdated_count");
+    const long long similar = sw_json_int(record, "similar_count");
 
+    if (outdated > 0)
+        sw_buf_printf(report,
+                      _("%s: %lld rows are older than the stored ones, and are left out; if the "
+                        "table is newer, give its date with --as-of\n"),
+                      path, outdated);
+    if (similar > 0)
+        sw_buf_printf(report,
+                      _("%s: %lld rows may be stored already, and count as well; if they are the "
+                        "same bills, cancel or retract the file and import it with --corrects\n"),
+                      path, similar);
     for (const struct sw_json *r = sw_json_first(record, "remarks"); r != NULL; r = r->next)
         sw_buf_printf(report, "%s: %.*s\n", path, SW_STR_ARG(r->text));
     for (const struct sw_json *r = sw_json_first(record, "example_lines"); r != NULL; r = r->next)
@@ -222,6 +234,7 @@ static bool import_file(struct importer *im, const char *file)
                           {"name", sw_charset_file_name(path, &call->arena)},
                           {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
                           {"backfill", sw_arg(call, "backfill")},
+                          {"corrects", sw_arg(call, "corrects")},
                           {"whole", im->is_whole ? sw_arg(call, "whole") : SW_STR("")},
                           {"with", im->is_whole ? im->parts : SW_STR("")},
                           {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),

@@ -39,8 +39,8 @@ send() { # send [JSON MEMBERS] <CSV: hands over a read as the reader does
         [ -n "$at" ] || return 0
     done
 }
-post() { curl -s -o answer -w '%{http_code}' -H 'Authorization: Bearer yibao' -H "Content-Type: ${1:-text/csv}" --data-binary @- "http://127.0.0.1:$http_port/events"; }
-by_file() { csv >"结算$((++files)).csv" && shouwang event import "结算$files.csv" 2>import.log; }
+post() { curl -s -o answer -w '%{http_code}' -H 'Authorization: Bearer yibao' -H "Content-Type: ${1:-text/csv}" --data-binary @- "http://127.0.0.1:$http_port/events?as_of=${dated:-}"; }
+by_file() { csv >"结算$((++files)).csv" && shouwang event import ${dated:+--as-of "$dated"} "结算$files.csv" 2>import.log; }
 by_post() { csv | post >status; }
 by_read() { csv | send; }
 retract() { shouwang event retract "结算$1.csv" --by 王芳 --reason 报错了 >>retract.log 2>&1; }
@@ -63,7 +63,7 @@ for route in file post read; do
     is "$(costs {1..12})" "18000 0 0 18000 1800 18000 $deleted 0 0 18000 18000 18000" "$route: changed rows correct the records"
     restart
     bill again 8 18000 && bill raised 4 180 && bill refund2 1 -1800 "" 1 ${route}lowered
-    by_$route
+    wait_for_next_second && dated=2026-12-16 by_$route
     is "$(costs 8 3 4)" "18000 0 180" "$route: after a restart, a row is valid again, and another has its first amount"
     is "$(costs 1 5)" "18000 0" "$route: a refund finds a corrected bill, even under another person"
     base=$((base + 12))

@@ -23,7 +23,7 @@ import { RefusedRows } from './refused.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
 import { WholeList } from './whole.js';
 
-/** @typedef {(verb: 'confirm' | 'retry' | 'cancel', more?: {version?: number, feed?: string}) => Promise<void>} Command */
+/** @typedef {(verb: 'confirm' | 'retry' | 'cancel', more?: {version?: number, feed?: string, corrects?: boolean}) => Promise<void>} Command */
 /** @typedef {{key: number, name: string, file?: File, date?: string, upload?: number, record?: Result<'upload/show'>}} Section */
 /** @typedef {{record?: Result<'upload/show'>, delay?: Error, error?: Failure, note?: string, isBusy?: boolean}} Status */
 /** @typedef {ReturnType<typeof useData<'upload/list'>>} Uploads */
@@ -79,6 +79,26 @@ function Working({ record }) {
   return html`<${Progress} ...${{ label, done, total }} />`;
 }
 
+/**
+ * Asks whether the rows that resemble stored ones are the same bills, or shows the answer.
+ * @param {{record: Result<'upload/show'>, command: Command}} props
+ */
+function SameBills({ record: { similar_count, is_correction }, command }) {
+  if (!similar_count && !is_correction) return null;
+  const [text, answer] = is_correction
+    ? ['同一人同一天的当作同一笔，只按这张表的金额算。', '不是同一笔，都要算']
+    : [
+        `有${similar_count}行，同一人同一天已经有一笔。是同一笔吗？下面的预览是两笔都算的结果。`,
+        '是同一笔，按这张表算',
+      ];
+  return html`
+    <div role="alert" class="doubts">
+      <p>${text}</p>
+      <button onClick=${() => command('retry', { corrects: !is_correction })}>${answer}</button>
+    </div>
+  `;
+}
+
 /** @param {{record: Result<'upload/show'>, command: Command}} props */
 function DryRun({ record, command }) {
   const doubts = record.register_diff ? record.register_diff.doubts : [];
@@ -103,8 +123,10 @@ function DryRun({ record, command }) {
             </div>
           `
     }
+    <${SameBills} ...${{ record, command }} />
     <${Consequences} upload=${upload} preview=${preview} />
     <ul>
+      ${record.outdated_count && html`<li>有${record.outdated_count}行比已经存着的旧，不采用。这张表确实更新的，请填上导出日期重新上传。</li>`}
       ${record.remarks.filter(line => !doubts.includes(line)).map(line => html`<li>${line}</li>`)}
     </ul>
     ${
@@ -119,7 +141,7 @@ function DryRun({ record, command }) {
       `
     }
     ${
-      record.refused_count > 0 &&
+      record.refused_count + record.refusals.length > 0 &&
       html`
         <h4>有问题的行</h4>
         ${isListed ? html`<${PreviewList} upload=${upload} kind="refused" />` : refusalTable(record.refusals.slice(0, REFUSALS_SHOWN))}
@@ -142,7 +164,7 @@ function DryRun({ record, command }) {
         class="main"
         onClick=${() => command('confirm', { version: record.register_version })}
       >
-        ${hasNoFile(record) ? '确认撤下' : '确认导入'}
+        ${hasNoFile(record) ? '确认撤下' : record.similar_count ? '两笔都算，确认导入' : '确认导入'}
       </button>
       ${
         record.has_saved_layout &&
@@ -464,7 +486,7 @@ export function Uploader({
         />
       </label>
       <span class="dim"
-        >名册的文件名或表头上方有日期的不用填。没有日期的名册，不改动一年内走访、核定过的内容。</span
+        >文件名或表头上方有日期的不用填。没有日期的名册，不改动一年内走访、核定过的内容。</span
       >
     </p>
     <${DropArea} prompt=${prompt} isMain=${isMain && files.length === 0} add=${add} />

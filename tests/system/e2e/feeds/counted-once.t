@@ -1,0 +1,89 @@
+#!/bin/bash
+# A bill counts once and in its newest version, whatever the order of its tables and their keys.
+. "$(dirname "$0")/../lib.sh"
+cd "$work" || exit 1
+
+idno=(- $(perl -e 'for (1 .. 21) { my ($n, $s) = (sprintf("61099919710923%03d", $_), 0);
+    $s = ($s + $_) * 2 % 11 for split //, $n; print $n, substr("10X98765432", $s, 1), "\n" }'))
+write_config
+sed -i "s/^intake: {/&feeds: {医保局: [{token_sha256: \"$(printf yibao | sha256sum | cut -c-64)\", until: 2099-12-31}]}, /" "$SHOUWANG_CONFIG"
+small_county
+echo id,household,name,idno >county/persons.csv
+for n in {1..20}; do # 21 is a stranger
+    echo "F$n,610999101201,冯$n,none,4,60000,false" >>county/households.csv
+    echo "Q$n,F$n,冯$n,${idno[n]}" >>county/persons.csv
+done
+start_daemon && shouwang event import --quiet county 2>setup.log || exit 1
+shouwang upload save-layout 无单号 '{"event":"medical.bill","columns":{"subject.idno":"号码","time":"出院日","fields.self_paid":"自付","fields.total":"总额","fields.kind":"类别"}}' >>setup.log || exit 1
+
+rows() { for row; do echo "${idno[${row%%,*}]},2026-10-09,${row#*,}"; done; }
+numbered() { echo CERTNO,SETL_TIME,PSN_PAY,SETL_ID,VALI_FLAG,MED_TYPE && rows "$@" | sed 's/$/,21/'; } # PERSON,YUAN,KEY,VALID…
+keyless() { echo 号码,出院日,自付,总额,类别 && rows "$@" | sed 's/$/,住院/'; }                          # PERSON,YUAN,TOTAL…
+import() { cat >"$1.csv" && shouwang event import "$1.csv" "${@:2}" 2>import.log; }
+post() { curl -s -o answer -w '%{http_code}' -H 'Authorization: Bearer yibao' -H 'Content-Type: text/csv' --data-binary @- "http://127.0.0.1:$http_port/events${1:-}"; }
+is_done() { [ "$(shouwang upload show "$1" --wait --format json | jq -r .state.name)" = done ]; }
+subscribe() {
+    cat >read.csv
+    wait_for is_done "$(shouwang upload send --subscription 结算 --feed 医保局-国家平台 --key "k$BASHPID" --name r.csv --confirm \
+        --size "$(stat -c%s read.csv)" --data "$(base64 -w0 read.csv)" --format json | jq .upload)"
+}
+costs() { # costs FAMILY…: prints the yuan that the rules count
+    for n; do shouwang explain "F$n" --rule health_cost --format json; done |
+        jq '.explained_rules[0].terms[0].left_side.quantity' | xargs
+}
+listed() { db "select count(*) from rejected where ended = 0"; }
+
+# ---- older versions ------------------------------------------------------------------------------
+numbered 1,960,A,1 | post >status && numbered 1,96000,A,1 | post >status
+is "$(numbered 1,960,A,1 | post) $(jq .outdated answer) $(costs 1) $(listed)" "202 1 96000 0" "a repeated request does not undo a correction"
+numbered 2,41000,B,1 3,700,C,0 4,500,D,1 | import 结算20261130
+stop_daemon KILL && rm -f data/*snap*
+start_daemon
+numbered 2,4100,B,1 3,700,C,1 4,500,D,0 5,300,E,1 | import 结算20261031
+is "$(costs 2 3 4 5)" "41000 0 500 300" "a table with an earlier date only adds rows"
+is "$(grep -c '3 rows are older' import.log) $(listed)" "1 1" "it says so, and lists the row that would have raised costs"
+numbered 2,39000,B,1 3,700,C,1 | import 结算20261205
+numbered 2,41000,B,1 | post '?as_of=2026-12-08' >status
+is "$(costs 2 3)" "41000 700" "a later table can go back to an earlier amount"
+numbered 3,700,C,0 | post >status
+is "$(costs 3)" 700 "an old void does not come back"
+
+# ---- tables without settlement numbers -----------------------------------------------------------
+keyless 6,17000, 7,800, 8,60, 8,90, | import 十月
+keyless 6,12500, 7,45, 7,800, 8,75, 8,60, | import 累计
+is "$(costs 6 7 8)" "12500 845 135" "a cumulative table corrects the rows that it lacks, and adds to those that it has"
+shouwang event import 十月.csv 2>import.log
+is "$(costs 6 7 8)" "12500 845 135" "the earlier table then changes nothing"
+shouwang event retract 累计.csv --by 王芳 --reason 报错了 >retract.log 2>&1
+is "$(costs 6 7 8)" "17000 800 150" "retracting the correction restores the earlier bills"
+keyless 9,9000,31000 10,5000, 11,5000, | import 甲院
+before=$(listed)
+keyless 9,6400,31000 10,2000, | import 乙院
+is "$(costs 9 10) $(($(listed) - before))" "6400 7000 1" "an equal total shows a correction; a doubtful row counts and is listed"
+keyless 11,3300, | import 更正 --dry-run
+like "$(cat import.log)" "1 rows may be stored already" "the preview asks"
+keyless 11,3300, | import 更正 --corrects
+is "$(costs 11)" 3300 "and the answer makes it one bill"
+numbered 11,3300,K,1 5,300,E2,1 | import 有单号
+is "$(costs 11 5)" "3300 600" "a bill that gets a number counts once, and two numbers are two bills"
+
+# ---- from files to a subscription ----------------------------------------------------------------
+numbered 12,34000,J1,1 13,210,J2,1 14,48000,J3,1 15,55,J4,1 21,11000,J5,1 | import 手工
+steps() { db "select count(*) from step join cases using (number) where household = 'F12'"; }
+before=$(steps)
+table() { numbered 14,6500,${1}3,1 12,34000,${1}1,1 13,210,${1}2,1 13,210,${1}6,1 15,55,${1}7,1 15,55,J4,1 21,11000,${1}5,1; }
+table S | subscribe
+is "$(costs 12 13 14 15)" "34000 420 6500 110" "each row of a read takes over at most one bill of the files"
+is "$(steps) $((before > 0))" "$before 1" "and a case does not notice"
+is "$(items case list | jq -r 'select(.household.id == "F14") | .level.name')" orange "a lower amount under a new key ends no serious case by itself"
+shouwang event import 手工.csv 2>import.log
+table T | subscribe
+is "$(costs 12 13 14 15)" "34000 420 6500 110" "neither the file again nor regenerated keys add anything"
+printf '%s\n' id,household,name,idno "Q21,F16,冯甲,${idno[21]}" | import persons
+is "$(costs 16)" 11000 "a stranger's bill counts once too"
+table T | sed s/T1,1/T1,0/ | subscribe
+is "$(costs 12)" 0 "the department can void a bill under its new number"
+
+shouwang db verify >verify.log 2>&1
+ok $? "the log gives the same state"
+done_testing
