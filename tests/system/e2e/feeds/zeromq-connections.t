@@ -52,6 +52,7 @@ rogue say "$locked" "$work/yingji.key" </dev/null
 } >"$work/topics.txt"
 rogue say "$bus" <"$work/topics.txt"
 becomes 1 "what is no event is listed as refused" feed 医保局 .refused_count
+like "$(items event rejected)" "after a topic and a space" "with the forms that a message may have"
 is "$(logged t)" "19 19" "every form of message arrives"
 is "$(of_bus filtered_total) $(in_log 'outside topics')" "1 1" "what the topics leave out is counted and logged"
 is "$(of_bus up) $(in_log "is connected.*$bus") $(feed 医保局 '.succeeded_at[:13]')" "1 1 2026-11-23T11" "the connection is shown"
