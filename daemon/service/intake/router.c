@@ -91,6 +91,12 @@ static void on_closed(void *ctx, const struct connection *one)
     struct sw_router *r = ctx;
     struct feed_link *f;
 
+    /* ZeroMQ reports nothing else when it turns away a socket of the wrong type. */
+    if (!one->has_spoken && r->zap == NULL)
+        sw_log(SW_LOG_INFO, "intake",
+               "a client left without a message; connect a DEALER socket, "
+               "or list a PUB socket under intake: sub:",
+               "from=%s", one->address);
     if (one->tag == 0)
         return;
     f = &r->links.at[one->tag - 1];
@@ -110,11 +116,6 @@ static void on_socket_event(void *ctx, int event)
     if (event == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && r->zap != NULL)
         sw_log(SW_LOG_WARN, "intake", "a handshake failed: no CURVE, or not for our public key",
                NULL);
-    if (event == ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL && r->zap == NULL)
-        sw_log(
-            SW_LOG_WARN, "intake",
-            "a handshake failed: connect a DEALER socket, or list a PUB socket under intake: sub:",
-            NULL);
 }
 
 const struct sw_link *sw_router_link(const struct sw_router *r, size_t i)

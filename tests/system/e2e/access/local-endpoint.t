@@ -30,6 +30,9 @@ done
 start_daemon
 like "$(cat "$work/daemon.log")" "anyone who can reach tcp://127.0.0.1:$router_port" "so does the daemon's log"
 is "$(shouwang status 2>&1 >/dev/null)" "" "not each command"
+: <>"/dev/tcp/127.0.0.1/$router_port"
+wait_for grep -q "connect a DEALER socket" "$work/daemon.log"
+ok $? "a client that leaves without a message is logged, with what to do"
 stop_daemon
 
 # ---- a group that does not exist -----------------------------------------------------------------
