@@ -177,16 +177,11 @@ static void tidy_data(struct record *r)
 /* Checks whether an attribute is malformed, and says neither who is meant, nor what, nor when. */
 static bool is_spoilt_detail(const struct record *r, const struct sw_json *m)
 {
-    static const char *const essential[] = {"specversion", "id",      "source",
-                                            "type",        "subject", "time",
-                                            "reverses",    "data",    "data_base64"};
+    static const char *const essential[] = {"specversion", "id",   "source",   "type",
+                                            "subject",     "time", "reverses", "data_base64"};
     sw_time instant;
     sw_day day;
 
-    for (size_t i = 0; i < SW_COUNTOF(essential); i++) {
-        if (sw_str_is(m->key, essential[i]))
-            return false;
-    }
     if (sw_str_is(m->key, "recordedtime")) /* it decides which of two statements is newer */
         return !r->type.facts && r->type.replaces == SW_REPLACES_NONE &&
                !sw_rfc3339_parse(m->text, &instant);
@@ -194,8 +189,14 @@ static bool is_spoilt_detail(const struct record *r, const struct sw_json *m)
         return !sw_date_parse(m->text, &day);
     if (sw_str_is(m->key, SW_NAME_KEY) || sw_str_is(m->key, "personarea"))
         return m->kind != SW_JSTRING || m->text.n == 0 || m->text.n > SW_ID_MAX;
-    return m->kind == SW_JOBJECT || m->kind == SW_JARRAY || m->text.n > SW_ATTRIBUTE_BYTES_MAX ||
-           m->key.n > SW_ATTRIBUTE_NAME_MAX;
+    if (m == r->data || (m->kind != SW_JOBJECT && m->kind != SW_JARRAY &&
+                         m->text.n <= SW_ATTRIBUTE_BYTES_MAX && m->key.n <= SW_ATTRIBUTE_NAME_MAX))
+        return false;
+    for (size_t i = 0; i < SW_COUNTOF(essential); i++) {
+        if (sw_str_is(m->key, essential[i]))
+            return false;
+    }
+    return true;
 }
 
 static void tidy_attributes(struct record *r, struct sw_json *event)
@@ -212,15 +213,14 @@ static void tidy_attributes(struct record *r, struct sw_json *event)
     }
 }
 
-struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event, bool is_valid,
+struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event,
                                struct sw_arena *arena)
 {
     struct record r = {.arena = arena};
 
     if (!open_record(&r, schema, event))
         return r.done;
-    if (!is_valid)
-        tidy_attributes(&r, event);
+    tidy_attributes(&r, event);
     if (r.data != NULL && r.data->kind == SW_JOBJECT)
         tidy_data(&r);
     return r.done;

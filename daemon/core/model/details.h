@@ -23,8 +23,8 @@ struct sw_tidied {
 /* Removes the unknown and unreadable details from a report, or from a household's or person's
  * facts. Also rounds amounts, and rewrites values whose meaning is certain, such as "3" for 3. What
  * stays wrong is left for sw_event_read() to refuse. Commands and changes of staff are not touched.
- * `is_valid` says whether sw_envelope_of() accepts the event. */
-struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event, bool is_valid,
+ */
+struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event,
                                struct sw_arena *arena);
 /* Appends to the reason for a refusal the other faults of the event's data, and then the fields of
  * its type. Appends nothing if the data has no fault. */

@@ -48,15 +48,17 @@ struct sw_tidied sw_service_prepare(struct sw_service *p, struct sw_offer *o,
     struct sw_tidied tidied = {0};
 
     /* The importer has written a row's event, so that is parsed only once it has its pseudonyms. */
-    if (!o->is_row)
-        sw_offer_set_body(o, o->body, arena);
+    if (o->kind == SW_IN_EVENT && !o->is_row)
+        (void)sw_event_parse(arena, o->body, &o->tree, NULL);
     if (o->tree != NULL && !sw_offer_is_form(o))
-        tidied = sw_event_tidy(sw_ruleset_schema(rules), o->tree, o->is_valid, arena);
+        tidied = sw_event_tidy(sw_ruleset_schema(rules), o->tree, arena);
     /* Pseudonyms are put into the text, which must therefore have one spelling. */
     if (o->tree != NULL && (tidied.has_changed || sw_plain_json_length(o->tree) != o->body.n))
-        write_body(o, arena);
+        o->body = sw_event_text(o->tree, arena);
     sw_service_pseudonymise_offer(p, o, arena);
     if (o->tree != NULL && sw_key_ids(sw_engine_registry(p->engine), o->kind, o->tree, arena))
         write_body(o, arena);
+    if (o->event.whole != o->tree)
+        read_envelope(o);
     return tidied;
 }

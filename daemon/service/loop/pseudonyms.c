@@ -288,7 +288,7 @@ static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o,
     struct scan s = {.service = p,
                      .what = o->kind == SW_IN_REPLY ? SW_TEXT_REPLY : SW_TEXT_EVENT,
                      .text = o->body,
-                     .type = o->event.type,
+                     .type = sw_json_text(o->tree, "type"),
                      .arena = arena,
                      .identities = o->identities};
     struct sw_buf disarmed = {0};
