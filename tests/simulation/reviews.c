@@ -121,7 +121,7 @@ static void check_emergency(struct checker *c, const struct play *p, const char 
 void generate_emergency(struct generator *g)
 {
     static const char *const fires[] = {"U1", "person/U2 personarea=白坝村 loss=900000",
-                                        "N1 loss=很大", "N2 rooms=3", "U3 on=2099-01-01"};
+                                        "N1 on=2098-01-01", "N2 on=1899-12-30", "U3 on=2099-01-01"};
 
     if (tap_below(&g->random, 4) == 0) {
         const unsigned number = (unsigned)tap_below(&g->random, 1000000);

@@ -10,17 +10,19 @@ repeat() { perl -e 'print $ARGV[0] x $ARGV[1]' -- "$1" "$2"; } # repeat TEXT TIM
 
 # ---- attributes ----------------------------------------------------------------------------------
 repair() { event "$1" water.restored area/610999101201 '{}' ",$2"; } # repair ID ATTRIBUTES
+heartbeat() { event "$1" feed.heartbeat feed/水利局 '{}' ",$2"; } # unlike a report, it must be right
 publish() { shouwang event publish - 2>&1; }
 is "$(for name in capname capfull capshort captitle importid publisher traceparent; do
-    repair $name "\"$name\":\"$(repeat 雹 700)\""
+    heartbeat $name "\"$name\":\"$(repeat 雹 700)\""
 done | publish | grep -c 'at most 1000 bytes')" 7 "a long attribute is refused, whatever its name"
 like "$(repair phones "\"capname\":\"$(repeat '13912340001 ' 60)\"" | publish)" "at most 1000 bytes" \
     "also if only its pseudonyms make it long"
-like "$(repair list '"tags":["a"]' | publish)" "a single value" "an attribute is no list"
+like "$(heartbeat list '"tags":["a"]' | publish)" "a single value" "an attribute is no list"
 is "$({
     repair many "$(seq -s, -f '"a%g":1' 70)"
-    repair name "\"$(repeat n 65)\":1"
+    heartbeat name "\"$(repeat n 65)\":1"
 } | publish | grep -c 'may have 64 attributes')" 2 "their number and names are limited"
+like "$(repair long "\"capname\":\"$(repeat 雹 700)\"" | publish)" "1 stored" "a report counts without a long attribute"
 repair longest "\"capname\":\"$(repeat x 1000)\"" | sed "s/e2e/$(repeat s 256)/" | publish >"$work/longest.log"
 ok $? "the longest attribute is accepted from the longest source"
 {
