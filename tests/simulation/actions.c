@@ -274,6 +274,18 @@ static void merge_households(struct generator *g)
     emit(g, "event registry.household H%u into=H%u\n", h, any_household(g));
 }
 
+/* Emits a national pairing that has ended, is in force, or begins tomorrow. */
+static void emit_pairing(struct generator *g, unsigned household, unsigned id)
+{
+    const sw_day first = engine(g)->today - 5 + 3 * (sw_day)below(g, 3);
+    char from[SW_DATE_SIZE], until[SW_DATE_SIZE];
+
+    emit(g, "cadre J1 name=结对干部 phone=13400134001\n");
+    emit(g, "table 结对%u.csv 户主个人编号,姓名,联系人电话,帮扶开始时间,帮扶结束时间", id);
+    emit(g, " P%u,结对干部,13400134001,%s,%s", household, sw_date_format(first, from),
+         sw_date_format(first + 4, until));
+}
+
 static void change_staff(struct generator *g)
 {
     unsigned h = any_household(g);
@@ -286,6 +298,10 @@ static void change_staff(struct generator *g)
              1 + below(g, CADRES));
         break;
     case 1:
+        if (id % 2 == 0) {
+            emit_pairing(g, h, id);
+            break;
+        }
         emit(g, "event registry.assignment assignment/A%u household=H%u cadre=C%u", h, h,
              1 + h % CADRES);
         emit_date(g, "until", (int)below(g, 3));

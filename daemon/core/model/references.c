@@ -181,6 +181,24 @@ static bool resolve_area(struct rewrite *w)
     return code_of(w, w->id, true, &w->id);
 }
 
+/* Replaces a reference "@IDNO@ID" by the id of that person's household. Returns false if there is
+ * no such person. Leaves a household's own number unchanged. */
+static bool find_by_member(const struct sw_registry *r, struct sw_str *household)
+{
+    struct sw_str id = *household;
+    struct sw_str idno;
+    uint32_t person;
+
+    if (!sw_str_drop_front(&id, "@") || !sw_str_split(&id, '@', &idno))
+        return true;
+    person = sw_registry_idno(r, idno, &(uint32_t){0});
+    if (person == SW_NONE && id.n > 0)
+        person = sw_registry_person(r, id);
+    if (person != SW_NONE)
+        *household = sw_intern_text(&r->household_id, r->person[person].household);
+    return person != SW_NONE;
+}
+
 static bool resolve_household(struct rewrite *w)
 {
     struct sw_str area = sw_json_text(w->data, "area");
@@ -324,25 +342,28 @@ static uint32_t holder_of(const struct sw_registry *r, struct sw_str id)
     return a == NULL || a->ended || a->of_area ? SW_NONE : a->who;
 }
 
-/* Replaces N?PHONE at the end of the event's id by a position. Leaves any other id unchanged. */
+/* Replaces N?PHONE, N>PHONE or N!PHONE at the end of the event's id by a position, or empties the
+ * id if there is no duty to end. Leaves any other id unchanged. The id must end with a NUL. */
 static void choose_position(struct rewrite *w)
 {
-    const char *dash = memrchr(w->id.p, '-', w->id.n);
-    struct sw_str stem = sw_str_sub(w->id, 0, dash == NULL ? 0 : (size_t)(dash - w->id.p) + 1);
-    struct sw_str phone = sw_str_sub(w->id, stem.n, w->id.n);
-    struct sw_str digits;
+    const char *dash = strrchr(w->id.p, '-');
+    const char *sign = dash == NULL ? NULL : strpbrk(dash, "?>!");
+    struct sw_str stem;
     uint32_t cadre;
     int64_t least;
 
-    if (!sw_str_split(&phone, '?', &digits) || phone.n == 0 || digits.n > POSITION_DIGITS ||
-        !sw_str_int(digits, &least))
+    if (sign == NULL || sign - dash > POSITION_DIGITS + 1 ||
+        !sw_str_int((struct sw_str){dash + 1, (size_t)(sign - dash) - 1}, &least))
         return;
-    cadre = sw_registry_phone(w->r, phone);
-    for (int position = 1;; position++) {
+    stem = sw_str_sub(w->id, 0, (size_t)(dash - w->id.p));
+    cadre = sw_registry_phone(w->r, sw_str(sign + 1));
+    for (int position = *sign == '?' ? 1 : (int)least;; position++) {
         uint32_t holder;
 
-        w->id = sw_arena_printf(w->arena, "%.*s%d", SW_STR_ARG(stem), position);
+        w->id = sw_arena_printf(w->arena, "%.*s-%d", SW_STR_ARG(stem), position);
         holder = holder_of(w->r, w->id);
+        if (holder == SW_NONE && *sign == '!')
+            w->id = SW_STR("");
         if (holder == SW_NONE ? position >= least : holder == cadre)
             return;
     }
@@ -364,6 +385,13 @@ static bool resolve_post(struct rewrite *w)
     static const char *const cadres[] = {"cadre", "leader"};
     struct sw_str subject = sw_json_text(w->data, "household");
 
+    if (!find_by_member(w->r, &subject)) {
+        sw_fail(w->err, SW_ENOTFOUND,
+                _("the head's number belongs to nobody in the register, or to several people"));
+        return false;
+    }
+    if (subject.n > 0)
+        set(w, "household", subject);
     if (subject.n == 0 && !code_of(w, w->in->who.area, false, &subject))
         return false;
     if (w->in->who.name.n > 0 && sw_json_get(w->data, "household") == NULL) {
@@ -433,7 +461,7 @@ enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena
             continue;
         if (!(sw_str_starts(in.type, SW_STR("registry.")) ? resolve[e] : resolve_event)(&w))
             return SW_REFUSED_UNKNOWN_SUBJECT;
-        *event = rewritten(&w, kind);
+        *event = w.id.n == 0 ? SW_STR("") : rewritten(&w, kind);
     }
     return SW_ACCEPTED;
 }

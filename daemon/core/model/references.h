@@ -12,7 +12,11 @@
  *                number last imported, or the name if the person was added by hand without one
  *     @          in the id of a team or assignment: the id of its place or household
  *     N?PHONE    at the end of such an id, after a dash: the position that this cadre holds, or
- * else the first vacant one from N on
+ *                else the first vacant one from N on
+ *     N>PHONE    the same for a duty that begins later, but never a position before N
+ *     N!PHONE    for a duty that has ended: the position from N on that this cadre holds
+ *     @IDNO@ID   in place of a household's number: the household of the person with this identity
+ *                number, or else with this id
  *
  * Layer: model. Pure. */
 #ifndef MODEL_REFERENCES_H
@@ -31,7 +35,7 @@ bool sw_path_has_township(struct sw_str path);
  * The log thus holds only ids. A text that is not marked SW_BY_NAMES is left unchanged. A new cadre
  * gets an unused id, and a new place a provisional code that begins with 99 and depends on its
  * name. Returns SW_REFUSED_UNKNOWN_SUBJECT with *err if a place or a head is ambiguous, or must
- * exist and does not. */
+ * exist and does not. Empties the text if it ends a duty that its cadre does not have. */
 enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena *arena,
                                     const struct sw_schema *schema, struct sw_str *event,
                                     struct sw_err *err);

@@ -207,7 +207,7 @@ static void read_roles(struct layout_loader *r, const struct sw_yaml *list)
     for (const struct sw_yaml *y = list->first; y != NULL; y = y->next) {
         struct sw_layout_role *role = &l->role[l->n_roles++];
 
-        role->titles = read_condition(r, y, l->staff_column[SW_STAFF_ROLE]);
+        role->titles = read_condition(r, y, optional_column_of(r, sw_yaml_get(y, "header")));
         role->role = sw_yaml_get(y, "role")->text;
         while (!sw_str_is(sw_yaml_get(y, "of")->text, layout_levels[role->level]))
             role->level++;

@@ -74,7 +74,8 @@ struct sw_layout_condition {
 enum sw_layout_level { SW_AT_COUNTY, SW_AT_TOWNSHIP, SW_AT_VILLAGE, SW_AT_HOUSEHOLD };
 enum { SW_PLACE_LEVELS = SW_AT_HOUSEHOLD };
 
-/* Maps the job titles of a staff list to a role of people.yaml. */
+/* Maps the titles of a staff list, or the answers in a column such as 是否第一书记 (is first
+ * secretary), to a role of people.yaml. For titles, the condition's column is SIZE_MAX. */
 struct sw_layout_role {
     struct sw_layout_condition titles;
     struct sw_str role;
@@ -87,13 +88,18 @@ enum sw_layout_kind {
     SW_LAYOUT_STAFF      /* each row is a member of staff, with a role or assigned households */
 };
 
-/* The columns of a staff list. The last two name assigned households, by number or by head. */
+/* The columns of a staff list. Those from SW_STAFF_HOUSEHOLD on name assigned households. */
 enum sw_layout_staff {
     SW_STAFF_NAME,
     SW_STAFF_PHONE,
     SW_STAFF_ROLE,
+    SW_STAFF_JOB, /* usually the job in the cadre's own office, but in some lists the role */
+    SW_STAFF_FROM,
+    SW_STAFF_UNTIL,
     SW_STAFF_HOUSEHOLD,
     SW_STAFF_HEAD,
+    SW_STAFF_HEAD_IDNO,
+    SW_STAFF_HEAD_NUMBER,
     SW_STAFF_COLUMNS
 };
 

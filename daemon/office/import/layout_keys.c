@@ -56,7 +56,9 @@ static const struct sw_keys condition_map = {SW_TABLE("feed_condition", conditio
 /* ---- places and staff --------------------------------------------------------------------- */
 
 const char *const layout_levels[] = {"county", "township", "village", "household", NULL};
-const char *const layout_staff_keys[] = {"name", "phone", "role", "household", "head", NULL};
+const char *const layout_staff_keys[] = {"name",      "phone",       "role",      "job",
+                                         "from",      "until",       "household", "head",
+                                         "head_idno", "head_number", NULL};
 
 static const struct sw_key place[] = {
     {"county", N_("the column with the county's name"), HEADERS},
@@ -68,13 +70,19 @@ static const struct sw_keys place_map = {SW_TABLE("feed_place", place)};
 static const struct sw_key staff[] = {
     {"name", N_("the column with the cadre's name"), HEADERS, SW_MUST},
     {"phone", N_("the column with the cadre's mobile number"), HEADERS, SW_MUST},
-    {"role", N_("the column with the cadre's job title"), HEADERS},
+    {"role", N_("the column with the cadre's roles"), HEADERS},
+    {"job", N_("the column with the cadre's job title"), HEADERS},
+    {"from", N_("the column with the first day of the duty"), HEADERS},
+    {"until", N_("the column with the last day of the duty"), HEADERS},
     {"household", N_("the column with the numbers of the assigned households"), HEADERS},
     {"head", N_("the column with the heads of the assigned households"), HEADERS},
+    {"head_idno", N_("the column with the head's identity number"), HEADERS},
+    {"head_number", N_("the column with the head's number in the register"), HEADERS},
 };
 static const struct sw_keys staff_map = {SW_TABLE("feed_staff", staff)};
 
 static const struct sw_key role[] = {
+    {"header", N_("the column's title, or a list of the spellings it has"), HEADERS},
     {"is", N_("the words for which the condition holds; * stands for any text"), HEADERS, SW_MUST},
     {"role", N_("the role in people.yaml"), SW_FILLED_TO(60), SW_MUST},
     {"of", N_("the level at which the role is held"), SW_WORD(layout_levels), SW_MUST},

@@ -303,13 +303,17 @@ static bool needs_survey(const struct table_sheet *t)
 
     if (l == NULL)
         return t->kind == SW_REGISTER_EVENTS && t->file->request.puts_reversed_last;
-    return l->kind == SW_LAYOUT_RESIDENTS || l->has_refunds || l->n_cancelled > 0 ||
+    return l->kind != SW_LAYOUT_EVENTS || l->has_refunds || l->n_cancelled > 0 ||
            l->reverses_column != SIZE_MAX ||
            (t->file->request.is_subscribed && l->stream != NULL && l->stream->large != 0);
 }
 
 static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
 {
+    static void (*const survey_row[])(struct table_sheet *) = {
+        [SW_LAYOUT_EVENTS] = table_survey_event,
+        [SW_LAYOUT_RESIDENTS] = table_survey_resident,
+        [SW_LAYOUT_STAFF] = table_survey_staff};
     const struct sw_layout *l = t->layout;
     enum sw_code rc = table_rewind(t, err);
 
@@ -319,7 +323,7 @@ static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
         if (l == NULL)
             table_survey_listed_event(t);
         else if (table_meets(t, l->skip, l->n_skip) == NULL)
-            (l->kind == SW_LAYOUT_RESIDENTS ? table_survey_resident : table_survey_event)(t);
+            survey_row[l->kind](t);
     }
     return rc == SW_OK ? sw_grid_status(t->file->grid, err) : rc;
 }

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/number.h"
 #include "table_internal.h"
+#include <shouwang/base/idno.h>
 
 struct sw_str table_title(const struct table_sheet *t, size_t column)
 {
@@ -51,6 +52,18 @@ static bool matches_any(const struct sw_str *word, size_t n, struct sw_str plain
             return true;
     }
     return false;
+}
+
+struct sw_str table_valid_idno(struct table_sheet *t, size_t column)
+{
+    struct sw_str cell = table_filled(t, column);
+    char idno[SW_IDNO_SIZE];
+    struct sw_err why;
+
+    if (cell.n == 0 || !table_code(&t->row_arena, SW_FPERSON, cell, &cell, &why) ||
+        sw_idno_read(sw_str_sub(cell, 0, SW_IDNO_SIZE - 1), SW_DAY_NEVER, idno) != SW_IDNO_GOOD)
+        return SW_STR("");
+    return sw_arena_str(&t->row_arena, sw_str(idno));
 }
 
 const struct sw_layout_condition *table_meets(struct table_sheet *t,

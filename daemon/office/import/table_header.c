@@ -152,7 +152,7 @@ static bool may_be_familys(const struct table_match *m, size_t cell, struct sw_s
     if (!sw_str_starts(title, SW_STR("联系")) && !sw_str_starts(title, SW_STR("电话")) &&
         !sw_str_starts(title, SW_STR("手机")))
         return false;
-    for (size_t i = SW_STAFF_HOUSEHOLD; i <= SW_STAFF_HEAD; i++) {
+    for (size_t i = SW_STAFF_HOUSEHOLD; i < SW_STAFF_COLUMNS; i++) {
         size_t family = column[i] == SIZE_MAX ? SIZE_MAX : m->cell[column[i]];
 
         if (family != SIZE_MAX && (cell < name || (name < family && family < cell)))
@@ -203,11 +203,13 @@ static void find_titles(struct table_sheet *t, struct table_match *m, size_t pho
 static void place_columns(struct table_sheet *t, struct table_match *m)
 {
     const struct sw_layout *l = m->layout;
+    const size_t phone = l->staff_column[SW_STAFF_PHONE];
     bool twice[SW_LAYOUT_COLUMNS] = {false};
 
     find_titles(t, m, SIZE_MAX, twice);
-    if (l->kind == SW_LAYOUT_STAFF)
-        find_titles(t, m, l->staff_column[SW_STAFF_PHONE], twice);
+    /* A layout with only one title for the phone was written for this very table. */
+    if (l->kind == SW_LAYOUT_STAFF && (l->column[phone].n_headers > 1 || twice[phone]))
+        find_titles(t, m, phone, twice);
     for (size_t c = 0; c < l->n_columns; c++) {
         if (l->column[c].is_foreign) {
             m->has_foreign = m->cell[c] != SIZE_MAX;

@@ -219,6 +219,8 @@ struct sw_str table_filled(struct table_sheet *t, size_t column);
 /* Returns the cell normalised by table_code(). If it is blank or damaged, refuses the row and
  * returns an empty string. */
 struct sw_str table_number(struct table_sheet *t, size_t column, enum sw_field_type type);
+/* Returns the valid identity number with which a cell begins, or an empty string. */
+struct sw_str table_valid_idno(struct table_sheet *t, size_t column);
 /* Returns the first of `n` conditions that holds for the current row, or NULL. */
 const struct sw_layout_condition *table_meets(struct table_sheet *t,
                                               const struct sw_layout_condition *c, size_t n);
@@ -350,6 +352,8 @@ void table_survey_resident(struct table_sheet *t);
 size_t table_counted_members(struct table_sheet *t, int64_t *n);
 /* Converts a row of a staff list: a cadre, with posts and assigned households. */
 void table_convert_staff(struct table_sheet *t);
+/* Numbers the posts and assignments of a row that is in force today. */
+void table_survey_staff(struct table_sheet *t);
 /* Converts a row of a register table with field names as titles. */
 void table_convert_register(struct table_sheet *t);
 

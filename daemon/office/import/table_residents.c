@@ -223,14 +223,13 @@ static void read_household(struct table_sheet *t, struct household *h)
 /* Notes the current row's identity number. A bad one is reported when the row is converted. */
 static void note_idno(struct table_sheet *t, struct household *h)
 {
-    struct sw_str cell = table_filled(t, column_of(t->layout, "idno", true));
+    const struct sw_str idno = table_valid_idno(t, column_of(t->layout, "idno", true));
     struct member m = {.next = h->identified};
-    struct sw_err why;
 
-    if (cell.n > 0 && h->members <= IDNOS_MAX &&
-        table_code(&t->row_arena, SW_FPERSON, cell, &cell, &why) &&
-        sw_idno_read(sw_str_sub(cell, 0, SW_IDNO_SIZE - 1), SW_DAY_NEVER, m.idno) == SW_IDNO_GOOD)
-        h->identified = memcpy(SW_ARENA_NEW(&t->file->arena, struct member), &m, sizeof(m));
+    if (idno.n == 0 || h->members > IDNOS_MAX)
+        return;
+    memcpy(m.idno, idno.p, idno.n);
+    h->identified = memcpy(SW_ARENA_NEW(&t->file->arena, struct member), &m, sizeof(m));
 }
 
 /* Returns the bit that stands for a household's fact in a set, or 0 if there is no such fact. */

@@ -307,8 +307,8 @@ static bool is_text(const struct sw_offer *original, const struct sw_offer *pseu
            sw_utf8_check(original->body) == original->body.n;
 }
 
-/* Replaces the names in the event of a table's row by ids. Returns false after rejecting the event.
- */
+/* Replaces the names in the event of a table's row by ids. Returns false after rejecting the event,
+ * or after acknowledging one that has nothing to change. */
 static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
@@ -319,6 +319,10 @@ static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_ar
         refused.why =
             sw_registry_resolve(sw_engine_registry(p->engine), arena,
                                 sw_ruleset_schema(sw_engine_rules(p->engine)), &body, &refused.err);
+    if (body.n == 0 && o->body.n > 0) {
+        wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
+        return false;
+    }
     sw_offer_set_body(o, body, arena);
     if (refused.why != SW_ACCEPTED)
         sw_service_reject(p, o, &refused);

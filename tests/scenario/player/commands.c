@@ -396,7 +396,7 @@ static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
             *SW_ADD(refused) = refuse_row(p, line, sw_buf_view(&text), "", &arena);
         else if (p->ack.kind == SW_ACK_REFUSED)
             *SW_ADD(refused) = refuse_row(p, line, sw_str(p->ack_text), p->ack.reason, &arena);
-        else
+        else if (!sw_str_has(sw_buf_view(&text), "\"registry.cadre\"")) /* its duty counts */
             p->rows[p->ack.kind]++;
     }
     p->is_row = false;
