@@ -61,6 +61,7 @@ struct sw_review_item {
 struct sw_review_row {
     uint32_t household, area; /* either may be SW_NONE */
     struct sw_str text;       /* in Chinese; may hold pseudonyms */
+    struct sw_str label;      /* the subject of the text, if the lines form a table; may be empty */
 };
 
 /* Receives one waiting item, which may be valid only during the call. */

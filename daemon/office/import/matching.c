@@ -2,6 +2,7 @@
 #include "office/import/matching.h"
 #include "base/i18n.h"
 #include "base/utf8.h"
+#include "core/rules/layout_terms.h"
 #include "layout_internal.h"
 #include "table_internal.h"
 #include <stdlib.h>
@@ -141,21 +142,12 @@ static void write_target(struct sw_jw *w, struct target t)
     SW_PUT_OBJECT(&(struct sw_result){.w = w}, TARGET);
 }
 
-static void put_target(struct sw_jw *w, const char *name, const char *label, bool is_required)
+static void put_target(struct sw_jw *w, const char *name, bool is_required)
 {
     const char *kind = strcmp(name, "time") == 0 ? "date" : "string";
 
-    write_target(w, (struct target){sw_str(name), sw_str(label), kind, is_required, NULL});
-}
-
-/* Returns a field's label. The fields that the register has built in have none of their own. */
-static struct sw_str label_of(const struct sw_field *f)
-{
-    return sw_str_is(f->name, "idno")                        ? SW_STR("身份证号")
-           : f->label.n > 0 && !sw_str_eq(f->label, f->name) ? f->label
-           : sw_str_is(f->name, "name")                      ? SW_STR("姓名")
-           : sw_str_is(f->name, "kind")                      ? SW_STR("种类")
-                                                             : f->name;
+    write_target(
+        w, (struct target){sw_str(name), sw_layout_term(sw_str(name)), kind, is_required, NULL});
 }
 
 static void put_fields(struct sw_jw *w, const char *section, const struct sw_field *f, uint32_t n,
@@ -177,7 +169,7 @@ static void put_fields(struct sw_jw *w, const char *section, const struct sw_fie
         write_target(w,
                      (struct target){
                          .name = sw_arena_printf(&arena, "%s.%.*s", section, SW_STR_ARG(f->name)),
-                         .label = label_of(f),
+                         .label = sw_layout_field_label(f),
                          .kind = types[f->type],
                          .is_required = may_be_required && !f->optional,
                          .values = f->type == SW_FENUM ? f->of : NULL,
@@ -188,11 +180,11 @@ static void put_fields(struct sw_jw *w, const char *section, const struct sw_fie
 
 static void put_resident_targets(struct sw_jw *w, const struct sw_schema *s)
 {
-    put_target(w, "subject.household", "户编号", true);
-    put_target(w, "place.county", "县", false);
-    put_target(w, "place.township", "乡镇", false);
-    put_target(w, "place.village", "村", true);
-    put_target(w, "member", "人员编号", false);
+    put_target(w, "subject.household", true);
+    put_target(w, "place.county", false);
+    put_target(w, "place.township", false);
+    put_target(w, "place.village", true);
+    put_target(w, "member", false);
     put_fields(w, "fields", s->household_fields, s->n_household_fields, false);
     put_fields(w, "members", s->person_fields, s->n_person_fields, false);
 }
@@ -202,16 +194,16 @@ static void put_event_targets(struct sw_jw *w, const struct sw_stream *st)
     bool is_list = st->replaces != SW_REPLACES_NONE;
 
     if (st->scope == SW_AREA) {
-        put_target(w, "subject.area", "村名或地区编码", true);
+        put_target(w, "subject.area", true);
     } else {
-        put_target(w, "subject.idno", "身份证号", false);
-        put_target(w, "subject.person", "人员编号", false);
+        put_target(w, "subject.idno", false);
+        put_target(w, "subject.person", false);
     }
     if (st->scope == SW_HOUSEHOLD && sw_stream_field(st, SW_STR("person"), NULL) == NULL)
-        put_target(w, "subject.household", "户编号", false);
-    put_target(w, "time", "发生日期", true);
-    put_target(w, "key", "单号（哪几列相同就是同一条）", is_list);
-    put_target(w, is_list ? "stated" : "reverses", is_list ? "报送日期" : "被冲销的原单号", false);
+        put_target(w, "subject.household", false);
+    put_target(w, "time", true);
+    put_target(w, "key", is_list);
+    put_target(w, is_list ? "stated" : "reverses", false);
     put_fields(w, "fields", st->fields, st->n_fields, true);
 }
 

@@ -6,6 +6,7 @@
 #include "base/i18n.h"
 #include "core/engine/review/review_internal.h"
 #include "core/engine/review/tuning.h"
+#include "core/rules/layout_terms.h"
 #include "core/rules/settings.h"
 
 enum { WAITING_MAX = 20 /* for each author */, WORKDAYS = 5 };
@@ -168,6 +169,26 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
     return sw_json_text(sw_review_details(e, item->details), "what");
 }
 
+/* Describes the n-th part of the layout that is to be saved or deleted. */
+static void describe_layout(struct sw_engine *e, const struct sw_json *change, uint32_t n,
+                            struct sw_review_row *row)
+{
+    const struct sw_str proposed = sw_json_text(change, "value");
+    const struct sw_str json = proposed.n > 0 ? proposed : state_of(e, change).value;
+    struct sw_diag diag = {0};
+    struct sw_layout_line line;
+    struct sw_json *value;
+
+    if (sw_json_parse(&e->arena, sw_arena_str(&e->arena, json), &value, NULL) != SW_OK ||
+        value->kind != SW_JSTRING)
+        return;
+    line = sw_layout_line_at(
+        e->rules->schema, sw_yaml_parse(&e->arena, SW_STR(""), value->text, &diag), n, &e->arena);
+    sw_diag_free(&diag);
+    row->label = line.label;
+    row->text = line.text;
+}
+
 /* Lists the proposed value and, while the item waits, the one in force. */
 static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uint32_t *at,
                      struct sw_review_row *row)
@@ -175,7 +196,9 @@ static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uin
     const struct sw_json *change = sw_review_details(e, item->details);
 
     *row = (struct sw_review_row){.household = SW_NONE, .area = SW_NONE};
-    if (*at == 0)
+    if (sw_str_is(sw_json_text(change, "file"), SW_SAVED_LAYOUTS))
+        describe_layout(e, change, *at, row);
+    else if (*at == 0)
         row->text =
             sw_arena_printf(&e->arena, "改为：%s",
                             words_for(e, change, sw_json_text(change, "value"), "取消本县的改动"));
@@ -183,7 +206,7 @@ static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uin
         row->text = sw_arena_printf(
             &e->arena, "现在：%s", words_for(e, change, state_of(e, change).value, "本县没有改过"));
     ++*at;
-    return row->text.n > 0;
+    return row->label.n > 0 || row->text.n > 0;
 }
 
 const struct sw_review_kind sw_setting_review = {

@@ -5,6 +5,7 @@
 #include "base/crypt.h"
 #include "base/utf8.h"
 #include "core/model/rights.h"
+#include "core/rules/layout_terms.h"
 #include "event.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/api.h"
@@ -546,15 +547,15 @@ static enum sw_status upload_columns(struct sw_call *call)
 
 #define TABLE_KIND(FIELD, FIELD_IF)                                                                \
     FIELD("name", TEXT, name, "事件", "EVENT")                                                     \
-    FIELD("label", TEXT, label, "名称", "LABEL")                                                   \
+    FIELD("label", TEXT, sw_layout_kind_label(sw_ruleset_schema(out->rules), name), "名称",        \
+          "LABEL")                                                                                 \
     FIELD_IF(feed.n > 0, "feed", TEXT, feed, "部门", "FEED")                                       \
     FIELD("targets", LIST(OBJECT(sw_layout_target_type)),                                          \
           sw_layout_targets(sw_ruleset_schema(out->rules), name, out->w), NULL)
 
 static const struct sw_result_type table_kind_type = {"TableKind", SW_FIELDS(TABLE_KIND)};
 
-static void put_table_kind(const struct sw_result *out, struct sw_str name, struct sw_str label,
-                           struct sw_str feed)
+static void put_table_kind(const struct sw_result *out, struct sw_str name, struct sw_str feed)
 {
     SW_PUT_OBJECT(out, TABLE_KIND);
 }
@@ -563,11 +564,11 @@ static void put_table_kinds(const struct sw_result *out)
 {
     const struct sw_schema *schema = sw_ruleset_schema(out->rules);
 
-    put_table_kind(out, SW_STR("registry.household"), SW_STR("农户名册"), SW_STR(""));
+    put_table_kind(out, SW_STR("registry.household"), SW_STR(""));
     for (const struct sw_stream *st = schema->streams; st < schema->streams + schema->n_streams;
          st++) {
         if (!st->of_engine && !st->facts)
-            put_table_kind(out, st->name, st->label, st->feed);
+            put_table_kind(out, st->name, st->feed);
     }
 }
 
@@ -629,11 +630,10 @@ static bool is_name_taken(struct sw_call *call, struct sw_str name, struct sw_st
 /* Returns the Chinese name of the events that the argument "matching" makes of a table's rows. */
 static const char *label_of_rows(struct sw_call *call)
 {
-    const struct sw_stream *st = sw_schema_stream(
-        sw_call_schema(call), sw_json_text(sw_call_parse(call, sw_arg(call, "matching")), "event"));
+    const struct sw_str event =
+        sw_json_text(sw_call_parse(call, sw_arg(call, "matching")), "event");
 
-    return st == NULL || st->facts ? "农户名册"
-                                   : sw_arena_str(&call->arena, SW_LABEL_OR_NAME(st)).p;
+    return sw_arena_str(&call->arena, sw_layout_kind_label(sw_call_schema(call), event)).p;
 }
 
 static enum sw_status upload_save_layout(struct sw_call *call)

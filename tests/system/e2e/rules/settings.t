@@ -140,6 +140,7 @@ layouts() { get upload/targets '.saved_layouts | join(" ")'; }
 matching='{"event":"house.repaired","columns":{"subject.idno":"身份证号","time":"鉴定日期"}}'
 item=$(propose upload/save-layout "$(jq -nc --arg matching "$matching" '{name: "住建局的表", $matching}')")
 like "$(shown "$item") [$(layouts)]" "住建局的表，每一行读作“危房改造完成” []" "one officer's layout reads no department's table"
+like "$(shown "$item")" "发生日期 “鉴定日期”" "the second reads which column fills what"
 is "$(command_of second review/approve "$item") $(layouts)" "200 住建局的表" "until a second one approves it"
 item=$(propose upload/forget-layout '{"name":"住建局的表"}')
 is "$(layouts) $(command_of second review/approve "$item") [$(layouts)]" "住建局的表 200 []" "and so it is with its deletion"
