@@ -189,6 +189,7 @@ events:
   # ---- 因病
   medical.bill:
     label: 医疗费结算
+    bad_news: true
     large: 10000
     feed: 医保局
     retention: 3y
@@ -227,12 +228,14 @@ events:
     sets: [{fact: medical_debt, field: amount}]
   health.severe:
     label: 确诊大病
+    bad_news: true
     feed: 卫健局
     while_member: true
     fields: {person: {type: person}, illness: {type: enum(illness), optional: true, label: 病种大类}}
     sets: [{fact: health, value: severe}]
   health.chronic:
     label: 认定慢特病
+    bad_news: true
     feed: 卫健局
     while_member: true
     fields: {person: {type: person}}
@@ -240,6 +243,7 @@ events:
   # ---- 因残、赡养
   care.lost:
     label: 失去自理能力
+    bad_news: true
     feed: 民政局
     while_member: true
     fields: {person: {type: person}}
@@ -250,6 +254,7 @@ events:
     fields: {person: {type: person}}
   disability.granted:
     label: 残疾评定
+    bad_news: true
     feed: 残联
     while_member: true
     fields:
@@ -264,6 +269,7 @@ events:
     sets: [{fact: disabled}]
   complaint:
     label: 信访或投诉
+    bad_news: true
     feed: 信访局
     retention: 3y
     fields: {kind: {type: enum(complaint_kind), label: 事由}}
@@ -275,6 +281,7 @@ events:
   # ---- 务工、收入、支出
   work.lost:
     label: 失业登记
+    bad_news: true
     feed: 人社局
     while_member: true
     retention: 3y
@@ -301,6 +308,7 @@ events:
     fields: {person: {type: person}}
   work.closed:
     label: 厂点关停(按村)
+    bad_news: true
     feed: 人社局
     retention: 3y
     scope: area
@@ -330,6 +338,7 @@ events:
       - {fact: transfers_12m, field: transfers}
   spend.record:
     label: 支出记账
+    bad_news: true
     feed: 入户核实
     retention: 3y
     coverage: partial
@@ -343,12 +352,14 @@ events:
     fields: {person: {type: person}, stage: {type: enum(student), label: 在学阶段}}
   edu.absence:
     label: 缺课报告
+    bad_news: true
     feed: 教育局
     while_member: true
     retention: 3y
     fields: {person: {type: person}, days_absent: {type: int, min: 1, max: 31, label: 缺课天数}}
   edu.dropout:
     label: 疑似辍学
+    bad_news: true
     feed: 教育局
     while_member: true
     fields: {person: {type: person}}
@@ -362,6 +373,7 @@ events:
     fields: {person: {type: person}}
   edu.fee:
     label: 教育支出
+    bad_news: true
     feed: 教育局
     retention: 3y
     fields: {person: {type: person}, self_paid: {type: money, label: 自付学费}}
@@ -375,6 +387,7 @@ events:
   # ---- 住房、饮水、设施
   house.inspect:
     label: 房屋鉴定
+    bad_news: true
     feed: 住建局
     fields: {grade: {type: enum(grade), label: 鉴定等级}}
     sets:
@@ -388,10 +401,12 @@ events:
     sets: [{fact: house_grade}, {fact: unsafe_house, value: false}]
   house.lost:
     label: 住房损毁
+    bad_news: true
     feed: 应急局
     fields: {cause: {type: enum(hazard), optional: true, label: 损毁原因}, damage: {type: enum(damage), label: 损毁程度}}
   water.outage:
     label: 断水
+    bad_news: true
     feed: 水利局
     scope: area
   water.restored:
@@ -405,6 +420,7 @@ events:
     fields: {safe: {type: bool, label: 达标}}
   infra.fault:
     label: 设施故障
+    bad_news: true
     feed: 乡镇
     retention: 3y
     scope: area
@@ -419,6 +435,7 @@ events:
   # ---- 因灾、意外、家庭变故
   disaster.hail:
     label: 冰雹(按村)
+    bad_news: true
     feed: 气象局
     retention: 3y
     scope: area
@@ -436,11 +453,13 @@ events:
       loss: {type: money, optional: true, min: 0, max: 10000000000, label: 直接经济损失}
   disaster.loss:
     label: 灾损上报
+    bad_news: true
     feed: 应急局
     retention: 3y
     fields: {kind: {type: enum(hazard), optional: true}, loss: {type: money, min: 0, max: 10000000, label: 损失金额}}
   hazard.warning:
     label: 灾害预警信号
+    bad_news: true
     feed: 气象局
     scope: area
     end: until
@@ -463,6 +482,7 @@ events:
       hour: {from: expires}
   accident.report:
     label: 意外事故
+    bad_news: true
     feed: 公安局
     retention: 3y
     fields:
@@ -472,11 +492,13 @@ events:
       main_earner: {type: bool, optional: true, label: 是主要劳动力}
   accident.fire:
     label: 住房火灾
+    bad_news: true
     feed: 消防队
     retention: 3y
     fields: {loss: {type: money, optional: true, min: 0, max: 10000000, label: 损失金额}}
   crime.victim:
     label: 刑事案件被害
+    bad_news: true
     feed: 公安局
     retention: 3y
     fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果}, main_earner: {type: bool, optional: true, label: 是主要劳动力}}
@@ -498,6 +520,7 @@ events:
   # ---- 产业、贷款
   farm.loss:
     label: 产业损失
+    bad_news: true
     feed: 农业农村局
     retention: 3y
     fields:
@@ -507,6 +530,7 @@ events:
       insured: {type: bool, optional: true, label: 已投保}
   farm.epidemic:
     label: 动植物疫情(按村)
+    bad_news: true
     feed: 农业农村局
     retention: 3y
     scope: area
@@ -526,6 +550,7 @@ events:
       change: {type: number, min: -100, max: 1000, label: 比三年均价涨跌(%)} # 跌三成写 -30
   market.unsold:
     label: 农产品滞销(按村)
+    bad_news: true
     feed: 农业农村局
     retention: 3y
     scope: area
@@ -538,6 +563,7 @@ events:
     fields: {product: {type: enum(product), label: 农产品}}
   asset.stopped:
     label: 资产收益停发
+    bad_news: true
     feed: 农业农村局
     retention: 3y
     fields:
@@ -555,6 +581,7 @@ events:
     fields: {due: {type: date, label: 新到期日}}
   loan.overdue:
     label: 小额信贷逾期
+    bad_news: true
     feed: 银行
     fields: {amount: {type: money, optional: true, label: 逾期金额}}
   loan.repaid:
@@ -573,6 +600,7 @@ events:
     sets: [{fact: dibao, value: true, when: {kind: [dibao]}}]
   aid.stopped:
     label: 待遇停发(渐退期满)
+    bad_news: true
     feed: 民政局
     while_member: true
     fields: {kind: {type: enum(aid_kind), label: 待遇}, person: {type: person, optional: true}} # 不写是谁，就是全家的这一项都停了
@@ -585,6 +613,7 @@ events:
     fields: {amount: {type: money, label: 发放金额}}
   aid.unpaid: # 批了没有发到
     label: 待遇应发未发
+    bad_news: true
     feed: 民政局
     retention: 3y
     fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, strict: true, label: 每月金额}}
@@ -602,6 +631,7 @@ events:
     fields: {amount: {type: money, min: 0, max: 5000000, label: 赔付金额}}
   self.report:
     label: 农户自主申报
+    bad_news: true
     feed: 12317
     retention: 3y
     fields:

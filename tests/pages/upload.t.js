@@ -181,22 +181,23 @@ await test('an unknown table is matched once, and is recognised from then on', a
   await inspect(page, 'upload-matching', WIDTHS);
   await it.getByLabel('起个名字').fill('卫生院');
   await it.getByText('记住这种表，预览一下').dblclick();
-  await sees(page, '还没有生效');
-  await county.approve('setting');
-  await tap(it, '再读一次');
-  await tap(it, '对应错了，重新对应');
-  await county.approve('setting');
   await tap(it, '对应错了，重新对应');
   await match('万元');
+  await it.getByLabel('以后自动认').selectOption('all');
   await tap(it, '记住这种表，预览一下');
-  await county.approve('setting');
-  await tap(it, '再读一次');
   assert.equal(await confirm(it), '1 0 1');
   assert.equal(stored('"kind":"outpatient","self_paid":300'), 1);
   await tap(entry(3), '改这一行');
   await entry(3).getByLabel('自己掏的').fill('0.04');
   await tap(entry(3), '改好了，导入这一行');
   await sees(it, '没有等着处理的行了');
+
+  await other.goto('/workbench#todo?kind=setting');
+  await tap(other, '去审批');
+  await sees(other.getByRole('row', { name: '自付费用' }), '表里的“自己掏的”，表里没写单位时按“万元”');
+  await sees(other.getByRole('row', { name: '留观' }), '“留观”算“门诊”');
+  await inspect(other, 'layout-approval', [1440]);
+  await county.approve('setting');
 
   await county.stop();
   await county.start();

@@ -114,6 +114,8 @@ static const struct sw_key stream[] = {
      SW_TEXT},
     {"changed_by", N_("for a list of recipients: the events that prevail over its older rows"),
      SW_MAP(changed_by_keys)},
+    {"bad_news", N_("true: it reports trouble, so a clerk's new layout for it works at once"),
+     SW_BOOL, SW_INTO(sw_stream, is_bad_news)},
     {"help", N_("true: the household's page lists it as help received"), SW_BOOL,
      SW_INTO(sw_stream, is_help)},
     {"replaces",

@@ -394,6 +394,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     if (!sw_keys_read(&sw_layout_keys, root, &file, r->diag))
         return;
     l->feed = file.feed;
+    l->owner = file.owner;
     l->header_rows = file.header_rows;
     l->batch = file.batch;
     l->has_refunds = file.refunds;

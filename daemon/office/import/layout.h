@@ -119,10 +119,13 @@ struct sw_layout {
      */
     const struct sw_stream *stream;
     struct sw_str feed;
+    /* The account that has saved the layout without a second person; otherwise empty. The layout
+     * reads the files of other senders only if they choose it, and never a subscription. */
+    struct sw_str owner;
     int64_t header_rows;
     /* each file is a complete batch, so a `feed.batch.closed` event is sent after its rows */
     bool batch;
-    /* The layout is a clerk's matching for a list of mere names, whose titles any other list may
+    /* The layout is a clerk's matching whose required titles many other tables may
      * have too. Only the clerk or the file's name can choose it. */
     bool needs_name;
     bool has_refunds; /* a row with negative amounts retracts the row with the opposite amounts */

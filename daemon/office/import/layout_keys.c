@@ -115,6 +115,8 @@ static const struct sw_key file[] = {
     {"feed", N_("the department, as schema.yaml calls it"), SW_FILLED_TO(60),
      SW_INTO(layout_file, feed), SW_MUST},
     {"event", N_("the type of event a row makes"), SW_TEXT, SW_INTO(layout_file, event), SW_MUST},
+    {"owner", N_("written by the service: the only sender whose files this layout recognises"),
+     SW_TEXT, SW_INTO(layout_file, owner)},
     {"files", N_("names of files for which this layout is preferred, with * and ?"),
      SW_LIST_TO(50, SW_FILLED)},
     {"needs", N_("further columns by which this kind of table is recognised"), COLUMNS},

@@ -294,7 +294,7 @@ static bool is_target(struct sw_str key)
     struct sw_str section;
 
     if (!sw_is_name(key, true) || !sw_str_has(key, "."))
-        return sw_is_name(key, false);
+        return sw_is_name(key, false) && !sw_str_is(key, "owner");
     sw_str_split(&key, '.', &section);
     return sw_str_is(section, "subject") || sw_str_is(section, "place") ||
            sw_str_is(section, "fields") || sw_str_is(section, "members");
@@ -323,6 +323,20 @@ enum sw_code sw_layout_write(const struct sw_schema *schema, struct sw_str name,
     sw_diag_free(&diag);
     sw_buf_free(&text);
     return rc;
+}
+
+bool sw_layout_only_adds_bad_news(const struct sw_schema *schema, struct sw_str text)
+{
+    struct sw_diag diag = {0};
+    struct sw_layout *l = sw_layout_parse(SW_STR(""), text, schema, &diag);
+    const bool only_adds = l != NULL && l->stream->is_bad_news &&
+                           l->stream->replaces == SW_REPLACES_NONE && !l->batch &&
+                           !l->has_refunds && l->reverses_column == SIZE_MAX &&
+                           l->n_cancelled + l->n_skip + l->n_footer + l->n_blank == 0;
+
+    sw_layout_free(l);
+    sw_diag_free(&diag);
+    return only_adds;
 }
 
 /* Checks whether a layout reads a list that needs to say no more than who is on it. */

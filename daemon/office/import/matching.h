@@ -34,6 +34,10 @@ enum sw_code sw_layout_write(const struct sw_schema *schema, struct sw_str name,
                              const struct sw_json *matching, struct sw_buf *out,
                              struct sw_err *err) SW_MUST_USE;
 
+/* Checks whether the layout with this YAML text only adds reports of trouble: it neither skips, nor
+ * retracts, nor replaces any. */
+bool sw_layout_only_adds_bad_news(const struct sw_schema *schema, struct sw_str text);
+
 /* Adds the layout that a clerk has saved under `name`, with the YAML `text`. It is left out if
  * `all` has one of that name, or if it no longer fits the schema; its tables are then unknown. */
 void sw_layouts_add_saved(struct sw_layouts *all, const struct sw_schema *schema,

@@ -39,7 +39,8 @@ struct sw_table_request {
     const struct sw_layouts *layouts; /* may be NULL */
     /* The file's name without its folder, or NULL. It only decides between layouts that all fit. */
     const char *name;
-    const char *feed; /* if not NULL, only the layouts of this name or feed are tried */
+    const char *feed;     /* if not NULL, only the layouts of this name or feed are tried */
+    struct sw_str sender; /* the account that has sent the file; see sw_layout.owner */
     /* When the table was drawn up, or 0. It overrides the layout's `stated:` column. */
     sw_time as_of;
     sw_time now;   /* the time of rows that have none, unless `as_of` is set */

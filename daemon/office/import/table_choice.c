@@ -4,6 +4,7 @@
  * preferred, and then the one that reads the most columns. Different lists can have the same
  * titles, and then only a name decides. A tie or a contradiction is an error, not a guess. */
 #include "base/i18n.h"
+#include "core/model/rights.h"
 #include "table_internal.h"
 #include <stdlib.h>
 
@@ -11,14 +12,16 @@ enum { SHEETS_MAX = 1 << (32 - SW_LINE_BITS) };
 
 /* ---- layouts ------------------------------------------------------------------------------ */
 
-static bool is_candidate(const struct sw_table_request *rq, const struct sw_layout *l)
-{
-    return rq->feed == NULL || sw_str_is(l->name, rq->feed) || sw_str_is(l->feed, rq->feed);
-}
-
 static bool is_chosen(const struct sw_table_request *rq, const struct sw_layout *l)
 {
     return rq->feed != NULL && sw_str_is(l->name, rq->feed);
+}
+
+static bool is_candidate(const struct sw_table_request *rq, const struct sw_layout *l)
+{
+    if (l->owner.n > 0 && !sw_str_eq(l->owner, rq->sender))
+        return is_chosen(rq, l) && !rq->is_subscribed;
+    return rq->feed == NULL || sw_str_is(l->name, rq->feed) || sw_str_is(l->feed, rq->feed);
 }
 
 static bool is_named(const struct sw_table_request *rq, const struct sw_layout *l)
@@ -61,6 +64,8 @@ static enum sw_code fail_no_feed(const struct sw_table_request *rq, struct sw_er
     if (names.n == 0)
         sw_fail(err, SW_ENOTFOUND,
                 _("no tables of departments are described in the rule folder (feeds/*.yaml)"));
+    else if (rq->feed == NULL || sw_schema_feed(rq->schema, sw_str(rq->feed)) != NULL)
+        sw_fail(err, SW_ENOTFOUND, _("no line of titles is found that a layout in feeds/ knows"));
     else
         sw_fail(err, SW_EINVALID, _("no feed %s; there are %s"), rq->feed, names.p);
     sw_buf_free(&names);

@@ -308,6 +308,7 @@ static void put_request(struct sw_parsing *p)
     sw_jw_member(&w, "rules", sw_str(p->all->config->rules));
     sw_jw_member(&w, "name", job->name);
     sw_jw_member(&w, "feed", job->feed);
+    sw_jw_member(&w, "sender", job->sender);
     sw_jw_member_int(&w, "size", job->size);
     sw_jw_member_int(&w, "language", job->language);
     sw_jw_member_int(&w, "backfill", job->is_backfill);

@@ -124,8 +124,9 @@ struct sw_stream {
      * event for several people is not subject to `while_member`. */
     uint32_t covers;
     struct sw_changed_by changed_by;
-    bool grants;  /* some list names this type as its `grant` */
-    bool is_help; /* an event of this type is help that the household has received */
+    bool grants;      /* some list names this type as its `grant` */
+    bool is_bad_news; /* events of this type report trouble, so a new layout for them never waits */
+    bool is_help;     /* an event of this type is help that the household has received */
     /* True if only the engine itself produces events of this type (`feed: engine` in
      * schema.yaml). */
     bool of_engine;

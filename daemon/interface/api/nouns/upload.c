@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/crypt.h"
 #include "base/utf8.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/model/rights.h"
 #include "core/rules/layout_terms.h"
 #include "event.h"
@@ -550,12 +551,15 @@ static enum sw_status upload_columns(struct sw_call *call)
     FIELD("label", TEXT, sw_layout_kind_label(sw_ruleset_schema(out->rules), name), "名称",        \
           "LABEL")                                                                                 \
     FIELD_IF(feed.n > 0, "feed", TEXT, feed, "部门", "FEED")                                       \
+    FIELD("is_bad_news", BOOLEAN, is_bad_news,                                                     \
+          .description = "A new layout for it works at once on its author's files.")               \
     FIELD("targets", LIST(OBJECT(sw_layout_target_type)),                                          \
           sw_layout_targets(sw_ruleset_schema(out->rules), name, out->w), NULL)
 
 static const struct sw_result_type table_kind_type = {"TableKind", SW_FIELDS(TABLE_KIND)};
 
-static void put_table_kind(const struct sw_result *out, struct sw_str name, struct sw_str feed)
+static void put_table_kind(const struct sw_result *out, struct sw_str name, struct sw_str feed,
+                           bool is_bad_news)
 {
     SW_PUT_OBJECT(out, TABLE_KIND);
 }
@@ -564,11 +568,11 @@ static void put_table_kinds(const struct sw_result *out)
 {
     const struct sw_schema *schema = sw_ruleset_schema(out->rules);
 
-    put_table_kind(out, SW_STR("registry.household"), SW_STR(""));
+    put_table_kind(out, SW_STR("registry.household"), SW_STR(""), false);
     for (const struct sw_stream *st = schema->streams; st < schema->streams + schema->n_streams;
          st++) {
         if (!st->of_engine && !st->facts)
-            put_table_kind(out, st->name, st->feed);
+            put_table_kind(out, st->name, st->feed, st->is_bad_news);
     }
 }
 
@@ -613,13 +617,45 @@ static enum sw_status upload_layout(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+/* The start of the last line of a layout that one account has saved alone. */
+#define OWNER_LINE "owner: "
+
+static const struct sw_yaml *saved_layout(struct sw_call *call, struct sw_str name)
+{
+    return sw_yaml_get(sw_settings_of(sw_call_rules(call), SW_SAVED_LAYOUTS), name.p);
+}
+
+static bool has_owner(struct sw_call *call, const struct sw_yaml *saved)
+{
+    struct sw_diag diag = {0};
+    const struct sw_yaml *root = sw_yaml_parse(&call->arena, saved->key, saved->text, &diag);
+
+    sw_diag_free(&diag);
+    return sw_yaml_get(root, "owner") != NULL;
+}
+
+/* Checks whether the caller may save this layout for their own files without a second person. That
+ * gives no new power, since the same events could be uploaded as events.csv. */
+static bool is_for_own_files(struct sw_call *call, struct sw_str name, struct sw_str text)
+{
+    const struct sw_yaml *saved = saved_layout(call, name);
+
+    return call->caller != SW_CALLER_LOCAL && !sw_engine_in_setup(sw_call_engine(call)) &&
+           !sw_arg_flag(call, "shared") && (saved == NULL || has_owner(call, saved)) &&
+           sw_layout_only_adds_bad_news(sw_call_schema(call), text);
+}
+
 /* Checks whether `name` is used by a layout file in the rule folder, or by a saved layout whose
- * text differs from `text`. */
+ * text differs from `text` in more than an added owner. */
 static bool is_name_taken(struct sw_call *call, struct sw_str name, struct sw_str text)
 {
-    for (const struct sw_yaml *y = sw_saved_layouts(call->api->service); y != NULL; y = y->next) {
-        if (sw_str_eq(y->key, name))
-            return !sw_str_eq(y->text, text);
+    const struct sw_yaml *saved = saved_layout(call, name);
+
+    if (saved != NULL) {
+        struct sw_str rest = saved->text;
+
+        return !sw_str_drop_front(&rest, text.p) ||
+               (rest.n > 0 && !sw_str_starts(rest, SW_STR(OWNER_LINE)));
     }
     return access(sw_arena_printf(&call->arena, "%s/feeds/%s.yaml", sw_call_config(call)->rules,
                                   name.p)
@@ -640,13 +676,19 @@ static enum sw_status upload_save_layout(struct sw_call *call)
 {
     struct sw_setting layout = {SW_SAVED_LAYOUTS, sw_arg(call, "name"), write_layout(call), {0}};
     const struct sw_yaml *saved = sw_settings_of(sw_call_rules(call), SW_SAVED_LAYOUTS);
+    const bool is_own = is_for_own_files(call, layout.key, layout.value);
 
     if (layout.value.n == 0)
         return SW_STATUS_INVALID;
     if (layout.key.n > NAME_BYTES || strpbrk(layout.key.p, "/.~\n") != NULL)
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("give the layout a short name without dots or slashes"));
-    if (is_name_taken(call, layout.key, layout.value))
+    if (is_own)
+        layout.value = sw_arena_printf(&call->arena, "%s" OWNER_LINE "%s\n", layout.value.p,
+                                       sw_call_json_string(call, sw_call_author(call)).p);
+    /* A department's folder chooses the layout that has the department's name. */
+    if (is_name_taken(call, layout.key, layout.value) ||
+        (is_own && sw_schema_feed(sw_call_schema(call), layout.key) != NULL))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("another layout is called %s; choose a different name"),
                             layout.key.p);
@@ -659,18 +701,20 @@ static enum sw_status upload_save_layout(struct sw_call *call)
     return sw_call_change_setting(call, &layout,
                                   sw_arena_printf(&call->arena, "保存表格格式：%s，每一行读作“%s”",
                                                   layout.key.p, label_of_rows(call)),
-                                  true);
+                                  !is_own);
 }
 
 static enum sw_status upload_forget_layout(struct sw_call *call)
 {
     const struct sw_setting layout = {.file = SW_SAVED_LAYOUTS, .key = sw_arg(call, "name")};
+    const struct sw_yaml *saved = saved_layout(call, layout.key);
 
-    if (sw_yaml_get(sw_settings_of(sw_call_rules(call), SW_SAVED_LAYOUTS), layout.key.p) == NULL)
+    if (saved == NULL)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no saved layout is called %s"),
                             layout.key.p);
-    return sw_call_change_setting(
-        call, &layout, sw_arena_printf(&call->arena, "删除表格格式：%s", layout.key.p), true);
+    return sw_call_change_setting(call, &layout,
+                                  sw_arena_printf(&call->arena, "删除表格格式：%s", layout.key.p),
+                                  !has_owner(call, saved));
 }
 
 static void put_folders(struct sw_call *call)
@@ -882,7 +926,11 @@ const struct sw_operation sw_upload_operations[] = {
         .name = "upload save-layout",
         .summary = N_("Save a matching of columns, so that such tables are recognised"),
         .details = N_("The layout is stored with the active rules, and not in the rule folder."),
-        .args = SW_ARGS(LAYOUT_NAME, MATCHING),
+        .args = SW_ARGS(LAYOUT_NAME, MATCHING,
+                        {"shared", NULL,
+                         N_("ask a second person to approve a layout of bad news, so that it also "
+                            "recognises other senders' files"),
+                         .type = SW_ARG_FLAG}),
         .example = "走访表 " MATCHING_EXAMPLE,
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,

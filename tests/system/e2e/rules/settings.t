@@ -145,6 +145,29 @@ is "$(command_of second review/approve "$item") $(layouts)" "200 住建局的表
 item=$(propose upload/forget-layout '{"name":"住建局的表"}')
 is "$(layouts) $(command_of second review/approve "$item") [$(layouts)]" "住建局的表 200 []" "and so it is with its deletion"
 
+save_losses() { # save_losses NAME [MORE COLUMNS] [MORE ARGUMENTS]
+    propose upload/save-layout "$(jq -nc --arg name "$1" '{$name, matching: ({event: "disaster.loss",
+        columns: {"subject.household": "户", time: "哪天", "fields.loss": "折款"'"${2-}"'}} | tojson)'"${3-}}")"
+}
+reader_of() { # reader_of BROWSER KEY [LAYOUT]: uploads a table of losses, and prints the layout that reads it
+    command_of "$1" upload/send "$(jq -nc --arg key "$2" --arg feed "${3-}" '"户,哪天,折款\nH100422,2026-12-20,9\n" |
+        {$key, $feed, name: "a.csv", size: utf8bytelength, offset: 0, data: @base64}')" >/dev/null
+    shouwang upload show "$(jq .upload "$work/body")" --wait --format json | jq -r '.layout // "none"'
+}
+save_losses 冻害 >/dev/null
+is "$(reader_of first a)" 冻害 "a layout that only adds bad news reads its author's file at once"
+is "$(reader_of second b) $(reader_of second c 冻害)" "none 冻害" "but another sender's only if it is chosen"
+save_losses 漏行 ', skip: [{header: "户", is: "H*"}]' >/dev/null
+save_losses 冲销 ', key: "号", reverses: "原号"' >/dev/null
+save_losses 冒名 ', owner: "inbox/应急局"' >/dev/null
+save_losses 住建局 >/dev/null
+is "$(layouts)" 冻害 "no layout that drops rows, or that a department's folder would use, is saved alone"
+command_of second review/approve "$(save_losses 冻害 "" ", shared: true")" >/dev/null
+is "$(reader_of second d)" 冻害 "after an approval it recognises every sender's files"
+save_losses 冻害 >/dev/null
+propose upload/forget-layout '{"name":"冻害"}' >/dev/null
+is "$(reader_of second e)" 冻害 "and its author can no longer take it away"
+
 # ---- a second person for permissions -------------------------------------------------------------
 
 assign() { command_of first household/assign '{"household":"H100422","cadre":"'"$1"'"}' >/dev/null; }

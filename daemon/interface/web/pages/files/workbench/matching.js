@@ -175,7 +175,7 @@ function Target({ target, sheet, isList, choice, choose }) {
 
 /**
  * @param {{type: Schema<'TableKind'>, sheet: Schema<'SheetSample'>, name: string, save: (name:
- *   string, matching: string) => Promise<string>}} props
+ *   string, matching: string, shared: boolean) => Promise<string>}} props
  */
 function Columns({ type, sheet, name, save }) {
   const [guessed] = useState(() =>
@@ -200,7 +200,7 @@ function Columns({ type, sheet, name, save }) {
   function run(values) {
     if (subjects.filter(t => choices[t.name]).length !== 1)
       throw new Error(`${subjects.map(t => t.label).join('、')}里要选一项，也只能选一项。`);
-    return save(values.name, matchingOf(type, sheet, choices, values));
+    return save(values.name, matchingOf(type, sheet, choices, values), values.readers === 'all');
   }
   return html`
     <${Form} label="记住这种表，预览一下" run=${run}>
@@ -215,6 +215,7 @@ function Columns({ type, sheet, name, save }) {
         `
       }
       <${Field} label="给这种表起个名字" name="name" required maxlength="30" initial=${name} />
+      ${type.is_bad_news && html`<${Field} label="以后自动认" name="readers" required options=${options({ own: '我上传的表', all: '所有人和部门的表（要批准）' })} />`}
     <//>
   `;
 }
@@ -280,7 +281,7 @@ function KindChoice({ types, likely, value, set }) {
  * Changes the saved layouts. In a large county the new rules take a while, so this waits until they
  * are in force. Returns a sentence for the clerk if a second person has to approve first.
  * @param {'save-layout' | 'forget-layout'} verb
- * @param {{name: string, matching?: string}} args
+ * @param {{name: string, matching?: string, shared?: boolean}} args
  * @param {boolean} isSaved
  */
 async function change(verb, args, isSaved) {
@@ -304,7 +305,7 @@ export const forget = name => change('forget-layout', { name }, false);
 const ListChoice = ({ layouts = [], choose }) =>
   layouts.length > 0 &&
   html`
-    <p>如果是下面的一种名单，点一下就行，不用对应表头：</p>
+    <p>如果是下面的一种表，点一下就行，不用对应表头：</p>
     <div class="row">
       ${layouts.map(name => html`<button onClick=${() => choose(name)}>${name}</button>`)}
     </div>
@@ -320,11 +321,14 @@ export function Matching({ record, retry }) {
   const [event, setEvent] = useState('');
   const sample = useData('upload/columns', { upload: record.upload }, { live: false });
   const kinds = useData('upload/targets', {}, { live: false });
-  /** @type {(name: string, matching: string) => Promise<string>} */
-  const save = (name, matching) =>
-    change('save-layout', { name, matching }, true).then(waits =>
-      waits ? `${waits}批准以后回到这里，点“再读一次”。` : retry(name).then(() => '')
-    );
+  /** @type {(name: string, matching: string, shared: boolean) => Promise<string>} */
+  async function save(name, matching, shared) {
+    const waits = await change('save-layout', { name, matching }, true);
+    if (waits) return `${waits}批准以后回到这里，点“再读一次”。`;
+    const sharing = shared && (await change('save-layout', { name, matching, shared }, true));
+    await retry(name);
+    return sharing ? `这张表现在就能导入。对别人送来的表${sharing}` : '';
+  }
   return html`
     <p role="status">
       <b>还不认得这种表，所以没有导入。</b>
