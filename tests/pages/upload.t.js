@@ -202,10 +202,35 @@ await test('an unknown table is matched once, and is recognised from then on', a
   await county.stop();
   await county.start();
   await county.tool('rules', 'reload');
-  const next = await choose(file('随便叫什么.csv', titles, `${LUO},2026-12-01,留观,0.05,W3`));
+  const next = await choose(file('随便叫什么.csv', titles.replace('患者姓名', '病人'), `${LUO},2026-12-01,留观,0.05,W3`));
   await sees(next, '认出是卫生院');
   assert.equal(await confirm(next), '1 0 0');
-  await sees(await choose(file('别的表.csv', '证件号,就诊日期,类别,自己掏的,票号')), '还不认得这种表');
+});
+
+await test('the form suggests the kind of a table, and its columns', async () => {
+  for (const [name, kind, titles, label, column] of [
+    ['住院', '医疗费结算', '出院日期,患者自付费用(元)', /^自付费用/, '患者自付费用'],
+    ['冻灾损失', '灾损上报', '受冻日期,直接损失(万元)', '的单位', '万元'],
+    ['返乡', '失业登记', '返乡时间,失业的原因', /^(失业)?原因/, '失业的原因'],
+    ['排查', '房屋鉴定', '鉴定时间,安全等级', /^鉴定等级/, '安全等级'],
+  ]) {
+    const it = await choose(file(`${name}.csv`, `乡镇,村,姓名,性别,联系电话,本人证件号,${titles}`));
+    assert.equal((await it.locator('optgroup option').first().textContent()).trim(), kind);
+    await it.getByLabel('这张表记的是').selectOption(kind);
+    assert.match(await it.getByLabel(label).locator('option:checked').textContent(), new RegExp(column));
+  }
+});
+
+await test('a staff list with its own titles is matched, after an approval', async () => {
+  const it = await choose(file('包村.csv', '谁,号码,担任,哪个镇,所包的村', '田秀英,13900000231,网格员,白水镇,柳湾村'));
+  await it.getByLabel('这张表记的是').selectOption('干部名单');
+  for (const [label, title] of [[/^干部姓名/, '谁'], [/^干部手机号/, '号码'], [/^角色/, '担任']])
+    await it.getByLabel(label).selectOption(`“${title}”列`);
+  await tap(it, '记住这种表，预览一下');
+  await sees(page, '还没有生效');
+  await county.approve('setting');
+  await tap(it, '再读一次');
+  assert.equal(await confirm(it), '1 0 0');
 });
 
 await test('a bad upload says what to do, and stores nothing', async () => {

@@ -189,6 +189,19 @@ static void put_resident_targets(struct sw_jw *w, const struct sw_schema *s)
     put_fields(w, "members", s->person_fields, s->n_person_fields, false);
 }
 
+static void put_staff_targets(struct sw_jw *w)
+{
+    for (size_t i = 0; i < SW_STAFF_COLUMNS; i++) {
+        char name[32];
+
+        snprintf(name, sizeof(name), "staff.%s", layout_staff_keys[i]);
+        if (i != SW_STAFF_JOB)
+            put_target(w, name, i <= SW_STAFF_PHONE);
+    }
+    put_target(w, "place.township", false);
+    put_target(w, "place.village", false);
+}
+
 static void put_event_targets(struct sw_jw *w, const struct sw_stream *st)
 {
     bool is_list = st->replaces != SW_REPLACES_NONE;
@@ -210,14 +223,15 @@ static void put_event_targets(struct sw_jw *w, const struct sw_stream *st)
 bool sw_layout_targets(const struct sw_schema *schema, struct sw_str event, struct sw_jw *w)
 {
     const struct sw_stream *st = sw_schema_stream(schema, event);
-    bool is_residents = sw_str_is(event, LAYOUT_RESIDENTS);
 
-    if (!is_residents && (st == NULL || st->of_engine || st->facts))
-        return false;
-    if (is_residents)
+    if (sw_str_is(event, LAYOUT_RESIDENTS))
         put_resident_targets(w, schema);
-    else
+    else if (sw_str_is(event, LAYOUT_STAFF))
+        put_staff_targets(w);
+    else if (st != NULL && !st->of_engine && !st->facts)
         put_event_targets(w, st);
+    else
+        return false;
     return true;
 }
 
@@ -255,10 +269,23 @@ static void put_section(struct sw_buf *out, const struct sw_json *columns, const
     }
 }
 
+/* Appends the condition for the row of a head. If only heads are named, every row is one. */
+static void put_head(struct sw_buf *out, const struct sw_json *columns)
+{
+    const struct sw_str relation = sw_json_text(columns, "members.relation");
+    const struct sw_str head = sw_json_text(columns, "fields.name");
+    const struct sw_str member = sw_json_text(columns, "members.name");
+
+    if (relation.n == 0 && (head.n == 0 || (member.n > 0 && !sw_str_eq(member, head))))
+        return;
+    sw_buf_cstr(out, "head: [{header: ");
+    put_text(out, relation.n > 0 ? relation : head);
+    sw_buf_cstr(out, relation.n > 0 ? ", is: [户主, 本人]}]\n" : ", is_not: [(空白)]}]\n");
+}
+
 static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
                        const struct sw_json *matching, const struct sw_json *columns)
 {
-    const struct sw_json *relation = sw_json_get(columns, "members.relation");
     struct sw_str event = sw_json_text(matching, "event");
     const struct sw_stream *st = sw_schema_stream(schema, event);
 
@@ -268,6 +295,7 @@ static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
     put_text(out, event);
     sw_buf_char(out, '\n');
     put_section(out, columns, "subject", false);
+    put_section(out, columns, "staff", false);
     put_section(out, columns, "place", false);
     for (const struct sw_json *m = columns->first; m != NULL; m = m->next) {
         bool is_one_key = sw_str_is(m->key, "key") && m->kind == SW_JSTRING;
@@ -278,11 +306,8 @@ static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
         put_value(out, m);
         sw_buf_cstr(out, is_one_key ? "]\n" : "\n");
     }
-    if (relation != NULL && relation->kind == SW_JSTRING && sw_json_get(columns, "head") == NULL) {
-        sw_buf_cstr(out, "head: [{header: ");
-        put_value(out, relation);
-        sw_buf_cstr(out, ", is: [户主, 本人]}]\n");
-    }
+    if (sw_str_is(event, LAYOUT_RESIDENTS) && sw_json_get(columns, "head") == NULL)
+        put_head(out, columns);
     put_section(out, columns, "fields", true);
     put_section(out, columns, "members", true);
 }
@@ -297,7 +322,8 @@ static bool is_target(struct sw_str key)
         return sw_is_name(key, false) && !sw_str_is(key, "owner");
     sw_str_split(&key, '.', &section);
     return sw_str_is(section, "subject") || sw_str_is(section, "place") ||
-           sw_str_is(section, "fields") || sw_str_is(section, "members");
+           sw_str_is(section, "staff") || sw_str_is(section, "fields") ||
+           sw_str_is(section, "members");
 }
 
 enum sw_code sw_layout_write(const struct sw_schema *schema, struct sw_str name,
@@ -339,16 +365,35 @@ bool sw_layout_only_adds_bad_news(const struct sw_schema *schema, struct sw_str 
     return only_adds;
 }
 
-/* Checks whether a layout reads a list that needs to say no more than who is on it. */
-static bool is_list_of_names(const struct sw_layout *l)
+/* Decides how a saved layout recognises its tables. The columns that it reads are enough for bad
+ * news, or if one holds a required value. It then ignores the unread columns that version 2.0
+ * listed under `needs:`. Any other layout could take a foreign table for good news or for the
+ * register. */
+static void choose_recognition(struct sw_layout *l)
 {
-    for (size_t i = 0; i < l->n_columns; i++) {
-        const struct sw_layout_column *c = &l->column[i];
+    bool is_distinct = l->stream->is_bad_news ||
+                       (l->subject == SW_BY_AREA && l->stream->replaces != SW_REPLACES_NONE);
+    bool has_markers = false;
 
-        if (c->is_marker || (c->field != NULL && c->required && c->n_headers > 0))
-            return false;
+    for (const struct sw_layout_column *c = l->column; c < l->column + l->n_columns; c++) {
+        is_distinct |= c->field != NULL && c->required && c->n_headers > 0;
+        has_markers |= c->is_marker;
     }
-    return l->stream->replaces != SW_REPLACES_NONE && l->subject != SW_BY_AREA;
+    for (size_t i = 0; i < l->n_columns && is_distinct; i++)
+        l->column[i].required &= !l->column[i].is_marker;
+    l->needs_name = !is_distinct && !has_markers;
+}
+
+/* Gives a staff list without `roles:` the titles that another layout has, if any. */
+static void borrow_roles(struct sw_layout *l, const struct sw_layout *other)
+{
+    if (l->kind != SW_LAYOUT_STAFF || l->n_roles > 0 || other->n_roles == 0)
+        return;
+    l->role = SW_ARENA_ARRAY(&l->arena, struct sw_layout_role, other->n_roles);
+    for (size_t i = 0; i < other->n_roles; i++) {
+        if (other->role[i].titles.column == SIZE_MAX)
+            l->role[l->n_roles++] = other->role[i];
+    }
 }
 
 void sw_layouts_add_saved(struct sw_layouts *all, const struct sw_schema *schema,
@@ -365,7 +410,10 @@ void sw_layouts_add_saved(struct sw_layouts *all, const struct sw_schema *schema
     sw_diag_free(&diag);
     if (l == NULL)
         return;
-    l->needs_name = is_list_of_names(l);
+    choose_recognition(l);
+    l->has_months |= l->kind == SW_LAYOUT_STAFF;
+    for (size_t i = 0; i < all->n; i++)
+        borrow_roles(l, all->layout[i]);
     all->layout = sw_realloc(all->layout, (all->n + 1) * sizeof(struct sw_layout *));
     all->layout[all->n++] = l;
 }

@@ -15,9 +15,9 @@ extern const struct sw_result_type sw_sheet_sample_type, sw_layout_target_type;
  * data. Writes an empty array if the file cannot be read. */
 void sw_table_sample(struct sw_str bytes, const struct sw_layouts *layouts, struct sw_jw *w);
 
-/* Writes the targets for tables of `event`, an event type or "registry.household" for residents,
- * into the open array. Of the targets with `is_subject`, exactly one must be matched. Returns
- * false, writing nothing, if there is no such type. */
+/* Writes the targets for tables of `event`, an event type, "registry.household" or
+ * "registry.cadre", into the open array. If targets have `is_subject`, exactly one of them must be
+ * matched. Returns false, writing nothing, if there is no such type. */
 bool sw_layout_targets(const struct sw_schema *schema, struct sw_str event, struct sw_jw *w);
 
 /* Appends the YAML text of a layout called `name` to `out`. `matching` is such as

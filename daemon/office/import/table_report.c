@@ -246,6 +246,10 @@ static const char *personal_key(const struct table_sheet *t, size_t cell)
 
         if (t->cell[i] == cell && f != NULL && f->personal == SW_PERSONAL_TEXT)
             return SW_ROW_DETAIL_KEY;
+        if (t->cell[i] == cell && t->layout->kind == SW_LAYOUT_STAFF &&
+            (i == t->layout->staff_column[SW_STAFF_NAME] ||
+             i == t->layout->staff_column[SW_STAFF_HEAD]))
+            return SW_NAME_KEY;
     }
     for (size_t i = 0; i < SW_COUNTOF(places); i++) {
         if (sw_str_has(title, places[i]))

@@ -569,6 +569,7 @@ static void put_table_kinds(const struct sw_result *out)
     const struct sw_schema *schema = sw_ruleset_schema(out->rules);
 
     put_table_kind(out, SW_STR("registry.household"), SW_STR(""), false);
+    put_table_kind(out, SW_STR("registry.cadre"), SW_STR(""), false);
     for (const struct sw_stream *st = schema->streams; st < schema->streams + schema->n_streams;
          st++) {
         if (!st->of_engine && !st->facts)

@@ -14,45 +14,18 @@ import {
   options,
   table,
 } from './components.js';
+import { guess, likelyKinds } from './guesses.js';
 
 const TODAY = 'today'; // the choice for a list without a date
-const RECOGNISED_BY = 6; // unmatched columns that a later table must have too, so that no other table is taken for it
 
 /** @param {{targets: Schema<'LayoutTarget'>[]}} type */
 const isListType = type => type.targets.some(t => t.name === 'key' && t.is_required);
-
-/** @type {Record<string, RegExp>} */
-const usualTitles = {
-  'subject.idno': /身份证|证件号/,
-  'members.idno': /身份证|证件号/,
-  'subject.household': /户编号/,
-  'subject.area': /村/,
-  'place.village': /村/,
-  'place.township': /乡|镇/,
-  'members.name': /^姓名$/,
-  time: /日期|时间/,
-  key: /单号|流水号/,
-};
 
 /**
  * A choice is "column N", "value LABEL" for the same value in every row, TODAY, or empty.
  * @param {string} choice
  */
 const columnOf = choice => (/^column /.test(choice) ? Number(choice.slice(7)) : undefined);
-
-/**
- * Returns the choice for a target if exactly one title suggests itself.
- * @param {Schema<'LayoutTarget'>} target
- * @param {string[]} titles
- */
-function guess(target, titles) {
-  /** @param {string} title */
-  const fits = title =>
-    usualTitles[target.name]
-      ? usualTitles[target.name].test(title)
-      : title.replace(/[(（].*/, '') === target.label;
-  return titles.filter(fits).length === 1 ? `column ${titles.findIndex(fits)}` : '';
-}
 
 /**
  * Returns the words in the sample's column that are not among the target's own values.
@@ -94,14 +67,6 @@ function matchingOf(type, sheet, choices, values) {
     else if (target.kind.name === 'money') columns[name] = { header, unit: values[`${name} unit`] };
     else columns[name] = words.length > 0 ? { header, words: Object.fromEntries(words) } : header;
   }
-  const used = Object.values(choices).map(columnOf);
-  const needs = sheet.titles.filter(
-    (title, i) =>
-      !used.includes(i) &&
-      /^[^*?]{1,30}$/.test(title) &&
-      sheet.titles.filter(t => t === title).length === 1
-  );
-  if (needs.length > 0) columns.needs = needs.slice(0, RECOGNISED_BY);
   if (isListType(type)) columns.batch = true;
   return JSON.stringify({ event: type.name, columns });
 }
@@ -154,7 +119,9 @@ function Target({ target, sheet, isList, choice, choose }) {
         <${Field}
           label="“${sheet.titles[column]}”的单位"
           name="${target.name} unit"
+          key=${column}
           required
+          initial=${sheet.titles[column].includes('万元') ? '万元' : '元'}
           options=${options({ 元: '元', 万元: '万元' })}
         />
       `
@@ -165,7 +132,7 @@ function Target({ target, sheet, isList, choice, choose }) {
           key="${column} ${word}"
           label="表里的“${word}”是指"
           name="${target.name} ${i}"
-          any="说不准，先不收"
+          any=${target.is_required ? '说不准，先不收' : '说不准'}
           options=${options(target.value_labels)}
         />
       `
@@ -185,7 +152,8 @@ function Columns({ type, sheet, name, save }) {
   const subjects = type.targets.filter(t => t.is_subject);
   const isList = isListType(type);
   /** @param {Schema<'LayoutTarget'>} t */
-  const isUsual = t => t.is_required || t.is_subject || t.name === 'key' || guessed[t.name];
+  const isUsual = t =>
+    t.is_required || t.is_subject || /^(key$|staff|fields.kind$)/.test(t.name) || guessed[t.name];
   const rare = type.targets.filter(t => !isUsual(t));
   /** @param {Schema<'LayoutTarget'>} target */
   const question = target => html`
@@ -198,7 +166,7 @@ function Columns({ type, sheet, name, save }) {
   `;
   /** @param {FormValues} values */
   function run(values) {
-    if (subjects.filter(t => choices[t.name]).length !== 1)
+    if (subjects.length > 0 && subjects.filter(t => choices[t.name]).length !== 1)
       throw new Error(`${subjects.map(t => t.label).join('、')}里要选一项，也只能选一项。`);
     return save(values.name, matchingOf(type, sheet, choices, values), values.readers === 'all');
   }
@@ -221,23 +189,6 @@ function Columns({ type, sheet, name, save }) {
 }
 
 /**
- * Returns the few kinds of table that the file's name and the columns' titles suggest, best first.
- * @param {Schema<'TableKind'>[]} types
- * @param {string} name
- * @param {string[]} titles
- */
-function likelyKinds(types, name, titles) {
-  /** @param {Schema<'TableKind'>} type */
-  const clues = type =>
-    2 * Number(name.includes(type.label)) +
-    type.targets.filter(t => !usualTitles[t.name] && guess(t, titles)).length;
-  return types
-    .filter(t => clues(t) >= 2)
-    .sort((a, b) => clues(b) - clues(a))
-    .slice(0, 3);
-}
-
-/**
  * Offers the kinds of table by department, after the `likely` ones.
  * @param {{types: Schema<'TableKind'>[], likely: Schema<'TableKind'>[], value: string, set: (name:
  *   string) => void}} props
@@ -245,8 +196,15 @@ function likelyKinds(types, name, titles) {
 function KindChoice({ types, likely, value, set }) {
   const [word, setWord] = useState('');
   /** @param {Schema<'TableKind'>} type */
-  const groupOf = type => (likely.includes(type) ? '看着像' : type.feed || '其他');
-  const ordered = [...new Set([...likely, ...types.filter(t => t.feed), ...types])];
+  const groupOf = type => (likely.includes(type) ? '看着像' : type.feed || '名册和干部');
+  const ordered = [
+    ...new Set([
+      ...likely,
+      ...types.filter(t => t.is_bad_news),
+      ...types.filter(t => t.feed),
+      ...types,
+    ]),
+  ];
   const found = ordered.filter(t => matches(word, t.label, t.feed));
   const offered = ordered.filter(t => found.includes(t) || t.name === value);
   return html`
