@@ -8,14 +8,15 @@
 #     是否解决安全饮用水、耕地面积（亩）、人均纯收入（元）
 #   xiaoxinllleee/idap-service：自然村、人编号、姓名、人数、务工时间（月）、危房户、人均纯收入、户联系电话、人联系电话、
 #     易返贫致贫户(监测对象)类型、风险是否消除、风险识别时间、风险消除时间
-# 假定的表头：乡镇、户编码、人员编号、身份证号（码）、公民身份号码、家庭人口（数）、村民小组、组、家庭住址、四项收入、生产经营性支出。
+#   一个县打印信息采集表的程序：人口编号、家庭成员联系电话、是否享受农村居民最低生活保障、是否特困供养人员
+# 假定的表头：乡镇、户编码、户号、人员编号、身份证号（码）、公民身份号码、家庭人口（数）、村民小组、组、家庭住址、四项收入、生产经营性支出。
 # 表里的说法，有出处的只有“脱贫户”和劳动技能的五种，其余都是假定的。
 feed: 农业农村局
 event: registry.household
 months: true # 202306 是 2023 年 6 月
 needs: [与户主关系]
-subject: {household: [户编号, 户编码]}
-member: [人编号, 人员编号] # 没有这一列，就按证件号码认人
+subject: {household: [户编号, 户编码, 户号]}
+member: [人编号, 人员编号, 人口编号] # 没有这一列，就按证件号码认人
 head: [{header: 与户主关系, is: [户主, 本人, 户主本人]}]
 place: {county: ["县(市、区、旗)", 县], township: ["乡(镇)", 乡, 乡镇], village: [行政村, 村]}
 fields:
@@ -28,7 +29,8 @@ fields:
     - header: [监测对象类别, "易返贫致贫户(监测对象)类型"]
       words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden}
     - header: 户类型
-      words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden, "返贫*": unstable, 非脱贫户: none, "*脱贫*": out, "一般*": none}
+      words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden, "返贫*": unstable, 非脱贫户: none, "*脱贫*": out, "一般*": none,
+              "*低保*": none, "*五保*": none, "*特困*": none}
   lifted: {header: 户类型, words: {非脱贫户: false, "返贫*": true, "*脱贫*": true, "*": false}}
   monitored:
     - {header: [风险是否已消除, 风险是否消除], words: {是: false, 已消除: false, 否: true, 未消除: true}}
@@ -52,8 +54,8 @@ fields:
   unsafe_house: {header: [是否危房户, 危房户]}
   relocated: {header: [是否易地搬迁户, 是否易地扶贫搬迁户, 是否搬迁户]} # 表头是假定的
   safe_water: {header: 是否解决安全饮用水}
-  dibao: # 按人填的：有一个人享受，就是低保户。第一个表头和“农村低保、城市低保、未享受”出自 Gzuwkj/fuping，其余是假定的
-    header: [享受低保政策情况, 是否享受低保]
+  dibao: # 按人填的：有一个人享受，就是低保户。第一个表头和“农村低保、城市低保、未享受”出自 Gzuwkj/fuping
+    header: [享受低保政策情况, 是否享受低保, 是否享受农村居民最低生活保障]
     words: {"未*": false, "不享受*": false, "非*": false, "*退出*": false, "*低保*": true, 享受: true, 已享受: true}
     any_member: true
 members:
@@ -62,7 +64,7 @@ members:
   birth: {header: 出生日期} # 没有出生日期、性别这两列，就从证件号码里取
   sex: {header: 性别}
   relation: {header: 与户主关系}
-  phone: {header: 人联系电话}
+  phone: {header: [人联系电话, 家庭成员联系电话]}
   labor: {header: 劳动技能, words: {"无劳动*": false, "丧失*": false, "*劳动力": true}}
   skill: {header: 劳动技能, words: {"技能*": skilled, "普通*": ordinary, "弱*": weak, "半*": weak, "丧失*": lost, "无*": none}}
   student:

@@ -481,11 +481,14 @@ static void test_decorated_titles(void)
     for (size_t i = 0; i < layouts.n; i++) {
         const struct sw_str name = layouts.layout[i]->name;
         const struct sw_str want = file("layouts", name, ".txt");
+        /* A fallback reads a table with an unknown column only if it is chosen. */
+        const char *chosen = layouts.layout[i]->is_fallback ? sw_arena_str(&arena, name).p : NULL;
         const long line =
             strtol(strstr(want.p, "titles in line") + strlen("titles in line"), NULL, 10);
 
         is_str_named(
-            events_of(import(decorated(file("layouts", name, ".csv"), line, "（必填）*"), NULL)),
+            events_of(import_as("新建表格", chosen,
+                                decorated(file("layouts", name, ".csv"), line, "（必填）*"), NULL)),
             events_of(want).p, layouts.layout[i]->path.p);
     }
     has(import(SW_STR("1.结算单号：,★身份证号（18位）,（3）结算日期(YYYY-MM-DD),"

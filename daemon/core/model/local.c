@@ -96,7 +96,8 @@ void sw_local_release(struct sw_registry *r, uint32_t household)
 
 /* ---- members who were added by hand ------------------------------------------------------- */
 
-uint32_t sw_local_member_called(const struct sw_registry *r, uint32_t household, uint64_t name)
+uint32_t sw_local_member_called(const struct sw_registry *r, uint32_t household, uint64_t name,
+                                bool is_any)
 {
     uint32_t found = SW_NONE;
     uint32_t n = 0;
@@ -104,9 +105,12 @@ uint32_t sw_local_member_called(const struct sw_registry *r, uint32_t household,
     for (uint32_t i = r->household[household].first_person; i != SW_NONE;
          i = r->person[i].next_in_household) {
         const struct sw_person *p = &r->person[i];
+        const struct sw_str id = sw_intern_text(&r->person_id, i);
+        const bool is_unnumbered =
+            p->idno == SW_NONE && (sw_str_starts(id, SW_STR(SW_LOCAL_PREFIX)) ||
+                                   sw_str_eq(id, sw_household_number(r, household)));
 
-        if (name != 0 && p->name == name && p->idno == SW_NONE &&
-            sw_str_starts(sw_intern_text(&r->person_id, i), SW_STR(SW_LOCAL_PREFIX))) {
+        if (name != 0 && p->name == name && (is_any || is_unnumbered)) {
             found = i;
             n++;
         }

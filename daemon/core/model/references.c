@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/name.h"
 #include "core/model/imported.h"
+#include "core/model/members.h"
 #include "registry_internal.h"
 
 enum { POSITION_DIGITS = 3 }; /* the most digits of a position among the holders of a post */
@@ -199,13 +200,25 @@ static bool find_by_member(const struct sw_registry *r, struct sw_str *household
     return person != SW_NONE;
 }
 
+/* Returns the id of a household that may be given by its head. If the head is not registered, that
+ * is a local number which depends only on the reference. */
+static struct sw_str household_of(struct rewrite *w, struct sw_str reference)
+{
+    if (find_by_member(w->r, &reference))
+        return reference;
+    return sw_arena_printf(w->arena, SW_LOCAL_PREFIX "%014llu",
+                           (unsigned long long)sw_siphash(w->r->key, reference.p, reference.n) %
+                               100000000000000);
+}
+
 static bool resolve_household(struct rewrite *w)
 {
     struct sw_str area = sw_json_text(w->data, "area");
-    uint32_t local =
-        sw_local_household_of(w->r, w->id, sw_json_text(w->in->whole, SW_MEMBER_IDNOS));
     bool is_ambiguous;
+    uint32_t local;
 
+    w->id = household_of(w, w->id);
+    local = sw_local_household_of(w->r, w->id, sw_json_text(w->in->whole, SW_MEMBER_IDNOS));
     if (local != SW_NONE) {
         set(w, SW_NATIONAL_ID, w->id);
         w->id = sw_intern_text(&w->r->household_id, local);
@@ -241,13 +254,17 @@ static bool resolve_person(struct rewrite *w)
     const struct sw_str idno = sw_json_text(w->data, "idno");
     uint32_t n;
     uint32_t person = sw_registry_idno(w->r, idno, &n);
-    uint32_t household = sw_registry_household(w->r, sw_json_text(w->data, "household"));
+    const struct sw_str number = household_of(w, sw_json_text(w->data, "household"));
+    uint32_t household = sw_registry_household(w->r, number);
 
+    if (number.n > 0)
+        set(w, "household", number);
     if (n == 0 && household != SW_NONE)
         person = member_listed_as(w->r, household, idno);
     if (n == 0 && household != SW_NONE && person == SW_NONE)
         person = sw_local_member_called(w->r, household,
-                                        sw_name_hash(w->r, sw_json_text(w->data, "name")));
+                                        sw_name_hash(w->r, sw_json_text(w->data, "name")),
+                                        idno.n == 0 && sw_str_eq(w->id, number));
     if (person != SW_NONE && sw_registry_person(w->r, w->id) == SW_NONE)
         w->id = sw_intern_text(&w->r->person_id, person);
     return true;

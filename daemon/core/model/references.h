@@ -16,7 +16,7 @@
  *     N>PHONE    the same for a duty that begins later, but never a position before N
  *     N!PHONE    for a duty that has ended: the position from N on that this cadre holds
  *     @IDNO@ID   in place of a household's number: the household of the person with this identity
- *                number, or else with this id
+ *                number, or else with this id; a new household gets a local number
  *
  * Layer: model. Pure. */
 #ifndef MODEL_REFERENCES_H

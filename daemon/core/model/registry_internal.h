@@ -160,9 +160,11 @@ void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *
  * members (SW_MEMBER_IDNOS), or SW_NONE. */
 uint32_t sw_local_household_of(const struct sw_registry *r, struct sw_str number,
                                struct sw_str idnos);
-/* Returns the only person of a household with this sw_name_hash() who was added by hand and has no
- * identity number, or SW_NONE. */
-uint32_t sw_local_member_called(const struct sw_registry *r, uint32_t household, uint64_t name);
+/* Returns the only person of a household with this sw_name_hash(), or SW_NONE. Unless `is_any`, the
+ * person must lack an identity number, and have been added by hand or under the household's number.
+ */
+uint32_t sw_local_member_called(const struct sw_registry *r, uint32_t household, uint64_t name,
+                                bool is_any);
 /* Checks the event's field SW_NATIONAL_ID, if it has one. `household` may be SW_NONE. */
 enum sw_refusal sw_local_check_join(struct sw_registry_change *c, uint32_t household);
 /* Makes that number an alias of the household. The array of households may move. */

@@ -369,8 +369,8 @@ static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
     }
 }
 
-/* Reads `needs:` and `unless:`. Tables of residents and staff can never do without their `needs:`,
- * which keep a list of families from being read as staff. */
+/* Reads `needs:` and `unless:`. Except for a fallback, tables of residents and staff cannot do
+ * without their `needs:`, which keep a list of families from being read as staff. */
 static void read_markers(struct layout_loader *r, const struct sw_yaml *root)
 {
     const struct sw_yaml *needs = sw_yaml_get(root, "needs");
@@ -379,7 +379,7 @@ static void read_markers(struct layout_loader *r, const struct sw_yaml *root)
     if (foreign != SIZE_MAX)
         r->l->column[foreign].is_foreign = true;
     for (const struct sw_yaml *y = needs == NULL ? NULL : needs->first; y != NULL; y = y->next)
-        layout_add_column(r, y)->is_marker = r->l->kind == SW_LAYOUT_EVENTS;
+        layout_add_column(r, y)->is_marker = r->l->kind == SW_LAYOUT_EVENTS || r->l->is_fallback;
 }
 
 static void read_all(struct layout_loader *r, const struct sw_yaml *root)
@@ -399,6 +399,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->batch = file.batch;
     l->has_refunds = file.refunds;
     l->is_undated = file.undated;
+    l->is_fallback = file.fallback;
     l->has_months = file.months;
     l->kind = sw_str_is(file.event, LAYOUT_RESIDENTS) ? SW_LAYOUT_RESIDENTS
               : sw_str_is(file.event, LAYOUT_STAFF)   ? SW_LAYOUT_STAFF

@@ -128,6 +128,9 @@ struct sw_layout {
     /* The layout is a clerk's matching whose required titles many other tables may
      * have too. Only the clerk or the file's name can choose it. */
     bool needs_name;
+    /* Unless it is chosen, the layout takes only a table that no other one takes, and of which it
+     * knows every column. */
+    bool is_fallback;
     bool has_refunds; /* a row with negative amounts retracts the row with the opposite amounts */
     bool is_undated;  /* a table may lack the time column; its rows then have the import's day */
     bool has_months;  /* a month, such as 202306, stands for its first day */

@@ -121,6 +121,10 @@ static const struct sw_key file[] = {
      SW_LIST_TO(50, SW_FILLED)},
     {"needs", N_("further columns by which this kind of table is recognised"), COLUMNS},
     {"unless", N_("titles that show that a table may be of another kind"), HEADERS},
+    {"fallback",
+     N_("true: it recognises only a table that no other layout takes, and that has no unknown "
+        "column"),
+     SW_BOOL, SW_INTO(layout_file, fallback)},
     {"header_rows", N_("2: two header lines, with cells merged; titles are 医疗费用/总额 then"),
      SW_INT(1, 2), SW_INTO(layout_file, header_rows)},
     {"subject", N_("the column that identifies a row's subject"), SW_MAP(subject_map),

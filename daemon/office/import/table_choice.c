@@ -45,6 +45,8 @@ static size_t score_of(const struct sw_table_request *rq, const struct table_mat
 {
     const size_t step = 4 * SW_LAYOUT_COLUMNS;
 
+    if (m->layout->is_fallback && !is_named(rq, m->layout))
+        return table_is_readable(m) && (m->lacks == 0 || !m->has_foreign) ? 2 * step : 1;
     if (fits_by_titles(m))
         return (is_chosen(rq, m->layout) ? 6 : is_named(rq, m->layout) ? 5 : 4) * step + m->fits;
     if (fits_by_name(rq, m))
@@ -162,7 +164,7 @@ static enum sw_code choose_layout(struct table_sheet *t, struct sw_err *err)
         (rival != NULL && rival->batch && best.layout->batch))
         return fail_undecided(t, err);
     if (rival != NULL)
-        return sw_fail(err, SW_EINVALID,
+        return sw_fail(err, SW_ENOTFOUND,
                        _("both %.*s and %.*s fit this table; name one with --feed"),
                        SW_STR_ARG(best.layout->name), SW_STR_ARG(rival->name));
     return table_take_header(t, &best, err);

@@ -199,6 +199,28 @@ static void find_titles(struct table_sheet *t, struct table_match *m, size_t pho
     }
 }
 
+static bool is_ignored(const struct sw_layout *l, struct sw_str name)
+{
+    struct sw_str lower = lower_title(l, name);
+
+    for (size_t i = 0; i < l->n_ignore; i++) {
+        if (sw_layout_matches(l->ignore[i], name) || sw_str_eq(l->ignore[i], lower))
+            return true;
+    }
+    return name.n == 0 || table_is_own_title(name) || sw_str_is(name, SW_EXPORTED_TITLE);
+}
+
+static bool has_unknown_title(const struct table_sheet *t, const struct table_match *m)
+{
+    const struct table_row *titles = &t->plain[m->to - 1];
+
+    for (size_t i = 0; i < titles->n; i++) {
+        if (!is_read(m, i, m->layout->n_columns) && !is_ignored(m->layout, titles->field[i]))
+            return true;
+    }
+    return false;
+}
+
 /* Locates the layout's columns in the header that *m names, and counts how well they match. */
 static void place_columns(struct table_sheet *t, struct table_match *m)
 {
@@ -228,6 +250,7 @@ static void place_columns(struct table_sheet *t, struct table_match *m)
         m->lacks += is_lacking(m, c);
         m->lacks_markers += l->column[c].is_marker && is_lacking(m, c);
     }
+    m->has_foreign |= l->is_fallback && has_unknown_title(t, m);
 }
 
 void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct table_match *best)
@@ -287,17 +310,6 @@ void table_read_titles(struct table_sheet *t)
         if (sw_str_is(t->title[i], SW_EXPORTED_TITLE))
             t->exported_cell = i;
     }
-}
-
-static bool is_ignored(const struct sw_layout *l, struct sw_str name)
-{
-    struct sw_str lower = lower_title(l, name);
-
-    for (size_t i = 0; i < l->n_ignore; i++) {
-        if (sw_layout_matches(l->ignore[i], name) || sw_str_eq(l->ignore[i], lower))
-            return true;
-    }
-    return name.n == 0 || table_is_own_title(name) || sw_str_is(name, SW_EXPORTED_TITLE);
 }
 
 /* Returns the position of the first column with one of these titles, each between blanks, or

@@ -292,7 +292,8 @@ struct table_match {
      * are missing. `twice` is 1 + the index of a layout column whose title occurs twice, or 0. */
     size_t fits, lacks, twice;
     size_t lacks_markers; /* how many of the missing columns are only markers */
-    bool has_foreign;     /* the sheet has a title of the layout's `unless:` */
+    bool has_foreign;     /* the sheet has a title of the layout's `unless:`, or one unknown to a
+                             fallback */
 };
 
 /* Checks whether a layout can read the sheet, once it is known to be the right one. */

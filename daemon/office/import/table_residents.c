@@ -61,6 +61,23 @@ static size_t column_of(const struct sw_layout *l, const char *field, bool is_of
     return SIZE_MAX;
 }
 
+/* Returns the number of the row's household or, if the table has only identity numbers, a reference
+ * to its head (model/references.h). Returns an empty string after refusing the row. */
+static struct sw_str household_number(struct table_sheet *t)
+{
+    const size_t column = t->layout->subject_column;
+    const size_t idno_column = column_of(t->layout, "idno", true);
+    struct sw_str idno;
+
+    if (!table_has(t, idno_column) || t->cell[idno_column] != t->cell[column])
+        return table_number(t, column, SW_FSTRING);
+    idno = table_valid_idno(t, column);
+    if (idno.n > 0)
+        return sw_arena_printf(&t->row_arena, "@%s@", idno.p);
+    table_refuse(t, column, _("a valid identity number is needed here"));
+    return idno;
+}
+
 /* ---- fields ------------------------------------------------------------------------------- */
 
 /* Notes that the next entry has a fact for which the table has no column of its own. */
@@ -256,7 +273,7 @@ static void note_affirmed(struct table_sheet *t, struct household *h)
 
 void table_survey_resident(struct table_sheet *t)
 {
-    struct sw_str number = table_number(t, t->layout->subject_column, SW_FSTRING);
+    struct sw_str number = household_number(t);
     struct household *h;
     bool is_same;
 
@@ -279,7 +296,7 @@ void table_survey_resident(struct table_sheet *t)
 size_t table_counted_members(struct table_sheet *t, int64_t *n)
 {
     size_t column = column_of(t->layout, "members_n", false);
-    struct sw_str number = table_number(t, t->layout->subject_column, SW_FSTRING);
+    struct sw_str number = household_number(t);
     uint32_t i = sw_intern_find(&t->part->names, number);
 
     *n = i == SW_NONE ? 0 : ((const struct household *)t->part->groups)[i].members;
@@ -418,7 +435,7 @@ static void emit_person(struct table_sheet *t, struct sw_str number)
 void table_convert_resident(struct table_sheet *t)
 {
     size_t column = t->layout->subject_column;
-    struct sw_str number = table_number(t, column, SW_FSTRING);
+    struct sw_str number = household_number(t);
     uint32_t line = t->base + t->row.line;
     struct household *h;
 

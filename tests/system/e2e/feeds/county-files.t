@@ -132,6 +132,21 @@ like "$out" "1 stored, 0 known already, 1 refused" "without its township, only a
 like "$out" "无名村 is not in the register; name its township too" "the other row says what is missing"
 is "$(($(places) - before))" 1 "and its village does not become a township"
 
+# ---- one row for each household ------------------------------------------------------------------
+members_of() { shouwang household show "$1" --format json | jq '.means.family_members | length'; }
+like "$(typed "id,head's name,township,village,members,yearly income" T1,冯德福,白水镇,新桥村,1,9000 T5,孟庆山,白水镇,新桥村,2,30000)" \
+    "2 stored, 0 known already, 0 refused" "the README's register is recognised"
+typed 乡镇,村,户号,姓名,身份证号,与户主关系 白水镇,新桥村,T5,孟庆山,610999197006070031,户主 >/dev/null
+is "$(members_of T1) $(members_of T5)" "1 1" "a head who is in both kinds of register is one person, in either order"
+like "$(typed 户编号,户主姓名,乡镇,村,年收入,倒房间数 T5,孟庆山,白水镇,新桥村,30000,3)" "which list is this?" "a table that says more is not taken for a register"
+families=$(logged .household.id | wc -w)
+like "$(typed 序号,所属乡镇,所属村,户主,身份证号,年收入 1,白水镇,新桥村,孟庆山,610999197006070031,31000 2,白水镇,新桥村,韦桂花,610999197506070054,20000)" \
+    "2 stored, 0 known already, 0 refused" "a family can be given by its head's identity number"
+typed 乡镇,村,户编号,姓名,身份证号,与户主关系 白水镇,新桥村,T6,韦桂花,610999197506070054,户主 >/dev/null
+is "$(($(logged .household.id | wc -w) - families)) $(members_of T6)" "1 1" "it is registered once, and gets its national number later"
+like "$(typed 户主证件号码,姓名,联系人电话,帮扶开始时间,帮扶结束时间 610999197506070054,韩志强,13900000902,20190101,20231231 \
+    610999197506070054,苏晓梅,13900000903,20240101,)" "1 stored, 1 known already, 0 refused" "a pairing of the past changes nothing"
+
 # ---- a county that has its register already ------------------------------------------------------
 small_county
 printf 'id,household,name,idno\nP1,H100421,张三,610999195001010014\nP2,H100422,李四,610999194803120026\n' >"$work/county/persons.csv"

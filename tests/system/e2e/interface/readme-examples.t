@@ -96,8 +96,9 @@ done
 press_ctrl_c
 
 { block "$readme" csv 1 | sed '1s/$/,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,高坪乡,东沟村,3,30000,钱干部,13900000201; } >my.csv
+echo H12,无村户,高坪乡,,2,20000,, >>my.csv
 make_run my.csv
-is "$(count household) $(count case)" "4 3" "an edited register updates the county"
+is "$(count household) $(count case)" "4 3" "an edited register updates the county, apart from a refused row"
 type_in "$top/daemon/manual/try/demo.md" 1 bash
 check "a cadre whom the file names is alerted, with the sample team" are_alerted 13900000201 宋小兰
 press_ctrl_c
