@@ -112,7 +112,10 @@ rules:
       qualifies_by_own_income: >-
         known(members) && dependent_adults.exists(m, (m.pension.orValue(false) ? m.own_income : m.own_income.orValue(0)) < p.dibao_line)
       own_income_text: 'dependent_adults.size().orValue(0) > 0 ? "。成年无业的重度残疾人可以单独申请，只看本人的收入和财产" : ""'
-    when: may_be_poor && !is_all_tekun && (qualifies_by_family || qualifies_by_own_income)
+      # 名册说全家都是特困人员，民政的名单也没有说停了
+      is_registered_tekun: >-
+        (members.filter(m, m.tekun.orValue(false)).size() >= heads).orValue(false) && !tekun.listed.ended().within(days(400)).exists()
+    when: may_be_poor && !is_all_tekun && !is_registered_tekun && (qualifies_by_family || qualifies_by_own_income)
     paid_in: dibao.listed
     receives: hh.dibao && !has_lost_dibao
     office: 乡镇民政办
@@ -127,6 +130,13 @@ rules:
           - {on: 2026-08-03, household: {income_12m: 18000}}
           - {on: 2026-08-04, dibao.listed: {}}
         expect: {2026-08-01: {claim: unknown}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}, 2026-08-04: {claim: receives}}
+      - name: 名册上的特困人员不提示低保；家里还有别人的照样提示
+        household: {members_n: 1, income_12m: 2000}
+        members: {老汉: {birth: 1948-05-01, tekun: true}}
+        events:
+          - {on: 2026-08-01, list.whole: {list: dibao.listed}}
+          - {on: 2026-08-02, household: {members_n: 2}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}}
       - name: 有车的先问清财产
         household: {members_n: 3, income_12m: 9000, car: true}
         events:

@@ -160,6 +160,7 @@ person: # 户里每个人的情况，规则里用 members 读取，如 members.e
   other_insurance: {type: bool, label: 参加职工医保或在外地参保}
   disability: {type: enum(disability), label: 残疾类别}
   own_income: {type: money, min: 0, max: 10000000, label: 本人近12个月收入} # 成年的重度残疾人申请低保，只看这个数
+  tekun: {type: bool, label: 是特困供养人员} # 名册上写的；只用来不再提示申请低保
 
 # 各部门最长多久该有一次消息（事件，或者没有数据时报一声平安的 feed.heartbeat）。
 # 超过了，靠“某事没有发生”成立的规则先不新报，等消息恢复再判；已经成立的照旧。静默超过周期的一倍半，报县里一次。

@@ -83,4 +83,5 @@ members:
   work_months: {header: "务工时间(月)"}
   insured: {header: 是否参加城乡居民基本医疗保险, words: {是: paid, 否: unpaid}}
   other_insurance: {header: 是否参加城镇职工基本医疗保险} # 表头是假定的
+  tekun: {header: 是否特困供养人员}
 ignore: [序号, 备注] # 其余不认得的列也不读，但预览时列出来，免得表头写错了没人知道

@@ -291,6 +291,12 @@ static void test_whose_phone(void)
 
 static void test_recognition(void)
 {
+    has(import(SW_STR("证件号码,合同号,借款日期,到期日期,贷款余额(元)\n" A
+                      ",D7,20250301,20270301,8\n"),
+               NULL),
+        "2 loan.issued");
+    has(import(SW_STR("村,户号,人口编号,与户主关系,是否特困供养人员\n丙村,7,R1,户主,是\n"), NULL),
+        "\"tekun\":true");
     has(import(SW_STR("证件号码,医疗类别,结算日期,结算单号,医疗总费用\n"), NULL),
         "the nearest layout is 医保局, but the line of titles (1) lacks 个人负担");
     has(import(SW_STR("姓名,联系电话,户编号\n张三,13900000001,H1\n"), NULL),
