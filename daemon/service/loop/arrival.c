@@ -12,12 +12,6 @@ static void read_envelope(struct sw_offer *o)
                   o->body.n <= SW_EVENT_BYTES_MAX;
 }
 
-static void write_body(struct sw_offer *o, struct sw_arena *arena)
-{
-    o->body = sw_event_text(o->tree, arena);
-    read_envelope(o);
-}
-
 void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *arena)
 {
     const bool is_parsed = o->tree != NULL && body.p == o->body.p;
@@ -31,8 +25,10 @@ void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *
 
 void sw_offer_stamp(struct sw_offer *o, struct sw_arena *arena)
 {
-    if (o->tree != NULL && sw_event_set_author(o->tree, o->author, arena))
-        write_body(o, arena);
+    if (o->tree == NULL || !sw_event_set_author(o->tree, o->author, arena))
+        return;
+    o->body = sw_event_text(o->tree, arena);
+    read_envelope(o);
 }
 
 bool sw_offer_is_form(const struct sw_offer *o)
@@ -56,9 +52,8 @@ struct sw_tidied sw_service_prepare(struct sw_service *p, struct sw_offer *o,
     if (o->tree != NULL && (tidied.has_changed || sw_plain_json_length(o->tree) != o->body.n))
         o->body = sw_event_text(o->tree, arena);
     sw_service_pseudonymise_offer(p, o, arena);
-    if (o->tree != NULL && sw_key_ids(sw_engine_registry(p->engine), o->kind, o->tree, arena))
-        write_body(o, arena);
-    if (o->event.whole != o->tree)
-        read_envelope(o);
+    if (o->tree != NULL)
+        o->body = sw_key_ids(sw_engine_registry(p->engine), o->kind, o->tree, o->body, arena);
+    read_envelope(o);
     return tidied;
 }

@@ -125,21 +125,35 @@ static bool put_keyed(const struct sw_registry *r, enum sw_input_kind kind, stru
     return out->n > 0;
 }
 
-bool sw_key_ids(const struct sw_registry *r, enum sw_input_kind kind, struct sw_json *input,
-                struct sw_arena *arena)
+struct sw_str sw_key_ids(const struct sw_registry *r, enum sw_input_kind kind,
+                         struct sw_json *input, struct sw_str body, struct sw_arena *arena)
 {
     const struct sw_str source = sw_json_text(input, kind == SW_IN_EVENT ? "source" : "gateway");
-    bool has_changed = false;
+    struct sw_buf out = {0};
+    bool is_spliced = true;
+    size_t copied = 0;
 
     for (struct sw_json *m = input->first; m != NULL && source.n <= ID_MAX; m = m->next) {
+        /* A string points into the body, unless it has escapes or the body was written again. */
+        const size_t at = (uintptr_t)m->text.p - (uintptr_t)body.p;
         struct sw_buf keyed = {0};
 
         if (m->kind != SW_JSTRING || m->text.n > ID_MAX || !put_keyed(r, kind, source, m, &keyed))
             continue;
+        is_spliced &= at < body.n;
+        if (is_spliced) {
+            sw_buf_reserve(&out, body.n - copied);
+            sw_buf_put(&out, body.p + copied, at - copied);
+            sw_buf_str(&out, sw_buf_view(&keyed));
+            copied = at + m->text.n;
+        }
         m->text = sw_buf_move(&keyed, arena);
-        has_changed = true;
     }
-    return has_changed;
+    if (copied > 0) {
+        sw_buf_put(&out, body.p + copied, body.n - copied);
+        body = sw_buf_move(&out, arena);
+    }
+    return is_spliced ? body : sw_event_text(input, arena);
 }
 
 struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind kind,
@@ -147,7 +161,7 @@ struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind 
 {
     struct sw_json *input;
 
-    if (sw_json_parse(arena, body, &input, NULL) != SW_OK || !sw_key_ids(r, kind, input, arena))
+    if (sw_json_parse(arena, body, &input, NULL) != SW_OK)
         return body;
-    return sw_event_text(input, arena);
+    return sw_key_ids(r, kind, input, body, arena);
 }

@@ -362,9 +362,9 @@ void sw_service_drop_identities(struct sw_service *p, uint32_t from);
  * `r` is used. The result is `body` itself or is allocated in `arena`. */
 struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind kind,
                                 struct sw_str body, struct sw_arena *arena);
-/* Does the same in a parsed input. Returns true if it has changed an id. */
-bool sw_key_ids(const struct sw_registry *r, enum sw_input_kind kind, struct sw_json *input,
-                struct sw_arena *arena);
+/* Does the same for a body that has been parsed, and also changes its tree `input`. */
+struct sw_str sw_key_ids(const struct sw_registry *r, enum sw_input_kind kind,
+                         struct sw_json *input, struct sw_str body, struct sw_arena *arena);
 /* Passes a stored message to delivery, with values in place of its pseudonyms. */
 void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, bool claimed);
 
