@@ -61,7 +61,7 @@ static bool read_attribute(const struct sw_json *event, const char *name, size_t
 {
     const struct sw_json *v = sw_json_get(event, name);
 
-    *out = (struct sw_str){NULL, 0};
+    *out = SW_STR("");
     if (v == NULL && !required)
         return true;
     if (v == NULL)

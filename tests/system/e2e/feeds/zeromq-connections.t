@@ -72,6 +72,9 @@ is "$(logged big) $(of_bus disconnections_total)" "4 4 2" "the events around it 
 like "$(shouwang feed show 医保局 | tr -s ' ')" "$bus connected" "feed show has the connection"
 becomes "true 0" "the right key ends the problem" feed 应急局 '"\(.is_connected) \(.troubles | length)"'
 
+echo '{"type":"accident.fire"}' | shouwang event publish - 2>>"$work/publish.log"
+like "$(items review list)" 火灾 "an emergency is listed even if only its type can be read"
+
 # ---- the router, and the usual delay -------------------------------------------------------------
 dated() { bills "$1" "$2" | sed "s/}\$/,\"time\":\"$1T08:00:00+08:00\"}/" | send yibao - >/dev/null; }
 is "$(feed 医保局 .delay_days)" null "events without a time have no delay"
