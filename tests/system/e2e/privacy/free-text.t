@@ -41,7 +41,7 @@ shouwang application close 3 --by 王芳 --reason "$name〔wrong-village.reason�
     echo "{\"$name〔not-json〕"
 } | publish
 mkdir "$work/files"
-printf 'id,area,name,members_n\nH100424,610999101201,周六,3\nH100425,610999101201,吴七,%s\n' \
+printf 'id,area,name,members_n\nH100424,610999101201,周六,3\nH100425,%s,吴七,3\n' \
     "3$name〔cell〕" >"$work/files/households.csv"
 echo a,b >"$work/files/$name〔file-name〕.csv"
 for file in "$work"/files/*; do shouwang event import "$file" >>"$work/import.out" 2>&1; done
