@@ -160,7 +160,9 @@ bills H >"$work/医保局2.csv"
 shouwang event import "$work/医保局2.csv" 2>/dev/null
 is "$(kept '*.file')" 1 "a later file is kept"
 clock_at "2026-12-25 09:00"
-becomes 0 "until it expires" kept '*.*'
+becomes 0 "until it expires" kept '*.[fr][ie][lf]*'
+clock_at "2027-02-25 09:00"
+becomes 0 "and its record goes once the import can no longer be retracted" kept '*.*'
 touch -d '-32 days' "$inbox"/医保局/reports/*
 watch
 becomes "" "reports expire too" ls "$inbox/医保局/reports"
