@@ -18,8 +18,8 @@ states:
   acknowledged: {label: 已收到, waits: true}
   unreached: {label: 未遇到人, waits: true}
   passed_up: {label: 已上交, waits: true}
-  disputed: {label: 意见不一, role: above, waits: true, asks: true, deadline: {days: 5, levels: {red: {hours: 24}}}, reply: "回1属实2已帮,不实回3加原因"}
-  visited: {label: 属实待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施"}
+  disputed: {label: 意见不一, role: above, waits: true, asks: true, deadline: {days: 5, levels: {red: {hours: 24}}}, reply: "回1需帮2已帮3无风险"}
+  visited: {label: 属实待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施", replaces: [helped]}
   green: {label: 绿色通道, deadline: {days: 20}, reply: "已落实回5加措施", hint: 请先落实帮扶，再补办手续}
   consent: {label: 承诺授权, procedure: entry, records: true, role: cadre, asks: true, deadline: {days: 2},
     reply: "已签字回7,不愿回8加原因", hint: 请户主在申请表上签字，授权查询家庭资产}
@@ -39,7 +39,6 @@ states:
   monitoring: {label: 监测帮扶中, role: cadre, deadline: {days: 140}, reply: "再帮回5,解除回6加原因", hint: 请继续帮扶，风险消除了再提出解除}
   routine: {label: 日常监测, role: cadre, reply: "帮扶回5,解除回6加原因", hint: 请按时走访、落实帮扶，风险消除了再提出解除}
   helping: {label: 帮扶中, role: cadre, deadline: {days: 120}, reply: "再帮回5,解除回6加原因"}
-  helped: {label: 已帮扶, role: cadre, deadline: {days: 20}, reply: "需帮回1,解除回6加原因"}
   clearance: {label: 拟解除, role: other, asks: true, deadline: {days: 10}, reply: "同意回7,不同意回8加原因"}
   exit_review: {label: 消除评议, procedure: exit, role: team, asks: true, deadline: {days: 10},
     requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured, income_stable, risk_gone],
@@ -58,12 +57,12 @@ states:
   recheck: {label: 回头看, role: cadre, cleared: true, asks: true, deadline: {days: 10}, reply: "稳定回7,有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
-# unanswered 只见于1.0版办结的个案
-outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 不属实, cleared: 风险消除, merged: 并户, discarded: 预警作废, withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户, moved_away: 已迁往外县, off_roll: 不再监测}
+# unanswered 只见于1.0版办结的个案，helped 只见于2.0版及以前答的
+outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户, discarded: 预警作废, withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户, moved_away: 已迁往外县, off_roll: 不再监测}
 
-# 手机回复的数字
+# 手机回复的数字。helped 不用写进 moves：先照 needs_help 办，写了措施的再照 measure 办
 answers: {0: acknowledged, 1: needs_help, 2: helped, 3: not_true, 4: unreached, 5: measure, 6: proposed, 7: agreed, 8: disagreed, 9: passed_up}
-# 3 后面再加一位数字，就是不属实的原因；也可以在 3 后面写几个字
+# 3 是记录不错、家里能应付，不用写原因；想写的，在后面加一位数字。1 专指记录有误
 reasons: {1: 信息有误, 2: 家里能应付, 3: 人已不在本地, 4: 已有保障, 9: 重复}
 # 人们不按数字、用话回的：这些话算哪个回答（answers 里的名字），县里的土话往后加就行，一个字的要单独写才算。
 # 后面加问号（？）的只当线索，会再问一次；reasons、measures 里的名称本来就认识。另外几行：
@@ -157,33 +156,31 @@ moves:
   - {state: [asking, open, acknowledged, unreached], event: over, next: closed, outcome: over}
   # 收到、没遇到人、上交
   - {state: [open, acknowledged, passed_up], event: acknowledged, next: acknowledged}
-  - {state: [unreached, disputed, visited, helping, helped], event: acknowledged, next: same}
+  - {state: [unreached, disputed, visited, helping], event: acknowledged, next: same}
   - {state: [open, acknowledged, unreached], event: unreached, next: unreached}
-  - {state: [passed_up, disputed, visited, helping, helped], event: unreached, next: same}
+  - {state: [passed_up, disputed, visited, helping], event: unreached, next: same}
   - {state: [open, acknowledged, unreached, passed_up], event: passed_up, next: passed_up, action: hand_up}
-  - {state: [visited, admitted, monitoring, helping, helped], event: passed_up, next: passed_up, action: hand_up}
-  # 入户以后：属实需帮、属实已帮、不属实
-  - {state: [open, acknowledged, unreached, passed_up, visited, helped], event: needs_help, next: visited, outcome: needs_help}
+  - {state: [visited, admitted, monitoring, helping], event: passed_up, next: passed_up, action: hand_up}
+  # 入户以后：需帮扶、无风险
+  - {state: [open, acknowledged, unreached, passed_up, visited], event: needs_help, next: visited, outcome: needs_help}
   # 正在帮扶的户又出了事、入户属实的，重新按落实措施的时限办
   - {state: helping, event: needs_help, next: helping, if: new_alert, then: visited, outcome: needs_help}
   - {state: monitoring, event: needs_help, next: monitoring, if: new_alert, then: admitted}
   - {state: green, event: needs_help, next: green, outcome: needs_help}
-  - {state: [open, acknowledged, unreached, passed_up, visited, helping, helped], event: helped, next: helped, if: monitored, then: monitoring, outcome: helped}
-  - {state: [open, acknowledged, unreached, passed_up, visited, green, helping, helped], event: not_true, next: closed, outcome: not_true, reason: true}
+  - {state: [open, acknowledged, unreached, passed_up, visited, green, helping], event: not_true, next: closed, outcome: not_true}
   # 责任人和工作队说法不一：上一级裁定；办结后才有人说属实，同样如此
-  - {state: [visited, green, consent, checking, review, notice, objection, audit, decision, helping, helped, clearance, closed], event: contradicted, next: disputed}
+  - {state: [visited, green, consent, checking, review, notice, objection, audit, decision, helping, clearance, closed], event: contradicted, next: disputed}
   - {state: [passed_up, acknowledged, unreached], event: contradicted, next: disputed}
   - {state: disputed, event: needs_help, next: visited, outcome: needs_help, by: [township, county]}
-  - {state: disputed, event: helped, next: helped, if: monitored, then: monitoring, outcome: helped, by: [township, county]}
-  - {state: disputed, event: not_true, next: closed, outcome: not_true, reason: true, by: [township, county]}
+  - {state: disputed, event: not_true, next: closed, outcome: not_true, by: [township, county]}
   - {state: disputed, event: passed_up, next: disputed, action: hand_up, by: [township, county]}
   # 帮扶；绿色通道先帮后补手续
   - {state: [visited, admitted, monitoring, helping], event: measure, next: helping, if: monitored, then: monitoring, action: measure, fits: true}
-  - {state: [green, consent, checking, review, notice, objection, audit, decision, helped], event: measure, next: same, action: measure, fits: true}
+  - {state: [green, consent, checking, review, notice, objection, audit, decision], event: measure, next: same, action: measure, fits: true}
   - {state: [open, acknowledged, unreached, passed_up, disputed, visited], event: green, next: green, outcome: needs_help}
   - {state: green, event: papers, next: helping, if: unmonitored, then: consent, reason: true, requires: [measure_done], button: 已经帮上，补办手续}
   # 纳入监测对象：入户以后提出，承诺授权、信息比对、村级评议、公示、乡镇审核、县级审定。不纳入的，照样帮扶
-  - {state: [visited, helping, helped], event: applied, next: consent, outcome: needs_help, reason: true, requires: [unmonitored]}
+  - {state: [visited, helping], event: applied, next: consent, outcome: needs_help, reason: true, requires: [unmonitored]}
   - {state: consent, event: agreed, next: checking, by: [cadre, team, owner], button: 户主已签字授权}
   - {state: consent, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [cadre, team, owner], button: 户主不愿申请}
   - {state: checking, event: agreed, next: review, by: [township, county], button: 比对过了，符合条件}
@@ -199,11 +196,11 @@ moves:
   - {state: decision, event: agreed, next: admitted, if: measure_done, then: monitoring, by: [county], action: monitor}
   - {state: decision, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [county]}
   # 这期间又有预警、又入户的，记下来，程序照走
-  - {state: [consent, checking, review, notice, objection, audit, decision, admitted], event: [acknowledged, unreached, needs_help, helped], next: same}
-  - {state: [green, monitoring, clearance], event: [acknowledged, unreached, helped], next: same}
-  - {state: [admitted, monitoring], event: not_true, next: closed, outcome: not_true, reason: true, by: [township, county]}
+  - {state: [consent, checking, review, notice, objection, audit, decision, admitted], event: [acknowledged, unreached, needs_help], next: same}
+  - {state: [green, monitoring, clearance], event: [acknowledged, unreached], next: same}
+  - {state: [admitted, monitoring], event: not_true, next: closed, outcome: not_true, by: [township, county]}
   # 解除风险：一个人提出，另一个人同意；系统从不自己解除
-  - {state: [monitoring, helping, helped], event: proposed, next: clearance, if: monitored, then: exit_review, action: propose, reason: true}
+  - {state: [monitoring, helping], event: proposed, next: clearance, if: monitored, then: exit_review, action: propose, reason: true}
   - {state: clearance, event: agreed, next: cleared, if: monitored, then: exit_review, outcome: cleared, other: true}
   - {state: clearance, event: disagreed, next: helping, if: monitored, then: monitoring, reason: true}
   - {state: clearance, event: needs_help, next: visited, outcome: needs_help}
@@ -220,7 +217,6 @@ moves:
   - {state: exit_decision, event: disagreed, next: monitoring, reason: true, by: [county]}
   # 这期间又有预警，入户属实的，风险就没有稳定消除，继续监测
   - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: [acknowledged, unreached], next: same}
-  - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: helped, next: monitoring, outcome: helped}
   - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: needs_help, next: admitted, outcome: needs_help}
   # 日常监测：记措施，提出消除风险；名册里不再监测的，自动办结
   - {state: routine, event: measure, next: same, action: measure}
@@ -239,5 +235,5 @@ moves:
   - {state: any, event: moved_away, next: closed, outcome: moved_away}
   # 激增时扣住、没有通知过人的预警作废了
   - {state: [asking, open], event: discarded, next: closed, outcome: discarded}
-  # 触发预警的记录、规则或标准撤回了，没有别的原因，也还没有人说过属实不属实
+  # 触发预警的记录、规则或标准撤回了，没有别的原因，也还没有人入户答复
   - {state: [asking, open, acknowledged, unreached, passed_up], event: withdrawn, next: closed, outcome: withdrawn}

@@ -24,13 +24,13 @@ corrected: "更正:编号{{case}},{{place}}{{name}}应为{{level}}:{{cause}},请
 question: "{{place}}{{name}}近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,0说不准。编号{{case}}"
 questions: "{{place}}哪户扛不住?{{cases}}。回编号,其余算扛得住,没有回3"
 area_question: "{{place}}{{cause}}。{{question}}请回户主姓名,没有回3。编号{{case}}"
-# 橙色、红色的村不等表决：area_alert_question 当时就发给工作队（32 是“不属实：家里能应付”，见 cases.yaml）
+# 橙色、红色的村不等表决：area_alert_question 当时就发给工作队（32 是“无风险：家里能应付”，见 cases.yaml）
 area_alert_question: "{{level}}预警:{{place}}{{cause}},请{{deadline}}核实。{{question}}回户主姓名,没有回32。编号{{case}}"
 # 黄色的户，第二天早上告诉没有被问到的责任人和工作队；被问到的，问题里就写着原因
 advisory: "{{level}}预警:{{place}}{{cases}}。正在问村里,要入户另行通知;已去过的回编号加1需帮2已帮"
 names: "已记{{count}}户。有的名字重名或没查到,请回他家另一个人的姓名,或户号加后四位。编号{{case}}"
 confirmation_asked: "已记:{{cases}}。错了回编号加数字"
-visit: "{{level}}预警:{{place}}{{name}}{{cause}},{{count}}人说扛不住,{{deadline}}入户。编号{{case}},回1需帮2已帮3不实4未遇"
+visit: "{{level}}预警:{{place}}{{name}}{{cause}},{{count}}人说扛不住,{{deadline}}入户。编号{{case}},回1需帮2已帮3无风险4未遇"
 over: "{{place}}{{name}}的困难已过去,不用再管。编号{{case}}"
 area_over: "{{place}}{{cause}}已过去,不用再管。编号{{case}}"
 # 没有按时办理：remind 提醒责任人，escalate 报上一级（什么时候发，见下面的 clocks）
@@ -85,17 +85,17 @@ warning_review: "预警信号待核对:{{feed}}{{trouble}}。请登录,在部门
 ask: "编号{{case}}{{place}}{{name}}{{cause}}:{{state}},请{{until}}办理。{{reply}}"
 area_ask: "编号{{case}}{{place}}{{cause}}:{{state}},请{{until}}办理。{{reply}}"
 # 回执：答了就告诉他记下了、下一步和时限；夜里答的早上一起告诉。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执
-# help 要帮扶，measure 最对路的措施、how 怎么办（cases.yaml），other 下一步是别人的（who），end 不属实、办结了，over 别的办结，many 一次答了几件
+# help 要帮扶，measure 最对路的措施、how 怎么办（cases.yaml），other 下一步是别人的（who），end 无风险、办结了，over 别的办结，many 一次答了几件
 confirmations: all
 confirmation: "已记:编号{{case}}{{place}}{{name}}{{state}}。请{{until}}办理,{{reply}}"
 confirmation_help: "已记{{case}}{{name}}需帮扶,{{until}}回5加措施。{{measure}}:{{how}}"
 confirmation_other: "已记:编号{{case}}{{place}}{{name}}{{state}},接下来由{{who}}办理。"
-confirmation_end: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。答错了,明天之内再答一次就改。"
+confirmation_end: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。信息有误回31,明天之内可改答"
 confirmation_over: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。"
 confirmation_many: "已记{{count}}件:{{cases}}。问哪件,回它的编号"
-# 回复还不够：refused 不受理和原因，why 不属实要原因（reasons 即 cases.yaml 的清单），words 要写几个字
+# 回复还不够：refused 不受理和原因，why 无风险要原因（reasons 即 cases.yaml 的清单），words 要写几个字
 refused: "编号{{case}}未受理:{{why}}。"
-why: "编号{{case}}{{place}}{{name}}不属实的原因请回{{reasons}},或回3加几个字。"
+why: "编号{{case}}{{place}}{{name}}无风险的原因请回{{reasons}},或回3加几个字。"
 words: "编号{{case}}{{place}}{{name}}{{cause}}请写明再回一次:{{case}} {{digit}} 后面写几个字。"
 # offer 拿不准时问一次（answer 最像的意思），who 只回编号、问是哪家时告诉他，passed_on 第二次还看不懂
 offer: "您是说编号{{case}}{{place}}{{name}}({{cause}}){{answer}}"
@@ -131,7 +131,7 @@ reviews_waiting: "有{{count}}件事等您办理,请先看“{{news}}”。登�
 upload_lost: "您上传的{{number}}号表格没有导完。请重新上传,不会重复计算。"
 review_declined: "您提交的{{number}}号“{{news}}”被退回,没有生效。"
 review_expired: "您提交的{{number}}号“{{news}}”到期没有人批准,没有生效。仍需办理的请重新提交。"
-reply: 回1需帮 2已帮 3不实 4未遇
+reply: 回1需帮 2已帮 3无风险 4未遇
 # 时限：text 是短信里的话；days 按工作日数（当天不算，节假日照 calendar.yaml），hours 按小时数，work_hours 按工作小时数。
 # 规则可以写自己的 deadline，比这里早就按它。
 # 从消息到达那天算起，不从事情发生那天算；只写一句话（yellow: 尽快）也行，那就没有“应于”日期。

@@ -77,7 +77,7 @@ enums:
          labor: 缺劳动力, housing: 因安全住房, water: 因安全饮水, other: 其他}
   job: {none: 没有工作, local: 本地务工, away: 外出务工, welfare: 公益岗, farm: 务农, other: 其他}
   level: {none: 无, yellow: 黄色, orange: 橙色, red: 红色}
-  case_outcome: {needs_help: 需帮扶, helped: 已帮扶, not_true: 不属实, cleared: 风险消除, merged: 并户, discarded: 预警作废, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户}
+  case_outcome: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户, discarded: 预警作废, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户}
   channel: {app: 手机应用, paper: 纸质, hotline: 12317等热线, wechat: 小程序, grid: 网格员, other: 其他}
   asset: {solar: 光伏, coop: 合作社分红, land: 土地流转, other: 其他}
   report_kind: {ill: 因病, school: 因学, disabled: 因残, disaster: 因灾, jobless: 失业, other: 其他}
@@ -666,7 +666,10 @@ events:
     feed: 乡镇
     help: true
     retention: 3y
-    fields: {kind: {type: enum(measure), label: 措施}, amount: {type: money, optional: true, min: 0, max: 5000000, label: 金额}}
+    fields:
+      kind: {type: enum(measure), label: 措施}
+      amount: {type: money, optional: true, min: 0, max: 5000000, label: 金额}
+      delivered: {type: date, optional: true, label: 到户日期} # 事后补记的才有
   measure.ended:
     label: 帮扶措施结束
     feed: 乡镇

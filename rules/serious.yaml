@@ -195,7 +195,7 @@ rules:
     sms: 村里说有困难
     # 停水、受灾时问全村（village.yaml），邻居已经说了这户应付不了，不再问第二遍。干部短信上报的户也记在这里
     when: family.named.within(days(30)).count() >= 1
-    each_time: true # 查实不属实的不再算数；又有人反映，就再去看
+    each_time: true # 查实无风险的不再算数；又有人反映，就再去看
     score: 0
     hard: orange
     unknown: "false"

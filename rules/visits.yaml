@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 走访清单：很久没有人去过、也没有打过电话的户，列给村里的工作队。不发短信，不立案，不算预警，再多也不扣住。
-# 上门或电话问过都报 visit.done；在个案里答过“需帮”“已帮”“不实”的，自动算走访过。
+# 上门或电话问过都报 visit.done；在个案里答过“需帮”“已帮”“无风险”的，自动算走访过。
 # 一个村的清单：shouwang task list --area 石桥村 --format csv；各村有几户：shouwang task list --per-village
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {visit_monitored_days: 90, visit_former_days: 365}

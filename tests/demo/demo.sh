@@ -200,7 +200,7 @@ END
 
 from_bill_to_alert() {
     local update="UPDATE setl_d SET psn_pay = 8000 WHERE setl_id = 'JS1'"
-    local alert="【平川县防返贫】橙色预警:大溪镇石桥村三组张三看病花销大,请5个工作日内入户。编号100,回1需帮 2已帮 3不实 4未遇"
+    local alert="【平川县防返贫】橙色预警:大溪镇石桥村三组张三看病花销大,请5个工作日内入户。编号100,回1需帮 2已帮 3无风险 4未遇"
 
     step 2026-07-07 09:00 "BILL. Shouwang follows the insurance office's table. Zhang San's bill says 80 yuan." \
         "账单。守望订阅着医保局的结算表。表里张三的住院费是80元，不用预警。"
@@ -224,7 +224,7 @@ from_bill_to_alert() {
     quote_sms $cadre_phone 色预警 "$alert" \
         "[Pingchuan County poverty prevention] Orange alert: Zhang San of group 3, Shiqiao village," \
         "Daxi township, has high medical costs. Visit within 5 working days. Case 100." \
-        "Reply 1 needs help, 2 helped, 3 not true, 4 not at home."
+        "Reply 1 needs help, 2 helped, 3 no risk, 4 not at home."
 
     step 2026-07-07 09:32 "TEAM. So is the village work team's leader. The team's chat group gets no name." \
         "工作队。驻村工作队队长也收到了；发到工作群的不写姓名。"
@@ -236,13 +236,13 @@ from_bill_to_alert() {
         "回复。责任人回了“0”，表示收到。"
     "$kannel" reply "$work/kannel" $cadre_phone 0 || exit 1
     quote_sms $cadre_phone 已记 \
-        "【平川县防返贫】已记:编号100大溪镇石桥村三组张三已收到。请7月14日前办理,回1需帮 2已帮 3不实 4未遇" \
+        "【平川县防返贫】已记:编号100大溪镇石桥村三组张三已收到。请7月14日前办理,回1需帮 2已帮 3无风险 4未遇" \
         "Recorded: case 100, Zhang San, received. Act by 14 July, and reply 1, 2, 3 or 4 as above."
 }
 
 from_visit_to_help() {
     step 2026-07-08 10:00 "VISIT. On her phone, the cadre records need, and that income fell to 24 000 yuan." \
-        "入户。责任人在手机上记下：确实要帮，全家年收入降到了24000元。"
+        "入户。责任人在手机上记下：需帮扶，全家年收入降到了24000元。"
     log_in C1 $cadre_phone
     submit /c/100 /h/H1 'verdict=needs_help&income=24000' "县里已收到 编号100现在是“属实待帮扶”。" \
         'The county has received it. Case 100 is now "confirmed, awaiting help".'

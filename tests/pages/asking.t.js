@@ -48,7 +48,7 @@ await test('the cadre finds the family of his advisory, need not go, and can rep
   assert.doesNotMatch(await wordsOf(cadre), /最晚/);
   await look(cadre, 'advised-case');
   await tap(await cardOf(cadre, number), '去过了');
-  for (const label of ['确实要帮', '记下这次走访']) await tap(cadre, label);
+  for (const label of ['需帮扶', '记下这次走访']) await tap(cadre, label);
   await until('the finding', () => county.stateOf(number) === 'visited');
 });
 

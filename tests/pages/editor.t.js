@@ -82,7 +82,7 @@ await test('it alerts the cadre once a second person has approved it', async () 
   county.pass(600);
   await until('the text', () => textsToCadre().some(t => /橙色/.test(t.text) && /看病花钱多/.test(t.text)));
   await deputy.reload();
-  await sees(deputy.locator('.rule').first(), '预警1次，入户0次，属实0次');
+  await sees(deputy.locator('.rule').first(), '预警1次，入户0次，需帮扶0次');
   assert.equal(await deputy.locator('.rule').count(), JSON.parse(await county.tool('rules', 'list', '--format=json')).items.length);
   await inspect(deputy, 'rules', [360, 1440]);
 });

@@ -113,7 +113,7 @@ await test('the visit finds out which phone is the family\'s', () => as('cadre',
 }));
 
 await test('the family enters monitoring by every step, and only its own phone gets the outcome', async () => {
-  await answer('cadre', '去过了', 'visited', { verdict: '确实要帮' });
+  await answer('cadre', '去过了', 'visited', { verdict: '需帮扶' });
   await answer('cadre', '申请纳入监测', 'consent', { reason: '看病花光了积蓄' });
   await as('cadre', `/form/${N}/application`, page => sees(page, '老伴住院花了五万'));
   await answer('cadre', '户主已签字授权', 'checking');

@@ -111,7 +111,7 @@ await test('entry: no endpoint lets a wrong role take a step, and the county cho
 await test('each form of the entry fills one page, and the notice has no private details', async () => {
   const page = await visit(county, 'team', null, { width: 1440 });
   assert.match(await print(page, 'application'), RegExp(`${PHONE}.*${idOf(14)}`, 's'));
-  assert.match(await print(page, 'check'), /有小汽车：否；在城镇有住房：否.*核查属实.*符合条件/s);
+  assert.match(await print(page, 'check'), /有小汽车：否；在城镇有住房：否.*经核查需帮扶.*符合条件/s);
   assert.match(await print(page, 'review'), /评议通过.*赵明远，2026年11月18日/s);
   assert.match(await print(page, 'approval'), /异议不成立.*苏慧梦.*周正.*突发严重困难户/s);
   await inspect(page, 'form', [1440]);
@@ -177,7 +177,7 @@ await test('exit takes the same chain, and the file of a long case has two pages
   const phone = await visit(county, 'cadre', '/my');
   await phone.locator(`a[href$="/${N}"]`).click();
   await sees(phone.locator('h1'), HEAD);
-  for (const button of ['去过了', '已经帮上了', '记下这次走访']) await tap(phone, button);
+  for (const button of ['去过了', '已帮扶', '临时救助', '记下这次走访']) await tap(phone, button);
   await moveTo('2027-05-26', 'monitoring');
   await assert.rejects(county.tool('form', 'fill', N, 'exit_notice'));
   await county.publish(['house.repaired', household({})[1], {}]);

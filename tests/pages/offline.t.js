@@ -99,7 +99,7 @@ await test('an old "not true" does not answer a newer alert, even if the phone\'
     const number = county.caseOf(`H${n}`);
     await pass(600);
     await goOffline(`/c/${number}#visit`);
-    await tap(page, '情况不属实');
+    await tap(page, '无风险');
     await record('', '已有保障');
     await pass(HOUR, onPhone);
     await county.collapse(`H${n}`);

@@ -40,9 +40,9 @@ await test('message, link, code, tap: the case has moved', async () => {
   await inspect(page, 'phone');
   const button = await page.locator('.primary:visible').boundingBox();
   assert.ok(button.height >= 44 && button.y + button.height <= 740, 'the one primary action is on the first screen');
-  await record(page, '确实要帮');
+  await record(page, '需帮扶');
   await sees(page.locator('.result'), '县里已收到');
-  await sees(page.locator('.result'), '确实要帮');
+  await sees(page.locator('.result'), '需帮扶');
   await inspect(page, 'done', [360]);
   assert.equal(county.stateOf(number), 'visited');
   assert.equal(county.sql("select count(*) from message where body like '%验证码%'"), '0');
@@ -76,13 +76,13 @@ await test('what is undone is not sent', async () => {
   await own.clock.install({ time: 0 }); // a fake clock makes the three-second delay deterministic
   await own.goto(`/c/${number}`);
   await own.clock.pauseAt(3600e3);
-  await record(own, '已经帮上了');
+  await record(own, '已帮扶');
   assert.equal(await own.locator('.primary:visible').count(), 0);
   await own.clock.runFor(2900);
   await tap(own, '点错了，撤回');
   await own.clock.runFor(60000);
-  assert.ok(await own.getByRole('radio', { name: '已经帮上了' }).isChecked(), 'the form is back with its values');
-  for (const name of ['知道了', '没遇到人', '记下这次走访']) await tap(own, name);
+  assert.ok(await own.getByRole('radio', { name: '已帮扶' }).isChecked(), 'the form is back with its values');
+  for (const name of ['知道了', '未遇到人', '记下这次走访']) await tap(own, name);
   await own.clock.runFor(3000);
   await sees(own, '县里已收到');
   assert.equal(county.stepsOf(number, 'cadre'), 'unreached');
@@ -92,7 +92,7 @@ await test('what is undone is not sent', async () => {
 await test('without network it is kept, offered as a text, and counts once', async () => {
   const number = await open('H1002');
   await page.context().setOffline(true);
-  await record(page, '情况不属实', '已有保障');
+  await record(page, '无风险', '已有保障');
   await sees(page, /现在没有网络。已记在手机里.*短信只带结论/);
   assert.equal(decodeURI(await page.getByText('改发短信').getAttribute('href')), `sms:10690000?body=${number} 3 已有保障`);
   await inspect(page, 'offline', [360]);
@@ -106,7 +106,7 @@ await test('without network it is kept, offered as a text, and counts once', asy
   await page.goto('/my');
   await sees(page, '现在没有网络');
   assert.equal(county.stateOf(number), 'confirming');
-  assert.match(await county.tool('case', 'show', number), /^状态 +不属实待复核$/m);
+  assert.match(await county.tool('case', 'show', number), /^状态 +无风险待复核$/m);
   await county.stop('SIGKILL');
   await tap(page, '再试');
   await sees(page, '系统忙');
@@ -118,10 +118,10 @@ await test('without network it is kept, offered as a text, and counts once', asy
 
 await test('a refused form comes back with its values', async () => {
   const number = await open('H1011');
-  await record(page, '情况不属实');
+  await record(page, '未遇到人', '临时救助');
   await tap(page, '知道了');
   assert.equal(county.stateOf(number), 'open');
-  for (const name of ['已有保障', '记下这次走访', '看下一户']) await tap(page, name);
+  for (const name of ['无风险', '记下这次走访', '看下一户']) await tap(page, name);
   await page.waitForURL('/my');
   assert.equal(county.stepsOf(number, 'cadre'), 'not_true');
 });
@@ -129,9 +129,9 @@ await test('a refused form comes back with its values', async () => {
 await test('a form works without script; a second submitter is informed', async () => {
   const number = await open('H1003');
   const old = await visit(county, 'team', `/c/${number}`, { javaScriptEnabled: false });
-  await record(old, '确实要帮');
+  await record(old, '需帮扶');
   await sees(old, '县里已收到');
-  await record(page, '已经帮上了');
+  await record(page, '已帮扶');
   await sees(page, /已经是“属实待帮扶”/);
   assert.equal(county.stateOf(number), 'visited');
   await old.context().close();
@@ -141,7 +141,7 @@ await test("what a visit found is not lost to somebody's mere 'received'", async
   const number = await open('H1008');
   await county.reply('team', `${number} 0`);
   assert.equal(county.stateOf(number), 'acknowledged');
-  await record(page, '确实要帮');
+  await record(page, '需帮扶');
   await sees(page, '县里已收到');
 });
 

@@ -36,9 +36,9 @@ await test('the timeline shows the opening, and folds the messages', async () =>
 
 await test('one form records the verdict, a measure and the income', async () => {
   await tap(page, '去过了');
-  await page.getByLabel('情况不属实').check();
+  await page.getByLabel('未遇到人').check();
   assert.equal(await page.getByLabel('帮扶措施').count(), 0);
-  await page.getByLabel('确实要帮').check();
+  await page.getByLabel('需帮扶').check();
   await page.getByLabel('帮扶措施').selectOption('住房改造');
   await page.getByLabel('金额').fill('8000');
   await tap(page, '收入、人口变了');

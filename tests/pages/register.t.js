@@ -54,7 +54,7 @@ await test('an unregistered family applies, and is added, visited and helped', a
   await until('the alert', () => county.texts.some(t => t.to.endsWith(phoneOf('team')) && t.text.includes(HEAD)));
 
   const team = await visit(county, 'team', `/c/${number}`);
-  for (const button of ['去过了', '确实要帮', '临时救助', '记下这次走访']) await tap(team, button);
+  for (const button of ['去过了', '需帮扶', '临时救助', '记下这次走访']) await tap(team, button);
   await sees(team, '县里已收到');
   assert.equal(county.sql('select result from application'), 'helped');
 });

@@ -85,7 +85,7 @@ function recount(month) {
   const thisMonth = event => all.filter(h => event(h)?.month === month).length;
   const found = all.filter(h => first(h, 'collapse')?.month >= monthsUntil(month)[0] && !first(h, 'retract'));
   const visited = found.filter(finding), confirmed = visited.filter(h => finding(h).what !== 'not_true');
-  const days = confirmed.map(h => (Date.parse(first(h, 'measure', 'helped')?.day) - Date.parse(first(h, 'collapse').day)) / DAY).filter(n => n >= 0);
+  const days = confirmed.map(h => (Date.parse(first(h, 'measure')?.day) - Date.parse(first(h, 'collapse').day)) / DAY).filter(n => n >= 0);
   const between = (low, high) => days.filter(n => n >= low && n <= high).length, rounded = n => Math.round(10 * n) / 10;
   const monitored = all.filter(h => last(h, 'monitored true', 'monitored false')?.what === 'monitored true');
   const measures = all.flat().filter(e => e.what === 'measure' && e.month === month).map(e => e.data), rated = all.map(h => last(h, 'rated')).filter(e => e?.month === month);
@@ -96,7 +96,7 @@ function recount(month) {
     rated: rated.length, satisfied: rated.filter(e => SATISFACTION[e.data.satisfaction]).length,
     satisfaction: rated.length ? rounded(100 * rated.filter(e => SATISFACTION[e.data.satisfaction]).length / rated.length) : null,
     households: all.length, monitored: monitored.length, sudden: monitored.filter(h => h.findLast(e => e.kind).kind === 'sudden').length,
-    alerts: thisMonth(h => !first(h, 'retract') && first(h, 'collapse')), helped: thisMonth(h => last(h, 'measure', 'helped')),
+    alerts: thisMonth(h => !first(h, 'retract') && first(h, 'collapse')), helped: thisMonth(h => last(h, 'measure')),
     true: thisMonth(h => !first(h, 'not_true') && first(h, 'needs_help', 'helped')), not_true: thisMonth(h => first(h, 'not_true')),
     entered: thisMonth(h => first(h, 'monitored true')), relapsed: thisMonth(relapse),
     cleared: thisMonth(h => first(h, 'monitored true') && first(h, 'cleared')),

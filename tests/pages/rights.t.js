@@ -135,7 +135,7 @@ await test('another host, origin, token, cookie or author', async () => {
   await county.ask(as.cadre, `/c/${number}?act=helped&token=${as.cadre.token}`);
   assert.equal(county.stateOf(number), 'open');
   await county.ask(...command(as.team, 'case/act', { case: number, act: 'helped', by: 'county' }));
-  assert.equal(county.stepsOf(number, 'team'), 'helped');
+  assert.equal(county.stepsOf(number, 'team'), 'needs_help');
 });
 
 await test('an answer that is sent again gets its first outcome, not that of a later one', async () => {
@@ -175,7 +175,7 @@ await test('an informant only votes, and nobody is offered what would be refused
 
   await county.ask(as.cadre, `/c/${red}`, { act: 'not_true', reason: '重复' });
   assert.ok(!(await offered(as.cadre, red)).includes('not_true') && (await offered(as.team, red)).includes('not_true'));
-  for (const act of ['helped', 'proposed']) await county.ask(as.cadre, `/c/${red}`, { act, reason: '好了' });
+  for (const act of ['helped', 'proposed']) await county.ask(as.cadre, `/c/${red}`, { act, reason: '好了', ...act === 'helped' && { measure: '临时救助' } });
   assert.ok(!(await offered(as.team, red)).includes('agreed') && (await offered(as.town, red)).includes('agreed'));
   assert.equal(await status(as.team, `/c/${red}`, { act: 'agreed' }), 409);
 });

@@ -51,7 +51,7 @@ await test('cadre: one tap leads past the cases to the sample, and a denied case
   for (const household of ['H1021', 'H1022', 'H1023', 'H1024']) await county.collapse(household);
   await county.tool('case', 'act', denied, 'not_true', '--by', 'cadre', '--reason', '房子没有塌');
   const phone = await visit(county, 'cadre', '/my');
-  assert.match(await phone.locator(`details a[href="/c/${denied}"]`).first().textContent(), /不属实待复核/);
+  assert.match(await phone.locator(`details a[href="/c/${denied}"]`).first().textContent(), /无风险待复核/);
   await inspect(phone, 'survey-below-cases', [360]);
   await tap(phone, '集中排查');
   await phone.waitForFunction(() => document.querySelector('#survey').getBoundingClientRect().top < 200);

@@ -63,7 +63,7 @@ await test('a timeline has what people did, joins reminders, and has no codes', 
   const lines = async number => (await ask('town', `case/show?case=${number}`)).json.timeline.map(s => `${s.label}|${s.by || ''}|${s.text}|${s.reminder_count || ''}`);
   const [first, second] = [await lines(applied), await lines(ignored)];
   assert.ok(Number(county.sql(`select count(*) from step where number = ${applied}`)) > 35 && first.length <= 26, first.join('\n'));
-  assert.ok(first.includes('核查属实，需要帮扶|王建国||'), first.join('\n'));
+  assert.ok(first.includes('经核查需帮扶|王建国||'), first.join('\n'));
   assert.equal(second.filter(line => /^催办督办.*\|\d+$/.test(line)).length, 1, second.join('\n'));
   assert.doesNotMatch([...first, ...second].join('\n'), /[A-Za-z]|依据|先问|\d分|回1/);
 });
@@ -133,7 +133,7 @@ await test('cases are filtered by stage, and found by a name only where the user
   await page.goto('/workbench#cases');
   await page.getByLabel('姓名、电话或编号').fill('刘有才');
   await page.keyboard.press('Enter');
-  await sees(page, '不属实');
+  await sees(page, '无风险');
   await tap(page, '办结');
   await page.waitForURL(/stage=closed/);
   assert.doesNotMatch(decodeURI(page.url()), /刘有才/);

@@ -14,7 +14,7 @@ for (const [household, javaScriptEnabled] of [['H1000', true], ['H1001', false]]
     const number = await county.collapse(household);
     const { text } = await until('the alert', () => county.texts.find(t => t.text.split('https')[0].includes(number)));
     const page = await visit(county, 'cadre', text.match(/https:\S+/)[0], { javaScriptEnabled });
-    for (const name of ['去过了', '确实要帮', '住房改造', '记下这次走访']) await tap(page, name);
+    for (const name of ['去过了', '需帮扶', '住房改造', '记下这次走访']) await tap(page, name);
     await sees(page, '帮扶措施已记下');
     assert.equal(county.stateOf(number), 'helping');
     assert.equal(county.stepsOf(number, 'cadre'), 'needs_help,measure');
@@ -22,12 +22,10 @@ for (const [household, javaScriptEnabled] of [['H1000', true], ['H1001', false]]
   });
 }
 
-await test('a denial without a reason comes back with its values, and is accepted with one', async () => {
+await test('"no risk" offers to say that the record is wrong', async () => {
   const number = await county.collapse('H1002');
   const page = await visit(county, 'cadre', `/c/${number}#visit`);
-  for (const name of ['情况不属实', '记下这次走访']) await tap(page, name);
-  await sees(page, '请选一个不属实的原因');
-  for (const name of ['知道了', '信息有误']) await tap(page, name);
+  for (const name of ['无风险', '信息有误']) await tap(page, name);
   await inspect(page, 'visit-denial', [360]);
   await tap(page, '记下这次走访');
   await sees(page, '要等另一个人复核');

@@ -75,17 +75,17 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
   await until('the first word', () => county.stateOf(numbers[0]) === 'confirming');
   await tap(page, numbers[0]);
   await tap(page, '去过了');
-  await tap(page, '情况不属实');
+  await tap(page, '无风险');
   await inspect(page, 'case');
   await tap(page, '信息有误');
   await tap(page, '记下这次走访');
-  await sees(page, '已办结：不属实');
+  await sees(page, '已办结：无风险');
   await page.getByLabel('研判依据').check();
   await sees(page.locator('pre'), 'H1000');
   await page.getByLabel('完整台账和存证').check();
   await sees(page.locator('pre'), '信息有误');
   await open(`cases?area=${TOWN}&stage=closed`);
-  await sees(row(numbers[0]), '不属实');
+  await sees(row(numbers[0]), '无风险');
 });
 
 await test('a town sees its own: gives a household a cadre, silences a rule for a while', async () => {

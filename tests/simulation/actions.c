@@ -1019,6 +1019,8 @@ static void act_on_case(struct generator *g)
         const char *words;
     } acts[] = {{ON_NEEDS_HELP, "needs_help"},
                 {ON_HELPED, "helped"},
+                {ON_HELPED, "helped measure=relief"},
+                {ON_NOT_TRUE, "not_true"},
                 {ON_NOT_TRUE, "not_true reason=信息有误"},
                 {ON_ACKNOWLEDGED, "acknowledged"},
                 {ON_UNREACHED, "unreached"},

@@ -459,7 +459,7 @@ static void note_answer(void *search, const struct sw_step_row *step)
         return;
     s->is_found |= kind == STEP_NEEDS_HELP || kind == STEP_HELPED || kind == STEP_NOT_TRUE ||
                    kind == STEP_GREEN || kind == STEP_PAUSED || kind == STEP_DISCARDED ||
-                   (kind == STEP_ACKNOWLEDGED && sw_str_has(step->text, "新的预警不属实"));
+                   (kind == STEP_ACKNOWLEDGED && sw_str_has(step->text, "新的预警无风险"));
 }
 
 /* Reads the steps that a case has gained since the last check. */

@@ -11,7 +11,7 @@ enum { NOTICE_DAYS = 5 };
 static const struct {
     const char *state, *before[4];
 } order[] = {
-    {"consent", {"visited", "helping", "helped", "green"}},
+    {"consent", {"visited", "helping", "green"}},
     {"checking", {"consent"}},
     {"review", {"checking"}},
     {"notice", {"review", "objection"}},

@@ -23,14 +23,12 @@ static const struct {
     const char *next[CASE_EVENTS];
 } expected[] = {
 #define ANSWERS                                                                                    \
-    [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",                 \
-    [ON_PASSED_UP] = "passed_up", [ON_GREEN] = "green", [ON_MERGED] = "closed",                    \
-    [ON_PAST] = "closed", [ON_MOVED_AWAY] = "closed"
+    [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "passed_up",           \
+    [ON_GREEN] = "green", [ON_MERGED] = "closed", [ON_PAST] = "closed", [ON_MOVED_AWAY] = "closed"
 #define ENDS [ON_MERGED] = "closed", [ON_PAST] = "closed", [ON_MOVED_AWAY] = "closed"
     {"asking", /* actions by a person who was not asked but has visited */
-     {ENDS, [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_HELPED] = "helped",
-      [ON_DUE] = "open", [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed",
-      [ON_DISCARDED] = "closed"}},
+     {ENDS, [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_DUE] = "open",
+      [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_DISCARDED] = "closed"}},
     {"open",
      {ANSWERS, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_DISCARDED] = "closed",
       [ON_ACKNOWLEDGED] = "acknowledged", [ON_UNREACHED] = "unreached"}},
@@ -45,18 +43,17 @@ static const struct {
       [ON_UNREACHED] = "passed_up", [ON_CONTRADICTED] = "disputed"}},
     {"disputed",
      {ENDS, [ON_ACKNOWLEDGED] = "disputed", [ON_UNREACHED] = "disputed",
-      [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",
-      [ON_PASSED_UP] = "disputed", [ON_GREEN] = "green"}},
+      [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "disputed",
+      [ON_GREEN] = "green"}},
     {"visited",
      {ANSWERS, [ON_ACKNOWLEDGED] = "visited", [ON_UNREACHED] = "visited", [ON_APPLIED] = "consent",
       [ON_MEASURE] = "helping", [ON_CONTRADICTED] = "disputed"}},
     {"green",
-     {ENDS, [ON_ACKNOWLEDGED] = "green", [ON_UNREACHED] = "green", [ON_HELPED] = "green",
-      [ON_NEEDS_HELP] = "green", [ON_NOT_TRUE] = "closed", [ON_MEASURE] = "green",
-      [ON_PAPERS] = "consent", [ON_CONTRADICTED] = "disputed"}},
+     {ENDS, [ON_ACKNOWLEDGED] = "green", [ON_UNREACHED] = "green", [ON_NEEDS_HELP] = "green",
+      [ON_NOT_TRUE] = "closed", [ON_MEASURE] = "green", [ON_PAPERS] = "consent",
+      [ON_CONTRADICTED] = "disputed"}},
 #define NOTED(state)                                                                               \
-    ENDS, [ON_ACKNOWLEDGED] = state, [ON_UNREACHED] = state, [ON_NEEDS_HELP] = state,              \
-          [ON_HELPED] = state
+    ENDS, [ON_ACKNOWLEDGED] = state, [ON_UNREACHED] = state, [ON_NEEDS_HELP] = state
 #define ENTRY(state) NOTED(state), [ON_MEASURE] = state, [ON_CONTRADICTED] = "disputed"
 #define HELP(state)                                                                                \
     NOTED(state), [ON_MEASURE] = "helping", [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "passed_up"
@@ -72,21 +69,14 @@ static const struct {
     {"routine", {ENDS, [ON_MEASURE] = "routine", [ON_WITHDRAWN] = "closed"}},
     {"helping",
      {ENDS, [ON_ACKNOWLEDGED] = "helping", [ON_UNREACHED] = "helping", [ON_NEEDS_HELP] = "helping",
-      [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "passed_up",
-      [ON_MEASURE] = "helping", [ON_APPLIED] = "consent", [ON_PROPOSED] = "clearance",
-      [ON_CONTRADICTED] = "disputed"}},
-    {"helped",
-     {ENDS, [ON_ACKNOWLEDGED] = "helped", [ON_UNREACHED] = "helped", [ON_NEEDS_HELP] = "visited",
-      [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "passed_up",
-      [ON_MEASURE] = "helped", [ON_APPLIED] = "consent", [ON_PROPOSED] = "clearance",
-      [ON_CONTRADICTED] = "disputed"}},
+      [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "passed_up", [ON_MEASURE] = "helping",
+      [ON_APPLIED] = "consent", [ON_PROPOSED] = "clearance", [ON_CONTRADICTED] = "disputed"}},
     {"clearance",
      {ENDS, [ON_ACKNOWLEDGED] = "clearance", [ON_UNREACHED] = "clearance",
-      [ON_HELPED] = "clearance", [ON_NEEDS_HELP] = "visited", [ON_AGREED] = "cleared",
-      [ON_DISAGREED] = "helping", [ON_CONTRADICTED] = "disputed"}},
+      [ON_NEEDS_HELP] = "visited", [ON_AGREED] = "cleared", [ON_DISAGREED] = "helping",
+      [ON_CONTRADICTED] = "disputed"}},
 #define EXIT(state)                                                                                \
-    ENDS, [ON_ACKNOWLEDGED] = state, [ON_UNREACHED] = state, [ON_HELPED] = "monitoring",           \
-          [ON_NEEDS_HELP] = "admitted"
+    ENDS, [ON_ACKNOWLEDGED] = state, [ON_UNREACHED] = state, [ON_NEEDS_HELP] = "admitted"
     {"exit_review", {EXIT("exit_review"), [ON_DISAGREED] = "monitoring"}},
     {"exit_notice",
      {EXIT("exit_notice"), [ON_DUE] = "exit_audit", [ON_DISAGREED] = "exit_objection"}},
@@ -100,10 +90,9 @@ static const struct {
       [ON_RELAPSED] = "open"}},
     {"closed", {[ON_CONTRADICTED] = "disputed"}},
     {"confirming", /* built in */
-     {ENDS, [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",
-      [ON_GREEN] = "green", [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed",
-      [ON_ACKNOWLEDGED] = "confirming", [ON_UNREACHED] = "confirming",
-      [ON_PASSED_UP] = "confirming"}},
+     {ENDS, [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_GREEN] = "green",
+      [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "confirming",
+      [ON_UNREACHED] = "confirming", [ON_PASSED_UP] = "confirming"}},
 };
 
 /* ---- a county ----------------------------------------------------------------------------- */
@@ -244,7 +233,7 @@ static void check_person(const char *state, uint8_t s, uint8_t event, const char
     stand_at(&c, s);
     steps = sw_case_at(c.e, 0)->steps;
     v = act(&c, sw_case_event_name((enum sw_case_event)event), "C0",
-            ",\"reason\":\"看过了\",\"measure\":\"relief\"");
+            event == ON_HELPED ? "" : ",\"reason\":\"看过了\",\"measure\":\"relief\"");
     snprintf(name, sizeof(name), "%s, %s: %s", state, sw_case_event_name((enum sw_case_event)event),
              want == NULL ? "refused" : want);
     ok_named(v == SW_VERDICT_ACCEPTED && is_state(&c, want == NULL ? state : want) &&
@@ -286,8 +275,8 @@ static void test_every_pair(void)
     for (uint8_t s = 0; s < c.rules->workflow->n_states; s++) {
         is_str_named(c.rules->workflow->state[s].name, expected[s].state, "in its order");
         for (uint8_t v = 0; v < CASE_EVENTS; v++)
-            (v < ON_BY_ENGINE ? check_person : check_engine)(expected[s].state, s, v,
-                                                             expected[s].next[v]);
+            (v < ON_BY_ENGINE ? check_person : check_engine)(
+                expected[s].state, s, v, expected[s].next[v == ON_HELPED ? ON_NEEDS_HELP : v]);
     }
     county_close(&c);
 }
@@ -371,12 +360,12 @@ static void test_races(void)
     ok(is_state(&c, "acknowledged"));
     act(&c, "needs_help", "C2", more);
     ok_named(is_state(&c, "acknowledged"), "who saw an older case changes nothing");
-    is_str(sw_str(c.seen.text), "“属实需帮扶”未受理：个案已经有了新的记录");
+    is_str(sw_str(c.seen.text), "“需帮扶”未受理：个案已经有了新的记录");
     act(&c, "needs_help", "C2", ",\"if_state\":\"open\"");
-    is_str(sw_str(c.seen.text), "“属实需帮扶”未受理：个案已经是“已收到”");
+    is_str(sw_str(c.seen.text), "“需帮扶”未受理：个案已经是“已收到”");
     act(&c, "needs_help", "C2", ",\"if_state\":\"acknowledged\"");
     ok(is_state(&c, "visited"));
-    is_int_named(act(&c, "not_true", "C1", ""), SW_VERDICT_REJECTED, "not true without a reason");
+    is_int_named(act(&c, "applied", "C1", ""), SW_VERDICT_REJECTED, "an entry without a reason");
     is_int(c.why, SW_REFUSED_MISSING_FIELD);
     act(&c, "not_true", "C1", ",\"reason\":\"信息有误\"");
     ok_named(is_state(&c, "disputed"), "two who disagree");
@@ -388,8 +377,7 @@ static void test_races(void)
     act(&c, "acknowledged", "C1", "");
     is_str(sw_str(c.seen.text), "“收到”未受理：已办结");
     act(&c, "needs_help", "C1", "");
-    is_str_named(sw_str(c.seen.text), "“属实需帮扶”未受理：上级已经裁定",
-                 "who decided stays right");
+    is_str_named(sw_str(c.seen.text), "“需帮扶”未受理：上级已经裁定", "who decided stays right");
     is_int(act(&c, "acknowledged", "C9", ""), SW_VERDICT_REJECTED);
     is_int(c.why, SW_REFUSED_UNKNOWN_SUBJECT);
     is_int_named(act(&c, "acknowledged", "C0", ""), SW_VERDICT_REJECTED, "a stranger");
@@ -452,7 +440,8 @@ static void test_files(void)
     load("next: closed, reason", "next: close, reason", "no state close; did you mean closed?");
     load("start: open", "start: closed", "no case begins at an end");
     load(", end: true}", ", end: true}\n  over: {label: 归档, end: true}", "must be called closed");
-    load(", reason: true", "", "no case ends without a reason");
+    load("not_true, next: closed, reason: true", "green, next: closed",
+         "no case ends without a reason");
     load("outcome: not_true}", "outcome: none}", "no case ends without an outcome");
     load("outcome: not_true}", "outcome: never}", "no outcome never");
     load(", withdrawn", "", "the event withdrawn must lead from the state open");
@@ -660,7 +649,7 @@ static void test_at_random(void)
             strcmp(expected[s].state, "admitted") == 0)
             all &= ~(UINT32_C(1) << s);
     }
-    for (int i = 0; i < (reached == all ? 6000 : 100000) && wrong == NULL; i++) {
+    for (int i = 0; i < ((reached & all) == all ? 6000 : 100000) && wrong == NULL; i++) {
         happen_at_random(&c, &r);
         open = 0;
         for (uint32_t k = 0; k < sw_case_count(c.e) && wrong == NULL; k++) {
@@ -677,7 +666,7 @@ static void test_at_random(void)
     }
     ok_named(wrong == NULL,
              wrong == NULL ? "every case has an owner, a way on, and ends rightly" : wrong);
-    is_int_named(reached, all, "every state was reached");
+    is_int_named(reached & all, all, "every state was reached");
     note("%u cases; every state was reached after %d happenings", sw_case_count(c.e), last);
     county_close(&c);
 }

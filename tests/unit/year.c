@@ -151,9 +151,8 @@ static void inspect_waits(struct year *y)
 static const struct {
     const char *state, *text;
 } fitting[] = {
-    {"visited", "5 临时救助"}, {"helping", "6 已稳定"}, {"helped", "6 已稳定"},
-    {"review", "7"},           {"audit", "7"},          {"decision", "7"},
-    {"clearance", "7"},        {"recheck", "7"},
+    {"visited", "5 临时救助"}, {"helping", "6 已稳定"}, {"review", "7"},  {"audit", "7"},
+    {"decision", "7"},         {"clearance", "7"},      {"recheck", "7"},
 };
 
 static const char *choose_answer(struct year *y, int64_t number)

@@ -26,9 +26,9 @@ enum sw_step_response {
  * an approval. The order is that of enum sw_case_event. */
 #define SW_STEPS_OF_EVENTS(STEP)                                                                   \
     STEP(ACKNOWLEDGED, "acknowledged", "收到", "acknowledged", RESPONSE_ANSWERED)                  \
-    STEP(NEEDS_HELP, "needs_help", "属实需帮扶", "true, needs help", RESPONSE_CONFIRMED)           \
-    STEP(HELPED, "helped", "属实已帮扶", "true, helped already", RESPONSE_CONFIRMED)               \
-    STEP(NOT_TRUE, "not_true", "不属实", "not true", RESPONSE_DENIED)                              \
+    STEP(NEEDS_HELP, "needs_help", "需帮扶", "needs help", RESPONSE_CONFIRMED)                     \
+    STEP(HELPED, "helped", "已帮扶", "helped", RESPONSE_CONFIRMED)                                 \
+    STEP(NOT_TRUE, "not_true", "无风险", "no risk", RESPONSE_DENIED)                               \
     STEP(UNREACHED, "unreached", "未遇到人", "nobody met", RESPONSE_NOT_HOME)                      \
     STEP(PASSED_UP, "passed_up", "上交", "passed up", RESPONSE_ANSWERED)                           \
     STEP(MEASURE, "measure", "落实措施", "measure taken", RESPONSE_ANSWERED)                       \

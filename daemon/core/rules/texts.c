@@ -158,8 +158,8 @@ static struct sw_str some_cases(enum sw_template text)
     case TEXT_MANY: return SW_STR(FAMILY "12345、二组吐尔逊12346");
     case TEXT_WEEKLY:
         return SW_STR(VILLAGE FAMILY
-                      "12345(11月23日前)、二组吐尔逊0482913(走访,1需帮3扛得住4未遇)等");
-    case TEXT_ENDED: return SW_STR("不属实:" VILLAGE FAMILY "12345、二组吐尔逊12346");
+                      "12345(11月23日前)、二组吐尔逊0482913(走访,1需帮3无风险4未遇)等");
+    case TEXT_ENDED: return SW_STR("无风险:" VILLAGE FAMILY "12345、二组吐尔逊12346");
     case TEXT_ADVISORY: return SW_STR(FAMILY "看病花销大12345、二组吐尔逊没了工作12346");
     case TEXT_QUESTIONS: return SW_STR(FAMILY "12345、二组吐尔逊12346、三组艾力12347");
     case TEXT_CONFIRMATION_ASKED: return SW_STR(FAMILY "12345扛不住、二组吐尔逊12346扛得住");

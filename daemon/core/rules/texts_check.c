@@ -313,7 +313,7 @@ static void check_essentials(struct text t, struct sw_str now, struct sw_str dra
     static const char *const essential[] = {
         "{{place}}",  "{{name}}",     "{{case}}",   "{{cases}}",    "{{reply}}",
         "{{code}}",   "{{question}}", "上报",       "1扛不住",      "3扛得住",
-        "哪户扛不住", "1需帮",        "2已帮",      "3不实",        "4未遇",
+        "哪户扛不住", "1需帮",        "2已帮",      "3无风险",      "4未遇",
         "{{tail}}",   "手机号已改",   "登记了请假", "不再由您负责", "答复“{{answer}}”"};
 
     for (size_t i = 0; i < SW_COUNTOF(essential); i++) {

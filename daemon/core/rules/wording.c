@@ -121,7 +121,7 @@ static const struct sw_key messages_file[] = {
                  "或户号加后四位。编号{{case}}")},
     {"visit", N_("an alert after {{count}} informants said that the household cannot cope"),
      TEXT(VISIT, "{{level}}预警:{{place}}{{name}}{{cause}},{{count}}人说扛不住,{{deadline}}"
-                 "入户。编号{{case}},回1需帮2已帮3不实4未遇")},
+                 "入户。编号{{case}},回1需帮2已帮3无风险4未遇")},
     {"over", N_("the risk ended before a visit"),
      TEXT(OVER, "{{place}}{{name}}的困难已过去,不用再管。编号{{case}}")},
     {"area_over", N_("like `over`, for an area case"),
@@ -216,7 +216,7 @@ static const struct sw_key messages_file[] = {
     {"refused", N_("an answer that the case does not allow now; {{why}}"),
      TEXT(REFUSED, "编号{{case}}未受理:{{why}}。")},
     {"why", N_("asks for the reason behind an answer; {{reasons}}: the list of cases.yaml"),
-     TEXT(WHY, "编号{{case}}{{place}}{{name}}不属实的原因请回{{reasons}},或回3加几个字。")},
+     TEXT(WHY, "编号{{case}}{{place}}{{name}}无风险的原因请回{{reasons}},或回3加几个字。")},
     {"words", N_("asks for the text that an answer requires; {{digit}}"),
      TEXT(
          WORDS,
@@ -251,7 +251,7 @@ static const struct sw_key messages_file[] = {
     {"confirmation_end",
      N_("confirms an answer that closed the case and can be corrected until the next day"),
      TEXT(CONFIRMATION_END,
-          "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。答错了,明天之内再答一次就改。")},
+          "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。信息有误回31,明天之内可改答")},
     {"confirmation_over", N_("confirms an answer when the case is closed"),
      TEXT(CONFIRMATION_OVER, "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。")},
     {"confirmation_many", N_("confirms answers to several cases; {{count}}, {{cases}}"),
@@ -261,7 +261,7 @@ static const struct sw_key messages_file[] = {
     {"confirmations", N_("which answers get a confirmation: all, all but \"received\", or none"),
      SW_WORD(confirmations), SW_INTO(sw_ruleset, sending.confirmations), .usual = "all"},
     {"reply", N_("the menu that explains the reply digits"),
-     TEXT(REPLY, "回1需帮 2已帮 3不实 4未遇")},
+     TEXT(REPLY, "回1需帮 2已帮 3无风险 4未遇")},
     {"deadline",
      N_("the deadline for a visit, by level: a text, or a number of days or hours that is "
         "enforced"),

@@ -411,11 +411,12 @@ static void load_measures(struct sw_ruleset *rs, const struct sw_yaml *map, stru
 
 /* Reports an error if the transition `m` lets a person close a case without giving a reason.
  * `asked` is true if the transition leaves the state in which informants vote, where no reason is
- * needed. */
+ * needed. "No risk" is its own reason. */
 static void check_reason(struct sw_ruleset *rs, uint8_t event, const struct sw_workflow_move *m,
                          bool asked, struct sw_diag *diag)
 {
-    if (event < ON_BY_ENGINE && rs->workflow->state[m->next].end && !m->reason && !asked)
+    if (event < ON_BY_ENGINE && event != ON_NOT_TRUE && rs->workflow->state[m->next].end &&
+        !m->reason && !asked)
         sw_diag_add(diag, SW_ERROR, m->at, _("no case ends without a reason: say reason: true"));
 }
 
@@ -601,28 +602,29 @@ static const struct sw_workflow_move *find_denial(const struct sw_workflow *l)
  * the alert lead to the same states as they do from the start state. */
 static void add_confirming(struct sw_ruleset *rs)
 {
-    static const enum sw_case_event as_at_start[] = {ON_NEEDS_HELP, ON_HELPED, ON_GREEN,
-                                                     ON_APPLIED,    ON_MERGED, ON_WITHDRAWN,
-                                                     ON_PAST,       ON_OVER,   ON_MOVED_AWAY};
+    static const enum sw_case_event as_at_start[] = {ON_NEEDS_HELP, ON_GREEN,     ON_APPLIED,
+                                                     ON_MERGED,     ON_WITHDRAWN, ON_PAST,
+                                                     ON_OVER,       ON_MOVED_AWAY};
     struct sw_workflow *l = rs->workflow;
     const struct sw_workflow_move *denial = find_denial(l);
     const uint8_t s = (uint8_t)l->n_states;
+    const uint8_t no_risk = sw_workflow_digit(l, ON_NOT_TRUE);
     const struct sw_workflow_move stay = {
         .next = s, .last = WORKFLOW_REFUSED, .outcome = WORKFLOW_OUTCOMES};
 
     if (denial == NULL)
         return;
     l->confirming = s;
-    l->state[l->n_states++] =
-        (struct sw_workflow_state){.name = SW_STR(CONFIRMING),
-                                   .label = SW_STR("不属实待复核"),
-                                   .reply = sw_arena_printf(&rs->arena, "属实回%u,不实回%u加原因",
-                                                            sw_workflow_digit(l, ON_NEEDS_HELP),
-                                                            sw_workflow_digit(l, ON_NOT_TRUE)),
-                                   .clock = CLOCK_COUNTED,
-                                   .role = ROLE_OTHER,
-                                   .waits = true,
-                                   .asks = true};
+    l->state[l->n_states++] = (struct sw_workflow_state){
+        .name = SW_STR(CONFIRMING),
+        .label = SW_STR("无风险待复核"),
+        .reply = sw_arena_printf(&rs->arena, "需帮回%u,无风险回%u,信息有误回%u%d",
+                                 sw_workflow_digit(l, ON_NEEDS_HELP), no_risk, no_risk,
+                                 REASON_WRONG_RECORD),
+        .clock = CLOCK_COUNTED,
+        .role = ROLE_OTHER,
+        .waits = true,
+        .asks = true};
     for (size_t level = 0; level <= LEVELS_MAX; level++)
         l->state[s].time[level] =
             level == rs->n_levels ? (struct sw_term){.hours = 24} : (struct sw_term){.days = 5};
@@ -632,6 +634,16 @@ static void add_confirming(struct sw_ruleset *rs)
     l->move[s][ON_PASSED_UP].action = DO_HAND_UP;
     l->move[s][ON_NOT_TRUE] = *denial;
     l->move[s][ON_NOT_TRUE].other = true;
+}
+
+/* Gives "helped" the transitions of "needs help", whatever the file says, because only a named
+ * measure counts as help. In a vote the event means that households were named. */
+static void equate_helped_with_need(struct sw_workflow *l)
+{
+    for (size_t s = 0; s < l->n_states; s++) {
+        if (s != l->asking)
+            l->move[s][ON_HELPED] = l->move[s][ON_NEEDS_HELP];
+    }
 }
 
 /* ---- kinds of monitored households -------------------------------------------------------- */
@@ -736,6 +748,8 @@ void sw_load_workflow(struct sw_ruleset *rs, const struct sw_yaml *root, struct 
     rs->workflow = SW_ARENA_NEW(&rs->arena, struct sw_workflow);
     load(rs, root == NULL ? parse_shipped(rs, diag) : root, root == NULL ? &silent : diag);
     sw_diag_free(&silent);
-    if (diag->errors == errors)
-        add_confirming(rs);
+    if (diag->errors > errors)
+        return;
+    add_confirming(rs);
+    equate_helped_with_need(rs->workflow);
 }

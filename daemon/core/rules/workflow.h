@@ -25,6 +25,7 @@ enum {
     /* the reason code of an answer that gives its reason as free text, not as one of the listed
      * reasons */
     REASON_FREE_TEXT = WORKFLOW_REASONS,
+    REASON_WRONG_RECORD = 1, /* the reason which says that the records behind an alert are wrong */
 };
 
 /* The events that cause workflow transitions. Those before ON_BY_ENGINE come from people, and have

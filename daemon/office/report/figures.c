@@ -6,13 +6,14 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
     [SW_FIGURE_ALERTS] =
         {"alerts", "新增预警", "户",
          "当期产生预警的户。当期未经核查就撤销、作废、并户，或在补录期间消除的不计。", .scale = 0},
-    [SW_FIGURE_TRUE] = {"true", "核实属实", "户",
-                        "当期入户核实、结论为属实的户，含以前的预警。同一件以当期最后的结论为准。",
-                        .scale = 0},
-    [SW_FIGURE_NOT_TRUE] = {"not_true", "不属实", "户",
-                            "当期入户核实、结论为不属实的户。还在等复核的不计。", .scale = 0},
+    [SW_FIGURE_TRUE] =
+        {"true", "核实需帮扶", "户",
+         "当期入户核实、结论为需帮扶的户，含以前的预警。同一件以当期最后的结论为准。", .scale = 0},
+    [SW_FIGURE_NOT_TRUE] = {"not_true", "无风险", "户",
+                            "当期入户核实、结论为无风险的户，含信息有误的。还在等复核的不计。",
+                            .scale = 0},
     [SW_FIGURE_HELPED] = {"helped", "登记措施", "户",
-                          "当期登记了帮扶措施，或答复“属实已帮扶”的户，含以前的预警。", .scale = 0},
+                          "当期登记了帮扶措施的户，含以前的预警。没有写明措施的不计。", .scale = 0},
     [SW_FIGURE_ENTERED] = {"entered", "新纳入监测", "户",
                            "纳入监测日期在当期的户。没有日期的按名册更新那天算，"
                            "首次入册时已是监测对象的除外。",
@@ -51,7 +52,7 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
     [SW_FIGURE_VISITED] = {"visited", "已入户核实", "户", "发现风险的户中，入户有了结论的户。",
                            .scale = 0},
     [SW_FIGURE_CONFIRMED] = {"confirmed", "确有困难", "户",
-                             "已入户核实的户中，入户的最后结论为属实的户，含后来风险消除的。",
+                             "已入户核实的户中，入户的最后结论为需帮扶的户，含后来风险消除的。",
                              .scale = 0},
     [SW_FIGURE_WITH_MEASURE] = {"with_measure", "已登记措施", "户",
                                 "确有困难的户中，登记了至少一项措施的户，不论金额大小、是否够用。",
@@ -101,7 +102,7 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
          SW_FIGURE_VISITED, SW_FIGURE_FOUND, 100},
     [SW_FIGURE_MEASURE_RATE] = {"measure_rate", "已登记措施的比例", "%", "已登记措施÷确有困难。",
                                 SW_FIGURE_WITH_MEASURE, SW_FIGURE_CONFIRMED, 100},
-    [SW_FIGURE_CONFIRMED_RATE] = {"confirmed_rate", "入户属实率", "%", "确有困难÷已入户核实。",
+    [SW_FIGURE_CONFIRMED_RATE] = {"confirmed_rate", "入户需帮率", "%", "确有困难÷已入户核实。",
                                   SW_FIGURE_CONFIRMED, SW_FIGURE_VISITED, 100},
     [SW_FIGURE_WARNED_RATE] = {"warned_rate", "已知困难户中有预警的比例", "%",
                                "确有困难÷近12个月确有困难或纳入前没有预警的户（启用前纳入的不计）。"

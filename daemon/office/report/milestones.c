@@ -157,7 +157,7 @@ static void take_step(struct milestone_scan *r, struct sw_store_cursor *u)
     } else if (sw_str_is(outcome, "withdrawn") || kind == STEP_DISCARDED || kind == STEP_MERGED ||
                (kind == STEP_CLOSED && at < r->first_message)) {
         c->is_dropped = true;
-    } else if (kind == STEP_MEASURE || kind == STEP_HELPED) {
+    } else if (kind == STEP_MEASURE) {
         if (!c->is_helped)
             c->reached.days_to_help = days_waited(r, c, at);
         c->is_helped = true;

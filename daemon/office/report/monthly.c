@@ -281,7 +281,7 @@ static struct sw_str describe_month(struct writer *r)
 
     sw_buf_printf(&out, "新增预警%u%s", n[SW_FIGURE_ALERTS], r->unit);
     append_largest(r, &r->p->causes, SW_FIGURE_ALERTS, &out);
-    sw_buf_printf(&out, "。连同以前的预警，%s核实属实%u%s，登记措施%u%s。", r->when,
+    sw_buf_printf(&out, "。连同以前的预警，%s核实需帮扶%u%s，登记措施%u%s。", r->when,
                   n[SW_FIGURE_TRUE], r->unit, n[SW_FIGURE_HELPED], r->unit);
     if (n[SW_FIGURE_RATED] > 0)
         sw_buf_printf(&out, "问了%u%s的满意度，满意或基本满意的占%s%%。", n[SW_FIGURE_RATED],

@@ -43,10 +43,10 @@ struct button {
 
 static const struct button before_a_visit[] = {
     {ON_ACKNOWLEDGED, "收到，我会去看"},
-    {ON_NEEDS_HELP, "去过了：确实要帮"},
-    {ON_HELPED, "去过了：已经帮上了"},
-    {ON_NOT_TRUE, "去过了：情况不属实"},
-    {ON_UNREACHED, "去了没遇到人"},
+    {ON_NEEDS_HELP, "去过了：需帮扶"},
+    {ON_HELPED, "去过了：已帮扶"},
+    {ON_NOT_TRUE, "去过了：无风险"},
+    {ON_UNREACHED, "去过了：未遇到人"},
     {ON_PASSED_UP, "办不了，交给上级"},
     {ON_GREEN, "很急：先帮，后补手续"},
     {ON_APPLIED, "申请纳入监测"},
@@ -54,7 +54,7 @@ static const struct button before_a_visit[] = {
 };
 static const struct button beside_names[] = {
     {ON_ACKNOWLEDGED, "收到，我会去看"},   {ON_NOT_TRUE, "去过了：没有这样的户"},
-    {ON_NEEDS_HELP, "去过了：全村都要帮"}, {ON_HELPED, "去过了：已经帮上了"},
+    {ON_NEEDS_HELP, "去过了：全村都要帮"}, {ON_HELPED, "去过了：已帮扶"},
     {ON_PASSED_UP, "办不了，交给上级"},    {CASE_EVENTS, NULL},
 };
 static const struct button after_it[] = {
@@ -62,20 +62,19 @@ static const struct button after_it[] = {
     {ON_DISAGREED, "不同意"},
     {ON_MEASURE, "落实了一项帮扶"},
     {ON_PAPERS, "手续补齐了"},
-    {ON_HELPED, "已经帮上了"},
     {ON_PROPOSED, "困难过去了，提出解除"},
     {ON_NEEDS_HELP, "还是要帮"},
     {ON_APPLIED, "申请纳入监测"},
     {ON_GREEN, "很急：先帮，后补手续"},
     {ON_PASSED_UP, "办不了，交给上级"},
-    {ON_NOT_TRUE, "情况不属实"},
+    {ON_NOT_TRUE, "无风险"},
     {CASE_EVENTS, NULL},
 };
 static const struct button of_a_new_alert[] = {
-    {ON_NEEDS_HELP, "去过了：确实要帮"},
-    {ON_HELPED, "去过了：已经帮上了"},
-    {ON_NOT_TRUE, "新的预警不属实"},
-    {ON_UNREACHED, "去了没遇到人"},
+    {ON_NEEDS_HELP, "去过了：需帮扶"},
+    {ON_HELPED, "去过了：已帮扶"},
+    {ON_NOT_TRUE, "新的预警无风险"},
+    {ON_UNREACHED, "去过了：未遇到人"},
     {ON_MEASURE, "落实了一项帮扶"},
     {ON_PASSED_UP, "办不了，交给上级"},
     {ON_AGREED, "同意"},
@@ -83,8 +82,8 @@ static const struct button of_a_new_alert[] = {
     {CASE_EVENTS, NULL},
 };
 static const struct button verdicts[] = {
-    {ON_NEEDS_HELP, "确实要帮"}, {ON_HELPED, "已经帮上了"}, {ON_NOT_TRUE, "情况不属实"},
-    {ON_UNREACHED, "没遇到人"},  {CASE_EVENTS, NULL},
+    {ON_NEEDS_HELP, "需帮扶"},  {ON_HELPED, "已帮扶"}, {ON_NOT_TRUE, "无风险"},
+    {ON_UNREACHED, "未遇到人"}, {CASE_EVENTS, NULL},
 };
 static const struct button of_a_recheck[] = {
     {ON_AGREED, "看过了：稳定"},
@@ -258,8 +257,9 @@ static struct sw_str required_argument(const struct page *p, enum sw_case_event 
     FIELD("label", TEXT, move->button.n > 0 ? move->button : sw_str(b->label), NULL)               \
     FIELD("is_primary", BOOLEAN, b->event == primary_event(p), NULL)                               \
     FIELD("is_of_visit", BOOLEAN, is_of_visit, .description = "The visit form has this answer.")   \
-    FIELD("has_details", BOOLEAN, argument.n > 0 || checks_assets || satisfaction != NULL,         \
-          .description = "The answer needs an argument, or can be given with facts.")              \
+    FIELD("has_details", BOOLEAN,                                                                  \
+          argument.n > 0 || has_reasons || checks_assets || satisfaction != NULL,                  \
+          .description = "The answer needs an argument, or can be given with details.")            \
     FIELD_IF(digit < SW_COUNTOF(l->answer), "sms", TEXT,                                           \
              sw_arena_printf(&p->e->arena, "%u %u", p->c->number, digit),                          \
              .description = "The reply that gives the same answer.")                               \
@@ -274,8 +274,7 @@ static struct sw_str required_argument(const struct page *p, enum sw_case_event 
     FIELD_IF(satisfaction != NULL, "satisfaction_choices", LIST(OBJECT(sw_labelled_type)),         \
              put_satisfaction(p->out, satisfaction),                                               \
              .description = "The values for `satisfaction` in the argument `facts`.")              \
-    FIELD_IF(argument.n > 0 && b->event == ON_NOT_TRUE, "reason_choices", LIST(TEXT),              \
-             put_reasons(p), NULL)
+    FIELD_IF(has_reasons, "reason_choices", LIST(TEXT), put_reasons(p), NULL)
 
 const struct sw_result_type sw_act_type = {"OfferedAct", SW_FIELDS(ACT)};
 
@@ -287,6 +286,7 @@ static void put_act(const struct page *p, const struct button *b)
     bool decides = b->event == ON_AGREED || b->event == ON_DISAGREED;
     const struct sw_enum *satisfaction = decides ? satisfaction_choices(p) : NULL;
     bool checks_assets = decides && sw_str_is(p->state->name, SW_ASSET_CHECK_STATE);
+    bool has_reasons = b->event == ON_NOT_TRUE && !p->is_voting;
     bool lists_measures = move->action == DO_MEASURE && l->n_measures > 0;
     bool is_of_visit = p->can_visit && (b->event == ON_MEASURE || offers_verdict(p, b->event));
     struct sw_str argument = lists_measures ? SW_STR("measure") : required_argument(p, b->event);
@@ -368,9 +368,9 @@ static const struct sw_result_type request_type = {
         SW_CHOICE("visit_and_name", "请去核实，勾出扛不住的户"),
         SW_CHOICE("new_alert", "这户有新的预警，请上门看一次"),
         SW_CHOICE("new_highest_alert",
-                  "这户有新的预警，请上门看一次。不属实的，要两个人答复，其中有乡镇或县里的"),
-        SW_CHOICE("confirm", "有人说不属实，请再核实一次"),
-        SW_CHOICE("await_confirmation", "你说了不属实，等另一个人复核"),
+                  "这户有新的预警，请上门看一次。无风险的，要两个人答复，其中有乡镇或县里的"),
+        SW_CHOICE("confirm", "有人说无风险，请再核实一次"),
+        SW_CHOICE("await_confirmation", "你说了无风险，等另一个人复核"),
         SW_CHOICE("decide", "请看看同不同意"), SW_CHOICE("help", "请落实帮扶"),
         SW_CHOICE("recheck", "请再去看一次"), SW_CHOICE("await_recheck", "已解除，到时候再回头看"),
         SW_CHOICE("withdrawn", "原因已撤回，不用去了"), SW_CHOICE("done", "这件事办完了"))};

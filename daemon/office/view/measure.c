@@ -89,10 +89,13 @@ void sw_delivered_measures(const struct sw_engine *e, uint32_t household,
     for (uint32_t n = 0; sw_records_next(&r); n++) {
         const struct sw_enum_item kind = kind_of(r.stream, r.value);
         const struct sw_value amount = sw_record_value(r.stream, r.value, "amount", SW_KMONEY);
+        const struct sw_value delivered = sw_record_value(r.stream, r.value, "delivered", SW_KDATE);
         struct sw_delivered_measure m = {household, n, kind.name, kind.label, .day = r.day};
 
         if (amount.kind == SW_KMONEY)
             m.amount = amount.i;
+        if (delivered.kind == SW_KDATE && delivered.i < r.day)
+            m.day = (sw_day)delivered.i;
         m.ended = end_of(e, &m);
         each(ctx, &m);
     }

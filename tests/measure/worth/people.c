@@ -478,7 +478,7 @@ static void follow_up(struct simulation *l, const struct plan *p)
     else if (is(c.state, "visited") || is(c.state, "monitoring") ||
              (is(c.state, "helping") && goes_on))
         word = "5 临时救助";
-    else if (is(c.state, "helping") || is(c.state, "helped"))
+    else if (is(c.state, "helping"))
         word = "6 已稳定";
     else if (is(c.state, "clearance") || is(c.state, "recheck"))
         word = "7";

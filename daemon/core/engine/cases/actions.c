@@ -396,13 +396,13 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     struct sw_str refusal;
 
     if (denies_new_alert(e, c, a))
-        return a->reason.n == 0 && a->reason_digit == 0 ? SW_STR("要写明原因") : not_township;
+        return not_township;
     if (m->next == WORKFLOW_REFUSED || (c->kind == CASE_ROUTINE && c->closed != SW_DAY_NEVER))
         return not_in_this_state(e, c);
     if (!is_admitted(e, c, m, a->by, roles))
         return sw_arena_printf(&e->arena, "要由%.*s来办", SW_STR_ARG(persons_text(e, m->by)));
     if (m->other && sw_is_same_person(e, a->by, c->proposer))
-        return sw_str(event == ON_NOT_TRUE ? "您已答过不属实，要由另一个人复核"
+        return sw_str(event == ON_NOT_TRUE ? "您已答过无风险，要由另一个人复核"
                                            : "不能由提出的人自己同意");
     refusal = sw_is_approval(e, c, event) ? sw_approver_refusal(e, c, a->by) : SW_STR("");
     if (refusal.n > 0)
@@ -412,7 +412,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
                                SW_STR_ARG(e->rules->level[st->level].label));
     if (not_township.n > 0)
         return not_township;
-    if ((m->reason || a->event == ON_NOT_TRUE) && a->reason.n == 0 && a->reason_digit == 0)
+    if (m->reason && a->reason.n == 0 && a->reason_digit == 0)
         return SW_STR("要写明原因");
     if (verdict_of(a->event) != VERDICT_NONE && c->verdict != verdict_of(a->event) &&
         is_bound_by_ruling(e, index, roles))
@@ -449,9 +449,7 @@ bool sw_case_needs_detail(const struct sw_engine *e, uint32_t index, const struc
     const struct sw_workflow *l = e->rules->workflow;
     const struct sw_workflow_move *m = &l->move[is_unsent(e, c, a) ? l->start : c->state][a->event];
 
-    if (denies_new_alert(e, c, a))
-        return a->reason.n == 0 && a->reason_digit == 0;
-    if (m->next == WORKFLOW_REFUSED || a->is_vote)
+    if (m->next == WORKFLOW_REFUSED || a->is_vote || denies_new_alert(e, c, a))
         return false;
     return (m->reason && a->reason.n == 0 && a->reason_digit == 0) ||
            (m->action == DO_MEASURE && a->measure.n == 0);
@@ -498,7 +496,7 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
         sw_step(e, index, STEP_CONTRADICTED, "和 %.*s 说的不一致，由上一级裁定",
                 SW_STR_ARG(sw_intern_text(ids, c->verdict_by)));
     }
-    if (e->rules->workflow->move[c->state][event].reason)
+    if (event == ON_NOT_TRUE || e->rules->workflow->move[c->state][event].reason)
         c->reason = a->reason_digit > 0 ? a->reason_digit : REASON_FREE_TEXT;
     if (verdict_of(a->event) == VERDICT_TRUE)
         c->need_at = e->now;
@@ -537,7 +535,7 @@ static void describe_move(struct sw_engine *e, uint32_t index, const struct sw_a
     change->reason = sw_arena_str(&e->ctx.fx->arena,
                                   a->reason_digit > 0 ? l->reason[a->reason_digit] : a->reason);
     change->by = a->by;
-    change->is_help = event == ON_HELPED || change->move->action == DO_MEASURE;
+    change->is_help = change->move->action == DO_MEASURE;
     change->is_declined = event == ON_DISAGREED && leads_to_monitoring(l, state) &&
                           !leads_to_monitoring(l, change->move->next);
     change->is_exit = l->state[state].procedure == PROCEDURE_EXIT &&
@@ -611,7 +609,7 @@ static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_
         sw_retract_reports(e, c->subject,
                            e->rules->workflow->state[c->state].procedure != PROCEDURE_EXIT);
     sw_step_by(e, index, (enum sw_step)ON_ACKNOWLEDGED, sw_cadre_id(e, a->by),
-               sw_arena_printf(&e->arena, "新的预警不属实：%.*s", SW_STR_ARG(words)));
+               sw_arena_printf(&e->arena, "新的预警无风险：%.*s", SW_STR_ARG(words)));
     sw_new_alert_end(e, index);
 }
 
@@ -735,7 +733,17 @@ static bool repeats_vote(const struct sw_engine *e, const struct sw_case *c, con
     return false;
 }
 
-struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+/* Checks whether the person who has just closed the case as "no risk" adds that its records are
+ * wrong, as the receipt offers. */
+static bool adds_wrong_record(const struct sw_engine *e, const struct sw_case *c,
+                              const struct sw_act *a)
+{
+    return a->event == ON_NOT_TRUE && a->reason_digit == REASON_WRONG_RECORD &&
+           sw_case_is_fresh(e, c) && c->verdict_by == a->by && is_newest(e, c) &&
+           !sw_case_is_denied(c);
+}
+
+static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     struct sw_case *c = sw_case_edit(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
@@ -749,8 +757,13 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
         return vote(e, index, a);
     if (sw_is_bulk_denial(e, index, a))
         return refuse(e, index, a,
-                      sw_arena_printf(&e->arena, "%.*s预警不能成批答不属实，请一户一户回",
+                      sw_arena_printf(&e->arena, "%.*s预警不能成批答无风险，请一户一户回",
                                       SW_STR_ARG(e->rules->level[e->rules->n_levels].label)));
+    if (adds_wrong_record(e, c, a)) {
+        note(e, index, a, a->event);
+        sw_case_changed(e, index);
+        return SW_STR("");
+    }
     if (is_unsent(e, c, a))
         sw_case_resume(e, index, e->rules->workflow->start);
     if (sw_case_is_withdrawn(c) && verdict_of(a->event) == VERDICT_TRUE &&
@@ -773,6 +786,39 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     else
         carry_out(e, index, a, event);
     return SW_STR("");
+}
+
+/* Takes "helped" as a finding of need, followed by a measure if it names one of cases.yaml. Where
+ * the need is known already, the measure alone is news. */
+static struct sw_str report_help(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const bool names_measure = sw_workflow_measure(e->rules->workflow, a->measure) != SW_NONE;
+    struct sw_act finding = *a;
+    struct sw_act measure = *a;
+    struct sw_str why;
+
+    finding.event = ON_NEEDS_HELP;
+    if (names_measure && sw_str_eq(a->text, a->measure))
+        finding.text = a->reason;
+    measure.event = ON_MEASURE;
+    if (names_measure && !sw_case_is_unanswered(e, c) && logs_measure(e, c, ON_MEASURE))
+        return act(e, index, &measure);
+    why = act(e, index, &finding);
+    if (why.n > 0 || !names_measure)
+        return why;
+    /* The finding has met the preconditions, and has changed what they compare. */
+    measure.if_state = SW_STR("");
+    measure.if_step = 0;
+    why = act(e, index, &measure);
+    return why.n == 0 ? why : sw_arena_printf(&e->arena, "只记了需帮扶，%.*s", SW_STR_ARG(why));
+}
+
+struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    if (a->event == ON_HELPED && !a->is_vote && sw_case_roles(e, index, a->by) != SW_IS_INFORMANT)
+        return report_help(e, index, a);
+    return act(e, index, a);
 }
 
 /* ---- the event "case.act" ----------------------------------------------------------------- */

@@ -173,6 +173,13 @@ static inline bool sw_case_is_unanswered(const struct sw_engine *e, const struct
     return sw_case_waits(e, c) || sw_case_has_new_alert(e, c);
 }
 
+/* Checks whether people have closed the case because its records are wrong. */
+static inline bool sw_case_is_denied(const struct sw_case *c)
+{
+    return c->closed != SW_DAY_NEVER && c->verdict == VERDICT_FALSE &&
+           c->reason == REASON_WRONG_RECORD;
+}
+
 /* The bookkeeping for a case that the current input has changed: where its new steps and its
  * database row are among the results to be stored. See record.c. */
 struct sw_change {

@@ -160,5 +160,5 @@ void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     else if (!sw_measure_fits(e, c->subject, m))
         sw_step(e, index, STEP_MEASURE_MISMATCH, "“%.*s”和预警的原因不对应", SW_STR_ARG(m->label));
     sw_record_measure(e, c->subject, sw_arena_printf(&e->arena, "%u/%u", c->number, c->steps),
-                      m == NULL ? SW_STR("") : m->name, a->amount);
+                      m == NULL ? SW_STR("") : m->name, a->amount, a->delivered);
 }

@@ -144,6 +144,6 @@ struct sw_str sw_visit_menu(struct sw_engine *e)
     const struct sw_workflow *workflow = e->rules->workflow;
 
     return sw_arena_printf(
-        &e->arena, "%u需帮%u扛得住%u未遇", sw_workflow_digit(workflow, ON_NEEDS_HELP),
+        &e->arena, "%u需帮%u无风险%u未遇", sw_workflow_digit(workflow, ON_NEEDS_HELP),
         sw_workflow_digit(workflow, ON_NOT_TRUE), sw_workflow_digit(workflow, ON_UNREACHED));
 }

@@ -297,10 +297,11 @@ void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level);
  * area, or if the schema has no such event. */
 void sw_record_visit(struct sw_engine *e, uint32_t subject, uint32_t number);
 /* Adds a measure of help to the household's history. `id` must be unique within the household,
- * `kind` is a name from cases.yaml or empty, and `fen` is the amount or 0. Does nothing for an
- * area, or if the schema has no such event. */
+ * `kind` is a name from cases.yaml or empty, and `fen` is the amount or 0. The event is of today,
+ * and keeps an earlier day of delivery in a field. Does nothing for an area, or if the schema has
+ * no such event. */
 void sw_record_measure(struct sw_engine *e, uint32_t subject, struct sw_str id, struct sw_str kind,
-                       int64_t fen);
+                       int64_t fen, sw_day delivered);
 /* Adds an event of the type `st` to the household's history, for a reported hardship that a clerk
  * has assigned to this household. `kind` fills the event's field of that name, if it has one. */
 void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,

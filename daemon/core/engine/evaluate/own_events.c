@@ -7,6 +7,7 @@
  * decision to monitor a household becomes a fact of the household, as if the register had reported
  * it. */
 #include "core/engine/evaluate/own_events.h"
+#include "base/number.h"
 #include "core/engine/evaluate/evaluate_internal.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/rules/workflow.h"
@@ -300,10 +301,16 @@ void sw_record_visit(struct sw_engine *e, uint32_t subject, uint32_t number)
 }
 
 void sw_record_measure(struct sw_engine *e, uint32_t subject, struct sw_str id, struct sw_str kind,
-                       int64_t fen)
+                       int64_t fen, sw_day delivered)
 {
     struct sw_own_event row = {.id = id, .value = kind, .score = (double)fen};
+    char yuan[SW_FEN_SIZE];
+    char day[SW_DATE_SIZE];
 
+    if (delivered != 0 && delivered < e->today)
+        row.value = sw_arena_printf(
+            &e->arena, "{\"kind\":\"%.*s\",\"amount\":%s,\"delivered\":\"%s\"}", SW_STR_ARG(kind),
+            fen > 0 ? sw_fen_format(fen, yuan) : "null", sw_date_format(delivered, day));
     if (e->rules->measure != 0 && !sw_is_area(subject))
         record_and_persist(e, subject, &e->rules->schema->streams[e->rules->measure], &row);
 }

@@ -120,7 +120,7 @@ static struct sw_str state_text(struct sw_engine *e, const struct sw_case *c)
     if (sw_held_move_of(e, c).by != SW_NONE)
         return SW_STR("等另一个人复核");
     if (has_denied_new_alert(e, c))
-        return SW_STR("新预警不属实,原来的事照办");
+        return SW_STR("新预警无风险,原来的事照办");
     if (st->procedure == PROCEDURE_NONE)
         return st->label;
     return sw_arena_printf(&e->arena, st->lasts > 0 ? "%.*s中" : "待%.*s", SW_STR_ARG(st->label));
@@ -145,6 +145,9 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
             ? advice(e, index)
             : NULL;
 
+    if (sw_case_is_denied(c))
+        return sw_case_text(e, index, e->rules->wording.text[TEXT_CONFIRMATION_OVER],
+                            &(struct sw_pair){"outcome", e->rules->workflow->reason[c->reason]}, 1);
     if (m != NULL)
         return sw_case_text(e, index, e->rules->wording.text[TEXT_CONFIRMATION_HELP],
                             (const struct sw_pair[]){{"measure", m->label}, {"how", m->how}}, 2);

@@ -48,7 +48,9 @@ static void follow_action(struct sw_engine *e, const struct sw_application *a,
         a->result == RESULT_MONITORED || (a->result == RESULT_DECLINED && a->is_result_due);
 
     if (state->end && c->verdict == VERDICT_FALSE)
-        sw_application_set_result(e, a, RESULT_NOT_TRUE, change->by, change->reason);
+        sw_application_set_result(e, a, RESULT_NOT_TRUE, change->by,
+                                  change->reason.n > 0 ? change->reason
+                                                       : SW_STR("暂无返贫致贫风险"));
     else if (state->cleared)
         sw_application_set_result(e, a, RESULT_CLEARED, change->by, SW_STR("帮扶后困难已解决"));
     else if (change->move->action == DO_MONITOR)

@@ -95,9 +95,12 @@ static bool read_state(const struct sw_ruleset *rs, const struct sw_json *data,
                        struct sw_entry *entry)
 {
     const struct sw_workflow *w = rs->workflow;
-    uint8_t state = sw_workflow_state(w, sw_json_text(data, "state"));
+    const struct sw_workflow_state recorded = {.name = sw_json_text(data, "state")};
+    uint8_t state = sw_workflow_state(w, recorded.name);
     struct sw_str score = sw_json_word(data, "score");
 
+    if (state == WORKFLOW_REFUSED)
+        state = sw_workflow_successor(w, &recorded);
     if (state == WORKFLOW_REFUSED)
         return false;
     entry->kind = ENTRY_STATE;

@@ -633,7 +633,7 @@ const struct sw_operation sw_household_page_operations[] = {
             {"case", "CASE", N_("the case that the verdict answers"), .type = SW_ARG_NUMBER},
             {"verdict", "ACTION", N_("what the visit found; it takes the place of needy"),
              .choices = "needs_help|helped|not_true|unreached"},
-            {"reason", "TEXT", .help = N_("why the alert is not true; by default the note")},
+            {"reason", "TEXT", .help = N_("why there is no risk; by default the note")},
             {"if_state", "STATE",
              .help = N_("give the verdict only if the case is still in this state")},
             {"measure", "NAME", .help = N_("the help that was given")},

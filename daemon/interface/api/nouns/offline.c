@@ -88,6 +88,8 @@ bool sw_offline_is_overtaken(struct sw_call *call, int64_t number, struct sw_str
 
 bool sw_offline_is_on_record(struct sw_call *call, int64_t number, struct sw_str act)
 {
+    if (sw_workflow_event(act) == ON_HELPED)
+        act = sw_str(sw_case_event_name(ON_NEEDS_HELP)); /* the step that it leaves */
     for (const struct sw_step_row *s = sw_case_steps(call, number, STEPS_SEARCHED); s->number != 0;
          s++) {
         if (sw_str_eq(s->kind, act) && came_meanwhile(call, s))

@@ -72,10 +72,10 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
     FIELD("overdue_count", INTEGER, n[SW_STAT_OVERDUE], "逾期", "OVERDUE")                         \
     FIELD("visit_count", INTEGER, n[SW_STAT_VISITS], "入户", "VISITS")                             \
     FIELD("verified_count", INTEGER, n[SW_STAT_VERIFIED], "入户户数", "VISITED", .is_wide = true)  \
-    FIELD("true_count", INTEGER, n[SW_STAT_TRUE], "属实", "TRUE")                                  \
-    FIELD("not_true_count", INTEGER, n[SW_STAT_NOT_TRUE], "不属实", "NOT TRUE")                    \
+    FIELD("true_count", INTEGER, n[SW_STAT_TRUE], "需帮扶", "IN NEED")                             \
+    FIELD("not_true_count", INTEGER, n[SW_STAT_NOT_TRUE], "无风险", "NO RISK")                     \
     FIELD_IF(n[SW_STAT_VERIFIED] >= SW_SHARE_LEAST, "true_share", SHARE,                           \
-             ratio(n[SW_STAT_TRUE], n[SW_STAT_VERIFIED]), "属实比例", "PRECISION",                 \
+             ratio(n[SW_STAT_TRUE], n[SW_STAT_VERIFIED]), "需帮比例", "PRECISION",                 \
              .is_wide = true)                                                                      \
     FIELD("visits_each", OBJECT(visits_each_type), put_visits_each(&items, n), "每实入户",         \
           "VISITS EACH (90 %)")                                                                    \
@@ -126,7 +126,7 @@ static struct sw_str label_of(const struct sw_stats_row *row)
 #define YIELD(FIELD, FIELD_IF)                                                                     \
     FIELD("label", TEXT, label, "名称", "LABEL")                                                   \
     FIELD("verified_count", INTEGER, n[SW_STAT_VERIFIED], "入户户数", "VISITED")                   \
-    FIELD("true_count", INTEGER, n[SW_STAT_TRUE], "属实", "TRUE")                                  \
+    FIELD("true_count", INTEGER, n[SW_STAT_TRUE], "需帮扶", "IN NEED")                             \
     FIELD("visits_each", OBJECT(visits_each_type), put_visits_each(out, n),                        \
           "入户几次找到一户（九成在此范围）", "VISITS EACH (90 %)")                                \
     FIELD("question_count", INTEGER, n[SW_STAT_ASKED], "问了", "QUESTIONS")                        \

@@ -80,10 +80,7 @@ static enum sw_status read_verdict(struct sw_call *call, struct sw_typed_visit *
     if (event == ON_NOT_TRUE) {
         v->needy = SW_STR("false");
         v->reason = sw_str_trim(v->reason.n > 0 ? v->reason : v->note);
-        return v->reason.n > 0
-                   ? SW_STATUS_OK
-                   : sw_call_fail(call, SW_STATUS_INVALID,
-                                  _("choose why the alert is not true, or say it in the note"));
+        return SW_STATUS_OK;
     }
     if (event != ON_NEEDS_HELP && event != ON_HELPED && event != ON_UNREACHED)
         return sw_call_fail(call, SW_STATUS_INVALID,
@@ -93,7 +90,8 @@ static enum sw_status read_verdict(struct sw_call *call, struct sw_typed_visit *
     return SW_STATUS_OK;
 }
 
-/* Checks a measure as the case will check it, and sets the visit's `needy`. */
+/* Checks a measure as the case will check it, and takes it for a finding of need if the visit has
+ * none. */
 static enum sw_status read_measure(struct sw_call *call, uint32_t household,
                                    struct sw_typed_visit *v)
 {
@@ -112,9 +110,9 @@ static enum sw_status read_measure(struct sw_call *call, uint32_t household,
     if (v->measure.n == 0)
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("choose the measure to which the amount, provider or date belongs"));
-    if (sw_str_is(v->needy, "false") || sw_visit_is_unreached(v))
+    if (sw_visit_is_unreached(v))
         return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("record a measure only for a family that was met and is in need"));
+                            _("record a measure only for a family that was met"));
     data->first->next = measure_data(call, v)->first;
     if (sw_case_act_read(&call->arena, &view->registry, &event, &read, &err) != SW_ACCEPTED)
         return sw_call_fail(
@@ -127,7 +125,8 @@ static enum sw_status read_measure(struct sw_call *call, uint32_t household,
                                                   .delivered = read.delivered});
     if (refusal.n > 0)
         return sw_call_fail(call, SW_STATUS_INVALID, "%.*s", SW_STR_ARG(refusal));
-    v->needy = SW_STR("true");
+    if (v->needy.n == 0)
+        v->needy = SW_STR("true");
     return SW_STATUS_OK;
 }
 
@@ -216,13 +215,33 @@ static enum sw_status note_outcome(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+static bool takes_measure(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c != NULL && e->rules->workflow->move[c->state][ON_MEASURE].action == DO_MEASURE;
+}
+
+/* Adds the measure to the history of a family that can cope, and so gets no case for it. */
+static void log_measure(struct sw_call *call, struct answers *a)
+{
+    const struct sw_workflow *l = sw_call_engine(call)->rules->workflow;
+    const uint32_t kind = sw_workflow_measure(l, a->visit.measure);
+
+    sw_call_submit(call, "measure.logged", sw_call_subject(call, "household", a->household),
+                   SW_OBJECT(call,
+                             {"kind", kind == SW_NONE ? SW_STR("other") : l->measure[kind].name},
+                             {"amount", a->visit.amount}, {"delivered", a->visit.delivered}));
+    sw_call_catch_refusal(call, &a->measure_refusal);
+}
+
 /* Records the measure, now that the visit has opened or answered the case. */
 static enum sw_status record_measure(struct sw_call *call)
 {
     struct answers *a = call->context;
     const struct sw_case *c = case_of(call, a);
 
-    if (c != NULL)
+    if (sw_str_is(a->visit.needy, "false") && !takes_measure(sw_call_engine(call), c))
+        log_measure(call, a);
+    else if (c != NULL)
         answer(call, a, c->number, measure_data(call, &a->visit), &a->measure_refusal);
     else
         a->measure_refusal = sw_str(_("the household has no case"));
@@ -236,6 +255,7 @@ struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
     const struct sw_engine *e = sw_call_engine(call);
     struct answers *a = SW_ARENA_NEW(&call->arena, struct answers);
     const struct sw_case *c;
+    const bool is_needy = sw_str_is(visit->needy, "true");
     bool is_further_help;
     int64_t number = 0;
     /* A form states its revision, and the case that it showed, if any. */
@@ -244,7 +264,8 @@ struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
     *a = (struct answers){.household = id, .visit = *visit};
     call->context = a;
     c = case_of(call, a);
-    is_further_help = visit->measure.n > 0 && c != NULL && sw_need_is_known(e, c->subject);
+    is_further_help =
+        visit->measure.n > 0 && c != NULL && sw_need_is_known(e, c->subject) && is_needy;
     a->was_waiting = awaits_verdict(e, c);
     a->is_stale = a->was_waiting && sw_level_is_serious(e, c->level) &&
                   (is_repeat || (is_form && number != c->number));
@@ -255,7 +276,7 @@ struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
                SW_OBJECT(call, {"act", visit->verdict}, {"reason", visit->reason},
                          {"if_state", visit->if_state}),
                &a->verdict_refusal);
-    else if (a->was_waiting && !a->is_stale && visit->measure.n > 0)
+    else if (a->was_waiting && !a->is_stale && visit->measure.n > 0 && is_needy)
         confirm_need(call, a, c);
     /* Further help goes before the visit, whose finding of need then raises no new alert. */
     if (is_further_help)

@@ -30,8 +30,8 @@ is "$(page_values C2 /my '.cases.items[] | select(.case == 102) | .family_phone'
 is "$(page_values C1 /c/102 '.visit_form.verdicts[].act, (.acts | any(.is_primary))')" "needs_help helped not_true unreached false" "the form has the verdicts"
 is "$(page_values C1 /c/102 .visit_form)" "$(page_values C1 /h/V1 .visit_form)" "the household has the same form"
 
-for wrong in verdict=agreed verdict=not_true 'verdict=helped&needy=true' 'verdict=helped&case=103' amount=5 refer=nonsense \
-    measure=教育资助 measure=临时救助\&{verdict=unreached,needy=false,amount=-1,delivered=2027-01-01}; do
+for wrong in verdict=agreed 'verdict=helped&needy=true' 'verdict=helped&case=103' amount=5 refer=nonsense \
+    measure=教育资助 measure=临时救助\&{verdict=unreached,amount=-1,delivered=2027-01-01}; do
     like "$(page C2 /h/V1 "$wrong&case=102&income=30000")" status=422 "$wrong is refused"
 done
 is "$(record V1)" "open 40000 0 0" "and records nothing"
@@ -91,4 +91,14 @@ is "$(page_values C1 /c/106 '.request.name == "new_highest_alert"')" false "a ve
 
 like "$(page C1 /h/V4 'measure=临时救助&income=2000000')" 收支和家庭情况有没记上的 "a refused correction gives a note"
 is "$(record V4 | cut -d' ' -f1,2,4)" "helping 40000 1" "and the measure is still recorded"
+
+like "$(page C1 /h/V4 'needy=false&measure=临时救助&amount=700.5&delivered=2026-02-03')" 帮扶措施已记下 "a family may cope and have a measure"
+like "$(page C1 /h/V3 'needy=false&measure=临时救助&amount=900&delivered=2026-02-04')" 帮扶措施已记下 "even without an open case"
+is "$(record V3 | cut -d' ' -f1)" closed "which opens none"
+token=$(shouwang token create copy --days 1 --area 610999000000 --allow 'change list' 2>>"$work/act.log")
+early_measures() {
+    curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/change/list" |
+        jq -r '.updates[]?.measure_record | values | select(.day < "2026-02-15") | "\(.day) \(.kind.name) \(.amount)"' | sort | xargs
+}
+becomes "2026-02-03 relief 700.5 2026-02-04 relief 900" "both keep their day, kind and amount" early_measures
 done_testing

@@ -31,7 +31,7 @@ entry() { # entry PROFILE [MORE]
     esac
     echo "{profile: $1, params: {base: \"$base\", $params}, secrets: {$secrets}, ${2:-}}"
 }
-templates='price: 0.045, templates: [{id: ALERT, text: "${level}预警：${what}，请${when}入户。编号${case}，回1需帮 2已帮 3不实 4未遇"},
+templates='price: 0.045, templates: [{id: ALERT, text: "${level}预警：${what}，请${when}入户。编号${case}，回1需帮 2已帮 3无风险 4未遇"},
     {id: ANY, any: true, text: "提醒：${a}，${b}，${c}，${d}"}]'
 configure() { printf '%s\nlog: {level: debug}\ngateways:\n  sms: %s\n  team: %s\n' "$head" "$1" "$2" >"$SHOUWANG_CONFIG"; }
 next() { curl -fs "$base/next?vendor=$1&answer=$2" >/dev/null; }
@@ -93,7 +93,7 @@ is "$(grep '^cloudmas' "$work/got" | grep -c 【)" 0 "the signature is left to t
 
 alert aliyun "$templates" dingtalk-robot "accepted delivered failed"
 is "$(items message render $case | jq -c 'select(.phone == "****8001") | [.template_id, .segment_count, .price, .text]')" \
-    '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三丰医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3不实 4未遇"]' \
+    '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三丰医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3无风险 4未遇"]' \
     "render: as the phone shows it"
 like "$(shouwang message render $case 2>&1)" "2 short messages, 0.090 yuan" "and what it costs"
 shouwang rules export texts | shouwang message render - >"$work/render.log"

@@ -105,8 +105,8 @@ like "$out" "“补齐手续”未受理：现在是“属实待帮扶”，不�
 out=$(LANGUAGE=C shouwang case act 100 pause --by C1 --reason 外出 --until "$(county_date -d '20 days' +%F)" 2>&1)
 is $? 1 "who owns a case does not pause its clock"
 like "$out" "only the team, the township or the county" "and is reported"
-shouwang case act 100 not_true --by C1 >/dev/null 2>&1
-is $? 1 "not true needs a reason"
+shouwang case act 100 applied --by C1 >/dev/null 2>&1
+is $? 1 "an entry needs a reason"
 
 # ---- events about unregistered people ------------------------------------------------------------
 event u1 accident.report person/P9 '{"outcome":"death"}' | shouwang event publish -

@@ -45,10 +45,10 @@ same "case list --owner ID" C1 王干部 13800138001 "责任人 王干部"
 same "case act 100 nonsense --by ID" C1 王干部
 same "explain ID" 610999101201 大溪镇石桥村
 same "case list --state ID" open 待核实
-same "case act 100 ID --by C9" not_true 不属实 "not true"
+same "case act 100 ID --by C9" not_true 无风险 "no risk"
 is "$(LANGUAGE=zh_CN LC_ALL=C.UTF-8 items case list --level 橙色 | jq -r .case | xargs)" \
     "$(items case list --level orange | jq -r .case | xargs)" "a level by its label"
-like "$(shouwang case act 100 属实 --by C1 2>&1)" "属实 may be any of 属实需帮扶、属实已帮扶、不属实" "half a word is not guessed"
+like "$(shouwang case act 100 帮扶 --by C1 2>&1)" "帮扶 may be any of 需帮扶、已帮扶" "half a word is not guessed"
 printf 'id,name,phone\nC8,王干部,13800138008\n' >"$work/cadres-8.csv"
 shouwang event import "$work/cadres-8.csv"
 like "$(shouwang case list --owner 王干部 2>&1)" "王干部 may be any of C1, C8; name one by its id" "nor is one of two"

@@ -134,7 +134,7 @@ start_daemon
 set -- $(db "select number, owner from cases where state = 'open' and number <= $last limit 1" | tr '|' ' ')
 call_in mo "id=after&from=$(phone_of "$2")&text=$1%202%20%E5%B7%B2%E7%9C%8B"
 is "$(db "attach '$work/evaluated/shouwang.db' as was;
-    select number, c.state from cases c join was.cases w using (number) where c.state <> w.state")" "$1|helped" \
+    select number, c.state from cases c join was.cases w using (number) where c.state <> w.state")" "$1|visited" \
     "an answer by number moves that case and no other"
 later 1
 wait_for passed

@@ -171,4 +171,19 @@ if is_release 1.0; then
     is "$(due_of 100)" 2026-11-29 "after the visit, a public notice ends on its day"
     is "$(due_of 101)" 2026-11-26 "and an objection has its own two days"
 fi
+
+# ---- a state that 2.0 had ------------------------------------------------------------------------
+
+if is_release 2.0; then
+    rm -r "$work"/{data,data-backup,backups}
+    unpack_county
+    change_db "UPDATE cases SET state = 'helped', outcome = 'helped', verdict = 'true' WHERE number = 100;
+        UPDATE duty SET kind = 'step', pace = 'days', allowed = 20 WHERE number = 100" || exit 1
+    clock_at "2026-11-24 11:23"
+    start_daemon || exit 1
+    cp "$top/rules/cases.yaml" "$work/rules"
+    works "the new workflow is accepted although a case is in the state helped" rules reload
+    becomes "visited C1 2026-12-14" "which now waits for a measure, with its owner and a deadline" \
+        case_of H100421 '"\(.state.name) \(.owner.id) \(.due[:10])"'
+fi
 done_testing

@@ -41,7 +41,7 @@ is "$(decisions)" "$before" "cases and messages are unchanged"
 next db verify --head "$head" >"$work/verify.log"
 ok $? "and so is the record"
 call_in mo "id=r1&from=13800138001&text=100%202"
-becomes helped "a reply moves its case" db "select outcome from cases"
+becomes needs_help "a reply moves its case" db "select outcome from cases"
 is "$(sqlite3 "$database.v$old" "pragma user_version")" "$old" "the old database is kept"
 next household erase --yes H100422 --by 孙主任 --reason 本人书面申请 >"$work/erase.log"
 [ ! -e "$database.v$old" ]

@@ -54,7 +54,7 @@ like "$text" "住院，自付费用6000元" "the facts"
 like "$text" "- rule: med_oop_12m" "the text of the rule"
 like "$text" "短信→王干部（138****8001）" "who was written to"
 like "$text" "已送达" "what became of it"
-like "$text" "属实需帮扶" "and the answer"
+like "$text" "需帮扶" "and the answer"
 case $text in *13800138001*) ok 1 "without a phone number" ;; *) ok 0 "without a phone number" ;; esac
 shouwang case proof 100 --format json >"$work/proof.json"
 printed_head=$(sed -n '$s/.*shouwang db verify --head //p' "$work/proof.txt")

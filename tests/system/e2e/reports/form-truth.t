@@ -160,7 +160,7 @@ table='县|平川县|later|restored
 困难类型|病|entered|green
 申请理由|.|entered|green declined
 核查结果|.|entered|green merged disputed unconfirmed
-核查结果|不属实|denied|unconfirmed disputed
+核查结果|无风险|denied|unconfirmed disputed
 提议|干部的提议|entered|merged other
 比对结果|符合条件|moved|green merged unchecked
 比对结果|车辆无，城镇住房未查，经商办企业无|entered|declined

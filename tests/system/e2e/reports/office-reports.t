@@ -39,7 +39,7 @@ stop_daemon
 # ---- the month -----------------------------------------------------------------------------------
 shouwang report month "$month" --format csv | tr -d '\r' >"$work/report.csv"
 line() { sed -n "/【$1】/,/^$/p" "$work/report.csv" | grep "^$2," | cut -d, -f2-; } # line TABLE ROW
-like "$(line 本月和累计 时段)" "新增预警(户),新增预警(人),核实属实(户)" "titles that an office reads"
+like "$(line 本月和累计 时段)" "新增预警(户),新增预警(人),核实需帮扶(户)" "titles that an office reads"
 is "$(line 本月和累计 本月)" 2,7,1,4,1,3,1,4,1,0,0,0,0,0,1,0 "families and persons"
 is "$(line 本月按原因 因病)" 2,7,1,4,1,3,1,4,0,0,0,0,0,0,0,0 "by cause"
 is "$(line 本月按地区 大溪镇)" 2,7,1,4,1,3,1,4,1,0,0,0,0,0,1,0 "by town"

@@ -264,7 +264,7 @@ static void drop_denial(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case before = *sw_case_at(e, index);
 
-    sw_step(e, index, STEP_WORKFLOW, "有了新情况，此前答的“不属实”不再算数，重新核实");
+    sw_step(e, index, STEP_WORKFLOW, "有了新情况，此前答的“无风险”不再算数，重新核实");
     sw_case_edit(e, index)->proposal = PROPOSAL_NONE;
     if (before.state != e->rules->workflow->confirming)
         return;

@@ -6,7 +6,7 @@
 
 static bool is_help(enum sw_case_event event)
 {
-    return event == ON_HELPED || event == ON_MEASURE || event == ON_GREEN || event == ON_PAPERS;
+    return event == ON_MEASURE || event == ON_GREEN || event == ON_PAPERS;
 }
 
 bool sw_extension_is_seconded(const struct sw_engine *e, const struct sw_case *c,

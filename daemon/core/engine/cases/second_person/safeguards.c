@@ -45,23 +45,21 @@ enum sw_move_effect sw_move_effect(const struct sw_engine *e, const struct sw_ca
 /* ---- the second person -------------------------------------------------------------------- */
 
 /* Checks whether the household was found in need and help for it has begun. The workflow state
- * alone does not show this, because some answers lead back to earlier states. A first answer of
- * "helped already" does not count, since it may be a typing error that its author can correct. */
+ * alone does not show this, because some answers lead back to earlier states. */
 static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow *l = e->rules->workflow;
 
     return c->verdict == VERDICT_TRUE && !sw_is_area(c->subject) &&
            (c->proposer != SW_NONE || sw_has_measure(e, c->subject, sw_local_day(e, c->opened)) ||
-            (l->move[c->state][ON_PROPOSED].next != WORKFLOW_REFUSED &&
-             c->state != l->move[l->start][ON_HELPED].next));
+            l->move[c->state][ON_PROPOSED].next != WORKFLOW_REFUSED);
 }
 
 /* Checks whether a visit by the family's own cadre or team is enough for this move. */
 static bool is_visit_enough(const struct sw_engine *e, const struct sw_case *c,
                             enum sw_case_event event, enum sw_move_effect effect)
 {
-    if (is_red(e, c) || (event != ON_NOT_TRUE && event != ON_HELPED && event != ON_NEEDS_HELP))
+    if (is_red(e, c) || (event != ON_NOT_TRUE && event != ON_NEEDS_HELP))
         return false;
     return effect == MOVE_DENIES_ALERT ||
            (effect == MOVE_CLOSES && c->proposal == PROPOSAL_NONE && !has_help_begun(e, c));
@@ -130,7 +128,7 @@ struct sw_str sw_township_refusal(struct sw_engine *e, uint32_t index, enum sw_c
     if (!(denies_red || ends_help(e, c, event)) || sw_is_above_village(sw_case_roles(e, index, by)))
         return SW_STR("");
     if (denies_red)
-        return sw_arena_printf(&e->arena, "%.*s预警不属实，还要由乡镇或县里答复",
+        return sw_arena_printf(&e->arena, "%.*s预警无风险，还要由乡镇或县里答复",
                                SW_STR_ARG(level));
     if (!is_serious(e, c))
         return SW_STR("这户是监测对象，要由乡镇或县里同意");

@@ -40,8 +40,8 @@ const TextField = ({ argument, reason_choices: reasons = [] }) => html`
   <div class="wide">
     <${Field}
       label=${argument === 'measure' ? '措施' : '原因'}
-      name=${argument}
-      required
+      name=${argument || 'reason'}
+      required=${!!argument}
       maxlength="60"
       list="reasons"
     />
@@ -66,7 +66,7 @@ function formOf(a) {
   if (a.asset_choices) return { label: a.label, fields: html`<${AssetFields} ...${a} />` };
   if (a.satisfaction_choices)
     return { label: '记下回头看', fields: html`<${RecheckFields} ...${a} />` };
-  return a.argument && { label: a.label, fields: html`<${TextField} ...${a} />` };
+  return a.has_details && { label: a.label, fields: html`<${TextField} ...${a} />` };
 }
 
 /** @type {(c: CaseDetails, a: Schema<'OfferedAct'>) => Offer} */

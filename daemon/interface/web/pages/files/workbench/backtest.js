@@ -71,7 +71,7 @@ function Backtest({ args, show }) {
 /** @param {{result: Report}} props */
 const Basis = ({ result: r }) => html`
   <p class="dim">
-    ${r.since}至${r.until}，查实的困难户${r.confirmed_count}户（入户属实或新纳入监测）。${r.live_on && `先问和入户从${r.live_on}启用时算起。`}${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}${r.left_out_count > 0 && `另有${r.left_out_count}户因并户或删除个人信息无法回测。`}${r.can_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}${r.unreadable_count > 0 && `有${r.unreadable_count}条旧数据不符合现在的格式，没有算在内。`}
+    ${r.since}至${r.until}，查实的困难户${r.confirmed_count}户（入户核实需帮扶或新纳入监测）。${r.live_on && `先问和入户从${r.live_on}启用时算起。`}${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}${r.left_out_count > 0 && `另有${r.left_out_count}户因并户或删除个人信息无法回测。`}${r.can_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}${r.unreadable_count > 0 && `有${r.unreadable_count}条旧数据不符合现在的格式，没有算在内。`}
   </p>
   ${
     !r.has_enough_confirmed &&

@@ -54,7 +54,7 @@ function RuleList({ all, changes, setChanges, children }) {
   function counts(r) {
     const f = figuresOf(r);
     return f
-      ? `预警${f.opened_count}次，入户${f.visit_count}次，属实${f.true_count}次`
+      ? `预警${f.opened_count}次，入户${f.visit_count}次，需帮扶${f.true_count}次`
       : byRule.data && '没有因它发出预警';
   }
   return html`

@@ -9,7 +9,6 @@ import { amount } from './format.js';
 
 const NEED_CHOICES = options({ true: '有困难', false: '没有困难' });
 const SURVEY_CHOICES = [...NEED_CHOICES, ...options({ unreached: '家里没人' })];
-const FINDINGS_WITHOUT_HELP = ['not_true', 'unreached', 'false'];
 
 /**
  * A row of radio buttons, of which none is preselected.
@@ -173,7 +172,7 @@ function Visit({ initial, close }) {
   const [finding, setFinding] = useState('');
   const verdicts = form.verdicts.map(v => ({ name: v.act, label: v.label }));
   const reasons = form.verdicts.flatMap(v => (v.act === finding && v.reason_choices) || []);
-  const canHelp = form.measure_choices.length > 0 && !FINDINGS_WITHOUT_HELP.includes(finding);
+  const canHelp = form.measure_choices.length > 0 && finding !== 'unreached';
   return html`
     <${Form} label="记下这次走访" run=${values => record(form, values)} close=${close}>
       <${Radios}
@@ -187,7 +186,7 @@ function Visit({ initial, close }) {
         reasons.length > 0 &&
         html`
           <${Radios}
-            label="为什么不属实？选一个，或者写在备注里"
+            label="原因可以不选。记录本身不对的，请选“信息有误”"
             name="reason"
             choices=${reasons.map(name => ({ name, label: name }))}
           />
