@@ -42,41 +42,53 @@ static struct sw_str text_of(struct sw_engine *e, const struct sw_facts *all, co
     return sw_fact_text(e, fact.field, fact.value);
 }
 
+/* Checks whether a fact has the enum value of this name. A county may reword the labels. */
+static bool has_value(const struct sw_facts *all, const char *name, const char *value)
+{
+    const struct sw_named_fact fact = sw_fact_named(all, name);
+
+    return fact.value.kind == SW_KENUM && fact.field->type == SW_FENUM &&
+           sw_str_is(fact.field->of->items[fact.value.i].name, value);
+}
+
 /* Returns whether the household was lifted out of poverty. The national system divides the fact
  * `kind` between this column and the category. */
 static struct sw_str origin(struct sw_engine *e, const struct sw_facts *family)
 {
     struct sw_str kind = text_of(e, family, "kind");
     struct sw_value v;
-    bool is_lifted = has(family, "lifted", SW_KBOOL, &v) ? v.b : sw_str_has(kind, "脱贫");
+    bool is_lifted =
+        has(family, "lifted", SW_KBOOL, &v)
+            ? v.b
+            : has_value(family, "kind", "out") || has_value(family, "kind", "unstable");
 
     return kind.n == 0 ? kind : sw_str(is_lifted ? "脱贫户" : "一般农户");
 }
 
 /* Returns the category under which the household is or was monitored, or an empty text. */
-static struct sw_str category(struct sw_engine *e, const struct sw_facts *family)
+static struct sw_str category(const struct sw_facts *family)
 {
-    struct sw_str kind = text_of(e, family, "kind");
-
-    return sw_str_has(kind, "不稳定") || sw_str_has(kind, "边缘") || sw_str_has(kind, "突发")
-               ? kind
-               : SW_STR("");
+    if (has_value(family, "kind", "unstable"))
+        return SW_STR("脱贫不稳定户");
+    if (has_value(family, "kind", "edge"))
+        return SW_STR("边缘易致贫户");
+    return sw_str(has_value(family, "kind", "sudden") ? "突发严重困难户" : "");
 }
 
-static struct sw_str clearance(struct sw_engine *e, const struct sw_facts *family)
+static struct sw_str clearance(const struct sw_facts *family)
 {
     struct sw_value v;
 
     if (has(family, "monitored", SW_KBOOL, &v) && v.b)
         return SW_STR("否");
-    return sw_str(category(e, family).n > 0 ? "是" : "");
+    return sw_str(category(family).n > 0 ? "是" : "");
 }
 
-static struct sw_str insurance(struct sw_str state)
+static struct sw_str insurance(struct sw_engine *e, const struct sw_facts *own)
 {
-    if (!sw_str_ends(state, SW_STR("参保")) || sw_str_has(state, "暂停"))
-        return state;
-    return sw_str(sw_str_has(state, "未") ? "否" : "是");
+    if (has_value(own, "insured", "paid"))
+        return SW_STR("是");
+    return has_value(own, "insured", "unpaid") ? SW_STR("否") : text_of(e, own, "insured");
 }
 
 static int64_t per_head(int64_t fen, int64_t members)
@@ -168,11 +180,11 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     IF_ANY(FIELD_IF, "残疾等级", has(&own, "disabled", SW_KINT, &v), INTEGER, v.i)                 \
     TEXT_IF_ANY(FIELD_IF, "劳动技能", text_of(e, &own, "skill"))                                   \
     IF_ANY(FIELD_IF, "务工时间(月)", has(&own, "work_months", SW_KINT, &v), INTEGER, v.i)          \
-    TEXT_IF_ANY(FIELD_IF, "是否参加城乡居民基本医疗保险", insurance(text_of(e, &own, "insured")))  \
+    TEXT_IF_ANY(FIELD_IF, "是否参加城乡居民基本医疗保险", insurance(e, &own))                      \
     IF_ANY(FIELD_IF, "享受低保政策情况", has(&family, "dibao", SW_KBOOL, &v), TEXT,                \
            sw_str(v.b ? "农村低保" : "未享受"))                                                    \
     TEXT_IF_ANY(FIELD_IF, "户类型", origin(e, &family))                                            \
-    TEXT_IF_ANY(FIELD_IF, "监测对象类别", category(e, &family))                                    \
+    TEXT_IF_ANY(FIELD_IF, "监测对象类别", category(&family))                                       \
     TEXT_IF_ANY(FIELD_IF, "致贫/返贫风险1", text_of(e, &family, "risk"))                           \
     IF_ANY(FIELD_IF, "识别监测时间", has(&family, "monitored_since", SW_KDATE, &v), DATE,          \
            (sw_day)v.i)                                                                            \
@@ -183,7 +195,7 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     TEXT_IF_ANY(FIELD_IF, "教育帮扶", measures.labels[SCHOOL])                                     \
     TEXT_IF_ANY(FIELD_IF, "综合保障", measures.labels[WELFARE])                                    \
     TEXT_IF_ANY(FIELD_IF, "其他帮扶", measures.labels[OTHER])                                      \
-    TEXT_IF_ANY(FIELD_IF, "风险是否已消除", clearance(e, &family))                                 \
+    TEXT_IF_ANY(FIELD_IF, "风险是否已消除", clearance(&family))                                    \
     IF_ANY(FIELD_IF, "消除监测时间", has(&family, "risk_cleared", SW_KDATE, &v), DATE,             \
            (sw_day)v.i)                                                                            \
     TEXT_IF_ANY(FIELD_IF, "是否危房户", text_of(e, &family, "unsafe_house"))                       \
