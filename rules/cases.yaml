@@ -148,11 +148,11 @@ conditions:
 # 不论这里怎么写，系统另外把关（手册“个案怎么走”）：信息员的话只算一票；橙色、红色和监测对象的个案，一个人办结、解除不了，
 # 只有本户的责任人、工作队入户看过的（红色除外）才算数；还是橙色、红色的户，乡镇或县里同意才能解除
 moves:
-  # 先问（只有黄色）：够数的人说扛不住就入户，两个人说扛得住才办结。三个工作日都没有答复，就请责任人入户；只差一个人的，再问下一个
+  # 先问（只有黄色）：一起问，最多四个人，只问一轮。有人说扛不住就入户；到了时限，说扛得住的不到两个人，也入户
   - {state: asking, event: needs_help, next: open}
   - {state: asking, event: not_true, next: closed, outcome: copes}
   - {state: asking, event: helped, next: closed, outcome: named} # 问一个村的，指出来的户各自入户
-  - {state: asking, event: due, next: asking, action: ask_next}
+  - {state: asking, event: due, next: asking, action: count_votes}
   - {state: [asking, open, acknowledged, unreached], event: over, next: closed, outcome: over}
   # 收到、没遇到人、上交
   - {state: [open, acknowledged, passed_up], event: acknowledged, next: acknowledged}

@@ -21,7 +21,7 @@ params:
     {label: 失业时长线, unit: 天, value: unset, min: 30, max: 365, group: 部门筛查标准,
      help: 家里有人登记失业这么久还没有再就业就预警；3个月填90，半年填180, source: 照本县的文件填}
 
-# 三条都是黄色；ask: 1 是迹象重，照 voting.yaml 的“一人说了算”不问就入户。
+# 三条都是黄色；ask: 1 是迹象重，照 voting.yaml 不问就入户。
 # 条件的前一半让没有这类记录的户不必逐户去算
 rules:
   - rule: line_medical

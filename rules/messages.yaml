@@ -20,9 +20,9 @@ withdrawn: "更正:编号{{case}},{{place}}{{name}}的预警原因已不成立,�
 corrected: "更正:编号{{case}},{{place}}{{name}}应为{{level}}:{{cause}},请{{until}}办理。"
 # 先问：question 问一户，questions 问几户，area_question 问全村（question 是规则里写的），names 名字对不上时再问，
 # confirmation_asked 回执，visit 问过以后请人入户（count 几个人说扛不住），over 还没有人去就过去了
-# questions 里写了“算扛得住”，答话里没有点到的户才记成扛得住；不写，那几户就还等着答复
+# questions：答话里没有提到的户不记票；回“都3”是说这一条里的户都扛得住
 question: "{{place}}{{name}}近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,0说不准。编号{{case}}"
-questions: "{{place}}哪户扛不住?{{cases}}。回编号,其余算扛得住,没有回3"
+questions: "{{place}}哪户扛不住?{{cases}}。回编号加1扛不住,3扛得住,都扛得住回都3"
 area_question: "{{place}}{{cause}}。{{question}}请回户主姓名,没有回3。编号{{case}}"
 # 橙色、红色的村不等表决：area_alert_question 当时就发给工作队（32 是“无风险：家里能应付”，见 cases.yaml）
 area_alert_question: "{{level}}预警:{{place}}{{cause}},请{{deadline}}核实。{{question}}回户主姓名,没有回32。编号{{case}}"

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 一个地方的事：停水、受灾，部门不知道哪几户应付不了，就问村里的人；回答里的名字各自成为一件（serious.yaml 的 named）。
 # 橙色的当时就通知工作队，工作队指出了户或答了没有，才办结。
-# ask 是问几个人：各人知道的户不一样。
+# 写了 ask 的，最多一起问四个人：各人知道的户不一样。
 # 设施坏了找管护员（people.yaml）。一个地方一条，不逐户发。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {water_days: 3, hail_severity: 3, fault_days: 7, price_drop: 30}

@@ -142,7 +142,7 @@ sub read_questions {
     while (my $line = <$log>) {
         my ($phone, $text) = map { $line =~ /"$_":"([^"]*)/ ? $1 : '' } qw(to text);
         my $who = $staff_by_phone->{$phone} or next;
-        next unless $text =~ /扛得住吗|没有回3/;
+        next unless $text =~ /扛得住吗|回都3|没有回3/;
         push @{$asked{$_}}, $who for $text =~ /(\d{3,})/g;
     }
 }
@@ -158,7 +158,7 @@ sub answer {
         my $sees_need = $p->{is_needy} && $c{household};
         delete $asked{$c{case}} if $sees_need;
         $p->{votes}++;
-        return case => $c{case}, by => $voter, act => $sees_need ? 'needs_help' : 'not_true';
+        return case => $c{case}, by => $voter, if_state => 'asking', act => $sees_need ? 'needs_help' : 'not_true';
     }
     my $is_urgent = $c{level} eq 'red' && $c{state} =~ /^(open|confirming|visited)$/;
     return if rand() > ($is_urgent ? .9 : $pace{$c{state}} // 0) / ($p->{is_neglected} ? 12 : 1);

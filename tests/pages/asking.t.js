@@ -38,8 +38,20 @@ await test('of those who are asked about a yellow family, the leader sees the ca
   assert.equal(await (await cardOf(informant, number)).count(), 0);
 });
 
-await test('the cadre finds the family of his advisory, need not go, and can report a visit', async () => {
+await test('the visit of a cadre who was asked is a finding, and not a vote', async () => {
   const number = county.caseOf('H1010');
+  await tap(await cardOf(cadre, number), '去答复');
+  await sees(cadre, '这家扛得住吗？');
+  await look(cadre, 'asked-case');
+  for (const label of ['去过了', '确实要帮', '记下这次走访']) await tap(cadre, label);
+  await until('the finding', () => county.stateOf(number) === 'visited');
+});
+
+await test('a cadre who is not asked finds the family, need not go, and can report a visit', async () => {
+  county.edit('rules/people.yaml', 'ask: [village, team, cadre]', 'ask: [team, village]');
+  await county.tool('rules', 'reload');
+  await county.publish(...county.yellowBill(1012, 5500));
+  const number = county.caseOf('H1012');
   const card = await cardOf(cadre, number);
   assert.match(await card.innerText(), /病.*先不用去/s);
   await look(cadre, 'advised-my');
@@ -59,6 +71,7 @@ await test('a monitored family whose regular visit is due is not one to stay awa
   await cadre.goto(`/c/${number}`);
   await sees(cadre, '该去了');
   assert.doesNotMatch(await wordsOf(cadre), /先不用去/);
+  county.edit('rules/people.yaml', 'ask: [team, village]', 'ask: [village, team, cadre]');
 });
 
 for (const [who, ask, event, tails] of [

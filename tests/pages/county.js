@@ -64,10 +64,9 @@ export class County {
     LD_LIBRARY_PATH: `${build}/tests/system/e2e`, LD_PRELOAD: 'clock.so', CLOCK_OFF: `${this.work}/clock`, ASAN_OPTIONS: 'verify_asan_link_order=0',
   };
 
-  // With `majority`, the county has chosen the voting policy in which one vote does not decide.
   // `saved` is a folder that save() has written, and the county continues from there.
   // With `lacksNextYear`, its calendar has no holidays after 2026.
-  async open({ households = 500, days = 0, majority = false, lacksNextYear = false, saved } = {}) {
+  async open({ households = 500, days = 0, lacksNextYear = false, saved } = {}) {
     const [own, proxy, gateways] = String(execFileSync(`${top}/tests/system/e2e/free-ports`, ['3'])).split('\n');
     const gateway = http.createServer((request, answer) => {
       if (request.url.includes(this.refused)) return answer.writeHead(400).end('Number denied');
@@ -90,7 +89,6 @@ export class County {
     this.write('secret', 'geheim\n');
     fs.mkdirSync(`${this.work}/data`);
     fs.cpSync(shipped.rules, `${this.work}/rules`, { recursive: true });
-    if (majority) this.edit('rules/voting.yaml', 'value: 1', 'value: 2');
     if (lacksNextYear) this.edit('rules/calendar.yaml', /^2027:.*/ms, '');
     this.write('shouwang.yaml', `data: data
 rules: rules

@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import { COUNTY, County, OTHER_TOWN, TOWN, VILLAGE, phoneOf, top, until } from './county.js';
 import { done, note, test } from './tap.js';
 
-const county = await new County().open({ majority: true });
+const county = await new County().open();
 const status = async (...request) => (await county.ask(...request)).status;
 const N = await county.collapse('H1000');
 const application = { village: VILLAGE, name: '张德福', kind: 'ill', phone: '13900139001' };
@@ -168,7 +168,7 @@ await test('an informant only votes, and nobody is offered what would be refused
   const voted = county.caseOf('H1030'), red = await county.collapse('H1031');
   const offered = async (who, number) => [...(await county.ask(who, `/c/${number}`)).text.matchAll(/name="(?:act|verdict)" value="(\w+)"/g)].map(m => m[1]);
   await county.ask(as.neighbour, `/c/${voted}`, { act: 'not_true' });
-  for (const who of [as.team, as.cadre]) await county.ask(who, `/c/${voted}`, { act: 'needs_help' });
+  await county.ask(as.team, `/c/${voted}`, { act: 'needs_help' });
   assert.deepEqual([county.stateOf(voted), await offered(as.neighbour, voted)], ['open', []]);
   await county.ask(as.neighbour, `/c/${voted}`, { act: 'not_true', reason: '家里能应付' });
   assert.equal(county.stateOf(voted), 'open');

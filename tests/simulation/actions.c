@@ -1091,7 +1091,7 @@ static void tune(struct generator *g)
                  {"params.yaml", "橙色预警线, unit: '%', value: ", {40, 60, 100}},
                  {"params.yaml", "红色预警线, unit: '%', value: ", {110, 200, 400}},
                  {"benefits.yaml", "from: 2025-01-01, value: ", {3000, 7128, 20000}},
-                 {"voting.yaml", "表决办法, value: ", {1, 2, 2}}};
+                 {"voting.yaml", "outgrown: {times: ", {1, 2, 3}}};
     size_t i = below(g, SW_COUNTOF(lines));
     struct sw_str line = active_line(g, lines[i].file, lines[i].passage);
 
@@ -1129,7 +1129,7 @@ static void change_wording(struct generator *g)
     static const char *const changes[] = {
         "signature 清岭县防返贫", "signature", "ended",
         "ended \"'以下{{count}}件已了结,不用再去,谢谢您:{{cases}}。有异议请找乡镇。'\"",
-        "questions \"'{{place}}哪户扛不住?{{cases}}。请回编号'\""};
+        "questions \"'{{place}}哪户扛不住?{{cases}}。请回编号加1扛不住,3扛得住'\""};
 
     emit(g, "set messages.yaml %s\n", PICK(g, changes));
 }

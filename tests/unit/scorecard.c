@@ -81,46 +81,7 @@ static void test_votes(void)
         is_int_named(all[known[i].figure], known[i].want, stat_names[known[i].figure]);
 }
 
-/* ---- the rating and the villages ---------------------------------------------------------- */
-
-static void test_rating(void)
-{
-    static const struct {
-        uint64_t seen, needy, coping, overlooked;
-        enum sw_rating rating;
-        uint64_t more_needy, more_visits;
-        const char *words;
-    } known[] = {
-        {0, 0, 0, 0, SW_RATING_TOO_FEW, 16, 0, "check_until"},
-        {15, 15, 60, 0, SW_RATING_TOO_FEW, 1, 5, "about 5 visits"},
-        {16, 16, 60, 0, SW_RATING_GOOD, 0, 0, "are good enough for the stricter policy, majority."},
-        /* nine in ten are recognised, but the interval begins at 84 % */
-        {90, 100, 0, 0, SW_RATING_TOO_FEW, 8, 8, "takes 8 more"},
-        {180, 200, 0, 0, SW_RATING_GOOD, 0, 0, "(85–92 %)"},
-        {27, 40, 0, 3, SW_RATING_POOR, 0, 0,
-         "found 40 families in need, and they had recognised 27"},
-        {0, 1, 0, 0, SW_RATING_TOO_FEW, 27, 27, "too few"},
-        /* the monthly sample can prevent "good", but cannot cause "poor" */
-        {16, 16, 0, 1, SW_RATING_TOO_FEW, 11, 11, "found 17"},
-        {0, 0, 0, 10, SW_RATING_TOO_FEW, 98, 0, "too few"},
-    };
-
-    for (size_t i = 0; i < SW_COUNTOF(known); i++) {
-        const uint64_t n[SW_STATS] = {[SW_STAT_NEEDY_SEEN] = known[i].seen,
-                                      [SW_STAT_NEEDY] = known[i].needy,
-                                      [SW_STAT_COPING] = known[i].coping,
-                                      [SW_STAT_OVERLOOKED] = known[i].overlooked};
-        const struct sw_scorecard card = sw_scorecard_rate(n);
-        struct sw_buf text = {0};
-
-        sw_scorecard_describe(&card, &text);
-        is_int(card.rating, known[i].rating);
-        is_int(card.more_needy, known[i].more_needy);
-        is_int(card.more_visits, known[i].more_visits);
-        ok_named(strstr(text.p, known[i].words) != NULL, text.p);
-        sw_buf_free(&text);
-    }
-}
+/* ---- the villages ------------------------------------------------------------------------- */
 
 static void test_flags(void)
 {
@@ -271,7 +232,6 @@ static void test_lots(void)
 int main(void)
 {
     test_votes();
-    test_rating();
     test_flags();
     test_lots();
     return done_testing();

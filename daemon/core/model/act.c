@@ -16,7 +16,8 @@ enum {
     ACT_CATEGORY,
     ACT_PROVIDER,
     ACT_AMOUNT,
-    ACT_DELIVERED
+    ACT_DELIVERED,
+    ACT_BASIS
 };
 
 enum { AMOUNT_FEN_MAX = 5000000 * 100 };
@@ -47,6 +48,7 @@ const struct sw_field sw_act_fields[SW_ACT_FIELDS] = {
                     .min = {.kind = SW_KMONEY, .i = 0},
                     .max = {.kind = SW_KMONEY, .i = AMOUNT_FEN_MAX}},
     [ACT_DELIVERED] = {.name = TEXT("delivered"), .type = SW_FDATE, .optional = true},
+    [ACT_BASIS] = {.name = TEXT("basis"), .type = SW_FSTRING, .optional = true},
 };
 
 static struct sw_str text_of(const struct sw_value *v)
@@ -100,6 +102,7 @@ enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registr
         .amount = value[ACT_AMOUNT].kind == SW_KUNKNOWN ? 0 : value[ACT_AMOUNT].i,
         .delivered = value[ACT_DELIVERED].kind == SW_KUNKNOWN ? 0 : (sw_day)value[ACT_DELIVERED].i,
         .until = value[ACT_UNTIL].kind == SW_KUNKNOWN ? SW_DAY_NEVER : (sw_day)value[ACT_UNTIL].i,
+        .is_of_visit = sw_str_is(text_of(&value[ACT_BASIS]), "visit"),
         .if_state = text_of(&value[ACT_IF_STATE]),
         .if_step = value[ACT_IF_STEP].kind == SW_KUNKNOWN ? 0 : value[ACT_IF_STEP].i,
     };

@@ -158,7 +158,7 @@ static void put_votes(struct description *r, const struct sw_voting *policy)
                                          .points = INFINITY,
                                          .is_serious = sw_ruleset_is_serious(r->rs, r->rule->hard)};
 
-        visit[f] = sw_quorum_for(policy, &c).visit;
+        visit[f] = sw_votes_for_visit(policy, &c);
     }
     if (visit[EARLIER_NOTHING] == 0)
         sw_buf_cstr(r->out, "  不问，直接入户");
@@ -172,8 +172,6 @@ static void put_votes(struct description *r, const struct sw_voting *policy)
         policy->outgrown_times > 0)
         sw_buf_printf(r->out, "；分数到了入户时的%g倍、又多了%g分的，以前的结论不算",
                       policy->outgrown_times, policy->outgrown_points);
-    if (r->rs->n_voting > 0)
-        sw_buf_printf(r->out, "（表决办法：%.*s）", SW_STR_ARG(policy->label));
     sw_buf_char(r->out, '\n');
 }
 
@@ -182,10 +180,10 @@ static void put_votes(struct description *r, const struct sw_voting *policy)
 static void put_asking(struct description *r)
 {
     const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
-    const struct sw_voting *policy = sw_voting_at(r->rs, NULL, SW_NONE, SW_DAY_NEVER);
+    const struct sw_voting *policy = r->rs->voting;
 
     if (r->rule->question.n > 0)
-        sw_buf_printf(r->out, "  问当地的%d个人：%.*s指出的户各自入户\n", r->rule->ask,
+        sw_buf_printf(r->out, "  问当地的人：%.*s指出的户各自入户\n",
                       SW_STR_ARG(r->rule->question));
     else if (r->rule->ask > 0)
         put_votes(r, policy);

@@ -81,8 +81,8 @@ static const struct sw_key rule[] = {
      SW_MUST_UNLESS("kind", "task", "benefit", "standing")},
     {"hard", N_("the minimum level of a household while this rule counts"), SW_TEXT},
     {"ask",
-     N_("informants who must say that the household needs help before a visit, unless the voting "
-        "policy says otherwise"),
+     N_("ask informants before a visit, as the voting policy says: 1 for strong signs, 2 for weak "
+        "ones"),
      SW_INT(0, 3), SW_INTO(sw_rule, ask)},
     {"blocks_exit",
      N_("false: the level that this rule sets does not keep a household from leaving monitoring"),
@@ -188,8 +188,8 @@ static const struct sw_key rule_file[] = {
      SW_MAP(names), SW_LATER},
     {"params", N_("parameters; in local.yaml also new values for those of other files"),
      SW_MAP(default_params)},
-    {"voting", N_("the voting policies, of which the parameter voting selects one by its position"),
-     SW_LIST(SW_MAP(sw_voting_keys), SW_LATER)},
+    {"voting", N_("how informants' answers decide whether a household is visited"),
+     SW_MAP(sw_voting_keys), SW_LATER, SW_OR(SW_LIST(SW_MAP(sw_voting_keys), SW_LATER), SW_LATER)},
     {"rules", N_("the rules"), SW_LIST(SW_MAP(sw_rule_keys)), SW_LATER},
     {"tests", N_("tests of all rules together"), SW_LIST(SW_MAP(sw_test_keys)), SW_LATER},
     {"test_params", N_("parameter values for this file's tests, overriding params.yaml"),

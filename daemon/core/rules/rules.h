@@ -32,7 +32,7 @@ enum {
     SMS_CAUSE_MAX = 10,
     QUESTION_MAX = 30,
     STORM_DAYS_MAX = 56,
-    ASKED_MAX = 5, /* the most informants that are asked about one household */
+    ASKED_MAX = 5, /* the most people who vote on one case */
 };
 
 /* A set of rules, one bit each. */
@@ -200,8 +200,8 @@ struct sw_rule {
     bool each_time;
     /* If set, no storm holds or counts this rule's alerts. */
     bool emergency;
-    /* how many informants must answer "needs help" before the household is visited, unless the
-     * voting policy says otherwise; 0 to visit without asking */
+    /* the strength of the sign, for the voting policy: 1 is strong and 2 weak;
+     * 0 to visit without asking */
     int32_t ask;
     /* The number of days after which an informant's answer that the household can cope expires, so
      * that this rule can raise an alert again. If 0, such an answer never suppresses this rule's
@@ -399,10 +399,7 @@ struct sw_ruleset {
     size_t n_params, n_overrides, n_categories, n_levels, n_rules;
     struct sw_wording wording;
     struct sw_routing routing;
-    /* the voting policies (voting.h) and, if there are any, the parameter that selects one */
-    struct sw_voting *voting;
-    size_t n_voting;
-    uint32_t voting_param;
+    const struct sw_voting *voting; /* the voting policy (voting.h) */
     struct sw_sending sending;
     /* the calendar of working days; NULL if the rule folder has no calendar.yaml */
     const struct sw_calendar *calendar;

@@ -189,7 +189,7 @@ void sw_test_check_params(const struct sw_ruleset *rs, const struct sw_yaml *map
 
 /* ---- voting.c -------------------------------------------------------------------------------- */
 
-/* Loads the policies of a rule file, if it has any. The parameters must be loaded first. */
+/* Loads the voting policy of a rule file, if it has one. */
 void sw_load_voting(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 
 /* ---- conditions.c ---------------------------------------------------------------------------- */

@@ -406,6 +406,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     declare_rules(rs, diag);
     if (diag->errors > 0)
         return;
+    rs->voting = &sw_default_voting;
     each_rule_file(rs, sw_load_voting, diag);
     each_rule_file(rs, load_macros, diag);
     each_rule_file(rs, load_names, diag);

@@ -814,17 +814,13 @@ static void describe_change(const struct sw_ruleset *rs, const struct sw_json *c
     sw_day from;
     const struct sw_param *p = param_of(rs, c->key, &from);
     char day[SW_DATE_SIZE];
-    int64_t n;
 
     if (p == NULL)
         return;
     sw_buf_printf(out, "；%.*s", SW_STR_ARG(p->label));
     if (from != INT32_MIN)
         sw_buf_printf(out, "从%s起", sw_date_format(from, day));
-    if (p == rs->param + rs->voting_param && sw_str_int(c->text, &n) && n >= 1 &&
-        n <= (int64_t)rs->n_voting)
-        sw_buf_printf(out, "改为%.*s", SW_STR_ARG(rs->voting[n - 1].label));
-    else if (sw_str_is(c->text, "unset"))
+    if (sw_str_is(c->text, "unset"))
         sw_buf_cstr(out, "不再设定");
     else
         sw_buf_printf(out, "改为%.*s%.*s", SW_STR_ARG(c->text), SW_STR_ARG(sw_param_suffix(p)));

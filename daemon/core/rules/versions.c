@@ -137,8 +137,7 @@ static void check_events(const struct sw_ruleset *rs, struct sw_diag *diag)
 
 bool sw_param_is_read(const struct sw_ruleset *rs, uint32_t param, bool only_enabled)
 {
-    bool is_read = (rs->n_voting > 0 && param == rs->voting_param) ||
-                   sw_prog_reads_var(rs->routing.needs_owner, BANK_PARAMS, param);
+    bool is_read = sw_prog_reads_var(rs->routing.needs_owner, BANK_PARAMS, param);
 
     for (size_t i = 0; i < rs->n_rules && !is_read; i++)
         is_read = (rs->rule[i].enabled || !only_enabled) && sw_rule_reads(&rs->rule[i], param);

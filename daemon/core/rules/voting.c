@@ -1,10 +1,9 @@
-/* voting.c - loads the voting policies, and finds the one that applies; see voting.h. */
+/* voting.c - loads the voting policy, and finds the row that applies; see voting.h. */
 #include "base/i18n.h"
 #include "base/number.h"
 #include "core/rules/rules_internal.h"
 
-static const struct sw_voting majority = {
-    .name = {"majority", 8}, .label = {"多数说了算", 15}, .again = 1};
+const struct sw_voting sw_default_voting = {.again = 1};
 
 /* ---- loading ------------------------------------------------------------------------------ */
 
@@ -21,12 +20,10 @@ static const struct sw_key row[] = {
      SW_BOOL, SW_INTO(sw_quorum, only_sums)},
     {"below", N_("match only if the household's weighted points are below this"),
      SW_NUMBER(1, 1000), SW_INTO(sw_quorum, below)},
-    {"ask", N_("informants who are asked together; by default as few as could decide the case"),
-     SW_INT(1, ASKED_MAX), SW_INTO(sw_quorum, ask)},
+    {"ask", SW_REMOVED(N_("up to four people are asked at once"))},
     {"visit", N_("\"cannot cope\" votes that send somebody; 0 to visit without asking"),
      SW_INT(0, ASKED_MAX), SW_INTO(sw_quorum, visit), SW_MUST},
-    {"close", N_("\"can cope\" votes that close the case"), SW_INT(1, ASKED_MAX),
-     SW_INTO(sw_quorum, close), .usual = "2"},
+    {"close", SW_REMOVED(N_("two \"can cope\" votes close a case"))},
 };
 static const struct sw_keys row_keys = {SW_TABLE("voting_row", row)};
 
@@ -41,14 +38,13 @@ static const struct sw_key growth[] = {
 static const struct sw_keys outgrown = {SW_TABLE("voting_outgrown", growth)};
 
 static const struct sw_key policy_keys[] = {
-    {"policy", N_("the name of the policy"), SW_FILLED, SW_INTO(sw_voting, name), SW_MUST},
-    {"label", N_("the name shown to users"), SW_FILLED, SW_INTO(sw_voting, label), SW_MUST},
+    {"policy", SW_REMOVED(N_("there is only one voting policy"))},
+    {"label", SW_REMOVED(N_("there is only one voting policy"))},
     {"again", N_("at the lowest level, multiplies the points after which a rule asks again"),
      SW_NUMBER(0.1, 100), SW_INTO(sw_voting, again), .usual = "1"},
     {"outgrown", N_("the growth since the last visit after which earlier findings no longer count"),
      SW_MAP(outgrown)},
-    {"area_ask", N_("the least number of informants who are asked to name an area's households"),
-     SW_INT(1, ASKED_MAX), SW_INTO(sw_voting, area_ask)},
+    {"area_ask", SW_REMOVED(N_("up to four people are asked at once"))},
     {"weights", N_("factors for the points of some categories, as `below` counts them"),
      SW_MAP(weights)},
     {"votes", N_("the votes that decide a case; the first matching row applies"),
@@ -74,9 +70,10 @@ static void load_weights(struct sw_ruleset *rs, struct sw_voting *v, const struc
 
 static void load_policy(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
 {
-    struct sw_voting *v = &rs->voting[rs->n_voting++];
+    struct sw_voting *v = SW_ARENA_NEW(&rs->arena, struct sw_voting);
     const struct sw_yaml *rows = sw_yaml_get(y, "votes");
 
+    rs->voting = v;
     if (!sw_keys_read(&sw_voting_keys, y, v, diag))
         return;
     if (sw_yaml_get(y, "weights") != NULL)
@@ -86,52 +83,24 @@ static void load_policy(struct sw_ruleset *rs, const struct sw_yaml *y, struct s
         sw_keys_read(&row_keys, r, &v->row[v->n++], diag);
 }
 
-static bool has_whole_values(const struct sw_param *p)
-{
-    for (size_t i = 0; i < p->n; i++) {
-        if (p->value[i].value.kind != SW_KINT)
-            return false;
-    }
-    return true;
-}
-
 void sw_load_voting(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
-    const struct sw_yaml *list = sw_yaml_get(root, "voting");
-    int64_t i = sw_param_find(rs, SW_STR("voting"));
+    const struct sw_yaml *y = sw_yaml_get(root, "voting");
 
-    if (list == NULL || list->kind != SW_YLIST || list->count == 0)
+    if (y == NULL)
         return;
-    if (rs->n_voting > 0) {
-        sw_diag_add(diag, SW_ERROR, list->key_at, _("voting: is in another file already"));
-    } else if (i < 0 || !has_whole_values(&rs->param[i]) || rs->param[i].min.i < 1 ||
-               rs->param[i].max.i > (int64_t)list->count) {
-        sw_diag_add(diag, SW_ERROR, i < 0 ? list->key_at : rs->param[i].at,
-                    _("the parameter voting selects a policy; it must be a whole number with min: "
-                      "1 and max: %zu"),
-                    (size_t)list->count);
-    } else {
-        rs->voting_param = (uint32_t)i;
-        rs->voting = SW_ARENA_ARRAY(&rs->arena, struct sw_voting, list->count);
-        for (const struct sw_yaml *y = list->first; y != NULL; y = y->next)
-            load_policy(rs, y, diag);
+    if (rs->voting != &sw_default_voting) {
+        sw_diag_add(diag, SW_ERROR, y->key_at, _("voting: is in another file already"));
+    } else if (y->kind != SW_YLIST) {
+        load_policy(rs, y, diag);
+    } else if (y->first != NULL) { /* Releases up to 2.0 listed several policies. */
+        sw_diag_add(diag, SW_WARNING, y->key_at,
+                    _("only the first voting policy applies, whatever the parameter voting says"));
+        load_policy(rs, y->first, diag);
     }
 }
 
-/* ---- the policy for a case ---------------------------------------------------------------- */
-
-const struct sw_voting *sw_voting_at(const struct sw_ruleset *rs, const struct sw_registry *r,
-                                     uint32_t area, sw_day day)
-{
-    const struct sw_override *o;
-    struct sw_value choice;
-
-    if (rs->n_voting == 0)
-        return &majority;
-    o = sw_override_at(rs, r, area, day, rs->voting_param);
-    choice = o != NULL ? o->value : sw_param_on(&rs->param[rs->voting_param], day)->value;
-    return &rs->voting[choice.i - 1];
-}
+/* ---- the row for a case ------------------------------------------------------------------- */
 
 bool sw_has_outgrown_visit(const struct sw_voting *policy, const struct sw_voting_case *c)
 {
@@ -140,21 +109,19 @@ bool sw_has_outgrown_visit(const struct sw_voting *policy, const struct sw_votin
            c->points >= c->seen_points + policy->outgrown_points;
 }
 
-struct sw_quorum sw_quorum_for(const struct sw_voting *policy, const struct sw_voting_case *c)
+int32_t sw_votes_for_visit(const struct sw_voting *policy, const struct sw_voting_case *c)
 {
     enum sw_earlier_finding earlier =
         sw_has_outgrown_visit(policy, c) ? EARLIER_NOTHING : c->earlier;
 
-    if (c->is_serious)
-        return (struct sw_quorum){.visit = 0};
-    for (size_t i = 0; policy != NULL && c->rule_ask > 0 && i < policy->n; i++) {
+    if (c->is_serious || c->rule_ask == 0)
+        return 0;
+    for (size_t i = 0; policy != NULL && i < policy->n; i++) {
         const struct sw_quorum *q = &policy->row[i];
 
         if ((q->rule_ask == 0 || q->rule_ask == c->rule_ask) && q->after <= earlier &&
             (!q->only_sums || c->has_only_sums) && (q->below == 0 || c->points < q->below))
-            return *q;
+            return q->visit;
     }
-    return (struct sw_quorum){.visit =
-                                  c->rule_ask + (c->rule_ask == 1 && earlier != EARLIER_NOTHING),
-                              .close = c->rule_ask < 2 ? 3 : 2};
+    return 1;
 }

@@ -115,7 +115,7 @@ static const struct sw_key messages_file[] = {
          ADVISORY,
          "{{level}}预警:{{place}}{{cases}}。正在问村里,要入户另行通知;已去过的回编号加1需帮2已帮")},
     {"questions", N_("asks an informant about several households; {{cases}}"),
-     TEXT(QUESTIONS, "{{place}}哪户扛不住?{{cases}}。回编号,其余算扛得住,没有回3")},
+     TEXT(QUESTIONS, "{{place}}哪户扛不住?{{cases}}。回编号加1扛不住,3扛得住,都扛得住回都3")},
     {"names", N_("a name in the reply matches no household or several; {{count}} were found"),
      TEXT(NAMES, "已记{{count}}户。有的名字重名或没查到,请回他家另一个人的姓名,"
                  "或户号加后四位。编号{{case}}")},

@@ -269,13 +269,13 @@ static void find_voting_state(struct sw_ruleset *rs, const struct sw_yaml *state
     for (const struct sw_yaml *y = states->first; y != NULL && s < l->n_states; y = y->next, s++) {
         if (!l->state[s].votes)
             continue;
-        if (l->asking != WORKFLOW_REFUSED || l->move[s][ON_DUE].action != DO_ASK_NEXT ||
+        if (l->asking != WORKFLOW_REFUSED || l->move[s][ON_DUE].action != DO_COUNT_VOTES ||
             l->move[s][ON_NEEDS_HELP].next == WORKFLOW_REFUSED ||
             l->move[s][ON_NOT_TRUE].next == WORKFLOW_REFUSED || l->state[s].clock != CLOCK_COUNTED)
             sw_diag_add(
                 diag, SW_ERROR, y->key_at,
                 _("votes: only one state may have it; that state needs a deadline in days or "
-                  "hours, and moves for needs_help, not_true and due (with action: ask_next)"));
+                  "hours, and moves for needs_help, not_true and due (with action: count_votes)"));
         l->asking = s;
     }
 }
@@ -518,12 +518,14 @@ static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y,
     if (!sw_str_is(next->text, "same") &&
         (m->next = state_named(rs, next, diag)) == WORKFLOW_REFUSED)
         return false;
-    if (last != NULL && m->action == DO_ASK_NEXT) {
+    if (m->action == DO_ASK_NEXT)
+        m->action = DO_COUNT_VOTES;
+    if (last != NULL && m->action == DO_COUNT_VOTES) {
         sw_diag_add(diag, SW_WARNING, last->key_at, _("%s is ignored and can be deleted: %s"),
                     "last", _("an unanswered question becomes a visit, and has no outcome"));
         last = NULL;
     }
-    if (m->action == DO_ASK_NEXT)
+    if (m->action == DO_COUNT_VOTES)
         outcome = NULL;
     if (last != NULL && (m->last = state_named(rs, last, diag)) == WORKFLOW_REFUSED)
         return false;

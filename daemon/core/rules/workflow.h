@@ -103,8 +103,9 @@ enum sw_workflow_action {
     DO_RETURN,
     /* Action of a workflow transition: register the case's household as monitored. */
     DO_MONITOR,
-    /* Action of a workflow transition: ask the next informant about the household. If none is left,
-     * the case enters the state in sw_workflow_move.last. */
+    /* Action of a workflow transition: decide the case by the informants' votes so far. */
+    DO_COUNT_VOTES,
+    /* The name of that action up to release 2.0, which the loader replaces. */
     DO_ASK_NEXT,
     WORKFLOW_ACTIONS
 };

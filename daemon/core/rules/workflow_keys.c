@@ -33,9 +33,10 @@ const char *const sw_workflow_role_labels[] = {
 static const char *const procedures[] = {
     [PROCEDURE_NONE] = "none", [PROCEDURE_ENTRY] = "entry", [PROCEDURE_EXIT] = "exit", NULL};
 static const char *const actions[] = {
-    [DO_NOTHING] = "none",    [DO_HAND_UP] = "hand_up",   [DO_MEASURE] = "measure",
-    [DO_PROPOSE] = "propose", [DO_RETURN] = "return",     [DO_NEXT_CHECK] = "next_check",
-    [DO_MONITOR] = "monitor", [DO_ASK_NEXT] = "ask_next", [WORKFLOW_ACTIONS] = NULL,
+    [DO_NOTHING] = "none",     [DO_HAND_UP] = "hand_up",         [DO_MEASURE] = "measure",
+    [DO_PROPOSE] = "propose",  [DO_RETURN] = "return",           [DO_NEXT_CHECK] = "next_check",
+    [DO_MONITOR] = "monitor",  [DO_COUNT_VOTES] = "count_votes", [DO_ASK_NEXT] = "ask_next",
+    [WORKFLOW_ACTIONS] = NULL,
 };
 static const char *const clocks[] = {
     [CLOCK_KEEP] = "keep", [CLOCK_ALERT] = "alert", [CLOCK_CHECKS] = "rechecks", NULL};

@@ -116,8 +116,7 @@ struct sw_form_steps sw_form_steps_of(const struct sw_form *form, const struct s
     struct sw_form_steps v = {.own = sw_json_first(page, "timeline")};
 
     for (const struct sw_json *s = v.own; s != NULL; s = s->next) {
-        if (sw_form_step_is(s, "moved") &&
-            sw_str_starts(sw_json_text(s, "text"), SW_STR(SW_MERGED_PREFIX)))
+        if (sw_form_step_is(s, "moved") && sw_step_is_merge(STEP_MOVED, sw_json_text(s, "text")))
             v = (struct sw_form_steps){
                 .merge = s, .own = s, .has_procedure = v.has_procedure, .end = v.end};
         else if (sw_form_step_is(s, "moved") || sw_form_step_is(s, "household_ended"))

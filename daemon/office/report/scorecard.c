@@ -1,64 +1,10 @@
-/* scorecard.c - rates a county's informants, and flags villages that answer "copes" too often. See
- * office/report/scorecard.h. */
+/* scorecard.c - flags villages that answer "copes" too often. See scorecard.h. */
 #include "office/report/scorecard.h"
-#include "base/i18n.h"
 #include "base/share.h"
 #include <math.h>
 
-#define GOOD_SHARE (SW_SCORECARD_PERCENT / 100.0)
 /* The accepted probability that chance alone gets any village flagged as implausible. */
 #define FALSE_FLAGS 0.05
-
-struct sw_scorecard sw_scorecard_rate(const uint64_t n[SW_STATS])
-{
-    const uint64_t checked = n[SW_STAT_NEEDY];
-    struct sw_scorecard c = {.needy = checked + n[SW_STAT_OVERLOOKED],
-                             .recognised = n[SW_STAT_NEEDY_SEEN]};
-
-    if (checked >= SW_SCORECARD_LEAST && sw_share_span(c.recognised, checked).high < GOOD_SHARE) {
-        c.rating = SW_RATING_POOR;
-        c.needy = checked;
-        return c;
-    }
-    while (sw_share_span(c.recognised + c.more_needy, c.needy + c.more_needy).low < GOOD_SHARE)
-        c.more_needy++;
-    c.rating = c.more_needy == 0 ? SW_RATING_GOOD : SW_RATING_TOO_FEW;
-    if (checked > 0)
-        c.more_visits = (c.more_needy * (checked + n[SW_STAT_COPING]) + checked - 1) / checked;
-    return c;
-}
-
-void sw_scorecard_describe(const struct sw_scorecard *card, struct sw_buf *out)
-{
-    const struct sw_share_span s = sw_share_span(card->recognised, card->needy);
-
-    if (card->rating == SW_RATING_GOOD)
-        sw_buf_cstr(out, _("The informants are good enough for the stricter policy, majority. "));
-    else if (card->rating == SW_RATING_POOR)
-        sw_buf_cstr(out, _("The informants are not good enough for the stricter policy, majority; "
-                           "use one_vote. "));
-    else
-        sw_buf_cstr(out, _("There are too few checks to say whether the informants are good enough "
-                           "for the stricter policy, majority; until then use one_vote. "));
-    /* Round down, so that a limit just below the bar is not shown as reaching it. */
-    if (card->rating != SW_RATING_TOO_FEW)
-        sw_buf_printf(out,
-                      _("Checks found %llu families in need, and they had recognised %llu "
-                        "(%.0f–%.0f %%); the lower figure has to be %d %% or more."),
-                      (unsigned long long)card->needy, (unsigned long long)card->recognised,
-                      floor(100 * s.low), floor(100 * s.high), SW_SCORECARD_PERCENT);
-    if (card->rating != SW_RATING_TOO_FEW)
-        return;
-    sw_buf_printf(out,
-                  _("Checks found %llu families in need, and they had recognised %llu. It takes "
-                    "%llu more such families, or more if any is missed. "),
-                  (unsigned long long)card->needy, (unsigned long long)card->recognised,
-                  (unsigned long long)card->more_needy);
-    if (card->more_visits > 0)
-        sw_buf_printf(out, _("That is about %llu visits. "), (unsigned long long)card->more_visits);
-    sw_buf_cstr(out, _("To get them, set check_until in people.yaml to a later date: until then, "
-                       "families at yellow are visited whatever the informants answer."));
-}
 
 /* Returns the probability of `k` or more successes in `n` trials that each succeed with probability
  * `p`, which must be above 0. */

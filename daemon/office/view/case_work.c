@@ -152,7 +152,7 @@ static struct page page_of(const struct sw_result *out, uint32_t index)
     p.is_voting = is_voter(&p);
     p.can_name =
         (p.is_voting || sw_case_wants_names(e, p.c)) && sw_may_name_households(e, index, p.cadre);
-    p.has_form = p.sees_all && !p.is_voting && !p.state->end && !sw_is_area(p.c->subject) &&
+    p.has_form = p.sees_all && !p.state->end && !sw_is_area(p.c->subject) &&
                  sw_viewer_may_visit(out, p.c->subject);
     /* The visit form shows the family's records, so without them the plain answers are offered. */
     p.can_visit = !p.state->votes && offers_verdict(&p, ON_NEEDS_HELP) &&
@@ -650,7 +650,8 @@ void sw_visit_card_put(const struct sw_result *out, uint32_t household, int64_t 
     const struct page p =
         number != 0 ? page_of(out, sw_case_find(out->engine, number)) : (struct page){0};
     const bool awaits_votes = number != 0 && p.state->votes && !p.is_voting;
-    const bool has_call = household != SW_NONE && !p.is_voting && may_call(out, household);
+    const bool has_call =
+        household != SW_NONE && (!p.is_voting || p.has_form) && may_call(out, household);
     const struct sw_str phone = has_call ? sw_family_phone(out->engine, household) : SW_STR("");
 
     SW_PUT_FIELDS(out, CARD);

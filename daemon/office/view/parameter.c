@@ -6,7 +6,6 @@
 #include "core/rules/describe_parts.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests.h"
-#include "core/rules/voting.h"
 
 #define LATER_VALUE(FIELD, FIELD_IF)                                                               \
     FIELD("since", DATE, d->from, NULL)                                                            \
@@ -41,12 +40,6 @@ static void put_area_values(const struct sw_result *out, size_t param, sw_day to
     }
 }
 
-static void put_voting_policies(const struct sw_result *out)
-{
-    for (size_t i = 0; i < out->rules->n_voting; i++)
-        SW_PUT(out, TEXT, out->rules->voting[i].label);
-}
-
 #define PARAMETER(FIELD, FIELD_IF)                                                                 \
     FIELD("name", TEXT, p->name, "参数", "PARAMETER")                                              \
     FIELD("label", TEXT, SW_LABEL_OR_NAME(p), "名称", "LABEL")                                     \
@@ -71,10 +64,7 @@ static void put_voting_policies(const struct sw_result *out)
     FIELD_IF(d->source.n > 0, "source", TEXT, d->source, NULL)                                     \
     FIELD("later_values", LIST(OBJECT(later_value_type)), put_later_values(out, p, today),         \
           .description = "A change without a date affects neither these nor areas.")               \
-    FIELD("area_values", LIST(OBJECT(area_value_type)), put_area_values(out, i, today), NULL)      \
-    FIELD_IF(rs->n_voting > 0 && i == rs->voting_param, "meanings", LIST(TEXT),                    \
-             put_voting_policies(out),                                                             \
-             .description = "The meanings of the values 1, 2 and so on.")
+    FIELD("area_values", LIST(OBJECT(area_value_type)), put_area_values(out, i, today), NULL)
 
 const struct sw_result_type sw_parameter_type = {"TunableParameter", SW_FIELDS(PARAMETER)};
 

@@ -245,28 +245,22 @@ static int vote(struct simulation *l, uint64_t phone, int64_t number)
     return !q->answered ? 0 : q->needy ? 1 : 3;
 }
 
-/* Answers "哪户扛不住?" with the numbers of the needy cases, or 3 for none. A person who is unsure
- * about one case answers each separately. */
+/* Answers "哪户扛不住?" with a digit for each case, or with "都3" if all families cope. */
 static void answer_many(struct simulation *l, uint64_t phone, sw_time wait,
                         const struct sw_message_row *m)
 {
     int64_t number[LISTED_MAX];
     uint32_t n = listed(m, number);
-    struct sw_buf needy = {0}, each = {0};
-    bool is_sure = true;
+    struct sw_buf each = {0};
+    bool all_cope = true;
 
     for (uint32_t i = 0; i < n; i++) {
         int digit = vote(l, phone, number[i]);
 
-        is_sure = is_sure && digit != 0;
+        all_cope = all_cope && digit == 3;
         sw_buf_printf(&each, "%s%lld %d", i == 0 ? "" : ",", (long long)number[i], digit);
-        if (digit == 1)
-            sw_buf_printf(&needy, "%s%lld", needy.n == 0 ? "" : " ", (long long)number[i]);
     }
-    if (needy.n == 0)
-        sw_buf_char(&needy, '3');
-    say(l, wait, phone, "%.*s", SW_STR_ARG(sw_buf_view(is_sure ? &needy : &each)));
-    sw_buf_free(&needy);
+    say(l, wait, phone, "%s", all_cope ? "都3" : each.p);
     sw_buf_free(&each);
 }
 

@@ -248,8 +248,8 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
         sw_step_begin(e, index);
     if (m->action == DO_MONITOR)
         monitor(e, index, true, kind);
-    if (m->action == DO_ASK_NEXT)
-        sw_case_ask_others(e, index);
+    if (m->action == DO_COUNT_VOTES)
+        sw_case_end_round(e, index);
     if (m->action == DO_HAND_UP && !hand_up(e, index))
         sw_step(e, index, STEP_NOBODY_ABOVE, "上级没有可接手的工作队");
 }
@@ -918,9 +918,10 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
  * are accepted in any state: a vote after the informants' turn has ended; a finding of need after
  * the case was withdrawn or closed as "not true"; and a finding while another person's "not true"
  * awaits confirmation. */
-static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_str if_state,
-                          struct sw_act *a)
+static void read_if_state(const struct sw_engine *e, uint32_t index,
+                          const struct sw_case_act_event *request, struct sw_act *a)
 {
+    const struct sw_str if_state = request->if_state;
     const struct sw_workflow *l = e->rules->workflow;
     const struct sw_case *c = &e->cases->at[index];
     bool was_asking = l->asking != WORKFLOW_REFUSED && sw_workflow_state(l, if_state) == l->asking;
@@ -930,7 +931,8 @@ static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_s
     bool confirms = c->state == l->confirming && verdict_of(a->event) != VERDICT_NONE;
 
     a->is_vote = sw_case_roles(e, index, a->by) == SW_IS_INFORMANT ||
-                 (sw_vote_of(c, a->by) != NULL && (was_asking || sw_case_is_asking(e, c)));
+                 (!request->is_of_visit && sw_vote_of(c, a->by) != NULL &&
+                  (was_asking || sw_case_is_asking(e, c)));
     a->if_state = (a->is_vote ? was_asking : ended_amiss || confirms) ? SW_STR("") : if_state;
 }
 
@@ -973,7 +975,7 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
     if (a.delivered == 0 && a.measure.n > 0 && e->ctx.author.made_at != 0)
         a.delivered = sw_local_day(e, e->ctx.author.made_at);
     a.category = request.category;
-    read_if_state(e, index, request.if_state, &a);
+    read_if_state(e, index, &request, &a);
     a.if_step = request.if_step;
     if (sw_case_needs_detail(e, index, &a))
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),

@@ -2,10 +2,11 @@
  *
  * An office knows the size of a shock, and a neighbour often knows whether this family can absorb
  * it. A rule with `ask` therefore opens its case in the asking state, unless the county's voting
- * policy (rules/voting.h) sends somebody at once. The policy says how many informants are asked and
- * how many votes decide. Further ones are asked if they are silent, unsure or disagree, as long as
- * an answer can change the decision. Enough "needs help" votes lead to a visit. Enough "can cope"
- * votes close the case, and that answer is remembered (evaluate/new_causes.c).
+ * policy (rules/voting.h) sends somebody at once.
+ *
+ * There is one round with one deadline, in which up to four people are asked at once. The policy
+ * says how many "needs help" votes lead to a visit. Two "can cope" votes close the case, and that
+ * answer is remembered (evaluate/new_causes.c). The others may still answer, and so reopen it.
  *
  * A case that too few people have answered becomes a visit. An orange or red case is never voted
  * on, although the informants of such an area are still asked to name its households. */
@@ -13,8 +14,8 @@
 #include "core/rules/voting.h"
 
 enum {
-    VOTES_TO_END = 2,     /* the fewest votes that end a case */
-    COPES_TO_OVERRULE = 3 /* "can cope" votes that close a case against a "needs help" */
+    VOTES_TO_END = 2, /* the fewest votes that end a case */
+    ASKED_AT_ONCE = 4 /* the last of the ASKED_MAX slots is for an informant who answers unasked */
 };
 
 bool sw_case_is_asking(const struct sw_engine *e, const struct sw_case *c)
@@ -141,7 +142,7 @@ static const struct sw_case *seen_coping(const struct sw_engine *e, const struct
 static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const struct sw_case *c,
                                                bool only_grown)
 {
-    if (!has_coped(earlier(e, c)) && sw_vote_count(c, VOTE_COPES) == 0)
+    if (!has_coped(earlier(e, c)))
         return EARLIER_NOTHING;
     return only_grown && seen_coping(e, c) != NULL ? EARLIER_VISIT : EARLIER_COPES;
 }
@@ -157,11 +158,6 @@ static bool is_checked(const struct sw_engine *e, const struct sw_case *c)
     return e->today <= e->rules->routing.check_until && !sw_is_area(c->subject) &&
            !sw_level_is_serious(e, c->level) && rule_ask(e, c) > 0 &&
            (was == NULL || was->verdict == VERDICT_NONE);
-}
-
-static const struct sw_voting *policy_of(const struct sw_engine *e, const struct sw_case *c)
-{
-    return sw_voting_at(e->rules, &e->registry, sw_place_of(e, c->subject), e->today);
 }
 
 struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw_case *c)
@@ -182,26 +178,16 @@ bool sw_case_has_outgrown_visit(const struct sw_engine *e, const struct sw_case 
 {
     const struct sw_voting_case facts = sw_voting_facts(e, c);
 
-    return !sw_is_area(c->subject) && sw_has_outgrown_visit(policy_of(e, c), &facts);
-}
-
-/* Returns the votes that decide a case with these facts. The policy's rows apply neither to areas
- * nor to the cases of the calibration period. */
-static struct sw_quorum quorum_with(const struct sw_engine *e, const struct sw_case *c,
-                                    struct sw_voting_case facts)
-{
-    return sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c),
-                         &facts);
-}
-
-static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
-{
-    return quorum_with(e, c, sw_voting_facts(e, c));
+    return !sw_is_area(c->subject) && sw_has_outgrown_visit(e->rules->voting, &facts);
 }
 
 int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c)
 {
-    return quorum_of(e, c).visit;
+    const struct sw_voting_case facts = sw_voting_facts(e, c);
+    /* The policy's rows apply neither to areas nor to the cases of the calibration period. */
+    const bool is_exempt = sw_is_area(c->subject) || is_checked(e, c);
+
+    return sw_votes_for_visit(is_exempt ? NULL : e->rules->voting, &facts);
 }
 
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject)
@@ -339,102 +325,64 @@ void sw_case_stop_asking(struct sw_engine *e, uint32_t index)
     sw_case_mark_notified(e, index, true);
 }
 
-/* Returns how many more "can cope" votes would close a case whose policy asks for `close`. */
-static int32_t copes_lacking(const struct sw_case *c, int32_t close)
+/* Checks whether a household would be visited if its case were decided with these votes. `needed`
+ * is the result of sw_votes_needed(), here and below. */
+static bool votes_send(int32_t needed, int32_t needy, int32_t copes)
 {
-    if (sw_vote_count(c, VOTE_NEEDY) > 0 && close < COPES_TO_OVERRULE)
-        close = COPES_TO_OVERRULE;
-    if (close < VOTES_TO_END)
-        close = VOTES_TO_END;
-    return close - sw_vote_count(c, VOTE_COPES);
-}
-
-/* Returns the least number of further answers from informants that could decide the case. If
- * informants are asked to name the households of an area that need help, as many must answer as the
- * rule's `ask` setting or the policy says, whatever they answer, since each knows different
- * households. */
-static int32_t lacking(const struct sw_engine *e, uint32_t index, struct sw_quorum q)
-{
-    const struct sw_case *c = &e->cases->at[index];
-    uint32_t question = sw_open_question(e, c->subject);
-    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
-    int32_t copes = copes_lacking(c, q.close);
-
-    if (question != SW_NONE) {
-        int32_t ask = e->rules->rule[question].ask;
-        int32_t least = policy_of(e, c)->area_ask;
-
-        if (least < VOTES_TO_END)
-            least = VOTES_TO_END;
-        return (ask > least ? ask : least) - needy - sw_vote_count(c, VOTE_COPES);
-    }
-    return q.visit - needy < copes ? q.visit - needy : copes;
-}
-
-/* Checks whether a household would be visited if its case were decided with these votes. */
-static bool votes_send(struct sw_quorum q, int32_t needy, int32_t copes)
-{
-    return needy >= q.visit || needy >= copes || copes < VOTES_TO_END;
+    return needy >= needed || needy >= copes || copes < VOTES_TO_END;
 }
 
 /* Checks whether the case becomes a visit if it is decided now. An area needs none once households
  * have been named, because each of those gets its own. */
-static bool needs_visit(const struct sw_engine *e, const struct sw_case *c, struct sw_quorum q)
+static bool needs_visit(const struct sw_engine *e, const struct sw_case *c, int32_t needed)
 {
     const int32_t needy = sw_vote_count(c, VOTE_NEEDY);
     const int32_t copes = sw_vote_count(c, VOTE_COPES);
 
     if (sw_is_area(c->subject))
-        return q.visit == 0 || (needy == 0 && copes < VOTES_TO_END);
-    return votes_send(q, needy, copes) || is_checked(e, c);
+        return needed == 0 || (needy == 0 && copes < VOTES_TO_END);
+    return votes_send(needed, needy, copes) || is_checked(e, c);
 }
 
-/* Checks whether everybody who was asked has let the time pass without an answer. */
-static bool is_unanswered(const struct sw_case *c)
+/* Checks whether the case can be decided without `awaited` further answers. All answers to an open
+ * question are wanted, since each informant knows different households. */
+static bool is_settled(const struct sw_engine *e, const struct sw_case *c, int32_t needed,
+                       int32_t awaited)
 {
-    for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (c->vote[i].cadre != SW_NONE && c->vote[i].answer != VOTE_LATE)
-            return false;
+    const int32_t needy = sw_vote_count(c, VOTE_NEEDY);
+    const int32_t copes = sw_vote_count(c, VOTE_COPES);
+
+    if (sw_open_question(e, c->subject) != SW_NONE)
+        return awaited == 0;
+    if (awaited == 0 || needy >= needed || !votes_send(needed, needy, copes))
+        return true;
+    /* In the calibration period, answers are wanted even if they cannot spare the visit. */
+    return votes_send(needed, needy, copes + awaited) && !is_checked(e, c);
+}
+
+/* Fills the case's list of voters, unless their answers could change nothing. Returns how many
+ * people were added. */
+static int32_t choose_voters(const struct sw_engine *e, struct sw_case *c, int32_t needed)
+{
+    struct sw_case trial;
+    int32_t added = 0;
+
+    c->route = sw_route_for(e, c);
+    trial = *c;
+    for (struct sw_asked *v = trial.vote; v < trial.vote + ASKED_AT_ONCE; v++) {
+        if (v->cadre == SW_NONE) {
+            *v = (struct sw_asked){.cadre = next_of(e, &trial)};
+            added += v->cadre != SW_NONE;
+        }
     }
-    return sw_vote_count(c, VOTE_LATE) > 0;
-}
-
-/* Adds the next informant to the case's list of voters. Returns that person, or SW_NONE. */
-static uint32_t add_voter(const struct sw_engine *e, struct sw_case *c)
-{
-    uint32_t who = next_of(e, c);
-    size_t i = 0;
-
-    while (i < ASKED_MAX && c->vote[i].cadre != SW_NONE)
-        i++;
-    if (i == ASKED_MAX || who == SW_NONE)
-        return SW_NONE;
-    c->vote[i] = (struct sw_asked){.cadre = who};
-    return who;
-}
-
-/* Checks whether the household would be visited, or spared, whatever the remaining informants
- * answered. In the calibration period their answers are wanted all the same. */
-static bool is_settled(const struct sw_engine *e, const struct sw_case *c, struct sw_quorum q)
-{
-    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
-    int32_t copes = sw_vote_count(c, VOTE_COPES);
-    int32_t left = sw_vote_count(c, VOTE_NONE) + sw_vote_count(c, VOTE_LATE);
-    struct sw_case trial = *c;
-
-    if (sw_is_area(c->subject) || is_checked(e, c))
-        return false;
-    /* Count in further informants until their votes could change the decision. */
-    while (votes_send(q, needy, copes + left) || !votes_send(q, needy + left, copes)) {
-        if (add_voter(e, &trial) == SW_NONE)
-            return true;
-        left++;
-    }
-    return false;
+    if (is_settled(e, c, needed, added))
+        return 0;
+    *c = trial;
+    return added;
 }
 
 /* Adds the step that says why the case becomes a visit. */
-static void explain_visit(struct sw_engine *e, uint32_t index, struct sw_quorum q)
+static void explain_visit(struct sw_engine *e, uint32_t index, int32_t needed)
 {
     const struct sw_case *c = &e->cases->at[index];
     const int32_t needy = sw_vote_count(c, VOTE_NEEDY);
@@ -442,26 +390,29 @@ static void explain_visit(struct sw_engine *e, uint32_t index, struct sw_quorum 
     if (is_checked(e, c))
         sw_step(e, index, has_coped(earlier(e, c)) ? STEP_QUESTION : STEP_CHECK,
                 "核对期内，问过的都入户看一看");
-    else if (q.visit == 0)
+    else if (needed == 0)
         sw_step(e, index, STEP_QUESTION, "不再问，直接入户");
     else if (needy > 0)
         sw_step(e, index, STEP_QUESTION, "%d人说扛不住，请入户", needy);
-    else if (c->vote[0].cadre == SW_NONE)
+    else if (c->vote[0].cadre == SW_NONE || sw_vote_count(c, VOTE_NONE) > 0)
         sw_step(e, index, STEP_QUESTION, "能问的人不够，请入户");
-    else if (is_unanswered(c))
+    else if (sw_vote_count(c, VOTE_COPES) + sw_vote_count(c, VOTE_UNSURE) == 0)
         sw_step(e, index, STEP_QUESTION, "没有人答复，请入户");
     else
         sw_step(e, index, STEP_QUESTION, "说扛得住的不到两个人，请入户");
 }
 
-/* Decides the case, when enough informants have answered or none is left to ask. */
-static void decide(struct sw_engine *e, uint32_t index)
+/* Decides a case that waits for votes, unless further answers are worth waiting for. */
+static void count_votes(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
-    const struct sw_quorum q = quorum_of(e, c);
+    const int32_t needed = sw_votes_needed(e, c);
 
-    if (needs_visit(e, c, q)) {
-        explain_visit(e, index, q);
+    if (!sw_case_is_asking(e, c) ||
+        (needed > 0 && !is_settled(e, c, needed, sw_vote_count(c, VOTE_NONE))))
+        return;
+    if (needs_visit(e, c, needed)) {
+        explain_visit(e, index, needed);
         sw_case_stop_asking(e, index);
     } else if (sw_is_area(c->subject)) {
         const bool has_names = sw_vote_count(c, VOTE_NEEDY) > 0;
@@ -474,49 +425,32 @@ static void decide(struct sw_engine *e, uint32_t index)
     }
 }
 
-/* Returns how many answers should be awaited at this moment, or 0 if the case can be decided.
- */
-static int32_t answers_wanted(const struct sw_engine *e, uint32_t index, struct sw_quorum q)
+/* Starts the deadline, and requests a question for each voter who has not answered. */
+static void begin_round(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases->at[index];
-    int32_t least = lacking(e, index, q);
-    int32_t together;
+    const struct sw_case *c = sw_case_at(e, index);
 
-    if (least <= 0 || is_unanswered(c) || is_settled(e, c, q))
-        return 0;
-    together = q.ask - sw_vote_count(c, VOTE_NEEDY) - sw_vote_count(c, VOTE_COPES);
-    return least > together ? least : together;
-}
-
-static bool ask_one(struct sw_engine *e, uint32_t index)
-{
-    struct sw_case *c = sw_case_edit(e, index);
-    uint32_t who = add_voter(e, c);
-
-    if (who == SW_NONE)
-        return false;
     if (sw_case_is_asking(e, c))
         sw_step_begin(e, index);
     /* No question can be sent while the engine catches up on downtime, so hold the step. */
     if (sw_case_is_asking(e, c) && e->ctx.outage)
         sw_duties_hold(e, index, e->now);
-    sw_step(e, index, STEP_QUESTION, SW_ASKED_PREFIX "%.*s",
-            SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[who].name)));
-    sw_case_request_notice(e, index, NOTICE_QUESTION, NOTIFY_CADRE, who);
-    return true;
+    for (const struct sw_asked *v = c->vote; v < c->vote + ASKED_MAX; v++) {
+        if (v->cadre == SW_NONE || v->answer != VOTE_NONE)
+            continue;
+        sw_step(e, index, STEP_QUESTION, SW_ASKED_PREFIX "%.*s",
+                SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[v->cadre].name)));
+        sw_case_request_notice(e, index, NOTICE_QUESTION, NOTIFY_CADRE, v->cadre);
+    }
 }
 
 void sw_case_ask(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
-    int32_t wanted;
 
-    c->route = sw_route_for(e, c);
-    wanted = answers_wanted(e, index, quorum_of(e, c));
-    while (sw_vote_count(c, VOTE_NONE) < wanted && ask_one(e, index)) {}
-    if (sw_case_is_asking(e, c) &&
-        (wanted == 0 || sw_vote_count(c, VOTE_NONE) == 0 || sw_votes_needed(e, c) == 0))
-        decide(e, index);
+    if (sw_vote_count(c, VOTE_NONE) == 0 && choose_voters(e, c, sw_votes_needed(e, c)) > 0)
+        begin_round(e, index);
+    count_votes(e, index);
 }
 
 void sw_case_ask_and_advise(struct sw_engine *e, uint32_t index)
@@ -529,24 +463,13 @@ void sw_case_ask_and_advise(struct sw_engine *e, uint32_t index)
 bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, const void *ctx)
 {
     struct sw_case *c = sw_case_edit(e, index);
-    struct sw_voting_case facts = sw_voting_facts(e, c);
-    struct sw_quorum q;
-    int32_t added;
+    const int32_t needed = sw_votes_needed(e, c);
 
-    c->route = sw_route_for(e, c);
-    do {
-        int32_t wanted;
-
-        /* Update the earlier finding, which is the only voting fact that a new vote can change. */
-        facts.earlier = earlier_finding(e, c, facts.has_only_sums);
-        q = quorum_with(e, c, facts);
-        wanted = answers_wanted(e, index, q) - sw_vote_count(c, VOTE_NONE);
-        for (added = 0; added < wanted && add_voter(e, c) != SW_NONE; added++) {}
-    } while (!is_unanswered(c) && answer(ctx, added));
-    return needs_visit(e, c, q);
+    answer(ctx, choose_voters(e, c, needed));
+    return needs_visit(e, c, needed);
 }
 
-void sw_case_ask_others(struct sw_engine *e, uint32_t index)
+void sw_case_end_round(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
@@ -554,7 +477,7 @@ void sw_case_ask_others(struct sw_engine *e, uint32_t index)
         if (c->vote[i].cadre != SW_NONE && c->vote[i].answer == VOTE_NONE)
             c->vote[i].answer = VOTE_LATE;
     }
-    sw_case_ask(e, index);
+    count_votes(e, index);
 }
 
 void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
@@ -566,7 +489,7 @@ void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
         return;
     sw_case_edit(e, index)->vote[who - c->vote].answer = VOTE_LATE;
     sw_duties_release(e, index);
-    sw_case_ask(e, index);
+    count_votes(e, index);
     sw_case_changed(e, index);
 }
 
@@ -587,13 +510,11 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
         c->vote[who - c->vote].answer = (uint8_t)said;
     sw_step_by(e, index, steps[said], sw_cadre_id(e, by), text);
     if (said == VOTE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOTE_DAYS &&
-        sw_subject_of(e, c->subject)->level > 0 &&
-        (copes_lacking(c, quorum_of(e, c).close) > 0 || sw_votes_needed(e, c) <= 1 ||
-         sw_vote_count(c, VOTE_NEEDY) >= sw_vote_count(c, VOTE_COPES))) {
+        sw_subject_of(e, c->subject)->level > 0 && needs_visit(e, c, sw_votes_needed(e, c))) {
         sw_case_resume(e, index, e->rules->workflow->asking);
-        sw_case_ask_others(e, index);
-    } else if (sw_case_is_asking(e, c)) {
-        sw_case_ask(e, index);
+        sw_case_end_round(e, index);
+    } else {
+        count_votes(e, index);
     }
 }
 

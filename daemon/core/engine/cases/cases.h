@@ -35,7 +35,7 @@ struct sw_time_left {
 enum sw_visit_finding { VERDICT_NONE, VERDICT_TRUE, VERDICT_FALSE };
 
 /* An informant's answer to the question whether a household can cope. VOTE_NONE means that the
- * answer is still awaited. VOTE_LATE means that others were asked in the meantime, but the
+ * answer is still awaited. VOTE_LATE means that the case no longer waits for it, but the
  * informant may still answer. */
 enum sw_vote { VOTE_NONE, VOTE_LATE, VOTE_NEEDY, VOTE_COPES, VOTE_UNSURE };
 
@@ -486,8 +486,8 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
 /* Returns how many informants must vote "needs help" before the household is visited, by the case's
  * rules and the voting policy. Returns 0 if it is visited without asking. */
 int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c);
-/* Stops waiting for one informant, to whom the question cannot be delivered, and asks another or
- * decides the case. Does nothing unless that informant's answer is awaited. */
+/* Stops waiting for one informant, to whom the question cannot be delivered, which may
+ * decide the case. Does nothing unless that informant's answer is awaited. */
 void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre);
 /* Records that an informant who was asked about an area has named `n` households that need help.
  * The caller records an event for each of them. */

@@ -131,15 +131,15 @@ bool sw_case_time_out(struct sw_engine *e, uint32_t index);
 
 /* ---- asking.c -------------------------------------------------------------------------------- */
 
-/* Asks further informants whether the case's household can cope, as many as could decide the case
- * with their votes. Decides the case if the votes already suffice or no answer is awaited. */
+/* Asks up to four people whether the case's household can cope, unless answers are awaited already.
+ * Decides the case if the votes suffice, or if too few people can be asked. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);
 /* Calls sw_case_ask() for a case with a new cause. If the case then waits for votes, also requests
  * an advisory for its cadre and team. */
 void sw_case_ask_and_advise(struct sw_engine *e, uint32_t index);
-/* Stops waiting for the informants who have not answered, and asks further ones or decides the
- * case. The former may still answer. */
-void sw_case_ask_others(struct sw_engine *e, uint32_t index);
+/* Stops waiting for the informants who have not answered, and decides the case. They may
+ * still answer. */
+void sw_case_end_round(struct sw_engine *e, uint32_t index);
 /* Records an informant's vote on the case, which may decide or reopen it. Returns false if the
  * action `a` is not a valid vote. */
 bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a);

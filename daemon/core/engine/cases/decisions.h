@@ -12,6 +12,19 @@
  */
 #define SW_MERGED_PREFIX "并户"
 
+/* Checks whether a stored step asks one informant. Others of its kind state the votes' result. */
+static inline bool sw_step_asks_informant(enum sw_step kind, struct sw_str text)
+{
+    return kind == STEP_QUESTION && sw_str_starts(text, SW_STR(SW_ASKED_PREFIX));
+}
+
+/* Checks whether a stored step moves a case because of a merge. Stored steps cannot change, so this
+ * test and the one above read the text. A new distinction needs a new kind of step. */
+static inline bool sw_step_is_merge(enum sw_step kind, struct sw_str text)
+{
+    return kind == STEP_MOVED && sw_str_starts(text, SW_STR(SW_MERGED_PREFIX));
+}
+
 /* Checks whether an evaluation opens a case, or adds a rise or a new cause to the open one. */
 bool sw_calls_for_alert(const struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
 /* Checks whether a rise of the subject's level needs no message, because people were already
@@ -32,10 +45,9 @@ struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw
 /* Gives the case the finding of a visit, and notes the burden that the visitor saw. */
 void sw_case_set_finding(struct sw_engine *e, uint32_t index, enum sw_visit_finding finding);
 /* A callback that stores answers in a case's votes, after `n_asked` informants were added to them.
- * It returns false if no informant is left to answer. */
-typedef bool sw_answer_fn(const void *ctx, int32_t n_asked);
-/* Chooses informants and lets `answer` vote for them, until the votes decide the case. Returns true
- * if they call for a visit. */
+ */
+typedef void sw_answer_fn(const void *ctx, int32_t n_asked);
+/* Chooses informants and lets `answer` vote for them. Returns true if they call for a visit. */
 bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, const void *ctx);
 
 /* ---- for backtests only: assumptions that bypass the workflow ----------------------------- */

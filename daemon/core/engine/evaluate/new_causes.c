@@ -20,8 +20,7 @@ bool sw_answer_holds(const struct sw_engine *e, uint32_t subject)
 
 double sw_weighted_score(const struct sw_engine *e, uint32_t subject)
 {
-    const double *weight =
-        sw_voting_at(e->rules, &e->registry, sw_place_of(e, subject), e->today)->weight;
+    const double *weight = e->rules->voting->weight;
     double points = 0;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
@@ -61,9 +60,7 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
     if (more.kind != SW_KDOUBLE)
         return false;
     if (r->hard <= 1 && !sw_is_area(j->subject))
-        more.d *=
-            sw_voting_at(j->e->rules, &j->e->registry, sw_place_of(j->e, j->subject), j->e->today)
-                ->again;
+        more.d *= j->e->rules->voting->again;
     return st->spent >= round(more.d * 100);
 }
 

@@ -515,7 +515,10 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
 {
     uint8_t old = n->kind;
     uint32_t place = n->place;
-    const uint32_t rule = has_graver_cause(e, n, t) ? n->rule : t->rule;
+    /* A question that joins an alert does not change the cause that the alert names. */
+    const bool joins_alert =
+        t->kind == NOTICE_QUESTION && sw_is_alert(old) && !sw_is_preliminary(old);
+    const uint32_t rule = joins_alert || has_graver_cause(e, n, t) ? n->rule : t->rule;
 
     if (t->kind == NOTICE_WITHDRAWN) {
         /* An informant who voted, and whose order to visit a storm still held, need not hear of the

@@ -101,9 +101,6 @@ struct sw_notice {
     bool missed;
     /* the receiver has replied about the case and has not been sent a confirmation of that yet */
     bool replied;
-    /* True if the receiver was asked about this case in a message about several families, and that
-     * message said that any family which the reply does not name is taken to be coping. */
-    bool rest_copes;
     /* the notice was dropped when its storm was discarded; "storm.undo" brings it back */
     bool discarded;
     bool knows; /* the receiver was sent a message about the case, and no withdrawal since */

@@ -90,13 +90,6 @@ static struct sw_str text_of(struct sw_engine *e, const struct sw_notice *first,
                                           : sw_question_text(e, first->to, index, n);
 }
 
-/* Checks whether the template for a question about several families says that those which the reply
- * does not name are taken to be coping. */
-static bool says_rest_copes(const struct sw_engine *e)
-{
-    return sw_str_has(e->rules->wording.text[TEXT_QUESTIONS], "算扛得住");
-}
-
 /* ---- sending ------------------------------------------------------------------------------ */
 
 static bool is_about_area(const struct sw_engine *e, const struct sw_notice *n)
@@ -154,13 +147,6 @@ static size_t send_part(struct sw_engine *e, const struct sw_notice_bundle *due)
     return n;
 }
 
-static void finish(struct sw_engine *e, struct sw_notice *n, bool was_listed)
-{
-    sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
-    if (n->kind == NOTICE_QUESTION)
-        n->rest_copes = was_listed && says_rest_copes(e);
-}
-
 static void send_all(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind)
 {
     struct sw_notice_bundle due = sw_notices_collect(e, to, select_due, &kind);
@@ -173,7 +159,7 @@ static void send_all(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind)
         if (kind == NOTICE_ADVISORY || n < all)
             sw_message_require_number(e);
         for (size_t i = 0; i < n; i++)
-            finish(e, sw_bundled_notice(e, &due, i), n > 1);
+            sw_notice_finish(e, sw_bundled_notice(e, &due, i), STEP_SENT, SW_STR(""));
         due.at += n;
         due.n -= n;
     }

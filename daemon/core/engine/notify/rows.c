@@ -37,7 +37,6 @@ static const struct sw_member notice_columns[] = {
     NOTICE("missed", missed, IS_INT),
     NOTICE("discarded", discarded, IS_INT),
     NOTICE("knows", knows, IS_INT),
-    NOTICE("rest_copes", rest_copes, IS_INT),
     NOTICE("replied", replied, IS_INT),
     NOTICE("only_asked", only_asked, IS_INT),
     NOTICE("has_alert", has_alert, IS_INT),

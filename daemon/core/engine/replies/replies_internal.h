@@ -177,7 +177,7 @@ bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone);
  * sent to visit less than a day ago may still be answering the earlier question, so a reply in that
  * question's words ("扛得住", can cope) also counts as a vote. */
 bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
-                      struct sw_str text);
+                      const struct sw_reply_answer *answer);
 /* Finds the last recent message to the phone about a case for which its vote is outstanding. Stores
  * all cases of that message in `index` (ANSWER_CASES_MAX entries) and returns their number, or 0.
  */
@@ -191,8 +191,8 @@ struct sw_str sw_vote_to_digits(struct sw_engine *e, uint32_t phone, struct sw_s
  * bare case number or says clearly that the family needs help. */
 bool sw_picks_families(const struct sw_reply_answer *answer, size_t n);
 /* Completes the `n` answers of a reply to a question about several families. The families that the
- * reply names need help. An answer "copes" is appended for the others, but only if the question
- * announced that or the reply says so (`rest_copes`). The array must have ANSWERS_MAX entries.
+ * reply names need help. An answer "copes" is appended for the others, but only if the
+ * reply says so (`rest_copes`). The array must have ANSWERS_MAX entries.
  * Returns the new number of answers. */
 size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
                          struct sw_reply_answer *answer, size_t n);

@@ -274,7 +274,7 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
                        .reason = answer->words,
                        .category = answer->words,
                        .reason_digit = answer->reason,
-                       .is_vote = sw_reply_is_vote(e, index, t->phone, answer->text),
+                       .is_vote = sw_reply_is_vote(e, index, t->phone, answer),
                        .measure = sw_measure_named(e->rules->workflow, answer->words)};
     struct sw_str why;
     uint8_t state;
@@ -318,7 +318,7 @@ static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32
     for (uint32_t i = 0; i < n; i++) {
         const struct sw_act a = {.event = (enum sw_case_event)answer->means,
                                  .by = sw_respondent_of_phone(e, sw_case_at(e, index[i]), t->phone),
-                                 .is_vote = sw_reply_is_vote(e, index[i], t->phone, answer->text),
+                                 .is_vote = sw_reply_is_vote(e, index[i], t->phone, answer),
                                  .is_bulk = n > 1 || answer->to > answer->from};
 
         if (!sw_is_bulk_denial(e, index[i], &a)) {

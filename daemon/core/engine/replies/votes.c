@@ -4,8 +4,7 @@
  * A question may cover several households, and a reply often leaves some of them implicit. After a
  * question about the cases 142, 143 and 145:
  *
- *     "143" or "李家"   143 cannot cope; the others can, if the question said that
- *                       families left out would be counted so
+ *     "143" or "李家"   143 cannot cope; the others get no vote
  *     "3" or "没有"     all of them can cope
  *
  * People may answer days later, when some of the cases are decided and newer questions have been
@@ -20,18 +19,23 @@ bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
     return vote != NULL && vote->answer <= VOTE_LATE;
 }
 
-bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text)
+bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
+                      const struct sw_reply_answer *answer)
 {
     const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_asked *vote = sw_vote_of(c, sw_respondent_of_phone(e, c, phone));
     /* The sender was asked for a vote, and has only just been sent on the visit. */
-    const bool was_overtaken = sw_vote_of(c, sw_respondent_of_phone(e, c, phone)) != NULL &&
-                               c->verdict == VERDICT_NONE &&
-                               e->now - c->alerted_at < 86400 * SW_SECOND;
+    const bool was_overtaken =
+        vote != NULL && c->verdict == VERDICT_NONE && e->now - c->alerted_at < 86400 * SW_SECOND;
+    /* A first plain 3 may then still answer the question, and must not undo another's vote. */
+    const bool is_slow_vote = was_overtaken && vote->answer <= VOTE_LATE &&
+                              answer->means == ON_NOT_TRUE && answer->reason == 0 &&
+                              sw_vote_count(c, VOTE_NEEDY) > 0 && !sw_level_is_serious(e, c->level);
 
     return sw_vote_of_phone(e, index, phone) != NULL ||
            ((was_overtaken || sw_case_is_asking(e, c) || sw_case_ended_asking(e, c)) &&
-            sw_has_word(text, "扛得住 扛不住 抗得住 抗不住") &&
-            !sw_has_word(text, "去过 去了 看过 看了 入户"));
+            (is_slow_vote || sw_has_word(answer->text, "扛得住 扛不住 抗得住 抗不住")) &&
+            !sw_has_word(answer->text, "去过 去了 看过 看了 入户"));
 }
 
 /* Stores the cases of the message with this id in `index`, and returns their number. */
@@ -102,16 +106,6 @@ static struct sw_reply_answer unnamed(struct sw_engine *e, uint32_t index, struc
                                     .sure = true};
 }
 
-/* Checks whether the question that was sent to this phone about case `index` warned that any family
- * which the reply does not name will be counted as able to cope. */
-static bool was_warned(const struct sw_engine *e, uint32_t index, uint32_t phone)
-{
-    const struct sw_notice *n =
-        sw_notice_find(e, sw_respondent_of_phone(e, sw_case_at(e, index), phone), index);
-
-    return n != NULL && n->rest_copes;
-}
-
 bool sw_picks_families(const struct sw_reply_answer *answer, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -145,7 +139,7 @@ size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text
             if (!sw_owes_vote(e, index[k], phone) || is_named(answer, all, number))
                 continue;
             answer[all] = unnamed(e, index[k], text);
-            all += answer[all].means == WORDS_WHO || rest_copes || was_warned(e, index[k], phone);
+            all += answer[all].means == WORDS_WHO || rest_copes;
         }
     }
     return all;

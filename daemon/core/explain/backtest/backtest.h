@@ -110,10 +110,6 @@ struct sw_param_curve {
     struct sw_value value[SW_BACKTEST_VALUES];
     struct sw_str text[SW_BACKTEST_VALUES]; /* as they would be written in params.yaml */
     size_t n, current;                      /* their number, and the index of today's value */
-    /* The parameter selects the voting policy. Each value then needs a ruleset and a plan of its
-     * own, instead of one plan with this curve. */
-    bool is_policy;
-    struct sw_str policy[SW_BACKTEST_VALUES]; /* the label of each value's policy, or empty */
 };
 
 /* Fills *c with today's value of the parameter with the name or label `name`, and the
@@ -162,7 +158,7 @@ void sw_backtest_finish(struct sw_backtest *b, struct sw_backtest_result *result
 /* The finished backtests that make up one document. */
 struct sw_backtest_report {
     const struct sw_backtest_plan *plan; /* that of the first result */
-    /* The tested rules and then, if they differ, the active ones; or one for each voting policy. */
+    /* The tested rules and then, if they differ, the active ones. */
     struct sw_backtest_result *results;
     size_t n_results;
     const struct sw_param_curve *curve; /* has no values unless a curve was run */

@@ -117,7 +117,7 @@ sw_day sw_track_confirmed(const struct sw_backtest *b, const struct sw_track *t)
 
 /* ---- votes.c ------------------------------------------------------------------------------ */
 
-/* Asks the informants of the open case as on `day`, until their votes decide it. Returns true if
+/* Asks the informants of the open case as on `day`, and counts their votes. Returns true if
  * they call for a visit. */
 bool sw_course_poll(const struct sw_course *c, sw_day day);
 

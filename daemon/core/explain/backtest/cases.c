@@ -303,19 +303,15 @@ static bool weighs_alike(const struct sw_course *c, const struct sw_voting *ours
 static bool is_decided_alike(const struct sw_course *c, double recorded_score)
 {
     const struct sw_engine *e = c->e;
-    uint32_t area = sw_place_of(e, c->subject);
-    const struct sw_voting *ours = sw_voting_at(e->rules, &e->registry, area, e->today);
-    const struct sw_voting *theirs = sw_voting_at(c->b->lived, &e->registry, area, e->today);
+    const struct sw_voting *ours = e->rules->voting;
+    const struct sw_voting *theirs = c->b->lived->voting;
     struct sw_voting_case facts = sw_voting_facts(e, newest_case(c));
-    struct sw_quorum now = sw_quorum_for(ours, &facts);
-    struct sw_quorum then;
+    const int32_t needed = sw_votes_for_visit(ours, &facts);
     double score = sw_score(e, c->subject);
 
     if (score > 0 && (float)score != (float)recorded_score)
         facts.points *= recorded_score / score;
-    then = sw_quorum_for(theirs, &facts);
-    return now.ask == then.ask && now.visit == then.visit && now.close == then.close &&
-           weighs_alike(c, ours, theirs);
+    return needed == sw_votes_for_visit(theirs, &facts) && weighs_alike(c, ours, theirs);
 }
 
 /* Makes the open case follow the recorded one whose state is entry `at`, if the two are alike. */

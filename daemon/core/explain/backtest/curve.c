@@ -2,7 +2,6 @@
 #include "base/i18n.h"
 #include "core/explain/backtest/backtest.h"
 #include "core/rules/describe_parts.h"
-#include "core/rules/voting.h"
 #include <math.h>
 #include <stdlib.h>
 
@@ -93,9 +92,7 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
     if (current.kind == SW_KUNKNOWN)
         return sw_fail(err, SW_EINVALID, _("%.*s is unset; give it a value first"),
                        SW_STR_ARG(name));
-    *c = (struct sw_param_curve){.param = (uint32_t)param,
-                                 .name = p->name,
-                                 .is_policy = rs->n_voting > 0 && param == rs->voting_param};
+    *c = (struct sw_param_curve){.param = (uint32_t)param, .name = p->name};
     add_value(c, current);
     if (list.n == 0)
         add_range(c, p);
@@ -105,8 +102,6 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
         char text[SW_DOUBLE_SIZE];
 
         c->text[i] = sw_arena_str(arena, sw_param_format(c->value[i], text));
-        if (c->is_policy)
-            c->policy[i] = rs->voting[c->value[i].i - 1].label;
         c->current = number_of(c->value[i]) == number_of(current) ? i : c->current;
     }
     return SW_OK;

@@ -123,7 +123,7 @@ static bool read_action(struct sw_outcomes *o, enum sw_step kind, const struct s
 
     if (kind == STEP_RAISED || kind == STEP_RELAPSED) {
         entry->kind = ENTRY_ALERT;
-    } else if (kind == STEP_QUESTION && sw_str_starts(step->text, SW_STR(SW_ASKED_PREFIX))) {
+    } else if (sw_step_asks_informant(kind, step->text)) {
         entry->kind = ENTRY_QUESTION;
     } else if (kind == STEP_VOTED_NEEDY || kind == STEP_VOTED_COPES) {
         entry->kind = ENTRY_VOTE;
@@ -138,16 +138,6 @@ static bool read_action(struct sw_outcomes *o, enum sw_step kind, const struct s
         return false;
     }
     return true;
-}
-
-/* Checks whether the subject's last recorded state is that of asking informants. */
-static bool is_asking(const struct sw_subject_record *r)
-{
-    for (uint32_t i = r->entries.n; i-- > 0;) {
-        if (r->entries.at[i].kind == ENTRY_STATE)
-            return r->entries.at[i].value == PHASE_ASKING;
-    }
-    return false;
 }
 
 bool sw_outcomes_is_merge_day(const struct sw_outcomes *o, sw_day day)
@@ -167,13 +157,12 @@ void sw_outcomes_add(struct sw_outcomes *o, uint32_t subject, const struct sw_st
     struct sw_entry entry = {.seq = step->seq,
                              .day = sw_zone_day(o->rules->schema->zone, step->at),
                              .number = (uint32_t)step->number};
-    const bool is_merge = kind == STEP_MOVED && sw_str_starts(step->text, SW_STR(SW_MERGED_PREFIX));
+    const bool is_merge = sw_step_is_merge(kind, step->text);
 
     if (is_merge && !sw_outcomes_is_merge_day(o, entry.day))
         *SW_ADD(o->merge_days) = entry.day;
     if (is_merge || (sw_json_get(data, "state") != NULL && sw_json_get(data, "score") == NULL))
         r->blurred_until = entry.day;
-    o->timeouts += kind == STEP_DUE && is_asking(r);
     if (read_action(o, kind, step, &entry))
         *SW_ADD(r->entries) = entry;
     if (data != NULL && read_state(o->rules, data, &entry))

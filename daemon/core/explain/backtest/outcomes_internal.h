@@ -93,7 +93,6 @@ struct sw_outcomes {
     /* The share of "cannot cope" votes: in all, and by need and by the class of the opinions. */
     struct sw_mean needy, needy_after[2][OPINION_CLASSES];
     double questions;           /* about households */
-    double timeouts;            /* how often the informants' time to answer ran out */
     struct sw_mean asking_days; /* from an alert to the informants' decision */
     struct sw_mean visit_days;  /* from the call for a visit to its finding */
     struct sw_mean visits[2];   /* per visited case, below and at the highest level */

@@ -84,8 +84,6 @@ static int compare_days(const void *a, const void *b)
 
 #define TRIAL(FIELD, FIELD_IF)                                                                     \
     FIELD_IF(curve->n > 0, "value", TEXT, curve->text[row], "取值", "VALUE", .is_rare = true)      \
-    FIELD_IF(curve->is_policy, "label", TEXT, curve->policy[row], "表决办法", "POLICY",            \
-             .is_rare = true)                                                                      \
     FIELD("is_current", BOOLEAN,                                                                   \
           curve->n == 0 ? row == 0 : row == curve->current && report->tests_active_rules, "现行",  \
           "ACTIVE")                                                                                \
@@ -131,8 +129,7 @@ static void put_trials(const struct sw_result *out, const struct sw_backtest_rep
     const struct sw_param_curve *curve = report->curve;
 
     for (size_t i = 0; i < curve->n; i++)
-        put_trial(out, report, i, &report->results[curve->is_policy ? i : 0],
-                  curve->is_policy ? 0 : i);
+        put_trial(out, report, i, &report->results[0], i);
     for (size_t i = 0; curve->n == 0 && i < report->n_results; i++)
         put_trial(out, report, i, &report->results[report->n_results - 1 - i], 0);
 }

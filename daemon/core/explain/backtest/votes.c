@@ -7,7 +7,7 @@
 #include "backtest_internal.h"
 #include <stdlib.h>
 
-enum draw { DRAW_LATE, DRAW_SILENT, DRAW_VOTE };
+enum draw { DRAW_SILENT, DRAW_VOTE };
 
 /* Returns a number in [0, 1) that is fixed by its arguments. */
 static double draw(const struct sw_course *c, uint32_t cadre, uint32_t round, enum draw kind)
@@ -64,7 +64,7 @@ static int32_t add_recorded_votes(const struct sw_course *c, uint32_t cadre, sw_
     return nearest;
 }
 
-/* Returns an informant's vote, or VOTE_LATE if it comes only after others have been asked. */
+/* Returns an informant's vote, or VOTE_UNSURE if none comes. */
 static enum sw_vote vote_of(const struct sw_course *c, const struct sw_asked *asked, sw_day day)
 {
     const struct sw_outcomes *o = c->b->outcomes;
@@ -75,10 +75,6 @@ static enum sw_vote vote_of(const struct sw_course *c, const struct sw_asked *as
 
     if (sw_is_area(c->subject))
         return VOTE_COPES;
-    if (asked->answer == VOTE_NONE &&
-        draw(c, asked->cadre, round, DRAW_LATE) <
-            sw_mean_or((struct sw_mean){o->timeouts, o->questions}, 0.1))
-        return VOTE_LATE;
     if (add_recorded_votes(c, asked->cadre, day, &opinions) <= VOTE_DAYS)
         return (enum sw_vote)opinions.own;
     chance = sw_needy_chance(o, &opinions);
@@ -91,36 +87,27 @@ static enum sw_vote vote_of(const struct sw_course *c, const struct sw_asked *as
     return draw(c, asked->cadre, round, DRAW_VOTE) < chance ? VOTE_NEEDY : VOTE_COPES;
 }
 
-/* Lets all informants answer whose vote is `awaited`. Returns false if there are none. */
-static bool collect(const struct sw_course *c, enum sw_vote awaited, sw_day day)
-{
-    const struct sw_case *open = sw_case_at(c->e, c->state->newest_case);
-    bool any = false;
-
-    for (size_t i = 0; i < ASKED_MAX; i++) {
-        struct sw_asked vote = open->vote[i];
-
-        if (vote.cadre != SW_NONE && vote.answer == awaited) {
-            vote.answer = (uint8_t)vote_of(c, &vote, day);
-            sw_case_assume_vote(c->e, c->state->newest_case, i, vote);
-            any = true;
-        }
-    }
-    return any;
-}
-
 struct poll {
     const struct sw_course *course;
     sw_day day;
 };
 
-static bool answer(const void *ctx, int32_t n_asked)
+/* Lets all informants answer whose vote is awaited. */
+static void answer(const void *ctx, int32_t n_asked)
 {
     const struct poll *p = ctx;
+    const struct sw_course *c = p->course;
 
-    sw_course_count(p->course, SW_TALLY_QUESTIONS, p->day, n_asked);
-    sw_course_count(p->course, SW_TALLY_NEW_QUESTIONS, p->day, n_asked);
-    return collect(p->course, VOTE_NONE, p->day) || collect(p->course, VOTE_LATE, p->day);
+    sw_course_count(c, SW_TALLY_QUESTIONS, p->day, n_asked);
+    sw_course_count(c, SW_TALLY_NEW_QUESTIONS, p->day, n_asked);
+    for (size_t i = 0; i < ASKED_MAX; i++) {
+        struct sw_asked vote = sw_case_at(c->e, c->state->newest_case)->vote[i];
+
+        if (vote.cadre != SW_NONE && vote.answer == VOTE_NONE) {
+            vote.answer = (uint8_t)vote_of(c, &vote, p->day);
+            sw_case_assume_vote(c->e, c->state->newest_case, i, vote);
+        }
+    }
 }
 
 bool sw_course_poll(const struct sw_course *c, sw_day day)

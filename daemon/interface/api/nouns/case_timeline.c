@@ -83,8 +83,7 @@ struct timeline {
 
 struct sw_str sw_step_shown_text(struct sw_call *call, const struct sw_step_row *step)
 {
-    if (sw_step_by_name(step->kind) == STEP_QUESTION &&
-        sw_str_starts(step->text, SW_STR(SW_ASKED_PREFIX)))
+    if (sw_step_asks_informant(sw_step_by_name(step->kind), step->text))
         return sw_arena_printf(&call->arena, "准备%.*s", SW_STR_ARG(step->text));
     return step->text;
 }

@@ -223,10 +223,6 @@ static void put_villages(const struct sw_result *out, const struct groups *g, bo
     }
 }
 
-/* The choices are in the order of enum sw_rating. */
-static const struct sw_result_type rating_type = {SW_CHOICES(
-    SW_CHOICE("too_few", "还说不准"), SW_CHOICE("good", "够准"), SW_CHOICE("poor", "不够准"))};
-
 #define SCORECARD(FIELD, FIELD_IF)                                                                 \
     FIELD("needy_accuracy", OBJECT(accuracy_type),                                                 \
           put_accuracy(out, n[SW_STAT_NEEDY_SEEN], n[SW_STAT_NEEDY]),                              \
@@ -240,8 +236,6 @@ static const struct sw_result_type rating_type = {SW_CHOICES(
     FIELD_IF(n[SW_STAT_FIRST_VOTES] > 0, "copes_share", SHARE,                                     \
              ratio(n[SW_STAT_FIRST_COPES], n[SW_STAT_FIRST_VOTES]), "第一个回答是扛得住",          \
              "FIRST ANSWER COPES")                                                                 \
-    FIELD("rating", CHOICE(rating_type), card.rating, NULL)                                        \
-    FIELD("advice", TEXT, sw_buf_view(&advice), NULL)                                              \
     FIELD("yields", LIST(OBJECT(yield_type)), put_yields(out, g), "入户成效", "VISITS")            \
     FIELD("village_votes", LIST(OBJECT(village_type)), put_villages(out, villages, g == villages), \
           "各村的回答", "VILLAGES")
@@ -251,12 +245,8 @@ static void put_scorecard(const struct groups *g, const struct groups *villages)
 {
     const struct sw_result *out = sw_call_result(g->call);
     const uint64_t *n = g->all;
-    struct sw_scorecard card = sw_scorecard_rate(n);
-    struct sw_buf advice = {0};
 
-    sw_scorecard_describe(&card, &advice);
     SW_PUT_FIELDS(out, SCORECARD);
-    sw_buf_free(&advice);
 }
 
 /* ---- the operations ----------------------------------------------------------------------- */
@@ -361,7 +351,6 @@ static void print_stats(const struct sw_json *result, FILE *out)
         return;
     }
     sw_result_print(&scorecard_type, scorecard, out);
-    fprintf(out, "\n%.*s\n", SW_STR_ARG(sw_json_text(scorecard, "advice")));
 }
 
 const struct sw_operation sw_report_operations[] = {

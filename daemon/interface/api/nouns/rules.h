@@ -32,8 +32,8 @@ struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number
  * format of rules/settings.h. Returns an empty string, without recording an error, if the database
  * cannot be read. */
 struct sw_str sw_call_tuned(struct sw_call *call);
-/* Compiles the folder `dir` as a reload would: with the changes from the workbench, and with the
- * voting policy that an upgrade keeps. The caller frees the result, which is NULL after errors. */
+/* Compiles the folder `dir` as a reload would: with the changes from the workbench.
+ * The caller frees the result, which is NULL after errors. */
 struct sw_ruleset *sw_call_next_rules(struct sw_call *call, const char *dir, struct sw_diag *diag);
 /* Returns whether the argument `typed` means a ruleset activation, that is, it is a positive number
  * and no folder has that name. If so, stores it in *number. */

@@ -71,10 +71,10 @@ struct run {
     struct sw_ruleset *active, *tested;
     sw_day from, until;
     struct sw_param_curve curve; /* has no values unless a curve is wanted */
-    /* The tested rules and then, if they differ, the active ones; or one plan per voting policy.
+    /* The tested rules and then, if they differ, the active ones.
      * Each plan holds a reference to its rules. */
-    struct sw_backtest_plan plans[SW_BACKTEST_VALUES];
-    struct sw_backtest_result results[SW_BACKTEST_VALUES];
+    struct sw_backtest_plan plans[2];
+    struct sw_backtest_result results[2];
 };
 
 /* Loads the active rules, and finds the end of the log and the days to count. */
@@ -130,15 +130,7 @@ static enum sw_status plan_curve(struct run *r, struct sw_str name)
     if (sw_param_curve_choose(&r->curve, r->tested, name, sw_arg(call, "values"), r->until,
                               &call->arena, &err) != SW_OK)
         return sw_call_error(call, &err);
-    if (!r->curve.is_policy)
-        add_plan(r, sw_ruleset_ref(r->tested))->curve = &r->curve;
-    for (size_t i = 0; r->curve.is_policy && i < r->curve.n; i++) {
-        struct sw_str change = sw_arena_printf(&call->arena, "{\"params\":{\"%s\":\"%s\"}}",
-                                               r->curve.name.p, r->curve.text[i].p);
-
-        if (add_plan(r, sw_call_changed_rules(call, r->tested, change, r->until))->rules == NULL)
-            return SW_STATUS_INVALID;
-    }
+    add_plan(r, sw_ruleset_ref(r->tested))->curve = &r->curve;
     return SW_STATUS_OK;
 }
 

@@ -161,7 +161,8 @@ static void confirm_need(struct sw_call *call, struct answers *a, const struct s
 {
     a->verdict_refusal = SW_STR("");
     answer(call, a, c->number,
-           SW_OBJECT(call, {"act", SW_STR("needs_help")}, {"reason", a->visit.note}),
+           SW_OBJECT(call, {"act", SW_STR("needs_help")}, {"basis", SW_STR("visit")},
+                     {"reason", a->visit.note}),
            &a->verdict_refusal);
 }
 
@@ -274,7 +275,7 @@ struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
     if (visit->verdict.n > 0)
         answer(call, a, number,
                SW_OBJECT(call, {"act", visit->verdict}, {"reason", visit->reason},
-                         {"if_state", visit->if_state}),
+                         {"if_state", visit->if_state}, {"basis", SW_STR("visit")}),
                &a->verdict_refusal);
     else if (a->was_waiting && !a->is_stale && visit->measure.n > 0 && is_needy)
         confirm_need(call, a, c);

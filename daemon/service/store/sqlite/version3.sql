@@ -9,3 +9,6 @@ WHERE kind IN ('orange', 'red') AND EXISTS (
     SELECT 1 FROM cases c, step s
     WHERE c.number = duty.number AND c.level NOT IN (duty.level, 'red')
         AND s.number = c.number AND s.kind IN ('joined', 'moved'));
+
+-- A family that a reply does not mention gets no vote.
+ALTER TABLE notice DROP COLUMN rest_copes;

@@ -64,7 +64,7 @@ is "$(rows_of message | wc -l)" "$(wc -l <"$stored/message.jsonl")" "the upgrade
 works "the rule folder passes its tests and is activated" rules reload
 if is_release 1.0; then
     is "$(shouwang rules check 2>&1 | grep -oP '\w+(?= is ignored and can be deleted: .)' | sort -u | xargs)" \
-        "ask backlog busy last long_wait month moving_together questions scope" "each of its removed keys gets a warning"
+        "area_ask ask backlog busy close label last long_wait month moving_together policy questions scope" "each of its removed keys gets a warning"
     like "$(<"$work/daemon.log")" "/messages.yaml:159: month is ignored" "which a start logs with its place"
 fi
 works "the head of a printed proof is still in the record" \
@@ -172,11 +172,20 @@ if is_release 1.0; then
     is "$(due_of 101)" 2026-11-26 "and an objection has its own two days"
 fi
 
-# ---- a state that 2.0 had ------------------------------------------------------------------------
+# ---- states that 2.0 had -------------------------------------------------------------------------
 
 if is_release 2.0; then
     rm -r "$work"/{data,data-backup,backups}
     unpack_county
+    # Case 103 has one "copes" and one silent person, so a third was asked yesterday.
+    asked="unixepoch('2026-11-23 08:00:00+08:00') * 1000000"
+    due="unixepoch('2026-11-26 23:59:59+08:00') * 1000000"
+    change_db "UPDATE cases SET state = 'asking', outcome = '', verdict = '', verdict_by = NULL,
+            closed = (SELECT closed FROM cases WHERE number = 104), due = $due, deadline = $due, wakes = $due + 1000000,
+            asked1 = 'C2', vote1 = 'copes', asked2 = 'C5', vote2 = 'late', asked3 = 'C1', vote3 = ''
+            WHERE number = 103;
+        DELETE FROM duty WHERE number = 103;
+        INSERT INTO duty VALUES (103, 'step', 'yellow', $asked, $asked, 'days', 3, 0, 0, 0)" || exit 1
     change_db "UPDATE cases SET state = 'helped', outcome = 'helped', verdict = 'true' WHERE number = 100;
         UPDATE duty SET kind = 'step', pace = 'days', allowed = 20 WHERE number = 100" || exit 1
     clock_at "2026-11-24 11:23"
@@ -185,5 +194,10 @@ if is_release 2.0; then
     works "the new workflow is accepted although a case is in the state helped" rules reload
     becomes "visited C1 2026-12-14" "which now waits for a measure, with its owner and a deadline" \
         case_of H100421 '"\(.state.name) \(.owner.id) \(.due[:10])"'
+    wait_for prints false status_of .county.is_evaluating
+    standing() { case_of H4 '"\(.state.name) \(.owner.id) \(.due[:10])"'; }
+    is "$(standing)" "asking C1 2026-11-26" "a case in a later round keeps its owner and its deadline"
+    clock_at "2026-11-27 10:00"
+    becomes "open C1 2026-12-10" "and then becomes a visit" standing
 fi
 done_testing

@@ -53,16 +53,15 @@ like "$(shouwang rules backtest "$work/new" --format csv)" "H100421,张三,大�
 
 is "$(backtest '[.trials | length, first.value, last.value, (.[] | select(.is_current) | .value)]' --curve ask_line)" \
     '[20,"5","100","12"]' "a curve covers the allowed range and marks today's value"
-# A threshold, a parameter inside a macro, and the voting policy take three different paths.
-for point in "ask_line 7" "ask_line 31" "savings_unit 1000" "voting 2"; do
+# A threshold and a parameter inside a macro take different paths.
+for point in "ask_line 7" "ask_line 31" "savings_unit 1000"; do
     set -- $point
-    is "$(backtest ".trials[] | select(.value == \"$2\") | del(.value, .label)" --curve "$1")" \
+    is "$(backtest ".trials[] | select(.value == \"$2\") | del(.value)" --curve "$1")" \
         "$(backtest '.trials[1]' --changes "$(change "$1" "$2")")" "the curve at $point equals a backtest of that value"
 done
 
 is "$(backtest '[.trials[] | .value, .is_current]' --changes "$(change ask_line 25)" --curve 黄色预警线 --values 12)" \
     '["12",false,"25",false]' "a parameter may be given by its label, and a draft's value is not marked as today's"
-like "$(shouwang rules backtest --curve voting | tr -s " ")" "2 多数说了算" "voting policies are shown by name"
 like "$(shouwang rules backtest --curve ask_lien 2>&1)" 'no parameter "ask_lien"' "an unknown parameter is refused"
 like "$(shouwang rules backtest --curve ask_line --values 8,400 2>&1)" 100 "a value out of range is refused"
 like "$(shouwang rules backtest --from 2030-01-01 2>&1)" "ends on 2026-03-14" "a period in the future is refused"

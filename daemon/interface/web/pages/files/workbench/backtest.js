@@ -313,16 +313,15 @@ function Points({ points, choose }) {
 }
 
 /**
- * Plots visits against confirmed families found, over the parameter's allowed range. `shown`
- * formats a value, and `choose` puts one into the form.
- * @param {{param: Schema<'TunableParameter'>, shown: (p: Schema<'TunableParameter'>, value?:
- *   string) => Scalar, choose: (value: string) => void, close: () => void}} props
+ * Plots visits against confirmed families found, over the parameter's allowed range.
+ * @param {{param: Schema<'TunableParameter'>, choose: (value: string) => void, close: () => void}}
+ *   props
  */
-export function Curve({ param, shown, choose, close }) {
+export function Curve({ param, choose, close }) {
   /** @param {Schema<'BacktestTrial'>} p */
   const labelled = p => ({
     ...p,
-    label: `${p.is_current ? '现在 ' : ''}${shown(param, p.value)}${suffix(param)}`,
+    label: `${p.is_current ? '现在 ' : ''}${p.value}${suffix(param)}`,
   });
   return html`
     <${Card}

@@ -51,7 +51,7 @@ const noisierFirst = (a, b) =>
   b.visit_count - b.true_count - (a.visit_count - a.true_count) || b.opened_count - a.opened_count;
 
 /**
- * Says whether the informants are good enough for the stricter voting policy, and lists the
+ * Says how many families in need the informants have recognised, and lists the
  * villages, flagged ones first.
  * @param {{area: string}} props
  */
@@ -66,8 +66,9 @@ function Scorecard({ area }) {
       <h3>信息员看得准不准${' '}<small>近12个月；每户只算第一个回答；不按人统计</small></h3>
       ${loaded(
         { ...state, data: state.data && state.data.scorecard },
-        ({ advice, village_votes: villages }) => html`
-          <p>${advice}</p>
+        ({ needy_accuracy: needy, overlooked_count: overlooked, village_votes: villages }) => html`
+          <p>核对期里查出真困难的${needy.vote_count}户，事先看出来的${needy.agreed_count}户。</p>
+          <p>都说扛得住、抽查却是真困难的${overlooked}户。</p>
           ${
             villages.some(v => v.bias) &&
             html`<p>有提示的村，请抽几户说扛得住的入户看看。提示不等于答错了。</p>`

@@ -66,11 +66,10 @@ async function tryOut(changes) {
   return { ...tried, effect };
 }
 
-/** @type {(p: Schema<'TunableParameter'>, value?: string) => Scalar} */
-const shown = (p, value) =>
-  p.meanings ? p.meanings[Number(value) - 1] : value === 'unset' ? '未设定' : value;
+/** @type {(value?: string) => Scalar} */
+const shown = value => (value === 'unset' ? '未设定' : value);
 /** @type {(p: Schema<'TunableParameter'>, value: string) => string} */
-const withUnit = (p, value) => `${shown(p, value)}${value === 'unset' ? '' : suffix(p)}`;
+const withUnit = (p, value) => `${shown(value)}${value === 'unset' ? '' : suffix(p)}`;
 
 /** @type {(changes: string, all: Tunable) => string[]} */
 function listChanges(changes, all) {
@@ -82,7 +81,7 @@ function listChanges(changes, all) {
         .filter(([name]) => name === p.name)
         .map(
           ([, since, value]) =>
-            `${p.label}：${shown(p, p.value)} → ${withUnit(p, value)}${since && `，${since}起`}`
+            `${p.label}：${shown(p.value)} → ${withUnit(p, value)}${since && `，${since}起`}`
         )
     ),
     ...all.tunable_rules
@@ -102,15 +101,6 @@ const describe = (changes, all) => listChanges(changes, all).join('；');
 function Uncounted({ changes }) {
   const params = Object.keys({ ...JSON.parse(asOfToday(changes)).params });
   return html`
-    ${
-      params.includes('voting') &&
-      html`
-        <p class="bad">
-          换表决办法不改各户的等级，改的是以后问谁、去不去，测算里的人次不准，请以回测为准。
-          “多数说了算”入户少，但人看不准时漏掉的困难户也多。请先看这一页的“信息员看得准不准”。
-        </p>
-      `
-    }
     ${
       params.some(name => name.startsWith('income_')) &&
       html`<p class="dim">测算只算预警，没有算收入排队的变化；生效以后请看“走访和任务”。</p>`
@@ -287,10 +277,10 @@ const yuanFirst = (a, b) => Number(b.unit === '元') - Number(a.unit === '元');
 /** @param {Schema<'TunableParameter'>} p */
 const remarksOn = p =>
   [
-    !p.meanings && `可填${p.min_value}～${p.max_value}`,
+    `可填${p.min_value}～${p.max_value}`,
     p.source,
     p.since && `${p.since}起`,
-    p.default_value && `规则文件里是${shown(p, p.default_value)}`,
+    p.default_value && `规则文件里是${shown(p.default_value)}`,
     ...p.area_values.map(v => `只在${v.name}是${v.value}`),
   ]
     .filter(Boolean)
@@ -323,31 +313,16 @@ const Param = ({ p, value, set, plot, children }) => html`
     <label class="row">
       <b>${p.label}</b>
       ${p.is_example && html`<mark>示例</mark>`}
-      ${
-        p.meanings
-          ? html`
-              <select onChange=${e => set(e.target.value)}>
-                ${p.meanings.map(
-                  (label, i) =>
-                    html`<option value=${i + 1} selected=${i + 1 === Number(value)}>
-                      ${label}
-                    </option>`
-                )}
-              </select>
-            `
-          : html`
-              <input
-                type="number"
-                min=${p.min_value}
-                max=${p.max_value}
-                step=${p.is_whole ? 1 : 'any'}
-                value=${value === 'unset' ? '' : value}
-                placeholder=${value === 'unset' ? '未设定' : ''}
-                onInput=${e => set(e.target.value || (canBeUnset(p) ? 'unset' : ''))}
-              />
-            `
-      }
-      ${p.unit} ${value !== p.value && html`<mark>原来 ${shown(p, p.value)}</mark>`}
+      <input
+        type="number"
+        min=${p.min_value}
+        max=${p.max_value}
+        step=${p.is_whole ? 1 : 'any'}
+        value=${value === 'unset' ? '' : value}
+        placeholder=${value === 'unset' ? '未设定' : ''}
+        onInput=${e => set(e.target.value || (canBeUnset(p) ? 'unset' : ''))}
+      />
+      ${p.unit} ${value !== p.value && html`<mark>原来 ${shown(p.value)}</mark>`}
     </label>
     ${p.text && html`<p>${p.text}</p>`}
     <p class="dim">${remarksOn(p)}</p>
@@ -621,7 +596,7 @@ function Tuning({ all, name, view = '', record, results }) {
           curve &&
           html`
             <div key=${plotted} ref=${reveal}>
-              <${Curve} param=${curve} shown=${shown} choose=${choose} close=${() => plot('')} />
+              <${Curve} param=${curve} choose=${choose} close=${() => plot('')} />
             </div>
           `
         }
