@@ -93,12 +93,10 @@ confirmation_other: "已记:编号{{case}}{{place}}{{name}}{{state}},接下来�
 confirmation_end: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。信息有误回31,明天之内可改答"
 confirmation_over: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。"
 confirmation_many: "已记{{count}}件:{{cases}}。问哪件,回它的编号"
-# 回复还不够：refused 不受理和原因，why 无风险要原因（reasons 即 cases.yaml 的清单），words 要写几个字
+# 回复还不够：refused 不受理和原因，words 要写几个字
 refused: "编号{{case}}未受理:{{why}}。"
-why: "编号{{case}}{{place}}{{name}}无风险的原因请回{{reasons}},或回3加几个字。"
 words: "编号{{case}}{{place}}{{name}}{{cause}}请写明再回一次:{{case}} {{digit}} 后面写几个字。"
-# offer 拿不准时问一次（answer 最像的意思），who 只回编号、问是哪家时告诉他，passed_on 第二次还看不懂
-offer: "您是说编号{{case}}{{place}}{{name}}({{cause}}){{answer}}"
+# who 只回编号、问是哪家时告诉他，passed_on 第二次还看不懂
 who: "{{case}}:{{place}}{{name}}{{cause}},{{until}}。{{reply}}"
 area_who: "{{case}}:{{place}}{{cause}},涉及{{count}}户,{{until}}。{{reply}}"
 passed_on: "抱歉,还是没有看懂,您的话已转给县里的工作人员。"
@@ -110,7 +108,7 @@ namesakes: "有{{count}}户同名,已转给县里。要上报请回“户号”�
 lead_offer: "要上报{{place}}{{name}}有困难吗?是请回“上报”。答在办的请回编号加数字"
 lead_done: "已记为干部排查线索:{{place}}{{name}},编号{{case}}。"
 list_full: "抱歉,县里待看的短信已满,这条没有记下,请打电话反映。答在办的请回编号加数字"
-clarify: "抱歉,没有看懂。编号{{case}}{{place}}{{name}}{{cause}}:{{reply}}"
+clarify: "没有看懂。编号{{case}}{{place}}{{name}}{{cause}}:{{reply}}。请带上编号"
 clarify_many: "您有{{count}}件在办,请回编号加数字,如{{case}} 1。在办的:{{cases}}"
 nothing_open: "您名下现在没有待核的预警,或编号有误。"
 # 农户申报（application 申报号）：receipt 填了验证码以后的回执；result 结果（outcome）和原因（cause），只发给入户时确认是这户的手机；

@@ -110,7 +110,7 @@ await test("clerk: load last year's lists, untick a department, read the checks 
   const alert = await until('the first alert', async () => {
     for (const question of county.texts.filter(t => /扛得住/.test(t.text) && !/预警:/.test(t.text) && !answered.has(t))) {
       answered.add(question);
-      await county.reply(question.to, '1');
+      await county.reply(question.to, `${question.text.match(/\b1\d\d\b/)[0]} 1`);
     }
     return county.texts.find(t => /色预警:/.test(t.text));
   });

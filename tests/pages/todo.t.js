@@ -47,7 +47,7 @@ await test('township, 评议 审核 审定: from the first screen to the approva
   await page.goto('/');
   for (const label of ['待我审批', '红色预警待核查', '逾期未办']) await chip(page, 1, label).waitFor();
   assert.equal(await page.getByRole('row', { name: `编号${ignored} ` }).count(), 1, 'a case that is both red and late has one row');
-  assert.doesNotMatch(await page.innerText('main'), /无法识别的短信/);
+  assert.doesNotMatch(await page.innerText('main'), /待看的短信/);
   await inspect(page, 'todo-town', [360, 1440]);
   await tap(page.getByRole('row', { name: '待我审批' }), '去办理');
   await sees(page.locator('[aria-current=step]'), '评议审批');
@@ -102,7 +102,7 @@ await test("the county also sees unhandled replies and imports; another township
   county.write('医保局.csv', '结算单号,身份证号,结算日期,医疗类别,个人负担\nJS1,11010519491231002X,2026-10-20,普通住院,12x\nJS2,11010519491231002X,2026-10-20,普通住院,12\n');
   for (const option of [[], ['--dry-run']]) await county.tool('event', 'import', ...option, `${county.work}/医保局.csv`).catch(() => 'one row is refused');
   const office = await visit(county, 'county', '/workbench', { width: 1440 });
-  for (const label of ['表格没有导入', '待我审批', '无法识别的短信', '没收下的行']) await chip(office, 1, label).waitFor();
+  for (const label of ['表格没有导入', '待我审批', '待看的短信', '没收下的行']) await chip(office, 1, label).waitFor();
   assert.match(await office.locator('tbody tr').first().innerText(), /^红色预警待核查/);
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);
   assert.equal((await ask('stranger', `task/list?area=${TOWN}`)).status, 404);

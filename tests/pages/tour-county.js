@@ -81,7 +81,7 @@ async function fillQueues(county) {
     ...Object.fromEntries(Object.keys(families).flatMap(family => [[family, idOf(family)], [`${family}.case`, county.caseOf(idOf(family))]])),
     receipt: application.headers.location.replace('/apply/', ''),
     correction: (await api('review/list?kind=correction')).items[0].review,
-    reply: (await api('review/list?kind=stranger')).items[0].review,
+    reply: (await api('review/list?kind=unread')).items[0].review,
     round: (await api('survey/list')).items[0].round,
     pass: (await api('token/create', { allow: 'screen show', area: COUNTY })).link.split('#')[1],
   };

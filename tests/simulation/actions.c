@@ -725,6 +725,21 @@ static const struct sent *recent_message(struct generator *g)
     return s != NULL && s->to[0] != '\0' ? s : NULL;
 }
 
+/* Returns the case of one of this week's texts to the phone, often not of the last one; or 0. */
+static int64_t remembered_case(struct generator *g, const char *phone)
+{
+    const struct play *p = g->play;
+    int64_t number = 0;
+    uint32_t seen = 0;
+
+    for (const struct sent *s = p->sent; s < p->sent + p->n_sent; s++) {
+        if (s->number > 0 && !s->is_forgotten && strcmp(s->to, phone) == 0 &&
+            p->now - s->at < 7 * 86400 * SW_SECOND && one_in(g, ++seen))
+            number = s->number;
+    }
+    return number;
+}
+
 static void reply(struct generator *g)
 {
     static const char *const answers[] = {
@@ -732,15 +747,19 @@ static void reply(struct generator *g)
         "9", "7", "7", "是", "收到", "5 临时救助", "6 已经好转", "8 不同意", "呃"};
     const struct sent *s = recent_message(g);
     const char *answer = PICK(g, answers);
+    const int64_t meant = s == NULL ? 0 : remembered_case(g, s->to);
 
     if (s == NULL)
         return;
-    if (s->number == 0 || one_in(g, 3))
+    if (meant > 0 && (s->number == 0 || one_in(g, 3)))
+        emit(g, "reply %s \"%s\" " MEANS_CASE "%lld\n", s->to, answer, (long long)meant);
+    else if (s->number == 0)
         emit(g, "reply %s \"%s\"\n", s->to, answer);
     else if (one_in(g, 8))
         emit(g, "reply %s \"100-199 %s\"\n", s->to, answer);
     else
-        emit(g, "reply %s \"%lld %s\"\n", s->to, (long long)s->number, answer);
+        emit(g, "reply %s \"%lld %s\" " MEANS_CASE "%lld\n", s->to, (long long)s->number, answer,
+             (long long)s->number);
 }
 
 /* Answers with a household's visit number, from a phone that may have no right to. */
@@ -774,7 +793,7 @@ static void report_other_family(struct generator *g)
     emit(g, "reply %s \"%s%s%s\" " OTHER_FAMILY "\n", s->to, text[0],
          one_in(g, 4) ? "田老四" : PICK(g, neighbours), text[1]);
     if (one_in(g, 2))
-        emit(g, "reply %s \"是\"\n", s->to);
+        emit(g, "reply %s \"上报\"\n", s->to);
 }
 
 /* Starts a round, which may overlap a running one, and records a visit. */

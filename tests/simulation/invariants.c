@@ -56,6 +56,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_END_NOTICE] = "everybody alerted hears of the end",
     [INV_OTHER_FAMILY] = "a reply about another family changes no case",
     [INV_REPLY_REFERS] = "a reply changes only a case it refers to",
+    [INV_REPLY_MEANT] = "a reply changes only the family its sender means",
     [INV_ROWS_COUNTED] = "every row is accounted for",
     [INV_ROW_LISTED] = "a refused row is listed until it is settled",
     [INV_DRAIN] = "a storm releases cases every morning",
@@ -507,7 +508,7 @@ static bool may_confirm_lead(const char *text, const struct case_memory *m, cons
 {
     const bool has_new_finding = c->verdict != m->verdict && c->verdict != VERDICT_NONE;
 
-    return starts(text, "\"是\"") && c->closed == SW_DAY_NEVER && !has_new_finding;
+    return starts(text, "\"上报\"") && c->closed == SW_DAY_NEVER && !has_new_finding;
 }
 
 /* Checks whether a reply, given in quotes, begins with a visit number of the case's household. */
@@ -521,6 +522,21 @@ static bool has_visit_number(const struct sw_engine *e, const char *text, const 
             return true;
     }
     return false;
+}
+
+static void check_meant(const struct view *v, const struct case_memory *m, const struct sw_case *c)
+{
+    const char *mark = strstr(v->line, MEANS_CASE);
+    const uint32_t meant =
+        mark == NULL ? SW_NONE
+                     : sw_case_find(v->engine, strtol(mark + strlen(MEANS_CASE), NULL, 10));
+
+    if (meant == SW_NONE || sw_case_at(v->engine, meant)->subject == c->subject)
+        return;
+    v->checker->applied[INV_REPLY_MEANT] += m->is_open;
+    if (has_changed(m, c))
+        violated(v->checker, INV_REPLY_MEANT, "case %u changed instead of case %u", c->number,
+                 sw_case_number(v->engine, meant));
 }
 
 static void check_reply(const struct view *v, const struct case_memory *m, const struct sw_case *c)
@@ -941,8 +957,10 @@ static void check_cases(const struct view *v)
         if (m == NULL) {
             m = SW_ADD(v->checker->cases);
             *m = (struct case_memory){.number = c->number, .is_open = true};
-        } else if (m->is_open) {
-            check_reply(v, m, c);
+        } else {
+            check_meant(v, m, c);
+            if (m->is_open)
+                check_reply(v, m, c);
         }
         check_serious(v, m, c);
         check_held(v, i);

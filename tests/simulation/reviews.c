@@ -184,7 +184,8 @@ static void check_reports_stay(const struct round *r)
 
         if (w->number != 0 && w->kind->approve == NULL &&
             sw_review_find(r->engine, w->number) == NULL &&
-            !exempt(r->checker, EX_STRANGER_EXPIRES, strcmp(w->kind->name, "stranger") == 0))
+            !exempt(r->checker, EX_STRANGER_EXPIRES,
+                    strcmp(w->kind->name, "unread") == 0 && w->key == UNHANDLED_KEY_STRANGER))
             violated(r->checker, INV_EXPIRY, "%s %u is gone", w->kind->name, w->number);
     }
 }

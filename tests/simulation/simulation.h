@@ -16,6 +16,8 @@ enum { LEVEL_ORANGE = 2, LEVEL_RED };
 
 /* Ends a reply line whose text is about a family that has no open case with the sender. */
 #define OTHER_FAMILY "# another family"
+/* Ends a reply line, followed by the number of the case that the sender has in mind. */
+#define MEANS_CASE "# means case "
 
 /* ---- actions.c ---------------------------------------------------------------------------- */
 
@@ -67,6 +69,7 @@ enum invariant {
     INV_END_NOTICE,
     INV_OTHER_FAMILY,
     INV_REPLY_REFERS,
+    INV_REPLY_MEANT,
     INV_ROWS_COUNTED,
     INV_ROW_LISTED,
     INV_DRAIN,

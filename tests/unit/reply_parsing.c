@@ -1,18 +1,18 @@
-/* Tests the reply parser alone, with the vocabulary of cases.yaml: case numbers, answer, reason and
- * certainty. answers.c runs hundreds of realistic replies through the engine. */
+/* Tests the reply parser alone, with the phrases of cases.yaml: case numbers, answer and reason.
+ * answers.c runs hundreds of realistic replies through the engine. */
 #include "../lib/tap.h"
 #include "core/engine/replies/parse_internal.h"
 #include <shouwang/base/mem.h>
 
-/* Treats cases 100 to 199 as belonging to the sender. */
-static bool is_own_case(const void *ctx, int64_t number)
+static size_t parse(struct sw_arena *arena, const struct sw_ruleset *rules, struct sw_str text,
+                    struct sw_reply_answer *answer)
 {
-    (void)ctx;
-    return number >= 100 && number < 200;
+    struct sw_reply_text r = sw_reply_text_of(arena, rules, text);
+
+    return sw_reply_parse(arena, &r, answer);
 }
 
-/* Expected results look like "101-102 needs_help; 103 not_true(2) 家里有存款?", where ? marks an
- * uncertain reading. */
+/* Expected results look like "101-102 needs_help; 103 not_true(1)". */
 static const struct {
     const char *text, *want;
 } texts[] = {
@@ -22,20 +22,28 @@ static const struct {
     {"1需帮", "needs_help"},
     {"101-102 1", "101-102 needs_help"},
     {"101、103至105都需要帮扶", "101 needs_help; 103-105 needs_help"},
-    {"1 101,4 102", "101 needs_help; 102 unreached"},
-    {"1011", "101 needs_help?"},
+    {"1 101,4 102", "101 unclear; 102 unclear"},
+    {"101 1,101 3", "101 unclear"},
+    {"101 1,102 再看看", "101 unclear; 102 unclear"},
     {"31", "not_true(1)"},
-    {"3 2", "not_true(2)"},
-    {"3 家里有存款", "not_true 家里有存款"},
-    {"3没人在家", "unreached?"},
-    {"不属实", "not_true"},
-    {"不需要帮扶", "not_true?"},
-    {"不是很困难", "not_true?"},
-    {"已经帮扶过了", "helped"},
-    {"去过了", "needs_help?"},
+    {"叁", "not_true"},
+    {"3 1", "unclear"},
+    {"101 3 家里有存款", "101 not_true 家里有存款"},
+    {"101 3 家里很困难", "101 unclear"},
+    {"3 家里有存款", "unclear"},
+    {"3没人在家", "unclear"},
+    {"属实，无风险", "not_true"},
+    {"情况属实，暂无返贫风险，继续关注", "not_true"},
+    {"情况属实，不纳入监测", "unclear"},
+    {"属实，需要帮扶", "needs_help"},
+    {"不需要帮扶", "unclear"},
+    {"无风险吗", "unclear"},
+    {"已帮他申请临时救助", "unclear"},
+    {"5医疗救助", "measure"},
+    {"7 不同意", "unclear"},
     {"101", "101 who"},
     {"是哪家", "who"},
-    {"102 1 欠债 900 2", "102 needs_help"},
+    {"102 1 欠债 900 2", "102 unclear"},
     {"他家2人住院", "unclear"},
     {"8:30开会", "unclear"},
     {"？？", "unclear"},
@@ -59,8 +67,6 @@ static void put(const struct sw_reply_answer *s, struct sw_buf *out)
         sw_buf_printf(out, "(%u)", s->reason);
     else if (s->means == ON_NOT_TRUE && s->words.n > 0)
         sw_buf_printf(out, " %.*s", SW_STR_ARG(s->words));
-    if (!s->sure && s->means < CASE_EVENTS)
-        sw_buf_char(out, '?');
 }
 
 /* Any random text must parse to a consistent result. */
@@ -90,12 +96,11 @@ static void test_anything(const struct sw_ruleset *rules, struct sw_arena *arena
                                       ->word[tap_below(&random, (uint32_t)rules->workflow->n_words)]
                                       .text);
         }
-        n = sw_reply_parse(arena, rules, sw_buf_view(&text), is_own_case, NULL, said);
+        n = parse(arena, rules, sw_buf_view(&text), said);
         bad += n == 0 || n > ANSWERS_MAX;
         for (size_t k = 0; k < n; k++)
             bad += said[k].from > said[k].to || said[k].means > WORKFLOW_MEANINGS ||
-                   said[k].digit > NO_DIGIT || said[k].reason >= WORKFLOW_REASONS ||
-                   (said[k].sure && said[k].means == ON_NOT_TRUE && said[k].doubt);
+                   said[k].digit > NO_DIGIT || said[k].reason >= WORKFLOW_REASONS;
         sw_arena_reset(arena);
     }
     is_int_named(bad, 0, "whatever is written, what is read makes sense");
@@ -110,11 +115,12 @@ int main(void)
     struct sw_ruleset *rules = files == NULL ? NULL : sw_ruleset_build(files, "", &diag);
     struct sw_arena arena = {0};
     struct sw_buf out = {0};
+    int64_t fen = 0;
 
     SW_ASSERT(rules != NULL);
     for (size_t i = 0; i < SW_COUNTOF(texts); i++) {
         struct sw_reply_answer said[ANSWERS_MAX];
-        size_t n = sw_reply_parse(&arena, rules, sw_str(texts[i].text), is_own_case, NULL, said);
+        size_t n = parse(&arena, rules, sw_str(texts[i].text), said);
 
         sw_buf_clear(&out);
         for (size_t k = 0; k < n; k++)
@@ -122,8 +128,11 @@ int main(void)
         is_str_named(sw_buf_view(&out), texts[i].want, texts[i].text);
     }
     test_anything(rules, &arena);
-    is_str(sw_measure_named(rules->workflow, SW_STR("申请了临时救助1000元")), "临时救助");
-    is_str(sw_measure_named(rules->workflow, SW_STR("送了米和油")), "送了米和油");
+    is_str(sw_measure_named(rules->workflow, SW_STR("办了低保"), &fen), "低保兜底");
+    is_str(sw_measure_named(rules->workflow, SW_STR("申请了临时救助"), &fen), "");
+    is_str(sw_measure_named(rules->workflow, SW_STR("低保没批"), &fen), "");
+    is_str(sw_measure_named(rules->workflow, SW_STR("临时救助4000元"), &fen), "临时救助");
+    is_int(fen, 400000);
     sw_buf_free(&out);
     sw_arena_free(&arena);
     sw_ruleset_free(rules);

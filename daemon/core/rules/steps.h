@@ -99,7 +99,7 @@ enum sw_step_response {
     STEP(CHECK, "check", "核对", "visited to check", RESPONSE_NONE)                                \
     STEP(REPORTED, "reported", "短信反映", "reported by text message", RESPONSE_NONE)              \
     STEP(APPLICATION, "application", "自主申报", "application", RESPONSE_NONE)                     \
-    STEP(UNCLEAR, "unclear", "答复不明", "unclear answer", RESPONSE_NONE)                          \
+    STEP(UNCLEAR, "unclear", "短信留言", "note", RESPONSE_NONE)                                    \
     STEP(WORDS_MISSING, "words_missing", "缺少原因", "words asked for", RESPONSE_NONE)             \
     STEP(ANSWER_REFUSED, "answer_refused", "答复未受理", "answer refused", RESPONSE_NONE)          \
     STEP(MEASURE_UNLISTED, "measure_unlisted", "目录外措施", "measure not listed", RESPONSE_NONE)  \

@@ -211,12 +211,10 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
     struct longest l = find_longest(rs, text);
     const struct sw_workflow_move *not_true = &rs->workflow->move[rs->workflow->start][ON_NOT_TRUE];
     size_t before = out->n;
-    struct sw_buf reasons = {0};
     bool fits = false;
 
     if (!is_longest)
         use_ordinary_cause(rs, text, &l);
-    sw_workflow_reasons_put(rs->workflow, sw_workflow_digit(rs->workflow, ON_NOT_TRUE), &reasons);
     for (size_t i = 0; i < SW_COUNTOF(place) && !fits; i++) {
         const struct sw_pair pairs[] = {
             {"level", l.level},
@@ -238,9 +236,8 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
             {"outcome", rs->workflow->outcome[not_true->outcome].label},
             {"owner", SW_STR("阿卜杜热合曼")},
             {"who", SW_STR("阿卜杜热合曼")},
-            {"answer", SW_STR("需帮扶吗?是请回1")},
+            {"answer", SW_STR("属实需帮扶")},
             {"why", SW_STR("风险还没有消除（橙色）")},
-            {"reasons", sw_buf_view(&reasons)},
             {"digit", SW_STR("6")},
             {"measure", l.measure},
             {"how", l.how},
@@ -262,7 +259,6 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
             use_ordinary_names(out, before);
         fits = sw_utf8_length(sw_str_sub(sw_buf_view(out), before, out->n)) <= SMS_CHARACTERS;
     }
-    sw_buf_free(&reasons);
 }
 
 static size_t characters(const struct sw_ruleset *rs, enum sw_template text)

@@ -21,23 +21,17 @@ static const struct {
     const char *name, *label;
     bool is_of_case;
 } placeholders[] = {
-    {"level", "等级", true},          {"place", "地点", true},
-    {"name", "户主", true},           {"tail", "号码后四位", true},
-    {"cause", "原因", true},          {"deadline", "时限", true},
-    {"case", "编号", true},           {"reply", "回复说明", true},
-    {"left", "剩余时间", true},       {"state", "办理状态", true},
-    {"until", "截止日期", true},      {"owner", "责任人", true},
-    {"count", "数量", true},          {"outcome", "办理结果", true},
-    {"cases", "各户", false},         {"news", "消息种类", false},
-    {"question", "问题", false},      {"code", "验证码", false},
-    {"who", "干部姓名", false},       {"answer", "猜测的答复", false},
-    {"why", "不受理原因", false},     {"reasons", "可选原因", false},
-    {"digit", "所回数字", false},     {"measure", "措施", false},
-    {"how", "办法", false},           {"levels", "各级件数", false},
-    {"names", "人员", false},         {"rule", "规则", false},
-    {"usual", "平常户数", false},     {"red", "最高级户数", false},
-    {"number", "序号", false},        {"feed", "部门", false},
-    {"trouble", "异常情况", false},   {"period", "时间段", false},
+    {"level", "等级", true},          {"place", "地点", true},        {"name", "户主", true},
+    {"tail", "号码后四位", true},     {"cause", "原因", true},        {"deadline", "时限", true},
+    {"case", "编号", true},           {"reply", "回复说明", true},    {"left", "剩余时间", true},
+    {"state", "办理状态", true},      {"until", "截止日期", true},    {"owner", "责任人", true},
+    {"count", "数量", true},          {"outcome", "办理结果", true},  {"cases", "各户", false},
+    {"news", "消息种类", false},      {"question", "问题", false},    {"code", "验证码", false},
+    {"who", "干部姓名", false},       {"answer", "答复", false},      {"why", "不受理原因", false},
+    {"digit", "所回数字", false},     {"measure", "措施", false},     {"how", "办法", false},
+    {"levels", "各级件数", false},    {"names", "人员", false},       {"rule", "规则", false},
+    {"usual", "平常户数", false},     {"red", "最高级户数", false},   {"number", "序号", false},
+    {"feed", "部门", false},          {"trouble", "异常情况", false}, {"period", "时间段", false},
     {"application", "申报号", false},
 };
 
@@ -171,9 +165,7 @@ static bool reaches_informants(struct text t)
     case TEXT_CONFIRMATION_ASKED:
     case TEXT_OVER:
     case TEXT_CLARIFY:
-    case TEXT_OFFER:
     case TEXT_WHO:
-    case TEXT_WHY:
     case TEXT_WORDS:
     case TEXT_REFUSED:
     case TEXT_INTRODUCTION:

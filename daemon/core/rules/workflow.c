@@ -318,20 +318,6 @@ static size_t words_in(const struct sw_yaml *map)
     return n;
 }
 
-/* Returns the length in bytes of the question mark that ends `word`, or 0 if there is none. */
-static size_t question_mark(struct sw_str word)
-{
-    static const char *const marks[] = {"？", "?"};
-
-    for (size_t i = 0; i < SW_COUNTOF(marks); i++) {
-        size_t n = strlen(marks[i]);
-
-        if (word.n > n && memcmp(word.p + word.n - n, marks[i], n) == 0)
-            return n;
-    }
-    return 0;
-}
-
 static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     struct sw_workflow *l = rs->workflow;
@@ -340,7 +326,7 @@ static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
     for (size_t i = 1; i < WORKFLOW_REASONS; i++) {
         if (l->reason[i].n > 0)
             l->word[l->n_words++] =
-                (struct sw_workflow_keyword){l->reason[i], ON_NOT_TRUE, (uint8_t)i, false};
+                (struct sw_workflow_keyword){l->reason[i], ON_NOT_TRUE, (uint8_t)i};
     }
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
         uint8_t means = meaning_named(y->key);
@@ -348,13 +334,8 @@ static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
         if (means == WORKFLOW_MEANINGS)
             sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s is no answer that people give"),
                         SW_STR_ARG(y->key));
-        for (const struct sw_yaml *w = y->first; w != NULL; w = w->next) {
-            struct sw_str text = w->text;
-            size_t mark = question_mark(text);
-
-            text.n -= mark;
-            l->word[l->n_words++] = (struct sw_workflow_keyword){text, means, 0, mark > 0};
-        }
+        for (const struct sw_yaml *w = y->first; w != NULL; w = w->next)
+            l->word[l->n_words++] = (struct sw_workflow_keyword){w->text, means, 0};
     }
 }
 
@@ -705,6 +686,7 @@ static const struct sw_yaml *parse_shipped(struct sw_ruleset *rs, struct sw_diag
 static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_yaml *start = sw_yaml_get(root, "start");
+    const struct sw_yaml *phrases = sw_yaml_get(root, "phrases");
     struct sw_workflow *l = rs->workflow;
     size_t errors = diag->errors;
 
@@ -716,7 +698,8 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
     load_outcomes(rs, sw_yaml_get(root, "outcomes"), diag);
     load_answers(rs, sw_yaml_get(root, "answers"), diag);
     load_reasons(rs, sw_yaml_get(root, "reasons"), diag);
-    load_words(rs, sw_yaml_get(root, "words"), diag);
+    load_words(rs, phrases != NULL ? phrases : sw_yaml_get(parse_shipped(rs, diag), "phrases"),
+               diag);
     l->objection_words = sw_yaml_get(root, "objection_words");
     load_checks(rs, sw_yaml_get(root, "rechecks"), diag);
     load_measures(rs, sw_yaml_get(root, "measures"), diag);

@@ -247,19 +247,14 @@ struct sw_workflow_measure {
 /* Meanings of reply keywords other than workflow events. The numbers continue enum
  * sw_case_event. */
 enum sw_workflow_meaning {
-    /* Meaning of a keyword in an SMS reply: the sender asks which family the case is about. */
-    WORDS_WHO = CASE_EVENTS,
-    /* Meaning of a keyword in an SMS reply: "yes". It confirms the answer that the daemon has
-     * suggested to the sender, or else just acknowledges the message. */
-    WORDS_YES,
-    /* Meaning of a keyword in an SMS reply: "all". The answer applies to every case that was listed
-     * in the same message. */
-    WORDS_ALL,
-    /* Meaning of a keyword in an SMS reply: the sender is uncertain, or the text is not an
-     * answer. */
-    WORDS_DOUBT,
-    /* Meaning of a keyword in an SMS reply: a courtesy or filler word, which is ignored. */
-    WORDS_POLITE,
+    WORDS_WHO = CASE_EVENTS, /* the sender asks which family the case is about */
+    WORDS_UNSURE,            /* an informant cannot say */
+    WORDS_ALL,               /* the answer is for a whole list */
+    WORDS_POLITE,            /* a courtesy or filler, which is ignored */
+    /* The rest are looked for within sentences. They never make an answer. */
+    WORDS_DOUBT,     /* the digit beside it is asked back */
+    WORDS_HARDSHIP,  /* the text may call for help */
+    WORDS_ELSEWHERE, /* the text may report another family */
     WORKFLOW_MEANINGS
 };
 
@@ -270,8 +265,6 @@ struct sw_workflow_keyword {
     /* if this keyword is the label of a reason for denying an alert, that reason's digit; otherwise
      * 0 */
     uint8_t reason;
-    /* this keyword is too vague to count as an answer, so the sender is asked to confirm */
-    bool hint;
 };
 
 /* A category of monitored households that the county may choose: an item of household.kind. */
@@ -354,10 +347,6 @@ uint8_t sw_workflow_event(struct sw_str name);
 uint32_t sw_workflow_measure(const struct sw_workflow *l, struct sw_str name_or_label);
 /* Returns the reply digit that stands for `event`, or 10 if there is none. */
 uint8_t sw_workflow_digit(const struct sw_workflow *l, uint8_t event);
-/* Appends the numbered list of reasons that is sent when an SMS reply lacks a required reason. Each
- * reason's number is prefixed with the answer `digit`, as in "31信息有误 32已有保障" (31 the data
- * is wrong, 32 already provided for). */
-void sw_workflow_reasons_put(const struct sw_workflow *l, uint8_t digit, struct sw_buf *out);
 /* Returns the event's name as written in cases.yaml. */
 const char *sw_case_event_name(enum sw_case_event event);
 /* Returns the event's Chinese label. */

@@ -12,7 +12,8 @@ const char *const sw_workflow_events[CASE_EVENTS + 1] = {
 #undef STEP
 };
 
-const char *const sw_workflow_meanings[] = {"who", "yes", "all", "doubt", "polite"};
+const char *const sw_workflow_meanings[] = {"who",   "unsure",   "all",      "polite",
+                                            "doubt", "hardship", "elsewhere"};
 
 const char *const sw_workflow_roles[] = {
     [ROLE_KEEP] = "keep",         [ROLE_CADRE] = "cadre",   [ROLE_TEAM] = "team",
@@ -195,10 +196,9 @@ static const struct sw_key file_keys[] = {
      SW_MUST},
     {"reasons", N_("reasons for denying an alert, by the digit that follows the answer"),
      SW_MAP(reasons)},
-    {"words",
-     N_("keywords accepted instead of a digit, by answer; a keyword ending in ? only prompts a "
-        "confirmation"),
-     SW_MAP(words), SW_MUST},
+    {"phrases", N_("whole phrases accepted instead of a digit; by default the shipped ones"),
+     SW_MAP(words)},
+    {"words", SW_REMOVED(N_("only the whole phrases under `phrases` are understood"))},
     {"objection_words", N_("the words that distinguish objections from calls for help"),
      SW_MAP(objection_words), SW_MUST},
     {"rechecks", N_("recheck dates in days after clearance, ascending"),

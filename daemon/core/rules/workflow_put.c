@@ -108,15 +108,3 @@ void sw_ruleset_cases_put(const struct sw_ruleset *rs, struct sw_buf *out)
     sw_buf_cstr(out, l->n_conditions > 0 ? "条件\n" : "");
     sw_conditions_describe(rs, out);
 }
-
-void sw_workflow_reasons_put(const struct sw_workflow *l, uint8_t digit, struct sw_buf *out)
-{
-    const char *before = "";
-
-    for (size_t i = 1; i < WORKFLOW_REASONS; i++) {
-        if (l->reason[i].n == 0)
-            continue;
-        sw_buf_printf(out, "%s%u%zu%.*s", before, digit, i, SW_STR_ARG(l->reason[i]));
-        before = " ";
-    }
-}

@@ -245,22 +245,20 @@ static int vote(struct simulation *l, uint64_t phone, int64_t number)
     return !q->answered ? 0 : q->needy ? 1 : 3;
 }
 
-/* Answers "哪户扛不住?" with a digit for each case, or with "都3" if all families cope. */
+/* Answers "哪户扛不住?" with a digit for each case. */
 static void answer_many(struct simulation *l, uint64_t phone, sw_time wait,
                         const struct sw_message_row *m)
 {
     int64_t number[LISTED_MAX];
     uint32_t n = listed(m, number);
     struct sw_buf each = {0};
-    bool all_cope = true;
 
     for (uint32_t i = 0; i < n; i++) {
         int digit = vote(l, phone, number[i]);
 
-        all_cope = all_cope && digit == 3;
         sw_buf_printf(&each, "%s%lld %d", i == 0 ? "" : ",", (long long)number[i], digit);
     }
-    say(l, wait, phone, "%s", all_cope ? "都3" : each.p);
+    say(l, wait, phone, "%s", each.p);
     sw_buf_free(&each);
 }
 
@@ -302,18 +300,6 @@ static void read_question(struct simulation *l, const struct sw_message_row *m, 
         answer_many(l, phone, wait, m);
     else
         say(l, wait, phone, "%lld %d", (long long)m->number, vote(l, phone, m->number));
-}
-
-/* Counts a reply that was asked back. If the text repeats a question about several families,
- * answers it again, which does not count as new questions. */
-static void read_clarification(struct simulation *l, const struct sw_message_row *m, uint64_t phone)
-{
-    const uint32_t asked = l->questions.n;
-
-    l->asked_back++;
-    if (has(m->body, "哪户扛不住"))
-        answer_many(l, phone, HOUR, m);
-    l->questions.n = asked;
 }
 
 /* ---- visits ------------------------------------------------------------------------------- */
@@ -540,7 +526,7 @@ void people_read(void *simulation, const struct sw_message_row *m)
     else if (has(m->body, "重名"))
         answer_open(l, phone, 2 * HOUR, m);
     else if (sw_str_is(m->kind, "clarify"))
-        read_clarification(l, m, phone);
+        l->asked_back++;
     else if (!sw_str_is(m->kind, "advisory"))
         read_alert(l, m, phone);
 }

@@ -615,8 +615,7 @@ static bool expect_dead(struct play *p, struct sw_str *word, size_t n)
 /* expect listed N [TEXT]: there are N unhandled replies, and their list contains the text */
 static bool expect_listed(struct play *p, struct sw_str *word, size_t n)
 {
-    return has_items(p, &sw_review_resource, "help objection report lead unclear refused stranger",
-                     word, n) &&
+    return has_items(p, &sw_review_resource, "help objection report unread", word, n) &&
            is_number(word[2], sw_engine_unhandled_replies(sw_service_engine(p->service)));
 }
 

@@ -161,12 +161,13 @@ static bool wants_item(const struct sw_engine *e, const struct sw_json *row)
 
 static void salvage_item(struct sw_engine *e, const struct sw_json *row)
 {
-    /* The question that asked to confirm a lead is lost, so no "yes" may refer to it. */
-    struct sw_review_item draft =
-        draft_of_kind(e, has(row, "kind", "lead") ? SW_STR("report") : sw_json_text(row, "kind"));
+    struct sw_review_item draft = draft_of_kind(e, sw_json_text(row, "kind"));
 
     draft.against = sw_intern_find(&e->registry.cadre_id, sw_json_text(row, "against"));
     draft.key = (uint64_t)sw_json_int(row, "key");
+    /* The question that asked to confirm a lead is lost, so no "yes" may refer to it. */
+    if (sw_unhandled_reason_of(&draft) == UNHANDLED_LEAD)
+        draft.key = 0;
     add_item(e, draft, row, sw_json_text(row, "author_cadre"), sw_json_text(row, "text"));
 }
 

@@ -6,8 +6,8 @@
  * holds an end notice, and it is dropped only if the case has opened again. */
 #include "core/engine/notify/notify_internal.h"
 
-/* The morning's messages about ended cases are sent this long before the questions to informants. A
- * reply without a case number refers to the last message, which must be the questions. */
+/* The morning's messages about ended cases are sent this long before the questions to informants,
+ * so that a phone shows the questions on top. */
 #define BEFORE_QUESTIONS (60 * SW_SECOND)
 
 /* ---- choosing the receivers --------------------------------------------------------------- */

@@ -150,14 +150,10 @@ static size_t send_part(struct sw_engine *e, const struct sw_notice_bundle *due)
 static void send_all(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind)
 {
     struct sw_notice_bundle due = sw_notices_collect(e, to, select_due, &kind);
-    const size_t all = due.n;
 
     while (due.n > 0) {
         const size_t n = send_part(e, &due);
 
-        /* A bare digit could be meant for an earlier alert, or for another of these texts. */
-        if (kind == NOTICE_ADVISORY || n < all)
-            sw_message_require_number(e);
         for (size_t i = 0; i < n; i++)
             sw_notice_finish(e, sw_bundled_notice(e, &due, i), STEP_SENT, SW_STR(""));
         due.at += n;

@@ -16,7 +16,7 @@
 
 #define CONFIRM_WITHIN (86400 * SW_SECOND)
 /* For this long after a cadre's reply about another family, "上报" (report it) is taken to confirm
- * that reply. Later it refers to one of the sender's own cases. */
+ * that reply. Later it is an ordinary sentence. */
 #define RECENT (3 * CONFIRM_WITHIN)
 
 enum { LIST_CHARACTERS = 60 };
@@ -26,8 +26,7 @@ static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
     return sw_registry_text(&e->registry, e->registry.cadre[cadre].phone);
 }
 
-/* Sends the cadre a message from the template `wording`. The message is linked to no case, so that
- * a reply of a bare digit is not taken as an answer to it. */
+/* Sends the cadre a message from the template `wording`, which is linked to no case. */
 static void respond(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
                     const struct sw_pair *pairs, size_t n)
 {
@@ -66,10 +65,12 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
                         const struct sw_mentions *m)
 {
     bool offers = m->households == 1 && e->rules->decision[FAMILY_NAMED] != 0;
-    struct sw_review_item *listed = sw_unhandled_add(e, phone_of(e, cadre), text,
-                                                     offers         ? UNHANDLED_LEAD
-                                                     : m->has_other ? UNHANDLED_OTHER
-                                                                    : UNHANDLED_UNCLEAR);
+    struct sw_review_item *listed =
+        sw_unhandled_add(e, phone_of(e, cadre), text,
+                         offers                             ? UNHANDLED_LEAD
+                         : m->has_other                     ? UNHANDLED_OTHER
+                         : sw_reply_has_free_text(&m->text) ? UNHANDLED_SENTENCE
+                                                            : UNHANDLED_UNCLEAR);
     const struct sw_pair count = {"count", sw_arena_printf(&e->arena, "%u", m->households)};
 
     if (listed != NULL && m->households == 1)
@@ -106,28 +107,13 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
     return has_active_case(e, household);
 }
 
-/* Checks whether a reply only confirms a lead: it may hold nothing but punctuation, words of
- * agreement or politeness, and the keyword "上报" (report it). Returns how often that keyword
- * occurs, or -1 if there is any other word or no agreement at all. */
-static int count_confirmations(struct sw_engine *e, struct sw_str text)
+/* Checks whether a reply is just "上报" (report it). A "yes" could answer any other text. */
+static bool confirms_lead(struct sw_engine *e, struct sw_str text)
 {
-    static const char *const words[] = {"上报", "确认", "确定", "没错", "谢谢", "是", "的",
-                                        "对",   "嗯",   "要",   "好",   "请",   "回", "啊"};
     struct sw_str rest = sw_reply_normalise(&e->arena, text);
-    bool agrees = sw_has_word(rest, "上报 确 没错 是 对 嗯 要 好") && !sw_has_word(rest, "?");
-    int count = 0;
 
-    while (agrees && rest.n > 0) {
-        struct sw_str next = sw_utf8_prefix(rest, 1);
-        size_t i = 0;
-
-        while (i < SW_COUNTOF(words) && !sw_str_starts(rest, sw_str(words[i])))
-            i++;
-        agrees = i < SW_COUNTOF(words) || (next.n > 0 && !sw_has_content(next));
-        count += i == 0;
-        rest = sw_str_sub(rest, i < SW_COUNTOF(words) ? strlen(words[i]) : next.n, rest.n);
-    }
-    return agrees ? count : -1;
+    sw_str_drop_front(&rest, "确认");
+    return sw_str_drop_front(&rest, "上报") && !sw_has_content(rest) && !sw_has_word(rest, "?");
 }
 
 /* Returns the newest waiting reply in which this phone reported a family outside the sender's
@@ -144,26 +130,21 @@ static const struct sw_review_item *newest_report(const struct sw_engine *e, str
     return NULL;
 }
 
-bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, enum sw_aside aside)
+bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text)
 {
-    int explicit = count_confirmations(e, text);
-    const struct sw_review_item *item = explicit < 0 ? NULL : newest_report(e, phone_of(e, cadre));
+    const struct sw_review_item *item =
+        confirms_lead(e, text) ? newest_report(e, phone_of(e, cadre)) : NULL;
     const bool is_lead = item != NULL && sw_unhandled_reason_of(item) == UNHANDLED_LEAD;
     struct sw_mentions m = {.households = 0};
     struct sw_str report;
     uint32_t number;
 
-    if (item == NULL || (explicit == 0 && (aside == ASIDE_NONE || !is_lead)))
+    if (item == NULL)
         return false;
     number = item->number;
     report = sw_unhandled_text(e, item);
     if (is_lead && e->now - item->at <= CONFIRM_WITHIN)
         m = sw_mentions_find(e, e->registry.cadre[cadre].phone, report);
-    if (m.households == 1 && explicit == 0 &&
-        (aside == ASIDE_CROSSED || !sw_has_word(text, "是 对 确 没错 要"))) {
-        respond_about(e, cadre, TEXT_LEAD_OFFER, m.household);
-        return true;
-    }
     if (m.households == 1)
         sw_record_decision(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
     if (m.households == 1 && follow_report(e, m.household, sw_cadre_id(e, cadre), report)) {

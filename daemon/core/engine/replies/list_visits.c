@@ -102,7 +102,8 @@ static void find_numbers(struct sw_visit_reply *r, struct sw_str text, struct sw
         at = 0;
         if (v.household != SW_NONE)
             drop_name(r->e, v.household, &before, &text);
-        sw_buf_printf(numbered, "%.*s " SW_VISIT_NUMBER " ", SW_STR_ARG(before), v.number);
+        sw_buf_printf(numbered, "%.*s " SW_VISIT_NUMBER "%s", SW_STR_ARG(before), v.number,
+                      sw_str_starts(text, SW_STR("家")) ? "" : " ");
         sw_buf_printf(rest, "%.*s,", SW_STR_ARG(before));
     }
     sw_buf_str(numbered, text);
@@ -119,28 +120,24 @@ static size_t position_of(const struct sw_visit_reply *r, int64_t number)
     return i;
 }
 
-/* Lets every number begin an answer, so that the digit after a mistyped number is never applied to
- * another family. */
-static bool accept_any_number(const void *ctx, int64_t number)
-{
-    (void)ctx;
-    (void)number;
-    return true;
-}
-
 /* Divides the answers between the visits and r->on_case. Returns false if a visit is left without a
  * known household or a clear finding, or if a visit number occurs twice. */
 static bool read_answers(struct sw_visit_reply *r, struct sw_str text)
 {
     struct sw_reply_answer all[ANSWERS_MAX];
-    const size_t n = sw_reply_parse(&r->e->arena, r->e->rules, text, accept_any_number, NULL, all);
+    /* The digit after a mistyped number must never be applied to another family. */
+    struct sw_reply_text parsed = {.workflow = r->e->rules->workflow,
+                                   .s = sw_arena_str(&r->e->arena, text),
+                                   .takes_any_number = true};
+    const size_t n = sw_reply_parse(&r->e->arena, &parsed, all);
 
+    r->has_free_text = sw_reply_has_free_text(&parsed);
     for (const struct sw_reply_answer *a = all; a < all + n; a++) {
         const size_t i = position_of(r, a->from);
 
         if (i == r->n_visits && a->from > 0)
             r->on_case[r->n_on_cases++] = *a;
-        else if (i == r->n_visits || !a->sure || a->to != a->from || a->means > ON_UNREACHED)
+        else if (i == r->n_visits || a->to != a->from || a->means > ON_UNREACHED)
             return false;
         else
             r->visit[i].finding = a->means;
@@ -157,12 +154,11 @@ bool sw_visit_reply_read(struct sw_visit_reply *r, struct sw_str text)
     struct sw_engine *e = r->e;
     struct sw_buf numbered = {0}, rest = {0};
 
-    find_numbers(r, sw_unquoted(&e->arena, e->rules, sw_reply_normalise(&e->arena, text)),
-                 &numbered, &rest);
+    find_numbers(r, sw_reply_text_of(&e->arena, e->rules, text).s, &numbered, &rest);
     if (r->n_visits > 0) {
         const struct sw_mentions m = sw_mentions_find(e, r->phone, sw_buf_view(&rest));
 
-        r->has_other = m.has_other || m.n_own > 0;
+        r->has_other = m.has_other || m.has_own_name;
         r->is_clear =
             read_answers(r, sw_buf_view(&numbered)) && !r->has_other && e->rules->visit != 0;
     }
@@ -206,7 +202,10 @@ void sw_visit_reply_refuse(const struct sw_visit_reply *r, bool responds)
         if (r->visit[i].household == SW_NONE)
             v = &r->visit[i];
     }
-    list_reply(r, r->visit[0].household, may_report_need ? UNHANDLED_OTHER : UNHANDLED_UNCLEAR);
+    list_reply(r, r->visit[0].household,
+               may_report_need    ? UNHANDLED_OTHER
+               : r->has_free_text ? UNHANDLED_SENTENCE
+                                  : UNHANDLED_UNCLEAR);
     if (!responds)
         return;
     pairs[0].value = sw_arena_printf(&e->arena, SW_VISIT_NUMBER, v->number);
@@ -293,7 +292,7 @@ void sw_visit_reply_apply(const struct sw_visit_reply *r)
     struct sw_buf findings = {0};
     size_t count = 0;
 
-    sw_unhandled_resolve(e, sw_registry_text(&e->registry, r->phone));
+    sw_unhandled_resolve(e, sw_registry_text(&e->registry, r->phone), SW_NONE);
     for (const struct sw_numbered_visit *v = r->visit; v < r->visit + r->n_visits; v++) {
         const bool is_needy = v->finding == ON_NEEDS_HELP || v->finding == ON_HELPED;
 

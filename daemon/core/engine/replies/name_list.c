@@ -43,73 +43,74 @@ static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
     return SW_NONE;
 }
 
-/* Returns the area's case whose request to name households this reply answers, or SW_NONE. The
- * reply may give its case number, or the request may be the last message sent. An earlier request
- * counts only if the reply has no digits, since those would answer a later message. */
+/* Returns the area's case whose request to name households this reply answers, or SW_NONE. A reply
+ * with another case's number, or with a digit that ends a clause, is an answer of another kind. */
 static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
-    uint32_t index[ANSWER_CASES_MAX];
-    bool has_figure = false;
+    bool has_digit = false;
 
     for (size_t at = 0, n; at < text.n; at += n == 0 ? 1 : n) {
+        uint32_t index;
+
         if (sw_str_starts(sw_str_sub(text, at, text.n), SW_STR(CODE))) {
             n = strlen(CODE) + code_at(text, at + strlen(CODE)).n;
             continue;
         }
         n = sw_digits_at(text, at);
-        index[0] = n == 0 ? SW_NONE : sw_case_of_phone(e, sw_number_at(text, at, n), phone);
-        if (index[0] != SW_NONE)
-            return is_open_question(e, index[0]) ? index[0] : SW_NONE;
-        has_figure |= n > 0;
+        index = n == 0 ? SW_NONE : sw_case_of_phone(e, sw_number_at(text, at, n), phone);
+        if (index != SW_NONE)
+            return is_open_question(e, index) ? index : SW_NONE;
+        has_digit |= n > 0 && !sw_has_content(sw_utf8_prefix(sw_str_sub(text, at + n, text.n), 1));
     }
-    if (sw_sent_last(e, phone, CASE_EVENTS, index) == 1 && is_open_question(e, index[0]))
-        return index[0];
-    return has_figure ? SW_NONE : asked_lately(e, phone);
+    return has_digit ? SW_NONE : asked_lately(e, phone);
 }
 
-/* Returns the household's newest case if the person with this phone may answer it, or if the last
- * message to the phone was about it. Returns SW_NONE otherwise, and always if that message asked
- * which households of an area need help. */
+/* Returns the household's newest case if the phone may answer it, or SW_NONE. */
 static uint32_t case_of(const struct sw_engine *e, uint32_t phone, uint32_t household)
 {
-    uint32_t last[ANSWER_CASES_MAX];
-    uint32_t index = sw_subject_of(e, household)->newest_case;
-    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
-    uint32_t n = sw_sent_last(e, phone, CASE_EVENTS, last);
+    const uint32_t index = sw_subject_of(e, household)->newest_case;
 
-    if (c == NULL || (n == 1 && is_open_question(e, last[0])))
-        return SW_NONE;
-    while (n > 0 && last[n - 1] != index)
-        n--;
-    return n > 0 || (c->closed == SW_DAY_NEVER && sw_respondent_of_phone(e, c, phone) != SW_NONE)
-               ? index
-               : SW_NONE;
+    return index != SW_NONE && sw_may_answer(e, index, phone) ? index : SW_NONE;
+}
+
+/* Returns a case of the phone's newest text, or SW_NONE. Names are looked up in its village. */
+static uint32_t newest_case(const struct sw_engine *e, uint32_t phone)
+{
+    uint32_t n;
+    const struct sw_sent *sent = sw_sent_list(e, &n);
+
+    while (n-- > 0) {
+        if (sent[n].phone == phone && sent[n].index != SW_NONE &&
+            sw_may_answer(e, sent[n].index, phone))
+            return sent[n].index;
+    }
+    return SW_NONE;
 }
 
 bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
                               struct sw_names_asked *out)
 {
     uint32_t cadre = sw_registry_phone(&e->registry, phone);
-    uint32_t index[ANSWER_CASES_MAX];
+    uint32_t index;
     int64_t number;
 
     /* A name beside a visit number must not become the number of a namesake's case. */
     if (cadre == SW_NONE || sw_has_visit_number(text))
         return false;
     out->phone = e->registry.cadre[cadre].phone;
-    index[0] = question_to(e, out->phone, text);
-    out->is_open = index[0] != SW_NONE;
-    if (!out->is_open && sw_sent_last(e, out->phone, CASE_EVENTS, index) == 0)
+    index = question_to(e, out->phone, text);
+    out->is_open = index != SW_NONE;
+    if (!out->is_open && (index = newest_case(e, out->phone)) == SW_NONE)
         return false;
-    out->is_question = out->is_open || sw_vote_of_phone(e, index[0], out->phone) != NULL;
-    if (!out->is_question && sw_is_area(sw_case_at(e, index[0])->subject))
+    out->is_question = out->is_open || sw_vote_of_phone(e, index, out->phone) != NULL;
+    if (!out->is_question && sw_is_area(sw_case_at(e, index)->subject))
         /* The last message to this phone was about an area's case and asked no question. Names in
          * the reply are then not looked up in the register, because the area may be a whole county,
          * with too many people to search. */
         return false;
     number = sw_number_at(text, 0, sw_digits_at(text, 0));
-    out->is_numbered = out->is_open && number == sw_case_number(e, index[0]);
-    out->area = sw_place_of(e, sw_case_at(e, index[0])->subject);
+    out->is_numbered = out->is_open && number == sw_case_number(e, index);
+    out->area = sw_place_of(e, sw_case_at(e, index)->subject);
     return out->area != SW_NONE;
 }
 
@@ -260,7 +261,7 @@ static uint32_t record_named(struct sw_engine *e, uint32_t area, struct sw_str t
 
         next = memmem(rest.p, rest.n, CODE, strlen(CODE));
         rest = sw_utf8_prefix(sw_str_sub(rest, code_at(rest, 0).n, rest.n), 4);
-        if (sw_has_word(rest, "没事 没问题 扛得住 不用") && !sw_has_word(rest, "其 别"))
+        if (sw_has_word(rest, "没事 没问题 无风险 扛得住 不用") && !sw_has_word(rest, "其 别"))
             continue;
         if (household != SW_NONE)
             sw_record_decision(e, household, FAMILY_NAMED, 0, SW_STR(""));
@@ -274,9 +275,7 @@ static uint32_t record_named(struct sw_engine *e, uint32_t area, struct sw_str t
  * Chinese characters that is no known word. Such a run is probably a misspelt name. */
 static bool has_stranger(struct sw_engine *e, struct sw_str text)
 {
-    struct sw_reply_text w = {.workflow = e->rules->workflow,
-                              .is_own_case = sw_no_own_cases,
-                              .s = sw_reply_normalise(&e->arena, text)};
+    struct sw_reply_text w = sw_reply_text_of(&e->arena, e->rules, text);
 
     sw_reply_tokenize(&e->arena, &w);
     for (const struct sw_reply_token *p = w.token; p < w.token + w.n; p++) {
@@ -285,7 +284,7 @@ static bool has_stranger(struct sw_engine *e, struct sw_str text)
 
         if (p->kind == OTHER && word.n == 3 * n && n >= 2 && n <= NAME_CHARACTERS + 1 &&
             !sw_str_starts(word, SW_STR(CODE)) &&
-            (p == w.token || p[-1].kind == SEPARATOR || p[-1].kind == WORD) &&
+            (p == w.token || p[-1].kind == SEPARATOR || p[-1].kind >= WORD) &&
             (n <= NAME_CHARACTERS || sw_str_is(sw_str_sub(word, word.n - 3, 3), "家")))
             return true;
     }
@@ -299,7 +298,6 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
         index == SW_NONE ? SW_NONE : sw_respondent_of_phone(e, sw_case_at(e, index), phone);
     struct sw_str number = sw_registry_text(&e->registry, phone);
     struct sw_pair count = {.name = "count"};
-    uint32_t last[ANSWER_CASES_MAX];
     bool is_unclear;
     uint32_t n;
 
@@ -310,9 +308,7 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
      * names. */
     is_unclear = memchr(text.p, '*', text.n) != NULL;
     n = record_named(e, sw_area_of(sw_case_at(e, index)->subject), text, &is_unclear);
-    if (n == 0 &&
-        (!is_unclear || (sw_digits_at(text, 0) == 0 &&
-                         sw_sent_last(e, phone, CASE_EVENTS, last) > 0 && last[0] != index)))
+    if (n == 0 && (!is_unclear || (sw_digits_at(text, 0) == 0 && newest_case(e, phone) != index)))
         /* The reply is no list of households: it names none, or has only a masked name such as
          * "张*", which may be quoted from a later message about another case. */
         return false;

@@ -85,21 +85,23 @@ uint32_t sw_notice_objection_read(struct sw_engine *e, uint32_t phone, struct sw
     const struct sw_workflow *workflow = e->rules->workflow;
     struct sw_str rest = skip(sw_reply_normalise(&e->arena, text), 0);
     const size_t digits = sw_digits_at(rest, 0);
-    uint32_t index[ANSWER_CASES_MAX];
+    uint32_t index;
     const struct sw_case *c;
 
-    *answer = (struct sw_reply_answer){.text = text,
-                                       .means = ON_DISAGREED,
-                                       .digit = sw_workflow_digit(workflow, ON_DISAGREED),
-                                       .sure = true};
+    *answer = (struct sw_reply_answer){
+        .text = text, .means = ON_DISAGREED, .digit = sw_workflow_digit(workflow, ON_DISAGREED)};
     if (digits > 1) {
         answer->from = answer->to = sw_number_at(rest, 0, digits);
         rest = skip(rest, digits);
+        index = sw_case_of_phone(e, answer->from, phone);
+    } else {
+        const struct sw_answerable found = sw_find_answerable(e, phone);
+
+        index = sw_only_case(e, phone, &found, ON_DISAGREED);
     }
-    if ((digits > 1 ? sw_resolve_numbered(e, answer, phone, index)
-                    : sw_sent_last(e, phone, ON_DISAGREED, index)) != 1)
+    if (index == SW_NONE)
         return SW_NONE;
-    c = sw_case_at(e, index[0]);
+    c = sw_case_at(e, index);
     if (workflow->state[c->state].lasts == 0)
         return SW_NONE;
     answer->words = rest;
@@ -107,7 +109,29 @@ uint32_t sw_notice_objection_read(struct sw_engine *e, uint32_t phone, struct sw
         answer->words = skip(rest, 0);
     else if (!may_be_reason || !owes_reason(e, c, phone))
         return SW_NONE;
-    return index[0];
+    return index;
+}
+
+bool sw_list_unnumbered_objection(struct sw_engine *e, uint32_t phone, struct sw_str text,
+                                  const struct sw_answerable *found)
+{
+    struct sw_str rest = skip(sw_reply_normalise(&e->arena, text), 0);
+    struct sw_review_item draft = sw_objection_draft(e, SW_NONE);
+
+    if (!take_keyword(e, &rest, sw_workflow_digit(e->rules->workflow, ON_DISAGREED)))
+        return false;
+    for (uint32_t i = 0; i < found->waiting + found->others; i++) {
+        const struct sw_case *c = sw_case_at(e, found->index[i]);
+
+        if (!sw_case_is_on_notice(e, c))
+            continue;
+        if (draft.area == SW_NONE)
+            draft.area = sw_place_of(e, c->subject);
+        while (!sw_area_within(&e->registry, sw_place_of(e, c->subject), draft.area))
+            draft.area = e->registry.area[draft.area].parent;
+    }
+    return draft.area != SW_NONE &&
+           sw_unhandled_add_objection(e, sw_registry_text(&e->registry, phone), text, &draft, true);
 }
 
 /* ---- to a public notice, by any other route ----------------------------------------------- */

@@ -9,89 +9,69 @@ enum { ANSWERS_MAX = 64, REPLY_CHARACTERS = 500, NO_DIGIT = 10 };
 
 /* One answer in a reply, with the case number or range of numbers that it names. */
 struct sw_reply_answer {
-    int64_t from, to;   /* the range of case numbers that the answer is for; 0 if it names none */
-    struct sw_str text; /* the piece of the normalised reply that holds this answer */
-    /* the free text that follows the digit with which the sender chose an answer, or a reason in
-     * the sender's own words */
-    struct sw_str words;
-    /* What this answer in an SMS reply means: an enum sw_case_event, or WORDS_WHO for "which family
-     * is that?", or WORKFLOW_MEANINGS if it was not understood. */
+    int64_t from, to;    /* the range of case numbers that the answer is for; 0 if it names none */
+    struct sw_str text;  /* the piece of the normalised reply that holds this answer */
+    struct sw_str words; /* the remark that follows the digit */
+    /* an enum sw_case_event, or WORDS_WHO, or WORKFLOW_MEANINGS if the text is no answer */
     uint8_t means;
-    /* the digit with which the sender chose an answer, or NO_DIGIT if the answer was given in
-     * words */
-    uint8_t digit;
-    /* if the reply says that an alert is not true, the number of the reason that the sender chose
-     * from those in cases.yaml; otherwise 0 */
-    uint8_t reason;
-    /* the answer is unambiguous; if false, `means` is only the likeliest reading and must be
-     * confirmed */
-    bool sure;
-    bool doubt; /* the answer is phrased as a question or with doubt */
-    /* this part of the reply contains a word for "yes", which can confirm an answer that the daemon
-     * has suggested to the sender */
-    bool yes;
-    /* the reply says "all", so this answer applies to every case listed in the message that is
-     * being answered */
-    bool all;
-    bool bare; /* the answer consists of a case number alone, without even a question mark */
+    uint8_t digit;  /* NO_DIGIT if the answer is a phrase */
+    uint8_t reason; /* the number of a reason in cases.yaml, as in "31"; or 0 */
+    bool all;       /* the answer is for a whole list, as in "都3" */
 };
 
-/* Checks whether the sender may answer for the case with this number. */
-typedef bool sw_is_own_case_fn(const void *ctx, int64_t number);
-/* Returns false for every case number. It is the sw_is_own_case_fn for a sender without cases. */
-sw_is_own_case_fn sw_no_own_cases;
-
-/* Parses a reply into at most ANSWERS_MAX answers, in the order of the text, and returns their
- * number, which is at least 1. Only the first REPLY_CHARACTERS characters are read. `ctx` is passed
- * to the callback. The strings in the answers are allocated in `arena`. */
-size_t sw_reply_parse(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str text,
-                      sw_is_own_case_fn *is_own_case, const void *ctx,
-                      struct sw_reply_answer *answer);
-/* Checks whether the text has a letter, a digit or a Chinese character. Punctuation and emoji do
- * not count. */
-bool sw_has_content(struct sw_str words);
-/* Returns the label of the aid measure of cases.yaml that occurs in `words`. Returns `words` itself
- * if none or several occur. */
-struct sw_str sw_measure_named(const struct sw_workflow *workflow, struct sw_str words);
-
-/* ---- tokens.c ----------------------------------------------------------------------------- */
-
-enum sw_reply_token_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD };
+/* A WORD is a phrase of cases.yaml. A CUE is listed there too, but is part of a free sentence. */
+enum sw_reply_token_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD, CUE };
 
 struct sw_reply_token {
     uint8_t kind;
     uint8_t means, digit, reason;
-    /* this token of the reply only suggests an answer, as "11" does as a typing error for "1", and
-     * is not a sure answer by itself */
-    bool hint;
-    /* the token is a digit that directly follows unrecognised text, so it may not be meant as an
-     * answer */
-    bool glued;
-    /* the byte offsets at which the token starts and ends in the normalised text of the reply */
-    size_t at, end;
-    /* in a token of the kind CASES, the range of case numbers that it names */
-    int64_t from, to;
+    size_t at, end;   /* byte offsets in the normalised text */
+    int64_t from, to; /* for CASES, the range of case numbers */
 };
 
 struct sw_reply_text {
     const struct sw_workflow *workflow;
-    sw_is_own_case_fn *is_own_case;
-    const void *ctx;
-    struct sw_str s;
+    struct sw_str s; /* normalised, and without quotations */
+    /* the numbers and names of the sender's cases in the text, which only the caller can know */
+    struct sw_reply_token *own;
+    size_t n_own;
+    bool takes_any_number; /* every long number begins an answer, even after a remark */
     struct sw_reply_token *token;
     size_t n;
 };
 
-/* Splits the normalised text r->s into tokens, which are allocated in `arena` and stored in `r`. */
+/* Tokenizes and parses a reply. Stores at most ANSWERS_MAX answers, one for each case or range, and
+ * returns their number, which is at least 1. If one is not understood, none has a meaning. */
+size_t sw_reply_parse(struct sw_arena *arena, struct sw_reply_text *r,
+                      struct sw_reply_answer *answer);
+/* Checks whether a tokenized reply has anything but numbers, names, digits and phrases. */
+bool sw_reply_has_free_text(const struct sw_reply_text *r);
+/* Checks whether a tokenized reply has a word for need or hardship. */
+bool sw_reply_mentions_need(const struct sw_reply_text *r);
+/* Returns the label of the measure that the remark's first clause names, as in "办了低保" or
+ * "临时救助3000元", or an empty string. Stores an amount that follows it in *fen. */
+struct sw_str sw_measure_named(const struct sw_workflow *workflow, struct sw_str words,
+                               int64_t *fen);
+
+/* ---- tokens.c ----------------------------------------------------------------------------- */
+
+/* Returns the first REPLY_CHARACTERS characters of a reply, ready to be tokenized. */
+struct sw_reply_text sw_reply_text_of(struct sw_arena *arena, const struct sw_ruleset *rs,
+                                      struct sw_str text);
+/* Splits r->s into tokens, which are allocated in `arena` and stored in `r`. */
 void sw_reply_tokenize(struct sw_arena *arena, struct sw_reply_text *r);
+/* Returns the longest phrase of cases.yaml with which the text begins, or NULL. */
+const struct sw_workflow_keyword *sw_phrase_at(const struct sw_workflow *workflow,
+                                               struct sw_str text);
+/* Checks whether the text has a letter, a digit or a Chinese character. Punctuation and emoji do
+ * not count. */
+bool sw_has_content(struct sw_str words);
 /* Checks whether `c` is a space, a newline or an ASCII punctuation mark that separates tokens. */
 bool sw_is_separator(char c);
 /* Returns the number of consecutive ASCII digits at offset `at`. */
 size_t sw_digits_at(struct sw_str s, size_t at);
 /* Returns the value of the `n` digits at offset `at`, or 0 if they do not form a number. */
 int64_t sw_number_at(struct sw_str s, size_t at, size_t n);
-/* Checks whether one UTF-8 character occurs in `characters`. Returns false if it is empty. */
-bool sw_is_one_of(struct sw_str character, const char *characters);
 /* Checks whether the text contains any of the blank-separated `words`. */
 bool sw_has_word(struct sw_str text, const char *words);
 

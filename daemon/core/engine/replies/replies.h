@@ -14,7 +14,7 @@ struct sw_replies;
 /* The event type of the command that says which household the reply review/NUMBER is about. */
 #define SW_REPLY_PLACE "reply.place"
 
-/* The reason why a person has to read a reply. Each is a kind of review item. */
+/* The reason why a person has to read a reply. unhandled.c maps it to a kind of review item. */
 enum sw_unhandled_reason {
     UNHANDLED_HELP,      /* a text from an unknown number reads like a call for help */
     UNHANDLED_OBJECTION, /* an objection, other than an answer that a case has taken */
@@ -22,13 +22,17 @@ enum sw_unhandled_reason {
     /* the reply names one household outside the sender's cases; the sender was asked to confirm it
      * as a lead */
     UNHANDLED_LEAD,
-    UNHANDLED_UNCLEAR,  /* a cadre's reply was not understood */
-    UNHANDLED_REFUSED,  /* a cadre's answer was understood, but the case could not accept it */
+    UNHANDLED_UNCLEAR,  /* a cadre's reply was asked back or refused; the next answer settles it */
+    UNHANDLED_SENTENCE, /* a cadre's free text, which may be about anybody; only a person closes it
+                         */
     UNHANDLED_STRANGER, /* any other text from a number that belongs to no cadre */
     UNHANDLED_NONE
 };
 
 enum { UNHANDLED_CHARACTERS = 100 };
+
+/* The stored keys that distinguish the reasons within one kind of review item. */
+enum { UNHANDLED_KEY_LEAD = 2, UNHANDLED_KEY_UNCLEAR = 3, UNHANDLED_KEY_STRANGER = 4 };
 
 /* Returns why a reply waits, or UNHANDLED_NONE if the item has ended or is not a reply. */
 enum sw_unhandled_reason sw_unhandled_reason_of(const struct sw_review_item *item);

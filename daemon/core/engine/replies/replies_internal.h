@@ -33,6 +33,11 @@ struct sw_replies {
  * reply has another form, or its case is not on public notice. */
 uint32_t sw_notice_objection_read(struct sw_engine *e, uint32_t phone, struct sw_str text,
                                   bool may_be_reason, struct sw_reply_answer *answer);
+struct sw_answerable;
+/* Lists such an objection if it does not say which of the sender's cases it means, so that their
+ * notices wait for a person. Returns false if the text is none, or no case is on notice. */
+bool sw_list_unnumbered_objection(struct sw_engine *e, uint32_t phone, struct sw_str text,
+                                  const struct sw_answerable *found);
 /* Checks whether a stranger's text objects to a public notice. If so, stores a draft with the
  * household or area that it means. `why` is the result of sw_classify_stranger(). */
 bool sw_stranger_objects(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
@@ -111,9 +116,11 @@ uint32_t sw_calls_for_help(const struct sw_engine *e, struct sw_str phone);
  * there is none, or if it objects to a decision of the command's author. */
 const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
                                                      const struct sw_envelope *env);
-/* Removes from the list of unhandled replies those of this phone that were not understood or were
- * refused. Call it after an accepted answer. Replies about other families stay listed. */
-void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone);
+/* Removes the phone's UNHANDLED_UNCLEAR replies about this subject, or about none. Call it after an
+ * accepted answer. */
+void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone, uint32_t subject);
+/* Checks whether a reply from this phone has been listed today. */
+bool sw_unhandled_came_today(const struct sw_engine *e, struct sw_str phone);
 
 /* ---- resolve_case.c ----------------------------------------------------------------------- */
 
@@ -129,6 +136,10 @@ struct sw_answerable {
     /* how many of the open cases that a phone may answer for are waiting for its answer, and how
      * many are not */
     uint32_t waiting, others;
+    /* The cases that the sender may have in mind: the waiting ones, and then all that lately had a
+     * text or were settled, even if the phone can no longer answer for them. */
+    uint32_t recent[ANSWER_CASES_MAX], n_recent;
+    bool has_listed_families; /* a recent text may have named families that have no case */
 };
 
 /* Returns the open cases that the phone may answer for. */
@@ -136,41 +147,21 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone);
 /* Returns the index of the case with this number, or SW_NONE if there is no such case or the phone
  * may not answer for it. */
 uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t phone);
-/* Finds the last message to the phone about a case that it may still answer. `event` is the meaning
- * of the answer, or CASE_EVENTS if that is not known yet. Stores the message's answerable cases in
- * `index` and returns their number, which is 0 if there is no such message. */
-uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, uint32_t *index);
-/* Finds the cases that an answer without a case number refers to. Stores them in `index` and
- * returns their number, or 0 if the answer is ambiguous. */
-uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
-                               uint32_t phone, const struct sw_answerable *found, uint32_t *index);
+/* Checks whether the phone may still answer for the case. It may if the case is open, if the phone
+ * was asked about it and it closed recently, or if the phone's own answer has just closed it. */
+bool sw_may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone);
+/* Returns the only case that a reply with this meaning, but without a number or name, can be about.
+ * Returns SW_NONE if there is none, or more than one. */
+uint32_t sw_only_case(const struct sw_engine *e, uint32_t phone, const struct sw_answerable *found,
+                      uint8_t event);
+/* Stores the cases that "都3" (all: 3) answers in `index`, and returns their number. Returns 0
+ * unless all that waits for the phone is one day's questions about families. */
+uint32_t sw_list_asked(const struct sw_engine *e, uint32_t phone, const struct sw_answerable *found,
+                       uint32_t *index);
 /* Looks up the case numbers that an answer in an SMS reply gives. Stores in `index` the indexes of
  * those cases that the phone may answer for, and returns how many there are. */
 uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
                              uint32_t phone, uint32_t *index);
-/* Guesses which of the cases in `found` an answer is meant for: the only one whose number differs
- * from the answer's by a typing error or, if the answer has no number, the only case. Returns
- * SW_NONE if there is no single guess. */
-uint32_t sw_guess_case(const struct sw_engine *e, const struct sw_reply_answer *answer,
-                       const struct sw_answerable *found);
-
-/* ---- family_names.c ----------------------------------------------------------------------- */
-
-/* The `n` cases that a sender was notified of. The first `waiting` of them wait for an answer. */
-struct sw_families {
-    const uint32_t *index;
-    size_t waiting, n;
-};
-
-/* Rewrites an SMS reply so that it refers to the sender's cases, `known`, by case number. It
- * replaces surnames, household numbers and counts such as "三户" (three households). A text that
- * already has one of these case numbers is returned unchanged. *unsure is set if a surname fits
- * several of the families. */
-struct sw_str sw_number_families(struct sw_engine *e, struct sw_str text,
-                                 const struct sw_families *known, bool *unsure);
-
-/* ---- votes.c ------------------------------------------------------------------------------ */
-
 /* Checks whether the phone was asked a question about the case and has not answered it. */
 bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone);
 /* Checks whether a reply is an informant's vote and not the result of a visit. An informant who was
@@ -178,24 +169,6 @@ bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone);
  * question's words ("扛得住", can cope) also counts as a vote. */
 bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
                       const struct sw_reply_answer *answer);
-/* Finds the last recent message to the phone about a case for which its vote is outstanding. Stores
- * all cases of that message in `index` (ANSWER_CASES_MAX entries) and returns their number, or 0.
- */
-uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *index);
-/* Returns the normalised reply with an answer digit in place of a phrase such as "没有" (none) or
- * "说不准" (cannot say), if the phone was last sent a question. A closing "其他没事" (the others
- * are fine) is removed and sets *rest_copes. */
-struct sw_str sw_vote_to_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
-                                bool *rest_copes);
-/* Checks whether a reply merely picks out families in need: each of its `n` answers is either a
- * bare case number or says clearly that the family needs help. */
-bool sw_picks_families(const struct sw_reply_answer *answer, size_t n);
-/* Completes the `n` answers of a reply to a question about several families. The families that the
- * reply names need help. An answer "copes" is appended for the others, but only if the
- * reply says so (`rest_copes`). The array must have ANSWERS_MAX entries.
- * Returns the new number of answers. */
-size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
-                         struct sw_reply_answer *answer, size_t n);
 
 /* ---- name_list.c -------------------------------------------------------------------------- */
 
@@ -204,42 +177,12 @@ size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text
  * ambiguous names. Returns false if the reply is not such a list. */
 bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text);
 
-/* ---- vocabulary.c ------------------------------------------------------------------------- */
-
-/* The classes of the words in vocabulary.c, by which mentions.c decides whether a reply is about
- * another family. Where two words of the same length match, the later class wins. */
-enum sw_word_class {
-    WORD_ORDINARY,
-    /* The class of the words in a reply that denote a member of the household, such as "儿子"
-     * (son). In contrast, "儿子家" (the son's family) is another household. */
-    WORD_MEMBER,
-    /* the class of the words in a reply that are an official's title, which may follow a surname */
-    WORD_TITLE,
-    /* The class of the verbs after which a short unknown word in a reply is not taken for a
-     * person's name, as in "养了蜜蜂" (keeps bees). */
-    WORD_VERB,
-    /* The class of the words that introduce a new person at the start of a clause in a reply, such
-     * as "有个" (there is a). */
-    WORD_OPENER,
-    /* The class of the words by which a reply points to a household other than that of the case,
-     * such as "另一" (another) or "我家" (my family). */
-    WORD_ELSEWHERE,
-    WORD_CLASSES
-};
-
-/* The known words of each enum sw_word_class, as a NULL-terminated array of strings of
- * blank-separated words. */
-extern const char *const *const sw_vocabulary[WORD_CLASSES];
-/* The Chinese characters that suggest, when they are not part of a known word, that an SMS reply is
- * about a person or a household outside the sender's cases. */
-extern const char sw_name_characters[];
-
 /* ---- mentions.c --------------------------------------------------------------------------- */
 
 /* The families that a reply mentions. */
 struct sw_mentions {
-    /* true if the reply names a family outside the sender's cases, or has words that could be such
-     * a name */
+    struct sw_reply_text text; /* with the references to the sender's cases, ready to be parsed */
+    /* the reply names another registered household, or has a word such as "隔壁" (neighbour) */
     bool has_other;
     /* how many registered households outside the sender's cases the reply names */
     uint32_t households;
@@ -248,10 +191,8 @@ struct sw_mentions {
     /* all the named households outside the sender's cases were matched by the same name or
      * digits */
     bool are_namesakes;
-    /* the sender's cases that the reply refers to by a family's name or household number */
-    uint32_t own[ANSWER_CASES_MAX];
-    uint32_t n_own;
-    bool has_case_number; /* the text has the number of one of the sender's cases */
+    bool has_own_name; /* it gives the name or household number of one of the sender's cases */
+    bool has_mismatch; /* it has case numbers, and such a name that belongs to none of them */
 };
 
 /* Finds the families that a reply from a cadre's phone mentions. Registered households are looked
@@ -263,17 +204,6 @@ struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct 
 /* Takes an objection as a report of need if the household, which may be SW_NONE, is on notice for
  * an exit. No step names the objector. */
 void sw_report_if_leaving(struct sw_engine *e, uint32_t household);
-/* Whether the sender's previous reply was set aside because it may be about another family. */
-enum sw_aside {
-    ASIDE_NONE,
-    /* the sender's previous reply was listed for a person to read, and the last message to the
-     * sender said so */
-    ASIDE_LAST,
-    /* The previous reply was set aside for a person to read, but the sender has since been sent a
-     * message about a case. A "是" (yes) could answer either. */
-    ASIDE_CROSSED
-};
-
 /* Handles a reply that may be about a family outside the sender's cases: lists it for a person to
  * read, changes no case, and informs the sender. If the reply names exactly one registered
  * household, offers to report that household as a lead. */
@@ -282,7 +212,7 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
 /* Handles a reply such as "上报" (report it), by which a cadre confirms that the household named in
  * an earlier reply is to be reported as a lead. Returns false if the text is no such
  * confirmation. */
-bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, enum sw_aside aside);
+bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text);
 /* Records a cadre's report of need. Returns false, changing nothing, if no case would follow. */
 bool sw_lead_record(struct sw_engine *e, uint32_t household, struct sw_str by, struct sw_str text);
 /* Returns the text after the household's village and number, by which a clerk can find it. */
@@ -303,6 +233,7 @@ struct sw_visit_reply {
     struct sw_reply_answer on_case[ANSWERS_MAX];
     size_t n_visits, n_on_cases;
     bool has_other; /* the text may be about a family whose number it does not give */
+    bool has_free_text;
     bool is_clear;
 };
 

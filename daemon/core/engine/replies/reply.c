@@ -1,15 +1,13 @@
 /* reply.c - handles a text message from a phone and answers it. parse.c reads the text, and this
  * file applies the answers to the cases that the phone was notified of.
  *
- * An answer without a case number refers to the last message that the phone was sent. If an answer
- * is unsure, the sender is asked to confirm the likeliest reading. If a digit needs a reason and
- * has none, the sender is asked for it once. A reply that cannot be understood is listed for the
- * county. After the second in a row the sender is informed of that, and further ones get no
- * response. A text from a number that belongs to no cadre is listed, and answered only if it calls
- * for help.
+ * If the answer or its case is not certain, the sender is asked and the reply is listed for the
+ * county. A sentence is also noted on its case. After the second sentence in a row the sender is
+ * informed that a person will read it, and further ones get no response on that day. A text from a
+ * number that belongs to no cadre is listed, and answered only if it calls for help.
  *
- * A reply that may be about another family (mentions.c) reaches no case. Nor does the sender's next
- * reply, unless it names one of the sender's cases, because it may continue the first. */
+ * A reply that names another family (mentions.c) reaches no case. Nor does the sender's next reply,
+ * unless it names one of the sender's cases, because it may continue the first. */
 #include "base/utf8.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/replies/replies_internal.h"
@@ -22,7 +20,7 @@ enum { WHO_MAX = 3, LIST_CHARACTERS = 80 };
  * stores the stage. */
 enum {
     DIALOGUE_CLEAR,
-    DIALOGUE_OFFERED,
+    DIALOGUE_REFUSED,
     DIALOGUE_ASKED,
     DIALOGUE_PASSED_ON,
     /* the cadre's last reply may have been about another family and was listed for a person to
@@ -35,7 +33,8 @@ struct dialogue {
     struct sw_engine *e;
     uint32_t phone; /* the sender's phone number, as an id in registry.texts */
     uint32_t cadre;
-    struct sw_str text; /* the reply as it arrived, not normalised */
+    struct sw_str text;                 /* the reply as it arrived, not normalised */
+    enum sw_unhandled_reason listed_as; /* in case it cannot be applied */
 };
 
 /* ---- responding to the sender ------------------------------------------------------------- */
@@ -79,153 +78,84 @@ static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable 
     return sw_fill(e, e->rules->wording.text[TEXT_CLARIFY_MANY], pairs, SW_COUNTOF(pairs));
 }
 
-/* Sends an informant the question whether a family can cope once more: the one about the case
- * `about`, or the one in the last message if `about` is SW_NONE. The general help text would not
- * do, because informants answer differently from cadres who visit. Returns false if there was no
- * such question. */
-static bool ask_again(const struct dialogue *t, uint32_t about)
+/* Sends a text about the case, or the question if the text would lack an informant's answers. */
+static void repeat_case(const struct dialogue *t, uint32_t index, enum sw_template wording)
 {
-    uint32_t index[ANSWER_CASES_MAX] = {about};
-    uint32_t n = about != SW_NONE ? 1 : sw_sent_last(t->e, t->phone, CASE_EVENTS, index);
+    const struct sw_case *c = sw_case_at(t->e, index);
+    const bool offers_votes =
+        wording == TEXT_CLARIFY && sw_case_is_asking(t->e, c) && !sw_is_area(c->subject);
 
-    if (n == 0 || (about == SW_NONE ? !sw_owes_vote(t->e, index[0], t->phone)
-                                    : sw_vote_of_phone(t->e, about, t->phone) == NULL))
-        return false;
-    respond(t, index[0], sw_question_text(t->e, t->cadre, index, n));
-    for (uint32_t i = 1; i < n; i++)
-        sw_message_add_case(t->e, index[i]);
-    return true;
+    if (!offers_votes && sw_vote_of_phone(t->e, index, t->phone) != NULL)
+        respond(t, index, sw_question_text(t->e, t->cadre, &index, 1));
+    else
+        text_about(t, wording, index, "", SW_STR(""));
 }
 
-/* Handles a reply that was not understood, and lists it for the county. The first time, the sender
- * gets the possible answers; the second time, a notice that the county will read it. */
-static void ask_back(const struct dialogue *t, const struct sw_answerable *found, uint32_t index)
+/* Lists the reply for a person, once. `index` is its case, or SW_NONE. Returns false if the list is
+ * full. */
+static bool list_reply(const struct dialogue *t, uint32_t index)
+{
+    const struct sw_str phone = sw_registry_text(&t->e->registry, t->phone);
+    const uint32_t subject = index == SW_NONE ? SW_NONE : sw_case_at(t->e, index)->subject;
+    struct sw_review_item *item;
+
+    if (sw_unhandled_is_listed(t->e, phone, t->text) && sw_unhandled_came_today(t->e, phone))
+        return true;
+    item = sw_unhandled_add(t->e, phone, t->text, t->listed_as);
+    if (item != NULL && subject != SW_NONE) {
+        item->area = sw_place_of(t->e, subject);
+        if (t->listed_as == UNHANDLED_UNCLEAR && !sw_is_area(subject))
+            item->household = subject;
+    }
+    return item != NULL;
+}
+
+/* Lists a reply, and asks for the digit on the case `index`, or for number and digit if that is
+ * SW_NONE. An answer that only lacks its case is always asked back. Any other text may be an
+ * automatic reply, so it advances the dialogue. */
+static void ask_back(const struct dialogue *t, uint32_t index, bool lacks_only_case)
 {
     struct sw_engine *e = t->e;
+    const struct sw_answerable found = sw_find_answerable(e, t->phone);
     const struct sw_str *text = e->rules->wording.text;
-    uint32_t n = found->waiting > 0 ? found->waiting : found->others;
-    uint8_t stage = stage_of(t);
+    const uint32_t n = found.waiting + found.others;
+    const bool is_listed =
+        sw_list_unnumbered_objection(e, t->phone, t->text, &found) || list_reply(t, index);
+    const uint8_t stage = lacks_only_case ? DIALOGUE_CLEAR : stage_of(t);
 
-    if (index == SW_NONE && n == 1)
-        index = found->index[0];
-    if (stage == DIALOGUE_ASKED)
-        respond(t, index, sw_fill(e, text[TEXT_PASSED_ON], NULL, 0));
-    else if (stage > DIALOGUE_ASKED || ask_again(t, index))
-        ;
+    if (!lacks_only_case)
+        note_stage(t, stage >= DIALOGUE_ASKED ? DIALOGUE_PASSED_ON : DIALOGUE_ASKED);
+    if (stage > DIALOGUE_ASKED)
+        return;
+    if (!is_listed || stage == DIALOGUE_ASKED)
+        respond(t, index, sw_fill(e, text[is_listed ? TEXT_PASSED_ON : TEXT_LIST_FULL], NULL, 0));
     else if (index != SW_NONE)
-        text_about(t, TEXT_CLARIFY, index, "", SW_STR(""));
+        repeat_case(t, index, TEXT_CLARIFY);
+    else if (n > 0)
+        respond(t, SW_NONE, which_text(e, &found, n));
     else
         respond(t, SW_NONE,
-                n > 0 ? which_text(e, found, n) : sw_fill(e, text[TEXT_NOTHING_OPEN], NULL, 0));
-    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_UNCLEAR);
-    note_stage(t, stage >= DIALOGUE_ASKED ? DIALOGUE_PASSED_ON : DIALOGUE_ASKED);
+                sw_fill(e,
+                        text[t->listed_as == UNHANDLED_UNCLEAR ? TEXT_NOTHING_OPEN : TEXT_LISTED],
+                        NULL, 0));
 }
 
 /* Asks for the reason or measure that must follow an answer digit. The sender is asked only once
  * per answer. */
-static void ask_words(const struct dialogue *t, uint32_t index,
-                      const struct sw_reply_answer *answer, const struct sw_act *a)
+static void ask_words(const struct dialogue *t, uint32_t index, const struct sw_act *a)
 {
     struct sw_engine *e = t->e;
     const struct sw_case *c = sw_case_at(e, index);
     bool asked = c->asked_of == a->by && c->asked == a->event;
     uint8_t digit = sw_workflow_digit(e->rules->workflow, (uint8_t)a->event);
-    struct sw_buf reasons = {0};
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_cadre_id(e, a->by), a->text);
-    /* The case remembers that a reason is owed only if the answer was unambiguous. Otherwise the
-     * sender's next text could be taken as the reason for an answer that was never meant. */
-    if (answer->sure)
-        sw_case_note_incomplete_answer(e, index, a->by, (uint8_t)a->event);
-    if (asked)
-        return;
-    if (a->event == ON_NOT_TRUE)
-        sw_workflow_reasons_put(e->rules->workflow, digit, &reasons);
-    if (reasons.n > 0)
-        text_about(t, TEXT_WHY, index, "reasons", sw_buf_move(&reasons, &e->arena));
-    else
+    sw_case_note_incomplete_answer(e, index, a->by, (uint8_t)a->event);
+    if (!asked)
         text_about(t, TEXT_WORDS, index, "digit", sw_arena_printf(&e->arena, "%u", digit));
 }
 
-/* Returns the case on which this phone was asked to confirm or complete an answer: that of the last
- * message, or else the only one. Returns SW_NONE if there is none or there are several. */
-static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
-                        const struct sw_answerable *found)
-{
-    const uint32_t several = SW_NONE - 1;
-    uint32_t last[ANSWER_CASES_MAX];
-    uint32_t n = sw_sent_last(e, phone, CASE_EVENTS, last);
-    uint32_t owed = SW_NONE;
-
-    for (uint32_t i = 0; i < found->waiting + found->others; i++) {
-        const struct sw_case *c = sw_case_at(e, found->index[i]);
-
-        if (c->asked_of == SW_NONE || e->registry.cadre[c->asked_of].phone != phone)
-            continue;
-        if (n == 1 && last[0] == found->index[i])
-            return last[0];
-        owed = owed == SW_NONE ? found->index[i] : several;
-    }
-    return owed == several ? SW_NONE : owed;
-}
-
-/* Checks whether a reply supplies what the sender was asked for after an earlier answer on the case
- * `owed`: a "yes" that confirms that answer, its missing reason or measure of help, or the same
- * answer digit again with a reason. If so, turns *answer into the complete answer and returns
- * true. */
-static bool fill_in(const struct dialogue *t, uint32_t owed, struct sw_reply_answer *answer)
-{
-    const struct sw_case *c = owed == SW_NONE ? NULL : sw_case_at(t->e, owed);
-    struct sw_act bare = {.by = SW_NONE};
-
-    if (c == NULL || answer->from > 0)
-        return false;
-    if (answer->digit < NO_DIGIT)
-        return answer->means == c->asked && (answer->reason > 0 || answer->words.n > 0);
-    bare.event = (enum sw_case_event)c->asked;
-    if (!sw_case_needs_detail(t->e, owed, &bare)) {
-        if (answer->means != ON_ACKNOWLEDGED || !answer->yes || stage_of(t) != DIALOGUE_OFFERED)
-            return false;
-    } else if (answer->doubt || answer->means == WORDS_WHO || !sw_has_content(answer->text) ||
-               sw_utf8_length(answer->text) < 3 || answer->means == ON_ACKNOWLEDGED ||
-               (answer->sure && answer->means < CASE_EVENTS && answer->means != c->asked)) {
-        return false;
-    } else {
-        answer->words = answer->text;
-    }
-    answer->means = c->asked;
-    answer->sure = true;
-    return true;
-}
-
-/* Asks the sender to confirm the likeliest reading of an unsure answer. If that answer needs a
- * reason, asks for the reason instead. Returns false if no offer is made, for example because the
- * case cannot accept the answer now. */
-static bool offer(const struct dialogue *t, uint32_t index, const struct sw_reply_answer *answer)
-{
-    struct sw_engine *e = t->e;
-    const struct sw_workflow *l = e->rules->workflow;
-    uint32_t by = sw_respondent_of_phone(e, sw_case_at(e, index), t->phone);
-    struct sw_act bare = {
-        .event = (enum sw_case_event)answer->means, .by = by, .text = answer->text};
-    uint8_t digit = sw_workflow_digit(l, answer->means);
-
-    if (answer->means >= CASE_EVENTS || digit == NO_DIGIT || stage_of(t) >= DIALOGUE_OFFERED ||
-        sw_vote_of_phone(e, index, t->phone) != NULL ||
-        l->move[sw_case_at(e, index)->state][answer->means].next == WORKFLOW_REFUSED)
-        return false;
-    if (sw_case_needs_detail(e, index, &bare)) {
-        ask_words(t, index, &(struct sw_reply_answer){.sure = false}, &bare);
-    } else {
-        sw_step_by(e, index, STEP_UNCLEAR, sw_cadre_id(e, by), answer->text);
-        sw_case_note_incomplete_answer(e, index, by, answer->means);
-        text_about(t, TEXT_OFFER, index, "answer",
-                   sw_arena_printf(&e->arena, "%s吗?是请回%u",
-                                   sw_case_event_label((enum sw_case_event)answer->means), digit));
-    }
-    note_stage(t, DIALOGUE_OFFERED);
-    return true;
-}
+/* ---- applying answers --------------------------------------------------------------------- */
 
 /* Lists an answer that a case could not accept. An objection that came too late stays listed,
  * whatever the sender writes next. */
@@ -244,11 +174,15 @@ static void list_refused(const struct dialogue *t, uint32_t index,
         sw_unhandled_add_objection(e, phone, t->text, &draft, true);
         return;
     }
-    item = sw_unhandled_add(e, phone, t->text, objects ? UNHANDLED_OBJECTION : UNHANDLED_REFUSED);
+    if (!objects) {
+        list_reply(t, index);
+        return;
+    }
+    item = sw_unhandled_add(e, phone, t->text, UNHANDLED_OBJECTION);
     if (item == NULL)
         return;
     item->area = sw_place_of(e, sw_case_at(e, index)->subject);
-    item->against = objects ? sw_case_at(e, index)->verdict_by : SW_NONE;
+    item->against = sw_case_at(e, index)->verdict_by;
 }
 
 /* Credits "helped already" to the case's cadre if that phone was also asked for a vote. Only the
@@ -274,8 +208,7 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
                        .reason = answer->words,
                        .category = answer->words,
                        .reason_digit = answer->reason,
-                       .is_vote = sw_reply_is_vote(e, index, t->phone, answer),
-                       .measure = sw_measure_named(e->rules->workflow, answer->words)};
+                       .is_vote = sw_reply_is_vote(e, index, t->phone, answer)};
     struct sw_str why;
     uint8_t state;
 
@@ -284,8 +217,12 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
          !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
         return; /* The reply is only a thank-you, so it does not change the case. */
     credit_help_to_cadre(t, index, &a);
+    if (a.event == ON_HELPED || a.event == ON_MEASURE)
+        a.measure = sw_measure_named(e->rules->workflow, answer->words, &a.amount);
+    if (a.measure.n == 0 && a.event != ON_HELPED)
+        a.measure = answer->words;
     if (sw_case_needs_detail(e, index, &a)) {
-        ask_words(t, index, answer, &a);
+        ask_words(t, index, &a);
         return;
     }
     state = sw_case_at(e, index)->state;
@@ -299,7 +236,8 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
     if (why.n > 0)
         list_refused(t, index, answer);
     else
-        sw_unhandled_resolve(e, sw_registry_text(&e->registry, t->phone));
+        sw_unhandled_resolve(e, sw_registry_text(&e->registry, t->phone),
+                             sw_case_at(e, index)->subject);
     note_stage(t, why.n == 0                         ? DIALOGUE_CLEAR
                   : stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1)
                                                      : DIALOGUE_PASSED_ON);
@@ -339,7 +277,7 @@ static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32
                              {"case", sw_arena_printf(&e->arena, refused > 1 ? "%u等%u件" : "%u",
                                                       sw_case_number(e, first), refused)}},
                          2));
-    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_REFUSED);
+    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, t->listed_as);
     note_stage(t,
                stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1) : DIALOGUE_PASSED_ON);
 }
@@ -359,58 +297,69 @@ static bool refuse_late_decision(const struct dialogue *t, const struct sw_reply
         t, TEXT_REFUSED, index, "why",
         sw_arena_printf(&e->arena, "现在是“%.*s”，不用您审批",
                         SW_STR_ARG(e->rules->workflow->state[sw_case_at(e, index)->state].label)));
-    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_REFUSED);
+    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, t->listed_as);
     note_stage(t, (uint8_t)(stage_of(t) + 1));
     return true;
 }
 
-static void handle_answer(const struct dialogue *t, struct sw_reply_answer *answer)
+/* Stores the cases of an answer in `index`, and returns their number. */
+static uint32_t resolve(const struct dialogue *t, const struct sw_reply_answer *answer,
+                        uint32_t *index)
 {
-    struct sw_engine *e = t->e;
-    struct sw_answerable found = sw_find_answerable(e, t->phone);
-    uint32_t index[ANSWER_CASES_MAX + 1];
-    uint32_t owed = owed_by(e, t->phone, &found);
-    uint32_t n = 1;
+    struct sw_answerable found;
 
-    if (fill_in(t, owed, answer))
-        index[0] = owed;
-    else
-        n = answer->from > 0 ? sw_resolve_numbered(e, answer, t->phone, index)
-                             : sw_resolve_unnumbered(e, answer, t->phone, &found, index);
-    if (n == 0 && refuse_late_decision(t, answer))
-        return;
-    if (n == 0 && answer->means != ON_ACKNOWLEDGED &&
-        (index[0] = sw_guess_case(e, answer, &found)) != SW_NONE) {
-        answer->sure = false;
-        n = 1;
-    }
-    if (n > 0 && answer->yes && answer->means == ON_ACKNOWLEDGED &&
-        sw_owes_vote(e, index[0], t->phone))
-        /* A bare "yes" from an informant who was asked whether a family can cope is ambiguous. It
-         * may mean "yes, they cope" or "yes, they are in difficulty". */
-        answer->sure = false;
-    if (n == 0 && answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT) {
-        ; /* A thank-you that refers to no case needs no response. */
-    } else if (n > 0 && answer->means == WORDS_WHO) {
-        for (uint32_t i = 0; i < n && i < WHO_MAX; i++) {
-            if (!ask_again(t, index[i]))
-                text_about(t,
-                           sw_is_area(sw_case_at(e, index[i])->subject) ? TEXT_AREA_WHO : TEXT_WHO,
-                           index[i], "", SW_STR(""));
-        }
-    } else if (n > 0 && answer->sure && answer->means < CASE_EVENTS) {
-        apply_to_all(t, index, n, answer);
-    } else if (n != 1 || !offer(t, index[0], answer)) {
-        for (uint32_t i = 0; i < n; i++)
-            sw_step_by(e, index[i], STEP_UNCLEAR, sw_cadre_id(e, t->cadre), answer->text);
-        ask_back(t, &found, n == 1 ? index[0] : SW_NONE);
-    }
+    if (answer->from > 0)
+        return sw_resolve_numbered(t->e, answer, t->phone, index);
+    found = sw_find_answerable(t->e, t->phone);
+    index[0] = sw_only_case(t->e, t->phone, &found, answer->means);
+    if (index[0] != SW_NONE)
+        return 1;
+    return answer->all && answer->means < CASE_EVENTS ? sw_list_asked(t->e, t->phone, &found, index)
+                                                      : 0;
 }
 
-static bool is_own_case(const void *ctx, int64_t number)
+static bool is_thanks(const struct sw_reply_answer *answer)
 {
-    const struct dialogue *t = ctx;
+    return answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT;
+}
 
+/* Applies the `count` answers of a reply that was understood. Asks back once if any has no case. */
+static void handle_answers(const struct dialogue *t, const struct sw_reply_answer *answers,
+                           size_t count)
+{
+    bool lacks_case = false;
+
+    for (const struct sw_reply_answer *a = answers; a < answers + count; a++) {
+        uint32_t index[ANSWER_CASES_MAX];
+        const uint32_t n = resolve(t, a, index);
+
+        if (n == 0)
+            lacks_case |= !is_thanks(a) && !refuse_late_decision(t, a);
+        else if (a->means != WORDS_WHO)
+            apply_to_all(t, index, n, a);
+        for (uint32_t i = 0; a->means == WORDS_WHO && i < n && i < WHO_MAX; i++)
+            repeat_case(t, index[i],
+                        sw_is_area(sw_case_at(t->e, index[i])->subject) ? TEXT_AREA_WHO : TEXT_WHO);
+    }
+    if (lacks_case)
+        ask_back(t, SW_NONE, answers[0].means != WORDS_WHO);
+}
+
+/* Keeps a text that is no answer as a note on its case, if it has exactly one, and asks back. */
+static void handle_note(const struct dialogue *t, const struct sw_reply_answer *answer, size_t n)
+{
+    uint32_t index[ANSWER_CASES_MAX];
+    const bool has_case = n == 1 && resolve(t, answer, index) == 1;
+
+    if (has_case)
+        sw_step_by(t->e, index[0], STEP_UNCLEAR, sw_cadre_id(t->e, t->cadre), t->text);
+    ask_back(t, has_case ? index[0] : SW_NONE, false);
+}
+
+/* ---- sorting replies ---------------------------------------------------------------------- */
+
+static bool is_own_case(const struct dialogue *t, int64_t number)
+{
     return sw_case_of_phone(t->e, number, t->phone) != SW_NONE;
 }
 
@@ -429,53 +378,9 @@ static struct sw_str unsigned_text(const struct dialogue *t)
                                         SW_STR_ARG(rest));
 }
 
-static bool has_number_of(const struct sw_engine *e, struct sw_str text, uint32_t index)
-{
-    for (size_t at = 0, n; at < text.n; at += n + 1) {
-        n = sw_digits_at(text, at);
-        if (n > 0 && sw_number_at(text, at, n) == sw_case_number(e, index))
-            return true;
-    }
-    return false;
-}
-
-/* Returns the normalised reply with case numbers in place of other references to the sender's
- * families. Sets *unsure if a surname fits several of them. */
-static struct sw_str with_numbers(const struct dialogue *t, const struct sw_mentions *m,
-                                  bool *unsure)
-{
-    struct sw_engine *e = t->e;
-    struct sw_str text = sw_reply_normalise(&e->arena, unsigned_text(t));
-    struct sw_answerable found = sw_find_answerable(e, t->phone);
-    uint32_t n = found.waiting + found.others;
-    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n + ANSWER_CASES_MAX);
-    uint32_t last[ANSWER_CASES_MAX];
-
-    for (uint32_t i = 0; i < n; i++)
-        index[i] = found.index[i];
-    for (uint32_t i = sw_sent_last(e, t->phone, CASE_EVENTS, last); i-- > 0;) {
-        if (sw_vote_of_phone(e, last[i], t->phone) != NULL &&
-            !sw_case_is_asking(e, sw_case_at(e, last[i])))
-            /* An informant's reply may name any family that the last message asked about. Add those
-             * cases to the ones looked for in the reply, even if the voting on them has ended
-             * since. */
-            index[n++] = last[i];
-    }
-    text = sw_number_families(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
-    if (m->n_own == 1 && !m->has_case_number && !sw_has_word(text, "哪 谁") &&
-        /* The reply refers to exactly one family among the sender's cases, in a form that
-         * sw_number_families() did not replace with a case number, such as the full name in
-         * "李四需帮扶" (Li Si needs help). Put that case's number in front of the text. */
-        !has_number_of(e, text, m->own[0]))
-        text =
-            sw_arena_printf(&e->arena, "%u %.*s", sw_case_number(e, m->own[0]), SW_STR_ARG(text));
-    return text;
-}
-
-/* Returns whether the sender's previous reply was listed for a person to read as possibly being
- * about another family, and whether a message about a case has followed. Returns ASIDE_NONE if the
- * sender has had no message today or yesterday. */
-static enum sw_aside aside_of(const struct dialogue *t)
+/* Checks whether the reply may continue a report about another family, made today or yesterday,
+ * after which the sender has had no message about a case. */
+static bool follows_report(const struct dialogue *t)
 {
     const struct sw_engine *e = t->e;
     uint32_t n_sent;
@@ -484,79 +389,68 @@ static enum sw_aside aside_of(const struct dialogue *t)
     for (uint32_t i = n_sent;
          stage_of(t) == DIALOGUE_SET_ASIDE && i-- > 0 && e->today - sent[i].day <= 1;) {
         if (sent[i].phone == t->phone)
-            return sent[i].index == SW_NONE ? ASIDE_LAST : ASIDE_CROSSED;
+            return sent[i].index == SW_NONE;
     }
-    return ASIDE_NONE;
-}
-
-/* Checks whether the reply has an answer for each of the sender's families that it names. "100
- * 李家不属实" (100, the Li family, not true) fails if case 100 is the Zhang family's. A reply to a
- * question about several families passes, because votes.c asks about the extra family instead. */
-static bool answers_all_named(const struct dialogue *t, const struct sw_mentions *m,
-                              const struct sw_reply_answer *answer, size_t n)
-{
-    for (uint32_t k = 0; k < m->n_own; k++) {
-        int64_t number = sw_case_number(t->e, m->own[k]);
-        size_t i = 0;
-
-        while (i < n && (number < answer[i].from || number > answer[i].to))
-            i++;
-        if (i == n && !(sw_picks_families(answer, n) && sw_owes_vote(t->e, m->own[k], t->phone) &&
-                        answer[0].from > 0))
-            return false;
-    }
-    return true;
+    return false;
 }
 
 /* Lists a reply that may be about a family outside the sender's cases for a person to read, and
  * informs the sender. A repeated text gets no response, unless it names a household that could be
  * reported as a lead, because a phone that replies automatically would otherwise keep the exchange
  * going for ever. */
-static void set_aside(const struct dialogue *t, const struct sw_mentions *m, enum sw_aside aside)
+static void set_aside(const struct dialogue *t, const struct sw_mentions *m)
 {
-    if (aside != ASIDE_LAST || m->households > 0 ||
+    if (!follows_report(t) || m->households > 0 ||
         !sw_unhandled_is_listed(t->e, sw_registry_text(&t->e->registry, t->phone), t->text))
         sw_reply_set_aside(t->e, t->cadre, t->text, m);
     note_stage(t, DIALOGUE_SET_ASIDE);
 }
 
-/* Stops a reply from changing any case if it may be about a family outside the sender's cases, and
- * lists it for a person to read. Returns true if the reply was stopped. */
+/* Lists a reply that may be about a family outside the sender's cases. Returns true if it must not
+ * change any case. A numbered answer still counts if its remark merely points elsewhere. */
 static bool keep_from_cases(const struct dialogue *t, const struct sw_mentions *m,
-                            enum sw_aside aside, const struct sw_reply_answer *answer, size_t n)
+                            const struct sw_reply_answer *first)
 {
-    bool only_asks = true;
-
-    for (size_t i = 0; i < n; i++)
-        only_asks = only_asks && answer[i].means == WORDS_WHO && answer[i].sure;
-    /* Asking which family a case is about changes nothing, so it is always allowed. */
-    if (only_asks && m->households == 0) {
-        if (m->has_other)
-            sw_unhandled_add(t->e, sw_registry_text(&t->e->registry, t->phone), t->text,
-                             UNHANDLED_OTHER);
+    if (m->has_other && m->households == 0 && first->from > 0 && first->means < CASE_EVENTS &&
+        !m->has_mismatch && list_reply(t, SW_NONE))
         return false;
-    }
-    if (m->has_other || !answers_all_named(t, m, answer, n)) {
-        set_aside(t, m, aside);
-        return true;
-    }
-    if (aside != ASIDE_LAST || m->has_case_number || m->n_own > 0)
+    if (!m->has_other && !m->has_mismatch &&
+        (!follows_report(t) || m->text.n_own > 0 || first->means == WORDS_WHO))
         return false;
-    /* A thank-you does not have to be read by a person. */
-    if (answer[0].means != ON_ACKNOWLEDGED || answer[0].digit != NO_DIGIT)
-        set_aside(t, m, aside);
+    if (m->has_other || !is_thanks(first))
+        set_aside(t, m);
     return true;
+}
+
+/* Returns how a parsed reply is listed. Free text is not understood, so it may report anybody. The
+ * sender's next answer settles it only if it has a case number, and no word for need. */
+static enum sw_unhandled_reason reason_to_list(const struct sw_engine *e,
+                                               const struct sw_mentions *m,
+                                               const struct sw_reply_answer *first)
+{
+    if (m->has_other)
+        return UNHANDLED_OTHER;
+    if (first->from > 0 && sw_case_find(e, first->from) == SW_NONE && first->means == ON_NEEDS_HELP)
+        return UNHANDLED_SENTENCE; /* the unknown number may be another family's */
+    if (!sw_reply_has_free_text(&m->text) ||
+        (first->means < CASE_EVENTS && first->means != ON_DISAGREED))
+        return UNHANDLED_UNCLEAR;
+    if (sw_reply_mentions_need(&m->text))
+        return m->text.n_own > 0 ? UNHANDLED_SENTENCE : UNHANDLED_OTHER;
+    return m->text.n_own > 0 && !m->has_own_name ? UNHANDLED_UNCLEAR : UNHANDLED_SENTENCE;
 }
 
 /* Applies a reply that objects to a public notice, and also lists it if it may mention another
  * family. `parsed` holds the `n` answers that the general parser found. Returns false, changing
  * nothing, if the reply is no such objection or may be meant for another case. */
 static bool object_to_notice(const struct dialogue *t, const struct sw_mentions *m,
-                             enum sw_aside aside, const struct sw_reply_answer *parsed, size_t n)
+                             const struct sw_reply_answer *parsed, size_t n)
 {
     struct sw_engine *e = t->e;
     struct sw_reply_answer objection;
-    const uint32_t index = sw_notice_objection_read(e, t->phone, t->text, m->has_other, &objection);
+    const uint32_t index = sw_notice_objection_read(
+        e, t->phone, t->text,
+        parsed->means == WORKFLOW_MEANINGS && sw_reply_has_free_text(&m->text), &objection);
     bool names_other_case = false;
     struct sw_review_item first;
 
@@ -565,11 +459,9 @@ static bool object_to_notice(const struct dialogue *t, const struct sw_mentions 
     for (size_t i = 0; i < n; i++)
         names_other_case |=
             parsed[i].from != sw_case_number(e, index) && is_own_case(t, parsed[i].from);
-    for (uint32_t i = 0; i < m->n_own; i++)
-        names_other_case |= m->own[i] != index;
-    if (objection.from == 0 && (names_other_case || aside == ASIDE_LAST))
+    if (objection.from == 0 && (names_other_case || follows_report(t)))
         return false;
-    if (names_other_case && !m->has_other && m->n_own == 0)
+    if (names_other_case && !m->has_other && !m->has_own_name && parsed->means < CASE_EVENTS)
         return false; /* The reply is a plain list of answers by case number. */
     apply_answer(t, index, &objection);
     first = sw_objection_draft(e, sw_case_at(e, index)->subject);
@@ -581,14 +473,11 @@ static bool object_to_notice(const struct dialogue *t, const struct sw_mentions 
     return true;
 }
 
-/* Checks whether a reply clearly answers on one of the sender's cases, or may be an owed reason. */
+/* Checks whether a reply is a digit, or an answer on one of the sender's cases. */
 static bool is_answer(const struct dialogue *t, const struct sw_reply_answer *answer)
 {
-    const struct sw_answerable found = sw_find_answerable(t->e, t->phone);
-
-    if (answer->from > 0)
-        return answer->sure && answer->means < CASE_EVENTS && is_own_case(t, answer->from);
-    return answer->digit < NO_DIGIT ? answer->sure : owed_by(t->e, t->phone, &found) != SW_NONE;
+    return answer->means < CASE_EVENTS &&
+           (answer->from > 0 ? is_own_case(t, answer->from) : answer->digit < NO_DIGIT);
 }
 
 /* Lists an objection to a public notice that no case can take as an answer, for example because the
@@ -636,8 +525,7 @@ static bool handle_visits(const struct dialogue *t)
     }
     note_stage(t, DIALOGUE_CLEAR);
     sw_visit_reply_apply(&r);
-    for (size_t i = 0; i < r.n_on_cases; i++)
-        handle_answer(t, &r.on_case[i]);
+    handle_answers(t, r.on_case, r.n_on_cases);
     queue_confirmations(t);
     return true;
 }
@@ -649,7 +537,7 @@ static bool handle_named_visit(const struct dialogue *t, const struct sw_mention
     struct sw_visit_reply r = {.e = t->e, .cadre = t->cadre, .phone = t->phone, .text = t->text};
     struct sw_str numbered;
 
-    if (m->households != 1 || m->n_own > 0)
+    if (m->households != 1 || m->has_own_name)
         return false;
     numbered = sw_arena_printf(&t->e->arena, SW_VISIT_NUMBER " %.*s",
                                sw_visit_number(t->e, m->household), SW_STR_ARG(unsigned_text(t)));
@@ -662,19 +550,30 @@ static bool handle_named_visit(const struct dialogue *t, const struct sw_mention
     return true;
 }
 
-static void handle(const struct dialogue *t)
+/* Lets a sender who was not understood on an earlier day be asked again. A full list keeps no
+ * record of today's texts, so then the silence lasts. */
+static void restart_dialogue(const struct dialogue *t)
+{
+    const struct sw_str phone = sw_registry_text(&t->e->registry, t->phone);
+
+    if (stage_of(t) != DIALOGUE_SET_ASIDE && stage_of(t) != DIALOGUE_CLEAR &&
+        sw_unhandled_has_capacity(t->e, phone, UNHANDLED_SENTENCE) &&
+        sw_unhandled_has_capacity(t->e, phone, UNHANDLED_OTHER) &&
+        !sw_unhandled_came_today(t->e, phone))
+        note_stage(t, DIALOGUE_CLEAR);
+}
+
+static void handle(struct dialogue *t)
 {
     struct sw_reply_answer *answer =
         SW_ARENA_ARRAY(&t->e->arena, struct sw_reply_answer, ANSWERS_MAX);
-    enum sw_aside aside = aside_of(t);
-    bool unsure = false, rest_copes = false;
     struct sw_mentions m;
-    struct sw_str text;
     size_t n;
 
+    restart_dialogue(t);
     if (handle_visits(t))
         return;
-    if (sw_lead_confirm(t->e, t->cadre, t->text, aside)) {
+    if (sw_lead_confirm(t->e, t->cadre, t->text)) {
         note_stage(t, DIALOGUE_SET_ASIDE);
         return;
     }
@@ -685,23 +584,22 @@ static void handle(const struct dialogue *t)
     m = sw_mentions_find(t->e, t->phone, unsigned_text(t));
     if (handle_named_visit(t, &m))
         return;
-    text = sw_vote_to_digits(t->e, t->phone, with_numbers(t, &m, &unsure), &rest_copes);
-    n = sw_reply_parse(&t->e->arena, t->e->rules, text, is_own_case, t, answer);
-    if (object_to_notice(t, &m, aside, answer, n)) {
+    n = sw_reply_parse(&t->e->arena, &m.text, answer);
+    t->listed_as = reason_to_list(t->e, &m, answer);
+    if (object_to_notice(t, &m, answer, n)) {
         queue_confirmations(t);
         return;
     }
-    if (list_objection(t, &m, answer) || keep_from_cases(t, &m, aside, answer, n))
+    if (list_objection(t, &m, answer) || keep_from_cases(t, &m, answer))
         return;
     if (stage_of(t) == DIALOGUE_SET_ASIDE)
         note_stage(t, DIALOGUE_CLEAR);
     if (n == 1)
         answer[0].text = t->text;
-    n = sw_complete_votes(t->e, t->phone, text, rest_copes, answer, n);
-    for (size_t i = 0; i < n; i++) {
-        answer[i].sure = answer[i].sure && !(unsure && answer[i].from == 0);
-        handle_answer(t, &answer[i]);
-    }
+    if (answer[0].means == WORKFLOW_MEANINGS)
+        handle_note(t, answer, n);
+    else
+        handle_answers(t, answer, n);
     queue_confirmations(t);
 }
 
@@ -766,6 +664,6 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
         return SW_VERDICT_ACCEPTED;
     }
     sw_phone_answered(e, e->registry.cadre[cadre].phone);
-    handle(&(struct dialogue){e, e->registry.cadre[cadre].phone, cadre, text});
+    handle(&(struct dialogue){e, e->registry.cadre[cadre].phone, cadre, text, UNHANDLED_UNCLEAR});
     return SW_VERDICT_ACCEPTED;
 }

@@ -1,9 +1,35 @@
-/* resolve_case.c - finds the cases that a reply refers to: those it names by number, those of the
- * last message to the phone, or the only one that waits for an answer. A phone can answer only for
- * cases that it was notified of, or on which its holder may decide as an officer. */
+/* resolve_case.c - finds the cases that a reply refers to: those that it names, or else the only
+ * one that the sender can mean. The order of our messages decides nothing. A phone can answer only
+ * for cases that it was notified of, or on which its holder may decide as an officer. */
 #include "core/engine/replies/replies_internal.h"
 
-enum { RANGE_MAX = 1000 };
+enum { RANGE_MAX = 1000, RECENT_DAYS = 7 };
+
+bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
+{
+    const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
+
+    return vote != NULL && vote->answer <= VOTE_LATE;
+}
+
+bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
+                      const struct sw_reply_answer *answer)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_asked *vote = sw_vote_of(c, sw_respondent_of_phone(e, c, phone));
+    /* The sender was asked for a vote, and has only just been sent on the visit. */
+    const bool was_overtaken =
+        vote != NULL && c->verdict == VERDICT_NONE && e->now - c->alerted_at < 86400 * SW_SECOND;
+    /* A first plain 3 may then still answer the question, and must not undo another's vote. */
+    const bool is_slow_vote = was_overtaken && vote->answer <= VOTE_LATE &&
+                              answer->means == ON_NOT_TRUE && answer->reason == 0 &&
+                              sw_vote_count(c, VOTE_NEEDY) > 0 && !sw_level_is_serious(e, c->level);
+
+    return sw_vote_of_phone(e, index, phone) != NULL ||
+           ((was_overtaken || sw_case_is_asking(e, c) || sw_case_ended_asking(e, c)) &&
+            (is_slow_vote || sw_has_word(answer->text, "扛得住 扛不住 抗得住 抗不住")) &&
+            !sw_has_word(answer->text, "去过 去了 看过 看了 入户"));
+}
 
 /* Checks whether a message about the case has been sent to this phone. A case left open by a
  * backfill may not have been announced yet. */
@@ -29,6 +55,42 @@ static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint3
     return sw_case_has_new_alert(e, c) ||
            (st->waits && c->state != e->rules->workflow->confirming) ||
            (st->asks && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == phone);
+}
+
+static void add_recent(struct sw_answerable *a, uint32_t index)
+{
+    for (uint32_t i = 0; i < a->n_recent; i++) {
+        if (a->recent[i] == index)
+            return;
+    }
+    if (a->n_recent < ANSWER_CASES_MAX)
+        a->recent[a->n_recent++] = index;
+}
+
+/* Checks whether the case has lately ended or had a finding, perhaps from a colleague. */
+static bool was_settled_lately(const struct sw_engine *e, const struct sw_case *c)
+{
+    return (c->closed != SW_DAY_NEVER && e->today - c->closed <= RECENT_DAYS) ||
+           (c->need_at != 0 && e->today - sw_local_day(e, c->need_at) <= RECENT_DAYS);
+}
+
+static void find_recent(const struct sw_engine *e, uint32_t phone, struct sw_answerable *a)
+{
+    uint32_t n;
+    const struct sw_sent *sent = sw_sent_list(e, &n);
+
+    for (uint32_t i = 0; i < a->waiting; i++)
+        add_recent(a, a->index[i]);
+    while (n-- > 0) {
+        const bool is_new = e->today - sent[n].day <= RECENT_DAYS;
+
+        if (sent[n].phone != phone)
+            continue;
+        a->has_listed_families |= is_new && sent[n].needs_number;
+        if (sent[n].index != SW_NONE &&
+            (is_new || was_settled_lately(e, sw_case_at(e, sent[n].index))))
+            add_recent(a, sent[n].index);
+    }
 }
 
 struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
@@ -61,6 +123,7 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
     for (uint32_t i = 0; order.n > 0; sw_heap_pop(&order))
         a.index[i++] = UINT32_MAX - (uint32_t)sw_heap_top(&order)->who;
     sw_heap_free(&order);
+    find_recent(e, phone, &a);
     return a;
 }
 
@@ -73,176 +136,67 @@ uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t ph
     return sw_respondent_of_phone(e, sw_case_at(e, index), phone) == SW_NONE ? SW_NONE : index;
 }
 
-/* Checks whether an answer is a possible result of the first visit to a household: needs help,
- * helped already, not true, or not reached. */
-static bool is_visit_result(uint8_t event)
-{
-    return event == ON_NEEDS_HELP || event == ON_HELPED || event == ON_NOT_TRUE ||
-           event == ON_UNREACHED;
-}
-
-/* Checks whether the phone may still answer for the case. It may if the case is open, if the phone
- * was asked about it and it closed recently, or if the phone's own answer has just closed it and
- * `event` corrects that answer. */
-static bool may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone, uint8_t event)
+bool sw_may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_case *c = sw_case_at(e, index);
 
     return sw_respondent_of_phone(e, c, phone) != SW_NONE &&
            (c->closed == SW_DAY_NEVER ||
             (e->today - c->closed <= VOTE_DAYS && sw_vote_of_phone(e, index, phone) != NULL) ||
-            (is_visit_result(event) && sw_case_is_fresh(e, c) &&
-             e->registry.cadre[c->verdict_by].phone == phone));
+            (sw_case_is_fresh(e, c) && e->registry.cadre[c->verdict_by].phone == phone));
 }
 
-uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, uint32_t *index)
+uint32_t sw_only_case(const struct sw_engine *e, uint32_t phone, const struct sw_answerable *found,
+                      uint8_t event)
 {
-    uint32_t n_sent;
-    const struct sw_sent *sent = sw_sent_list(e, &n_sent);
-    int64_t id = 0;
-    uint32_t n = 0;
+    /* Help and later steps may be meant for a case that has long been quiet. */
+    const bool counts_quiet =
+        found->n_recent == 0 || event == ON_HELPED || (event > ON_UNREACHED && event < CASE_EVENTS);
+    struct sw_answerable all = *found;
 
-    for (uint32_t i = n_sent; i-- > 0 && (n == 0 || sent[i].id == id);) {
-        const struct sw_sent *m = &sent[i];
-
-        if (m->phone != phone || m->index == SW_NONE || n == ANSWER_CASES_MAX ||
-            !may_answer(e, m->index, phone, event))
-            continue;
-        id = m->id;
-        /* The loop goes through the cases of a sent message from last to first, so insert each at
-         * the front of the result to restore their order. */
-        memmove(index + 1, index, n++ * sizeof(*index));
-        index[0] = m->index;
+    for (uint32_t i = 0; counts_quiet && i < found->others; i++)
+        add_recent(&all, found->index[found->waiting + i]);
+    if (all.n_recent == 0 || all.has_listed_families)
+        return SW_NONE;
+    /* An ended case of the same family is no other family. */
+    for (uint32_t i = 1; i < all.n_recent; i++) {
+        if (sw_case_at(e, all.recent[i])->subject != sw_case_at(e, all.recent[0])->subject ||
+            all.recent[i] > all.recent[0])
+            return SW_NONE;
     }
-    return n;
+    return sw_may_answer(e, all.recent[0], phone) ? all.recent[0] : SW_NONE;
 }
 
-/* Removes from `index` the cases that are not waiting for this phone, and returns how many
- * remain. */
-static uint32_t keep_waiting(const struct sw_engine *e, uint32_t phone, uint32_t *index, uint32_t n)
-{
-    uint32_t n_left = 0;
-
-    for (uint32_t i = 0; i < n; i++) {
-        if (is_waiting(e, sw_case_at(e, index[i]), phone))
-            index[n_left++] = index[i];
-    }
-    return n_left;
-}
-
-static bool are_asked(const struct sw_engine *e, uint32_t phone, const uint32_t *index, uint32_t n)
-{
-    uint32_t i = 0;
-
-    while (i < n && sw_vote_of_phone(e, index[i], phone) != NULL)
-        i++;
-    return i == n;
-}
-
-/* Finds the cases that an informant's vote without a case number refers to, among the `n` cases in
- * `index` that one message asked about. They are the cases that the informant has not voted on yet.
- * If there are none and no other case awaits the informant's answer (`waiting` is 0), the vote
- * corrects the earlier votes. Leaves the cases in `index` and returns their number, or 0 if the
- * vote is ambiguous. */
-static uint32_t resolve_vote(const struct sw_engine *e, const struct sw_reply_answer *answer,
-                             uint32_t phone, uint32_t waiting, uint32_t *index, uint32_t n)
-{
-    uint32_t owed = keep_waiting(e, phone, index, n);
-
-    if (owed == 0 && waiting > 0)
-        return 0;
-    n = owed > 0 ? owed : n;
-    return n == 1 || answer->all || answer->means == ON_ACKNOWLEDGED || answer->means == ON_NOT_TRUE
-               ? n
-               : 0;
-}
-
-/* Checks whether an answer without a case number belongs to an earlier, unanswered question and not
- * to the last message, which was about the `n` cases in `index`. That holds for "not true" without
- * a reason, and for any answer without further words after a question about several families. It
- * does not hold if the sender is in charge of a case of the last message that awaits an answer.
- * Stores the earlier question's cases in `index` and returns their number, or returns 0. */
-static uint32_t resolve_earlier_question(const struct sw_engine *e,
-                                         const struct sw_reply_answer *answer, uint32_t phone,
-                                         uint32_t *index, uint32_t n)
-{
-    if ((answer->means != ON_NOT_TRUE && !(n > 1 && are_asked(e, phone, index, n))) ||
-        answer->reason > 0 || answer->words.n > 0)
-        return 0;
-    for (uint32_t i = 0; i < n; i++) {
-        const struct sw_case *c = sw_case_at(e, index[i]);
-
-        if (is_waiting(e, c, phone) && c->acting != SW_NONE &&
-            e->registry.cadre[c->acting].phone == phone && !(answer->all && n == 1))
-            return 0;
-    }
-    return sw_question_owed(e, phone, index);
-}
-
-/* Checks whether a message that requires a case number in replies has gone to the phone, and no
- * message about a case has followed that the phone may still answer with `event`. */
-static bool needs_number(const struct sw_engine *e, uint32_t phone, uint8_t event)
+/* Returns the day of the first message to the phone about the case. */
+static sw_day day_asked(const struct sw_engine *e, uint32_t phone, uint32_t index)
 {
     uint32_t n;
     const struct sw_sent *sent = sw_sent_list(e, &n);
 
-    while (n-- > 0) {
-        if (sent[n].phone != phone)
+    for (uint32_t i = 0; i < n; i++) {
+        if (sent[i].phone == phone && sent[i].index == index)
+            return sent[i].day;
+    }
+    return SW_DAY_NEVER;
+}
+
+uint32_t sw_list_asked(const struct sw_engine *e, uint32_t phone, const struct sw_answerable *found,
+                       uint32_t *index)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = found->n_recent; i-- > 0;) {
+        const uint32_t one = found->recent[i];
+
+        if (!sw_owes_vote(e, one, phone) || sw_is_area(sw_case_at(e, one)->subject)) {
+            if (i < found->waiting)
+                return 0;
             continue;
-        if (sw_sent_at(e, sent[n].id, 0)->needs_number)
-            return true;
-        if (sent[n].index != SW_NONE && may_answer(e, sent[n].index, phone, event))
-            break;
+        }
+        if (n > 0 && day_asked(e, phone, one) != day_asked(e, phone, index[0]))
+            return 0;
+        index[n++] = one;
     }
-    return false;
-}
-
-/* Checks whether an area's alert, other than the case `last`, waits for this phone. Its text
- * invites a bare "not true", which must not close a family's case. */
-static bool has_other_area_alert(const struct sw_engine *e, const struct sw_answerable *found,
-                                 uint32_t last)
-{
-    for (uint32_t i = 0; i < found->waiting; i++) {
-        const struct sw_case *c = sw_case_at(e, found->index[i]);
-
-        if (found->index[i] != last && sw_is_area(c->subject) && !sw_case_is_asking(e, c))
-            return true;
-    }
-    return false;
-}
-
-uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
-                               uint32_t phone, const struct sw_answerable *found, uint32_t *index)
-{
-    uint32_t n = sw_sent_last(e, phone, answer->means, index);
-    uint32_t before = resolve_earlier_question(e, answer, phone, index, n);
-
-    if (needs_number(e, phone, answer->means))
-        return 0;
-    if (before > 0)
-        return resolve_vote(e, answer, phone, 0, index, before);
-    if (n == 0 && (found->waiting == 1 || (found->waiting == 0 && found->others == 1))) {
-        index[0] = found->index[0];
-        return 1;
-    }
-    if (n > 0 && are_asked(e, phone, index, n))
-        return resolve_vote(e, answer, phone, found->waiting, index, n);
-    if (n > 0 && answer->means == ON_NOT_TRUE && has_other_area_alert(e, found, index[0]))
-        return 0;
-    if (n > 1) {
-        n = keep_waiting(e, phone, index, n);
-        return n == 1 || answer->all || answer->means == ON_ACKNOWLEDGED ? n : 0;
-    }
-    if (n == 1 && answer->all && found->waiting > 1 &&
-        (answer->means == ON_NOT_TRUE || answer->digit != NO_DIGIT))
-        /* The reply says "all", but the last message was about one case while several are waiting,
-         * so it is ambiguous. */
-        return 0;
-    /* The case in the last message to this phone has already been answered, and other cases are
-     * waiting for an answer. This reply may be meant for one of those, so it is ambiguous. */
-    if (n == 1 && is_visit_result(answer->means) && found->waiting > 0 &&
-        !is_waiting(e, sw_case_at(e, index[0]), phone))
-        return 0;
     return n;
 }
 
@@ -257,36 +211,4 @@ uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_an
             n++;
     }
     return n;
-}
-
-/* Checks whether two numbers differ by a typing error: one wrong digit, or two wrong digits with
- * the same sum, as when they are swapped. */
-static bool is_slip(int64_t a, int64_t b)
-{
-    uint32_t wrong = 0;
-    int64_t sum = 0;
-
-    for (; a > 0 && b > 0; a /= 10, b /= 10) {
-        wrong += a % 10 != b % 10;
-        sum += a % 10 - b % 10;
-    }
-    return a == b && (wrong == 1 || (wrong == 2 && sum == 0));
-}
-
-uint32_t sw_guess_case(const struct sw_engine *e, const struct sw_reply_answer *answer,
-                       const struct sw_answerable *found)
-{
-    uint32_t n = found->waiting > 0 ? found->waiting : found->others;
-    uint32_t like = SW_NONE;
-
-    if (answer->from == 0)
-        return n == 1 ? found->index[0] : SW_NONE;
-    for (uint32_t i = 0; i < n; i++) {
-        if (!is_slip(answer->from, sw_case_number(e, found->index[i])))
-            continue;
-        if (like != SW_NONE)
-            return SW_NONE;
-        like = found->index[i];
-    }
-    return like;
 }

@@ -1,8 +1,8 @@
 /* unhandled.c - makes review items of the replies that a person has to read: those that were not
  * understood or not accepted, reports about other families, and texts from unknown numbers.
  *
- * An item's details have the sender's `phone`. Anyone can write to a gateway, so each kind has a
- * quota and cannot push out another kind. Reports, objections and calls for help are never dropped.
+ * An item's details have the sender's `phone`. Anyone can write to a gateway, so each reason has a
+ * quota and cannot push out another. Reports, objections and calls for help are never dropped.
  */
 #include "base/i18n.h"
 #include "base/utf8.h"
@@ -21,31 +21,41 @@ static const struct quota {
     uint32_t most, most_of_phone;
     bool replaces, replaces_of_phone;
 } answers = {1000, 5, true, true}, reports = {2000, 50, false, false},
-  strangers = {500, 5, true, false}, calls = {5000, 5, false, false};
+  sentences = {5000, 50, false, false}, strangers = {500, 5, true, false},
+  calls = {5000, 5, false, false};
 
 static const struct {
     const char *kind; /* see review/replies.c */
     const struct quota *quota;
+    uint64_t key; /* 0 stands for all other keys of the kind */
 } reasons[] = {
-    [UNHANDLED_HELP] = {"help", &calls},
-    [UNHANDLED_OBJECTION] = {OBJECTION_REVIEW, &calls},
-    [UNHANDLED_OTHER] = {"report", &reports},
-    [UNHANDLED_LEAD] = {"lead", &reports},
-    [UNHANDLED_UNCLEAR] = {"unclear", &answers},
-    [UNHANDLED_REFUSED] = {"refused", &answers},
-    [UNHANDLED_STRANGER] = {"stranger", &strangers},
-    [UNHANDLED_NONE] = {NULL, NULL},
+    [UNHANDLED_HELP] = {"help", &calls, 0},
+    [UNHANDLED_OBJECTION] = {OBJECTION_REVIEW, &calls, 0},
+    [UNHANDLED_OTHER] = {"report", &reports, 0},
+    [UNHANDLED_LEAD] = {"report", &reports, UNHANDLED_KEY_LEAD},
+    [UNHANDLED_UNCLEAR] = {"unread", &answers, UNHANDLED_KEY_UNCLEAR},
+    [UNHANDLED_SENTENCE] = {"unread", &sentences, 0},
+    [UNHANDLED_STRANGER] = {"unread", &strangers, UNHANDLED_KEY_STRANGER},
+    [UNHANDLED_NONE] = {NULL, NULL, 0},
 };
 
 /* ---- reading the items -------------------------------------------------------------------- */
 
 enum sw_unhandled_reason sw_unhandled_reason_of(const struct sw_review_item *item)
 {
-    enum sw_unhandled_reason why = item->state == SW_REVIEW_WAITING ? 0 : UNHANDLED_NONE;
+    enum sw_unhandled_reason found = UNHANDLED_NONE;
 
-    while (why < UNHANDLED_NONE && strcmp(item->kind, reasons[why].kind) != 0)
-        why++;
-    return why;
+    if (item->state != SW_REVIEW_WAITING)
+        return UNHANDLED_NONE;
+    for (enum sw_unhandled_reason why = 0; why < UNHANDLED_NONE; why++) {
+        if (strcmp(item->kind, reasons[why].kind) != 0)
+            continue;
+        if (reasons[why].key == item->key)
+            return why;
+        if (reasons[why].key == 0)
+            found = why;
+    }
+    return found;
 }
 
 static const struct quota *quota_of(const struct sw_review_item *item)
@@ -72,6 +82,17 @@ bool sw_unhandled_is_listed(struct sw_engine *e, struct sw_str phone, struct sw_
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
         if (quota_of(item) != NULL && sw_unhandled_is_from(item, phone) &&
             sw_str_eq(sw_utf8_prefix(text, UNHANDLED_CHARACTERS), sw_unhandled_text(e, item)))
+            return true;
+    }
+    return false;
+}
+
+bool sw_unhandled_came_today(const struct sw_engine *e, struct sw_str phone)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (sw_local_day(e, item->at) == e->today && sw_unhandled_is_from(item, phone))
             return true;
     }
     return false;
@@ -120,15 +141,15 @@ enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct 
 {
     struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
     const enum sw_unhandled_reason why = sw_classify_words(e, phone, text);
+    struct sw_reply_text r = sw_reply_text_of(arena, e->rules, text);
 
     if (why != UNHANDLED_STRANGER)
         return why;
-    sw_reply_parse(arena, e->rules, text, sw_no_own_cases, NULL, answer);
+    sw_reply_parse(arena, &r, answer);
     /* After a result, anything but thanks may be an objection. */
     if (answer[0].means != ON_ACKNOWLEDGED && sw_phone_got_result(e, phone, SW_NONE))
         return UNHANDLED_OBJECTION;
-    return answer[0].digit == NO_DIGIT && answer[0].means == ON_NEEDS_HELP ? UNHANDLED_HELP
-                                                                           : UNHANDLED_STRANGER;
+    return sw_reply_mentions_need(&r) ? UNHANDLED_HELP : UNHANDLED_STRANGER;
 }
 
 /* Returns the area of the last case in a message to the cadre, or else an area whose team the cadre
@@ -173,6 +194,7 @@ static struct sw_review_item draft_for(struct sw_engine *e, struct sw_str phone,
     const struct sw_application *a =
         sw_unhandled_is_call(why) && phone.n > 0 ? sw_application_of_phone(e, phone) : NULL;
 
+    draft.key = reasons[why].key;
     if (cadre != SW_NONE) {
         const struct sw_str account = sw_arena_printf(
             &e->arena, "account/%.*s", SW_STR_ARG(sw_intern_text(&r->cadre_id, cadre)));
@@ -333,12 +355,13 @@ bool sw_unhandled_add_objection(struct sw_engine *e, struct sw_str phone, struct
     return sw_unhandled_add_other_objections(e, sender, text, draft, is_from_cadre) || is_listed;
 }
 
-void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone)
+void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone, uint32_t subject)
 {
     for (uint32_t i = e->reviews->items.n; i-- > 0;) {
         const struct sw_review_item *item = sw_review_at(e, i);
 
-        if (quota_of(item) == &answers && sw_unhandled_is_from(item, phone))
+        if (quota_of(item) == &answers && sw_unhandled_is_from(item, phone) &&
+            (item->household == SW_NONE || item->household == subject))
             sw_review_remove(e, item);
     }
 }

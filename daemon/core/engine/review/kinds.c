@@ -15,7 +15,6 @@
     KIND(lost_answer) \
     KIND(public_notice) \
     KIND(report) \
-    KIND(lead) \
     KIND(application) \
     KIND(large_bill) \
     KIND(unowned_case) \
@@ -33,15 +32,13 @@
     KIND(dead_letter) \
     KIND(match) \
     KIND(pending) \
-    KIND(unclear) \
-    KIND(refused) \
     KIND(refused_row) \
     KIND(rejected_event) \
     KIND(gap) \
     KIND(unowned_household) \
     KIND(feed) \
     KIND(full_list) \
-    KIND(stranger)
+    KIND(unread)
 
 /* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
 #define EFFECTS(EFFECT) \

@@ -47,33 +47,9 @@ const struct sw_review_kind sw_report_review = {
     .describe = describe_report,
 };
 
-const struct sw_review_kind sw_lead_review = {
-    .name = "lead",
-    .label = "未确认的线索",
-    .permission = SW_PERMISSION_MANAGE,
-    .is_urgent = true,
-    .describe = describe,
-};
-
-const struct sw_review_kind sw_unclear_review = {
-    .name = "unclear",
-    .label = "无法识别的短信",
-    .permission = SW_PERMISSION_RESOLVE,
-    .remind_after_days = 2,
-    .describe = describe,
-};
-
-const struct sw_review_kind sw_refused_review = {
-    .name = "refused",
-    .label = "未受理的答复",
-    .permission = SW_PERMISSION_RESOLVE,
-    .remind_after_days = 2,
-    .describe = describe,
-};
-
-const struct sw_review_kind sw_stranger_review = {
-    .name = "stranger",
-    .label = "陌生号码来信",
+const struct sw_review_kind sw_unread_review = {
+    .name = "unread",
+    .label = "待看的短信",
     .permission = SW_PERMISSION_RESOLVE,
     .remind_after_days = 2,
     .describe = describe,

@@ -12,3 +12,9 @@ WHERE kind IN ('orange', 'red') AND EXISTS (
 
 -- A family that a reply does not mention gets no vote.
 ALTER TABLE notice DROP COLUMN rest_copes;
+
+-- Unread replies are one kind of review item, and an unconfirmed lead is a report. The keys are
+-- those of engine/replies/replies.h.
+UPDATE review_item SET kind = 'report', key = 2 WHERE kind = 'lead';
+UPDATE review_item SET kind = 'unread', key = 3 WHERE kind IN ('unclear', 'refused');
+UPDATE review_item SET kind = 'unread', key = 4 WHERE kind = 'stranger';

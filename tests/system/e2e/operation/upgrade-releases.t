@@ -188,8 +188,10 @@ if is_release 2.0; then
         INSERT INTO duty VALUES (103, 'step', 'yellow', $asked, $asked, 'days', 3, 0, 0, 0)" || exit 1
     change_db "UPDATE cases SET state = 'helped', outcome = 'helped', verdict = 'true' WHERE number = 100;
         UPDATE duty SET kind = 'step', pace = 'days', allowed = 20 WHERE number = 100" || exit 1
+    change_db "UPDATE review_item SET kind = 'unclear' WHERE number = 1" || exit 1
     clock_at "2026-11-24 11:23"
     start_daemon || exit 1
+    is "$(items review list --kind unread | jq .review)" 1 "an unclear reply is among the unread ones"
     cp "$top/rules/cases.yaml" "$work/rules"
     works "the new workflow is accepted although a case is in the state helped" rules reload
     becomes "visited C1 2026-12-14" "which now waits for a measure, with its owner and a deadline" \

@@ -40,10 +40,7 @@ const moreActions = {
   help: assign,
   objection: assign,
   report: assign,
-  lead: assign,
-  unclear: assign,
-  refused: assign,
-  stranger: assign,
+  unread: assign,
   full_list: ({ feed = '' }) =>
     html`<${Action}
       label="导出不一致的"
