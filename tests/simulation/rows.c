@@ -22,7 +22,8 @@ static const char *const new_idnos[PERSONS] = {"610999197001010013", "6109991970
 struct bill {
     enum standing standing;
     unsigned person, day;
-    unsigned yuan; /* its last digit is the number of the row */
+    unsigned settlement; /* how often it was refunded and settled again under a new key */
+    unsigned yuan;       /* its last digit is the number of the row */
 };
 
 struct trial {
@@ -33,6 +34,7 @@ struct trial {
     unsigned first_key; /* the number in the key of row 0 */
     bool has_retracted;
     struct bill table[ROWS];
+    const struct bill *resettled; /* the table also refunds its previous settlement; or NULL */
     bool is_subscribed;
     bool is_purged;       /* the table has dropped the rows before its last day */
     struct sw_str missed; /* the rows that the last read lacked */
@@ -84,11 +86,15 @@ static struct sw_str write_table(struct trial *t, char separator)
         if (t->is_purged && b->day == 1)
             continue;
         if (b->standing != DELETED)
-            sw_buf_printf(&out, "%cB%u,%s,2026-03-0%u,21,%u,%d,", separator, t->first_key + row,
-                          idnos[b->person], b->day, b->yuan, b->standing != VOIDED);
+            sw_buf_printf(&out, "%cB%u-%u,%s,2026-03-0%u,21,%u,%d,", separator, t->first_key + row,
+                          b->settlement, idnos[b->person], b->day, b->yuan, b->standing != VOIDED);
         if (b->standing == REFUNDED)
-            sw_buf_printf(&out, "%cR%u,%s,2026-03-02,21,-%u,1,B%u", separator, t->first_key + row,
-                          idnos[draw(t, PERSONS)], b->yuan, t->first_key + row);
+            sw_buf_printf(&out, "%cR%u,%s,2026-03-02,21,-%u,1,B%u-%u", separator,
+                          t->first_key + row, idnos[draw(t, PERSONS)], b->yuan, t->first_key + row,
+                          b->settlement);
+        if (b == t->resettled)
+            sw_buf_printf(&out, "%cQ,%s,2026-03-02,21,-%u,1,B%u-%u", separator, idnos[b->person],
+                          b->yuan, t->first_key + row, b->settlement - 1);
     }
     return sw_buf_move(&out, &t->arena);
 }
@@ -215,6 +221,26 @@ static void import_file(struct checker *c, struct trial *t, unsigned round)
     PLAY(t, "pass 1d");
 }
 
+/* Refunds a bill and settles it again in one read, which must be no news for any case. */
+static void settle_again(struct checker *c, struct trial *t, struct bill *b)
+{
+    const struct sw_engine *e = sw_service_engine(t->county.service);
+
+    if (b->standing != VALID || b->person == PERSONS)
+        return;
+    PLAY(t, "pass 1m");
+    b->settlement++;
+    b->day = 2;
+    t->resettled = b;
+    read_table(c, t);
+    t->resettled = NULL;
+    compare(c, t, true);
+    for (uint32_t i = 0; i < sw_case_count(e); i++) {
+        if (sw_case_at(e, i)->news_at == e->now || sw_case_at(e, i)->opened == e->now)
+            violated(c, INV_CHANGING_ROWS, "a bill that was settled again has raised an alert");
+    }
+}
+
 static void play_round(struct checker *c, struct trial *t, unsigned round)
 {
     const unsigned person = draw(t, PERSONS);
@@ -243,6 +269,7 @@ static void play_round(struct checker *c, struct trial *t, unsigned round)
     t->is_purged = false;
     if (facts != sw_engine_facts(sw_service_engine(t->county.service)))
         violated(c, INV_CHANGING_ROWS, "an unchanged or purged table has changed the county");
+    settle_again(c, t, &t->table[round % ROWS]);
     if (draw(t, 4) == 0) {
         t->first_key += ROWS;
         read_table(c, t);
@@ -267,7 +294,7 @@ bool check_changing_rows(struct checker *c, struct play *p, uint64_t seed)
         PLAY(&t, "person P%u household=H%u idno=%s", i, i, idnos[i]);
     }
     for (unsigned row = 0; row < ROWS; row++)
-        t.table[row] = (struct bill){VALID, row % PERSONS, 1, 6000 + row};
+        t.table[row] = (struct bill){VALID, row % PERSONS, .day = 1, .yuan = 6000 + row};
     for (unsigned round = 0; round < FILES + READS && c->invariant == NULL; round++)
         play_round(c, &t, round);
     play_end(&t.county);

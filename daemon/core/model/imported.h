@@ -52,6 +52,10 @@
 #define SW_ROW_LARGE "rowlarge"
 /* An attribute of a refund whose bill is not in its table: the whole yuan that it pays back. */
 #define SW_ROW_REFUND_YUAN "refundyuan"
+/* An attribute of a bill that may be the new settlement of the one in `reverses`. Its value says
+ * how the same table ends that bill: "refund" or "void". sw_row_plan() decides whether it is one.
+ */
+#define SW_ROW_RESETTLES "resettles"
 /* The first key of an object that gives the `id` of a subscribed row which cannot be read. */
 #define SW_ROW_UNREAD "unreadrow"
 

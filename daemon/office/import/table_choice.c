@@ -375,6 +375,7 @@ void sw_table_close(struct sw_table *t)
     free(t->parts.at);
     free(t->unread.at);
     free(t->results.at);
+    free(t->late_refunds.at);
     free(t->postponed.at);
     sw_intern_free(&t->reversed);
     sw_buf_free(&t->why);

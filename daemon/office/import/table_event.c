@@ -476,6 +476,24 @@ static void put_description(struct table_sheet *t, struct sw_jw *w)
             sw_arena_printf(&t->row_arena, "%.*s%.*s", SW_STR_ARG(township), SW_STR_ARG(village)));
 }
 
+static void put_refund(struct table_sheet *t, int64_t fen, struct sw_jw *w)
+{
+    if (fen > 0)
+        sw_jw_member(w, SW_ROW_REFUND_YUAN,
+                     sw_arena_printf(&t->row_arena, "%lld", (long long)(fen / 100)));
+}
+
+static void put_resettled(const struct row *r, struct sw_jw *w)
+{
+    const struct table_resettled old = table_resettled_by(r->t, r->key);
+
+    if (old.id.n == 0)
+        return;
+    sw_jw_member(w, SW_ROW_RESETTLES, sw_str(old.is_void ? "void" : "refund"));
+    sw_jw_member(w, "reverses", old.id);
+    put_refund(r->t, old.refund, w);
+}
+
 static void put_event(const struct row *r, struct sw_buf *out)
 {
     /* The prefixes of an event's subject, indexed by enum sw_layout_subject. */
@@ -501,9 +519,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
         const bool has_bill = table_has_bill(r->t, r->reverses, &is_valid);
 
         sw_jw_flag(&w, SW_NEEDS_ORIGINAL, !has_bill);
-        if (!has_bill && r->refund > 0)
-            sw_jw_member(&w, SW_ROW_REFUND_YUAN,
-                         sw_arena_printf(arena, "%lld", (long long)(r->refund / 100)));
+        put_refund(r->t, has_bill ? 0 : r->refund, &w);
         sw_jw_flag(&w, SW_ROW_VOID, r->is_void);
         sw_jw_member(&w, "reverses", sw_str(r->reverses));
     } else {
@@ -516,6 +532,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
         sw_jw_flag(&w, SW_ENDS_ENTRY, r->is_ending);
         sw_jw_flag(&w, SW_ROW_ROUNDED, r->is_key_rounded);
         sw_jw_flag(&w, SW_ROW_KEYLESS, r->l->n_keys == 0);
+        put_resettled(r, &w);
         sw_jw_key(&w, "data");
         sw_jw_raw(&w, sw_buf_view(&r->t->file->data));
     }
@@ -556,8 +573,10 @@ void table_survey_event(struct table_sheet *t)
     if (b.is_cancelled && (b.is_refund || b.original != NULL))
         return;
     read_key(&r);
-    if (r.why->n == 0)
-        table_note_bill(t, &b);
+    if (r.why->n > 0)
+        return;
+    b.day = sw_zone_day(r.l->schema->zone, r.at);
+    table_note_bill(t, &b);
 }
 
 /* Skips a cancelled row. An earlier table may have listed it as valid, so it is also retracted,
@@ -574,7 +593,7 @@ static void cancel(struct row *r)
     memcpy(r->reverses, r->key, sizeof(r->key));
     read_key(r);
     put_event(r, &r->t->file->text);
-    table_emit(r->t, false);
+    table_emit_refund(r->t, r->reverses, false);
 }
 
 /* Converts a list's cancelled row, such as a benefit that has stopped, into the end of its entry.
@@ -656,6 +675,9 @@ bool table_convert_event(struct table_sheet *t)
     if (r.l->stream->replaces != SW_REPLACES_NONE)
         check_list(&r);
     put_event(&r, &t->file->text);
-    table_emit_reversible(t, sw_str(r.id));
+    if (r.reverses[0] != '\0')
+        table_emit_refund(t, r.reverses, true);
+    else
+        table_emit_reversible(t, sw_str(r.id));
     return true;
 }

@@ -158,7 +158,8 @@ struct sw_table {
     size_t next_result;
     struct sw_intern reversed; /* the ids of the events that rows of this file reverse */
     bool pays_help;            /* a row of events.csv pays help */
-    SW_ROWS(struct table_result) postponed; /* the texts are in `arena` */
+    /* What follows the other rows, in this order. The texts are in `arena`. */
+    SW_ROWS(struct table_result) late_refunds, postponed;
     struct sw_layout bare; /* has only the schema; for the cells of a register table */
     struct sw_buf why;     /* the reasons for refusing the current row, separated by semicolons */
     struct sw_buf data;    /* scratch space for the data of an event */
@@ -263,6 +264,9 @@ void table_emit(struct table_sheet *t, bool is_of_row);
 /* Does the same for the current row's event with this id, unless it has to follow its reversal; see
  * sw_table_request.puts_reversed_last. */
 void table_emit_reversible(struct table_sheet *t, struct sw_str id);
+/* Emits the event that refunds or voids the bill with this id, but not before its new settlement.
+ */
+void table_emit_refund(struct table_sheet *t, const char *bill, bool is_of_row);
 /* Moves the current row's event behind the rows that are not postponed. */
 void table_postpone(struct table_sheet *t);
 /* Notes what the current row of events.csv reverses or repays, during the survey. */
@@ -368,6 +372,7 @@ struct table_bill {
     uint64_t amounts, person; /* `person` is a hash of the subject alone */
     int64_t fen;              /* the first required amount */
     sw_time at;               /* 0 in a file, whose rows are paired in the order of their lines */
+    sw_day day;
     bool is_refund, is_cancelled, is_charge; /* a charge has some positive amount */
 };
 
@@ -375,6 +380,18 @@ struct table_bill {
 void table_note_bill(struct table_sheet *t, const struct table_bill *b);
 /* Pairs each refund with a bill, after the survey, and adds the bills' ids to `reversed`. */
 void table_pair_refunds(struct table_part *p, struct sw_intern *reversed);
+
+/* The bill that another one settles again. `id` is empty if there is none. */
+struct table_resettled {
+    struct sw_str id;
+    int64_t refund; /* the fen that are paid back, or 0 if no row says so */
+    bool is_void;
+};
+
+/* Returns the refunded or voided bill whose place the bill with this id seems to take. */
+struct table_resettled table_resettled_by(const struct table_sheet *t, const char *id);
+/* Checks whether table_resettled_by() returns the bill with this id for some other bill. */
+bool table_is_resettled(const struct table_sheet *t, const char *id);
 /* Frees the recorded bills and refunds. Accepts NULL. */
 void table_refunds_free(struct table_refunds *r);
 /* Checks whether the file has a bill with this id. *is_valid is set if one is not cancelled. */

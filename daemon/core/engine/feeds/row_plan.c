@@ -13,6 +13,9 @@ struct row {
     struct sw_str text;
     struct sw_envelope env;
     struct sw_event ev;
+    /* The event as the parser wrote it, if that has SW_ROW_RESETTLES. `env` is the bill alone. */
+    struct sw_envelope offered;
+    struct sw_str resettles;     /* the value of that attribute, once the bill is taken as such */
     struct sw_row_version place; /* whom the row is about now */
     uint32_t origin;             /* from sw_row_origin() */
     uint64_t key;    /* of the first version of the row, or of the row that it reverses */
@@ -74,6 +77,8 @@ static void add_version(struct row *r, uint64_t key, uint64_t reverses)
     sw_jw_member(&w, "id", id_of(r, key));
     if (reverses != 0)
         sw_jw_member(&w, "reverses", id_of(r, reverses));
+    if (r->resettles.n > 0)
+        sw_jw_member(&w, SW_ROW_RESETTLES, r->resettles);
     for (const struct sw_json *m = r->env.whole->first; m != NULL; m = m->next) {
         sw_jw_key_str(&w, sw_str_is(m->key, "id") ? SW_STR(SW_ROW_ID) : m->key);
         sw_jw_value(&w, m);
@@ -468,6 +473,32 @@ static bool plan_twin(struct row *r)
     return true;
 }
 
+/* Plans a new bill as the correction of the one that its table refunds or voids, so that the family
+ * never has both or neither. Returns false unless that bill counts, and is about to end. */
+static bool plan_resettlement(struct row *r)
+{
+    struct row refund = {
+        .e = r->e, .arena = r->arena, .env = r->offered, .place = r->place, .origin = r->origin};
+    struct sw_str how;
+
+    if (r->offered.reverses.n == 0 || r->place.holder == SW_NONE)
+        return false;
+    how = sw_json_text(r->offered.whole, SW_ROW_RESETTLES);
+    refund.ev.stream = r->ev.stream;
+    refund.ev.reverses = sw_event_key(&r->e->registry, r->env.source, r->offered.reverses);
+    find_versions(&refund);
+    if (refund.current.state != SW_RECORD_LIVE || !has_same_holder(&refund) ||
+        sw_version_at(r->e, refund.current.index)->person != r->place.person ||
+        refund.current.day > r->ev.day)
+        return false;
+    if (is_partial_refund(&refund) || refuse_if_subscribed(&refund) ||
+        (sw_str_is(how, "void") && is_older_than(&refund, refund.current.index)))
+        return false;
+    r->resettles = how;
+    add_version(r, next_version_key(r), refund.current.key);
+    return true;
+}
+
 /* Checks whether the row would give a family a record, or a higher amount. */
 static bool is_worse(const struct row *r)
 {
@@ -499,6 +530,8 @@ static void plan_change(struct row *r)
         return;
     }
     r->plan.is_unregistered = is_slight_and_unregistered(r);
+    if (r->current.state == SW_RECORD_ABSENT && !r->plan.is_unregistered && plan_resettlement(r))
+        return;
     if (!is_live && !r->plan.is_unregistered && r->table != NULL && plan_twin(r))
         return;
     if (r->current.state != SW_RECORD_ABSENT && skip_if_older(r, r->current.index, is_worse(r)))
@@ -572,6 +605,29 @@ static void plan_statement(struct row *r)
         add(r, r->text);
 }
 
+/* Takes from a bill what it says about an earlier one. Returns false for any other correction. */
+static bool separate_bill(struct row *r)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_err err;
+
+    if (sw_json_text(r->env.whole, SW_ROW_RESETTLES).n == 0)
+        return false;
+    r->offered = r->env;
+    sw_jw_object(&w);
+    for (const struct sw_json *m = r->env.whole->first; m != NULL; m = m->next) {
+        if (sw_str_is(m->key, "reverses") || sw_str_is(m->key, SW_ROW_RESETTLES) ||
+            sw_str_is(m->key, SW_ROW_REFUND_YUAN))
+            continue;
+        sw_jw_key_str(&w, m->key);
+        sw_jw_value(&w, m);
+    }
+    sw_jw_end(&w);
+    r->text = sw_buf_move(&text, r->arena);
+    return sw_envelope_read(r->arena, r->text, &r->env, &err) == SW_ACCEPTED;
+}
+
 /* Reads the event. Returns false unless it is a valid row that has not been planned yet. */
 static bool read_row(struct row *r, sw_time now)
 {
@@ -581,7 +637,7 @@ static bool read_row(struct row *r, sw_time now)
            sw_envelope_read(r->arena, r->text, &r->env, &err) == SW_ACCEPTED &&
            sw_str_starts(r->env.source, SW_STR(SW_TABLE_SOURCE)) &&
            sw_json_get(r->env.whole, SW_ROW_ID) == NULL &&
-           (r->env.data == NULL || r->env.reverses.n == 0) &&
+           (r->env.data == NULL || r->env.reverses.n == 0 || separate_bill(r)) &&
            (sw_event_read(r->arena, r->e->rules->schema, &r->e->registry, &r->env, now, &r->ev,
                           &err) == SW_ACCEPTED ||
             r->ev.missing.n > 0);
@@ -594,7 +650,7 @@ struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match 
     struct row r = {.e = e, .arena = arena, .is_erased = is_erased, .table = table, .text = event};
 
     if (!read_row(&r, now)) {
-        add(&r, event);
+        add(&r, r.text);
         return r.plan;
     }
     r.origin = sw_row_origin(e, &r.env);

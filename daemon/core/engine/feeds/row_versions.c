@@ -199,6 +199,21 @@ static uint32_t find_or_add(struct sw_engine *e, uint64_t key, uint32_t first)
     return i;
 }
 
+/* Records that the event `env`, which is described by `by`, has voided or refunded a version. */
+static void note_end(struct sw_engine *e, uint32_t index, const struct sw_envelope *env,
+                     const struct sw_row_version *by)
+{
+    struct sw_row_version *v = sw_version_at(e, index);
+
+    v->stated = by->stated;
+    v->is_dated = by->is_dated;
+    if (sw_json_is_true(env->whole, SW_ROW_VOID) ||
+        sw_str_is(sw_json_text(env->whole, SW_ROW_RESETTLES), "void"))
+        v->is_voided = sw_version_newest(e, index) == index; /* otherwise it has moved */
+    else
+        v->refunded_by = sw_row_origin(e, env) & (UINT32_MAX >> 2);
+}
+
 void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
 {
     struct sw_row_version place, *v;
@@ -220,17 +235,17 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
         v->person = place.person;
         v->subject = place.subject;
     }
+    if (!ev->has_data) {
+        note_end(e, i, env, &place);
+        return;
+    }
     v->stated = place.stated;
     v->is_dated = place.is_dated;
-    if (ev->has_data) {
-        v->table = place.table;
-        v->is_keyless = place.is_keyless;
-        add_sighting(e, i, sw_row_origin(e, env));
-    } else if (sw_json_is_true(env->whole, SW_ROW_VOID)) {
-        v->is_voided = sw_version_newest(e, i) == i; /* otherwise it has moved */
-    } else {
-        v->refunded_by = sw_row_origin(e, env) & (UINT32_MAX >> 2);
-    }
+    v->table = place.table;
+    v->is_keyless = place.is_keyless;
+    add_sighting(e, i, sw_row_origin(e, env));
+    if (ev->reverses != 0 && sw_json_get(env->whole, SW_ROW_RESETTLES) != NULL)
+        note_end(e, find_or_add(e, ev->reverses, SW_NONE), env, &place);
 }
 
 bool sw_row_note_sighting(struct sw_engine *e, const struct sw_envelope *env,

@@ -214,6 +214,18 @@ is "$(answer '[.pending_count, .unregistered_count]')" "[3,2]" "a stranger's val
 csv | grep -v early | subscription=补充 send '"confirm":true,"since":"2026-12-01",'
 is "$(costs 2) $(answer .state.name)" "640 done" "a refund whose bill lies before the window takes no later one"
 
+# ---- a bill that is settled again ------------------------------------------------------------------
+news() { db "select count(*) from step where kind in ('raised', 'withdrawn', 'cause')"; }
+subscription=重结
+for route in file post read; do
+    table=()
+    row ${route}first 3 70000 && by_$route
+    before="$(($(costs 3) - 900)) $(news)"
+    row ${route}back 3 -70000 2026-12-11 1 ${route}first && row ${route}second 3 69100 2026-12-11
+    by_$route && by_$route
+    is "$(costs 3) $(news)" "$before" "$route: a bill that is settled again counts once, and is no news"
+done
+
 shouwang db verify >verify.log 2>&1
 ok $? "the log gives the same state"
 done_testing
