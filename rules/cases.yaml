@@ -62,7 +62,7 @@ outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleare
 
 # 手机回复的数字。helped 不用写进 moves：先照 needs_help 办，写了措施的再照 measure 办
 answers: {0: acknowledged, 1: needs_help, 2: helped, 3: not_true, 4: unreached, 5: measure, 6: proposed, 7: agreed, 8: disagreed, 9: passed_up}
-# 3 是记录不错、家里能应付，不用写原因；想写的，在后面加一位数字。1 专指记录有误
+# 3 是记录不错、家里能应付，不用写原因；想写的，在后面加一位数字。1 专指记录有误：这样办结的，那几条记录不再算数
 reasons: {1: 信息有误, 2: 家里能应付, 3: 人已不在本地, 4: 已有保障, 9: 重复}
 # 可以代替数字的整句（按 answers 里的名字）；reasons 里的名称本来就认识。整条短信都由这些话组成才算答复，别的话记成留言，再问数字。
 # 只加不会有第二种意思的话：“属实”既可能要帮，也可能无风险，所以不算答复。

@@ -7,6 +7,7 @@ test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_inco
 
 params:
   go_more: {label: 红色户再入户的线, unit: '%', value: 150, min: 1, max: 500, group: 重点风险, help: 入户看过的红色户，新的花销又占到家底的这个百分比才再去, source: 模拟测算：红色的不问就去，不能每来一张账单就跑一趟}
+  more_share: {label: 在办的户花销再涨多少才通知, unit: '%', value: 25, min: 0, max: 100, group: 重点风险, help: 个案还在办的橙色、红色户，一笔新花销到了再次预警线，还要占到此前同类花销的这个百分比才再通知, source: 自拟：常年看病的户，不能每来一张账单就通知一次}
 
 macros:
   clear_share: 0.8 # 降到线的八成才算过去，免得在线上来回跳

@@ -1303,7 +1303,7 @@ static void fail_disk(struct generator *g)
 static void disturb_procedure(struct generator *g, const char *state, struct sw_str household)
 {
     if (strcmp(state, "exit_decision") == 0 && !one_in(g, 4))
-        emit(g, "event house.inspect %.*s grade=D\n", SW_STR_ARG(household));
+        emit(g, "event house.inspect %.*s grade=C\n", SW_STR_ARG(household));
     else if (strstr(state, "notice") != NULL && one_in(g, 16))
         emit(g, "event disaster.loss %.*s kind=flood loss=45000\n", SW_STR_ARG(household));
     else if (one_in(g, 8))

@@ -6,7 +6,10 @@
  * levels show what is new, the register shows who must hear of it, and the gateway's messages show
  * who has. A notice is read only for the reason that it gives for a delay, which is then verified.
  * The hours and amounts below repeat the shipped rules, so that a change of those is noticed. */
+#include "core/engine/evaluate/reports.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/state/entries.h"
+#include "core/engine/state/records.h"
 #include "service/store/query.h"
 #include "simulation.h"
 #include <math.h>
@@ -17,7 +20,15 @@
 enum { QUIET_FROM = 21, QUIET_UNTIL = 7, MORNING = 8 /* hours of the day */ };
 enum { RED_HOURS = 24, ORANGE_DAYS = 5 /* working days */ };
 enum { COOLDOWN_DAYS = 30, LARGE_COST_POINTS = 7, HOLDERS_MAX = 16, RULES_SEEN = 128 };
-enum { FINDING_DAYS = 365, RED_AGAIN_POINTS = 150 };
+enum { FINDING_DAYS = 365, RED_AGAIN_POINTS = 150, LARGE_COST_PERCENT = 25 };
+
+/* The rules whose troubles differ in the first field of a record, and the days until one counts. */
+static const struct {
+    const char *rule, *type;
+    int32_t wait;
+} trouble_kinds[] = {{"house_bad", "house.inspect", 0},
+                     {"care_lost", "care.lost", 0},
+                     {"dropout", "edu.dropout", 7}};
 
 enum post { POST_CADRE, POST_TEAM, POST_INFORMANT, POST_OTHER };
 enum news { NEWS_CAUSE, NEWS_COST, NEWS_YELLOW };
@@ -28,12 +39,18 @@ struct subject_memory {
     struct sw_rule_set causes;    /* the orange and red ones */
     sw_day last_held[RULES_SEEN]; /* the last day on which each of those held, or 0 */
     double score;
-    uint32_t open_case; /* its number, or 0 */
+    uint32_t open_case, newest_case; /* their numbers, or 0 */
     uint8_t level;
     bool is_asking;
     bool is_settled; /* a visit's finding has closed or cleared its newest case */
     sw_day settled_on;
-    double points, gained; /* its weighted score, and what that has gained since the finding */
+    double points, gained;   /* its weighted score, and what that has gained since the finding */
+    bool is_denied;          /* the finding was that the records are wrong */
+    uint8_t settled_level;   /* the level that the finding covers */
+    double cost[RULES_SEEN]; /* the points of each rule */
+    uint32_t n_causes;       /* of any level */
+    uint32_t n_troubles[SW_COUNTOF(trouble_kinds)];
+    sw_time news_at; /* of its open case */
 };
 
 /* News that the holders of one post have yet to get. */
@@ -45,6 +62,7 @@ struct owed {
     uint32_t line; /* the line that brought the news */
     size_t n_sent; /* how many messages preceded the news */
     sw_time due;
+    bool is_further_trouble;  /* its rule held already */
     bool was_queued;          /* a storm has held the case before its first finding */
     enum exemption exemption; /* applies if no message comes; may be NO_EXEMPTION */
 };
@@ -611,6 +629,8 @@ static enum exemption exemption_for(const struct view *v, const struct owed *o, 
     const struct sw_rule *rule = o->news == NEWS_CAUSE ? &e->rules->rule[o->rule] : NULL;
     const bool is_sum = o->news == NEWS_COST || (rule != NULL && rule->again != NULL);
 
+    if (o->is_further_trouble)
+        return NO_EXEMPTION;
     if (c != NULL && is_restored(v, o, c))
         return EX_CAUSE_RESTORED;
     if (o->news == NEWS_YELLOW)
@@ -661,6 +681,7 @@ static bool follow_finding(const struct view *v, uint32_t subject, struct subjec
     const struct sw_engine *e = v->engine;
     const uint32_t index = sw_subject_of(e, subject)->newest_case;
     const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+    const uint8_t level = sw_subject_of(e, subject)->level;
     const double more = sw_weighted_score(e, subject) - m->points;
     const bool retracts =
         is_one_of(v->line, " retract undone ") || strstr(v->line, "reverses=") != NULL;
@@ -668,13 +689,146 @@ static bool follow_finding(const struct view *v, uint32_t subject, struct subjec
     if (!m->is_settled || v->alerts->was_restored) {
         m->settled_on = e->today;
         m->gained = 0;
+        m->settled_level = level;
     } else if ((more > 0 || retracts) && !v->alerts->has_new_rules) {
         m->gained = fmax(0, m->gained + more);
     }
+    if (!v->alerts->has_new_rules && !sw_answer_holds(e, subject) && level < m->level &&
+        level < m->settled_level)
+        m->settled_level = level;
+    m->newest_case = c == NULL ? 0 : c->number;
+    m->is_denied = c != NULL && sw_case_is_denied(c);
     m->points = sw_weighted_score(e, subject);
     m->is_settled = c != NULL && c->verdict != VERDICT_NONE && c->cleared != SW_DAY_NEVER;
-    return m->is_settled && e->today < m->settled_on + FINDING_DAYS &&
-           m->gained < (m->level == LEVEL_RED ? RED_AGAIN_POINTS : LARGE_COST_POINTS);
+    return m->is_settled && (level <= m->level || level <= m->settled_level) &&
+           e->today < m->settled_on + FINDING_DAYS &&
+           m->gained <
+               (m->level == LEVEL_RED && !m->is_denied ? RED_AGAIN_POINTS : LARGE_COST_POINTS);
+}
+
+bool has_record_since(const struct sw_engine *e, uint32_t subject, const struct sw_hit *h,
+                      sw_day day)
+{
+    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    const struct sw_reports reports = sw_reports_of(view, subject, h->rule);
+    const bool has_one = reports.n > 0 && reports.at[0].day >= day && reports.at[0].day <= h->since;
+
+    sw_view_close(view);
+    return has_one;
+}
+
+/* Counts the different persons or grades in a household's records of one of the `trouble_kinds`. */
+static uint32_t count_troubles(const struct sw_engine *e, uint32_t household, size_t kind)
+{
+    const struct sw_stream *st =
+        sw_schema_stream(e->rules->schema, sw_str(trouble_kinds[kind].type));
+    struct sw_arena arena = {0};
+    const struct sw_entries all = sw_entries_of(e, &arena, household, st, SW_SELECT_CURRENT);
+    uint32_t n = 0;
+
+    for (size_t i = 0; i < all.n && all.at[i].day + trouble_kinds[kind].wait <= e->today; i++) {
+        size_t first = 0;
+
+        while (all.at[first].field[0].i != all.at[i].field[0].i)
+            first++;
+        n += first == i;
+    }
+    sw_arena_free(&arena);
+    return n;
+}
+
+/* Notes that a rule which held already has gained a trouble, by a report of today or by time.
+ * Returns true if the household has more troubles than before, by whatever route. */
+static bool note_troubles(const struct view *v, uint32_t subject,
+                          const struct subject_memory *before, struct subject_memory *m)
+{
+    bool has_more = false;
+
+    for (size_t k = 0; k < SW_COUNTOF(trouble_kinds) && !sw_is_area(subject); k++) {
+        const uint32_t rule = sw_rule_find(v->engine->rules, sw_str(trouble_kinds[k].rule));
+        const bool is_reported =
+            strstr(v->line, trouble_kinds[k].type) != NULL && strstr(v->line, " on=") == NULL;
+
+        m->n_troubles[k] = count_troubles(v->engine, subject, k);
+        if (m->n_troubles[k] <= before->n_troubles[k] || rule == SW_NONE)
+            continue;
+        has_more = true;
+        if (sw_rules_has(&before->causes, rule) && sw_rules_has(&m->causes, rule) &&
+            (is_reported || is_one_of(v->line, " pass until ")))
+            owe(v, subject,
+                (struct owed){*before, NEWS_CAUSE, .rule = rule, .is_further_trouble = true});
+    }
+    return has_more;
+}
+
+/* Checks whether one kind of cost has grown by enough to be news in an open case. */
+static bool has_large_cost(const struct subject_memory *before, const struct subject_memory *m)
+{
+    for (size_t rule = 0; rule < RULES_SEEN; rule++) {
+        const double more = m->cost[rule] - before->cost[rule];
+
+        if (more >= LARGE_COST_POINTS &&
+            round(more * 100) >= round(before->cost[rule] * LARGE_COST_PERCENT))
+            return true;
+    }
+    return false;
+}
+
+/* Checks that a small bill or a repeated report raises no alert, if it has brought no higher level,
+ * cause or trouble. */
+static void check_silence(const struct view *v, const struct subject_memory *before,
+                          const struct subject_memory *m)
+{
+    const bool is_small =
+        is_new_cost(v->line) && strstr(v->line, "accident.fire") == NULL &&
+        m->score > before->score &&
+        (before->is_settled ? before->gained + m->points - before->points < LARGE_COST_POINTS
+                            : before->open_case != 0 && !has_large_cost(before, m));
+    const bool is_repeat = sw_str_starts(sw_str(v->line), SW_STR("event house.inspect")) ||
+                           sw_str_starts(sw_str(v->line), SW_STR("event edu.dropout"));
+
+    if ((!is_small && !is_repeat) || m->level < LEVEL_ORANGE || m->level != before->level ||
+        m->n_causes != before->n_causes || v->alerts->was_stopped ||
+        strstr(v->line, "reverses=") != NULL)
+        return;
+    v->checker->applied[INV_ONLY_NEWS]++;
+    if (m->news_at > before->news_at)
+        violated(v->checker, INV_ONLY_NEWS, "case %u has one", m->open_case);
+}
+
+/* Checks that new rules open no case for a family at the level of its last visit, unless it has had
+ * further costs or records since. */
+static void check_new_rules(const struct view *v, uint32_t subject,
+                            const struct subject_memory *before, const struct subject_memory *m)
+{
+    const struct sw_engine *e = v->engine;
+
+    if (!v->alerts->has_new_rules || v->alerts->was_restored || sw_is_area(subject) ||
+        !before->is_settled || before->open_case != 0 || m->level > before->settled_level ||
+        sw_subject_has_ended(e, subject) || e->today >= before->settled_on + FINDING_DAYS ||
+        before->gained > 0)
+        return;
+    for (uint32_t stream = 1; stream < e->rules->schema->n_streams; stream++) {
+        if (sw_first_record_day(e, subject, stream, before->settled_on + 1) != SW_DAY_NEVER)
+            return;
+    }
+    v->checker->applied[INV_ONLY_NEWS]++;
+    if (m->open_case != 0)
+        violated(v->checker, INV_ONLY_NEWS, "new rules have opened case %u", m->open_case);
+}
+
+/* Checks whether people have seen a cause that has just begun: they have taken back its denial, or
+ * new rules have read records that a finding covers. */
+static bool was_seen(const struct view *v, uint32_t subject, const struct subject_memory *before,
+                     const struct sw_hit *h)
+{
+    const struct sw_subject *st = sw_subject_of(v->engine, subject);
+
+    if (before->is_denied && st->has_open_case &&
+        before->newest_case == sw_case_number(v->engine, st->newest_case))
+        return true;
+    return v->alerts->has_new_rules && before->is_settled && st->level <= before->settled_level &&
+           !has_record_since(v->engine, subject, h, before->settled_on + 1);
 }
 
 /* Notes what is new about a subject since it was as in `m`, and brings `m` up to date. */
@@ -692,22 +846,32 @@ static void note_news(const struct view *v, uint32_t subject, struct subject_mem
     m->score = sw_score(e, subject);
     m->open_case = c == NULL ? 0 : c->number;
     m->is_asking = c != NULL && sw_case_is_asking(e, c);
+    m->news_at = c == NULL ? 0 : c->news_at;
+    m->n_causes = 0;
+    memset(m->cost, 0, sizeof(m->cost));
     for (size_t i = 0; i < st->n_hits; i++) {
         const uint32_t rule = st->hits[i].rule;
 
+        SW_ASSERT(rule < RULES_SEEN);
+        m->n_causes += sw_is_cause(e, &st->hits[i]);
+        m->cost[rule] = sw_is_cause(e, &st->hits[i]) ? st->hits[i].score : 0;
         if (!sw_is_cause(e, &st->hits[i]) || e->rules->rule[rule].hard < LEVEL_ORANGE)
             continue;
-        SW_ASSERT(rule < SW_COUNTOF(m->last_held));
         sw_rules_add(&m->causes, rule);
         m->last_held[rule] = e->today;
         if (sw_rules_has(&before.causes, rule))
             had_serious_sum |= e->rules->rule[rule].again != NULL;
-        else if (!is_covered || e->rules->rule[rule].again == NULL)
+        else if (e->rules->rule[rule].again != NULL ? !is_covered
+                                                    : !was_seen(v, subject, &before, &st->hits[i]))
             owe(v, subject, (struct owed){before, NEWS_CAUSE, .rule = rule});
     }
     if (had_serious_sum && !is_covered && is_new_cost(v->line) &&
-        m->score > before.score + LARGE_COST_POINTS)
+        m->score > before.score + LARGE_COST_POINTS &&
+        (before.is_settled || has_large_cost(&before, m)))
         owe(v, subject, (struct owed){before, .news = NEWS_COST});
+    if (!note_troubles(v, subject, &before, m))
+        check_silence(v, &before, m);
+    check_new_rules(v, subject, &before, m);
     if (c != NULL && before.open_case != c->number && st->level == 1)
         owe(v, subject, (struct owed){before, .news = NEWS_YELLOW});
 }

@@ -41,18 +41,24 @@ void note_rises(struct checker *c, const struct play *p)
     l->is_over |= e->today - l->first >= SHORTEST_RETENTION ||
                   strcmp(sw_ruleset_digest(l->rules), sw_ruleset_digest(e->rules)) != 0;
     for (uint32_t h = 0; h < sw_household_count(e) && h < sizeof(l->level); h++) {
+        const uint32_t newest = sw_subject_of(e, h)->newest_case;
+        const struct sw_case *last = newest == SW_NONE ? NULL : sw_case_at(e, newest);
         struct seen_rise rise = {
             .from = l->last, .until = e->today, .level = sw_subject_of(e, h)->level};
 
         snprintf(rise.household, sizeof(rise.household), "%.*s",
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
-        if (rise.level > l->level[h] && !exempt(c, EX_BACKTEST_ENDED, l->is_over)) {
+        if (rise.level > l->level[h] && !exempt(c, EX_BACKTEST_ENDED, l->is_over) &&
+            !exempt(c, EX_DENIAL_UNDONE,
+                    last != NULL && last->closed == SW_DAY_NEVER &&
+                        last->number == l->denied_case[h])) {
             rise.exemption = sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)
                                  ? EX_BACKTEST_TRUSTS_EDIT
                                  : NO_EXEMPTION;
             *SW_ADD(l->rises) = rise;
         }
         l->level[h] = rise.level;
+        l->denied_case[h] = last != NULL && sw_case_is_denied(last) ? last->number : 0;
     }
     l->last = e->today;
 }

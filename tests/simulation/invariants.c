@@ -45,6 +45,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_FROZEN] = "a round freezes every household of its area on its first day",
     [INV_WEEKLY] = "a phone gets at most one weekly text a week",
     [INV_HEAVY_EVENT] = "a heavy event leaves an open case",
+    [INV_ONLY_NEWS] = "what is no news raises no alert",
     [INV_POINTS] = "an open case shows today's points",
     [INV_OWNER] = "an open case has an owner",
     [INV_DATE] = "an open case has a date",
@@ -199,6 +200,9 @@ static bool has_newer_cause(const struct view *v, uint32_t household, sw_day fou
         if (sw_is_cause(e, &hits[i]) && hits[i].since >= found &&
             !exempt(v->checker, EX_FINDING_OF_SAME_DAY, hits[i].since == found) &&
             !exempt(v->checker, EX_COPES, is_sum && sw_answer_holds(e, household)) &&
+            !exempt(v->checker, EX_OLD_RECORDS,
+                    !is_sum && sw_rules_since(e) >= hits[i].since &&
+                        !has_record_since(e, household, &hits[i], found + 1)) &&
             !exempt(v->checker, EX_SMALL_COST, is_below_every_line(e, household, hits[i].rule)))
             return true;
     }
@@ -252,7 +256,8 @@ static void check_heavy_event(const struct view *v)
                          sw_str_is(rule, "health_cost") && hit->score >= 100);
 
         v->checker->applied[INV_HEAVY_EVENT] += is_heavy && sw_hit_counts(hit);
-        if (is_heavy && sw_hit_counts(hit) && sw_open_case(e, h) == SW_NONE)
+        if (is_heavy && (sw_hit_counts(hit) || hit->state == HIT_DENIED) &&
+            sw_open_case(e, h) == SW_NONE)
             violated(v->checker, INV_HEAVY_EVENT, "%s has none", id);
     }
 }

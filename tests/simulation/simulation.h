@@ -58,6 +58,7 @@ enum invariant {
     INV_LATE_VISIT,
     INV_WEEKLY,
     INV_HEAVY_EVENT,
+    INV_ONLY_NEWS,
     INV_POINTS,
     INV_OWNER,
     INV_DATE,
@@ -176,7 +177,8 @@ struct lived {
     struct sw_ruleset *rules;
     sw_day first, last;
     bool is_over;
-    uint8_t level[64]; /* of each household, at the last check */
+    uint8_t level[64];        /* of each household, at the last check */
+    uint32_t denied_case[64]; /* the number of its newest case if that is denied, or 0 */
     SW_ROWS(struct seen_rise) rises;
 };
 
@@ -296,6 +298,9 @@ bool is_about(const struct sent *s, uint32_t number);
 void check_alerts(struct checker *c, struct play *p, const char *line);
 /* Frees what those checks remember. `a` may be NULL. */
 void alerts_free(struct alerts *a);
+/* Checks whether a record that made the hit begin is dated `day` or later. */
+bool has_record_since(const struct sw_engine *e, uint32_t subject, const struct sw_hit *h,
+                      sw_day day);
 
 /* ---- exemptions.c ------------------------------------------------------------------------- */
 

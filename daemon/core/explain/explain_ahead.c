@@ -59,6 +59,8 @@ static void turn_on(struct sw_ahead *a, const struct sw_rule *r, sw_day day)
 {
     bool counted = sw_hit_counts(&a->hit);
 
+    if (a->hit.state == HIT_DENIED)
+        return;
     if (a->hit.state == HIT_OFF) {
         a->hit.state = HIT_WAITING;
         a->hit.since = day;

@@ -215,7 +215,8 @@ static const struct sw_result_type hit_state_type = {
     "HitState",
     SW_CHOICES(SW_CHOICE("off", "未命中"), SW_CHOICE("waiting", "尚在等待"),
                SW_CHOICE("on", "命中"), SW_CHOICE("kept", "仍保留"),
-               SW_CHOICE("held", "因数据中断暂不预警"), SW_CHOICE("pinned", "改动未经确认，照旧"))};
+               SW_CHOICE("held", "因数据中断暂不预警"), SW_CHOICE("pinned", "改动未经确认，照旧"),
+               SW_CHOICE("denied", "核实有误，不算数"))};
 
 #define HIT(FIELD, FIELD_IF)                                                                       \
     FIELD("state", ENUM(hit_state_type), sw_str(hit.pin != 0 ? "pinned" : states[hit.state]),      \
@@ -235,11 +236,9 @@ static const struct sw_result_type hit_type = {"ExplainedHit", SW_FIELDS(HIT)};
 
 static void put_hit(struct sw_page *p, uint32_t rule)
 {
-    static const char *const states[] = {[HIT_OFF] = "off",
-                                         [HIT_WAITING] = "waiting",
-                                         [HIT_ON] = "on",
-                                         [HIT_KEPT] = "kept",
-                                         [HIT_HELD] = "held"};
+    static const char *const states[] = {
+        [HIT_OFF] = "off",   [HIT_WAITING] = "waiting", [HIT_ON] = "on",
+        [HIT_KEPT] = "kept", [HIT_HELD] = "held",       [HIT_DENIED] = "denied"};
     const struct sw_rule *r = &p->view->rules->rule[rule];
     const struct sw_ahead *a = &p->ahead[rule];
     struct sw_hit hit = {.state = HIT_OFF};

@@ -34,7 +34,7 @@ static void put_case(const struct sw_result *out, uint32_t index)
 {
     struct sw_engine *e = out->engine;
     const struct sw_case *c = sw_case_at(e, index);
-    uint32_t rule = sw_leading_cause(e, index);
+    uint32_t rule = sw_case_cause(e, index);
     uint32_t area = sw_place_of(e, c->subject);
 
     SW_PUT_OBJECT(out, CLOSING_CASE);

@@ -102,7 +102,7 @@ static void mark(struct comparison *c, const struct sw_engine *e, int which, uin
 
         if (sw_hit_counts(&hits[i]))
             *m |= counts;
-        else if (hits[i].state != HIT_OFF)
+        else if (hits[i].state != HIT_OFF && hits[i].state != HIT_DENIED)
             *m |= waits;
     }
 }

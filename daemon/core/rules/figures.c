@@ -24,6 +24,7 @@ static const char *const sources[FIGURES] = {
     [FIGURE_WORTH_VISIT] = "worth_visit ? 1 : 0",
     [FIGURE_ELDERLY] = "has_elder ? 1 : 0",
     [FIGURE_DISABLED] = "has_disabled ? 1 : 0",
+    [FIGURE_MORE_SHARE] = "p.more_share",
 };
 
 void sw_compile_figures(struct sw_ruleset *rs)

@@ -358,6 +358,7 @@ enum sw_rule_figure {
     FIGURE_WORTH_VISIT,  /* 1 if the income list may suggest a visit without such a fall */
     FIGURE_ELDERLY,      /* 1 if a member is elderly, and otherwise 0 */
     FIGURE_DISABLED,     /* 1 if a member is disabled, and otherwise 0 */
+    FIGURE_MORE_SHARE,   /* the percentage by which a cost must grow at once to be news in a case */
     FIGURES
 };
 

@@ -253,6 +253,8 @@ static void print_hit(const struct sw_json *rule, FILE *out)
     else if (is(hit, "state", "pinned"))
         fprintf(out, _("  warning since %.*s, kept until a second person confirms a change"),
                 SW_STR_ARG(since));
+    else if (is(hit, "state", "denied"))
+        fprintf(out, _("  holds since %.*s, but its records were found wrong"), SW_STR_ARG(since));
     else if (is(hit, "state", "kept"))
         fprintf(out, _("  warning since %.*s, does not hold any more, kept until %.*s"),
                 SW_STR_ARG(since), SW_STR_ARG(until));

@@ -5,7 +5,6 @@
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/imports.h"
 #include "core/engine/notify/weekly.h"
-#include "core/rules/causes.h"
 #include "office/view/case_internal.h"
 #include "office/view/household.h"
 #include "office/view/notification.h"
@@ -76,30 +75,10 @@ static bool is_cause_of(const struct sw_engine *e, const struct sw_case *c, cons
         return false;
     if (c->closed == SW_DAY_NEVER)
         return sw_is_cause(e, h);
+    if (h->rule == c->cause || sw_case_denied_hit(c, h))
+        return true;
     return !e->rules->rule[h->rule].task && !began_later(e, c, h) &&
            sw_hit_counted(h, day_of(e, c->opened));
-}
-
-uint32_t sw_shown_cause(const struct sw_engine *e, uint32_t index)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_hit *best = NULL;
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
-    const uint32_t leading = sw_leading_cause(e, index);
-
-    if (c->closed == SW_DAY_NEVER || leading == SW_NONE ||
-        is_cause_of(e, c, sw_hit_find(e, c->subject, leading)))
-        return leading;
-    for (size_t i = 0; i < n; i++) {
-        if (!is_cause_of(e, c, &hits[i]))
-            continue;
-        if (sw_rule_sets_level(e->rules, hits[i].rule, sw_case_shown_level(c)))
-            return hits[i].rule;
-        if (best == NULL || hits[i].score > best->score)
-            best = &hits[i];
-    }
-    return best == NULL ? SW_NONE : best->rule;
 }
 
 static void put_cause_rules(const struct sw_result *out, const struct sw_case *c)
@@ -123,7 +102,7 @@ static bool has_household(const struct sw_engine *e, const struct sw_case *c)
 static struct sw_str cause_of(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const uint32_t rule = sw_shown_cause(e, index);
+    const uint32_t rule = sw_case_cause(e, index);
     struct sw_str risk;
 
     if (sw_case_shown_level(c) > 0)

@@ -10,10 +10,6 @@
  * decide. */
 bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint32_t index);
 
-/* Returns the rule to show as the main cause of a case, or SW_NONE. That is the rule that messages
- * name, but for a closed case only one that held while it was open. */
-uint32_t sw_shown_cause(const struct sw_engine *e, uint32_t index);
-
 extern const struct sw_result_type sw_act_type, sw_measure_choice_type;
 
 /* Writes the results of a visit that the viewer may give to a case. `index` may be SW_NONE. */

@@ -620,7 +620,7 @@ struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number)
 {
     struct sw_engine *e = out->engine;
     uint32_t index = sw_case_find(e, number);
-    uint32_t leading = sw_shown_cause(e, index);
+    uint32_t leading = sw_case_cause(e, index);
     const struct page p = page_of(out, index);
 
     sw_listed_case_put(out, index);

@@ -100,7 +100,7 @@ void sw_household_put(const struct sw_result *out, uint32_t household)
     const struct sw_case charge = sw_household_charge(e, household);
     const uint32_t township = h->area == SW_NONE ? SW_NONE : r->area[h->area].parent;
     const uint32_t open = sw_open_case(e, household);
-    const uint32_t cause = open == SW_NONE ? SW_NONE : sw_leading_cause(e, open);
+    const uint32_t cause = open == SW_NONE ? SW_NONE : sw_case_cause(e, open);
     const struct sw_case *resolved = resolving_case(e, household);
     struct sw_named_fact kind;
     struct sw_facts facts;

@@ -131,14 +131,10 @@ static void monitor(struct sw_engine *e, uint32_t index, bool on,
  * rules. The household is then remembered as able to cope, which suppresses repeated alerts. */
 static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
 {
-    struct sw_subject *st = sw_subject_of(e, c->subject);
-
     c->cleared = e->today;
     c->checks = 0;
     if (said) {
-        sw_subject_mark_dirty(e, c->subject);
-        st->coping_since = e->today;
-        st->spent = 0;
+        sw_finding_begin(e, c->subject, e->today);
         if (sw_answer_holds(e, c->subject))
             /* Evaluate the subject again, to schedule the day on which the "can cope" answer
              * expires. */
@@ -146,6 +142,12 @@ static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
     }
     sw_record_decision(e, c->subject, CASE_CLEARED, 0,
                        e->rules->workflow->outcome[c->outcome].name);
+}
+
+static void deny_records(struct sw_engine *e, const struct sw_case *c)
+{
+    sw_finding_deny(e, c->subject, sw_local_day(e, c->opened));
+    sw_set_due(e, c->subject, e->today);
 }
 
 static uint8_t next_state(struct sw_engine *e, struct sw_case *c, const struct sw_workflow_move *m)
@@ -191,6 +193,8 @@ void sw_case_enter(struct sw_engine *e, uint32_t index, enum sw_case_event event
         sw_case_request_notice(e, index, NOTICE_ENDED, NOTIFY_ALERTED, who);
     if (now->end) {
         sw_case_close(e, index);
+        if (!was->cleared && sw_case_is_denied(c))
+            deny_records(e, c);
         return;
     }
     sw_duties_follow_move(e, index, was->waits || was->end);
@@ -761,6 +765,7 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
                                       SW_STR_ARG(e->rules->level[e->rules->n_levels].label)));
     if (adds_wrong_record(e, c, a)) {
         note(e, index, a, a->event);
+        deny_records(e, c);
         sw_case_changed(e, index);
         return SW_STR("");
     }

@@ -124,28 +124,6 @@ static bool interrupts_exit(const struct sw_engine *e, uint32_t subject,
            has_serious_news(e, subject, f);
 }
 
-/* Checks whether a cause forces a higher level than the one at which the subject's last case ended.
- * That case did not cover the cause, for example because its rule was switched off at the time.
- * Nor does a case without a visit cover a serious level that points have reached since. */
-static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
-{
-    const struct sw_subject *st = sw_subject_of(e, subject);
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-
-    if (st->has_open_case || st->newest_case == SW_NONE)
-        return false;
-    if (sw_level_is_serious(e, st->level) && st->level > e->cases->at[st->newest_case].level &&
-        e->cases->at[st->newest_case].verdict == VERDICT_NONE)
-        return true;
-    for (size_t i = 0; i < n; i++) {
-        if (sw_is_cause(e, &hits[i]) &&
-            e->rules->rule[hits[i].rule].hard > e->cases->at[st->newest_case].level)
-            return true;
-    }
-    return false;
-}
-
 /* Checks whether an evaluation has found something that no alert or answer covers. */
 static bool has_news(const struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
@@ -153,8 +131,7 @@ static bool has_news(const struct sw_engine *e, uint32_t subject, const struct s
     if (!f->lost_cause && sw_subject_of(e, subject)->level == f->level_before &&
         is_question_due(e, subject) && sw_has_only_new_questions(e, subject))
         return true;
-    return f->new_cause || (sw_subject_of(e, subject)->level > f->level_before &&
-                            (!sw_answer_holds(e, subject) || has_uncovered_cause(e, subject)));
+    return f->new_cause || f->new_level;
 }
 
 bool sw_calls_for_alert(const struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
@@ -289,28 +266,17 @@ static void record_alert(struct sw_engine *e, uint32_t index, enum sw_step step,
         link_earlier(e, index);
 }
 
-/* Marks all causes of the subject as new, so that the alert of a reopened case chooses its rule as
- * a first alert does. A hit that a change of rules restores may still count as notified. */
-static void renew_causes(struct sw_engine *e, uint32_t subject)
+/* Stores the cause of the case's news. A graver one stays, unless the case begins or begins again.
+ */
+static void store_cause(struct sw_engine *e, uint32_t index, uint32_t rule, bool begins)
 {
-    size_t n;
-    struct sw_hit *hits = sw_hits(e, subject, &n);
+    struct sw_case *c = sw_case_edit(e, index);
+    const uint32_t before = sw_case_cause(e, index);
 
-    sw_subject_mark_dirty(e, subject);
-    for (size_t i = 0; i < n; i++) {
-        if (sw_is_cause(e, &hits[i]))
-            hits[i].noted = 0;
-    }
+    c->cause = begins && rule != SW_NONE ? rule : sw_graver_cause(e, c->subject, rule, before);
 }
 
-static void forget_coping(struct sw_subject *st)
-{
-    st->coping_since = SW_DAY_NEVER;
-    st->spent = 0;
-}
-
-/* Requests the message about a case's news. If the news is a large new cost, the message names that
- * cost and not the largest one, of which people may have heard long ago. */
+/* Requests the message about a case's news. */
 static void request_alert(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind,
                           const struct sw_evaluation *f)
 {
@@ -322,8 +288,12 @@ static void request_alert(struct sw_engine *e, uint32_t index, enum sw_notice_ki
     c->known_score = is_one_cost ? c->score : 0;
     c->news_at = e->now;
     sw_case_request_notice(e, index, kind, NOTIFY_ALL, SW_NONE);
-    if (f->has_large_cost && (news_of(e, sw_case_at(e, index)->subject) & NEW_OTHER) == 0)
-        e->cases->requests.at[e->cases->requests.n - 1].rule = f->cost_rule;
+    if (f->cause != SW_NONE) {
+        struct sw_notice_request *t = &e->cases->requests.at[e->cases->requests.n - 1];
+
+        t->rule = f->cause;
+        t->by_standard = t->by_time && sw_by_standard(e, c->subject, f->cause);
+    }
 }
 
 /* Adds the visit that the outcome calls for, if any. */
@@ -357,8 +327,6 @@ static void announce(struct sw_engine *e, uint32_t index, enum outcome outcome,
     case OUTCOME_REPEAT: sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送"); break;
     case OUTCOME_RETURN:
     case OUTCOME_FIRST:
-        if (outcome == OUTCOME_RETURN)
-            renew_causes(e, c->subject);
         request_alert(e, index, NOTICE_ALERT, f);
         sw_case_mark_notified(e, index, true);
         break;
@@ -392,9 +360,10 @@ void sw_case_follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_
         step = st->level > f->level_before ? STEP_RISEN : STEP_CAUSE;
     }
     has_new_question = (news_of(e, subject) & NEW_QUESTION) != 0;
-    forget_coping(st);
+    sw_finding_end(e, subject);
     sw_case_follow_level(e, index);
     require_visit(e, index, outcome, f);
+    store_cause(e, index, f->cause, step == STEP_RAISED || outcome == OUTCOME_RELAPSE);
     record_alert(e, index, step, f);
     announce(e, index, outcome, f, is_new_level);
     if (outcome == OUTCOME_ASK || has_new_question)
@@ -405,7 +374,7 @@ void sw_case_follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_
 uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
 {
     const bool is_new = sw_open_case(e, household) == SW_NONE;
-    struct sw_evaluation f = {.level_before = sw_subject_of(e, household)->level};
+    struct sw_evaluation f = {.level_before = sw_subject_of(e, household)->level, .cause = SW_NONE};
     uint32_t index;
 
     sw_evaluate_subject(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE}, &f);
@@ -421,6 +390,7 @@ uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
         return index;
     }
     sw_case_resume(e, index, e->rules->workflow->start);
+    store_cause(e, index, f.cause, true);
     if (e->cases->at[index].level > f.level_before)
         sw_record_decision(e, household, ALERT_RAISED, e->cases->at[index].level, SW_STR(""));
     sw_step_by(e, index, is_new ? STEP_RAISED : STEP_CAUSE, SW_STR("engine"),

@@ -6,7 +6,7 @@
  *
  * There is one round with one deadline, in which up to four people are asked at once. The policy
  * says how many "needs help" votes lead to a visit. Two "can cope" votes close the case, and that
- * answer is remembered (evaluate/new_causes.c). The others may still answer, and so reopen it.
+ * answer is remembered (evaluate/news.c). The others may still answer, and so reopen it.
  *
  * A case that too few people have answered becomes a visit. An orange or red case is never voted
  * on, although the informants of such an area are still asked to name its households. */
@@ -40,9 +40,8 @@ void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state)
 
     if (c->closed != SW_DAY_NEVER)
         sw_case_revive(e, index);
-    sw_subject_mark_dirty(e, c->subject);
-    st->coping_since = c->cleared = SW_DAY_NEVER;
-    st->spent = 0;
+    sw_finding_end(e, c->subject);
+    c->cleared = SW_DAY_NEVER;
     c->level = st->level;
     c->state = state;
     sw_duties_reset(e, index);
@@ -120,6 +119,8 @@ void sw_case_set_finding(struct sw_engine *e, uint32_t index, enum sw_visit_find
 {
     struct sw_case *c = sw_case_edit(e, index);
 
+    sw_subject_mark_dirty(e, c->subject);
+    sw_subject_of(e, c->subject)->found_on = e->today;
     c->verdict = (uint8_t)finding;
     c->seen_points = sw_weighted_hundredths(e, c->subject);
 }

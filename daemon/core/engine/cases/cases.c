@@ -52,6 +52,7 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
                                           .wake = SW_TIME_NEVER,
                                           .number = number,
                                           .subject = subject,
+                                          .cause = SW_NONE,
                                           .owner = SW_NONE,
                                           .acting = SW_NONE,
                                           .notified = SW_NONE,
@@ -134,6 +135,8 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
     size_t i = sw_first(at, e->cases->open.n, sizeof(*at), 0, sizeof(*at), index);
 
     memmove(at + i, at + i + 1, (--e->cases->open.n - i) * sizeof(*at));
+    if (e->cases->at[index].level > 0)
+        sw_case_edit(e, index)->cause = sw_case_cause(e, index);
     sw_case_edit(e, index)->closed = e->today;
     sw_duties_resume(e, index);
     sw_clock_update(e, index);
@@ -146,7 +149,13 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
 
 void sw_case_reopen(struct sw_engine *e, uint32_t index)
 {
-    sw_case_edit(e, index)->closed = SW_DAY_NEVER;
+    struct sw_case *c = sw_case_edit(e, index);
+
+    if (c->verdict == VERDICT_FALSE) {
+        sw_finding_undo(e, c->subject, c->closed);
+        sw_set_due(e, c->subject, e->today);
+    }
+    c->closed = SW_DAY_NEVER;
     sw_case_list(e, index);
     sw_clock_update(e, index);
     sw_case_request_notice(e, index, NOTICE_CONFIRMATION, NOTIFY_NONE, SW_NONE);
@@ -210,4 +219,39 @@ bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
             return true;
     }
     return false;
+}
+
+/* Checks whether the rule is about reports of need, and the case has since moved on to an exit. */
+static bool is_past_report(const struct sw_engine *e, const struct sw_case *c, uint32_t rule)
+{
+    const uint32_t reports = e->rules->decision[FAMILY_NAMED];
+
+    return rule != SW_NONE && reports != 0 && !sw_case_is_unanswered(e, c) &&
+           e->rules->workflow->state[c->state].procedure == PROCEDURE_EXIT &&
+           sw_prog_reads_stream(e->rules->rule[rule].when, reports);
+}
+
+uint32_t sw_case_cause(const struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_hit *stored = sw_hit_find(e, c->subject, c->cause);
+    uint32_t gravest = SW_NONE, gravest_new = SW_NONE;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+
+    if (stored != NULL && ((c->closed != SW_DAY_NEVER && !sw_case_is_withdrawn(c)) ||
+                           sw_cause_level(e, c->subject, stored) > 0))
+        return c->cause;
+    for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
+        const struct sw_rule *r = &e->rules->rule[h->rule];
+
+        if (r->task || h->since > c->closed || !sw_hit_counted(h, sw_local_day(e, c->opened)))
+            continue;
+        gravest = sw_graver_cause(e, c->subject, gravest, h->rule);
+        if (sw_cause_level(e, c->subject, h) > 0 && (r->is_summand || !sw_is_dealt_with(e, c, h)))
+            gravest_new = sw_graver_cause(e, c->subject, gravest_new, h->rule);
+    }
+    if (gravest_new != SW_NONE)
+        return gravest_new;
+    return is_past_report(e, c, gravest) ? SW_NONE : gravest;
 }

@@ -79,6 +79,7 @@ struct sw_case {
     double known_score;
     uint32_t number; /* the number by which people refer to the case; ascending */
     uint32_t subject;
+    uint32_t cause; /* the rule of its gravest news, or SW_NONE; read it with sw_case_cause() */
     uint32_t owner; /* the responsible cadre, or SW_NONE */
     /* The cadre who handles the case today: its owner, or a stand-in while the owner is absent. It
      * is SW_NONE if the case has no owner. */
@@ -179,6 +180,16 @@ static inline bool sw_case_is_denied(const struct sw_case *c)
     return c->closed != SW_DAY_NEVER && c->verdict == VERDICT_FALSE &&
            c->reason == REASON_WRONG_RECORD;
 }
+
+/* Checks whether that has stopped this hit from counting. */
+static inline bool sw_case_denied_hit(const struct sw_case *c, const struct sw_hit *h)
+{
+    return h->state == HIT_DENIED && h->ended == c->closed && sw_case_is_denied(c);
+}
+
+/* Returns the rule that texts, lists and papers name as the cause of a case, or SW_NONE. That is
+ * the one stored with its news or, if that has ended in an open case, the gravest that is left. */
+uint32_t sw_case_cause(const struct sw_engine *e, uint32_t index);
 
 /* The bookkeeping for a case that the current input has changed: where its new steps and its
  * database row are among the results to be stored. See record.c. */

@@ -54,17 +54,12 @@ struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)
 bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household)
 {
     struct sw_evaluation found;
-    bool risen, copes;
 
     if (!sw_evaluate_subject(copy, household, &(struct sw_occasion){.removal = REMOVAL_NONE},
                              &found))
         return false;
-    /* Apply the same tests as sw_case_follow() does to open a case, or to restart one that is still
-     * open. Keep the two functions in step. */
-    copes = sw_answer_holds(copy, household);
-    risen = sw_subject_of(copy, household)->level > found.level_before;
-    return ((risen && !copes) || found.new_cause) &&
-           (sw_open_case(copy, household) == SW_NONE || risen || copes);
+    return found.new_level || (found.new_cause && (sw_open_case(copy, household) == SW_NONE ||
+                                                   sw_answer_holds(copy, household)));
 }
 
 void sw_dry_run_close(struct sw_engine *copy, uint32_t household)

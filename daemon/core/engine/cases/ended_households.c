@@ -74,16 +74,6 @@ static void follow_return(struct sw_engine *e, uint32_t index, bool was_mistake)
     sw_case_changed(e, index);
 }
 
-/* Sets the day from which a household's further costs are counted, or SW_DAY_NEVER for none. */
-static void count_costs_from(struct sw_engine *e, uint32_t household, sw_day day)
-{
-    struct sw_subject *st = sw_subject_of(e, household);
-
-    sw_subject_mark_dirty(e, household);
-    st->coping_since = day;
-    st->spent = 0;
-}
-
 /* Checks whether a serious case has had news while the current event waited for its approval. */
 static bool has_news_since_request(const struct sw_engine *e, const struct sw_case *c)
 {
@@ -106,7 +96,7 @@ void sw_case_end_by_departure(struct sw_engine *e, uint32_t household)
     sw_step(e, index, STEP_MOVED_AWAY, "%s", sw_why_ended(e, household));
     sw_case_by_engine(e, index, ON_MOVED_AWAY);
     /* Small further costs raise a new alert only once they have added up. */
-    count_costs_from(e, household, e->today);
+    sw_finding_begin(e, household, e->today);
     sw_case_changed(e, index);
 }
 
@@ -120,7 +110,7 @@ static void renew_alert(struct sw_engine *e, uint32_t index)
     if (last != SW_NONE && sw_case_is_withdrawn(&e->cases->at[last]))
         last = e->cases->at[last].earlier;
     if (last != SW_NONE && e->cases->at[last].outcome == l->move[l->start][ON_MOVED_AWAY].outcome) {
-        count_costs_from(e, e->cases->at[index].subject, SW_DAY_NEVER);
+        sw_finding_end(e, e->cases->at[index].subject);
         sw_case_forget_notified(e, index);
     }
 }

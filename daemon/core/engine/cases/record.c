@@ -163,6 +163,8 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
     sw_jw_double(w, row->score);
     sw_jw_member(w, "outcome", row->outcome);
     sw_jw_member(w, "outcome_label", life->outcome[c->outcome].label);
+    if (sw_case_is_denied(c))
+        sw_jw_member(w, "finding", SW_STR("wrong_record"));
     sw_jw_member(w, "owner", row->owner);
     put_name(e, "owner_name", c->owner, w);
     put_role(e, c, w);
@@ -186,9 +188,11 @@ static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, str
     sw_jw_end(w);
 }
 
-/* Returns the subject's causes as JSON: [{"rule":…,"label":…,"points":…,"text":…}]. */
-static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct sw_arena *arena)
+/* Returns the case's causes as JSON: [{"rule":…,"label":…,"points":…,"text":…}]. */
+static struct sw_str causes_json(struct sw_engine *e, const struct sw_case *c,
+                                 struct sw_arena *arena)
 {
+    const uint32_t subject = c->subject;
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
     struct sw_frame frame;
@@ -201,7 +205,7 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
         struct sw_value v;
 
-        if (!sw_is_cause(e, &hits[i]))
+        if (!sw_is_cause(e, &hits[i]) && !sw_case_denied_hit(c, &hits[i]))
             continue;
         v = sw_eval(r->message, &frame);
         sw_jw_object(&w);
@@ -231,7 +235,7 @@ struct sw_str sw_engine_case_causes(const struct sw_engine *e, const struct sw_c
     if (c == NULL || c->closed != SW_DAY_NEVER || c->score == recorded->score)
         return sw_arena_str(arena, recorded->causes);
     view = sw_view_open(e, e->rules, e->today);
-    causes = causes_json(view, c->subject, arena);
+    causes = causes_json(view, c, arena);
     sw_view_close(view);
     return causes;
 }
@@ -253,7 +257,7 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
         .level = sw_arena_str(a, e->rules->level[c->level].name),
         .outcome = sw_arena_str(a, e->rules->workflow->outcome[c->outcome].name),
         .owner = c->owner == SW_NONE ? SW_STR("") : sw_arena_str(a, sw_cadre_id(e, c->owner)),
-        .causes = c->kind == CASE_ROUTINE ? SW_STR("[]") : causes_json(e, c->subject, a),
+        .causes = c->kind == CASE_ROUTINE ? SW_STR("[]") : causes_json(e, c, a),
         .rules = sw_arena_str(a, sw_str(sw_ruleset_digest(e->rules))),
         .score = c->score,
         .opened = c->opened,
@@ -333,7 +337,7 @@ static struct sw_str proof_of(struct sw_engine *e, const struct sw_change *c,
     sw_jw_object(&w);
     put_row(e, is, row, &w);
     put_name(e, "actor_name", sw_intern_find(&e->registry.cadre_id, step->actor), &w);
-    if (is->kind != CASE_ROUTINE && sw_str_is(step->actor, "engine") &&
+    if (is->kind != CASE_ROUTINE && !sw_case_is_denied(is) && sw_str_is(step->actor, "engine") &&
         (c->has_new_grounds || !sw_str_is(step->kind, sw_step_kinds[STEP_CHANGED].word))) {
         sw_jw_key(&w, "causes");
         sw_jw_raw(&w, row->causes);

@@ -7,7 +7,7 @@ struct sw_notice_request sw_notice_request_for(const struct sw_engine *e, uint32
                                                enum sw_notice_kind kind)
 {
     uint32_t subject = e->cases->at[index].subject;
-    uint32_t rule = sw_main_cause(e, subject);
+    uint32_t rule = sw_case_cause(e, index);
 
     return (struct sw_notice_request){
         .index = index,

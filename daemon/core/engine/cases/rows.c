@@ -76,6 +76,7 @@ static const struct sw_member case_columns[] = {
     CASE("first_accepted", first_alert.accepted, IS_TIME),
     CASE("first_delivered", first_alert.delivered, IS_TIME),
     CASE("first_level", first_alert.level, IS_LEVEL),
+    CASE("cause", cause, IS_RULE),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)

@@ -1,5 +1,5 @@
 /* evaluate.c - evaluates one household or area on one day: from rules to hits (hits.c), from their
- * score to a level (level.c), and from both to the causes that need an alert (new_causes.c).
+ * score to a level (level.c), and from both to the causes that need an alert (news.c).
  *
  * The next day on which time alone can change any of this becomes the subject's due day. */
 #include "core/engine/evaluate/evaluation_internal.h"
@@ -167,7 +167,7 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     /* Points that a pin has just released would hide those that the event has added. How many it
      * has added is unknown, so all count as new. */
     sw_note_spent(&j, why, was_pinned && !reaches_pinned_points(&j) ? 0 : before);
-    sw_find_new_causes(&j, why->by_time);
+    sw_find_news(&j, why->by_time);
     if (sw_is_area(subject) && opens_tasks(&j))
         sw_task_update_lists(&j, why->rules != NULL);
     /* Schedule the subject's next evaluation. If only some rules were evaluated, the day may only

@@ -26,6 +26,7 @@ extern const char *const sw_removal_names[];
 /* The result of evaluating a subject, from which its case is updated. */
 struct sw_evaluation {
     uint8_t level_before;
+    bool new_level; /* True if the level has risen, and no finding covers that. */
     bool new_cause; /* True if a rule holds that people have not been notified of yet. */
     /* True if every rule that newly holds does so because the rules or parameter values changed. */
     bool by_standard;
@@ -38,14 +39,11 @@ struct sw_evaluation {
      * restored rules had computed. */
     bool is_rollback;
     enum sw_removal removal;
-    uint32_t review; /* the review item that has just been asked to confirm a lowering, or 0 */
-    /* A rule that is part of a sum has gained points; `cost_rule` is the one that gained most. */
-    bool has_more_points;
-    /* A single event has added points to `cost_rule`, and at least as many as the `again.more` of
-     * an orange or red rule. */
-    bool has_large_cost;
-    uint32_t cost_rule;
-    uint64_t event; /* as in struct sw_occasion */
+    uint32_t review;      /* the review item that has just been asked to confirm a lowering, or 0 */
+    bool has_more_points; /* True if a rule that is part of a sum has gained points. */
+    bool has_large_cost;  /* True if those points are news even without a further line. */
+    uint32_t cause;       /* the rule of the gravest news, or SW_NONE */
+    uint64_t event;       /* as in struct sw_occasion */
 };
 
 /* Checks whether the evaluation ended a hit because of a retraction or a change of rules, rather
@@ -180,11 +178,23 @@ void sw_forget_params(struct sw_engine *e);
 bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                          struct sw_evaluation *now);
 
-/* ---- new_causes.c ------------------------------------------------------------------------- */
+/* ---- findings.c --------------------------------------------------------------------------- */
+
+/* Records that a case has ended on `day` with an answer that covers the subject as it is now. */
+void sw_finding_begin(struct sw_engine *e, uint32_t subject, sw_day day);
+/* Forgets that answer. Denied troubles stay denied. */
+void sw_finding_end(struct sw_engine *e, uint32_t subject);
+/* Records that the answer was "wrong record". The troubles that arose on the day `opened` or later
+ * stop counting, and the level falls. */
+void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened);
+/* Forgets the answer that closed a case on the day `closed`, and lets the troubles that it denied
+ * count again, which is no news. */
+void sw_finding_undo(struct sw_engine *e, uint32_t subject, sw_day closed);
+
+/* ---- news.c ------------------------------------------------------------------------------- */
 
 /* Checks whether an answer that the household can cope is on record, and one of the rules that hold
- * for it has `again.after` to say how long such an answer lasts. While that is so, a higher level
- * alone does not raise a new alert. */
+ * for it has `again.after` to say how long such an answer lasts. */
 bool sw_answer_holds(const struct sw_engine *e, uint32_t subject);
 /* Returns the points of the subject's hits in effect, each multiplied by the weight that the voting
  * policy gives its category. Unlike sw_score(), this applies no cap per category. If the policy has
@@ -192,6 +202,12 @@ bool sw_answer_holds(const struct sw_engine *e, uint32_t subject);
 double sw_weighted_score(const struct sw_engine *e, uint32_t subject);
 /* Returns that score in hundredths of a point, the unit in which it is stored. */
 int32_t sw_weighted_hundredths(const struct sw_engine *e, uint32_t subject);
+/* Returns the level that a hit stands for. That of a cost is the highest line that its sum has
+ * passed. */
+uint8_t sw_cause_level(const struct sw_engine *e, uint32_t subject, const struct sw_hit *h);
+/* Returns the rule `b` if it is a graver cause for the subject than `a`, and otherwise `a`. Either
+ * may be SW_NONE. */
+uint32_t sw_graver_cause(const struct sw_engine *e, uint32_t subject, uint32_t a, uint32_t b);
 
 /* ---- tasks.c ------------------------------------------------------------------------------ */
 

@@ -3,6 +3,7 @@
 #define ENGINE_EVALUATION_INTERNAL_H
 
 #include "core/engine/evaluate/evaluate_internal.h"
+#include "core/engine/evaluate/reports.h"
 #include "core/engine/evaluate/sweep.h"
 
 struct evaluation {
@@ -74,14 +75,22 @@ void sw_task_close_if_done(struct evaluation *j, uint32_t rule, enum sw_truth t)
  * sw_evaluate_lists() checks that one household. */
 void sw_task_update_lists(struct evaluation *j, bool of_household);
 
-/* ---- new_causes.c ------------------------------------------------------------------------- */
+/* ---- reports.c ---------------------------------------------------------------------------- */
+
+/* Returns the reports behind a rule that holds, in the engine's arena. An area has none. */
+struct sw_reports sw_find_reports(struct evaluation *j, const struct sw_rule *r);
+
+/* ---- news.c ------------------------------------------------------------------------------- */
 
 /* Updates `spent`, the points that the subject has gained since people answered that it can cope.
  * `before` is its weighted score before this evaluation, in hundredths. Every increase is added,
  * and a decrease is subtracted only if data was retracted. A change of rules is ignored, because
  * the household's costs have not changed. */
 void sw_note_spent(struct evaluation *j, const struct sw_occasion *why, int32_t before);
-/* Records in j->found whether any hit calls for a new alert, and why. */
-void sw_find_new_causes(struct evaluation *j, bool by_time);
+/* Updates the troubles of a hit whose condition holds. Returns true if one is new, or if a denied
+ * one has been reported again. */
+bool sw_gains_trouble(struct evaluation *j, struct sw_hit *hit);
+/* Records in j->found what is news, and which cause to name for it. */
+void sw_find_news(struct evaluation *j, bool by_time);
 
 #endif

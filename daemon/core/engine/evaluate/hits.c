@@ -110,13 +110,19 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool was_counting = sw_hit_counts(hit);
+    const bool was_off = hit->state == HIT_OFF || hit->state == HIT_DENIED;
     const double points_before = was_counting ? hit->score : 0;
     /* A rule that forces a minimum level (`hard`), such as one for a house collapse, takes effect
      * at once on a new event, and so does a cost that such a rule adds up, such as a lost job.
      * Unlike other rules, they do not wait for an overdue feed whose data might disprove them. */
-    bool is_news = hit->state == HIT_OFF && (r->hard > 0 || r->is_summand) && !j->by_time;
+    const bool is_news = was_off && (r->hard > 0 || r->is_summand) && !j->by_time;
+    const bool has_new_trouble = sw_gains_trouble(j, hit);
 
-    if (hit->state == HIT_OFF) {
+    if (has_new_trouble)
+        hit->noted = 0;
+    else if (hit->state == HIT_DENIED)
+        return;
+    if (was_off) {
         hit->state = HIT_WAITING;
         hit->since = j->e->today;
     }
@@ -131,7 +137,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
         return;
     }
     hit->state = HIT_ON;
-    if (!was_counting || begins_again(j, hit)) {
+    if (!was_counting || has_new_trouble || begins_again(j, hit)) {
         hit->since = j->e->today;
         sw_rules_add(&j->begun, rule);
         j->found.gained_cause |= !r->task;
@@ -150,6 +156,7 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     const struct sw_subject *st = sw_subject_of(j->e, j->subject);
     bool counted = sw_hit_counts(hit);
     enum sw_removal gone = hit->state == HIT_CARRIED ? REMOVAL_RULES : j->removal;
+    const bool was_denied = hit->state == HIT_DENIED;
     const bool may_stay = !is_moot(j, rule);
 
     if (may_stay && hit->state == HIT_ON && r->clear != NULL && in_force(j, r) &&
@@ -173,13 +180,13 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     j->found.lost_cause |= counted;
     hit->state = HIT_OFF;
     /* A retraction leaves the day on which the cause last ended, if it has held before. */
-    if (gone != REMOVAL_RETRACTED)
+    if (gone != REMOVAL_RETRACTED || was_denied)
         hit->ended = counted && gone == REMOVAL_NONE ? j->e->today : 0;
     if (!counted || gone != REMOVAL_NONE || !sw_has_level_or_case(st))
         hit->score = 0;
-    if (gone != REMOVAL_NONE || hit->noted == SW_DAY_NEVER)
-        /* The hit was retracted, or a supervisor discarded its alert. Forget that people were
-         * notified, so that they are alerted if it returns. */
+    if (gone != REMOVAL_NONE || was_denied || hit->noted == SW_DAY_NEVER)
+        /* The hit was retracted or denied, or a supervisor discarded its alert. Forget that people
+         * were notified, so that they are alerted if it returns. */
         hit->noted = 0;
     sw_frame_set_fired(j->e, rule, false);
 }

@@ -118,6 +118,7 @@ static void pin(const struct pinning *p, struct sw_hit_list wanted, const struct
         hit->since = h->since;
         hit->ended = h->ended;
         hit->noted = h->noted;
+        hit->troubles = h->troubles;
         hit->pin = hit->pin != 0 ? hit->pin : edit->number;
     }
 }

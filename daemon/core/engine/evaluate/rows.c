@@ -2,7 +2,8 @@
  * the engine itself records. */
 #include "core/engine/evaluate/evaluate_internal.h"
 
-static const char *const hit_states[] = {"off", "waiting", "on", "kept", "held", "carried", NULL};
+static const char *const hit_states[] = {"off",  "waiting", "on",     "kept",
+                                         "held", "carried", "denied", NULL};
 const char *const sw_removal_names[] = {"", "retracted", "replaced", "unlisted", "rules", NULL};
 
 static const struct sw_member event_columns[] = {
@@ -40,16 +41,30 @@ static const struct sw_member subject_columns[] = {
     SUBJECT("back", rollback_level, IS_INT),
     SUBJECT("coping_since", coping_since, IS_DAY),
     SUBJECT("spent", spent, IS_INT),
+    SUBJECT("found_on", found_on, IS_DAY),
+    SUBJECT("found_level", found_level, IS_LEVEL),
+    SUBJECT("is_denied", is_denied, IS_INT),
 };
 
 #define HIT(name, m, is_) COLUMN(name, struct sw_hit, m, is_)
 static const struct sw_member hit_columns[] = {
-    WHICH("subject", IS_SUBJECT),   HIT("rule", rule, IS_RULE),
-    HIT("n", n, IS_ORDER),          WORDS("state", struct sw_hit, state, hit_states),
-    HIT("points", score, IS_REAL),  HIT("since", since, IS_DAY),
-    HIT("ended", ended, IS_DAY),    HIT("asked", asked, IS_DAY),
-    HIT("noted", noted, IS_DAY),    HIT("task", task, IS_INT),
-    HIT("named", is_named, IS_INT), HIT("pin", pin, IS_INT),
+    WHICH("subject", IS_SUBJECT),
+    HIT("rule", rule, IS_RULE),
+    HIT("n", n, IS_ORDER),
+    WORDS("state", struct sw_hit, state, hit_states),
+    HIT("points", score, IS_REAL),
+    HIT("since", since, IS_DAY),
+    HIT("ended", ended, IS_DAY),
+    HIT("asked", asked, IS_DAY),
+    HIT("noted", noted, IS_DAY),
+    HIT("task", task, IS_INT),
+    HIT("named", is_named, IS_INT),
+    HIT("pin", pin, IS_INT),
+    HIT("trouble1", troubles.key[0], IS_INT),
+    HIT("trouble2", troubles.key[1], IS_INT),
+    HIT("trouble3", troubles.key[2], IS_INT),
+    HIT("trouble4", troubles.key[3], IS_INT),
+    HIT("reports", troubles.reports, IS_INT),
 };
 
 static bool load_subject(struct sw_engine *e, void *object, uint64_t which)
@@ -66,6 +81,9 @@ static bool load_subject(struct sw_engine *e, void *object, uint64_t which)
     st->rollback_level = row->rollback_level;
     st->coping_since = row->coping_since;
     st->spent = row->spent;
+    st->found_on = row->found_on;
+    st->found_level = row->found_level;
+    st->is_denied = row->is_denied;
     st->due = row->due;
     return true;
 }
@@ -132,7 +150,9 @@ static bool is_same(const struct sw_subject *a, const struct sw_subject *b)
 {
     return a->level == b->level && a->low_since == b->low_since && a->removal == b->removal &&
            a->rollback_level == b->rollback_level && a->due == b->due &&
-           a->coping_since == b->coping_since && a->spent == b->spent;
+           a->coping_since == b->coping_since && a->spent == b->spent &&
+           a->found_on == b->found_on && a->found_level == b->found_level &&
+           a->is_denied == b->is_denied;
 }
 
 void sw_persist_level(struct sw_engine *e, uint32_t subject)
@@ -181,7 +201,8 @@ static bool is_same_hit(struct sw_hit a, struct sw_hit b)
 {
     return a.score == b.score && a.since == b.since && a.ended == b.ended && a.asked == b.asked &&
            a.noted == b.noted && a.rule == b.rule && a.state == b.state && a.task == b.task &&
-           a.is_named == b.is_named && a.pin == b.pin;
+           a.is_named == b.is_named && a.pin == b.pin &&
+           memcmp(&a.troubles, &b.troubles, sizeof(a.troubles)) == 0;
 }
 
 void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)

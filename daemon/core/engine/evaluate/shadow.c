@@ -354,8 +354,9 @@ static bool restore_hits(const struct change *c, uint32_t subject)
         bool was = was_true(&hits[i]);
         uint32_t there = c->then == NULL ? SW_NONE : c->to_then.there[hits[i].rule];
 
-        /* The shadow has no pins, so its hit would let an unconfirmed edit take effect. */
-        if (c->to_was.there[hits[i].rule] != SW_NONE || hits[i].pin != 0)
+        /* The shadow has no pins or denials, so its hit would undo them. */
+        if (c->to_was.there[hits[i].rule] != SW_NONE || hits[i].pin != 0 ||
+            hits[i].state == HIT_DENIED)
             continue;
         sw_subject_mark_dirty(c->e, subject);
         if (there != SW_NONE)

@@ -34,11 +34,13 @@ static void carry_subject(struct sw_engine *e, const struct sw_ruleset *old, con
                           uint32_t subject, struct sw_history *history)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
+    bool has_lost_level;
 
     if (old->schema->digest != e->rules->schema->digest)
         sw_history_convert(history, old->schema, e->rules->schema);
     carry_hits(e, old, now, subject);
-    if (sw_level_carry(e, old, &st->level))
+    has_lost_level = sw_level_carry(e, old, &st->found_level);
+    if (sw_level_carry(e, old, &st->level) || has_lost_level)
         sw_persist_level(e, subject);
     sw_set_due(e, subject, e->today);
 }

@@ -78,7 +78,7 @@ static const struct sw_workflow_measure *advice(const struct sw_engine *e, uint3
 {
     const struct sw_workflow *l = e->rules->workflow;
     const uint32_t unhelped = sw_unhelped_trouble(e, sw_case_at(e, index)).rule;
-    const uint32_t rule = unhelped != SW_NONE ? unhelped : sw_leading_cause(e, index);
+    const uint32_t rule = unhelped != SW_NONE ? unhelped : sw_case_cause(e, index);
     const struct sw_workflow_measure *any = NULL;
 
     for (size_t i = 0; i < l->n_measures; i++) {

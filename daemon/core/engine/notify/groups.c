@@ -137,7 +137,7 @@ static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
 {
     uint32_t subject = sw_case_at(e, index)->subject;
     uint32_t there = sw_place_of(e, subject);
-    uint32_t rule = how->causes ? sw_leading_cause(e, index) : SW_NONE;
+    uint32_t rule = how->causes ? sw_case_cause(e, index) : SW_NONE;
     struct sw_str name = sw_name_in_sms(e, subject, SW_STR(""));
 
     if (there != (before == SW_NONE ? how->place : sw_place_of(e, sw_case_at(e, before)->subject)))

@@ -455,22 +455,6 @@ static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why
                                      SW_STR_ARG(sw_receiver_name(e, n->to)), why));
 }
 
-/* Checks whether the unsent alert `n` names a graver cause than the request `t` does: `t` brings a
- * further cost, and `n` a larger one or a fact such as a damaged house. */
-static bool has_graver_cause(const struct sw_engine *e, const struct sw_notice *n,
-                             const struct sw_notice_request *t)
-{
-    const uint32_t subject = sw_case_at(e, n->index)->subject;
-    const struct sw_hit *cost = t->rule == SW_NONE ? NULL : sw_hit_find(e, subject, t->rule);
-
-    if (t->kind != NOTICE_CAUSE || cost == NULL || !e->rules->rule[t->rule].is_summand ||
-        !sw_is_alert(n->kind) || n->waits == WAIT_SILENCE || n->waits == WAIT_STORM ||
-        !counts(e, n))
-        return false;
-    return !e->rules->rule[n->rule].is_summand ||
-           sw_hit_find(e, subject, n->rule)->score > cost->score;
-}
-
 /* Checks whether the unsent notice `n` also stands for a serious cause that still holds. */
 static bool has_unsent_cause(const struct sw_engine *e, const struct sw_notice *n)
 {
@@ -518,7 +502,12 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     /* A question that joins an alert does not change the cause that the alert names. */
     const bool joins_alert =
         t->kind == NOTICE_QUESTION && sw_is_alert(old) && !sw_is_preliminary(old);
-    const uint32_t rule = joins_alert || has_graver_cause(e, n, t) ? n->rule : t->rule;
+    /* A silence or storm holds a notice by its rule, and must not hold other news with it. */
+    const uint32_t rule =
+        joins_alert ? n->rule
+        : sw_is_alert(old) && n->waits != WAIT_SILENCE && n->waits != WAIT_STORM
+            ? sw_graver_cause(e, sw_case_at(e, n->index)->subject, t->rule, n->rule)
+            : t->rule;
 
     if (t->kind == NOTICE_WITHDRAWN) {
         /* An informant who voted, and whose order to visit a storm still held, need not hear of the

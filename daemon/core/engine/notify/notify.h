@@ -211,10 +211,6 @@ struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *
  * If only illness and disability were hidden, an informant could infer them whenever the cause is
  * hidden. */
 #define SW_CAUSE_FOR_INFORMANTS SW_STR("遇到难处")
-/* Returns the rule that messages name as the cause of a case: one that sets the case's level by
- * itself, or else the one with the most points. If no rule is true any more, returns one that was,
- * or SW_NONE. */
-uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index);
 /* Returns the short wording of a rule for an SMS: its `sms` key, or else its category. */
 struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule);
 

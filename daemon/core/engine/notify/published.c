@@ -19,14 +19,14 @@ static bool is_visit(struct sw_str kind)
     return step < SW_STEP_KINDS && sw_step_kinds[step].says >= RESPONSE_CONFIRMED;
 }
 
-static void put_rules(const struct sw_engine *e, uint32_t subject, struct sw_jw *w)
+static void put_rules(const struct sw_engine *e, const struct sw_case *c, struct sw_jw *w)
 {
     size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
     sw_jw_list(w, "rules");
     for (size_t i = 0; i < n; i++) {
-        if (sw_is_cause(e, &hits[i]))
+        if (sw_is_cause(e, &hits[i]) || sw_case_denied_hit(c, &hits[i]))
             sw_jw_str(w, e->rules->rule[hits[i].rule].name);
     }
     sw_jw_end(w);
@@ -45,7 +45,7 @@ static void put_data(const struct sw_engine *e, uint32_t index, const struct sw_
     sw_jw_key(w, "score");
     sw_jw_double(w, row->score);
     sw_jw_member(w, "area", row->area);
-    put_rules(e, sw_case_at(e, index)->subject, w);
+    put_rules(e, sw_case_at(e, index), w);
     sw_jw_end(w);
 }
 
@@ -71,17 +71,19 @@ static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct s
     return sw_buf_move(&out, &e->ctx.fx->arena);
 }
 
-/* Checks whether any rule that holds for the subject reads an event type of this feed. */
-static bool is_concerned(const struct sw_engine *e, uint32_t subject, uint32_t feed)
+/* Checks whether any rule behind the case reads an event type of this feed. */
+static bool is_concerned(const struct sw_engine *e, const struct sw_case *c, uint32_t feed)
 {
     const struct sw_schema *schema = e->rules->schema;
     size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
 
-        for (uint32_t st = 1; st < schema->n_streams && sw_hit_counts(&hits[i]); st++) {
+        if (!sw_hit_counts(&hits[i]) && !sw_case_denied_hit(c, &hits[i]))
+            continue;
+        for (uint32_t st = 1; st < schema->n_streams; st++) {
             if (schema->streams[st].feed_number == feed && sw_prog_reads_stream(r->when, st))
                 return true;
         }
@@ -103,7 +105,7 @@ void sw_publish_case(struct sw_engine *e, uint32_t index, const struct sw_step_r
     event.body = body_of(e, index, step, row, &event);
     sw_fx_published(e, &event);
     for (uint32_t f = 0; visit && f < schema->n_feeds; f++) {
-        if (schema->feeds[f].answers.n > 0 && is_concerned(e, sw_case_at(e, index)->subject, f))
+        if (schema->feeds[f].answers.n > 0 && is_concerned(e, sw_case_at(e, index), f))
             sw_send_event(e, index, VISIT_RESULT, schema->feeds[f].answers, event.body);
     }
 }

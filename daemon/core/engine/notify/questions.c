@@ -11,7 +11,7 @@
 /* Returns the case's cause in words, or an empty text if the person is only its informant. */
 static struct sw_str cause_for(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
-    const uint32_t rule = sw_leading_cause(e, index);
+    const uint32_t rule = sw_case_cause(e, index);
 
     if (rule == SW_NONE || (sw_case_roles(e, index, cadre) & ~SW_IS_INFORMANT) == 0)
         return SW_STR("");

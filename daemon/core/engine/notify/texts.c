@@ -4,7 +4,6 @@
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/notify/notify_internal.h"
-#include "core/rules/causes.h"
 #include "core/rules/term.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -80,65 +79,15 @@ struct sw_str sw_deadline_words(struct sw_engine *e, const struct sw_case *c, ui
     return due > e->now ? sw_until_words(e, due) : sw_visit_term(e, c->subject, level, NULL)->text;
 }
 
-/* Returns the rule to name as the cause of a case among those that set its level by themselves
- * (`hard`), or SW_NONE if points alone set the level. If informants were asked about the case, hits
- * that the subject's previous case already covered are skipped. For an area whose informant is
- * being asked to name households, the rule that asks is returned only if no other rule
- * qualifies. */
-static uint32_t level_setter(const struct sw_engine *e, uint32_t index)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-    uint32_t question = sw_open_question(e, c->subject);
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        const struct sw_rule *r = &e->rules->rule[hits[i].rule];
-
-        if (r->question.n > 0 || (c->vote[0].cadre != SW_NONE && sw_is_dealt_with(e, c, &hits[i])))
-            continue;
-        if (sw_hit_counts(&hits[i]) &&
-            sw_rule_sets_level(e->rules, hits[i].rule, question == SW_NONE ? c->level : 0))
-            return hits[i].rule;
-    }
-    return question;
-}
-
-/* Checks whether the rule is about reports of need, and the case has since moved on to an exit. */
-static bool is_past_report(const struct sw_engine *e, const struct sw_case *c, uint32_t rule)
-{
-    const uint32_t reports = e->rules->decision[FAMILY_NAMED];
-
-    return rule != SW_NONE && reports != 0 && !sw_case_is_unanswered(e, c) &&
-           e->rules->workflow->state[c->state].procedure == PROCEDURE_EXIT &&
-           sw_prog_reads_stream(e->rules->rule[rule].when, reports);
-}
-
-uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-    uint32_t rule = level_setter(e, index);
-
-    if (rule != SW_NONE)
-        return rule;
-    rule = sw_main_cause_since(e, c->subject, sw_local_day(e, c->opened));
-    return is_past_report(e, c, rule) ? SW_NONE : rule;
-}
-
-/* Returns the rule that a notice's message names as the cause. That is the rule for which the
- * notice was created, if it is still true and either the notice announces it as a new cause, or as
- * an area's rise, or no rule sets the level by itself. Otherwise it is sw_leading_cause(). */
+/* Returns the rule that a notice names: its own if it brings further news that still holds, and
+ * otherwise that of its case. */
 static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_hit *hit =
-        n->rule == SW_NONE ? NULL : sw_hit_find(e, sw_case_at(e, n->index)->subject, n->rule);
+    const struct sw_hit *hit = sw_hit_find(e, sw_case_at(e, n->index)->subject, n->rule);
 
-    return hit != NULL && sw_hit_counts(hit) &&
-                   (n->kind == NOTICE_CAUSE ||
-                    (n->kind == NOTICE_RISE && sw_is_area(sw_case_at(e, n->index)->subject)) ||
-                    level_setter(e, n->index) == SW_NONE)
+    return hit != NULL && sw_hit_counts(hit) && (n->kind == NOTICE_CAUSE || n->kind == NOTICE_RISE)
                ? n->rule
-               : sw_leading_cause(e, n->index);
+               : sw_case_cause(e, n->index);
 }
 
 /* Checks whether the case waits for an agreement that the cadre `to` cannot give. The person in
@@ -248,7 +197,7 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
                            const struct sw_pair *more, size_t n)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const struct topic a = {.cause = sw_leading_cause(e, index),
+    const struct topic a = {.cause = sw_case_cause(e, index),
                             .level = sw_case_shown_level(c),
                             .is_news = sw_case_has_new_alert(e, c)};
 

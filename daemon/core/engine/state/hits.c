@@ -1,5 +1,5 @@
-/* hits.c - finds and adds the hits of a subject, and computes from them its score and the rule to
- * name in a message. Most subjects have no hits. */
+/* hits.c - finds and adds the hits of a subject, and computes from them its score.
+ * Most subjects have no hits. */
 #include "base/number.h"
 #include "core/engine/state/persist.h"
 #include <shouwang/base/mem.h>
@@ -50,32 +50,4 @@ double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day)
 double sw_score(const struct sw_engine *e, uint32_t subject)
 {
     return sw_score_since(e, subject, SW_DAY_NEVER);
-}
-
-uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day)
-{
-    const struct sw_ruleset *rs = e->rules;
-    uint32_t best = SW_NONE;
-    double points = 0;
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        bool is_news = hits[i].noted == 0 && !rs->rule[hits[i].rule].is_summand;
-        double worth =
-            (sw_hit_counts(&hits[i]) ? 2e9 : 0) +
-            (rs->rule[hits[i].rule].again != NULL ? -1e9 : hits[i].score + (is_news ? 1e6 : 0));
-
-        if (rs->rule[hits[i].rule].task || !sw_hit_counted(&hits[i], day) ||
-            (best != SW_NONE && worth <= points))
-            continue;
-        best = hits[i].rule;
-        points = worth;
-    }
-    return best;
-}
-
-uint32_t sw_main_cause(const struct sw_engine *e, uint32_t subject)
-{
-    return sw_main_cause_since(e, subject, SW_DAY_NEVER);
 }

@@ -9,6 +9,7 @@ const struct sw_subject sw_subject_blank = {
     .low_since = SW_DAY_NEVER,
     .newest_case = SW_NONE,
     .coping_since = SW_DAY_NEVER,
+    .found_on = SW_DAY_NEVER,
 };
 
 struct sw_subjects *sw_subjects_new(void)

@@ -49,8 +49,19 @@ static inline bool sw_subject_has_ended(const struct sw_engine *e, uint32_t subj
  *     HIT_KEPT     the condition has become false, but the rule counts for its `keep` days
  *     HIT_HELD     the condition is true, but a feed that could disprove it is silent
  *     HIT_CARRIED  the rule counted before it was changed, and has not been evaluated since
+ *     HIT_DENIED   the condition is true, but people have found its records wrong
  */
-enum sw_hit_state { HIT_OFF, HIT_WAITING, HIT_ON, HIT_KEPT, HIT_HELD, HIT_CARRIED };
+enum sw_hit_state { HIT_OFF, HIT_WAITING, HIT_ON, HIT_KEPT, HIT_HELD, HIT_CARRIED, HIT_DENIED };
+
+enum { TROUBLES_MAX = 4 };
+
+/* The troubles behind an orange or red hit when its condition last held (evaluate/reports.h). */
+struct sw_known_troubles {
+    /* Their keys in ascending order, then zeros. The last is the sum of all that remain, so that
+     * any change among those counts as a new trouble. */
+    uint32_t key[TROUBLES_MAX];
+    uint32_t reports; /* how many records report them */
+};
 
 /* The state of the task that a rule has created. TASK_NEW is a task caused by a new day or new
  * rules, which is hidden until all of that day's evaluations are done. TASK_HELD is a task that is
@@ -63,11 +74,11 @@ struct sw_hit {
     /* The points that the hit adds to the subject's score. In HIT_OFF, the points that it had when
      * it ended, or 0 if it was retracted, or if the subject then had no level and no case. */
     double score;
-    /* The day on which the hit took effect. In HIT_WAITING, the day on which the rule's condition
-     * became true. */
+    /* The day on which the hit took effect or gained a trouble. In HIT_WAITING, the day on which
+     * the rule's condition became true. */
     sw_day since;
     /* In HIT_KEPT, the day on which the rule's condition became false. In HIT_OFF, the day on which
-     * the hit last ended without being retracted, or 0. */
+     * the hit last ended without being retracted, or 0. In HIT_DENIED, the day of the denial. */
     sw_day ended;
     /* The day on which the rule last created a task for the subject, or 0 if it never did. */
     sw_day asked;
@@ -86,6 +97,7 @@ struct sw_hit {
     /* The number of the subject's unconfirmed edit that would end the hit or reduce its points, or
      * 0. See evaluate/pins.c. */
     uint32_t pin;
+    struct sw_known_troubles troubles;
 };
 
 /* The evaluation state of a household or area. Its events are in the register. */
@@ -110,8 +122,12 @@ struct sw_subject {
     /* The points that the score has gained since people answered that the household can cope, in
      * hundredths. */
     int32_t spent;
+    sw_day found_on; /* the day of the last finding of any kind, or SW_DAY_NEVER */
     uint16_t n_hits;
     uint8_t level;
+    /* The level that the answer of `coping_since` covers, and whether it was "wrong record". */
+    uint8_t found_level;
+    bool is_denied;
     /* An enum sw_removal: why some of the subject's data was removed since its last evaluation, or
      * REMOVAL_NONE. */
     uint8_t removal;
@@ -233,13 +249,6 @@ uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject);
 
 /* ---- hits.c ------------------------------------------------------------------------------- */
 
-/* Returns the rule to name in a message as the reason for the alert. Among the rules that hold,
- * those that people have not been notified of come first, and then those with the most points. A
- * rule with `again`, which adds up other rules, comes last. Returns SW_NONE if no rule holds. */
-uint32_t sw_main_cause(const struct sw_engine *e, uint32_t subject);
-/* Returns the rule to name in a message as the reason for the alert, as sw_main_cause() does. If no
- * rule holds now, chooses among the hits that ended on `day` or later without being retracted. */
-uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 /* Returns the subject's hit for a rule, and marks the subject dirty. Creates the hit if necessary,
  * which invalidates pointers to the subject's other hits. */
 struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule);

@@ -107,19 +107,22 @@ static void enter(const struct sw_course *c, enum sw_phase phase, sw_day day,
     uint8_t before = c->branch->phase;
     bool ends = has_ended(phase) && !has_ended(before);
 
+    /* "The record is wrong" may follow the answer that has closed the case. */
+    if (phase == before && ending == ENDING_DENIED && !c->state->is_denied)
+        sw_finding_deny(c->e, c->subject, sw_local_day(c->e, newest_case(c)->opened));
     if (phase == before)
         return;
     if (ends && ending == ENDING_WITHDRAWN)
         sw_case_forget_notified(c->e, c->state->newest_case);
     else if (ends)
         cleared = day;
-    if (ends && ending == ENDING_ANSWERED) {
-        c->state->coping_since = day;
-        c->state->spent = 0;
-    }
+    if (ends && ending < ENDING_BY_ENGINE)
+        sw_finding_begin(c->e, c->subject, day);
+    if (ends && ending == ENDING_DENIED)
+        sw_finding_deny(c->e, c->subject, sw_local_day(c->e, newest_case(c)->opened));
     if (before == PHASE_CLOSED) {
-        c->state->coping_since = cleared = SW_DAY_NEVER;
-        c->state->spent = 0;
+        sw_finding_undo(c->e, c->subject, newest_case(c)->closed);
+        cleared = SW_DAY_NEVER;
     }
     if (phase == PHASE_VISITING && (before == PHASE_ASKING || before == PHASE_BACKFILL))
         mark_alerted(c, day);
@@ -398,8 +401,7 @@ static void follow_alert(const struct sw_course *c, const struct sw_evaluation *
     bool relapses = br->phase == PHASE_CLEARED && !only_asks &&
                     (has_risen || sw_answer_holds(c->e, c->subject));
 
-    c->state->coping_since = SW_DAY_NEVER;
-    c->state->spent = 0;
+    sw_finding_end(c->e, c->subject);
     if (is_new || relapses)
         begin(c);
     else if (br->followed == 0 && br->phase == PHASE_ASKING && !br->will_visit)

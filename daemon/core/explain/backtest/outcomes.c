@@ -106,6 +106,8 @@ static bool read_state(const struct sw_ruleset *rs, const struct sw_json *data,
     entry->kind = ENTRY_STATE;
     entry->value = (uint8_t)phase_of(w, state);
     entry->ending = (uint8_t)ending_of(w, sw_workflow_outcome(w, sw_json_text(data, "outcome")));
+    if (sw_str_is(sw_json_text(data, "finding"), "wrong_record"))
+        entry->ending = ENDING_DENIED;
     entry->score = score.n == 0 ? 0 : strtof(score.p, NULL); /* an erasure removes the score */
     for (size_t l = 1; l <= rs->n_levels; l++) {
         if (sw_str_eq(rs->level[l].name, sw_json_text(data, "level")))

@@ -25,6 +25,7 @@ enum { ALERT_VISIT_DAYS = 30 };
 /* The reason why a case was closed or cleared. */
 enum sw_branch_ending {
     ENDING_ANSWERED,  /* people found that the family copes */
+    ENDING_DENIED,    /* people found that the records are wrong */
     ENDING_BY_ENGINE, /* the risk was over, or the case was merged or discarded */
     ENDING_WITHDRAWN
 };

@@ -12,8 +12,9 @@
 
 /* The kinds of SQL statement that are generated to write a persisted table. */
 enum { PUT, DROP, APPEND, APPEND_MANY, MERGE_DROPS, MERGE_PUTS, EMPTY, WRITE_TEXTS };
-/* The rows of APPEND_MANY. Starting and ending a statement takes as long as appending a row. */
-enum { ROWS_AT_ONCE = 7 };
+/* The rows of APPEND_MANY. Starting and ending a statement takes as long as appending a row. The
+ * cells of that many hits must not exceed SW_CELLS. */
+enum { ROWS_AT_ONCE = 5 };
 enum { TABLES_MAX = 64 };
 
 /* ---- generating SQL ----------------------------------------------------------------------- */

@@ -18,3 +18,55 @@ ALTER TABLE notice DROP COLUMN rest_copes;
 UPDATE review_item SET kind = 'report', key = 2 WHERE kind = 'lead';
 UPDATE review_item SET kind = 'unread', key = 3 WHERE kind IN ('unclear', 'refused');
 UPDATE review_item SET kind = 'unread', key = 4 WHERE kind = 'stranger';
+
+-- A subject records its last finding: the day, the level that it covers, and whether it was "wrong
+-- record". A finding of release 2.0 covers the present level, and denies nothing.
+ALTER TABLE subject ADD COLUMN found_on INTEGER;
+ALTER TABLE subject ADD COLUMN found_level TEXT;
+ALTER TABLE subject ADD COLUMN is_denied INTEGER;
+UPDATE subject SET found_on = coping_since, is_denied = 0,
+    found_level = CASE WHEN coping_since IS NULL THEN 'none' ELSE level END;
+ALTER TABLE subject_journal ADD COLUMN found_on INTEGER;
+ALTER TABLE subject_journal ADD COLUMN found_level TEXT;
+ALTER TABLE subject_journal ADD COLUMN is_denied INTEGER;
+UPDATE subject_journal SET found_on = coping_since, is_denied = 0,
+    found_level = CASE WHEN coping_since IS NULL THEN 'none' ELSE level END;
+ALTER TABLE shadow_subject ADD COLUMN found_on INTEGER;
+ALTER TABLE shadow_subject ADD COLUMN found_level TEXT;
+ALTER TABLE shadow_subject ADD COLUMN is_denied INTEGER;
+UPDATE shadow_subject SET found_on = coping_since, is_denied = 0,
+    found_level = CASE WHEN coping_since IS NULL THEN 'none' ELSE level END;
+ALTER TABLE shadow_subject_journal ADD COLUMN found_on INTEGER;
+ALTER TABLE shadow_subject_journal ADD COLUMN found_level TEXT;
+ALTER TABLE shadow_subject_journal ADD COLUMN is_denied INTEGER;
+UPDATE shadow_subject_journal SET found_on = coping_since, is_denied = 0,
+    found_level = CASE WHEN coping_since IS NULL THEN 'none' ELSE level END;
+UPDATE subject SET found_on = c.need_at / 86400000000 FROM cases c
+WHERE c.subject = subject.id AND c.closed IS NULL AND c.need_at > 0 AND found_on IS NULL;
+UPDATE subject_journal SET found_on = c.need_at / 86400000000 FROM cases c
+WHERE c.subject = subject_journal.id AND c.closed IS NULL AND c.need_at > 0 AND found_on IS NULL;
+
+-- A hit records the keys of its troubles, and how many records report them. The first evaluation
+-- fills them in.
+ALTER TABLE hit ADD COLUMN trouble1 INTEGER DEFAULT 0;
+ALTER TABLE hit ADD COLUMN trouble2 INTEGER DEFAULT 0;
+ALTER TABLE hit ADD COLUMN trouble3 INTEGER DEFAULT 0;
+ALTER TABLE hit ADD COLUMN trouble4 INTEGER DEFAULT 0;
+ALTER TABLE hit ADD COLUMN reports INTEGER DEFAULT 0;
+ALTER TABLE hit_journal ADD COLUMN trouble1 INTEGER DEFAULT 0;
+ALTER TABLE hit_journal ADD COLUMN trouble2 INTEGER DEFAULT 0;
+ALTER TABLE hit_journal ADD COLUMN trouble3 INTEGER DEFAULT 0;
+ALTER TABLE hit_journal ADD COLUMN trouble4 INTEGER DEFAULT 0;
+ALTER TABLE hit_journal ADD COLUMN reports INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit ADD COLUMN trouble1 INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit ADD COLUMN trouble2 INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit ADD COLUMN trouble3 INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit ADD COLUMN trouble4 INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit ADD COLUMN reports INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit_journal ADD COLUMN trouble1 INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit_journal ADD COLUMN trouble2 INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit_journal ADD COLUMN trouble3 INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit_journal ADD COLUMN trouble4 INTEGER DEFAULT 0;
+ALTER TABLE shadow_hit_journal ADD COLUMN reports INTEGER DEFAULT 0;
+
+ALTER TABLE cases ADD COLUMN cause TEXT; -- the rule that texts and lists name

@@ -1,0 +1,56 @@
+/* findings.c - records the answer with which people ended a subject's case. news.c decides what
+ * that answer covers. */
+#include "core/engine/evaluate/evaluate_internal.h"
+
+void sw_finding_end(struct sw_engine *e, uint32_t subject)
+{
+    struct sw_subject *st = sw_subject_of(e, subject);
+
+    sw_subject_mark_dirty(e, subject);
+    st->coping_since = SW_DAY_NEVER;
+    st->spent = 0;
+    st->found_level = 0;
+    st->is_denied = false;
+}
+
+void sw_finding_begin(struct sw_engine *e, uint32_t subject, sw_day day)
+{
+    struct sw_subject *st = sw_subject_of(e, subject);
+
+    sw_finding_end(e, subject);
+    st->coping_since = st->found_on = day;
+    st->found_level = st->level;
+}
+
+void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened)
+{
+    struct sw_subject *st = sw_subject_of(e, subject);
+
+    sw_subject_mark_dirty(e, subject);
+    st->is_denied = true;
+    for (struct sw_hit *h = st->hits; h < SW_ARRAY_END(st->hits, st->n_hits); h++) {
+        /* What a cadre or villager has reported is retracted instead (sw_retract_reports()). */
+        if (!sw_is_cause(e, h) || h->troubles.reports == 0 || h->since < opened ||
+            sw_prog_reads_stream(e->rules->rule[h->rule].when, e->rules->decision[FAMILY_NAMED]))
+            continue;
+        h->state = HIT_DENIED;
+        h->ended = st->coping_since;
+        h->pin = 0;
+        sw_level_fall(e, subject);
+    }
+    st->found_level = st->level;
+}
+
+void sw_finding_undo(struct sw_engine *e, uint32_t subject, sw_day closed)
+{
+    struct sw_subject *st = sw_subject_of(e, subject);
+
+    sw_finding_end(e, subject);
+    for (struct sw_hit *h = st->hits; h < SW_ARRAY_END(st->hits, st->n_hits); h++) {
+        if (h->state != HIT_DENIED || h->ended < closed)
+            continue;
+        h->state = HIT_ON;
+        h->ended = 0;
+        sw_level_step(e, subject);
+    }
+}

@@ -1,0 +1,28 @@
+/* reports.h - the records behind a household's hit.
+ *
+ * A *report* is a record that makes a rule hold by itself. Reports are about the same *trouble* if
+ * they agree in their type, their persons, and the grades (enumerated fields) that the rule reads.
+ */
+#ifndef ENGINE_EVALUATE_REPORTS_H
+#define ENGINE_EVALUATE_REPORTS_H
+
+#include "core/engine/state/subjects.h"
+
+struct sw_trouble_report {
+    const struct sw_stream *stream;
+    const struct sw_value *field;
+    sw_day day;
+    uint32_t trouble; /* a key that is the same after a restart, and never 0 */
+};
+
+/* Reports in order of their type, and then of their day. */
+struct sw_reports {
+    struct sw_trouble_report *at;
+    size_t n;
+};
+
+/* Returns the reports behind a rule that holds for the household, in the engine's arena.
+ * Invalidates the result of the last sw_frame_for() call. */
+struct sw_reports sw_reports_of(struct sw_engine *e, uint32_t household, uint32_t rule);
+
+#endif
