@@ -584,7 +584,7 @@ static void check_rows(const struct view *v)
 
     if (!starts(v->line, "table "))
         return;
-    for (const char *at = v->line; *at != '\0'; at++)
+    for (const char *at = v->line; *at != '\0' && !starts(at, " #"); at++)
         rows += *at == ' ';
     for (size_t i = 0; i < p->bad_rows.n; i++)
         counted += p->bad_rows.p[i] == '\n';
