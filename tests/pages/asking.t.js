@@ -43,7 +43,7 @@ await test('the visit of a cadre who was asked is a finding, and not a vote', as
   await tap(await cardOf(cadre, number), '去答复');
   await sees(cadre, '这家扛得住吗？');
   await look(cadre, 'asked-case');
-  for (const label of ['去过了', '确实要帮', '记下这次走访']) await tap(cadre, label);
+  for (const label of ['去过了', '需帮扶', '记下这次走访']) await tap(cadre, label);
   await until('the finding', () => county.stateOf(number) === 'visited');
 });
 
