@@ -187,7 +187,7 @@ await test('exit takes the same chain, and the file of a long case has two pages
   await agree(['town'], 'exit_audit');
   await agree(['county'], 'exit_decision');
   const page = await visit(county, 'town', null, { width: 1440 });
-  assert.match(await print(page, 'exit_review'), /共71项/);
+  assert.match(await print(page, 'exit_review'), /共72项/);
   assert.doesNotMatch(await print(page, 'exit_notice'), /\d{6}|病|症|元/);
   assert.match(await print(page, 'exit_approval'), /纳入时间.*2026-11.*系统里没有异议的记录.*不再是防止返贫致贫对象/s);
   assert.match(await print(page, 'file', 2), /产生预警.*条从略.*不再是防止返贫致贫对象/s);

@@ -401,7 +401,8 @@ static void be_away(struct county *c)
 
 static void answer(struct county *c)
 {
-    static const int digits[] = {0, 1, 2, 3, 4, 9, 9};
+    /* No answer closes a case, because its former owners would rightly hear of the end. */
+    static const int digits[] = {0, 1, 2, 5, 4, 9, 9};
     char text[300];
 
     if (sw_case_count(c->e) == 0)
