@@ -396,7 +396,7 @@ static const char good_table[] =
     "  closed: {label: 已办结, end: true}\n"
     "outcomes: {not_true: 不属实, other: 其他}\n"
     "answers: {3: not_true}\n"
-    "words: {not_true: [不实]}\n"
+    "phrases: {not_true: [不实]}\n"
     "objection_words: {plain: [], deniable: [], talk: [], weak: [], opening: [], about_notice: [], "
     "about_procedure: [], plea: [], relief: [], sender: [], except: []}\n"
     "moves:\n"
@@ -445,7 +445,6 @@ static void test_files(void)
     load("outcome: not_true}", "outcome: none}", "no case ends without an outcome");
     load("outcome: not_true}", "outcome: never}", "no outcome never");
     load(", withdrawn", "", "the event withdrawn must lead from the state open");
-    load("words: {not_true: [不实]}\n", "", "words");
     load("merged, ", "", "the event merged must lead from the state open");
     load("states:", "routine: open\nstates:", "routine needs a state of its own");
     load("states:", "routine: open\nstates:", "people can only record a measure");

@@ -162,8 +162,6 @@ uint32_t sw_list_asked(const struct sw_engine *e, uint32_t phone, const struct s
  * those cases that the phone may answer for, and returns how many there are. */
 uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
                              uint32_t phone, uint32_t *index);
-/* Checks whether the phone was asked a question about the case and has not answered it. */
-bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone);
 /* Checks whether a reply is an informant's vote and not the result of a visit. An informant who was
  * sent to visit less than a day ago may still be answering the earlier question, so a reply in that
  * question's words ("扛得住", can cope) also counts as a vote. */

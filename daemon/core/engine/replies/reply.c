@@ -198,6 +198,11 @@ static void credit_help_to_cadre(const struct dialogue *t, uint32_t index, struc
     a->is_vote = false;
 }
 
+static bool is_thanks(const struct sw_reply_answer *answer)
+{
+    return answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT;
+}
+
 static void apply_answer(const struct dialogue *t, uint32_t index,
                          const struct sw_reply_answer *answer)
 {
@@ -212,9 +217,8 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
     struct sw_str why;
     uint8_t state;
 
-    if (answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT &&
-        (a.is_vote || sw_case_is_asking(e, sw_case_at(e, index)) ||
-         !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
+    if (is_thanks(answer) && (a.is_vote || sw_case_is_asking(e, sw_case_at(e, index)) ||
+                              !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
         return; /* The reply is only a thank-you, so it does not change the case. */
     credit_help_to_cadre(t, index, &a);
     if (a.event == ON_HELPED || a.event == ON_MEASURE)
@@ -318,11 +322,6 @@ static uint32_t resolve(const struct dialogue *t, const struct sw_reply_answer *
                                                       : 0;
 }
 
-static bool is_thanks(const struct sw_reply_answer *answer)
-{
-    return answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT;
-}
-
 /* Applies the `count` answers of a reply that was understood. Asks back once if any has no case. */
 static void handle_answers(const struct dialogue *t, const struct sw_reply_answer *answers,
                            size_t count)
@@ -357,11 +356,6 @@ static void handle_note(const struct dialogue *t, const struct sw_reply_answer *
 }
 
 /* ---- sorting replies ---------------------------------------------------------------------- */
-
-static bool is_own_case(const struct dialogue *t, int64_t number)
-{
-    return sw_case_of_phone(t->e, number, t->phone) != SW_NONE;
-}
 
 /* Returns the reply without the sender's own name, so that a signature is not taken for a
  * reason. */
@@ -457,8 +451,8 @@ static bool object_to_notice(const struct dialogue *t, const struct sw_mentions 
     if (index == SW_NONE)
         return false;
     for (size_t i = 0; i < n; i++)
-        names_other_case |=
-            parsed[i].from != sw_case_number(e, index) && is_own_case(t, parsed[i].from);
+        names_other_case |= parsed[i].from != sw_case_number(e, index) &&
+                            sw_case_of_phone(e, parsed[i].from, t->phone) != SW_NONE;
     if (objection.from == 0 && (names_other_case || follows_report(t)))
         return false;
     if (names_other_case && !m->has_other && !m->has_own_name && parsed->means < CASE_EVENTS)
@@ -473,13 +467,6 @@ static bool object_to_notice(const struct dialogue *t, const struct sw_mentions 
     return true;
 }
 
-/* Checks whether a reply is a digit, or an answer on one of the sender's cases. */
-static bool is_answer(const struct dialogue *t, const struct sw_reply_answer *answer)
-{
-    return answer->means < CASE_EVENTS &&
-           (answer->from > 0 ? is_own_case(t, answer->from) : answer->digit < NO_DIGIT);
-}
-
 /* Lists an objection to a public notice that no case can take as an answer, for example because the
  * sender was not notified of it. Returns false, changing nothing, for any other reply. */
 static bool list_objection(const struct dialogue *t, const struct sw_mentions *m,
@@ -488,9 +475,11 @@ static bool list_objection(const struct dialogue *t, const struct sw_mentions *m
     struct sw_engine *e = t->e;
     const struct sw_str phone = sw_arena_str(&e->arena, sw_registry_text(&e->registry, t->phone));
     const bool has_called = sw_calls_for_help(e, phone) > 0;
+    const bool is_answer = first->means < CASE_EVENTS &&
+                           (first->from > 0 ? m->text.n_own > 0 : first->digit < NO_DIGIT);
     struct sw_review_item draft;
 
-    if (!sw_cadre_objects(e, t->cadre, t->text, &draft) || (!m->has_other && is_answer(t, first)))
+    if (!sw_cadre_objects(e, t->cadre, t->text, &draft) || (!m->has_other && is_answer))
         return false;
     /* A family that is not on notice may itself disagree with something, and still need help. */
     if (draft.household == SW_NONE && m->households == 1 &&

@@ -5,7 +5,8 @@
 
 enum { RANGE_MAX = 1000, RECENT_DAYS = 7 };
 
-bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
+/* Checks whether the phone was asked a question about the case and has not answered it. */
+static bool owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
 
@@ -51,7 +52,7 @@ static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint3
     uint32_t index = sw_case_find(e, c->number);
 
     if (sw_case_is_asking(e, c) || sw_vote_of_phone(e, index, phone) != NULL)
-        return sw_owes_vote(e, index, phone);
+        return owes_vote(e, index, phone);
     return sw_case_has_new_alert(e, c) ||
            (st->waits && c->state != e->rules->workflow->confirming) ||
            (st->asks && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == phone);
@@ -188,7 +189,7 @@ uint32_t sw_list_asked(const struct sw_engine *e, uint32_t phone, const struct s
     for (uint32_t i = found->n_recent; i-- > 0;) {
         const uint32_t one = found->recent[i];
 
-        if (!sw_owes_vote(e, one, phone) || sw_is_area(sw_case_at(e, one)->subject)) {
+        if (!owes_vote(e, one, phone) || sw_is_area(sw_case_at(e, one)->subject)) {
             if (i < found->waiting)
                 return 0;
             continue;

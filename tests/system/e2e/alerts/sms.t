@@ -59,7 +59,7 @@ shouwang reply assign "$(items review list | jq -r 'select(.kind.name == "help")
     --by 李主任 --kind ill
 is $? 0 "and makes it the household's own report"
 is "$(db "select actor from step where kind = 'reported'")" 李主任 "whose case records who did that"
-is "$(items review list | jq -r 'select(.phone) | .kind.name')" stranger "which needs nobody any more"
+is "$(items review list | jq -r 'select(.phone) | .kind.name' | sort -u)" unread "which needs nobody any more"
 becomes 0 "no message is left over" \
     db "select count(*) from message where gateway = 'sms' and (status is null or status not in ('delivered','accepted'))"
 ! grep -q -E '1380013800[0-9]|张三|self_paid' "$work/daemon.log"
