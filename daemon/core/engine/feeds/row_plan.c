@@ -346,6 +346,10 @@ static bool skip_if_older(const struct row *r, uint32_t index, bool is_worse)
 {
     if (!is_older_than(r, index))
         return false;
+    /* One account could otherwise hide a department's bill behind a small one with a later date. */
+    if (is_worse && r->place.is_of_department && !sw_version_at(r->e, index)->is_of_department &&
+        !was_superseded(r))
+        return false;
     remark(r, is_worse ? SW_REMARK_OUTDATED_WORSE : SW_REMARK_OUTDATED);
     return true;
 }

@@ -2,6 +2,7 @@
  * from the log, so erasure, retention and restores need nothing from it. */
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/held/held_events.h"
+#include "core/engine/state/accounts.h"
 #include "core/model/imported.h"
 
 struct sighting {
@@ -171,6 +172,7 @@ struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struc
                             : sw_row_origin(e, env),
         .stated = (uint32_t)((is_dated && drawn_up < e->now ? drawn_up : e->now) / SW_SECOND),
         .is_dated = is_dated,
+        .is_of_department = sw_is_department(sw_json_text(env->whole, SW_AUTHOR)),
         .is_keyless = sw_json_is_true(env->whole, SW_ROW_KEYLESS),
         .holder = ev->missing.n > 0 ? SW_NONE : sw_event_subject(ev),
         .person = field != SW_NONE && ev->value[field].kind == SW_KPERSON
@@ -207,6 +209,7 @@ static void note_end(struct sw_engine *e, uint32_t index, const struct sw_envelo
 
     v->stated = by->stated;
     v->is_dated = by->is_dated;
+    v->is_of_department = by->is_of_department;
     if (sw_json_is_true(env->whole, SW_ROW_VOID) ||
         sw_str_is(sw_json_text(env->whole, SW_ROW_RESETTLES), "void"))
         v->is_voided = sw_version_newest(e, index) == index; /* otherwise it has moved */
@@ -241,6 +244,7 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
     }
     v->stated = place.stated;
     v->is_dated = place.is_dated;
+    v->is_of_department = place.is_of_department;
     v->table = place.table;
     v->is_keyless = place.is_keyless;
     add_sighting(e, i, sw_row_origin(e, env));

@@ -28,7 +28,7 @@ struct sw_row_version {
     bool is_dated; /* `stated` is the table's own date */
     bool is_voided;
     bool is_keyless;
-    uint8_t pad;
+    bool is_of_department; /* a department sent that table itself */
 };
 
 struct sw_row_index {

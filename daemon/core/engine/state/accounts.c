@@ -55,6 +55,12 @@ struct sw_str sw_account_label(const struct sw_engine *e, struct sw_str account,
     return account;
 }
 
+bool sw_is_department(struct sw_str account)
+{
+    return sw_str_starts(account, SW_STR("feed/")) ||
+           (sw_str_starts(account, SW_STR("inbox/")) && !sw_str_is(account, "inbox/county"));
+}
+
 bool sw_is_administrator(const struct sw_engine *e, struct sw_str author)
 {
     return sw_str_is(author, SW_OPERATOR) ||

@@ -22,5 +22,7 @@ struct sw_str sw_account_label(const struct sw_engine *e, struct sw_str account,
  * "household-hash/kfhcbdnemoap". The keyed hash names nobody after an erasure. */
 struct sw_str sw_hashed_subject(const struct sw_engine *e, struct sw_str kind, struct sw_str id,
                                 struct sw_arena *arena);
+/* Checks whether an event's author is a department's own feed or folder. */
+bool sw_is_department(struct sw_str account);
 
 #endif

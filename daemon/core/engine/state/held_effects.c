@@ -2,6 +2,7 @@
  * until a second person has confirmed them. */
 #include "base/utf8.h"
 #include "core/engine/held/staff.h"
+#include "core/engine/state/accounts.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/state/held_events.h"
 #include "core/model/imported.h"
@@ -13,12 +14,6 @@
 static uint32_t person_of(const struct sw_engine *e, struct sw_str id)
 {
     return sw_str_has(id, "/") ? SW_NONE : sw_intern_find(&e->registry.cadre_id, id);
-}
-
-static bool is_department(struct sw_str account)
-{
-    return sw_str_starts(account, SW_STR("feed/")) ||
-           (sw_str_starts(account, SW_STR("inbox/")) && !sw_str_is(account, "inbox/county"));
 }
 
 /* Makes a department's event that its subscription doubts a part of one guarded act, the read. */
@@ -54,7 +49,7 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
         author->cadre = person_of(e, sw_json_text(env->data, "by"));
     else if (sw_str_drop_front(&id, "account/"))
         author->cadre = person_of(e, id);
-    author->is_guarded = is_command || (is_operator ? file.n == 0 : !is_department(account));
+    author->is_guarded = is_command || (is_operator ? file.n == 0 : !sw_is_department(account));
     author->act = sw_event_key(&e->registry, account,
                                file.n > 0   ? file
                                : form.n > 0 ? form
@@ -64,7 +59,7 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
     author->type = file.n > 0 ? SW_STR("import") : sw_arena_str(&e->ctx.fx->arena, env->type);
     if (file.n == 0)
         author->reason = sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->data, "reason"));
-    if (!is_command && is_department(account))
+    if (!is_command && sw_is_department(account))
         guard_if_doubted(e, env);
 }
 

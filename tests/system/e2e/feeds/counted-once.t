@@ -22,9 +22,9 @@ keyless() { echo 号码,出院日,自付,总额,类别 && rows "$@" | sed 's/$/,
 import() { cat >"$1.csv" && shouwang event import "$1.csv" "${@:2}" 2>import.log; }
 post() { curl -s -o answer -w '%{http_code}' -H 'Authorization: Bearer yibao' -H 'Content-Type: text/csv' --data-binary @- "http://127.0.0.1:$http_port/events${1:-}"; }
 is_done() { [ "$(shouwang upload show "$1" --wait --format json | jq -r .state.name)" = done ]; }
-subscribe() {
+subscribe() { # subscribe [LAYOUT] <CSV
     cat >read.csv
-    wait_for is_done "$(shouwang upload send --subscription 结算 --feed 医保局-国家平台 --key "k$BASHPID" --name r.csv --confirm \
+    wait_for is_done "$(shouwang upload send --subscription "${1:-结算}" --feed "${1:-医保局-国家平台}" --key "k$BASHPID" --name r.csv --confirm \
         --size "$(stat -c%s read.csv)" --data "$(base64 -w0 read.csv)" --format json | jq .upload)"
 }
 costs() { # costs FAMILY…: prints the yuan that the rules count
@@ -47,6 +47,9 @@ numbered 2,41000,B,1 | post '?as_of=2026-12-08' >status
 is "$(costs 2 3)" "41000 700" "a later table can go back to an earlier amount"
 numbered 3,700,C,0 | post >status
 is "$(costs 3)" 700 "an old void does not come back"
+numbered 17,12,G,1 | import 结算20261210
+numbered 17,73000,G,1 | post '?as_of=2026-12-09' >status
+is "$(costs 17)" 73000 "a later date on the county's file does not hide the department's higher amount"
 
 # ---- tables without settlement numbers -----------------------------------------------------------
 keyless 6,17000, 7,800, 8,60, 8,90, | import 十月
