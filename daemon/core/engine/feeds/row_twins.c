@@ -101,6 +101,9 @@ static bool assess(const struct search *s, const struct sw_row_version *old, str
         twin->is_certain = s->row.is_subscribed;
         return twin->likeness == SW_SAME_AMOUNT;
     }
+    /* A much smaller bill of the same day is as likely to be the medicine after a stay. */
+    if (twin->likeness == SW_SAME_DAY && !s->row.is_subscribed && s->fen < -twin->excess)
+        return true;
     twin->is_certain = twin->likeness < SW_SAME_DAY || has(&s->table->renumbered, old->table) ||
                        (is_keyless && has(&s->table->repeated, old->table));
     return true;

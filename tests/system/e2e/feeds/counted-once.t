@@ -69,6 +69,10 @@ keyless 11,3300, | import 更正 --corrects
 is "$(costs 11)" 3300 "and the answer makes it one bill"
 numbered 11,3300,K,1 5,300,E2,1 | import 有单号
 is "$(costs 11 5)" "3300 600" "a bill that gets a number counts once, and two numbers are two bills"
+keyless 18,52000, 19,30, | post >status
+before=$(listed)
+keyless 18,140, 19,30, | post >status
+is "$(costs 18) $(($(listed) - before))" "52140 1" "a small bill does not replace a large one just because two tables overlap"
 
 # ---- from files to a subscription ----------------------------------------------------------------
 numbered 12,34000,J1,1 13,210,J2,1 14,48000,J3,1 15,55,J4,1 21,11000,J5,1 | import 手工
