@@ -247,7 +247,8 @@ static bool adapt_to_read(struct sw_apply *a, struct sw_offer *o, bool is_ending
     if (o->is_row || !declares_whole_list(a, o->body))
         return true;
     o->feed = SW_STR(""); /* the county declares it */
-    if (job->retracted == 0 && (job->omits_many || job->count[SW_OUTCOME_STORED] == 0))
+    if (job->retracted == 0 &&
+        (job->omits_many || job->count[SW_OUTCOME_STORED] + a->rewritten == 0))
         o->body = SW_STR("");
     return a->unanswered == 0;
 }

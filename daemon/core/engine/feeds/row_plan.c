@@ -4,7 +4,9 @@
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/model/cloudevent.h"
 #include "core/model/imported.h"
+#include "core/model/references.h"
 #include <shouwang/base/pseudonym.h>
+#include <shouwang/model/replace.h>
 
 struct row {
     const struct sw_engine *e;
@@ -671,18 +673,48 @@ struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match 
     return r.plan;
 }
 
+/* Checks whether a row with a new id gives other values for what is stored: for an entry of a list,
+ * or for a fact on the same day. */
+static bool contradicts_stored(const struct row *r)
+{
+    const struct sw_stream *st = r->ev.stream;
+    const bool is_statement = st->replaces != SW_REPLACES_NONE;
+    const uint32_t person = sw_stream_person(st);
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.buffer = value, .stream = st->id, .need = UINT64_MAX};
+    struct sw_record_marks marks;
+    struct sw_event ev = r->ev;
+    bool differs = false;
+
+    if (!ev.has_data || r->place.holder == SW_NONE || (!is_statement && st->sets == NULL))
+        return false;
+    sw_history_open(sw_holder_history(r->e, r->place.holder), &c);
+    while (sw_history_next_marked(st, &c, &marks)) {
+        if ((!is_statement && c.day != r->ev.day) ||
+            (r->place.person != SW_NONE && value[person].i != r->place.person))
+            continue;
+        ev.day = c.day;
+        differs |= !sw_history_says(sw_holder_history(r->e, r->place.holder), marks.key, &ev);
+    }
+    return differs && !is_listed(r);
+}
+
 enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_table_match *table,
                                     struct sw_str event, sw_time now, struct sw_arena *arena)
 {
     struct row r = {.e = e, .arena = arena, .text = event};
+    struct sw_err err;
 
-    if (!read_row(&r, now) || r.ev.stream->replaces != SW_REPLACES_NONE ||
-        sw_json_is_true(r.env.whole, SW_ROW_REFUNDED) || sw_json_is_true(r.env.whole, SW_BY_NAMES))
+    if (sw_registry_resolve(&e->registry, arena, e->rules->schema, &r.text, &err) != SW_ACCEPTED ||
+        !read_row(&r, now) || sw_json_is_true(r.env.whole, SW_ROW_REFUNDED) ||
+        sw_json_is_true(r.env.whole, SW_ENDS_ENTRY))
         return SW_IMPACT_NONE;
     r.place = sw_version_of_event(e, &r.env, &r.ev);
     find_versions(&r);
     sw_table_note_row(e, table, r.key);
-    if (r.current.state != SW_RECORD_LIVE || (r.ev.has_data && is_unchanged(&r)))
+    if (r.current.state != SW_RECORD_LIVE)
+        return contradicts_stored(&r) ? SW_IMPACT_CHANGE : SW_IMPACT_NONE;
+    if (r.ev.has_data && is_unchanged(&r))
         return SW_IMPACT_NONE;
     return r.ev.has_data ? SW_IMPACT_CHANGE : SW_IMPACT_REVERSAL;
 }
