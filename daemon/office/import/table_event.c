@@ -107,6 +107,29 @@ static void read_subject(struct row *r)
         table_refuse(r->t, SIZE_MAX, _("nor is there a name with a day of birth or a village"));
 }
 
+/* Reads the day of a recent misfortune from words such as 7月17日晚. Bills and facts need a full
+ * date, because their tables span years. */
+static bool read_recent_day(const struct row *r, struct sw_str cell, sw_day *day, sw_time *of_day)
+{
+    enum { RECENT_DAYS = 180 };
+    const struct sw_stream *st = r->l->stream;
+    const struct sw_zone *zone = r->l->schema->zone;
+    const sw_day today = sw_zone_day(zone, r->t->file->request.now);
+    const char *end = cell.n == 0 ? NULL : memmem(cell.p, cell.n, "日", strlen("日"));
+
+    if (end == NULL || !st->is_bad_news || st->large != 0 || st->sets != NULL)
+        return false;
+    cell.n = (size_t)(end - cell.p) + strlen("日");
+    for (int back = 0; back <= 1; back++) {
+        const struct sw_str full = sw_arena_printf(
+            &r->t->row_arena, "%d年%.*s", sw_civil_of(today).year - back, SW_STR_ARG(cell));
+
+        if (sw_cell_date(full, zone, day, of_day) && *day <= today && today - *day <= RECENT_DAYS)
+            return true;
+    }
+    return sw_cell_date(cell, zone, day, of_day);
+}
+
 /* Reads a column's date into `text` and returns it. A row without a readable one gets `otherwise`,
  * or is refused if that is 0. */
 static sw_time read_instant(struct row *r, size_t column, sw_time otherwise,
@@ -117,7 +140,7 @@ static sw_time read_instant(struct row *r, size_t column, sw_time otherwise,
     sw_day day;
     sw_time of_day;
 
-    if (table_date(r->l, cell, &day, &of_day)) {
+    if (table_date(r->l, cell, &day, &of_day) || read_recent_day(r, cell, &day, &of_day)) {
         at = sw_zone_midnight(r->l->schema->zone, day) + of_day;
     } else if (otherwise == 0) {
         table_refuse(r->t, column, _("a date such as 2024-03-01 is expected, not \"%.*s\""),

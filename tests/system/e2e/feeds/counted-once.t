@@ -114,6 +114,16 @@ outages() { echo 村名,停水日,编号 && printf "石桥村,$1,%s\n" 1 2; }
 layout 断水 water.outage '"subject.area":"村名","time":"停水日","key":"编号"'
 is "$(replace 断水 outages 2026-10-20 2026-12-14)" "0 1" "nor do changed rows that name a village"
 
+# ---- a date in words -----------------------------------------------------------------------------
+collapse() { printf '%s\n' 身份证号,受灾日期,损毁程度 "${idno[20]},$1,倒塌" | import 倒房; }
+collapses() { db "select count(*) from event where kind = 1 and body like '%house.lost%'"; }
+collapse 12月28日
+is "$(collapses)" 0 "a day without a year is refused unless it is recent"
+collapse 12月13日深夜
+is "$(items case list --level red | grep -c '"F20"')" 1 "a collapse counts although its date lacks the year"
+collapse 2026年12月13日傍晚 && collapse 2026-12-13
+is "$? $(collapses)" "0 1" "and is the same one when the date is written out"
+
 shouwang db verify >verify.log 2>&1
 ok $? "the log gives the same state"
 done_testing
