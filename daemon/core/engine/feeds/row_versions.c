@@ -164,13 +164,13 @@ struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struc
     const uint32_t field = sw_stream_person(ev->stream);
     const struct sw_str file = sw_json_text(env->whole, SW_IMPORT_ID);
     sw_time drawn_up = 0;
-    const bool is_dated =
-        sw_rfc3339_parse(sw_json_text(env->whole, SW_TABLE_TIME), &drawn_up) && drawn_up > 0;
+    const bool is_dated = sw_rfc3339_parse(sw_json_text(env->whole, SW_TABLE_TIME), &drawn_up) &&
+                          drawn_up > 0 && drawn_up / SW_SECOND <= UINT32_MAX;
 
     return (struct sw_row_version){
         .table = file.n > 0 ? (uint32_t)sw_siphash(e->registry.key, file.p, file.n)
                             : sw_row_origin(e, env),
-        .stated = (uint32_t)((is_dated && drawn_up < e->now ? drawn_up : e->now) / SW_SECOND),
+        .stated = (uint32_t)((is_dated ? drawn_up : e->now) / SW_SECOND),
         .is_dated = is_dated,
         .is_of_department = sw_is_department(sw_json_text(env->whole, SW_AUTHOR)),
         .is_keyless = sw_json_is_true(env->whole, SW_ROW_KEYLESS),
@@ -231,6 +231,8 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
     i = find_or_add(e, ev->has_data ? ev->key : ev->reverses, i);
     v = sw_version_at(e, i);
     place = sw_version_of_event(e, env, ev);
+    if (place.stated > e->now / SW_SECOND) /* a future date must not keep out later tables */
+        place.stated = (uint32_t)(e->now / SW_SECOND);
     if ((ev->has_data && place.holder != SW_NONE) ||
         sw_version_find(e, i, SW_NONE).state == SW_RECORD_ABSENT ||
         (ev->has_data && v->holder == SW_NONE)) {

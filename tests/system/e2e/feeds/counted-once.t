@@ -47,6 +47,9 @@ numbered 2,41000,B,1 | post '?as_of=2026-12-08' >status
 is "$(costs 2 3)" "41000 700" "a later table can go back to an earlier amount"
 numbered 3,700,C,0 | post >status
 is "$(costs 3)" 700 "an old void does not come back"
+numbered 20,8,H,1 | post >status && numbered 20,5,H,1 | post >status
+numbered 20,8,H,1 | post '?as_of=2026-12-16' >status
+is "$(costs 20)" 8 "a table is later also if nothing has happened since the last one"
 numbered 17,12,G,1 | import 结算20261210
 numbered 17,73000,G,1 | post '?as_of=2026-12-09' >status
 is "$(costs 17)" 73000 "a later date on the county's file does not hide the department's higher amount"
