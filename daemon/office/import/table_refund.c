@@ -38,6 +38,7 @@ struct key {
     sw_day day;                /* of the bill, or 0 */
     bool is_resettled;
     const struct ending *resettles; /* or NULL */
+    double rating;                  /* of that link, from resemblance() */
 };
 
 struct table_refunds {
@@ -206,31 +207,43 @@ static double resemblance(const struct entry *bill, const struct ending *end, in
     return is_near ? 1 + ratio : ratio;
 }
 
-/* Links an ended bill to its likeliest new settlement. The person's rows begin at `first`. */
-static void find_settlement(struct table_part *p, const struct sw_intern *reversed,
-                            const struct ending *end, uint32_t first)
+/* Links an ended bill to its likeliest new settlement. The person's rows begin at `first`. Returns
+ * the ending of the same day that had a weaker link to that settlement and has now lost it, or
+ * NULL. */
+static const struct ending *find_settlement(struct table_part *p, const struct sw_intern *reversed,
+                                            const struct ending *end, uint32_t first)
 {
     const struct table_refunds *r = p->refunds;
     struct key *keys = p->groups;
     struct key *old = &keys[end->bill];
     struct key *best = NULL;
+    const struct ending *displaced;
     double highest = 0;
 
     if (old->is_resettled || stands(p, reversed, end->bill))
-        return;
+        return NULL;
     for (uint32_t i = first; i < r->rows.n && r->rows.at[i].person == end->person; i++) {
         const struct entry *bill = &r->rows.at[i];
         const double rating = resemblance(bill, end, end->fen > 0 ? end->fen : old->fen);
+        const struct ending *rival = keys[bill->id].resettles;
+        const bool is_free =
+            rival == NULL || (rival->day == end->day && rating > keys[bill->id].rating);
 
-        if (rating > highest && !bill->is_refund && bill->day >= old->day &&
-            keys[bill->id].resettles == NULL && stands(p, reversed, bill->id)) {
+        if (rating > highest && !bill->is_refund && bill->day >= old->day && is_free &&
+            stands(p, reversed, bill->id)) {
             best = &keys[bill->id];
             highest = rating;
         }
     }
-    old->is_resettled = best != NULL;
-    if (best != NULL)
-        best->resettles = end;
+    if (best == NULL)
+        return NULL;
+    displaced = best->resettles;
+    if (displaced != NULL)
+        keys[displaced->bill].is_resettled = false;
+    old->is_resettled = true;
+    best->resettles = end;
+    best->rating = highest;
+    return displaced;
 }
 
 /* Finds the new settlements of all ended bills. The rows are paired, and sorted by person. */
@@ -249,7 +262,8 @@ static void find_settlements(struct table_part *p, const struct sw_intern *rever
     for (uint32_t i = 0; i < r->endings.n; i++) {
         while (first < r->rows.n && r->rows.at[first].person < r->endings.at[i].person)
             first++;
-        find_settlement(p, reversed, &r->endings.at[i], first);
+        for (const struct ending *end = &r->endings.at[i]; end != NULL;)
+            end = find_settlement(p, reversed, end, first);
     }
 }
 
