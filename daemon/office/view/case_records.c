@@ -4,6 +4,7 @@
 #include "core/engine/cases/cases.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/feeds/feeds.h"
+#include "core/engine/feeds/row_versions.h"
 #include "core/engine/state/records.h"
 #include <stdlib.h>
 
@@ -103,8 +104,8 @@ static uint32_t last_visit_stamp(const struct sw_engine *e, uint32_t subject)
 }
 
 /* Checks whether the last visitor cannot have known an event. A history does not say when an event
- * arrived, so one that was reported late is recognised by its effect: all costs of a new cause are
- * new, and so is its latest other event. */
+ * arrived, so one that was reported late is recognised by its table or its effect: all costs of a
+ * new cause are new, and so is its latest other event. */
 static bool is_new(const struct search *s, const struct sw_records *r, bool has_amount)
 {
     struct sw_records later = *r;
@@ -114,6 +115,7 @@ static bool is_new(const struct search *s, const struct sw_records *r, bool has_
     if (!s->reading[r->stream->id].has_known_cause && (has_amount || !sw_records_next(&later)))
         return true;
     return r->marks.at > s->visited ||
+           sw_row_table_day(s->e, r->marks.key) > sw_stamp_day(s->visited) ||
            (r->marks.key == s->c->cost_event && sw_visit_owed_since(s->c) != 0);
 }
 

@@ -87,6 +87,13 @@ struct sw_found_version sw_version_find(const struct sw_engine *e, uint32_t inde
     return f;
 }
 
+sw_day sw_row_table_day(const struct sw_engine *e, uint64_t key)
+{
+    const uint32_t i = sw_version_index(e, key);
+
+    return i == SW_NONE ? 0 : sw_local_day(e, sw_version_at(e, i)->stated * SW_SECOND);
+}
+
 /* ---- subscriptions ------------------------------------------------------------------------ */
 
 uint32_t sw_subscription_number(const struct sw_engine *e, struct sw_str source, struct sw_str id)

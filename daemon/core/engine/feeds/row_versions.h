@@ -69,6 +69,10 @@ enum sw_row_impact {
 enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_table_match *table,
                                     struct sw_str event, sw_time now, struct sw_arena *arena);
 
+/* Returns the day on which the table that brought the event with this key was drawn up or, if it
+ * has no date, imported. Returns 0 for an event that is no row. */
+sw_day sw_row_table_day(const struct sw_engine *e, uint64_t key);
+
 /* A row that counts, and that a subscription has seen in its current version. */
 struct sw_subscribed_row {
     uint64_t row, version; /* the keys of its first and its current event */

@@ -6,6 +6,7 @@ write_config
 clock 0
 start_daemon
 small_county
+printf 'id,household,name,idno\nP2,H100422,李四,610999197001010021\n' >"$work/county/persons.csv"
 shouwang event import --quiet "$work"/county/{areas,households,persons,cadres,teams,assignments}.csv 2>>"$work/import.log"
 
 report() { # report ID DAY TYPE DATA [MORE]
@@ -41,6 +42,9 @@ is "$(days)" "12-01 12-10 12-13" "a corrected bill is replaced"
 } | send
 is "$(days) $(shown .further_event_count)" "12-14* 12-17* 12-17* 12-17* 12-17* 12-01 12-10 12-13 2" \
     "many small bills hide neither a collapse nor the known bills"
+printf 'SETL_ID,CERTNO,SETL_TIME,MED_TYPE,PSN_PAY\nS1,610999197001010021,2026-12-05,11,90\n' >"$work/bills.csv"
+shouwang event import --quiet "$work/bills.csv" 2>>"$work/import.log"
+like "$(days)" "12-05*" "even a small and early bill is new if its table came after the visit"
 
 event dry water.outage area/610999101201 '{}' ',"time":"2026-12-08T08:00:00+08:00"' | send
 number=$(items case list | jq 'select(.household | not) | .case')
