@@ -492,6 +492,18 @@ static bool merge_correction(struct sw_engine *e, struct sw_notice *n,
     return n->waits != WAIT_FINISHED || !is_wrong(e, n, t);
 }
 
+/* Returns the rule that a waiting notice names once the request `t` has joined it. */
+static uint32_t merged_cause(const struct sw_engine *e, const struct sw_notice *n,
+                             const struct sw_notice_request *t)
+{
+    if (t->kind == NOTICE_QUESTION && sw_is_alert(n->kind) && !sw_is_preliminary(n->kind))
+        return n->rule;
+    /* A silence or storm holds a notice by its rule, and must not hold other news with it. */
+    if (!sw_is_alert(n->kind) || n->waits == WAIT_SILENCE || n->waits == WAIT_STORM)
+        return t->rule;
+    return sw_graver_cause(e, sw_case_at(e, n->index)->subject, t->rule, n->rule);
+}
+
 /* Merges further news about a case, the request `t`, into the unsent notice `n` for the same
  * recipient. Returns true if that has dealt with the request, and false if the caller still has to
  * queue it. */
@@ -499,15 +511,7 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
 {
     uint8_t old = n->kind;
     uint32_t place = n->place;
-    /* A question that joins an alert does not change the cause that the alert names. */
-    const bool joins_alert =
-        t->kind == NOTICE_QUESTION && sw_is_alert(old) && !sw_is_preliminary(old);
-    /* A silence or storm holds a notice by its rule, and must not hold other news with it. */
-    const uint32_t rule =
-        joins_alert ? n->rule
-        : sw_is_alert(old) && n->waits != WAIT_SILENCE && n->waits != WAIT_STORM
-            ? sw_graver_cause(e, sw_case_at(e, n->index)->subject, t->rule, n->rule)
-            : t->rule;
+    const uint32_t rule = merged_cause(e, n, t);
 
     if (t->kind == NOTICE_WITHDRAWN) {
         /* An informant who voted, and whose order to visit a storm still held, need not hear of the
