@@ -58,11 +58,11 @@ start_daemon
 } >/dev/null 2>&1
 at "23 08:01"
 wait_for are_sent question 1
-says 13800138003 3
+says 13800138003 都3
 wait_for are_sent confirmation 1
 at "24 08:01"
 wait_for are_sent question 2
-says 13800138002 3
+says 13800138002 "100 3,101 3"
 wait_for are_sent confirmation 2
 wait_for are_asking 0
 
