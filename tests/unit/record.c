@@ -91,7 +91,7 @@ static void make_database(void)
     push_event(p, "medical.bill", "household/H1",
                "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":500}");
     push(p, SW_IN_REPLY,
-         "{\"gateway\":\"sms\",\"id\":\"r1\",\"from\":\"13800138001\",\"text\":\"101 2\"}");
+         "{\"gateway\":\"sms\",\"id\":\"r1\",\"from\":\"13800138001\",\"text\":\"2\"}");
     sw_service_close(p);
 }
 
