@@ -8,6 +8,7 @@
 #include "base/i18n.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/monitoring/conditions.h"
+#include "core/engine/cases/second_person/visit_facts.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/records.h"
@@ -752,6 +753,7 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
     struct sw_case *c = sw_case_edit(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
     const bool is_seconded = repeats_vote(e, c, a);
+    const struct sw_unconfirmed_visit visit = sw_unconfirmed_visit_of(e, c);
     struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
 
@@ -786,10 +788,13 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
     c->asked_of = SW_NONE;
     c->asked = (uint8_t)a->event;
     sw_case_changed(e, index);
-    if (!is_seconded && sw_move_lacks_second(e, c, event, a->by))
+    if (!is_seconded && sw_move_lacks_second(e, c, event, a->by)) {
         await_second(e, index, a);
-    else
-        carry_out(e, index, a, event);
+        return SW_STR("");
+    }
+    carry_out(e, index, a, event);
+    if (event == ON_NOT_TRUE)
+        sw_visit_approve_facts(e, visit, a->by);
     return SW_STR("");
 }
 

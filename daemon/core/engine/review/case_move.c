@@ -1,6 +1,7 @@
 /* case_move.c - the effect of an answer that waits for a second person
  * (cases/second_person/held_moves.c). */
 #include "core/engine/cases/second_person/safeguards.h"
+#include "core/engine/cases/second_person/visit_facts.h"
 #include "core/engine/review/review.h"
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_held_effect *held)
@@ -22,9 +23,13 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_held_effect *
 static void approve(struct sw_engine *e, const struct sw_held_effect *held)
 {
     const struct sw_held_move move = sw_held_move_read(e, held);
+    const struct sw_unconfirmed_visit visit = {held->subject, move.by,
+                                               sw_review_find(e, held->item)->at};
 
     if (move.event != CASE_EVENTS)
         sw_held_move_apply(e, sw_open_case(e, held->subject), move, e->ctx.author.cadre);
+    if (move.event == ON_NOT_TRUE)
+        sw_visit_approve_facts(e, visit, e->ctx.author.cadre);
 }
 
 const struct sw_effect_kind sw_case_move_effect = {

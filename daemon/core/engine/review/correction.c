@@ -1,9 +1,17 @@
 /* correction.c - a visitor's correction that would lower an orange or red level. It is not in force
  * until it is approved. The item's details are the new values of the facts. */
 #include "core/engine/review/review.h"
-#include "core/engine/state/audit_trail.h"
 #include "core/engine/submissions/fact_corrections.h"
 #include "core/model/members.h"
+
+/* Checks whether the same visit found "no risk", and that also waits for a second person. */
+static bool has_finding(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const uint32_t index = sw_open_case(e, item->household);
+
+    return index != SW_NONE &&
+           sw_correction_is_of(e, item, sw_unconfirmed_visit_of(e, sw_case_at(e, index)));
+}
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
@@ -16,16 +24,20 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
     memcpy(after, before, facts->n_fields * sizeof(*after));
     sw_facts_read(e, sw_str(item->details), after);
     changes = sw_fact_changes_text(e, before, after);
-    return sw_arena_printf(&e->arena, "%.*s，预警将降级或结束", SW_STR_ARG(changes));
+    return sw_arena_printf(&e->arena, "%.*s，预警将降级或结束%s", SW_STR_ARG(changes),
+                           has_finding(e, item) ? "；这次走访答的“无风险”一并复核" : "");
 }
 
 static void approve(struct sw_engine *e, const struct sw_review_item *item)
 {
-    sw_correction_apply(e, item->household, sw_str(item->details));
-    /* The household's page names the author in the newest record, who must be the visitor. */
-    sw_audit_change(e, (struct sw_audited_change){
-                           item->household, sw_registry_text(&e->registry, item->author.name),
-                           "更正经复核生效", .record = sw_own_facts_key(e, e->ctx.seq)});
+    const struct sw_act a = {
+        .event = ON_NOT_TRUE, .by = e->ctx.author.cadre, .text = SW_STR("与走访更正一并复核")};
+    const uint32_t index = sw_open_case(e, item->household);
+
+    /* The finding comes first, because the present level decides who may confirm it. */
+    if (has_finding(e, item) && sw_case_offers(e, index, a.by, a.event))
+        sw_case_act(e, index, &a);
+    sw_correction_approve(e, item);
 }
 
 const struct sw_review_kind sw_correction_review = {

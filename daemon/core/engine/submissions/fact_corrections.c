@@ -97,19 +97,6 @@ enum sw_household_access sw_access_by_roles(const struct sw_engine *e, uint32_t 
 
 /* ---- waiting corrections ------------------------------------------------------------------ */
 
-const struct sw_review_item *sw_correction_next(const struct sw_engine *e, uint32_t household,
-                                                uint32_t *at)
-{
-    const struct sw_review_item *item;
-
-    while ((item = sw_review_at(e, (*at)++)) != NULL) {
-        if (item->household == household && item->state == SW_REVIEW_WAITING &&
-            strcmp(item->kind, CORRECTION_REVIEW) == 0)
-            break;
-    }
-    return item;
-}
-
 void sw_corrections_drop(struct sw_engine *e, uint32_t household)
 {
     const struct sw_review_item *item;
@@ -246,14 +233,6 @@ static bool replaces(struct sw_engine *e, struct sw_str facts, const struct sw_r
             return false;
     }
     return true;
-}
-
-void sw_correction_apply(struct sw_engine *e, uint32_t household, struct sw_str facts)
-{
-    sw_record_facts(e, household, facts);
-    sw_edit_note_record(e, household, SW_FACTS, sw_own_facts_key(e, e->ctx.seq));
-    sw_assess(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
-    sw_evaluate_lists(e, household);
 }
 
 enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope *env)

@@ -5,11 +5,9 @@
 
 #include "core/engine/benefits/claims.h"
 #include "core/engine/cases/household.h"
+#include "core/engine/cases/second_person/visit_facts.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/state/review_items.h"
-
-/* The kind of review item for a correction that would lower an orange or red level. */
-#define CORRECTION_REVIEW "correction"
 
 /* Reads the `text` that a visitor typed for a correctable fact, and writes it as a member of an
  * open object. If it is not a valid value, writes nothing and explains that in *err. */
@@ -21,9 +19,6 @@ enum sw_household_access sw_access_by_roles(const struct sw_engine *e, uint32_t 
                                             uint32_t number);
 /* Returns the access that a team's role of people.yaml gives to the households of its area. */
 enum sw_household_access sw_access_of_role(const struct sw_engine *e, uint8_t role);
-/* Returns the household's next waiting correction, or NULL after the last. *at starts at 0. */
-const struct sw_review_item *sw_correction_next(const struct sw_engine *e, uint32_t household,
-                                                uint32_t *at);
 /* Describes, in Chinese and in the engine's arena, how two sets of a household's facts differ. It
  * quotes no texts, which may be personal. */
 struct sw_str sw_fact_changes_text(struct sw_engine *e, const struct sw_value *before,
@@ -36,8 +31,6 @@ uint64_t sw_facts_stated_since(const struct sw_engine *e, uint32_t household, ui
  * level. Refuses a bad value, a person without access, and an informant's correction of anything
  * but savings. Leaves out the facts that were stated again while the form waited on a phone. */
 enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope *env);
-/* Puts a JSON object of facts into force, and assesses the household. */
-void sw_correction_apply(struct sw_engine *e, uint32_t household, struct sw_str facts);
 /* Makes the waiting corrections of a household obsolete, because it was merged into another. */
 void sw_corrections_drop(struct sw_engine *e, uint32_t household);
 
