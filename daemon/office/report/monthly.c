@@ -2,6 +2,7 @@
  * workbook and the page are all made from that JSON. It is an official paper, so it is in Chinese
  * in every locale. */
 #include "base/csv.h"
+#include "core/engine/cases/cases.h"
 #include "core/rules/workflow.h"
 #include "office/report/text_table.h"
 #include "office/report/xlsx.h"
@@ -152,12 +153,12 @@ static void put_rows(struct writer *r)
     }
 }
 
-#define TABLE(FIELD, FIELD_IF)                                                                     \
+#define REPORT_TABLE(FIELD, FIELD_IF)                                                              \
     FIELD("title", TEXT, sw_str(r->table.title), NULL)                                             \
     FIELD("headings", MAP(TEXT), put_headings(r),                                                  \
           .description = "In order, by key: name, text, or a key of by_figure.")                   \
     FIELD("report_rows", LIST(OBJECT(row_type)), put_rows(r), NULL)
-static const struct sw_result_type table_type = {"ReportTable", SW_FIELDS(TABLE)};
+static const struct sw_result_type table_type = {"ReportTable", SW_FIELDS(REPORT_TABLE)};
 
 static void begin_table(struct writer *r, struct table t)
 {
@@ -168,7 +169,7 @@ static void begin_table(struct writer *r, struct table t)
 static void end_table(struct writer *r)
 {
     sw_jw_key(r->out->w, r->table.key);
-    SW_PUT_OBJECT(r->out, TABLE);
+    SW_PUT_OBJECT(r->out, REPORT_TABLE);
 }
 
 /* Adds a row, which borrows the tally until the table ends. */
@@ -308,11 +309,31 @@ static struct sw_str describe_funnel(struct writer *r)
     return sw_buf_move(&out, &r->arena);
 }
 
+/* Counts the reported area's families whose case is overdue now. */
+static uint32_t count_overdue(const struct sw_progress *p)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < sw_open_count(p->engine); i++) {
+        const struct sw_case *c = sw_case_at(p->engine, sw_open_index(p->engine, i));
+
+        if (!sw_is_area(c->subject) && sw_clock_is_late(c) &&
+            (p->is_whole ||
+             sw_area_within(p->registry, sw_place_of(p->engine, c->subject), p->area)))
+            n++;
+    }
+    return n;
+}
+
 static struct sw_str describe_concerns(struct writer *r, const struct sw_breakdown *areas)
 {
     const uint32_t *n = r->total->count;
+    /* The report of a past month must not change with today's work. */
+    const uint32_t overdue = r->p->span.last < sw_month_of(r->p->today) ? 0 : count_overdue(r->p);
     struct sw_buf out = {0};
 
+    if (overdue > 0)
+        sw_buf_printf(&out, "现有%u户逾期未办。", overdue);
     if (n[SW_FIGURE_WAITING] > 0) {
         sw_buf_printf(&out, "还有%u户确有困难、尚待帮扶", n[SW_FIGURE_WAITING]);
         append_largest(r, areas, SW_FIGURE_WAITING, &out);

@@ -209,11 +209,11 @@ function useQueues(at, { review_totals = [], area_totals = [], missing_lists = [
   const { name: level, label: red } = me.levels[0];
   const first = [
     useCases(at, 'red', `${red}预警待核查`, { only: 'unverified', level }),
+    useCases(at, 'late', '逾期未办', { only: 'late' }),
     useCases(at, 'approval', '待我审批', { only: 'approval' }),
   ];
   const second = [
     useCases(at, 'unowned_case', '预警无人负责', { only: 'ownerless' }),
-    useCases(at, 'late', '逾期未办', { only: 'late' }),
     useCases(at, 'mine', '我负责的预警', { only: 'mine' }),
     useCases(at, 'held', `${red}预警等待发送`, { only: 'held', level }),
     useQueue(at, {
