@@ -2,6 +2,7 @@
 #include "office/view/case.h"
 #include "base/utf8.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/cases/team.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/imports.h"
 #include "core/engine/notify/weekly.h"
@@ -419,6 +420,14 @@ static bool owes_answer(const struct sw_engine *e, const struct sw_viewer *v,
             sw_case_roles(e, sw_case_find(e, c->number), vote->cadre) == SW_IS_INFORMANT);
 }
 
+/* Checks whether the user shares the case as a member of its village's work team. */
+static bool is_of_my_team(const struct sw_engine *e, const struct sw_viewer *v,
+                          const struct sw_case *c)
+{
+    return c->kind != CASE_ROUTINE && sw_team_member_of_phone(e, c, v->number) != SW_NONE &&
+           !sw_is_withheld(e, sw_case_find(e, c->number));
+}
+
 /* Returns whether the case belongs on the to-do list of the web user `v`. A case whose alert is
  * held by a storm or silence is left out, so that the page causes no visit that the SMS would not.
  * It appears again once the need has been confirmed. */
@@ -434,6 +443,7 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
     if (sw_case_is_asking(e, c))
         return false;
     return sw_viewer_is(e, v, c->acting) ||
+           (sw_case_is_unanswered(e, c) && is_of_my_team(e, v, c)) ||
            (notice != NULL && notice->answers && notice->kind != NOTICE_QUESTION &&
             sw_case_is_unanswered(e, c) && sw_has_charge(e, c, notice->to));
 }
@@ -610,7 +620,7 @@ static bool is_own_case(const struct sw_result *out, uint32_t index, enum sw_own
         return false;
     switch (which) {
     case SW_CASES_TO_ANSWER: return is_mine(e, v, c) && !can_wait(e, v, c);
-    case SW_CASES_RUNNING_ON: return is_mine(e, v, c) && can_wait(e, v, c);
+    case SW_CASES_RUNNING_ON: return is_mine(e, v, c) ? can_wait(e, v, c) : is_of_my_team(e, v, c);
     case SW_CASES_ADVISED: return is_advised(out, index);
     case SW_CASES_HELD:
         return sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c) && sw_is_held(e, index);

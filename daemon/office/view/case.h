@@ -22,7 +22,8 @@ extern const struct sw_result_type sw_case_work_type;
  * Returns the name of the rule that set the level, or an empty string. */
 struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number);
 /* Checks whether the viewer is or acts for the owner of the open case `number`, or was asked about
- * that case, or is the household's cadre while a new alert awaits a visit. */
+ * that case, or is in its village's team, or is the household's cadre while a new alert awaits a
+ * visit. */
 bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number);
 /* Writes what paper forms say of a case's subject: "county", "township" and "village", and for a
  * household "head", "group", "address", "phone", "monitored_since", "is_notice_held" and "means"

@@ -452,6 +452,21 @@ bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint3
              sw_case_offers(view, index, cadre, ON_DISAGREED)));
 }
 
+/* Checks whether the user has a post in the case's village that may see names. */
+static bool is_in_team(const struct sw_engine *e, const struct sw_viewer *v,
+                       const struct sw_case *c)
+{
+    const uint32_t place = sw_place_of(e, c->subject);
+
+    for (size_t i = 0; i < v->n_places && place != SW_NONE; i++) {
+        if ((v->place[i].permissions & SW_PERMISSION_DETAILS) != 0 &&
+            sw_subject_kind(e, AREA_BIT | v->place[i].area) == OF_VILLAGE &&
+            sw_area_within(&e->registry, place, v->place[i].area))
+            return true;
+    }
+    return false;
+}
+
 bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number)
 {
     uint32_t index = sw_case_find(e, number);
@@ -461,7 +476,8 @@ bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer 
         sw_viewer_is_cadre_of(e, v, sw_household_id(e, c->subject)))
         return true;
     return c != NULL && !e->rules->workflow->state[c->state].end &&
-           (sw_viewer_is(e, v, c->acting) || sw_viewer_asked(e, v, c) != SW_NONE);
+           (sw_viewer_is(e, v, c->acting) || sw_viewer_asked(e, v, c) != SW_NONE ||
+            is_in_team(e, v, c));
 }
 
 /* ---- advice ------------------------------------------------------------------------------- */

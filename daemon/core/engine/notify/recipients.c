@@ -2,6 +2,7 @@
  * roles that its route in people.yaml names, and the next person in place of a cadre whose phone is
  * unreachable. If all the rules that caused the case say `notify: owner`, only the owner's role is
  * notified. texts.c supplies the wording. */
+#include "core/engine/cases/team.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* ---- handling one request ----------------------------------------------------------------- */
@@ -67,10 +68,21 @@ static void queue(struct fanout *t, uint32_t to)
     n->missed = n->kind == NOTICE_ADVISORY;
 }
 
-/* Queues a notice for the team's chat group, if the team has one. */
+/* Checks whether the team has a chat group that is to hear of the case. A group gets orange and red
+ * cases, and lesser ones only if the team has no leader who could get them. */
+static bool is_for_group(const struct fanout *t, uint32_t team)
+{
+    const struct sw_engine *e = t->e;
+
+    return e->registry.team[team].gateway != SW_NONE &&
+           (sw_level_is_serious(e, sw_case_at(e, t->is.index)->level) ||
+            e->registry.team[team].leader == SW_NONE);
+}
+
+/* Queues a notice for the team's chat group, if it is to hear of the case. */
 static void notify_group(struct fanout *t, uint32_t team)
 {
-    if (t->e->registry.team[team].gateway != SW_NONE && !is_skipped(t, TEAM_BIT | team))
+    if (is_for_group(t, team) && !is_skipped(t, TEAM_BIT | team))
         queue(t, TEAM_BIT | team);
 }
 
@@ -90,12 +102,12 @@ static void record_pass_on(struct fanout *t, uint32_t cadre, const char *then,
 
 /* Passes a notice on to another responsible person, because the phone of `cadre` is unreachable.
  * `s` is a search for the holders of a role, positioned at that person. The notice goes to the chat
- * group of the person's team if there is one, and otherwise to the person. Returns false if there
- * is no group and the person cannot be reached either. */
+ * group of the person's team if that takes the case, and otherwise to the person. Returns false if
+ * there is no group and the person cannot be reached either. */
 static bool pass_to(struct fanout *t, uint32_t cadre, const struct sw_search *s)
 {
     struct sw_engine *e = t->e;
-    bool to_group = s->team != SW_NONE && e->registry.team[s->team].gateway != SW_NONE;
+    bool to_group = s->team != SW_NONE && is_for_group(t, s->team);
     uint32_t next = sw_stands_in(e, s->cadre);
 
     if (!to_group && (next == SW_NONE || next == cadre || sw_phone_is_bad(e, next)))
@@ -198,13 +210,43 @@ static bool notify_role(struct fanout *t, uint8_t role)
     return any;
 }
 
+/* Checks whether a holder of the role is at work in person. */
+static bool is_present(const struct sw_engine *e, uint32_t subject, uint8_t role)
+{
+    struct sw_search s = sw_search_for(e, subject, role);
+
+    while (sw_search_next(e, &s)) {
+        if (s.cadre != SW_NONE && sw_stands_in(e, s.cadre) == s.cadre)
+            return true;
+    }
+    return false;
+}
+
+/* Gives a team's members the alert for their leader, if it is red or the leader is away. */
+static void notify_members(struct fanout *t, uint8_t leader_role)
+{
+    const struct sw_engine *e = t->e;
+    const struct sw_case *c = sw_case_at(e, t->is.index);
+
+    if (sw_is_preliminary(t->is.kind) ||
+        (!sw_level_is_urgent(e, c->level) && is_present(e, c->subject, leader_role)))
+        return;
+    for (uint8_t role = 0; role < (uint8_t)e->rules->routing.n_roles; role++) {
+        if (sw_is_member_role(e, role))
+            notify_role(t, role);
+    }
+}
+
 /* Notifies the holders of a role or, if it is vacant, those of the next higher role that is
  * filled. */
 static void notify_nearest(struct fanout *t, const struct sw_route *r, uint8_t role)
 {
     enum sw_subject_kind of = sw_role_at(t->e, role)->of;
+    const bool is_filled = notify_role(t, role);
 
-    if (notify_role(t, role))
+    if (of == OF_VILLAGE && sw_role_is_default(&t->e->rules->routing, sw_role_at(t->e, role)))
+        notify_members(t, role);
+    if (is_filled)
         return;
     for (uint8_t i = 0; i < r->owner.n; i++) {
         if (sw_role_at(t->e, r->owner.role[i])->of > of && notify_role(t, r->owner.role[i]))

@@ -2,6 +2,7 @@
  *
  * Several cadres can share one phone, and one person can be both an informant and the owner of a
  * case. The notices record which messages each of them was sent, and that decides. */
+#include "core/engine/cases/team.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* Returns the cadre with this phone who may decide on the case without having been notified, as on
@@ -41,7 +42,9 @@ uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case 
         if (first == SW_NONE || sw_vote_of(c, at[i].to) != NULL)
             first = at[i].to;
     }
-    return first != SW_NONE ? first : officer_of_phone(e, c, phone);
+    if (first == SW_NONE)
+        first = officer_of_phone(e, c, phone);
+    return first != SW_NONE ? first : sw_team_member_of_phone(e, c, phone);
 }
 
 const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)

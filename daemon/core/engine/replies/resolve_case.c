@@ -1,6 +1,8 @@
 /* resolve_case.c - finds the cases that a reply refers to: those that it names, or else the only
  * one that the sender can mean. The order of our messages decides nothing. A phone can answer only
- * for cases that it was notified of, or on which its holder may decide as an officer. */
+ * for cases that it was notified of, or on which its holder may act as an officer or team member.
+ */
+#include "core/engine/cases/team.h"
 #include "core/engine/replies/replies_internal.h"
 
 enum { RANGE_MAX = 1000, RECENT_DAYS = 7 };
@@ -94,6 +96,15 @@ static void find_recent(const struct sw_engine *e, uint32_t phone, struct sw_ans
     }
 }
 
+/* Checks whether a team's member may mean the case without having had a text about it. */
+static bool waits_for_team(struct sw_engine *e, uint32_t index, uint32_t phone)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    return sw_team_member_of_phone(e, c, phone) != SW_NONE && !was_notified(e, c, phone) &&
+           is_waiting(e, c, phone) && !sw_case_is_asking(e, c) && !sw_is_held(e, index);
+}
+
 struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
 {
     struct sw_answerable a = {.index = NULL};
@@ -118,6 +129,12 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
             sw_heap_push(&order, !waits, UINT32_MAX - index);
             a.waiting += waits;
             a.others += !waits;
+        }
+    }
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        if (waits_for_team(e, sw_open_index(e, i), phone)) {
+            sw_heap_push(&order, 0, UINT32_MAX - sw_open_index(e, i));
+            a.waiting++;
         }
     }
     a.index = SW_ARENA_ARRAY(&e->arena, uint32_t, order.n + 1);

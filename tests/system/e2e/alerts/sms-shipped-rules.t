@@ -67,7 +67,8 @@ all_get 106 橙色预警2户:石桥村看病花销大,请5个工作日内入户:
 ok $? "bills that leave two more families below the line share one text within the hour"
 
 clock_at "2026-12-22 08:01"
-all_get 108 孙六看病花销大108、吴八没了工作109
+yellow=孙六看病花销大108、吴八没了工作109
+wait_for has_text $cadre "$yellow" && wait_for has_text $leader "$yellow"
 ok $? "the next morning, cadre and leader get the names and causes of the yellow families"
 wait_for has_text $informant 孙六108、吴八109
 is "$? $(inbox $informant | grep -c 病)" "0 0" "the informant is asked about them without a cause"
