@@ -281,7 +281,8 @@ static bool is_right(const struct county *c)
     for (size_t i = 0; i < c->fx.messages.n; i++) {
         const struct sw_message_row *m = &c->fx.messages.at[i];
 
-        if (m->number == 0 || !sw_str_is(m->gateway, "sms"))
+        /* Everybody who was alerted hears of a case's end, and that includes its former owners. */
+        if (m->number == 0 || !sw_str_is(m->gateway, "sms") || sw_str_is(m->kind, "ended"))
             continue;
         if (!is_one_of(c, (int)sw_case_at(c->e, (uint32_t)(m->number - FIRST_CASE))->subject,
                        tail(m->to))) {
@@ -401,8 +402,7 @@ static void be_away(struct county *c)
 
 static void answer(struct county *c)
 {
-    /* No answer closes a case, because its former owners would rightly hear of the end. */
-    static const int digits[] = {0, 1, 2, 5, 4, 9, 9};
+    static const int digits[] = {0, 1, 2, 3, 4, 9, 9};
     char text[300];
 
     if (sw_case_count(c->e) == 0)
