@@ -203,6 +203,25 @@ static bool is_thanks(const struct sw_reply_answer *answer)
     return answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT;
 }
 
+/* Returns why "no risk" cannot be taken, if a text with serious news of the case still waits for
+ * the sender. Closing the case would drop that text. Otherwise returns an empty text. */
+static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (a->event != ON_NOT_TRUE || a->is_vote || !sw_case_is_unanswered(e, c) ||
+        !sw_level_is_serious(e, c->level))
+        return SW_STR("");
+    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        const struct sw_notice *n = sw_notice_get(e, i);
+
+        if (n->to == a->by && (n->kind == NOTICE_CAUSE || n->kind == NOTICE_RISE) &&
+            (n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET))
+            return SW_STR("又有新情况，请看过新的预警短信再回");
+    }
+    return SW_STR("");
+}
+
 static void apply_answer(const struct dialogue *t, uint32_t index,
                          const struct sw_reply_answer *answer)
 {
@@ -230,7 +249,9 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
         return;
     }
     state = sw_case_at(e, index)->state;
-    why = sw_case_act(e, index, &a);
+    why = unheard_news(e, index, &a);
+    if (why.n == 0)
+        why = sw_case_act(e, index, &a);
     if (why.n == 0 && (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
                        (sw_case_at(e, index)->state != state &&
                         e->rules->sending.confirmations == CONFIRMATIONS_ALL)))
