@@ -65,6 +65,7 @@ bool sw_gains_trouble(struct evaluation *j, struct sw_hit *hit)
     const struct sw_rule *r = &j->e->rules->rule[hit->rule];
     const struct sw_known_troubles known = hit->troubles;
     const sw_day found = sw_subject_of(j->e, j->subject)->found_on;
+    const sw_day known_on = found != SW_DAY_NEVER && found > hit->noted ? found : hit->noted;
     const bool is_reported = j->read_new != NULL && sw_rules_has(j->read_new, hit->rule);
     struct sw_reports reports = {NULL, 0};
     bool has_other = false;
@@ -82,9 +83,10 @@ bool sw_gains_trouble(struct evaluation *j, struct sw_hit *hit)
                has_trouble_after(reports, hit->ended, true);
     /* Release 2.0 stored no troubles, and a changed rule may give old ones other keys. */
     if (has_other && (known.reports == 0 ? !is_reported : follows_new_rules(j)))
-        return has_trouble_after(
-            reports, found != SW_DAY_NEVER && found > hit->noted ? found : hit->noted, false);
-    return has_other;
+        return has_trouble_after(reports, known_on, false);
+    /* A late record has ended a known trouble, and left a report that it has begun again. */
+    return has_other || (is_reported && j->removal == REMOVAL_NONE && reports.n < known.reports &&
+                         has_trouble_after(reports, known_on, false));
 }
 
 /* ---- costs -------------------------------------------------------------------------------- */
