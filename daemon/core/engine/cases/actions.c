@@ -817,7 +817,7 @@ static struct sw_str report_help(struct sw_engine *e, uint32_t index, const stru
     why = act(e, index, &finding);
     if (why.n > 0 || !names_measure)
         return why;
-    /* The finding has met the preconditions, and has changed what they compare. */
+    /* Do not check the preconditions again: the finding passed them, and then changed the case. */
     measure.if_state = SW_STR("");
     measure.if_step = 0;
     why = act(e, index, &measure);

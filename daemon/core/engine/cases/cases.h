@@ -181,7 +181,7 @@ static inline bool sw_case_is_denied(const struct sw_case *c)
            c->reason == REASON_WRONG_RECORD;
 }
 
-/* Checks whether that has stopped this hit from counting. */
+/* Checks whether a hit no longer counts because this case was closed as "wrong record". */
 static inline bool sw_case_denied_hit(const struct sw_case *c, const struct sw_hit *h)
 {
     return h->state == HIT_DENIED && h->ended == c->closed && sw_case_is_denied(c);

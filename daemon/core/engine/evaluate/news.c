@@ -229,9 +229,8 @@ uint8_t sw_cause_level(const struct sw_engine *e, uint32_t subject, const struct
     return level;
 }
 
-/* Ranks a hit by its level. Within one, a fact such as a damaged house comes before points. After
- * all these come a question to a village, a line, which says less than its costs, and what has
- * ended. */
+/* Ranks hits by level, with facts such as a damaged house before costs. Below all of those come
+ * questions to a village, then thresholds on total costs, and last the hits that have ended. */
 static int rank_of(const struct sw_engine *e, uint32_t subject, const struct sw_hit *h)
 {
     enum { ENDED_LINE, ENDED, LINE, QUESTION, OTHER = QUESTION + LEVELS_MAX + 1 };
@@ -259,8 +258,9 @@ uint32_t sw_graver_cause(const struct sw_engine *e, uint32_t subject, uint32_t a
     return lead > 0 || (lead == 0 && second->score > first->score) ? b : a;
 }
 
-/* Makes a rule the cause of the news, unless that has a graver one. A line stands for its largest
- * cost, or for the one that has just grown if that is large or people have seen the others. */
+/* Makes a rule the cause of the news, unless that has a graver one. For a threshold on total costs,
+ * names the largest cost instead, or the one that has just grown if that is large or people have
+ * seen the others. */
 static void offer_cause(struct evaluation *j, uint32_t rule)
 {
     const struct sw_engine *e = j->e;

@@ -9,7 +9,7 @@ struct candidate {
     bool holds_alone;
 };
 
-/* A search among the records of one type. It stands between the frame and its own host. */
+/* A search among the records of one type. It intercepts the rule's reads, to hide some of them. */
 struct search {
     struct evaluation *j;
     const struct sw_rule *rule;
@@ -28,7 +28,7 @@ static uint64_t mix(uint64_t hash, struct sw_str text)
 
 static uint32_t trouble_of(const struct search *s, const struct sw_value *field)
 {
-    /* An area's record, such as a rain warning, asks the same of a family in whatever colour. */
+    /* An area's record, such as a rain warning, is the same trouble whatever its severity. */
     const uint64_t read =
         s->stream->scope == SW_AREA ? 0 : sw_prog_fields(s->rule->when, (uint16_t)s->stream->id);
     uint64_t hash = mix(0, s->stream->name);

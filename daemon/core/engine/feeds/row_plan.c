@@ -260,7 +260,8 @@ static bool was_superseded(const struct row *r)
     return false;
 }
 
-/* Checks whether a file's row is older than the version with this index. A read never is. */
+/* Checks whether a file's row is older than the version with this index. A subscription's row is
+ * always current. */
 static bool is_older_than(const struct row *r, uint32_t index)
 {
     const struct sw_row_version *v = sw_version_at(r->e, index);
@@ -611,7 +612,8 @@ static void plan_statement(struct row *r)
         add(r, r->text);
 }
 
-/* Takes from a bill what it says about an earlier one. Returns false for any other correction. */
+/* Separates a new settlement from its reference to the bill that it replaces. Returns false for any
+ * other correction. */
 static bool separate_bill(struct row *r)
 {
     struct sw_buf text = {0};

@@ -137,7 +137,7 @@ static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *
 }
 
 /* Appends the i-th ended case in `b` to the text of an SMS that lists cases by outcome. An example
- * is "无风险:石桥村张三100、李四101;并户:王五103" ("not true: Shiqiao village, Zhang San 100, Li Si
+ * is "无风险:石桥村张三100、李四101;并户:王五103" ("no risk: Shiqiao village, Zhang San 100, Li Si
  * 101; households merged: Wang Wu 103"), where the numbers are case numbers. */
 static void put_case(struct sw_engine *e, const struct sw_notice_bundle *b, size_t i,
                      bool with_name, struct sw_buf *out)

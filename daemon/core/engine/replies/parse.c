@@ -125,7 +125,7 @@ static void read_remark(const struct sw_reply_text *r, struct span s,
         return;
     a->reason = digit->reason;
     for (const struct sw_reply_token *p = s.first; p < s.end; p++) {
-        /* A digit within a sentence counts something. */
+        /* A digit within a sentence is a quantity, and not an answer. */
         if (p->kind == DIGIT && p + 1 < s.end && is_free(p + 1))
             continue;
         if (contradicts(s, digit, p))
