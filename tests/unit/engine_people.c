@@ -402,7 +402,8 @@ static void be_away(struct county *c)
 
 static void answer(struct county *c)
 {
-    static const int digits[] = {0, 1, 2, 3, 4, 9, 9};
+    /* 3 is left out, because expected() does not know who takes over for a second opinion. */
+    static const int digits[] = {0, 1, 2, 5, 4, 9, 9};
     char text[300];
 
     if (sw_case_count(c->e) == 0)

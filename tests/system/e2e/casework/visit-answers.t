@@ -25,7 +25,7 @@ record() { # record HOUSEHOLD: prints its cases' states, its income, and the num
 }
 
 is "$(page_values C1 /my '.cases.items[] | select(.case == 102) | .can_visit, .family_phone')" "true 15900000001" "a card offers the visit and a call"
-is "$(page_values C1 /c/102 .family_phone) $(page_values C2 /c/102 .family_phone)" "15900000001 null" "a case's page offers no call to a masked number"
+is "$(page_values C1 /c/102 .family_phone) $(page_values C2 /c/102 .family_phone)" "15900000001 15900000001" "cadre and leader call from the case's page"
 is "$(page_values C2 /my '.cases.items[] | select(.case == 102) | .family_phone')" 15900000001 "the leader calls from the card"
 is "$(page_values C1 /c/102 '.visit_form.verdicts[].act, (.acts | any(.is_primary))')" "needs_help helped not_true unreached false" "the form has the verdicts"
 is "$(page_values C1 /c/102 .visit_form)" "$(page_values C1 /h/V1 .visit_form)" "the household has the same form"
@@ -58,7 +58,7 @@ like "$(page C1 /h/V3 needy=true)" 还在等答复 "without a verdict today's re
 like "$(page C1 /h/V3 'case=104&verdict=not_true&note=房子没塌')" 另一个人复核 "one person cannot deny a red alert"
 finding() { page_values C1 /h/V3 '.level.name, .finding.name'; }
 is "$(finding)" "red null" "which is not settled yet"
-shouwang case act 104 not_true --reason 信息有误 --by C3 >>"$work/act.log"
+shouwang case act 104 not_true --by C3 >>"$work/act.log"
 is "$(finding)" "red not_true" "after the second, the finding stands beside the colour"
 page C1 /h/H100421 measure=临时救助 >/dev/null
 is "$(record H100421)" "helping 60000 1 1" "a measure implies the verdict"
