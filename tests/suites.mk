@@ -57,7 +57,8 @@ suite_quick := tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_
 # CI runs `scenario`, `unit`, `input` and `documents` under ASan, and `make check-all` adds `rest`. A
 # test may be in `rest` only if it feeds no untrusted input: these test crashes, scale and
 # administration with well-formed data.
-rest_e2e := alerts/hail-over-county deadlines/provisional-year feeds/outdated-sources \
+rest_e2e := alerts/hail-over-county feeds/killed-during-table \
+            deadlines/provisional-year feeds/outdated-sources \
             harness/check-all interface/installed-cli interface/irreversible-commands \
             interface/manual-examples monitoring/entry-and-exit operation/database-replaced \
             operation/dead-clock-battery operation/install operation/postgres operation/standby \
