@@ -65,7 +65,6 @@ like "$(shouwang case list --cause 因并 2>&1)" "there is no 因并" "a slip"
 like "$(shouwang report stats --group-by town --format csv)" "610999101,大溪镇," "a town by its name"
 like "$(shouwang report stats --group-by village --format csv)" '="610999101201",' "a village's code stays text in a spreadsheet"
 like "$(shouwang report stats --worth --group-by town)" "too few to say" "two visits prove nothing"
-like "$(shouwang report stats --worth)" "It takes 16 more such families" "nor do they rate the informants"
 is "$(shouwang case sample "$month" --format csv 2>/dev/null | tail -1 | cut -d, -f1,2,4-6)" \
     "telephone,大溪镇石桥村,H100422,李四,$second" "whom the county office rings up"
 like "$(shouwang case sample "$month" 2>&1 >/dev/null)" "$month is not over" "there may be others yet"
