@@ -229,7 +229,7 @@ rules:
     hard: orange
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{income_is}}{{about(means)}}）的{{int(burden)}}%"
     tests:
       - name: 几类花销合起来到家底的一半，橙色；差一分还是黄色
         with: [cost.yaml]
@@ -323,7 +323,7 @@ rules:
     hard: red
     again: {more: p.go_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{income_is}}{{about(means)}}）的{{int(burden)}}%"
     tests:
       - name: 花到家底的两倍，不问，直接入户；大病保险报销后过去
         with: [cost.yaml]
