@@ -48,7 +48,7 @@ static const struct {
     {"8:30开会", "unclear"},
     {"？？", "unclear"},
     {"", "unclear"},
-    {"1\n发自我的手机", "needs_help"},
+    {"1\n发自我的手机", "unclear"},
 };
 
 static void put(const struct sw_reply_answer *s, struct sw_buf *out)
@@ -73,10 +73,8 @@ static void put(const struct sw_reply_answer *s, struct sw_buf *out)
 static void test_anything(const struct sw_ruleset *rules, struct sw_arena *arena)
 {
     static const char *const pieces[] = {
-        "1",       "31", "101",    "102-105", "9999999999", " ",
-        "\n",      ",",  "?",      "-",       "编号",       "不",
-        "人",      "😊",  "\u200b", "\xe4",    "\xff",       "【平川县防返贫】",
-        "发自我的"};
+        "1", "31",   "101", "102-105", "9999999999", " ",      "\n",   ",",    "?",
+        "-", "编号", "不",  "人",      "😊",          "\u200b", "\xe4", "\xff", "【平川县防返贫】"};
     struct tap_random random = tap_seed();
     struct sw_buf text = {0};
     size_t bad = 0;

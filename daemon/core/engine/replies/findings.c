@@ -60,16 +60,6 @@ static bool may_answer(const struct sw_engine *e, const struct sw_finding *f)
            (f->is_first_hand && has_seen_causes(e, sw_case_at(e, index), f->at));
 }
 
-/* Checks whether the cadre has been sent a message about the case. */
-static bool was_notified(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
-{
-    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
-        if (sw_notice_get(e, i)->to == cadre && sw_notice_get(e, i)->knows)
-            return true;
-    }
-    return false;
-}
-
 /* Returns the post in which the visitor may answer the case, or SW_NONE. One phone may hold several
  * posts, of which only one has a role in the case. */
 static uint32_t post_of(const struct sw_engine *e, uint32_t index, uint32_t visitor)
@@ -89,7 +79,8 @@ static bool denies_alert(struct sw_engine *e, const struct sw_finding *f)
     uint32_t post;
 
     if (c == NULL || !sw_case_is_unanswered(e, c) || !may_answer(e, f) ||
-        (sw_level_is_serious(e, c->level) && !was_notified(e, c, f->visitor)))
+        (sw_level_is_serious(e, c->level) &&
+         !sw_phone_was_notified(e, c, e->registry.cadre[f->visitor].phone)))
         return false;
     if (c->state != e->rules->workflow->confirming && sw_held_move_of(e, c).event == CASE_EVENTS)
         return sw_awaits_alert_visit(e, f->household);

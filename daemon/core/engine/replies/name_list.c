@@ -318,7 +318,6 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     }
     if (!is_unclear && !has_stranger(e, text)) {
         sw_confirmation_owe(e, by, index);
-        sw_confirmation_queue(e, by);
     } else if (sw_unhandled_add(e, number, text, UNHANDLED_UNCLEAR) || n > 0) {
         count.value = sw_arena_printf(&e->arena, "%u", n);
         sw_send_to_phone(e, number, index, "clarify",

@@ -1,5 +1,5 @@
 /* normalise.c - converts a reply from any keyboard to plain characters. It also removes quotations
- * of our own messages and the signature that a phone appends. */
+ * of our own messages. */
 #include "base/utf8.h"
 #include "core/engine/replies/parse_internal.h"
 
@@ -127,16 +127,6 @@ static size_t find(struct sw_str s, struct sw_str needle)
     return at == NULL ? s.n : (size_t)(at - s.p);
 }
 
-/* Returns the text without the "sent from my …" line that phones and mail programs append. */
-static struct sw_str unsigned_text(struct sw_str s)
-{
-    static const char *const signatures[] = {"发自我的", "来自我的", "发送自", "sent from"};
-
-    for (size_t i = 0; i < SW_COUNTOF(signatures); i++)
-        s.n = find(s, sw_str(signatures[i]));
-    return sw_str_trim(s);
-}
-
 /* Returns the case reference, such as "编号142" (number 142), from the part of a reply that quotes
  * one of our own messages, or an empty string if it has none. The rest of such a quotation is not
  * the sender's answer. */
@@ -180,5 +170,5 @@ struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, s
         s = sw_arena_printf(arena, "%.*s\n%.*s%.*s", (int)from, s.p, SW_STR_ARG(number),
                             (int)(s.n - end), s.p + end);
     }
-    return unsigned_text(s);
+    return sw_str_trim(s);
 }

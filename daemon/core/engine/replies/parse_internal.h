@@ -80,8 +80,8 @@ bool sw_has_word(struct sw_str text, const char *words);
 /* Returns the text with full-width characters as ASCII, letters in lower case, every kind of digit
  * as an ASCII digit, and without invisible characters. The result is allocated in `arena`. */
 struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text);
-/* Returns a normalised text without the phone's signature and without quotations of our own
- * messages, of which only the case numbers are kept. The result may be allocated in `arena`. */
+/* Returns a normalised text without quotations of our own messages, of which only the case
+ * numbers are kept. The result may be allocated in `arena`. */
 struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s);
 
 #endif

@@ -142,6 +142,9 @@ struct sw_answerable {
     bool has_listed_families; /* a recent text may have named families that have no case */
 };
 
+/* Checks whether a message about the case has been sent to this phone. A case left open by a
+ * backfill may not have been announced yet. */
+bool sw_phone_was_notified(const struct sw_engine *e, const struct sw_case *c, uint32_t phone);
 /* Returns the open cases that the phone may answer for. */
 struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone);
 /* Returns the index of the case with this number, or SW_NONE if there is no such case or the phone

@@ -33,6 +33,7 @@ struct dialogue {
     struct sw_engine *e;
     uint32_t phone; /* the sender's phone number, as an id in registry.texts */
     uint32_t cadre;
+    struct sw_str from;                 /* the pseudonym of that number */
     struct sw_str text;                 /* the reply as it arrived, not normalised */
     enum sw_unhandled_reason listed_as; /* in case it cannot be applied */
 };
@@ -41,7 +42,7 @@ struct dialogue {
 
 static void respond(const struct dialogue *t, uint32_t index, struct sw_str text)
 {
-    sw_send_to_phone(t->e, sw_registry_text(&t->e->registry, t->phone), index, "clarify", text);
+    sw_send_to_phone(t->e, t->from, index, "clarify", text);
 }
 
 static void note_stage(const struct dialogue *t, uint8_t stage)
@@ -95,13 +96,12 @@ static void repeat_case(const struct dialogue *t, uint32_t index, enum sw_templa
  * full. */
 static bool list_reply(const struct dialogue *t, uint32_t index)
 {
-    const struct sw_str phone = sw_registry_text(&t->e->registry, t->phone);
     const uint32_t subject = index == SW_NONE ? SW_NONE : sw_case_at(t->e, index)->subject;
     struct sw_review_item *item;
 
-    if (sw_unhandled_is_listed(t->e, phone, t->text) && sw_unhandled_came_today(t->e, phone))
+    if (sw_unhandled_is_listed(t->e, t->from, t->text) && sw_unhandled_came_today(t->e, t->from))
         return true;
-    item = sw_unhandled_add(t->e, phone, t->text, t->listed_as);
+    item = sw_unhandled_add(t->e, t->from, t->text, t->listed_as);
     if (item != NULL && subject != SW_NONE) {
         item->area = sw_place_of(t->e, subject);
         if (t->listed_as == UNHANDLED_UNCLEAR && !sw_is_area(subject))
@@ -164,21 +164,20 @@ static void list_refused(const struct dialogue *t, uint32_t index,
 {
     struct sw_engine *e = t->e;
     const bool objects = answer->means == ON_DISAGREED && answer->words.n > 0;
-    const struct sw_str phone = sw_registry_text(&e->registry, t->phone);
     struct sw_review_item *item;
 
     if (objects && sw_case_is_posted(e, sw_case_at(e, index))) {
         struct sw_review_item draft = sw_objection_draft(e, sw_case_at(e, index)->subject);
 
         draft.against = sw_case_at(e, index)->verdict_by;
-        sw_unhandled_add_objection(e, phone, t->text, &draft, true);
+        sw_unhandled_add_objection(e, t->from, t->text, &draft, true);
         return;
     }
     if (!objects) {
         list_reply(t, index);
         return;
     }
-    item = sw_unhandled_add(e, phone, t->text, UNHANDLED_OBJECTION);
+    item = sw_unhandled_add(e, t->from, t->text, UNHANDLED_OBJECTION);
     if (item == NULL)
         return;
     item->area = sw_place_of(e, sw_case_at(e, index)->subject);
@@ -261,8 +260,7 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
     if (why.n > 0)
         list_refused(t, index, answer);
     else
-        sw_unhandled_resolve(e, sw_registry_text(&e->registry, t->phone),
-                             sw_case_at(e, index)->subject);
+        sw_unhandled_resolve(e, t->from, sw_case_at(e, index)->subject);
     note_stage(t, why.n == 0                         ? DIALOGUE_CLEAR
                   : stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1)
                                                      : DIALOGUE_PASSED_ON);
@@ -302,7 +300,7 @@ static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32
                              {"case", sw_arena_printf(&e->arena, refused > 1 ? "%u等%u件" : "%u",
                                                       sw_case_number(e, first), refused)}},
                          2));
-    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, t->listed_as);
+    sw_unhandled_add(e, t->from, t->text, t->listed_as);
     note_stage(t,
                stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1) : DIALOGUE_PASSED_ON);
 }
@@ -322,7 +320,7 @@ static bool refuse_late_decision(const struct dialogue *t, const struct sw_reply
         t, TEXT_REFUSED, index, "why",
         sw_arena_printf(&e->arena, "现在是“%.*s”，不用您审批",
                         SW_STR_ARG(e->rules->workflow->state[sw_case_at(e, index)->state].label)));
-    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, t->listed_as);
+    sw_unhandled_add(e, t->from, t->text, t->listed_as);
     note_stage(t, (uint8_t)(stage_of(t) + 1));
     return true;
 }
@@ -415,8 +413,7 @@ static bool follows_report(const struct dialogue *t)
  * going for ever. */
 static void set_aside(const struct dialogue *t, const struct sw_mentions *m)
 {
-    if (!follows_report(t) || m->households > 0 ||
-        !sw_unhandled_is_listed(t->e, sw_registry_text(&t->e->registry, t->phone), t->text))
+    if (!follows_report(t) || m->households > 0 || !sw_unhandled_is_listed(t->e, t->from, t->text))
         sw_reply_set_aside(t->e, t->cadre, t->text, m);
     note_stage(t, DIALOGUE_SET_ASIDE);
 }
@@ -480,11 +477,10 @@ static bool object_to_notice(const struct dialogue *t, const struct sw_mentions 
         return false; /* The reply is a plain list of answers by case number. */
     apply_answer(t, index, &objection);
     first = sw_objection_draft(e, sw_case_at(e, index)->subject);
-    if (!sw_unhandled_is_listed(e, sw_registry_text(&e->registry, t->phone), t->text))
-        sw_unhandled_add_other_objections(e, sw_registry_text(&e->registry, t->phone), t->text,
-                                          &first, true);
+    if (!sw_unhandled_is_listed(e, t->from, t->text))
+        sw_unhandled_add_other_objections(e, t->from, t->text, &first, true);
     if (m->has_other || names_other_case)
-        sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_OTHER);
+        sw_unhandled_add(e, t->from, t->text, UNHANDLED_OTHER);
     return true;
 }
 
@@ -494,8 +490,7 @@ static bool list_objection(const struct dialogue *t, const struct sw_mentions *m
                            const struct sw_reply_answer *first)
 {
     struct sw_engine *e = t->e;
-    const struct sw_str phone = sw_arena_str(&e->arena, sw_registry_text(&e->registry, t->phone));
-    const bool has_called = sw_calls_for_help(e, phone) > 0;
+    const bool has_called = sw_calls_for_help(e, t->from) > 0;
     const bool is_answer = first->means < CASE_EVENTS &&
                            (first->from > 0 ? m->text.n_own > 0 : first->digit < NO_DIGIT);
     struct sw_review_item draft;
@@ -507,16 +502,10 @@ static bool list_objection(const struct dialogue *t, const struct sw_mentions *m
         sw_posted_case(e, m->household) == NULL &&
         !sw_has_listed_word(e, t->text, "about_procedure"))
         return false;
-    if (sw_unhandled_add_objection(e, phone, t->text, &draft, true) && !has_called)
+    if (sw_unhandled_add_objection(e, t->from, t->text, &draft, true) && !has_called)
         respond(t, SW_NONE, sw_fill(e, e->rules->wording.text[TEXT_HELP_RECEIVED], NULL, 0));
     note_stage(t, DIALOGUE_SET_ASIDE);
     return true;
-}
-
-static void queue_confirmations(const struct dialogue *t)
-{
-    for (uint32_t i = t->cadre; i != SW_NONE; i = t->e->registry.cadre[i].next_same_phone)
-        sw_confirmation_queue(t->e, i);
 }
 
 /* Handles a reply that has visit numbers. Returns false, changing nothing, for any other reply. */
@@ -536,7 +525,6 @@ static bool handle_visits(const struct dialogue *t)
     note_stage(t, DIALOGUE_CLEAR);
     sw_visit_reply_apply(&r);
     handle_answers(t, r.on_case, r.n_on_cases);
-    queue_confirmations(t);
     return true;
 }
 
@@ -564,12 +552,10 @@ static bool handle_named_visit(const struct dialogue *t, const struct sw_mention
  * record of today's texts, so then the silence lasts. */
 static void restart_dialogue(const struct dialogue *t)
 {
-    const struct sw_str phone = sw_registry_text(&t->e->registry, t->phone);
-
     if (stage_of(t) != DIALOGUE_SET_ASIDE && stage_of(t) != DIALOGUE_CLEAR &&
-        sw_unhandled_has_capacity(t->e, phone, UNHANDLED_SENTENCE) &&
-        sw_unhandled_has_capacity(t->e, phone, UNHANDLED_OTHER) &&
-        !sw_unhandled_came_today(t->e, phone))
+        sw_unhandled_has_capacity(t->e, t->from, UNHANDLED_SENTENCE) &&
+        sw_unhandled_has_capacity(t->e, t->from, UNHANDLED_OTHER) &&
+        !sw_unhandled_came_today(t->e, t->from))
         note_stage(t, DIALOGUE_CLEAR);
 }
 
@@ -596,11 +582,8 @@ static void handle(struct dialogue *t)
         return;
     n = sw_reply_parse(&t->e->arena, &m.text, answer);
     t->listed_as = reason_to_list(t->e, &m, answer);
-    if (object_to_notice(t, &m, answer, n)) {
-        queue_confirmations(t);
-        return;
-    }
-    if (list_objection(t, &m, answer) || keep_from_cases(t, &m, answer))
+    if (object_to_notice(t, &m, answer, n) || list_objection(t, &m, answer) ||
+        keep_from_cases(t, &m, answer))
         return;
     if (stage_of(t) == DIALOGUE_SET_ASIDE)
         note_stage(t, DIALOGUE_CLEAR);
@@ -610,7 +593,6 @@ static void handle(struct dialogue *t)
         handle_note(t, answer, n);
     else
         handle_answers(t, answer, n);
-    queue_confirmations(t);
 }
 
 /* Lists a text from the public, and answers the phone's first call. A call for help that names a
@@ -674,6 +656,9 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
         return SW_VERDICT_ACCEPTED;
     }
     sw_phone_answered(e, e->registry.cadre[cadre].phone);
-    handle(&(struct dialogue){e, e->registry.cadre[cadre].phone, cadre, text, UNHANDLED_UNCLEAR});
+    handle(&(struct dialogue){e, e->registry.cadre[cadre].phone, cadre, from, text,
+                              UNHANDLED_UNCLEAR});
+    for (uint32_t i = cadre; i != SW_NONE; i = e->registry.cadre[i].next_same_phone)
+        sw_confirmation_queue(e, i);
     return SW_VERDICT_ACCEPTED;
 }

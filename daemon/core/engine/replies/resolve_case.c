@@ -34,9 +34,7 @@ bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
             !sw_has_word(answer->text, "去过 去了 看过 看了 入户"));
 }
 
-/* Checks whether a message about the case has been sent to this phone. A case left open by a
- * backfill may not have been announced yet. */
-static bool was_notified(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
+bool sw_phone_was_notified(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         const struct sw_notice *n = sw_notice_get(e, i);
@@ -101,7 +99,7 @@ static bool waits_for_team(struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_case *c = sw_case_at(e, index);
 
-    return sw_team_member_of_phone(e, c, phone) != SW_NONE && !was_notified(e, c, phone) &&
+    return sw_team_member_of_phone(e, c, phone) != SW_NONE && !sw_phone_was_notified(e, c, phone) &&
            is_waiting(e, c, phone) && !sw_case_is_asking(e, c) && !sw_is_held(e, index);
 }
 
@@ -119,7 +117,7 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
             bool waits;
 
             if (c == NULL || c->closed != SW_DAY_NEVER ||
-                sw_respondent_of_phone(e, c, phone) != cadre || !was_notified(e, c, phone))
+                sw_respondent_of_phone(e, c, phone) != cadre || !sw_phone_was_notified(e, c, phone))
                 continue;
             waits = is_waiting(e, c, phone);
             if (!sw_case_is_asking(e, c) && sw_vote_of_phone(e, index, phone) != NULL)

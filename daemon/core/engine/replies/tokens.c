@@ -2,11 +2,7 @@
  * table in cases.yaml (longest match first), separators, and other text. */
 #include "base/utf8.h"
 #include "core/engine/replies/parse_internal.h"
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
+#include <ctype.h>
 
 bool sw_is_separator(char c)
 {
@@ -17,7 +13,7 @@ size_t sw_digits_at(struct sw_str s, size_t at)
 {
     size_t n = 0;
 
-    while (at + n < s.n && is_digit(s.p[at + n]))
+    while (at + n < s.n && isdigit((unsigned char)s.p[at + n]))
         n++;
     return n;
 }
