@@ -45,7 +45,8 @@ static size_t score_of(const struct sw_table_request *rq, const struct table_mat
 {
     const size_t step = 4 * SW_LAYOUT_COLUMNS;
 
-    if (m->layout->is_fallback && !is_named(rq, m->layout))
+    if (m->layout->is_fallback && !is_named(rq, m->layout) &&
+        (table_is_readable(m) || m->has_foreign))
         return table_is_readable(m) && (m->lacks == 0 || !m->has_foreign) ? 2 * step : 1;
     if (fits_by_titles(m))
         return (is_chosen(rq, m->layout) ? 6 : is_named(rq, m->layout) ? 5 : 4) * step + m->fits;
