@@ -1,6 +1,6 @@
-/* Generates a table for every shipped layout that has fields, and omits, empties and spoils each of
- * its columns in turn. An inessential one changes no level under the shipped rules. An essential
- * one refuses its own row only, with the column's title in the reason. */
+/* Generates a table for every shipped layout, and omits, empties and spoils each of its columns in
+ * turn. An inessential one changes no level under the shipped rules. An essential one refuses its
+ * own row only, with the column's title in the reason. */
 #include "core/engine/cases/cases.h"
 #include "core/model/details.h"
 #include "office/import/table.h"
@@ -42,6 +42,23 @@ static void observe(struct county *c)
 
 /* ---- writing a table ---------------------------------------------------------------------- */
 
+/* Returns a valid cell of a staff list, or NULL for a column that the generated list lacks. */
+static const char *staff_cell(const struct sw_layout *l, size_t column, unsigned row)
+{
+    static const char *const cells[SW_STAFF_COLUMNS][ROWS] = {
+        [SW_STAFF_NAME] = {"王干部", "李干部"},
+        [SW_STAFF_PHONE] = {"13900000001", "13900000002"},
+        [SW_STAFF_HEAD_IDNO] = {"610999195001010014", "610999194803120026"},
+        [SW_STAFF_FROM] = {"2026-01-01", "2026-01-01"},
+        [SW_STAFF_UNTIL] = {"2028-12-31", "2028-12-31"}};
+
+    for (size_t i = 0; i < SW_STAFF_COLUMNS; i++) {
+        if (l->staff_column[i] == column)
+            return cells[i][row];
+    }
+    return NULL;
+}
+
 /* Returns a valid cell. The variants differ in their amounts and choices. */
 static const char *valid_cell(const struct sw_layout *l, size_t column, unsigned row,
                               unsigned variant)
@@ -49,6 +66,8 @@ static const char *valid_cell(const struct sw_layout *l, size_t column, unsigned
     static const char *const amounts[VARIANTS] = {"50000元", "15000元", "3000元"};
     const struct sw_field *f = l->column[column].field;
 
+    if (l->kind == SW_LAYOUT_STAFF)
+        return staff_cell(l, column, row);
     if (column == l->time_column || column == l->stated_column)
         return TODAY;
     if (l->n_head > 0 && column == l->head->column)
@@ -79,6 +98,8 @@ static bool is_written(const struct sw_layout *l, size_t column)
 {
     const struct sw_layout_column *c = &l->column[column];
 
+    if (l->kind == SW_LAYOUT_STAFF)
+        return staff_cell(l, column, 0) != NULL;
     for (size_t i = 0; i < column; i++) {
         if (sw_str_eq(l->column[i].label, c->label) && is_written(l, i))
             return false;
@@ -168,10 +189,13 @@ static struct result import_into(struct county *c, const struct sw_layout *l, un
     while ((kind = sw_table_next(t, &line, &text)) != SW_ROW_END) {
         const bool is_first = line == l->header_rows + 1;
 
-        r.is_counted[is_first ? 0 : 1] = kind == SW_ROW_EVENT;
+        /* A row of a staff list counts if it gives its family a cadre. */
+        r.is_counted[is_first ? 0 : 1] =
+            kind == SW_ROW_EVENT &&
+            (l->kind != SW_LAYOUT_STAFF || sw_str_has(sw_buf_view(&text), "\"household\":"));
         if (kind == SW_ROW_REFUSED)
             r.reason = sw_arena_str(&arena, sw_buf_view(&text));
-        else if (is_first)
+        else if (is_first && l->kind != SW_LAYOUT_STAFF)
             apply(c, l, sw_buf_view(&text));
     }
     r.ignored = sw_table_facts(t)->ignored;
@@ -204,6 +228,9 @@ static struct result import(const struct sw_layout *l, unsigned variant, struct 
 
 static bool is_essential(const struct sw_layout *l, size_t column)
 {
+    if (l->kind == SW_LAYOUT_STAFF)
+        return column != l->staff_column[SW_STAFF_FROM] &&
+               column != l->staff_column[SW_STAFF_UNTIL];
     if (column == l->time_column)
         return !l->is_undated;
     if (l->column[column].field == NULL)
@@ -247,7 +274,9 @@ static bool check_column(const struct sw_layout *l, size_t column, unsigned vari
     if (l->kind ==
         SW_LAYOUT_EVENTS) /* in a register, an empty cell states that a fact is unknown */
         good &= keeps_level(l, variant, (struct change){c->label, "\\N"}, level);
-    if (!c->required) /* without a column of their key, rows would count twice */
+    /* Without a column of their key, rows would count twice. The national pairings are recognised
+     * by their first day. */
+    if (!c->required && (l->kind != SW_LAYOUT_STAFF || column != l->staff_column[SW_STAFF_FROM]))
         good &= keeps_level(l, variant, (struct change){c->label, NULL}, level);
     return good;
 }
@@ -276,10 +305,8 @@ int main(void)
     rules = sw_ruleset_build(sw_bundle_load("rules", &err), "rules", &diag);
     SW_ASSERT(rules != NULL);
     ok(sw_layouts_load("rules", sw_ruleset_schema(rules), &layouts, &diag));
-    for (size_t i = 0; i < layouts.n; i++) {
-        if (layouts.layout[i]->kind != SW_LAYOUT_STAFF)
-            test_layout(layouts.layout[i]);
-    }
+    for (size_t i = 0; i < layouts.n; i++)
+        test_layout(layouts.layout[i]);
     ok_named(alerts >= 20, "many of the intact tables raise an alert");
     sw_layouts_free(&layouts);
     sw_ruleset_free(rules);

@@ -353,8 +353,8 @@ static void emit_row(struct table_sheet *t, struct duty d)
     struct sw_str written = table_number(t, column[SW_STAFF_PHONE], SW_FSTRING);
     char digits[SW_PHONE_SIZE] = "";
 
-    if (name.n == 0)
-        table_refuse(t, column[SW_STAFF_NAME], "%s", _("the cell is empty"));
+    /* Refuse an empty name, and a failed formula such as #REF!. */
+    (void)table_number(t, column[SW_STAFF_NAME], SW_FSTRING);
     if (written.n > 0 && !sw_phone_read(written, digits))
         table_refuse(t, column[SW_STAFF_PHONE], _("a mobile number of 11 digits is expected"));
     if (!names_households(t) && !names_post(t))
