@@ -34,7 +34,6 @@ request:
     webhook-signature: "${all_macs}"
   body: {json_value: event}           # 事件原样作为正文
   timeout_s: 20
-  follow_redirects: false             # 标准规定：3xx 算失败，不跟随
 
 response:
   parse: none                         # 标准规定只看状态码

@@ -189,9 +189,6 @@ static void test_findings(void)
          "p.yaml:7:19: error: method: expected one of GET, POST, PUT, PATCH"},
         {"", "request: {method: GET}\n", NULL,
          "p.yaml:7:1: error: request: exactly one of url, file"},
-        {"", "request: {method: GET, url: \"${base}\", follow_redirects: true}\n", NULL,
-         "p.yaml:7:58: error: redirects are never followed: a signed request belongs to one "
-         "address"},
         {"", "request: {method: GET, url: \"${base}\", headers: {\"A B\": x}}\n", NULL,
          "p.yaml:7:50: error: A B is no name of a header"},
         {"", "request: {method: GET, url: \"${base}\", headers: {Content-Length: x}}\n", NULL,

@@ -45,13 +45,12 @@ struct sw_str sw_canon_query(struct eval *e, const struct step *s)
  * default. */
 static struct sw_str host_of(struct sw_str url)
 {
-    struct sw_str usual = sw_str_starts(url, SW_STR("https")) ? SW_STR(":443") : SW_STR(":80");
+    const char *usual_port = sw_str_starts(url, SW_STR("https")) ? ":443" : ":80";
     struct sw_str host = ABSENT;
 
     for (int slash = 0; slash < 3; slash++)
         sw_str_split(&url, '/', &host);
-    if (host.n > usual.n && sw_str_eq(sw_str_sub(host, host.n - usual.n, usual.n), usual))
-        host.n -= usual.n;
+    sw_str_drop_end(&host, usual_port);
     return host;
 }
 

@@ -148,8 +148,7 @@ static void send_request(struct exchange *t, struct sw_str token)
 
     t->attempt.token = sw_arena_str(&t->arena, token);
     t->attempt.now = sw_realtime() + t->correction;
-    if (t->gw->profile->needs_random)
-        sw_random(t->attempt.random, sizeof(t->attempt.random));
+    sw_random(t->attempt.random, sizeof(t->attempt.random));
     if (!sw_eval_request(&e, &r)) {
         t->failure = sw_unfit(sw_arena_str(&t->arena, sw_str(e.err.text)));
     } else if (t->request->is_file) {

@@ -102,7 +102,7 @@ static const struct sw_key request_rows[] = {
     {"timeout_s", N_("the timeout in seconds"), SW_INT(1, 120)},
     {"connect_timeout_s", N_("the timeout in seconds"), SW_INT(1, 120)},
     {"follow_redirects",
-     N_("redirects are never followed: a signed request belongs to one address"), SW_BOOL},
+     SW_REMOVED(N_("redirects are never followed: a signed request belongs to one address"))},
 };
 TABLE(request);
 

@@ -47,7 +47,7 @@ struct transfer {
     int connections; /* number of connections on which curl started to send this request */
     bool is_idempotent;
     bool is_cut;       /* the response body was longer than `answer_max` */
-    bool is_malformed; /* the request was invalid and was never given to curl */
+    bool is_malformed; /* the request was invalid, so curl was given no URL */
     char error[CURL_ERROR_SIZE];
     sw_http_done done;
     void *ctx;
@@ -67,8 +67,6 @@ struct sw_http {
     char *ca_file;
     /* timer that calls curl when the time-out that curl has requested is over */
     ev_timer timer;
-    /* timer that reports malformed requests to their callbacks after sw_http_send() has returned */
-    ev_timer soon;
     LIST_HEAD(transfers, transfer) active;
     size_t n_active;
     LIST_HEAD(watches, watch) watches;
@@ -80,8 +78,6 @@ struct sw_http {
 
 static void cache_handle(struct sw_http *h, CURL *easy)
 {
-    if (easy == NULL)
-        return;
     if (h->n_idle == IDLE_HANDLES) {
         curl_easy_cleanup(easy);
         return;
@@ -144,7 +140,10 @@ static void finish(struct sw_http *h, struct transfer *t, CURLcode code)
     curl_easy_getinfo(t->easy, CURLINFO_RESPONSE_CODE, &status);
     r.status = (int)status;
     r.retry_after = read_retry_after(t->easy, retry_after, sizeof(retry_after));
-    if ((code != CURLE_OK && !t->is_cut) || status == 0) {
+    if (t->is_malformed) {
+        r = (struct sw_http_result){.end = SW_HTTP_NOT_SENT,
+                                    .error = _("the address or a header is malformed")};
+    } else if ((code != CURLE_OK && !t->is_cut) || status == 0) {
         r.end = t->connections < 2 && nothing_sent(t->easy) ? SW_HTTP_NOT_SENT : SW_HTTP_UNKNOWN;
         r.status = 0;
         r.error = t->error[0] != '\0' ? t->error : curl_easy_strerror(code);
@@ -289,10 +288,8 @@ static void abandon(struct sw_http *h, CURLM *old, const char *why)
 {
     struct transfer *first = LIST_FIRST(&h->active);
 
-    for (struct transfer *t = first; t != NULL; t = LIST_NEXT(t, link)) {
-        if (t->easy != NULL)
-            curl_multi_remove_handle(old, t->easy);
-    }
+    for (struct transfer *t = first; t != NULL; t = LIST_NEXT(t, link))
+        curl_multi_remove_handle(old, t->easy);
     while (first != NULL) {
         struct transfer *t = first;
         struct sw_http_result r = {.end = SW_HTTP_UNKNOWN, .error = why};
@@ -461,7 +458,6 @@ static bool set_request(struct transfer *t, const struct sw_http_request *r)
 
     if (sw_has_control(r->url) || !add_headers(t, r))
         return false;
-    curl_easy_setopt(e, CURLOPT_PRIVATE, t);
     curl_easy_setopt(e, CURLOPT_ERRORBUFFER, t->error);
     curl_easy_setopt(e, CURLOPT_WRITEDATA, t);
 #if LIBCURL_VERSION_NUM >= 0x075000
@@ -489,38 +485,12 @@ void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_do
     t->easy = h->n_idle > 0 ? h->idle[--h->n_idle] : new_handle(h);
     LIST_INSERT_HEAD(&h->active, t, link);
     h->n_active++;
-    if (set_request(t, r) && curl_multi_add_handle(h->multi, t->easy) == CURLM_OK)
-        return;
-    t->is_malformed = true;
-    ev_timer_stop(h->loop, &h->soon);
-    ev_timer_set(&h->soon, 0., 0.);
-    ev_timer_start(h->loop, &h->soon);
-}
-
-static struct transfer *find_malformed(struct sw_http *h)
-{
-    for (struct transfer *t = LIST_FIRST(&h->active); t != NULL; t = LIST_NEXT(t, link)) {
-        if (t->is_malformed)
-            return t;
-    }
-    return NULL;
-}
-
-static void on_soon(struct ev_loop *loop, ev_timer *timer, int events)
-{
-    struct sw_http *h = SW_CONTAINER(timer, struct sw_http, soon);
-    struct transfer *t = find_malformed(h);
-
-    (void)events;
-    if (t == NULL)
-        return;
-    deliver(h, t,
-            &(struct sw_http_result){.end = SW_HTTP_NOT_SENT,
-                                     .error = _("the address or a header is malformed")});
-    /* Restart the timer, so that the next malformed request is reported in the next loop
-     * iteration. */
-    ev_timer_set(timer, 0., 0.);
-    ev_timer_start(loop, timer);
+    t->is_malformed = !set_request(t, r);
+    /* Without a URL curl ends the transfer at once, and `done` is called from the event loop. */
+    if (t->is_malformed)
+        curl_easy_setopt(t->easy, CURLOPT_URL, NULL);
+    curl_easy_setopt(t->easy, CURLOPT_PRIVATE, t);
+    SW_ASSERT(curl_multi_add_handle(h->multi, t->easy) == CURLM_OK);
 }
 
 size_t sw_http_active(const struct sw_http *h)
@@ -539,7 +509,6 @@ struct sw_http *sw_http_new(struct ev_loop *loop, const char *ca_file)
     h->loop = loop;
     h->ca_file = ca_file == NULL ? NULL : sw_strdup(ca_file);
     ev_init(&h->timer, on_timer);
-    ev_init(&h->soon, on_soon);
     h->multi = new_multi(h);
     return h;
 }
@@ -555,7 +524,6 @@ void sw_http_free(struct sw_http *h)
     while (!LIST_EMPTY(&h->watches))
         free_watch(h, LIST_FIRST(&h->watches)); /* NOLINT(clang-analyzer-unix.Malloc) */
     ev_timer_stop(h->loop, &h->timer);
-    ev_timer_stop(h->loop, &h->soon);
     free(h->ca_file);
     free(h);
     curl_global_cleanup();

@@ -126,8 +126,8 @@ struct step {
     /* text that a `join` step puts before each item, or that a `base64_decode` step strips from its
      * input */
     struct sw_str prefix;
-    /* The numeric argument of a signing step: for `random_hex` the number of bytes, for `hmac` the
-     * minimum key length in bytes, and for `now` the seconds to add. */
+    /* The numeric argument of a signing step: for `hmac` the minimum key length in bytes, and for
+     * `now` the seconds to add. */
     int64_t count;
     bool is_plain, is_lower;
 };
@@ -285,8 +285,6 @@ struct profile {
     struct profile *next;
     struct sw_str name;
     bool is_broken, is_sms;
-    /* the profile has a `random_hex` signing step, so each request needs random bytes */
-    bool needs_random;
     struct symbol symbols[SYMBOLS_MAX];
     size_t n_symbols;
     /* how many parameters, secrets, inputs and steps the profile declares, indexed by enum

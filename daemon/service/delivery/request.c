@@ -150,9 +150,6 @@ void sw_load_request(struct profile_loader *l, const struct sw_yaml *y, struct r
     load_body(l, sw_yaml_get(y, "body"), r);
     r->timeout = sw_tree_int(y, "timeout_s", 20) * SW_SECOND;
     r->connect_timeout = sw_tree_int(y, "connect_timeout_s", 5) * SW_SECOND;
-    if (sw_tree_is(y, "follow_redirects", "true"))
-        LOAD_ERROR(l, sw_yaml_at(y, "follow_redirects"),
-                   _("redirects are never followed: a signed request belongs to one address"));
 }
 
 /* ---- the body ----------------------------------------------------------------------------- */
@@ -273,16 +270,10 @@ struct sw_str sw_eval_address(struct eval *e)
 
 static bool is_address(struct sw_str url)
 {
-    struct sw_str rest;
-
-    if (sw_str_starts(url, SW_STR("http://")))
-        rest = sw_str_sub(url, 7, url.n);
-    else if (sw_str_starts(url, SW_STR("https://")))
-        rest = sw_str_sub(url, 8, url.n);
-    else
+    if (!sw_str_drop_front(&url, "http://") && !sw_str_drop_front(&url, "https://"))
         return false;
-    return rest.n > 0 && rest.p[0] != '/' && rest.p[0] != '?' && rest.p[0] != ':' &&
-           !sw_has_control(rest) && memchr(rest.p, ' ', rest.n) == NULL;
+    return url.n > 0 && url.p[0] != '/' && url.p[0] != '?' && url.p[0] != ':' &&
+           !sw_has_control(url) && !sw_str_has(url, " ");
 }
 
 static struct sw_str eval_url(struct eval *e, const struct request *r)

@@ -136,15 +136,9 @@ static struct sw_str run_now(struct eval *e, const struct step *s)
     return sw_buf_move(&out, e->arena);
 }
 
-static void load_random(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
-{
-    l->p->needs_random = true;
-    s->count = sw_tree_int(y, NULL, 16);
-}
-
 static struct sw_str run_random(struct eval *e, const struct step *s)
 {
-    return encode(e, s->out, e->attempt->random, (size_t)s->count);
+    return encode(e, s->out, e->attempt->random, (size_t)sw_tree_int(s->written, "random_hex", 0));
 }
 
 /* ---- join, json --------------------------------------------------------------------------- */
@@ -292,7 +286,7 @@ static const struct primitive primitives[] = {
     {"field", load_field, .run = run_field},
     {"header", NULL, .run = run_header},
     {"now", load_now, run_now, .keys = {"plus_s"}},
-    {"random_hex", load_random, run_random, .keys = {"out"}},
+    {"random_hex", NULL, run_random, .keys = {"out"}},
     {"join", load_join, run_join, .keys = {"sep", "prefix"}},
     {"json", load_json, .run = run_json},
     {"digest", load_digest, run_digest, {"data", "out"}, .needed = 2},

@@ -272,12 +272,9 @@ struct sw_str sw_phone_plain(struct sw_str number)
 {
     struct sw_str s = sw_str_trim(number);
 
-    if (sw_str_starts(s, SW_STR("+")))
-        s = sw_str_sub(s, 1, s.n);
-    else if (sw_str_starts(s, SW_STR("00")))
-        s = sw_str_sub(s, 2, s.n);
-    if (s.n == 13 && sw_str_starts(s, SW_STR("86")))
-        s = sw_str_sub(s, 2, s.n);
+    if (!sw_str_drop_front(&s, "+"))
+        sw_str_drop_front(&s, "00");
+    sw_str_drop_front(&s, "86");
     return sw_is_mobile(s) ? s : sw_str_trim(number);
 }
 
