@@ -210,6 +210,7 @@ static const struct sw_key keys[] = {
     {"users_file",
      N_("a CSV file of phone numbers and user ids, if the gateway addresses people by user id"),
      SW_TEXT},
+    {"proxy", N_("the HTTP proxy through which the gateway is reached: http://HOST:PORT"), SW_TEXT},
     {"price", N_("yuan for one short message"), SW_NUMBER(0, 10)},
     {"concurrency", N_("most requests under way at once"), SW_INT(1, 1000)},
     {"rate", N_("rate limits that replace the profile's"),

@@ -108,12 +108,17 @@ static void deliver(struct sw_http *h, struct transfer *t, struct sw_http_result
     free_transfer(t);
 }
 
-static bool nothing_sent(CURL *easy)
+static bool nothing_sent(const struct transfer *t)
 {
     long sent = 0;
 
-    curl_easy_getinfo(easy, CURLINFO_REQUEST_SIZE, &sent);
-    return sent == 0;
+#if LIBCURL_VERSION_NUM >= 0x075000
+    /* Any bytes so far have only asked a proxy for a tunnel. */
+    if (t->connections == 0)
+        return true;
+#endif
+    curl_easy_getinfo(t->easy, CURLINFO_REQUEST_SIZE, &sent);
+    return t->connections < 2 && sent == 0;
 }
 
 /* Returns the Retry-After header as a number of seconds, written into `text`. curl converts both
@@ -144,7 +149,7 @@ static void finish(struct sw_http *h, struct transfer *t, CURLcode code)
         r = (struct sw_http_result){.end = SW_HTTP_NOT_SENT,
                                     .error = _("the address or a header is malformed")};
     } else if ((code != CURLE_OK && !t->is_cut) || status == 0) {
-        r.end = t->connections < 2 && nothing_sent(t->easy) ? SW_HTTP_NOT_SENT : SW_HTTP_UNKNOWN;
+        r.end = nothing_sent(t) ? SW_HTTP_NOT_SENT : SW_HTTP_UNKNOWN;
         r.status = 0;
         r.error = t->error[0] != '\0' ? t->error : curl_easy_strerror(code);
         if (t->connections > 1 && !t->is_idempotent)
@@ -413,8 +418,7 @@ static CURL *new_handle(const struct sw_http *h)
 #endif
     curl_easy_setopt(e, CURLOPT_FOLLOWLOCATION, 0L);
     curl_easy_setopt(e, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
-    /* An empty proxy also makes curl ignore proxies set in the environment. */
-    curl_easy_setopt(e, CURLOPT_PROXY, "");
+    curl_easy_setopt(e, CURLOPT_NOPROXY, ""); /* overrides no_proxy in the environment */
     curl_easy_setopt(e, CURLOPT_DNS_CACHE_TIMEOUT, (long)DNS_CACHE);
     curl_easy_setopt(e, CURLOPT_USERAGENT, "shouwang");
     if (h->ca_file != NULL)
@@ -465,6 +469,8 @@ static bool set_request(struct transfer *t, const struct sw_http_request *r)
 #endif
     curl_easy_setopt(e, CURLOPT_URL, sw_arena_str(&t->texts, r->url).p);
     curl_easy_setopt(e, CURLOPT_UNIX_SOCKET_PATH, r->socket);
+    /* An empty proxy, unlike NULL, makes curl ignore http_proxy in the environment. */
+    curl_easy_setopt(e, CURLOPT_PROXY, r->proxy == NULL ? "" : r->proxy);
     curl_easy_setopt(e, CURLOPT_HTTPHEADER, t->headers);
     curl_easy_setopt(e, CURLOPT_CONNECTTIMEOUT_MS, to_ms(r->connect_timeout, CONNECT_TIMEOUT));
     curl_easy_setopt(e, CURLOPT_TIMEOUT_MS, to_ms(r->timeout, TIMEOUT));
@@ -491,6 +497,15 @@ void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_do
         curl_easy_setopt(t->easy, CURLOPT_URL, NULL);
     curl_easy_setopt(t->easy, CURLOPT_PRIVATE, t);
     SW_ASSERT(curl_multi_add_handle(h->multi, t->easy) == CURLM_OK);
+}
+
+bool sw_http_is_proxy(const char *url)
+{
+    CURLU *parsed = curl_url();
+    const bool is_valid = curl_url_set(parsed, CURLUPART_URL, url, 0) == CURLUE_OK;
+
+    curl_url_cleanup(parsed);
+    return is_valid && sw_str_starts(sw_str(url), SW_STR("http://"));
 }
 
 size_t sw_http_active(const struct sw_http *h)

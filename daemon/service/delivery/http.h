@@ -18,6 +18,8 @@ struct sw_http_header {
 struct sw_http_request {
     struct sw_str method, url, body;
     const char *socket; /* path of a Unix socket to connect to, or NULL for the URL's host */
+    /* URL of the HTTP proxy to connect through (see sw_http_is_proxy()), or NULL for none */
+    const char *proxy;
     const struct sw_http_header *headers;
     size_t n_headers;
     /* Time limits in microseconds for connecting and for the whole request, including connecting. 0
@@ -65,9 +67,12 @@ struct sw_http *sw_http_new(struct ev_loop *loop, const char *ca_file);
 /* Starts a request. Everything in `r` is copied. `done` is called exactly once, never from inside
  * this call, and its result is valid only during the callback.
  *
- * Only http and https are allowed. Redirects are not followed, no proxy is used, and connections
- * are reused. */
+ * Only http and https are allowed. Redirects are not followed, proxy settings in the environment
+ * are ignored, and connections are reused. */
 void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_done done, void *ctx);
+/* Checks whether `url` has the form http://[USER:PASSWORD@]HOST[:PORT]. curl's own error about a
+ * malformed proxy would quote the password. */
+bool sw_http_is_proxy(const char *url);
 /* Returns the number of requests whose callback has not been called yet. */
 size_t sw_http_active(const struct sw_http *h);
 /* Frees the client. Accepts NULL. Requests in flight end as SW_HTTP_UNKNOWN; their callbacks run

@@ -121,7 +121,7 @@ void sw_load_response(struct profile_loader *l, const struct sw_yaml *y);
  * arrive. */
 void sw_load_inbound(struct profile_loader *l, const struct sw_yaml *root);
 
-/* Loads the parameters, secrets and `users_file` of a gateway's entry in the configuration. */
+/* Loads the parameters, secrets, `proxy` and `users_file` of a configured gateway. */
 void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, struct sw_gateway *gw);
 /* Sets gw->made_token, the generated secret that ends the gateway's callback URL, to the first 16
  * of `bytes` in hexadecimal. */

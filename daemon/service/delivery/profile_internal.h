@@ -325,6 +325,7 @@ struct sw_gateway {
     struct sw_str *params, *secrets;
     struct limits limits; /* the profile's limits, with overrides from the configuration */
     struct sw_str account, pages;
+    const char *proxy; /* NULL if the gateway is reached directly */
     struct approved *templates;
     /* The phone numbers and the gateway's user ids from the file `users_file`. Entries with equal
      * indexes belong to the same person. */

@@ -318,8 +318,10 @@ bool sw_eval_request(struct eval *e, struct sw_http_request *out)
 {
     const struct request *r = e->request;
 
-    *out = (struct sw_http_request){
-        .method = r->method, .connect_timeout = r->connect_timeout, .timeout = r->timeout};
+    *out = (struct sw_http_request){.method = r->method,
+                                    .proxy = e->gw->proxy,
+                                    .connect_timeout = r->connect_timeout,
+                                    .timeout = r->timeout};
     sw_eval_inputs(e);
     if (e->err.code != SW_OK)
         return false;

@@ -1,4 +1,4 @@
-/* settings.c - loads a gateway's parameters, secrets and user id table from the configuration. */
+/* settings.c - loads a gateway's parameters, secrets, proxy and user ids from the configuration. */
 #include "base/cell.h"
 #include "base/charset.h"
 #include "base/crypt.h"
@@ -215,6 +215,11 @@ void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, str
             read_secret(l, &secrets, &p->symbols[i], gw);
     }
     begin_token(l, &secrets, gw);
+    gw->proxy = sw_tree_text(entry, "proxy").p;
+    if (gw->proxy != NULL && !sw_http_is_proxy(gw->proxy))
+        LOAD_ERROR(l, sw_yaml_at(entry, "proxy"),
+                   _("proxy: expected http://HOST:PORT or http://USER:PASSWORD@HOST:PORT, with "
+                     "special characters percent-encoded"));
     if (p->input[INPUT_USER] != NULL)
         read_users(l, sw_load_needed(l, entry, "users_file"), gw);
 }
