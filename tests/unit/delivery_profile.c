@@ -301,9 +301,8 @@ static void test_config(void)
         {"gw: {profile: p, secrets: {key: hunter2}, params: {base: \"http://a\\nb\"}}\n",
          "shouwang.yaml:1:51: error: params: base holds a control character"},
         {"gw: {profile: ../p, secrets: {key: hunter2}}\n",
-         "shouwang.yaml:1:15: error: profile: expected a name such as kannel, for the file "
-         "kannel.yaml"},
-        {"gw: {profile: nothere, secrets: {key: hunter2}}\n", "nothere.yaml: error: "},
+         "shouwang.yaml:1:15: error: there is no profile ../p; "},
+        {"gw: {profile: nothere, secrets: {key: hunter2}}\n", " has: p"},
         {"gw: {secrets: {key: hunter2}}\n", "shouwang.yaml:1:1: error: gw: profile is missing"},
         {"Gw x: {profile: p, secrets: {key: hunter2}}\n",
          "shouwang.yaml:1:1: error: a gateway's name is made of lower-case letters, digits, - and "

@@ -5,6 +5,7 @@
  * its gateways. Finally each gateway builds a trial request, so that a wrong address or a malformed
  * secret is found before the first alert. */
 #include "base/crypt.h"
+#include "base/file.h"
 #include "base/i18n.h"
 #include "base/number.h"
 #include "eval_internal.h"
@@ -57,6 +58,36 @@ static struct sw_yaml *with_variants(struct gateways_loader *b, struct sw_yaml *
     return root;
 }
 
+/* Checks that the folder of profiles has one with this name. If not, reports which it has. */
+static bool check_profile_name(struct gateways_loader *b, const struct sw_yaml *name)
+{
+    struct sw_buf known = {0};
+    bool is_known = false;
+    struct sw_err err;
+    char **paths;
+    size_t n;
+
+    if (sw_file_list(b->folder, ".yaml", &paths, &n, &err) != SW_OK) {
+        LOAD_ERROR(&b->l, name->at, "%s", err.text);
+        return false;
+    }
+    for (size_t i = 0; i < n; i++) {
+        struct sw_str file = sw_str(sw_file_name(paths[i]));
+
+        sw_str_drop_end(&file, ".yaml");
+        if (!sw_is_made_of(file, "-")) /* such as kannel.vectors */
+            continue;
+        is_known |= sw_str_eq(file, name->text);
+        sw_buf_printf(&known, "%s%.*s", known.n == 0 ? "" : _(", "), SW_STR_ARG(file));
+    }
+    if (!is_known)
+        LOAD_ERROR(&b->l, name->at, _("there is no profile %s; %s has: %s"), name->text.p,
+                   b->folder, known.n > 0 ? known.p : _("none"));
+    sw_file_list_free(paths, n);
+    sw_buf_free(&known);
+    return is_known;
+}
+
 static const struct profile *find_profile(struct gateways_loader *b, const struct sw_yaml *entry)
 {
     const struct sw_yaml *name = sw_yaml_get(entry, "profile");
@@ -71,11 +102,8 @@ static const struct profile *find_profile(struct gateways_loader *b, const struc
         if (sw_str_eq(p->name, name->text))
             return p->is_broken ? NULL : p;
     }
-    if (!sw_is_made_of(name->text, "-")) {
-        LOAD_ERROR(&b->l, name->at,
-                   _("profile: expected a name such as kannel, for the file kannel.yaml"));
+    if (!check_profile_name(b, name))
         return NULL;
-    }
     root = sw_yaml_load(arena, sw_arena_printf(arena, "%s/%s.yaml", b->folder, name->text.p).p,
                         b->l.diag);
     if (root != NULL)
