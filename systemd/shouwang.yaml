@@ -95,7 +95,7 @@ delivery: {}
 #       sender: "10690000"
 #       our_base: "http://127.0.0.1:7480"
 #     secrets: {password_file: secrets/kannel.password}
-#   county:
+#   county: # 县里的平台；还要在 people.yaml 里写 webhooks: [county]
 #     profile: standard-webhooks
 #     params: {url: "https://platform.example.gov.cn/hooks/shouwang"}
 #     secrets: {secret_file: secrets/county.secret}

@@ -43,3 +43,17 @@
       webhook-timestamp: "1614265330"
       webhook-signature: "v1,XyCKKWtsmhJnjCLDvyKftD/dBpAQRb8+6b2bNt2jRas= v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="
     body: '{"test": 2432232314}'
+
+- name: a CloudEvent has its own media type, and without a secret there is no signature
+  params: {url: "https://example.com/hook"}
+  secrets: {}
+  message: {id: "7-0", body: '{"specversion":"1.0"}'}
+  now: 1700000000
+  request:
+    method: POST
+    url: "https://example.com/hook"
+    headers:
+      Content-Type: "application/cloudevents+json"
+      webhook-id: "7-0"
+      webhook-timestamp: "1700000000"
+    body: '{"specversion":"1.0"}'

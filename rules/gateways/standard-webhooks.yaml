@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# Standard Webhooks 1.0.0：把事件（JSON）推给任何支持这个公开标准的系统，用共享密钥签名。
+# Standard Webhooks 1.0.0：把事件（JSON）推给自己的系统。写了 secret 就按这个公开标准签名，不写就不签。
 # 标准原文在 standardwebhooks.com；对方用现成的库就能验签。
 profile: standard-webhooks
 version: 1
@@ -7,7 +7,7 @@ kind: webhook
 
 # secret 形如 whsec_ 加一串 base64（至少 24 字节，`openssl rand -base64 32` 就能生成）。换密钥时把旧的写进 old_secret：两个签名一起发，
 # 等对方全部换成新密钥后再删掉 old_secret。
-secrets: {secret: required, old_secret: optional}
+secrets: {secret: optional, old_secret: optional}
 
 params:
   url: {required: true}               # 对方的接收地址，建议 https://
@@ -23,12 +23,14 @@ sign:
   - old_key:  {base64_decode: {strip_prefix: "whsec_", value: "${old_secret}"}, out: raw, when: old_secret}
   - old_mac:  {hmac: sha256, key: {ref: old_key}, key_bytes: 24, data: {concat: ["${msg_id}.${ts}.", {body: true}]}, out: base64, when: old_secret}
   - all_macs: {join: ["v1,${mac}", "v1,${old_mac}"], sep: " "}   # 没有旧密钥时只有第一个
+  - spec:     {field: $.specversion}                              # 发给工作群的不是 CloudEvent
+  - media:    {map: "${spec}", values: {"1.0": application/cloudevents+json}, else: application/json}
 
 request:
   method: POST
   url: "${url}"
   headers:
-    Content-Type: "application/json"
+    Content-Type: "${media}"
     webhook-id: "${msg_id}"
     webhook-timestamp: "${ts}"
     webhook-signature: "${all_macs}"

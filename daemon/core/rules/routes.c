@@ -71,6 +71,8 @@ static const struct sw_key people_file[] = {
      SW_LIST_TO(CHANNELS_MAX, SW_MAP(channel_keys), SW_LATER)},
     {"drill_day", N_("day of the month on which test messages check the channels and phones"),
      SW_INT(1, 28), SW_INTO(sw_routing, drill_day)},
+    {"webhooks", N_("the gateways that get an event about every change of a case"),
+     SW_LIST(SW_FILLED_TO(64)), SW_INTO(sw_routing, webhooks)},
     {"check_until",
      N_("until this day, households that need one vote for a visit are visited regardless of the "
         "answers, to measure the informants' accuracy"),

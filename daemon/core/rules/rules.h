@@ -303,6 +303,8 @@ struct sw_routing {
      * least one */
     struct sw_channel channel[CHANNELS_MAX];
     size_t n_channels;
+    /* the list of the gateways that get an event about every change of a case; may be NULL */
+    const struct sw_yaml *webhooks;
     /* day of the month on which test messages check the channels and phones; 0 for none */
     int32_t drill_day;
     struct sw_role role[ROLES_MAX];

@@ -5,6 +5,13 @@
 
 bool sw_rules_use_gateway(const struct sw_ruleset *rules, struct sw_str gateway)
 {
+    const struct sw_yaml *webhooks = rules->routing.webhooks;
+
+    for (const struct sw_yaml *y = webhooks == NULL ? NULL : webhooks->first; y != NULL;
+         y = y->next) {
+        if (sw_str_eq(y->text, gateway))
+            return true;
+    }
     for (size_t i = 0; i < rules->routing.n_channels; i++) {
         if (sw_str_eq(rules->routing.channel[i].gateway, gateway))
             return true;

@@ -4,7 +4,7 @@
 
 #include "office/view/resource.h"
 
-/* Checks whether a gateway is a channel in people.yaml, or takes a feed's `answers`. */
+/* Checks whether a gateway is a channel or webhook in people.yaml, or takes a feed's `answers`. */
 bool sw_rules_use_gateway(const struct sw_ruleset *rules, struct sw_str gateway);
 /* Checks whether the rules use a gateway, or it is the chat group of a post that gets messages. */
 bool sw_gateway_is_used(const struct sw_engine *e, struct sw_str gateway);

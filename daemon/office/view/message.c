@@ -42,6 +42,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"restored", "恢复备份"},
         {"applications", "申报已办结"},
         {"introduction", "首次说明"},
+        {"event", "推给别的系统"},
     };
 
     (void)rules;

@@ -172,8 +172,8 @@ static bool has_reached(const struct history *h, struct sw_str name)
 /* Adds the message of a step. A reminder is listed only if it is the recipient's first news. */
 static void add_message(struct history *h, sw_time at, const struct sw_json *data)
 {
-    static const char *const responses[] = {"confirmation", "clarify", "applicant", "visit.result",
-                                            NULL};
+    static const char *const responses[] = {"confirmation", "clarify", "applicant",
+                                            "visit.result", "event",   NULL};
     static const char *const reminders[] = {"remind", "escalate", "overdue", "weekly", "ask", NULL};
     const struct sw_registry *r = &h->e->registry;
     const uint32_t cadre = sw_intern_find(&r->cadre_id, sw_json_text(data, "cadre"));

@@ -385,6 +385,11 @@ bool sw_gateway_is_sms(const struct sw_gateway *gw)
     return gw->profile->is_sms;
 }
 
+bool sw_gateway_takes_events(const struct sw_gateway *gw)
+{
+    return gw->profile->input[INPUT_EVENT] != NULL && gw->profile->input[INPUT_TEXT] == NULL;
+}
+
 bool sw_gateway_has_receipts(const struct sw_gateway *gw)
 {
     return gw->profile->endpoint[ENDPOINT_RECEIPTS].last >= STATE_DELIVERED;

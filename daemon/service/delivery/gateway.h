@@ -65,6 +65,8 @@ struct sw_str sw_gateway_setup(const struct sw_gateway *gw, struct sw_arena *are
 /* Returns true if the gateway sends a text to a person identified by a phone number, and false if
  * it is a webhook that takes an event. */
 bool sw_gateway_is_sms(const struct sw_gateway *gw);
+/* Checks whether the gateway posts an event as it is, unlike an SMS gateway or a chat robot. */
+bool sw_gateway_takes_events(const struct sw_gateway *gw);
 /* Checks whether the gateway can report that a message was delivered. */
 bool sw_gateway_has_receipts(const struct sw_gateway *gw);
 /* Returns the maximum number of requests that may be in flight at once. */

@@ -104,9 +104,6 @@ struct sw_delivery_status_row {
 /* A CloudEvent that publishes the state of a case to other systems, as of the end of an input. It
  * is not stored; a consumer that needs every change reads the case's record. */
 struct sw_published_row {
-    /* The id of the published CloudEvent, "SEQ-CASE": the log position of the input that caused it,
-     * and the case's number. */
-    struct sw_str id;
     /* the type of the CloudEvent that is published about a case, such as "case.step" or
      * "visit.result" */
     struct sw_str type;

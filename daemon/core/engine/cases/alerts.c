@@ -365,6 +365,7 @@ void sw_case_follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_
     require_visit(e, index, outcome, f);
     store_cause(e, index, f->cause, step == STEP_RAISED || outcome == OUTCOME_RELAPSE);
     record_alert(e, index, step, f);
+    sw_change_of(e, index)->is_alert = true;
     announce(e, index, outcome, f, is_new_level);
     if (outcome == OUTCOME_ASK || has_new_question)
         follow_question(e, index, has_new_question);

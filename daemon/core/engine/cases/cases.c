@@ -138,6 +138,7 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
     if (e->cases->at[index].level > 0)
         sw_case_edit(e, index)->cause = sw_case_cause(e, index);
     sw_case_edit(e, index)->closed = e->today;
+    sw_change_of(e, index)->is_ending = true;
     sw_duties_resume(e, index);
     sw_clock_update(e, index);
     sw_subject_mark_dirty(e, e->cases->at[index].subject);
@@ -156,6 +157,7 @@ void sw_case_reopen(struct sw_engine *e, uint32_t index)
         sw_set_due(e, c->subject, e->today);
     }
     c->closed = SW_DAY_NEVER;
+    sw_change_of(e, index)->is_correction = true;
     sw_case_list(e, index);
     sw_clock_update(e, index);
     sw_case_request_notice(e, index, NOTICE_CONFIRMATION, NOTIFY_NONE, SW_NONE);

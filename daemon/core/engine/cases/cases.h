@@ -207,6 +207,8 @@ struct sw_change {
     bool is_due;          /* true if the case has changed since its database row was last written */
     bool has_new_grounds; /* true if an evaluation has changed the case's level or causes */
     bool has_merged;      /* true if its household has absorbed another, or has been absorbed */
+    /* The news for other systems: the case has had an alert, has been corrected, or has ended. */
+    bool is_alert, is_correction, is_ending;
     /* The last transition that a person caused, or NULL, and the reason that the person gave. */
     const struct sw_workflow_move *move;
     struct sw_str reason;
@@ -593,10 +595,8 @@ uint32_t sw_changed_case(const struct sw_engine *e, uint32_t i);
 /* Calls sw_case_write() for every case that has changed since its row was last written. Of a case
  * whose points alone have moved, writes only those, without a step. */
 void sw_cases_write(struct sw_engine *e);
-/* A callback that publishes a changed case to other systems. It receives the case's final row, and
- * the step that stores the state of that row. */
-typedef void sw_case_publish_fn(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
-                                const struct sw_case_row *row);
+/* A callback that publishes a changed case to other systems. */
+typedef void sw_case_publish_fn(struct sw_engine *e, const struct sw_change *change);
 /* Ends the input: calls `publish` once for each case whose row was written, and forgets the list of
  * changed cases. */
 void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish);

@@ -130,6 +130,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, const struct sw_evalua
             level = d->level;
     }
     sw_step_by(e, index, steps[f->removal].step, SW_STR("engine"), sw_str(steps[f->removal].text));
+    sw_change_of(e, index)->is_correction = true;
     if (!sw_level_is_serious(e, c->level) && !has_founded_visit(e, c, f))
         sw_new_alert_end(e, index);
     if (!ends || level > 0) {
@@ -173,6 +174,7 @@ static void withdraw_cost(struct sw_engine *e, uint32_t index)
     }
     c->cost_event = 0;
     sw_step(e, index, STEP_WITHDRAWN, "新增的大额花销已被撤销");
+    sw_change_of(e, index)->is_correction = true;
     if (ends_visit)
         sw_new_alert_end(e, index);
     sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);

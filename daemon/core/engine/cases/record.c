@@ -391,7 +391,7 @@ void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish)
         e->cases->at[c.index].change = 0;
         sw_work_begin(e, WORK_RECORD, e->cases->at[c.index].subject);
         if (c.row != SW_NONE && e->cases->at[c.index].kind != CASE_ROUTINE)
-            publish(e, c.index, &e->ctx.fx->steps.at[c.evidence], &e->ctx.fx->cases.at[c.row]);
+            publish(e, &c);
         sw_work_end(e);
     }
     e->cases->changes.n = 0;

@@ -29,6 +29,8 @@ void sw_case_request_notice(struct sw_engine *e, uint32_t index, enum sw_notice_
     *SW_ADD(e->cases->requests) = t;
     if (sw_is_alert(t.kind))
         sw_first_alert_start(e, index);
+    if (sw_is_alert(t.kind) && whom == NOTIFY_ALL)
+        sw_change_of(e, index)->is_alert = true;
 }
 
 const struct sw_notice_request *sw_notice_request_at(const struct sw_engine *e, uint32_t i)

@@ -161,10 +161,9 @@ void sw_notify_leader(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind k
 /* Returns the leader of the county-level team above the case, or SW_NONE if there is no leader. If
  * `index` is SW_NONE, the county of the first registered area is used. */
 uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index);
-/* Publishes a changed case as a CloudEvent. `step` is the step that changed it and `row` its new
- * row. The result of a visit is also sent to each department whose events the case's rules read. */
-void sw_publish_case(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
-                     const struct sw_case_row *row);
+/* Publishes a changed case as a CloudEvent, and sends that to the county's webhooks. The result of
+ * a visit is also sent to each department whose events the case's rules read. */
+void sw_publish_case(struct sw_engine *e, const struct sw_change *change);
 
 /* ---- the people behind a phone, and their answers ----------------------------------------- */
 

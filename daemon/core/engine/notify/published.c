@@ -1,9 +1,8 @@
-/* published.c - publishes CloudEvents about cases to other systems.
+/* published.c - publishes CloudEvents about cases; service/delivery/webhook.md describes them.
  *
- * Whenever a case's row changes, subscribers get its new state (best effort). The result of a visit
- * also goes to each department that supplied data behind the case. It is sent through that
- * department's gateway like any other message, so the department learns which of its rows were
- * true. */
+ * Whenever a case's row changes, ZeroMQ subscribers get its new state (best effort), and so do the
+ * `webhooks` of people.yaml (through the outbox). The result of a visit also goes to the gateway of
+ * each department that supplied data behind the case, which learns which of its rows were true. */
 #include "base/utf8.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/model/cloudevent.h"
@@ -19,56 +18,88 @@ static bool is_visit(struct sw_str kind)
     return step < SW_STEP_KINDS && sw_step_kinds[step].says >= RESPONSE_CONFIRMED;
 }
 
-static void put_rules(const struct sw_engine *e, const struct sw_case *c, struct sw_jw *w)
+static const char *type_of(const struct sw_engine *e, const struct sw_change *change)
+{
+    if (sw_case_at(e, change->index)->closed != SW_DAY_NEVER)
+        return change->is_ending ? "case.ended" : "case.step";
+    return change->is_alert ? "case.alert" : change->is_correction ? "case.corrected" : "case.step";
+}
+
+static void put_unless_empty(struct sw_jw *w, const char *key, struct sw_str value)
+{
+    if (value.n > 0)
+        sw_jw_member(w, key, value);
+}
+
+/* Writes the rules behind a case, without their messages, which hold amounts and diagnoses. */
+static void put_causes(const struct sw_engine *e, const struct sw_case *c, struct sw_jw *w)
 {
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    sw_jw_list(w, "rules");
+    sw_jw_list(w, "causes");
     for (size_t i = 0; i < n; i++) {
-        if (sw_is_cause(e, &hits[i]) || sw_case_denied_hit(c, &hits[i]))
-            sw_jw_str(w, e->rules->rule[hits[i].rule].name);
+        if (!sw_is_cause(e, &hits[i]) && !sw_case_denied_hit(c, &hits[i]))
+            continue;
+        sw_jw_object(w);
+        sw_jw_member(w, "rule", e->rules->rule[hits[i].rule].name);
+        sw_jw_member(w, "label", e->rules->rule[hits[i].rule].label);
+        sw_jw_end(w);
     }
     sw_jw_end(w);
 }
 
-static void put_data(const struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
-                     const struct sw_case_row *row, struct sw_jw *w)
+static void put_data(const struct sw_engine *e, const struct sw_change *change, struct sw_jw *w)
 {
-    sw_jw_object(w);
+    const struct sw_case *c = sw_case_at(e, change->index);
+    const struct sw_case_row *row = &e->ctx.fx->cases.at[change->row];
+    const struct sw_step_row *step = &e->ctx.fx->steps.at[change->evidence];
+
     sw_jw_member_int(w, "case", row->number);
-    sw_jw_member(w, "step", step->kind);
-    sw_jw_member(w, "by", step->actor);
-    sw_jw_member(w, "state", row->state);
+    sw_jw_member_int(w, "revision", sw_message_number(e));
+    put_unless_empty(w, "household", row->household);
+    put_unless_empty(w, "area", row->area);
     sw_jw_member(w, "level", row->level);
-    sw_jw_member(w, "outcome", row->outcome);
     sw_jw_key(w, "score");
     sw_jw_double(w, row->score);
-    sw_jw_member(w, "area", row->area);
-    put_rules(e, sw_case_at(e, index), w);
-    sw_jw_end(w);
+    put_causes(e, c, w);
+    put_unless_empty(w, "owner", row->owner);
+    if (sw_case_due_if_running(e, c) > 0)
+        sw_put_time(e, w, "deadline", sw_case_due_if_running(e, c));
+    sw_jw_member_bool(w, "is_open", c->closed == SW_DAY_NEVER);
+    sw_jw_member(w, "state", row->state);
+    put_unless_empty(w, "outcome", row->outcome);
+    sw_jw_member(w, "step", step->kind);
+    /* Any other actor may be a person's name. */
+    if (sw_intern_find(&e->registry.cadre_id, step->actor) != SW_NONE)
+        sw_jw_member(w, "by", step->actor);
 }
 
-/* Returns the CloudEvent that announces a change of a case, allocated in the arena of the current
- * effects. Its `source` names the county by the first six digits of the area's code. */
-static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
-                             const struct sw_case_row *row, const struct sw_published_row *event)
+/* Publishes an event about a changed case, and returns its body. Its `source` names the county by
+ * the first six digits of the area's code. */
+static struct sw_str publish(struct sw_engine *e, const struct sw_change *change, const char *type)
 {
+    const struct sw_case_row *row = &e->ctx.fx->cases.at[change->row];
+    struct sw_published_row event = {.type = sw_str(type)};
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
     sw_cloudevent_begin(
-        &w, event->id,
+        &w,
+        sw_arena_printf(&e->arena, "%lld-%lld-%s", (long long)sw_message_number(e),
+                        (long long)row->number, type),
         sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_utf8_prefix(row->area, 6))),
-        event->type,
+        event.type,
         row->household.n > 0
             ? sw_arena_printf(&e->arena, "household/%.*s", SW_STR_ARG(row->household))
             : sw_arena_printf(&e->arena, "area/%.*s", SW_STR_ARG(row->area)));
-    sw_put_time(e, &w, "time", step->at);
-    sw_jw_key(&w, "data");
-    put_data(e, index, step, row, &w);
-    sw_jw_end(&w);
-    return sw_buf_move(&out, &e->ctx.fx->arena);
+    sw_put_time(e, &w, "time", e->ctx.fx->steps.at[change->evidence].at);
+    sw_cloudevent_data(&w);
+    put_data(e, change, &w);
+    sw_cloudevent_end(&w);
+    event.body = sw_buf_move(&out, &e->ctx.fx->arena);
+    sw_fx_published(e, &event);
+    return event.body;
 }
 
 /* Checks whether any rule behind the case reads an event type of this feed. */
@@ -91,21 +122,23 @@ static bool is_concerned(const struct sw_engine *e, const struct sw_case *c, uin
     return false;
 }
 
-void sw_publish_case(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
-                     const struct sw_case_row *row)
+void sw_publish_case(struct sw_engine *e, const struct sw_change *change)
 {
     const struct sw_schema *schema = e->rules->schema;
-    bool visit = is_visit(step->kind);
-    struct sw_published_row event = {.type = visit ? SW_STR(VISIT_RESULT) : SW_STR("case.step")};
+    const struct sw_yaml *webhooks = e->rules->routing.webhooks;
+    struct sw_str body;
 
     if (e->ctx.backfill)
         return;
-    event.id = sw_arena_printf(&e->ctx.fx->arena, "%lld-%lld", (long long)e->ctx.seq,
-                               (long long)row->number);
-    event.body = body_of(e, index, step, row, &event);
-    sw_fx_published(e, &event);
-    for (uint32_t f = 0; visit && f < schema->n_feeds; f++) {
-        if (schema->feeds[f].answers.n > 0 && is_concerned(e, sw_case_at(e, index), f))
-            sw_send_event(e, index, VISIT_RESULT, schema->feeds[f].answers, event.body);
+    body = publish(e, change, type_of(e, change));
+    for (const struct sw_yaml *y = webhooks == NULL ? NULL : webhooks->first; y != NULL;
+         y = y->next)
+        sw_send_event(e, change->index, "event", y->text, body);
+    if (!is_visit(e->ctx.fx->steps.at[change->evidence].kind))
+        return;
+    body = publish(e, change, VISIT_RESULT);
+    for (uint32_t f = 0; f < schema->n_feeds; f++) {
+        if (schema->feeds[f].answers.n > 0 && is_concerned(e, sw_case_at(e, change->index), f))
+            sw_send_event(e, change->index, VISIT_RESULT, schema->feeds[f].answers, body);
     }
 }

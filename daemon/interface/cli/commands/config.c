@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/utf8.h"
 #include "core/model/rights.h"
+#include "core/rules/rules.h"
 #include "core/rules/settings.h"
 #include "office/view/gateway_use.h"
 #include "rules_internal.h"
@@ -56,6 +57,21 @@ static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_d
     sw_diag_free(&of_schema);
 }
 
+/* Reports the `webhooks` of people.yaml that cannot be sent an event. */
+static void check_webhooks(const struct sw_yaml *list, const struct sw_gateways *g,
+                           struct sw_diag *diag)
+{
+    for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
+        const struct sw_gateway *gw = sw_gateway_find(g, y->text);
+
+        if (gw == NULL || !sw_gateway_takes_events(gw))
+            sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = SW_STR("people.yaml")},
+                        _("webhooks: the configuration has no gateway %.*s with a profile that "
+                          "posts events, such as standard-webhooks"),
+                        SW_STR_ARG(y->text));
+    }
+}
+
 /* Warns about SMS gateways that the rules do not use. Only the register shows whether a webhook is
  * used, so that gets a hint in `out`. */
 static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *g,
@@ -71,6 +87,12 @@ static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *
                 diag, SW_WARNING, (struct sw_place){.file = SW_STR("people.yaml")},
                 _("channels: the gateway %.*s is configured but not listed, so it sends nothing"),
                 SW_STR_ARG(name));
+        else if (sw_gateway_takes_events(sw_gateway_at(g, i)))
+            fprintf(
+                out,
+                _("  %.*s gets no events about cases until people.yaml says `webhooks: [%.*s]`; "
+                  "a chat group needs none\n"),
+                SW_STR_ARG(name), SW_STR_ARG(name));
         else
             fprintf(out,
                     _("  %.*s gets messages only as the chat group of a post; `shouwang status` "
@@ -173,8 +195,10 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
         if (gw != NULL)
             check_templates(rs, gw, diag);
     }
-    if (rs != NULL)
+    if (rs != NULL) {
+        check_webhooks(rs->routing.webhooks, g, diag);
         check_unused(rs, g, diag, out);
+    }
     sw_diag_free(&of_rules);
     sw_ruleset_free(rs);
 }

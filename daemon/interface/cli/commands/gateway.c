@@ -1,5 +1,6 @@
 /* gateway.c - the command `gateway test`, which sends a message without the daemon. */
 #include "interface/api/nouns/gateway.h"
+#include "core/model/cloudevent.h"
 #include "gateway_internal.h"
 #include "interface/api/ids.h"
 #include "office/report/local_time.h"
@@ -32,8 +33,9 @@ struct sw_gateways *sw_call_load_gateways(struct sw_call *call)
     return all;
 }
 
-/* Returns the body of the test message: the text for SMS, and a JSON event for a webhook. */
-static struct sw_str test_body(struct sw_call *call, const struct sw_gateway *gateway, sw_time now)
+/* Returns the body of the test message: the text for SMS, and a CloudEvent for a webhook. */
+static struct sw_str test_body(struct sw_call *call, const struct sw_gateway *gateway,
+                               struct sw_str id, sw_time now)
 {
     char when[SW_RFC3339_SIZE];
     struct sw_str text = sw_arena_printf(&call->arena, "这是守望的测试短信，收到请忽略。%s",
@@ -44,12 +46,11 @@ static struct sw_str test_body(struct sw_call *call, const struct sw_gateway *ga
     text = sw_gateway_sample(gateway, text, &call->arena);
     if (sw_gateway_is_sms(gateway))
         return text;
-    sw_jw_object(&w);
-    sw_jw_member(&w, "type", SW_STR("test"));
-    sw_jw_member(&w, "timestamp", sw_str(sw_rfc3339_format(now, sw_local_utc_offset(now), when)));
-    sw_jw_key(&w, "data");
-    sw_jw_value(&w, SW_OBJECT(call, {"text", text}));
-    sw_jw_end(&w);
+    sw_cloudevent_begin(&w, id, SW_STR("shouwang"), SW_STR("test"), sw_gateway_name(gateway));
+    sw_cloudevent_time(&w, "time", now, sw_local_utc_offset(now));
+    sw_cloudevent_data(&w);
+    sw_jw_member(&w, "text", text);
+    sw_cloudevent_end(&w);
     return sw_buf_move(&body, &call->arena);
 }
 
@@ -85,14 +86,16 @@ static void send_test(struct trial *trial, const struct sw_gateways *all, struct
 {
     struct sw_call *call = trial->call;
     sw_time now = (sw_time)time(NULL) * SW_SECOND;
-    const struct sw_message_row *message = &(struct sw_message_row){
-        .id = sw_arena_printf(&call->arena, "test-%lld", (long long)(now / SW_SECOND)),
-        .kind = SW_STR("test"),
-        .gateway = sw_gateway_name(trial->gateway),
-        .to = sw_gateway_is_sms(trial->gateway) ? phone : SW_STR(""),
-        .body = test_body(call, trial->gateway, now),
-        .created = now,
-        .expires = now + SW_SECOND};
+    const struct sw_str id =
+        sw_arena_printf(&call->arena, "test-%lld", (long long)(now / SW_SECOND));
+    const struct sw_message_row *message =
+        &(struct sw_message_row){.id = id,
+                                 .kind = SW_STR("test"),
+                                 .gateway = sw_gateway_name(trial->gateway),
+                                 .to = sw_gateway_is_sms(trial->gateway) ? phone : SW_STR(""),
+                                 .body = test_body(call, trial->gateway, id, now),
+                                 .created = now,
+                                 .expires = now + SW_SECOND};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
     struct sw_http *http = sw_http_new(loop, call->config->ca_file);
     struct sw_sender *sender = sw_sender_new(loop, http, NULL, NULL);

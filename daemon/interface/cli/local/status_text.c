@@ -225,7 +225,7 @@ static void print_unused_gateways(const struct sw_json *status, FILE *out)
         if (sw_str_is(sw_json_text(sw_json_get(g, "state"), "name"), "unused"))
             fprintf(out,
                     _("gateway     %.*s is UNUSED: choose it as the chat group of a post in the "
-                      "workbench, or add it to channels in people.yaml\n"),
+                      "workbench, or add it to channels or webhooks in people.yaml\n"),
                     WORD(g, "name"));
     }
 }

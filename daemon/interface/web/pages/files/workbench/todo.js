@@ -380,7 +380,7 @@ export function UnusedGateways({ children } = {}) {
     names.length > 0 &&
     html`
       <p class="doubts">
-        “${names.join('”“')}”已经接好，但没有人用，收不到任何预警。是工作群的，请在岗位的“调整或轮换”里选上；是短信通道的，请找管机器的人。${children}
+        “${names.join('”“')}”已经接好，但没有人用，收不到任何预警。是工作群的，请在岗位的“调整或轮换”里选上；是短信通道或别的系统的，请找管机器的人。${children}
       </p>
     `
   );
