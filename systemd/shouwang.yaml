@@ -99,3 +99,4 @@ delivery: {}
 #     profile: standard-webhooks
 #     params: {url: "https://platform.example.gov.cn/hooks/shouwang"}
 #     secrets: {secret_file: secrets/county.secret}
+#     proxy: "http://10.0.0.8:3128" # 只能经代理出去时，任何网关都可以写
