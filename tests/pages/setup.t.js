@@ -55,7 +55,7 @@ await test('clerk: the last step stays shut until a test message has arrived', a
   await tap(page, '发测试短信');
   await screen('test', '短信里的6位验证码');
   const { text } = await until('the test message', () => newest(SUPERVISOR));
-  assert.match(text, /^【清岭县防返贫】/);
+  assert.match(text, /^【清岭县农业农村局】/);
   await page.getByLabel('短信里的6位验证码').fill(text.match(/\d{6}/)[0]);
   await tap(page, '收到了');
 });
@@ -115,7 +115,7 @@ await test("clerk: load last year's lists, untick a department, read the checks 
     return county.texts.find(t => /色预警:/.test(t.text));
   });
   note(`${screens} screens, then to ${alert.to}: ${alert.text}`);
-  assert.match(alert.text, /^【清岭县防返贫】/);
+  assert.match(alert.text, /^【清岭县农业农村局】/);
   assert.ok(alert.text.endsWith(` ${county.address}/my`));
   assert.ok(screens <= 12);
 });

@@ -21,6 +21,7 @@ nav:
       - install/sms.md
       - install/pages.md
   - 启用:
+      - go-live/providers.md
       - go-live/browser.md
       - go-live/command-line.md
   - 日常工作:

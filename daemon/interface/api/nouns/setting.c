@@ -471,7 +471,7 @@ const struct sw_operation sw_setting_operations[] = {
         .details = N_("A year that has not been entered shows the statutory holidays, which apply "
                       "meanwhile."),
         .args = SW_ARGS(NAME, {"draft", "VALUE", .help = N_("preview and check this value")}),
-        .example = "text.signature --draft 清岭县防返贫",
+        .example = "text.signature --draft 清岭县农业农村局",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_TUNE,
         .handler = setting_show,
@@ -491,7 +491,7 @@ const struct sw_operation sw_setting_operations[] = {
              N_("plain text for a text or form; otherwise YAML or JSON, as in the rule folder"),
              .is_required = true, .is_positional = true},
             VERSION),
-        .example = "text.signature 清岭县防返贫",
+        .example = "text.signature 清岭县农业农村局",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_TUNE,
         .handler = setting_set,

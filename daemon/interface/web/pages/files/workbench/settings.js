@@ -155,7 +155,7 @@ function Text({ shown: text }) {
           required
           value=${value}
           onInput=${e => change(e.target.value.replace(/\n/g, ''))}
-          hint=${name === 'signature' ? '写本县的名称，如“某某县防返贫”，要和在短信服务商报备的一样。' : text.placeholders.length > 0 && '双花括号里的由系统填写。点下面的词，插到光标处。'}
+          hint=${name === 'signature' ? '写单位的名称，如“某某县农业农村局”，要和在短信服务商报备的一样。' : text.placeholders.length > 0 && '双花括号里的由系统填写。点下面的词，插到光标处。'}
         />
         <div class="wide">
           <div class="row">

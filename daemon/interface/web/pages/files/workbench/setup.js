@@ -31,7 +31,7 @@ function Name({ s, step }) {
   const save = async ({ county, signature }) => {
     await post('setting/set', {
       name: 'text.signature',
-      value: (signature || `${county.trim()}防返贫`).replace(/[【】\s]/g, ''),
+      value: (signature || `${county.trim()}农业农村局`).replace(/[【】\s]/g, ''),
     });
     open(step + 1);
   };
@@ -50,9 +50,9 @@ function Name({ s, step }) {
       <${Field}
         label="短信签名"
         name="signature"
-        maxlength="14"
+        maxlength="16"
         initial=${s.is_county_named ? s.signature : ''}
-        hint="向运营商报备过的，照报备的写；不填就是县名加“防返贫”"
+        hint="照向短信服务商报备的写，必须是单位的名称；不填就是县名加“农业农村局”"
       />
     <//>
   `;
