@@ -44,6 +44,8 @@ static const struct {
     {"101", "101 who"},
     {"是哪家", "who"},
     {"102 1 欠债 900 2", "102 unclear"},
+    {"102 3,但是孩子交不起学费", "102 unclear"},
+    {"102 2 临时救助,还没批", "102 unclear"},
     {"他家2人住院", "unclear"},
     {"8:30开会", "unclear"},
     {"？？", "unclear"},
