@@ -139,7 +139,8 @@ struct sw_answerable {
     /* The cases that the sender may have in mind: the waiting ones, and then all that lately had a
      * text or were settled, even if the phone can no longer answer for them. */
     uint32_t recent[ANSWER_CASES_MAX], n_recent;
-    bool has_listed_families; /* a recent text may have named families that have no case */
+    /* The sender may also mean a family of the weekly text, or one seen on the team's page. */
+    bool has_other_families;
 };
 
 /* Checks whether a message about the case has been sent to this phone. A case left open by a

@@ -87,7 +87,7 @@ static void find_recent(const struct sw_engine *e, uint32_t phone, struct sw_ans
 
         if (sent[n].phone != phone)
             continue;
-        a->has_listed_families |= is_new && sent[n].needs_number;
+        a->has_other_families |= is_new && sent[n].needs_number;
         if (sent[n].index != SW_NONE &&
             (is_new || was_settled_lately(e, sw_case_at(e, sent[n].index))))
             add_recent(a, sent[n].index);
@@ -133,6 +133,7 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
         if (waits_for_team(e, sw_open_index(e, i), phone)) {
             sw_heap_push(&order, 0, UINT32_MAX - sw_open_index(e, i));
             a.waiting++;
+            a.has_other_families = true;
         }
     }
     a.index = SW_ARENA_ARRAY(&e->arena, uint32_t, order.n + 1);
@@ -172,7 +173,7 @@ uint32_t sw_only_case(const struct sw_engine *e, uint32_t phone, const struct sw
 
     for (uint32_t i = 0; counts_quiet && i < found->others; i++)
         add_recent(&all, found->index[found->waiting + i]);
-    if (all.n_recent == 0 || all.has_listed_families)
+    if (all.n_recent == 0 || all.has_other_families)
         return SW_NONE;
     /* An ended case of the same family is no other family. */
     for (uint32_t i = 1; i < all.n_recent; i++) {
