@@ -17,7 +17,7 @@
 #include "base/version.h"
 #include "core/rules/settings.h"
 #include "interface/api/api.h"
-#include "interface/api/backups.h"
+#include "interface/api/faults.h"
 #include "interface/web/api.h"
 #include "interface/web/events.h"
 #include "interface/web/no_space.h"
@@ -66,7 +66,8 @@ struct daemon {
      * they do not */
     struct sw_buf held;
     struct sw_api_state *api_state;
-    struct sw_backup_watch *backup_watch;
+    struct sw_fault_watch *fault_watch;
+    sw_time first_missed; /* when the engine's next work was due, as the store was opened */
     struct sw_events *events;
     void *zmq;
     struct sw_router *router, *secure;
@@ -604,6 +605,7 @@ static bool open_service(struct daemon *d)
         wait_for_space(d, &err);
     if (d->service == NULL)
         return false;
+    d->first_missed = sw_engine_next_moment(sw_service_engine(d->service));
     use_gateways(d);
     sw_log(SW_LOG_INFO, "store", "open", "seconds=%.3f", (double)(sw_monotonic() - begun) / 1e6);
     d->api.config = d->config;
@@ -730,7 +732,7 @@ static void shut_down(struct daemon *d)
 {
     sw_router_drain(d->router);
     sw_router_drain(d->secure);
-    sw_backup_watch_stop(d->backup_watch);
+    sw_fault_watch_stop(d->fault_watch);
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
     sw_calls_stop(&d->api);
@@ -780,7 +782,7 @@ static int run(struct daemon *d)
     if (!open_delivery(d) || !open_service(d) || !open_endpoints(d) || !open_web(d) ||
         !open_inbox(d) || !open_pages(d))
         return 1;
-    d->backup_watch = sw_backup_watch_start(&d->api);
+    d->fault_watch = sw_fault_watch_start(&d->api, d->http, d->first_missed);
     start_signals(d);
     sw_notify_manager("READY=1\nSTATUS=running");
     sw_log(SW_LOG_INFO, "main", "ready", "version=%s pid=%ld", sw_version, (long)getpid());

@@ -61,10 +61,10 @@ phone_replaced: "{{who}}登记的手机号已改为尾号{{tail}}的号码。如
 leave_entered: "{{who}}为您登记了请假,到{{until}}为止,其间的事由别人办。如有不对,请马上联系县专班。"
 case_taken: "编号{{case}}{{place}}的{{level}}预警,经{{who}}改动,不再由您负责。如有不对请联系县专班。"
 check_answer: "编号{{case}}{{place}}的{{level}}预警,{{who}}答复“{{answer}}”,请核实。回编号加1需帮2已帮"
-backup_alert: "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。"
-restored: "系统恢复了备份,{{period}}的答复、异议和登记请重办,短信要带编号。"
-login_alert: "登录异常:有人反复试验证码,已自动限制。登录过的手机不受影响。请告知管理员。"
-drill: "每月一次的通道测试,不是预警,不用回复。"
+# 发给县专干：fault 系统哪里出了毛病（part）、怎么了（trouble），恢复备份以后也发给全体人员；
+# alive 每周报平安（people.yaml 的 alive_day），count 是在办几件
+fault: "防返贫预警系统异常：{{part}}，{{trouble}}。请联系管理员处理"
+alive: "防返贫预警每周报平安：{{trouble}}，在办{{count}}件。哪一周收不到，请联系管理员。无需回复"
 # 发到群里的：news 是预警、升级、催办等；只能用 level place cause count until case，写不进姓名和户号。链接由网关加在后面
 team: "{{news}}({{level}}):{{place}}{{cause}},涉及{{count}}户,请{{until}}办理。编号{{case}}"
 team_over: "{{place}}编号{{case}}的预警已解除,不用再管。"
@@ -76,9 +76,6 @@ storm_alert: "预警激增:{{rule}}还有{{count}}户暂扣未发。请核对后
 weekly: "本周{{count}}户要看:{{cases}}。有编号的回编号加数字"
 # 个案办结或解除了，告诉收到过预警的每个人（办结的人自己除外）：每天早上并成一条；红色的和正要入户的人当时就告诉，夜里不发
 ended: "预警了结{{count}}件,{{cases}}。有异议请找乡镇。"
-# 部门的数据：一个部门不对（feed 部门，trouble 怎么不对），几个部门同时不对（count 几个，feed 前三个）
-feed_alert: "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。"
-feeds_alert: "数据报警:{{count}}个部门数据异常:{{feed}}。请登录查看,恢复后自动解除。"
 # 气象局的预警信号灾种不明（夜里也发），或者更新、解除对不上原来的预警
 warning_review: "预警信号待核对:{{feed}}{{trouble}}。请登录,在部门一页处理。"
 # 个案轮到下一个人办：state 现在的状态（cases.yaml） until 几月几日前

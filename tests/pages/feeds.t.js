@@ -23,6 +23,9 @@ const bill = (id, day, self_paid = 20) => JSON.stringify({
 const feed = async name => JSON.parse(await county.tool('feed', 'list', '--format', 'json')).items.find(f => f.feed === name);
 const clerk = await visit(county, 'county', '/workbench#upload', { width: 1440 });
 const row = name => clerk.getByRole('group', { name: '各部门报送情况' }).getByRole('row', { name });
+const isReported = async name => JSON.parse(await county.tool('status', '--format', 'json')).faults.some(f => f.text.includes(name));
+// The daemon must see a fault before time passes, so time passes in steps.
+const untilReported = name => until('the report', async () => await isReported(name) || void county.pass(60));
 
 await test('a feed that is connected, with its delay and refusals', async () => {
   publish(live, ['weather\t{}', bill('a', '2026-11-17'), bill('b', '2026-11-12'), bill('c', '2026-08-01'), bill('d', '2026-11-17', '二十')]);
@@ -33,26 +36,24 @@ await test('a feed that is connected, with its delay and refusals', async () => 
   assert.match(county.workbook(await file.path()), /二十/);
 });
 
-await test('a feed that is not connected says so at once, and the county gets a text after an hour', async () => {
+await test('a feed that is not connected says so at once, and the county gets a text if that lasts', async () => {
   assert.match(await row('应急局').innerText(), new RegExp(`请找系统管理员.*没有连上：对方没有应答.*${new URL(dead).host}\\s+还没有`, 's'));
   await inspect(clerk, 'feeds', [360, 1440]);
-  county.pass(3600);
-  await until('the text', () => county.texts.some(t => t.to === phoneOf('county') && t.text.includes('应急局连接中断')));
+  await untilReported('应急局');
+  county.pass(1800);
+  await until('the text', () => county.texts.some(t => t.to === phoneOf('county') && t.text.includes('应急局数据')));
 });
 
-await test('the to-do page counts the departments in trouble, and leads to exactly those', async () => {
+await test('the to-do page lists the fault', async () => {
   const desk = await visit(county, 'deputy', '/workbench#todo', { width: 1440 });
-  await tap(desk, '部门未报送或数据异常 1');
-  await sees(desk, '共1件');
-  await tap(desk.getByRole('row', { name: '应急局' }), '去办理');
-  await sees(desk, '没有连上');
-  assert.deepEqual(await desk.locator('tbody tr > :first-child').allInnerTexts(), ['应急局']);
+  await tap(desk, '系统异常 1');
+  await sees(desk, '应急局数据：连接中断');
   await desk.context().close();
 });
 
 await test('the warning ends by itself', async () => {
   publish(dead, []);
-  await until('the recovery', async () => (await feed('应急局')).troubles.length === 0);
+  await until('the recovery', async () => !await isReported('应急局'));
   await clerk.reload();
   await sees(row('应急局'), '已连接');
   await sees(row('应急局'), '等第一次报送');
@@ -60,13 +61,12 @@ await test('the warning ends by itself', async () => {
 });
 
 function read(key, args) { // does what the reader of tables does
-  const body = JSON.stringify({ subscription: '医保结算', feed: '医保局-国家平台', key, name: '结算.csv', confirm: true, size: 0, ...args });
+  const body = JSON.stringify({ subscription: '医保结算', feed: '医保局-国家平台', key, name: '结算.csv', confirm: true, size: 0, next_within: 1200, ...args });
   execFileSync('curl', ['-fsS', '--unix-socket', `${county.work}/data/control`,
     '-H', 'Content-Type: application/json', '-d', body, 'http://localhost/api/v1/upload/send']);
 }
 const table = fs.readFileSync(`${top}/tests/data/layouts/医保局-国家平台.csv`);
 const readTable = key => read(key, { size: table.length, offset: 0, data: table.toString('base64') });
-const isReported = async () => (await feed('医保局')).troubles.some(t => t.kind.name === 'disconnected');
 
 await test('a table that can no longer be read', async () => {
   readTable('first-read');
@@ -81,9 +81,8 @@ await test('a table that can no longer be read', async () => {
   await tap(clerk, '给系统管理员看的原因');
   await sees(clerk, 'Access denied');
   assert.doesNotMatch(await (await fetch(`${county.monitoring}/api/v1/status`)).text(), /Access denied/);
-  assert.equal(await isReported(), false);
-  county.pass(3 * 3600);
-  await until('the report', isReported);
+  assert.equal(await isReported('医保局'), false);
+  await untilReported('医保局');
 });
 
 await test("a subscription's dry run waits for nobody", async () => {
@@ -95,9 +94,8 @@ await test("a subscription's dry run waits for nobody", async () => {
 
 await test('a reader that has stopped', async () => {
   readTable('third-read');
-  await until('the recovery', async () => !await isReported());
-  county.pass(49 * 3600);
-  await until('the report', isReported);
+  await until('the recovery', async () => !await isReported('医保局'));
+  await untilReported('医保局');
   await sees(await visit(county, 'deputy', '/workbench#upload'), '医保结算：读取停了');
 });
 

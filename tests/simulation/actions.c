@@ -1264,11 +1264,12 @@ static void back_up_or_restore(struct generator *g)
     g->has_backup = true;
 }
 
-static void report_backup_trouble(struct generator *g)
+static void report_faults(struct generator *g)
 {
-    static const char *const troubles[] = {"failed", "stale", "offsite", "marks"};
+    static const char *const faults[] = {"backup_failed=-", "backup_stale=- expiring=应急局",
+                                         "gateway=sms,spare disk=-", "hours_down=5"};
 
-    emit(g, "event backup.trouble backup/county by=shouwang reason=%s\n", PICK(g, troubles));
+    emit(g, "event faults.found faults/county %s\n", PICK(g, faults));
     emit(g, "event queues.counted queues/county upload=%u\n", sw_case_count(engine(g)) % 3);
 }
 
@@ -1538,7 +1539,7 @@ static const struct {
     {fail_disk, 2},
     {change_gateway, 2},
     {handle_dead_letters, 2},
-    {report_backup_trouble, 1},
+    {report_faults, 1},
     {reach_login_limit, 1},
     {import_register, 5},
     {retract_list, 2},

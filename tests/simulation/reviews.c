@@ -229,10 +229,9 @@ void generate_rare_item(struct generator *g)
 {
     static const char *const lines[] = {
         "reply 15900000011 \"救命，没饭吃了\" " OTHER_FAMILY "\n",
-        ("event queues.counted queues/county upload=1 refused_row=2 rejected_event=3 gap=4 "
-         "clock=1\n"),
-        "link 医保局 down\nlink 应急局 up\n",
-        "link 应急局 down\nlink 医保局 up\n",
+        "event queues.counted queues/county upload=1 refused_row=2 rejected_event=3 gap=4\n",
+        "event faults.found faults/county disconnected=医保局 clock=-\n",
+        "event faults.found faults/county disconnected=应急局,医保局\n",
         "as account/X1 event upload.opened upload/7\nevent upload.lost upload/7\n",
         ("event disability.listed H1 person=P1 grade=3\n"
          "event feed.batch.closed feed/残联 rows=1 list=disability.listed\n")};

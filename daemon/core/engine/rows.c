@@ -38,7 +38,7 @@ static const struct sw_member county_columns[] = {
     COUNTY("owners_missing", ownerless, IS_INT),
     COUNTY("owners_changed", owners_changed, IS_INT),
     COUNTY("owners_missing_since", ownerless_since, IS_TIME),
-    COUNTY("drill", drill_at, IS_TIME),
+    COUNTY("alive", alive_at, IS_TIME),
     COUNTY("weekly_at", weekly_at, IS_TIME),
     COUNTY("weekly_area", weekly_area, IS_INT),
     COUNTY("unstarted_case", unstarted_case, IS_INT),

@@ -8,6 +8,7 @@
 #include "base/i18n.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/retraction.h"
+#include "core/engine/notify/faults.h"
 #include "core/engine/notify/weekly.h"
 #include "core/engine/pipeline_internal.h"
 
@@ -33,7 +34,7 @@ static const struct {
     [SW_TIMER_NOTICE] = {sw_notice_wanted, sw_notice_fire},
     [SW_TIMER_STORMS] = {sw_storm_drain_wanted, sw_storm_drain_fire},
     [SW_TIMER_CHANNEL] = {sw_channel_wanted, sw_channel_fire},
-    [SW_TIMER_DRILL] = {sw_drill_wanted, sw_drill_fire},
+    [SW_TIMER_ALIVE] = {sw_alive_wanted, sw_alive_fire},
     [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
     [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, sw_applications_fire},
     [SW_TIMER_REVIEWS] = {sw_reminders_wanted, sw_reminders_fire},
@@ -167,7 +168,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     sw_feeds_notify(e);
     run_daily(e, 1, sw_messages_pass_day);
     run_daily(e, 2, sw_reviews_pass_day);
-    run_daily(e, 3, sw_drill_pass_day);
+    run_daily(e, 3, sw_alive_pass_day);
     run_daily(e, 4, sw_unhandled_pass_day);
     run_daily(e, 5, sw_applications_pass_day);
     run_daily(e, 6, sw_weekly_pass_day);

@@ -69,10 +69,11 @@ static const struct sw_key people_file[] = {
      SW_INT(1, 100), SW_INTO(sw_routing, bad_number_after), .usual = "3"},
     {"channels", N_("SMS gateways in fallback order; by default only the gateway named sms"),
      SW_LIST_TO(CHANNELS_MAX, SW_MAP(channel_keys), SW_LATER)},
-    {"drill_day", N_("day of the month on which test messages check the channels and phones"),
-     SW_INT(1, 28), SW_INTO(sw_routing, drill_day)},
     {"webhooks", N_("the gateways that get an event about every change of a case"),
      SW_LIST(SW_FILLED_TO(64)), SW_INTO(sw_routing, webhooks)},
+    {"alive_day", N_("the weekday of the sign of life to the county's officers; 1 is Monday"),
+     SW_INT(1, 7), SW_INTO(sw_routing, alive_day)},
+    {"drill_day", SW_REMOVED(N_("alive_day sets the day of a weekly test"))},
     {"check_until",
      N_("until this day, households that need one vote for a visit are visited regardless of the "
         "answers, to measure the informants' accuracy"),

@@ -305,8 +305,7 @@ struct sw_routing {
     size_t n_channels;
     /* the list of the gateways that get an event about every change of a case; may be NULL */
     const struct sw_yaml *webhooks;
-    /* day of the month on which test messages check the channels and phones; 0 for none */
-    int32_t drill_day;
+    int32_t alive_day; /* the weekday of the sign of life, from 1 for Monday; 0 for none */
     struct sw_role role[ROLES_MAX];
     size_t n_roles, n_routes;
     /* The routes from people.yaml, which choose the people to notify about a case. The first

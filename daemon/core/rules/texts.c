@@ -249,7 +249,7 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
             {"red", SW_STR("12")},
             {"number", SW_STR("12")},
             {"feed", SW_STR("县医疗保障局")},
-            {"period", SW_STR("12月28日2:30至12月28日15:30")},
+            {"part", SW_STR("县医疗保障局的令牌或证书")},
             {"trouble", SW_STR("应有的医疗费结算已晚3天")},
         };
 

@@ -31,7 +31,7 @@ static const struct {
     {"digit", "所回数字", false},     {"measure", "措施", false},     {"how", "办法", false},
     {"levels", "各级件数", false},    {"names", "人员", false},       {"rule", "规则", false},
     {"usual", "平常户数", false},     {"red", "最高级户数", false},   {"number", "序号", false},
-    {"feed", "部门", false},          {"trouble", "异常情况", false}, {"period", "时间段", false},
+    {"feed", "部门", false},          {"trouble", "异常情况", false}, {"part", "异常部位", false},
     {"application", "申报号", false},
 };
 
@@ -105,7 +105,7 @@ static void put_sample(const struct sw_ruleset *rs, struct text t, struct sw_str
 static bool gets_link(struct text t)
 {
     return t.which != TEXT_TEAM && t.which != TEXT_TEAM_OVER && t.which != TEXT_INTRODUCTION &&
-           t.which != TEXT_LOGIN && t.which != TEXT_DRILL &&
+           t.which != TEXT_LOGIN && t.which != TEXT_ALIVE &&
            (t.which < TEXT_APPLICATION_RECEIPT || t.which > TEXT_HELP_RECEIVED);
 }
 
@@ -146,7 +146,6 @@ static const char *unused_placeholders(struct text t)
     case TEXT_TEAM_OVER: return "{{news}}{{level}}{{cause}}{{count}}{{until}}";
     case TEXT_LEAD_OFFER:
     case TEXT_LEAD_DONE: return "{{tail}}{{case}}";
-    case TEXT_FEED_ALERT:
     case TEXT_CONFIRMATION_ASKED: return "{{count}}";
     case TEXT_MANY: return "{{reply}}";
     case TEXT_CLARIFY_MANY: return "";

@@ -72,6 +72,9 @@ void sw_children_resume(struct sw_calls *calls);
 struct sw_outside_counts sw_queues_count(struct sw_api *api);
 /* Starts the timer that reports those counts to the engine. */
 void sw_queues_start(struct sw_api *api);
+/* Submits the daemon's own event about "NOUN/county", with the JSON object `data`. Returns false if
+ * the service cannot take it now. */
+bool sw_api_report(struct sw_api *api, const char *type, const char *noun, struct sw_str data);
 
 /* ---- export.c -------------------------------------------------------------------------------- */
 

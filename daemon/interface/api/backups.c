@@ -1,26 +1,8 @@
-/* backups.c - shows the condition of the backups, and alerts the county when they are in trouble.
- *
- * The alert is an event whose id contains the kind of problem and the date. The engine ignores
- * duplicate ids, so a restart does not repeat the message. */
+/* backups.c - shows the condition of the backups. */
 #include "backups.h"
 #include "base/i18n.h"
-#include "base/log.h"
 #include "core/engine/erase/erase.h"
-#include "core/model/cloudevent.h"
 #include "office/report/local_time.h"
-#include <ev.h>
-#include <shouwang/base/mem.h>
-#include <stdlib.h>
-
-#define HOUR (3600 * SW_SECOND)
-/* Grace period after startup in which a stale backup raises no alert, so that a machine that was
- * switched off can catch up. */
-#define STARTUP_GRACE HOUR
-/* The time of day at which a persistent problem is reported again. It is after the nightly backup,
- * which may have fixed the problem. */
-#define REMINDED_AT (9 * HOUR)
-
-enum { CHECK_SECONDS = 3 };
 
 struct sw_backup_health sw_api_backups(const struct sw_api *api)
 {
@@ -91,76 +73,4 @@ void sw_api_backups_print(const struct sw_json *backup, FILE *out)
                       warnings[i].value))
             fprintf(out, "            %s\n", _(warnings[i].text));
     }
-}
-
-/* ---- the alert ---------------------------------------------------------------------------- */
-
-struct sw_backup_watch {
-    struct sw_api *api;
-    ev_timer timer;
-    char reported[64]; /* the id of the last event that the service has taken */
-};
-
-static bool submit(struct sw_service *service, const char *id, const char *trouble)
-{
-    static const struct sw_source source = {.name = "backup"};
-    struct sw_buf body = {0};
-    struct sw_jw w = {.out = &body};
-    bool is_taken;
-
-    sw_cloudevent_begin(&w, sw_str(id), SW_STR("shouwang"), SW_STR("backup.trouble"),
-                        SW_STR("backup/county"));
-    sw_cloudevent_data(&w);
-    sw_jw_member(&w, "by", SW_STR("shouwang"));
-    sw_jw_member(&w, "reason", sw_str(trouble));
-    sw_cloudevent_end(&w);
-    is_taken = sw_service_push(
-        service,
-        &(struct sw_offer){.source = &source, .kind = SW_IN_EVENT, .body = sw_buf_view(&body)});
-    sw_buf_free(&body);
-    return is_taken;
-}
-
-static void on_timer(struct ev_loop *loop, ev_timer *w, int revents)
-{
-    struct sw_backup_watch *watch = w->data;
-    struct sw_service *service = watch->api->service;
-    const struct sw_engine *e = sw_service_engine(service);
-    const struct sw_backup_health h = sw_api_backups(watch->api);
-    const char *trouble = sw_backup_trouble_names[h.trouble];
-    char id[sizeof(watch->reported)];
-    char date[SW_DATE_SIZE];
-    sw_time off;
-    sw_time now = sw_service_clock(service, &off);
-    sw_time at = h.failed_at > now - REMINDED_AT ? h.failed_at : now - REMINDED_AT;
-
-    (void)loop;
-    (void)revents;
-    if (h.trouble == SW_BACKUP_FINE || off != 0 || sw_engine_in_backfill(e) ||
-        (h.trouble == SW_BACKUP_STALE && now - watch->api->started < STARTUP_GRACE))
-        return;
-    sw_date_format(sw_zone_day(sw_ruleset_schema(sw_engine_rules(e))->zone, at), date);
-    snprintf(id, sizeof(id), "backup-%s-%s", trouble, date);
-    if (strcmp(id, watch->reported) == 0 || !submit(service, id, trouble))
-        return;
-    memcpy(watch->reported, id, sizeof(id));
-    sw_log(SW_LOG_ERROR, "backup", "the backups need attention", "trouble=%s", trouble);
-}
-
-struct sw_backup_watch *sw_backup_watch_start(struct sw_api *api)
-{
-    struct sw_backup_watch *watch = sw_calloc(1, sizeof(*watch));
-
-    watch->api = api;
-    ev_timer_init(&watch->timer, on_timer, CHECK_SECONDS, CHECK_SECONDS);
-    watch->timer.data = watch;
-    ev_timer_start(api->loop, &watch->timer);
-    return watch;
-}
-
-void sw_backup_watch_stop(struct sw_backup_watch *watch)
-{
-    if (watch != NULL)
-        ev_timer_stop(watch->api->loop, &watch->timer);
-    free(watch);
 }

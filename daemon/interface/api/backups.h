@@ -15,10 +15,4 @@ void sw_api_backups_put(const struct sw_api *api, const struct sw_result *out);
 /* Prints the object written by sw_api_backups_put() as lines of `shouwang status`. */
 void sw_api_backups_print(const struct sw_json *backup, FILE *out);
 
-struct sw_backup_watch;
-/* Starts alerting the county, once a day, while the backups are in trouble. */
-struct sw_backup_watch *sw_backup_watch_start(struct sw_api *api);
-/* Stops and frees the watch. Call it before the service is closed. Accepts NULL. */
-void sw_backup_watch_stop(struct sw_backup_watch *watch);
-
 #endif

@@ -1,4 +1,4 @@
-/* links.h - watches the connections over which feeds arrive. Layer: api. */
+/* links.h - the connections over which feeds arrive. Layer: api. */
 #ifndef API_LINKS_H
 #define API_LINKS_H
 
@@ -7,8 +7,5 @@
 
 /* Returns the present state of those connections, allocated in `arena`. */
 struct sw_feed_context *sw_feed_context_of(const struct sw_api *api, struct sw_arena *arena);
-/* Reports to the engine each feed with a subscription that has been down for too long, and each
- * feed that has recovered from that. Call it every second. */
-void sw_links_report(const struct sw_api *api);
 
 #endif

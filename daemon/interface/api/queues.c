@@ -1,11 +1,9 @@
 /* queues.c - counts the queues that wait for a person outside the engine.
  *
  * A list counts them afresh. The engine needs them only for its reminders, so they are reported to
- * it shortly before those, and the log gets at most one such event a day. The same timer serves
- * links.c. */
-#include "core/model/cloudevent.h"
+ * it shortly before those, and the log gets at most one such event a day. */
+#include "base/crypt.h"
 #include "interface/api/api_internal.h"
-#include "interface/api/links.h"
 #include "office/uploads/uploads.h"
 #include "service/store/query.h"
 
@@ -24,7 +22,6 @@ struct sw_outside_counts sw_queues_count(struct sw_api *api)
     struct sw_query *q = sw_api_database(api, &err);
     int64_t rows, events;
 
-    n.of[SW_QUEUE_CLOCK] = sw_service_leap(api->service) != 0;
     n.of[SW_QUEUE_UPLOADS] = n.of[SW_QUEUE_GAPS] = 0;
     for (const struct sw_upload_job *job = api->calls->uploads->first; job != NULL; job = job->next)
         n.of[SW_QUEUE_UPLOADS] += sw_upload_waits(job);
@@ -37,25 +34,34 @@ struct sw_outside_counts sw_queues_count(struct sw_api *api)
     return n;
 }
 
-static bool submit(struct sw_service *service, const struct sw_outside_counts *n, sw_time now)
+bool sw_api_report(struct sw_api *api, const char *type, const char *noun, struct sw_str data)
 {
-    static const struct sw_source source = {.name = "queues"};
-    struct sw_buf body = {0};
-    struct sw_jw w = {.out = &body};
-    char id[32];
+    static const struct sw_source source = {.name = "daemon"};
+    struct sw_arena arena = {0};
+    const struct sw_str body = sw_arena_printf(
+        &arena,
+        "{\"specversion\":\"1.0\",\"id\":\"%s\",\"source\":\"shouwang\",\"type\":\"%s\","
+        "\"subject\":\"%s/county\",\"data\":%.*s}",
+        sw_random_hex(&arena, 8).p, type, noun, SW_STR_ARG(data));
+    const bool is_taken = sw_service_push(
+        api->service, &(struct sw_offer){.source = &source, .kind = SW_IN_EVENT, .body = body});
+
+    sw_arena_free(&arena);
+    return is_taken;
+}
+
+static bool submit(struct sw_api *api, const struct sw_outside_counts *n)
+{
+    struct sw_buf data = {0};
+    struct sw_jw w = {.out = &data};
     bool is_taken;
 
-    snprintf(id, sizeof(id), "queues-%lld", (long long)now);
-    sw_cloudevent_begin(&w, sw_str(id), SW_STR("shouwang"), SW_STR(SW_QUEUES_COUNTED),
-                        SW_STR("queues/county"));
-    sw_cloudevent_data(&w);
+    sw_jw_object(&w);
     for (enum sw_outside_queue q = 0; q < SW_OUTSIDE_QUEUES; q++)
         sw_jw_member_int(&w, sw_outside_queue_names[q], n->of[q]);
-    sw_cloudevent_end(&w);
-    is_taken = sw_service_push(
-        service,
-        &(struct sw_offer){.source = &source, .kind = SW_IN_EVENT, .body = sw_buf_view(&body)});
-    sw_buf_free(&body);
+    sw_jw_end(&w);
+    is_taken = sw_api_report(api, SW_QUEUES_COUNTED, "queues", sw_buf_view(&data));
+    sw_buf_free(&data);
     return is_taken;
 }
 
@@ -69,14 +75,13 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int revents)
     (void)revents;
     if (sw_service_is_rebuilding(api->service))
         return;
-    sw_links_report(api);
     now = sw_service_clock(api->service, &off);
     due = sw_reminders_due(sw_service_engine(api->service));
     if (off != 0 || due - now > BEFORE_REMINDERS || due == api->calls->queues_counted_for)
         return;
     known = sw_outside_counts(sw_service_engine(api->service));
     present = sw_queues_count(api);
-    if (memcmp(&known, &present, sizeof(known)) == 0 || submit(api->service, &present, now))
+    if (memcmp(&known, &present, sizeof(known)) == 0 || submit(api, &present))
         api->calls->queues_counted_for = due;
 }
 

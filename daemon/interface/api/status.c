@@ -3,6 +3,8 @@
 #include "interface/api/status.h"
 #include "base/version.h"
 #include "core/engine/lifecycle/setup.h"
+#include "core/engine/review.h"
+#include "core/engine/review/fault.h"
 #include "core/rules/settings.h"
 #include "interface/api/backups.h"
 #include "interface/api/links.h"
@@ -231,6 +233,19 @@ static void put_endpoints(const struct sw_result *out, const struct sw_api *api)
 
 /* ---- the document ------------------------------------------------------------------------- */
 
+#define FAULT(FIELD, FIELD_IF)                                                                     \
+    FIELD("text", TEXT, sw_review_kind_of(item)->describe(out->engine, item), NULL)                \
+    FIELD("at", INSTANT, item->at, NULL)
+static const struct sw_result_type fault_type = {"Fault", SW_FIELDS(FAULT)};
+
+static void put_faults(const struct sw_result *out)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t at = 0; (item = sw_fault_next(out->engine, &at)) != NULL;)
+        SW_PUT_OBJECT(out, FAULT);
+}
+
 static void put_all(const struct sw_result *out, const struct sw_resource *r, void *context)
 {
     struct sw_paging all = {.limit = INT32_MAX};
@@ -244,6 +259,7 @@ static void put_all(const struct sw_result *out, const struct sw_resource *r, vo
     FIELD("uptime", DURATION,                                                                      \
           (time(NULL) - (api->started + sw_service_leap(api->service)) / SW_SECOND) * SW_SECOND,   \
           NULL)                                                                                    \
+    FIELD("faults", LIST(OBJECT(fault_type)), put_faults(&out), NULL)                              \
     FIELD("county", OBJECT(county_type), put_county(&out, e), NULL)                                \
     FIELD("active_rules", OBJECT(rules_type), put_rules(&out, api), NULL)                          \
     FIELD("holiday_years", LIST(INTEGER), put_holiday_years(&out), NULL)                           \

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #define NIGHTLY_AT  (SW_SECOND * 2 * 3600) /* after midnight */
-#define RETRY_AFTER (SW_SECOND * 3600)     /* unless the next read is due earlier */
+#define RETRY_AFTER (SW_SECOND * 600)      /* unless the next read is due earlier */
 
 struct schedule {
     const struct sw_table_query *query;

@@ -173,6 +173,8 @@ void sw_read_select_records(struct sw_upload_job *job)
 
 /* ---- status ------------------------------------------------------------------------------- */
 
+enum { TWO_DAYS = 2 * 86400 }; /* for a read that does not say when the next one comes */
+
 bool sw_subscription_forget(struct sw_uploads *all, struct sw_str name)
 {
     bool is_known = false;
@@ -207,6 +209,8 @@ struct sw_subscription_status *sw_subscription_statuses(const struct sw_uploads 
         s->feed = job->folder;
         s->layout = job->feed;
         s->read_at = job->created;
+        s->overdue_at =
+            job->created + (job->next_within > 0 ? job->next_within : TWO_DAYS) * SW_SECOND;
         s->error = job->error;
         if (job->succeeded == 0)
             continue;

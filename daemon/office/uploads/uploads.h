@@ -100,6 +100,7 @@ struct sw_upload_job {
     struct sw_str columns;      /* the titles that the layout has read, each between newlines */
     struct sw_str listed;       /* the refused rows that this read or an earlier one has listed */
     int64_t since;              /* the first whole day of the window; 0 for the whole table */
+    int64_t next_within;        /* the seconds within which the next read should end, or 0 */
     int64_t is_recent;          /* it is one of the frequent reads between two long ones */
     int64_t is_trial;           /* it is only a dry run */
     int64_t succeeded;          /* when its rows were stored, or 0 */

@@ -29,8 +29,7 @@ static const struct sw_result_type trouble_kind = {
     SW_CHOICES(SW_CHOICE("silent", "没有消息"), SW_CHOICE("late", "迟报"),
                SW_CHOICE("short", "缺行"), SW_CHOICE("long", "多行"), SW_CHOICE("sum", "合计不符"),
                SW_CHOICE("many", "条数太多"), SW_CHOICE("few", "条数太少"),
-               SW_CHOICE("amounts", "金额异常"), SW_CHOICE("refused", "拒收太多"),
-               SW_CHOICE("disconnected", "连接中断"))};
+               SW_CHOICE("amounts", "金额异常"), SW_CHOICE("refused", "拒收太多"))};
 
 #define TROUBLE(FIELD, FIELD_IF)                                                                   \
     FIELD("kind", ENUM(trouble_kind), sw_str(sw_feed_trouble_name(t)), NULL)                       \
@@ -193,9 +192,8 @@ static bool is_listed(const struct sw_listing *l, uint32_t feed)
     const struct sw_feed_watch *watch = sw_feed_get(e, feed);
 
     return f->period > 0 || watch->n > 0 || must_resend(e, watch) ||
-           watch->trouble[SW_FEED_REFUSED] != 0 || watch->trouble[SW_FEED_DISCONNECTED] != 0 ||
-           sw_feed_usual_delay(e, feed) >= 0 || reception_of(l->context, f->name).is_known ||
-           open_refusals(l, f->name) > 0;
+           watch->trouble[SW_FEED_REFUSED] != 0 || sw_feed_usual_delay(e, feed) >= 0 ||
+           reception_of(l->context, f->name).is_known || open_refusals(l, f->name) > 0;
 }
 
 static void each_feed(struct sw_listing *l)

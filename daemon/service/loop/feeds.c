@@ -37,21 +37,6 @@ void sw_service_count_ignored(struct sw_service *p, struct sw_str feed, uint64_t
     sw_service_feed(p, feed)->ignored += n;
 }
 
-bool sw_service_report_link(struct sw_service *p, struct sw_str feed, bool is_down)
-{
-    const sw_time now = sw_service_now(p);
-
-    if (p->closing || p->dead || sw_service_awaits_rebuild(p) || sw_engine_in_backfill(p->engine) ||
-        sw_engine_day(p->engine) == SW_DAY_NEVER || p->with_writer >= PIPELINE ||
-        !sw_service_catch_up(p, now))
-        return false;
-    sw_service_apply_own(
-        p, SW_IN_FEED_STATE, now,
-        sw_arena_printf(&p->open->arena, "%s %.*s", is_down ? "down" : "up", SW_STR_ARG(feed)));
-    sw_service_flush_if_sync(p);
-    return true;
-}
-
 bool sw_service_has_share(const struct sw_feed_counts *f)
 {
     return f->in_batch < SHARE;

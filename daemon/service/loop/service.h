@@ -342,9 +342,6 @@ struct sw_feed_counts {
 void sw_service_count_wait(struct sw_service *p, struct sw_str feed);
 /* Adds `n` to the feed's counter of fields and cells that were ignored (model/details.h). */
 void sw_service_count_ignored(struct sw_service *p, struct sw_str feed, uint64_t n);
-/* Logs that a subscription to the feed is down, or that all are up again. The county is notified of
- * the former. Returns false if the service cannot take the input now. */
-bool sw_service_report_link(struct sw_service *p, struct sw_str feed, bool is_down);
 /* Returns the counters of all feeds seen so far, and sets *n to their number. The array is valid
  * until the next offer. */
 const struct sw_feed_counts *sw_service_feeds(const struct sw_service *p, size_t *n);

@@ -41,9 +41,8 @@ enum sw_input_kind {
     /* Another version of the program takes over. The body is sw_code_fingerprint and sw_version,
      * separated by a space. */
     SW_IN_UPGRADE,
-    /* Reports a feed's problem that only the service can see, or its end. The input's body is
-     * "many FEED" or "few FEED" for refused events, and "down FEED" or "up FEED" for its
-     * subscriptions. */
+    /* Reports that many of a feed's events are refused, or that this has ended. The body is "many
+     * FEED" or "few FEED". Any other, as in the logs of 2.0, changes nothing. */
     SW_IN_FEED_STATE,
     /* Lets a burst of events about one household be evaluated once instead of after each event.
      * With the body "defer", further events of the household that the previous input evaluated are
@@ -283,8 +282,6 @@ enum sw_feed_trouble {
     /* The feed's amounts are ten times or a tenth of the usual, which suggests a wrong unit. */
     SW_FEED_AMOUNTS,
     SW_FEED_REFUSED, /* At least a quarter of the feed's newest events were refused. */
-    /* A subscription to the feed has been failing for an hour. */
-    SW_FEED_DISCONNECTED,
     SW_FEED_TROUBLES
 };
 /* Returns the static English name of a feed problem, such as "silent". */

@@ -335,13 +335,6 @@ static void do_reply(struct play *p, struct sw_str *word, size_t n)
     sw_buf_free(&out);
 }
 
-/* link FEED down|up: a subscription to the feed has been failing for an hour, or works again */
-static void do_link(struct play *p, struct sw_str *word, size_t n)
-{
-    (void)n;
-    sw_service_report_link(p->service, word[1], sw_str_is(word[2], "down"));
-}
-
 /* warning SOURCE TYPE element=text …: an alert in XML, as the weather service would post it. */
 static void do_warning(struct play *p, struct sw_str *word, size_t n)
 {
@@ -701,7 +694,6 @@ static const struct {
     {"pass", 2, do_pass},
     {"until", 2, do_pass},
     {"reply", 3, do_reply},
-    {"link", 3, do_link},
     {"crash", 1, do_crash},
     {"rules", 2, do_reload},
     {"expect", 2, do_expect},

@@ -205,16 +205,19 @@ static bool is_introduction(const struct sent *s)
     return strcmp(s->kind, "introduction") == 0;
 }
 
-static bool is_weekly(const struct sent *s)
+/* Returns the word of the only `expect` line that counts this message if it is weekly, or else
+ * "notified". */
+static const char *counted_by(const struct sent *s)
 {
-    return strcmp(s->kind, "weekly") == 0;
+    return strcmp(s->kind, "weekly") == 0 || strcmp(s->kind, "alive") == 0 ? s->kind : "notified";
 }
 
 /* Checks whether an `expect` line of this kind counts the message. Plain `messages` excludes
  * introductions, reminders, confirmations and end notices. */
 static bool is_counted(const struct sent *s, int kind)
 {
-    if (is_introduction(s) || is_weekly(s) || strcmp(s->kind, "reviews") == 0)
+    if (is_introduction(s) || strcmp(counted_by(s), "notified") != 0 ||
+        strcmp(s->kind, "reviews") == 0)
         return false;
     if (strcmp(s->kind, "ended") == 0 || kind == 3)
         return strcmp(s->kind, "ended") == 0 && kind == 3;
@@ -243,7 +246,7 @@ static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
     return got == want;
 }
 
-/* expect notified|weekly PHONE|GATEWAY N: the number of messages in the whole scenario */
+/* expect notified|weekly|alive PHONE|GATEWAY N: the number of messages in the whole scenario */
 static bool expect_sent_to(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t got = 0;
@@ -252,8 +255,7 @@ static bool expect_sent_to(struct play *p, struct sw_str *word, size_t n)
     if (n < 4 || !sw_str_int(word[3], &want))
         bail(p, "to whom, and how many messages?");
     for (size_t i = 0; i < p->n_sent; i++)
-        got += !is_introduction(&p->sent[i]) &&
-               is_weekly(&p->sent[i]) == sw_str_is(word[1], "weekly") &&
+        got += !is_introduction(&p->sent[i]) && sw_str_is(word[1], counted_by(&p->sent[i])) &&
                (sw_str_is(word[2], p->sent[i].to) || sw_str_is(word[2], p->sent[i].gateway));
     if (got != want)
         note("were %lld", (long long)got);
@@ -1032,51 +1034,29 @@ static const struct {
     const char *word;
     bool (*check)(struct play *p, struct sw_str *word, size_t n);
 } expectations[] = {
-    {"reminders", expect_messages},
-    {"calendar", expect_calendar},
-    {"case", expect_case},
-    {"messages", expect_messages},
-    {"text", expect_text},
-    {"refused", expect_ack},
-    {"repeated", expect_ack},
-    {"stored", expect_ack},
-    {"count", expect_count},
-    {"short", expect_short},
-    {"feed", expect_feed},
-    {"step", expect_step},
-    {"pending", expect_pending},
-    {"reached", expect_reached},
-    {"notified", expect_sent_to},
-    {"weekly", expect_sent_to},
-    {"ownerless", expect_ownerless},
-    {"retracted", expect_retracted},
-    {"facts", expect_facts},
-    {"statistics", expect_figures},
-    {"mismatch", expect_mismatch},
-    {"rows", expect_rows},
-    {"row", expect_row},
-    {"phones", expect_phones},
-    {"dead", expect_dead},
-    {"preview", expect_preview},
-    {"ahead", expect_preview},
-    {"clock", expect_clock},
-    {"later", expect_ack},
-    {"gone", expect_gone},
-    {"there", expect_gone},
-    {"erased", expect_erased},
-    {"confirmations", expect_messages},
-    {"warnings", expect_warnings},
-    {"diagnostic", expect_diagnostic},
-    {"work", expect_work},
-    {"endings", expect_messages},
-    {"next", expect_next},
-    {"listed", expect_listed},
-    {"storm", expect_storm},
-    {"register", expect_register},
-    {"review", expect_review},
-    {"identified", expect_identified},
-    {"to-enter", expect_to_enter},
-    {"incomes", expect_incomes},
+    {"reminders", expect_messages},  {"calendar", expect_calendar},
+    {"case", expect_case},           {"messages", expect_messages},
+    {"text", expect_text},           {"refused", expect_ack},
+    {"repeated", expect_ack},        {"stored", expect_ack},
+    {"count", expect_count},         {"short", expect_short},
+    {"feed", expect_feed},           {"step", expect_step},
+    {"pending", expect_pending},     {"reached", expect_reached},
+    {"notified", expect_sent_to},    {"weekly", expect_sent_to},
+    {"alive", expect_sent_to},       {"ownerless", expect_ownerless},
+    {"retracted", expect_retracted}, {"facts", expect_facts},
+    {"statistics", expect_figures},  {"mismatch", expect_mismatch},
+    {"rows", expect_rows},           {"row", expect_row},
+    {"phones", expect_phones},       {"dead", expect_dead},
+    {"preview", expect_preview},     {"ahead", expect_preview},
+    {"clock", expect_clock},         {"later", expect_ack},
+    {"gone", expect_gone},           {"there", expect_gone},
+    {"erased", expect_erased},       {"confirmations", expect_messages},
+    {"warnings", expect_warnings},   {"diagnostic", expect_diagnostic},
+    {"work", expect_work},           {"endings", expect_messages},
+    {"next", expect_next},           {"listed", expect_listed},
+    {"storm", expect_storm},         {"register", expect_register},
+    {"review", expect_review},       {"identified", expect_identified},
+    {"to-enter", expect_to_enter},   {"incomes", expect_incomes},
     {"week", expect_week},
 };
 

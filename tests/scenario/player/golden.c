@@ -79,12 +79,15 @@ static void put_step(void *ctx, const struct sw_sealed_step *s)
     sw_buf_cstr(&r->text, "\n");
 }
 
-/* Leaves out the JSON body of a webhook: it holds ids, and its content is in the steps. */
+/* Leaves out the JSON body of a webhook: it holds ids, and its content is in the steps. Skips the
+ * sign of life, which would add the same line to every week of every scenario. */
 static void put_message(void *ctx, const struct sw_queue_row *row)
 {
     const struct sw_message_row *m = &row->out.message;
     struct record *r = ctx;
 
+    if (sw_str_is(m->kind, "alive"))
+        return;
     sw_buf_printf(&r->text, "message %lld", (long long)m->number);
     put_time(r, m->created);
     put_word(r, m->kind);

@@ -12,6 +12,7 @@
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/replies/findings.h"
+#include "core/engine/review/fault.h"
 #include "core/engine/review/tuning.h"
 #include "core/engine/review/uploads.h"
 #include "core/model/imported.h"
@@ -112,14 +113,12 @@ static enum sw_verdict apply_audit(struct sw_engine *e, const struct sw_envelope
 static enum sw_verdict apply_login_limit(struct sw_engine *e, const struct sw_envelope *env)
 {
     enum sw_verdict verdict = apply_audit(e, env);
-    struct sw_str limit = env->subject;
-    struct sw_webhook hook;
 
-    if (verdict != SW_VERDICT_ACCEPTED || e->ctx.replaying || !sw_str_drop_front(&limit, "limit/"))
-        return verdict;
-    sw_jw_member(sw_webhook_begin(e, &hook, "login.limited"), "limit", limit);
-    sw_notify_county(e, NOTICE_FEED, sw_fill(e, e->rules->wording.text[TEXT_LOGIN_ALERT], NULL, 0),
-                     sw_webhook_end(e, &hook));
+    if (verdict == SW_VERDICT_ACCEPTED && !e->ctx.replaying &&
+        sw_str_starts(env->subject, SW_STR("limit/")))
+        sw_fault_notify(
+            e, (struct sw_fault){SW_STR("网页登录"), SW_STR("有人反复试验证码，已自动限制")},
+            false);
     return verdict;
 }
 
@@ -220,7 +219,8 @@ static const struct handler {
     {TYPE("message.drop"), sw_message_apply, IS_COMMAND},
     {TYPE("gateway.pause"), sw_pause_apply, IS_COMMAND},
     {TYPE("gateway.resume"), sw_pause_apply, IS_COMMAND},
-    {TYPE("backup.trouble"), sw_backup_trouble_apply, IS_COMMAND},
+    {TYPE("backup.trouble"), refuse_removed, IS_COMMAND},
+    {TYPE(SW_FAULTS_FOUND), sw_faults_apply, IS_ONCE},
     {TYPE(SW_REPLY_PLACE), sw_reply_place, IS_COMMAND},
     {TYPE(SW_APPLICATION_ADD), sw_public_form_apply, IS_ONCE},
     {TYPE(SW_APPLICATION_VERIFY), sw_application_verify, IS_ONCE},

@@ -8,9 +8,9 @@
  *
  * Refused events are not recorded in the state, so they count as rows that did not arrive. */
 #include "core/engine/feeds/feeds_internal.h"
+#include "core/engine/notify/faults.h"
 #include "core/model/rights.h"
 #include "core/rules/settings.h"
-#include <shouwang/base/json.h>
 #include <stdlib.h>
 
 enum {
@@ -18,12 +18,11 @@ enum {
     BATCHES_NEEDED = 3,
     FAR = 3, /* A batch is unusual if it has this many times more, or fewer, rows than usual. */
     ROWS_THAT_MATTER = 20,
-    NAMES_IN_TEXT = 3,
     AMOUNTS_NEEDED = 10
 };
 
-static const char *const names[SW_FEED_TROUBLES] = {
-    "silent", "late", "short", "long", "sum", "many", "few", "amounts", "refused", "disconnected"};
+static const char *const names[SW_FEED_TROUBLES] = {"silent", "late", "short",   "long",   "sum",
+                                                    "many",   "few",  "amounts", "refused"};
 
 const char *sw_feed_trouble_name(enum sw_feed_trouble t)
 {
@@ -56,14 +55,9 @@ enum sw_verdict sw_feed_state_apply(struct sw_engine *e, const struct sw_input *
 
     sw_str_split(&name, ' ', &word);
     f = sw_schema_feed(e->rules->schema, name);
-    if (f != NULL) {
-        struct sw_feed_watch *w = &e->feeds->watch[f - e->rules->schema->feeds];
-
-        if (sw_str_is(word, "down") || sw_str_is(word, "up"))
-            set(e, w, SW_FEED_DISCONNECTED, sw_str_is(word, "down"));
-        else
-            set(e, w, SW_FEED_REFUSED, sw_str_is(word, "many"));
-    }
+    if (f != NULL && (sw_str_is(word, "many") || sw_str_is(word, "few")))
+        set(e, &e->feeds->watch[f - e->rules->schema->feeds], SW_FEED_REFUSED,
+            sw_str_is(word, "many"));
     sw_feeds_notify(e);
     return SW_VERDICT_ACCEPTED;
 }
@@ -397,83 +391,23 @@ struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
         return sw_arena_printf(arena, "金额约为以往的%s%u，单位可能有误", w->is_less ? "1/" : "",
                                w->times);
     case SW_FEED_REFUSED: return SW_STR("最近报来的有四分之一以上被拒收");
-    case SW_FEED_DISCONNECTED: return SW_STR("连接中断，收不到新数据");
     case SW_FEED_TROUBLES: break;
     }
     return SW_STR("");
 }
 
-/* Returns a Chinese text that lists the newly found problems with a feed's data, such as
- * "一批应有300条，只到290条" (a batch should have 300 rows, but only 290 arrived). */
-static struct sw_str unreported_text(struct sw_engine *e, uint32_t feed)
+/* Describes the new problems of `n` feeds by the first problem of the feed `first`. */
+static struct sw_fault new_fault(struct sw_engine *e, uint32_t first, uint32_t n)
 {
-    struct sw_buf out = {0};
-    struct sw_str text;
+    const struct sw_str name = e->rules->schema->feeds[first].name;
+    const int trouble = __builtin_ctz(e->feeds->watch[first].unreported);
 
-    for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
-        if ((e->feeds->watch[feed].unreported >> t & 1) == 0)
-            continue;
-        text = sw_feed_trouble_text(e, feed, t, &e->arena);
-        sw_buf_printf(&out, "%s%.*s", out.n == 0 ? "" : "；", SW_STR_ARG(text));
-    }
-    return sw_buf_move(&out, &e->arena);
-}
-
-static void put_unreported(struct sw_engine *e, uint32_t feed, struct sw_jw *w)
-{
-    sw_jw_object(w);
-    sw_jw_member(w, "feed", e->rules->schema->feeds[feed].name);
-    sw_jw_list(w, "troubles");
-    for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
-        if ((e->feeds->watch[feed].unreported >> t & 1) != 0)
-            sw_jw_cstr(w, names[t]);
-    }
-    sw_jw_end(w);
-    sw_jw_member(w, "text", unreported_text(e, feed));
-    sw_jw_end(w);
-}
-
-static struct sw_str group_text(struct sw_engine *e)
-{
-    struct sw_webhook hook;
-    struct sw_jw *w = sw_webhook_begin(e, &hook, "feed.alert");
-
-    sw_jw_list(w, "feeds");
-    for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        if (e->feeds->watch[i].unreported != 0)
-            put_unreported(e, i, w);
-    }
-    sw_jw_end(w);
-    return sw_webhook_end(e, &hook);
-}
-
-/* Returns the SMS that reports new problems, such as silence or missing rows, in `n` feeds. `first`
- * is the index of the first such feed. A single feed is named with its problems. If there are
- * several, as after a network failure, only the first few names are given. */
-static struct sw_str phone_text(struct sw_engine *e, uint32_t first, uint32_t n)
-{
-    const struct sw_schema *s = e->rules->schema;
-    const struct sw_wording *words = &e->rules->wording;
-    struct sw_buf list = {0};
-    struct sw_str text;
-
-    for (uint32_t i = first, left = NAMES_IN_TEXT; i < s->n_feeds && left > 0; i++) {
-        if (e->feeds->watch[i].unreported == 0)
-            continue;
-        sw_buf_printf(&list, "%s%.*s", list.n == 0 ? "" : "、", SW_STR_ARG(s->feeds[i].name));
-        left--;
-    }
-    if (n > NAMES_IN_TEXT)
-        sw_buf_cstr(&list, "等");
-    const struct sw_pair pairs[] = {
-        {"feed", n == 1 ? s->feeds[first].name : sw_buf_view(&list)},
-        {"trouble", n == 1 ? unreported_text(e, first) : SW_STR("")},
-        {"count", sw_arena_printf(&e->arena, "%u", n)},
-    };
-    text = sw_fill(e, n == 1 ? words->text[TEXT_FEED_ALERT] : words->text[TEXT_FEEDS_ALERT], pairs,
-                   SW_COUNTOF(pairs));
-    sw_buf_free(&list);
-    return text;
+    if (n > 1)
+        return (struct sw_fault){sw_arena_printf(&e->arena, "%.*s等%u个部门", SW_STR_ARG(name), n),
+                                 SW_STR("数据没有按时报来或有问题")};
+    return (struct sw_fault){
+        sw_arena_printf(&e->arena, "%.*s数据", SW_STR_ARG(name)),
+        sw_feed_trouble_text(e, first, (enum sw_feed_trouble)trouble, &e->arena)};
 }
 
 sw_time sw_feeds_report_wanted(const struct sw_engine *e, uint32_t minute)
@@ -515,7 +449,7 @@ void sw_feeds_notify(struct sw_engine *e)
         return;
     }
     if (!e->ctx.replaying)
-        sw_notify_county(e, NOTICE_FEED, phone_text(e, first, n), group_text(e));
+        sw_fault_notify(e, new_fault(e, first, n), false);
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
         if (e->feeds->watch[i].unreported != 0)
             sw_mark_dirty(e, TABLE_FEED, i);

@@ -76,7 +76,7 @@ struct sw_feed_watch {
     uint16_t unreported;
     /* with the problem SW_FEED_AMOUNTS, true if the amounts are too small and false if too large */
     bool is_less;
-    uint8_t pad[1];
+    uint8_t pad[5];
     struct sw_delays delays;
     /* a ring buffer of the feed's recent batches; the newest is at (n - 1) % BATCH_RING_SIZE */
     struct sw_batch batch[BATCH_RING_SIZE];

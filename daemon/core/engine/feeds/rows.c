@@ -18,7 +18,6 @@ static const struct sw_member feed_columns[] = {
     FEED("is_less", is_less, IS_INT),
     FEED("unreported", unreported, IS_INT),
     FEED("refused", trouble[SW_FEED_REFUSED], IS_DAY),
-    FEED("disconnected", trouble[SW_FEED_DISCONNECTED], IS_DAY),
 };
 
 static void persist_feed(struct sw_engine *e, uint64_t feed)
@@ -39,7 +38,7 @@ static bool load_feed(struct sw_engine *e, void *object, uint64_t which)
     memcpy(w->trouble, row->trouble, sizeof(w->trouble));
     w->times = row->times;
     w->is_less = row->is_less;
-    w->unreported = row->unreported;
+    w->unreported = row->unreported & ((1U << SW_FEED_TROUBLES) - 1); /* 2.0 had one more */
     return true;
 }
 

@@ -10,6 +10,7 @@
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/erase/erase.h"
+#include "core/engine/notify/faults.h"
 #include "core/engine/pipeline_internal.h"
 
 /* ---- the restore -------------------------------------------------------------------------- */
@@ -38,10 +39,10 @@ static struct sw_str time_words(struct sw_engine *e, sw_time at)
 static void notify_staff(struct sw_engine *e, const struct sw_restored *restored)
 {
     const struct sw_registry *r = &e->registry;
-    const struct sw_pair period = {"period", sw_arena_printf(&e->arena, "%s至%s",
-                                                             time_words(e, restored->from).p,
-                                                             time_words(e, restored->at).p)};
-    const struct sw_str text = sw_fill(e, e->rules->wording.text[TEXT_RESTORED], &period, 1);
+    const struct sw_fault fault = {
+        sw_arena_printf(&e->arena, "数据退回到%s", time_words(e, restored->from).p),
+        SW_STR("此后的答复、异议和登记请带编号重办")};
+    const struct sw_str text = sw_fault_text(e, fault);
     bool *is_notified = SW_ARENA_ARRAY(&e->arena, bool, r->cadre_id.count + 1);
 
     for (uint32_t i = 0; i < r->assignments; i++) {

@@ -6,6 +6,7 @@
  * fails on the last channel becomes a dead letter, which the county retries or drops. A team's chat
  * group has only one channel, because its leader gets an SMS anyway. */
 #include "base/i18n.h"
+#include "core/engine/notify/faults.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/state/review_items.h"
 
@@ -19,9 +20,11 @@ static struct sw_str gateway_of(const struct sw_engine *e, const struct sw_uncon
     return sw_intern_text(&e->notify->names, u->gateway);
 }
 
-static bool is_drill(const struct sw_engine *e, const struct sw_unconfirmed *u)
+static bool uses_every_channel(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
-    return sw_str_is(sw_intern_text(&e->notify->names, u->kind), SW_DRILL);
+    const struct sw_str kind = sw_intern_text(&e->notify->names, u->kind);
+
+    return sw_str_is(kind, SW_FAULT) || sw_str_is(kind, SW_ALIVE);
 }
 
 /* Returns the entry of `channels` in people.yaml for the message's gateway. Returns NULL if the
@@ -38,15 +41,14 @@ static const struct sw_channel *channel_of(const struct sw_engine *e,
     return NULL;
 }
 
-/* Returns the entry of `channels` in people.yaml to try next for an undelivered message, or NULL. A
- * monthly test message is never tried elsewhere, because it is meant to reveal a failing
- * gateway. */
+/* Returns the entry of `channels` in people.yaml to try next for an undelivered message, or NULL.
+ */
 static const struct sw_channel *next_of(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_routing *r = &e->rules->routing;
     const struct sw_channel *c = channel_of(e, u);
 
-    if (sw_sent_at(e, u->id, 0)->phone == SW_NONE || is_drill(e, u))
+    if (sw_sent_at(e, u->id, 0)->phone == SW_NONE || uses_every_channel(e, u))
         return NULL;
     return c == NULL ? r->channel : c + 1 < r->channel + r->n_channels ? c + 1 : NULL;
 }
@@ -274,7 +276,7 @@ static void decide(struct sw_engine *e, struct sw_unconfirmed *u, const struct s
 {
     struct sw_str by = sw_json_text(env->data, "by");
     struct sw_str reason = sw_json_text(env->data, "reason");
-    bool has_channels = sw_sent_at(e, u->id, 0)->phone != SW_NONE && !is_drill(e, u);
+    bool has_channels = sw_sent_at(e, u->id, 0)->phone != SW_NONE && !uses_every_channel(e, u);
 
     if (sw_str_is(env->type, "message.drop"))
         give_up(e, u, SW_DELIVERY_DROPPED, by, reason);

@@ -9,7 +9,7 @@ struct sw_notify *sw_notify_new(void)
     struct sw_notify *m = sw_calloc(1, sizeof(*m));
 
     m->count_at = SW_TIME_NEVER;
-    m->drill_at = m->weekly_at = SW_TIME_NEVER;
+    m->alive_at = m->weekly_at = SW_TIME_NEVER;
     return m;
 }
 
@@ -106,7 +106,7 @@ void sw_notify_copy_county_row(struct sw_notify *m, struct sw_county_row *row, b
     COUNTY_COPY(is_load, row->restored, m->restored);
     COUNTY_COPY(is_load, row->count_at, m->count_at);
     COUNTY_COPY(is_load, row->ownerless_since, m->ownerless_since);
-    COUNTY_COPY(is_load, row->drill_at, m->drill_at);
+    COUNTY_COPY(is_load, row->alive_at, m->alive_at);
     COUNTY_COPY(is_load, row->weekly_at, m->weekly_at);
     COUNTY_COPY(is_load, row->weekly_area, m->weekly_area);
     COUNTY_COPY(is_load, row->alerts_day, m->alerts_day);
@@ -123,7 +123,7 @@ void sw_notify_clear(struct sw_engine *e)
     *m = (struct sw_notify){.restored = m->restored,
                             .count_at = m->count_at,
                             .ownerless_since = m->ownerless_since,
-                            .drill_at = m->drill_at,
+                            .alive_at = m->alive_at,
                             .weekly_at = m->weekly_at,
                             .weekly_area = m->weekly_area,
                             .ownerless = m->ownerless,
@@ -137,7 +137,7 @@ void sw_notify_restore_timers(struct sw_engine *e)
     sw_timer_set(e, sw_handover_due(e), SW_TIMER_PEOPLE, PEOPLE_HANDOVER);
     sw_timer_set(e, m->count_at, SW_TIMER_PEOPLE, PEOPLE_COUNT);
     sw_timer_set(e, sw_channel_wanted(e, 0), SW_TIMER_CHANNEL, 0);
-    sw_timer_set(e, m->drill_at, SW_TIMER_DRILL, 0);
+    sw_timer_set(e, m->alive_at, SW_TIMER_ALIVE, 0);
     sw_timer_set(e, m->weekly_at, SW_TIMER_WEEKLY, 0);
     sw_storms_restore_timers(e);
     for (uint32_t i = 0; i < m->notices.n; i++)

@@ -520,8 +520,6 @@ enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *
 void sw_message_drop(struct sw_engine *e, struct sw_str id, struct sw_str by, struct sw_str reason);
 /* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies "backup.trouble" by notifying the county. Refuses an unknown `reason`. */
-enum sw_verdict sw_backup_trouble_apply(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- days and timers ---------------------------------------------------------------------- */
 
@@ -530,9 +528,6 @@ enum sw_verdict sw_backup_trouble_apply(struct sw_engine *e, const struct sw_env
 void sw_alerts_pass_day(struct sw_engine *e);
 /* Deletes the records of old messages. Call it at the start of each day. */
 void sw_messages_pass_day(struct sw_engine *e);
-/* Starts the timer for the monthly test messages (drill.c) if today is `drill_day` of
- * people.yaml. */
-void sw_drill_pass_day(struct sw_engine *e);
 /* Returns the end of the quiet hours for texts about no case, or 0 outside them. */
 sw_time sw_county_quiet_until(const struct sw_engine *e);
 /* Resumes after the daemon was down: restarts the timers of undecided storms, and marks
@@ -566,11 +561,6 @@ sw_time sw_channel_wanted(const struct sw_engine *e, uint32_t index);
 /* Handles the undelivered message whose time limit ends first: sends it again through the next
  * gateway in `channels` of people.yaml, if there is one. */
 void sw_channel_fire(struct sw_engine *e, uint32_t index);
-/* Returns when today's monthly test messages (drill.c) are due, or SW_TIME_NEVER. */
-sw_time sw_drill_wanted(const struct sw_engine *e, uint32_t index);
-/* Sends the monthly test messages that check unused gateways and phones, or postpones them while
- * the engine catches up after downtime. */
-void sw_drill_fire(struct sw_engine *e, uint32_t index);
 
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 

@@ -82,9 +82,7 @@ struct sw_notify {
     struct sw_restored restored;
     sw_time count_at;        /* when the households without a responsible cadre are counted next */
     sw_time ownerless_since; /* since when `ownerless` has been above 0 */
-    /* when to send the test messages that check unused gateways and phones once a month
-     * (drill.c) */
-    sw_time drill_at;
+    sw_time alive_at;        /* when the weekly sign of life is due */
     /* when the next part of this week's texts is due, and the area at which it begins */
     sw_time weekly_at;
     uint32_t weekly_area;
@@ -338,8 +336,8 @@ bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n
 
 /* ---- texts.c ------------------------------------------------------------------------------ */
 
-/* How long a message may stay in the outbox. Responses to a reply and test messages expire
- * sooner. */
+/* How long a message may stay in the outbox. Responses to a reply and messages about the service
+ * expire sooner. */
 #define ALERT_LIFETIME (3 * 86400 * SW_SECOND)
 
 /* Creates a message that expires after `lifetime`. Every message is created here: the function
@@ -550,9 +548,6 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
 void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest);
 
 /* ---- channels.c --------------------------------------------------------------------------- */
-
-/* The message kind of the monthly test messages that check unused gateways and phones. */
-#define SW_DRILL "drill"
 
 /* Starts tracking the delivery of a message that has just been created, so that it can be sent
  * through another gateway if it does not arrive. */

@@ -7,6 +7,7 @@
 #define KINDS(KIND) \
     KIND(restore) \
     KIND(emergency) \
+    KIND(fault) \
     KIND(help) \
     KIND(warning) \
     KIND(storm) \
@@ -18,7 +19,6 @@
     KIND(application) \
     KIND(large_bill) \
     KIND(unowned_case) \
-    KIND(clock) \
     KIND(effect) \
     KIND(no_approver) \
     KIND(staff) \

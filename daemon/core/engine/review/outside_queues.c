@@ -1,9 +1,7 @@
-/* outside_queues.c - uploads, refused inputs, missing events and a leap of the clock, which
- * api/queues.c counts. */
+/* outside_queues.c - uploads, refused inputs and missing events, which api/queues.c counts. */
 #include "core/engine/review/review_internal.h"
 
-const char *const sw_outside_queue_names[] = {"upload", "refused_row", "rejected_event", "gap",
-                                              "clock"};
+const char *const sw_outside_queue_names[] = {"upload", "refused_row", "rejected_event", "gap"};
 
 struct sw_outside_counts sw_outside_counts(const struct sw_engine *e)
 {
@@ -75,21 +73,5 @@ const struct sw_review_kind sw_gap_review = {
     .remind_after_days = 2,
     .describe = sw_queue_describe,
     .counted = "条数据没有到，请管机器的人联系部门补发（shouwang feed gaps）",
-    .count = count,
-};
-
-static struct sw_str describe_clock(struct sw_engine *e, const struct sw_review_item *item)
-{
-    (void)item;
-    return sw_arena_str(&e->arena,
-                        SW_STR("公示和时限仍按原来的时间算，请管机器的人核对（shouwang status）"));
-}
-
-const struct sw_review_kind sw_clock_review = {
-    .name = "clock",
-    .label = "服务器时钟跳变",
-    .permission = SW_PERMISSION_RESOLVE,
-    .is_urgent = true,
-    .describe = describe_clock,
     .count = count,
 };

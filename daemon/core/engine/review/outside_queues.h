@@ -12,8 +12,7 @@ enum sw_outside_queue {
     SW_QUEUE_UPLOADS, /* those that are unconfirmed or have failed */
     SW_QUEUE_REFUSED_ROWS,
     SW_QUEUE_REJECTED_EVENTS,
-    SW_QUEUE_GAPS,  /* events whose sequence numbers are missing */
-    SW_QUEUE_CLOCK, /* 1 while a leap of the clock is unconfirmed */
+    SW_QUEUE_GAPS, /* events whose sequence numbers are missing */
     SW_OUTSIDE_QUEUES
 };
 /* The names of the queues, which are also their kinds of review item. */

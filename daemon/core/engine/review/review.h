@@ -37,6 +37,8 @@ bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *
 enum sw_verdict sw_review_decide(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies SW_QUEUES_COUNTED. */
 enum sw_verdict sw_outside_counts_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies SW_FAULTS_FOUND. */
+enum sw_verdict sw_faults_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies SW_UPLOAD_OPENED, SW_UPLOAD_CLOSED or SW_UPLOAD_LOST. */
 enum sw_verdict sw_open_uploads_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Lets old proposals expire, forgets old ended items, and plans the day's reminders. */

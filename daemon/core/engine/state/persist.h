@@ -194,7 +194,7 @@ struct sw_county_row {
     uint32_t next_case, unstarted_case;
     struct sw_restored restored;
     struct sw_unfinished_act unfinished;
-    sw_time handover_at, count_at, ownerless_since, drill_at, weekly_at;
+    sw_time handover_at, count_at, ownerless_since, alive_at, weekly_at;
     sw_day alerts_day;
     uint32_t ownerless, weekly_area;
     sw_time applications_at, remind_at;

@@ -234,6 +234,7 @@ static void begin_read(struct sw_call *call, struct sw_uploads *all, struct sw_u
     read_window(call, &since);
     job->subscription = sw_arena_str(&job->arena, sw_arg(call, "subscription"));
     job->since = since;
+    job->next_within = sw_arg_number(call, "next_within", 0);
     job->is_recent = sw_arg_flag(call, "recent");
     job->is_trial = !job->is_confirmed;
     job->as_of = job->created / SW_SECOND * SW_SECOND;
@@ -807,6 +808,8 @@ const struct sw_operation sw_upload_operations[] = {
             {"subscription", "NAME", N_("the file is a complete read of this subscription"),
              .type = SW_ARG_TEXT},
             {"since", "DATE", N_("the start of that read's window"), .type = SW_ARG_TEXT},
+            {"next_within", "SECONDS", N_("when the read after that one is overdue"),
+             .type = SW_ARG_NUMBER},
             {"recent", NULL, N_("that read lies between two nightly ones, and makes no row absent"),
              .type = SW_ARG_FLAG},
             {"last", NULL, N_("that read ends with this piece, before its size"),

@@ -53,11 +53,14 @@ static struct sw_json *new_upload_args(struct reading *r)
     const struct sw_table_query *q = r->query;
     struct sw_call *call = r->call;
 
-    return SW_OBJECT(call, {"subscription", q->name}, {"feed", q->layout},
-                     {"key", sw_random_hex(&call->arena, KEY_BYTES)},
-                     {"name", sw_arena_printf(&call->arena, "%s.csv", q->name.p)},
-                     {"recent", sw_str(r->is_recent ? "true" : "")},
-                     {"confirm", sw_str(r->is_dry_run ? "" : "true")});
+    return SW_OBJECT(
+        call, {"subscription", q->name}, {"feed", q->layout},
+        {"key", sw_random_hex(&call->arena, KEY_BYTES)},
+        {"name", sw_arena_printf(&call->arena, "%s.csv", q->name.p)},
+        {"next_within",
+         sw_arena_printf(&call->arena, "%lld", (long long)((q->every + q->timeout) / SW_SECOND))},
+        {"recent", sw_str(r->is_recent ? "true" : "")},
+        {"confirm", sw_str(r->is_dry_run ? "" : "true")});
 }
 
 /* Sends the error of a read to the daemon, which shows it with the feed. */

@@ -234,6 +234,8 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
 {
     fprintf(out, _("shouwangd %.*s, running for %.*s s\n"), WORD(status, "version"),
             WORD(status, "uptime"));
+    for (const struct sw_json *f = sw_json_first(status, "faults"); f != NULL; f = f->next)
+        fprintf(out, _("FAULT       %.*s (since %.*s)\n"), WORD(f, "text"), WORD(f, "at"));
     print_holds(sw_json_get(status, "store"), out);
     print_rules(sw_json_get(status, "active_rules"), config, out);
     if (sw_json_is_true(status, "is_line_outdated"))

@@ -70,3 +70,7 @@ ALTER TABLE shadow_hit_journal ADD COLUMN trouble4 INTEGER DEFAULT 0;
 ALTER TABLE shadow_hit_journal ADD COLUMN reports INTEGER DEFAULT 0;
 
 ALTER TABLE cases ADD COLUMN cause TEXT; -- the rule that texts and lists name
+
+-- A weekly sign of life replaces the monthly drill, and a lost connection is a review item.
+ALTER TABLE county RENAME COLUMN drill TO alive;
+ALTER TABLE feed DROP COLUMN disconnected;

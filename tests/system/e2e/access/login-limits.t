@@ -10,7 +10,7 @@ login_county "failures_per_address: 12, failures_per_county: 20" || exit 1
 
 # guess BROWSER CADRE_NUMBER TIMES: enters a wrong code several times, and prints the last status.
 guess() { visit "$1" "/login?n=[1-$3]" -d "phone=1380013800$2&code=0" | tail -c 4; }
-alerts() { texts_to 4 | grep -c 登录异常; }
+alerts() { texts_to 4 | grep -c 反复试验证码; }
 
 # ---- a code belongs to one browser ---------------------------------------------------------------
 code=$(ask_code own 1)

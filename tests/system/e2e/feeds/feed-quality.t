@@ -55,7 +55,7 @@ is "$(shouwang event retry --all | grep -c 'is left out\|^0 taken')" 3 "what was
 troubles() { items feed list | jq -r 'select(.feed == "医保局") | .troubles[].kind.name'; }
 has() { [ "$(troubles)" = "$1" ]; }
 many() { seq "$2" | sed "s,.*,$(bill "$1&" '' "$(at 2)" | sed -e "s/:10}/:${3:-10}}/" -e 's/,/\\,/g')," | batch | post yibao >/dev/null; }
-alerts() { db "select count(*) from message where body like '%feed.alert%refused%'"; }
+alerts() { db "select count(*) from message where body like '%service.fault%被拒收%'"; }
 has_alert() { [ "$(alerts)" = 1 ]; }
 many bad 450 -1
 many good 70

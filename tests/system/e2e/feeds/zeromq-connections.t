@@ -18,6 +18,7 @@ shouwang event import "$work/county" >"$work/import.log" 2>&1
 state() { status_of ".links[] | select((.address // \"\") == \"$1\") | .state.name"; }
 of_bus() { metric "link_$1{feed=\"医保局\",address=\"$bus\"}"; }
 feed() { items feed list | jq -r "select(.feed == \"$1\") | $2"; }
+faults() { status_of ".faults[].text" | grep -c "$1"; }
 in_log() { grep -c "$1" "$work/daemon.log"; }
 
 # ---- connections that cannot be made -------------------------------------------------------------
@@ -32,9 +33,10 @@ wait_for prints unreachable state "$locked"
 rogue say "$locked" </dev/null
 becomes handshake_failed "or none, after which ZeroMQ gives up" state "$locked"
 kill $!
-is "$(in_log "not connected.*$bus") $(feed 医保局 '.troubles | length')" "1 0" "many attempts are one line of the log, and no alarm yet"
+is "$(in_log "not connected.*$bus") $(faults 医保局)" "1 0" "many attempts are one line of the log, and no alarm yet"
+wait_for in_time prints 1 faults 应急局
+ok $? "one that lasts is a fault"
 clock_at "2026-11-23 11:30"
-becomes disconnected "after an hour it is a problem of the feed" feed 应急局 '.troubles[].kind.name'
 rogue say "$locked" "$work/yingji.key" </dev/null
 
 # ---- topics --------------------------------------------------------------------------------------
@@ -70,7 +72,7 @@ arrives() { bills big-after 1 >&7 && prints "4 4" logged big; }
 wait_for arrives
 is "$(logged big) $(of_bus disconnections_total)" "4 4 2" "the events around it arrive"
 like "$(shouwang feed show 医保局 | tr -s ' ')" "$bus connected" "feed show has the connection"
-becomes "true 0" "the right key ends the problem" feed 应急局 '"\(.is_connected) \(.troubles | length)"'
+becomes 0 "the right key ends the fault" faults 应急局
 
 echo '{"type":"accident.fire"}' | shouwang event publish - 2>>"$work/publish.log"
 like "$(items review list)" 火灾 "an emergency is listed even if only its type can be read"
@@ -87,7 +89,7 @@ dated 2026-11-22 3
 stop_daemon KILL
 start_daemon
 is "$(feed 医保局 .delay_days)" 2 "one delivery of old events does not outweigh later ones"
-is "$(feed 气象局 '.troubles[].since')" 2026-11-23 "a restart does not end a problem"
+is "$(status_of '.faults[].at[:10]')" 2026-11-23 "a restart does not end a fault"
 stop_daemon
 is "$daemon_status" 0 "the daemon ends cleanly"
 done_testing

@@ -38,7 +38,6 @@ leap $((6 * day))
 stop_daemon
 start_daemon
 like "$(shouwang status)" "LEAPT by +86" "a leap is reported, also after a restart"
-like "$(shouwang review list)" "仍按原来的时间算" "it waits for a person"
 is "$(gets /-/ready)" ready "the county is served meanwhile"
 is "$(db "select max(now) / 1000000 <= $(date +%s) from event")" 1 "at the true time"
 leap 600

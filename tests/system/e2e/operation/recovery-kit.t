@@ -36,7 +36,7 @@ kit=$work/data-backup/recovery-kit.txt
 code() { awk 'END { print $NF }' "$1"; }
 newest() { ls "$1"/*.tar.zst.age | tail -n 1; }
 metric() { curl -fs "http://127.0.0.1:$http_port/metrics" | grep -F "shouwang_$1 " | grep -v '^#' | cut -d' ' -f2; }
-alerts() { jq -r 'select(.to == "13800138003") | .text' "$work/sink.jsonl" | grep -c "备份报警:$1"; }
+alerts() { jq -r 'select(.to == "13800138003") | .text' "$work/sink.jsonl" | grep -c "数据备份，$1"; }
 households() { shouwang household list --format json | grep -o 'H10042[0-9]' | sort -u | xargs; }
 
 # ---- the recovery kit ----------------------------------------------------------------------------
@@ -73,20 +73,21 @@ is "$(metric backup_timestamp_seconds | cut -c1-6) $(metric backup_offsite_times
 shouwang db backup "$work/none" 2>/dev/null
 like "$(shouwang status)" "THE LAST BACKUP FAILED" "a failed backup shows in status"
 is "$(metric 'backup_trouble{trouble="failed"}')" 1 "and in the metrics"
-becomes 1 "the county gets a message" alerts 最近一次备份没有成功
+becomes 1 "the county gets a message" alerts 最近一次没有成功
 stop_daemon
 start_daemon
-reports() { grep -c "trouble=failed" "$work/daemon.log"; }
+reports() { grep -c "faults=.*backup_failed" "$work/daemon.log"; }
 wait_for prints 2 reports
 clock_at "2026-11-23 11:00"
 mv "$work/nas" "$work/unmounted"
 like "$(shouwang db backup 2>&1)" "the backup is good, but it was not copied off site" "a missing disk off site is reported"
-becomes 1 "also to the county" alerts 备份没有拷到异地
-is "$(alerts 最近一次备份没有成功)" 1 "the restart before it did not repeat the first message"
+becomes 1 "also to the county" alerts 没有拷到异地
+is "$(alerts 最近一次没有成功)" 1 "the restart before it did not repeat the first message"
 mv "$distant" "$work/nas" # from now on it is on the same disk as the data
 copied_at=$(status_of .backup.offsite_at)
 clock_at "2026-11-25 10:00"
-becomes 1 "the county hears when backups stop" alerts 已经很久没有备份
+wait_for in_time prints 1 alerts 已经很久没有做
+ok $? "the county hears when backups stop"
 like "$(shouwang db status)" "NO RECENT BACKUP" "as status says"
 like "$(shouwang db backup)" "ON THE SAME DISK AS THE DATA" "a folder that is not really off site is pointed out"
 is "$(status_of .backup.offsite_at)" "$copied_at" "and status does not count that copy"

@@ -11,7 +11,7 @@ gateways='  sms:
     profile: aliyun
     params: {base: "http://127.0.0.1:1", access_key_id: id, sign_name: 平川县防返贫}
     secrets: {access_key_secret_file: secret}
-    templates: [{id: SMS_1, text: "每月一次的通道测试,${what},不用回复。"}]'
+    templates: [{id: SMS_1, text: "防返贫预警每周报平安：${what}，在办${count}件。哪一周收不到，请联系管理员。无需回复"}]'
 pages_config
 sed -i 's/ask: \[village, team, cadre\]/ask: []/' "$work/rules/people.yaml" # so that a bill gets a deadline
 echo "link: https://sw.example.cn/my" >>"$work/rules/messages.yaml"
@@ -53,7 +53,7 @@ signature|{{name}}|no placeholders|a name in the signature
 signature|【清岭县】|black brackets|a signature with its brackets
 login|请登录|keep "{{code}}"|a login message without the code
 phone_replaced|天气转凉,注意保暖。|keep "手机号已改"|a notice that hides the replacement of a phone
-drill|这是测试|approve a template|a text that the provider has no template for
+alive|这是测试|approve a template|a text that the provider has no template for
 link|https://example.com|there is no setting|a key that is no text
 END
 is "$(activations)" "$before" "none of them has changed the rules"
@@ -67,7 +67,7 @@ is "$(word signature 清岭县防返贫 "$version") $(word signature 清岭县�
 like "$(word signature 别的县 "$version")" "changed this meanwhile" "another change from the same version is refused"
 is "$(($(activations) - before)) $(wording signature '[.edits[] | .by, .value] | join(" ")')" \
     "1 本机账号 $(id -un) 清岭县防返贫" "there is one activation and one audit record, with the real account"
-like "$(wording drill '.sample_sms.text + .sample_sms.delivered_text')" "【清岭县防返贫】每月一次的通道测试,不是预警,不用回复。【平川县防返贫】" \
+like "$(wording alive '.sample_sms.text + .sample_sms.delivered_text')" "无需回复【平川县防返贫】" \
     "the preview shows that the provider still signs with the old name"
 
 # ---- holidays ------------------------------------------------------------------------------------

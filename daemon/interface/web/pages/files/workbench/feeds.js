@@ -73,7 +73,7 @@ function usualDelay({ delay_days: days }) {
 /** @param {Schema<'Feed'>} f */
 function feedCondition(f) {
   const isDown = [...f.links, ...f.subscriptions].some(l => l.is_down);
-  const problems = f.troubles.filter(t => t.kind.name !== 'disconnected').map(t => t.text);
+  const problems = f.troubles.map(t => t.text);
   if (isDown) problems.unshift('收不到新数据，请找系统管理员');
   if (problems.length > 0 || (f.is_stale && f.heard_on))
     return html`<span class="bad">${problems.join('；') || '过期'}</span>`;

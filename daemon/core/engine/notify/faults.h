@@ -1,0 +1,33 @@
+/* faults.h - the messages about the service itself: its faults, and its weekly sign of life.
+ * Layer: engine. Results are in the engine's arena. */
+#ifndef ENGINE_NOTIFY_FAULTS_H
+#define ENGINE_NOTIFY_FAULTS_H
+
+#include <shouwang/engine/engine.h>
+
+/* The kinds of message that go by every channel at once, and so never fall back to the next. */
+#define SW_FAULT "fault"
+#define SW_ALIVE "alive"
+
+/* What is out of order, and how. Both are in Chinese, and not empty. */
+struct sw_fault {
+    struct sw_str part, trouble;
+};
+
+/* Fills in the template `fault`. Shortens each field to 20 characters, if possible at a comma. */
+struct sw_str sw_fault_text(struct sw_engine *e, struct sw_fault fault);
+/* Returns one message about the fault for each channel of each county officer, and one for each of
+ * their chat groups. Sets *n to their number. They have no id or times yet. */
+struct sw_message_row *sw_fault_messages(struct sw_engine *e, struct sw_fault fault, size_t *n);
+/* Notifies the county's officers of a fault. An urgent one goes at any hour and by every channel.
+ * Any other is an ordinary text, which waits for the end of the quiet hours. */
+void sw_fault_notify(struct sw_engine *e, struct sw_fault fault, bool is_urgent);
+
+/* Starts the timer for the sign of life, if today is `alive_day` of people.yaml. */
+void sw_alive_pass_day(struct sw_engine *e);
+/* Returns when sw_alive_fire() is due, or SW_TIME_NEVER. */
+sw_time sw_alive_wanted(const struct sw_engine *e, uint32_t unused);
+/* Sends the sign of life by every channel, unless the daemon was down when it was due. */
+void sw_alive_fire(struct sw_engine *e, uint32_t unused);
+
+#endif
