@@ -19,7 +19,7 @@ categories: # 一户为什么难。risk：纳入监测时记哪种致贫返贫�
   report: {label: 申报}
   income: {label: 收支}
 
-levels: # 等级由规则的 hard 定，各是什么意思；cooldown 这么多天内同一级不重复通知
+levels: # 等级由规则的 level 定，各是什么意思；cooldown 这么多天内同一级不重复通知
   yellow: {label: 黄色, cooldown: 30d} # 第二天早上告诉责任人和工作队；去不去，问熟悉他家的人（voting.yaml）
   orange: {label: 橙色, cooldown: 30d} # 马上通知责任人和工作队入户，夜里的等到早上；不表决
   red: {label: 红色, cooldown: 15d} # 不分昼夜，马上通知责任人和工作队入户；不表决

@@ -8,6 +8,7 @@ test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_inco
 params:
   go_more: {label: 红色户再入户的线, unit: '%', value: 150, min: 1, max: 500, group: 重点风险, help: 入户看过的红色户，新的花销又占到家底的这个百分比才再去, source: 模拟测算：红色的不问就去，不能每来一张账单就跑一趟}
   more_share: {label: 在办的户花销再涨多少才通知, unit: '%', value: 25, min: 0, max: 100, group: 重点风险, help: 个案还在办的橙色、红色户，一笔新花销到了再次预警线，还要占到此前同类花销的这个百分比才再通知, source: 自拟：常年看病的户，不能每来一张账单就通知一次}
+rising_params: [ask_line, one_line, go_line] # 黄色、橙色、红色的线，填反了会提醒
 
 macros:
   clear_share: 0.8 # 降到线的八成才算过去，免得在线上来回跳
@@ -184,8 +185,7 @@ rules:
     sms: 花销大
     when: count_fired("cost") >= 1 && burden >= p.ask_line
     clear: burden < p.ask_line * clear_share
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 2
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
@@ -225,8 +225,7 @@ rules:
     sms: 花销大
     when: count_fired("cost") >= 1 && burden >= p.one_line * headroom
     clear: burden < p.one_line * headroom * clear_share
-    score: 0
-    hard: orange
+    level: orange
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
     message: "近12个月花销共{{about(costs)}}，是家底（{{income_is}}{{about(means)}}）的{{int(burden)}}%"
@@ -254,8 +253,7 @@ rules:
     sms: 花销大
     when: count_fired("cost") >= 1 && burden >= p.ask_line && hh.monitored
     clear: burden < p.ask_line * clear_share || !hh.monitored.orValue(false)
-    score: 0
-    hard: orange
+    level: orange
     blocks_exit: false # 消除风险以后这一条就不成立，所以不拦着消除
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
@@ -284,8 +282,7 @@ rules:
     let: {remaining: (income_known - costs) / heads}
     when: count_fired("cost") >= 1 && burden >= p.ask_line && remaining < p.income_line
     clear: burden < p.ask_line * clear_share || !known(remaining) || remaining >= p.income_line
-    score: 0
-    hard: orange
+    level: orange
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
     message: '登记的收入减去花销，人均{{remaining < 0 ? "不到0元" : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元'
@@ -319,8 +316,7 @@ rules:
     sms: 花销大
     when: count_fired("cost") >= 1 && burden >= p.go_line * headroom
     clear: burden < p.go_line * headroom * clear_share
-    score: 0
-    hard: red
+    level: red
     again: {more: p.go_more, after: 365d}
     unknown: "false"
     message: "近12个月花销共{{about(costs)}}，是家底（{{income_is}}{{about(means)}}）的{{int(burden)}}%"

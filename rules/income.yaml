@@ -140,8 +140,7 @@ rules:
     category: income
     sms: 收入低
     when: lacks_income && !supported && visit.done.within(days(p.income_visit_days)).count() == 0
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 2
     again: {after: 365d}
     unknown: "false"

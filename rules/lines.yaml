@@ -31,8 +31,7 @@ rules:
     sms: 看病自付过线
     let: {paid: medical.bill.this_year().sum(self_paid) - medical.refund.this_year().sum(amount)}
     when: "paid > 0 && paid >= (hh.kind in poor_kinds ? p.bill_line_poor : p.bill_line_other)"
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 1
     unknown: "false"
     message: "今年看病自付{{paid}}元，过了监测线"
@@ -60,8 +59,7 @@ rules:
         disaster.loss.within(days(365)).sum(loss) + farm.loss.within(days(365)).sum(amount)
         + accident.fire.within(days(365)).where(known(loss)).sum(loss) - insurance.paid.within(days(365)).sum(amount)
     when: "lost > 0 && lost >= (hh.kind in poor_kinds ? p.loss_line_poor : p.loss_line_other)"
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 1
     unknown: "false"
     message: "近12个月因灾损失{{lost}}元（赔付已扣除），过了监测线"
@@ -88,8 +86,7 @@ rules:
     let:
       waiting: work.lost.unless(work.hired, person).unless(work.post, person).unless(work.renewed, person).within(days(540))
     when: waiting.exists() && waiting.older_than(days(p.jobless_line)).exists()
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 1
     unknown: "false"
     message: "有人失业满{{p.jobless_line}}天，还没有再就业"

@@ -16,8 +16,7 @@ rules:
     emergency: true # 再多也不扣住
     sms: 房屋因灾倒塌
     when: house.lost.where(damage == "collapsed").unless(house.repaired).count() >= 1
-    score: 0
-    hard: red # 今晚住哪里，等不得
+    level: red # 今晚住哪里，等不得
     each_time: true # 上次办结了，或者隔了七天以上，又报来一次，就再去看
     unknown: "false"
     message: "房屋因灾倒塌，还没有重建"
@@ -39,8 +38,7 @@ rules:
     let:
       unrepaired_fires: accident.fire.unless(house.repaired).within(days(365))
     when: unrepaired_fires.where(loss.orValue(p.fire_big) >= p.fire_big).count() >= 1
-    score: 0
-    hard: red
+    level: red
     each_time: true
     unknown: "false"
     message: "住房失火，损失满{{p.fire_big}}元或还没有查清，没有修好"
@@ -61,8 +59,7 @@ rules:
     emergency: true
     sms: 灾害隐患待转移
     when: hh.hazard_site && hazard.warning.open().where(kind in evacuate_kinds && level in ["orange", "red"]).count() >= 1
-    score: 0
-    hard: red
+    level: red
     each_time: true # 每场雨都要转移，不因为几天前通知过就不发
     unknown: "false"
     message: "所在地发布了橙色以上灾害预警信号，这户在隐患点名单上，请转移"
@@ -93,8 +90,7 @@ rules:
     category: housing
     sms: 房屋因灾受损
     when: house.lost.where(damage == "severe").unless(house.repaired).count() >= 1
-    score: 0
-    hard: orange
+    level: orange
     each_time: true
     unknown: "false"
     message: "房屋因灾严重损坏，还没有修好"
@@ -110,8 +106,7 @@ rules:
     category: housing
     sms: 住房安全隐患
     when: bad_house.count() >= 1
-    score: 0
-    hard: orange
+    level: orange
     unknown: "false"
     message: "住房鉴定为C级或D级，还没有改造"
     tests:
@@ -139,8 +134,7 @@ rules:
       left_school: edu.dropout.within(days(730))
       still_out: left_school.unless(edu.back, person).unless(edu.exempt, person).unless(edu.enrolled, person)
     when: still_out.older_than(days(p.dropout_days)).count() >= 1
-    score: 0
-    hard: orange
+    level: orange
     unknown: "false"
     message: "有孩子疑似辍学满{{p.dropout_days}}天，没有返校"
     tests:
@@ -174,8 +168,7 @@ rules:
     category: disabled
     sms: 家里缺人照顾
     when: care.lost.unless(care.arranged, person).count() >= 1
-    score: 0
-    hard: orange
+    level: orange
     each_time: true
     unknown: "false"
     message: "有人失去自理能力，还没有落实照护"
@@ -196,8 +189,7 @@ rules:
     # 停水、受灾时问全村（village.yaml），邻居已经说了这户应付不了，不再问第二遍。干部短信上报的户也记在这里
     when: family.named.within(days(30)).count() >= 1
     each_time: true # 查实无风险的不再算数；又有人反映，就再去看
-    score: 0
-    hard: orange
+    level: orange
     unknown: "false"
     message: "干部排查上报，或问村里时有人指出这户应付不了"
     tests:
@@ -213,8 +205,7 @@ rules:
     category: report
     sms: 自己申报困难
     when: self.report.within(days(60)).count() >= 1
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 1
     unknown: "false"
     message: "农户近60天申报过困难"
@@ -233,8 +224,7 @@ rules:
     category: school
     sms: 孩子缺课多
     when: edu.absence.within(days(30)).sum(days_absent) >= p.absent_days
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 1
     unknown: "false"
     message: "30天里缺课满{{p.absent_days}}天"
@@ -275,8 +265,7 @@ rules:
         || living.listed.ended().within(days(60)).unless(tekun.listed, person).exists()
         || nursing.listed.ended().within(days(60)).unless(tekun.listed, person).exists()
     when: own_dibao_stopped || family_dibao_stopped || other_stopped
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 2
     unknown: "false"
     message: "近60天有低保、补贴等待遇停发或渐退期满"
@@ -319,8 +308,7 @@ rules:
     let: # 名单每月重报，所以看证上的日期，不看名单的日期
       severe_cards: disability.listed.where(grade <= 2 && known(since)).unless(disability.expired, person)
     when: new_disabled.within(days(60)).count() >= 1 || (severe_cards.exists() && today - severe_cards.max(since) < days(60))
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 2
     unknown: "false"
     message: "近60天有人新评为一级或二级残疾"
@@ -352,8 +340,7 @@ rules:
       bereaved: person.death.within(days(60)).count() >= 1
       only_old_or_young: members.all(m, years_since(m.birth) < 16 || years_since(m.birth) >= 60)
     when: bereaved && only_old_or_young
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 2
     unknown: "false"
     message: "近60天有亲人去世，家里只剩老人或孩子"
@@ -375,8 +362,7 @@ rules:
     category: support
     sms: 反映生活困难
     when: complaint.within(days(90)).where(kind in ["support", "living"]).unless(support.resolved).count() >= 1
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 2
     unknown: "false"
     message: "近90天信访反映赡养纠纷或生活困难"

@@ -14,8 +14,7 @@ rules:
     category: housing
     sms: 停水未恢复
     when: water.outage.within(days(90)).unless(water.restored).older_than(days(p.water_days)).count() >= 1
-    score: 0
-    hard: orange
+    level: orange
     ask: 2
     again: {after: 10d}
     question: 哪些户自己挑不了水、又没人送?
@@ -45,8 +44,7 @@ rules:
     let:
       hailed: disaster.hail.within(days(30)).max(severity).orValue(0) >= p.hail_severity
     when: disaster.area.within(days(30)).count() >= 1 || hailed
-    score: 0
-    hard: orange
+    level: orange
     ask: 2
     question: 哪些户收成没了、家里又扛不住?
     unknown: "false"
@@ -75,8 +73,7 @@ rules:
       reports: disaster.area.within(days(30))
       hailed: disaster.hail.within(days(30)).max(severity).orValue(0) >= p.hail_severity
     when: reports.count() >= 2 || (hailed && reports.where(!known(kind) || kind != "hail").count() >= 1)
-    score: 0
-    hard: orange
+    level: orange
     ask: 2
     question: 哪些户又受了损失?
     unknown: "false"
@@ -106,8 +103,7 @@ rules:
       price_falls: market.price.within(days(30)).where(change <= p.price_drop * -1).count()
       unsold: market.unsold.within(days(30)).unless(market.sold, product).count()
     when: price_falls + unsold >= 1
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 2
     question: 哪些户靠它吃饭、又扛不住?
     unknown: "false"
@@ -135,8 +131,7 @@ rules:
       broken: infra.fault.within(days(365)).unless(infra.restored, kind).older_than(days(p.fault_days)).count()
       unsafe: water.quality.within(days(30)).where(!safe).count()
     when: broken + unsafe >= 1
-    score: 0
-    hard: yellow
+    level: yellow
     deadline: {days: 5}
     unknown: "false"
     message: "{{area.name}}有{{broken}}处道路、供电、灌溉或通信故障满{{p.fault_days}}天没有修好，近30天{{unsafe}}次水质不达标"

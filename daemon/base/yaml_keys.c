@@ -76,6 +76,8 @@ static void put_expected(struct sw_buf *out, const struct sw_key *k)
         sw_buf_printf(out, "%s", _(plain[k->kind]));
     if (k->kind == SW_KEY_WORD)
         put_words(out, k->words);
+    while (k->kind == SW_KEY_MAP && k->or_else != NULL && k->or_else->kind == SW_KEY_MAP)
+        k = k->or_else; /* all maps are described alike */
     if (k->or_else != NULL) {
         sw_buf_printf(out, "%s", _(" or "));
         put_expected(out, k->or_else);

@@ -13,7 +13,7 @@ const inForce = async () => (await all()).local_file.text;
 const newest = async () => (await api(first, 'review/list?kind=tuning&all=true&sort=new')).json.items[0];
 const edit = async text => JSON.stringify({ local: { text, version: (await all()).local_file.version } });
 const ruleFile = (name, when = 'edu.dropout.within(days(30)).count() >= 3', more = '') =>
-  `rules:\n  - {rule: ${name}, label: 自定${name.length}, category: school, sms: 辍学, when: '${when}', score: 0, hard: yellow, message: 辍学${more}}\n`;
+  `rules:\n  - {rule: ${name}, label: 自定${name.length}, category: school, sms: 辍学, when: '${when}', level: yellow, message: 辍学${more}}\n`;
 const reload = () => county.tool('rules', 'reload');
 
 async function propose(changes) {
@@ -50,7 +50,7 @@ await test('a supervisor writes a rule from an example, corrects it, and preview
   for (const [n, yuan] of [[1000, 4000], [1001, 3999]]) await county.publish(['registry.household', `household/H${n}`, { income_12m: 200000 }], county.bill(n, yuan));
   await tap(page, '写本县规则');
   await tap(page, '看病花钱过线');
-  await retype(page, 'hard: yellow', 'hard: orange');
+  await retype(page, 'level: yellow', 'level: orange');
   await retype(page, 'paid >= 5000', 'piad >= 4000');
   const wrong = page.locator('.CodeMirror-code > div', { hasText: 'piad >= 4000' });
   await sees(wrong.locator('.diagnostic'), /错误：.*piad.*是不是.*paid/);

@@ -359,7 +359,7 @@ static void write_rule(struct generator *g)
     emit(g,
          "call tuning propose local=rules:+[{rule:+local_bills,+label:+看病过线,+category:+health,"
          "+sms:+看病花钱多,+when:+'medical.bill.this_year().sum(self_paid)+>=+%u',+score:+0,"
-         "+hard:+orange,+message:+看病过线}] seal=previewed reason=县里的文件 by=X1\n",
+         "+level:+orange,+message:+看病过线}] seal=previewed reason=县里的文件 by=X1\n",
          4000 + 8000 * below(g, 3));
     if (!one_in(g, 3))
         emit(g, "call review approve review=newest by=X2\n");

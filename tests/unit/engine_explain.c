@@ -197,7 +197,7 @@ static const char plain_rules[] =
     "  - rule: rich\n    label: 收入高\n    category: work\n    when: hh.income > 99999\n"
     "    score: 1\n    message: 高\n"
     "  - rule: both\n    label: 叠加\n    category: work\n"
-    "    when: fired(\"paid\") && fired(\"alone\")\n    score: 5\n    hard: red\n    message: "
+    "    when: fired(\"paid\") && fired(\"alone\")\n    score: 5\n    level: red\n    message: "
     "叠加\n"
     "  - rule: old\n    label: 旧规则\n    category: work\n    until: 2024-12-31\n"
     "    when: hh.members_n > 0\n    score: 5\n    message: 旧\n"

@@ -45,7 +45,7 @@ static const char rules_text[] = LEVELS
     "     when: 'bill.within(days(20)).sum(paid) >= p.line'}\n"
     "  - {rule: loss, label: 受损, category: all, sms: 受损, score: 20, message: m,\n"
     "     when: 'loss.within(days(10)).count() >= 1'}\n"
-    "  - {rule: hurt, label: 意外, category: all, sms: 意外, score: 60, hard: red, message: m,\n"
+    "  - {rule: hurt, label: 意外, category: all, sms: 意外, score: 60, level: red, message: m,\n"
     "     when: 'hurt.within(days(5)).count() >= 1'}\n";
 
 /* The correct threshold, and the same with a digit missing. */

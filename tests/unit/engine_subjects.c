@@ -61,7 +61,8 @@ static const char rules_text[] =
     "  - {rule: heavy, label: 自付多, category: health, score: 1, message: m,\n"
     "     when: 'ytd.within(days(365)).max(paid).orValue(0) >= 1000'}\n"
     "  - {rule: cluster, subject: village, label: 一村多户大病, category: health, score: 10,\n"
-    "     hard: red, sms: 大病聚集, list: poor, when: 'severe.within(days(90)).distinct(household) "
+    "     level: red, sms: 大病聚集, list: poor, when: "
+    "'severe.within(days(90)).distinct(household) "
     ">= "
     "3',\n"
     "     message: '{{area.name}}{{area.households}}户中有"
@@ -693,7 +694,7 @@ static void test_findings(void)
             "severe has no field household; there is person");
     finding("when: 'members.exists(m, m.insurd == \"no\")'",
             "a member has no field insurd; did you mean insured?");
-    finding("when: 'true', hard: 橙色", "hard: no level 橙色; there is yellow (黄色), red (红色)");
+    finding("when: 'true', level: 橙色", "no level 橙色; there is yellow (黄色), red (红色)");
     finding("subject: 村, when: 'n > 3', list: 'true'",
             "subject: expected one of household, village, township, county, got \"村\"");
     finding("subject: village, when: 'true', list: 'hh.knd', tests: [{expect: {2024-03-01: "

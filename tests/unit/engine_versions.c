@@ -68,11 +68,28 @@ static const struct {
      "rules.yaml:5:12: error: a holds on no day: look at its from and until, and at effective"},
     {HEADS "rules:\n" RULE("a", "from: 2024-01-02, until: 2024-01-01, " USES),
      "rules.yaml:4:12: error: a holds on no day: look at its from and until, and at effective"},
+    /* four keys are a whole rule, but one without a level or points alerts nobody */
+    {HEADS "rules:\n  - {rule: a, label: 甲, level: yellow, " USES "}\n", ""},
+    {HEADS "rules:\n  - {rule: a, label: 甲, hard: yellow, " USES "}\n",
+     "rules.yaml:4:25: warning: hard is now called level; rename it"},
+    {HEADS "rules:\n  - {rule: a, label: 甲, " USES "}\n",
+     "rules.yaml:4:12: warning: a can alert nobody; give it a level, such as level: yellow"},
+    {HEADS "rules:\n  - {rule: a, label: 甲, " USES "}\n" RULE("b", "when: \"fired('a')\""), ""},
+    {HEADS "rules:\n" RULE("a", "when: medical.bill.paid > 5"),
+     "rules.yaml:4:84: error: these are many events; write sum(paid), max(paid) or exists(paid > "
+     "…)"},
+    /* lines in the wrong order, and a bare number outside local.yaml */
+    {"rising_params: [share, days]\n" HEADS "rules:\n" RULE("a", USES), ""},
+    {"rising_params: [days, share]\n" HEADS "rules:\n" RULE("a", USES),
+     "params.yaml:4:1: warning: share (0.5) lies below days (90); these lines are in the wrong "
+     "order"},
+    {"params: {days: 40}\n" HEADS "rules:\n" RULE("a", USES),
+     "rules.yaml:1:10: error: days: a new value for a parameter belongs in local.yaml"},
     /* a task cannot have points or a level */
     {HEADS "rules:\n  - {rule: a, label: 甲, kind: task, message: 乙, score: 5, " USES "}\n",
      "rules.yaml:4:49: warning: score: a task gives no points and no level; take this out"},
-    {HEADS "rules:\n  - {rule: a, label: 甲, kind: task, message: 乙, hard: yellow, " USES "}\n",
-     "rules.yaml:4:49: warning: hard: a task gives no points and no level; take this out"},
+    {HEADS "rules:\n  - {rule: a, label: 甲, kind: task, message: 乙, level: yellow, " USES "}\n",
+     "rules.yaml:4:49: warning: level: a task gives no points and no level; take this out"},
     {HEADS "rules:\n" RULE("a", "storm: false, " USES),
      "rules.yaml:4:66: error: storm: false is for tasks (kind: task)"},
     /* a duplicate name is reported with both positions */

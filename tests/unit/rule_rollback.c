@@ -37,7 +37,7 @@ static const char rules_text[] =
     "     when: 'loss.within(days(10)).sum(worth) >= p.worth'}\n"
     "  - {rule: often, label: 多次就医, category: health, score: 9, message: m, for: 5d,\n"
     "     when: 'bill.within(days(20)).count() >= p.times'}\n"
-    "  - {rule: both, label: 叠加, category: harm, score: 30, message: m, hard: red,\n"
+    "  - {rule: both, label: 叠加, category: harm, score: 30, message: m, level: red,\n"
     "     when: \"fired('bill') && fired('loss')\"}\n"
     "  - {rule: village, label: 全村, subject: village, category: harm, score: 30, message: m,\n"
     "     when: 'loss.within(days(10)).count() >= 3'}\n";

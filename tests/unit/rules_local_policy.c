@@ -150,14 +150,14 @@ static void test_effects(void)
 
 #define STRICT_RULE(name)                                                                          \
     "  - {rule: " name                                                                             \
-    ", label: 严, category: health, score: 5, hard: red, unknown: 'false', message: 严,\n"       \
+    ", label: 严, category: health, score: 5, level: red, unknown: 'false', message: 严,\n"      \
     "     when: 'hh.kind.orValue(\"none\") != \"edge\"'}\n"
 
 static const char local_text[] =
     "params:\n"
     "  ask_line: {value: 90}\n"
     "  income_line: {values: [{from: 2024-02-01, value: 9200}]}\n"
-    "  bill_line_poor: {value: 500}\n"
+    "  bill_line_poor: 500\n"
     "  dropout_days: {label: 天数, unit: 天, value: 100, min: 1, max: 100}\n"
     "  own_line: {label: 本县的线, unit: 元, value: 10, min: 1, max: 100}\n"
     "lists: {poor_kinds: [none]}\n"
@@ -184,7 +184,7 @@ static void test_local_files(void)
         {"areas.yaml",
          SW_STR("overrides: [{area: 某镇, set: {water_days: 30, elder_age: 90}, reason: 试}]")}};
     const struct rule_file mistaken[] = {{"local.yaml", SW_STR("rules:\n" STRICT_RULE("strict"))},
-                                         edited("serious.yaml", "hard: red", "hard: orange")};
+                                         edited("serious.yaml", "level: red", "level: orange")};
     const struct rule_file wrong_formula[] = {
         files[0], edited("cost.yaml", "burden >= p.ask_line", "burden > p.ask_line")};
     const struct rule_file typo = {"local.yaml",

@@ -72,7 +72,7 @@ static const char rules[] =
     "20}}\n"
     "macros: {needy: hh.poor && hh.income < 5000}\n"
     "rules:\n"
-    "  - {rule: jobless, label: 失业, category: work, hard: red, for: 7d, keep: 30, cooldown: "
+    "  - {rule: jobless, label: 失业, category: work, level: red, for: 7d, keep: 30, cooldown: "
     "15d,\n"
     "     when: 'lost.unless(hired, person).older_than(days(p.days)).count() >= 1', score: 10,\n"
     "     from: 2024-01-01, until: 2024-12-31, sms: 失业, message: m}\n"

@@ -290,13 +290,11 @@ static const struct {
      "rules: [{rule: \"\", label: l, category: health, when: true, score: 1, "
      "message: m}]\n"},
     {"rules", false, "rules: [{rule: a, category: health, when: true, score: 1, message: m}]\n"},
-    {"rules", false, "rules: [{rule: a, label: l, when: true, score: 1, message: m}]\n"},
-    {"rules", false, "rules: [{rule: a, label: l, kind: risk, when: true, message: m}]\n"},
+    {"rules", true, "rules: [{rule: a, label: l, when: true, level: yellow}]\n"},
     {"rules", false, "rules: [{rule: a, label: l, category: health, score: 1, message: m}]\n"},
     {"rules", false,
      "rules: [{rule: a, label: l, category: health, when: [1], score: 1, "
      "message: m}]\n"},
-    {"rules", false, "rules: [{rule: a, label: l, category: health, when: true, score: 1}]\n"},
     {"rules", true, "categories: {a: {label: x}}\n"},
     {"rules", false, "categories: {a: {cap: 10}}\n"},
     {"rules", false, "categories: {a: {label: x, cap: 1001}}\n"},

@@ -334,6 +334,12 @@ static const struct sw_type *field_type(struct checker *ck, struct node *n)
     case TYPE_ERROR: return ck->is_rules ? &sw_error_type : &sw_dyn;
     default: break;
     }
+    if (t->form == TYPE_STREAM) {
+        sw_check_error(ck, n,
+                       _("these are many events; write sum(%.*s), max(%.*s) or exists(%.*s > …)"),
+                       SW_STR_ARG(n->name), SW_STR_ARG(n->name), SW_STR_ARG(n->name));
+        return &sw_error_type;
+    }
     if (ck->is_rules) {
         sw_check_error(ck, n, _("%.*s has no fields"),
                        SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])));

@@ -4,6 +4,8 @@
 #include "core/rules/voting.h"
 #include "tests.h"
 
+#define NUMBER_OR_UNSET SW_ANY_NUMBER, SW_OR(SW_PATTERN("^unset$", "unset"))
+
 /* ---- rule files --------------------------------------------------------------------------- */
 
 static const struct sw_key category[] = {
@@ -18,7 +20,7 @@ const struct sw_keys sw_category_keys = {SW_TABLE("category", category)};
 static const struct sw_key level[] = {
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_level, label), SW_MUST},
     {"enter",
-     N_("score at which a household gains this level; if omitted, only a rule's `hard` assigns it"),
+     N_("score at which a household gains this level; if omitted, only a rule's `level` gives it"),
      SW_NUMBER(0, 1000), SW_INTO(sw_level, enter)},
     {"leave", N_("the level is lost after the score has been below this value for `hold` days"),
      SW_NUMBER(0, 1000), SW_INTO(sw_level, leave)},
@@ -63,8 +65,7 @@ static const struct sw_key rule[] = {
     {"rule", N_("the rule's name, for fired() and reports"), SW_FILLED, SW_INTO(sw_rule, name),
      SW_MUST},
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_rule, label), SW_MUST},
-    {"category", N_("the category that the rule's points count towards"), SW_TEXT,
-     SW_MUST_UNLESS("kind", "task", "benefit", "standing")},
+    {"category", N_("the kind of cause that the rule finds; by default other"), SW_TEXT},
     {"kind",
      N_("risk: the rule gives points; task: it opens a task; benefit: it finds those who probably "
         "qualify; standing: it finds those who lack a basic guarantee"),
@@ -77,9 +78,8 @@ static const struct sw_key rule[] = {
     {"for", N_("days the condition has to hold before it counts"), SW_DAYS, SW_INTO(sw_rule, wait)},
     {"keep", N_("days the rule keeps counting after the condition has become false"), SW_DAYS,
      SW_INTO(sw_rule, keep)},
-    {"score", N_("points: a number or an expression"), SW_EXPRESSION,
-     SW_MUST_UNLESS("kind", "task", "benefit", "standing")},
-    {"hard", N_("the minimum level of a household while this rule counts"), SW_TEXT},
+    {"score", N_("points: a number or an expression; by default none"), SW_EXPRESSION},
+    {"level", N_("the minimum level of a household while this rule counts"), SW_TEXT},
     {"ask",
      N_("ask informants before a visit, as the voting policy says: 1 for strong signs, 2 for weak "
         "ones"),
@@ -97,8 +97,10 @@ static const struct sw_key rule[] = {
      N_("handling of missing facts: task opens a task to find them; true or false is used as the "
         "result"),
      SW_WORD(on_unknown), SW_INTO(sw_rule, unknown)},
-    {"message", N_("the explanation shown to users; each {{expression}} is replaced by its value"),
-     SW_TEXT, SW_MUST},
+    {"message",
+     N_("the explanation shown to users, by default the label; each {{expression}} is replaced by "
+        "its value"),
+     SW_TEXT},
     {"sms", N_("the cause as shown in an SMS; must not contain private details"), SW_TEXT,
      .hi = SMS_CAUSE_MAX, SW_INTO(sw_rule, sms)},
     {"notify",
@@ -159,10 +161,10 @@ static const struct sw_keys levels = {SW_EACH("levels", SW_MAP(sw_level_keys))};
 static const struct sw_keys lists = {SW_EACH("lists", SW_LIST(SW_SCALAR))};
 static const struct sw_keys macros = {SW_EACH("macros", SW_EXPRESSION)};
 static const struct sw_keys names = {SW_EACH("names", SW_SCALAR)};
-static const struct sw_keys default_params = {SW_EACH("default_params", SW_MAP(sw_param_keys),
-                                                      SW_OR(SW_MAP(sw_param_value_keys), SW_LATER),
-                                                      SW_LATER),
-                                              .names = SW_NAMES_WORDS};
+static const struct sw_keys default_params = {
+    SW_EACH("default_params", SW_MAP(sw_param_keys),
+            SW_OR(SW_MAP(sw_param_value_keys), SW_LATER, SW_OR(NUMBER_OR_UNSET)), SW_LATER),
+    .names = SW_NAMES_WORDS};
 
 static const struct sw_key period[] = {
     {"from", N_("first day"), SW_DATE, SW_INTO(sw_rule_file, from)},
@@ -188,6 +190,9 @@ static const struct sw_key rule_file[] = {
      SW_MAP(names), SW_LATER},
     {"params", N_("parameters; in local.yaml also new values for those of other files"),
      SW_MAP(default_params)},
+    {"rising_params",
+     N_("parameters whose values should rise in this order, or there is a warning"),
+     SW_LIST(SW_TEXT)},
     {"voting", N_("how informants' answers decide whether a household is visited"),
      SW_MAP(sw_voting_keys), SW_LATER, SW_OR(SW_LIST(SW_MAP(sw_voting_keys), SW_LATER), SW_LATER)},
     {"rules", N_("the rules"), SW_LIST(SW_MAP(sw_rule_keys)), SW_LATER},
@@ -198,8 +203,6 @@ static const struct sw_key rule_file[] = {
 const struct sw_keys sw_rule_file_keys = {SW_TABLE("rules", rule_file)};
 
 /* ---- params.yaml -------------------------------------------------------------------------- */
-
-#define NUMBER_OR_UNSET SW_ANY_NUMBER, SW_OR(SW_PATTERN("^unset$", "unset"))
 
 const struct sw_keys sw_test_params_keys = {SW_EACH("test_params", NUMBER_OR_UNSET)};
 

@@ -165,8 +165,8 @@ static void load_dated(struct sw_ruleset *rs, struct sw_param *p, const struct s
     }
 }
 
-/* Loads the `value:` or `values:` of `y`. Returns false if that leaves the parameter without any.
- */
+/* Loads the `value:` or `values:` of `y`, or `y` itself if it is a bare number. Returns false if
+ * that leaves the parameter without a value. */
 static bool load_values(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_param *p,
                         struct sw_diag *diag)
 {
@@ -177,7 +177,8 @@ static bool load_values(struct sw_ruleset *rs, const struct sw_yaml *y, struct s
     if (values == NULL) {
         p->value = SW_ARENA_NEW(&rs->arena, struct sw_dated);
         p->value[0] = (struct sw_dated){.from = INT32_MIN, .source = p->source};
-        p->n = sw_param_read_value(p, sw_yaml_get(y, "value"), &p->value[0].value, diag);
+        p->n = sw_param_read_value(p, y->kind == SW_YSCALAR ? y : sw_yaml_get(y, "value"),
+                                   &p->value[0].value, diag);
     } else if (values->count == 0) {
         sw_diag_add(diag, SW_ERROR, values->at, _("%.*s: there is no value in this list"),
                     SW_STR_ARG(y->key));
@@ -241,7 +242,11 @@ void sw_load_default_params(struct sw_ruleset *rs, const struct sw_yaml *root, s
         int64_t known = sw_param_find(rs, y->key);
         size_t n = rs->n_params;
 
-        if (known >= 0 && rs->param[known].is_default)
+        if (y->kind == SW_YSCALAR)
+            sw_diag_add(diag, SW_ERROR, y->key_at,
+                        _("%.*s: a new value for a parameter belongs in local.yaml"),
+                        SW_STR_ARG(y->key));
+        else if (known >= 0 && rs->param[known].is_default)
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("the parameter %.*s is in another rule file already"),
                         SW_STR_ARG(y->key));
@@ -279,7 +284,8 @@ static bool load_new_values(struct sw_ruleset *rs, const struct sw_yaml *y, stru
 
     p->at = y->key_at;
     p->source = SW_STR("本县设定");
-    if (!sw_keys_read(&sw_param_value_keys, y, p, diag) || !load_values(rs, y, p, diag))
+    if ((y->kind == SW_YMAP && !sw_keys_read(&sw_param_value_keys, y, p, diag)) ||
+        !load_values(rs, y, p, diag))
         return false;
     all = SW_ARENA_ARRAY(&rs->arena, struct sw_dated, n_old + p->n);
     for (; n < n_old && old[n].from < p->value[0].from; n++)
@@ -300,7 +306,7 @@ void sw_load_local_params(struct sw_ruleset *rs, const struct sw_yaml *root, str
         const int64_t known = sw_param_find(rs, y->key);
         const bool is_whole = sw_yaml_get(y, "label") != NULL || sw_yaml_get(y, "min") != NULL;
 
-        if (y->kind != SW_YMAP)
+        if (y->kind == SW_YLIST)
             continue; /* reported with the keys of the file */
         if (known < 0 && is_whole) {
             add_param(rs, y, diag);
@@ -313,6 +319,41 @@ void sw_load_local_params(struct sw_ruleset *rs, const struct sw_yaml *root, str
             if (is_whole ? load_param(rs, y, &p, diag) : load_new_values(rs, y, &p, diag))
                 rs->param[known] = p;
         }
+    }
+}
+
+/* ---- the order of lines ------------------------------------------------------------------- */
+
+/* Warns if the latest value of `low` is above that of `high`. */
+static void check_pair(const struct sw_param *low, const struct sw_param *high,
+                       struct sw_diag *diag)
+{
+    const struct sw_value a = low->value[low->n - 1].value;
+    const struct sw_value b = high->value[high->n - 1].value;
+    char a_text[SW_DOUBLE_SIZE];
+    char b_text[SW_DOUBLE_SIZE];
+
+    if (a.kind == SW_KUNKNOWN || b.kind == SW_KUNKNOWN || as_double(a) <= as_double(b))
+        return;
+    sw_diag_add(diag, SW_WARNING, high->at,
+                _("%.*s (%s) lies below %.*s (%s); these lines are in the wrong order"),
+                SW_STR_ARG(high->name), sw_param_format(b, b_text).p, SW_STR_ARG(low->name),
+                sw_param_format(a, a_text).p);
+}
+
+void sw_check_rising_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
+{
+    const struct sw_yaml *names = sw_yaml_get(root, "rising_params");
+    int64_t low = -1;
+
+    for (const struct sw_yaml *y = names == NULL ? NULL : names->first; y != NULL; y = y->next) {
+        const int64_t high = sw_param_find(rs, y->text);
+
+        if (high < 0)
+            sw_diag_add(diag, SW_WARNING, y->at, _("no parameter %.*s%s"), SW_STR_ARG(y->text), "");
+        else if (low >= 0)
+            check_pair(&rs->param[low], &rs->param[high], diag);
+        low = high;
     }
 }
 

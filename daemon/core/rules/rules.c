@@ -58,15 +58,10 @@ static void load_levels(struct sw_ruleset *rs, const struct sw_yaml *map, struct
 
 static void load_categories(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
-    struct sw_category *old = rs->category;
-
     if (rs->n_categories + map->count > CATEGORIES_MAX) {
         sw_diag_add(diag, SW_ERROR, map->key_at, _("more than %d categories"), CATEGORIES_MAX);
         return;
     }
-    rs->category = SW_ARENA_ARRAY(&rs->arena, struct sw_category, rs->n_categories + map->count);
-    for (size_t i = 0; i < rs->n_categories; i++)
-        rs->category[i] = old[i];
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
         for (size_t i = 0; i < rs->n_categories; i++) {
             if (sw_str_eq(rs->category[i].name, y->key))
@@ -165,22 +160,50 @@ uint8_t sw_find_level(const struct sw_ruleset *rs, const struct sw_yaml *y, cons
 
 /* ---- rules -------------------------------------------------------------------------------- */
 
-/* Looks up two names in a rule's YAML and stores their indexes in `r`: its `category`, and `hard`,
- * the minimum alert level of a subject for which the rule is true. Reports an error for an unknown
- * name. */
+/* Returns the category of the rules that name none, and adds it if no file declares it. */
+static uint32_t default_category(struct sw_ruleset *rs, struct sw_place at, struct sw_diag *diag)
+{
+    static const struct sw_category other = {{"other", 5}, {"其他", 6}, {NULL, 0}, INFINITY};
+
+    for (uint32_t i = 0; i < rs->n_categories; i++) {
+        if (sw_str_eq(rs->category[i].name, other.name))
+            return i;
+    }
+    if (rs->n_categories == CATEGORIES_MAX) {
+        sw_diag_add(diag, SW_ERROR, at, _("more than %d categories"), CATEGORIES_MAX);
+        return 0;
+    }
+    rs->category[rs->n_categories] = other;
+    return (uint32_t)rs->n_categories++;
+}
+
+/* Stores the indexes of the rule's `category` and `level`. Reports an error for an unknown name. */
 static void read_settings(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_rule *r,
                           struct sw_diag *diag)
 {
     const struct sw_yaml *category = sw_yaml_get(y, "category");
-    const struct sw_yaml *hard = sw_yaml_get(y, "hard");
+    const struct sw_yaml *level = sw_yaml_get(y, "level");
     int64_t found = -1;
 
     if (category != NULL && category->kind == SW_YSCALAR)
         found = sw_find_category(rs, category, diag);
+    else if (!r->task)
+        found = default_category(rs, y->at, diag);
     if (found >= 0)
         r->category = (uint32_t)found;
-    if (hard != NULL && hard->kind == SW_YSCALAR)
-        r->hard = sw_find_level(rs, hard, _("hard: no level"), diag);
+    if (level != NULL && level->kind == SW_YSCALAR)
+        r->hard = sw_find_level(rs, level, _("no level"), diag);
+}
+
+/* Renames the key `hard` of releases up to 2.0 to `level`, so that their files still load. */
+static void rename_hard(const struct sw_yaml *rule, struct sw_diag *diag)
+{
+    struct sw_yaml *hard = sw_yaml_get(rule, "hard");
+
+    if (hard == NULL || sw_yaml_get(rule, "level") != NULL)
+        return;
+    hard->key = SW_STR("level");
+    sw_diag_add(diag, SW_WARNING, hard->key_at, _("hard is now called level; rename it"));
 }
 
 /* Compiles one expression or, if `want` is SW_KSTRING, a message template. Returns NULL if `y` is
@@ -211,17 +234,21 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
     const struct sw_yaml *let = map_of(y, "let");
     const struct sw_yaml *list = sw_yaml_get(y, "list");
     const struct sw_yaml *again = map_of(y, "again");
+    const struct sw_yaml *score = sw_yaml_get(y, "score");
+    const struct sw_yaml *message = sw_yaml_get(y, "message");
 
     sw_lang_begin_rule(lang);
     for (const struct sw_yaml *v = let == NULL ? NULL : let->first; v != NULL; v = v->next)
         sw_lang_let(lang, v->key, sw_text_of(v), diag);
     r->when = compile(lang, sw_yaml_get(y, "when"), SW_KBOOL, diag);
     r->clear = compile(lang, sw_yaml_get(y, "clear"), SW_KBOOL, diag);
-    r->score = compile(lang, sw_yaml_get(y, "score"), SW_KDOUBLE, diag);
+    if (score != NULL && !sw_str_is(score->text, "0"))
+        r->score = compile(lang, score, SW_KDOUBLE, diag);
     r->again = compile(lang, again == NULL ? NULL : sw_yaml_get(again, "more"), SW_KDOUBLE, diag);
     r->receives = compile(lang, sw_yaml_get(y, "receives"), SW_KBOOL, diag);
     r->without_list = compile(lang, sw_yaml_get(y, "without_list"), SW_KBOOL, diag);
-    r->message = compile(lang, sw_yaml_get(y, "message"), SW_KSTRING, diag);
+    r->message =
+        compile(lang, message != NULL ? message : sw_yaml_get(y, "label"), SW_KSTRING, diag);
     sw_lang_end_rule(lang, diag);
     if (r->daily && r->subject == OF_HOUSEHOLD)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "daily")->key_at,
@@ -248,7 +275,7 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
 
 static void warn_of_points(const struct sw_yaml *y, const struct sw_rule *r, struct sw_diag *diag)
 {
-    static const char *const keys[] = {"score", "hard"};
+    static const char *const keys[] = {"score", "level"};
 
     for (size_t i = 0; i < SW_COUNTOF(keys) && r->task; i++) {
         const struct sw_yaml *key = sw_yaml_get(y, keys[i]);
@@ -281,6 +308,7 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
 
     *r = (struct sw_rule){
         .source = y, .from = INT32_MIN, .until = SW_DAY_NEVER, .enabled = true, .storm = true};
+    rename_hard(y, diag);
     sw_keys_read(&sw_rule_keys, y, r, diag);
     if (r->name.n == 0)
         return;

@@ -373,6 +373,18 @@ static void declare_names(struct sw_ruleset *rs)
 
 /* ---- building a ruleset ------------------------------------------------------------------- */
 
+/* Loads the categories, levels and lists of all rule files. */
+static void load_declarations(struct sw_ruleset *rs, struct sw_diag *diag)
+{
+    rs->category = SW_ARENA_ARRAY(&rs->arena, struct sw_category, CATEGORIES_MAX);
+    rs->level = SW_ARENA_ARRAY(&rs->arena, struct sw_level, LEVELS_MAX + 1);
+    rs->level[0] = (struct sw_level){.name = SW_STR("none"), .label = SW_STR("无")};
+    rs->file = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_file, rs->bundle->n + 1);
+    each_rule_file(rs, sw_load_declarations, diag);
+    if (rs->n_levels == 0 && diag->errors == 0)
+        sw_diag_add(diag, SW_ERROR, (struct sw_place){0}, _("no rule file has levels:"));
+}
+
 static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
 {
     const struct sw_replaced_rule *replaced;
@@ -392,13 +404,8 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
         sw_lang_explain(rs->lang);
         sw_lang_explain(rs->area_lang);
     }
-    rs->level = SW_ARENA_ARRAY(&rs->arena, struct sw_level, LEVELS_MAX + 1);
-    rs->level[0] = (struct sw_level){.name = SW_STR("none"), .label = SW_STR("无")};
     declare_names(rs);
-    rs->file = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_file, rs->bundle->n + 1);
-    each_rule_file(rs, sw_load_declarations, diag);
-    if (rs->n_levels == 0 && diag->errors == 0)
-        sw_diag_add(diag, SW_ERROR, (struct sw_place){0}, _("no rule file has levels:"));
+    load_declarations(rs, diag);
     sw_check_decisions(rs, diag);
     sw_load_wording(rs, sw_settings_of(rs, SW_MESSAGES_FILE), diag);
     sw_load_calendar(rs, sw_settings_of(rs, SW_CALENDAR_FILE), diag);
@@ -428,6 +435,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     sw_index_rules(rs);
     sw_compile_figures(rs);
     sw_check_unused(rs, diag);
+    each_rule_file(rs, sw_check_rising_params, diag);
     sw_check_texts(rs, sw_settings_of(rs, SW_MESSAGES_FILE), diag);
     sw_lang_seal(rs->lang);
     sw_lang_seal(rs->area_lang);

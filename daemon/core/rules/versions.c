@@ -1,8 +1,9 @@
 /* versions.c - the names, versions and effective periods of rule files, and warnings about unused
- * parameters, unused event types and overrides for unknown areas. */
+ * rules, parameters and event types and overrides for unknown areas. */
 #include "base/i18n.h"
 #include "core/model/visit_events.h"
 #include "core/rules/rules_internal.h"
+#include <math.h>
 
 /* ---- rule files --------------------------------------------------------------------------- */
 
@@ -148,9 +149,33 @@ bool sw_param_is_read(const struct sw_ruleset *rs, uint32_t param, bool only_ena
     return is_read;
 }
 
+/* Checks whether the rule, or one that reads its result, has a level, reaches one by its points or
+ * lists households. A task counts as well. */
+static bool has_effect(const struct sw_ruleset *rs, uint32_t rule)
+{
+    bool has_bands = false;
+
+    for (size_t l = 1; l <= rs->n_levels; l++)
+        has_bands |= isfinite(rs->level[l].enter);
+    for (uint32_t i = 0; i < rs->n_rules; i++) {
+        const struct sw_rule *r = &rs->rule[i];
+
+        if (sw_rules_has(&rs->askers[rule], i) &&
+            (r->task || r->hard > 0 || r->list != NULL || (has_bands && r->score != NULL)))
+            return true;
+    }
+    return false;
+}
+
 void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag)
 {
     check_events(rs, diag);
+    for (uint32_t i = 0; i < rs->n_rules; i++) {
+        if (rs->rule[i].enabled && !has_effect(rs, i))
+            sw_diag_add(diag, SW_WARNING, sw_rule_at(&rs->rule[i]),
+                        _("%.*s can alert nobody; give it a level, such as level: %.*s"),
+                        SW_STR_ARG(rs->rule[i].name), SW_STR_ARG(rs->level[1].name));
+    }
     for (uint32_t p = 0; p < rs->n_params; p++) {
         if (!rs->param[p].is_retired && !sw_param_is_read(rs, p, false))
             sw_diag_add(diag, SW_WARNING, rs->param[p].at, _("no rule uses the parameter %.*s"),

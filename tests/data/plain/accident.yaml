@@ -11,7 +11,7 @@ rules:
     sms: 家庭遭遇意外
     when: accident.report.within(days(p.accident_days)).where(outcome in ["disabled", "death"]).count() >= 1
     score: 40
-    hard: red
+    level: red
     message: "{{p.accident_days}}天内有成员因意外致残或死亡"
     tests:
       - name: 受伤不触发，致残触发并直接红色
@@ -35,7 +35,7 @@ rules:
     sms: 家庭遭遇变故
     when: crime.victim.within(days(p.accident_days)).where(outcome in ["disabled", "death"]).count() >= 1
     score: 40
-    hard: red
+    level: red
     message: "{{p.accident_days}}天内有成员因刑事案件致残或死亡"
     tests:
       - name: 致残直接红色，满180天移出
@@ -58,7 +58,7 @@ rules:
       m: crime.victim.within(days(p.accident_days)).where(outcome == "injury" && main_earner.orValue(false)).count()
     when: n + m >= 1
     score: 30
-    hard: orange
+    level: orange
     message: "{{p.accident_days}}天内主要劳动力因意外或案件受伤"
     tests:
       - name: 写明是主要劳动力，橙色
@@ -84,7 +84,7 @@ rules:
     sms: 失去主要劳力
     when: person.death.within(days(p.death_days)).where(main_earner.orValue(false)).count() >= 1
     score: 30
-    hard: orange
+    level: orange
     message: "{{p.death_days}}天内主要劳动力去世"
     tests:
       - name: 当天橙色，满180天移出

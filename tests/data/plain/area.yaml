@@ -13,7 +13,7 @@ rules:
     sms: 大病较为集中
     when: health.severe.by(illness).exists(distinct(person) >= p.cluster_n)
     score: 35
-    hard: orange
+    level: orange
     list: health.severe.count() >= 1
     message: "{{area.name}}有一类大病达到{{p.cluster_n}}人，请卫健部门调查"
     tests:
@@ -47,7 +47,7 @@ rules:
       homes: health.severe.within(days(p.cluster_days)).distinct(household)
     when: n >= p.cluster_new_n && homes >= 2 # 一户几个人是那一户的事，几户才是扩散
     score: 30
-    hard: orange
+    level: orange
     list: health.severe.within(days(p.cluster_days)).count() >= 1
     message: "{{area.name}}{{p.cluster_days}}天内{{homes}}户新发大病{{n}}人，请卫健部门调查"
     tests:
@@ -81,7 +81,7 @@ rules:
     let: {reports: self.report.within(days(p.reports_days))}
     when: reports.by(kind).exists(distinct(household) >= p.reports_n)
     score: 30
-    hard: orange
+    level: orange
     list: self.report.within(days(p.reports_days)).count() >= 1
     message: "{{area.name}}{{p.reports_days}}天内有一类困难申报达到{{p.reports_n}}户，请核实是否同一原因"
     tests:
@@ -108,7 +108,7 @@ rules:
     sms: 灾情待核
     when: disaster.area.within(days(p.disaster_days)).count() >= 1 || disaster.hail.within(days(p.disaster_days)).max(severity).orValue(0) >= p.hail_severity
     score: 30
-    hard: orange
+    level: orange
     list: hh.kind in poor_kinds || known(hh.dibao) && hh.dibao || bad_house.count() >= 1 || hh.members_n == 1 && members.exists(m, years_since(m.birth) >= p.elder_age)
     message: "{{area.name}}发生灾情，全村{{area.households}}户，请48小时内核实名单上的重点户"
     tests:
@@ -146,7 +146,7 @@ rules:
       homes: work.lost.within(days(30)).where(reason in ["cut", "closed"]).unless(work.hired, person).distinct(household)
     when: n >= p.layoff_n
     score: 20
-    hard: orange
+    level: orange
     list: work.lost.within(days(30)).where(reason in ["cut", "closed"]).unless(work.hired, person).count() >= 1
     message: "{{area.name}}30天内{{homes}}户{{n}}人被裁或因关停失业，请人社部门送岗"
     tests:
@@ -175,7 +175,7 @@ rules:
     sms: 厂点关停
     when: work.closed.within(days(60)).count() >= 1
     score: 20
-    hard: orange
+    level: orange
     list: work.lost.within(days(60)).unless(work.hired, person).count() >= 1
     message: "{{area.name}}有厂点关停，请人社部门送岗"
     tests:
@@ -199,7 +199,7 @@ rules:
     sms: 动植物疫情
     when: farm.epidemic.within(days(180)).unless(farm.controlled).count() >= 1
     score: 20
-    hard: orange
+    level: orange
     list: farm.loss.within(days(90)).count() >= 1
     message: "{{area.name}}发生动植物疫情，还没有解除，请农业农村部门指导"
     tests:

@@ -12,7 +12,7 @@ rules:
     let: {n: "count_fired(\"yellow\")"}
     when: n >= 2
     score: 5 # 分给得少：短信里先说新出现的那件事
-    hard: orange
+    level: orange
     message: "同时有{{n}}类黄色风险"
     tests:
       - name: 赡养和缺课两类，橙色；一类消了就解除
@@ -37,7 +37,7 @@ rules:
     let: {n: "count_fired(\"orange\")"}
     when: n >= 2
     score: 5
-    hard: red
+    level: red
     message: "同时有{{n}}类橙色风险"
     tests:
       - name: 失能加产业受损，红色
@@ -90,7 +90,7 @@ rules:
       was_serious: alert.raised.where(level != "yellow").older_than(days(1)).exists() # 只到过黄色的，不算风险消除
     when: n >= 1 && was_serious && count_fired("orange") + count_fired("red") >= 1
     score: 20
-    hard: orange
+    level: orange
     message: "{{p.relapse_days}}天内风险曾经消除，现在又出现橙色以上风险"
     tests:
       - name: 消除之后一年内又失能，触发

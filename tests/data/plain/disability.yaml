@@ -11,7 +11,7 @@ rules:
     sms: 新增重度残疾
     when: disability.granted.within(days(p.disabled_days)).where(grade <= 2).unless(aid.granted.where(kind in disabled_aid)).count() >= 1
     score: 25
-    hard: orange
+    level: orange
     message: "{{p.disabled_days}}天内有人评为一、二级残疾，两项补贴还没有批下来"
     tests:
       - name: 二级当天橙色，补贴批下来解除
@@ -56,7 +56,7 @@ rules:
     let: {n: "disability.granted.unless(disability.expired, person).distinct(person)"}
     when: n >= 2
     score: 28
-    hard: orange
+    level: orange
     message: "家里有{{n}}人持残疾证"
     tests:
       - name: 第二个人评残当天，注销一个就解除
@@ -82,7 +82,7 @@ rules:
     let: {n: "care.lost.unless(care.arranged, person).distinct(person)"}
     when: n >= 1
     score: 28
-    hard: orange
+    level: orange
     message: "{{n}}人失去生活自理能力，照护还没有落实"
     tests:
       - name: 当天橙色，落实照护解除

@@ -38,7 +38,7 @@ rules:
     let: {lost: "disaster.loss.within(days(90)).where(kind in farm_hazards || kind == \"fire\").sum(loss)"}
     when: lost >= p.disaster_line
     score: ramp(lost, p.disaster_line, p.disaster_full, 20, 30)
-    hard: orange
+    level: orange
     message: "近90天因灾损失{{lost}}元"
     tests:
       - name: 冰雹加洪涝累计
@@ -61,7 +61,7 @@ rules:
     let: {lost: "disaster.loss.within(days(90)).sum(loss)"}
     when: lost > 0 && lost >= hh.income_12m * p.disaster_ratio
     score: 20
-    hard: orange
+    level: orange
     unknown: task # 有损失而收入不详：去问清楚
     message: "近90天因灾损失{{lost}}元，家庭年收入{{hh.income_12m}}元"
     tests:
@@ -85,7 +85,7 @@ rules:
     sms: 灾害隐患待转移
     when: hh.hazard_site && hazard.warning.open().where(level in ["orange", "red"]).count() >= 1
     score: 25
-    hard: orange
+    level: orange
     unknown: "false"
     message: "所在地发布了橙色以上灾害预警信号，这户在隐患点名单上，请转移"
     tests:

@@ -14,7 +14,7 @@ rules:
     when: hh.kind in poor_kinds && medical.bill.this_year().by(person).exists(sum(self_paid) >= line) && med_net_ytd >= line
     clear: med_net_ytd < line * 0.8 # 报销到账后退到线的八成以下才算消除
     score: ramp(med_net_ytd, line * 0.8, p.med_full, 28, 35)
-    hard: orange
+    level: orange
     message: "本年度有人自付医疗费达到{{line}}元，全家净自付{{med_net_ytd}}元"
     tests:
       - name: 一人满5000才算，差一分不算；元旦清零
@@ -52,7 +52,7 @@ rules:
     when: hh.kind == "none" && medical.bill.this_year().by(person).exists(sum(self_paid) >= line) && med_net_ytd >= line
     clear: med_net_ytd < line * 0.8
     score: ramp(med_net_ytd, line * 0.8, p.med_full, 28, 35)
-    hard: orange
+    level: orange
     message: "本年度有人自付医疗费达到{{line}}元，全家净自付{{med_net_ytd}}元"
     tests:
       - name: 满2万元当天触发，差一分不触发

@@ -12,7 +12,7 @@ rules:
     let: {bad: "bad_house.count()"}
     when: hh.house_lived && bad >= 1
     score: 25
-    hard: orange
+    level: orange
     unknown: "false"
     message: "唯一住房鉴定为危房，尚未改造"
     tests:
@@ -40,7 +40,7 @@ rules:
     sms: D级危房在住
     when: hh.house_lived && bad_house.where(grade == "D").count() >= 1
     score: 5
-    hard: red
+    level: red
     unknown: "false"
     message: "D级危房仍有人居住，立即转移"
     tests:
@@ -61,7 +61,7 @@ rules:
     sms: 危房久未解决
     when: hh.house_lived && bad_house.older_than(days(p.house_days)).count() >= 1
     score: 5
-    hard: red
+    level: red
     unknown: "false"
     message: "危房鉴定已满{{p.house_days}}天，仍未改造"
     tests:
@@ -103,7 +103,7 @@ rules:
     sms: 住房遭遇火灾
     when: accident.fire.unless(house.repaired).within(days(365)).count() >= 1 || house.lost.where(cause == "fire").unless(house.repaired).count() >= 1
     score: 40
-    hard: red
+    level: red
     message: "住房发生火灾，还没有修复安置"
     tests:
       - name: 当天红色，修复后解除
@@ -127,7 +127,7 @@ rules:
     sms: 因灾损毁住房
     when: house.lost.where(cause != "fire" && damage in ["collapsed", "severe"]).unless(house.repaired).count() >= 1
     score: 30
-    hard: red
+    level: red
     message: "住房因灾倒塌或严重损坏，还没有修复安置"
     tests:
       - name: 严重损坏，红色；修复解除
@@ -147,7 +147,7 @@ rules:
     sms: 断水未恢复
     when: water.outage.unless(water.restored).older_than(days(p.water_days)).count() >= 1 && hh.kind in poor_kinds
     score: 20
-    hard: orange
+    level: orange
     message: "断水超过{{p.water_days}}天"
     tests:
       - name: 第三天触发，恢复即解除
@@ -169,7 +169,7 @@ rules:
     sms: 饮水水质异常
     when: water.quality.where(!safe).unless(water.quality.where(safe)).count() >= 1 && hh.kind in poor_kinds
     score: 20
-    hard: orange
+    level: orange
     message: "供水水质检测不达标，还没有复检合格"
     tests:
       - name: 不达标当天触发，复检合格解除

@@ -37,7 +37,7 @@ rules:
     sms: 大病待关注
     when: fired("severe_ill") && hh.labor_n <= 1
     score: 25
-    hard: orange
+    level: orange
     unknown: "false"
     message: "有人确诊大病，全家只有{{hh.labor_n}}个劳动力"
     tests:
@@ -109,7 +109,7 @@ rules:
     let: {n: "medical.bill.within(days(p.uninsured_days)).where(kind == \"inpatient\" && !insured.orValue(true)).count()"}
     when: n >= 1
     score: 35
-    hard: red
+    level: red
     message: "{{p.uninsured_days}}天内有{{n}}次住院没有医保结算"
     tests:
       - name: 自费住院，直接红色
@@ -153,7 +153,7 @@ rules:
     let: {debt: debt.medical.latest(amount).orValue(0)}
     when: debt >= p.debt_orange && debt <= p.debt_red
     score: 28
-    hard: orange
+    level: orange
     message: "因病尚欠{{debt}}元，达到{{p.debt_orange}}元"
     tests:
       - name: 2万到5万是橙色，还到2万以下退出这一档
@@ -175,7 +175,7 @@ rules:
     let: {debt: debt.medical.latest(amount).orValue(0)}
     when: debt > p.debt_red
     score: 35
-    hard: red
+    level: red
     message: "因病尚欠{{debt}}元，超过{{p.debt_red}}元"
     tests:
       - name: 超过5万直接红色

@@ -33,7 +33,7 @@ rules:
     sms: 收入低有风险
     when: fired("income_low") && (fired("med_oop_12m") || fired("job_loss") || fired("disaster_loss"))
     score: 20
-    hard: orange
+    level: orange
     message: "人均年收入{{hh.income_12m / hh.members_n}}元，低于监测线{{p.monitor_line}}元，并且有风险事实"
     tests:
       - name: 收入低，只加分；又有人失业满90天，才预警
@@ -55,7 +55,7 @@ rules:
     when: rigid_12m >= p.rigid_min && left < p.monitor_line
     for: 7d # 持续7天才算，避免补录过程中的瞬时值
     score: 20
-    hard: orange
+    level: orange
     message: "近12个月收入{{income_all}}元，刚性支出{{rigid_12m}}元，人均结余{{left}}元"
     tests:
       - name: 医疗加学费吃掉收入，7天后生效
@@ -82,7 +82,7 @@ rules:
     when: rigid_12m >= p.rigid_min && income_all - rigid_12m < 0
     for: 7d
     score: 24
-    hard: red
+    level: red
     unknown: "false" # 收入不详时由“收支失衡”派核实任务
     message: "近12个月收入{{income_all}}元，刚性支出{{rigid_12m}}元，入不敷出"
     tests:
@@ -108,7 +108,7 @@ rules:
     when: rigid_12m >= p.rigid_min && rigid_12m >= income_all * p.rigid_ratio && income_all / hh.members_n < p.pcdi
     clear: rigid_12m < income_all * (p.rigid_ratio - 0.1) # 低于线10个百分点才算消除
     score: 20
-    hard: orange
+    level: orange
     unknown: "false"
     message: "近12个月刚性支出{{rigid_12m}}元，占收入{{income_all}}元的比例达到{{p.rigid_ratio}}"
     tests:

@@ -56,7 +56,7 @@ rules:
     sms: 贷款逾期
     when: loan.overdue.unless(loan.repaid).older_than(days(p.loan_days)).count() >= 1
     score: 20
-    hard: orange
+    level: orange
     message: "小额信贷逾期超过{{p.loan_days}}天"
     tests:
       - name: 逾期满30天触发，还清解除
@@ -80,7 +80,7 @@ rules:
     sms: 贷款长期逾期
     when: loan.overdue.unless(loan.repaid).unless(loan.extended).older_than(days(p.loan_red_days)).count() >= 1
     score: 20
-    hard: red
+    level: red
     message: "小额信贷逾期超过{{p.loan_red_days}}天"
     tests:
       - name: 第90天红色，还清解除
@@ -101,7 +101,7 @@ rules:
     let: {lost: "farm.loss.within(days(180)).where(!insured.orValue(false)).sum(amount)"}
     when: lost >= p.farm_line
     score: 12
-    hard: orange
+    level: orange
     message: "半年内未投保的产业损失{{lost}}元"
     tests:
       - name: 两次损失累计过线
@@ -123,7 +123,7 @@ rules:
     sms: 产业受损
     when: farm.loss.within(days(180)).exists(share.orValue(0.0) >= p.farm_share)
     score: 12
-    hard: orange
+    level: orange
     message: "半年内有一次损失达到存栏或面积的{{p.farm_share}}"
     tests:
       - name: 正好三成算

@@ -72,7 +72,7 @@ rules:
       unvisited: self.report.within(days(30)).unless(visit.done).older_than(days(p.report_visit_days)).count()
     when: unaccepted + unvisited >= 1
     score: 20
-    hard: orange
+    level: orange
     message: "自主申报超过{{p.report_days}}天未受理，或超过{{p.report_visit_days}}天未入户"
     tests:
       - name: 第2天没受理，橙色；受理后解除；第7天还没入户，又是橙色

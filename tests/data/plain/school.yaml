@@ -36,7 +36,7 @@ rules:
     sms: 疑似辍学
     when: edu.dropout.unless(edu.back, person).unless(edu.exempt, person).older_than(days(p.dropout_days)).count() >= 1
     score: 25
-    hard: orange
+    level: orange
     message: "有学生疑似辍学{{p.dropout_days}}天仍未返校"
     tests:
       - name: 七天内复学不报
@@ -56,7 +56,7 @@ rules:
     sms: 长期未返校
     when: edu.dropout.unless(edu.back, person).unless(edu.exempt, person).older_than(days(p.dropout_red_days)).count() >= 1
     score: 25
-    hard: red
+    level: red
     message: "有学生疑似辍学满{{p.dropout_red_days}}天仍未返校"
     tests:
       - name: 第30天转红，返校解除
@@ -127,7 +127,7 @@ rules:
     let: {n: "members.filter(m, m.student in [\"senior\", \"college\"]).size()"}
     when: n >= 2 && hh.income_12m / hh.members_n < p.monitor_line * p.low_factor
     score: 25
-    hard: orange
+    level: orange
     unknown: "false"
     message: "供{{n}}名高中以上学生，人均年收入{{hh.income_12m / hh.members_n}}元"
     tests:

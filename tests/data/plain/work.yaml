@@ -12,7 +12,7 @@ rules:
     let: {n: "work.lost.unless(work.hired, person).older_than(days(p.jobless_days)).within(days(365)).count()"}
     when: n >= 1
     score: math.least(n * 10, 20)
-    hard: orange
+    level: orange
     message: "{{n}}名劳动力失业满{{p.jobless_days}}天仍未就业"
     tests:
       - name: 到第90天由定时器触发，期间没有任何新事件
@@ -93,7 +93,7 @@ rules:
     when: workers.size() >= 1 && workers.all(m, m.job == "none")
     for: 30d
     score: 20
-    hard: orange
+    level: orange
     unknown: "false"
     message: "家里{{workers.size()}}名劳动力都没有工作，已满30天"
     tests:
@@ -152,7 +152,7 @@ rules:
       quarter: income.record.between(days(90), days(455)).where(kind == "wage").sum(amount) / 4
     when: now90 < quarter * p.wage_drop
     score: 18
-    hard: orange
+    level: orange
     unknown: "false"
     message: "近90天工资{{now90}}元，上年平均每季{{quarter}}元"
     tests:

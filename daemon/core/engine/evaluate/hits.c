@@ -67,11 +67,9 @@ static enum sw_truth condition(struct evaluation *j, uint32_t rule)
 static void set_score(struct evaluation *j, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[hit->rule];
-    struct sw_value v;
+    const struct sw_value v =
+        r->score == NULL ? sw_value_int(0) : value_of(j, r, EXPRESSION_SCORE, r->score);
 
-    if (r->score == NULL)
-        return;
-    v = value_of(j, r, EXPRESSION_SCORE, r->score);
     if (v.kind != SW_KDOUBLE && v.kind != SW_KINT)
         return;
     hit->score = v.kind == SW_KDOUBLE ? v.d : (double)v.i;

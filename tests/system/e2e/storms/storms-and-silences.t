@@ -13,7 +13,7 @@ storm: {factor: 10, least: 1, days: 28}
 silence: {share: 0.5, longest: 90d}
 END
 # Only yellow cases can be discarded: the rule becomes yellow, and loses its tests, which expect orange.
-sed -i '/rule: med_ytd_other/,/^$/{s/hard: orange/hard: yellow/; /^    tests:/,/^$/d}' "$work/rules/health.yaml"
+sed -i '/rule: med_ytd_other/,/^$/{s/level: orange/level: yellow/; /^    tests:/,/^$/d}' "$work/rules/health.yaml"
 start_daemon
 shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {

@@ -10,8 +10,7 @@ export const EXAMPLES = {
   sms: 看病花钱多 # 短信里说的原因，不要写金额和病名
   let: {paid: medical.bill.this_year().sum(self_paid)} # 今年自付合计
   when: hh.kind == "out" && paid >= 5000 # 已脱贫户，并且满5000元
-  score: 0
-  hard: yellow # yellow 黄色，orange 橙色，red 红色
+  level: yellow # yellow 黄色，orange 橙色，red 红色
   unknown: "false" # 情况不详的不预警
   message: "今年看病自付{{paid}}元"
   tests: # 改了上面的数，下面的也要跟着改
@@ -31,8 +30,7 @@ export const EXAMPLES = {
   let:
     stays: medical.bill.within(days(180)).where(kind == "inpatient").count()
   when: stays >= 2
-  score: 0
-  hard: yellow
+  level: yellow
   unknown: "false"
   message: "近180天住院{{stays}}次"
   tests:
@@ -51,8 +49,7 @@ export const EXAMPLES = {
   sms: 家有老人又受了灾
   let: {lost: disaster.loss.within(days(90)).sum(loss)} # 近90天损失合计
   when: lost >= 3000 && members.exists(m, years_since(m.birth) >= 70)
-  score: 0
-  hard: yellow
+  level: yellow
   unknown: "false"
   message: "家有70岁以上老人，近90天因灾损失{{lost}}元"
   tests:
