@@ -355,7 +355,7 @@ struct sw_fault_watch *sw_fault_watch_start(struct sw_api *api, struct sw_http *
     struct sw_fault_watch *w = sw_calloc(1, sizeof(*w));
 
     w->api = api;
-    w->started = w->writable_at = sw_uptime();
+    w->started = w->writable_at = w->slow_check_at = sw_uptime();
     w->stopped_at = find_stop(w, first_missed);
     w->sender = sw_sender_new(api->loop, http, NULL, NULL);
     if (sw_fault_next(engine_of(w), &(uint32_t){0}) == NULL)

@@ -4,7 +4,11 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$top/tests/system/e2e/pages.sh"
 
+start_sink
+echo pw >"$work/password" && chmod 600 "$work/password"
+gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
 pages_config
+clock 0
 perl -MIO::Socket::UNIX -e '$| = 1; $s = IO::Socket::UNIX->new(Type => SOCK_DGRAM, Local => $ARGV[0]);
     print "$m\n" while defined $s->recv($m, 999)' "$work/notify" >"$work/systemd" &
 pids="$pids $!"
@@ -28,6 +32,10 @@ is "$(grep -c READY "$work/systemd")" 0 "systemd is not notified that it is read
 rm "$work/full"
 becomes 200 "it starts by itself when there is space" readiness
 pages_county
+{
+    event t2 registry.team team/T2 '{"name":"县专班","leader":"C2"}'
+    event a4 registry.assignment assignment/A4 '{"area":"610999000000","team":"T2","from":"2026-01-01"}'
+} | shouwang event publish - >/dev/null 2>&1
 log_in C1 13800138001
 
 touch "$work/full"
@@ -36,6 +44,9 @@ like "$answer" "磁盘满了" "a cadre whose answer meets a full disk is informe
 like "$answer" "status=503" "and may try again"
 like "$(page C1 /c/100)" "磁盘满了" "so is one who opens a case"
 becomes "STATUS=cannot write; is the disk full?" "systemd's status says it" last_status
+warnings() { jq -r 'select(.to == "13800138002") | .text' "$work/sink.jsonl" | grep -c 存不进数据; }
+wait_for in_time prints 1 warnings
+ok $? "the county's officer gets a text, although none can be stored"
 rm "$work/full"
 becomes 200 "the service goes on by itself" readiness
 like "$(page C1 /c/100 act=acknowledged)" "status=200" "the answer is taken when it is sent again"

@@ -156,8 +156,9 @@ use_postgres() { # use_postgres ROLE [TAKEOVER_SECONDS]: creates a schema, and c
 
 # clock SECONDS: shifts the clock of the daemon and the CLI, even while they run (see clock.c).
 clock() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" conv=notrunc status=none; }
+advance() { clock $(($(od -An -td8 -N8 "$work/off") + $1)); } # advance SECONDS: shifts it further
 # in_time COMMAND…: lets ten minutes pass unless the command succeeds. For `wait_for in_time COMMAND…`.
-in_time() { "$@" || { clock $(($(od -An -td8 -N8 "$work/off") + 600)) && sleep 0.6 && false; }; }
+in_time() { "$@" || { advance 600 && sleep 0.6 && false; }; }
 # leap SECONDS: makes the wall clock wrong by that much. Unlike `clock`, it leaves the uptime alone.
 leap() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" bs=8 seek=1 conv=notrunc status=none; }
 clock_at() { clock $(($(date -d "$1 +0800" +%s) - $(date +%s))); } # clock_at "2026-11-23 08:00": county time

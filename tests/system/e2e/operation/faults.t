@@ -1,0 +1,68 @@
+#!/bin/bash
+# Tests that the county's officer hears of each fault that lasts, and of no short one.
+. "$(dirname "$0")/../lib.sh"
+
+start_sink
+(umask 077 && echo pw >"$work/password" && echo "whsec_$(head -c 24 /dev/urandom | base64)" >"$work/secret")
+gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}
+  group: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/as/group\"}, secrets: {secret_file: secret}}"
+write_config
+sed -i "s/^intake: {/&feeds: {应急局: [{token_sha256: \"$(printf yingji | sha256sum | cut -c1-64)\", until: 2026-12-09}]}, /" "$SHOUWANG_CONFIG"
+small_county
+echo T2,县专班,C2,group >>"$work/county/teams.csv"
+echo A4,,610999000000,,T2,2026-01-01, >>"$work/county/assignments.csv"
+clock_at "2026-11-24 10:00"
+start_daemon
+shouwang event import "$work/county" >"$work/import.log" 2>&1
+texts() { jq -r 'select(.to == "13800138002") | .text' "$work/sink.jsonl" | grep -c "异常：$1"; }
+faults() { status_of '.faults[].text' | grep -c "$1"; }
+post() { curl -s -o /dev/null -H "Authorization: Bearer $1" -H 'Content-Type: application/json' -d '{}' "http://127.0.0.1:$http_port/events"; }
+
+# ---- tokens --------------------------------------------------------------------------------------
+sink_mode group gone
+shouwang token create router --area 610999000000 --days 20 --allow 'register hashes' >/dev/null
+post wrong
+clock_at "2026-11-26 10:00"
+becomes 1 "a feed's token is reported before it expires" texts '应急局的令牌或证书，两周内到期'
+is "$(faults .)" 1 "one refused request is no fault"
+
+# ---- a gateway -----------------------------------------------------------------------------------
+has_failed() { grep -q "gateway is out of order" "$work/daemon.log"; }
+wait_for has_failed
+is "$(faults group)" 0 "a gateway that has just failed alarms nobody"
+wait_for in_time prints 1 texts group通道
+ok $? "one that goes on failing is reported by another channel"
+like "$(shouwang status)" "FAULT       group通道" "status shows it"
+is "$(items review list | jq -r 'select(.kind.name == "fault") | .review' | wc -l)" 2 "and so does the to-do list"
+
+# ---- downtime ------------------------------------------------------------------------------------
+stop_daemon
+advance $((3 * 3600))
+start_daemon
+becomes 1 "downtime is reported afterwards" texts 服务停过至少3小时
+is "$(faults group) $(texts group通道)" "1 1" "a restart neither ends a fault nor repeats its text"
+sink_mode group ok
+shouwang rules reload >/dev/null
+becomes 0 "the fault ends when the gateway works" faults group
+
+# ---- a router ------------------------------------------------------------------------------------
+is_refused() { post wrong && prints 1 texts 数据接口; }
+keeps_posting() { is_refused || { advance 540 && post wrong && sleep 1.1 && false; }; }
+wait_for keeps_posting
+ok $? "a token that is refused again and again is reported"
+clock_at "2026-12-02 10:00"
+becomes 1 "so is the routers' lookup token" faults '市级转发的令牌或证书：两周内'
+clock_at "2026-12-08 10:00"
+wait_for prints 2026-12-08 status_of .county.day
+clock_at "2026-12-10 00:01"
+becomes 1 "an expired token is reported even at night" texts '应急局的令牌或证书，已经过期'
+
+# ---- the clock -----------------------------------------------------------------------------------
+leap 86400
+wait_for in_time prints 1 texts 服务器时钟
+ok $? "a leap of the clock is reported"
+leap 0
+becomes 0 "until it comes back" faults 时钟
+stop_daemon
+is "$daemon_status" 0 "the daemon ends cleanly"
+done_testing
