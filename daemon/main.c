@@ -118,16 +118,14 @@ static struct sw_machine this_machine(const struct daemon *d)
 }
 
 /* Sets *at to the county's time (see sw_service_clock()), which the outbox uses to send and expire
- * messages. Returns false if no message may be sent: the system clock is implausibly far ahead,
- * a standby may have taken over, or a backup was restored and no operator has allowed sending
- * since. */
+ * messages. Returns false if no message may be sent: a standby may have taken over, or a backup was
+ * restored and no operator has allowed sending since. */
 static bool county_clock(void *ctx, sw_time *at)
 {
     const struct daemon *d = ctx;
-    sw_time off = 0;
 
-    *at = d->service == NULL ? sw_realtime() : sw_service_clock(d->service, &off);
-    return off <= 0 && sw_lock_is_held(d->api.lock) &&
+    *at = d->service == NULL ? sw_realtime() : sw_service_now(d->service);
+    return sw_lock_is_held(d->api.lock) &&
            (d->service == NULL || !sw_engine_restored(sw_service_engine(d->service)).holds);
 }
 

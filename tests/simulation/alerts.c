@@ -1050,13 +1050,13 @@ void check_alerts(struct checker *c, struct play *p, const char *line)
     struct alerts *a = c->alerts != NULL ? c->alerts : sw_calloc(1, sizeof(*a));
     /* If the machine's clock was put back, the county's time stands still until it catches up. */
     const struct view v = {c, a, p, e, line, p->now > e->now ? p->now : e->now};
-    const bool is_clock_in_doubt = e->ctx.outage || sw_service_leap(p->service) > 0;
+    const bool is_clock_in_doubt = is_time_stopped(p) || sw_service_leap(p->service) > 0;
     uint32_t n_owed = 0;
 
     c->alerts = a;
     a->was_stopped |= is_clock_in_doubt || is_one_of(line, " down freeze ");
     a->was_restored |= is_one_of(line, " restore ");
-    if (e->ctx.setup || e->ctx.outage)
+    if (e->ctx.setup || is_time_stopped(p))
         return;
     follow_rules(a, e->rules);
     follow_merges(&v);

@@ -185,12 +185,20 @@ static void check_duty(struct checker *checker, const struct sw_engine *e, struc
     *SW_ADD(checker->unannounced) = was;
 }
 
+bool is_time_stopped(const struct play *p)
+{
+    sw_time off;
+
+    sw_service_clock(p->service, &off);
+    return off > 0 || sw_engine_in_outage(sw_service_engine(p->service));
+}
+
 void check_duties(struct checker *c, const struct play *p, const char *line)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
     const bool restores = strcmp(line, "restore") == 0;
     const struct duties *before = restores ? &c->backed_up : &c->duties;
-    const bool is_stopped = e->ctx.outage || sw_engine_restored(e).holds ||
+    const bool is_stopped = is_time_stopped(p) || sw_engine_restored(e).holds ||
                             sw_service_leap(p->service) > 0 ||
                             sw_str_starts(sw_str(line), SW_STR("down ")) ||
                             sw_str_starts(sw_str(line), SW_STR("freeze "));

@@ -418,8 +418,8 @@ static void follow_end_notice(const struct view *v, const struct sw_case *c, str
     const struct sw_engine *e = v->engine;
     const sw_day today = sw_zone_day(v->play->zone, v->play->now > e->now ? v->play->now : e->now);
 
-    if (m->is_open || e->ctx.outage || starts(v->line, "down") || starts(v->line, "freeze") ||
-        starts(v->line, "restore") || has_withdrawal_in_storm(e, c))
+    if (m->is_open || is_time_stopped(v->play) || starts(v->line, "down") ||
+        starts(v->line, "freeze") || starts(v->line, "restore") || has_withdrawal_in_storm(e, c))
         m->end_notice_due = sw_zone_midnight(v->play->zone, today + 1) + 9 * 3600 * SW_SECOND;
 }
 
@@ -431,7 +431,7 @@ static bool may_lack_end_notice(const struct view *v, const struct case_memory *
     const uint32_t cadre = officer_of(v->engine, alert->to);
 
     if (exempt(c, EX_OWN_ENDING, strcmp(alert->to, m->closed_by) == 0) ||
-        exempt(c, EX_END_IN_OUTAGE, v->engine->ctx.outage))
+        exempt(c, EX_END_IN_OUTAGE, is_time_stopped(v->play)))
         return true;
     if (cadre == SW_NONE) /* no notice is owed, even if the number comes back later */
         alert->is_forgotten = true;
@@ -1224,7 +1224,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     if (v.engine->ctx.setup && p->n_sent > c->n_sent)
         violated(c, INV_GO_LIVE, "a message was");
     /* Time is frozen while the clock is in doubt, and no deadline runs before go-live. */
-    if (!exempt(c, EX_CLOCK_STOPPED, v.engine->ctx.outage || v.engine->ctx.setup)) {
+    if (!exempt(c, EX_CLOCK_STOPPED, is_time_stopped(p) || v.engine->ctx.setup)) {
         check_households(&v);
         check_heavy_event(&v);
         check_open_cases(&v);

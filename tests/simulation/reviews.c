@@ -98,7 +98,7 @@ static void check_emergency(struct checker *c, const struct play *p, const char 
     const struct sw_engine *e = sw_service_engine(p->service);
     const struct sw_review_item of_county = sw_review_draft(e, "emergency");
 
-    if (strstr(line, NO_ALERT) != NULL && !e->ctx.setup && !e->ctx.outage &&
+    if (strstr(line, NO_ALERT) != NULL && !e->ctx.setup && !is_time_stopped(p) &&
         c->emergency_due == 0) {
         c->before_emergency = c->n_sent;
         c->emergency_due = p->now + 60 * SW_SECOND;

@@ -434,6 +434,8 @@ void check_applications(struct checker *c, const struct play *p, const char *lin
 
 /* Checks that no merge, new phone number, erasure or restore has lost or put off a duty. */
 void check_duties(struct checker *c, const struct play *p, const char *line);
+/* Checks whether the county's time waits for a clock that is far ahead to be confirmed. */
+bool is_time_stopped(const struct play *p);
 
 /* ---- restores.c --------------------------------------------------------------------------- */
 

@@ -95,7 +95,7 @@ static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_inco
     else if (counts.clock_off != 0)
         answer_text(x, 503,
                     counts.clock_off < 0 ? "the clock is behind the log's time\n"
-                                         : "the clock is far ahead of the log: nothing is sent\n");
+                                         : "the clock is far ahead of the log's time\n");
     else
         answer_text(x, 200, "ready\n");
 }

@@ -6,7 +6,7 @@
  *
  *     ───────────── log's time ──── plus AHEAD (a week) ────────────────────────►
  *     behind:            │ near:          │ far ahead:
- *     time stops, but    │ the clock is   │ time stops and no message is sent, until an
+ *     time stops, but    │ the clock is   │ time stops, but alerts are sent, until an
  *     alerts are sent    │ trusted        │ event or a person confirms the clock
  *
  * If the engine has missed more than GAP, an outage is logged first. Notifications that fell due
@@ -115,9 +115,8 @@ static void log_clock_state(struct sw_service *p, sw_time off)
     static const char *const words[] = {
         "the clock is behind the log's time, which waits for it",
         "the clock is right again",
-        "the clock is more than a week ahead of the log; nothing is sent until an event or "
-        "`shouwang "
-        "clock confirm` confirms it",
+        ("the clock is more than a week ahead of the log, whose time waits until an event or "
+         "`shouwang clock confirm` confirms it"),
     };
     int is = (off > 0) - (off < 0);
 
@@ -140,8 +139,8 @@ static void tick(struct sw_service *p, sw_time at, sw_time now)
 }
 
 /* Begins an outage in the engine if `is_out` is true, and ends it otherwise. During an outage the
- * engine sends no notifications; it is used while catching up with missed time and while the system
- * clock is far ahead. Returns true if the state changed. */
+ * engine sends no notifications; it is used while catching up with missed time. Returns true if the
+ * state changed. */
 static bool follow_outage(struct sw_service *p, sw_time now, bool is_out)
 {
     if (is_out == sw_engine_in_outage(p->engine) || sw_engine_in_backfill(p->engine) ||
@@ -155,10 +154,8 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
 {
     const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(p->engine))->zone;
     double until = 0;
-    sw_time off;
 
-    sw_service_clock(p, &off);
-    if (off > 0 || sw_engine_next_moment(p->engine) < now - GAP)
+    if (sw_engine_next_moment(p->engine) < now - GAP)
         follow_outage(p, now, true);
     for (;;) {
         bool first = sw_engine_day(p->engine) == SW_DAY_NEVER;
@@ -180,10 +177,8 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
                 sw_service_apply_own(p, SW_IN_EVENT, now, step);
             continue;
         }
-        if (follow_outage(p, now, off > 0))
-            /* The engine sends no notifications during an outage (downtime or a wrong system
-             * clock). One has just begun or ended, so check again for work that is due. */
-            continue;
+        if (follow_outage(p, now, false))
+            continue; /* the notifications that waited for the end of the outage are due now */
         if (p->live_pos > p->applied_pos)
             p->live_pos = p->applied_pos;
         if (p->next_rules == NULL)

@@ -60,9 +60,9 @@ const struct sw_operation sw_clock_operations[] = {
     {
         .name = "clock confirm",
         .summary = N_("Confirm that the machine's clock is right after a large jump"),
-        .details = N_("The county ignores a leap that the machine's uptime contradicts, and sends "
-                      "nothing after a boot more than a week ahead. Check `date` first: the "
-                      "county's time never goes back."),
+        .details = N_("The county ignores a leap that the machine's uptime contradicts, and its "
+                      "time stands still after a boot more than a week ahead. Check `date` first: "
+                      "the county's time never goes back."),
         .example = "",
         .kind = SW_OP_COMMAND,
         .handler = clock_confirm,

@@ -26,10 +26,11 @@ static void print_holds(const struct sw_json *store, FILE *out)
                   "`date` is right: shouwang clock confirm\n"),
                 (long long)(leap / 60));
     if (seconds > 0)
-        fprintf(out,
-                _("clock       %lld days AHEAD of the county's time: NOTHING IS SENT. If `date` is "
-                  "right: shouwang clock confirm\n"),
-                (long long)(seconds / 86400));
+        fprintf(
+            out,
+            _("clock       %lld days AHEAD of the county's time, which STANDS STILL. If `date` is "
+              "right: shouwang clock confirm\n"),
+            (long long)(seconds / 86400));
     if (seconds < 0)
         fprintf(out, _("clock       BEHIND the county's time, which waits for it: set the "
                        "machine's clock\n"));

@@ -67,14 +67,12 @@ clock $((10 * day))
 is_ahead() { gets /metrics | grep -q '^shouwang_clock_off_seconds 8'; }
 wait_for is_ahead
 ok $? "it is put right: ten days ahead is not believed at once"
-like "$(shouwang status)" "NOTHING IS SENT" "and status says what that means"
+like "$(shouwang status)" "STANDS STILL" "and status says what that means"
 hurt a2 H100422 >/dev/null
 is "$(items case list | jq -s length)" 3 "an event without a time is taken"
-# A message that may be sent gets its first attempt in the commit that stores the event.
-is "$(db "select sum(attempts) from message")" "$n" "nothing is sent meanwhile"
-like "$(shouwang clock confirm --yes)" "$(county_date -d "10 days" +%Y-%m-%d)" "somebody looks at the clock"
 wait_for sent $((n + 2))
-ok $? "the alert that waited goes out"
+ok $? "and its red alert does not wait for the clock"
+like "$(shouwang clock confirm --yes)" "$(county_date -d "10 days" +%Y-%m-%d)" "somebody looks at the clock"
 is "$(db "select count(*) from message where status = 'expired' and gateway = 'sms'")" 0 "nothing has expired"
 is "$(gets /-/ready)" ready "ready again"
 
