@@ -176,7 +176,7 @@ person: # 户里每个人的情况，规则里用 members 读取，如 members.e
 #   areas: ["610999101000"]  只能报这些地区里已经登记的人、户和地方；不写是全县
 #   by: C1            可以办个案的，一律记在这位干部名下
 feeds:
-  医保局: {period: 15d, source: yibao}
+  医保局: {period: 35d, source: yibao} # 按月给表；天天报送的可以改短
   人社局: {period: 35d, source: renshe}
   教育局: {period: 35d, source: jiaoyu}
   住建局: {period: 65d, source: zhujian}

@@ -31,7 +31,7 @@ await test('a feed that is connected, with its delay and refusals', async () => 
   publish(live, ['weather\t{}', bill('a', '2026-11-17'), bill('b', '2026-11-12'), bill('c', '2026-08-01'), bill('d', '2026-11-17', '二十')]);
   await until('the refusal', async () => (await feed('医保局')).refused_count === 1);
   await clerk.reload();
-  assert.match(await row('医保局').innerText(), /已连接\s+已略过订阅范围以外的1条.*2026-11-18 10:\d\d\s+15天\s+6天/s);
+  assert.match(await row('医保局').innerText(), /已连接\s+已略过订阅范围以外的1条.*2026-11-18 10:\d\d\s+35天\s+6天/s);
   const [file] = await Promise.all([clerk.waitForEvent('download'), tap(row('医保局'), '导出1条')]);
   assert.match(county.workbook(await file.path()), /二十/);
 });

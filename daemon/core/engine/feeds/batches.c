@@ -328,6 +328,16 @@ void sw_feeds_watch_from(struct sw_engine *e, sw_day day)
         e->feeds->watch[i].known = day;
 }
 
+/* Checks whether a feed's silence is a problem. That of the townships' visits is not, since the
+ * county records most of them itself, without the feed. */
+static bool is_expected(const struct sw_engine *e, uint32_t feed)
+{
+    const struct sw_schema *s = e->rules->schema;
+
+    return (e->rules->visit == 0 || s->streams[e->rules->visit].feed_number != feed) &&
+           !sw_feed_is_absent(e->rules, s->feeds[feed].name, sw_feed_last_heard(e, feed));
+}
+
 void sw_feeds_pass_day(struct sw_engine *e)
 {
     const struct sw_schema *s = e->rules->schema;
@@ -338,9 +348,7 @@ void sw_feeds_pass_day(struct sw_engine *e)
         return;
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         struct sw_feed_watch *w = &e->feeds->watch[i];
-        int32_t period = sw_feed_is_absent(e->rules, s->feeds[i].name, sw_feed_last_heard(e, i))
-                             ? 0
-                             : s->feeds[i].period;
+        const int32_t period = is_expected(e, i) ? s->feeds[i].period : 0;
 
         if (w->known == 0)
             w->known = e->today;
