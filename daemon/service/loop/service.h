@@ -229,7 +229,7 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
  * *off set to 0, as long as that is plausible. Otherwise it is the time of the log, and *off is the
  * clock's distance from it:
  *     *off < 0   The clock is behind. The county's time stops, and all other work continues.
- *     *off > 0   The clock is more than a week ahead. No message may be sent either, until
+ *     *off > 0   The clock is more than a week ahead. The time stops in the same way, until
  *                an event with a matching time arrives or a person confirms the clock.
  */
 sw_time sw_service_clock(const struct sw_service *p, sw_time *off);
