@@ -36,11 +36,9 @@ struct sw_sending {
     int32_t digest_at; /* time of the morning's texts, in minutes after midnight */
     /* the most households that one SMS may ask an informant about; 0 means BUNDLE_MAX */
     int32_t bundle;
-    /* The weekly text: its day (1 is Monday, 0 means none), the most families that it names, and
-     * the stages of a deadline that it precedes, or NULL if they are the usual ones. */
+    /* The weekly text: its day (1 is Monday, 0 means none), and the most families that it names. */
     struct {
         int32_t day, families;
-        const struct sw_stage *stages;
     } week;
     /* new cases with the same cause and village within this many minutes share one message; 0
      * disables this */

@@ -25,8 +25,11 @@ static const struct sw_key stage[] = {
      SW_INT(10, AT_MAX), SW_INTO(sw_stage, every)},
 };
 static const struct sw_keys stage_keys = {SW_TABLE("stage", stage)};
+static const struct sw_key clocks[] = {
+    {"weekly", SW_REMOVED(N_("the weekly text replaces no reminder"))},
+};
 const struct sw_keys sw_clocks_keys = {
-    SW_EACH("clocks", SW_LIST(SW_MAP(stage_keys), SW_LATER), SW_LATER)};
+    SW_TABLE("clocks", clocks), .other = SW_SHAPE(SW_LIST(SW_MAP(stage_keys), SW_LATER), SW_LATER)};
 
 /* Reads from `y` one stage of a case's deadline, that is, a point at which a reminder is sent or
  * the case is escalated. If it is valid, appends it to the array of stages that starts at
@@ -66,12 +69,6 @@ void sw_load_clocks(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_
 
     if (map == NULL || map->kind != SW_YMAP)
         return;
-    if (weekly != NULL) {
-        struct sw_stage *stages = SW_ARENA_ARRAY(&rs->arena, struct sw_stage, STAGES_MAX + 1);
-
-        load_stages(stages, weekly, diag);
-        rs->sending.week.stages = stages;
-    }
     if (all != NULL)
         load_stages(rs->wording.stage[0], all, diag);
     for (size_t l = 1; l <= LEVELS_MAX; l++)

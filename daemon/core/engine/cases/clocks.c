@@ -43,20 +43,6 @@ uint8_t sw_case_level(const struct sw_case *c)
     return c->level > 0 ? c->level : c->alerted_level > 0 ? c->alerted_level : 1;
 }
 
-/* Checks whether a weekly text goes out after `start`, in the week before `due`. */
-static bool has_weekly_text(const struct sw_engine *e, sw_time start, sw_time due)
-{
-    const sw_day last = sw_local_day(e, due);
-
-    for (sw_day day = last; day >= last - 7; day--) {
-        const sw_time at = sw_weekly_time(e->rules, day);
-
-        if (at > start && at < due)
-            return true;
-    }
-    return false;
-}
-
 /* The period over which the reminders of a duty are spread. */
 struct period {
     sw_time start, due; /* both moved by past pauses */
@@ -67,16 +53,9 @@ struct period {
 /* Returns the period of a duty that has a deadline. */
 static struct period period_of(const struct sw_engine *e, const struct sw_duty *d)
 {
-    const struct sw_stage *weekly = e->rules->sending.week.stages;
-    struct period p = {sw_pace_add(e, d->pace, d->since, d->paused), sw_duty_due(e, d),
-                       d->pace == PACE_WALL ? PACE_WALL : PACE_WORK,
-                       e->rules->wording.stage[d->level > 0 ? d->level : 1]};
-
-    /* Weekly texts name a case only near its deadline, which is too late after half a year. */
-    if (weekly != NULL && p.due - p.start <= OVERDUE_MAX && !sw_level_is_urgent(e, d->level) &&
-        has_weekly_text(e, p.start, p.due))
-        p.stages = weekly;
-    return p;
+    return (struct period){sw_pace_add(e, d->pace, d->since, d->paused), sw_duty_due(e, d),
+                           d->pace == PACE_WALL ? PACE_WALL : PACE_WORK,
+                           e->rules->wording.stage[d->level > 0 ? d->level : 1]};
 }
 
 /* Returns the instant at which a duty that was allowed the time `all` is overdue by `percent` per
