@@ -130,17 +130,15 @@ await test('a storm is looked into and released; a silence is ended', async () =
   await sees(page, '已结束');
 });
 
-await test('a discard is previewed, spares red and is undone; the wrong file is retracted', async () => {
+await test('a discard is previewed, spares orange and is undone; the wrong file is retracted', async () => {
   const homes = county.read('county/households.csv').split('\n').slice(1, -61).filter((_, i) => i % 30 === 7);
-  await county.publish(...homes.map((h, i) => ['disaster.loss', `household/${h.split(',')[0]}`, { kind: 'flood', loss: i % 4 ? 9000 : 900000 }]));
-  const held = (level, storms = "rule = 'harm_cost'") => Number(county.sql(`select count(*) from cases where level = '${level}' and number in
-    (select number from notice where waits = 'storm' and holder + 1 in (select number from storm where ${storms}))`));
-  const [red, yellow, allRed] = [held('red'), held('yellow'), held('red', 'true')];
-  assert.ok(red > 0 && yellow > 0);
+  await county.publish(...homes.map((h, i) => ['disaster.loss', `household/${h.split(',')[0]}`, { kind: 'flood', loss: i % 4 ? 9000 : 30000 }]));
+  const held = level => Number(county.sql(`select count(*) from cases where level = '${level}' and number in
+    (select number from notice where waits = 'storm' and holder + 1 in (select number from storm where rule = 'harm_cost'))`));
+  const [orange, yellow] = [held('orange'), held('yellow')];
+  assert.ok(orange > 0 && yellow > 0);
   await page.reload(); // the totals are otherwise reloaded only every 30 s
-  await open('todo');
-  await tap(page, `红色预警等待发送 ${allRed}`);
-  await sees(page, `共${allRed}件`);
+  await open('cases?only=held');
   await row('排队第').waitFor();
   const session = await county.login('county');
   const get = async path => (await county.ask(session, `/api/v1/${path}`)).json;
@@ -156,19 +154,19 @@ await test('a discard is previewed, spares red and is undone; the wrong file is 
   await inspect(page, 'discard');
   await say(page, `作废这${yellow}户`, '看着不对');
   await sees(page, `作废了${yellow}户`);
-  assert.deepEqual([held('red'), held('yellow')], [red, 0]);
+  assert.deepEqual([held('orange'), held('yellow')], [orange, 0]);
   await say(page, '撤回作废', '点错了');
   await sees(page, '周正 点错了');
   assert.equal(held('yellow'), yellow);
   await open('upload');
   await say(row('撤回这份文件'), '撤回这份文件', '金额不对');
   await sees(page, '还没有撤回');
-  assert.equal(held('red'), red);
+  assert.equal(held('orange'), orange);
   const waiting = county.sql("select max(number) from review_item where kind = 'effect' and state = 'waiting'");
   const second = await visit(county, 'deputy', `/workbench#review/${waiting}`, { width: 1440 });
   await sees(second, '撤回导入的表格');
   await second.getByRole('button', { name: /^批准/ }).click();
-  await until('the held cases to be withdrawn', () => held('red') < red);
+  await until('the held cases to be withdrawn', () => held('orange') < orange);
   await page.reload();
   await sees(page, '已撤回：周正 金额不对');
   await page.getByRole('button', { name: '要核对的个案' }).click();

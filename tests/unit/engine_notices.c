@@ -410,6 +410,85 @@ static void live(struct county *c)
     }
 }
 
+/* ---- two notices that meet ---------------------------------------------------------------- */
+
+enum precedence { REMINDER, REQUEST, NEWS };
+
+static const struct {
+    enum sw_notice_kind kind;
+    enum precedence precedence;
+} meeting[] = {{NOTICE_ALERT, NEWS},     {NOTICE_RISE, NEWS},       {NOTICE_CAUSE, NEWS},
+               {NOTICE_CORRECTED, NEWS}, {NOTICE_HANDOVER, NEWS},   {NOTICE_COPY, NEWS},
+               {NOTICE_ASK, REQUEST},    {NOTICE_REMIND, REMINDER}, {NOTICE_ESCALATE, REMINDER}};
+
+/* Queues kind `a` and then kind `b` for the cadre of an alerted case. Checks that the one with the
+ * higher precedence waits, and that a request follows any news. */
+static bool keeps_order(struct county *c, size_t a, size_t b, enum sw_wait waits)
+{
+    struct sw_notice *n = sw_notice_of(c->e, 0, 0);
+    const struct sw_notice before = *n;
+    const enum precedence x = meeting[a].precedence, y = meeting[b].precedence;
+    struct sw_notice_request t = sw_notice_request_for(c->e, 0, meeting[a].kind);
+    size_t k = 0;
+    bool is_right;
+
+    t.is_wrong = true;
+    sw_notice_queue(c->e, 0, &t);
+    sw_notice_wait(c->e, n, waits, c->now + SW_SECOND, SW_STR(""));
+    t.kind = (uint8_t)meeting[b].kind;
+    sw_notice_queue(c->e, 0, &t);
+    while (meeting[k].kind != n->kind)
+        k++;
+    is_right = n->waits != WAIT_FINISHED && meeting[k].precedence == (x > y ? x : y) &&
+               n->has_request == (x + y == REQUEST + NEWS);
+    if (!is_right)
+        printf("# %s behind %s\n", sw_notice_kinds[t.kind], sw_notice_kinds[meeting[a].kind]);
+    *n = before;
+    return is_right;
+}
+
+static void test_pairs(void)
+{
+    static struct county c;
+    size_t wrong = 0;
+
+    open_county(&c);
+    send_event(&c, "loss", "household/Haa", "", "");
+    c.e->ctx.fx = &c.fx;
+    for (size_t a = 0; a < SW_COUNTOF(meeting); a++) {
+        for (size_t b = 0; b < SW_COUNTOF(meeting); b++)
+            wrong += !keeps_order(&c, a, b, WAIT_QUIET) || !keeps_order(&c, a, b, WAIT_GROUP);
+    }
+    is_int(wrong, 0);
+    close_county(&c);
+}
+
+/* An orange alert of 20:30 is still in the outbox at night, and then a newer text goes. */
+static void test_departure(void)
+{
+    static struct county c;
+    const sw_time hour = 3600 * SW_SECOND;
+    char id[32], report[80];
+    struct sw_message_row m = {.to = SW_STR("13800138000"), .rank = SW_RANK_ALERT};
+
+    open_county(&c);
+    pass_to(&c, c.now + 23 * hour / 2);
+    send_event(&c, "loss", "household/Haa", "", "");
+    snprintf(id, sizeof(id), "%s", sw_sent_name(&c.e->arena, sw_newest_message(c.e)).p);
+    m.id = sw_str(id);
+    m.created = c.now;
+    is_int(sw_engine_departure(c.e, &m, c.now + hour / 4), SW_DEPART_NOW);
+    is_int(sw_engine_departure(c.e, &m, c.now + 6 * hour), SW_DEPART_LATER);
+    is_int(sw_engine_departure(c.e, &m, c.now + 11 * hour), SW_DEPART_NOW);
+    send_event(&c, "hurt", "household/Haa", "", "");
+    is_int(sw_engine_departure(c.e, &m, c.now), SW_DEPART_NOW);
+    snprintf(report, sizeof(report), "{\"message\":\"%s\",\"state\":\"accepted\"}",
+             sw_sent_name(&c.e->arena, sw_newest_message(c.e)).p);
+    feed(&c, SW_IN_DELIVERY_REPORT, sw_str(report));
+    is_int(sw_engine_departure(c.e, &m, c.now), SW_DEPART_NEVER);
+    close_county(&c);
+}
+
 /* ---- the properties ----------------------------------------------------------------------- */
 
 static size_t lost(const struct county *c)
@@ -624,5 +703,7 @@ int main(void)
     test_long_group();
     test_held_once();
     notify_many(100);
+    test_pairs();
+    test_departure();
     return done_testing();
 }

@@ -472,7 +472,6 @@ static void put_votes_needed(const struct sw_result *out)
     FIELD_IF(rule != SW_NONE, "rule", RULE, e->rules->rule[rule].name,                             \
              .description = "Left out for a storm of all rules together.")                         \
     FIELD("held_count", INTEGER, s->held, NULL)                                                    \
-    FIELD("red_count", INTEGER, s->red, NULL)                                                      \
     FIELD("usual_count", INTEGER, s->usual, NULL)                                                  \
     FIELD("bound_count", INTEGER, s->bound, NULL)
 

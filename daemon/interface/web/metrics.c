@@ -11,7 +11,6 @@
 #include "interface/api/status.h"
 #include "office/uploads/uploads.h"
 #include "office/view/feed.h"
-#include "office/view/storm.h"
 #include "office/view/subscription.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -275,8 +274,6 @@ static void put_county(struct page *p, const struct sw_engine *e)
     single(p, "shouwang_messages_held", GAUGE, "1 after a restore, until shouwang message release.",
            sw_engine_restored(e).holds);
     single(p, "shouwang_storm_cases", GAUGE, "Cases that storms hold.", sw_held_case_count(e));
-    single(p, "shouwang_storm_red_wait_days", GAUGE,
-           "The longest wait of a red case in a storm, in working days.", sw_storm_longest_red(e));
     single(p, "shouwang_dead_letters", GAUGE, "Messages that no channel delivered.",
            (int64_t)sw_engine_dead_letters(e));
     single(p, "shouwang_replies_listed", GAUGE, "Unhandled replies, which a person has to read.",

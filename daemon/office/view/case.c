@@ -435,7 +435,7 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
 {
     const struct sw_notice *notice = sw_viewer_notice(e, v, c);
 
-    if (notice != NULL && notice->sent == 0 && sw_case_waits(e, c) &&
+    if (notice != NULL && notice->sent.at == 0 && sw_case_waits(e, c) &&
         (notice->waits == WAIT_STORM || notice->waits == WAIT_SILENCE))
         return false;
     if (owes_answer(e, v, c))

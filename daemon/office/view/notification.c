@@ -350,7 +350,7 @@ static void count_case(struct summary *s, const struct sw_case *c)
 
         if (is_waiting_alert(n))
             state = state_of_wait(n->waits);
-        else if (s->newest[i] != NULL && (n->since >= s->since || n->sent >= s->since))
+        else if (s->newest[i] != NULL && (n->since >= s->since || n->sent.at >= s->since))
             state = state_of_rank(s->newest[i]->rank, is_group(n));
         else
             continue;

@@ -40,7 +40,6 @@ static uint32_t count_spared(const struct sw_storm_counts *counts)
              sw_registry_text(r, s->rule), NULL)                                                   \
     FIELD("label", TEXT, sw_storm_label(e, s), "规则", "RULE", "The storm's name in messages.")    \
     FIELD("held_count", INTEGER, is_held ? s->left : s->held, "扣住", "HELD")                      \
-    FIELD("red_count", INTEGER, is_held ? counts.held[e->rules->n_levels] : s->red, "红色", "RED") \
     FIELD("spared_count", INTEGER, count_spared(&counts), "不能作废", "SPARED",                    \
           "The held cases that a discard would not close.")                                        \
     FIELD("discarded_count", INTEGER, s->discarded, "已作废", "DISCARDED")                         \

@@ -12,7 +12,5 @@ extern const struct sw_result_type sw_storm_preview_type, sw_storm_summary_type;
 enum sw_code sw_storm_preview(const struct sw_result *out, int64_t number) SW_MUST_USE;
 /* Writes the numbers of cases that storms hold or, during go-live, that would be held now. */
 void sw_storm_summary_put(const struct sw_result *out);
-/* Returns the longest wait of a red case in a storm, in working days; 0 if none waits. */
-int32_t sw_storm_longest_red(const struct sw_engine *e);
 
 #endif

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 struct township {
-    uint32_t area, held, red;
+    uint32_t area, held;
     int32_t longest;
 };
 
@@ -21,7 +21,6 @@ static int fullest_first(const void *a, const void *b)
 #define TOWNSHIP(FIELD, FIELD_IF)                                                                  \
     FIELD("area", AREA, t->area, "乡镇", "TOWNSHIP")                                               \
     FIELD("held_count", INTEGER, t->held, "待发", "WAITING")                                       \
-    FIELD("red_count", INTEGER, t->red, "红色", "RED")                                             \
     FIELD("waited_days", INTEGER, t->longest, "最久（工作日）", "LONGEST (WORKING DAYS)")
 
 static const struct sw_result_type township_type = {"WaitingTownship", SW_FIELDS(TOWNSHIP)};
@@ -43,20 +42,6 @@ static void put_levels(const struct sw_result *out, const uint32_t *held)
 {
     for (size_t level = out->rules->n_levels; level > 0; level--)
         SW_PUT_OBJECT(out, WAITING_LEVEL);
-}
-
-int32_t sw_storm_longest_red(const struct sw_engine *e)
-{
-    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
-    const struct sw_ranking r = sw_waiting_ranked(view);
-    int32_t longest = 0;
-
-    for (const struct sw_waiting *c = r.at; c < SW_ARRAY_END(r.at, r.n); c++) {
-        if (sw_level_is_urgent(e, c->level) && c->days > longest)
-            longest = c->days;
-    }
-    sw_view_close(view);
-    return longest;
 }
 
 static const struct sw_result_type period_type = {
@@ -92,7 +77,6 @@ void sw_storm_summary_put(const struct sw_result *out)
             continue;
         all[area].area = area;
         all[area].held++;
-        all[area].red += sw_level_is_urgent(e, c->level);
         by_level[sw_case_level(c)]++;
         held++;
     }

@@ -228,7 +228,6 @@ struct sw_change {
  *     NOTIFY_NONE      no message: the case has reopened, and earlier recipients may answer again
  *     NOTIFY_ALERTED   the people who were alerted, except the person `to`
  *     NOTIFY_WITNESS   the person `to`, of what the person `by` has done
- *     NOTIFY_NEWCOMERS those of NOTIFY_ALL who lack the case's latest alert
  */
 enum sw_audience {
     NOTIFY_ALL,
@@ -238,8 +237,7 @@ enum sw_audience {
     NOTIFY_PREVIOUS,
     NOTIFY_NONE,
     NOTIFY_ALERTED,
-    NOTIFY_WITNESS,
-    NOTIFY_NEWCOMERS
+    NOTIFY_WITNESS
 };
 
 /* A request to notify people of a case. This stage queues it, and notify/ handles it. See

@@ -170,7 +170,12 @@ static void reassign_one(struct sw_engine *e, uint32_t index)
 {
     const uint32_t former = index == SW_NONE ? SW_NONE : e->cases->at[index].owner;
 
-    if (index == SW_NONE || !sw_assign_owner(e, index))
+    if (index == SW_NONE)
+        return;
+    /* The owner may be the same, and yet the team have a new leader. */
+    if (sw_case_is_unanswered(e, sw_case_at(e, index)))
+        sw_handover_at(e, e->now + HANDOVER_DELAY);
+    if (!sw_assign_owner(e, index))
         return;
     notify_former_owner(e, index, former);
     sw_case_changed(e, index);

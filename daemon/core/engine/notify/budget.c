@@ -36,10 +36,10 @@ bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *
            e->rules->workflow->state[sw_case_at(e, n->index)->state].procedure != PROCEDURE_NONE;
 }
 
-sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
+sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n, sw_time now)
 {
     const struct sw_quiet_hours *h = hours_of(e, n);
-    sw_day today = sw_local_day(e, e->now);
+    sw_day today = sw_local_day(e, now);
     bool over_night = h->from > h->until;
     sw_time from = at_minute(e, today, h->from);
     sw_time until = at_minute(e, today, h->until);
@@ -47,16 +47,16 @@ sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
     if (h->from == h->until || (n->index != SW_NONE && !sw_can_wait_for_morning(e, n) &&
                                 (e->rules->sending.quiet_levels >> sw_notice_level(e, n) & 1) == 0))
         return 0;
-    if (over_night && e->now >= from)
+    if (over_night && now >= from)
         return at_minute(e, today + 1, h->until);
     if (over_night)
-        return e->now < until ? until : 0;
-    return e->now >= from && e->now < until ? until : 0;
+        return now < until ? until : 0;
+    return now >= from && now < until ? until : 0;
 }
 
 sw_time sw_county_quiet_until(const struct sw_engine *e)
 {
-    return sw_quiet_until(e, &(struct sw_notice){.index = SW_NONE, .place = SW_NONE});
+    return sw_quiet_until(e, &(struct sw_notice){.index = SW_NONE, .place = SW_NONE}, e->now);
 }
 
 sw_time sw_bundling_end(const struct sw_engine *e, const struct sw_notice *n, sw_time since)
@@ -80,6 +80,11 @@ sw_time sw_digest_at(const struct sw_engine *e)
     return at > e->now ? at : at_minute(e, today + 1, e->rules->sending.digest_at);
 }
 
+bool sw_is_past_digest(const struct sw_engine *e)
+{
+    return sw_local_day(e, sw_digest_at(e)) > sw_local_day(e, e->now);
+}
+
 sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n)
 {
     const struct sw_notice any_level = {.to = n->to, .index = SW_NONE, .place = n->place};
@@ -89,7 +94,7 @@ sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n)
         return sw_digest_at(e);
     sw_notice_mark_dirty(e, n);
     n->missed = false;
-    quiet = sw_quiet_until(e, &any_level);
+    quiet = sw_quiet_until(e, &any_level, e->now);
     return quiet != 0 ? quiet : e->now;
 }
 

@@ -88,30 +88,6 @@ static void give_up(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_deliv
         sw_step_by(e, s->index, status == SW_DELIVERY_DROPPED ? STEP_NOT_SENT : STEP_SENT, by, why);
 }
 
-/* Records that a resent message shows the case of `s` as open, so that its recipient is notified of
- * the case's end: at once if it has already ended, and otherwise when it does. A message about
- * several cases is resent unchanged while any of them needs it, so it can name a case that has
- * since ended, or whose alert was withdrawn. */
-static void note_resent(struct sw_engine *e, const struct sw_sent *s)
-{
-    if (s->index == SW_NONE || s->phone == SW_NONE)
-        return;
-    for (uint32_t cadre = sw_number_cadre(e, s->phone); cadre != SW_NONE;
-         cadre = e->registry.cadre[cadre].next_same_phone) {
-        struct sw_notice *n = sw_notice_of(e, cadre, s->index);
-
-        if (n == NULL || n->only_asked)
-            continue;
-        if (n->waits == WAIT_FINISHED) {
-            sw_notice_mark_dirty(e, n);
-            n->knows = true;
-            if (sw_case_at(e, s->index)->closed != SW_DAY_NEVER)
-                sw_ending_queue(e, n);
-        }
-        return;
-    }
-}
-
 static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_str gateway,
                        struct sw_str by, struct sw_str why)
 {
@@ -124,17 +100,21 @@ static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_
         .to = s->phone == SW_NONE ? SW_STR("") : sw_registry_text(&e->registry, s->phone),
         .body = sw_arena_str(&e->arena, sw_str(u->body)),
         .rank = u->rank};
-    const bool shows_open =
-        u->stage != CASE_ENDED && !sw_str_is(m.kind, sw_notice_kinds[NOTICE_WITHDRAWN]);
 
     give_up(e, u, SW_DELIVERY_SUPERSEDED, by, why);
     sw_send(e, m, ALERT_LIFETIME);
     if (sw_sent_at(e, id, 0)->needs_number)
         sw_message_require_number(e);
-    for (uint32_t i = 1; (s = sw_sent_at(e, id, i)) != NULL; i++)
-        sw_message_add_case(e, s->index);
-    for (uint32_t i = 0; shows_open && (s = sw_sent_at(e, id, i)) != NULL; i++)
-        note_resent(e, s);
+    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        struct sw_notice *n = sw_notice_of_sent(e, s);
+
+        if (i > 0)
+            sw_message_add_case(e, s->index);
+        if (n != NULL) {
+            sw_notice_mark_dirty(e, n);
+            n->sent.message = sw_newest_message(e);
+        }
+    }
 }
 
 /* Returns the time before which an undelivered message may not be sent again, or 0 if it may go
@@ -147,7 +127,7 @@ static sw_time held_until(const struct sw_engine *e, const struct sw_unconfirmed
         return e->ctx.received + GRACE;
     if (like.index != SW_NONE)
         like.place = sw_place_of(e, sw_case_at(e, like.index)->subject);
-    return sw_quiet_until(e, &like);
+    return sw_quiet_until(e, &like, e->now);
 }
 
 /* Tries the next channel after the current one has failed or timed out. Returns false if no other
@@ -161,6 +141,7 @@ static bool fall_back(struct sw_engine *e, struct sw_unconfirmed *u)
         /* The message is still in the outbox, but its case has moved on or passed to another
          * person, so it is dropped. */
         give_up(e, u, SW_DELIVERY_DROPPED, SW_STR("engine"), SW_STR("发出前个案已有进展或已换人"));
+        sw_owed_follow_message(e, u->id, true);
         return false;
     }
     if (next == NULL || sw_unconfirmed_is_stale(e, u)) {
@@ -202,27 +183,16 @@ static bool is_with_gateway(const struct sw_engine *e, const struct sw_unconfirm
     return sw_sent_at(e, u->id, 0)->rank > 0 && !sw_delivery_statuses[u->status].is_lost;
 }
 
-/* Stops tracking a message that an erasure has emptied. Unless a gateway has it, its receiver is
- * notified again of the other families that it named. */
-static void replace_erased(struct sw_engine *e, struct sw_unconfirmed *u)
-{
-    const struct sw_sent *s;
-
-    for (uint32_t i = 0; !is_with_gateway(e, u) && (s = sw_sent_at(e, u->id, i)) != NULL; i++) {
-        for (uint32_t cadre = sw_number_cadre(e, s->phone); cadre != SW_NONE && s->index != SW_NONE;
-             cadre = e->registry.cadre[cadre].next_same_phone)
-            sw_notice_repeat(e, sw_notice_of(e, cadre, s->index));
-    }
-    sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
-}
-
 void sw_channel_fire(struct sw_engine *e, uint32_t index)
 {
     struct sw_unconfirmed *u =
         sw_unconfirmed_find(e, (int64_t)sw_heap_top(&e->notify->channel_due)->who);
 
     if (sw_is_erased_name(sw_str(u->body))) {
-        replace_erased(e, u);
+        /* An erasure has emptied the message, which may have named other families too. */
+        if (!is_with_gateway(e, u))
+            sw_owed_follow_message(e, u->id, true);
+        sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
     } else if (e->ctx.outage || e->notify->restored.holds) {
         sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
     } else {
@@ -231,6 +201,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
             u->status = SW_DELIVERY_UNKNOWN;
             sw_record_delivery_status(e, u->id, sw_str(sw_delivery_status_names[u->status]),
                                       SW_STR("到时没有回执"), SW_STR("engine"));
+            sw_owed_follow_message(e, u->id, true);
         }
         fall_back(e, u);
     }
@@ -278,6 +249,7 @@ static void decide(struct sw_engine *e, struct sw_unconfirmed *u, const struct s
     struct sw_str reason = sw_json_text(env->data, "reason");
     bool has_channels = sw_sent_at(e, u->id, 0)->phone != SW_NONE && !uses_every_channel(e, u);
 
+    sw_owed_follow_message(e, u->id, false);
     if (sw_str_is(env->type, "message.drop"))
         give_up(e, u, SW_DELIVERY_DROPPED, by, reason);
     else

@@ -100,62 +100,40 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
 
 /* ---- applying a report -------------------------------------------------------------------- */
 
-/* Checks whether a message orders a visit or calls it off. Its case may be back with the informants
- * after a retraction, but its loss says nothing about the question that they were sent. */
-static bool is_about_visit(const struct sw_engine *e, int64_t id)
+/* Reports an emergency to the offices if the lost message was for the person who handles it. */
+static void report_emergency(struct sw_engine *e, const struct sw_sent *s)
 {
-    const struct sw_unconfirmed *u = sw_unconfirmed_find(e, id);
-    const struct sw_str kind = u == NULL ? SW_STR("") : sw_intern_text(&e->notify->names, u->kind);
+    const struct sw_case *c = s->index == SW_NONE ? NULL : sw_case_at(e, s->index);
 
-    return sw_str_is(kind, sw_notice_kinds[NOTICE_ALERT]) ||
-           sw_str_is(kind, sw_notice_kinds[NOTICE_WITHDRAWN]);
-}
-
-/* Reacts to a message about a case that no gateway could deliver. If the fault lies with the
- * gateway, an unanswered alert to the cadre in charge is also sent to the next person, since the
- * gateway may keep failing. A single message that the phone did not get is left to the case's
- * reminders, unless it is about an emergency. If the message was a question, another informant is
- * asked. */
-static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_delivery_status status)
-{
-    const struct sw_case *c = sw_case_at(e, s.index);
-    uint32_t cadre = sw_respondent_of_phone(e, c, s.phone);
-    const struct sw_phone *p = sw_phone_find(e, s.phone);
-
-    if (status != SW_DELIVERY_FAILED && status != SW_DELIVERY_REJECTED && cadre != SW_NONE &&
-        cadre == c->acting && c->closed == SW_DAY_NEVER && sw_case_waits(e, c) &&
-        !sw_case_is_asking(e, c) && !sw_number_is_bad(e, p))
-        sw_pass_alert_on(e, s.index, cadre);
-    if (cadre != SW_NONE && cadre == c->acting && sw_case_is_unanswered(e, c))
+    if (c != NULL && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == s->phone &&
+        sw_case_is_unanswered(e, c))
         sw_emergency_report_unsent(e, c->subject, OBSTACLE_UNDELIVERED);
-    if (!is_about_visit(e, s.id))
-        sw_case_pass_over(e, s.index, cadre);
 }
 
 static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
                            struct sw_str detail)
 {
-    enum sw_delivery_status status = sw_delivery_status_parse(state);
+    const enum sw_delivery_status status = sw_delivery_status_parse(state);
     const struct sw_sent *s = sw_sent_at(e, id, 0);
-    uint32_t phone = s->phone;
-    bool is_last;
+    const uint32_t phone = s->phone;
+    bool is_last, is_lost;
 
     if (sw_delivery_statuses[status].rank <= s->rank)
         return;
     sw_record_delivery_status(e, id, state, detail, SW_STR("gateway"));
     is_last = sw_channel_on_status(e, id, status);
+    is_lost = is_last && sw_delivery_statuses[status].is_lost;
+    if (status == SW_DELIVERY_DELIVERED || status == SW_DELIVERY_READ)
+        sw_owed_follow_message(e, id, false);
     /* A lost message normally counts as a failure of the phone only if no other gateway is left to
      * try. A carrier's "failed" report counts at once, because the next gateway may never report a
      * result. */
-    if (phone == SW_NONE || (!is_last && status != SW_DELIVERY_FAILED))
-        return;
-    sw_phone_on_status(e, phone, status, detail.n > 0 ? detail : state);
-    for (uint32_t i = 0;
-         is_last && sw_delivery_statuses[status].is_lost && (s = sw_sent_at(e, id, i)) != NULL;
-         i++) {
-        if (s->index != SW_NONE)
-            reach_others(e, *s, status);
-    }
+    if (phone != SW_NONE && (is_last || status == SW_DELIVERY_FAILED))
+        sw_phone_on_status(e, phone, status, detail.n > 0 ? detail : state);
+    if (is_lost || status == SW_DELIVERY_SUPERSEDED)
+        sw_owed_follow_message(e, id, true);
+    for (uint32_t i = 0; is_lost && (s = sw_sent_at(e, id, i)) != NULL; i++)
+        report_emergency(e, s);
 }
 
 static void store_early(struct sw_engine *e, const struct report *r)

@@ -56,6 +56,18 @@ extern const char *const sw_delivery_status_names[SW_DELIVERY_OTHER + 1];
 enum sw_delivery_status sw_delivery_status_parse(struct sw_str word);
 
 struct sw_engine;
+struct sw_message_row;
+
+/* Whether a message in the outbox may leave. */
+enum sw_departure {
+    SW_DEPART_NOW,
+    SW_DEPART_LATER, /* it was held up, and the quiet hours have begun */
+    SW_DEPART_NEVER  /* a newer text about one of its cases has gone to the same phone */
+};
+
+/* Decides whether the message `m`, which waits in the outbox, may leave at the time `now`. */
+enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw_message_row *m,
+                                      sw_time now);
 
 /* Returns the time since which an operator has paused the gateway, or 0 if it is not paused. */
 sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);

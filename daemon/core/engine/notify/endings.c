@@ -37,7 +37,7 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
 {
     uint8_t roles;
 
-    if (!n->knows || n->only_asked)
+    if (n->sent.knows != KNOWS_ALERT)
         return false;
     if ((n->to & TEAM_BIT) != 0)
         return e->registry.team[n->to & ~TEAM_BIT].gateway != SW_NONE;
@@ -96,8 +96,7 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
         if (is_serious && t->to != SW_NONE && at[i].kind == NOTICE_ALERT &&
             at[i].waits != WAIT_FINISHED) {
             sw_notice_mark_dirty(e, &at[i]);
-            at[i].knows = true;
-            at[i].only_asked = false;
+            at[i].sent.knows = KNOWS_ALERT;
         }
         /* Drop the closed case's unsent notices here. Only delayed notices are checked again before
          * sending, so the others would go out as alerts about a case that has ended. */
@@ -239,7 +238,7 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
      * respect them. They are therefore looked up for a copy of the notice that has no case, and so
      * no level. */
     const struct sw_notice plain = {.to = n->to, .index = SW_NONE, .place = n->place};
-    const sw_time quiet = sw_quiet_until(e, &plain);
+    const sw_time quiet = sw_quiet_until(e, &plain, e->now);
     const bool to_group = (n->to & TEAM_BIT) != 0;
 
     if (!has_ended(e, n) || (!n->waited && !was_alerted(e, n))) {

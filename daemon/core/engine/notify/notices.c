@@ -146,6 +146,20 @@ struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t 
     return i == SW_NONE ? NULL : &m->notices.at[i];
 }
 
+struct sw_notice *sw_notice_of_sent(const struct sw_engine *e, const struct sw_sent *s)
+{
+    struct sw_notice *at = e->notify->notices.at;
+
+    for (uint32_t i = s->index == SW_NONE ? SW_NONE : sw_case_at(e, s->index)->notices;
+         i != SW_NONE; i = at[i].next) {
+        if (at[i].sent.message == s->id ||
+            (at[i].sent.message > s->id && (at[i].to & TEAM_BIT) == 0 &&
+             e->registry.cadre[at[i].to].phone == s->phone))
+            return &at[i];
+    }
+    return NULL;
+}
+
 const struct sw_notice *sw_notice_find(const struct sw_engine *e, uint32_t to, uint32_t index)
 {
     return sw_notice_of(e, to, index);
@@ -212,7 +226,7 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
     sw_notice_mark_dirty(e, n);
     n->waits = (uint8_t)waits;
     n->until = until;
-    n->waited = true;
+    n->waited = n->passed_guard = true;
     sw_timer_set(e, until, SW_TIMER_NOTICE, (uint32_t)(n - e->notify->notices.at));
     if (n->index != SW_NONE && why.n > 0 && !has_step)
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
@@ -227,8 +241,8 @@ static void recompute_last_alert(struct sw_engine *e, uint32_t index)
 
     sw_case_note_alert(e, index, 0, 0);
     for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].kind != NOTICE_WITHDRAWN && at[i].sent > c->alerted_at)
-            sw_case_note_alert(e, index, at[i].level, at[i].sent);
+        if (at[i].kind != NOTICE_WITHDRAWN && at[i].sent.at > c->alerted_at)
+            sw_case_note_alert(e, index, at[i].sent.level, at[i].sent.at);
     }
 }
 
@@ -244,22 +258,26 @@ static void note_sent(struct sw_engine *e, struct sw_notice *n)
     if (sw_is_alert(n->kind) && !sw_is_preliminary(n->kind))
         sw_visits_note_announced(e, n->index);
     if (n->kind == NOTICE_ALERT || n->kind == NOTICE_CORRECTED)
-        n->alerted = n->rule;
+        n->sent.rule = n->rule;
     if (n->kind != NOTICE_ALERT && n->kind != NOTICE_RISE && n->kind != NOTICE_CORRECTED)
         return;
-    n->sent = e->now;
-    n->level = c->level;
+    n->sent.at = e->now;
+    n->sent.level = c->level;
     if (c->alerted_level < c->level)
         sw_case_note_alert(e, n->index, c->level, e->now);
 }
 
-/* Repeats the request that has waited behind `n`, if the case still waits for its receiver. */
+/* Repeats the request or question that has waited behind `n`, if the case still needs it. */
 static void release_request(struct sw_engine *e, struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
 
-    if (n->has_request && c->closed == SW_DAY_NEVER && n->to == c->acting)
+    if (n->has_request && sw_case_is_asking(e, c)) {
+        n->has_alert = false;
+        sw_handover_at(e, e->now);
+    } else if (n->has_request && c->closed == SW_DAY_NEVER && n->to == c->acting) {
         sw_case_request_notice(e, n->index, NOTICE_ASK, NOTIFY_CADRE, n->to);
+    }
     n->has_request = false;
 }
 
@@ -278,6 +296,17 @@ static bool releases_duties(const struct sw_engine *e, const struct sw_notice *n
     return i == SW_NONE && !sw_is_prompt(n->kind);
 }
 
+/* Returns what the receiver of `n` knows of its case once the notice has been sent. */
+static enum sw_knowledge knowledge_after(const struct sw_engine *e, const struct sw_notice *n)
+{
+    if (n->kind == NOTICE_WITHDRAWN ||
+        (n->kind == NOTICE_ENDED && sw_case_is_withdrawn(sw_case_at(e, n->index))))
+        return KNOWS_NOTHING;
+    return sw_is_preliminary(n->kind) && (n->to & TEAM_BIT) == 0 && n->sent.knows != KNOWS_ALERT
+               ? KNOWS_QUESTION
+               : KNOWS_ALERT;
+}
+
 void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step step,
                       struct sw_str why)
 {
@@ -293,14 +322,13 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
     }
     release_request(e, n);
     if (step == STEP_SENT) {
-        n->only_asked =
-            sw_is_preliminary(n->kind) && (n->to & TEAM_BIT) == 0 && (n->only_asked || !n->knows);
-        n->knows = n->kind != NOTICE_WITHDRAWN &&
-                   !(n->kind == NOTICE_ENDED && sw_case_is_withdrawn(sw_case_at(e, n->index)));
+        n->sent.knows = (uint8_t)knowledge_after(e, n);
+        n->sent.message = sw_newest_message(e);
     }
-    if (step == STEP_SENT && !n->knows && sw_case_is_withdrawn(sw_case_at(e, n->index)))
+    if (step == STEP_SENT && n->sent.knows == KNOWS_NOTHING &&
+        sw_case_is_withdrawn(sw_case_at(e, n->index)))
         sw_case_note_withdrawal_sent(e, n->index);
-    else if (step == STEP_SENT && n->knows)
+    else if (step == STEP_SENT && n->sent.knows != KNOWS_NOTHING)
         note_sent(e, n);
     else if (sw_is_alert(n->kind))
         recompute_last_alert(e, n->index);
@@ -348,37 +376,34 @@ static uint32_t area_of_team(const struct sw_engine *e, uint32_t place)
     return place;
 }
 
-static uint32_t add(struct sw_engine *e, const struct sw_notice *n)
+/* Adds a notice that has no content yet and sends nothing. */
+static struct sw_notice *add(struct sw_engine *e, uint32_t to, uint32_t index)
 {
     struct sw_notify *m = e->notify;
-    uint32_t i = m->notices.n;
+    const uint32_t i = m->notices.n;
+    const uint32_t id = i == 0 ? 1 : m->notices.at[i - 1].id + 1;
 
-    *SW_ADD(m->notices) = *n;
-    m->notices.at[i].id = i == 0 ? 1 : m->notices.at[i - 1].id + 1;
+    *SW_ADD(m->notices) = (struct sw_notice){.since = e->now,
+                                             .id = id,
+                                             .to = to,
+                                             .index = index,
+                                             .rule = SW_NONE,
+                                             .sent.rule = SW_NONE,
+                                             .place = SW_NONE,
+                                             .holder = SW_NONE,
+                                             .kind = NOTICE_COPY,
+                                             .waits = WAIT_FINISHED};
     link_notice(e, i);
     sw_notice_mark_dirty(e, &m->notices.at[i]);
-    return i;
+    return &m->notices.at[i];
 }
 
-/* Returns the receiver's notice about the case. If there is none, adds one in the state
- * WAIT_FINISHED, which sends nothing. */
+/* Returns the receiver's notice about the case, adding it if there is none. */
 static struct sw_notice *notice_for(struct sw_engine *e, uint32_t to, uint32_t index)
 {
     struct sw_notice *n = sw_notice_of(e, to, index);
-    uint32_t i;
 
-    if (n != NULL)
-        return n;
-    i = add(e, &(struct sw_notice){.since = e->now,
-                                   .to = to,
-                                   .index = index,
-                                   .rule = SW_NONE,
-                                   .alerted = SW_NONE,
-                                   .place = SW_NONE,
-                                   .holder = SW_NONE,
-                                   .kind = NOTICE_COPY,
-                                   .waits = WAIT_FINISHED});
-    return &e->notify->notices.at[i];
+    return n != NULL ? n : add(e, to, index);
 }
 
 void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index)
@@ -392,7 +417,7 @@ void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index)
 
 void sw_notice_note_addressed(struct sw_engine *e, struct sw_notice *n, uint8_t kind)
 {
-    if (n == NULL || !(sw_is_alert(kind) || kind == NOTICE_COPY || kind == NOTICE_HANDOVER))
+    if (n == NULL || sw_is_prompt(kind) || sw_is_correction(kind))
         return;
     sw_notice_mark_dirty(e, n);
     n->has_alert = true;
@@ -417,14 +442,13 @@ static void set_content(struct sw_engine *e, struct sw_notice *n, const struct s
 }
 
 /* Returns the kind that an unsent notice of kind `old` has once one of kind `now` is merged into
- * it. News of the family outranks requests and reminders, which may wait longer or be dropped. */
+ * it. Neither is a reminder. */
 static uint8_t merged_kind(uint8_t old, uint8_t now)
 {
     static const uint8_t rank[NOTICE_STORM] = {
-        [NOTICE_REMIND] = 0,   [NOTICE_ESCALATE] = 0, [NOTICE_WITHDRAWN] = 1,
-        [NOTICE_ADVISORY] = 2, [NOTICE_QUESTION] = 3, [NOTICE_ASK] = 4,
-        [NOTICE_COPY] = 5,     [NOTICE_HANDOVER] = 6, [NOTICE_CORRECTED] = 6,
-        [NOTICE_CAUSE] = 6,    [NOTICE_RISE] = 7,     [NOTICE_ALERT] = 8,
+        [NOTICE_WITHDRAWN] = 1, [NOTICE_ADVISORY] = 2, [NOTICE_QUESTION] = 3,  [NOTICE_ASK] = 4,
+        [NOTICE_COPY] = 5,      [NOTICE_HANDOVER] = 6, [NOTICE_CORRECTED] = 6, [NOTICE_CAUSE] = 6,
+        [NOTICE_RISE] = 7,      [NOTICE_ALERT] = 8,
     };
 
     /* A copy asks for nothing, so it cannot stand for a question. */
@@ -436,8 +460,8 @@ static uint8_t merged_kind(uint8_t old, uint8_t now)
 static bool is_wrong(const struct sw_engine *e, const struct sw_notice *n,
                      const struct sw_notice_request *t)
 {
-    return n->sent != 0 &&
-           (t->is_wrong || n->alerted == SW_NONE || n->level > sw_case_at(e, n->index)->level);
+    return n->sent.at != 0 && (t->is_wrong || n->sent.rule == SW_NONE ||
+                               n->sent.level > sw_case_at(e, n->index)->level);
 }
 
 static bool counts(const struct sw_engine *e, const struct sw_notice *n)
@@ -475,6 +499,11 @@ static bool has_unsent_cause(const struct sw_engine *e, const struct sw_notice *
 static bool merge_correction(struct sw_engine *e, struct sw_notice *n,
                              const struct sw_notice_request *t)
 {
+    if (n->kind == NOTICE_ASK || sw_is_prompt(n->kind)) {
+        sw_notice_mark_dirty(e, n);
+        n->has_request = n->kind == NOTICE_ASK && is_wrong(e, n, t);
+        return !is_wrong(e, n, t);
+    }
     if ((n->kind == NOTICE_RISE || n->kind == NOTICE_CAUSE) && has_unsent_cause(e, n)) {
         sw_notice_mark_dirty(e, n);
         n->rule = counts(e, n) ? n->rule : t->rule;
@@ -485,7 +514,7 @@ static bool merge_correction(struct sw_engine *e, struct sw_notice *n,
         cancel_out(e, n, "原因已撤销");
         return true;
     }
-    if ((n->kind == NOTICE_RISE && n->level >= sw_notice_level(e, n)) ||
+    if ((n->kind == NOTICE_RISE && n->sent.level >= sw_notice_level(e, n)) ||
         (n->kind == NOTICE_CAUSE && !counts(e, n)) ||
         (n->kind == NOTICE_COPY && n->waits == WAIT_STORM && !sw_is_held(e, n->index)))
         cancel_out(e, n, "原因已撤销");
@@ -504,64 +533,75 @@ static uint32_t merged_cause(const struct sw_engine *e, const struct sw_notice *
     return sw_graver_cause(e, sw_case_at(e, n->index)->subject, t->rule, n->rule);
 }
 
-/* Merges further news about a case, the request `t`, into the unsent notice `n` for the same
- * recipient. Returns true if that has dealt with the request, and false if the caller still has to
- * queue it. */
+/* Gives the unsent notice `n` the content of the request `t` too, and schedules it afresh if the
+ * reason for its wait may no longer apply. */
+static void combine(struct sw_engine *e, struct sw_notice *n, const struct sw_notice_request *t)
+{
+    const uint8_t old = n->kind;
+    const uint32_t place = n->place;
+    const uint32_t rule = merged_cause(e, n, t);
+    const bool is_withheld = n->waits == WAIT_STORM || n->waits == WAIT_SILENCE;
+
+    set_content(e, n, t);
+    n->kind = merged_kind(old, t->kind);
+    n->place = place;
+    n->rule = rule;
+    /* Asking again is no news of the family, so the case keeps its place in its storm. */
+    if (n->waits == WAIT_NOTHING || n->waits == WAIT_TURN ||
+        (n->waits == WAIT_STORM && sw_is_first(old) && sw_is_preliminary(t->kind)))
+        return;
+    if (is_withheld || sw_level_is_urgent(e, sw_notice_level(e, n)) ||
+        (n->kind != old && (sw_is_preliminary(old) || sw_is_preliminary(n->kind)))) {
+        /* A storm must not hold an alert that it has let pass, merely because it got worse. */
+        n->waited = n->passed_guard = sw_is_alert(old) && !sw_is_preliminary(old) && !is_withheld;
+        /* An advisory that becomes a question as it falls due must not wait for another morning. */
+        n->missed |= n->waits == WAIT_MORNING && sw_is_preliminary(n->kind) && n->until <= e->now;
+        sw_notice_renew(e, n);
+    }
+}
+
+/* Merges the request `t` into the unsent notice `n` for the same receiver. News, which includes a
+ * correction, comes before a request, and a request before a reminder. Returns true if that has
+ * dealt with `t`, and false if the caller has to put it in the place of `n`. */
 static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_notice_request *t)
 {
-    uint8_t old = n->kind;
-    uint32_t place = n->place;
-    const uint32_t rule = merged_cause(e, n, t);
+    const uint8_t old = n->kind;
 
     if (t->kind == NOTICE_WITHDRAWN) {
         /* An informant who voted, and whose order to visit a storm still held, need not hear of the
          * withdrawal. */
-        bool has_only_voted = n->only_asked && old == NOTICE_ALERT && n->waits == WAIT_STORM;
+        const bool has_only_voted =
+            n->sent.knows == KNOWS_QUESTION && old == NOTICE_ALERT && n->waits == WAIT_STORM;
 
         cancel_out(e, n, "原因已撤销");
-        return !n->knows || has_only_voted;
+        return n->sent.knows == KNOWS_NOTHING || has_only_voted;
     }
     if (t->kind == NOTICE_CORRECTED)
         return merge_correction(e, n, t);
-    if (old == NOTICE_WITHDRAWN && n->knows && n->alerted == t->rule &&
-        n->level == sw_notice_level(e, n) && !sw_is_preliminary(t->kind)) {
-        n->kind = NOTICE_ALERT;
-        cancel_out(e, n, "原因又成立了");
-        return true;
-    }
-    /* News goes first and unchanged. A request follows it, and a reminder would add nothing. */
+    if (sw_is_prompt(t->kind) || sw_is_prompt(old))
+        return sw_is_prompt(t->kind);
     sw_notice_mark_dirty(e, n);
+    if (old == NOTICE_WITHDRAWN) {
+        n->has_request =
+            t->kind == NOTICE_ASK || (sw_is_preliminary(t->kind) && n->sent.knows == KNOWS_ALERT &&
+                                      n->waits != WAIT_STORM && n->waits != WAIT_SILENCE);
+        if (n->has_request)
+            return true;
+        if (n->sent.knows != KNOWS_NOTHING && n->sent.rule == t->rule &&
+            n->sent.level == sw_notice_level(e, n) && !sw_is_preliminary(t->kind)) {
+            n->kind = NOTICE_ALERT;
+            cancel_out(e, n, "原因又成立了");
+            return true;
+        }
+    }
     if (old == NOTICE_ASK || t->kind == NOTICE_ASK)
         n->has_request = sw_is_news(merged_kind(old, t->kind));
     /* The step may follow a visit. The alert then gives its news without asking for another. */
     if (t->kind == NOTICE_ASK && old == NOTICE_ALERT && n->waits != WAIT_STORM &&
         !sw_case_is_unanswered(e, sw_case_at(e, n->index)))
         n->kind = NOTICE_COPY;
-    if (sw_is_news(old) && (t->kind == NOTICE_ASK || sw_is_prompt(t->kind)))
-        return true;
-    /* If the unsent notice waits for a text of several reminders, a further reminder, escalation or
-     * copy for information adds nothing. The caller has to queue any other news. */
-    if (n->waits == WAIT_OVERDUE || (n->waits == WAIT_GROUP && sw_is_prompt(old)))
-        return sw_is_prompt(t->kind) || t->kind == NOTICE_COPY;
-    set_content(e, n, t);
-    n->kind = merged_kind(old, t->kind);
-    n->place = place;
-    n->rule = rule;
-    /* Asking again is no news of the family, so the case keeps its place in its storm. */
-    if (n->waits == WAIT_STORM && sw_is_first(old) && sw_is_preliminary(t->kind))
-        return true;
-    if (n->waits == WAIT_STORM || n->waits == WAIT_SILENCE ||
-        (n->waits == WAIT_MORNING && (!sw_is_preliminary(n->kind) || n->kind != old)) ||
-        (n->waits != WAIT_NOTHING && n->waits != WAIT_TURN &&
-         sw_level_is_urgent(e, sw_notice_level(e, n)))) {
-        /* The notice has new content, so it is scheduled afresh. An alert that has passed the storm
-         * guard still counts as delayed, or else a storm could hold it for getting worse. */
-        n->waited = sw_is_alert(old) && !sw_is_preliminary(old) && n->waits != WAIT_STORM &&
-                    n->waits != WAIT_SILENCE;
-        /* An advisory that becomes a question as it falls due must not wait for another morning. */
-        n->missed |= n->waits == WAIT_MORNING && sw_is_preliminary(n->kind) && n->until <= e->now;
-        sw_notice_renew(e, n);
-    }
+    if (!sw_is_news(old) || t->kind != NOTICE_ASK)
+        combine(e, n, t);
     return true;
 }
 
@@ -587,13 +627,14 @@ void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_re
      * is dropped. */
     if (n->kind == NOTICE_ENDED && n->waits != WAIT_FINISHED)
         sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
-    if (n->waits != WAIT_FINISHED ? merge(e, n, t)
-                                  : (t->kind == NOTICE_CORRECTED && !is_wrong(e, n, t)) ||
-                                        (t->kind == NOTICE_WITHDRAWN && !n->knows))
+    if (n->waits != WAIT_FINISHED
+            ? merge(e, n, t)
+            : (t->kind == NOTICE_CORRECTED && !is_wrong(e, n, t)) ||
+                  (t->kind == NOTICE_WITHDRAWN && n->sent.knows == KNOWS_NOTHING))
         return;
     set_content(e, n, t);
     n->since = e->now;
-    n->waited = n->missed = false;
+    n->waited = n->passed_guard = n->missed = false;
     sw_notice_renew(e, n);
     link_to_receiver(e, (uint32_t)(n - e->notify->notices.at));
 }
@@ -601,20 +642,14 @@ void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_re
 void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,
                           struct sw_str text)
 {
-    uint32_t i;
+    struct sw_notice *n;
 
     if (e->ctx.backfill)
         return;
-    i = add(e, &(struct sw_notice){.since = e->now,
-                                   .text = sw_str_dup(text),
-                                   .to = to,
-                                   .index = SW_NONE,
-                                   .rule = SW_NONE,
-                                   .alerted = SW_NONE,
-                                   .place = SW_NONE,
-                                   .holder = SW_NONE,
-                                   .kind = (uint8_t)kind});
-    sw_notice_renew(e, &e->notify->notices.at[i]);
+    n = add(e, to, SW_NONE);
+    n->text = sw_str_dup(text);
+    n->kind = (uint8_t)kind;
+    sw_notice_renew(e, n);
 }
 
 /* ---- loading ------------------------------------------------------------------------------ */
@@ -640,11 +675,12 @@ void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const u
     for (uint32_t i = 0; i < m->notices.n; i++) {
         struct sw_notice *n = &m->notices.at[i];
 
-        if (sw_level_carry(e, old, &n->level) || (n->rule != SW_NONE && now[n->rule] == SW_NONE) ||
-            (n->alerted != SW_NONE && now[n->alerted] == SW_NONE))
+        if (sw_level_carry(e, old, &n->sent.level) ||
+            (n->rule != SW_NONE && now[n->rule] == SW_NONE) ||
+            (n->sent.rule != SW_NONE && now[n->sent.rule] == SW_NONE))
             sw_notice_mark_dirty(e, n);
         n->rule = n->rule == SW_NONE ? SW_NONE : now[n->rule];
-        n->alerted = n->alerted == SW_NONE ? SW_NONE : now[n->alerted];
+        n->sent.rule = n->sent.rule == SW_NONE ? SW_NONE : now[n->sent.rule];
     }
     for (uint32_t i = 0; i < m->silences.n; i++) {
         struct sw_silence *s = &m->silences.at[i];

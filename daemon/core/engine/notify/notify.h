@@ -49,17 +49,33 @@ enum sw_wait {
     WAITS
 };
 
-/* Records the news that one receiver is due to get, or last got, about one case. There is one
- * notice per receiver and case, and it is reused for later news. A notice can also carry a text
- * about no case; that kind is deleted once it has been sent. */
+/* What a receiver knows of a case. The values are stored. */
+enum sw_knowledge {
+    KNOWS_NOTHING,  /* no message was sent, or the last one withdrew the alert */
+    KNOWS_QUESTION, /* a person has got only questions or advisories */
+    KNOWS_ALERT
+};
+
+/* What has been sent to one receiver about one case. */
+struct sw_notice_history {
+    /* the time (0 if never), cause and level of the last alert, rise in level or correction */
+    sw_time at;
+    uint32_t rule;
+    uint8_t level;
+    uint8_t knows;   /* enum sw_knowledge */
+    uint8_t losses;  /* how many of these messages were lost in a row */
+    int64_t message; /* the id of the last message that carried the notice, or 0 */
+};
+
+/* Records the news that one receiver is due to get about one case, and in `sent` what the receiver
+ * has got. There is one notice per receiver and case, and it is reused for later news. A notice can
+ * also carry a text about no case; that kind is deleted once it has been sent. */
 struct sw_notice {
     sw_time since; /* when it was decided to notify the receiver */
     /* When the notice's delay (see `waits`) ends. It is SW_TIME_NEVER if the notice is held until a
      * supervisor's command or its turn in a storm releases it. */
     sw_time until;
-    /* when the receiver was last sent an alert, a rise in level or a correction about the case; 0
-     * if never */
-    sw_time sent;
+    struct sw_notice_history sent;
     /* the text to send if the notice concerns no case, owned by the notice; otherwise NULL */
     char *text;
     uint32_t id; /* the notice's key in the database; increases with each new notice */
@@ -71,8 +87,6 @@ struct sw_notice {
     uint32_t next_to; /* the next notice in the receiver's list (sw_notices_to()), or SW_NONE */
     /* the index of the rule that the message names as the case's cause, or SW_NONE */
     uint32_t rule;
-    /* the rule that was named as the cause in the last alert or correction sent to this receiver */
-    uint32_t alerted;
     /* the index of the area of the subject that the notice is about; alerts with the same rule and
      * area share one message */
     uint32_t place;
@@ -80,9 +94,6 @@ struct sw_notice {
     uint32_t holder;
     uint8_t kind;  /* the kind of news, such as an alert or a reminder (enum sw_notice_kind) */
     uint8_t waits; /* why the notice has not been sent yet, or WAIT_FINISHED (enum sw_wait) */
-    /* the case's level when the notice's receiver was last sent an alert, a rise in level or a
-     * correction */
-    uint8_t level;
     /* The receiver may reply with a result for the case. False if the receiver was only sent a copy
      * for information. */
     bool answers;
@@ -93,23 +104,19 @@ struct sw_notice {
     /* the notice's receiver is addressed as part of a team: it is a chat group, or is neither the
      * case's owner nor a cadre of the household */
     bool as_team;
-    /* The notice was delayed, so before it is sent it must be checked that it is still needed. The
-     * storm guard does not look at it again. */
-    bool waited;
-    /* the notice fell due while the daemon was down; a person gets all such notices in one
-     * message */
+    bool waited;       /* the notice was delayed, so it may have lost its purpose */
+    bool passed_guard; /* the storm guard has seen this news, and does not look at it again */
+    /* The time of the shared text in which the notice belongs has passed, for example while the
+     * daemon was down. It leaves with the person's other such notices when quiet hours allow. */
     bool missed;
     /* the receiver has replied about the case and has not been sent a confirmation of that yet */
     bool replied;
     /* the notice was dropped when its storm was discarded; "storm.undo" brings it back */
     bool discarded;
-    bool knows; /* the receiver was sent a message about the case, and no withdrawal since */
-    /* the notice's receiver is a person who has so far got only questions or advisories about the
-     * case */
-    bool only_asked;
-    /* the receiver has got the case's latest alert, or is due to get it */
+    /* a text about the case's latest alert has reached the receiver's present number, is under way
+     * or waits; see owed.c */
     bool has_alert;
-    /* a request to take the case's next step waits behind this notice, and follows it */
+    /* a request for the case's next step, or a question, waits behind this notice and follows it */
     bool has_request;
 };
 
@@ -371,18 +378,16 @@ struct sw_storm {
     uint32_t usual;
     uint32_t bound; /* the number of alerts up to which there would have been no storm */
     uint32_t held;  /* how many cases or tasks the storm has held in total */
-    /* how many of the storm's cases were on the highest level (red) when it began to hold them */
-    uint32_t red;
-    uint32_t left; /* how many cases or tasks the storm still holds */
+    uint32_t left;  /* how many cases or tasks the storm still holds */
     /* how many cases or tasks "storm.discard" has dropped; "storm.undo" resets it to 0 */
     uint32_t discarded;
     /* The storm's state (enum sw_storm_state). After a supervisor discards the storm, it returns to
-     * STORM_HELD if orange or red cases remain, which a discard does not drop. */
+     * STORM_HELD if orange cases remain, which a discard does not drop. */
     uint8_t state;
 };
 
 /* The number of cases that a storm holds now, by level. `spared` counts those that "storm.discard"
- * would not drop, because they are orange or red and their cause still exists. */
+ * would not drop, because they are orange and their cause still exists. */
 struct sw_storm_counts {
     uint32_t held[LEVELS_MAX + 1], spared[LEVELS_MAX + 1];
 };
@@ -545,10 +550,10 @@ sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i);
  * message, such as a digest or the morning's questions, sends that message. Otherwise decides again
  * whether the notice can be sent. */
 void sw_notice_fire(struct sw_engine *e, uint32_t i);
-/* Returns when one of two jobs is due: notifying cadres of the cases that they have taken over
+/* Returns when one of two jobs is due: queueing the texts that are owed
  * (PEOPLE_HANDOVER), or counting the households without a responsible cadre (PEOPLE_COUNT). */
 sw_time sw_people_wanted(const struct sw_engine *e, uint32_t task);
-/* Notifies cadres of the cases that they have taken over (PEOPLE_HANDOVER), or counts the
+/* Queues the texts that are owed (PEOPLE_HANDOVER), or counts the
  * households without a responsible cadre (PEOPLE_COUNT). */
 void sw_people_fire(struct sw_engine *e, uint32_t task);
 /* Returns when the storm with index `number` drains next, or SW_TIME_NEVER. */

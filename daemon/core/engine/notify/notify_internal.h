@@ -167,6 +167,9 @@ static inline bool sw_is_news(uint8_t notice)
 /* Returns the notice for the cadre or chat group `to` about the case, or NULL if there is none.
  * Call sw_notice_mark_dirty() before changing it. */
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index);
+/* Returns the notice that the message of `s` carried for its case, or a later message to the same
+ * phone. Returns NULL if there is none, as for the response to a reply. */
+struct sw_notice *sw_notice_of_sent(const struct sw_engine *e, const struct sw_sent *s);
 /* Queues the news in request `t` for one receiver. If the receiver's previous notice about the case
  * has not been sent yet, the two are merged or cancel each other. Adding a notice invalidates
  * pointers to other notices. Nothing is queued during backfill. */
@@ -177,9 +180,6 @@ void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index)
 /* Marks a notice as changed, so that its database row is written when the engine has finished
  * applying the current input. */
 void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n);
-/* Notifies a cadre again of a case, if it still needs that person, because the last text may never
- * be read. `n` is the cadre's notice, or NULL. */
-void sw_notice_repeat(struct sw_engine *e, struct sw_notice *n);
 /* Sets `has_alert` if a notice of this kind brings the receiver up to date. `n` may be NULL. */
 void sw_notice_note_addressed(struct sw_engine *e, struct sw_notice *n, uint8_t kind);
 /* Adds notice `i`, which was just loaded from the store, to the lists of its case and its receiver,
@@ -238,13 +238,23 @@ struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_n
 /* Works like sw_notify_take_requests(), but leaves the alerts out of the counts that detect storms.
  */
 void sw_notify_take_uncounted(struct sw_engine *e);
-/* Sends a notice of this kind to the next responsible person or chat group, in the order of the
- * roles in people.yaml, because messages do not reach `cadre`. The case gets a step that says
- * so. */
-void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre);
-/* Sends the case's alert to the next responsible person or chat group, because it did not reach
- * `cadre`. It goes as a reminder if other people were also asked to act on the case. */
-void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre);
+/* Queues a notice for `cadre` or, if that is SW_NONE, for all who are in charge of the case. Leaves
+ * out those who have a text of its latest alert. */
+void sw_notify_owed(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre);
+
+/* ---- owed.c ------------------------------------------------------------------------------- */
+
+/* Checks whether the person who handles the case has yet to be handed it. */
+static inline bool sw_awaits_handover(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c->acting != c->notified && !sw_case_is_asking(e, c);
+}
+
+/* Records that a message is lost on its last channel, or else that it needs no repeat. */
+void sw_owed_follow_message(struct sw_engine *e, int64_t id, bool is_lost);
+/* Checks whether the receiver's phone, or this notice, has failed `bad_number_after` times in a
+ * row. A lost text is then not repeated, and the next responsible person is notified. */
+bool sw_notice_is_unreachable(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- schedule.c --------------------------------------------------------------------------- */
 
@@ -285,8 +295,8 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* ---- budget.c ----------------------------------------------------------------------------- */
 
-/* Returns the end of the quiet hours that apply to the notice now, or 0 if none apply. */
-sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n);
+/* Returns the end of the quiet hours that apply to the notice at `now`, or 0 if none apply. */
+sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n, sw_time now);
 /* Checks whether quiet hours apply to the notice even if its case is red. They do to a request for
  * a step of entry or exit, and to a bundled reminder unless the case is an emergency. */
 bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *n);
@@ -295,6 +305,8 @@ bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *
 sw_time sw_bundling_end(const struct sw_engine *e, const struct sw_notice *n, sw_time since);
 /* Returns the next time of the morning's texts. */
 sw_time sw_digest_at(const struct sw_engine *e);
+/* Checks whether today's morning texts have gone. */
+bool sw_is_past_digest(const struct sw_engine *e);
 /* Returns when a notice that goes into a once-a-day message (questions, overdue cases) is due: at
  * the time of the next morning's texts or, if it fell due while the daemon was down, as soon as
  * quiet hours allow. Clears `n->missed`. */
@@ -449,6 +461,8 @@ uint32_t sw_visits_per_day(const struct sw_engine *e);
 
 /* ---- storm_queue.c ------------------------------------------------------------------------ */
 
+/* Checks whether the case is red or an emergency, so that no storm may hold it. */
+bool sw_skips_storms(const struct sw_engine *e, uint32_t index);
 /* Releases all held notices of one case. If the first message about the case is among them, its
  * deadline starts now. */
 void sw_storm_release_case(struct sw_engine *e, uint32_t index);
@@ -506,6 +520,8 @@ void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str st
 /* Returns the record that links the message `id` to its i-th case, or NULL. A caller that changes
  * it must call sw_mark_dirty(). */
 struct sw_sent *sw_sent_of(const struct sw_engine *e, int64_t id, uint32_t i);
+/* Returns the id of the message created last, or 0. */
+int64_t sw_newest_message(const struct sw_engine *e);
 /* Returns the position of the first record of a sent message with this id or a higher one. If there
  * is none, returns the number of records. */
 uint32_t sw_sent_find(const struct sw_engine *e, int64_t id);
@@ -538,9 +554,9 @@ struct sw_unconfirmed *sw_unconfirmed_find(const struct sw_engine *e, int64_t id
  * and updates the timer. COURSE_FINISHED frees the message's text. */
 void sw_unconfirmed_set(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_course course,
                         sw_time due);
-/* Checks whether another copy of the message would only confuse its reader. That is so if all its
- * cases have moved on or passed to other people, or if only the delivery report is missing for a
- * message that needs no answer and the phone has replied since. */
+/* Checks whether another copy of the message would only confuse its reader. That is so if a newer
+ * text has overtaken it, if all its cases have moved on or passed to other people, or if only the
+ * delivery report is missing for a message that needs no answer and the phone has replied since. */
 bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfirmed *u);
 /* Cleans up the table of messages that are not known to have arrived. Removes finished entries, and
  * gives up dead letters that are out of date, messages from before the day `oldest`, and messages
@@ -559,8 +575,7 @@ bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_stat
 /* ---- phones.c, owners.c ------------------------------------------------------------------- */
 
 /* Updates the delivery record of a cadre's phone with a new delivery status; `detail` is the
- * carrier's explanation. If the phone has now failed `bad_number_after` times in a row, the cadre's
- * unanswered alerts are also sent to the next responsible person. */
+ * carrier's explanation. */
 void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_status status,
                         struct sw_str detail);
 /* Returns the delivery record of a phone, creating it if needed. That may invalidate pointers to

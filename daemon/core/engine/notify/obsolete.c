@@ -46,17 +46,6 @@ static bool has_left(const struct sw_engine *e, const struct sw_notice *n)
            (sw_is_alert(n->kind) && stand_in != n->to && stand_in != SW_NONE);
 }
 
-/* Passes an alert on to the people who have taken its receiver's place during the wait. */
-static void pass_to_newcomers(struct sw_engine *e, const struct sw_notice *n)
-{
-    const struct sw_case *c = sw_case_at(e, n->index);
-
-    if (sw_case_is_asking(e, c))
-        sw_case_request_notice(e, n->index, NOTICE_ADVISORY, NOTIFY_NEWCOMERS, SW_NONE);
-    else if (c->closed == SW_DAY_NEVER && !sw_is_preliminary(n->kind))
-        sw_case_request_notice(e, n->index, n->kind, NOTIFY_NEWCOMERS, SW_NONE);
-}
-
 /* Returns the reason why a notice is obsolete, as the text of a step, or an empty string if the
  * notice should still be sent. */
 static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
@@ -95,13 +84,8 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
 {
     struct sw_str why = n->index == SW_NONE ? SW_STR("") : why_unwanted(e, n);
 
-    if (why.n == 0) {
-        /* The receiver still gets the alert, but may have held two roles when it was queued, such
-         * as cadre and acting team leader. A successor in either role needs it too. */
-        if (reports_causes(n->kind) && n->waited && n->waits != WAIT_STORM)
-            pass_to_newcomers(e, n);
+    if (why.n == 0)
         return false;
-    }
     if (sw_case_at(e, n->index)->notified == n->to && !sw_is_prompt(n->kind) &&
         !(n->has_request && n->to == sw_case_at(e, n->index)->acting))
         /* The case records this cadre as notified. Undo that, since the notice is dropped. */
@@ -109,7 +93,7 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
     if (reports_causes(n->kind) && has_left(e, n)) {
         n->has_alert = false;
-        pass_to_newcomers(e, n);
+        sw_handover_at(e, e->now);
     }
     if (n->kind != NOTICE_ADVISORY)
         sw_case_pass_over(e, n->index, n->to);

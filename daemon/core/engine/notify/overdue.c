@@ -3,13 +3,15 @@
  * A supervisor looks after thousands of households, so reminders and escalations of overdue cases
  * wait for the digest hour, red ones too. A digest is sent on each day on which at least one of
  * them waits. It counts every case that was reported to this supervisor and is still overdue, and
- * names the most urgent ones. */
+ * names the most urgent ones. Of a case that the supervisor handles, he or she is reminded by name,
+ * like any other owner. */
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_is_prompt(n->kind) && (n->to & TEAM_BIT) == 0 && sw_notice_is_overdue(e, n) &&
+           n->to != sw_case_at(e, n->index)->acting &&
            (sw_case_roles(e, n->index, n->to) & (SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) != 0;
 }
 
@@ -114,7 +116,7 @@ static void send_digest(struct sw_engine *e, uint32_t cadre, const struct sw_not
                            : digest_text(e, d, &named));
     for (size_t i = 0; i < d->n; i++) {
         struct sw_notice *n = sw_bundled_notice(e, d, i);
-        bool knew = n->knows;
+        const uint8_t knew = n->sent.knows;
 
         /* Only the cases that the digest names are linked to the message, so that a reply without a
          * number cannot apply to a case that is only part of the digest's total. */
@@ -124,10 +126,8 @@ static void send_digest(struct sw_engine *e, uint32_t cadre, const struct sw_not
             sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
         /* The supervisor counts as informed only of the cases that the digest names. The others
          * will need no correction or withdrawal. */
-        if (knew != n->knows || i < named) {
-            sw_notice_mark_dirty(e, n);
-            n->knows = i < named;
-        }
+        sw_notice_mark_dirty(e, n);
+        n->sent.knows = i < named ? KNOWS_ALERT : knew;
     }
 }
 

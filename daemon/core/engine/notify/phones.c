@@ -10,7 +10,6 @@
 #include "base/utf8.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
-#include <stdlib.h>
 
 /* ---- the record of a number --------------------------------------------------------------- */
 
@@ -67,40 +66,11 @@ bool sw_phone_is_bad(const struct sw_engine *e, uint32_t cadre)
 
 /* ---- deliveries, failures and replies ----------------------------------------------------- */
 
-/* Sends the unanswered alerts of every cadre with this phone to the next responsible person. It is
- * called when the phone has just failed `bad_number_after` times in a row. */
-static void turn_bad(struct sw_engine *e, uint32_t phone)
+/* Notes that the phone works. If it was bad, the texts that it has lost are owed again. */
+static void clear_failures(struct sw_engine *e, struct sw_phone *p)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-
-    for (uint32_t cadre = sw_number_cadre(e, phone); cadre != SW_NONE;
-         cadre = e->registry.cadre[cadre].next_same_phone) {
-        /* Collect the unanswered cases of the unreachable cadre before passing any of them on,
-         * because alerting other people adds notices and may reallocate the array of notices that
-         * is being searched. */
-        uint32_t *index = NULL;
-        size_t cap = 0;
-        size_t n = 0;
-
-        for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
-            const struct sw_case *c = at[i].index == SW_NONE ? NULL : sw_case_at(e, at[i].index);
-
-            if (c == NULL || c->closed != SW_DAY_NEVER || c->acting != cadre ||
-                !sw_case_waits(e, c))
-                continue;
-            index = sw_grow(index, &cap, n + 1, sizeof(*index));
-            index[n++] = at[i].index;
-        }
-        /* Pass the unreachable cadre's alerts on to other people, oldest first. They were collected
-         * newest first. */
-        while (n-- > 0)
-            sw_pass_alert_on(e, index[n], cadre);
-        free(index);
-    }
-}
-
-static void clear_failures(struct sw_phone *p)
-{
+    if (sw_number_is_bad(e, p))
+        sw_handover_at(e, e->now);
     *p = (struct sw_phone){
         .phone = p->phone, .delivered = p->delivered, .answered = p->answered, .reached = true};
 }
@@ -119,7 +89,7 @@ void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_st
     sw_mark_dirty(e, TABLE_PHONE, phone);
     if (arrived) {
         p->delivered = e->now;
-        clear_failures(p);
+        clear_failures(e, p);
         return;
     }
     if (status == SW_DELIVERY_EXPIRED && p->reached)
@@ -132,7 +102,7 @@ void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_st
     memset(p->detail, 0, sizeof(p->detail));
     memcpy(p->detail, detail.p, detail.n);
     if (p->failures == (uint32_t)e->rules->routing.bad_number_after)
-        turn_bad(e, phone);
+        sw_handover_at(e, e->now);
 }
 
 void sw_phone_answered(struct sw_engine *e, uint32_t phone)
@@ -141,7 +111,7 @@ void sw_phone_answered(struct sw_engine *e, uint32_t phone)
 
     p->answered = e->now;
     sw_mark_dirty(e, TABLE_PHONE, phone);
-    clear_failures(p);
+    clear_failures(e, p);
 }
 
 void sw_phones_prune(struct sw_engine *e)

@@ -19,6 +19,7 @@ struct fanout {
      * index. */
     uint32_t notified[RECEIVERS_MAX];
     size_t n;
+    bool only_owed; /* leave out those who have a text of the latest alert */
 };
 
 /* Adds a phone or chat group to the recipients that have been notified for the current request, so
@@ -36,36 +37,31 @@ static bool is_new(struct fanout *t, uint32_t receiver)
     return true;
 }
 
-/* Checks whether the cadre in charge of the case is about to get a hand-over message. */
-static bool awaits_handover(const struct sw_engine *e, const struct sw_case *c)
-{
-    return c->acting != c->notified && !sw_case_is_asking(e, c);
-}
-
-/* Checks whether a NOTIFY_NEWCOMERS request leaves out this receiver, who has the latest alert
- * already or gets a hand-over message instead. */
+/* Checks whether a request for those who are owed a text leaves out this receiver, who has one
+ * already, has had all attempts, or gets a hand-over instead. */
 static bool is_skipped(const struct fanout *t, uint32_t to)
 {
     const struct sw_case *c = sw_case_at(t->e, t->is.index);
     const struct sw_notice *n = sw_notice_of(t->e, to, t->is.index);
 
-    return t->is.whom == NOTIFY_NEWCOMERS &&
-           ((n != NULL && n->has_alert) || (to == c->acting && awaits_handover(t->e, c)));
+    return t->only_owed && ((n != NULL && (n->has_alert || (n->sent.losses > 0 &&
+                                                            sw_notice_is_unreachable(t->e, n)))) ||
+                            (to == c->acting && sw_awaits_handover(t->e, c)));
 }
 
-/* Queues the request's notice for one receiver. News for a newcomer has waited already, so no storm
- * holds it, and it waits for no further morning. */
+/* Queues the request's notice for one receiver. No storm holds a text that is owed, and it waits
+ * for no further morning than the others. */
 static void queue(struct fanout *t, uint32_t to)
 {
     struct sw_notice *n;
 
     sw_notice_queue(t->e, to, &t->is);
-    if (t->is.whom != NOTIFY_NEWCOMERS)
+    if (!t->only_owed)
         return;
     n = sw_notice_of(t->e, to, t->is.index);
     sw_notice_mark_dirty(t->e, n);
-    n->waited = true;
-    n->missed = n->kind == NOTICE_ADVISORY;
+    n->passed_guard = true;
+    n->missed = sw_is_preliminary(n->kind) && sw_is_past_digest(t->e);
 }
 
 /* Checks whether the team has a chat group that is to hear of the case. A group gets orange and red
@@ -112,6 +108,8 @@ static bool pass_to(struct fanout *t, uint32_t cadre, const struct sw_search *s)
 
     if (!to_group && (next == SW_NONE || next == cadre || sw_phone_is_bad(e, next)))
         return false;
+    if (is_skipped(t, to_group ? TEAM_BIT | s->team : next))
+        return true;
     record_pass_on(t, cadre, "同时通知", sw_receiver_name(e, to_group ? TEAM_BIT | s->team : next));
     if (to_group) {
         if (is_new(t, TEAM_BIT | s->team))
@@ -150,31 +148,8 @@ static void pass_on(struct fanout *t, uint32_t cadre)
                 return;
         }
     }
-    record_pass_on(t, cadre, "没有别的人可以通知", SW_STR(""));
-}
-
-static bool others_may_answer(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
-{
-    const struct sw_notice *at = e->notify->notices.at;
-    uint32_t i = c->notices;
-
-    while (i != SW_NONE && (at[i].to == cadre || !at[i].answers))
-        i = at[i].next;
-    return i != SW_NONE;
-}
-
-void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre)
-{
-    sw_pass_on(e, index,
-               others_may_answer(e, sw_case_at(e, index), cadre) ? NOTICE_REMIND : NOTICE_ALERT,
-               cadre);
-}
-
-void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre)
-{
-    struct fanout t = {.e = e, .is = sw_notice_request_for(e, index, kind)};
-
-    pass_on(&t, cadre);
+    if (!t->only_owed)
+        record_pass_on(t, cadre, "没有别的人可以通知", SW_STR(""));
 }
 
 /* Queues a notice for a cadre, and for the next responsible person too if the cadre's phone is
@@ -182,27 +157,33 @@ void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, u
  * to nobody else. */
 static void notify_cadre(struct fanout *t, uint32_t cadre)
 {
-    if (cadre == SW_NONE || is_skipped(t, cadre))
+    const bool asks = t->is.kind != NOTICE_COPY;
+    const struct sw_notice *n;
+
+    if (cadre == SW_NONE)
         return;
-    if (t->is.kind != NOTICE_COPY)
-        sw_notice_allow_answer(t->e, cadre, t->is.index);
-    if (is_new(t, t->e->registry.cadre[cadre].phone))
-        queue(t, cadre);
-    else if (!t->e->ctx.backfill) /* the text reaches this phone under another cadre's name */
-        sw_notice_note_addressed(t->e, sw_notice_of(t->e, cadre, t->is.index), t->is.kind);
-    if (t->is.kind != NOTICE_COPY && !t->e->ctx.backfill && sw_phone_is_bad(t->e, cadre))
+    if (!is_skipped(t, cadre)) {
+        if (asks)
+            sw_notice_allow_answer(t->e, cadre, t->is.index);
+        if (is_new(t, t->e->registry.cadre[cadre].phone))
+            queue(t, cadre);
+        else if (!t->e->ctx.backfill) /* the text reaches this phone under another cadre's name */
+            sw_notice_note_addressed(t->e, sw_notice_of(t->e, cadre, t->is.index), t->is.kind);
+    }
+    n = sw_notice_of(t->e, cadre, t->is.index);
+    if (asks && !t->e->ctx.backfill && n != NULL && sw_notice_is_unreachable(t->e, n))
         pass_on(t, cadre);
 }
 
 /* Notifies every holder of a role, and their teams' chat groups. Returns false if the role is
- * vacant. */
+ * vacant, or all its holders are on leave without a stand-in. */
 static bool notify_role(struct fanout *t, uint8_t role)
 {
     struct sw_search s = sw_search_for(t->e, sw_case_at(t->e, t->is.index)->subject, role);
     bool any = false;
 
     while (sw_search_next(t->e, &s)) {
-        any = true;
+        any |= s.cadre == SW_NONE || sw_stands_in(t->e, s.cadre) != SW_NONE;
         notify_cadre(t, sw_stands_in(t->e, s.cadre));
         if (s.team != SW_NONE && is_new(t, TEAM_BIT | s.team))
             notify_group(t, s.team);
@@ -237,8 +218,7 @@ static void notify_members(struct fanout *t, uint8_t leader_role)
     }
 }
 
-/* Notifies the holders of a role or, if it is vacant, those of the next higher role that is
- * filled. */
+/* Notifies the holders of a role or, if nobody is there, those of the next higher role. */
 static void notify_nearest(struct fanout *t, const struct sw_route *r, uint8_t role)
 {
     enum sw_subject_kind of = sw_role_at(t->e, role)->of;
@@ -282,52 +262,58 @@ static void begin_alert(struct sw_engine *e, const struct sw_case *c)
     for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
         sw_notice_mark_dirty(e, &at[i]);
         at[i].has_alert = false;
+        at[i].sent.losses = 0;
     }
+}
+
+/* Notifies everybody who is in charge of the case. Returns false if that is only its owner's role.
+ */
+static bool notify_in_charge(struct fanout *t)
+{
+    const struct sw_case *c = sw_case_at(t->e, t->is.index);
+    const struct sw_route *r = sw_route_of(t->e, c);
+
+    notify_cadre(t, c->acting);
+    if (c->owner != SW_NONE && is_for_owner_alone(t->e, c->subject)) {
+        notify_role(t, c->role);
+        return false;
+    }
+    for (uint8_t i = 0; i < r->notify.n; i++)
+        notify_nearest(t, r, r->notify.role[i]);
+    return true;
 }
 
 static void notify_route(struct fanout *t)
 {
     struct sw_engine *e = t->e;
-    uint32_t index = t->is.index;
+    const uint32_t index = t->is.index;
     const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_route *r;
 
     if (sw_is_alert(t->is.kind))
         begin_alert(e, c);
     sw_case_choose_route(e, index);
-    r = sw_route_of(e, c);
     sw_assign_owner(e, index);
     if (e->ctx.backfill && c->owner != SW_NONE)
         sw_step(e, index, STEP_NOT_SENT, "补录历史数据，未发送");
-    notify_cadre(t, c->acting);
     if (t->is.kind != NOTICE_ADVISORY)
         sw_case_note_informed(e, index, c->acting);
-    if (c->owner != SW_NONE && is_for_owner_alone(e, c->subject)) {
-        notify_role(t, c->role);
-        return;
-    }
-    for (uint8_t i = 0; i < r->notify.n; i++)
-        notify_nearest(t, r, r->notify.role[i]);
-    if (t->is.kind == NOTICE_ALERT || t->is.kind == NOTICE_RISE) {
+    if (notify_in_charge(t) && (t->is.kind == NOTICE_ALERT || t->is.kind == NOTICE_RISE)) {
+        const struct sw_role_list *copy = &sw_route_of(e, c)->copy;
+
         t->is.kind = NOTICE_COPY;
-        for (uint8_t i = 0; i < r->copy.n; i++)
-            notify_role(t, r->copy.role[i]);
+        for (uint8_t i = 0; i < copy->n; i++)
+            notify_role(t, copy->role[i]);
     }
 }
 
-static void notify_newcomers(struct fanout *t)
+void sw_notify_owed(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre)
 {
-    const struct sw_case *c = sw_case_at(t->e, t->is.index);
-    const struct sw_route *r = sw_route_of(t->e, c);
+    struct fanout t = {.e = e, .is = sw_notice_request_for(e, index, kind), .only_owed = true};
 
-    if (awaits_handover(t->e, c))
-        sw_handover_at(t->e, t->e->now);
-    if (t->is.kind == NOTICE_ADVISORY)
-        notify_cadre(t, c->acting);
-    if (is_for_owner_alone(t->e, c->subject))
-        return;
-    for (uint8_t i = 0; i < r->notify.n; i++)
-        notify_nearest(t, r, r->notify.role[i]);
+    if (cadre == SW_NONE)
+        notify_in_charge(&t);
+    else if (!is_skipped(&t, cadre))
+        queue(&t, cadre);
 }
 
 static void notify_one(struct fanout *t)
@@ -411,18 +397,16 @@ static bool asks_again(const struct sw_engine *e, uint32_t i)
 static void take_requests(struct sw_engine *e, bool counts)
 {
     static void (*const handlers[])(struct fanout * t) = {
-        [NOTIFY_ALL] = notify_route,           [NOTIFY_CADRE] = notify_one,
-        [NOTIFY_ROLE] = notify_owner_role,     [NOTIFY_AREA] = notify_area,
-        [NOTIFY_PREVIOUS] = notify_again,      [NOTIFY_NONE] = relink_only,
-        [NOTIFY_ALERTED] = notify_alerted,     [NOTIFY_WITNESS] = notify_witness,
-        [NOTIFY_NEWCOMERS] = notify_newcomers,
+        [NOTIFY_ALL] = notify_route,       [NOTIFY_CADRE] = notify_one,
+        [NOTIFY_ROLE] = notify_owner_role, [NOTIFY_AREA] = notify_area,
+        [NOTIFY_PREVIOUS] = notify_again,  [NOTIFY_NONE] = relink_only,
+        [NOTIFY_ALERTED] = notify_alerted, [NOTIFY_WITNESS] = notify_witness,
     };
 
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {
         struct fanout t = {.e = e, .is = *sw_notice_request_at(e, i)};
 
-        if (counts && sw_is_alert(t.is.kind) && t.is.kind != NOTICE_ADVISORY &&
-            t.is.whom != NOTIFY_NEWCOMERS && !asks_again(e, i))
+        if (counts && sw_is_alert(t.is.kind) && t.is.kind != NOTICE_ADVISORY && !asks_again(e, i))
             sw_alerts_count(e, &t.is);
         handlers[t.is.whom](&t);
     }

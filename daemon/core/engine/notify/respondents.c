@@ -37,7 +37,7 @@ uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case 
             continue;
         /* Prefer the person who was asked to act on the case, unless it waits for votes, and then
          * one who was asked to vote. */
-        if (!sw_case_is_asking(e, c) && at[i].knows && !at[i].only_asked)
+        if (!sw_case_is_asking(e, c) && at[i].sent.knows == KNOWS_ALERT)
             return at[i].to;
         if (first == SW_NONE || sw_vote_of(c, at[i].to) != NULL)
             first = at[i].to;
@@ -57,8 +57,8 @@ const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t inde
     if (n == NULL || sw_case_is_asking(e, c) ||
         (sw_is_preliminary(n->kind) && vote->answer <= VOTE_LATE))
         return vote;
-    return n->sent == 0 && (sw_is_preliminary(n->kind) || n->kind == NOTICE_WITHDRAWN ||
-                            (n->kind == NOTICE_ALERT && n->waits != WAIT_FINISHED))
+    return n->sent.at == 0 && (sw_is_preliminary(n->kind) || n->kind == NOTICE_WITHDRAWN ||
+                               (n->kind == NOTICE_ALERT && n->waits != WAIT_FINISHED))
                ? vote
                : NULL;
 }

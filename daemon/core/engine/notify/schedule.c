@@ -31,8 +31,9 @@ static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
     sw_time sent = 0;
 
     for (uint32_t i = sw_notices_to(e, n->to); i != SW_NONE; i = at[i].next_to) {
-        if (at[i].knows && at[i].place == n->place && at[i].alerted == n->rule && at[i].sent > sent)
-            sent = at[i].sent;
+        if (at[i].sent.knows != KNOWS_NOTHING && at[i].place == n->place &&
+            at[i].sent.rule == n->rule && at[i].sent.at > sent)
+            sent = at[i].sent.at;
     }
     return sent;
 }
@@ -133,7 +134,8 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
     }
     if (sw_is_for_overdue_digest(e, n))
         delay(e, n, WAIT_OVERDUE, sw_daily_text_at(e, n), "督办每天汇总一次");
-    else if ((!urgent || sw_can_wait_for_morning(e, n)) && (until = sw_quiet_until(e, n)) != 0)
+    else if ((!urgent || sw_can_wait_for_morning(e, n)) &&
+             (until = sw_quiet_until(e, n, e->now)) != 0)
         delay(e, n, WAIT_QUIET, until, "免打扰时段");
     else if (n->missed)
         sw_notice_wait(e, n, WAIT_BUDGET, e->now, SW_STR(""));

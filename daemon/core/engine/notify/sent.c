@@ -92,10 +92,15 @@ void sw_message_add_case(struct sw_engine *e, uint32_t index)
         sw_record_message(e, index, &e->ctx.fx->messages.at[e->ctx.fx->messages.n - 1]);
 }
 
+int64_t sw_newest_message(const struct sw_engine *e)
+{
+    return e->notify->sent.n == 0 ? 0 : e->notify->sent.at[e->notify->sent.n - 1].id;
+}
+
 void sw_message_require_number(struct sw_engine *e)
 {
     if (!e->ctx.backfill)
-        sw_sent_of(e, e->notify->sent.at[e->notify->sent.n - 1].id, 0)->needs_number = true;
+        sw_sent_of(e, sw_newest_message(e), 0)->needs_number = true;
 }
 
 uint32_t sw_sent_find(const struct sw_engine *e, int64_t id)

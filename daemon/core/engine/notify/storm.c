@@ -7,7 +7,7 @@
  * storm, or until their turn comes (storm_queue.c). Alerts caused by events are held from the
  * moment the bound is passed. Alerts caused by a new day, rule or parameter are counted before any
  * is sent, and are held as a whole. The cases that a new county starts with are a storm too. An
- * emergency is neither counted nor held.
+ * emergency is not counted, and neither it nor a red alert is held.
  *
  * A local disaster is not a storm. That covers alerts caused by an event over the whole area, and
  * alerts caused by events that nearly all lie in one village or township. Each household has only
@@ -112,7 +112,6 @@ static struct sw_str report_event(struct sw_engine *e, uint32_t number)
     sw_jw_member_int(w, "storm", number + 1);
     sw_jw_member(w, "rule", sw_storm_label(e, s));
     sw_jw_member_int(w, "households", s->left);
-    sw_jw_member_int(w, "red", sw_storm_count(e, number).held[e->rules->n_levels]);
     sw_jw_member_int(w, "usual", s->usual);
     return sw_webhook_end(e, &hook);
 }
@@ -219,7 +218,6 @@ static bool hold_notice(struct sw_engine *e, struct sw_notice *n, uint32_t numbe
     if (is_new) {
         s->left++;
         s->held++;
-        s->red += sw_level_is_urgent(e, sw_notice_level(e, n));
     }
     if (sw_is_alert(n->kind))
         sw_duties_hold(e, n->index, n->since);
@@ -284,7 +282,7 @@ void sw_storm_hold_go_live(struct sw_engine *e)
         const uint32_t i = m->fresh.at[k];
         const struct sw_notice *n = sw_notice_get(e, i);
 
-        if (n->waits == WAIT_NOTHING && sw_is_first(n->kind) && !sw_is_emergency(e, n->index))
+        if (n->waits == WAIT_NOTHING && sw_is_first(n->kind) && !sw_skips_storms(e, n->index))
             hold_case(e, i, go_live_storm(e),
                       SW_STR("启用前就有的预警，按本乡镇的入户名额排队发出"));
         else if (n->waits == WAIT_NOTHING)
@@ -317,10 +315,10 @@ static bool has_passed_guard(const struct sw_engine *e, const struct sw_notice *
     const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t i = sw_case_at(e, n->index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_NOTHING && at[i].waited && sw_is_alert(at[i].kind))
+        if (at[i].waits == WAIT_NOTHING && at[i].passed_guard && sw_is_alert(at[i].kind))
             return true;
     }
-    return n->waited;
+    return n->passed_guard;
 }
 
 static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
@@ -329,7 +327,7 @@ static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
            !has_passed_guard(e, n) &&
            (sw_is_alert(n->kind) ? n->rule != SW_NONE && !n->of_disaster
                                  : sw_is_correction(n->kind) && n->by_time) &&
-           !sw_is_emergency(e, n->index) && !passes_case_up(e, n);
+           !sw_skips_storms(e, n->index) && !passes_case_up(e, n);
 }
 
 /* Adds to today's alert counts the cases that have a new notice which withdraws or corrects an
@@ -499,11 +497,11 @@ void sw_storms_end(struct sw_engine *e)
     }
 }
 
-/* Adapts a held case to new rules, which may have made it an emergency or its notices obsolete. The
+/* Adapts a held case to new rules, which may have made it red or its notices obsolete. The
  * case is closed if it has no cause left and no message about it was sent. */
 static void recheck_case(struct sw_engine *e, uint32_t index)
 {
-    if (sw_is_emergency(e, index))
+    if (sw_skips_storms(e, index))
         sw_storm_release_early(e, index, "紧急情况");
     if (!sw_storm_drop_obsolete(e, index) || sw_is_held(e, index))
         return;
@@ -514,20 +512,19 @@ static void recheck_case(struct sw_engine *e, uint32_t index)
 }
 
 /* Checks whether discarding the storm `number` must leave this case held: it is above the lowest
- * level (orange or red), a rule that caused it is still true, and the storm holds an alert about
+ * level, a rule that caused it is still true, and the storm holds an alert about
  * it. */
 static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_notice *at = e->notify->notices.at;
-    uint8_t level = sw_subject_of(e, c->subject)->level;
     uint32_t i = c->notices;
 
     while (i != SW_NONE &&
            (at[i].waits != WAIT_STORM || at[i].holder != number || !sw_is_alert(at[i].kind)))
         i = at[i].next;
-    return i != SW_NONE && c->closed == SW_DAY_NEVER &&
-           (level > 1 || sw_level_is_urgent(e, level)) && sw_has_causes(e, c->subject);
+    return i != SW_NONE && c->closed == SW_DAY_NEVER && sw_subject_of(e, c->subject)->level > 1 &&
+           sw_has_causes(e, c->subject);
 }
 
 /* Adds a step to the case `index` that records a supervisor's decision about the storm `number`,

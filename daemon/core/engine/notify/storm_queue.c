@@ -23,6 +23,11 @@ bool sw_is_emergency(const struct sw_engine *e, uint32_t index)
     return false;
 }
 
+bool sw_skips_storms(const struct sw_engine *e, uint32_t index)
+{
+    return sw_level_is_urgent(e, sw_case_at(e, index)->level) || sw_is_emergency(e, index);
+}
+
 uint32_t sw_storm_holding(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -152,20 +157,18 @@ static bool holds_alert(const struct sw_engine *e, uint32_t index)
 void sw_storm_release_case(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const bool is_past_digest = sw_local_day(e, sw_digest_at(e)) > sw_local_day(e, e->now);
     struct sw_notice *at = e->notify->notices.at;
 
     sw_duties_release(e, index);
     for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits != WAIT_STORM)
             continue;
-        at[i].missed |= is_past_digest && sw_is_preliminary(at[i].kind);
+        at[i].missed |= sw_is_past_digest(e) && sw_is_preliminary(at[i].kind);
         sw_notice_make_due(e, &at[i]);
     }
     sw_case_changed(e, index);
-    /* The cadre may have changed while the case was held. The new one has no notice yet. */
-    if (c->acting != c->notified)
-        sw_handover_at(e, e->now);
+    /* People may have changed while the case was held. */
+    sw_handover_at(e, e->now);
 }
 
 void sw_storm_release_early(struct sw_engine *e, uint32_t index, const char *why)
@@ -205,8 +208,7 @@ void sw_alerts_follow_visit(struct sw_engine *e, uint32_t index, uint32_t visito
         n->kind = kind_without_visit(c, n);
         if (n->to == visitor && e->rules->sending.confirmations != CONFIRMATIONS_NONE) {
             sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
-            n->knows = true;
-            n->only_asked = false;
+            n->sent.knows = KNOWS_ALERT;
         }
     }
 }
@@ -285,7 +287,7 @@ void sw_storms_follow(struct sw_engine *e)
             continue;
         if (c->closed != SW_DAY_NEVER)
             sw_storm_drop_obsolete(e, index);
-        else if (sw_is_emergency(e, index))
+        else if (sw_skips_storms(e, index))
             sw_storm_release_early(e, index, "紧急情况");
         else if (is_answered(e, c) && (holds_alert(e, index) || held_owner))
             release_answered(e, index);

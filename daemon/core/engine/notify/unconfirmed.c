@@ -10,6 +10,8 @@
 /* How long a delivery report can take: up to three days in the outbox, and 72 hours of retries by
  * the carrier. */
 enum { REPORT_WAIT_DAYS = 6 };
+/* A message that leaves within this time still counts as sent when the engine decided on it. */
+#define PROMPT (10 * 60 * SW_SECOND)
 
 static struct sw_unconfirmed *entry_of(const struct sw_engine *e, int64_t id)
 {
@@ -59,27 +61,35 @@ static bool is_in_charge(const struct sw_engine *e, const struct sw_sent *s)
     return cadre != SW_NONE;
 }
 
-/* Checks whether resending the message `u` would mislead its recipient about the case that `s`
- * names. That is so if the case is open, and either the message says that it has ended, or a later
- * message to the same phone has withdrawn the alert. */
-static bool is_overtaken(const struct sw_engine *e, const struct sw_unconfirmed *u,
-                         const struct sw_sent *s)
+/* Checks whether the receiver has a newer text about one of the cases of the message `id`. With
+ * `must_have_left`, only a text that a gateway has taken counts. */
+static bool is_overtaken(const struct sw_engine *e, int64_t id, bool must_have_left)
 {
-    const struct sw_str kind = sw_intern_text(&e->notify->names, u->kind);
+    const struct sw_sent *s;
 
-    if (stage_of(e, s->index) == CASE_ENDED)
-        return false;
-    if (u->stage == CASE_ENDED && (sw_str_is(kind, sw_notice_kinds[NOTICE_WITHDRAWN]) ||
-                                   sw_str_is(kind, sw_notice_kinds[NOTICE_ENDED])))
-        return true;
-    for (uint32_t cadre = s->phone == SW_NONE ? SW_NONE : sw_number_cadre(e, s->phone);
-         cadre != SW_NONE; cadre = e->registry.cadre[cadre].next_same_phone) {
-        const struct sw_notice *n = sw_notice_of(e, cadre, s->index);
+    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        const struct sw_notice *n = sw_notice_of_sent(e, s);
+        const struct sw_sent *last = n == NULL ? NULL : sw_sent_at(e, n->sent.message, 0);
 
-        if (n != NULL && n->kind == NOTICE_WITHDRAWN && !n->knows && n->since > u->made)
+        if (last != NULL && last->id > id && (last->rank > 0 || !must_have_left))
             return true;
     }
     return false;
+}
+
+enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw_message_row *m,
+                                      sw_time now)
+{
+    const struct sw_sent *s = sw_sent_at(e, sw_sent_id(m->id), 0);
+    const struct sw_notice *n = s == NULL ? NULL : sw_notice_of_sent(e, s);
+    const struct sw_notice any = {.index = SW_NONE, .place = SW_NONE};
+
+    if (s != NULL && is_overtaken(e, s->id, true))
+        return SW_DEPART_NEVER;
+    /* A webhook that carries no notice goes to a program, which needs no sleep. */
+    if (m->rank == SW_RANK_URGENT || now - m->created < PROMPT || (n == NULL && m->to.n == 0))
+        return SW_DEPART_NOW;
+    return sw_quiet_until(e, n != NULL ? n : &any, now) != 0 ? SW_DEPART_LATER : SW_DEPART_NOW;
 }
 
 bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfirmed *u)
@@ -87,7 +97,7 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
     const struct sw_sent *s = sw_sent_at(e, u->id, 0);
     const struct sw_phone *p = sw_phone_find(e, s->phone);
 
-    if (sw_is_erased_name(sw_str(u->body)))
+    if (sw_is_erased_name(sw_str(u->body)) || is_overtaken(e, u->id, false))
         return true;
     /* A message to an applicant is owed whatever becomes of the case. */
     if (sw_str_is(sw_intern_text(&e->notify->names, u->kind), "applicant"))
@@ -98,8 +108,11 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
          * is not assumed for a case that was still unanswered, which needs an answer of its own. */
         return true;
     for (uint32_t i = 0; (s = sw_sent_at(e, u->id, i)) != NULL; i++) {
-        if (stage_of(e, s->index) <= u->stage && (s->phone == SW_NONE || is_in_charge(e, s)) &&
-            !is_overtaken(e, u, s))
+        const enum sw_case_stage stage = stage_of(e, s->index);
+
+        /* A text about the end of a case is out of date once the case has reopened. */
+        if (stage <= u->stage && (stage == CASE_ENDED) == (u->stage == CASE_ENDED) &&
+            (s->phone == SW_NONE || is_in_charge(e, s)))
             return false;
     }
     return true;

@@ -65,7 +65,7 @@ static bool is_held_back(const struct sw_engine *e, uint32_t index)
 static bool awaits_receiver(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = n->answers ? sw_case_at(e, n->index) : NULL;
-    const bool was_alerted = n->knows && !n->only_asked;
+    const bool was_alerted = n->sent.knows == KNOWS_ALERT;
 
     if (c == NULL || c->closed != SW_DAY_NEVER || c->clock.paused > 0 || sw_duties_are_held(c) ||
         sw_case_is_asking(e, c) || sw_case_runs_on(e, c) || is_held_back(e, n->index) ||
@@ -305,8 +305,7 @@ static void send_text(struct sw_engine *e, uint32_t cadre, struct jobs *jobs)
         if (j > first)
             sw_message_add_case(e, j->notice->index);
         sw_notice_mark_dirty(e, j->notice);
-        j->notice->knows = true;
-        j->notice->only_asked = false;
+        j->notice->sent.knows = KNOWS_ALERT;
     }
 }
 

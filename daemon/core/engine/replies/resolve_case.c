@@ -39,7 +39,8 @@ bool sw_phone_was_notified(const struct sw_engine *e, const struct sw_case *c, u
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         const struct sw_notice *n = sw_notice_get(e, i);
 
-        if (n->knows && (n->to & TEAM_BIT) == 0 && e->registry.cadre[n->to].phone == phone)
+        if (n->sent.knows != KNOWS_NOTHING && (n->to & TEAM_BIT) == 0 &&
+            e->registry.cadre[n->to].phone == phone)
             return true;
     }
     return false;

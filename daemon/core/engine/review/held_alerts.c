@@ -16,13 +16,10 @@ static void each_storm(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
 
 static struct sw_str describe_storm(struct sw_engine *e, const struct sw_review_item *item)
 {
-    const size_t red = e->rules->n_levels;
     const struct sw_str label = sw_storm_label(e, sw_storm_get(e, (uint32_t)item->key));
 
-    return sw_arena_printf(&e->arena, "%u号激增（%.*s）还有%u户扣着未发，其中%.*s%u户",
-                           (uint32_t)item->key + 1, SW_STR_ARG(label), item->count,
-                           SW_STR_ARG(e->rules->level[red].label),
-                           sw_storm_count(e, (uint32_t)item->key).held[red]);
+    return sw_arena_printf(&e->arena, "%u号激增（%.*s）还有%u户扣着未发", (uint32_t)item->key + 1,
+                           SW_STR_ARG(label), item->count);
 }
 
 const struct sw_review_kind sw_storm_review = {

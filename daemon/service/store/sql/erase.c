@@ -438,7 +438,7 @@ static enum sw_code erase_household(struct eraser *g)
         "UPDATE silence SET household = ?2, reason = '' WHERE household IN " THEIR_IDS,
         /* A case is still open only if the erasure is repeated after a restore. */
         ("UPDATE notice SET notice = 'ended', waits = 'nothing', waited = 0, holder = NULL"
-         " WHERE knows = 1 AND only_asked = 0 AND number IN"
+         " WHERE knows = 2 AND number IN"
          " (SELECT number FROM cases WHERE state <> 'closed' AND household IN " THEIR_IDS ")"),
         ("UPDATE cases SET closed = (SELECT today FROM county), state = 'closed', wakes = NULL,"
          " deadline = 0, due = 0"

@@ -13,6 +13,18 @@ WHERE kind IN ('orange', 'red') AND EXISTS (
 -- A family that a reply does not mention gets no vote.
 ALTER TABLE notice DROP COLUMN rest_copes;
 
+-- A notice's `knows` is 0 for nothing, 1 for only a question, and 2 for an alert. A notice records
+-- its last message, so that it can be repeated if that is lost.
+UPDATE notice SET knows = 2 WHERE knows = 1 AND only_asked = 0;
+ALTER TABLE notice DROP COLUMN only_asked;
+ALTER TABLE notice ADD COLUMN passed_guard INTEGER; -- flag: the storm guard has seen this news
+ALTER TABLE notice ADD COLUMN message INTEGER;      -- the last message that carried it, or 0
+ALTER TABLE notice ADD COLUMN losses INTEGER;       -- how many of its messages were lost in a row
+UPDATE notice SET passed_guard = waited, message = 0, losses = 0;
+
+-- No storm holds a red alert.
+ALTER TABLE storm DROP COLUMN red;
+
 -- Unread replies are one kind of review item, and an unconfirmed lead is a report. The keys are
 -- those of engine/replies/replies.h.
 UPDATE review_item SET kind = 'report', key = 2 WHERE kind = 'lead';

@@ -64,7 +64,7 @@ is "$(rows_of message | wc -l)" "$(wc -l <"$stored/message.jsonl")" "the upgrade
 works "the rule folder passes its tests and is activated" rules reload
 if is_release 1.0; then
     is "$(shouwang rules check 2>&1 | grep -oP '\w+(?= is ignored and can be deleted: .)' | sort -u | xargs)" \
-        "area_ask ask backlog busy close label last long_wait month moving_together offer policy questions scope why words" "each of its removed keys gets a warning"
+        "area_ask ask backlog busy close label last long_wait month moving_together offer policy questions scope weekly why words" "each of its removed keys gets a warning"
     like "$(<"$work/daemon.log")" "/messages.yaml:159: month is ignored" "which a start logs with its place"
 fi
 works "the head of a printed proof is still in the record" \

@@ -25,7 +25,7 @@ start_daemon
 event begin setup.begin setup/county '{"by":"setup","reason":"启用"}' | shouwang event publish - >/dev/null 2>&1
 shouwang event import "$work/county" >/dev/null 2>&1
 shouwang setting set visit_budget '{per_township: 1, period: day}' >/dev/null 2>&1
-loss H100421 70000 && loss H100422 51000 && loss H100423 60000
+loss H100421 35000 && loss H100422 25000 && loss H100423 30000
 add_team_leader 7 冯专干 county
 add_team_leader 8 陈专干 county
 shouwang setup finish --yes >/dev/null 2>&1

@@ -17,17 +17,15 @@ export const Levels = ({ queue }) => html`
 `;
 
 /**
- * Says how long the fullest township needs at `visits` a day, for all its cases and for the red
- * ones.
+ * Says how long the fullest township needs at `visits` a day.
  * @param {Result<'storm/summary'>} queue
  * @param {number} visits
  */
-function forecast({ waiting_townships: townships, waiting_levels: levels }, visits) {
+function forecast({ waiting_townships: townships }, visits) {
   if (townships.length === 0 || !(visits > 0)) return '以后随时可以改。';
   /** @param {number} n */
   const days = n => `${Math.ceil(n / visits)}天`;
-  const red = Math.max(...townships.map(t => t.red_count));
-  return `最多的${townships[0].area.name}有${townships[0].held_count}户，${days(townships[0].held_count)}发完${red > 0 ? `；各乡镇的${levels[0].level.label}${days(red)}发完` : ''}。`;
+  return `最多的${townships[0].area.name}有${townships[0].held_count}户，${days(townships[0].held_count)}发完。`;
 }
 
 /** @param {FormValues} values */
@@ -93,7 +91,6 @@ export const Queue = () =>
               columns: {
                 '乡镇': t => t.area.name,
                 '排队待发': 'held_count',
-                [`其中${queue.waiting_levels[0].level.label}`]: 'red_count',
                 '最久等了（工作日）': 'waited_days',
               },
             })}

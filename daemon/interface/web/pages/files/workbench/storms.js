@@ -145,7 +145,6 @@ const undo = ({ storm, discarded_count }) =>
 /** @param {{storm: Schema<'Storm'>}} props */
 function HeldStorm({ storm: s }) {
   const [isDiscarding, setDiscarding] = useState(false);
-  const [highest] = me.levels;
   const facts = [
     `始于${minute(s.at).slice(5)}`,
     s.threshold_count > 0 && `平常一天${s.usual_count}户`,
@@ -159,12 +158,6 @@ function HeldStorm({ storm: s }) {
         <h2 class="i-warning">预警激增：${s.label}</h2>
         <div class="row">
           <a href=${link('cases', { storm: s.storm })}>${s.held_count}户等待发送，看名单</a>
-          ${
-            s.red_count > 0 &&
-            html`<a class="bad" href=${link('cases', { storm: s.storm, level: highest.name })}
-              >其中${highest.label}${s.red_count}户</a
-            >`
-          }
           <${Action}
             main
             label="放行"
@@ -204,7 +197,6 @@ function Storms() {
           '状态…': s =>
             `${s.state.label}${s.discarded_count > 0 ? `，作废了${s.discarded_count}户` : ''}`,
           '排队待发': s => `${s.held_count}户`,
-          [`其中${me.levels[0].label}`]: s => `${s.red_count}户`,
           '办理…': s => html`${s.by} ${s.reason} ${s.state.name !== 'held' && undo(s)}`,
         },
       })}

@@ -215,7 +215,6 @@ function useQueues(at, { review_totals = [], area_totals = [], missing_lists = [
   const second = [
     useCases(at, 'unowned_case', '预警无人负责', { only: 'ownerless' }),
     useCases(at, 'mine', '我负责的预警', { only: 'mine' }),
-    useCases(at, 'held', `${red}预警等待发送`, { only: 'held', level }),
     useQueue(at, {
       name: 'dead_letter',
       label: '短信未送达',
