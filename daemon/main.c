@@ -198,6 +198,13 @@ static bool is_paused(void *ctx, struct sw_str gateway)
            sw_engine_paused(sw_service_engine(d->service), gateway) > 0;
 }
 
+static enum sw_departure departure(void *ctx, const struct sw_message_row *m, sw_time now)
+{
+    const struct daemon *d = ctx;
+
+    return sw_engine_departure(sw_service_engine(d->service), m, now);
+}
+
 static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
 {
     static const struct sw_source source = {.name = "poll"};
@@ -620,7 +627,7 @@ static bool open_service(struct daemon *d)
 static bool open_delivery(struct daemon *d)
 {
     struct sw_outbox_sink sink = {d,         on_outbox_change, on_delivery_status, county_clock,
-                                  is_paused, on_polled};
+                                  is_paused, on_polled,        departure};
     uint64_t seed;
 
     sw_random(&seed, sizeof(seed));

@@ -73,9 +73,20 @@ static struct sw_gateways *make_gateways(void)
 
 static struct sw_gateways *gateways;
 
+/* Holds the message "night" back, and calls off the message "old". */
+static enum sw_departure sink_departure(void *ctx, const struct sw_message_row *m, sw_time now)
+{
+    (void)ctx;
+    (void)now;
+    if (sw_str_is(m->id, "old"))
+        return SW_DEPART_NEVER;
+    return sw_str_is(m->id, "night") ? SW_DEPART_LATER : SW_DEPART_NOW;
+}
+
 static void begin(double commits_take)
 {
-    const struct sw_outbox_sink sink = {NULL, sink_change, sink_status, sink_clock, NULL, NULL};
+    const struct sw_outbox_sink sink = {NULL, sink_change, sink_status,   sink_clock,
+                                        NULL, NULL,        sink_departure};
 
     memset(records, 0, sizeof(records));
     memset(&served, 0, sizeof(served));
@@ -606,6 +617,20 @@ static void test_unknown(void)
     log_clock.stands = 0;
 }
 
+/* A message that may not leave is not sent, even in a batch, and delays no other. */
+static void test_departure(void)
+{
+    begin(-1.);
+    add_sms("sms", "night");
+    add_sms("sms", "13800138001");
+    add_sms("sms", "old");
+    ok(wait_statuses(2, 20.));
+    is_int(counts_of("sms").ended[SW_DELIVERY_ACCEPTED], 1);
+    is_int(counts_of("sms").ended[SW_DELIVERY_SUPERSEDED], 1);
+    is_int(counts_of("sms").waiting, 1);
+    end();
+}
+
 /* Gateways are removed and added while messages are waiting, leased and in progress. */
 static void test_other_gateways(void)
 {
@@ -665,6 +690,7 @@ int main(void)
     start_server();
     test_withdrawn();
     test_unknown();
+    test_departure();
     test_other_gateways();
     test_window();
     test_urgent();

@@ -9,6 +9,9 @@
 #include <shouwang/base/json.h>
 #include <stdlib.h>
 
+/* How long a message that may not leave yet waits until that is decided again. */
+#define ASK_AGAIN_AFTER (60 * SW_SECOND)
+
 /* ---- final statuses and retries ----------------------------------------------------------- */
 
 /* Appends a gateway's explanation for the log, without the Chinese words that it quotes from the
@@ -87,6 +90,23 @@ bool sw_item_expire_if_due(struct sw_outbox *o, struct sw_item *it, sw_time now)
         finish(o, it, it->may_have_arrived ? SW_DELIVERY_UNKNOWN : SW_DELIVERY_EXPIRED,
                sw_str(detail), SW_STR(""));
     return true;
+}
+
+bool sw_item_may_leave(struct sw_outbox *o, struct sw_item *it, struct sw_outbox_time now)
+{
+    enum sw_departure departure = SW_DEPART_NOW;
+
+    if (sw_item_expire_if_due(o, it, now.log))
+        return false;
+    if (o->sink.departure != NULL)
+        departure = o->sink.departure(o->sink.ctx, &it->m, now.log);
+    if (departure == SW_DEPART_NEVER) {
+        finish(o, it, SW_DELIVERY_SUPERSEDED, SW_STR(""), SW_STR(""));
+    } else if (departure == SW_DEPART_LATER) {
+        sw_item_twin(it, NULL);
+        sw_gateway_queue_put(it, now.steady + ASK_AGAIN_AFTER, now.steady);
+    }
+    return departure == SW_DEPART_NOW;
 }
 
 /* Returns the delay before the next attempt, with jitter. The same message and attempt always get

@@ -122,7 +122,7 @@ static void start(struct sw_outbox *o, struct sw_item *first, struct sw_outbox_t
 
     sw_gateway_queue_begin(first->queue, now.steady);
     while (attempt->n < most && (it = sw_gateway_queue_take_twin(first, now.steady)) != NULL) {
-        if (sw_item_expire_if_due(o, it, now.log))
+        if (!sw_item_may_leave(o, it, now))
             continue;
         sw_outbox_attempt_add(attempt, it);
         ask_lease(o, it, 0, now);
@@ -147,7 +147,7 @@ static void start_due(struct sw_outbox *o, struct sw_outbox_time now)
             idle++;
             continue;
         }
-        if (!sw_item_expire_if_due(o, it, now.log))
+        if (sw_item_may_leave(o, it, now))
             start(o, it, now);
         idle = 0;
         left--;

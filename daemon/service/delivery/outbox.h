@@ -42,6 +42,8 @@ struct sw_outbox_sink {
     /* Receives the delivery reports and replies that the outbox fetches by polling gateways. NULL
      * disables polling. */
     sw_sender_polled on_polled;
+    /* Decides whether a waiting message may leave at the time `now`. NULL lets all leave. */
+    enum sw_departure (*departure)(void *ctx, const struct sw_message_row *m, sw_time now);
 };
 
 /* Creates an empty outbox. `http` is borrowed and must outlive it. `gateways` is treated as by

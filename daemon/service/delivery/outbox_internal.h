@@ -61,6 +61,9 @@ bool sw_message_is_expired(const struct sw_outbox *o, const struct sw_message_ro
  * `finish` callback, frees the item and returns true. Returns false for any other message. The item
  * must already have been taken off its queue. */
 bool sw_item_expire_if_due(struct sw_outbox *o, struct sw_item *it, sw_time now);
+/* Checks whether a message that was taken from its queue may be sent now. If not, ends it or puts
+ * it back. */
+bool sw_item_may_leave(struct sw_outbox *o, struct sw_item *it, struct sw_outbox_time now);
 
 /* Creates an attempt, which is one request to a gateway, for the message `first`, with capacity for
  * `most` messages. The caller counts the request against the gateway's and the recipients'
