@@ -19,7 +19,7 @@
 
 enum { QUIET_FROM = 21, QUIET_UNTIL = 7, MORNING = 8 /* hours of the day */ };
 enum { RED_HOURS = 24, ORANGE_DAYS = 5 /* working days */ };
-enum { COOLDOWN_DAYS = 30, LARGE_COST_POINTS = 7, HOLDERS_MAX = 16, RULES_SEEN = 128 };
+enum { COOLDOWN_DAYS = 30, LARGE_COST_POINTS = 7, RULES_SEEN = 128 };
 enum { FINDING_DAYS = 365, RED_AGAIN_POINTS = 150, LARGE_COST_PERCENT = 25 };
 
 /* The rules whose troubles differ in the first field of a record, and the days until one counts. */
@@ -30,7 +30,6 @@ static const struct {
                      {"care_lost", "care.lost", 0},
                      {"dropout", "edu.dropout", 7}};
 
-enum post { POST_CADRE, POST_TEAM, POST_INFORMANT, POST_OTHER };
 enum news { NEWS_CAUSE, NEWS_COST, NEWS_YELLOW };
 
 /* A household or area at the last check. It is kept by id, because an erasure changes indexes. */
@@ -128,11 +127,6 @@ static sw_time next_hour(const struct view *v, int hour)
 
 /* ---- who holds which post ----------------------------------------------------------------- */
 
-struct holders {
-    uint32_t cadre[HOLDERS_MAX];
-    size_t n;
-};
-
 static void add_holder(struct holders *holders, uint32_t cadre)
 {
     SW_ASSERT(holders->n < HOLDERS_MAX);
@@ -170,6 +164,29 @@ static struct holders holders_of(const struct sw_engine *e, uint32_t subject, en
             break; /* a village that was merged into another keeps its own team */
     }
     return holders;
+}
+
+/* Returns the leaders of the subject's township, or their stand-ins. */
+static struct holders township_of(const struct sw_engine *e, uint32_t subject)
+{
+    struct sw_search s = sw_search_for(e, subject, sw_role_named(e->rules, SW_STR("township")));
+    struct holders present = {.n = 0};
+
+    while (sw_search_next(e, &s))
+        add_holder(&present, sw_stands_in(e, s.cadre));
+    return present;
+}
+
+struct holders acting_as(const struct sw_engine *e, uint32_t subject, enum post post)
+{
+    const struct holders holders = holders_of(e, subject, post);
+    struct holders present = {.n = 0};
+
+    for (size_t i = 0; i < holders.n; i++)
+        add_holder(&present, sw_stands_in(e, holders.cadre[i]));
+    if (present.n > 0 || holders.n == 0)
+        return present;
+    return post == POST_CADRE ? acting_as(e, subject, POST_TEAM) : township_of(e, subject);
 }
 
 /* Checks whether the phone belongs to a holder of the post, or to a stand-in. */
@@ -254,7 +271,8 @@ static sw_time reason_end(const struct view *v, const struct sw_notice *n, uint3
     if (n->waits == WAIT_SILENCE && !is_red)
         return silence_end(v, n, subject);
     /* A storm wakes the service every morning. Another invariant checks that it shrinks. */
-    if (n->waits == WAIT_STORM && sw_storm_get(v->engine, n->holder)->state == STORM_HELD)
+    if (n->waits == WAIT_STORM && !is_red &&
+        sw_storm_get(v->engine, n->holder)->state == STORM_HELD)
         return v->now + 48 * HOUR;
     return 0;
 }
@@ -363,19 +381,18 @@ static bool missed_the_end(const struct view *v, const struct owed *o, uint32_t 
     return is_alerted;
 }
 
-/* Checks whether every holder of the post who is present, or a stand-in, has got the news. */
+/* Checks whether everybody who acts in the post has got the news. */
 static bool have_all_heard(const struct view *v, const struct owed *o, uint32_t subject)
 {
-    const struct holders holders = holders_of(v->engine, subject, o->post);
+    const struct holders holders = acting_as(v->engine, subject, o->post);
     const uint32_t index = sw_open_case(v->engine, subject);
     const uint32_t visitor = index == SW_NONE ? SW_NONE : sw_case_at(v->engine, index)->verdict_by;
     const bool is_first_finding = o->was_queued || o->before.open_case == 0;
 
     for (size_t i = 0; i < holders.n; i++) {
-        const uint32_t cadre = sw_stands_in(v->engine, holders.cadre[i]);
+        const uint32_t cadre = holders.cadre[i];
 
-        if (!exempt(v->checker, EX_NO_STAND_IN, cadre == SW_NONE) &&
-            !has_heard(v, o, subject, cadre) &&
+        if (!has_heard(v, o, subject, cadre) &&
             !exempt(v->checker, EX_CAUSE_RESTORED, missed_the_end(v, o, index, cadre)) &&
             !exempt(v->checker, EX_ANSWERED_EARLY, is_first_finding && cadre == visitor))
             return false;

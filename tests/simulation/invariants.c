@@ -43,6 +43,9 @@ const char *const invariant_names[INVARIANTS] = {
         "a routine case is a monitored household's, has today's owner, and is quiet",
     [INV_LATE_VISIT] = "a late visit is not lost, and overrides no newer fact or alert",
     [INV_FROZEN] = "a round freezes every household of its area on its first day",
+    [INV_RECEIVED] = "everybody in charge of an unanswered alert has received a text of it",
+    [INV_CORRECTED] = "a level that a retraction takes away is corrected on every phone",
+    [INV_NAMED] = "a text about a case names it",
     [INV_WEEKLY] = "a phone gets at most one weekly text a week",
     [INV_HEAVY_EVENT] = "a heavy event leaves an open case",
     [INV_ONLY_NEWS] = "what is no news raises no alert",
@@ -61,7 +64,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_ROWS_COUNTED] = "every row is accounted for",
     [INV_ROW_LISTED] = "a refused row is listed until it is settled",
     [INV_DRAIN] = "a storm releases cases every morning",
-    [INV_EMERGENCY] = "an emergency never waits in a storm",
+    [INV_EMERGENCY] = "neither an emergency nor a red alert waits in a storm",
     [INV_WAITING_VISIT] = "no deadline runs while a visit waits",
     [INV_CHANGING_ROWS] = "the bills equal the rows of a changing table",
     [INV_PARTS] = "a list in parts gives the same register",
@@ -136,7 +139,7 @@ static bool starts(const char *text, const char *prefix)
 
 /* Returns true if the text holds the case number, alone or within a range such as "142-155".
  * Household numbers and durations do not count. */
-static bool has_number(const char *text, uint32_t number)
+bool has_number(const char *text, uint32_t number)
 {
     while (*(text += strcspn(text, "0123456789")) != '\0') {
         char *end;
@@ -635,16 +638,17 @@ static void check_held(const struct view *v, uint32_t index)
 {
     const struct sw_engine *e = v->engine;
     const struct sw_case *c = sw_case_at(e, index);
+    const bool is_urgent = sw_is_emergency(e, index) || c->level == LEVEL_RED;
 
     if (c->closed != SW_DAY_NEVER)
         return;
-    v->checker->applied[INV_EMERGENCY] += sw_is_emergency(e, index) && sw_held_case_count(e) > 0;
+    v->checker->applied[INV_EMERGENCY] += is_urgent && sw_held_case_count(e) > 0;
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         const struct sw_notice *n = sw_notice_get(e, i);
 
         if (n->waits != WAIT_STORM)
             continue;
-        if (sw_is_emergency(e, index))
+        if (is_urgent)
             violated(v->checker, INV_EMERGENCY, "case %u does", c->number);
         v->checker->applied[INV_WAITING_VISIT] += n->kind == NOTICE_ALERT;
         if (n->kind == NOTICE_ALERT && sw_clock_due(c) != 0 && !is_due_for_approver(e, c) &&
@@ -1205,6 +1209,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     note_rises(c, p);
     note_officers(&v);
     check_alerts(c, p, line);
+    check_received(c, p, line);
     check_cases(&v);
     check_procedure(c, v.engine, line);
     check_routine(c, v.engine);

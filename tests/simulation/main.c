@@ -70,8 +70,10 @@ static void on_woken(void *play)
 {
     struct run *r = play;
 
-    if (r->is_checked)
-        check_alerts(&r->checker, &r->play, "pass");
+    if (!r->is_checked)
+        return;
+    check_alerts(&r->checker, &r->play, "pass");
+    check_received(&r->checker, &r->play, "pass");
 }
 
 /* Plays and checks one line. Returns false if it has broken an invariant. */
@@ -232,6 +234,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     play_end(&r.play);
     sw_engine_free(r.checker.standby.engine);
     alerts_free(r.checker.alerts);
+    received_free(r.checker.received);
     free(r.checker.duties.at);
     free(r.checker.backed_up.at);
     free(r.checker.unannounced.at);

@@ -65,6 +65,9 @@ enum invariant {
     INV_QUESTION_BOUND,
     INV_ALERTED,
     INV_YELLOW_HEARD,
+    INV_RECEIVED,
+    INV_CORRECTED,
+    INV_NAMED,
     INV_ANSWERED,
     INV_RED_VISITED,
     INV_END_NOTICE,
@@ -250,6 +253,7 @@ struct checker {
     struct twin *twin;             /* NULL unless one account is acting alone */
     struct mistake *mistake;       /* NULL unless a wrong file is in effect */
     struct alerts *alerts;         /* NULL before the first check */
+    struct received *received;     /* likewise */
     SW_ROWS(struct chain) chains;
     struct waits waits;
     size_t before_emergency; /* how many messages preceded the last of generate_emergency() */
@@ -290,9 +294,29 @@ void violated(struct checker *c, enum invariant invariant, const char *format, .
 void copy_county(struct play *p, const char *folder);
 /* Checks whether a message is about the case with this number. */
 bool is_about(const struct sent *s, uint32_t number);
+/* Checks whether a text contains this number as a whole. */
+bool has_number(const char *text, uint32_t number);
+
+/* ---- received.c --------------------------------------------------------------------------- */
+
+/* Checks what the phones have received. Call it wherever check_alerts() is called. */
+void check_received(struct checker *c, struct play *p, const char *line);
+/* Frees what that check remembers. `r` may be NULL. */
+void received_free(struct received *r);
 
 /* ---- alerts.c ----------------------------------------------------------------------------- */
 
+enum { HOLDERS_MAX = 16 };
+enum post { POST_CADRE, POST_TEAM, POST_INFORMANT, POST_OTHER };
+
+struct holders {
+    uint32_t cadre[HOLDERS_MAX];
+    size_t n;
+};
+
+/* Returns the people who act for the subject's cadre or team leader today: those themselves, their
+ * stand-ins or, if all are on leave without one, the people of the next level. */
+struct holders acting_as(const struct sw_engine *e, uint32_t subject, enum post post);
 /* Checks who has heard of what, and how cases end. Call it after every line, and with the line
  * "pass" whenever the service has woken while time passes. */
 void check_alerts(struct checker *c, struct play *p, const char *line);

@@ -40,6 +40,7 @@ void report_deliveries(struct play *p)
             p->gateway == GATEWAY_FAILS || (p->gateway == GATEWAY_LOSSY && p->n_reported % 3 == 0);
         char body[160];
 
+        p->sent[p->n_reported].is_lost = fails;
         snprintf(body, sizeof(body), "{\"message\":\"%s\",\"state\":\"%s\"}",
                  p->sent[p->n_reported].id, fails ? "failed" : "delivered");
         offer(p, SW_IN_DELIVERY_REPORT, sw_str(body));

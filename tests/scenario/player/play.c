@@ -61,6 +61,7 @@ static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
                                          m->message.number,
                                          m->message.created,
                                          "",
+                                         false,
                                          false};
 }
 

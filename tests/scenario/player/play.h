@@ -20,6 +20,7 @@ struct sent {
     sw_time at;
     char officer[16];  /* the receiver's cadre id, or empty; only the simulation sets it */
     bool is_forgotten; /* no end notice is owed: a restore undid it, or its receiver has left */
+    bool is_lost;      /* the fake gateway has reported it as failed */
 };
 
 /* The delivery status that the fake gateway reports. A lossy gateway fails every third message. */

@@ -1,0 +1,223 @@
+/* received.c - checks what the phones have received, with a gateway that loses texts and staff who
+ * change. alerts.c checks that the first texts leave in time.
+ *
+ * The register shows who is in charge, and the gateway's messages and reports show who has a text.
+ * A notice is read only to excuse a text that is held, or that has had all its attempts. */
+#include "core/engine/notify/notify.h"
+#include "simulation.h"
+
+#define HOUR (3600 * SW_SECOND)
+
+enum { MORNING = 9 /* the hour by which a text must have arrived */ };
+enum { ATTEMPTS = 3, REPORT_DAYS = 59 };
+
+/* An open case at the last check. */
+struct case_seen {
+    uint32_t number;
+    uint8_t level;
+    size_t n_at_level; /* the messages before this position were sent under another level */
+    /* the positions between which messages gave a level that a retraction has taken away */
+    size_t wrong_from, wrong_until;
+};
+
+/* A phone that lacks a text about a case. */
+struct lack {
+    uint32_t number;
+    char phone[16];
+    sw_time due;
+};
+
+struct received {
+    SW_ROWS(struct case_seen) cases;
+    SW_ROWS(struct lack) lacks;
+    size_t n_sent;     /* messages at the last check */
+    size_t n_reported; /* and those on which the gateway had reported */
+};
+
+struct view {
+    struct checker *checker;
+    struct play *play;
+    const struct sw_engine *engine;
+    const struct received *before;
+    struct received now;
+    sw_time time;
+    bool retracts;
+};
+
+static bool has_kind(const struct sent *s, const char *kinds)
+{
+    char word[40];
+
+    snprintf(word, sizeof(word), " %s ", s->kind);
+    return strstr(kinds, word) != NULL;
+}
+
+static bool is_received(const struct sent *s, const struct lack *l)
+{
+    return !s->is_lost && strcmp(s->to, l->phone) == 0 && has_number(s->body, l->number);
+}
+
+/* Checks whether the phone has received the case's number in a text since `since`. */
+static bool has_text(const struct view *v, const struct lack *l, sw_time since)
+{
+    for (size_t i = v->play->n_sent; i-- > 0;) {
+        if (v->play->sent[i].at >= since && is_received(&v->play->sent[i], l))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether the last news that the phone has received gave a retracted level. */
+static bool has_wrong_level(const struct view *v, const struct lack *l, const struct case_seen *c)
+{
+    for (size_t i = v->play->n_sent; c->wrong_until > 0 && i-- > c->wrong_from;) {
+        const struct sent *s = &v->play->sent[i];
+
+        if (is_received(s, l) &&
+            has_kind(s, " alert rise cause many digest handover copy corrected withdrawn "))
+            return i < c->wrong_until;
+    }
+    return false;
+}
+
+static bool is_listed(const struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    const uint32_t phone = e->registry.cadre[cadre].phone;
+
+    for (uint32_t c = sw_number_cadre(e, phone); c != SW_NONE;
+         c = e->registry.cadre[c].next_same_phone) {
+        const struct sw_notice *n = sw_notice_find(e, c, index);
+
+        if (n != NULL && n->sent.losses >= ATTEMPTS)
+            return true;
+    }
+    return sw_number_is_bad(e, sw_phone_find(e, phone));
+}
+
+static void check_person(struct view *v, uint32_t index, const struct case_seen *seen,
+                         uint32_t cadre)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_notice *n = sw_notice_find(e, cadre, index);
+    const sw_day today = sw_zone_day(v->play->zone, v->time);
+    struct lack l = {seen->number, "", sw_zone_midnight(v->play->zone, today + 1) + MORNING * HOUR};
+    bool has_alert;
+
+    snprintf(l.phone, sizeof(l.phone), "%.*s", SW_STR_ARG(phone_of(e, cadre)));
+    v->checker->applied[INV_RECEIVED]++;
+    v->checker->applied[INV_CORRECTED] += seen->wrong_until > 0;
+    has_alert = has_text(v, &l, 0);
+    if ((has_alert && !has_wrong_level(v, &l, seen)) ||
+        (n != NULL && (n->waits == WAIT_STORM || n->waits == WAIT_SILENCE || n->discarded)) ||
+        exempt(v->checker, EX_UNREACHABLE, is_listed(e, index, cadre)))
+        return;
+    for (size_t i = 0; i < v->before->lacks.n; i++) {
+        const struct lack *old = &v->before->lacks.at[i];
+
+        if (old->number == l.number && strcmp(old->phone, l.phone) == 0)
+            l.due = old->due;
+    }
+    if (v->time > l.due)
+        violated(v->checker, has_alert ? INV_CORRECTED : INV_RECEIVED, "not %s, of case %u",
+                 l.phone, l.number);
+    *SW_ADD(v->now.lacks) = l;
+}
+
+/* Returns what is to be remembered of a case, whose level may have changed since the last check. */
+static struct case_seen follow_level(const struct view *v, const struct sw_case *c)
+{
+    struct case_seen seen = {.number = c->number, .n_at_level = v->before->n_sent};
+
+    for (size_t i = 0; i < v->before->cases.n; i++) {
+        if (v->before->cases.at[i].number == c->number)
+            seen = v->before->cases.at[i];
+    }
+    if (c->level == seen.level)
+        return seen;
+    seen.wrong_from = seen.n_at_level;
+    seen.wrong_until = c->level < seen.level && v->retracts ? v->before->n_sent : 0;
+    seen.n_at_level = v->before->n_sent;
+    seen.level = c->level;
+    return seen;
+}
+
+static void check_case(struct view *v, uint32_t index)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct case_seen seen = follow_level(v, c);
+
+    *SW_ADD(v->now.cases) = seen;
+    /* A yellow area may be its keeper's alone. */
+    if (!sw_case_is_unanswered(e, c) || sw_is_held(e, index) ||
+        (sw_is_area(c->subject) && c->level < LEVEL_ORANGE))
+        return;
+    for (enum post post = POST_CADRE; post <= POST_TEAM; post++) {
+        const struct holders people = acting_as(e, c->subject, post);
+
+        for (size_t i = 0; i < people.n; i++)
+            check_person(v, index, &seen, people.cadre[i]);
+    }
+}
+
+/* Checks that each new text to a cadre about a case gives its number. */
+static void check_names(const struct view *v)
+{
+    for (size_t i = v->before->n_sent; i < v->play->n_sent; i++) {
+        const struct sent *s = &v->play->sent[i];
+
+        if (s->number == 0 || s->to[0] == '\0' || has_kind(s, " applicant "))
+            continue;
+        v->checker->applied[INV_NAMED]++;
+        if (!has_number(s->body, (uint32_t)s->number))
+            violated(v->checker, INV_NAMED, "%s to %s: %s", s->kind, s->to, s->body);
+    }
+}
+
+/* Forgets the losses that the service cannot know of. */
+static void forget_losses(const struct view *v, bool is_restored)
+{
+    for (size_t i = is_restored ? 0 : v->before->n_reported; i < v->play->n_reported; i++) {
+        struct sent *s = &v->play->sent[i];
+
+        if (exempt(v->checker, EX_LOSS_FORGOTTEN,
+                   s->is_lost && (is_restored || v->time - s->at > REPORT_DAYS * 24 * HOUR)))
+            s->is_lost = false;
+    }
+}
+
+void check_received(struct checker *c, struct play *p, const char *line)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    const struct sw_str text = sw_str(line);
+    const bool is_restored = sw_str_is(text, "restore");
+    struct received *r = c->received != NULL ? c->received : sw_calloc(1, sizeof(*r));
+    struct view v = {c, p, e, r, .time = p->now > e->now ? p->now : e->now};
+
+    c->received = r;
+    v.retracts = sw_str_has(text, "retract ") || sw_str_has(text, "reverses=");
+    if (exempt(c, EX_SERVICE_STOPPED,
+               e->ctx.outage || sw_engine_restored(e).holds || sw_service_leap(p->service) > 0 ||
+                   sw_str_starts(text, SW_STR("down ")) || sw_str_starts(text, SW_STR("freeze "))))
+        r->lacks.n = 0;
+    if (is_restored)
+        r->lacks.n = r->cases.n = 0;
+    forget_losses(&v, is_restored);
+    check_names(&v);
+    for (uint32_t i = 0; i < sw_open_count(e) && !e->ctx.setup; i++)
+        check_case(&v, sw_open_index(e, i));
+    free(r->cases.at);
+    free(r->lacks.at);
+    *r = v.now;
+    r->n_sent = p->n_sent;
+    r->n_reported = p->n_reported;
+}
+
+void received_free(struct received *r)
+{
+    if (r == NULL)
+        return;
+    free(r->cases.at);
+    free(r->lacks.at);
+    free(r);
+}
