@@ -7,54 +7,54 @@ routine: routine
 
 # role 下一步归谁办：cadre 责任人 team 驻村工作队 township 乡镇 county 县 above 上一级 other 提出人以外的人 keep 不变
 # deadline 进入该状态后的时限：alert 照 messages.yaml，rechecks 照下面的回头看，days 工作日，hours 小时，work_hours 工作小时；不写则照旧
-# waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，不写照 messages.yaml  cleared 已解除，再有预警就是反弹  end 办结
+# waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，最多20个字，入户的四种答复不用写  cleared 已解除，再有预警就是反弹  end 办结
 # procedure 属于纳入（entry）还是风险消除（exit）的程序  hint 网页上告诉办理的人做什么
 # records 这一步只记一件事实，不算审批。程序里其余各步（公示除外）都是审批，一个人只能同意其中一步
 # lasts 公示几天：按自然日，张贴当天不算，期满自动到下一步，谁也不能提前  requires 进入这一步、在这一步同意，都要满足的条件（见 conditions）
 # replaces 改了名或取消了的状态，它们的个案到这里接着办
 states:
-  asking: {label: 先问, waits: true, votes: true, deadline: {days: 3}, reply: "回1扛不住,3扛得住,0说不准"}
+  asking: {label: 先问, waits: true, votes: true, deadline: {days: 3}, reply: "回1需帮 3无风险 0不清楚"}
   open: {label: 待核实, role: cadre, waits: true, deadline: alert}
   acknowledged: {label: 已收到, waits: true}
   unreached: {label: 未遇到人, waits: true}
   passed_up: {label: 已上交, waits: true}
-  disputed: {label: 意见不一, role: above, waits: true, asks: true, deadline: {days: 5, levels: {red: {hours: 24}}}, reply: "回1需帮2已帮3无风险"}
+  disputed: {label: 意见不一, role: above, waits: true, asks: true, deadline: {days: 5, levels: {red: {hours: 24}}}, reply: "回1需帮 2已帮 3无风险"}
   visited: {label: 属实待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施", replaces: [helped]}
   green: {label: 绿色通道, deadline: {days: 20}, reply: "已落实回5加措施", hint: 请先落实帮扶，再补办手续}
   consent: {label: 承诺授权, procedure: entry, records: true, role: cadre, asks: true, deadline: {days: 2},
-    reply: "已签字回7,不愿回8加原因", hint: 请户主在申请表上签字，授权查询家庭资产}
+    reply: "已签字回7，不愿回8加原因", hint: 请户主在申请表上签字，授权查询家庭资产}
   checking: {label: 信息比对, procedure: entry, records: true, role: township, asks: true, deadline: {days: 2},
-    reply: "符合回7,不符合回8加原因", hint: 请比对车辆、房产、经商办企业、财政供养信息}
+    reply: "符合回7，不符合回8加原因", hint: 请比对车辆、房产、经商办企业、财政供养信息}
   review: {label: 村级评议, procedure: entry, role: team, asks: true, deadline: {days: 2},
-    reply: "同意回7,不同意回8加原因", hint: 请开会评议是否纳入监测}
+    reply: "同意回7，不同意回8加原因", hint: 请开会评议是否纳入监测}
   notice: {label: 村级公示, procedure: entry, role: team, lasts: 5d,
-    reply: "今天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
+    reply: "今天张贴，有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
   objection: {label: 异议核查, procedure: entry, records: true, role: township, asks: true, deadline: {days: 2},
-    reply: "不成立回7,成立回8,加原因", hint: 有人对公示提出异议，请调查核实}
+    reply: "不成立回7，成立回8，加原因", hint: 有人对公示提出异议，请调查核实}
   audit: {label: 乡镇审核, procedure: entry, role: township, asks: true, deadline: {days: 2},
-    reply: "同意回7,不同意回8加原因", hint: 请审核是否纳入监测}
+    reply: "同意回7，不同意回8加原因", hint: 请审核是否纳入监测}
   decision: {label: 县级审定, procedure: entry, role: county, asks: true, deadline: {days: 2},
-    reply: "否回8加原因,同意回7加类别", hint: 请审定是否纳入监测，并确定类别}
+    reply: "否回8加原因，同意回7加类别", hint: 请审定是否纳入监测，并确定类别}
   admitted: {label: 已纳入待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施"}
-  monitoring: {label: 监测帮扶中, role: cadre, deadline: {days: 140}, reply: "再帮回5,解除回6加原因", hint: 请继续帮扶，风险消除了再提出解除}
-  routine: {label: 日常监测, role: cadre, reply: "帮扶回5,解除回6加原因", hint: 请按时走访、落实帮扶，风险消除了再提出解除}
-  helping: {label: 帮扶中, role: cadre, deadline: {days: 120}, reply: "再帮回5,解除回6加原因"}
-  clearance: {label: 拟解除, role: other, asks: true, deadline: {days: 10}, reply: "同意回7,不同意回8加原因"}
+  monitoring: {label: 监测帮扶中, role: cadre, deadline: {days: 140}, reply: "再帮回5，解除回6加原因", hint: 请继续帮扶，风险消除了再提出解除}
+  routine: {label: 日常监测, role: cadre, reply: "帮扶回5，解除回6加原因", hint: 请按时走访、落实帮扶，风险消除了再提出解除}
+  helping: {label: 帮扶中, role: cadre, deadline: {days: 120}, reply: "再帮回5，解除回6加原因"}
+  clearance: {label: 拟解除, role: other, asks: true, deadline: {days: 10}, reply: "同意回7，不同意回8加原因"}
   exit_review: {label: 消除评议, procedure: exit, role: team, asks: true, deadline: {days: 10},
     requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured, income_stable, risk_gone],
-    reply: "同意回7,不同意回8加原因", hint: 请入户核实，再开会评议风险是否消除}
+    reply: "同意回7，不同意回8加原因", hint: 请入户核实，再开会评议风险是否消除}
   exit_notice: {label: 消除公示, procedure: exit, role: team, lasts: 5d,
-    reply: "今天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
+    reply: "今天张贴，有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
   exit_objection: {label: 消除异议, procedure: exit, records: true, role: township, asks: true, deadline: {days: 5},
-    reply: "不成立回7,成立回8,加原因", hint: 有人对公示提出异议，请调查核实}
+    reply: "不成立回7，成立回8，加原因", hint: 有人对公示提出异议，请调查核实}
   exit_audit: {label: 消除审核, procedure: exit, role: township, asks: true, deadline: {days: 5},
     requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured, income_stable, risk_gone],
-    reply: "同意回7,不同意回8加原因", hint: 请审核风险是否消除}
+    reply: "同意回7，不同意回8加原因", hint: 请审核风险是否消除}
   exit_decision: {label: 消除审定, procedure: exit, role: county, asks: true, deadline: {days: 5},
     requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured, income_stable, risk_gone],
-    reply: "同意回7,不同意回8加原因", hint: 请审定风险是否消除}
+    reply: "同意回7，不同意回8加原因", hint: 请审定风险是否消除}
   cleared: {label: 已解除, role: cadre, cleared: true, deadline: rechecks}
-  recheck: {label: 回头看, role: cadre, cleared: true, asks: true, deadline: {days: 10}, reply: "稳定回7,有问题回8加原因"}
+  recheck: {label: 回头看, role: cadre, cleared: true, asks: true, deadline: {days: 10}, reply: "稳定回7，有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
 # unanswered 只见于1.0版办结的个案，helped 只见于2.0版及以前答的
@@ -107,17 +107,17 @@ rechecks: [30d, 90d, 180d]
 retention: 10y
 
 # 措施和它对应的原因类别（base.yaml 的 categories）；不写 for 的对什么原因都算对应
-# how 谁能办、找哪里、带什么，最多30个字：答了“需帮扶”的回执里写最对路的一条，shouwang rules export measures 打印全部
+# how 谁能办、找哪里、带什么，最多20个字：答了“需帮扶”的回执里写最对路的一条，shouwang rules export measures 打印全部
 # provider 通常由谁提供：记措施时没有另写，就记它  project 月报、年报的“四查”里算作到户项目
 measures:
-  relief: {label: 临时救助, provider: 民政部门, how: "遇到急难的户,找乡镇申请,带身份证、票据"}
-  medical: {label: 医疗救助, provider: 医保部门, how: "低保、监测对象自付高的,找医保局,带结算单", for: [health, disabled, accident, income]}
-  school: {label: 教育资助, provider: 教育部门, how: "家里有在校学生的,找学校申请,带户口本", for: [school, income]}
-  job: {label: 就业帮扶, provider: 人社部门, how: "想找工作的劳动力,找乡镇人社所,带身份证", for: [work, income]}
-  industry: {label: 产业帮扶, project: true, provider: 农业农村部门, how: "想搞种养或受了损失的,找村委会,带身份证", for: [income, disaster]}
-  housing: {label: 住房改造, project: true, provider: 住建部门, how: "唯一住房是危房的,找村委会申请,带户口本", for: [housing, disaster]}
-  dibao: {label: 低保兜底, provider: 民政部门, how: "收入低于低保标准的,找乡镇申请,带户口本", for: [income, disabled, support, health, accident]}
-  insurance: {label: 防贫保险, provider: 承保公司, how: "自付或损失过线的,找村委会报案,带票据", for: [health, disaster, accident]}
+  relief: {label: 临时救助, provider: 民政部门, how: "遇到急难的户，找乡镇申请，带身份证、票据"}
+  medical: {label: 医疗救助, provider: 医保部门, how: "低保、监测对象自付高的，找医保局", for: [health, disabled, accident, income]}
+  school: {label: 教育资助, provider: 教育部门, how: "家里有在校学生的，找学校申请，带户口本", for: [school, income]}
+  job: {label: 就业帮扶, provider: 人社部门, how: "想找工作的劳动力，找乡镇人社所，带身份证", for: [work, income]}
+  industry: {label: 产业帮扶, project: true, provider: 农业农村部门, how: "想搞种养或受了损失的，找村委会，带身份证", for: [income, disaster]}
+  housing: {label: 住房改造, project: true, provider: 住建部门, how: "唯一住房是危房的，找村委会申请，带户口本", for: [housing, disaster]}
+  dibao: {label: 低保兜底, provider: 民政部门, how: "收入低于低保标准的，找乡镇申请，带户口本", for: [income, disabled, support, health, accident]}
+  insurance: {label: 防贫保险, provider: 承保公司, how: "自付或损失过线的，找村委会报案，带票据", for: [health, disaster, accident]}
   other: {label: 其他, for: []}
 
 # 县里审定同意（action: monitor）时选一个监测对象类别，当天登记为监测对象。方括号里是原来哪些户类型可以选它，空的是都可以。

@@ -17,7 +17,7 @@ rules:
     level: orange
     ask: 2
     again: {after: 10d}
-    question: 哪些户自己挑不了水、又没人送?
+    question: 哪些户自己挑不了水、又没人送？
     unknown: "false"
     message: "{{area.name}}停水满{{p.water_days}}天，还没有恢复"
     tests:
@@ -46,7 +46,7 @@ rules:
     when: disaster.area.within(days(30)).count() >= 1 || hailed
     level: orange
     ask: 2
-    question: 哪些户收成没了、家里又扛不住?
+    question: 哪些户收成没了、家里又扛不住？
     unknown: "false"
     message: "{{area.name}}近30天遭了灾"
     tests:
@@ -75,7 +75,7 @@ rules:
     when: reports.count() >= 2 || (hailed && reports.where(!known(kind) || kind != "hail").count() >= 1)
     level: orange
     ask: 2
-    question: 哪些户又受了损失?
+    question: 哪些户又受了损失？
     unknown: "false"
     message: "{{area.name}}近30天不止一次遭灾"
     tests:
@@ -105,7 +105,7 @@ rules:
     when: price_falls + unsold >= 1
     level: yellow
     ask: 2
-    question: 哪些户靠它吃饭、又扛不住?
+    question: 哪些户靠它吃饭、又扛不住？
     unknown: "false"
     message: "{{area.name}}近30天有农产品大跌价或滞销"
     tests:

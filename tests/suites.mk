@@ -22,7 +22,8 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             access/recorded-authors access/roles access/sessions access/tokens access/totp \
             alerts/who-was-notified casework/household-work casework/referrals \
             casework/visit-answers casework/visit-facts casework/visit-routes \
-            delivery/sms-templates delivery/vendor-gateways feeds/changing-rows \
+            delivery/provider-months delivery/sms-templates delivery/vendor-gateways \
+            feeds/changing-rows \
             feeds/corrupted-tables feeds/county-files feeds/department-lists feeds/feed-quality \
             feeds/inbox feeds/list-parts feeds/outdated-sources feeds/real-tables \
             feeds/refused-rows feeds/route feeds/sequence-gaps feeds/subscribe \
@@ -58,7 +59,7 @@ suite_quick := tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_
 # test may be in `rest` only if it feeds no untrusted input: these test crashes, scale and
 # administration with well-formed data.
 rest_e2e := alerts/hail-over-county feeds/killed-during-table \
-            deadlines/provisional-year feeds/outdated-sources \
+            deadlines/provisional-year delivery/provider-months feeds/outdated-sources \
             harness/check-all interface/installed-cli interface/irreversible-commands \
             interface/manual-examples monitoring/entry-and-exit operation/database-replaced \
             operation/dead-clock-battery operation/install operation/postgres operation/standby \

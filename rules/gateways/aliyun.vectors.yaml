@@ -2,8 +2,8 @@
 - name: SendSms to two
   params: {access_key_id: testId, sign_name: 青山县应急}
   secrets: {access_key_secret: testSecret, path_token: t}
-  templates: [{id: SMS_71390007, text: "${county}发布${level}预警"}]
-  message: {id: m-1, to: ["13800138000", "13800138001"], body: 【守望】青山县发布红色预警}
+  templates: {t: SMS_71390007}
+  message: {id: m-1, to: ["13800138000", "13800138001"], body: 【守望】青山县发布红色预警, form: [t, county=青山县, level=红色]}
   now: 1795254000 # 2026-11-21T09:40:00Z
   random: 3156853299f313e23d1673dc12e1703d
   holds:
@@ -22,7 +22,7 @@
       gives: '200 {"code":0,"msg":"接收成功"}; 13800138000 1'
 
 - name: to one
-  message: {id: m-1, to: "13800138000", body: 青山县发布红色预警}
+  message: {id: m-1, to: "13800138000", body: 青山县发布红色预警, form: [t, county=青山县, level=红色]}
   answers:
     - [recipient_limited 60s, 200, '{"Code":"isv.BUSINESS_LIMIT_CONTROL","Message":"触发分钟级流控Permits:1"}']
     - [recipient_limited 3600s, 200, '{"Code":"isv.BUSINESS_LIMIT_CONTROL","Message":"触发小时级流控Permits:5"}']
@@ -78,8 +78,7 @@
 - name: V1, published
   variants: v1
   params: {access_key_id: testId, sign_name: 阿里云短信测试专用}
-  templates: [{id: SMS_71390007, text: "你好${customer}"}]
-  message: {id: "123", to: "15300000001", body: 你好test}
+  message: {id: "123", to: "15300000001", body: 你好test, form: [t, customer=test]}
   now: 1499827339 # 2017-07-12T02:42:19Z
   change: {request: {query: {Format: XML, SignatureNonce: 45e25e9b-0a6f-4070-8c85-2956eda1b466}}}
   holds: [Signature=zJDF%2BLrzhj%2FThnlvIToysFRq6t4%3D]
@@ -87,8 +86,7 @@
 - name: the same by POST
   variants: v1
   params: {access_key_id: testId, sign_name: 阿里云短信测试专用}
-  templates: [{id: SMS_71390007, text: "你好${customer}"}]
-  message: {id: "123", to: "15300000001", body: 你好test}
+  message: {id: "123", to: "15300000001", body: 你好test, form: [t, customer=test]}
   now: 1499827339 # 2017-07-12T02:42:19Z
   change:
     sign: [mac: {hmac: sha1, key: "${access_key_secret}&", data: "POST&%2F&${coded}", out: base64}]

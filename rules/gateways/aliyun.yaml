@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# 阿里云短信 SendSms，V3 签名（ACS3-HMAC-SHA256）；要求国密的选 variants: sm3。只能发审核过的模板：配置里要有 templates。
+# 阿里云短信 SendSms，V3 签名（ACS3-HMAC-SHA256）；要求国密的选 variants: sm3。
+# 只能发审核过的模板：用 shouwang gateway templates aliyun 打印出来去报备，批下来的编号写进配置的 templates。
 profile: aliyun
 version: 1
 kind: sms
@@ -64,7 +65,7 @@ response:
 limits:
   batch: 1000
   rate: [{scope: recipient, count: 50, window_s: 86400}]
-  template_var: {max_chars: 35}
+  template_var: {max_chars: 35, spelling: "${NAME}"}
 
 setup: |
   状态报告（HTTP 批量推送）：${our_base}/in/${gateway}/report/${path_token}

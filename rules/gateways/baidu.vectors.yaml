@@ -2,8 +2,8 @@
 - name: signed as by the vendor's SDK (@baiducloud/sdk 1.0.7)
   params: {access_key_id: ak, signature_id: sms-sign-1, sign_name: 青山县}
   secrets: {secret_key: sk, callback_token: tok, path_token: t}
-  templates: [{id: sms-tmpl-1, text: "${level}预警"}]
-  message: {id: "7-0", to: "13800138000", body: 【守望】红色预警}
+  templates: {t: sms-tmpl-1}
+  message: {id: "7-0", to: "13800138000", body: 【守望】红色预警, form: [t, level=红色]}
   now: 1700000000
   holds:
     - "bce-auth-v1/ak/2023-11-14T22:13:20Z/1800/host;x-bce-date/9de1a98bc97586b786d709cb9654456415caad0521ae9ce282ea0312afd34965"

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# 百度智能云短信（cloud.baidu.com/doc/SMS：短信下发、状态回调），bce-auth-v1 签名。只能发审核过的模板：配置里要有 templates。
+# 百度智能云短信（cloud.baidu.com/doc/SMS：短信下发、状态回调），bce-auth-v1 签名。
+# 只能发审核过的模板：用 shouwang gateway templates baidu 打印出来去报备，批下来的编号写进配置的 templates。
 # 没有写上行回调：干部的短信回复进不来，只能在页面上答复。
 profile: baidu
 version: 1
@@ -44,6 +45,9 @@ response:
     default: retry
 
 setup: "状态回调地址：${our_base}/in/${gateway}/report/${path_token}"
+
+limits:
+  template_var: {spelling: "${NAME}"}
 
 receipts:
   path: "/in/${gateway}/report"

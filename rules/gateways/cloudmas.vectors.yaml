@@ -26,8 +26,8 @@
 
 - name: a template
   variants: template
-  templates: [{id: 9ec4b9678108449896a5250d53b59325, text: "{[不定长字符]}发布{[不定长字符]}预警"}]
-  message: {id: m-1, to: ["13800138000", "13800138001"], body: 青山县发布暴雨红色预警}
+  templates: {t: 9ec4b9678108449896a5250d53b59325}
+  message: {id: m-1, to: ["13800138000", "13800138001"], body: 青山县发布暴雨红色预警, form: [t, county=青山县, level=暴雨红色]}
   holds: ["/sms/tmpsubmit\n", '"mac":"bf72095d0c48b7b0f4a819063be3c43a"', '"params":"[\"青山县\",\"暴雨红色\"]"']
 
 - name: over HTTPS

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# 中国移动云MAS，普通短信（文字不用事先审核）。接口账号是 HTTPS 的选 variants: https，只许发模板的选 template。
+# 中国移动云MAS，普通短信（文字不用事先审核）。接口账号是 HTTPS 的选 variants: https，只许发模板的选 template，
+# 再用 shouwang gateway templates cloudmas 打印模板去报备，批下来的编号写进配置的 templates。
 # 各省的地址、频率不同，以客户经理给的接口文档为准。
 profile: cloudmas
 version: 1
@@ -42,6 +43,7 @@ limits:
   batch: 5000
   rate: [{scope: account, count: 20, window_s: 1}]
   account: "${ec_name} ${ap_id}"
+  template_var: {spelling: "{[不定长字符]}"}
 
 setup: |
   状态报告地址：${our_base}/in/${gateway}/report/${path_token}

@@ -2,8 +2,8 @@
 - name: X-WSSE as the vendor's samples make it
   params: {app_key: k, channel: "1069", sign_name: 青山县, our_base: "https://sw.example"}
   secrets: {app_secret: appsecret, path_token: t}
-  templates: [{id: tpl, text: "验证码${NUM_6}"}]
-  message: {id: m-1, to: ["13800138000", "13800138001"], body: 验证码369751}
+  templates: {t: tpl}
+  message: {id: m-1, to: ["13800138000", "13800138001"], body: 验证码369751, form: [t, code=369751]}
   now: 1518449420 # 2018-02-12T15:30:20Z
   random: 66c92b11ff8a425fb8d4ccfe0ed9ed1f
   holds:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# 华为云消息&短信 batchSendSms，X-WSSE 认证；用 AK/SK 认证的选 variants: aksk。只能发审核过的模板：配置里要有 templates。
+# 华为云消息&短信 batchSendSms，X-WSSE 认证；用 AK/SK 认证的选 variants: aksk。
+# 只能发审核过的模板：用 shouwang gateway templates huawei 打印出来去报备，批下来的编号写进配置的 templates。
 # 华为云从 2025 年起不再接新客户，这个文件是给已经在用的县的。
 profile: huawei
 version: 1
@@ -52,7 +53,7 @@ response:
 
 limits:
   batch: 500
-  template_var: {max_chars: 35}
+  template_var: {max_chars: 20, spelling: "${NUMBER}"}
 
 setup: "上行短信接收地址：${our_base}/in/${gateway}/mo/${path_token}"
 

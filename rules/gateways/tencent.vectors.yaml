@@ -2,8 +2,8 @@
 - name: SendSms, as the vendor's SDK signs it
   params: {secret_id: AKID, sdk_app_id: "1400006666", sign_name: 青山县应急}
   secrets: {secret_key: SKTEST, path_token: t}
-  templates: [{id: "1110", text: "{1}发布{2}预警"}]
-  message: {id: m-1, to: "13800138000", body: 【守望】青山县发布红色预警}
+  templates: {t: "1110"}
+  message: {id: m-1, to: "13800138000", body: 【守望】青山县发布红色预警, form: [t, county=青山县, level=红色]}
   now: 1795283319
   holds: ["AKID/2026-11-21/sms/tc3_request, SignedHeaders=content-type;host, Signature=c8f74eaf3e801b50fbf95ffc35ebe4f2bbc9472e18864fa32995dc32e53a0f18"]
   answers:
@@ -14,7 +14,7 @@
     - [rate_limited 5s, 200, '{"Response":{"Error":{"Code":"RequestLimitExceeded.UinLimitExceeded"}}}']
 
 - name: each number has its own result, and one has none
-  message: {id: m-1, to: ["13800138000", "13800138001", "13800138002", "13800138003"], body: 青山县发布红色预警}
+  message: {id: m-1, to: ["13800138000", "13800138001", "13800138002", "13800138003"], body: 青山县发布红色预警, form: [t, county=青山县, level=红色]}
   answers:
     - - permanent accepted recipient_limited 30s retry
       - 200

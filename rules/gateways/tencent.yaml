@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# 腾讯云短信 SendSms（2021-01-11），TC3-HMAC-SHA256。只能发审核过的模板：配置里要有 templates。
+# 腾讯云短信 SendSms（2021-01-11），TC3-HMAC-SHA256。
+# 只能发审核过的模板：用 shouwang gateway templates tencent 打印出来去报备，批下来的编号写进配置的 templates。
 # 腾讯云访问不到守望时选 variants: pull，由守望去取状态报告和回复（要先请腾讯云开通拉取接口）。
 profile: tencent
 version: 1
@@ -71,7 +72,7 @@ limits:
   batch: 200
   rate: [{scope: account, count: 3000, window_s: 1}]
   account: "${secret_id}"
-  template_var: {max_chars: 35}
+  template_var: {max_chars: 20, spelling: "{NUMBER}"}   # 腾讯云现在的上限不详，以控制台为准
 
 setup: |
   短信状态回调：${our_base}/in/${gateway}/report/${path_token}

@@ -142,7 +142,7 @@ sub read_questions {
     while (my $line = <$log>) {
         my ($phone, $text) = map { $line =~ /"$_":"([^"]*)/ ? $1 : '' } qw(to text);
         my $who = $staff_by_phone->{$phone} or next;
-        next unless $text =~ /扛得住吗|回都3|没有回3/;
+        next unless $text =~ /扛得住吗|没有回3/;
         push @{$asked{$_}}, $who for $text =~ /(\d{3,})/g;
     }
 }

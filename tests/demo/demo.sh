@@ -200,7 +200,7 @@ END
 
 from_bill_to_alert() {
     local update="UPDATE setl_d SET psn_pay = 8000 WHERE setl_id = 'JS1'"
-    local alert="【平川县防返贫】橙色预警:大溪镇石桥村三组张三看病花销大,请5个工作日内入户。编号100,回1需帮 2已帮 3无风险 4未遇"
+    local alert="【平川县农业农村局】橙色预警：大溪镇石桥村三组的张三，看病花销大，请5个工作日内入户。编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇"
 
     step 2026-07-07 09:00 "BILL. Shouwang follows the insurance office's table. Zhang San's bill says 80 yuan." \
         "账单。守望订阅着医保局的结算表。表里张三的住院费是80元，不用预警。"
@@ -222,22 +222,23 @@ from_bill_to_alert() {
     step 2026-07-07 09:31 "ALERT. That is serious (orange), so the family's cadre is texted at once." \
         "预警。低于监测线就是橙色，帮扶责任人已经收到短信。"
     quote_sms $cadre_phone 色预警 "$alert" \
-        "[Pingchuan County poverty prevention] Orange alert: Zhang San of group 3, Shiqiao village," \
+        "[Pingchuan County Agriculture Bureau] Orange alert: Zhang San of group 3, Shiqiao village," \
         "Daxi township, has high medical costs. Visit within 5 working days. Case 100." \
-        "Reply 1 needs help, 2 helped, 3 no risk, 4 not at home."
+        "Reply with the number and 1 needs help, 2 helped, 3 no risk, 4 not at home."
 
     step 2026-07-07 09:32 "TEAM. So is the village work team's leader. The team's chat group gets no name." \
         "工作队。驻村工作队队长也收到了；发到工作群的不写姓名。"
     quote_sms $leader_phone 色预警 "$alert" "(The same text.)"
-    quote_group "【平川县防返贫】预警(橙色):大溪镇石桥村看病花销大,涉及1户,请7月14日前办理。编号100" \
+    quote_group "【平川县农业农村局】预警（橙色）：大溪镇石桥村看病花销大，涉及1户，请7月14日前办理。编号100" \
         "Alert (orange): high medical costs in Shiqiao village, 1 household. Act by 14 July. Case 100."
 
     step 2026-07-07 09:40 "REPLY. The cadre texts back \"0\", which means \"received\"." \
         "回复。责任人回了“0”，表示收到。"
     "$kannel" reply "$work/kannel" $cadre_phone 0 || exit 1
     quote_sms $cadre_phone 已记 \
-        "【平川县防返贫】已记:编号100大溪镇石桥村三组张三已收到。请7月14日前办理,回1需帮 2已帮 3无风险 4未遇" \
-        "Recorded: case 100, Zhang San, received. Act by 14 July, and reply 1, 2, 3 or 4 as above."
+        "【平川县农业农村局】已记下您对编号100 三组张三的答复：已收到。请7月14日前入户再答复。答错可重答" \
+        "Your answer on case 100, Zhang San, is recorded: received. Visit by 14 July and answer" \
+        "again. You can correct a wrong answer."
 }
 
 from_visit_to_help() {
@@ -290,28 +291,7 @@ one_family() {
 
 # ---- a county -----------------------------------------------------------------------------------
 
-# Writes the register and a year of events, divided into those before and since go-live.
-make_county() {
-    mkdir "$work/county" "$work/staff"
-    "$build/tests/data/county/county" --seed "${SEED:-7}" --households "${HOUSEHOLDS:-5000}" --start $today "$work/county" &&
-        "$top/tests/demo/demo-months.pl" staff "$work/county" "$work/staff" &&
-        "$top/tests/demo/demo-months.pl" lists "$work/county" "$went_live" >"$work/lists.jsonl" ||
-        die "the county cannot be made" "造不出县的数据"
-    sed -i '2s/,[^,]*/,平川县/' "$work/county/areas.csv" # the name that signs the shipped messages
-    LC_ALL=C awk -v day="$went_live" -v to="$work/before.jsonl" -v later="$work/since.jsonl" '
-        match($0, /"recordedtime":"/) && substr($0, RSTART + RLENGTH, 10) >= day { to = later }
-        { print >to }' "$work/county/history.jsonl"
-}
-
-load_county() {
-    first=$(jq -r .history.first_day "$work/county/expected.json")
-    for folder in "$work/county" "$work/staff"; do
-        shouwang event import --backfill --as-of "$first" "$folder" || return 1
-    done
-    # Exit code 1 is expected, because the invented county contains bad events.
-    shouwang event publish --backfill --quiet --format json "$work/before.jsonl" >"$work/receipts.jsonl"
-    [ $? -le 1 ] && shouwang event publish --backfill --quiet "$work/lists.jsonl" && shouwang event end-backfill --yes
-}
+. "$top/tests/demo/county.sh"
 
 # Loads the county as it was at go-live, and lets it work until today. The text messages of those
 # months go to the fake platform, which is faster than Kannel.
@@ -426,7 +406,7 @@ start_gateways
 title "1. One family" "一、一户人家"
 one_family
 title "2. An invented county" "二、一个虚构的县"
-make_county
+make_county || die "the county cannot be made" "造不出县的数据"
 live_months
 print_funnel
 title "3. The web pages" "三、网页"

@@ -73,7 +73,7 @@ await test('the family applies in six fields, corrects a slip, enters the code a
   await sees(page, '手机号已确认');
   receipt = new URL(page.url()).pathname;
   await inspect(page, 'apply-receipt', [360]);
-  await gets(FAMILY, /申报已收到,申报号1/);
+  await gets(FAMILY, /1号申报，已收到/);
 }));
 
 await test('a nephew applies for it too, without JavaScript and without the code', async () => {
@@ -129,8 +129,8 @@ await test('the family enters monitoring by every step, and only its own phone g
   assert.equal(textsTo(FAMILY).length, 2, 'only the code and the receipt so far');
   await answer('county', '同意', 'admitted', { category: '突发严重困难户' });
   await passDays(1);
-  await gets(FAMILY, /1号申报:已纳入防止返贫致贫对象,原因:.+有异议/);
-  await gets(NEPHEW, /2号申报已办理/);
+  await gets(FAMILY, /1号申报已纳入防止返贫致贫对象，原因：.+有异议/);
+  await gets(NEPHEW, /2号申报，已办理/);
   assert.doesNotMatch((await county.ask({}, receipt)).text, /纳入|张永生|没有这一页/);
 });
 

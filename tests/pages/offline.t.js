@@ -72,7 +72,7 @@ await test('visits to lost, merged, ended and erased families hold up nothing, a
   assert.deepEqual([await income(lost), await income(survivor), await income(own)], [40000, 40000, 7300]);
   assert.deepEqual([county.stateOf(county.caseOf(lost)), county.stateOf(county.caseOf(own))], ['open', 'visited']);
   assert.deepEqual([(await forwarded(survivor)).length, (await forwarded(own)).length], [2, 0]);
-  await until('the text', () => county.texts.some(t => /王建国走访.*转给您/.test(t.text)), 40);
+  await until('the text', () => county.texts.some(t => /王建国的走访记录送晚了.*转给您/.test(t.text)), 40);
   const successor = await visit(county, 'colleague', `/h/${lost}`);
   await sees(successor, `王建国${today()}记的：有困难，年收入7300元`);
   await inspect(successor, 'forwarded-visit', [360]);

@@ -20,12 +20,10 @@ async function record(on, ...choices) {
   for (const name of ['去过了', ...choices, '记下这次走访']) await tap(on, name);
 }
 
-await test('message, link, code, tap: the case has moved', async () => {
-  county.edit('rules/messages.yaml', /^(alert: ".*)"/m, `$1 ${county.address}/c/{{case}}"`);
-  await county.tool('rules', 'reload');
+await test('message, page, code, tap: the case has moved', async () => {
   const number = await county.collapse('H1000');
   await county.publish(county.bill(1000, 9000));
-  await page.goto((await textTo('cadre', /https\S+/))[0]);
+  await page.goto(`/c/${(await textTo('cadre', /编号(\d+)/))[1]}`);
   assert.doesNotMatch(await page.content(), /石桥|张/, 'a link alone shows nothing');
   await inspect(page, 'login');
   await page.getByLabel('手机号').fill('138 0013 8001');

@@ -24,28 +24,29 @@ await test('edit a text: the signature, then an alert with a preview, and the ph
   await page.reload();
 
   await tap(page, '← 全部设置');
-  await tap(page, '新预警');
+  await tap(page, '请人入户：一户');
   await sees(page, '手机上的样子');
   const before = await wording.inputValue();
-  await wording.fill(`${before}{{责任入}}`);
-  await sees(page, /不能保存.*责任入.*责任人/);
-  await wording.fill(`${before},有劳`);
-  await tap(page, '责任人');
-  await sees(page, /有劳王建国$/);
+  const [head, tail] = before.split('{{编号}}');
+  await wording.fill(head);
+  await sees(page, /不能保存.*户主.*编号/);
+  await tap(page, '编号');
+  await wording.fill(`${await wording.inputValue()}${tail}，有劳`);
+  await sees(page, /编号100，.*有劳$/);
   await sees(page, /\d+个字，按\d条短信收费/);
   await saveWithApproval();
   await page.reload();
   await sees(page, '修改记录');
   await inspect(page, 'wording-edit', WIDTHS);
   await county.collapse('H1000');
-  await until('the alert', () => county.texts.some(({ text }) => /^【清岭县防返贫】.*预警.*有劳王建国$/.test(text)));
+  await until('the alert', () => county.texts.some(({ text }) => /^【清岭县防返贫】.*预警.*有劳$/.test(text)));
 });
 
 await test('two clerks edit the same text: the second is stopped and keeps the draft; an earlier version comes back', async () => {
-  const wording = page.getByLabel('写法'), show = async () => (await county.ask(deputy, '/api/v1/setting/show?name=text.alert')).json;
+  const wording = page.getByLabel('写法'), show = async () => (await county.ask(deputy, '/api/v1/setting/show?name=text.visit1')).json;
   const { default_value: filed } = await show(), draft = `${await wording.inputValue()}了`;
   await wording.fill(draft);
-  await county.ask(deputy, '/api/v1/setting/set', { name: 'text.alert', value: `${filed},谢谢` });
+  await county.ask(deputy, '/api/v1/setting/set', { name: 'text.visit1', value: `${filed},谢谢` });
   await county.approve('setting', 'county');
   await tap(page, '保存并启用');
   await sees(page, /别人刚改成.*谢谢/);
@@ -55,12 +56,12 @@ await test('two clerks edit the same text: the second is stopped and keeps the d
   await until('the first version', async () => (await show()).value === filed);
 });
 
-await test('the texts of the three levels have a title and a likely sample, and can be edited', async () => {
+await test('the other texts have a title and a likely sample, and can be edited', async () => {
   for (const [title, sample] of [
-    ['正在问信息员的黄色户', /黄色预警:.*张大山看病花销大12345/],
-    ['几件催办合成一条', /催办2件.*张大山12345/],
-    ['请工作队指出哪些户', /橙色预警:.*停水未恢复.*挑不了水/],
-    ['紧急情况没能发出预警', /石桥村,新报房屋倒塌2件/],
+    ['不用回复的通知：一户', /更正：.*张大山（看病花销大）.*无需回复/],
+    ['请人入户：两户', /橙色预警：.*有2户.*100 三组张大山/],
+    ['问全村哪些户受了影响', /石桥村近来遭了灾.*哪些户收成没了/],
+    ['提醒专干：工作台有事要办', /有2件事等您办理.*农户申报/],
   ]) {
     await tap(page, '← 全部设置');
     await tap(page, /^其他\d+种短信$/);

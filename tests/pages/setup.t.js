@@ -58,18 +58,8 @@ await test('clerk: the last step stays shut until a test message has arrived', a
   assert.match(text, /^【清岭县农业农村局】/);
   await page.getByLabel('短信里的6位验证码').fill(text.match(/\d{6}/)[0]);
   await tap(page, '收到了');
-});
-
-await test("clerk: put the pages' address into the texts, but no other", async () => {
-  await screen('address', '内网的网址，用手机流量打不开');
-  const address = page.getByLabel('干部手机上打开的网址');
-  assert.equal(await address.inputValue(), `${county.address}/my`);
-  await page.getByLabel('短信里带上网址').check();
-  await address.fill(`${county.address}@example.com/my`);
-  await tap(page, '保存，下一步');
-  await sees(page, '要用别的网址');
-  await address.fill(`${county.address}/my`);
-  await tap(page, '保存，下一步');
+  await screen('tested', '短信是通的');
+  await tap(page, '下一步');
 });
 
 await test("clerk: enter the county's standards, and the others stay examples", async () => {
@@ -108,15 +98,15 @@ await test("clerk: load last year's lists, untick a department, read the checks 
   // The sample families are not red, so their neighbours are asked first. Each says that the family needs help.
   const answered = new Set();
   const alert = await until('the first alert', async () => {
-    for (const question of county.texts.filter(t => /扛得住/.test(t.text) && !/预警:/.test(t.text) && !answered.has(t))) {
+    for (const question of county.texts.filter(t => /扛得住/.test(t.text) && !/预警[：，]/.test(t.text) && !answered.has(t))) {
       answered.add(question);
       await county.reply(question.to, `${question.text.match(/\b1\d\d\b/)[0]} 1`);
     }
-    return county.texts.find(t => /色预警:/.test(t.text));
+    return county.texts.find(t => /色预警[：，]/.test(t.text));
   });
   note(`${screens} screens, then to ${alert.to}: ${alert.text}`);
   assert.match(alert.text, /^【清岭县农业农村局】/);
-  assert.ok(alert.text.endsWith(` ${county.address}/my`));
+  assert.doesNotMatch(alert.text, /http/);
   assert.ok(screens <= 12);
 });
 

@@ -39,7 +39,7 @@ await test('change a cadre\'s phone: a second person approves, and the old phone
   await tap(deputy, '批准');
   await sees(deputy, '变更已生效');
   assert.equal((await person('王建国')).phone, '13900139001');
-  await until('the notice', () => county.texts.some(t => t.to === phoneOf('cadre') && /王建国登记的手机号已改为尾号9001/.test(t.text)));
+  await until('the notice', () => county.texts.some(t => t.to === phoneOf('cadre') && /修改了您在防返贫系统的登记：手机号已改为尾号9001/.test(t.text)));
 });
 
 await test('two clerks edit one person: the later one gets a clear message and keeps the input', async () => {
@@ -143,25 +143,6 @@ await test('eight cards fit one A4 page, and a scanner reads the address of the 
   assert.deepEqual([await cards.count(), String(pdf).match(/\/Type \/Page\b/g).length], [8, 1]);
   await cards.first().screenshot({ path: `${build}/pages/card.png` });
   assert.equal(String(execFileSync('zbarimg', ['--quiet', '--raw', '--nodbus', `${build}/pages/card.png`])).trim(), `${county.address}/my`);
-});
-
-await test('texts to cadres carry the address until it is switched off, and those to other phones never', async () => {
-  const hasLink = async phone => {
-    const before = county.texts.length;
-    await county.reply(phone, '99999 1');
-    const { text } = await until('the answer', () => county.texts.slice(before).find(t => t.to === phone && !/这是县里的/.test(t.text)));
-    return text.includes(county.address);
-  };
-  await post(first, 'setting/set', { name: 'link', value: `${county.address}/my` });
-  assert.equal(await hasLink(phoneOf('town')), true);
-  await county.tool('staff', 'set', 'idle', '--phone', '13900139007');
-  assert.doesNotMatch((await until('the notice to the old phone', () => county.texts.find(t => /尾号9007/.test(t.text)))).text, /https/);
-  await clerk.reload();
-  await tap(clerk, '短信里的网址');
-  await clerk.getByLabel('短信里带上网址').uncheck();
-  await tap(clerk, '保存');
-  await sees(clerk, '已保存');
-  assert.equal(await hasLink(phoneOf('stranger')), false);
 });
 
 await test('an uploaded list of 300 staff waits, survives a crash, and is approved in one step', async () => {

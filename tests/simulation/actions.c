@@ -173,9 +173,9 @@ static void change_names(struct generator *g)
 {
     unsigned h = any_household(g);
 
-    if (one_in(g, 4) && engine(g)->rules->sending.names == NAMES_FULL)
-        emit(g, "amend messages.yaml \"names_in_sms: full\" "
-                "\"names_in_sms: masked\\nlink: https://sw.example.gov.cn/my\"\n");
+    if (one_in(g, 4) && sw_str_has(engine(g)->rules->wording.text[TEXT_VISIT1], "的{{name}}"))
+        emit(g,
+             "amend messages.yaml \"的{{name}}，{{cause}}，请\" \"农户{{name}}，{{cause}}，请\"\n");
     else if (h % 4 == 0 && engine(g)->rules->sending.term != 0)
         emit(g, "amend messages.yaml \"term: 防止返贫致贫对象\" \"term: 监测对象\"\n");
     else

@@ -209,19 +209,16 @@ static bool holds(const struct sw_engine *e, const char *phone, uint32_t subject
 /* Checks whether a message gives illness or disability as the cause of this case. */
 static bool gives_health_cause(const struct sent *s, uint32_t number)
 {
-    const bool has_cause_per_family = strstr(s->body, "、") != NULL && strcmp(s->kind, "many") != 0;
-    const char *start = s->body;
-    const char *end = s->body + strlen(s->body);
-    char digits[16];
-    struct sw_str part;
+    struct sw_str part = sw_str(s->body);
+    char words[24];
+    const char *item;
 
-    snprintf(digits, sizeof(digits), "%u", number);
-    if (has_cause_per_family && strstr(s->body, digits) != NULL) {
-        end = strstr(s->body, digits);
-        for (const char *at = start; (at = strstr(at + 1, "、")) != NULL && at < end;)
-            start = at;
-    }
-    part = (struct sw_str){start, (size_t)(end - start)};
+    snprintf(words, sizeof(words), "编号%u ", number); /* how an item of a list begins */
+    item = strstr(s->body, words);
+    if (item != NULL)
+        part = strstr(item, "；") == NULL
+                   ? sw_str(item)
+                   : (struct sw_str){item, (size_t)(strstr(item, "；") - item)};
     return sw_str_has(part, "病") || sw_str_has(part, "残");
 }
 

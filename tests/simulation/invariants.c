@@ -46,7 +46,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_RECEIVED] = "everybody in charge of an unanswered alert has received a text of it",
     [INV_CORRECTED] = "a level that a retraction takes away is corrected on every phone",
     [INV_NAMED] = "a text about a case names it",
-    [INV_WEEKLY] = "a phone gets at most one weekly text a week",
+    [INV_WEEKLY] = "a phone gets its weekly texts once a week, all together",
     [INV_HEAVY_EVENT] = "a heavy event leaves an open case",
     [INV_ONLY_NEWS] = "what is no news raises no alert",
     [INV_POINTS] = "an open case shows today's points",
@@ -355,15 +355,8 @@ static bool is_alert(const struct sent *s)
 /* Returns true if the alert at `at` was followed by the notice of an earlier end of the case. */
 static bool was_called_off(const struct play *p, size_t at, uint32_t number)
 {
-    char digits[16];
-
-    snprintf(digits, sizeof(digits), "%u", number);
     for (const struct sent *s = p->sent + at; s < p->sent + p->n_sent; s++) {
-        /* A digest lists withdrawn alerts last, after this heading. */
-        const char *withdrawn = strcmp(s->kind, "digest") == 0 ? strstr(s->body, "撤销") : NULL;
-
-        if ((strcmp(s->kind, "withdrawn") == 0 || strcmp(s->kind, "ended") == 0 ||
-             (withdrawn != NULL && strstr(withdrawn, digits) != NULL)) &&
+        if ((strcmp(s->kind, "withdrawn") == 0 || strcmp(s->kind, "ended") == 0) &&
             strcmp(s->to, p->sent[at].to) == 0 && is_about(s, number))
             return true;
     }

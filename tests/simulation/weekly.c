@@ -20,6 +20,7 @@ void check_weekly(struct checker *c, const struct play *p, const struct sw_engin
         c->applied[INV_WEEKLY]++;
         for (const struct sent *old = p->sent; old < s; old++) {
             if (strcmp(old->to, s->to) == 0 && week_of(e, old) == week_of(e, s) &&
+                (old->at != s->at || strcmp(old->body, s->body) == 0) &&
                 !exempt(c, EX_WEEKLY_RESENT, old->is_forgotten || s->is_forgotten))
                 violated(c, INV_WEEKLY, "%s got %s and %s", s->to, old->id, s->id);
         }

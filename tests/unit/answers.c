@@ -109,7 +109,7 @@ static void one(struct county *c)
     pass(c, 600 * SW_SECOND);
 }
 
-/* Case 5155 was notified, followed by one text about "编号5156-5157". */
+/* Case 5155 was notified, followed by one text about cases 5156 and 5157. */
 static void group(struct county *c)
 {
     for (int i = 0; i < HOUSEHOLDS; i++)
@@ -154,8 +154,7 @@ static const struct {
 
 static bool is_asked(struct sw_str body)
 {
-    static const char *const questions[] = {"没有看懂", "请回编号加数字", "请写明", "现在没有",
-                                            "未受理"};
+    static const char *const questions[] = {"还没有生效", "没有看懂", "请回编号加数字"};
 
     for (size_t i = 0; i < SW_COUNTOF(questions); i++) {
         if (memmem(body.p, body.n, questions[i], strlen(questions[i])) != NULL)

@@ -1,7 +1,8 @@
 /* Tests every shipped profile against its NAME.vectors.yaml, a list of entries with these keys:
  *
  *   variants, change, params, secrets, templates  as in a configuration
- *   message {id, to, body, case}, now, random     these default to those of the first vector
+ *   message {id, to, body, form, case}, now, random  these default to those of the first vector;
+ *                                                 a form is [template, field=value, …]
  *   request {method, url, headers, body}          the exact expected request
  *   holds [text, …]                               substrings of the request, or of its body after
  *                                                 decoding or in hex
@@ -15,6 +16,7 @@
 #include "delivery_help.h"
 #include "service/delivery/load_internal.h"
 #include <math.h>
+#include <shouwang/base/form.h>
 
 #define FOLDER        "rules/gateways"
 #define EACH(y, list) for (const struct sw_yaml *y = first_of(list); y != NULL; y = y->next)
@@ -61,6 +63,19 @@ static void load(struct run *r, struct sw_str profile)
     sw_diag_free(&diag);
 }
 
+static struct sw_str form_of(const struct sw_yaml *list)
+{
+    struct sw_buf form = {0};
+
+    EACH(part, list)
+    {
+        if (form.n > 0)
+            sw_buf_char(&form, SW_FIELD_MARK);
+        sw_buf_str(&form, part->text);
+    }
+    return sw_buf_move(&form, &arena);
+}
+
 static void make_attempt(struct run *r)
 {
     const struct sw_yaml *message = given(r, "message");
@@ -70,7 +85,8 @@ static void make_attempt(struct run *r)
     for (size_t i = 0; i < r->attempt.n; i++, to = to == NULL ? NULL : to->next) {
         r->m[i] = (struct sw_message_row){
             sw_tree_text(message, "id"), sw_tree_int(message, "case", 0),
-            .to = to == NULL ? ABSENT : to->text, .body = sw_tree_text(message, "body")};
+            .to = to == NULL ? ABSENT : to->text, .body = sw_tree_text(message, "body"),
+            .form = form_of(sw_yaml_get(message, "form"))};
         r->list[i] = &r->m[i];
     }
     r->attempt.m = r->list;

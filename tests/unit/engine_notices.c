@@ -7,6 +7,7 @@
  *   - the state survives a snapshot. */
 #include "../lib/tap.h"
 #include "base/utf8.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -53,10 +54,7 @@ static const char *const params_text[] = {
     "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000, source: 试}\n",
     "line: {label: 线, unit: 元, value: 10, min: 1, max: 10000, source: 试}\n"};
 
-static const char messages_text[] = "withdrawn: \"更正({{level}}):编号{{case}}\"\n"
-                                    "ask: \"待办({{level}}):编号{{case}}\"\n"
-                                    "area_ask: \"待办({{level}}):编号{{case}}\"\n"
-                                    "quiet: {from: \"21:00\", until: \"07:00\"}\n"
+static const char messages_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                     "budget: {day: 2, digest: \"08:00\"}\n"
                                     "group: {minutes: 30, first: now}\n"
                                     "storm: {factor: 2, least: 4, days: 28}\n"
@@ -78,7 +76,7 @@ struct seen {
     sw_time reminded_at[CADRES];
     size_t delayed, early_reminders, over_digests, in_quiet, too_long;
     /* counters that prove each path was exercised */
-    size_t messages, deferred, held, muted, grouped, digest, neutral;
+    size_t messages, deferred, held, muted, grouped, over_budget, neutral;
 };
 #include "county_fixture.h"
 
@@ -89,39 +87,35 @@ static uint32_t cadre_of(struct sw_str phone)
     return phone.n == 11 ? (uint32_t)(phone.p[10] - '0') : CADRES;
 }
 
-static bool is_red(const struct sw_message_row *m)
+/* Checks whether a message is about a red case. A withdrawal and a request for a step do not name
+ * the level, so there the case's own level counts. */
+static bool is_red(const struct county *c, const struct sw_message_row *m)
 {
-    return memmem(m->body.p, m->body.n, "红色", 6) != NULL;
+    if (sw_str_is(m->kind, "withdrawn") || sw_str_is(m->kind, "ask"))
+        return sw_case_shown_level(sw_case_at(c->e, (uint32_t)(m->number - FIRST_CASE))) == 3;
+    return sw_str_has(m->body, "红色");
 }
 
-/* Records the case numbers in a message: every number from 100 on, and ranges such as 142-155. */
-static void read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
+/* Records the case numbers in a message, each of which follows the word for "number". Returns how
+ * many there are. */
+static size_t read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
 {
-    int64_t before = -1;
+    const struct sw_str word = SW_STR("编号");
+    size_t count = 0;
 
     for (size_t i = 0; i < body.n; i++) {
         int64_t number = 0;
-        bool to = i > 0 && body.p[i - 1] == '-';
 
-        if (body.p[i] < '0' || body.p[i] > '9')
+        if (!sw_str_starts(sw_str_sub(body, i, body.n), word))
             continue;
-        for (; i < body.n && body.p[i] >= '0' && body.p[i] <= '9'; i++)
-            number = number * 10 + body.p[i] - '0';
-        for (int64_t k = to ? before : number; k <= number; k++) {
-            if (k >= FIRST_CASE && k - FIRST_CASE < CASES_MAX)
-                c->seen.by_case[k - FIRST_CASE][cadre].is_notified = true;
+        for (size_t k = i + word.n; k < body.n && body.p[k] >= '0' && body.p[k] <= '9'; k++)
+            number = number * 10 + body.p[k] - '0';
+        if (number >= FIRST_CASE && number - FIRST_CASE < CASES_MAX) {
+            c->seen.by_case[number - FIRST_CASE][cadre].is_notified = true;
+            count++;
         }
-        before = number;
     }
-}
-
-/* Checks whether a message lists several households and may therefore use a second segment. */
-static bool is_list(const struct sw_message_row *m)
-{
-    return sw_str_is(m->kind, "many") || sw_str_is(m->kind, "digest") ||
-           sw_str_is(m->kind, "handover") || sw_str_is(m->kind, "overdue") ||
-           sw_str_has(m->body, "件,最急的") ||
-           (sw_str_is(m->kind, "ended") && memmem(m->body.p, m->body.n, "了结1件", 10) == NULL);
+    return count;
 }
 
 static void inspect_message(struct county *c, const struct sw_message_row *m)
@@ -130,27 +124,28 @@ static void inspect_message(struct county *c, const struct sw_message_row *m)
     sw_day day = sw_zone_day(zone, m->created);
     int64_t minute = (m->created - sw_zone_midnight(zone, day)) / (60 * SW_SECOND);
     uint32_t cadre = cadre_of(m->to);
+    size_t families;
 
     c->seen.messages++;
-    c->seen.too_long += sw_utf8_length(m->body) > (is_list(m) ? SMS_TWO : SMS_CHARACTERS);
+    c->seen.too_long += sw_sms_segments(sw_utf8_length(m->body)) > 2;
     if (cadre >= CADRES || sw_str_is(m->kind, "storm") || sw_str_is(m->kind, "clarify"))
         return;
-    read_numbers(c, m->body, cadre);
+    families = read_numbers(c, m->body, cadre);
     c->seen.grouped += sw_str_is(m->kind, "many");
     if (sw_str_is(m->kind, "overdue")) { /* outside the budget, even with red cases */
         c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
         c->seen.over_digests += ++c->seen.overdue[cadre][day - c->seen.first] > 1;
         return;
     }
-    if (sw_str_is(m->kind, "remind") && is_list(m)) {
-        c->seen.early_reminders +=
-            m->created - c->seen.reminded_at[cadre] < REMINDER_HOURS * 3600 * SW_SECOND;
+    if (sw_str_is(m->kind, "remind") && families > 1) {
+        const sw_time since = m->created - c->seen.reminded_at[cadre];
+
+        /* One round of reminders may take several texts. */
+        c->seen.early_reminders += since > 0 && since < REMINDER_HOURS * 3600 * SW_SECOND;
         c->seen.reminded_at[cadre] = m->created;
     }
-    if (is_red(m) && !sw_str_is(m->kind, "digest"))
-        return;
-    c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
-    c->seen.digest += sw_str_is(m->kind, "digest");
+    if (!is_red(c, m))
+        c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
 }
 
 /* Counts the notices, other than reminders and end notices, that wait too long to be bundled. */
@@ -161,6 +156,7 @@ static void inspect_waits(struct county *c)
     for (uint32_t i = 0; i < c->e->notify->notices.n; i++) {
         const struct sw_notice *n = sw_notice_get(c->e, i);
 
+        c->seen.over_budget += n->waits == WAIT_BUDGET;
         if (n->waits == WAIT_BUDGET || (n->waits == WAIT_GROUP && sw_is_alert(n->kind)))
             c->seen.delayed += n->until > latest;
     }
@@ -522,16 +518,15 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     /* Every waiting notice must eventually go out, as silences expire and digests are sent. */
     for (int day = 0; day < 60 && sw_notices_waiting(c.e) > 0; day++)
         pass_to(&c, c.now + 86400 * SW_SECOND);
-    note("%u cases, %zu messages; %zu put off, %zu held, %zu silenced, %zu grouped, %zu digests, "
-         "%zu settled with their correction",
+    note("%u cases, %zu messages; %zu put off, %zu held, %zu silenced, %zu grouped, "
+         "%zu waits over the budget, %zu settled with their correction",
          sw_case_count(c.e), c.seen.messages, c.seen.deferred, c.seen.held, c.seen.muted,
-         c.seen.grouped, c.seen.digest, c.seen.neutral);
+         c.seen.grouped, c.seen.over_budget, c.seen.neutral);
     is_int_named((int64_t)c.seen.delayed, 0, "no alert waits long to be bundled");
     is_int_named((int64_t)c.seen.early_reminders, 0, "a person's reminders are hours apart");
     is_int_named((int64_t)c.seen.over_digests, 0, "overdue cases are summed up once a day");
     is_int_named((int64_t)c.seen.in_quiet, 0, "nobody is woken but by red");
-    is_int_named((int64_t)c.seen.too_long, 0,
-                 "a text of one family fits one message, one of several two");
+    is_int_named((int64_t)c.seen.too_long, 0, "every text fits two segments");
     is_int_named(sw_notices_waiting(c.e), 0, "nothing waits for ever");
     is_int_named((int64_t)lost(&c), 0, "and nothing is lost");
     is_int_named((int64_t)c.restarts_differed, 0, "snapshots came back as they were");
@@ -539,7 +534,7 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     happened[1] += c.seen.held;
     happened[2] += c.seen.muted;
     happened[3] += c.seen.grouped;
-    happened[4] += c.seen.digest;
+    happened[4] += c.seen.over_budget;
     happened[5] += c.seen.neutral;
     *random = c.seen.random;
     close_county(&c);
@@ -575,7 +570,7 @@ static const char calm_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                 "storm: {factor: 2, least: 100, days: 28}\n";
 
 /* Many households of a village get bills at night, and the last bill is the largest. The morning's
- * text must name that household, even if others have to wait for the next text. */
+ * texts must name that household, and all the others. */
 static void test_long_group(void)
 {
     static struct county c;
@@ -586,7 +581,7 @@ static void test_long_group(void)
     use_rules(&c, 1, rules_with(graded_text, graded_params[0], calm_text));
     midnight = sw_zone_midnight(c.rules->schema->zone, c.seen.first + 1);
     pass_to(&c, midnight - 7200 * SW_SECOND);
-    for (int i = 0; i < 8; i++) { /* interleaved, so that the case numbers form no range */
+    for (int i = 0; i < 8; i++) {
         char subject[32];
 
         snprintf(subject, sizeof(subject), "household/Ha%c", 'a' + i);
@@ -598,9 +593,9 @@ static void test_long_group(void)
     is_int_named(sw_case_at(c.e, last)->level, 2, "the last one is orange");
     pass_to(&c, midnight + 7 * 3600 * SW_SECOND);
     ok_named(c.seen.by_case[last][0].is_notified, "named in the morning");
-    is_int_named((int64_t)c.seen.grouped, 2, "in one text each for two cadres");
+    is_int_named((int64_t)c.seen.grouped, 4, "two cadres get two lists each");
     pass_to(&c, midnight + 9 * 3600 * SW_SECOND);
-    is_int_named(sw_notices_waiting(c.e), 0, "the others are in the next");
+    is_int_named(sw_notices_waiting(c.e), 0, "none is left waiting");
     is_int((int64_t)lost(&c), 0);
     close_county(&c);
 }

@@ -63,6 +63,7 @@ struct seen {
     char last_to[16];
     int alerted[1000]; /* indexed by the last three digits of the phone number */
     int handed[1000];
+    int families_handed; /* named in hand-overs, each with its cause */
 };
 #include "county_fixture.h"
 
@@ -95,6 +96,9 @@ static void observe(struct county *c)
         c->seen.owners += sw_str_is(m->kind, "owners");
         c->seen.alerts += sw_str_is(m->kind, "alert");
         c->seen.handed[tail(m->to)] += handover;
+        for (size_t at = 0; handover && at < m->body.n; at++)
+            c->seen.families_handed +=
+                sw_str_starts(sw_str_sub(m->body, at, m->body.n), SW_STR("因病"));
         c->seen.alerted[tail(m->to)] += sw_str_is(m->kind, "alert") || sw_str_is(m->kind, "rise");
         snprintf(c->seen.last_to, sizeof(c->seen.last_to), "%.*s", SW_STR_ARG(m->to));
     }
@@ -601,7 +605,6 @@ static void test_many_to_one(void)
     struct county c;
     char data[300];
     const struct sw_message_row *m;
-    int64_t counted = 0;
 
     open_rotation(&c);
     for (int i = 0; i < WITH_CASES; i++)
@@ -609,18 +612,11 @@ static void test_many_to_one(void)
                    "registry.assignment", "assignment/A", i);
     c.now = sw_engine_next(c.e);
     feed(&c, SW_IN_TICK, sw_engine_tick(c.e, c.now, data));
-    is_int_named((int64_t)c.fx.messages.n, 25, "the messages of one hand-over are limited");
     m = c.fx.messages.at;
-    for (size_t i = 0; i < c.fx.messages.n; i++) {
-        const char *digits = memmem(m[i].body.p, m[i].body.n, "件在办", strlen("件在办"));
-
-        while (digits > m[i].body.p && digits[-1] >= '0' && digits[-1] <= '9')
-            digits--;
-        counted += strtol(digits, NULL, 10);
-    }
-    is_int_named(counted, WITH_CASES, "together they count every case");
-    ok_named(memmem(m->body.p, m->body.n, "因病100、", strlen("因病100、")) != NULL,
-             "and name the families with their causes");
+    ok_named(c.fx.messages.n > 0 && sw_str_has(m->body, "有4户") && sw_str_has(m->body, "编号100 "),
+             "a hand-over lists the families, four to a text");
+    pass_to(&c, c.now + 60 * SW_SECOND);
+    is_int_named(c.seen.families_handed, WITH_CASES, "the texts name every case, with its cause");
     county_close(&c);
 }
 

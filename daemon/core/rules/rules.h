@@ -4,6 +4,7 @@
 
 #include "core/rules/deadlines.h"
 #include "core/rules/sending.h"
+#include "core/rules/texts.h"
 #include <shouwang/base/yaml_keys.h>
 #include <shouwang/lang/lang.h>
 #include <shouwang/model/registry.h>

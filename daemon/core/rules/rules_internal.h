@@ -100,9 +100,8 @@ void sw_index_rules(struct sw_ruleset *rs);
 /* Loads messages.yaml: templates, deadlines, reminder stages and sending limits. If `root` is NULL,
  * the defaults apply. */
 void sw_load_wording(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Returns the key of the n-th complete message template in messages.yaml and sets *which, or
- * returns NULL after the last. The signature and the reply menu are skipped. */
-const struct sw_key *sw_text_key(size_t n, enum sw_template *which);
+/* Returns the key of a template, or of the signature, in messages.yaml. */
+const struct sw_key *sw_text_key(enum sw_template which);
 
 /* ---- routes.c -------------------------------------------------------------------------------- */
 
@@ -164,9 +163,10 @@ void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct s
 
 /* ---- texts.c --------------------------------------------------------------------------------- */
 
-/* Warns about each template in messages.yaml (`root`, may be NULL) that exceeds two SMS when filled
- * in with long names. */
-void sw_check_texts(const struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Returns the template or signature with this key in messages.yaml, or TEXTS if there is none. */
+enum sw_template sw_text_named(struct sw_str name);
+/* Warns about each cause, question and menu in the rule files that is too long for a field. */
+void sw_check_texts(const struct sw_ruleset *rs, struct sw_diag *diag);
 
 /* ---- tests.c --------------------------------------------------------------------------------- */
 

@@ -436,7 +436,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     sw_compile_figures(rs);
     sw_check_unused(rs, diag);
     each_rule_file(rs, sw_check_rising_params, diag);
-    sw_check_texts(rs, sw_settings_of(rs, SW_MESSAGES_FILE), diag);
+    sw_check_texts(rs, diag);
     sw_lang_seal(rs->lang);
     sw_lang_seal(rs->area_lang);
 }

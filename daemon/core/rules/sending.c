@@ -43,16 +43,15 @@ static const struct sw_key budget[] = {
     {"digest", N_("time of the morning's texts: yellow cases, questions and ended cases"), SW_CLOCK,
      SW_INTO(sw_ruleset, sending.digest_at), SW_MUST},
     {"questions", SW_REMOVED(N_("every question is sent the next morning"))},
-    {"bundle", N_("maximum number of households in one question"), SW_INT(1, BUNDLE_MAX),
-     SW_INTO(sw_ruleset, sending.bundle)},
+    {"bundle", SW_REMOVED(N_("one question names up to three families"))},
 };
 const struct sw_keys sw_budget_keys = {SW_TABLE("budget", budget)};
 
 static const struct sw_key week[] = {
     {"day", N_("the text goes out on the first working day from this weekday; 1 is Monday"),
      SW_INT(1, 5), SW_INTO(sw_ruleset, sending.week.day), SW_MUST},
-    {"families", N_("the most families that the text names"), SW_INT(1, 10),
-     SW_INTO(sw_ruleset, sending.week.families), .usual = "3"},
+    {"families", N_("the most families that are named, besides those of the income list"),
+     SW_INT(1, 10), SW_INTO(sw_ruleset, sending.week.families), .usual = "3"},
     {"busy", SW_REMOVED(N_("texts are bundled (day, group) and no longer limited"))},
 };
 const struct sw_keys sw_week_keys = {SW_TABLE("week", week)};

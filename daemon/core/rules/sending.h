@@ -1,6 +1,6 @@
-/* sending.h - the settings in messages.yaml that control when and how often people are notified,
- * and the list of message templates. A feature that the file does not configure is off. Included by
- * rules.h; private to rules/, engine/ and explain/. */
+/* sending.h - the settings in messages.yaml that control when and how often people are notified.
+ * A feature that the file does not configure is off. Included by rules.h; private to rules/,
+ * engine/ and explain/. */
 #ifndef RULES_SENDING_H
 #define RULES_SENDING_H
 
@@ -18,9 +18,6 @@ struct sw_quiet_hours {
  * acknowledgement of receipt, or none. */
 enum sw_confirmations { CONFIRMATIONS_ALL, CONFIRMATIONS_ANSWERS, CONFIRMATIONS_NONE };
 
-/* How an SMS names a family: by village group and full name, or by surname alone. */
-enum sw_names { NAMES_FULL, NAMES_MASKED };
-
 enum sw_visit_period { VISITS_PER_DAY, VISITS_PER_WEEK };
 
 struct sw_sending {
@@ -34,8 +31,6 @@ struct sw_sending {
     /* the texts to one person in a day after which further ones are bundled; 0 if they never are */
     int32_t per_day;
     int32_t digest_at; /* time of the morning's texts, in minutes after midnight */
-    /* the most households that one SMS may ask an informant about; 0 means BUNDLE_MAX */
-    int32_t bundle;
     /* The weekly text: its day (1 is Monday, 0 means none), and the most families that it names. */
     struct {
         int32_t day, families;
@@ -46,9 +41,7 @@ struct sw_sending {
     bool group_first_waits;
     /* the least time between two reminder texts to one person; 0 if reminders are not bundled */
     int32_t reminder_hours;
-    uint8_t names;      /* an enum sw_names */
-    uint8_t term;       /* the word for the monitored: 0 监测对象, 1 防止返贫致贫对象 */
-    struct sw_str link; /* the web address that follows every SMS, or empty */
+    uint8_t term; /* the word for the monitored: 0 监测对象, 1 防止返贫致贫对象 */
     uint8_t confirmations; /* which replies get a confirmation message: an enum sw_confirmations */
     /* A storm starts when a rule raises this many times its usual daily number of alerts. 0
      * disables storm detection. */
@@ -78,113 +71,5 @@ extern const struct sw_keys sw_quiet_keys, sw_budget_keys, sw_week_keys, sw_grou
     sw_storm_keys, sw_visit_budget_keys, sw_applications_keys, sw_silence_keys, sw_limits_keys;
 /* Returns when the weekly text goes out on this day, or SW_TIME_NEVER if it does not. */
 sw_time sw_weekly_time(const struct sw_ruleset *rs, sw_day day);
-
-/* The message templates of messages.yaml; wording.c describes each. TEXT_AREA_* are the variants
- * for cases about an area. */
-enum sw_template {
-    TEXT_SIGNATURE,
-    TEXT_REPLY,
-    TEXT_INTRODUCTION,
-    TEXT_ALERT,
-    TEXT_RISE,
-    TEXT_CAUSE,
-    TEXT_WITHDRAWN,
-    TEXT_CORRECTED,
-    TEXT_REMIND,
-    TEXT_ESCALATE,
-    TEXT_COPY,
-    TEXT_HANDOVER,
-    TEXT_ASK,
-    TEXT_AREA_ALERT,
-    TEXT_AREA_RISE,
-    TEXT_AREA_CAUSE,
-    TEXT_AREA_WITHDRAWN,
-    TEXT_AREA_CORRECTED,
-    TEXT_AREA_REMIND,
-    TEXT_AREA_ESCALATE,
-    TEXT_AREA_COPY,
-    TEXT_AREA_HANDOVER,
-    TEXT_AREA_ASK,
-    TEXT_QUESTION,
-    TEXT_AREA_QUESTION,
-    TEXT_AREA_ALERT_QUESTION,
-    TEXT_QUESTIONS,
-    TEXT_ADVISORY,
-    TEXT_NAMES,
-    TEXT_VISIT,
-    TEXT_OVER,
-    TEXT_AREA_OVER,
-    TEXT_TEAM,
-    TEXT_TEAM_OVER,
-    TEXT_MANY,
-    TEXT_DIGEST,
-    TEXT_REMINDERS,
-    TEXT_WEEKLY,
-    TEXT_ENDED,
-    TEXT_OVERDUE,
-    TEXT_HANDOVER_MANY,
-    TEXT_CLARIFY,
-    TEXT_CLARIFY_MANY,
-    TEXT_NOTHING_OPEN,
-    TEXT_REFUSED,
-    TEXT_WORDS,
-    TEXT_WHO,
-    TEXT_AREA_WHO,
-    TEXT_PASSED_ON,
-    TEXT_SET_ASIDE,
-    TEXT_LISTED,
-    TEXT_NAMESAKES,
-    TEXT_LEAD_OFFER,
-    TEXT_LEAD_DONE,
-    TEXT_LIST_FULL,
-    TEXT_CONFIRMATION,
-    TEXT_CONFIRMATION_HELP,
-    TEXT_CONFIRMATION_OTHER,
-    TEXT_CONFIRMATION_END,
-    TEXT_CONFIRMATION_OVER,
-    TEXT_CONFIRMATION_MANY,
-    TEXT_CONFIRMATION_ASKED,
-    TEXT_LOGIN,
-    TEXT_APPLICATION_RECEIPT,
-    TEXT_APPLICATION_RESULT,
-    TEXT_APPLICATION_HANDLED,
-    TEXT_APPLICATION_CLOSED,
-    TEXT_FAMILY_RESULT,
-    TEXT_HELP_RECEIVED,
-    TEXT_VISIT_FORWARDED,
-    TEXT_REVIEWS_WAITING,
-    TEXT_EMERGENCY,
-    TEXT_UPLOAD_LOST,
-    TEXT_REVIEW_DECLINED,
-    TEXT_REVIEW_EXPIRED,
-    TEXT_STORM_ALERT,
-    TEXT_OWNERS_MISSING,
-    TEXT_ALIVE,
-    TEXT_FAULT,
-    TEXT_WARNING,
-    TEXT_LEAVE_ENTERED,
-    TEXT_CASE_TAKEN,
-    TEXT_CHECK_ANSWER,
-    TEXT_PHONE_REPLACED,
-    TEXTS
-};
-
-enum { BUNDLE_MAX = 8 }; /* the most households that one SMS can ask an informant about */
-
-/* Capacity in UCS-2 characters of one SMS and of two concatenated ones, including the signature. */
-enum { SMS_CHARACTERS = 70, SMS_TWO = 134 };
-
-/* The value for a {{name}} placeholder in a template. */
-struct sw_pair {
-    const char *name;
-    struct sw_str value;
-};
-
-struct sw_wording;
-/* Appends the signature and then the template `wording`, replacing each {{name}} with its value
- * from `pairs`. A placeholder without a value is removed. If a name occurs twice in `pairs`, the
- * later value is used. */
-void sw_wording_put(const struct sw_wording *w, struct sw_str wording, const struct sw_pair *pairs,
-                    size_t n, struct sw_buf *out);
 
 #endif

@@ -20,10 +20,10 @@
 #ifndef RULES_SETTINGS_H
 #define RULES_SETTINGS_H
 
+#include "core/rules/texts.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/yaml.h>
 #include <shouwang/model/registry.h>
-#include <shouwang/rules/ruleset.h>
 
 #define SW_INCOME_LINE   "income_line" /* the parameter that changes every year */
 #define SW_MESSAGES_FILE "messages.yaml"
@@ -134,32 +134,5 @@ struct sw_str sw_absent_feed_read(struct sw_str entry, sw_day *heard);
  * data, or 0. Its silence then raises no alarm, but still holds back the rules that it could
  * mislead. */
 bool sw_feed_is_absent(const struct sw_ruleset *rs, struct sw_str feed, sw_day heard);
-
-/* ---- message texts ------------------------------------------------------------------------ */
-
-/* One text of messages.yaml: a message template, the signature or the menu of reply digits. */
-struct sw_message_text {
-    const char *name;    /* its key in messages.yaml */
-    struct sw_str title; /* when it is sent, in the current language */
-    struct sw_str text;  /* the text in force, with its {{placeholders}} */
-    struct sw_str usual; /* the text that applies if messages.yaml has none */
-};
-
-/* Stores the i-th text in *out. Returns false after the last. The strings live as long as `rs`. */
-bool sw_message_text_at(const struct sw_ruleset *rs, size_t i, struct sw_message_text *out);
-/* Appends an SMS as it would read if the text `name` were `draft`. Placeholders get ordinary sample
- * values, or with `is_longest` the longest ones that occur. The signature and the reply menu are
- * shown in an alert. The county's `link` follows where the engine would add it. */
-void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struct sw_str draft,
-                            bool is_longest, struct sw_buf *out);
-/* Returns the number of SMS that are needed for a text of this length. */
-size_t sw_sms_segments(size_t characters);
-/* Returns the name of the n-th placeholder that the text `name` may use, and stores its Chinese
- * label. Returns NULL after the last. */
-const char *sw_message_placeholder_at(const char *name, size_t n, const char **label);
-/* Adds an error to `diag` for each text with a placeholder that would stay empty, an amount or an
- * identity number, and for each text to informants that speaks of illness or disability. This is
- * not part of compiling, because rulesets that were active in the past must still compile. */
-void sw_message_texts_check(const struct sw_ruleset *rs, struct sw_diag *diag);
 
 #endif

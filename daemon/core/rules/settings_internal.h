@@ -9,10 +9,6 @@
 /* Overrides keys in the bundle's parsed files with the settings of tuned.json. Drops, with a
  * warning, those whose key has since changed in the rule folder. */
 void sw_settings_apply(struct sw_ruleset *rs, struct sw_diag *diag);
-/* Appends the template `text` of `rs` filled in with sample values: the longest that occur if
- * `is_longest`, and otherwise ordinary ones. */
-void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool is_longest,
-                        struct sw_buf *out);
 /* Adds an error to `diag` for each reason not to replace the text `name` of `rs` by `draft` in the
  * workbench. Does nothing if messages.yaml has no text of that name. */
 void sw_text_check_edit(const struct sw_ruleset *rs, struct sw_str name, struct sw_str draft,

@@ -601,7 +601,7 @@ static void add_confirming(struct sw_ruleset *rs)
     l->state[l->n_states++] = (struct sw_workflow_state){
         .name = SW_STR(CONFIRMING),
         .label = SW_STR("无风险待复核"),
-        .reply = sw_arena_printf(&rs->arena, "需帮回%u,无风险回%u,信息有误回%u%d",
+        .reply = sw_arena_printf(&rs->arena, "需帮回%u，无风险回%u，信息有误回%u%d",
                                  sw_workflow_digit(l, ON_NEEDS_HELP), no_risk, no_risk,
                                  REASON_WRONG_RECORD),
         .clock = CLOCK_COUNTED,

@@ -306,6 +306,7 @@ static void warn_of_full_disk(struct sw_fault_watch *w)
         m->gateway = sw_arena_str(&w->warning, m->gateway);
         m->to = sw_arena_str(&w->warning, m->to);
         m->body = sw_arena_str(&w->warning, m->body);
+        m->form = sw_arena_str(&w->warning, m->form);
         m->created = sw_service_now(w->api->service);
         m->expires = m->created + HOUR;
         sw_sender_send(w->sender, gateway, &(const struct sw_message_row *){m}, 1, on_warning_sent,

@@ -69,10 +69,6 @@ const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_mess
 /* Returns the phone number for a gateway's user id, or ABSENT if `users_file` has none. For a
  * gateway without user ids, returns the normalised number. */
 struct sw_str sw_phone_of_user(const struct sw_gateway *gw, struct sw_str receiver);
-/* Fits `text` into the best of the SMS templates that the provider has approved, and stores the
- * chosen template and its variables' values in `e`, for use in the request. Returns the text that
- * the phone will show, or records a failure and returns ABSENT (no value). */
-struct sw_str sw_eval_template(struct eval *e, struct sw_str text);
 
 /* Returns the body of the HTTP request that is being built for a gateway, serialising it only once.
  * While a callback from the gateway is evaluated, returns the callback's body instead. */

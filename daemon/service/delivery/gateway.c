@@ -198,8 +198,8 @@ static void try_requests(struct gateways_loader *b, const struct sw_yaml *entry,
     const struct sw_message_row *m = &(struct sw_message_row){
         .id = SW_STR("trial"),
         .to = gw->phones.count > 0 ? sw_intern_text(&gw->phones, 0) : SW_STR("13800138000"),
-        .body = p->is_sms ? sw_gateway_sample(gw, SW_STR("守望"), &arena)
-                          : SW_STR("{\"data\":{\"text\":\"守望\"}}"),
+        .body = sw_str(p->is_sms ? "守望" : "{\"data\":{\"text\":\"守望\"}}"),
+        .form = gw->templates == NULL ? SW_STR("") : gw->templates->first->key,
     };
     const struct sw_attempt attempt = {&m, 1, .token = SW_STR("1"), .gateway_id = SW_STR("1")};
     struct eval e = {gw, &attempt, .arena = &arena};
@@ -216,12 +216,7 @@ static void try_requests(struct gateways_loader *b, const struct sw_yaml *entry,
     sw_arena_free(&arena);
 }
 
-static const struct sw_key template_rows[] = {
-    {"id", N_("the provider's number of the template"), SW_FILLED, SW_MUST},
-    {"text", N_("the template as it was approved, without signature"), SW_FILLED_TO(500), SW_MUST},
-    {"any", N_("it takes any text, spread over its variables"), SW_BOOL},
-};
-static const struct sw_keys template_keys = {SW_TABLE("template", template_rows)};
+static const struct sw_keys template_ids = {SW_EACH("templates", SW_FILLED)};
 static const struct sw_keys params = {SW_EACH("params", SW_TEXT)};
 static const struct sw_keys secrets = {SW_EACH("secrets", SW_TEXT)};
 
@@ -233,8 +228,8 @@ static const struct sw_key keys[] = {
     {"params", N_("values of the profile's params"), SW_MAP(params)},
     {"secrets", N_("the profile's secrets: NAME, or NAME_file for a file that holds it"),
      SW_MAP(secrets)},
-    {"templates", N_("the approved templates, if the provider takes no free text"),
-     SW_LIST(SW_MAP(template_keys))},
+    {"templates", N_("the provider's id for each template, if it takes no free text"),
+     SW_MAP(template_ids)},
     {"users_file",
      N_("a CSV file of phone numbers and user ids, if the gateway addresses people by user id"),
      SW_TEXT},
@@ -247,12 +242,26 @@ static const struct sw_key keys[] = {
 static const struct sw_keys gateway_keys = {SW_TABLE("gateway", keys)};
 const struct sw_keys sw_gateways_keys = {SW_EACH("gateways", SW_MAP(gateway_keys))};
 
+/* Checks that `templates` is a map with entries, or that the provider needs none. */
+static bool check_templates(struct gateways_loader *b, const struct sw_yaml *entry, bool is_needed)
+{
+    const struct sw_yaml *y = sw_yaml_get(entry, "templates");
+
+    if (y == NULL ? !is_needed : y->kind == SW_YMAP && y->first != NULL)
+        return true;
+    LOAD_ERROR(&b->l, y == NULL ? entry->key_at : y->key_at,
+               _("templates: expected each template's name and the provider's id, as in {login: "
+                 "SMS_123}; `shouwang gateway templates PROFILE` prints those to have approved"));
+    return false;
+}
+
 static void load_gateway(struct gateways_loader *b, const struct sw_yaml *entry)
 {
     struct sw_gateway *gw = &b->g->at[b->g->n++];
     size_t errors = b->l.diag->errors;
 
-    if (!check_gateway_name(b, entry) || !sw_keys_read(&gateway_keys, entry, NULL, b->l.diag))
+    if (!check_gateway_name(b, entry) || !check_templates(b, entry, false) ||
+        !sw_keys_read(&gateway_keys, entry, NULL, b->l.diag))
         return;
     gw->name = entry->key;
     gw->all = b->g;
@@ -260,7 +269,8 @@ static void load_gateway(struct gateways_loader *b, const struct sw_yaml *entry)
     if (gw->profile == NULL)
         return;
     sw_load_settings(&b->l, entry, gw);
-    sw_load_templates(&b->l, entry, gw);
+    if (sw_gateway_needs_templates(gw) && check_templates(b, entry, true))
+        gw->templates = sw_yaml_get(entry, "templates");
     read_limits(b, entry, gw);
     if (b->l.diag->errors > errors)
         return;

@@ -105,17 +105,11 @@ struct sw_attempt {
 
 /* A message as its recipient will see it. */
 struct sw_rendered {
-    /* the text that the recipient sees, including the sender's name that the SMS provider adds and
-     * the template's fixed words */
+    /* the text that the recipient sees, including the sender's name that the SMS provider adds */
     struct sw_str text;
     /* the message's link to a web page, and the id of the approved SMS template used; each is empty
      * if there is none */
     struct sw_str link, template_id;
-    /* a web link was removed from the text, because the SMS provider does not allow one in a
-     * template's variables */
-    bool is_link_dropped;
-    /* the message's text was shortened to fit the template that the SMS provider has approved */
-    bool is_shortened;
     size_t segments; /* number of SMS segments; 0 if the message is not an SMS */
     /* cost in yuan of sending the message to one recipient; 0 if no price is configured */
     double yuan;
@@ -126,19 +120,16 @@ struct sw_rendered {
  * receives the rendered message.
  *
  * Returns SW_EINVALID if the gateway cannot carry the message, for example because it has no phone
- * number, fits no template or is too long. *err never contains secrets, phone numbers or the
- * text. */
+ * number, has no approved template or is too long. *err never contains secrets, phone numbers or
+ * the text. */
 enum sw_code sw_gateway_request(const struct sw_gateway *gw, const struct sw_attempt *attempt,
                                 struct sw_arena *arena, struct sw_http_request *out,
                                 struct sw_rendered *shown, struct sw_err *err);
-/* Checks whether the gateway takes only approved templates, of which none carries `text` without
- * shortening it. `arena` is for temporary use. */
-bool sw_gateway_lacks_template(const struct sw_gateway *gw, struct sw_str text,
-                               struct sw_arena *arena);
-/* Returns a text for a test message: `text` itself if the gateway can carry it, otherwise the
- * gateway's first template filled with sample values, allocated in `arena`. */
-struct sw_str sw_gateway_sample(const struct sw_gateway *gw, struct sw_str text,
-                                struct sw_arena *arena);
+/* Checks whether the gateway's provider sends only templates that it has approved. */
+bool sw_gateway_needs_templates(const struct sw_gateway *gw);
+/* Returns the provider's id for a template of messages.yaml, or an empty string if the
+ * configuration gives none. */
+struct sw_str sw_gateway_template_id(const struct sw_gateway *gw, struct sw_str name);
 
 enum sw_answer {
     SW_ANSWER_ACCEPTED,

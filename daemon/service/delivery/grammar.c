@@ -206,7 +206,8 @@ static const struct sw_keys bytes = {"bytes", &length_rows[0], .n = 1};
 
 static const struct sw_key variable_rows[] = {
     {"max_chars", N_("most characters"), SIZE},
-    {"links", N_("true: the provider accepts a web address in it"), SW_BOOL},
+    {"spelling", N_("how the provider's console writes one, with NAME or NUMBER in it"), SW_TEXT},
+    {"links", SW_REMOVED(N_("carriers block an SMS with a link"))},
 };
 TABLE(variable);
 

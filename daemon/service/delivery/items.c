@@ -46,7 +46,7 @@ static struct sw_str copy_behind(char **at, struct sw_str s)
 
 struct sw_item *sw_item_new(struct sw_items *all, const struct sw_message_row *m)
 {
-    size_t bytes = m->id.n + m->kind.n + m->gateway.n + m->to.n + m->body.n;
+    size_t bytes = m->id.n + m->kind.n + m->gateway.n + m->to.n + m->body.n + m->form.n;
     struct sw_item *it = sw_malloc(sizeof(*it) + bytes);
     char *at = (char *)(it + 1);
     uint32_t slot = all->free.n > 0 ? all->free.at[--all->free.n] : all->slot.n;
@@ -64,6 +64,7 @@ struct sw_item *sw_item_new(struct sw_items *all, const struct sw_message_row *m
     it->m.gateway = copy_behind(&at, m->gateway);
     it->m.to = copy_behind(&at, m->to);
     it->m.body = copy_behind(&at, m->body);
+    it->m.form = copy_behind(&at, m->form);
     chain(all, it);
     return it;
 }

@@ -126,9 +126,5 @@ void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, str
 /* Sets gw->made_token, the generated secret that ends the gateway's callback URL, to the first 16
  * of `bytes` in hexadecimal. */
 void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes);
-/* Loads the SMS templates that the vendor has approved from `entry`, the gateway's section of the
- * configuration. Does nothing unless the gateway's profile sends messages by template id. */
-void sw_load_templates(struct profile_loader *l, const struct sw_yaml *entry,
-                       struct sw_gateway *gw);
 
 #endif

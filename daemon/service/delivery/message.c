@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "eval_internal.h"
+#include <shouwang/base/form.h>
 
 /* ---- recipients --------------------------------------------------------------------------- */
 
@@ -92,25 +93,60 @@ static struct sw_str without_signature(struct sw_str text)
     return at == NULL ? text : sw_str_sub(text, (size_t)(at - text.p) + end.n, text.n);
 }
 
-bool sw_gateway_lacks_template(const struct sw_gateway *gw, struct sw_str text,
-                               struct sw_arena *arena)
+struct sw_str sw_gateway_template_id(const struct sw_gateway *gw, struct sw_str name)
 {
-    struct eval e = {.gw = gw, .arena = arena};
-
-    return gw->profile->input[INPUT_TEMPLATE_ID] != NULL &&
-           (sw_eval_template(&e, without_signature(text)).p == NULL || e.shown.is_shortened);
+    for (const struct sw_yaml *y = gw->templates == NULL ? NULL : gw->templates->first; y != NULL;
+         y = y->next) {
+        if (sw_str_eq(y->key, name))
+            return y->text;
+    }
+    return SW_STR("");
 }
 
-static void give_text(struct eval *e, struct sw_str text)
+bool sw_gateway_needs_templates(const struct sw_gateway *gw)
 {
-    const struct profile *p = e->gw->profile;
-    struct sw_str signature = sw_eval_string(e, &p->signature);
-    bool has_templates = p->input[INPUT_TEMPLATE_ID] != NULL;
+    return gw->profile->input[INPUT_TEMPLATE_ID] != NULL;
+}
 
-    if (signature.p != NULL || has_templates)
-        text = without_signature(text);
+/* Sets the provider's id of the message's template, and its fields by name and as a list. */
+static void give_form(struct eval *e, struct sw_str form)
+{
+    struct sw_buf by_name = {0}, list = {0};
+    struct sw_jw w = {.out = &by_name};
+    struct sw_str name, value;
+
+    if (form.n == 0) {
+        sw_eval_fail(e, _("this gateway takes only templates, and the message has none"));
+        return;
+    }
+    sw_str_split(&form, SW_FIELD_MARK, &name);
+    e->input[INPUT_TEMPLATE_ID] = e->shown.template_id = sw_gateway_template_id(e->gw, name);
+    if (e->shown.template_id.n == 0)
+        sw_eval_fail(e, _("the gateway's templates give no id for %.*s"), SW_STR_ARG(name));
+    sw_jw_object(&w);
+    while (sw_str_split(&form, SW_FIELD_MARK, &value)) {
+        sw_str_split(&value, '=', &name);
+        if (sw_utf8_length(value) > e->gw->limits.max_variable)
+            sw_eval_fail(e, _("the field %.*s has %zu characters; this gateway takes %zu"),
+                         SW_STR_ARG(name), sw_utf8_length(value), e->gw->limits.max_variable);
+        sw_jw_key_str(&w, name);
+        sw_jw_str(&w, value);
+        sw_list_add(&list, value);
+    }
+    sw_jw_end(&w);
+    e->input[INPUT_TEMPLATE_VARS] = sw_buf_move(&by_name, e->arena);
+    e->input[INPUT_TEMPLATE_PARAMS] = sw_buf_move(&list, e->arena);
+}
+
+static void give_text(struct eval *e, const struct sw_message_row *m)
+{
+    const struct sw_str signature = sw_eval_string(e, &e->gw->profile->signature);
+    const bool has_templates = sw_gateway_needs_templates(e->gw);
+    const struct sw_str text =
+        signature.p != NULL || has_templates ? without_signature(m->body) : m->body;
+
     if (has_templates)
-        text = sw_eval_template(e, text);
+        give_form(e, m->form);
     if (text.n == 0)
         return;
     e->input[INPUT_TEXT] = e->shown.text = text;
@@ -146,7 +182,7 @@ static void give_link(struct eval *e, const struct sw_message_row *m)
     if (pages.n == 0 || m->number == 0 || e->gw->profile->input[INPUT_LINK] == NULL)
         return;
     e->input[INPUT_LINK] = e->shown.link =
-        sw_str_is(m->kind, "many") || sw_str_is(m->kind, "digest") || sw_str_is(m->kind, "weekly")
+        sw_str_is(m->kind, "many")
             ? sw_arena_printf(e->arena, "%.*s/my", SW_STR_ARG(pages))
             : sw_arena_printf(e->arena, "%.*s/c/%lld", SW_STR_ARG(pages), (long long)m->number);
 }
@@ -186,7 +222,7 @@ void sw_eval_inputs(struct eval *e)
     if (sw_utf8_check(m->body) < m->body.n)
         sw_eval_fail(e, _("the text is not UTF-8"));
     else if (p->is_sms)
-        give_text(e, m->body);
+        give_text(e, m);
     else
         give_event(e, m->body);
     give_link(e, m);

@@ -216,7 +216,6 @@ static void load_limits(struct profile_loader *l, const struct sw_yaml *y)
     out->max_segments = size_of(y, "text", "max_segments");
     out->max_body = size_of(y, "body", "max_bytes");
     out->max_variable = size_of(y, "template_var", "max_chars");
-    out->allows_links = sw_tree_is(sw_yaml_get(y, "template_var"), "links", "true");
     out->concurrency = (uint32_t)sw_tree_int(y, "concurrency", 4);
     out->batch = (uint32_t)sw_tree_int(y, "batch", 1);
     if (out->batch > 1 &&

@@ -236,8 +236,6 @@ struct limits {
     /* how long to pause when the gateway reports a rate limit without saying how long to wait */
     sw_time cooldown;
     size_t max_bytes, max_chars, max_segments, max_body, max_variable;
-    /* the SMS provider allows web addresses in the variables of its approved templates */
-    bool allows_links;
     uint32_t concurrency, batch;
     struct template_string account;
 };
@@ -325,8 +323,8 @@ struct sw_gateway {
     struct sw_str *params, *secrets;
     struct limits limits; /* the profile's limits, with overrides from the configuration */
     struct sw_str account, pages;
-    const char *proxy; /* NULL if the gateway is reached directly */
-    struct approved *templates;
+    const char *proxy;               /* NULL if the gateway is reached directly */
+    const struct sw_yaml *templates; /* the provider's ids by name; NULL if it needs none */
     /* The phone numbers and the gateway's user ids from the file `users_file`. Entries with equal
      * indexes belong to the same person. */
     struct sw_intern phones, users;

@@ -2,6 +2,7 @@
 #include "service/store/cursor.h"
 #include "base/i18n.h"
 #include "base/utf8.h"
+#include <shouwang/base/form.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <stdio.h>
@@ -186,7 +187,7 @@ struct sw_outbox_row sw_get_outbox(struct sw_store_cursor *u, char id[MESSAGE_ID
     m->kind = sw_get_str(u);
     m->gateway = sw_get_str(u);
     m->to = sw_get_str(u);
-    m->body = sw_get_str(u);
+    m->body = sw_text_unpack(sw_get_str(u), &m->form);
     m->created = sw_get_int(u);
     m->expires = sw_get_int(u);
     r.state = (enum sw_outbox_state)sw_get_int(u);

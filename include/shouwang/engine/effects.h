@@ -54,9 +54,9 @@ struct sw_legend_row {
  * that a person is waiting for. Alerts come next, then reminders and all others. */
 enum sw_rank { SW_RANK_URGENT, SW_RANK_ALERT, SW_RANK_REMINDER, SW_RANKS };
 
-/* One text to one recipient. `to` and `body` hold pseudonyms until sw_message_reveal() is called.
- * Its id is derived from the input's `seq`, so it is the same whenever
- * the input is applied again. */
+/* One text to one recipient. `to`, `body` and `form` hold pseudonyms until sw_message_reveal() is
+ * called. Its id is derived from the input's `seq`, so it is the same whenever the input is applied
+ * again. */
 struct sw_message_row {
     struct sw_str id;
     int64_t number; /* the case's number; 0 if it is about no case */
@@ -68,6 +68,8 @@ struct sw_message_row {
     struct sw_str body;
     sw_time created, expires;
     uint8_t rank; /* the message's priority in the outbox, an enum sw_rank */
+    /* the template and fields of an SMS (shouwang/base/form.h); empty for a webhook */
+    struct sw_str form;
 };
 
 /* A change to a task, for the store to write. A task is work that needs no alert, such as finding

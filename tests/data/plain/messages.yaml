@@ -1,5 +1,5 @@
 # 短信的文字都用默认的，和 rules/messages.yaml 一样。不同的是：不先发自我介绍。
-signature: 平川县防返贫
+signature: 平川县农业农村局
 deadline:
   yellow: {days: 10, text: 10个工作日内}
   orange: {days: 5, text: 5个工作日内}

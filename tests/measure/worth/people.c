@@ -9,7 +9,7 @@
 
 enum {
     POOR_A_CADRE = 6, /* poor households per cadre */
-    LISTED_MAX = 64,  /* maximum cases in one text */
+    LISTED_MAX = 4,   /* maximum cases in one text */
     LEAD_DAYS = 14,   /* a visit that is ordered this soon after a find of the list is the list's */
 };
 
@@ -205,25 +205,16 @@ static const struct home *home_of(const struct simulation *l, int64_t number)
     return service_case(number, &m) ? county_home(l->county, sw_str(m.household)) : NULL;
 }
 
-/* Collects the case numbers in a text, including ranges such as "102-104", and returns their
- * count. */
+/* Collects the case numbers in a text, and returns their count. A visit number begins with 0, and
+ * belongs to no case. */
 static uint32_t listed(const struct sw_message_row *m, int64_t number[LISTED_MAX])
 {
     uint32_t n = 0;
 
-    number[0] = m->number;
-    if (!has(m->body, "回编号"))
-        return m->number > 0;
-    for (const char *p = m->body.p; *(p += strcspn(p, "0123456789")) != '\0';) {
-        char *end;
-        int64_t first = strtoll(p, &end, 10);
-        int64_t last = *end == '-' ? strtoll(end + 1, &end, 10) : first;
-        bool is_case = first >= 100 && *p != '0' && p[-1] != '(' && *end != ')' &&
-                       !sw_str_starts(sw_str(end), SW_STR("件"));
-
-        while (is_case && first <= last && n < LISTED_MAX)
-            number[n++] = first++;
-        p = end;
+    for (const char *p = m->body.p; n < LISTED_MAX && (p = strstr(p, "编号")) != NULL;) {
+        p += strlen("编号");
+        if (*p >= '1' && *p <= '9')
+            number[n++] = strtoll(p, NULL, 10);
     }
     return n;
 }
@@ -245,9 +236,9 @@ static int vote(struct simulation *l, uint64_t phone, int64_t number)
     return !q->answered ? 0 : q->needy ? 1 : 3;
 }
 
-/* Answers "哪户扛不住?" with a digit for each case. */
-static void answer_many(struct simulation *l, uint64_t phone, sw_time wait,
-                        const struct sw_message_row *m)
+/* Answers "家里扛得住吗？" with a digit for each case. */
+static void answer_votes(struct simulation *l, uint64_t phone, sw_time wait,
+                         const struct sw_message_row *m)
 {
     int64_t number[LISTED_MAX];
     uint32_t n = listed(m, number);
@@ -262,8 +253,8 @@ static void answer_many(struct simulation *l, uint64_t phone, sw_time wait,
     sw_buf_free(&each);
 }
 
-/* Answers "哪些户…?请回姓名" with the names of the village's needy households, and occasionally a
- * wrong one. If a name was ambiguous, answers with household codes. */
+/* Answers "哪些户…？请回户主姓名" with the names of the village's needy households, and
+ * occasionally a wrong one. If a name was ambiguous, answers with household codes. */
 static void answer_open(struct simulation *l, uint64_t phone, sw_time wait,
                         const struct sw_message_row *m)
 {
@@ -282,7 +273,7 @@ static void answer_open(struct simulation *l, uint64_t phone, sw_time wait,
                           SW_STR_ARG(by_code ? sw_str_sub(h->id, h->id.n - 4, 4) : h->name));
     }
     if (b.n == 0)
-        sw_buf_cstr(&b, has(m->body, "没有回32") ? "32" : "3");
+        sw_buf_cstr(&b, "3");
     say(l, wait, phone, "%lld %.*s", (long long)m->number, SW_STR_ARG(sw_buf_view(&b)));
     sw_buf_free(&b);
 }
@@ -296,10 +287,8 @@ static void read_question(struct simulation *l, const struct sw_message_row *m, 
         wait += (sw_time)((1 + 9 * lot(l, phone, (uint64_t)m->number, 10)) * (double)DAY);
     if (has(m->body, "哪些户"))
         answer_open(l, phone, wait, m);
-    else if (has(m->body, "哪户"))
-        answer_many(l, phone, wait, m);
     else
-        say(l, wait, phone, "%lld %d", (long long)m->number, vote(l, phone, m->number));
+        answer_votes(l, phone, wait, m);
 }
 
 /* ---- visits ------------------------------------------------------------------------------- */
@@ -521,7 +510,7 @@ void people_read(void *simulation, const struct sw_message_row *m)
         plan(l, later(l, 4 * HOUR),
              (struct plan){.number = strtoll(storm + strlen("激增号"), NULL, 10),
                            .action = RELEASE});
-    else if (sw_str_is(m->kind, "question") || has(m->body, "没有回32"))
+    else if (sw_str_is(m->kind, "question") || has(m->body, "哪些户"))
         read_question(l, m, phone);
     else if (has(m->body, "重名"))
         answer_open(l, phone, 2 * HOUR, m);

@@ -7,6 +7,7 @@
 #include "service/store/query.h"
 #include <ev.h>
 #include <fcntl.h>
+#include <shouwang/base/form.h>
 #include <shouwang/base/json.h>
 #include <signal.h>
 #include <stdio.h>
@@ -156,7 +157,7 @@ void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void
         struct sw_message_row m = {.number = sqlite3_column_int64(s.texts, 1),
                                    .kind = sw_str(column(s.texts, 2)),
                                    .to = sw_str(column(s.texts, 3)),
-                                   .body = sw_str(column(s.texts, 4))};
+                                   .body = sw_text_unpack(sw_str(column(s.texts, 4)), NULL)};
 
         s.last_text = sqlite3_column_int64(s.texts, 0);
         m = sw_message_reveal(s.directory, &m, &arena);

@@ -761,21 +761,6 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* Returns a text's length limit. A list of several cases may use two segments. */
-static size_t length_limit(const struct sent *s)
-{
-    enum { ALWAYS_LISTS = 7 }; /* the later kinds may also be about a single case */
-    static const char *const lists[] = {"many",         "digest",   "handover", "clarify",
-                                        "ended",        "overdue",  "weekly",   "question",
-                                        "confirmation", "advisory", "remind",   "escalate"};
-
-    for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
-        if (strcmp(s->kind, lists[i]) == 0 && (i < ALWAYS_LISTS || strstr(s->body, "、") != NULL))
-            return 134;
-    }
-    return 70;
-}
-
 /* expect diagnostic TEXT: a warning about the rules of the newest `amend` line contains the text */
 static bool expect_diagnostic(struct play *p, struct sw_str *word, size_t n)
 {
@@ -783,23 +768,6 @@ static bool expect_diagnostic(struct play *p, struct sw_str *word, size_t n)
         bail(p, "which text?");
     return p->diagnostics.n > 0 &&
            memmem(p->diagnostics.p, p->diagnostics.n, word[2].p, word[2].n) != NULL;
-}
-
-/* expect short: every text fits into one SMS segment, and every list into two */
-static bool expect_short(struct play *p, struct sw_str *word, size_t n)
-{
-    bool good = true;
-
-    (void)word;
-    (void)n;
-    for (size_t i = 0; i < p->n_sent; i++) {
-        if (p->sent[i].to[0] != '\0' &&
-            sw_utf8_length(sw_str(p->sent[i].body)) > length_limit(&p->sent[i])) {
-            note("%zu characters: %s", sw_utf8_length(sw_str(p->sent[i].body)), p->sent[i].body);
-            good = false;
-        }
-    }
-    return good;
 }
 
 /* expect feed NAME good | expect feed NAME PROBLEM …: the feed has exactly these problems */
@@ -1034,29 +1002,51 @@ static const struct {
     const char *word;
     bool (*check)(struct play *p, struct sw_str *word, size_t n);
 } expectations[] = {
-    {"reminders", expect_messages},  {"calendar", expect_calendar},
-    {"case", expect_case},           {"messages", expect_messages},
-    {"text", expect_text},           {"refused", expect_ack},
-    {"repeated", expect_ack},        {"stored", expect_ack},
-    {"count", expect_count},         {"short", expect_short},
-    {"feed", expect_feed},           {"step", expect_step},
-    {"pending", expect_pending},     {"reached", expect_reached},
-    {"notified", expect_sent_to},    {"weekly", expect_sent_to},
-    {"alive", expect_sent_to},       {"ownerless", expect_ownerless},
-    {"retracted", expect_retracted}, {"facts", expect_facts},
-    {"statistics", expect_figures},  {"mismatch", expect_mismatch},
-    {"rows", expect_rows},           {"row", expect_row},
-    {"phones", expect_phones},       {"dead", expect_dead},
-    {"preview", expect_preview},     {"ahead", expect_preview},
-    {"clock", expect_clock},         {"later", expect_ack},
-    {"gone", expect_gone},           {"there", expect_gone},
-    {"erased", expect_erased},       {"confirmations", expect_messages},
-    {"warnings", expect_warnings},   {"diagnostic", expect_diagnostic},
-    {"work", expect_work},           {"endings", expect_messages},
-    {"next", expect_next},           {"listed", expect_listed},
-    {"storm", expect_storm},         {"register", expect_register},
-    {"review", expect_review},       {"identified", expect_identified},
-    {"to-enter", expect_to_enter},   {"incomes", expect_incomes},
+    {"reminders", expect_messages},
+    {"calendar", expect_calendar},
+    {"case", expect_case},
+    {"messages", expect_messages},
+    {"text", expect_text},
+    {"refused", expect_ack},
+    {"repeated", expect_ack},
+    {"stored", expect_ack},
+    {"count", expect_count},
+    {"feed", expect_feed},
+    {"step", expect_step},
+    {"pending", expect_pending},
+    {"reached", expect_reached},
+    {"notified", expect_sent_to},
+    {"weekly", expect_sent_to},
+    {"alive", expect_sent_to},
+    {"ownerless", expect_ownerless},
+    {"retracted", expect_retracted},
+    {"facts", expect_facts},
+    {"statistics", expect_figures},
+    {"mismatch", expect_mismatch},
+    {"rows", expect_rows},
+    {"row", expect_row},
+    {"phones", expect_phones},
+    {"dead", expect_dead},
+    {"preview", expect_preview},
+    {"ahead", expect_preview},
+    {"clock", expect_clock},
+    {"later", expect_ack},
+    {"gone", expect_gone},
+    {"there", expect_gone},
+    {"erased", expect_erased},
+    {"confirmations", expect_messages},
+    {"warnings", expect_warnings},
+    {"diagnostic", expect_diagnostic},
+    {"work", expect_work},
+    {"endings", expect_messages},
+    {"next", expect_next},
+    {"listed", expect_listed},
+    {"storm", expect_storm},
+    {"register", expect_register},
+    {"review", expect_review},
+    {"identified", expect_identified},
+    {"to-enter", expect_to_enter},
+    {"incomes", expect_incomes},
     {"week", expect_week},
 };
 

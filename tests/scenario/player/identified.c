@@ -9,14 +9,15 @@
 enum { HOUSEHOLDS_MAX = 200 };
 
 /* Checks whether a villager who reads `text` could take it to mean the household `h`: it has the
- * household's group and head, and whatever follows in brackets is true of the household. */
-static bool may_mean(const struct sw_engine *e, const char *text, uint32_t h)
+ * household's group and head, joined by `link`, and whatever follows in brackets is true of the
+ * household. */
+static bool may_mean(const struct sw_engine *e, const char *text, uint32_t h, const char *link)
 {
     const struct sw_registry *r = &e->registry;
     struct sw_str id = sw_intern_text(&r->household_id, h);
     char words[200];
-    size_t n = (size_t)snprintf(words, sizeof(words), "%.*s%.*s",
-                                SW_STR_ARG(sw_revealed(e, sw_group_pseudonym(e, h))),
+    size_t n = (size_t)snprintf(words, sizeof(words), "%.*s%s%.*s",
+                                SW_STR_ARG(sw_revealed(e, sw_group_pseudonym(e, h))), link,
                                 SW_STR_ARG(sw_head_name(e, h)));
 
     for (const char *at = text; (at = strstr(at, words)) != NULL; at += n) {
@@ -69,7 +70,7 @@ static bool is_unmistakable(const struct sw_engine *e, const char *text, bool *i
     size_t meant = 0, right = 0;
 
     for (uint32_t h = 0; h < e->registry.household_id.count; h++) {
-        if (!may_mean(e, text, h))
+        if (!may_mean(e, text, h, "") && !may_mean(e, text, h, "的"))
             continue;
         meant++;
         right += has_case_of(e, text, h);
@@ -100,7 +101,7 @@ bool expect_identified(struct play *p, struct sw_str *word, size_t n)
     if (n < 3 || !sw_str_int(word[2], &want) || e->registry.household_id.count > HOUSEHOLDS_MAX)
         bail(p, "how many households, of at most 200?");
     for (const struct sent *s = p->sent; s < p->sent + p->n_sent; s++) {
-        bool is_checked = strstr("alert many question digest handover", s->kind) != NULL;
+        bool is_checked = strstr("alert many question handover", s->kind) != NULL;
 
         if (s->to[0] == '\0' ? !is_nameless(e, s->body)
                              : is_checked && !is_unmistakable(e, s->body, is_named)) {

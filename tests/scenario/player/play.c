@@ -5,11 +5,13 @@
 #include "base/utf8.h"
 #include "core/explain/preview.h"
 #include "core/rules/rules.h"
+#include "core/rules/texts.h"
 #include "service/store/query.h"
 #include "service/store/query_internal.h"
 #include "service/store/record.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>
+#include <shouwang/base/form.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <sys/statvfs.h>
@@ -38,6 +40,24 @@ struct sw_machine play_machine(struct play *p, const char *file)
     return m;
 }
 
+/* Checks that a provider of templates could carry an SMS: it has a form, whose fields are neither
+ * empty nor too long. */
+static void check_form(struct play *p, const struct sw_message_row *m)
+{
+    struct sw_str rest = m->form, field, name;
+    bool is_good = rest.n > 0 && sw_sms_segments(sw_utf8_length(m->body)) <= 3;
+
+    sw_str_split(&rest, SW_FIELD_MARK, &name);
+    while (sw_str_split(&rest, SW_FIELD_MARK, &field)) {
+        sw_str_split(&field, '=', &name);
+        is_good &= field.n > 0 && sw_utf8_length(field) <= SW_FIELD_CHARACTERS;
+    }
+    if (m->to.n > 0 && !is_good) {
+        note("%.*s", SW_STR_ARG(m->body));
+        bail(p, "an SMS does not fit its template");
+    }
+}
+
 static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
 {
     struct play *p = ctx;
@@ -52,6 +72,7 @@ static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
             bail(p, "two messages have one id");
         return; /* the same message, offered again after a restart */
     }
+    check_form(p, &m->message);
     p->sent = sw_grow(p->sent, &p->cap_sent, p->n_sent + 1, sizeof(*p->sent));
     p->sent[p->n_sent++] = (struct sent){sw_str_dup(m->message.id),
                                          sw_str_dup(m->message.to),

@@ -46,7 +46,7 @@ with_bug() {
 collapse POISON H100421 >"$work/events.jsonl"
 with_bug engine POISON
 is "$deaths" 2 "reporting a fatal collapse costs no further crash"
-becomes 1 "the county is texted its kind and place" texts "石桥村,新报疑似房屋因灾倒塌1件"
+becomes 1 "the county is texted its kind and place" texts "有1件事%石桥村，新报疑似房屋因灾倒塌，"
 like "$(shouwang review list --kind emergency)" "让程序出错" "and finds it listed"
 (publish) >"$work/sender.log" 2>&1
 is "$(listed)" 1 "a repeat adds nothing"
@@ -55,12 +55,12 @@ clock_at "2026-11-27 23:02"
 collapse second POISON >"$work/events.jsonl"
 with_bug subject POISON
 is "$deaths" 3 "a subject that cannot even be looked up costs one"
-becomes 1 "and the text has only the kind" texts "地点不详,新报疑似房屋因灾倒塌1件"
+becomes 1 "and the text has only the kind" texts "有1件事%地点不详，新报疑似房屋因灾倒塌，"
 
 clock_at "2026-11-27 23:04"
 event rain hazard.warning area/610999101201 '{"kind":"rain","level":"red","until":"2026-11-28"}' >"$work/events.jsonl"
 with_bug facts H100422
-becomes 1 "a family whose facts cannot be read is reported too" texts "石桥村,新报疑似险情1件"
+becomes 1 "a family whose facts cannot be read is reported too" texts "有1件事%石桥村，新报疑似险情，"
 
 clock_at "2026-11-27 23:06"
 collapse third U0 >"$work/events.jsonl"
@@ -70,7 +70,7 @@ is "$? $(listed)" "0 3" "a dry run reports nothing"
 loan=$(event 'l&' loan.overdue 'household/U&' '{"amount":10}')
 like "$(seq 20001 | sed "s|.*|$loan|" | shouwang event publish - 2>&1)" "1 refused" "other events fill the list"
 like "$(publish 2>&1)" "1 stored" "a collapse is stored all the same"
-becomes 1 "and texted" texts "地点不详,新报房屋因灾倒塌1件"
+becomes 1 "and texted" texts "有1件事%地点不详，新报房屋因灾倒塌，"
 stop_daemon KILL
 start_daemon
 like "$(shouwang review list --kind emergency)" "户编号U0" "it is still pending after a replay"

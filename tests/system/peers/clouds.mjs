@@ -58,7 +58,7 @@ await once(server, "listening");
 console.log(`1..${gateways.length}`);
 for (const [sms, isSigned] of gateways) {
   Object.assign(sms.params, { sign_name, base: `http://127.0.0.1:${server.address().port}` });
-  sms.templates = [{ id: "T1", any: true, text: "${a}，${b}" }];
+  sms.templates = { login: "T1" };
   writeFileSync(`${folder}/cloud.yaml`, JSON.stringify({ data: folder, rules, gateways: { sms } }));
   got = undefined;
   await once(execFile(tool, ["--config", `${folder}/cloud.yaml`, "gateway", "test", "sms", "13800138000"]), "close");

@@ -138,12 +138,3 @@ uint32_t sw_visit_number(const struct sw_engine *e, uint32_t household)
 
     return FIRST + (uint32_t)(sw_siphash((struct sw_hash_key){0, 0}, id.p, id.n) % COUNT);
 }
-
-struct sw_str sw_visit_menu(struct sw_engine *e)
-{
-    const struct sw_workflow *workflow = e->rules->workflow;
-
-    return sw_arena_printf(
-        &e->arena, "%u需帮%u无风险%u未遇", sw_workflow_digit(workflow, ON_NEEDS_HELP),
-        sw_workflow_digit(workflow, ON_NOT_TRUE), sw_workflow_digit(workflow, ON_UNREACHED));
-}

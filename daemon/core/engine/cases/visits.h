@@ -46,7 +46,5 @@ enum { VISIT_NUMBER_LENGTH = 7 };
 /* Returns the household's visit number. It is a hash of the id, so it survives restarts and
  * restores, and a mistyped one almost never fits a neighbour. Two households may share one. */
 uint32_t sw_visit_number(const struct sw_engine *e, uint32_t household);
-/* Returns the digits that may follow a visit number, with their meanings, in the engine's arena. */
-struct sw_str sw_visit_menu(struct sw_engine *e);
 
 #endif

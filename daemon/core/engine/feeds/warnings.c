@@ -80,10 +80,9 @@ static const struct sw_review_item *add_item(struct sw_engine *e, struct sw_revi
 }
 
 static void notify_county(struct sw_engine *e, const struct sw_review_item *item,
-                          enum sw_notice_kind kind, struct sw_str trouble)
+                          enum sw_notice_kind kind, struct sw_str what, struct sw_str detail)
 {
     const struct sw_str feed = sw_json_text(sw_review_details(e, item->details), "feed");
-    const struct sw_pair pairs[] = {{"feed", feed}, {"trouble", trouble}};
     struct sw_webhook hook;
     struct sw_jw *event;
 
@@ -91,7 +90,10 @@ static void notify_county(struct sw_engine *e, const struct sw_review_item *item
     sw_jw_member_int(event, "review", item->number);
     sw_jw_member(event, "feed", feed);
     sw_notify_county(e, kind,
-                     sw_fill(e, e->rules->wording.text[TEXT_WARNING], pairs, SW_COUNTOF(pairs)),
+                     sw_office_text(e, SW_STR("预警信号待核对"), 1,
+                                    sw_arena_printf(&e->arena, "%.*s发来的%.*s", SW_STR_ARG(feed),
+                                                    SW_STR_ARG(what)),
+                                    detail),
                      sw_webhook_end(e, &hook));
 }
 
@@ -144,9 +146,8 @@ static void list_for_review(struct sw_engine *e, const struct sw_envelope *env,
     item = add_item(e, draft, "unknown_hazard",
                     sw_feed_of_event(e->rules->schema, ev->stream, env->source),
                     sw_arena_printf(&e->arena, "%.*s(%s)", SW_STR_ARG(title), labels.p));
-    notify_county(e, item, NOTICE_WARNING,
-                  sw_arena_printf(&e->arena, "发来%.*s(%s),要不要转移须人工判断",
-                                  SW_STR_ARG(sw_utf8_prefix(title, TITLE_IN_SMS)), labels.p));
+    notify_county(e, item, NOTICE_WARNING, sw_utf8_prefix(title, TITLE_IN_SMS),
+                  sw_arena_printf(&e->arena, "%s，要不要转移须人工判断", labels.p));
 }
 
 void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
@@ -210,8 +211,8 @@ static enum sw_verdict apply_unmatched(struct sw_engine *e, const struct sw_enve
         sw_json_is_true(env->data, "ambiguous") ? "ambiguous" : "unmatched", feed,
         sw_arena_printf(&e->arena, "%s:%.*s", change, SW_STR_ARG(sw_json_text(env->data, "text"))));
     if (!is_notified)
-        notify_county(e, item, NOTICE_FEED,
-                      sw_arena_printf(&e->arena, "的一条%s对不上原来的预警", change));
+        notify_county(e, item, NOTICE_FEED, sw_arena_printf(&e->arena, "一条%s", change),
+                      SW_STR("对不上原来的预警"));
     return SW_VERDICT_ACCEPTED;
 }
 

@@ -20,13 +20,16 @@ enum {
 static void notify_old_phone(struct sw_engine *e, uint32_t cadre, const struct sw_cadre *was)
 {
     const struct sw_registry *r = &e->registry;
+    const uint32_t author = e->ctx.author.cadre;
     const struct sw_pair words[] = {
-        {"who", sw_registry_text(r, was->name)},
-        {"tail", sw_utf8_suffix(sw_registry_text(r, r->cadre[cadre].phone), PHONE_TAIL)}};
+        {"who", author == SW_NONE ? SW_STR("管理员") : sw_registry_text(r, r->cadre[author].name)},
+        {"what", sw_arena_printf(&e->arena, "手机号已改为尾号%.*s的号码",
+                                 SW_STR_ARG(sw_utf8_suffix(
+                                     sw_registry_text(r, r->cadre[cadre].phone), PHONE_TAIL)))}};
 
     if (!e->ctx.replaying && !was->is_retracted && was->phone != r->cadre[cadre].phone)
         sw_send_to_phone(e, sw_registry_text(r, was->phone), SW_NONE, "phone_replaced",
-                         sw_fill(e, e->rules->wording.text[TEXT_PHONE_REPLACED], words, 2));
+                         sw_fill(e, TEXT_ACCOUNT, words, 2));
 }
 
 /* Applies a change of staff or the move of an area. If it can affect the owner of any case, sets

@@ -1,17 +1,17 @@
 /* confirmations.c - confirms to a cadre that an answer has arrived, and gives the new state of the
  * case, the next step and its deadline.
  *
- * One message covers all answers since the previous confirmation. It is sent at once by day, and in
- * the morning for answers that came at night. It is worded when it is sent, so it describes the
+ * A confirmation covers all answers since the previous confirmation. It is sent at once by day, and
+ * in the morning for answers that came at night. It is worded when it is sent, so it describes the
  * case as it is then. */
-#include "base/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/troubles.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/weekly.h"
 
-/* the most cases that one SMS confirming a cadre's replies can cover */
-enum { CONFIRMED_CASES_MAX = 64 };
+/* the most cases that one confirmation covers, and the most that it names one by one */
+enum { CONFIRMED_CASES_MAX = 64, NAMED_CASES_MAX = 9 };
 
 void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
@@ -120,109 +120,95 @@ static struct sw_str state_text(struct sw_engine *e, const struct sw_case *c)
     if (sw_held_move_of(e, c).by != SW_NONE)
         return SW_STR("等另一个人复核");
     if (has_denied_new_alert(e, c))
-        return SW_STR("新预警无风险,原来的事照办");
+        return SW_STR("新预警无风险，原来的事照办");
     if (st->procedure == PROCEDURE_NONE)
         return st->label;
     return sw_arena_printf(&e->arena, st->lasts > 0 ? "%.*s中" : "待%.*s", SW_STR_ARG(st->label));
 }
 
-/* Returns the text of the SMS that confirms a cadre's reply about one case. The template depends on
- * whether the case has ended, and on whether the next step is up to this cadre or another. */
+/* Returns the words with which a confirmation describes one case: an informant's own vote, so that
+ * the informant does not learn the outcome, and for any other sender the state of the case. */
+static struct sw_str result_text(struct sw_engine *e, uint32_t phone, uint32_t index)
+{
+    static const char *const labels[][2] = {[VOTE_NEEDY] = {"需帮", "您说的户会有人去看"},
+                                            [VOTE_COPES] = {"无风险", "没有要帮的户"},
+                                            [VOTE_UNSURE] = {"不清楚", "不清楚"}};
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
+
+    if (vote != NULL && vote->answer > VOTE_LATE)
+        return sw_str(labels[vote->answer][sw_is_area(c->subject)]);
+    if (vote != NULL || c->closed == SW_DAY_NEVER)
+        return state_text(e, c);
+    return sw_case_is_denied(c) ? l->reason[c->reason] : l->outcome[c->outcome].label;
+}
+
+static struct sw_str receipt(struct sw_engine *e, uint32_t phone, const uint32_t *index, size_t n,
+                             struct sw_str next)
+{
+    return SW_FILL(e, TEXT_RECEIPT, {"which", sw_which_cases(e, index, n)},
+                   {"answer", n == 1 ? result_text(e, phone, index[0])
+                                     : sw_arena_printf(&e->arena, "共%zu件", n)},
+                   {"next", next});
+}
+
+/* Returns the text that confirms a reply about one case. It asks for more only if the next step is
+ * up to this cadre, and is due soon. */
 static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_registry *r = &e->registry;
-    bool is_theirs = c->acting == SW_NONE || r->cadre[c->acting].phone == r->cadre[cadre].phone;
-    enum sw_template text =
-        c->closed != SW_DAY_NEVER
-            ? (sw_case_is_fresh(e, c) ? TEXT_CONFIRMATION_END : TEXT_CONFIRMATION_OVER)
-        : is_theirs && c->kind != CASE_ROUTINE ? TEXT_CONFIRMATION
-                                               : TEXT_CONFIRMATION_OTHER;
-    const struct sw_pair actor = {"who", is_theirs ? SW_STR("您")
-                                                   : sw_registry_text(r, r->cadre[c->acting].name)};
+    const uint32_t phone = r->cadre[cadre].phone;
     const struct sw_workflow_measure *m =
-        text == TEXT_CONFIRMATION && wants_measure(e, c) && !has_denied_new_alert(e, c)
-            ? advice(e, index)
-            : NULL;
+        wants_measure(e, c) && !has_denied_new_alert(e, c) ? advice(e, index) : NULL;
+    const struct sw_text_entry step = sw_request_entry(e, index, cadre, SW_STR("已记下"));
+    struct sw_str next = SW_STR("有事会再通知您");
 
-    if (sw_case_is_denied(c))
-        return sw_case_text(e, index, e->rules->wording.text[TEXT_CONFIRMATION_OVER],
-                            &(struct sw_pair){"outcome", e->rules->workflow->reason[c->reason]}, 1);
-    if (m != NULL)
-        return sw_case_text(e, index, e->rules->wording.text[TEXT_CONFIRMATION_HELP],
-                            (const struct sw_pair[]){{"measure", m->label}, {"how", m->how}}, 2);
-    return sw_case_text(e, index, e->rules->wording.text[text],
-                        (const struct sw_pair[]){actor, {"state", state_text(e, c)}}, 2);
+    if (sw_vote_of_phone(e, index, phone) != NULL)
+        next = SW_STR("谢谢您");
+    else if (c->closed != SW_DAY_NEVER)
+        next = sw_str(sw_case_is_fresh(e, c) && !sw_case_is_denied(c) ? "已办结，信息有误回31"
+                                                                      : "已办结");
+    else if (c->acting != SW_NONE && r->cadre[c->acting].phone != phone)
+        next = sw_owner_field(e, c, "接下来由", "办理");
+    else if (m != NULL && c->kind != CASE_ROUTINE)
+        return SW_FILL(e, TEXT_HELP, {"which", sw_which_cases(e, &index, 1)}, {"until", step.what},
+                       {"measure", m->label}, {"how", m->how});
+    else if (step.form == TEXT_VISIT1)
+        next = sw_arena_printf(&e->arena, "请%.*s入户再答复", SW_STR_ARG(step.what));
+    else if (step.form == TEXT_NEXT_STEP && !sw_case_runs_on(e, c) && !has_denied_new_alert(e, c) &&
+             sw_held_move_of(e, c).by == SW_NONE)
+        return sw_entry_text(e, &step);
+    return receipt(e, phone, &index, 1, next);
 }
 
-/* Returns the words with which a confirmation of a reply describes one case: an informant's own
- * vote, so that the informant does not learn the outcome, and for any other sender the state of the
- * case. */
-static struct sw_str result_text(struct sw_engine *e, uint32_t phone, uint32_t index)
+static void send_lists(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n)
 {
-    static const char *const labels[][2] = {[VOTE_NEEDY] = {"扛不住", "您说的户会有人去看"},
-                                            [VOTE_COPES] = {"扛得住", "没有要帮的户"},
-                                            [VOTE_UNSURE] = {"说不准", "说不准"}};
-    const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
+    struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, n);
 
-    return vote == NULL || vote->answer <= VOTE_LATE
-               ? state_text(e, c)
-               : sw_str(labels[vote->answer][sw_is_area(c->subject)]);
-}
-
-/* Returns the text of the SMS that confirms a person's replies about several cases. It lists as
- * many as fit in two SMS segments, each as a family, a case number and a result, as in
- * "李四5157未遇到人" (Li Si, case 5157, nobody met). */
-static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uint32_t *index,
-                                  uint32_t n, uint32_t all)
-{
-    struct sw_str wording =
-        e->rules->wording
-            .text[sw_vote_of_phone(e, index[0], phone) != NULL ? TEXT_CONFIRMATION_ASKED
-                                                               : TEXT_CONFIRMATION_MANY];
-    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", all)},
-                              {"cases", SW_STR("")}};
-    size_t capacity = SMS_TWO - sw_sms_length(e, sw_fill(e, wording, pairs, 2)) - strlen("等") / 3;
-    struct sw_buf cases = {0};
-    struct sw_str text;
-    uint32_t i = 0;
-
-    for (; i < n; i++) {
-        size_t before = cases.n;
-
-        sw_buf_printf(&cases, "%s%.*s%u%.*s", i == 0 ? "" : "、",
-                      SW_STR_ARG(sw_name_in_sms(e, sw_case_at(e, index[i])->subject, SW_STR(""))),
-                      sw_case_number(e, index[i]), SW_STR_ARG(result_text(e, phone, index[i])));
-        if (sw_sms_length(e, sw_buf_view(&cases)) > capacity) {
-            cases.n = before;
-            break;
-        }
+    for (size_t i = 0; i < n; i++) {
+        entries[i] = sw_case_entry(e, index[i], SW_STR("已记下"), SW_STR("答错的才要重答"));
+        entries[i].cause = entries[i].brief =
+            result_text(e, e->registry.cadre[cadre].phone, index[i]);
     }
-    if (i < all)
-        sw_buf_cstr(&cases, "等");
-    pairs[1].value = sw_buf_view(&cases);
-    text = sw_fill(e, wording, pairs, 2);
-    sw_buf_free(&cases);
-    return text;
+    while (n > 0)
+        sw_send_entries(e, cadre, "confirmation", &entries, &n);
 }
 
 void sw_confirmation_send(struct sw_engine *e, uint32_t cadre)
 {
-    uint32_t phone = e->registry.cadre[cadre].phone;
     uint32_t index[CONFIRMED_CASES_MAX];
     uint32_t all = collect_unconfirmed(e, cadre, index, CONFIRMED_CASES_MAX);
     uint32_t n = all < CONFIRMED_CASES_MAX ? all : CONFIRMED_CASES_MAX;
 
-    if (n == 0)
-        return; /* An earlier message has already confirmed all of the cadre's replies. */
-    sw_send_text(e, cadre, index[0], "confirmation",
-                 n == 1 && sw_vote_of_phone(e, index[0], phone) == NULL
-                     ? text_of_one(e, cadre, index[0])
-                     : text_of_many(e, phone, index, n, all));
-    mark_confirmed(e, cadre, index[0]);
-    for (uint32_t i = 1; i < n; i++) {
-        sw_message_add_case(e, index[i]);
+    if (n == 1)
+        sw_send_text(e, cadre, index[0], "confirmation", text_of_one(e, cadre, index[0]));
+    else if (n > NAMED_CASES_MAX)
+        sw_send_text(e, cadre, index[0], "confirmation",
+                     receipt(e, SW_NONE, index, n, SW_STR("问哪件，回它的编号")));
+    else if (n > 1)
+        send_lists(e, cadre, index, n);
+    for (uint32_t i = 0; i < n; i++)
         mark_confirmed(e, cadre, index[i]);
-    }
 }

@@ -1,7 +1,7 @@
 /* endings.c - notifies every receiver that was alerted about a case when the case ends.
  *
  * An end notice asks for no action, so it waits for the next morning. All of a person's end notices
- * then go in one message. An end notice is sent at once only if it may save a visit: the case was
+ * then go together. An end notice is sent at once only if it may save a visit: the case was
  * red, or the receiver was due to make the visit. Quiet hours always apply. No silence or storm
  * holds an end notice, and it is dropped only if the case has opened again. */
 #include "core/engine/notify/notify_internal.h"
@@ -111,12 +111,6 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
 
 /* ---- the text ----------------------------------------------------------------------------- */
 
-static const struct sw_case *case_at(const struct sw_engine *e, const struct sw_notice_bundle *b,
-                                     size_t i)
-{
-    return sw_case_at(e, sw_bundled_notice(e, b, i)->index);
-}
-
 static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[sw_case_at(e, n->index)->state];
@@ -135,83 +129,13 @@ static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *
     return true;
 }
 
-/* Appends the i-th ended case in `b` to the text of an SMS that lists cases by outcome. An example
- * is "无风险:石桥村张三100、李四101;并户:王五103" ("no risk: Shiqiao village, Zhang San 100, Li Si
- * 101; households merged: Wang Wu 103"), where the numbers are case numbers. */
-static void put_case(struct sw_engine *e, const struct sw_notice_bundle *b, size_t i,
-                     bool with_name, struct sw_buf *out)
-{
-    const struct sw_case *c = case_at(e, b, i);
-    const struct sw_case *before = case_at(e, b, i == 0 ? 0 : i - 1);
-    const struct sw_workflow *l = e->rules->workflow;
-
-    if (i > 0 && before->outcome == c->outcome)
-        sw_buf_cstr(out, "、");
-    else
-        sw_buf_printf(
-            out, "%s%.*s:", i == 0 ? "" : ";",
-            SW_STR_ARG(c->outcome == 0 ? l->state[c->state].label : l->outcome[c->outcome].label));
-    if (with_name) {
-        struct sw_str name = sw_name_in_sms(e, c->subject, SW_STR(""));
-
-        if (i == 0 || sw_place_of(e, before->subject) != sw_place_of(e, c->subject))
-            sw_buf_str(out, sw_place_name(e, c->subject, false));
-        sw_buf_str(out, name.n > 0 ? name : SW_STR("编号"));
-    }
-    sw_buf_printf(out, "%u", c->number);
-}
-
-static struct sw_str fill(struct sw_engine *e, size_t count, struct sw_str cases)
-{
-    const struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", count)},
-                                    {"cases", cases}};
-
-    return sw_fill(e, e->rules->wording.text[TEXT_ENDED], pairs, SW_COUNTOF(pairs));
-}
-
-/* Returns the SMS that lists as many of the ended cases in `b` as fit, at least one, and stores
- * their number in *listed. */
-static struct sw_str text_of(struct sw_engine *e, const struct sw_notice_bundle *b, bool with_names,
-                             size_t *listed)
-{
-    size_t frame = sw_sms_length(e, fill(e, b->n, SW_STR("")));
-    struct sw_buf cases = {0};
-
-    for (*listed = 0; *listed < b->n; ++*listed) {
-        size_t before = cases.n;
-
-        put_case(e, b, *listed, with_names, &cases);
-        if (*listed > 0 && frame + sw_sms_length(e, sw_buf_view(&cases)) > SMS_TWO) {
-            cases.n = before;
-            break;
-        }
-    }
-    return fill(e, *listed, sw_buf_move(&cases, &e->arena));
-}
-
-/* Notifies a cadre of all the cases that have ended: in one message with the families' names if
- * they fit, and otherwise by case number in as few messages as possible. */
+/* Notifies a cadre of all the cases that have ended. */
 static void send_bundle(struct sw_engine *e, uint32_t cadre)
 {
-    struct sw_notice_bundle b = sw_notices_collect(e, cadre, select_ending, NULL);
+    const struct sw_notice_bundle b = sw_notices_collect(e, cadre, select_ending, NULL);
 
     sw_budget_spend(e, cadre);
-    while (b.n > 0) {
-        size_t listed;
-        struct sw_str text = text_of(e, &b, true, &listed);
-
-        if (listed < b.n)
-            text = text_of(e, &b, false, &listed);
-        sw_send_text(e, cadre, sw_bundled_notice(e, &b, 0)->index, sw_notice_kinds[NOTICE_ENDED],
-                     text);
-        for (size_t i = 0; i < listed; i++) {
-            if (i > 0)
-                sw_message_add_case(e, sw_bundled_notice(e, &b, i)->index);
-            sw_notice_finish(e, sw_bundled_notice(e, &b, i), STEP_SENT, SW_STR(""));
-        }
-        b.at += listed;
-        b.n -= listed;
-    }
+    sw_send_bundle(e, &b);
 }
 
 /* ---- when an end notice is sent ----------------------------------------------------------- */

@@ -3,14 +3,13 @@
  * A dead machine can report nothing, so the officers must miss its weekly message. That message
  * also tries each spare channel, which would otherwise be found broken on the day of a flood. */
 #include "core/engine/notify/faults.h"
-#include "base/utf8.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/state/review_items.h"
+#include <shouwang/base/form.h>
 
 #define ALIVE_AT (10 * 3600 * SW_SECOND)
 /* A message that is stuck in a gateway for longer would be out of date, or arrive at night. */
 #define LIFETIME (8 * 3600 * SW_SECOND)
-enum { FIELD_CHARACTERS = 20 };
 
 /* ---- every channel ------------------------------------------------------------------------ */
 
@@ -19,7 +18,7 @@ static struct sw_str event_of(struct sw_engine *e, const char *kind, struct sw_s
     struct sw_webhook hook;
 
     sw_jw_member(sw_webhook_begin(e, &hook, sw_arena_printf(&e->arena, "service.%s", kind).p),
-                 "text", text);
+                 "text", sw_text_unpack(text, NULL));
     return sw_webhook_end(e, &hook);
 }
 
@@ -78,23 +77,11 @@ static void send_to_officers(struct sw_engine *e, struct sw_message_row m)
 
 /* ---- faults ------------------------------------------------------------------------------- */
 
-static struct sw_str shortened(struct sw_str field)
-{
-    const struct sw_str kept = sw_utf8_prefix(field, FIELD_CHARACTERS);
-
-    for (size_t n = kept.n; kept.n < field.n && n > 0; n--) {
-        if (sw_str_starts(sw_str_sub(field, n, field.n), SW_STR("，")))
-            return sw_str_sub(field, 0, n);
-    }
-    return kept;
-}
-
 struct sw_str sw_fault_text(struct sw_engine *e, struct sw_fault fault)
 {
-    const struct sw_pair fields[] = {{"part", shortened(fault.part)},
-                                     {"trouble", shortened(fault.trouble)}};
-
-    return sw_fill(e, e->rules->wording.text[TEXT_FAULT], fields, SW_COUNTOF(fields));
+    /* Keep whole clauses of a long description. The to-do page has the rest. */
+    sw_split_field(e, &fault.trouble, SW_STR(""));
+    return SW_FILL(e, TEXT_FAULT, {"part", fault.part}, {"trouble", fault.trouble});
 }
 
 static struct sw_message_row urgent_message(struct sw_engine *e, struct sw_fault fault)
@@ -105,7 +92,11 @@ static struct sw_message_row urgent_message(struct sw_engine *e, struct sw_fault
 
 struct sw_message_row *sw_fault_messages(struct sw_engine *e, struct sw_fault fault, size_t *n)
 {
-    return for_officers(e, urgent_message(e, fault), n);
+    struct sw_message_row *all = for_officers(e, urgent_message(e, fault), n);
+
+    for (size_t i = 0; i < *n; i++)
+        all[i].body = sw_text_unpack(all[i].body, &all[i].form);
+    return all;
 }
 
 void sw_fault_notify(struct sw_engine *e, struct sw_fault fault, bool is_urgent)
@@ -147,7 +138,7 @@ void sw_alive_fire(struct sw_engine *e, uint32_t unused)
         if (item->key != 0 && strcmp(item->kind, SW_FAULT) == 0)
             fields[1].value = SW_STR("还有异常没有排除");
     }
-    m.body = sw_fill(e, e->rules->wording.text[TEXT_ALIVE], fields, SW_COUNTOF(fields));
+    m.body = sw_fill(e, TEXT_ALIVE, fields, SW_COUNTOF(fields));
     if (!e->ctx.outage)
         send_to_officers(e, m);
 }

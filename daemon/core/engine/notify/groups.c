@@ -1,23 +1,15 @@
-/* groups.c - builds one message about several cases: alerts with the same cause and place, cases
- * that a cadre takes over, reminders, and the digest of a busy day's notices. Every listed
- * case has its family's name, because a number alone does not show a cadre where to go. */
+/* groups.c - sends several notices of one receiver together: alerts with the same cause and place,
+ * cases that a cadre takes over, reminders, and the digest of a busy day's notices. A chat group
+ * gets one message, and a person as few texts as the templates allow. */
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <stdlib.h>
 
-/* The most messages of one group of alerts, hand-over or digest. That is more than a hundred
- * families, and limits the cost when a whole township's cases fall to one person. */
-enum { PARTS_MAX = 25 };
-
-/* The format of a list of cases in a message. */
-struct naming {
-    size_t capacity; /* the most characters that the whole list of cases may have */
-    uint32_t place;  /* the village that the message already names, or SW_NONE */
-    bool causes;
-    bool may_be_empty; /* if false, the first case is listed even if it exceeds the capacity */
-};
+/* The most notices that one call sends to a person. This limits the cost of an input when a whole
+ * township's cases fall to that person; the others keep their turn. */
+enum { SENT_AT_ONCE = 100 };
 
 /* ---- choosing the notices of one message -------------------------------------------------- */
 
@@ -32,11 +24,6 @@ struct group {
 static struct sw_notice *member(const struct sw_engine *e, const struct group *g, size_t i)
 {
     return &e->notify->notices.at[(uint32_t)g->at[i].who];
-}
-
-static uint32_t number(const struct sw_engine *e, const struct sw_due *member)
-{
-    return sw_case_number(e, e->notify->notices.at[(uint32_t)member->who].index);
 }
 
 /* Returns the level under which a digest lists the notice's case. That is the level at
@@ -93,7 +80,7 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
         return n->waits == WAIT_BUDGET;
     if (n->kind == NOTICE_HANDOVER && n->index != SW_NONE)
         *key = place_in_handover(e, n);
-    if (n == first) /* whatever it has waited for, since list_cases() must find it */
+    if (n == first) /* whatever it has waited for */
         return true;
     if (sw_is_prompt(first->kind))
         return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
@@ -128,72 +115,7 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
     return g;
 }
 
-/* ---- lists of cases ----------------------------------------------------------------------- */
-
-/* Appends one case to the list of cases in an SMS, as village, family, cause and case number:
- * "石桥村三组张大山因病102" (Shiqiao village, group 3, Zhang Dashan, illness, 102). The village is
- * left out if it is that of the preceding case `before`, and the cause unless `how` asks for it. */
-static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
-                     const struct naming *how, uint32_t before)
-{
-    uint32_t subject = sw_case_at(e, index)->subject;
-    uint32_t there = sw_place_of(e, subject);
-    uint32_t rule = how->causes ? sw_case_cause(e, index) : SW_NONE;
-    struct sw_str name = sw_name_in_sms(e, subject, SW_STR(""));
-
-    if (there != (before == SW_NONE ? how->place : sw_place_of(e, sw_case_at(e, before)->subject)))
-        sw_buf_str(out, sw_place_name(e, subject, false));
-    sw_buf_str(out, name);
-    if (rule != SW_NONE)
-        sw_buf_str(out, e->rules->category[e->rules->rule[rule].category].label);
-    else if (name.n == 0)
-        /* Insert "编号" (number), or the case number would directly follow the village's name. */
-        sw_buf_cstr(out, "编号");
-    sw_buf_printf(out, "%u", sw_case_number(e, index));
-}
-
-/* Appends as many of the `n` cases as fit, and returns how many. */
-static size_t put_cases(struct sw_engine *e, struct sw_buf *out, const uint32_t *index, size_t n,
-                        const struct naming *how)
-{
-    size_t done = 0;
-
-    for (; done < n; done++) {
-        size_t before = out->n;
-
-        if (done > 0)
-            sw_buf_cstr(out, "、");
-        put_case(e, out, index[done], how, done == 0 ? SW_NONE : index[done - 1]);
-        if ((done > 0 || how->may_be_empty) && sw_sms_length(e, sw_buf_view(out)) > how->capacity) {
-            out->n = before;
-            break;
-        }
-    }
-    return done;
-}
-
-struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity,
-                            bool with_causes)
-{
-    const struct naming how = {.capacity = capacity - 1, .place = SW_NONE, .causes = with_causes};
-    struct sw_buf out = {0};
-    size_t all = *n;
-
-    *n = put_cases(e, &out, index, all, &how);
-    if (*n < all)
-        sw_buf_cstr(&out, "等");
-    return sw_buf_move(&out, &e->arena);
-}
-
-static size_t capacity_beside(struct sw_engine *e, enum sw_template text,
-                              const struct sw_pair *pairs, size_t n)
-{
-    size_t used = sw_sms_length(e, sw_fill(e, e->rules->wording.text[text], pairs, n));
-
-    return used < SMS_TWO ? SMS_TWO - used : 0;
-}
-
-/* ---- alerts with the same cause and place ------------------------------------------------- */
+/* ---- chat groups -------------------------------------------------------------------------- */
 
 /* Returns the deadline, in words, for a message about several cases. It is that of the case which
  * is due first among those on the highest level in `g`. */
@@ -210,83 +132,6 @@ static struct sw_str deadline_of(struct sw_engine *e, const struct group *g)
     return sw_deadline_words(e, first, g->level);
 }
 
-/* Returns the indexes of the cases of the notices in `g`, in the same order. The array is in the
- * engine's arena. */
-static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
-{
-    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, g->n);
-
-    for (size_t i = 0; i < g->n; i++)
-        index[i] = member(e, g, i)->index;
-    return index;
-}
-
-/* Appends to `out` as many of the cases in `g` as fit, in order of number, and returns how many. If
- * the notice `first` would be left out it is moved to the front, because it is the one that is due
- * now. */
-static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *g,
-                         const struct sw_notice *first, struct naming how)
-{
-    size_t listed = put_cases(e, out, cases_of(e, g), g->n, &how);
-    struct sw_due turn;
-    size_t at = 0;
-
-    while (at < g->n && member(e, g, at) != first)
-        at++;
-    SW_ASSERT(at < g->n);
-    if (at < listed)
-        return listed;
-    turn = g->at[at];
-    memmove(g->at + 1, g->at, at * sizeof(*g->at));
-    g->at[0] = turn;
-    sw_buf_clear(out);
-    return put_cases(e, out, cases_of(e, g), g->n, &how);
-}
-
-/* Returns a text that lists the alert levels among the group's first `n` notices, the highest
- * first. An example is "橙色、黄色" (orange, yellow). */
-static struct sw_str levels_of(struct sw_engine *e, const struct group *g, size_t n)
-{
-    bool occurs[LEVELS_MAX + 1] = {false};
-    struct sw_buf out = {0};
-
-    for (size_t i = 0; i < n; i++)
-        occurs[sw_notice_level(e, member(e, g, i))] = true;
-    for (size_t level = SW_COUNTOF(occurs); level-- > 0;) {
-        if (occurs[level])
-            sw_buf_printf(&out, "%s%.*s", out.n > 0 ? "、" : "",
-                          SW_STR_ARG(e->rules->level[level].label));
-    }
-    return sw_buf_move(&out, &e->arena);
-}
-
-static struct sw_str many_text(struct sw_engine *e, const struct sw_notice *first, struct group *g,
-                               size_t *listed)
-{
-    struct sw_buf cases = {0};
-    struct sw_str text;
-    struct sw_pair pairs[] = {
-        {"level", levels_of(e, g, g->n)},
-        {"count", sw_arena_printf(&e->arena, "%zu", g->n)},
-        {"place", sw_area_name(&e->registry, first->place)},
-        {"cause", sw_rule_cause(e, first->rule)},
-        {"deadline", deadline_of(e, g)},
-        {"reply", e->rules->wording.text[TEXT_REPLY]},
-        {"cases", SW_STR("")},
-    };
-    const size_t n = SW_COUNTOF(pairs);
-
-    *listed = list_cases(e, &cases, g, first,
-                         (struct naming){.capacity = capacity_beside(e, TEXT_MANY, pairs, n),
-                                         .place = first->place});
-    pairs[0].value = levels_of(e, g, *listed);
-    pairs[1].value = sw_arena_printf(&e->arena, "%zu", *listed);
-    pairs[n - 1].value = sw_buf_view(&cases);
-    text = sw_fill(e, e->rules->wording.text[TEXT_MANY], pairs, n);
-    sw_buf_free(&cases);
-    return text;
-}
-
 /* Returns the "case.many" webhook body, which reports the group's cases to a team's chat group. */
 static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *first,
                                 const struct group *g)
@@ -299,125 +144,97 @@ static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *fir
     sw_jw_member(w, "cause", sw_rule_cause(e, first->rule));
     sw_jw_list(w, "cases");
     for (size_t i = 0; i < g->n; i++)
-        sw_jw_int(w, number(e, &g->at[i]));
+        sw_jw_int(w, sw_case_number(e, member(e, g, i)->index));
     sw_jw_end(w);
     sw_jw_member(w, "deadline", deadline_of(e, g));
     sw_jw_member(w, "text", sw_team_text(e, first, g->n, g->level));
     return sw_webhook_end(e, &hook);
 }
 
-/* ---- sending ------------------------------------------------------------------------------ */
-
-/* Sends one message about the first `listed` notices of `g` and marks them as sent. Unless `why` is
- * empty, it is added to each case as a step. */
-static void send(struct sw_engine *e, const struct group *g, size_t listed, const char *kind,
-                 struct sw_str text, struct sw_str why)
+static void send_to_chat_group(struct sw_engine *e, const struct sw_notice *first,
+                               const struct group *g)
 {
-    const struct sw_notice *first = member(e, g, 0);
+    const struct sw_str why = sw_arena_printf(&e->arena, "同村同因的%zu户合成一条，发给%.*s", g->n,
+                                              SW_STR_ARG(sw_receiver_name(e, first->to)));
 
-    sw_send_text(e, first->to, first->index, kind, text);
-    for (size_t i = 1; i < listed; i++)
+    sw_send_text(e, first->to, member(e, g, 0)->index, "many", many_event(e, first, g));
+    for (size_t i = 1; i < g->n; i++)
         sw_message_add_case(e, member(e, g, i)->index);
-    for (size_t i = 0; i < listed; i++)
+    for (size_t i = 0; i < g->n; i++)
         sw_notice_finish(e, member(e, g, i), STEP_SENT, why);
 }
 
-/* Sends the alerts of `g` in as many messages as their names need, up to PARTS_MAX. Together these
- * count as one of the recipient's texts of the day. */
-static void send_many(struct sw_engine *e, const struct sw_notice *first, struct group *g)
-{
-    for (int part = 0; part < PARTS_MAX && g->n > 0; part++) {
-        const struct sw_notice *due = part == 0 ? first : member(e, g, 0);
-        size_t listed = g->n;
-        struct sw_str text =
-            (due->to & TEAM_BIT) != 0 ? many_event(e, due, g) : many_text(e, due, g, &listed);
+/* ---- people ------------------------------------------------------------------------------- */
 
-        send(e, g, listed, "many", text,
-             sw_arena_printf(&e->arena, "同村同因的%zu户合成一条，发给%.*s", listed,
-                             SW_STR_ARG(sw_receiver_name(e, due->to))));
-        g->at += listed;
-        g->n -= listed;
+size_t sw_send_entries(struct sw_engine *e, uint32_t cadre, const char *kind,
+                       struct sw_text_entry **entries, size_t *n)
+{
+    const struct sw_text_entry *at = *entries;
+    size_t listed;
+    const struct sw_str text = sw_list_text(e, *entries, *n, &listed);
+    const bool is_many = listed > 1 && strcmp(kind, sw_notice_kinds[NOTICE_ALERT]) == 0;
+
+    sw_send_text(e, cadre, at[0].index, is_many ? "many" : kind, text);
+    for (size_t i = 1; i < listed && at[i].index != SW_NONE; i++)
+        sw_message_add_case(e, at[i].index);
+    *entries += listed;
+    *n -= listed;
+    return listed;
+}
+
+/* Finishes a notice that has been sent in a text about `listed` cases. The case gets a step if an
+ * alert shared its text, or if a notice was late that does not always wait for the morning. */
+static void finish(struct sw_engine *e, struct sw_notice *n, size_t listed)
+{
+    const struct sw_str to = sw_receiver_name(e, n->to);
+    const bool is_daily = sw_is_preliminary(n->kind) || n->kind == NOTICE_ENDED;
+    struct sw_str why = SW_STR("");
+
+    if (listed > 1 && sw_is_alert(n->kind) && !is_daily)
+        why = sw_arena_printf(&e->arena, "同村的%zu户合成一条，发给%.*s", listed, SW_STR_ARG(to));
+    else if (listed == 1 && n->waited && n->index != SW_NONE && !is_daily)
+        why = sw_arena_printf(&e->arena, "推迟的消息已发给%.*s", SW_STR_ARG(to));
+    sw_notice_finish(e, n, STEP_SENT, why);
+}
+
+void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b)
+{
+    struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, b->n + 1);
+    struct sw_notice_bundle escalations = {SW_ARENA_ARRAY(&e->arena, struct sw_due, b->n + 1), 0};
+    size_t n = 0;
+
+    for (size_t i = 0; i < b->n; i++) {
+        if (sw_bundled_notice(e, b, i)->kind == NOTICE_ESCALATE)
+            escalations.at[escalations.n++] = b->at[i];
+        else
+            entries[n++] = sw_notice_entry(e, sw_bundled_notice(e, b, i));
     }
-}
+    while (n > 0) {
+        const struct sw_text_entry *sent = entries;
+        const struct sw_notice *first = sw_notice_get(e, sent->notice);
+        const size_t listed =
+            sw_send_entries(e, first->to, sw_notice_kinds[first->kind], &entries, &n);
 
-/* Returns the earliest deadline among the group's cases, in words. */
-static struct sw_str soonest(struct sw_engine *e, const struct group *g)
-{
-    sw_time first = 0;
-
-    for (size_t i = 0; i < g->n; i++) {
-        sw_time due = sw_case_due_if_running(e, sw_case_at(e, member(e, g, i)->index));
-
-        if (member(e, g, i)->kind != NOTICE_WITHDRAWN && due > 0 && (first == 0 || due < first))
-            first = due;
+        for (size_t i = 0; i < listed; i++)
+            finish(e, &e->notify->notices.at[sent[i].notice], listed);
     }
-    return sw_until_words(e, first);
+    if (escalations.n > 0)
+        sw_supervision_send(e, &escalations, sw_notice_kinds[NOTICE_ESCALATE]);
 }
 
-/* Returns the text that hands over the cases of `g`, and stores in *listed how many it covers:
- * those whose names fit, or all if it is the last part. */
-static struct sw_str handover_text(struct sw_engine *e, const struct group *g, bool is_last,
-                                   size_t *listed)
+/* Sends the first SENT_AT_ONCE notices of `g`, and drops them from it. `due` is among them, unless
+ * it is NULL. */
+static void send_some(struct sw_engine *e, struct group *g, const struct sw_notice *due)
 {
-    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
-                              {"until", soonest(e, g)},
-                              {"cases", SW_STR("")}};
-    const struct naming how = {.capacity =
-                                   capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)),
-                               .place = SW_NONE,
-                               .causes = true};
-    struct sw_buf cases = {0};
-    size_t named = g->n;
+    const struct sw_notice_bundle some = {g->at, g->n < SENT_AT_ONCE ? g->n : SENT_AT_ONCE};
 
-    *listed = is_last ? g->n : put_cases(e, &cases, cases_of(e, g), g->n, &how);
-    pairs[0].value = sw_arena_printf(&e->arena, "%zu", *listed);
-    pairs[2].value = is_last ? sw_list_cases(e, cases_of(e, g), &named,
-                                             how.capacity > 0 ? how.capacity : 1, true)
-                             : sw_buf_move(&cases, &e->arena);
-    return sw_fill(e, e->rules->wording.text[TEXT_HANDOVER_MANY], pairs, SW_COUNTOF(pairs));
-}
-
-static void send_alone(struct sw_engine *e, struct sw_notice *n)
-{
-    sw_send_notice(e, n);
-    sw_notice_finish(e, n, STEP_SENT,
-                     n->waited && n->index != SW_NONE
-                         ? sw_arena_printf(&e->arena, "推迟的消息已发给%.*s",
-                                           SW_STR_ARG(sw_receiver_name(e, n->to)))
-                         : SW_STR(""));
-}
-
-/* Notifies a cadre of the cases taken over, in as many messages as their names need, up to
- * PARTS_MAX. A single case that is left over gets an ordinary message of its own. */
-static void send_handover(struct sw_engine *e, const struct sw_notice *first, struct group *g)
-{
-    for (int part = 1; g->n > 1; part++) {
-        size_t listed;
-        struct sw_str text = handover_text(e, g, part == PARTS_MAX, &listed);
-
-        send(e, g, listed, "handover", text, SW_STR(""));
-        g->at += listed;
-        g->n -= listed;
+    for (size_t i = some.n; i < g->n; i++) {
+        if (member(e, g, i) == due)
+            some.at[some.n - 1] = g->at[i];
     }
-    if (g->n == 1 && member(e, g, 0) == first) /* any other notice still has its own turn */
-        send_alone(e, member(e, g, 0));
-}
-
-/* Sends one text that counts the reminders of `g`, and names as many of the most urgent as fit. */
-static void send_reminders(struct sw_engine *e, const struct group *g)
-{
-    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
-                              {"left", sw_clock_left(e, member(e, g, 0)->index)},
-                              {"cases", SW_STR("")}};
-    const size_t capacity = capacity_beside(e, TEXT_REMINDERS, pairs, SW_COUNTOF(pairs));
-    size_t named = g->n;
-
-    pairs[2].value = sw_list_cases(e, cases_of(e, g), &named, capacity > 0 ? capacity : 1, false);
-    send(e, g, named, sw_notice_kinds[member(e, g, 0)->kind],
-         sw_fill(e, e->rules->wording.text[TEXT_REMINDERS], pairs, SW_COUNTOF(pairs)), SW_STR(""));
-    for (size_t i = named; i < g->n; i++)
-        sw_notice_finish(e, member(e, g, i), STEP_SENT,
-                         SW_STR("算在一条催办汇总里，短信写不下这一户的姓名"));
+    sw_send_bundle(e, &some);
+    g->at += some.n;
+    g->n -= some.n;
 }
 
 static bool may_be_many(const struct sw_engine *e, const struct sw_notice *n)
@@ -435,80 +252,14 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first)
     if (first->index != SW_NONE && (first->to & TEAM_BIT) == 0 &&
         !(g.n > 1 && first->kind == NOTICE_HANDOVER))
         sw_budget_spend(e, first->to);
-    if (g.n < 2)
-        send_alone(e, first);
-    else if (first->kind == NOTICE_HANDOVER)
-        send_handover(e, first, &g);
-    else if (sw_is_prompt(first->kind))
-        send_reminders(e, &g);
-    else
-        send_many(e, first, &g);
-}
-
-/* ---- the digest --------------------------------------------------------------------------- */
-
-static bool is_same_section(const struct sw_engine *e, const struct sw_notice *a,
-                            const struct sw_notice *b)
-{
-    return level_of(e, a) == level_of(e, b) &&
-           (a->kind == NOTICE_WITHDRAWN) == (b->kind == NOTICE_WITHDRAWN);
-}
-
-/* Appends the cases of a digest message under a heading for each level, and returns how many fit.
- * An example is "橙色石桥村张三因病142;撤销石桥村李四因学139" (orange: Shiqiao village, Zhang San,
- * illness, 142; withdrawn: Shiqiao village, Li Si, schooling, 139). */
-static size_t put_sections(struct sw_engine *e, struct sw_buf *out, const struct group *g,
-                           const uint32_t *index, struct naming how)
-{
-    size_t done = 0;
-
-    while (done < g->n) {
-        const struct sw_notice *n = member(e, g, done);
-        size_t before = out->n;
-        size_t end = done;
-        size_t put;
-
-        while (end < g->n && is_same_section(e, n, member(e, g, end)))
-            end++;
-        sw_buf_printf(out, "%s%.*s", done == 0 ? "" : ";",
-                      SW_STR_ARG(n->kind == NOTICE_WITHDRAWN
-                                     ? SW_STR("撤销")
-                                     : sw_shown_level_label(e, level_of(e, n))));
-        how.may_be_empty = done > 0;
-        put = put_cases(e, out, index + done, end - done, &how);
-        done += put;
-        if (put == 0)
-            out->n = before;
-        if (done < end)
-            break;
+    if (g.n < 2) {
+        sw_send_notice(e, first);
+        finish(e, first, 1);
+    } else if ((first->to & TEAM_BIT) != 0) {
+        send_to_chat_group(e, first, &g);
+    } else {
+        send_some(e, &g, first);
     }
-    return done;
-}
-
-/* Sends one message of a digest, about as many notices of `g` as fit, and returns how many. */
-static size_t send_digest_part(struct sw_engine *e, const struct group *g)
-{
-    const struct sw_notice *first = member(e, g, 0);
-    /* Withdrawals of alerts are sorted last, so if the first notice is one, all are. The digest
-     * must then not ask for a visit. */
-    const enum sw_template wording = first->kind == NOTICE_WITHDRAWN ? TEXT_ENDED : TEXT_DIGEST;
-    const uint32_t *index = cases_of(e, g);
-    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
-                              {"until", soonest(e, g)},
-                              {"cases", SW_STR("")}};
-    struct naming how = {.capacity = capacity_beside(e, wording, pairs, SW_COUNTOF(pairs)),
-                         .place = SW_NONE,
-                         .causes = true};
-    struct sw_buf cases = {0};
-    size_t listed = put_sections(e, &cases, g, index, how);
-
-    pairs[0].value = sw_arena_printf(&e->arena, "%zu", listed);
-    pairs[2].value = sw_buf_move(&cases, &e->arena);
-    send(e, g, listed, "digest",
-         sw_fill(e, e->rules->wording.text[wording], pairs, SW_COUNTOF(pairs)),
-         sw_arena_printf(&e->arena, "列入发给%.*s的汇总",
-                         SW_STR_ARG(sw_receiver_name(e, first->to))));
-    return listed;
 }
 
 void sw_send_digest(struct sw_engine *e, uint32_t cadre)
@@ -520,12 +271,7 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
     if (g.n < 2)
         return;
     sw_budget_spend(e, cadre);
-    for (int part = 0; part < PARTS_MAX && g.n > 0; part++) {
-        size_t listed = send_digest_part(e, &g);
-
-        g.at += listed;
-        g.n -= listed;
-    }
+    send_some(e, &g, NULL);
     /* Leave the rest to a later tick, so that one input does a bounded amount of work. */
     for (size_t i = 0; i < g.n; i++)
         sw_notice_wait(e, member(e, &g, i), WAIT_BUDGET, e->now + SW_SECOND, SW_STR(""));

@@ -16,6 +16,7 @@
 
 #include "core/engine/cases/cases.h"
 #include "core/engine/notify/delivery_status.h"
+#include "core/engine/notify/wording.h"
 #include "core/engine/state/persist.h"
 #include "core/engine/state/walk.h"
 
@@ -194,32 +195,6 @@ uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre);
  * value of replies/reply.c. The value is saved in the database. */
 void sw_dialogue_set_stage(struct sw_engine *e, uint32_t cadre, uint8_t stage);
 
-/* ---- wording ------------------------------------------------------------------------------ */
-
-/* Returns the template `wording` with its placeholders replaced by the `n` pairs. */
-struct sw_str sw_fill(struct sw_engine *e, struct sw_str wording, const struct sw_pair *pairs,
-                      size_t n);
-/* Returns the template `wording` filled with the details of a case and with `n` further placeholder
- * values (at most two). The township's name is left out if that saves an SMS segment. */
-struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wording,
-                           const struct sw_pair *more, size_t n);
-/* Returns the SMS that asks a person whether the families of the `n` cases in `index`, which lie in
- * one village, can cope. It gives a cause only if the person is responsible for that family. */
-struct sw_str sw_question_text(struct sw_engine *e, uint32_t cadre, const uint32_t *index,
-                               size_t n);
-/* Returns a list of cases for an SMS, of at most `capacity` characters, such as
- * "石桥村张三因病142、李四因学143" (village, family, cause if `with_causes`, case number). `*n`
- * is the number of cases on entry and the number listed on return. The first is listed even if it
- * is too long. A shortened list ends with "等" (and others). */
-struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity,
-                            bool with_causes);
-/* The generic cause ("has run into difficulty") that informants see in place of every real cause.
- * If only illness and disability were hidden, an informant could infer them whenever the cause is
- * hidden. */
-#define SW_CAUSE_FOR_INFORMANTS SW_STR("遇到难处")
-/* Returns the short wording of a rule for an SMS: its `sms` key, or else its category. */
-struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule);
-
 /* ---- messages ----------------------------------------------------------------------------- */
 
 /* Links a message to one of its cases. A message about several cases has one entry for each, in
@@ -249,7 +224,7 @@ struct sw_unconfirmed {
     /* when to stop waiting for the current gateway and try the next; SW_TIME_NEVER to wait until it
      * fails */
     sw_time due;
-    /* the message's text, owned by this entry; NULL once it can no longer be sent again */
+    /* the message's packed text, owned by this entry; NULL once it can no longer be sent again */
     char *body;
     /* The kind of the message and the name of its gateway, as ids in the string table that
      * sw_message_names() returns. */

@@ -325,13 +325,14 @@ void sw_budget_spend(struct sw_engine *e, uint32_t cadre);
 void sw_morning_wait(struct sw_engine *e, struct sw_notice *n);
 /* Sends a person or chat group all the advisories and questions that are due today. */
 void sw_morning_send(struct sw_engine *e, uint32_t to);
-/* Returns the template `wording` filled in for an area's case that has a rule with a `question`. */
-struct sw_str sw_area_question_text(struct sw_engine *e, uint32_t index, enum sw_template wording);
 /* Checks whether a notice is a reminder or escalation to a township or county official about an
  * overdue case. Such notices go into one digest a day. */
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
 /* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
 void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
+/* Sends one text that counts the overdue cases of `d` and names the first. Finishes the notices
+ * that are still waiting. */
+void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, const char *kind);
 /* Sends the cadre one confirmation of the answers that have not been confirmed yet. */
 void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 
@@ -340,13 +341,19 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 /* Sends the notice `first` in one message with the similar notices for the same cadre or chat
  * group, or alone if there are none. */
 void sw_send_group(struct sw_engine *e, struct sw_notice *first);
+/* Sends one text about the first of `*n` entries and as many of the others as can share it, and
+ * links it to their cases. Advances *entries and lowers *n past those, and returns their number. */
+size_t sw_send_entries(struct sw_engine *e, uint32_t cadre, const char *kind,
+                       struct sw_text_entry **entries, size_t *n);
+/* Sends a person the notices of `b` in as few texts as their templates allow, and finishes them. */
+void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b);
 /* Sends the cadre all the notices that wait for a digest (WAIT_BUDGET), in as few texts as fit. */
 void sw_send_digest(struct sw_engine *e, uint32_t cadre);
 /* Checks whether the notice is a reminder or escalation that may share a text with others. One that
  * is a person's first news of its case may not, because such a text does not name every case. */
 bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n);
 
-/* ---- texts.c ------------------------------------------------------------------------------ */
+/* ---- texts.c, wording.c ------------------------------------------------------------------- */
 
 /* How long a message may stay in the outbox. Responses to a reply and messages about the service
  * expire sooner. */
@@ -358,8 +365,7 @@ void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time lifetime);
 /* Creates the message for a single notice: an SMS for a cadre, or a webhook body for a chat group.
  * The caller must then mark the notice as done with sw_notice_finish(). */
 void sw_send_notice(struct sw_engine *e, const struct sw_notice *n);
-/* Sends a ready-made text about the case `index`, or SW_NONE, to the cadre or chat group `to`. An
- * SMS is cut to two segments. */
+/* Sends a ready-made text about the case `index`, or SW_NONE, to the cadre or chat group `to`. */
 void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,
                   struct sw_str text);
 /* Creates a message that delivers `body`, an event about the case `index`, to another computer
@@ -370,8 +376,15 @@ void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct
  * chat group gets the webhook body `event` with that text added. */
 void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,
                     struct sw_str text, struct sw_str event);
-/* Returns the SMS text for a notice about one case. */
-struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n);
+/* Returns the rule that a notice names: its own if it brings further news that still holds, and
+ * otherwise that of its case. */
+uint32_t sw_notice_cause(const struct sw_engine *e, const struct sw_notice *n);
+/* Returns what a person's text says about the case of the notice `n`. */
+struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice *n);
+/* Returns the text that reports overdue cases to a superior. It names the case of `first`, and
+ * `count` is their number in words, such as "3件". */
+struct sw_str sw_supervision_text(struct sw_engine *e, const struct sw_text_entry *first,
+                                  struct sw_str count);
 /* Returns the text that a chat group reads about `cases` cases, of which `n` is the first notice.
  * All members of the group can read it, so it has no names and no household numbers. */
 struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_t cases,

@@ -58,12 +58,9 @@ static void notify_county(struct sw_engine *e, uint32_t households)
 
     for (uint32_t i = 0; i < sw_open_count(e); i++)
         cases += sw_case_at(e, sw_open_index(e, i))->owner == SW_NONE;
-    text = sw_fill(e, e->rules->wording.text[TEXT_OWNERS_MISSING],
-                   (const struct sw_pair[]){
-                       {"count", sw_arena_printf(&e->arena, "%u", households)},
-                       {"cases", sw_arena_printf(&e->arena, "%u", cases)},
-                   },
-                   2);
+    text = sw_office_text(e, SW_STR("责任人缺位"), households,
+                          sw_arena_printf(&e->arena, "%u户没有帮扶责任人", households),
+                          sw_arena_printf(&e->arena, "%u件在办预警无人负责", cases));
     sw_notify_county(e, NOTICE_OWNERS, text, event_text(e, households, cases));
 }
 

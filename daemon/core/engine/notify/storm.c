@@ -93,14 +93,10 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule)
 static struct sw_str report_text(struct sw_engine *e, uint32_t number)
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
-    const struct sw_pair pairs[] = {
-        {"rule", sw_storm_label(e, s)},
-        {"count", sw_arena_printf(&e->arena, "%u", s->left)},
-        {"usual", sw_arena_printf(&e->arena, "%u", s->usual)},
-        {"number", sw_arena_printf(&e->arena, "%u", number + 1)},
-    };
 
-    return sw_fill(e, e->rules->wording.text[TEXT_STORM_ALERT], pairs, SW_COUNTOF(pairs));
+    return sw_office_text(e, sw_arena_printf(&e->arena, "预警激增（激增号%u）", number + 1),
+                          s->left, sw_storm_label(e, s),
+                          SW_STR("预警暂扣未发，请核对后放行或作废"));
 }
 
 static struct sw_str report_event(struct sw_engine *e, uint32_t number)

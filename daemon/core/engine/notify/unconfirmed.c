@@ -4,6 +4,7 @@
  * The table is persisted as columns of the message's own row. Each text is therefore stored once,
  * and erasing a person from that row erases the person here too. */
 #include "core/engine/notify/notify_internal.h"
+#include <shouwang/base/form.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -39,11 +40,13 @@ static enum sw_case_stage stage_of(const struct sw_engine *e, uint32_t index)
 struct sw_unconfirmed *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m)
 {
     struct sw_unconfirmed *u = SW_ADD(e->notify->unconfirmed);
+    struct sw_buf packed = {0};
 
+    sw_text_pack(m->body, m->form, &packed);
     *u = (struct sw_unconfirmed){.id = sw_sent_id(m->id),
                                  .made = m->created,
                                  .due = SW_TIME_NEVER,
-                                 .body = sw_str_dup(m->body),
+                                 .body = sw_str_dup(sw_buf_move(&packed, &e->arena)),
                                  .rank = m->rank,
                                  .stage = (uint8_t)stage_of(e, sw_case_find(e, m->number))};
     u->kind = sw_intern_add(&e->notify->names, m->kind);

@@ -1,12 +1,12 @@
-/* weekly.c - sends each person who has something to do one text a week, which counts the families
- * to see and names the most urgent: cases, then the income list, a survey's sample and tasks.
+/* weekly.c - asks people once a week for the visits that no alert has ordered: to the families of
+ * the income list, of a survey's sample and with tasks. Cases have their own reminders.
  *
  * Ranking a village takes milliseconds, so the county is done in parts, one a second. Each part
  * looks for work in the next few areas. A person who is found to have some gets a text about all
  * of it, including that in other areas. */
 #include "core/engine/notify/weekly.h"
-#include "base/utf8.h"
 #include "core/engine/cases/monitoring/survey_queries.h"
+#include "core/engine/cases/visits.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/state/income.h"
@@ -21,14 +21,13 @@ enum { SOON_DAYS = 14 };
 #define RETRY (60 * SW_SECOND)
 
 /* The kinds of work, the most urgent first. */
-enum job_kind { JOB_RED_CASE, JOB_CASE, JOB_LIST, JOB_SURVEY, JOB_TASK, JOB_NONE };
+enum job_kind { JOB_LIST, JOB_SURVEY, JOB_TASK, JOB_NONE };
 
-/* One reason for one person to see a household or place. */
+/* One reason for one person to see a household. */
 struct job {
     enum job_kind kind;
-    int64_t order; /* a case's deadline, or else the result of visit_order() */
+    int64_t order; /* the result of visit_order() */
     uint32_t subject, cadre;
-    struct sw_notice *notice; /* the person's notice about the case, or NULL */
 };
 
 struct jobs {
@@ -40,7 +39,7 @@ struct part {
     struct sw_engine *e;
     struct sw_village_ranking ranking;
     bool *is_ranked;    /* by area */
-    struct jobs visits; /* everybody's jobs in those areas, other than cases */
+    struct jobs visits; /* everybody's jobs in those areas */
     uint32_t n_households, n_texts;
 };
 
@@ -55,74 +54,42 @@ bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c)
     return c->kind == CASE_ROUTINE || st->cleared || sw_local_day(e, c->due) > e->today + SOON_DAYS;
 }
 
-static bool is_held_back(const struct sw_engine *e, uint32_t index)
-{
-    return index != SW_NONE && sw_is_withheld(e, index);
-}
+/* ---- visits ------------------------------------------------------------------------------- */
 
-/* Checks whether the notice's case waits for its receiver, who either handles the case, or works in
- * the village and was asked for a visit that nobody has made yet. */
-static bool awaits_receiver(const struct sw_engine *e, const struct sw_notice *n)
-{
-    const struct sw_case *c = n->answers ? sw_case_at(e, n->index) : NULL;
-    const bool was_alerted = n->sent.knows == KNOWS_ALERT;
-
-    if (c == NULL || c->closed != SW_DAY_NEVER || c->clock.paused > 0 || sw_duties_are_held(c) ||
-        sw_case_is_asking(e, c) || sw_case_runs_on(e, c) || is_held_back(e, n->index) ||
-        sw_silence_of(e, n) != SW_NONE)
-        return false;
-    if (e->rules->workflow->state[c->state].lasts > 0 && !sw_case_has_new_alert(e, c))
-        return false; /* a public notice ends by itself */
-    if (n->to == c->acting)
-        return was_alerted || n->waits == WAIT_FINISHED;
-    return was_alerted && sw_awaits_alert_visit(e, c->subject) && sw_stands_in(e, n->to) == n->to &&
-           (sw_case_roles(e, n->index, n->to) & (SW_IS(ROLE_CADRE) | SW_IS(ROLE_TEAM))) != 0;
-}
-
-static void add_cases(struct sw_engine *e, uint32_t cadre, struct jobs *out)
-{
-    for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = sw_notice_get(e, i)->next_to) {
-        struct sw_notice *n = &e->notify->notices.at[i];
-        const struct sw_case *c = awaits_receiver(e, n) ? sw_case_at(e, n->index) : NULL;
-
-        if (c != NULL)
-            *SW_ADD(out->all) =
-                (struct job){sw_level_is_urgent(e, c->level) ? JOB_RED_CASE : JOB_CASE,
-                             c->due > 0 ? c->due : SW_TIME_NEVER, c->subject, cadre, n};
-    }
-}
-
-/* ---- other visits ------------------------------------------------------------------------- */
-
-/* Checks for an open task other than an unknown income, which the income list asks for in turn. */
-static bool has_task(const struct sw_engine *e, uint32_t household)
+/* Returns the label of an open task, or an empty string if there is none. An unknown income does
+ * not count, because the income list asks for it in turn. */
+static struct sw_str task_of(const struct sw_engine *e, uint32_t household)
 {
     const uint32_t open = sw_open_case(e, household);
     size_t n;
     const struct sw_hit *hits = sw_hits(e, household, &n);
 
     for (size_t i = 0; i < n; i++) {
-        if (hits[i].task == TASK_OPEN &&
-            !sw_str_is(e->rules->rule[hits[i].rule].name, SW_INCOME_UNKNOWN_RULE))
-            return true;
+        const struct sw_rule *rule = &e->rules->rule[hits[i].rule];
+
+        if (hits[i].task == TASK_OPEN && !sw_str_is(rule->name, SW_INCOME_UNKNOWN_RULE))
+            return rule->label;
     }
-    return e->registry.household[household].needs_head ||
-           (open != SW_NONE && sw_case_at(e, open)->has_task);
+    if (e->registry.household[household].needs_head)
+        return SW_STR("要明确户主");
+    return sw_str(open != SW_NONE && sw_case_at(e, open)->has_task ? "有事要核实" : "");
 }
 
 static enum job_kind visit_kind(const struct sw_engine *e, const struct sw_ranked *x)
 {
-    if (is_held_back(e, sw_open_case(e, x->household)))
+    const uint32_t open = sw_open_case(e, x->household);
+
+    if (sw_awaits_alert_visit(e, x->household) || (open != SW_NONE && sw_is_withheld(e, open)))
         return JOB_NONE;
     if (x->purpose != PURPOSE_NONE)
         return JOB_LIST;
     if (sw_survey_awaits(e, x->household))
         return JOB_SURVEY;
-    return has_task(e, x->household) ? JOB_TASK : JOB_NONE;
+    return task_of(e, x->household).n > 0 ? JOB_TASK : JOB_NONE;
 }
 
-/* Returns the household's rank. The income list is shuffled weekly instead, so that a full text
- * does not always leave out the same family. */
+/* Returns the household's rank. The income list is shuffled weekly instead, so that a text
+ * does not reveal which family has the least. */
 static int64_t visit_order(const struct sw_engine *e, const struct sw_ranked *x)
 {
     const struct sw_hash_key week = {(uint64_t)sw_monday(e->today), 0};
@@ -161,8 +128,7 @@ static void find_visits(struct part *p, uint32_t area)
     p->n_households += p->ranking.all.n;
     for (uint32_t i = 0; i < p->ranking.all.n; i++) {
         const struct sw_ranked *x = &p->ranking.all.at[i];
-        const struct job job = {visit_kind(p->e, x), visit_order(p->e, x), x->household, SW_NONE,
-                                NULL};
+        const struct job job = {visit_kind(p->e, x), visit_order(p->e, x), x->household, SW_NONE};
 
         if (job.kind != JOB_NONE)
             assign(p, job);
@@ -235,77 +201,28 @@ static uint32_t keep_named(const struct sw_engine *e, struct jobs *jobs)
     return kept + unnamed;
 }
 
-/* Appends an entry such as "石桥村四组周伟103(11月23日前)" (village, group, name, case, deadline)
- * or "一组李桂兰0482913(走访)" (visit). Repeats neither the village nor the menu of `before`. */
-static void put_job(struct sw_engine *e, const struct job *j, const struct job *before,
-                    struct sw_buf *out)
-{
-    static const char *const words[] = {
-        [JOB_LIST] = "走访", [JOB_SURVEY] = "排查", [JOB_TASK] = "核实"};
-    const struct sw_case *c = j->notice == NULL ? NULL : sw_case_at(e, j->notice->index);
-
-    if (before != NULL)
-        sw_buf_cstr(out, "、");
-    if (before == NULL || sw_is_area(j->subject) ||
-        sw_place_of(e, before->subject) != sw_place_of(e, j->subject))
-        sw_buf_str(out, sw_place_name(e, j->subject, false));
-    sw_buf_str(out, sw_name_in_sms(e, j->subject, SW_STR("")));
-    if (j->kind == JOB_LIST)
-        sw_buf_printf(out, SW_VISIT_NUMBER, sw_visit_number(e, j->subject));
-    if (j->kind == JOB_LIST && (before == NULL || before->kind != JOB_LIST))
-        sw_buf_printf(out, "(%s,%.*s)", words[j->kind], SW_STR_ARG(sw_visit_menu(e)));
-    else if (c == NULL)
-        sw_buf_printf(out, "(%s)", words[j->kind]);
-    else if (sw_clock_is_late(c))
-        sw_buf_printf(out, "%u(已超时限)", c->number);
-    else
-        sw_buf_printf(out, "%u(%.*s)", c->number, SW_STR_ARG(sw_until_words(e, c->due)));
-}
-
-/* Returns the text, and stores in *named how many jobs it names: at least one, and no more than fit
- * into two segments together with the link. */
-static struct sw_str text_of(struct sw_engine *e, const struct jobs *jobs, uint32_t count,
-                             uint32_t *named)
-{
-    const struct sw_sending *m = &e->rules->sending;
-    const size_t link = m->link.n > 0 ? 1 + sw_utf8_length(m->link) : 0;
-    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", count)},
-                              {"cases", SW_STR("")}};
-    struct sw_buf list = {0};
-    struct sw_str text = SW_STR("");
-
-    for (*named = 0; *named < jobs->all.n; ++*named) {
-        const struct job *j = &jobs->all.at[*named];
-        struct sw_str longer;
-
-        put_job(e, j, *named > 0 ? j - 1 : NULL, &list);
-        pairs[1].value = sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(sw_buf_view(&list)),
-                                         *named + 1 < count ? "等" : "");
-        longer = sw_fill(e, e->rules->wording.text[TEXT_WEEKLY], pairs, SW_COUNTOF(pairs));
-        if (*named > 0 && sw_sms_length(e, longer) + link > SMS_TWO)
-            break;
-        text = longer;
-    }
-    sw_buf_free(&list);
-    return text;
-}
-
-/* Sends the text, and records it on the cases that it names. */
+/* Sends the texts that name the families, each under its visit number. */
 static void send_text(struct sw_engine *e, uint32_t cadre, struct jobs *jobs)
 {
-    const uint32_t count = keep_named(e, jobs);
-    const struct job *first = jobs->all.at;
-    uint32_t named;
+    /* the reason for each kind of visit, and a shorter one for a list */
+    static const char *const words[][2] = {[JOB_LIST] = {"了解收入", "走访"},
+                                           [JOB_SURVEY] = {"集中排查", "排查"},
+                                           [JOB_TASK] = {"", "核实"}};
+    const struct sw_str news = sw_arena_printf(&e->arena, "本周走访共%u户", keep_named(e, jobs));
+    size_t n = jobs->all.n;
+    struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, n);
 
-    sw_send_text(e, cadre, first->notice == NULL ? SW_NONE : first->notice->index, "weekly",
-                 text_of(e, jobs, count, &named));
-    if (count > 1 || first->notice == NULL)
+    for (size_t i = 0; i < n; i++) {
+        const struct job *j = &jobs->all.at[i];
+
+        entries[i] =
+            sw_visit_entry(e, j->subject, news, sw_str(words[j->kind][1]), SW_STR("本周内"));
+        entries[i].form = TEXT_VISIT1;
+        entries[i].cause = j->kind == JOB_TASK ? task_of(e, j->subject) : sw_str(words[j->kind][0]);
+    }
+    while (n > 0) {
+        sw_send_entries(e, cadre, "weekly", &entries, &n);
         sw_message_require_number(e);
-    for (const struct job *j = first; j < first + named && j->notice != NULL; j++) {
-        if (j > first)
-            sw_message_add_case(e, j->notice->index);
-        sw_notice_mark_dirty(e, j->notice);
-        j->notice->sent.knows = KNOWS_ALERT;
     }
 }
 
@@ -333,7 +250,6 @@ static bool notify(struct part *p, uint32_t cadre)
     if (p->n_texts > 0 && is_full(p))
         return false;
     for (uint32_t c = first; c != SW_NONE; c = all[c].next_same_phone) {
-        add_cases(e, c, &jobs);
         add_visits(p, c, &jobs);
         sw_mark_dirty(e, TABLE_RECEIVER, c);
         sw_receiver_of(e, c)->weekly_on = e->today;
@@ -347,42 +263,17 @@ static bool notify(struct part *p, uint32_t cadre)
     return true;
 }
 
-/* Checks whether the job is by itself a reason for a text this week. Any job is in a month's first
- * week. After that, tasks are not, since they stay open for months. A case has had its alert, so it
- * is a reason only for the person who handles it, from a week before its deadline. */
-static bool causes_text(struct sw_engine *e, const struct job *j)
+/* Checks whether the job is by itself a reason for a text this week. A task is only in a month's
+ * first week, since tasks stay open for months. */
+static bool causes_text(const struct sw_engine *e, const struct job *j)
 {
-    const struct sw_case *c = j->notice == NULL ? NULL : sw_case_at(e, j->notice->index);
-
-    if (sw_civil_of(sw_monday(e->today)).day <= 7 || j->kind == JOB_SURVEY)
-        return true;
-    if (c != NULL)
-        return c->acting == j->cadre && sw_local_day(e, c->due) <= e->today + 7;
-    return j->kind == JOB_LIST;
-}
-
-/* Notifies those for whom the subject's case waits. Returns false if notify() does. */
-static bool notify_of_case(struct part *p, uint32_t subject)
-{
-    const uint32_t index = sw_open_case(p->e, subject);
-    struct sw_notice *at = p->e->notify->notices.at;
-
-    for (uint32_t i = index == SW_NONE ? SW_NONE : sw_case_at(p->e, index)->notices; i != SW_NONE;
-         i = at[i].next) {
-        const struct job j = {.kind = JOB_CASE, .cadre = at[i].to, .notice = &at[i]};
-
-        if (awaits_receiver(p->e, j.notice) && causes_text(p->e, &j) && !notify(p, j.cadre))
-            return false;
-    }
-    return true;
+    return j->kind != JOB_TASK || sw_civil_of(sw_monday(e->today)).day <= 7;
 }
 
 /* Notifies everybody who has a job in the area. Returns false if some are left for the next part.
  */
 static bool notify_area(struct part *p, uint32_t area)
 {
-    const struct sw_registry *r = &p->e->registry;
-
     find_visits(p, area);
     for (uint32_t i = 0; i < p->visits.all.n; i++) {
         const struct job j = p->visits.all.at[i];
@@ -390,12 +281,7 @@ static bool notify_area(struct part *p, uint32_t area)
         if (sw_place_of(p->e, j.subject) == area && causes_text(p->e, &j) && !notify(p, j.cadre))
             return false;
     }
-    for (uint32_t h = r->area[area].first_household; h != SW_NONE;
-         h = r->household[h].next_in_area) {
-        if (!notify_of_case(p, h))
-            return false;
-    }
-    return notify_of_case(p, AREA_BIT | area);
+    return true;
 }
 
 static void plan(struct sw_engine *e, sw_time at)

@@ -13,7 +13,7 @@ void sw_notify_leave(struct sw_engine *e, const struct sw_envelope *env)
     const struct sw_registry *r = &e->registry;
     const struct sw_absence *leave;
     char day[SW_DATE_SIZE];
-    struct sw_pair words[] = {{.name = "who"}, {"until", SW_STR("另行通知")}};
+    struct sw_str what = SW_STR("请假，其间的事由别人办");
 
     if (e->ctx.replaying || !sw_str_is(env->type, "registry.absence") ||
         sw_json_text(env->whole, SW_AUTHOR).n == 0)
@@ -22,25 +22,26 @@ void sw_notify_leave(struct sw_engine *e, const struct sw_envelope *env)
     if (leave->ended != 0 || leave->until < e->today ||
         sw_is_same_person(e, leave->entered_by, leave->cadre))
         return;
-    words[0].value = name_of(e, leave->entered_by);
     if (leave->until != SW_DAY_NEVER)
-        words[1].value = sw_str(sw_date_format(leave->until, day));
+        what = sw_arena_printf(&e->arena, "请假到%s为止", sw_date_format(leave->until, day));
     sw_notice_queue_text(
         e, leave->cadre, NOTICE_WITNESS,
-        sw_fill(e, e->rules->wording.text[TEXT_LEAVE_ENTERED], words, SW_COUNTOF(words)));
+        SW_FILL(e, TEXT_ACCOUNT, {"who", name_of(e, leave->entered_by)}, {"what", what}));
 }
 
 void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t)
 {
-    const bool is_answer = t->event != CASE_EVENTS;
-    const struct sw_pair words[] = {
-        {"who", name_of(e, t->by)},
-        {"answer", sw_str(is_answer ? sw_case_event_label((enum sw_case_event)t->event) : "")}};
-    const enum sw_template text = is_answer ? TEXT_CHECK_ANSWER : TEXT_CASE_TAKEN;
+    const struct sw_str who = name_of(e, t->by);
+    struct sw_text_entry entry =
+        sw_case_entry(e, t->index, sw_arena_printf(&e->arena, "经%.*s改动", SW_STR_ARG(who)),
+                      SW_STR("不再由您负责，如有不对请联系县专班"));
 
-    if (is_answer)
+    if (t->event != CASE_EVENTS) {
         sw_notice_allow_answer(e, t->to, t->index);
-    sw_notice_queue_text(
-        e, t->to, NOTICE_WITNESS,
-        sw_case_text(e, t->index, e->rules->wording.text[text], words, SW_COUNTOF(words)));
+        entry.form = TEXT_VISIT1;
+        entry.news = sw_arena_printf(&e->arena, "请核实%.*s答的“%s”", SW_STR_ARG(who),
+                                     sw_case_event_label((enum sw_case_event)t->event));
+        entry.what = SW_STR("尽快");
+    }
+    sw_notice_queue_text(e, t->to, NOTICE_WITNESS, sw_entry_text(e, &entry));
 }

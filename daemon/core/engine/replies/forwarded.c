@@ -23,16 +23,14 @@ static bool was_assigned(const struct sw_engine *e, uint32_t household, uint32_t
 static void notify_cadre(struct sw_engine *e, uint32_t household, struct sw_str visitor)
 {
     const uint32_t cadre = sw_household_charge(e, household).acting;
-    const struct sw_str wording = e->rules->wording.text[TEXT_VISIT_FORWARDED];
-    const struct sw_pair words[] = {{"who", visitor},
-                                    {"place", sw_place_name(e, household, false)},
-                                    {"name", sw_name_in_sms(e, household, wording)},
-                                    {"tail", sw_household_tail(e, household)}};
+    struct sw_text_entry entry = sw_visit_entry(
+        e, household, sw_arena_printf(&e->arena, "%.*s的走访记录送晚了", SW_STR_ARG(visitor)),
+        SW_STR("记录在“我的户”里，转给您核实"), SW_STR("尽快"));
 
+    entry.form = TEXT_VISIT1;
     if (cadre != SW_NONE && !sw_is_same_person(e, cadre, e->ctx.author.cadre) &&
         sw_household_is_current(&e->registry.household[household]))
-        sw_notice_queue_text(e, cadre, NOTICE_WITNESS,
-                             sw_fill(e, wording, words, SW_COUNTOF(words)));
+        sw_notice_queue_text(e, cadre, NOTICE_WITNESS, sw_entry_text(e, &entry));
 }
 
 enum sw_verdict sw_visit_forward(struct sw_engine *e, const struct sw_envelope *env)

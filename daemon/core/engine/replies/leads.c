@@ -19,46 +19,30 @@
  * that reply. Later it is an ordinary sentence. */
 #define RECENT (3 * CONFIRM_WITHIN)
 
-enum { LIST_CHARACTERS = 60 };
-
 static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
 {
     return sw_registry_text(&e->registry, e->registry.cadre[cadre].phone);
 }
 
-/* Sends the cadre a message from the template `wording`, which is linked to no case. */
-static void respond(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
-                    const struct sw_pair *pairs, size_t n)
+/* Sends the cadre a text that is linked to no case. */
+static void respond(struct sw_engine *e, uint32_t cadre, struct sw_str text)
 {
-    sw_send_to_phone(e, phone_of(e, cadre), SW_NONE, "clarify",
-                     sw_fill(e, e->rules->wording.text[wording], pairs, n));
+    sw_send_to_phone(e, phone_of(e, cadre), SW_NONE, "clarify", text);
 }
 
-static void respond_about(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
-                          uint32_t household)
+/* Returns the text that asks the sender to confirm a report about the household. */
+static struct sw_str offer_text(struct sw_engine *e, uint32_t household)
 {
-    uint32_t index = sw_open_case(e, household);
-    const struct sw_pair pairs[] = {
-        {"place", sw_place_name(e, household, false)},
-        {"name", sw_name_in_sms(e, household, e->rules->wording.text[wording])},
-        {"tail", sw_household_tail(e, household)},
-        {"case", index == SW_NONE ? SW_STR("")
-                                  : sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))}};
-
-    respond(e, cadre, wording, pairs, SW_COUNTOF(pairs));
+    return sw_again_text(e, sw_family_name(e, household),
+                         sw_arena_printf(&e->arena, "%.*s这户不在您名下",
+                                         SW_STR_ARG(sw_place_name(e, household, false))),
+                         SW_STR("要上报他家有困难，请回“上报”"));
 }
 
-/* Informs the sender that a person will read the reply, and explains how to answer on the sender's
- * own cases. */
-static void respond_listed(struct sw_engine *e, uint32_t cadre)
+struct sw_str sw_list_full_text(struct sw_engine *e)
 {
-    struct sw_answerable open = sw_find_answerable(e, e->registry.cadre[cadre].phone);
-    size_t n = open.waiting > 0 ? open.waiting : open.others;
-    struct sw_pair cases = {"cases", SW_STR("")};
-
-    if (n > 0)
-        cases.value = sw_list_cases(e, open.index, &n, LIST_CHARACTERS, false);
-    respond(e, cadre, cases.value.n > 0 ? TEXT_SET_ASIDE : TEXT_LISTED, &cases, 1);
+    return sw_again_text(e, SW_STR("这件事"), SW_STR("县里待看的短信已满，这条没有记下"),
+                         SW_STR("请打电话反映"));
 }
 
 void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
@@ -71,18 +55,20 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
                          : m->has_other                     ? UNHANDLED_OTHER
                          : sw_reply_has_free_text(&m->text) ? UNHANDLED_SENTENCE
                                                             : UNHANDLED_UNCLEAR);
-    const struct sw_pair count = {"count", sw_arena_printf(&e->arena, "%u", m->households)};
+    const struct sw_answerable open = sw_find_answerable(e, e->registry.cadre[cadre].phone);
 
     if (listed != NULL && m->households == 1)
         listed->area = sw_place_of(e, m->household);
     if (listed == NULL)
-        respond(e, cadre, TEXT_LIST_FULL, NULL, 0);
+        respond(e, cadre, sw_list_full_text(e));
     else if (offers)
-        respond_about(e, cadre, TEXT_LEAD_OFFER, m->household);
+        respond(e, cadre, offer_text(e, m->household));
     else if (m->households > 1 && m->are_namesakes)
-        respond(e, cadre, TEXT_NAMESAKES, &count, 1);
+        respond(e, cadre, sw_forwarded_text(e, "有同名的户，要上报请回“户号”加后四位"));
     else
-        respond_listed(e, cadre);
+        respond(e, cadre,
+                sw_forwarded_text(e, open.waiting + open.others > 0 ? "答在办的请回编号加数字"
+                                                                    : SW_WILL_BE_READ));
 }
 
 /* Checks whether the household has an open case whose risk has not been declared cleared. */
@@ -137,7 +123,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text)
     const bool is_lead = item != NULL && sw_unhandled_reason_of(item) == UNHANDLED_LEAD;
     struct sw_mentions m = {.households = 0};
     struct sw_str report;
-    uint32_t number;
+    uint32_t number, index;
 
     if (item == NULL)
         return false;
@@ -149,9 +135,12 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text)
         sw_record_decision(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
     if (m.households == 1 && follow_report(e, m.household, sw_cadre_id(e, cadre), report)) {
         sw_review_remove(e, sw_review_find(e, number));
-        respond_about(e, cadre, TEXT_LEAD_DONE, m.household);
+        index = sw_open_case(e, m.household);
+        respond(e, cadre,
+                SW_FILL(e, TEXT_RECEIPT, {"which", sw_which_cases(e, &index, 1)},
+                        {"answer", SW_STR("已记为干部排查线索")}, {"next", SW_STR("会有人去看")}));
     } else {
-        respond(e, cadre, TEXT_LISTED, NULL, 0);
+        respond(e, cadre, sw_forwarded_text(e, SW_WILL_BE_READ));
     }
     return true;
 }

@@ -66,8 +66,8 @@ bool sw_has_visit_number(struct sw_str text)
 static void drop_name(struct sw_engine *e, uint32_t household, struct sw_str *before,
                       struct sw_str *after)
 {
-    const struct sw_str names[] = {sw_name_in_sms(e, household, SW_STR("")),
-                                   sw_head_name(e, household), sw_place_name(e, household, false)};
+    const struct sw_str names[] = {sw_family_name(e, household), sw_head_name(e, household),
+                                   sw_place_name(e, household, false)};
 
     for (size_t i = 0; i < SW_COUNTOF(names); i++) {
         const struct sw_str name = sw_reply_normalise(
@@ -194,7 +194,6 @@ void sw_visit_reply_refuse(const struct sw_visit_reply *r, bool responds)
 {
     struct sw_engine *e = r->e;
     const struct sw_numbered_visit *v = r->visit;
-    struct sw_pair pairs[] = {{.name = "case"}, {.name = "why"}};
     bool may_report_need = r->has_other;
 
     for (size_t i = 0; i < r->n_visits; i++) {
@@ -208,13 +207,12 @@ void sw_visit_reply_refuse(const struct sw_visit_reply *r, bool responds)
                                   : UNHANDLED_UNCLEAR);
     if (!responds)
         return;
-    pairs[0].value = sw_arena_printf(&e->arena, SW_VISIT_NUMBER, v->number);
-    pairs[1].value = v->household == SW_NONE
-                         ? SW_STR("对不上您的户,整条没有记。请核对编号,空一格再写数字")
-                         : sw_arena_printf(&e->arena, "没有看懂,整条没有记。请只回编号加%.*s",
-                                           SW_STR_ARG(sw_visit_menu(e)));
     respond(r, "clarify",
-            sw_fill(e, e->rules->wording.text[TEXT_REFUSED], pairs, SW_COUNTOF(pairs)));
+            sw_again_text(
+                e, sw_arena_printf(&e->arena, "编号" SW_VISIT_NUMBER, v->number),
+                sw_str(v->household == SW_NONE ? "对不上您的户，整条没有记"
+                                               : "没有看懂，整条没有记，请只回编号加数字"),
+                sw_str(v->household == SW_NONE ? "请核对编号，空一格再写数字" : SW_FOUR_ANSWERS)));
 }
 
 /* ---- recording ---------------------------------------------------------------------------- */
@@ -265,32 +263,28 @@ static void record_attempt(const struct sw_visit_reply *r, uint32_t household)
         sw_record_event(e, household, st, sw_arena_printf(&e->arena, "%d", e->today), SW_STR("{}"));
 }
 
-/* Appends an entry of the confirmation. It points to a case that the finding has not settled. */
-static void put_finding(const struct sw_visit_reply *r, const struct sw_numbered_visit *v,
-                        struct sw_buf *out)
+/* Returns an entry of the confirmation. It points to a case that the finding has not settled. */
+static struct sw_text_entry finding_entry(struct sw_engine *e, const struct sw_numbered_visit *v)
 {
     static const char *const labels[] = {[ON_ACKNOWLEDGED] = "待走访",
-                                         [ON_NEEDS_HELP] = "需帮扶",
+                                         [ON_NEEDS_HELP] = "需帮",
                                          [ON_HELPED] = "有困难",
-                                         [ON_NOT_TRUE] = "扛得住",
-                                         [ON_UNREACHED] = "未遇到人,请改天再去"};
-    struct sw_engine *e = r->e;
+                                         [ON_NOT_TRUE] = "无风险",
+                                         [ON_UNREACHED] = "未遇"};
     const uint32_t open = sw_open_case(e, v->household);
+    struct sw_str what = sw_str(v->finding == ON_UNREACHED ? "请改天再去" : "答错的才要重答");
 
-    sw_buf_printf(out, "%s%.*s" SW_VISIT_NUMBER "%s", out->n > 0 ? "、" : "",
-                  SW_STR_ARG(sw_name_in_sms(e, v->household, SW_STR(""))), v->number,
-                  labels[v->finding]);
     if (open != SW_NONE && (v->finding == ON_NOT_TRUE || v->finding == ON_HELPED ||
                             sw_awaits_alert_visit(e, v->household)))
-        sw_buf_printf(out, "(编号%u还在办,要另外答复)", sw_case_number(e, open));
+        what = sw_arena_printf(&e->arena, "编号%u还在办，要另外答复", sw_case_number(e, open));
+    return sw_visit_entry(e, v->household, SW_STR("已记下"), sw_str(labels[v->finding]), what);
 }
 
 void sw_visit_reply_apply(const struct sw_visit_reply *r)
 {
     struct sw_engine *e = r->e;
-    struct sw_pair pairs[] = {{.name = "cases"}, {.name = "count"}};
-    struct sw_buf findings = {0};
-    size_t count = 0;
+    struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, r->n_visits);
+    size_t count = 0, listed = 0;
 
     sw_unhandled_resolve(e, sw_registry_text(&e->registry, r->phone), SW_NONE);
     for (const struct sw_numbered_visit *v = r->visit; v < r->visit + r->n_visits; v++) {
@@ -298,15 +292,11 @@ void sw_visit_reply_apply(const struct sw_visit_reply *r)
 
         if (v->finding == ON_UNREACHED)
             record_attempt(r, v->household);
-        if ((is_needy || v->finding == ON_NOT_TRUE) && record_visit(r, v->household, v->finding))
-            continue;
-        put_finding(r, v, &findings);
-        count++;
+        if (!(is_needy || v->finding == ON_NOT_TRUE) || !record_visit(r, v->household, v->finding))
+            entries[count++] = finding_entry(e, v);
     }
-    pairs[0].value = sw_buf_move(&findings, &e->arena);
-    pairs[1].value = sw_arena_printf(&e->arena, "%zu", count);
-    if (count > 0 && e->rules->sending.confirmations != CONFIRMATIONS_NONE)
-        respond(
-            r, "confirmation",
-            sw_fill(e, e->rules->wording.text[TEXT_CONFIRMATION_ASKED], pairs, SW_COUNTOF(pairs)));
+    if (e->rules->sending.confirmations == CONFIRMATIONS_NONE)
+        return;
+    for (size_t i = 0; i < count; i += listed)
+        respond(r, "confirmation", sw_list_text(e, entries + i, count - i, &listed));
 }

@@ -297,7 +297,6 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     uint32_t by =
         index == SW_NONE ? SW_NONE : sw_respondent_of_phone(e, sw_case_at(e, index), phone);
     struct sw_str number = sw_registry_text(&e->registry, phone);
-    struct sw_pair count = {.name = "count"};
     bool is_unclear;
     uint32_t n;
 
@@ -319,9 +318,11 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     if (!is_unclear && !has_stranger(e, text)) {
         sw_confirmation_owe(e, by, index);
     } else if (sw_unhandled_add(e, number, text, UNHANDLED_UNCLEAR) || n > 0) {
-        count.value = sw_arena_printf(&e->arena, "%u", n);
-        sw_send_to_phone(e, number, index, "clarify",
-                         sw_case_text(e, index, e->rules->wording.text[TEXT_NAMES], &count, 1));
+        sw_send_to_phone(
+            e, number, index, "clarify",
+            SW_FILL(e, TEXT_RECEIPT, {"which", sw_which_cases(e, &index, 1)},
+                    {"answer", sw_arena_printf(&e->arena, "%u户，有的名字重名或没查到", n)},
+                    {"next", SW_STR("请回他家另一个人的姓名，或户号加后四位")}));
     }
     return true;
 }

@@ -150,8 +150,8 @@ struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, s
     struct sw_str mark = sw_reply_normalise(arena, rs->wording.text[TEXT_SIGNATURE]);
 
     for (size_t i = 0; i <= l->n_states; i++) {
-        struct sw_str menu = sw_reply_normalise(
-            arena, i < l->n_states ? l->state[i].reply : rs->wording.text[TEXT_REPLY]);
+        struct sw_str menu = sw_reply_normalise(arena, i < l->n_states ? l->state[i].reply
+                                                                       : SW_STR(SW_FOUR_ANSWERS));
         size_t end = find(s, menu);
         size_t from = find(sw_str_sub(s, 0, end), mark);
         struct sw_str number = quoted_case(sw_str_sub(s, from, end - from));

@@ -206,6 +206,11 @@ struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct 
 /* Takes an objection as a report of need if the household, which may be SW_NONE, is on notice for
  * an exit. No step names the objector. */
 void sw_report_if_leaving(struct sw_engine *e, uint32_t household);
+/* the advice of sw_forwarded_text() when the sender need not do anything */
+#define SW_WILL_BE_READ "看过以后会处理"
+
+/* Returns the text that says that a reply was not kept, because the county's list is full. */
+struct sw_str sw_list_full_text(struct sw_engine *e);
 /* Handles a reply that may be about a family outside the sender's cases: lists it for a person to
  * read, changes no case, and informs the sender. If the reply names exactly one registered
  * household, offers to report that household as a lead. */

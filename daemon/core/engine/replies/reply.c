@@ -13,7 +13,10 @@
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>
 
-enum { WHO_MAX = 3, LIST_CHARACTERS = 80 };
+enum { WHO_MAX = 3 };
+
+/* what the sender of a refused answer can do */
+#define ASK_THE_TOWNSHIP SW_STR("有疑问请找乡镇")
 
 /* How far the SMS exchange with a cadre has got in clarifying replies that were not understood.
  * Each such reply advances the stage, and an accepted answer resets it. sw_dialogue_set_stage()
@@ -55,41 +58,40 @@ static uint8_t stage_of(const struct dialogue *t)
     return sw_dialogue_stage(t->e, t->cadre);
 }
 
-static void text_about(const struct dialogue *t, enum sw_template wording, uint32_t index,
-                       const char *name, struct sw_str value)
+/* Says why an answer about the case has not taken effect. */
+static void refuse(const struct dialogue *t, uint32_t index, struct sw_str why, struct sw_str how)
 {
-    const struct sw_pair pairs[] = {{name, value}, {"cause", SW_CAUSE_FOR_INFORMANTS}};
-    const bool hides_cause = !sw_is_area(sw_case_at(t->e, index)->subject) &&
-                             sw_vote_of_phone(t->e, index, t->phone) != NULL;
-
-    respond(
-        t, index,
-        sw_case_text(t->e, index, t->e->rules->wording.text[wording], pairs, hides_cause ? 2 : 1));
+    respond(t, index, sw_again_text(t->e, sw_which_cases(t->e, &index, 1), why, how));
 }
 
-/* Returns the message that asks which of the first `n` cases in `found` the sender means. It lists
- * as many as fit. */
-static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable *found, size_t n)
+/* Returns the digits with which the sender can answer about the case. */
+static struct sw_str choices_of(const struct dialogue *t, uint32_t index)
 {
-    struct sw_pair pairs[] = {
-        {"count", sw_arena_printf(&e->arena, "%zu", n)}, {"case", {NULL, 0}}, {"cases", {NULL, 0}}};
+    const struct sw_text_entry entry = sw_request_entry(t->e, index, t->cadre, SW_STR(""));
 
-    pairs[1].value = sw_arena_printf(&e->arena, "%u", sw_case_number(e, found->index[0]));
-    pairs[2].value = sw_list_cases(e, found->index, &n, LIST_CHARACTERS, false);
-    return sw_fill(e, e->rules->wording.text[TEXT_CLARIFY_MANY], pairs, SW_COUNTOF(pairs));
+    if (entry.form == TEXT_VILLAGE)
+        return SW_STR("请回户主姓名，没有回3");
+    if (entry.form == TEXT_QUESTION1)
+        return SW_STR(SW_THREE_VOTES);
+    return entry.form == TEXT_NEXT_STEP ? entry.choices : SW_STR(SW_FOUR_ANSWERS);
 }
 
-/* Sends a text about the case, or the question if the text would lack an informant's answers. */
-static void repeat_case(const struct dialogue *t, uint32_t index, enum sw_template wording)
+/* Returns the text that asks which of the first `n` cases in `found` the sender means. */
+static struct sw_str which_text(const struct dialogue *t, const struct sw_answerable *found,
+                                uint32_t n)
 {
-    const struct sw_case *c = sw_case_at(t->e, index);
-    const bool offers_votes =
-        wording == TEXT_CLARIFY && sw_case_is_asking(t->e, c) && !sw_is_area(c->subject);
+    return sw_again_text(t->e, sw_which_cases(t->e, found->index, n),
+                         sw_arena_printf(&t->e->arena, "有%u件在办，请回编号或户主姓名加数字", n),
+                         choices_of(t, found->index[0]));
+}
 
-    if (!offers_votes && sw_vote_of_phone(t->e, index, t->phone) != NULL)
-        respond(t, index, sw_question_text(t->e, t->cadre, &index, 1));
-    else
-        text_about(t, wording, index, "", SW_STR(""));
+/* Sends the text about the case again, for a sender who asks which family it is. */
+static void repeat_case(const struct dialogue *t, uint32_t index)
+{
+    const struct sw_text_entry entry =
+        sw_request_entry(t->e, index, t->cadre, SW_STR("您问的这件"));
+
+    respond(t, index, sw_entry_text(t->e, &entry));
 }
 
 /* Lists the reply for a person, once. `index` is its case, or SW_NONE. Returns false if the list is
@@ -117,7 +119,6 @@ static void ask_back(const struct dialogue *t, uint32_t index, bool lacks_only_c
 {
     struct sw_engine *e = t->e;
     const struct sw_answerable found = sw_find_answerable(e, t->phone);
-    const struct sw_str *text = e->rules->wording.text;
     const uint32_t n = found.waiting + found.others;
     const bool is_listed =
         sw_list_unnumbered_objection(e, t->phone, t->text, &found) || list_reply(t, index);
@@ -127,17 +128,20 @@ static void ask_back(const struct dialogue *t, uint32_t index, bool lacks_only_c
         note_stage(t, stage >= DIALOGUE_ASKED ? DIALOGUE_PASSED_ON : DIALOGUE_ASKED);
     if (stage > DIALOGUE_ASKED)
         return;
-    if (!is_listed || stage == DIALOGUE_ASKED)
-        respond(t, index, sw_fill(e, text[is_listed ? TEXT_PASSED_ON : TEXT_LIST_FULL], NULL, 0));
+    if (!is_listed)
+        respond(t, SW_NONE, sw_list_full_text(e));
+    else if (stage == DIALOGUE_ASKED)
+        respond(t, SW_NONE, sw_forwarded_text(e, "抱歉，还是没有看懂"));
     else if (index != SW_NONE)
-        repeat_case(t, index, TEXT_CLARIFY);
+        refuse(t, index, SW_STR("没有看懂，请回编号加数字"), choices_of(t, index));
     else if (n > 0)
-        respond(t, SW_NONE, which_text(e, &found, n));
-    else
+        respond(t, SW_NONE, which_text(t, &found, n));
+    else if (t->listed_as == UNHANDLED_UNCLEAR)
         respond(t, SW_NONE,
-                sw_fill(e,
-                        text[t->listed_as == UNHANDLED_UNCLEAR ? TEXT_NOTHING_OPEN : TEXT_LISTED],
-                        NULL, 0));
+                sw_again_text(e, SW_STR("这件事"), SW_STR("您名下现在没有待核的预警，或编号有误"),
+                              SW_STR("请核对编号")));
+    else
+        respond(t, SW_NONE, sw_forwarded_text(e, SW_WILL_BE_READ));
 }
 
 /* Asks for the reason or measure that must follow an answer digit. The sender is asked only once
@@ -152,7 +156,8 @@ static void ask_words(const struct dialogue *t, uint32_t index, const struct sw_
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_cadre_id(e, a->by), a->text);
     sw_case_note_incomplete_answer(e, index, a->by, (uint8_t)a->event);
     if (!asked)
-        text_about(t, TEXT_WORDS, index, "digit", sw_arena_printf(&e->arena, "%u", digit));
+        refuse(t, index, SW_STR("请写明再回一次"),
+               sw_arena_printf(&e->arena, "回%u %u，后面写几个字", c->number, digit));
 }
 
 /* ---- applying answers --------------------------------------------------------------------- */
@@ -256,7 +261,7 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
                         e->rules->sending.confirmations == CONFIRMATIONS_ALL)))
         sw_confirmation_owe(e, a.by, index);
     if (why.n > 0 && stage_of(t) < DIALOGUE_PASSED_ON)
-        text_about(t, TEXT_REFUSED, index, "why", why);
+        refuse(t, index, why, ASK_THE_TOWNSHIP);
     if (why.n > 0)
         list_refused(t, index, answer);
     else
@@ -273,8 +278,8 @@ static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32
 {
     struct sw_engine *e = t->e;
     struct sw_str why = SW_STR("");
-    uint32_t first = SW_NONE;
-    uint32_t refused = 0;
+    uint32_t refused[ANSWER_CASES_MAX];
+    uint32_t n_refused = 0;
 
     for (uint32_t i = 0; i < n; i++) {
         const struct sw_act a = {.event = (enum sw_case_event)answer->means,
@@ -287,19 +292,13 @@ static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32
             continue;
         }
         why = sw_case_act(e, index[i], &a);
-        first = refused++ == 0 ? index[i] : first;
+        refused[n_refused++] = index[i];
     }
     if (why.n == 0)
         return;
     if (stage_of(t) < DIALOGUE_PASSED_ON)
-        respond(
-            t, SW_NONE,
-            sw_case_text(e, first, e->rules->wording.text[TEXT_REFUSED],
-                         (const struct sw_pair[]){
-                             {"why", why},
-                             {"case", sw_arena_printf(&e->arena, refused > 1 ? "%u等%u件" : "%u",
-                                                      sw_case_number(e, first), refused)}},
-                         2));
+        respond(t, SW_NONE,
+                sw_again_text(e, sw_which_cases(e, refused, n_refused), why, ASK_THE_TOWNSHIP));
     sw_unhandled_add(e, t->from, t->text, t->listed_as);
     note_stage(t,
                stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1) : DIALOGUE_PASSED_ON);
@@ -316,10 +315,11 @@ static bool refuse_late_decision(const struct dialogue *t, const struct sw_reply
         stage_of(t) >= DIALOGUE_PASSED_ON ||
         !sw_is_above_village(sw_case_roles(e, index, t->cadre)))
         return false;
-    text_about(
-        t, TEXT_REFUSED, index, "why",
+    refuse(
+        t, index,
         sw_arena_printf(&e->arena, "现在是“%.*s”，不用您审批",
-                        SW_STR_ARG(e->rules->workflow->state[sw_case_at(e, index)->state].label)));
+                        SW_STR_ARG(e->rules->workflow->state[sw_case_at(e, index)->state].label)),
+        ASK_THE_TOWNSHIP);
     sw_unhandled_add(e, t->from, t->text, t->listed_as);
     note_stage(t, (uint8_t)(stage_of(t) + 1));
     return true;
@@ -356,8 +356,7 @@ static void handle_answers(const struct dialogue *t, const struct sw_reply_answe
         else if (a->means != WORDS_WHO)
             apply_to_all(t, index, n, a);
         for (uint32_t i = 0; a->means == WORDS_WHO && i < n && i < WHO_MAX; i++)
-            repeat_case(t, index[i],
-                        sw_is_area(sw_case_at(t->e, index[i])->subject) ? TEXT_AREA_WHO : TEXT_WHO);
+            repeat_case(t, index[i]);
     }
     if (lacks_case)
         ask_back(t, SW_NONE, answers[0].means != WORDS_WHO);
@@ -503,7 +502,7 @@ static bool list_objection(const struct dialogue *t, const struct sw_mentions *m
         !sw_has_listed_word(e, t->text, "about_procedure"))
         return false;
     if (sw_unhandled_add_objection(e, t->from, t->text, &draft, true) && !has_called)
-        respond(t, SW_NONE, sw_fill(e, e->rules->wording.text[TEXT_HELP_RECEIVED], NULL, 0));
+        respond(t, SW_NONE, sw_forwarded_text(e, SW_WILL_CALL_BACK));
     note_stage(t, DIALOGUE_SET_ASIDE);
     return true;
 }

@@ -29,15 +29,17 @@ int64_t sw_last_upload(const struct sw_engine *e)
 
 static void report_loss(struct sw_engine *e, const struct sw_open_upload *upload)
 {
-    const struct sw_pair number = {"number", sw_arena_printf(&e->arena, "%u", upload->number)};
+    const struct sw_str what =
+        sw_arena_printf(&e->arena, "您上传的%u号表格没有导完", upload->number);
     struct sw_review_item item = sw_review_draft(e, "lost_upload");
 
     item.key = upload->number;
     item.author = upload->sender;
     sw_review_add(e, item, SW_STR(""), SW_STR(""));
     if (item.author.cadre != SW_NONE && !e->ctx.backfill)
-        sw_notice_queue_text(e, item.author.cadre, NOTICE_REVIEW_ENDED,
-                             sw_fill(e, e->rules->wording.text[TEXT_UPLOAD_LOST], &number, 1));
+        sw_notice_queue_text(
+            e, item.author.cadre, NOTICE_REVIEW_ENDED,
+            sw_office_text(e, SW_STR("请重新上传"), 1, what, SW_STR("再传不会重复计算")));
 }
 
 enum sw_verdict sw_open_uploads_apply(struct sw_engine *e, const struct sw_envelope *env)

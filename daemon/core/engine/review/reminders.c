@@ -133,10 +133,10 @@ static struct sw_reminder *last_reminder(struct sw_engine *e, uint32_t cadre)
 static void send_reminder(struct sw_engine *e, uint32_t cadre, const struct tally *t)
 {
     const struct sw_review_kind *kind = sw_review_kind_at(t->kind);
-    const struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", t->count)},
-                                    {"news", sw_str(kind == NULL ? "" : kind->label)}};
     const struct sw_str text =
-        sw_fill(e, e->rules->wording.text[TEXT_REVIEWS_WAITING], pairs, SW_COUNTOF(pairs));
+        sw_office_text(e, SW_STR("待办"), t->count,
+                       sw_arena_printf(&e->arena, "“%s”", kind == NULL ? "我的待办" : kind->label),
+                       SW_STR("都在“我的待办”里"));
     struct sw_webhook hook;
 
     sw_jw_member_int(sw_webhook_begin(e, &hook, "reviews.waiting"), "count", t->count);
@@ -202,14 +202,11 @@ static void send_emergencies(struct sw_engine *e, uint32_t cadre, const struct t
 {
     const struct sw_str place =
         t->area == SW_NONE ? SW_STR("地点不详") : sw_place_name(e, AREA_BIT | t->area, true);
-    const struct sw_pair pairs[] = {
-        {"place",
-         sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(place), t->has_other_areas ? "等地" : "")},
-        {"cause", sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(t->cause),
-                                  t->has_other_causes ? "等" : "")},
-        {"count", sw_arena_printf(&e->arena, "%u", t->count)}};
-    const struct sw_str text =
-        sw_fill(e, e->rules->wording.text[TEXT_EMERGENCY], pairs, SW_COUNTOF(pairs));
+    const struct sw_str text = sw_office_text(
+        e, SW_STR("紧急，请马上派人核实"), t->count,
+        sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(place), t->has_other_areas ? "等地" : ""),
+        sw_arena_printf(&e->arena, "新报%.*s%s，预警没能发出", SW_STR_ARG(t->cause),
+                        t->has_other_causes ? "等" : ""));
     struct sw_webhook hook;
 
     sw_jw_member_int(sw_webhook_begin(e, &hook, "emergencies.waiting"), "count", t->count);
@@ -252,13 +249,13 @@ void sw_emergencies_fire(struct sw_engine *e, uint32_t unused)
 
 void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *item)
 {
-    const enum sw_template text =
-        item->state == SW_REVIEW_EXPIRED ? TEXT_REVIEW_EXPIRED : TEXT_REVIEW_DECLINED;
-    const struct sw_pair pairs[] = {{"number", sw_arena_printf(&e->arena, "%u", item->number)},
-                                    {"news", sw_str(sw_review_kind_of(item)->label)}};
+    const bool has_expired = item->state == SW_REVIEW_EXPIRED;
+    const struct sw_str text =
+        sw_office_text(e, sw_arena_printf(&e->arena, "您提交的%u号没有生效", item->number), 1,
+                       sw_arena_printf(&e->arena, "“%s”", sw_review_kind_of(item)->label),
+                       sw_str(has_expired ? "到期没有人批准，仍需办理的请重新提交" : "被退回"));
 
     if (item->author.cadre != SW_NONE && !e->ctx.backfill &&
         !sw_account_is(e, item->author, item->decider.cadre))
-        sw_notice_queue_text(e, item->author.cadre, NOTICE_REVIEW_ENDED,
-                             sw_fill(e, e->rules->wording.text[text], pairs, SW_COUNTOF(pairs)));
+        sw_notice_queue_text(e, item->author.cadre, NOTICE_REVIEW_ENDED, text);
 }

@@ -53,6 +53,7 @@ void sw_fx_message(struct sw_engine *e, const struct sw_message_row *row)
 
     *message = *row;
     message->body = repaired(e, row->body);
+    message->form = repaired(e, row->form);
 }
 
 void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row)

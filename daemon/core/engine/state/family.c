@@ -161,16 +161,12 @@ struct sw_str sw_household_tail(const struct sw_engine *e, uint32_t household)
     return tail;
 }
 
-static struct sw_str group_and_head(struct sw_engine *e, uint32_t subject)
-{
-    return sw_arena_printf(&e->arena, "%.*s%.*s", SW_STR_ARG(sw_group_pseudonym(e, subject)),
-                           SW_STR_ARG(sw_head_pseudonym(e, subject)));
-}
-
 struct sw_str sw_family_name(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_registry *r = &e->registry;
-    const struct sw_str name = group_and_head(e, subject);
+    const struct sw_str name =
+        sw_arena_printf(&e->arena, "%.*s%.*s", SW_STR_ARG(sw_group_pseudonym(e, subject)),
+                        SW_STR_ARG(sw_head_pseudonym(e, subject)));
     uint32_t member;
 
     if (sw_is_area(subject) || sw_is_erased_name(sw_intern_text(&r->household_id, subject)))
@@ -186,12 +182,4 @@ struct sw_str sw_family_name(struct sw_engine *e, uint32_t subject)
         &e->arena, "%.*s(%s%.*s)", SW_STR_ARG(name), member == SW_NONE ? "户号" : "家有",
         SW_STR_ARG(member == SW_NONE ? sw_household_tail(e, subject)
                                      : sw_registry_text(r, r->person[member].shown)));
-}
-
-struct sw_str sw_name_in_sms(struct sw_engine *e, uint32_t subject, struct sw_str wording)
-{
-    if (e->rules->sending.names == NAMES_MASKED)
-        return sw_masked_name(e, subject);
-    return sw_str_has(wording, "{{tail}}") ? group_and_head(e, subject)
-                                           : sw_family_name(e, subject);
 }

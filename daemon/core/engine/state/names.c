@@ -73,14 +73,6 @@ struct sw_str sw_head_name(const struct sw_engine *e, uint32_t subject)
     return sw_revealed(e, sw_head_pseudonym(e, subject));
 }
 
-struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject)
-{
-    struct sw_str name = sw_head_name(e, subject);
-
-    return name.n == 0 ? SW_STR("")
-                       : sw_arena_printf(&e->arena, "%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
-}
-
 /* ---- texts as a phone gets them ----------------------------------------------------------- */
 
 #define SHOWN_IN_SMS SW_SHOWN_CONTACT
@@ -93,6 +85,7 @@ struct sw_message_row sw_message_reveal(const struct sw_directory *d,
     revealed.to = sw_directory_reveal(d, SHOWN_IN_SMS, m->to, arena);
     revealed.body =
         sw_directory_reveal(d, m->to.n > 0 ? SHOWN_IN_SMS : SW_SHOWN_NOTHING, m->body, arena);
+    revealed.form = sw_directory_reveal(d, SHOWN_IN_SMS, m->form, arena);
     return revealed;
 }
 

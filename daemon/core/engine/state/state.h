@@ -61,9 +61,6 @@ size_t sw_sms_length(const struct sw_engine *e, struct sw_str text);
 /* Returns the longest beginning of a text that has at most `most` characters on a phone. It never
  * ends inside a pseudonym. */
 struct sw_str sw_sms_prefix(const struct sw_engine *e, struct sw_str text, size_t most);
-/* Returns the first character of the head's name followed by "*", in the engine's arena. Returns an
- * empty string for an area or if the name is unknown. */
-struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject);
 
 /* Checks whether `name` is the area's name, optionally preceded by the names of the areas that
  * contain it: 东沟村, 大溪镇东沟村 or 平川县大溪镇东沟村. */
@@ -83,10 +80,6 @@ static inline uint32_t sw_rule_by_text(const struct sw_engine *e, uint32_t text)
  * or the end of the household's number follows in brackets. Returns an empty string for an area
  * or an erased household. */
 struct sw_str sw_family_name(struct sw_engine *e, uint32_t subject);
-/* Returns sw_family_name(), or sw_masked_name() if the county has chosen masked names. If the
- * template `wording`, which may be empty, gives the end of the household's number itself, nothing
- * is added in brackets. */
-struct sw_str sw_name_in_sms(struct sw_engine *e, uint32_t subject, struct sw_str wording);
 /* Returns the last four characters of the household's id, or as many more as are needed to
  * distinguish it from the others in its village. The string is borrowed from the register. */
 struct sw_str sw_household_tail(const struct sw_engine *e, uint32_t household);

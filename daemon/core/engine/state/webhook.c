@@ -1,5 +1,6 @@
 /* webhook.c - builds the JSON body of messages to webhooks and to the group chats of teams. */
 #include "core/engine/state/state.h"
+#include <shouwang/base/form.h>
 
 void sw_put_time(const struct sw_engine *e, struct sw_jw *w, const char *key, sw_time at)
 {
@@ -34,7 +35,8 @@ struct sw_str sw_webhook_end(struct sw_engine *e, struct sw_webhook *hook)
 
 struct sw_str sw_webhook_add_text(struct sw_engine *e, struct sw_str body, struct sw_str text)
 {
-    struct sw_json words = {.kind = SW_JSTRING, .key = SW_STR("text"), .text = text};
+    struct sw_json words = {
+        .kind = SW_JSTRING, .key = SW_STR("text"), .text = sw_text_unpack(text, NULL)};
     struct sw_buf out = {0};
     struct sw_json *event;
     struct sw_json *data;

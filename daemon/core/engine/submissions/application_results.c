@@ -9,7 +9,7 @@
 #define MORNING (9 * 3600 * SW_SECOND)
 #define LATE    (600 * SW_SECOND)
 enum {
-    REASON_CHARACTERS = 50, /* so that the way to object still fits into two SMS */
+    REASON_CHARACTERS = 50, /* an SMS carries the first two fields' worth of it */
     DISMISSED_DAYS = 90     /* the least age at which a dismissed application is purged */
 };
 
@@ -149,18 +149,38 @@ static struct sw_str helper_of(const struct sw_engine *e, const struct sw_applic
                             : sw_registry_text(&e->registry, e->registry.cadre[cadre].name);
 }
 
-void sw_application_send(struct sw_engine *e, const struct sw_application *a,
-                         enum sw_template wording)
+/* Sends a text about the application to a phone that may not be the family's. */
+static void send_progress(struct sw_engine *e, const struct sw_application *a, const char *outcome,
+                          const char *detail)
 {
-    const bool has_result = wording == TEXT_APPLICATION_RESULT || wording == TEXT_FAMILY_RESULT;
-    const struct sw_pair pairs[] = {{"application", sw_arena_printf(&e->arena, "%u", a->number)},
-                                    {"outcome", sw_str(sw_application_result_labels[a->result])},
-                                    {"cause", sw_str(a->reason)},
-                                    {"who", has_result ? helper_of(e, a) : SW_STR("")}};
+    sw_send_to_applicant(e, sw_str(a->phone), SW_NONE,
+                         SW_FILL(e, TEXT_FAMILY,
+                                 {"what", sw_arena_printf(&e->arena, "%u号申报", a->number)},
+                                 {"outcome", sw_str(outcome)}, {"detail", sw_str(detail)},
+                                 {"who", SW_STR("村干部")}));
+}
 
-    sw_send_to_applicant(
-        e, sw_str(a->phone), has_result ? a->index : SW_NONE,
-        sw_fill(e, e->rules->wording.text[wording], pairs, has_result ? SW_COUNTOF(pairs) : 1));
+void sw_application_send_receipt(struct sw_engine *e, const struct sw_application *a)
+{
+    send_progress(e, a, "已收到，受理后干部会上门了解", "不收费，不会索要钱款和密码");
+}
+
+/* Sends the result of an application, or of an entry or exit, to the family's own phone. */
+static void send_to_family(struct sw_engine *e, const struct sw_application *a)
+{
+    const char *result = sw_application_result_labels[a->result];
+    struct sw_str what = SW_STR("经县里审定");
+    struct sw_str outcome = sw_arena_printf(&e->arena, "您家%s", result);
+    struct sw_str detail = SW_STR("不收费，不会索要钱款和密码");
+
+    if (a->state != APPLICATION_CONTACT) {
+        what = sw_arena_printf(&e->arena, "您家的%u号申报%s", a->number, result);
+        outcome = sw_arena_printf(&e->arena, "原因：%s", a->reason);
+        detail = sw_split_field(e, &outcome, SW_STR("详情可问乡镇"));
+    }
+    sw_send_to_applicant(e, sw_str(a->phone), a->index,
+                         SW_FILL(e, TEXT_FAMILY, {"what", what}, {"outcome", outcome},
+                                 {"detail", detail}, {"who", helper_of(e, a)}));
 }
 
 static void send_result(struct sw_engine *e, struct sw_application *a)
@@ -171,10 +191,9 @@ static void send_result(struct sw_engine *e, struct sw_application *a)
     /* A phone that is not known to be the family's gets one message at most, since a second would
      * reveal that there is a case. */
     if (a->phone_owner == PHONE_OF_FAMILY)
-        sw_application_send(
-            e, a, a->state == APPLICATION_CONTACT ? TEXT_FAMILY_RESULT : TEXT_APPLICATION_RESULT);
+        send_to_family(e, a);
     else if (!a->was_answered && a->state != APPLICATION_CONTACT)
-        sw_application_send(e, a, TEXT_APPLICATION_HANDLED);
+        send_progress(e, a, "已办理", "详情请申报户本人向村干部或乡镇政府了解");
     a->was_answered = true;
 }
 
@@ -183,8 +202,7 @@ void sw_call_for_help_answer(struct sw_engine *e, struct sw_str phone)
     if (e->submissions->answers_today >= e->rules->sending.applications.answers_per_day)
         return;
     e->submissions->answers_today++;
-    sw_send_to_applicant(e, phone, SW_NONE,
-                         sw_fill(e, e->rules->wording.text[TEXT_HELP_RECEIVED], NULL, 0));
+    sw_send_to_applicant(e, phone, SW_NONE, sw_forwarded_text(e, SW_WILL_CALL_BACK));
 }
 
 /* ---- messages to cadres ------------------------------------------------------------------- */
@@ -215,16 +233,12 @@ void sw_application_pass_on(struct sw_engine *e, const struct sw_application *a)
 {
     for (uint32_t h = SW_NONE; (h = sw_application_next_family(e, a, h)) != SW_NONE;) {
         const uint32_t witness = find_witness(e, h);
-        /* The text has no name, so that it survives an erasure of the application. */
-        const struct sw_pair pairs[] = {
-            {"application", sw_arena_printf(&e->arena, "%u", a->number)},
-            {"place", sw_place_name(e, h, false)},
-            {"tail", sw_household_tail(e, h)}};
+        const struct sw_text_entry entry =
+            sw_visit_entry(e, h, sw_arena_printf(&e->arena, "%u号申报", a->number),
+                           SW_STR("已直接办结"), SW_STR("请当面告知这户，确有困难的请上报"));
 
         if (witness != SW_NONE)
-            sw_notice_queue_text(e, witness, NOTICE_APPLICATIONS,
-                                 sw_fill(e, e->rules->wording.text[TEXT_APPLICATION_CLOSED], pairs,
-                                         SW_COUNTOF(pairs)));
+            sw_notice_queue_text(e, witness, NOTICE_APPLICATIONS, sw_entry_text(e, &entry));
     }
 }
 

@@ -336,7 +336,7 @@ enum sw_verdict sw_application_verify(struct sw_engine *e, const struct sw_envel
     if (a->is_verified)
         return SW_VERDICT_DUPLICATE;
     mark_verified(e, a);
-    sw_application_send(e, a, TEXT_APPLICATION_RECEIPT);
+    sw_application_send_receipt(e, a);
     return SW_VERDICT_ACCEPTED;
 }
 

@@ -27,8 +27,7 @@ void sw_application_set_result(struct sw_engine *e, const struct sw_application 
 /* Asks the cadre of each household that an application may be from to speak to the family, because
  * the office has ended the application without ordering a visit there. */
 void sw_application_pass_on(struct sw_engine *e, const struct sw_application *a);
-/* Sends one of the texts about an application to its phone. */
-void sw_application_send(struct sw_engine *e, const struct sw_application *a,
-                         enum sw_template wording);
+/* Confirms to the application's phone that it has arrived. */
+void sw_application_send_receipt(struct sw_engine *e, const struct sw_application *a);
 
 #endif

@@ -278,7 +278,5 @@ struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id)
 
 void sw_login_text(const struct sw_engine *e, struct sw_str code, struct sw_buf *out)
 {
-    const struct sw_wording *w = &e->rules->wording;
-
-    sw_wording_put(w, w->text[TEXT_LOGIN], &(struct sw_pair){"code", code}, 1, out);
+    sw_text_put(e->rules, TEXT_LOGIN, &(struct sw_pair){"code", code}, 1, out);
 }

@@ -9,7 +9,6 @@
 #include "core/rules/term.h"
 #include "office/report/result_table.h"
 #include "rules.h"
-#include "service/config/config.h"
 #include "service/loop/activate.h"
 #include "setting_internal.h"
 #include "workbench_internal.h"
@@ -141,32 +140,9 @@ static const struct sw_setting_kind visit_budget = {"visit_budget", "入户名�
 static const struct sw_setting_kind term = {"term", "对象称谓", .file = SW_MESSAGES_FILE,
                                             .built_in = SW_USUAL_TERM, .is_text = true};
 
-/* Refuses a link to anything but the county's own pages, since it could lead cadres to a forged
- * login. The rule folder's link is always accepted. */
-static void check_link(const struct sw_named_setting *s, const struct sw_yaml *value,
-                       struct sw_diag *diag)
-{
-    const struct sw_str address = sw_call_config(s->call)->pages.address;
-    const struct sw_str path = sw_str_sub(value->text, address.n, value->text.n);
-
-    if (sw_str_eq(value->text, default_of(s)))
-        return;
-    if (address.n == 0)
-        sw_diag_add(diag, SW_ERROR, value->at,
-                    _("the pages have no address yet; ask the technician to set pages.address"));
-    else if (!sw_str_starts(value->text, address) || (path.n > 0 && !sw_str_is(path, "/my")))
-        sw_diag_add(
-            diag, SW_ERROR, value->at,
-            _("expected %.*s/my; for another address, ask the technician to change pages.address"),
-            SW_STR_ARG(address));
-}
-
-static const struct sw_setting_kind sms_link = {"link", "短信里的网址", .file = SW_MESSAGES_FILE,
-                                                .is_text = true, .check = check_link};
-
 static const struct sw_setting_kind *const kinds[] = {
-    &sw_text_settings, &sw_holiday_settings, &sw_form_settings, &term,
-    &sms_link,         &visit_budget,        &sw_map_setting,   &sw_absent_feeds_setting};
+    &sw_text_settings, &sw_holiday_settings, &sw_form_settings,       &term,
+    &visit_budget,     &sw_map_setting,      &sw_absent_feeds_setting};
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                     struct sw_str *label)
@@ -297,10 +273,9 @@ static const struct sw_resource setting_resource = {
     .type = &setting_type,
     .put = put_item,
     .each = each_setting,
-    SW_FILTERS(
-        {{"kind", "KIND",
-          .help = N_("only text, holidays, form, term, link, visit_budget, map or absent_feeds")},
-         .values = &kind_type}),
+    SW_FILTERS({{"kind", "KIND",
+                 .help = N_("only text, holidays, form, term, visit_budget, map or absent_feeds")},
+                .values = &kind_type}),
     SW_ORDERS({"kind", by_kind, .is_natural = true}),
 };
 

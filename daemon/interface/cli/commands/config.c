@@ -101,71 +101,23 @@ static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *
     }
 }
 
-/* Checks whether a text of messages.yaml is a whole SMS. The other texts are fragments, such as the
- * signature, and messages for chat groups. */
-static bool is_sms(const struct sw_message_text *t)
-{
-    static const char *const others[] = {"signature", "reply", "team", "team_over"};
-
-    for (size_t i = 0; i < SW_COUNTOF(others); i++) {
-        if (strcmp(t->name, others[i]) == 0)
-            return false;
-    }
-    return t->text.n > 0;
-}
-
-static struct sw_str sample_of(const struct sw_ruleset *rs, const char *name, struct sw_str wording,
-                               struct sw_arena *arena)
-{
-    struct sw_buf out = {0};
-
-    sw_message_text_sample(rs, name, wording, false, &out);
-    return sw_buf_move(&out, arena);
-}
-
-/* Returns a sample of the text for which the gateway has no template, or an empty string. A list of
- * cases is also tried at greater lengths, because the engine fills two SMS segments with it. */
-static struct sw_str unfit_sample(const struct sw_ruleset *rs, const struct sw_gateway *gw,
-                                  const struct sw_message_text *t, struct sw_arena *arena)
-{
-    const struct sw_str cases = SW_STR("{{cases}}");
-    const bool cases_is_count = strcmp(t->name, "owners_missing") == 0;
-    struct sw_str wording = t->text;
-    struct sw_str sample = sample_of(rs, t->name, wording, arena);
-
-    while (!sw_gateway_lacks_template(gw, sample, arena)) {
-        const char *list = memmem(wording.p, wording.n, cases.p, cases.n);
-        size_t at;
-
-        if (list == NULL || cases_is_count)
-            return SW_STR("");
-        at = (size_t)(list - wording.p);
-        wording = sw_arena_printf(arena, "%.*s二组李秀英12346、%.*s", (int)at, wording.p,
-                                  (int)(wording.n - at), list);
-        sample = sample_of(rs, t->name, wording, arena);
-        if (sw_sms_segments(sw_utf8_length(sample)) > 2)
-            return SW_STR("");
-    }
-    return sample;
-}
-
-/* Warns about each text that a gateway cannot send in full for lack of an approved template. */
+/* Reports the templates for which a gateway that needs them has no id. */
 static void check_templates(const struct sw_ruleset *rs, const struct sw_gateway *gw,
                             struct sw_diag *diag)
 {
-    struct sw_arena arena = {0};
+    struct sw_buf missing = {0};
     struct sw_message_text t;
 
-    for (size_t i = 0; sw_message_text_at(rs, i, &t); i++) {
-        const struct sw_str sample = is_sms(&t) ? unfit_sample(rs, gw, &t, &arena) : SW_STR("");
-
-        if (sample.n > 0)
-            sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = SW_STR(SW_MESSAGES_FILE)},
-                        _("%s: no template of the gateway %.*s carries this in full; have one "
-                          "approved: %.*s"),
-                        t.name, SW_STR_ARG(sw_gateway_name(gw)), SW_STR_ARG(sample));
+    for (size_t i = 0; sw_gateway_needs_templates(gw) && sw_message_text_at(rs, i, &t); i++) {
+        if (t.needs_approval && sw_gateway_template_id(gw, sw_str(t.name)).n == 0)
+            sw_buf_printf(&missing, "%s%s", missing.n > 0 ? ", " : "", t.name);
     }
-    sw_arena_free(&arena);
+    if (missing.n > 0)
+        sw_diag_add(diag, SW_ERROR, (struct sw_place){0},
+                    _("the gateway %.*s has no template id for %s; `shouwang gateway templates "
+                      "PROFILE` prints the templates to have approved"),
+                    SW_STR_ARG(sw_gateway_name(gw)), missing.p);
+    sw_buf_free(&missing);
 }
 
 /* Warns about each messaging channel in people.yaml whose gateway is not configured, cannot send

@@ -1,12 +1,16 @@
-/* gateway.c - the command `gateway test`, which sends a message without the daemon. */
+/* gateway.c - the commands `gateway test`, which sends a message without the daemon, and `gateway
+ * templates`. */
 #include "interface/api/nouns/gateway.h"
 #include "core/model/cloudevent.h"
+#include "core/rules/term.h"
+#include "core/rules/texts.h"
 #include "gateway_internal.h"
 #include "interface/api/ids.h"
 #include "office/report/local_time.h"
 #include "service/config/config.h"
 #include "service/delivery/sender.h"
 #include <ev.h>
+#include <shouwang/base/form.h>
 #include <time.h>
 
 enum { PHONE_DIGITS = 11, RESPONSE_SHOWN = 200 };
@@ -43,7 +47,6 @@ static struct sw_str test_body(struct sw_call *call, const struct sw_gateway *ga
     struct sw_buf body = {0};
     struct sw_jw w = {.out = &body};
 
-    text = sw_gateway_sample(gateway, text, &call->arena);
     if (sw_gateway_is_sms(gateway))
         return text;
     sw_cloudevent_begin(&w, id, SW_STR("shouwang"), SW_STR("test"), sw_gateway_name(gateway));
@@ -88,14 +91,16 @@ static void send_test(struct trial *trial, const struct sw_gateways *all, struct
     sw_time now = (sw_time)time(NULL) * SW_SECOND;
     const struct sw_str id =
         sw_arena_printf(&call->arena, "test-%lld", (long long)(now / SW_SECOND));
-    const struct sw_message_row *message =
-        &(struct sw_message_row){.id = id,
-                                 .kind = SW_STR("test"),
-                                 .gateway = sw_gateway_name(trial->gateway),
-                                 .to = sw_gateway_is_sms(trial->gateway) ? phone : SW_STR(""),
-                                 .body = test_body(call, trial->gateway, id, now),
-                                 .created = now,
-                                 .expires = now + SW_SECOND};
+    const struct sw_message_row *message = &(struct sw_message_row){
+        .id = id,
+        .kind = SW_STR("test"),
+        .gateway = sw_gateway_name(trial->gateway),
+        .to = sw_gateway_is_sms(trial->gateway) ? phone : SW_STR(""),
+        .body = test_body(call, trial->gateway, id, now),
+        /* A provider of templates can send no other text than an approved one. */
+        .form = sw_arena_printf(&call->arena, "login%ccode=000000", SW_FIELD_MARK),
+        .created = now,
+        .expires = now + SW_SECOND};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
     struct sw_http *http = sw_http_new(loop, call->config->ca_file);
     struct sw_sender *sender = sw_sender_new(loop, http, NULL, NULL);
@@ -128,7 +133,89 @@ static enum sw_status gateway_test(struct sw_call *call)
     return status;
 }
 
+/* ---- gateway templates -------------------------------------------------------------------- */
+
+/* Returns how the provider's console writes a variable, such as "${NAME}" or "{NUMBER}", or NULL
+ * after failing the call. */
+static const char *load_spelling(struct sw_call *call, const char *folder)
+{
+    const struct sw_str name = sw_arg(call, "profile");
+    const char *path = sw_arena_printf(&call->arena, "%s/%s.yaml", folder, name.p).p;
+    struct sw_diag unreported = {0};
+    const struct sw_yaml *root = sw_yaml_load(&call->arena, path, &unreported);
+    const struct sw_yaml *spelling =
+        sw_yaml_get(sw_yaml_get(sw_yaml_get(root, "limits"), "template_var"), "spelling");
+
+    sw_diag_free(&unreported);
+    if (spelling == NULL)
+        sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                     _("%s is no profile of a provider that takes templates; try aliyun, tencent, "
+                       "huawei, baidu or cloudmas"),
+                     name.p);
+    return spelling == NULL ? NULL : spelling->text.p;
+}
+
+/* Returns a wording with its fields in the provider's spelling. */
+static struct sw_str for_console(struct sw_call *call, const struct sw_ruleset *rs,
+                                 struct sw_str wording, const char *spelling)
+{
+    struct sw_buf out = {0};
+    struct sw_str fixed, field;
+
+    for (unsigned number = 1; sw_wording_next(&wording, &fixed, &field); number++) {
+        sw_buf_str(&out, fixed);
+        for (struct sw_str rest = sw_str(spelling); rest.n > 0;) {
+            if (sw_str_drop_front(&rest, "NAME")) {
+                sw_buf_str(&out, field);
+            } else if (sw_str_drop_front(&rest, "NUMBER")) {
+                sw_buf_printf(&out, "%u", number);
+            } else {
+                sw_buf_char(&out, rest.p[0]);
+                rest = sw_str_sub(rest, 1, rest.n);
+            }
+        }
+    }
+    sw_buf_str(&out, fixed);
+    sw_reword(rs, &out, 0);
+    return sw_buf_move(&out, &call->arena);
+}
+
+static enum sw_status gateway_templates(struct sw_call *call)
+{
+    const struct sw_config *config = sw_call_config(call);
+    const char *spelling = config == NULL ? NULL : load_spelling(call, config->profiles);
+    const struct sw_ruleset *rs = spelling == NULL ? NULL : sw_call_compile(call, NULL);
+    struct sw_message_text t;
+
+    if (rs == NULL)
+        return call->status == SW_STATUS_OK ? SW_STATUS_INVALID : call->status;
+    for (size_t i = 0; sw_message_text_at(rs, i, &t); i++) {
+        struct sw_buf sample = {0};
+
+        sw_message_text_sample(rs, t.name, t.text, false, &sample);
+        if (t.needs_approval)
+            fprintf(call->text, "%s  %.*s\n    %s\n    %s %s\n", t.name, SW_STR_ARG(t.title),
+                    for_console(call, rs, t.text, spelling).p, _("for example:"), sample.p);
+        sw_buf_free(&sample);
+    }
+    sw_call_note(call, _("Once they are approved, give the gateway their ids, as in `templates: "
+                         "{introduction: ID, visit1: ID, …}`, and run `shouwang config check`."));
+    return SW_STATUS_OK;
+}
+
 const struct sw_operation cli_gateway_commands[] = {
+    {
+        .name = "gateway templates",
+        .summary = N_("Print the SMS templates, ready for a provider's console"),
+        .details = N_("Aliyun, Tencent, Huawei and others send only templates that they have "
+                      "approved. Register each one as printed; no provider has reviewed them."),
+        .args = SW_ARGS({"profile", "PROFILE", N_("the provider's profile, such as aliyun"),
+                         .is_required = true, .is_positional = true}),
+        .example = "aliyun",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_LOCALLY,
+        .handler = gateway_templates,
+    },
     {
         .name = "gateway test",
         .summary = N_("Send a test message now and show the gateway's response"),

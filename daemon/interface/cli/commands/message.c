@@ -1,6 +1,5 @@
 /* message.c - shows messages as their recipients see them, and what they cost. Each request
  * is built as for sending, with the gateways as they are configured now, but is not sent. */
-#include "base/utf8.h"
 #include "gateway_internal.h"
 #include "interface/api/ids.h"
 #include "service/store/query.h"
@@ -17,7 +16,6 @@ struct rendering {
     size_t segments;
     double yuan;
     uint32_t count;
-    bool has_dropped_link;
 };
 
 #define RENDERED(FIELD, FIELD_IF)                                                                  \
@@ -29,9 +27,6 @@ struct rendering {
     FIELD("segment_count", INTEGER, shown.segments, "条数", "SEGMENTS")                            \
     FIELD_IF(shown.yuan > 0, "price", NUMBER, round(shown.yuan * 1000) / 1000, "元", "YUAN",       \
              "In yuan, to a tenth of a fen.", .is_rare = true)                                     \
-    FIELD("is_shortened", BOOLEAN, shown.is_shortened, "为模板缩短", "SHORTENED", .is_rare = true) \
-    FIELD("is_link_dropped", BOOLEAN, shown.is_link_dropped, "略去链接", "LINK DROPPED",           \
-          .is_rare = true)                                                                         \
     FIELD_IF(err.code != SW_OK, "refusal", TEXT, sw_str(err.text), "发不了", "CANNOT BE SENT",     \
              .is_rare = true)                                                                      \
     FIELD_IF(shown.link.n > 0, "link", TEXT, shown.link, "链接", "LINK", .is_rare = true)          \
@@ -51,10 +46,9 @@ static void render(struct rendering *r, const struct sw_message_row *m)
         sw_fail(&err, SW_ENOTFOUND, _("no gateway %.*s is configured"), SW_STR_ARG(m->gateway));
     else
         sw_gateway_request(gw, &(struct sw_attempt){&m, .n = 1}, arena, &request, &shown, &err);
-    r->call->exit_code |= err.code != SW_OK || shown.is_link_dropped;
+    r->call->exit_code |= err.code != SW_OK;
     r->segments += shown.segments;
     r->yuan += shown.yuan;
-    r->has_dropped_link |= shown.is_link_dropped;
     r->count++;
     SW_CALL_ITEM(r->call, SW_SORT_KEY(r->count), RENDERED);
 }
@@ -104,27 +98,6 @@ static enum sw_status render_case(struct rendering *r, int64_t number)
     return SW_STATUS_OK;
 }
 
-/* Reads one SMS text per line from stdin, and shows each as its recipient would see it. Skips lines
- * that do not begin with the sender's name in brackets, such as 【平川县】 (Pingchuan County). */
-static enum sw_status render_lines(struct rendering *r)
-{
-    struct sw_message_row m = {.gateway = SW_STR("sms"), .to = SW_STR("13800138000")};
-    char *line = NULL;
-    size_t capacity = 0;
-
-    while (getline(&line, &capacity, stdin) > 0) {
-        m.id = sw_arena_printf(&r->call->arena, "%u", r->count + 1);
-        m.body = sw_str_trim(sw_str(line));
-        if (sw_str_starts(m.body, SW_STR("【")) && sw_utf8_check(m.body) == m.body.n)
-            render(r, &m);
-    }
-    free(line);
-    return r->count > 0
-               ? SW_STATUS_OK
-               : sw_call_fail(r->call, SW_STATUS_INVALID,
-                              _("expected one text per line, each beginning with its signature"));
-}
-
 static enum sw_status message_render(struct sw_call *call)
 {
     struct sw_str gateway = sw_arg(call, "gateway");
@@ -133,8 +106,7 @@ static enum sw_status message_render(struct sw_call *call)
     enum sw_status status;
     int64_t number = 0;
 
-    if (strcmp(typed, "-") != 0 &&
-        (!sw_str_int(sw_str(sw_call_id(call, "case", typed)), &number) || number < 1))
+    if (!sw_str_int(sw_str(sw_call_id(call, "case", typed)), &number) || number < 1)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s: expected %s, not \"%s\""), "CASE",
                             _("a whole number"), typed);
     r.gateways = sw_call_load_gateways(call);
@@ -145,11 +117,7 @@ static enum sw_status message_render(struct sw_call *call)
         status = sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no gateway %.*s is configured"),
                               SW_STR_ARG(gateway));
     else
-        status = number == 0 ? render_lines(&r) : render_case(&r, number);
-    if (r.has_dropped_link)
-        sw_call_note(
-            call, _("the link is left out: this gateway takes no web address in a template "
-                    "variable; have a template approved with the address among its fixed words"));
+        status = render_case(&r, number);
     if (r.yuan > 0)
         sw_call_note(call, _("in all %zu short messages, %.3f yuan"), r.segments, r.yuan);
     else
@@ -164,12 +132,11 @@ const struct sw_operation cli_message_commands[] = {
         .name = "message render",
         .summary = N_("Show messages as recipients see them, with template and cost"),
         .details = N_("Uses the gateways as they are configured now, and sends nothing. Exits with "
-                      "1 if a message cannot be sent or would lose its link."),
-        .args = SW_ARGS({"case", "CASE",
-                         N_("a case's number, or - to read one text per line from stdin"),
-                         .is_required = true, .is_positional = true},
-                        {"gateway", "GATEWAY", N_("use this gateway instead of each message's own"),
-                         .kind = "gateway"}),
+                      "1 if a message cannot be sent."),
+        .args = SW_ARGS(
+            {"case", "CASE", N_("the case's number"), .is_required = true, .is_positional = true},
+            {"gateway", "GATEWAY", N_("use this gateway instead of each message's own"),
+             .kind = "gateway"}),
         .example = "100",
         .place = SW_RUNS_LOCALLY,
         .handler = message_render,

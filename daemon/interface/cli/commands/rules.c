@@ -6,15 +6,13 @@
 #include "core/rules/describe.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests.h"
+#include "gateway_internal.h"
 #include "interface/api/ids.h"
 #include "rules_internal.h"
 #include "service/loop/rulecheck.h"
 #include <shouwang/lang/lang.h>
 
-/* Compiles the rule files in `folder`. If that is NULL, compiles the configured rule folder with
- * the parameter values that supervisors have changed in the workbench. The call owns the result.
- * Returns NULL after printing the errors. */
-static const struct sw_ruleset *compile(struct sw_call *call, const char *folder)
+const struct sw_ruleset *sw_call_compile(struct sw_call *call, const char *folder)
 {
     const char *dir = sw_call_rule_folder(call, folder);
     struct sw_diag diag = {0};
@@ -63,7 +61,7 @@ static void put_streams(const struct sw_result *out, const struct sw_rule_summar
 
 static enum sw_status rules_list(struct sw_call *call)
 {
-    const struct sw_ruleset *rs = compile(call, sw_arg(call, "folder").p);
+    const struct sw_ruleset *rs = sw_call_compile(call, sw_arg(call, "folder").p);
     struct sw_rule_summary r;
 
     for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
@@ -100,7 +98,7 @@ static enum sw_status rules_show(struct sw_call *call)
         folder = name;
         name = NULL;
     }
-    rs = compile(call, folder);
+    rs = sw_call_compile(call, folder);
     if (rs == NULL)
         return SW_STATUS_INVALID;
     name = name == NULL ? NULL : sw_call_rule(call, rs, name);
@@ -128,7 +126,7 @@ static enum sw_status rules_export(struct sw_call *call)
     if (sw_str_is(document, SW_LOCAL_RULES))
         rs = call->rules = sw_call_named_rules(call, folder, true, &title);
     else
-        rs = compile(call, folder);
+        rs = sw_call_compile(call, folder);
     if (rs == NULL)
         return SW_STATUS_INVALID;
     if (sw_str_is(document, SW_LOCAL_RULES))

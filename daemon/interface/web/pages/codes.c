@@ -12,6 +12,7 @@
 #include "base/number.h"
 #include "request_internal.h"
 #include "service/delivery/sender.h"
+#include <shouwang/base/form.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -142,9 +143,9 @@ bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str b
                                          .kind = SW_STR("login"),
                                          .gateway = sw_gateway_name(gw),
                                          .to = sw_str(c->phone),
-                                         .body = sw_buf_view(&c->text),
                                          .created = now,
                                          .expires = now + CODE_LIFETIME};
+    c->message.body = sw_text_unpack(sw_buf_view(&c->text), &c->message.form);
     message = &c->message;
     /* Pass the current gateways before each send, because a reload replaces them. */
     sw_sender_use(p->sender, p->api->gateways);

@@ -7,6 +7,7 @@
 #include "base/i18n.h"
 #include "service/store/keyring.h"
 #include "service/store/sql/sql_internal.h"
+#include <shouwang/base/form.h>
 
 enum {
     REJECTED_BYTES = 64 << 20,
@@ -75,6 +76,7 @@ static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m
                                 struct sw_err *err)
 {
     struct sw_store_cursor u;
+    struct sw_buf packed = {0};
     int64_t rowid;
     enum sw_code rc = find_rowid(m->id, &rowid, err);
 
@@ -86,11 +88,14 @@ static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m
     sw_put_str(&u, m->kind);
     sw_put_str(&u, m->gateway);
     sw_put_str(&u, m->to);
-    sw_put_str(&u, m->body);
+    sw_text_pack(m->body, m->form, &packed);
+    sw_put_str(&u, sw_buf_view(&packed));
     sw_put_int(&u, m->created);
     sw_put_int(&u, m->expires);
     sw_put_int(&u, m->rank);
-    return sw_cursor_run(&u, err);
+    rc = sw_cursor_run(&u, err);
+    sw_buf_free(&packed);
+    return rc;
 }
 
 static enum sw_code end_task(struct sw_db *db, const struct sw_task_row *t, struct sw_err *err)

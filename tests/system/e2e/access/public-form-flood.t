@@ -29,7 +29,7 @@ code=$(code_of 13800138002)
 is "$(visit a "$other" -d "code=$code") $(enter_code a 2 "$code")" "422 403" \
     "a code confirms no other application, and is no login code"
 is "$(visit a "$own" -d "code=$code") $(listed waiting '.items[].name')" "303 张三" "it confirms its own"
-becomes 1 "which brings a receipt" count 申报已收到 13800138002
+becomes 1 "which brings a receipt" count 申报，已收到 13800138002
 visit a "$other?n=[1-4]" -d code=0 >/dev/null
 is "$(visit a "$other" -d "code=$(code_of 13900139002)")" 422 "five wrong guesses use a code up"
 is "$(visit a /apply/1) $(visit a "${own}a")" "404 404" "a receipt needs its ticket"
@@ -63,7 +63,7 @@ like "$(shouwang review list)" 13600136049 "the others can be called back too"
 is "$(listed unconfirmed '.items[] | select(.household.id == "H100422") | .application')" "$real" \
     "the real application from within the flood is on the office's first page"
 shouwang application accept "$real" --by 周专干 >"$work/accept.log" 2>&1
-becomes 1 "once it is accepted, the cadre is sent" count 李四自己申报困难 13800138001
+becomes 1 "once it is accepted, the cadre is sent" count 李四，自己申报困难 13800138001
 
 # ---- the form stays open -------------------------------------------------------------------------
 statuses() { # statuses COUNT ADDRESS [VILLAGE]: applies COUNT times, and counts each HTTP status
@@ -95,7 +95,7 @@ like "$(erase 2)" "no such application" "and is gone"
 pass 86400
 apply 田老四 13900139007 >/dev/null
 becomes 21 "the next day has a new budget" count 验证码
-becomes 2 "each application that was closed by its number is answered" count 申报已办理
+becomes 2 "each application that was closed by its number is answered" count 申报，已办理
 is "$(db "select count(*) from message where kind = 'applicant'")" 8 "nothing else was sent to the public"
 is "$(grep -rlaE '假名|13900139004' "$work/data" "$work/daemon.log")" "" "no name or phone is on disk in clear"
 stop_daemon

@@ -45,16 +45,16 @@ ok $? "Kannel and the daemon run with a small county"
 wait_for shouwang case show 101 >/dev/null
 
 bill 1 50000
-all_get 102 红色预警:大溪镇石桥村张三看病花销大
+all_get 102 红色预警：大溪镇石桥村的张三，看病花销大
 ok $? "a bill far above the family's means is red, and reaches cadre, leader and group at once"
 job_lost 5
-all_get 103 橙色预警:大溪镇石桥村周七没了工作
+all_get 103 橙色预警：大溪镇石桥村的周七，没了工作
 ok $? "so does a monitored family's lost job, which is orange"
 publish h7 disaster.loss household/H7 '{"kind":"hail","loss":30000}'
-all_get 104 橙色预警:大溪镇石桥村郑九受灾损失大
+all_get 104 橙色预警：大溪镇石桥村的郑九，受灾损失大
 ok $? "and a heavy loss to hail"
 publish hail disaster.hail area/610999101201 '{"severity":4}'
-wait_for has_text $leader 石桥村遭了灾,请5个工作日内核实 && wait_for group_has 105 && wait_for has_text $informant 哪些户
+wait_for has_text $leader 石桥村近来遭了灾，请5个工作日内了解 && wait_for group_has 105 && wait_for has_text $informant 哪些户
 ok $? "hail on the village alerts its team, and asks the informant for names"
 
 bill 2 20000
@@ -63,14 +63,14 @@ bill 4 5200
 job_lost 6
 bill 8 3000
 clock_at "2026-12-21 10:10"
-all_get 106 橙色预警2户:石桥村看病花销大,请5个工作日内入户:李四106、王五107
+all_get 106 "橙色预警：大溪镇石桥村有2户请5个工作日内入户：编号106 李四（看病花销大）；编号107 王五（看病花销大）"
 ok $? "bills that leave two more families below the line share one text within the hour"
 
 clock_at "2026-12-22 08:01"
-yellow=孙六看病花销大108、吴八没了工作109
+yellow="编号108 孙六（看病花销大）；编号109 吴八（没了工作）"
 wait_for has_text $cadre "$yellow" && wait_for has_text $leader "$yellow"
 ok $? "the next morning, cadre and leader get the names and causes of the yellow families"
-wait_for has_text $informant 孙六108、吴八109
+wait_for has_text $informant "编号108 孙六；编号109 吴八，"
 is "$? $(inbox $informant | grep -c 病)" "0 0" "the informant is asked about them without a cause"
 becomes 1 "and learns once who is writing" eval 'inbox $informant | grep -c 这是县里的防返贫监测短信'
 is "$(inbox 1 | grep -c 钱十)" 0 "a well-off family's small bill alerts nobody"
@@ -86,7 +86,7 @@ for day in 23 24 25 26; do
     state_of 109 >/dev/null
 done
 becomes open "a question that nobody answers becomes a visit" state_of 109
-wait_for has_text $cadre 吴八没了工作,请10个工作日内入户
+wait_for has_text $cadre 吴八，没了工作，请10个工作日内入户
 ok $? "to which the cadre is sent"
 
 becomes 0 "every text has its delivery report" db "select count(*) from message where gateway = 'sms' and status is not 'delivered'"

@@ -23,7 +23,7 @@ event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self
 wait_for has_text 13800138001 编号100
 ok $? "the cadre's phone gets the alert"
 is "$(inbox 13800138001 | head -1)" \
-    "【平川县防返贫】橙色预警:大溪镇石桥村张三医疗支出超线,请5个工作日内入户。编号100,回1需帮 2已帮 3无风险 4未遇" \
+    "【平川县农业农村局】橙色预警：大溪镇石桥村的张三，医疗支出超线，请5个工作日内入户。编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇" \
     "in Chinese, to the letter"
 wait_for has_text 13800138002 编号100
 ok $? "the team's leader too"

@@ -1,46 +1,75 @@
 #!/bin/bash
-# sms-templates.t - a provider takes only approved templates, and a release brings new texts.
-# `config check` must name them, and a message that lacks its template must be listed for the county.
+# sms-templates.t - a provider takes only approved templates. `gateway templates` must print them as
+# its console wants them, and `config check` must name those without an id. A message that lacks its
+# template must be listed for the county. This also shows that the simulated providers do refuse.
 . "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/e2e/vendors.sh"
+start_vendors
+write_config
+head=$(sed '/^gateways:/,$d' "$SHOUWANG_CONFIG")
+configure() { printf '%s\ngateways:\n  sms: %s\n' "$head" "$(entry "$@")" >"$SHOUWANG_CONFIG"; }
 
-# templates SKIPPED LIST…: prints templates for the shipped texts whose names do not match SKIPPED.
-# A list of cases gets one template for each LIST, in which @ is a variable.
-templates() {
-    perl -e '
-        my ($skipped, @lists) = @ARGV;
-        while (<STDIN>) {
-            my ($name, $text) = /^(\w+): "(.*)"$/ or next;
-            next if $name =~ /^($skipped)$/;
-            for my $list ($text =~ /\{\{cases/ ? @lists : "") {
-                my $n = 0;
-                my $template = $text =~ s/\{\{cases\}\}/$list/r =~ s/(\{\{\w+\}\}|@)+/"{" . ++$n . "}"/ger;
-                print "{id: $name$n, text: \"$template\"}, ";
-            }
-        }' "$@" <"$top/rules/messages.yaml"
-}
-configure() { # configure PROFILE TEMPLATES
-    local account="access_key_id: i}, secrets: {access_key_secret: s}"
-    [ "$1" = aliyun ] || account="secret_id: i, sdk_app_id: 1}, secrets: {secret_key: s}"
-    gateways="  sms: {profile: $1, params: {base: \"http://127.0.0.1:1\", sign_name: 平川县, $account, templates: [$2]}"
-    write_config
-}
-warned() { # warned [NAMES]: prints the texts that lack a template, and the verdict
-    shouwang config check 2>&1 | grep -oP "\b(${1:-\w+})(?=: no template)|SUCCESS" | xargs
-}
-
-new='area_alert_question|advisory|reminders|storm_alert|emergency'
-lists=(@ @、@ @、@、@、@)
-for profile in aliyun tencent; do
-    configure $profile '{id: ANY, any: true, text: "提醒：{1}，{2}，{3}，{4}"}'
-    is "$(warned)" SUCCESS "$profile: one template for any text is enough"
-    configure $profile "$(templates none "${lists[@]}")"
-    is "$(warned "$new|questions|team")" SUCCESS "$profile: so are the templates that the manual describes"
-    configure $profile "$(templates none @)"
-    is "$(warned "$new")" "advisory reminders SUCCESS" "$profile: one variable is too short for a list"
-    # The texts `who` and `area_who` are nearly all variables, so their templates fit many others.
-    configure $profile "$(templates "$new|who|area_who" "${lists[@]}")"
-    is "$(warned "$new|alert|remind")" "${new//|/ } SUCCESS" "$profile: the new texts are named, and the daemon may start"
+# ---- printing ----
+for profile in aliyun baidu tencent huawei cloudmas; do
+    shouwang gateway templates $profile >"$work/$profile" 2>>"$work/tool.log"
+    is "$? $(grep -c '^[a-z]' "$work/$profile")" "0 24" "$profile: 24 templates"
 done
+like "$(cat "$work/aliyun")" '    ${news}：${place}的${name}，' "aliyun: variables have names"
+like "$(cat "$work/baidu")" '    ${news}：${place}的${name}，' "baidu: likewise"
+like "$(cat "$work/tencent")" '    {1}：{2}的{3}，' "tencent: they have numbers"
+like "$(cat "$work/huawei")" '    ${1}：${2}的${3}，' "huawei: and a dollar sign"
+like "$(cat "$work/cloudmas")" '    {[不定长字符]}：{[不定长字符]}的' "cloudmas: they have a type"
+is "$(grep -c '^    for example: 【平川县农业农村局】[^{}]*$' "$work/aliyun")" 24 "each has a filled-in example"
+sed -i 's/^login: "验证码/login: "登录验证码/' "$work/rules/messages.yaml"
+like "$(shouwang gateway templates tencent 2>&1)" "登录验证码{1}" "the county's own wording is printed"
+for profile in kannel nobody; do
+    like "$(shouwang gateway templates $profile 2>&1)" "$profile is no profile of a provider that takes templates" "$profile has none"
+done
+
+# ---- the simulated providers ----
+try_template() { printf 'a  title\n    %s\n' "$1" | register tencent; }
+is "$(try_template '请{1}{2}')" "a: two variables have nothing between them" "refused: adjacent variables"
+is "$(try_template '见https://a.example/c/{1}')" "a: it has a link" "refused: a link"
+is "$(try_template '请{2}、{1}')" "a: a variable is repeated or out of order" "refused: the wrong order"
+like "$(register tencent <"$work/aliyun")" "a variable is misspelt" "refused: another provider's spelling"
+like "$(printf 'more  title\n    请入户\n' | cat "$work/tencent" - | register tencent)" "1 to 24 templates" "refused: a 25th template"
+
+# send PROFILE ID VALUE: sends the login code with that id and value, past the profile's own checks.
+# Prints the provider's refusal.
+send() {
+    local -A change=(
+        [aliyun]="sign: [values: {text: '{\"code\":\"$3\"}'}]"
+        [tencent]="request: {body: {json: {TemplateParamSet: [\"$3\"]}}}"
+        [huawei]="sign: [values: {text: '[\"$3\"]'}]")
+    configure "$1" "templates: {login: $2}, change: {${change[$1]}}"
+    : >"$work/refused"
+    shouwang gateway test sms 13900018001 >>"$work/tool.log" 2>&1
+    echo "$? $(cut -d' ' -f3-4 "$work/refused")"
+}
+twenty=一二三四五六七八九十一二三四五六七八九十
+for profile in aliyun tencent huawei; do
+    register $profile <"$work/$profile" >/dev/null
+    is "$(send $profile T_login $twenty)" "0 " "$profile takes 20 characters"
+    is "$(send $profile T_login ${twenty}一)" "1 long variable" "$profile refuses 21"
+    is "$(send $profile T_login "")" "1 empty variable" "$profile refuses an empty variable"
+    is "$(send $profile T_login a.cn/c/7)" "1 link or" "$profile refuses a link"
+    is "$(send $profile T_visit1 1)" "1 wrong variables" "$profile refuses another template's variables"
+    is "$(send $profile T_other 1)" "1 unknown template" "$profile refuses an unknown id"
+done
+
+# ---- the configuration ----
+check() { shouwang config check 2>&1; echo "exit $?"; }
+ids=$(approve aliyun)
+configure aliyun "$ids"
+like "$(check)" "exit 0" "a gateway with every id"
+configure aliyun 'templates: [{id: SMS_1, any: true, text: "提醒：${a}，${b}"}]'
+said=$(check)
+like "$said" "error: templates: expected each template's name and the provider's id" "the list of version 2.0 is an error"
+like "$said" "exit 1" "which fails the check"
+configure aliyun "$(sed -E 's/"(visit1|village)":"\w+",//g' <<<"$ids")"
+said=$(check)
+like "$said" "error: the gateway sms has no template id for visit1, village;" "missing ids are named"
+like "$said" "exit 1" "and fail the check"
 
 small_county
 sed -i 's/,team$/,/' "$work/county/teams.csv"
@@ -49,6 +78,6 @@ start_daemon && shouwang event import "$work/county" >/dev/null 2>&1
 event 1 disaster.area area/610999101201 '{"kind":"flood"}' | shouwang event publish - >/dev/null 2>&1
 is_dead() { items message dead | jq -se 'any(.kind.name == "alert")'; }
 wait_for is_dead
-ok $? "an area's alert without a template is a dead letter"
+ok $? "if the daemon runs all the same, an alert without a template is a dead letter"
 like "$(shouwang review list)" dead_letter "and is among the county's work"
 done_testing

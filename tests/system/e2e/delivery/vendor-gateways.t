@@ -5,34 +5,13 @@
 . "$(dirname "$0")/../lib.sh"
 use_plain_rules # messages must go out at once, at any hour
 
-"$top/tests/system/e2e/vendors" "$work" >"$work/port" 2>"$work/vendors.log" &
-pids="$pids $!"
-wait_for test -s "$work/port"
-base=http://127.0.0.1:$(cat "$work/port")
-key=hunter2-hunter2-hunter2
+. "$top/tests/system/e2e/vendors.sh"
+start_vendors
 write_config
 sed -i '/^gateways:/,$d' "$SHOUWANG_CONFIG"
 echo "pages: {listen: \"127.0.0.1:$(free_ports 1)\", address: \"https://sw.example\"}" >>"$SHOUWANG_CONFIG"
 head=$(cat "$SHOUWANG_CONFIG")
 
-entry() { # entry PROFILE [MORE]
-    local us="our_base: \"http://127.0.0.1:$http_port\"" params="" secrets
-    case $1 in
-    cloudmas) params="$us, sign_name: 平川县, ec_name: 平川县政府, ap_id: a, sign_code: c" secrets="secret_key: $key" ;;
-    aliyun) params="$us, sign_name: 平川县, access_key_id: i" secrets="access_key_secret: $key" ;;
-    tencent) params="$us, sign_name: 平川县, secret_id: i, sdk_app_id: 1" secrets="secret_key: $key" ;;
-    huawei) params="$us, sign_name: 平川县, app_key: k, channel: 1069" secrets="app_secret: $key" ;;
-    wecom-app) params="corp_id: c, agent_id: 1" secrets="corp_secret: $key" ;;
-    dingtalk-notice) params="$us, app_key: k, agent_id: 1" secrets="app_secret: $key" ;;
-    yunpian) secrets="apikey: $key" ;;
-    wecom-robot) secrets="key: $key" ;;
-    dingtalk-robot) secrets="access_token: $key, secret: $key" ;;
-    feishu-robot) secrets="hook: $key, secret: $key" ;;
-    esac
-    echo "{profile: $1, params: {base: \"$base\", $params}, secrets: {$secrets}, ${2:-}}"
-}
-templates='price: 0.045, templates: [{id: ALERT, text: "${level}预警：${what}，请${when}入户。编号${case}，回1需帮 2已帮 3无风险 4未遇"},
-    {id: ANY, any: true, text: "提醒：${a}，${b}，${c}，${d}"}]'
 configure() { printf '%s\nlog: {level: debug}\ngateways:\n  sms: %s\n  team: %s\n' "$head" "$1" "$2" >"$SHOUWANG_CONFIG"; }
 next() { curl -fs "$base/next?vendor=$1&answer=$2" >/dev/null; }
 
@@ -66,8 +45,8 @@ alert() { # alert PROFILE MORE ROBOT STATUSES (the group first, then by phone nu
     event "b$n" medical.bill "household/H777$n" "{\"person\":\"Q$n\",\"kind\":\"inpatient\",\"self_paid\":6543.21}" |
         shouwang event publish -
     becomes "$4" "$1, $3: what became of each" statuses
-    like "$(grep -E "^$1 u?139000${n}8001" "$work/got")" "第$n村张三丰" "$1: the cadre has it"
-    like "$(grep "^$3 .*https://sw.example/c/$case" "$work/got")" "预警(橙色):大溪镇第$n村医疗支出超线,涉及1户" "$3: and the group, with a link"
+    like "$(grep -E "^$1 u?139000${n}8001" "$work/got")" "第$n村的张三丰" "$1: the cadre has it"
+    like "$(grep "^$3 .*https://sw.example/c/$case" "$work/got")" "预警（橙色）：大溪镇第$n村医疗支出超线，涉及1户" "$3: and the group, with a link"
 }
 reply() {
     curl -fs "$base/reply?vendor=$vendor&from=139000${n}8001&text=1" >/dev/null
@@ -91,22 +70,16 @@ failures sms cloudmas
 failures team wecom-robot
 is "$(grep '^cloudmas' "$work/got" | grep -c 【)" 0 "the signature is left to the provider"
 
-alert aliyun "$templates" dingtalk-robot "accepted delivered failed"
+alert aliyun "price: 0.045, $(approve aliyun)" dingtalk-robot "accepted delivered failed"
 is "$(items message render $case | jq -c 'select(.phone == "****8001") | [.template_id, .segment_count, .price, .text]')" \
-    '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三丰医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3无风险 4未遇"]' \
-    "render: as the phone shows it"
+    "[\"T_visit1\",1,0.045,\"【平川县】$(sed -n 's/^aliyun 13900028001 //p' "$work/got" | grep 编号101)\"]" "render: as the provider filled it in"
 like "$(shouwang message render $case 2>&1)" "2 short messages, 0.090 yuan" "and what it costs"
-shouwang rules export texts | shouwang message render - >"$work/render.log"
-ok $? "two templates carry every text there is"
-linked=$(echo '【平川县】红色预警:大溪镇第2村,请今天入户。编号7 https://sw.example/c/7' | shouwang message render - 2>&1)
-like "$? $linked" "1 " "render fails for a link that no template carries"
-like "$linked" "no web address in a template variable" "and says why"
 like "$(shouwang message render 999 2>&1)" "no message of case 999" "no such case"
 reply
 failures sms aliyun
 failures team dingtalk-robot
 
-alert tencent "$templates" feishu-robot "accepted delivered failed"
+alert tencent "$(approve tencent)" feishu-robot "accepted delivered failed"
 reply
 failures sms tencent
 failures team feishu-robot
@@ -114,10 +87,10 @@ failures team feishu-robot
 often="change: {receipts: {poll: {every_s: 1}}, inbound: {poll: {every_s: 1}}}"
 alert yunpian "$often" wecom-robot "accepted delivered failed"
 reply
-alert tencent "$templates, variants: pull, $often" wecom-robot "accepted delivered failed"
+alert tencent "$(approve tencent), variants: pull, $often" wecom-robot "accepted delivered failed"
 reply
 
-alert huawei "$templates" wecom-robot "accepted delivered failed"
+alert huawei "$(approve huawei)" wecom-robot "accepted delivered failed"
 reply
 failures sms huawei
 
@@ -132,7 +105,7 @@ alert dingtalk-notice "users_file: users.csv, variants: replies, change: {receip
 reply
 failures sms dingtalk-notice
 
-alert cloudmas "$templates, variants: template, change: {retry: {delays_s: [0, 1]}}" wecom-robot "accepted rejected delivered"
+alert cloudmas "$(approve cloudmas), variants: template, change: {retry: {delays_s: [0, 1]}}" wecom-robot "accepted rejected delivered"
 
 report=$(grep -o 'http.*/report/.*' "$work/setup")
 post() { curl -s -o /dev/null -w '%{http_code}' --data-binary @- "$1"; }

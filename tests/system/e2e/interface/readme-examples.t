@@ -90,7 +90,7 @@ make_run my.csv
 is "$(count household) $(count case)" "3 0" "another register starts a new county"
 type_in "$readme" 1
 type_in "$readme" 2
-for cause in 马有田看病 高秀英受灾 林建国没了工作; do
+for cause in 马有田，看病 高秀英，受灾 林建国，没了工作; do
     check "the sample staff are alerted: $cause" are_alerted $cadre $cause
 done
 press_ctrl_c

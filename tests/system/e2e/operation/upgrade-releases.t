@@ -63,9 +63,11 @@ done
 is "$(rows_of message | wc -l)" "$(wc -l <"$stored/message.jsonl")" "the upgrade notifies no one"
 works "the rule folder passes its tests and is activated" rules reload
 if is_release 1.0; then
-    is "$(shouwang rules check 2>&1 | grep -oP '\w+(?= is ignored and can be deleted: .)' | sort -u | xargs)" \
-        "area_ask ask backlog busy close label last long_wait month moving_together offer policy questions scope weekly why words" "each of its removed keys gets a warning"
-    like "$(<"$work/daemon.log")" "/messages.yaml:159: month is ignored" "which a start logs with its place"
+    ignored() { shouwang rules check 2>&1 | grep -oP "\w+(?= is ignored and can be deleted: $1)" | sort -u | xargs; } # ignored REASON
+    is "$(ignored '(?!.shouwang rules export texts)')" \
+        "area_ask ask bundle busy close label last month moving_together names_in_sms policy questions scope weekly words" "each of its removed keys gets a warning"
+    like "$(ignored '.shouwang rules export texts')" "alert application_closed" "and so does each old text"
+    like "$(<"$work/daemon.log")" "/messages.yaml:15: alert is ignored" "which a start logs with its place"
 fi
 works "the head of a printed proof is still in the record" \
     db verify --head "$(sed -n 's/.*shouwang db verify --head //p' "$stored/proof.txt")"

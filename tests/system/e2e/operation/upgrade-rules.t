@@ -38,7 +38,7 @@ usual_edits() {
     sed -i '/value: 7128/a\      - {from: 2026-07-01, value: 7500, source: 本县民政局}' benefits.yaml
     sed -i '/^  yellow:/s/30d/20d/' base.yaml
     sed -i '/when: self.report/,/^$/{s/days(60)/days(61)/; s/05-31: off/06-01: off/}' serious.yaml
-    sed -i '/^digest:/s/待办汇总/请办/; /^visit_budget:/s/10/12/' messages.yaml
+    sed -i '/^silence:/s/90d/60d/; /^visit_budget:/s/10/12/' messages.yaml
     sed -i '/name: 中秋节, from: 2026/a\    - {name: 庙会, from: 2026-09-29}' calendar.yaml
     sed -i 's/^overrides: .*/overrides: [{area: 大溪镇, until: 2027-12-31, by: 专班, reason: 旱, set: {ask_line: 9}}]/' areas.yaml
     sed -i '/^  all_jobless:/a\  herder: {type: bool, optional: true, label: 是牧户}' schema.yaml
@@ -85,6 +85,7 @@ like "$output" "NOT MERGED, and left as the county has them: calendar.yaml lines
     "files whose edits conflict with the release's are named"
 county_files() { cp "$rules.old"/{calendar,lines,messages}.yaml .; }
 is "$(same_edits county_files)" "" "they stay as they are, among the new ones"
+like "$(shouwang rules check "$rules" 2>&1)" "storm_alert is ignored" "a reworded text of the old release gets a warning"
 
 # Each of these breaks the new rules: by a conflict in a file that the others need, and by a name that
 # is gone.
@@ -143,8 +144,8 @@ command_of first tuning/propose "$(jq -c --arg changes "$changes" \
 is "$(command_of second review/approve "$(items review list --kind tuning | jq -c '{review}')")" 200 "two officers tune numbers"
 does setting set visit_budget '{per_township: 15, period: day}'
 does setting set holidays.2027 '{holidays: [{name: 庙会, from: 2027-03-03}]}'
-does setting set text.upload_lost '{{number}}号表格请重传。'
-settings() { for name in visit_budget holidays.2027 text.upload_lost text.signature; do
+does setting set text.team_over '编号{{case}}已解除。'
+settings() { for name in visit_budget holidays.2027 text.team_over text.signature; do
     shouwang setting show $name --format json | jq -c '[.value, .is_edited]'
 done; }
 cases() { rows_of case | jq -c '[.case, .state.name, .owner.id, .due]'; }

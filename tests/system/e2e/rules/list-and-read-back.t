@@ -41,11 +41,11 @@ is $? 2 "too many words are wrong usage"
 cp -r rules masked
 echo 'names_in_sms: masked' >>masked/messages.yaml
 shouwang rules check masked >masked.txt 2>&1
-is $? 1 "masked names without a link are rejected"
-like "$(cat masked.txt)" 'add a `link:`' "with what to do"
-echo 'link: https://sw.example.gov.cn/my' >>masked/messages.yaml
+is $? 1 "a county that hid the names must decide itself to send them"
+like "$(cat masked.txt)" 'delete this line' "and is told how"
+sed -i 's/^names_in_sms: masked/names_in_sms: full/' masked/messages.yaml
 shouwang rules check masked >masked.txt 2>&1
-is $? 0 "and accepted with one"
+is "$? $(grep -c 'names_in_sms is ignored' masked.txt)" "0 1" "with full names, the key only gets a warning"
 
 like "$(shouwang rules show job_loss)" "就业登记" "a rule's description names the events whose absence makes it true"
 

@@ -9,12 +9,11 @@
 echo pw >"$work/secret" && chmod 600 "$work/secret"
 gateways='  sms:
     profile: aliyun
-    params: {base: "http://127.0.0.1:1", access_key_id: id, sign_name: 平川县防返贫}
+    params: {base: "http://127.0.0.1:1", access_key_id: id, sign_name: 平川县农业农村局}
     secrets: {access_key_secret_file: secret}
-    templates: [{id: SMS_1, text: "防返贫预警每周报平安：${what}，在办${count}件。哪一周收不到，请联系管理员。无需回复"}]'
+    templates: {forwarded: SMS_1}'
 pages_config
 sed -i 's/ask: \[village, team, cadre\]/ask: []/' "$work/rules/people.yaml" # so that a bill gets a deadline
-echo "link: https://sw.example.cn/my" >>"$work/rules/messages.yaml"
 sed -i '/^2027:/,$d' "$work/rules/calendar.yaml" # the clerk enters that year
 clock_at "2026-12-29 10:00"
 start_daemon || exit 1
@@ -32,43 +31,44 @@ activations() { db "select count(*) from activation"; }
 
 # ---- texts ---------------------------------------------------------------------------------------
 
-alert=$(wording alert) question=$(wording question) before=$(activations)
+alert=$(wording visit1) question=$(wording question1) before=$(activations)
 while IFS='|' read -r name text problem why; do
     like "$(word "$name" "$text")" "$problem" "refused: $why"
 done <<END
-alert|$alert{{nmae}}|{{nmae}} cannot be used|a misspelt placeholder
-alert|$alert{{cases}}|{{cases}} cannot be used|a placeholder of another text
-alert|$alert{case}|two half-width braces|single braces
-alert|${alert/\{\{name\}\}/}|keep "{{name}}"|an alert that does not say which family is meant
-alert|$alert补助5000元|amount|an amount
-alert|${alert}11010519491231002X|identity number|an identity number
-alert|$alert$alert|shorten it|a text that would be cut off
-question|${question}是不是生病了|illness|illness in a question to an informant
-question|${question/1扛不住,3扛得住/3扛不住,1扛得住}|keep "1扛不住"|swapped reply digits
-over|$(wording over){{cause}}|{{cause}} cannot be used|the cause in another text that informants get
-reply|$(wording reply) 5残疾|illness|illness in the menu, which a question can include
-team|$(wording team){{name}}|{{name}} cannot be used|a name in a group message
+visit1|$alert，{{nmae}}|needs these fields|a misspelt placeholder
+visit1|$alert，{{family1}}|needs these fields|a placeholder of another text
+visit1|$alert{case}|two half-width braces|single braces
+visit1|${alert/\{\{name\}\}/}|needs these fields|an alert that does not say which family is meant
+visit1|{{case}}号${alert/\{\{case\}\}/}|in this order|fields in another order
+visit1|${alert/的/}|fixed words between|two fields that touch
+visit1|$alert https://example.com|link|a link
+visit1|$alert补助5000元|amount|an amount
+visit1|${alert}11010519491231002X|identity number|an identity number
+visit1|$alert$(printf '请务必抓紧%.0s' {1..20})|shorten it|a text of more than three segments
+question1|${question}是不是生病了|illness|illness in a question to an informant
+question1|${question/1需帮 3无风险/3需帮 1无风险}|keep "1需帮"|swapped reply digits
+receipt|$(wording receipt)，{{cause}}|needs these fields|the cause in another text that informants get
+again|$(wording again)。残疾回5|illness|illness in another text that informants get
+team|$(wording team){{name}}|only these fields|a name in a group message
 signature|大病救助办|illness|illness in the signature, which heads every question
-signature|{{name}}|no placeholders|a name in the signature
+signature|{{name}}|no fields|a name in the signature
 signature|【清岭县】|black brackets|a signature with its brackets
-login|请登录|keep "{{code}}"|a login message without the code
-phone_replaced|天气转凉,注意保暖。|keep "手机号已改"|a notice that hides the replacement of a phone
-alive|这是测试|approve a template|a text that the provider has no template for
+login|请登录|needs these fields|a login message without the code
+account|天气转凉，注意保暖。|needs these fields|a notice that hides the replacement of a phone
+forwarded|$(wording forwarded)，谢谢|have it approve|a text of which the provider sends its own copy
 link|https://example.com|there is no setting|a key that is no text
 END
 is "$(activations)" "$before" "none of them has changed the rules"
 is "$(get 'setting/list?kind=text' '[.items[].title | select(length == 0)] | length')" 0 "every text has a title"
-is "$(control -H 'Accept-Language: zh-CN' 'http://localhost/api/v1/setting/list?kind=text' | jq -c '[.items[] | .title, .sample_sms.text | sub(" https.*"; "") | select(test("[a-z{]"))]')" \
+is "$(control -H 'Accept-Language: zh-CN' 'http://localhost/api/v1/setting/list?kind=text' | jq -c '[.items[] | .title, .sample_sms.text | select(test("[a-z{]"))]')" \
     "[]" "no title or sample shows an identifier"
-like "$(wording alert .sample_sms.text)" "4未遇 https://sw.example.cn/my" "the preview includes the county's link"
 
 version=$(wording signature .version)
 is "$(word signature 清岭县防返贫 "$version") $(word signature 清岭县防返贫 "$version")" "done done" "a repeated change succeeds"
 like "$(word signature 别的县 "$version")" "changed this meanwhile" "another change from the same version is refused"
 is "$(($(activations) - before)) $(wording signature '[.edits[] | .by, .value] | join(" ")')" \
     "1 本机账号 $(id -un) 清岭县防返贫" "there is one activation and one audit record, with the real account"
-like "$(wording alive '.sample_sms.text + .sample_sms.delivered_text')" "无需回复【平川县防返贫】" \
-    "the preview shows that the provider still signs with the old name"
+like "$(wording visit1 .sample_sms.text)" "【清岭县防返贫】橙色预警：" "previews have the new signature"
 
 # ---- holidays ------------------------------------------------------------------------------------
 
@@ -105,13 +105,13 @@ sign_in second 7
 changes='{"params":{"water_days":"9"}}'
 visit first /api/v1/rules/preview -G --data-urlencode "changes=$changes" >/dev/null
 command_of first tuning/propose "$(jq -c --arg changes "$changes" '{$changes, seal, seen, reason: "试"}' "$work/body")" >/dev/null
-word alert "$alert,谢谢" >/dev/null
+word visit1 "$alert,谢谢" >/dev/null
 is "$(command_of second review/approve "{\"review\":$(get 'review/list?kind=tuning' '.items[0].review')}")" 200 "a proposal outlasts the change of a text"
-word question "请问,$question" >/dev/null
+word question1 "请问,$question" >/dev/null
 water() { get tuning/show '.tunable_parameters[] | select(.name == "water_days") | .value'; }
-is "$(water) $(wording alert)" "9 $alert,谢谢" "parameters and texts keep each other"
+is "$(water) $(wording visit1)" "9 $alert,谢谢" "parameters and texts keep each other"
 is "$(command_of first rules/rollback '{"activation":1,"reason":"试"}')" 409 "one person cannot go back further than the newest change"
-is "$(command_of first rules/rollback "{\"activation\":\"$(get tuning/show .rollback_activation)\",\"reason\":\"试\"}") $(wording question)" \
+is "$(command_of first rules/rollback "{\"activation\":\"$(get tuning/show .rollback_activation)\",\"reason\":\"试\"}") $(wording question1)" \
     "200 请问,$question" "the tuning is reverted after a later change of a text, which stays"
 [ "$(water)" != 9 ]
 ok $? "and the parameter is back"
@@ -122,15 +122,15 @@ propose() { command_of first "$1" "$2" >/dev/null && jq -c '{review}' "$work/bod
 value_of() { jq -nc --arg name "$1" --arg value "$2" '{$name, $value}'; }
 shown() { control -G "http://localhost/api/v1/review/show?review=$(jq .review <<<"$1")" | jq -r '[.. | strings] | join(" ")'; }
 reworded="$alert,问13912345678"
-item=$(propose setting/set "$(value_of text.alert "$reworded")")
-rival=$(command_of second setting/set "$(value_of text.alert "不必去,$alert")" >/dev/null && jq -c '{review}' "$work/body")
-is "$(command_of first review/approve "$item") $(wording alert)" "409 $alert,谢谢" "one officer cannot reword an alert"
-like "$(shown "$rival")" "改为：不必去,{{等级}}预警" "the second reads the new wording"
-is "$(command_of second review/approve "$item") $(wording alert)" "200 $reworded" "an approved text keeps its hotline"
+item=$(propose setting/set "$(value_of text.visit1 "$reworded")")
+rival=$(command_of second setting/set "$(value_of text.visit1 "不必去,$alert")" >/dev/null && jq -c '{review}' "$work/body")
+is "$(command_of first review/approve "$item") $(wording visit1)" "409 $alert,谢谢" "one officer cannot reword an alert"
+like "$(shown "$rival")" "改为：不必去,{{消息种类}}：" "the second reads the new wording"
+is "$(command_of second review/approve "$item") $(wording visit1)" "200 $reworded" "an approved text keeps its hotline"
 is "$(command_of first review/approve "$rival")" 409 "and ends a proposal that was based on the old text"
-word alert "$alert,谢谢" >/dev/null
-propose setting/reset '{"name":"text.alert"}' >/dev/null
-is "$(wording alert)" "$alert,谢谢" "a reset waits too"
+word visit1 "$alert,谢谢" >/dev/null
+propose setting/reset '{"name":"text.visit1"}' >/dev/null
+is "$(wording visit1)" "$alert,谢谢" "a reset waits too"
 
 was=$(due)
 item=$(propose setting/set "$(value_of holidays.2027 '{holidays: [{name: 庙会, from: 2027-01-01, to: 2027-01-08}]}')")
@@ -186,24 +186,24 @@ is "$(owner)" 孙干部 "a cadre who has households gets another at once"
 
 sed -i 's/^signature: .*/signature: 文件里的县/' "$work/rules/messages.yaml"
 like "$(shouwang rules reload 2>&1)" "signature was changed here" "a later edit of the folder is reported"
-is "$(wording signature) $(wording alert)" "文件里的县 $alert,谢谢" "it takes precedence, for that text only"
-shouwang setting reset text.alert >/dev/null
-is "$(wording alert) $(wording alert .is_edited)" "$alert false" "a text is reset"
+is "$(wording signature) $(wording visit1)" "文件里的县 $alert,谢谢" "it takes precedence, for that text only"
+shouwang setting reset text.visit1 >/dev/null
+is "$(wording visit1) $(wording visit1 .is_edited)" "$alert false" "a text is reset"
 
 sed -i 's/^bad_number_after: 3/bad_number_after: 4/' "$work/rules/people.yaml"
 shouwang rules reload >/dev/null 2>&1
-over="$(wording over),谢谢"
-word over "$over" >/dev/null
+receipt="$(wording receipt),谢谢"
+word receipt "$receipt" >/dev/null
 shouwang rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
-is "$(grep ^bad_number_after "$work/rules/people.yaml") $(wording over)" "bad_number_after: 3 $over" \
+is "$(grep ^bad_number_after "$work/rules/people.yaml") $(wording receipt)" "bad_number_after: 3 $receipt" \
     "a rollback undoes the last change of rules, and not a later change of a text"
 
-sed -i '/^alert:/s/{{name}}/{{nmae}}/; /^questions:/s/哪户/哪户有病人,哪户/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
+sed -i '/^visit1:/s/{{name}}/{{nmae}}/; /^question2:/s/家里/有病人，家里/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
 output=$(shouwang rules check 2>&1)
 is "$? $(grep -c 'messages.yaml:[0-9:]* error' <<<"$output")" "1 3" "rules check finds the same faults in the folder"
 stop_daemon KILL
 start_daemon
-is "$(wording alert) $(wording question) $(holidays .is_built_in)" "$alert 请问,$question false" \
+is "$(wording visit1) $(wording question1) $(holidays .is_built_in)" "$alert 请问,$question false" \
     "after a crash the daemon starts with the texts and holidays that were active"
 stop_daemon
 done_testing

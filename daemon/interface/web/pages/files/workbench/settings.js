@@ -8,7 +8,7 @@ import { minute, monthDay, weekday } from './format.js';
 /** @typedef {Result<'setting/show'>} Setting */
 
 // The texts that a county is likely to change first. The others are folded away.
-const FIRST_TEXTS = ['signature', 'introduction', 'alert', 'question', 'remind'];
+const FIRST_TEXTS = ['signature', 'introduction', 'visit1', 'question1', 'receipt'];
 
 /** @type {(setting: {name: string}) => string} */
 const keyOf = setting => setting.name.split('.')[1];
@@ -119,13 +119,6 @@ const Preview = ({ shown: { sample_sms: sms, draft_problems = [] }, inChinese })
     <p class="dim">
       ${length(sms.character_count, sms.segment_count)}。地名、人名很长时${length(sms.longest_character_count, sms.longest_segment_count)}。
     </p>
-    ${
-      sms.delivered_text &&
-      html`
-        <p>短信服务商按报备过的落款和模板发送，实际收到的是：</p>
-        <p class="sms">${sms.delivered_text}</p>
-      `
-    }
     ${draft_problems.map(problem => html`<p class="bad">不能保存：${inChinese(problem)}</p>`)}
   `;
 
@@ -155,7 +148,7 @@ function Text({ shown: text }) {
           required
           value=${value}
           onInput=${e => change(e.target.value.replace(/\n/g, ''))}
-          hint=${name === 'signature' ? '写单位的名称，如“某某县农业农村局”，要和在短信服务商报备的一样。' : text.placeholders.length > 0 && '双花括号里的由系统填写。点下面的词，插到光标处。'}
+          hint=${name === 'signature' ? '写单位的名称，如“某某县农业农村局”，要和在短信服务商报备的一样。' : text.placeholders.length > 0 && '双花括号里的由系统填写，不能增减，也不能换先后。误删了，点下面的词插回光标处。'}
         />
         <div class="wide">
           <div class="row">

@@ -5,7 +5,6 @@ import { OPTIONAL_LINES } from './tune.js';
 import { me, post, useData } from './data.js';
 import { Action, Card, Choice, Field, Form, loaded, table } from './components.js';
 import { Levels, RateForm } from './queue.js';
-import { LinkForm } from './cards.js';
 import { isLocalAddress, share } from './format.js';
 import { outermost, sum } from './map.js';
 import { FeedChoice } from './feeds.js';
@@ -212,18 +211,7 @@ const Staff = ({ s, step, map }) => html`
 const Texts = ({ s, step }) => html`
   <h3>测试短信</h3>
   <${Test} key=${s.supervisors.map(p => p.id).join()} s=${s} />
-  ${
-    isTested(s) &&
-    html`
-      <h3>短信里的网址</h3>
-      <${LinkForm}
-        link=${s.link}
-        isSuggested=${!isLocalAddress(s.link)}
-        label="保存，下一步"
-        then=${() => open(step + 1)}
-      />
-    `
-  }
+  ${isTested(s) && html`<p class="row"><button class="main" onClick=${() => open(step + 1)}>下一步</button></p>`}
 `;
 
 /** @param {{s: Checks}} props */

@@ -1,0 +1,577 @@
+/* wording.c - chooses the template and the fields of each text. An entry says what there is to say
+ * about one family, and entries that agree in everything but the family share a list. */
+#include "base/utf8.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/cases/second_person/safeguards.h"
+#include "core/engine/cases/visits.h"
+#include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/weekly.h"
+#include "core/rules/term.h"
+
+/* Returns formatted words in the arena of the engine `e`. */
+#define PHRASE(...) sw_arena_printf(&e->arena, __VA_ARGS__)
+
+enum { LIST_MAX = 4 }; /* the most families in one text */
+
+/* ---- fields ------------------------------------------------------------------------------- */
+
+static bool fits(const struct sw_engine *e, struct sw_str value)
+{
+    return sw_sms_length(e, value) <= SW_FIELD_CHARACTERS;
+}
+
+/* Returns `full` if it fits a field, and otherwise `shorter`. */
+static struct sw_str or_shorter(const struct sw_engine *e, struct sw_str full,
+                                struct sw_str shorter)
+{
+    return fits(e, full) ? full : shorter;
+}
+
+struct sw_str sw_owner_field(struct sw_engine *e, const struct sw_case *c, const char *before,
+                             const char *after)
+{
+    const struct sw_str by_role = PHRASE("%s责任人%s", before, after);
+
+    if (c == NULL || c->acting == SW_NONE)
+        return by_role;
+    return or_shorter(
+        e, PHRASE("%s%.*s%s", before, SW_STR_ARG(sw_receiver_name(e, c->acting)), after), by_role);
+}
+
+static struct sw_str as_field(struct sw_engine *e, struct sw_str value)
+{
+    struct sw_buf out = {0};
+
+    for (size_t i = 0; i < value.n; i++)
+        sw_buf_char(&out, (unsigned char)value.p[i] < ' ' ? ' ' : value.p[i]);
+    sw_reword(e->rules, &out, 0);
+    value = sw_str_trim(sw_buf_move(&out, &e->arena));
+    if (value.n == 0)
+        return SW_STR("无");
+    return fits(e, value)
+               ? value
+               : PHRASE("%.*s…", SW_STR_ARG(sw_sms_prefix(e, value, SW_FIELD_CHARACTERS - 1)));
+}
+
+struct sw_str sw_fill(struct sw_engine *e, enum sw_template which, const struct sw_pair *pairs,
+                      size_t n)
+{
+    struct sw_pair *fields = SW_ARENA_ARRAY(&e->arena, struct sw_pair, n + 1);
+    struct sw_buf out = {0};
+
+    for (size_t i = 0; i < n; i++)
+        fields[i] = (struct sw_pair){pairs[i].name, as_field(e, pairs[i].value)};
+    sw_text_put(e->rules, which, fields, n, &out);
+    return sw_buf_move(&out, &e->arena);
+}
+
+struct sw_str sw_split_field(struct sw_engine *e, struct sw_str *sentence, struct sw_str otherwise)
+{
+    const struct sw_str whole = *sentence;
+    const struct sw_str most = sw_sms_prefix(e, whole, SW_FIELD_CHARACTERS);
+    size_t rest = most.n;
+
+    if (most.n == whole.n)
+        return otherwise;
+    *sentence = most;
+    for (size_t at = 0, before = 0; at < most.n; before = at) {
+        const int32_t c = sw_utf8_next(most, &at);
+
+        if ((c == L'，' || c == L'。' || c == L'：' || c == L'；' || c == ',') && before > 0 &&
+            fits(e, sw_str_sub(whole, at, whole.n))) {
+            sentence->n = before;
+            rest = at;
+        }
+    }
+    return sw_str_sub(whole, rest, whole.n);
+}
+
+struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
+{
+    const struct sw_rule *r = &e->rules->rule[rule];
+
+    return r->sms.n > 0 ? r->sms
+                        : sw_arena_printf(&e->arena, "%.*s风险",
+                                          SW_STR_ARG(e->rules->category[r->category].label));
+}
+
+struct sw_str sw_until_words(struct sw_engine *e, sw_time due)
+{
+    char text[SW_DATE_SIZE];
+    int month = 0;
+    int day = 0;
+
+    if (due == 0)
+        return SW_STR("尽快");
+    sw_date_format(sw_local_day(e, due), text);
+    sscanf(text, "%*d-%d-%d", &month, &day);
+    return sw_arena_printf(&e->arena, "%d月%d日前", month, day);
+}
+
+struct sw_str sw_deadline_words(struct sw_engine *e, const struct sw_case *c, uint8_t level)
+{
+    const sw_time due = sw_clock_due(c) == 0 ? 0 : sw_earlier_visit_due(e, c);
+
+    return due > e->now ? sw_until_words(e, due) : sw_visit_term(e, c->subject, level, NULL)->text;
+}
+
+/* Returns the case's present deadline in words, or "尽快" (soon) if it has passed. */
+static struct sw_str due_words(struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_until_words(e, sw_clock_is_late(c) ? 0 : sw_case_due_if_running(e, c));
+}
+
+/* Returns township, village and `group`. The township is the first to be left out if that is too
+ * long. */
+static struct sw_str place_field(struct sw_engine *e, uint32_t subject, struct sw_str group)
+{
+    if (sw_place_of(e, subject) == SW_NONE)
+        return SW_STR("本县");
+    return or_shorter(
+        e, PHRASE("%.*s%.*s", SW_STR_ARG(sw_place_name(e, subject, true)), SW_STR_ARG(group)),
+        PHRASE("%.*s%.*s", SW_STR_ARG(sw_place_name(e, subject, false)), SW_STR_ARG(group)));
+}
+
+/* Returns the family's name without its village group, or for an area the number of households to
+ * check. If what distinguishes namesakes is too long, the household's number takes its place. */
+static struct sw_str name_field(struct sw_engine *e, uint32_t subject)
+{
+    const size_t listed = sw_is_area(subject) ? sw_area_listed(e, sw_area_of(subject)) : 0;
+    const struct sw_str name = sw_family_name(e, subject);
+    struct sw_str head, tail;
+
+    if (sw_is_area(subject))
+        return listed == 0 ? SW_STR("群众") : PHRASE("%zu户", listed);
+    if (name.n == 0)
+        return SW_STR("一户");
+    head = sw_head_pseudonym(e, subject);
+    tail = sw_household_tail(e, subject);
+    return or_shorter(e, sw_str_sub(name, sw_group_pseudonym(e, subject).n, name.n),
+                      or_shorter(e, PHRASE("%.*s(户号%.*s)", SW_STR_ARG(head), SW_STR_ARG(tail)),
+                                 or_shorter(e, head, PHRASE("户号%.*s", SW_STR_ARG(tail)))));
+}
+
+/* ---- entries ------------------------------------------------------------------------------ */
+
+static void set_cause(struct sw_engine *e, struct sw_text_entry *entry, uint32_t rule)
+{
+    if (rule == SW_NONE)
+        return;
+    entry->cause = sw_rule_cause(e, rule);
+    entry->brief = e->rules->category[e->rules->rule[rule].category].label;
+}
+
+static void hide_cause(struct sw_text_entry *entry)
+{
+    if (sw_is_area(entry->subject))
+        return;
+    entry->cause = SW_CAUSE_FOR_INFORMANTS;
+    entry->brief = SW_STR("");
+}
+
+struct sw_text_entry sw_case_entry(struct sw_engine *e, uint32_t index, struct sw_str news,
+                                   struct sw_str what)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    struct sw_text_entry entry = {
+        .form = TEXT_INFORMATION1,
+        .subject = c->subject,
+        .index = index,
+        .notice = SW_NONE,
+        .number = PHRASE("%u", c->number),
+        .news = news,
+        .cause = sw_str(c->kind == CASE_ROUTINE ? SW_USUAL_TERM : "此前有困难"),
+        .what = what,
+        .is_alone = sw_is_area(c->subject)};
+
+    set_cause(e, &entry, sw_case_cause(e, index));
+    return entry;
+}
+
+struct sw_text_entry sw_visit_entry(struct sw_engine *e, uint32_t household, struct sw_str news,
+                                    struct sw_str cause, struct sw_str what)
+{
+    return (struct sw_text_entry){.form = TEXT_INFORMATION1,
+                                  .subject = household,
+                                  .index = SW_NONE,
+                                  .notice = SW_NONE,
+                                  .number = PHRASE(SW_VISIT_NUMBER, sw_visit_number(e, household)),
+                                  .news = news,
+                                  .cause = cause,
+                                  .brief = cause,
+                                  .what = what};
+}
+
+/* Turns the entry of an area into the question of its rule. If another rule asks too, as when a
+ * flood takes both harvest and drinking water, it names both causes and asks about either. */
+static void ask_for_names(struct sw_engine *e, struct sw_text_entry *entry)
+{
+    const struct sw_case *c = sw_case_at(e, entry->index);
+    const uint32_t rule = sw_open_question(e, c->subject);
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+
+    entry->form = TEXT_VILLAGE;
+    entry->choices = e->rules->rule[rule].question;
+    set_cause(e, entry, rule);
+    for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
+        if (h->rule == rule || e->rules->rule[h->rule].question.n == 0 || !sw_is_cause(e, h) ||
+            sw_is_dealt_with(e, c, h))
+            continue;
+        entry->cause =
+            PHRASE("%.*s、%.*s", SW_STR_ARG(entry->cause), SW_STR_ARG(sw_rule_cause(e, h->rule)));
+        entry->choices = SW_STR("哪些户受了影响、家里又扛不住？");
+        return;
+    }
+}
+
+struct sw_text_entry sw_question_entry(struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    const uint32_t subject = sw_case_at(e, index)->subject;
+    struct sw_text_entry entry = sw_case_entry(e, index, SW_STR("请您帮忙"), SW_STR("尽快"));
+
+    if (sw_open_question(e, subject) != SW_NONE) {
+        ask_for_names(e, &entry);
+        return entry;
+    }
+    if (sw_is_area(subject))
+        return sw_case_entry(e, index, SW_STR("预警解除"), SW_STR("困难已过去，不用再管"));
+    entry.form = TEXT_QUESTION1;
+    if (sw_case_cause(e, index) == SW_NONE ||
+        (sw_case_roles(e, index, cadre) & ~SW_IS_INFORMANT) == 0)
+        hide_cause(&entry);
+    return entry;
+}
+
+/* Checks whether the case waits for an agreement that the cadre `to` cannot give. The person in
+ * charge is still asked while a condition is unmet, since it is for them to turn the case down. */
+static bool awaits_another(struct sw_engine *e, uint32_t index, uint32_t to)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (!l->state[c->state].asks || l->move[c->state][ON_AGREED].next == WORKFLOW_REFUSED)
+        return false;
+    return sw_is_same_person(e, to, c->acting) ? sw_approver_refusal(e, c, to).n > 0
+                                               : !sw_case_offers(e, index, to, ON_AGREED);
+}
+
+/* Turns an entry into the request for the step at which its case stands. */
+static void ask_for_step(struct sw_engine *e, struct sw_text_entry *entry, uint32_t cadre)
+{
+    const struct sw_case *c = sw_case_at(e, entry->index);
+    const struct sw_workflow_state *state = &e->rules->workflow->state[c->state];
+    const struct sw_str categories = sw_category_list(e, c, ON_AGREED);
+
+    entry->form = TEXT_NEXT_STEP;
+    entry->choices = state->reply;
+    if (state->procedure == PROCEDURE_EXIT)
+        entry->cause = SW_STR("拟消除风险");
+    if (awaits_another(e, entry->index, cadre))
+        entry->choices = SW_STR("这一步要别人办");
+    else if (categories.n > 0)
+        entry->cause = or_shorter(e, PHRASE("可选类别：%.*s", SW_STR_ARG(categories)), categories);
+}
+
+/* Returns the entry that asks for what the case needs now. With `is_news`, a new alert's visit
+ * comes before the step of an entry or exit that is under way. */
+static struct sw_text_entry request(struct sw_engine *e, uint32_t index, uint32_t cadre,
+                                    struct sw_str news, bool is_news)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_workflow *l = e->rules->workflow;
+    const bool has_menu = l->state[c->state].reply.n > 0;
+    struct sw_text_entry entry = sw_case_entry(e, index, news, due_words(e, c));
+
+    if (sw_case_is_asking(e, c))
+        entry.what = SW_STR("正在问村里，要入户另行通知");
+    else if (sw_case_is_unanswered(e, c) &&
+             (!has_menu || (is_news && l->move[c->state][ON_NEEDS_HELP].next != WORKFLOW_REFUSED)))
+        entry.form = TEXT_VISIT1;
+    else if (has_menu)
+        ask_for_step(e, &entry, cadre);
+    else
+        entry.what = PHRASE("现为%.*s", SW_STR_ARG(l->state[c->state].label));
+    return entry;
+}
+
+struct sw_text_entry sw_request_entry(struct sw_engine *e, uint32_t index, uint32_t cadre,
+                                      struct sw_str news)
+{
+    if (sw_vote_of_phone(e, index, e->registry.cadre[cadre].phone) != NULL)
+        return sw_question_entry(e, index, cadre);
+    return request(e, index, cadre, news, sw_case_has_new_alert(e, sw_case_at(e, index)));
+}
+
+/* ---- notices ------------------------------------------------------------------------------ */
+
+uint32_t sw_notice_cause(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_hit *hit = sw_hit_find(e, sw_case_at(e, n->index)->subject, n->rule);
+
+    return hit != NULL && sw_hit_counts(hit) && (n->kind == NOTICE_CAUSE || n->kind == NOTICE_RISE)
+               ? n->rule
+               : sw_case_cause(e, n->index);
+}
+
+/* Returns the level that a notice names. A reminder or escalation names the level that people were
+ * last alerted about, because the deadline was set for that one. */
+static uint8_t level_of(const struct sw_case *c, const struct sw_notice *n)
+{
+    return sw_is_prompt(n->kind) && c->alerted_level > 0 ? c->alerted_level
+                                                         : sw_case_shown_level(c);
+}
+
+/* Returns the words with which the notice's text begins. */
+static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+    const char *level = PHRASE("%.*s", SW_STR_ARG(sw_shown_level_label(e, level_of(c, n)))).p;
+    const int needy = c->verdict_by == SW_NONE ? (int)sw_vote_count(c, VOTE_NEEDY) : 0;
+    const char *left =
+        sw_is_prompt(n->kind) ? PHRASE("%.*s", SW_STR_ARG(sw_clock_left(e, n->index))).p : "";
+
+    switch (n->kind) {
+    case NOTICE_RISE: return PHRASE("升为%s预警", level);
+    case NOTICE_CAUSE: return PHRASE("%s预警（新情况）", level);
+    case NOTICE_CORRECTED: return PHRASE("更正为%s", level);
+    case NOTICE_REMIND: return PHRASE("催办（%s），%s", level, left);
+    case NOTICE_ESCALATE: return PHRASE("%s，%s", level, left);
+    case NOTICE_COPY: return PHRASE("抄送（%s）", level);
+    case NOTICE_HANDOVER: return PHRASE("转您负责（%s）", level);
+    case NOTICE_ASK: return SW_STR("待办");
+    default:
+        return needy > 0 && !sw_is_area(c->subject) ? PHRASE("%s预警，%d人说扛不住", level, needy)
+                                                    : PHRASE("%s预警", level);
+    }
+}
+
+/* Returns the entry of a notice that a case has ended, or that its alert is withdrawn. */
+static struct sw_text_entry ending_entry(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+    const struct sw_workflow *l = e->rules->workflow;
+    struct sw_text_entry entry =
+        sw_case_entry(e, n->index, SW_STR("更正"), SW_STR("预警原因已不成立，不必再为此入户"));
+
+    set_cause(e, &entry, n->sent.rule);
+    if (n->kind == NOTICE_ENDED) {
+        entry.news = SW_STR("预警了结");
+        entry.what = SW_STR("有异议请找乡镇");
+        entry.cause = entry.brief =
+            c->outcome == 0 ? l->state[c->state].label : l->outcome[c->outcome].label;
+    } else if (n->kind == NOTICE_WITHDRAWN && c->cleared != SW_DAY_NEVER) {
+        /* A real risk has ended, so the alert was no mistake. */
+        entry.news = SW_STR("预警解除");
+        entry.what = SW_STR("困难已过去，不用再管");
+    }
+    return entry;
+}
+
+/* Returns the entry of a notice that brings news of an open case, or asks for action on it. */
+static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+    const struct sw_str state = e->rules->workflow->state[c->state].label;
+    const bool is_unanswered = sw_case_is_unanswered(e, c);
+    struct sw_text_entry entry =
+        request(e, n->index, n->to, news_of(e, n),
+                sw_is_alert(n->kind) || (sw_case_has_new_alert(e, c) && n->kind != NOTICE_ASK));
+
+    if (sw_is_alert(n->kind))
+        set_cause(e, &entry, sw_notice_cause(e, n));
+    if (sw_is_alert(n->kind) && entry.form == TEXT_VISIT1)
+        entry.what = sw_deadline_words(e, c, c->level);
+    /* The area's case must have no other cause, since the answer "nobody" ends it. */
+    if (sw_is_alert(n->kind) && sw_has_only_questions(e, c->subject) && sw_case_wants_names(e, c)) {
+        entry.what = sw_deadline_words(e, c, c->level);
+        ask_for_names(e, &entry);
+    } else if (n->kind == NOTICE_ESCALATE) {
+        entry = sw_case_entry(e, n->index, entry.news, SW_STR(""));
+        entry.form = TEXT_SUPERVISION;
+    } else if (n->kind == NOTICE_COPY) {
+        entry = sw_case_entry(e, n->index, entry.news,
+                              is_unanswered ? PHRASE("已请责任人%.*s核实",
+                                                     SW_STR_ARG(sw_deadline_words(e, c, c->level)))
+                                            : PHRASE("%.*s，不必再入户", SW_STR_ARG(state)));
+    } else if (n->kind == NOTICE_HANDOVER && sw_case_runs_on(e, c)) {
+        entry = sw_case_entry(e, n->index, entry.news, PHRASE("现为%.*s", SW_STR_ARG(state)));
+    }
+    entry.is_alone |= is_unanswered && sw_is_news(n->kind) && sw_level_is_urgent(e, c->level);
+    return entry;
+}
+
+struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+    /* After such a correction, help or an exit goes on, but no alert is left to name. */
+    const bool leaves_no_alert =
+        n->kind == NOTICE_CORRECTED && c->level == 0 && !sw_case_waits(e, c);
+    struct sw_text_entry entry;
+
+    if (n->kind == NOTICE_QUESTION)
+        entry = sw_question_entry(e, n->index, n->to);
+    else if (n->kind == NOTICE_ADVISORY)
+        entry = sw_case_entry(e, n->index, news_of(e, n), SW_STR("正在问村里，要入户另行通知"));
+    else if (n->kind == NOTICE_ENDED || n->kind == NOTICE_WITHDRAWN || leaves_no_alert)
+        entry = ending_entry(e, n);
+    else
+        entry = news_entry(e, n);
+    if (entry.form == TEXT_INFORMATION1 && n->kind != NOTICE_ENDED &&
+        sw_case_roles(e, n->index, n->to) == SW_IS_INFORMANT)
+        hide_cause(&entry);
+    entry.notice = (uint32_t)(n - e->notify->notices.at);
+    return entry;
+}
+
+/* ---- texts about entries ------------------------------------------------------------------ */
+
+/* Fills in a template about one family, which takes the fields that it has. */
+static struct sw_str fill_entry(struct sw_engine *e, enum sw_template which,
+                                const struct sw_text_entry *entry, struct sw_str count)
+{
+    const struct sw_case *c = entry->index == SW_NONE ? NULL : sw_case_at(e, entry->index);
+    const struct sw_pair pairs[] = {
+        {"news", entry->news},
+        {"left", entry->news},
+        {"count", count},
+        {"place", place_field(e, entry->subject, sw_group_pseudonym(e, entry->subject))},
+        {"name", name_field(e, entry->subject)},
+        {"cause", entry->cause},
+        {"until", entry->what},
+        {"what", entry->what},
+        {"case", entry->number},
+        {"choices", entry->choices},
+        {"question", entry->choices},
+        {"state", c == NULL ? SW_STR("") : e->rules->workflow->state[c->state].label},
+        {"who", sw_owner_field(e, c, "", "")}};
+
+    return sw_fill(e, which, pairs, SW_COUNTOF(pairs));
+}
+
+struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *entry)
+{
+    return fill_entry(e, entry->form, entry, SW_STR("1件"));
+}
+
+struct sw_str sw_supervision_text(struct sw_engine *e, const struct sw_text_entry *first,
+                                  struct sw_str count)
+{
+    return fill_entry(e, TEXT_SUPERVISION, first, count);
+}
+
+/* Returns the entry as an item of a list, such as "100 三组张三（看病花销大）", with the shorter
+ * cause if necessary. The result may still be too long for a field. */
+static struct sw_str item_of(struct sw_engine *e, const struct sw_text_entry *entry)
+{
+    const struct sw_str family = PHRASE("%.*s %.*s", SW_STR_ARG(entry->number),
+                                        SW_STR_ARG(sw_family_name(e, entry->subject)));
+
+    if (entry->brief.n == 0)
+        return family;
+    return or_shorter(e, PHRASE("%s（%.*s）", family.p, SW_STR_ARG(entry->cause)),
+                      PHRASE("%s（%.*s）", family.p, SW_STR_ARG(entry->brief)));
+}
+
+static size_t longest_list(const struct sw_text_entry *entry)
+{
+    const enum sw_template form = entry->form;
+
+    if (entry->is_alone)
+        return 1;
+    return form == TEXT_VISIT1                                   ? LIST_MAX
+           : form == TEXT_QUESTION1 || form == TEXT_INFORMATION1 ? 3
+                                                                 : 1;
+}
+
+static bool may_share(const struct sw_engine *e, const struct sw_text_entry *a,
+                      const struct sw_text_entry *b)
+{
+    return !b->is_alone && a->form == b->form && sw_str_eq(a->news, b->news) &&
+           sw_str_eq(a->what, b->what) && sw_place_of(e, a->subject) == sw_place_of(e, b->subject);
+}
+
+struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, size_t n,
+                           size_t *listed)
+{
+    static const char *const names[LIST_MAX] = {"family1", "family2", "family3", "family4"};
+    const struct sw_text_entry first = entries[0];
+    enum { SHARED = 4 };
+    struct sw_pair pairs[SHARED + LIST_MAX] = {{"news", first.news},
+                                               {"place", place_field(e, first.subject, SW_STR(""))},
+                                               {"until", first.what},
+                                               {"what", first.what}};
+    size_t count = 0;
+
+    for (size_t i = 0; i < n && count < longest_list(&first) && (i == 0 || count > 0); i++) {
+        const struct sw_text_entry entry = entries[i];
+        const struct sw_str item = may_share(e, &first, &entry) ? item_of(e, &entry) : SW_STR("");
+
+        if (item.n == 0 || !fits(e, item))
+            continue;
+        memmove(entries + count + 1, entries + count, (i - count) * sizeof(*entries));
+        entries[count] = entry;
+        pairs[SHARED + count] = (struct sw_pair){names[count], item};
+        count++;
+    }
+    *listed = count < 2 ? 1 : count;
+    return count < 2
+               ? sw_entry_text(e, &first)
+               : sw_fill(e, (enum sw_template)(first.form + count - 1), pairs, SHARED + count);
+}
+
+/* ---- responses to a reply, and texts to officers ------------------------------------------ */
+
+struct sw_str sw_which(struct sw_engine *e, uint32_t subject, struct sw_str number)
+{
+    const struct sw_str bare = PHRASE("编号%.*s", SW_STR_ARG(number));
+    const struct sw_str name =
+        sw_is_area(subject) ? sw_place_name(e, subject, false) : sw_family_name(e, subject);
+
+    return or_shorter(
+        e, PHRASE("%s %.*s", bare.p, SW_STR_ARG(name)),
+        or_shorter(e, PHRASE("%s %.*s", bare.p, SW_STR_ARG(sw_head_pseudonym(e, subject))), bare));
+}
+
+struct sw_str sw_which_cases(struct sw_engine *e, const uint32_t *index, size_t n)
+{
+    struct sw_str which =
+        sw_which(e, sw_case_at(e, index[0])->subject, PHRASE("%u", sw_case_number(e, index[0])));
+    struct sw_str list = SW_STR("编号");
+
+    if (n > 1)
+        which = or_shorter(e, PHRASE("%.*s等", SW_STR_ARG(which)), which);
+    for (size_t i = 0; n > 1 && i < n; i++) {
+        const struct sw_case *c = sw_case_at(e, index[i]);
+        struct sw_str longer;
+
+        list = PHRASE("%.*s%s%u%.*s", SW_STR_ARG(list), i > 0 ? "、" : "", c->number,
+                      SW_STR_ARG(sw_head_pseudonym(e, c->subject)));
+        longer = PHRASE("%s%s", list.p, i + 1 < n ? "等" : "");
+        if (!fits(e, longer))
+            break;
+        if (i > 0)
+            which = longer;
+    }
+    return which;
+}
+
+struct sw_str sw_again_text(struct sw_engine *e, struct sw_str which, struct sw_str why,
+                            struct sw_str how)
+{
+    how = sw_split_field(e, &why, how);
+    return SW_FILL(e, TEXT_AGAIN, {"which", which}, {"why", why}, {"how", how});
+}
+
+struct sw_str sw_forwarded_text(struct sw_engine *e, const char *next)
+{
+    return SW_FILL(e, TEXT_FORWARDED, {"next", sw_str(next)});
+}
+
+struct sw_str sw_office_text(struct sw_engine *e, struct sw_str news, uint32_t count,
+                             struct sw_str what, struct sw_str detail)
+{
+    return SW_FILL(e, TEXT_OFFICE, {"news", news}, {"count", PHRASE("%u", count)}, {"what", what},
+                   {"detail", detail});
+}

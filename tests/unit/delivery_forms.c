@@ -1,0 +1,122 @@
+/* Tests how a message's form reaches a provider of templates, and what an SMS costs. The expected
+ * segment counts come from npm's sms-segments-calculator. */
+#include "base/url.h"
+#include "delivery_help.h"
+
+#define FIELD "\x1f"
+#define TEN   "科克亚尔柯尔克孜族𠮷"
+
+static struct sw_arena arena;
+static struct sw_http_request request;
+static struct sw_err err;
+
+/* Loads a gateway for Aliyun that takes variables of 20 characters. `more` has further keys. */
+static struct sw_gateways *aliyun(const char *more, struct sw_buf *findings)
+{
+    return help_gateways(
+        sw_arena_printf(&arena,
+                        "sms: {profile: aliyun, params: {access_key_id: i, sign_name: 平川}, "
+                        "price: 0.5, secrets: {access_key_secret: s}, "
+                        "change: {limits: {template_var: {max_chars: 20}}}, %s}",
+                        more)
+            .p,
+        "rules/gateways", findings);
+}
+
+/* Builds the request for a message. The result is all zero if it cannot be sent. */
+static struct sw_rendered render(const struct sw_gateways *g, const char *text, const char *form)
+{
+    const struct sw_message_row *m = &(struct sw_message_row){
+        SW_STR("1-0"), .to = SW_STR("13800138000"), .body = sw_str(text), .form = sw_str(form)};
+    struct sw_rendered shown = {0};
+
+    err = (struct sw_err){0};
+    sw_gateway_request(sw_gateway_at(g, 0), &(struct sw_attempt){&m, .n = 1}, &arena, &request,
+                       &shown, &err);
+    return shown;
+}
+
+static void test_form_becomes_variables(void)
+{
+    struct sw_gateways *g = aliyun("templates: {login: SMS_1, visit1: SMS_2}", NULL);
+    const struct sw_rendered shown =
+        render(g, "【守望】请入户", "visit1" FIELD "place=" TEN TEN FIELD "name=\"张=三\"");
+    struct sw_buf variables = {0};
+
+    is_str(shown.template_id, "SMS_2");
+    is_str_named(shown.text, "【平川】请入户", "the provider's signature replaces ours");
+    sw_query_get(request.url, "TemplateParam", &variables);
+    is_str(sw_buf_move(&variables, &arena),
+           "{\"place\":\"" TEN TEN "\",\"name\":\"\\\"张=三\\\"\"}");
+    sw_gateways_free(g);
+}
+
+static void test_forms_that_cannot_be_sent(void)
+{
+    static const char *const rows[][2] = {
+        {"", "this gateway takes only templates, and the message has none"},
+        {"visit2" FIELD "place=石桥村", "the gateway's templates give no id for visit2"},
+        {"visit1" FIELD "place=" TEN TEN "乡",
+         "the field place has 21 characters; this gateway takes 20"},
+    };
+    struct sw_gateways *g = aliyun("templates: {visit1: SMS_2}", NULL);
+
+    for (size_t i = 0; i < SW_COUNTOF(rows); i++) {
+        render(g, "请入户", rows[i][0]);
+        ok_named(err.code == SW_EINVALID && strstr(err.text, rows[i][1]) != NULL, rows[i][1]);
+    }
+    sw_gateways_free(g);
+}
+
+static void test_templates_must_be_a_map(void)
+{
+    static const char *const rows[] = {"", "templates: {}", "templates: [{id: SMS_1, text: a}]"};
+
+    for (size_t i = 0; i < SW_COUNTOF(rows); i++) {
+        struct sw_buf findings = {0};
+        const struct sw_gateways *g = aliyun(rows[i], &findings);
+
+        ok_named(g == NULL &&
+                     strstr(findings.p, "each template's name and the provider's id") != NULL,
+                 rows[i]);
+        sw_buf_free(&findings);
+    }
+}
+
+static const char *rain(size_t before, const char *middle, size_t behind)
+{
+    struct sw_buf out = {0};
+
+    for (size_t i = 0; i <= before + behind; i++)
+        sw_buf_cstr(&out, i == before ? middle : "雨");
+    return sw_buf_move(&out, &arena).p;
+}
+
+static void test_segments(void)
+{
+    struct sw_gateways *g =
+        help_gateways("sms: {profile: kannel, secrets: {password: x}}", "rules/gateways", NULL);
+
+    is_int(render(g, rain(70, "", 0), "").segments, 1);
+    is_int(render(g, rain(71, "", 0), "").segments, 2);
+    is_int(render(g, rain(134, "", 0), "").segments, 2);
+    is_int(render(g, rain(135, "", 0), "").segments, 3);
+    is_int(render(g, rain(68, "🌧", 0), "").segments, 1);
+    is_int(render(g, rain(69, "🌧", 0), "").segments, 2);
+    is_int_named(render(g, rain(66, "🌧", 66), "").segments, 3, "a pair is not split");
+    sw_gateways_free(g);
+    g = aliyun("templates: {t: SMS_1}", NULL); /* the signature adds four characters */
+    is_int(render(g, rain(66, "", 0), "t").segments, 1);
+    is_int((int)render(g, rain(67, "", 0), "t").yuan, 1);
+    sw_gateways_free(g);
+}
+
+int main(void)
+{
+    test_form_becomes_variables();
+    test_forms_that_cannot_be_sent();
+    test_templates_must_be_a_map();
+    test_segments();
+    sw_arena_free(&arena);
+    return done_testing();
+}
