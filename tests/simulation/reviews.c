@@ -122,8 +122,11 @@ void generate_emergency(struct generator *g)
 {
     static const char *const fires[] = {"U1", "person/U2 personarea=白坝村 loss=900000",
                                         "N1 on=2098-01-01", "N2 on=1899-12-30", "U3 on=2099-01-01"};
+    const struct sw_ruleset *rules = sw_service_engine(g->play->service)->rules;
+    const uint32_t collapse = sw_rule_find(rules, SW_STR("house_lost"));
 
-    if (tap_below(&g->random, 4) == 0) {
+    /* A collapse is no emergency in a county that has switched its rule off. */
+    if (tap_below(&g->random, 4) == 0 && collapse != SW_NONE && rules->rule[collapse].enabled) {
         const unsigned number = (unsigned)tap_below(&g->random, 1000000);
 
         sw_buf_printf(&g->lines,
