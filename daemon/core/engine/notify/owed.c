@@ -1,6 +1,6 @@
-/* owed.c - the one rule for who is owed a text: whoever is now in charge of an unanswered alert,
- * and has no text of it that was delivered or is under way. The person who handles a case is owed
- * one at any stage.
+/* owed.c - the one rule for who is owed a text: each person who is now in charge of an unanswered
+ * alert, and has no text of it that was delivered or is under way. The person who handles a case is
+ * owed one at any stage.
  *
  * A change of staff, a new number, a lost message and an erasure only record their fact and start
  * a timer, which compares all open cases with their notices. An import of three hundred changes of
