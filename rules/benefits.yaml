@@ -223,7 +223,7 @@ rules:
       # 单人保的名单可能只写户主，享受的其实是家里唯一重病、重残的人
       may_be_covered: >-
         dibao.listed.count() == 1 && severe_members.size() == 1
-        && members.exists(m, m.relation == "户主" && m.person == dibao.listed.latest(person).orValue(m.person)).orValue(false)
+        && members.exists(m, m.relation == "户主" && dibao.listed.exists(person == m.person)).orValue(false)
       is_severe: severe_members.exists(m, m.person == member.id) && !may_be_covered
       is_dependent: dependent_adults.exists(m, m.person == member.id) && !may_be_covered
       own_income: "member.pension.orValue(false) ? member.own_income : member.own_income.orValue(0)"

@@ -31,12 +31,12 @@ macros:
   lacks_water: is_water_foul || !hh.safe_water
 
   dropouts: edu.dropout.within(days(730)).unless(edu.back, person).unless(edu.exempt, person).unless(edu.enrolled, person).distinct(person)
-  # 七到十五周岁：六岁的可能还没到入学的时候。一年内最近一次报了缓学、复学、入学的那个孩子，不照名册算
+  # 七到十五周岁：六岁的可能还没到入学的时候。一年内报了缓学、复学、入学的孩子，不照名册算
   pupils: >-
     members.filter(m, (known(m.birth) ? years_since(m.birth) >= 7 && years_since(m.birth) < 16 : !m.labor.orValue(false))
-    && !(edu.exempt.within(days(365)).exists() && edu.exempt.within(days(365)).latest(person).orValue(m.person) == m.person)
-    && !(edu.back.within(days(365)).exists() && edu.back.within(days(365)).latest(person).orValue(m.person) == m.person)
-    && !(edu.enrolled.within(days(365)).exists() && edu.enrolled.within(days(365)).latest(person).orValue(m.person) == m.person))
+    && !edu.exempt.within(days(365)).exists(person == m.person)
+    && !edu.back.within(days(365)).exists(person == m.person)
+    && !edu.enrolled.within(days(365)).exists(person == m.person))
   lacks_school: dropouts > 0 || pupils.exists(m, m.student == "none" && years_since(m.birth) < 16) || (has_other_children && hh.others_dropout)
 
   # 没交居民医保的，可能参加了职工医保或在外地参保，问清了才算没有
@@ -56,7 +56,7 @@ macros:
     && !work.hired.within(days(365)).unless(work.lost, person).exists() && !work.post.within(days(1095)).open().unless(work.lost, person).exists()
     && !work.listed.within(days(365)).where(kind != "none").unless(work.lost, person).exists()
     && (has_other_workers ? hh.all_jobless : workers.exists(m, (!known(m.birth) || years_since(m.birth) < 60) && m.labor))
-    && (jobless.distinct(person) >= workers.size() || workers.all(m, (jobless.exists() && jobless.latest(person).orValue(m.person) == m.person)
+    && (jobless.distinct(person) >= workers.size() || workers.all(m, jobless.exists(person == m.person)
     || ((known(m.job) || m.work_months.orValue(0) == 0) && m.job == "none")))
 
   # ---- 政策找人用的
@@ -65,7 +65,7 @@ macros:
   # 确知低保是按人纳入的。名单只有户主一行、又没有“保障人口”的，说不准
   dibao_lists_persons: >-
     dibao.listed.count() > 1
-    || members.exists(m, m.relation != "户主" && m.person == dibao.listed.latest(person).orValue(m.person)).orValue(false)
+    || members.exists(m, m.relation != "户主" && dibao.listed.exists(person == m.person)).orValue(false)
   is_single_dibao: >-
     is_dibao && !is_family_dibao && !dibao.listed.exists(covered.orValue(1) > 1)
     && (margin.listed.exists() || dibao.listed.exists(known(covered)) || dibao_lists_persons)
@@ -151,6 +151,11 @@ rules:
     office: 乡镇中心校、县教育局
     message: '{{dropouts > 0 ? "教育局报了疑似辍学，还没有复学" : known(lacks_school) ? "有适龄孩子登记为不在学" : "有没有适龄孩子不在学，还不清楚"}}'
     tests:
+      - name: 两个孩子先后复学，都回去了才算解决
+        household: {kind: out, members_n: 2}
+        members: {大宝: {birth: 2013-01-01, student: none}, 二宝: {birth: 2016-01-01, student: none}}
+        events: [{on: 2026-03-02, edu.back: {person: 二宝}}, {on: 2026-03-09, edu.back: {person: 大宝}}]
+        expect: {2026-03-02: {claim: gap}, 2026-03-09: {claim: none}}
       - name: 满七岁不在学列入；姐姐升学不顶用，本人办了缓学才划掉
         household: {kind: none}
         members: {小明: {birth: 2019-08-02, student: none}, 小红: {birth: 2011-01-01, student: primary}}
@@ -228,6 +233,16 @@ rules:
     office: 乡镇人社所
     message: '{{known(lacks_job) ? "家里有劳动力，没有一人务工或务农" : "劳动力有没有就业还不清楚"}}'
     tests:
+      - name: 两个打工的先后失业，都失了业才算
+        household: {kind: out, members_n: 3, labor_n: 3}
+        members:
+          何父: {birth: 1978-01-01, labor: true, job: none}
+          何母: {birth: 1980-01-01, labor: true, job: away}
+          何女: {birth: 2002-01-01, labor: true, job: away}
+        events:
+          - {on: 2026-05-06, work.lost: {person: 何女, reason: cut}}
+          - {on: 2026-06-02, work.lost: {person: 何母, reason: cut}}
+        expect: {2026-05-07: {claim: none}, 2026-06-02: {claim: gap}}
       - name: 一人务农就不算；他失业了列入，再就业划掉
         household: {kind: out, labor_n: 2}
         members: {张三: {labor: true}, 李四: {labor: true, job: none}}

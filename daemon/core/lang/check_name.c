@@ -6,6 +6,7 @@
  * root namespace. */
 #include "base/i18n.h"
 #include "core/lang/check_internal.h"
+#include "core/lang/code_internal.h"
 
 bool sw_qualified_name(struct checker *ck, const struct node *n, struct sw_buf *out)
 {
@@ -87,18 +88,34 @@ static void refuse_double_meaning(struct checker *ck, const struct node *n)
                        SW_STR_ARG(n->name));
 }
 
+/* Returns the scope of the loop over records, such as members, that directly encloses the condition
+ * on events being checked, or NULL. The condition sees the variable of no other enclosing loop. */
+static const struct scope *loop_around_events(const struct checker *ck)
+{
+    const struct scope *events = sw_event_scope(ck);
+
+    if (events == NULL || events->kind != SCOPE_EVENT || events->up == NULL)
+        return NULL;
+    for (const struct scope *s = events->up; s != NULL; s = s->up) {
+        if (s->kind != SCOPE_LOOP)
+            return NULL;
+    }
+    return events->up->local->type->form == TYPE_RECORD ? events->up : NULL;
+}
+
 static const struct sw_type *find_local(struct checker *ck, struct node *n)
 {
     const struct sw_type *t = NULL;
+    const struct scope *outer = loop_around_events(ck);
 
-    for (const struct scope *s = ck->scope; s != NULL && t == NULL && !n->is_root; s = s->up) {
+    if (n->is_root)
+        return NULL;
+    for (const struct scope *s = ck->scope; s != NULL && t == NULL; s = s->up) {
         t = find_in_scope(ck, n, s);
-        /* Stop searching at the scope of a per-event condition such as where(). It must not see the
-         * variables of enclosing loops, so that its result does not depend on where it is used. */
         if (s->kind != SCOPE_LOOP)
             break;
     }
-    return t;
+    return t == NULL && outer != NULL ? find_in_scope(ck, n, outer) : t;
 }
 
 const struct scope *sw_event_scope(const struct checker *ck)
@@ -304,10 +321,16 @@ static bool starts_local(struct checker *ck, const struct node *n)
 static const struct sw_type *record_field(struct checker *ck, struct node *n,
                                           const struct sw_type *record)
 {
+    const struct scope *outer = loop_around_events(ck);
     int32_t index = sw_type_field(record, n->name);
 
     if (index < 0) {
         sw_unknown_field(ck, n, record, n->name);
+        return &sw_error_type;
+    }
+    if (outer != NULL && n->arg[0]->bind == BIND_LOOP && n->arg[0]->local == outer->local &&
+        (record->fields[index].optional || record->n > FIELDS_BOUND_MAX)) {
+        sw_check_error(ck, n, _("a condition on events can name a member only by its person"));
         return &sw_error_type;
     }
     n->index = (uint32_t)index;

@@ -220,7 +220,11 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
     uint8_t r;
 
     switch ((enum binding)n->bind) {
-    case BIND_LOOP: return SW_REGISTER(n->local->reg);
+    case BIND_LOOP:
+        if (!e->is_inner || n->local != e->element)
+            return SW_REGISTER(n->local->reg);
+        too_large(e, _("a condition on events can name a member only by its person"));
+        break;
     case BIND_FIELD: return SW_OPERAND(IN_EVENT, n->index);
     case BIND_GROUP: return SW_OPERAND(IN_GROUP, n->index);
     case BIND_VAR:
@@ -258,6 +262,12 @@ static bool is_element_field(const struct emitter *e, const struct node *n)
            n->arg[0]->bind == BIND_LOOP && n->arg[0]->local == e->element;
 }
 
+static uint16_t element_operand(struct emitter *e, const struct node *n)
+{
+    e->names_element |= e->is_inner;
+    return SW_OPERAND(IN_GROUP, n->index);
+}
+
 uint16_t sw_emit_value(struct emitter *e, const struct node *use)
 {
     const struct node *n = sw_skip_written_out(use);
@@ -269,7 +279,7 @@ uint16_t sw_emit_value(struct emitter *e, const struct node *use)
     if (n->kind == N_IDENT)
         return ident_operand(e, n);
     if (is_element_field(e, n))
-        return SW_OPERAND(IN_GROUP, n->index);
+        return element_operand(e, n);
     if (n->kind == N_CALL && n->bind == BIND_GROUP)
         return SW_OPERAND(IN_GROUP, sw_plan_group_value(e, n));
     r = sw_emit_register(e, 1);
@@ -310,7 +320,7 @@ static void emit_select(struct emitter *e, const struct node *n, uint8_t r)
     uint16_t target;
 
     if (is_element_field(e, n)) {
-        sw_emit(e, I_MOVE, r, SW_OPERAND(IN_GROUP, n->index), 0);
+        sw_emit(e, I_MOVE, r, element_operand(e, n), 0);
         return;
     }
     target = sw_emit_plain(e, n->arg[0]);
@@ -469,10 +479,12 @@ struct code *sw_emit_inner(struct emitter *outer, const struct node *n, struct r
                         .diag = outer->diag,
                         .uses = outer->uses,
                         .groups = groups,
+                        .element = outer->loop,
                         .is_inner = true};
     struct code *code = SW_ARENA_NEW(&e.l->arena, struct code);
     uint16_t o = sw_emit_plain(&e, n);
 
+    outer->names_element |= e.names_element;
     if (!finish(&e, o, code)) {
         outer->failed = true;
         return NULL;

@@ -145,9 +145,14 @@ static bool is_read(const struct node *n)
 
 void sw_emit_read(struct emitter *e, const struct node *n, uint8_t r)
 {
-    uint32_t number = sw_plan_read(e, n);
+    const uint32_t planned = sw_plan_read(e, n);
+    const uint16_t number = (uint16_t)(planned == UINT32_MAX ? 0 : planned);
 
-    sw_emit(e, I_READ, r, (uint16_t)(number == UINT32_MAX ? 0 : number), 0);
+    if (e->names_element)
+        sw_emit(e, I_READ_FOR, r, number, SW_REGISTER(e->loop->reg));
+    else
+        sw_emit(e, I_READ, r, number, 0);
+    e->names_element = false;
 }
 
 /* Emits bytecode for a call of known(), orValue(), ramp(), fired() or count_fired(), which need

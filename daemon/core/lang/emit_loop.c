@@ -106,6 +106,7 @@ static void emit_body(struct emitter *e, const struct node *n, struct loop_state
 void sw_emit_loop(struct emitter *e, const struct node *n, uint8_t r)
 {
     struct loop_state s = {.result = r};
+    const struct local *outer = e->loop;
 
     if (n->arg[0]->type->form == TYPE_STREAM) {
         sw_emit_read(e, n, r);
@@ -116,7 +117,9 @@ void sw_emit_loop(struct emitter *e, const struct node *n, uint8_t r)
     if (n->op == LOOP_ONE)
         sw_emit(e, I_MOVE, r, sw_emit_constant(e, sw_value_int(0)), 0);
     open_loop(e, n, &s);
+    e->loop = n->local;
     emit_body(e, n, &s);
+    e->loop = outer;
     close_loop(e, n, &s);
     if (n->op == LOOP_ONE)
         sw_emit(e, I_ONE, r, 0, 0);

@@ -77,6 +77,7 @@
     X(COUNT, "uv--", "a = a + 1 when b is true")                                                   \
     X(ONE, "u---", "a = (a == 1)")                                                                 \
     X(READ, "wi--", "a = shared stream read b")                                                    \
+    X(READ_FOR, "wiv-", "a = stream read b for the loop element c")                                \
     X(MACRO, "wi--", "a = shared macro b")                                                         \
     X(FETCH, "----", "let the host fill in the variables that hold lists")                         \
     X(FIRED, "wi--", "a = whether rule b is active")                                               \

@@ -146,7 +146,7 @@ static void check_special(struct check *k, const struct ins *i, struct registers
         write_register(r, i->a + 1U);
     } else if (i->op == I_NEXT || i->op == I_LOOP) {
         write_register(r, i->a + 2U);
-    } else if (i->op == I_READ && i->b >= k->n_reads) {
+    } else if ((i->op == I_READ || i->op == I_READ_FOR) && i->b >= k->n_reads) {
         fail(k, "no such read");
     }
 }

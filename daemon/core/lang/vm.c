@@ -154,6 +154,22 @@ static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
     return v;
 }
 
+/* Runs a query whose conditions name a loop's element, so that no cached result applies. */
+static struct sw_value run_read_for(struct sw_frame *frame, uint32_t number,
+                                    const struct sw_value *element)
+{
+    const struct sw_value *bound = SW_SPACE(frame, IN_GROUP);
+    struct sw_value v;
+
+    if (element->kind != SW_KRECORD)
+        return *element;
+    SW_SPACE(frame, IN_GROUP) = element->record;
+    frame->reads->at[number].epoch = 0;
+    v = run_read(frame, number);
+    SW_SPACE(frame, IN_GROUP) = bound;
+    return v;
+}
+
 /* Returns the known result of a query over a stream in which the subject has no events, or NULL.
  * Most queries are of this kind. */
 static inline const struct sw_value *empty_result(const struct sw_frame *frame, uint32_t number)
@@ -414,6 +430,10 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
         case I_READ:
             x = empty_result(frame, i->b);
             *A = x != NULL ? *x : run_read(frame, i->b);
+            break;
+        case I_READ_FOR:
+            x = empty_result(frame, i->b);
+            *A = x != NULL ? *x : run_read_for(frame, i->b, VALUE(i->c));
             break;
         case I_MACRO: *A = run_macro(frame, i->b); break;
         case I_FETCH:
