@@ -1,4 +1,4 @@
-/* shape.c - recognises two forms of condition for which a caller can save evaluations. */
+/* shape.c - recognises forms of condition for which a caller can save evaluations. */
 #include "core/lang/code_internal.h"
 #include "core/lang/readback_internal.h"
 
@@ -85,4 +85,42 @@ bool sw_prog_needs_events(const struct sw_prog *p)
 
     return n != NULL && n->kind == N_CALL && n->op == OP_GT &&
            sw_is_zero_without_events(n->arg[0]) && sw_is_zero_without_events(n->arg[1]);
+}
+
+/* ---- a line that may be unset, such as "paid > 0 && paid >= p.line" ----------------------- */
+
+/* Checks whether the node has no value while all variables of the bank are unknown. */
+static bool is_unknown_without(const struct node *n, unsigned bank)
+{
+    bool has_unknown_operand = false;
+
+    if (n->kind == N_IDENT)
+        return n->bind == BIND_VAR && n->symbol->bank == bank;
+    if (sw_is_shared(n) || n->kind == N_LOOP || n->op == OP_AND || n->op == OP_OR)
+        return false;
+    if (n->kind == N_CALL && n->op == OP_COND)
+        return is_unknown_without(n->arg[1], bank) && is_unknown_without(n->arg[2], bank);
+    if (n->kind == N_CALL && n->is_member && n->n_args > 0 && n->arg[0]->type->form == TYPE_STREAM)
+        return is_unknown_without(n->arg[0], bank) ||
+               ((n->index == STEP_WITHIN || n->index == STEP_OLDER) &&
+                is_unknown_without(n->arg[1], bank));
+    for (uint32_t i = 0; i < n->n_args; i++)
+        has_unknown_operand |= is_unknown_without(n->arg[i], bank);
+    return has_unknown_operand && (is_monotonic(n) || sw_is_call(n, "days"));
+}
+
+static bool is_never_true_without(const struct node *n, unsigned bank)
+{
+    bool is_never_true = false;
+
+    if (n->kind != N_CALL || n->op != OP_AND)
+        return is_unknown_without(n, bank);
+    for (uint32_t i = 0; i < n->n_args; i++)
+        is_never_true |= is_never_true_without(n->arg[i], bank);
+    return is_never_true;
+}
+
+bool sw_prog_needs_bank(const struct sw_prog *p, unsigned bank)
+{
+    return p->root != NULL && is_never_true_without(p->root, bank);
 }

@@ -185,6 +185,7 @@ struct sw_rule {
     bool enabled, storm;
     /* The condition counts as false without events; see sw_prog_needs_events(). */
     bool needs_events;
+    bool needs_params; /* it also counts as false while all its parameters are unset */
     /* The rule only contributes to a total: another rule, which has an `again` setting, refers to
      * it. That other rule raises new alerts, and this one does not. */
     bool is_summand;

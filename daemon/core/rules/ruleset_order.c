@@ -229,6 +229,8 @@ void sw_index_rules(struct sw_ruleset *rs)
             r->is_summand |=
                 r->again == NULL && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);
         r->needs_events = r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_events(r->when);
+        r->needs_params =
+            r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_bank(r->when, BANK_PARAMS);
         index_setters(rs, i);
         if (reads_slot(r, SLOT_MEMBERS))
             index_members(rs, i);

@@ -228,6 +228,8 @@ size_t sw_prog_vars(const struct sw_prog *p, unsigned bank, const uint32_t **slo
 /* Checks whether the condition has the form "cost > 0", where every term of the cost has a sum or
  * count of events as a factor. It is then never true without events, whatever the variables are. */
 bool sw_prog_needs_events(const struct sw_prog *p);
+/* Checks whether the condition is never true while all its variables of this bank are unknown. */
+bool sw_prog_needs_bank(const struct sw_prog *p, unsigned bank);
 /* Checks whether the program uses this variable once, and only in sums, products, comparisons by
  * size and logic. If two values of the variable give one result, so do all between them. */
 bool sw_prog_has_threshold(const struct sw_prog *p, unsigned bank, uint32_t slot);

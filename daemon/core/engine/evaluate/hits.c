@@ -39,12 +39,30 @@ static bool is_moot(const struct evaluation *j, uint32_t rule)
              (!j->e->ctx.is_shadow && sw_open_case(j->e, j->subject) == SW_NONE)));
 }
 
+/* Checks whether the rule cannot hold because the county has set none of its parameters. A backtest
+ * may be trying values for them. */
+static bool lacks_params(struct evaluation *j, const struct sw_rule *r)
+{
+    const sw_day *until = j->frame->until[BANK_PARAMS];
+    const uint32_t *param;
+
+    if (!r->needs_params || j->sweep != NULL)
+        return false;
+    for (size_t i = sw_prog_vars(r->when, BANK_PARAMS, &param); i-- > 0;) {
+        if (j->frame->bank[BANK_PARAMS][param[i]].kind != SW_KUNKNOWN)
+            return false;
+        if (until != NULL)
+            due_by(j, until[param[i]]);
+    }
+    return true;
+}
+
 static enum sw_truth condition(struct evaluation *j, uint32_t rule)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     struct sw_value v;
 
-    if (!in_force(j, r) || is_moot(j, rule) ||
+    if (!in_force(j, r) || is_moot(j, rule) || lacks_params(j, r) ||
         (j->sweep != NULL && j->sweep->excluded != NULL && sw_rules_has(j->sweep->excluded, rule)))
         return SW_FALSE;
     j->frame->n_missing = 0;
