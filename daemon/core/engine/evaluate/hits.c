@@ -175,8 +175,9 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     const bool was_denied = hit->state == HIT_DENIED;
     const bool may_stay = !is_moot(j, rule);
 
-    if (may_stay && hit->state == HIT_ON && r->clear != NULL && in_force(j, r) &&
-        !sw_value_is_true(value_of(j, r, EXPRESSION_CLEAR, r->clear))) {
+    if (may_stay && (hit->state == HIT_ON || hit->state == HIT_CARRIED) && r->clear != NULL &&
+        in_force(j, r) && !sw_value_is_true(value_of(j, r, EXPRESSION_CLEAR, r->clear))) {
+        hit->state = HIT_ON;
         set_score(j, hit);
         return;
     }
