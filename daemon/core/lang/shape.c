@@ -1,4 +1,4 @@
-/* shape.c - recognises forms of condition for which a caller can save evaluations. */
+/* shape.c - recognises forms of condition for which a caller can save evaluations or warn. */
 #include "core/lang/code_internal.h"
 #include "core/lang/readback_internal.h"
 
@@ -123,4 +123,44 @@ static bool is_never_true_without(const struct node *n, unsigned bank)
 bool sw_prog_needs_bank(const struct sw_prog *p, unsigned bank)
 {
     return p->root != NULL && is_never_true_without(p->root, bank);
+}
+
+/* ---- names that a variable is compared with, such as "hh.township == '大溪镇'" ------------ */
+
+struct text_search {
+    unsigned bank;
+    uint32_t slot;
+    void (*found)(void *ctx, struct sw_str text);
+    void *ctx;
+    uint32_t nodes_left; /* bounds the search, because macros can nest exponentially */
+};
+
+static void report_texts(const struct text_search *s, const struct node *n)
+{
+    n = sw_skip_alias(n);
+    if (n->kind == N_LITERAL && n->value.kind == SW_KSTRING)
+        s->found(s->ctx, sw_value_text(n->value));
+    for (uint32_t i = 0; n->kind == N_LIST && i < n->n_args; i++)
+        report_texts(s, n->arg[i]);
+}
+
+static void find_texts(struct text_search *s, const struct node *n)
+{
+    const bool compares = n->kind == N_CALL && (n->op == OP_EQ || n->op == OP_NE || n->op == OP_IN);
+
+    for (uint32_t i = 0; i < n->n_args && s->nodes_left > 0; i++) {
+        s->nodes_left--;
+        if (compares && n->arg[i]->kind == N_IDENT && count_uses(n->arg[i], s->bank, s->slot) > 0)
+            report_texts(s, n->arg[1 - i]);
+        find_texts(s, n->arg[i]);
+    }
+}
+
+void sw_prog_compared_texts(const struct sw_prog *p, unsigned bank, uint32_t slot,
+                            void (*found)(void *ctx, struct sw_str text), void *ctx)
+{
+    struct text_search s = {bank, slot, found, ctx, .nodes_left = 10000};
+
+    if (p != NULL && p->root != NULL)
+        find_texts(&s, p->root);
 }

@@ -495,8 +495,8 @@ bool sw_role_is_default(const struct sw_routing *w, const struct sw_role *r);
 bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
 /* Returns true if any of the rule's expressions, including its message, reads the parameter. */
 bool sw_rule_reads(const struct sw_rule *r, uint32_t param);
-/* Warns about each override in areas.yaml that names an area missing from the registry. Does
- * nothing if the registry has no areas. */
+/* Warns about each override in areas.yaml and each rule that names an area missing from the
+ * registry. Does nothing if the registry has no areas. */
 void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, struct sw_diag *diag);
 
 /* Computes all parameter values for an area (or SW_NONE) on a day. value[i] receives the value of

@@ -1,5 +1,5 @@
 /* versions.c - the names, versions and effective periods of rule files, and warnings about unused
- * rules, parameters and event types and overrides for unknown areas. */
+ * rules, parameters and event types and unknown areas. */
 #include "base/i18n.h"
 #include "core/model/visit_events.h"
 #include "core/rules/rules_internal.h"
@@ -183,9 +183,41 @@ void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag)
     }
 }
 
-/* ---- overrides for unknown areas ---------------------------------------------------------- */
+/* ---- names of unknown areas --------------------------------------------------------------- */
 
-static bool is_known(const struct sw_registry *r, const struct sw_override *o)
+/* A place in a file that names areas. */
+struct area_check {
+    const struct sw_registry *registry;
+    struct sw_place at;
+    struct sw_diag *diag;
+};
+
+/* Warns unless an area has this name. `ctx` is a struct area_check. */
+static void check_area_name(void *ctx, struct sw_str name)
+{
+    const struct area_check *c = ctx;
+    const struct sw_registry *r = c->registry;
+    struct sw_arena arena = {0};
+    struct sw_str *names = SW_ARENA_ARRAY(&arena, struct sw_str, r->area_code.count);
+    struct sw_str near;
+    bool is_known = false;
+
+    for (uint32_t a = 0; a < r->area_code.count; a++) {
+        names[a] = sw_area_name(r, r->area[a].is);
+        is_known |= sw_str_eq(names[a], name);
+    }
+    near = sw_str_nearest(name, names, r->area_code.count);
+    if (!is_known && near.n > 0)
+        sw_diag_add(c->diag, SW_WARNING, c->at,
+                    _("no area is called %.*s, so this changes nothing; did you mean %.*s?"),
+                    SW_STR_ARG(name), SW_STR_ARG(near));
+    else if (!is_known)
+        sw_diag_add(c->diag, SW_WARNING, c->at,
+                    _("no area is called %.*s, so this changes nothing"), SW_STR_ARG(name));
+    sw_arena_free(&arena);
+}
+
+static bool concerns_an_area(const struct sw_registry *r, const struct sw_override *o)
 {
     for (uint32_t a = 0; a < r->area_code.count; a++) {
         if (r->area[a].is == a && sw_override_concerns(o, r, a))
@@ -194,36 +226,27 @@ static bool is_known(const struct sw_registry *r, const struct sw_override *o)
     return false;
 }
 
-static void unknown_area(const struct sw_registry *r, const struct sw_override *o,
-                         struct sw_diag *diag)
-{
-    struct sw_arena arena = {0};
-    struct sw_str *names = SW_ARENA_ARRAY(&arena, struct sw_str, r->area_code.count);
-    struct sw_place at = sw_yaml_at(o->source, "area");
-    struct sw_str near;
-
-    for (uint32_t a = 0; a < r->area_code.count; a++)
-        names[a] = sw_area_name(r, r->area[a].is);
-    near = sw_str_nearest(o->area, names, r->area_code.count);
-    if (near.n > 0)
-        sw_diag_add(diag, SW_WARNING, at,
-                    _("no area is called %.*s, so this changes nothing; did you mean %.*s?"),
-                    SW_STR_ARG(o->area), SW_STR_ARG(near));
-    else
-        sw_diag_add(diag, SW_WARNING, at, _("no area is called %.*s, so this changes nothing"),
-                    SW_STR_ARG(o->area));
-    sw_arena_free(&arena);
-}
-
 void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, struct sw_diag *diag)
 {
-    for (size_t i = 0; i < rs->n_overrides && r->area_code.count > 0; i++) {
+    if (r->area_code.count == 0)
+        return;
+    for (size_t i = 0; i < rs->n_overrides; i++) {
         const struct sw_override *o = &rs->override[i];
         /* One entry of areas.yaml yields an override for each parameter that it sets. Warn only
          * once per entry. */
         bool is_repeat = i > 0 && o[-1].source == o->source;
 
-        if (!is_repeat && !is_known(r, o))
-            unknown_area(r, o, diag);
+        if (!is_repeat && !concerns_an_area(r, o))
+            check_area_name(&(struct area_check){r, sw_yaml_at(o->source, "area"), diag}, o->area);
+    }
+    for (const struct sw_rule *rule = rs->rule; rule < rs->rule + rs->n_rules; rule++) {
+        struct area_check c = {r, sw_yaml_at(rule->source, "when"), diag};
+        const bool is_area = rule->subject != OF_HOUSEHOLD;
+
+        sw_prog_compared_texts(rule->when, BANK_HOUSEHOLD,
+                               is_area ? AREA_NAME : rs->fact[FACT_TOWNSHIP], check_area_name, &c);
+        if (!is_area)
+            sw_prog_compared_texts(rule->when, BANK_HOUSEHOLD, rs->fact[FACT_VILLAGE],
+                                   check_area_name, &c);
     }
 }

@@ -230,6 +230,10 @@ size_t sw_prog_vars(const struct sw_prog *p, unsigned bank, const uint32_t **slo
 bool sw_prog_needs_events(const struct sw_prog *p);
 /* Checks whether the condition is never true while all its variables of this bank are unknown. */
 bool sw_prog_needs_bank(const struct sw_prog *p, unsigned bank);
+/* Calls `found` for each written text that the program, which may be NULL, compares with the
+ * variable by ==, != or `in`. */
+void sw_prog_compared_texts(const struct sw_prog *p, unsigned bank, uint32_t slot,
+                            void (*found)(void *ctx, struct sw_str text), void *ctx);
 /* Checks whether the program uses this variable once, and only in sums, products, comparisons by
  * size and logic. If two values of the variable give one result, so do all between them. */
 bool sw_prog_has_threshold(const struct sw_prog *p, unsigned bank, uint32_t slot);
