@@ -11,8 +11,15 @@ params:
 rising_params: [ask_line, one_line, go_line] # 黄色、橙色、红色的线，填反了会提醒
 
 macros:
+  # 等级照分数定：花销占家底的百分之几，再加上本县的规则加的分
+  added_score: score_without("cost")
+  total_score: burden + added_score
+  has_score: count_fired("cost") >= 1 || added_score > 0
+  added_is: 'added_score > 0 ? "，别的规则另加" + string(int(added_score)) + "分" : ""'
   clear_share: 0.8 # 降到线的八成才算过去，免得在线上来回跳
 names:
+  added_score: 别的规则加的分
+  total_score: 分数
   clear_share: 算过去的比例
 
 rules:
@@ -183,13 +190,13 @@ rules:
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大
-    when: count_fired("cost") >= 1 && burden >= p.ask_line
-    clear: burden < p.ask_line * clear_share
+    when: has_score && total_score >= p.ask_line
+    clear: total_score < p.ask_line * clear_share
     level: yellow
     ask: 2
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%。家底＝年收入{{income_is}}{{income}}元÷4＋积蓄{{savings_is}}{{about(savings)}}{{floor_is}}。说过扛得住的，至少再花{{about(means * (p.ask_more / 100.0))}}才会再问"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%{{added_is}}。家底＝年收入{{income_is}}{{income}}元÷4＋积蓄{{savings_is}}{{about(savings)}}{{floor_is}}。说过扛得住的，至少再花{{about(means * (p.ask_more / 100.0))}}才会再问"
     tests:
       - name: 花到家底的一成二才问，差一分不问；报销到账、降到线的八成以下就过去了
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -223,12 +230,12 @@ rules:
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大
-    when: count_fired("cost") >= 1 && burden >= p.one_line * headroom
-    clear: burden < p.one_line * headroom * clear_share
+    when: has_score && total_score >= p.one_line * headroom
+    clear: total_score < p.one_line * headroom * clear_share
     level: orange
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{about(costs)}}，是家底（{{income_is}}{{about(means)}}）的{{int(burden)}}%"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{income_is}}{{about(means)}}）的{{int(burden)}}%{{added_is}}"
     tests:
       - name: 几类花销合起来到家底的一半，橙色；差一分还是黄色
         with: [cost.yaml]
@@ -251,8 +258,8 @@ rules:
     source: 自拟：监测对象本来就有返贫风险，过了黄色预警线就入户
     category: income
     sms: 花销大
-    when: count_fired("cost") >= 1 && burden >= p.ask_line && hh.monitored
-    clear: burden < p.ask_line * clear_share || !hh.monitored.orValue(false)
+    when: has_score && total_score >= p.ask_line && hh.monitored
+    clear: total_score < p.ask_line * clear_share || !hh.monitored.orValue(false)
     level: orange
     blocks_exit: false # 消除风险以后这一条就不成立，所以不拦着消除
     again: {more: p.ask_more, after: 365d}
@@ -280,8 +287,8 @@ rules:
     category: income
     sms: 花销大
     let: {remaining: (income_known - costs) / heads}
-    when: count_fired("cost") >= 1 && burden >= p.ask_line && remaining < p.income_line
-    clear: burden < p.ask_line * clear_share || !known(remaining) || remaining >= p.income_line
+    when: has_score && total_score >= p.ask_line && remaining < p.income_line
+    clear: total_score < p.ask_line * clear_share || !known(remaining) || remaining >= p.income_line
     level: orange
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
@@ -314,12 +321,12 @@ rules:
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大
-    when: count_fired("cost") >= 1 && burden >= p.go_line * headroom
-    clear: burden < p.go_line * headroom * clear_share
+    when: has_score && total_score >= p.go_line * headroom
+    clear: total_score < p.go_line * headroom * clear_share
     level: red
     again: {more: p.go_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{about(costs)}}，是家底（{{income_is}}{{about(means)}}）的{{int(burden)}}%"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{income_is}}{{about(means)}}）的{{int(burden)}}%{{added_is}}"
     tests:
       - name: 花到家底的两倍，不问，直接入户；大病保险报销后过去
         with: [cost.yaml]

@@ -186,7 +186,7 @@ static void test_local_files(void)
     const struct rule_file mistaken[] = {{"local.yaml", SW_STR("rules:\n" STRICT_RULE("strict"))},
                                          edited("serious.yaml", "level: red", "level: orange")};
     const struct rule_file wrong_formula[] = {
-        files[0], edited("cost.yaml", "burden >= p.ask_line", "burden > p.ask_line")};
+        files[0], edited("cost.yaml", "total_score >= p.ask_line", "total_score > p.ask_line")};
     const struct rule_file typo = {"local.yaml",
                                    SW_STR("params: {ask_lime: {value: 9}, go_line: {value: 9}}")};
     struct sw_ruleset *rs = folder_with(files, SW_COUNTOF(files), NULL);

@@ -93,6 +93,20 @@ static void run_trial(struct sw_trial *t, const struct sw_ruleset *rs, struct sw
     sw_arena_free(&t->arena);
 }
 
+/* Adds a rule and those that it refers to. Only the county's own tests add the points of another
+ * file to a total, so that a county's points cannot fail a shipped test. */
+static void add_needed(const struct sw_ruleset *rs, const struct sw_test *test, uint32_t rule,
+                       struct sw_rule_set *rules)
+{
+    for (uint32_t k = 0; k < rs->n_rules; k++) {
+        const bool is_foreign = rs->rule[k].is_summand && rs->rule[k].score != NULL &&
+                                !sw_str_eq(rs->rule[k].source->at.file, rs->rule[rule].source->at.file);
+
+        if (sw_rules_has(&rs->needs[rule], k) && (!is_foreign || sw_is_local_file(test->what.file)))
+            sw_rules_add(rules, k);
+    }
+}
+
 /* Returns the rules that a test names, and those that they refer to. If `is_wide`, adds all others,
  * except that a shipped rule is never tested together with those of local.yaml. */
 static struct sw_rule_set rules_for(const struct sw_ruleset *rs, const struct sw_test *test,
@@ -105,7 +119,7 @@ static struct sw_rule_set rules_for(const struct sw_ruleset *rs, const struct sw
     for (uint32_t i = 0; i < rs->n_rules; i++) {
         if (i == test->rule || sw_rules_has(&test->with, i) ||
             (is_wide && (sees_local || !sw_is_local_file(rs->rule[i].source->at.file))))
-            sw_rules_add_all(&rules, &rs->needs[i]);
+            add_needed(rs, test, i, &rules);
     }
     return rules;
 }

@@ -152,11 +152,28 @@ static const struct sw_type *days(struct checker *ck, struct node *n)
     return sw_type_simple(SW_KDURATION);
 }
 
+static const struct sw_type *score(struct checker *ck, struct node *n)
+{
+    if (!count_is(ck, n, 0))
+        return &sw_error_type;
+    if (sw_event_scope(ck) != NULL) {
+        sw_check_error(ck, n, _("conditions on events cannot ask whether a rule has fired"));
+        return &sw_error_type;
+    }
+    n->index = SW_NONE;
+    return sw_type_simple(SW_KDOUBLE);
+}
+
+static const struct sw_type *score_without(struct checker *ck, struct node *n)
+{
+    return count_fired(ck, n)->form == TYPE_ERROR ? &sw_error_type : sw_type_simple(SW_KDOUBLE);
+}
+
 static const struct {
     const char *name;
     const struct sw_type *(*check)(struct checker *ck, struct node *n);
 } own[] = {{"known", known}, {"fired", fired}, {"count_fired", count_fired},
-           {"ramp", ramp},   {"days", days},   {"years_since", years_since}};
+           {"ramp", ramp},   {"days", days},   {"years_since", years_since}, {"score", score}, {"score_without", score_without}};
 
 const struct sw_type *sw_rules_function(struct checker *ck, struct node *n)
 {

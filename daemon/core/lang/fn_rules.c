@@ -1,8 +1,7 @@
 /* fn_rules.c - implements the functions that rule files have in addition to standard CEL, such as
  * days() and ramp(), and the rendering of {{…}} text templates. */
 #include "base/i18n.h"
-#include "core/lang/native_internal.h"
-#include "core/lang/session_internal.h"
+#include "core/lang/code_internal.h"
 #include <math.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/date.h>
@@ -87,6 +86,43 @@ struct sw_value sw_fn_count_fired(struct native *c, const struct sw_value *arg, 
         count++;
     }
     return sw_value_int(count);
+}
+
+/* Evaluates a rule's points in the middle of another program. Unknown points count as none. */
+static double points_of(const struct sw_prog *p, struct sw_frame *f)
+{
+    const struct sw_value *own[SW_COUNTOF(f->own)];
+    const uint32_t source = f->event_source;
+    const uint32_t n_missing = f->n_missing;
+    struct sw_value v;
+
+    memcpy(own, f->own, sizeof(own));
+    v = sw_eval(p, f);
+    memcpy(f->own, own, sizeof(own));
+    f->event_source = source;
+    f->n_missing = n_missing;
+    return v.kind == SW_KDOUBLE ? v.d : v.kind == SW_KINT ? (double)v.i : 0;
+}
+
+/* Implements score() and score_without(): returns the points of the true rules, capped by group.
+ * The argument lists the indexes in sw_lang.scorer of the rules to add up. */
+struct sw_value sw_fn_score(struct native *c, const struct sw_value *arg, uint32_t n)
+{
+    const uint8_t *fired = c->frame == NULL ? NULL : c->frame->fired;
+    double sum[SW_GROUPS_MAX] = {0};
+    double total = 0;
+
+    (void)n;
+    for (uint32_t i = 0; fired != NULL && i < arg[0].list->n; i++) {
+        const struct scorer *s = &c->lang->scorer[arg[0].list->at[i].i];
+
+        if (fired[s->rule] != SW_TRUE || *s->points == NULL)
+            continue;
+        total -= fmin(sum[s->group], s->cap);
+        sum[s->group] += points_of(*s->points, c->frame);
+        total += fmin(sum[s->group], s->cap);
+    }
+    return sw_value_double(total);
 }
 
 static bool number_of(struct sw_value v, double *out)

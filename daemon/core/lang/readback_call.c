@@ -259,6 +259,10 @@ void sw_readback_call(struct readback *t, const struct node *n)
         describe_fired(t, n, true);
     else if (sw_is_call(n, "years_since"))
         readback_years(t, n);
+    else if (sw_is_call(n, "score"))
+        sw_readback_text(t, "总分");
+    else if (sw_is_call(n, "score_without"))
+        sw_buf_printf(t->out, "不带“%.*s”标记的规则加的分", SW_STR_ARG(t->l->tag[n->index].name));
     else if (sw_is_call(n, "count_fired"))
         describe_count_fired(t, n);
     else if (sw_is_call(n, "ramp"))

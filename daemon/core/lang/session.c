@@ -33,6 +33,7 @@ void sw_lang_free(struct sw_lang *l)
     for (size_t i = 0; i < l->n_tags; i++)
         free(l->tag[i].at);
     free(l->tag);
+    free(l->scorer);
     free(l->source);
     free(l->enums);
     for (unsigned b = 0; b < SW_BANKS; b++)
@@ -302,6 +303,14 @@ void sw_lang_tag(struct sw_lang *l, struct sw_str name, uint32_t rule, uint32_t 
     t->at[t->n++] = (struct tagged){rule, group};
 }
 
+void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points, uint32_t group,
+                    double cap)
+{
+    SW_ASSERT(!l->is_sealed && group < SW_GROUPS_MAX);
+    l->scorer = sw_grow(l->scorer, &l->cap_scorers, l->n_scorers + 1, sizeof(*l->scorer));
+    l->scorer[l->n_scorers++] = (struct scorer){rule, group, points, cap};
+}
+
 static const struct named *find_named(const struct named *list, size_t n, struct sw_str name)
 {
     for (size_t i = 0; i < n; i++) {
@@ -383,7 +392,7 @@ static struct sw_place name_place(const struct sw_diag *diag, const struct sw_te
 static bool reads_fired(const struct node *n)
 {
     bool found =
-        n->kind == N_CALL && (sw_str_is(n->name, "fired") || sw_str_is(n->name, "count_fired"));
+        n->kind == N_CALL && (sw_str_is(n->name, "fired") || sw_str_is(n->name, "count_fired") || sw_str_is(n->name, "score") || sw_str_is(n->name, "score_without"));
 
     if (n->kind == N_ALIAS)
         return n->symbol->reads_fired;

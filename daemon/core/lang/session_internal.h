@@ -86,6 +86,13 @@ struct tag {
     size_t n, cap;
 };
 
+/* A rule that gives points; see sw_lang_points(). */
+struct scorer {
+    uint32_t rule, group;
+    struct sw_prog *const *points;
+    double cap;
+};
+
 enum { SW_GROUPS_MAX = 128, SW_STREAM_FIELDS_MAX = 64 };
 
 struct read;
@@ -113,6 +120,8 @@ struct sw_lang {
     size_t n_rules, cap_rules, n_periods, cap_periods;
     struct tag *tag;
     size_t n_tags, cap_tags;
+    struct scorer *scorer;
+    size_t n_scorers, cap_scorers;
     struct source *source;
     size_t n_sources, cap_sources;
     /* Maps a variable's storage place, given as an array of values (bank) and a slot in it, to its

@@ -227,6 +227,13 @@ static struct sw_prog *compile(struct sw_lang *lang, const struct sw_yaml *y, en
     return p;
 }
 
+const struct sw_yaml *sw_rule_points(const struct sw_yaml *rule)
+{
+    const struct sw_yaml *score = sw_yaml_get(rule, "score");
+
+    return score == NULL || sw_str_is(score->text, "0") ? NULL : score;
+}
+
 void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *diag)
 {
     const struct sw_yaml *y = r->source;
@@ -234,7 +241,6 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
     const struct sw_yaml *let = map_of(y, "let");
     const struct sw_yaml *list = sw_yaml_get(y, "list");
     const struct sw_yaml *again = map_of(y, "again");
-    const struct sw_yaml *score = sw_yaml_get(y, "score");
     const struct sw_yaml *message = sw_yaml_get(y, "message");
 
     sw_lang_begin_rule(lang);
@@ -242,8 +248,7 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
         sw_lang_let(lang, v->key, sw_text_of(v), diag);
     r->when = compile(lang, sw_yaml_get(y, "when"), SW_KBOOL, diag);
     r->clear = compile(lang, sw_yaml_get(y, "clear"), SW_KBOOL, diag);
-    if (score != NULL && !sw_str_is(score->text, "0"))
-        r->score = compile(lang, score, SW_KDOUBLE, diag);
+    r->score = compile(lang, sw_rule_points(y), SW_KDOUBLE, diag);
     r->again = compile(lang, again == NULL ? NULL : sw_yaml_get(again, "more"), SW_KDOUBLE, diag);
     r->receives = compile(lang, sw_yaml_get(y, "receives"), SW_KBOOL, diag);
     r->without_list = compile(lang, sw_yaml_get(y, "without_list"), SW_KBOOL, diag);

@@ -174,6 +174,8 @@ void sw_check_texts(const struct sw_ruleset *rs, struct sw_diag *diag);
 void sw_load_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Warns about each rule that has no test in the rule files. */
 void sw_check_untested(const struct sw_ruleset *rs, struct sw_diag *diag);
+/* Returns the `score` of a rule's YAML map, or NULL if it is absent or 0. */
+const struct sw_yaml *sw_rule_points(const struct sw_yaml *rule);
 /* Warns if the parameters under a rule file's `rising_params` do not rise in that order. */
 void sw_check_rising_params(struct sw_ruleset *rs, const struct sw_yaml *root,
                             struct sw_diag *diag);

@@ -137,8 +137,8 @@ static uint32_t category_of(const struct sw_ruleset *rs, const struct sw_yaml *r
 {
     const struct sw_yaml *y = sw_yaml_get(rule, "category");
 
-    for (uint32_t i = 0; y != NULL && y->kind == SW_YSCALAR && i < rs->n_categories; i++) {
-        if (sw_str_eq(rs->category[i].name, y->text))
+    for (uint32_t i = 0; i < rs->n_categories; i++) {
+        if (sw_str_eq(rs->category[i].name, y == NULL ? SW_STR("other") : y->text))
             return i;
     }
     /* The rule names no declared category. All such rules share one extra category index, after the
@@ -151,6 +151,8 @@ static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_
     const struct sw_yaml *name = sw_yaml_get(y, "rule");
     const struct sw_yaml *subject = sw_yaml_get(y, "subject");
     const struct sw_yaml *tags = sw_yaml_get(y, "tags");
+    const struct sw_yaml *kind = sw_yaml_get(y, "kind");
+    const uint32_t category = category_of(rs, y);
     bool of_area =
         subject != NULL && subject->kind == SW_YSCALAR && !sw_str_is(subject->text, "household");
     struct sw_lang *lang = of_area ? rs->area_lang : rs->lang;
@@ -158,10 +160,13 @@ static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_
     if (name == NULL || name->kind != SW_YSCALAR)
         return;
     sw_lang_rule(lang, name->text, index);
+    if (sw_rule_points(y) != NULL && (kind == NULL || sw_str_is(kind->text, "risk")))
+        sw_lang_points(lang, index, &rs->rule[index].score, category,
+                       category < CATEGORIES_MAX ? rs->category[category].cap : INFINITY);
     for (const struct sw_yaml *t = tags != NULL && tags->kind == SW_YLIST ? tags->first : NULL;
          t != NULL; t = t->next) {
         if (t->kind == SW_YSCALAR)
-            sw_lang_tag(lang, t->text, index, category_of(rs, y));
+            sw_lang_tag(lang, t->text, index, category);
     }
 }
 
@@ -171,6 +176,7 @@ static void declare_rules(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     size_t n = 0;
 
+    rs->rule = SW_ARENA_ARRAY(&rs->arena, struct sw_rule, RULES_MAX + 1);
     for (size_t i = 0; i < rs->bundle->n; i++) {
         const struct sw_yaml *rules = sw_yaml_get(rs->bundle->file[i].root, "rules");
 
@@ -183,7 +189,6 @@ static void declare_rules(struct sw_ruleset *rs, struct sw_diag *diag)
     }
     if (n > RULES_MAX)
         sw_diag_add(diag, SW_ERROR, (struct sw_place){0}, _("more than %d rules"), RULES_MAX);
-    rs->rule = SW_ARENA_ARRAY(&rs->arena, struct sw_rule, n + 1);
 }
 
 static void report_duplicate(const struct sw_rule *here, const struct sw_rule *there,
