@@ -20,8 +20,6 @@ roles:
 #   notify 通知谁，没有人就通知 owner 里更上一级的
 #   copy  抄送谁，没有人就不送
 #   ask   先问谁：熟悉这一户的人，由近到远，前四个人一起问；写 [] 就谁也不问，过了线直接入户
-# 例：红色的同时抄送乡镇
-#   - {route: 红色, levels: [red], copy: [township]}
 routes:
   - route: 设施加灾情 # 设施还没修好，村里又停水、受灾：工作队也要知道
     rules: [facility]
@@ -38,6 +36,9 @@ routes:
     owner: [cadre, team, township, county]
     notify: [cadre, team]
     ask: [village, team, cadre]
+
+# 按等级抄送，不管走哪一条；也可以在工作台的“设置”里改
+# copy: {red: [township]}
 
 # 哪些户必须有帮扶责任人：没有的每天查一次，列在 shouwang household list --unowned
 # 定为不再继续帮扶的已脱贫户不必有

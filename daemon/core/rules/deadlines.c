@@ -8,7 +8,8 @@
 #include "core/rules/rules_internal.h"
 
 static const struct sw_key deadline[] = {
-    {"text", N_("the deadline as shown in messages"), SW_FILLED, SW_INTO(sw_term, text), SW_MUST},
+    {"text", N_("the deadline as shown in messages; by default generated from the number"),
+     SW_FILLED, SW_INTO(sw_term, text)},
     {"days", N_("working days after the day of the alert, by calendar.yaml"),
      SW_INT(1, SW_WORKING_DAYS_MAX), SW_INTO(sw_term, days), SW_ONE_OF},
     {"hours", N_("clock hours after the alert, including days off"), SW_INT(1, HOURS_MAX),
@@ -59,6 +60,7 @@ static void load_deadline(struct sw_ruleset *rs, const struct sw_yaml *y, struct
         rs->wording.deadline[level].text = y->text;
     else if (y->kind == SW_YMAP && sw_keys_read(&deadline_keys, y, &d, diag))
         rs->wording.deadline[level] = d;
+    sw_term_default_text(rs, &rs->wording.deadline[level]);
 }
 
 void sw_load_deadlines(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
@@ -83,14 +85,14 @@ void sw_term_put(const struct sw_term *t, struct sw_buf *out)
         sw_buf_printf(out, "%d个工作小时", t->work_hours);
 }
 
-void sw_rule_default_deadline_text(struct sw_ruleset *rs, struct sw_rule *r)
+void sw_term_default_text(struct sw_ruleset *rs, struct sw_term *t)
 {
     struct sw_buf text = {0};
 
-    if (!sw_term_is_set(&r->deadline) || r->deadline.text.n > 0)
+    if (!sw_term_is_set(t) || t->text.n > 0)
         return;
-    sw_term_put(&r->deadline, &text);
-    r->deadline.text = sw_arena_printf(&rs->arena, "%s内", text.p);
+    sw_term_put(t, &text);
+    t->text = sw_arena_printf(&rs->arena, "%s内", text.p);
     sw_buf_free(&text);
 }
 

@@ -56,10 +56,14 @@ static const struct sw_key channel[] = {
 };
 static const struct sw_keys channel_keys = {SW_TABLE("channel", channel)};
 
+static const struct sw_keys copies = {SW_EACH("copies", SW_LIST(SW_FILLED))};
+
 static const struct sw_key people_file[] = {
     {"roles", N_("all roles; replaces the built-in roles"), SW_MAP(roles_map)},
     {"routes", N_("routes for cases; the first matching route applies"),
      SW_LIST(SW_MAP(route_keys), SW_LATER)},
+    {"copy", N_("by level, the roles that receive a copy of every alert, whatever its route"),
+     SW_MAP(copies), SW_LATER},
     {"needs_owner",
      N_("condition for the households that must have a cadre; others are not listed as lacking "
         "one"),
@@ -338,6 +342,15 @@ static void load_routes(struct sw_ruleset *rs, const struct sw_yaml *list, struc
     last->ask = last->notify;
 }
 
+void sw_load_copies(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
+{
+    memset(rs->routing.copy, 0, sizeof(rs->routing.copy));
+    if (map == NULL || !sw_keys_read(&copies, map, NULL, diag))
+        return;
+    for (const struct sw_yaml *y = map->first; y != NULL; y = y->next)
+        load_role_list(rs, y, &rs->routing.copy[sw_level_named(rs, y->key, y->key_at, diag)], diag);
+}
+
 enum { ACCEPT_MINUTES = 10 };
 
 static void load_channels(struct sw_routing *w, const struct sw_yaml *list, struct sw_diag *diag)
@@ -379,8 +392,10 @@ void sw_load_people(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
     sw_keys_read(&sw_people_keys, root == NULL ? &nothing : root, &rs->routing, diag);
     load_channels(&rs->routing, sw_yaml_get(root, "channels"), diag);
     load_roles(&rs->routing, sw_yaml_get(root, "roles"), diag);
-    if (diag->errors == 0)
+    if (diag->errors == 0) {
         load_routes(rs, sw_yaml_get(root, "routes"), diag);
+        sw_load_copies(rs, sw_yaml_get(root, "copy"), diag);
+    }
     if (needs != NULL && needs->kind == SW_YSCALAR)
         rs->routing.needs_owner =
             sw_lang_compile(rs->lang, sw_text_of(needs), sw_type_of(rs->lang, SW_KBOOL), diag);

@@ -327,7 +327,7 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
     if (sw_rule_is_claim(r))
         return; /* sw_load_claims() does the rest */
     sw_check_keys_of_kind(r, diag);
-    sw_rule_default_deadline_text(rs, r);
+    sw_term_default_text(rs, &r->deadline);
     warn_of_points(y, r, diag);
     read_settings(rs, y, r, diag);
     sw_compile_rule(rs, r, diag);

@@ -313,6 +313,8 @@ struct sw_routing {
     /* The routes from people.yaml, which choose the people to notify about a case. The first
      * matching route applies, and the last route matches every case. */
     struct sw_route *route;
+    /* for each level, the roles that receive a copy of an alert, whatever its route */
+    struct sw_role_list copy[LEVELS_MAX + 1];
     /* Condition that selects the households that must have a cadre. If NULL, no household needs
      * one. */
     struct sw_prog *needs_owner;

@@ -18,8 +18,8 @@ void sw_load_deadlines(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 /* Appends the allowed time `t` in Chinese, such as "2个工作日" (2 working days). `t` must have a
  * number of days or hours. */
 void sw_term_put(const struct sw_term *t, struct sw_buf *out);
-/* Generates the message text for a rule's own deadline if the rule file gives none. */
-void sw_rule_default_deadline_text(struct sw_ruleset *rs, struct sw_rule *r);
+/* Gives a deadline that has a number but no text one such as "3个工作日内". */
+void sw_term_default_text(struct sw_ruleset *rs, struct sw_term *t);
 
 /* ---- stages.c -------------------------------------------------------------------------------- */
 
@@ -108,6 +108,8 @@ const struct sw_key *sw_text_key(enum sw_template which);
 /* Loads people.yaml: roles, routes and channels. If `root` is NULL, the defaults apply. The rules
  * must be loaded first. */
 void sw_load_people(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Loads the key `copy` of people.yaml, which may be NULL. The roles must be loaded first. */
+void sw_load_copies(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag);
 
 /* ---- rules.c --------------------------------------------------------------------------------- */
 

@@ -425,7 +425,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     each_rule_file(rs, sw_load_rules, diag);
     check_duplicates(rs, diag);
     sw_tune_rules(rs, tree_of(rs, SW_TUNED), diag);
-    sw_load_people(rs, tree_of(rs, "people.yaml"), diag);
+    sw_load_people(rs, sw_settings_of(rs, SW_PEOPLE_FILE), diag);
     sw_compile_conditions(rs, tree_of(rs, "cases.yaml") == NULL, diag);
     declare_member(rs);
     sw_load_claims(rs, diag);

@@ -503,6 +503,7 @@ void sw_settings_apply(struct sw_ruleset *rs, struct sw_diag *diag)
     check_format(tuned_of(rs), diag);
     apply_section(rs, section_of(tuned_of(rs), SW_MESSAGES_FILE), override_key, diag);
     apply_section(rs, section_of(tuned_of(rs), SW_CALENDAR_FILE), override_key, diag);
+    apply_section(rs, section_of(tuned_of(rs), SW_PEOPLE_FILE), override_key, diag);
     apply_section(rs, section_of(tuned_of(rs), FILES), override_file, diag);
 }
 
@@ -586,6 +587,8 @@ static void try_value(struct sw_ruleset *trial, const struct sw_setting *change,
 
     if (strcmp(change->file, SW_CALENDAR_FILE) == 0) {
         sw_load_calendar(trial, root, diag);
+    } else if (strcmp(change->file, SW_PEOPLE_FILE) == 0) {
+        sw_load_copies(trial, value, diag); /* no other key of that file is a setting */
     } else if (strcmp(change->file, SW_MESSAGES_FILE) == 0) {
         sw_text_check_edit(trial, change->key, value->text, diag);
         sw_load_wording(trial, root, diag);

@@ -8,7 +8,7 @@
  *     {"settings": {"messages.yaml": {"signature": "清岭县防返贫"}, "params": {"ask_line": "15"}},
  *      "replaced": {"messages.yaml": {"signature": "1f0c52a7be93d4e8"}, "params": {…}}}
  *
- * The sections "messages.yaml" and "calendar.yaml" replace or add top-level keys of those files.
+ * "messages.yaml", "calendar.yaml" and "people.yaml" replace or add top-level keys of those files.
  * "params" has values of parameters, "rules" the rules that are "off", and "files" the whole text
  * of local.yaml; these three are the "tuning". Any other section, such as "feeds", is only stored,
  * for code outside the ruleset.
@@ -28,6 +28,7 @@
 #define SW_INCOME_LINE   "income_line" /* the parameter that changes every year */
 #define SW_MESSAGES_FILE "messages.yaml"
 #define SW_CALENDAR_FILE "calendar.yaml"
+#define SW_PEOPLE_FILE   "people.yaml"
 
 /* Name of the file that holds the changes made in the workbench. It exists only inside a bundle of
  * rule files and is never read from disk. */

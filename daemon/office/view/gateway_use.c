@@ -42,6 +42,10 @@ bool sw_role_gets_alerts(const struct sw_ruleset *rules, struct sw_str label)
             has_role(r, &r->route[i].copy, label))
             return true;
     }
+    for (size_t level = 1; level <= rules->n_levels; level++) {
+        if (has_role(r, &r->copy[level], label))
+            return true;
+    }
     return false;
 }
 

@@ -299,10 +299,13 @@ static void notify_route(struct fanout *t)
         sw_case_note_informed(e, index, c->acting);
     if (notify_in_charge(t) && (t->is.kind == NOTICE_ALERT || t->is.kind == NOTICE_RISE)) {
         const struct sw_role_list *copy = &sw_route_of(e, c)->copy;
+        const struct sw_role_list *of_level = &e->rules->routing.copy[c->level];
 
         t->is.kind = NOTICE_COPY;
         for (uint8_t i = 0; i < copy->n; i++)
             notify_role(t, copy->role[i]);
+        for (uint8_t i = 0; i < of_level->n; i++)
+            notify_role(t, of_level->role[i]);
     }
 }
 

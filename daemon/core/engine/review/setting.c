@@ -1,4 +1,4 @@
-/* setting.c - the review item for a changed layout, message text, calendar or visit budget.
+/* setting.c - the review item for a changed layout, message text, calendar or other setting.
  *
  * The engine cannot activate rules, so the call that approves the item goes on to change the
  * setting (api/nouns/setting.c). If that fails, the item keeps waiting. */
@@ -43,7 +43,7 @@ static struct sw_str read_change(struct sw_engine *e, const struct sw_envelope *
     const struct sw_str file = sw_json_text(sw_review_details(e, is_read ? text.p : "{}"), "file");
 
     return sw_str_is(file, SW_MESSAGES_FILE) || sw_str_is(file, SW_CALENDAR_FILE) ||
-                   sw_str_is(file, SW_SAVED_LAYOUTS)
+                   sw_str_is(file, SW_PEOPLE_FILE) || sw_str_is(file, SW_SAVED_LAYOUTS)
                ? text
                : SW_STR("");
 }
@@ -94,28 +94,36 @@ void sw_setting_follow_activation(struct sw_engine *e)
 
 /* ---- describing --------------------------------------------------------------------------- */
 
-/* Returns the Chinese for a key or choice in a calendar or visit budget, or else the word itself.
- */
-static struct sw_str in_chinese(struct sw_str word)
+/* Returns the Chinese for a key, choice, level or role in a setting, or else the word itself. */
+static struct sw_str in_chinese(const struct sw_ruleset *rs, struct sw_str word)
 {
     static const char *const words[][2] = {{"holidays", "放假："},
                                            {"workdays", "调休上班："},
                                            {"notice", "依据："},
+                                           {"days", "工作日数："},
+                                           {"hours", "小时数："},
+                                           {"work_hours", "工作小时数："},
+                                           {"text", ""},
                                            {"period", ""},
                                            {"day", "每天"},
                                            {"week", "每周"},
                                            {"per_township", "每个乡镇的户数："}};
+    const uint8_t role = sw_role_named(rs, word);
 
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {
         if (sw_str_is(word, words[i][0]))
             return sw_str(words[i][1]);
     }
-    return word;
+    for (size_t i = 1; i <= rs->n_levels; i++) {
+        if (sw_str_eq(word, rs->level[i].name))
+            return rs->level[i].label;
+    }
+    return role < rs->routing.n_roles ? rs->routing.role[role].label : word;
 }
 
-static void put_value(const struct sw_json *value, struct sw_buf *out)
+static void put_value(const struct sw_ruleset *rs, const struct sw_json *value, struct sw_buf *out)
 {
-    const struct sw_str words[] = {in_chinese(value->key), in_chinese(value->text)};
+    const struct sw_str words[] = {in_chinese(rs, value->key), in_chinese(rs, value->text)};
     const bool is_scalar = value->kind != SW_JOBJECT && value->kind != SW_JARRAY;
     const struct sw_str from = sw_json_text(value, "from"), to = sw_json_text(value, "to");
 
@@ -129,7 +137,7 @@ static void put_value(const struct sw_json *value, struct sw_buf *out)
             sw_buf_printf(out, "%s%.*s", out->n > 0 ? " " : "", SW_STR_ARG(words[i]));
     }
     for (const struct sw_json *m = is_scalar ? NULL : value->first; m != NULL; m = m->next)
-        put_value(m, out);
+        put_value(rs, m, out);
 }
 
 /* Returns a message text with the Chinese names of its placeholders, as its author saw it. */
@@ -158,7 +166,7 @@ static const char *words_for(struct sw_engine *e, const struct sw_json *change, 
 
     if (sw_json_parse(&e->arena, sw_arena_str(&e->arena, json), &value, NULL) != SW_OK)
         return otherwise;
-    put_value(value, &text);
+    put_value(e->rules, value, &text);
     return with_labels(e, sw_arena_str(&e->arena, sw_json_text(change, "key")).p,
                        sw_buf_move(&text, &e->arena))
         .p;

@@ -1,8 +1,9 @@
 /* setting.c - lists, shows and changes settings. A kind of setting supplies only its keys and its
  * checks. Parameters are not among the kinds, because they need a preview (tuning.c).
  *
- * A message text, the calendar, a layout (upload.c) and a smaller visit budget need a second
- * person. The audit records are also a setting's history, so any earlier value can be set again. */
+ * A message text, the calendar, deadlines, copies, a layout (upload.c) and a smaller visit budget
+ * need a second person. The audit records are also a setting's history, so any earlier value can be
+ * set again. */
 #include "base/crypt.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/review/tuning.h"
@@ -137,12 +138,18 @@ static struct sw_str default_of(const struct sw_named_setting *s)
 static const struct sw_setting_kind visit_budget = {"visit_budget", "入户名额",
                                                     .file = SW_MESSAGES_FILE};
 
+static const struct sw_setting_kind deadlines = {"deadline", "各等级的时限",
+                                                 .file = SW_MESSAGES_FILE, .built_in = "{}"};
+
+static const struct sw_setting_kind copies = {"copy", "各等级抄送谁", .file = SW_PEOPLE_FILE,
+                                              .built_in = "{}"};
+
 static const struct sw_setting_kind term = {"term", "对象称谓", .file = SW_MESSAGES_FILE,
                                             .built_in = SW_USUAL_TERM, .is_text = true};
 
 static const struct sw_setting_kind *const kinds[] = {
-    &sw_text_settings, &sw_holiday_settings, &sw_form_settings,       &term,
-    &visit_budget,     &sw_map_setting,      &sw_absent_feeds_setting};
+    &sw_text_settings, &sw_holiday_settings,     &sw_form_settings, &term,  &visit_budget,
+    &sw_map_setting,   &sw_absent_feeds_setting, &deadlines,        &copies};
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                     struct sw_str *label)
@@ -274,7 +281,8 @@ static const struct sw_resource setting_resource = {
     .put = put_item,
     .each = each_setting,
     SW_FILTERS({{"kind", "KIND",
-                 .help = N_("only text, holidays, form, term, visit_budget, map or absent_feeds")},
+                 .help = N_("only text, holidays, form, term, visit_budget, map, absent_feeds, "
+                            "deadline or copy")},
                 .values = &kind_type}),
     SW_ORDERS({"kind", by_kind, .is_natural = true}),
 };
@@ -381,7 +389,8 @@ static void print_setting(const struct sw_json *result, FILE *out)
 static bool needs_second_person(const struct sw_named_setting *s, struct sw_str value)
 {
     if (s->kind != &visit_budget)
-        return s->kind == &sw_text_settings || s->kind == &sw_holiday_settings;
+        return s->kind == &sw_text_settings || s->kind == &sw_holiday_settings ||
+               s->kind == &deadlines || s->kind == &copies;
     return value.n > 0 &&
            sw_is_smaller_budget(sw_call_engine(s->call), sw_call_parse(s->call, value));
 }
@@ -457,9 +466,9 @@ const struct sw_operation sw_setting_operations[] = {
         .name = "setting set",
         .summary = N_("Change a setting"),
         .details =
-            N_("In the workbench, a text, holidays or a smaller visit budget wait for a second "
-               "person. The change is kept in the database. If the same "
-               "entry is later changed in the rule folder, the folder takes precedence."),
+            N_("In the workbench, a text, holidays, deadlines, copies or a smaller visit "
+               "budget wait for a second person. The change is kept in the database. If the "
+               "same entry is later changed in the rule folder, the folder takes precedence."),
         .args = SW_ARGS(
             NAME,
             {"value", "VALUE",

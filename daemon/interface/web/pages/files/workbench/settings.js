@@ -1,8 +1,18 @@
 // settings.js - the page 设置: the wording of messages, with a preview, the templates of paper forms,
-// and the holidays of a year.
+// the holidays of a year, and the deadlines and copies of each level.
 import { html, useEffect, useState } from './view.js';
 import { get, link, me, post, refresh, useData } from './data.js';
-import { Action, Card, Field, Form, Search, loaded, matches, table } from './components.js';
+import {
+  Action,
+  Card,
+  Field,
+  Form,
+  Search,
+  loaded,
+  matches,
+  options,
+  table,
+} from './components.js';
 import { minute, monthDay, weekday } from './format.js';
 
 /** @typedef {Result<'setting/show'>} Setting */
@@ -479,6 +489,88 @@ function Year({ shown }) {
   `;
 }
 
+// ---- deadlines and copies by level ----
+
+const UNITS = { days: '个工作日', hours: '小时', work_hours: '个工作小时' };
+
+/** @param {{shown: Setting}} props */
+function Deadlines({ shown }) {
+  const { value, isBehind, change, save } = useDraft(shown, JSON.parse(shown.value));
+  /** @param {Labelled} level */
+  function row({ name, label }) {
+    const term = { ...value[name] };
+    const unit = Object.keys(UNITS).find(key => key in term) || 'days';
+    /** @type {(unit: string, count: string) => void} */
+    const set = (unit, count) => change({ ...value, [name]: { [unit]: count } });
+    return html`
+      <div class="wide dates" role="group" aria-label=${label}>
+        <${Field}
+          label="${label}预警的时限"
+          type="number"
+          min="1"
+          required
+          value=${term[unit]}
+          onInput=${e => set(unit, e.target.value)}
+        />
+        <${Field}
+          label="单位"
+          options=${options(UNITS)}
+          required
+          value=${unit}
+          onInput=${e => set(e.target.value, term[unit] || '')}
+        />
+      </div>
+    `;
+  }
+  return html`
+    <${Card} title=${shown.title} note="从预警到入户；另一位县专干同意后生效">
+      ${isBehind && html`<p>别人刚改过时限。再保存一次，就换成你填的。</p>`}
+      <${Form} label="保存" run=${({ once }) => save(JSON.stringify(value), once, '时限已保存。')}>
+        ${me.levels.map(row)}
+      <//>
+    <//>
+  `;
+}
+
+/** @param {{shown: Setting}} props */
+function Copies({ shown }) {
+  /** @type {Record<string, string[]>} */
+  const saved = JSON.parse(shown.value);
+  const { value, isBehind, change, save } = useDraft(shown, saved);
+  /** @type {(level: string, role: Labelled) => Content} */
+  function box(level, { name, label }) {
+    const roles = value[level] || [];
+    /** @param {boolean} isOn */
+    const set = isOn =>
+      change({ ...value, [level]: isOn ? [...roles, name] : roles.filter(r => r !== name) });
+    return html`
+      <label class="row">
+        <input
+          type="checkbox"
+          checked=${roles.includes(name)}
+          onChange=${e => set(e.target.checked)}
+        />
+        ${label}
+      </label>
+    `;
+  }
+  return html`
+    <${Card} title=${shown.title} note="责任人和工作队照常收到；另一位县专干同意后生效">
+      ${isBehind && html`<p>别人刚改过抄送。再保存一次，就换成你选的。</p>`}
+      <${Form} label="保存" run=${({ once }) => save(JSON.stringify(value), once, '抄送已保存。')}>
+        ${me.levels.map(
+          ({ name, label }) => html`
+            <div class="wide row" role="group" aria-label=${label}>
+              <b>${label}预警抄送</b>
+              ${me.roles.map(role => box(name, role))}
+            </div>
+          `
+        )}
+      <//>
+    <//>
+  `;
+}
+
 // ---- the page ----
 
 /** @param {{year: number}} props */
@@ -501,7 +593,11 @@ function Overview() {
     <${Card} title="短信" note="点用途修改；人名、地名是举例">
       ${loaded(texts, ({ items }) => html`<${Texts} texts=${items} />`)}
     <//>
-    <${Card} title="节假日和表格" note="办理时限按工作日算">
+    <${Card} title="时限、抄送、节假日和表格" note="办理时限按工作日算">
+      <p class="row">
+        ${editLink({ name: 'deadline', title: '各等级的时限' })}
+        ${editLink({ name: 'copy', title: '各等级抄送谁' })}
+      </p>
       <${YearLine} year=${year} />
       <${YearLine} year=${year + 1} />
       <details class="fold">
@@ -514,7 +610,7 @@ function Overview() {
 }
 
 /** @type {Record<string, (props: {shown: Setting}) => Content>} */
-const EDITORS = { text: Text, form: Template, holidays: Year };
+const EDITORS = { text: Text, form: Template, holidays: Year, deadline: Deadlines, copy: Copies };
 
 /** @param {{name: string}} props */
 const Editor = ({ name }) => html`
