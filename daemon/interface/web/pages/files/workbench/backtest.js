@@ -149,13 +149,23 @@ function Comparison({
 }
 
 /**
+ * Checks whether there are enough confirmed families to compare, or one would be found later.
+ * @param {Report} result
+ */
+const isInformative = ({ has_enough_confirmed, confirmed_families = [] }) =>
+  has_enough_confirmed || confirmed_families.some(f => f.is_worse);
+
+/**
  * Shows the work that a change would have saved, beside the confirmed families that it would have
  * missed.
  * @param {{changes: string}} props
  */
 export const Missed = ({ changes }) => html`
   <h3>回测：如果当初就这样定</h3>
-  <${Backtest} args=${{ changes }} show=${result => html`<${Comparison} result=${result} />`} />
+  <${Backtest}
+    args=${{ changes }}
+    show=${result => isInformative(result) && html`<${Comparison} result=${result} />`}
+  />
 `;
 
 // ---- the curve of one parameter ----
