@@ -1,4 +1,4 @@
-// Tests writing rules in the browser, and that edits there and on disk never overwrite each other.
+// Tests editing the county's rule file in the browser, and that edits there and on disk never overwrite each other.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { browser, complaints, inspect, sees, tap, visit } from './browser.js';
@@ -6,7 +6,8 @@ import { County, phoneOf, until } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 100 });
-const first = await county.login('county'), second = await county.login('deputy');
+const logIn = async () => [await county.login('county'), await county.login('deputy')];
+let [first, second] = await logIn();
 const api = (who, path, args) => county.ask(who, `/api/v1/${path}`, args);
 const all = async () => (await api(first, 'tuning/show')).json;
 const inForce = async () => (await all()).local_file.text;
@@ -46,15 +47,25 @@ const deputy = await visit(county, 'deputy', null, { width: 1440 });
 const shipped = await inForce();
 const textsToCadre = () => county.texts.filter(t => t.to.includes(phoneOf('cadre')) && t.text.includes('张德福'));
 
-await test('a supervisor writes a rule from an example, corrects it, and previews it', async () => {
+await test('a supervisor types a rule, corrects it, and previews it', async () => {
   for (const [n, yuan] of [[1000, 4000], [1001, 3999]]) await county.publish(['registry.household', `household/H${n}`, { income_12m: 200000 }], county.bill(n, yuan));
-  await tap(page, '写本县规则');
-  await tap(page, '看病花钱过线');
-  await retype(page, 'level: yellow', 'level: orange');
-  await retype(page, 'paid >= 5000', 'piad >= 4000');
+  await tap(page, '编辑原文');
+  await retype(page, '', `rules:
+  - rule: local_bills
+    label: 看病花钱多
+    sms: 看病花钱多
+    let: {paid: medical.bill.this_year().sum(self_paid)}
+    when: hh.kind == "out" && piad >= 4000
+    level: orange
+    tests:
+      - name: 差一元不报
+        household: {kind: out}
+        events: [{on: 2024-03-01, medical.bill: {person: 张三, self_paid: 4999}}]
+        expect: {2024-03-01: off}
+`);
   const wrong = page.locator('.CodeMirror-code > div', { hasText: 'piad >= 4000' });
   await sees(wrong.locator('.diagnostic'), /错误：.*piad.*是不是.*paid/);
-  await sees(page, `在第${await wrong.locator('.CodeMirror-linenumber').innerText()}行`);
+  await sees(page, '处错误');
   await inspect(page, 'editor-error', [360, 1440]);
   await retype(page, 'piad', 'paid');
   await sees(page.locator('.CodeMirror-code > div', { hasText: 'name: 差一元不报' }), '测试未通过');
@@ -80,11 +91,10 @@ await test('it alerts the cadre once a second person has approved it', async () 
   await tap(deputy, '同意，马上生效');
   await sees(deputy, '县里的文件；修改本县规则');
   county.pass(600);
+  [first, second] = await logIn(); // an approval needs a recent login
   await until('the text', () => textsToCadre().some(t => /橙色/.test(t.text) && /看病花钱多/.test(t.text)));
   await deputy.reload();
   await sees(deputy.locator('.rule').first(), '预警1次，入户0次，需帮扶0次');
-  assert.equal(await deputy.locator('.rule').count(), JSON.parse(await county.tool('rules', 'list', '--format=json')).items.length);
-  await inspect(deputy, 'rules', [360, 1440]);
 });
 
 await test('two people roll it back, and its case ends', async () => {
@@ -119,17 +129,14 @@ await test('one person cannot switch off or change a rule by a rollback, even if
   assert.deepEqual([await rollBack(), await inForce()], [422, ruleFile('one')]);
 });
 
-await test('without CodeMirror there is a text area; every example passes; a long draft is posted', async () => {
+await test('without CodeMirror there is a text area; a long draft is posted', async () => {
   await deputy.route('**/codemirror*', route => route.fulfill({ status: 404 }));
   await deputy.reload();
-  await tap(deputy, '写本县规则');
+  await tap(deputy, '编辑原文');
   const area = deputy.locator('textarea.source');
   await area.fill(`# ${'说明'.repeat(1000)}\n${ruleFile('one', 'nothing')}`);
   await sees(deputy, /第3行 错误/);
   await area.fill(`# ${'说明'.repeat(1000)}\n${ruleFile('one')}`);
-  const examples = await deputy.locator('p', { hasText: '照例子加一条' }).getByRole('button').all();
-  for (const example of [...examples, examples[0]]) await example.click();
-  await until('all are read back', async () => (await deputy.locator('.readback').allInnerTexts()).join().split('新增').length === examples.length + 2, 20);
   await sees(deputy, '检查通过');
   await tap(deputy, '测算：影响哪些户');
   await sees(deputy, '查实的困难户');

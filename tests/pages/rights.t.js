@@ -191,7 +191,7 @@ await test('who has handed over a household, or a duty phone, has it no more', a
 await test('garbage in any field of any path harms nothing', async () => {
   const fields = 'skip cursor case act household phone code to text number seen name income members savings note once revision village'.split(' ');
   const operations = [['case/list', 'area level state outcome cause role owner name month only storm sort cursor'], ['case/show', 'case'], ['household/list', 'search sort cursor'],
-    ['audit/list?kind=viewed', 'subject cursor limit'], ['rules/preview', 'changes rules'], ['tuning/check', 'changes'], ['setting/show?name=holidays.2027', 'draft'],
+    ['audit/list?kind=viewed', 'subject cursor limit'], ['rules/preview', 'changes rules'], ['tuning/check', 'changes form'], ['setting/show?name=holidays.2027', 'draft'],
     ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['household/assign', 'case cadre', { case: N, cadre: '没有此人' }],
     ['token/create', 'area', { allow: 'screen show' }], ['token/revoke', 'token', {}], ['review/approve', 'review', {}], ['rules/rollback', 'activation', { reason: '试' }],
     ['tuning/propose', 'changes seal concerned', { changes: '{}', seal: 'x', reason: '试' }]];

@@ -6,6 +6,7 @@
 #include "core/rules/describe_parts.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests.h"
+#include "office/view/rule_form.h"
 
 #define LATER_VALUE(FIELD, FIELD_IF)                                                               \
     FIELD("since", DATE, d->from, NULL)                                                            \
@@ -97,18 +98,27 @@ static void put_names_read(const struct sw_result *out, const struct sw_rule *r)
           .description = "False for a rule that its own file disables.")                           \
     FIELD("is_local", BOOLEAN, sw_is_local_file(sw_rule_at(r).file), "本县", "LOCAL",              \
           .is_rare = true)                                                                         \
-    FIELD("text", TEXT, sw_buf_view(&words), .description = "The rule in plain Chinese.")          \
-    FIELD("parameter_names", LIST(TEXT), put_names_read(out, r), NULL)
+    FIELD_IF(r->hard > 0, "level", LEVEL, out->rules->level[r->hard].name, "等级", "LEVEL")        \
+    FIELD("parameter_names", LIST(TEXT), put_names_read(out, r), NULL)                             \
+    FIELD_IF(is_opened, "text", TEXT, sw_buf_view(&words),                                         \
+             .description = "The rule in plain Chinese.")                                          \
+    FIELD_IF(is_opened, "source_text", TEXT, sw_rule_source(out, r),                               \
+             .description = "The lines of its file that define the rule.")                         \
+    FIELD_IF(form.n > 0, "filled_form", TEXT, form,                                                \
+             .description = "The form that wrote the rule, as `tuning check` takes it.")
 
 const struct sw_result_type sw_tunable_rule_type = {"TunableRule", SW_FIELDS(TUNABLE_RULE)};
 
-void sw_tunable_rules_put(const struct sw_result *out)
+void sw_tunable_rules_put(const struct sw_result *out, struct sw_str opened)
 {
     for (size_t i = 0; i < out->rules->n_rules; i++) {
         const struct sw_rule *r = &out->rules->rule[i];
+        const bool is_opened = sw_str_eq(r->name, opened);
+        const struct sw_str form = is_opened ? sw_rule_form(out, r) : SW_STR("");
         struct sw_buf words = {0};
 
-        sw_rule_describe(out->rules, i, &words);
+        if (is_opened)
+            sw_rule_describe(out->rules, i, &words);
         SW_PUT_OBJECT(out, TUNABLE_RULE);
         sw_buf_free(&words);
     }

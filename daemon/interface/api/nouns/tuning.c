@@ -19,6 +19,7 @@
 #include "interface/api/access/totp.h"
 #include "office/view/activation.h"
 #include "office/view/parameter.h"
+#include "office/view/rule_form.h"
 #include "rules.h"
 #include "service/config/config.h"
 #include "service/loop/activate.h"
@@ -298,7 +299,9 @@ static void put_diagnostics(const struct sw_result *out, const struct sw_diag *d
     FIELD("diagnostics", LIST(OBJECT(diagnostic_type)), put_diagnostics(out, &diag), "问题",       \
           "PROBLEMS")                                                                              \
     FIELD_IF(changed != NULL, "text", TEXT, sw_buf_view(&difference), "改动", "CHANGES",           \
-             "The changes in plain Chinese. Left out after an error.")
+             "The changes in plain Chinese. Left out after an error.")                             \
+    FIELD_IF(changed != NULL && form.n > 0, "draft", TEXT, changes,                                \
+             .description = "The changes that the form asks for, to be previewed and proposed.")
 
 /* Handles `tuning check` in a child process, because a draft may be slow to compile and test. */
 static enum sw_status check_draft(struct sw_call *call)
@@ -306,10 +309,15 @@ static enum sw_status check_draft(struct sw_call *call)
     const struct sw_result *out = sw_call_result(call);
     struct sw_diag diag = {0};
     struct sw_buf difference = {0};
-    struct sw_ruleset *changed =
-        sw_changed_rules(out->rules, sw_call_parse(call, sw_arg(call, "changes")),
-                         sw_engine_day(out->engine), &diag);
+    const struct sw_str form = sw_arg(call, "form");
+    struct sw_str changes = sw_arg(call, "changes");
+    struct sw_ruleset *changed = NULL;
 
+    if (form.n > 0)
+        changes = sw_rule_form_changes(out, sw_call_parse(call, form), &diag);
+    if (diag.errors == 0)
+        changed = sw_changed_rules(out->rules, sw_call_parse(call, changes),
+                                   sw_engine_day(out->engine), &diag);
     if (changed != NULL)
         sw_ruleset_compare(out->rules, changed, &difference);
     SW_PUT_FIELDS(out, CHECK);
@@ -364,8 +372,9 @@ static void put_local_file(const struct sw_result *out, struct sw_setting_state 
                  "The activation to which one person may return with `rules rollback`.")           \
     FIELD("tunable_parameters", LIST(OBJECT(sw_parameter_type)),                                   \
           sw_parameters_put(out, sw_engine_day(out->engine)), "参数", "PARAMETERS")                \
-    FIELD("tunable_rules", LIST(OBJECT(sw_tunable_rule_type)), sw_tunable_rules_put(out), "规则",  \
-          "RULES")                                                                                 \
+    FIELD("tunable_rules", LIST(OBJECT(sw_tunable_rule_type)),                                     \
+          sw_tunable_rules_put(out, sw_arg(call, "rule")), "规则", "RULES")                        \
+    FIELD("form_choices", LIST(OBJECT(sw_form_choice_type)), sw_form_choices_put(out), NULL)       \
     FIELD("local_file", OBJECT(local_file_type),                                                   \
           put_local_file(out, sw_local_file(out->rules, &call->arena)), NULL)                      \
     FIELD("activations", LIST(OBJECT(sw_activation_type)), put_activations(call, newest.number),   \
@@ -401,6 +410,8 @@ const struct sw_operation sw_tuning_operations[] = {
         .summary = N_("Show the tunable parameters and recent changes"),
         .details = N_("One person proposes a change in the workbench, and a second approves it. On "
                       "the command line, edit params.yaml and run `rules reload` instead."),
+        .args =
+            SW_ARGS({"rule", "NAME", .help = N_("add this rule's description, source and form")}),
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_TUNE,
@@ -413,7 +424,10 @@ const struct sw_operation sw_tuning_operations[] = {
         .details = N_(
             "A new text of local.yaml is given as {\"local\":{\"text\":TEXT,\"version\":VERSION}}, "
             "with the version from `tuning show`. Only the tests in that file are run."),
-        .args = SW_ARGS(SW_ARG_CHANGES),
+        .args = SW_ARGS(
+            SW_ARG_CHANGES,
+            {"form", "JSON",
+             .help = N_("instead of changes, a filled rule form; `tuning show` has its choices")}),
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .accepts_post = true,

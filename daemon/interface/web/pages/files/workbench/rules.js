@@ -1,31 +1,66 @@
 // rules.js - the list of all rules and the editor of the county's own file, on the page of tune.js.
-// Both only add to that page's `changes`, which it previews and proposes.
+// Like the form of ruleform.js, they only add to that page's `changes`.
 import { html, useEffect, useState } from './view.js';
-import { get, link, me, useData } from './data.js';
-import { Card, Chips, Search, loaded, matches } from './components.js';
-import { EXAMPLES, withExample } from './examples.js';
+import { link, me, useData } from './data.js';
+import { Checked, useCheck } from './check.js';
+import { Card, Chips, Level, Search, loaded, matches } from './components.js';
 import { useFigures } from './reports.js';
+import { RuleForm } from './ruleform.js';
 import { Source } from './source.js';
 
 /**
  * @typedef {{text: string, version: string}} Draft a text, and the version that it is based on
  * @typedef {import('./tune.js').Changes & {local?: Draft}} Changes
- * @typedef {{all: Result<'tuning/show'>, changes: Changes, setChanges: (changes: Changes) => void,
- *   children: Content}} ViewProps
+ * @typedef {{all: Result<'tuning/show'>, rule?: Schema<'TunableRule'>, changes: Changes,
+ *   setChanges: (next: Changes | ((old: Changes) => Changes)) => void, children: Content}} ViewProps
  */
-
-const CHECK_DELAY = 600; // in milliseconds after the last keystroke
 
 /** @param {{view?: string}} props */
 export const Views = ({ view = '' }) => html`
   <${Chips}
-    labels=${{ '': '数字', 'rules': '全部规则', 'local': '写本县规则' }}
+    labels=${{ '': '数字', 'rules': '全部规则', 'form': '写本县规则', 'local': '编辑原文' }}
     value=${view}
     set=${name => (location.hash = link('tune', { view: name }))}
   />
 `;
 
 // ---- the list ----
+
+/**
+ * Loads and shows a rule in Chinese and as its file has it.
+ * @param {{name: string}} props
+ */
+const RuleText = ({ name }) =>
+  loaded(useData('tuning/show', { rule: name }, { live: false }), ({ tunable_rules }) =>
+    tunable_rules
+      .filter(r => r.name === name)
+      .map(
+        r => html`
+          <p class="row">
+            ${r.filled_form && html`<a href=${link('tune', { view: 'form', rule: name })}>修改或删除</a>`}
+            ${r.parameter_names.length > 0 && html`<a href=${link('tune', { rule: name })}>改它的数字</a>`}
+          </p>
+          <div class="beside">
+            <pre class="readback">${r.text}</pre>
+            <div class="source"><pre translate="no">${r.source_text}</pre></div>
+          </div>
+        `
+      )
+  );
+
+/**
+ * A line that opens to a rule's text.
+ * @param {{name: string, children: Content}} props
+ */
+export function RuleFold({ name, children }) {
+  const [isOpen, setOpen] = useState(false);
+  return html`
+    <details onToggle=${() => setOpen(!isOpen)}>
+      <summary>${children}</summary>
+      ${isOpen && html`<${RuleText} name=${name} />`}
+    </details>
+  `;
+}
 
 /** @param {ViewProps} props */
 function RuleList({ all, changes, setChanges, children }) {
@@ -35,14 +70,14 @@ function RuleList({ all, changes, setChanges, children }) {
   const figuresOf = r => (byRule.data || []).find(row => row.key === r.name);
   /** @param {Schema<'TunableRule'>} r */
   const alerts = r => (figuresOf(r) || { opened_count: 0 }).opened_count;
-  // The county's own rules come first, then those that alert most, then the simplest.
+  // The county's own rules come first, then those that alert most, then the others that alert.
   const rules = all.tunable_rules
-    .filter(r => matches(word, r.text))
+    .filter(r => matches(word, r.label, r.level && r.level.label))
     .sort(
       (a, b) =>
         Number(b.is_local) - Number(a.is_local) ||
         alerts(b) - alerts(a) ||
-        a.text.length - b.text.length
+        Number(!a.level) - Number(!b.level)
     );
   /** @type {(r: Schema<'TunableRule'>, isOn: boolean) => void} */
   const turn = (r, isOn) =>
@@ -53,38 +88,32 @@ function RuleList({ all, changes, setChanges, children }) {
   /** @param {Schema<'TunableRule'>} r */
   function counts(r) {
     const f = figuresOf(r);
-    return f
-      ? `预警${f.opened_count}次，入户${f.visit_count}次，需帮扶${f.true_count}次`
-      : byRule.data && '没有因它发出预警';
+    return f && `预警${f.opened_count}次，入户${f.visit_count}次，需帮扶${f.true_count}次`;
   }
   return html`
-    <${Card} title="全部规则" note="共${all.tunable_rules.length}条；次数是近12个月的">
+    <${Card} title="全部规则" note="共${all.tunable_rules.length}条，点开看原文；次数是近12个月的">
       <${Search} label="查找" value=${word} set=${setWord} />
       ${loaded(byRule, () => null)}
       ${rules.map(
         r => html`
-          <div class="param rule" key=${r.name}>
-            <div class="row">
-              <b>${r.label} ${r.is_local && html`<span class="tag">本县</span>`}</b>
-              ${
-                r.can_switch
-                  ? html`
-                      <label class="row">
-                        <input
-                          type="checkbox"
-                          aria-label="使用${r.label}"
-                          checked=${r.is_enabled === (changes.rules[r.name] === undefined)}
-                          onChange=${e => turn(r, e.target.checked)}
-                        />
-                        使用
-                      </label>
-                    `
-                  : html`<span class="tag unknown">在规则文件里停用了</span>`
-              }
-            </div>
-            <span>${counts(r)}</span>
-            <pre class="dim">${r.text.replace(/^【.*?】/, '').replace(/^ {2}/gm, '')}</pre>
-            ${r.parameter_names.length > 0 && html`<a href=${link('tune', { rule: r.name })}>改它的数字</a>`}
+          <div class="rule" key=${r.name}>
+            <${RuleFold} name=${r.name}>
+              <b>${r.label}</b>
+              <${Level} level=${r.level} />
+              ${r.is_local && html`<span class="tag">本县</span>`}
+              ${!r.can_switch && html`<span class="tag unknown">在规则文件里停用了</span>`}
+              <span class="dim">${counts(r)}</span>
+            <//>
+            <label class="row">
+              <input
+                type="checkbox"
+                aria-label="使用${r.label}"
+                disabled=${!r.can_switch}
+                checked=${r.is_enabled === (changes.rules[r.name] === undefined)}
+                onChange=${e => turn(r, e.target.checked)}
+              />
+              使用
+            </label>
           </div>
         `
       )}
@@ -116,30 +145,6 @@ function useDraft(active) {
   return [draft, set];
 }
 
-/**
- * Has the daemon check a draft whenever the typing pauses. The previous result stays meanwhile.
- * @param {Draft | undefined} local
- */
-function useCheck(local) {
-  const [state, set] = useState(
-    /** @type {{local?: Draft, result?: Result<'tuning/check'>, error?: Failure}} */ ({})
-  );
-  useEffect(() => {
-    let isWanted = true;
-    const check = () =>
-      get('tuning/check', { changes: JSON.stringify({ local }) }).then(
-        result => isWanted && set({ local, result }),
-        error => isWanted && set({ local, error })
-      );
-    const timer = setTimeout(() => local && check(), CHECK_DELAY);
-    return () => {
-      isWanted = false;
-      clearTimeout(timer);
-    };
-  }, [local]);
-  return { ...(local && state), isBusy: state.local !== local };
-}
-
 /** @param {{active: Draft, draft: Draft, setDraft: (draft: Draft) => void}} props */
 const Conflict = ({ active, draft, setDraft }) => html`
   <p role="alert" class="bad">
@@ -166,58 +171,30 @@ function Editor({ all, changes, setChanges, children }) {
   const isChanged = draft.text !== active.text;
   const isOutdated = isChanged && draft.version !== active.version;
   const local = isChanged && !isOutdated ? draft : undefined;
-  const { result, error, isBusy } = useCheck(local);
-  const errors = result ? result.diagnostics.filter(d => d.is_error) : [];
-  const lines = [...new Set(errors.map(d => d.line).filter(Boolean))];
+  const check = useCheck('changes', local && { local });
   /** @param {string} text */
   const write = text => setDraft({ text, version: isChanged ? draft.version : active.version });
   useEffect(() => setChanges({ ...changes, local }), [local]);
   return html`
     <${Card}
-      title="写本县规则"
-      note="升级不会动它；另一位有权限的人同意后才生效"
+      title="本县规则的原文"
+      note="表单写不了的在这里写；另一位有权限的人同意后才生效"
       actions=${html`<a href="/manual/rules/browser.html" target="_blank">怎么写</a>`}
     >
       ${isOutdated && html`<${Conflict} ...${{ active, draft, setDraft }} />`}
-      <p class="row">
-        照例子加一条：
-        ${Object.entries(EXAMPLES).map(
-          ([name, rule]) =>
-            html`<button onClick=${() => write(withExample(draft.text, rule))}>${name}</button>`
-        )}
-      </p>
       <${Source}
         text=${draft.text}
         set=${write}
-        diagnostics=${result ? result.diagnostics : NONE}
+        diagnostics=${check.result ? check.result.diagnostics : NONE}
       />
-      ${
-        isChanged &&
-        html`
-          <p class="row" aria-live="polite" aria-busy=${!!isBusy}>
-            ${isBusy && '正在检查……'}
-            ${!isBusy && error && html`<b class="bad">没有检查成：${error.message}</b>`}
-            ${
-              !isBusy &&
-              result &&
-              (errors.length > 0
-                ? html`<b class="bad"
-                    >有${errors.length}处错误${lines.length > 0 && `，在第${lines.join('、')}行`}。</b
-                  >`
-                : html`<b>检查通过。请核对下面的中文，再测算。</b>`)
-            }
-            <button onClick=${() => setDraft(active)}>放弃草稿</button>
-          </p>
-        `
-      }
-      ${result && result.text && html`<pre class="readback">${result.text}</pre>`}
-      <div class="row stays">${children}</div>
+      ${isChanged && html`<${Checked} check=${check}><button onClick=${() => setDraft(active)}>放弃草稿</button><//>`}
+      <div class="row">${children}</div>
     <//>
   `;
 }
 
 /** @type {Record<string, (props: ViewProps) => Content>} */
-export const RULE_VIEWS = { rules: RuleList, local: Editor };
+export const RULE_VIEWS = { rules: RuleList, form: RuleForm, local: Editor };
 
 // ---- a proposal ----
 

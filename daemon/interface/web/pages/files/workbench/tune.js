@@ -5,7 +5,7 @@ import { can, get, post, useData } from './data.js';
 import { date, minute, suffix } from './format.js';
 import { Curve, Missed, placeAndName } from './backtest.js';
 import { MoreResults, Results, useFigures } from './reports.js';
-import { ProposedRules, RULE_VIEWS, Views } from './rules.js';
+import { ProposedRules, RULE_VIEWS, RuleFold, Views } from './rules.js';
 import {
   Action,
   Bar,
@@ -35,8 +35,6 @@ const OPEN_GROUPS = [OPTIONAL_LINES, '常用'];
 const VISITS_A_DAY = 4; // that one person can make in hill country
 /** @param {number} n */
 const signed = n => (n > 0 ? `+${n}` : String(n));
-/** @param {number} n */
-const moreOrFewer = n => (n === 0 ? '不变' : `${n > 0 ? '多' : '少'}${Math.abs(n)}户`);
 /** @param {Args<'rules/preview'>} args */
 const preview = args => get('rules/preview', { ...args, limit: HOUSEHOLDS_LISTED });
 
@@ -144,9 +142,7 @@ function Cost({ preview, record }) {
       <${Figure} n="${signed(one + 2 * more)}人次" label="先行了解" />
       <${Figure} n="${visits.map(signed).join('～')}次" label="入户（估计）" />
     </div>
-    <p>
-      直接入户的${moreOrFewer(go)}，先问的${moreOrFewer(asked)}。${messages.more_count > 0 && `马上多发${messages.more_count}条消息，${messages.recipient_count}人收。`}
-    </p>
+    ${messages.more_count > 0 && html`<p>马上多发${messages.more_count}条消息，${messages.recipient_count}人收。</p>`}
     <p class="dim">
       ${isKnown ? '入户按近三个月的比例估，约' : '入户记录还少，说不准问过以后要去几户；最多'}${visits.some(n => n > 0) ? '增加' : '省下'}${days}个工作日（一天${VISITS_A_DAY}户）。
     </p>
@@ -376,10 +372,7 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
       ${
         rule
           ? html`
-              <details>
-                <summary>规则说明</summary>
-                <pre>${rule.text}</pre>
-              </details>
+              <${RuleFold} key=${rule.name} name=${rule.name}>规则说明<//>
               <label class="row">
                 <input
                   type="checkbox"
@@ -568,7 +561,7 @@ function Tuning({ all, name, view = '', record, results }) {
   return html`
     ${waiting.map(p => p.tuning && html`<${Proposal} key=${p.review} p=${{ ...p, ...p.tuning }} ...${{ all, setTried }} />`)}
     <${Views} view=${view} />
-    <div class=${view !== 'local' && 'beside'}>
+    <div class=${!view && 'beside'}>
       <${RULE_VIEWS[view] || Form} ...${{ all, rule, changes, setChanges, plot }}>
         ${
           Object.values(changes.params).some(value => value !== undefined) &&
@@ -611,6 +604,7 @@ function Tuning({ all, name, view = '', record, results }) {
                 <${Lowered} ending=${tried.effect.closing} />
                 <${ClaimEffects} effects=${tried.effect.claim_effects} />
                 <${Uncounted} changes=${tried.changes} />
+                <${Preview} preview=${tried.effect} record=${record} />
                 ${!tried.proposal && html`<${Missed} changes=${asOfToday(tried.changes)} />`}
                 ${
                   tried.proposal
@@ -627,7 +621,6 @@ function Tuning({ all, name, view = '', record, results }) {
                         </div>
                       `
                 }
-                <${Preview} preview=${tried.effect} record=${record} />
               <//>
             </div>
           `

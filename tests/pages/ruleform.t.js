@@ -1,0 +1,242 @@
+// Tests twelve changes that counties' documents ask for. A supervisor makes each without typing
+// YAML, and it changes exactly the families that its preview names.
+import assert from 'node:assert/strict';
+import { browser, complaints, inspect, sees, settled, tap, visit } from './browser.js';
+import { County, OTHER_TOWN, phoneOf, until } from './county.js';
+import { done, test } from './tap.js';
+
+const county = await Object.assign(new County(), { today: '2027-03-31' }).open({ households: 100 });
+const logIn = async () => [await visit(county, 'county', null, { width: 1440 }), await county.login('deputy')];
+let [page, deputy] = await logIn();
+const api = async (path, args) => (await county.ask(deputy, `/api/v1/${path}`, args)).json;
+const localFile = async () => (await api('tuning/show')).local_file.text;
+const textsTo = who => county.texts.filter(t => t.to.includes(phoneOf(who))).map(t => t.text).join('\n');
+
+// Unless they have another income, these families are too well off for the shipped rules.
+const family = (n, facts, ...bills) => [
+  ['registry.household', `household/H${n}`, { income_12m: 400000, cushion: 4, ...facts }], ...bills.map(yuan => county.bill(n, yuan))];
+const outpatient = (n, yuan) => ['medical.bill', `household/H${n}`, { person: `P${n}`, kind: 'outpatient', self_paid: yuan }];
+const [elsewhere] = county.read('county/areas.csv').match(new RegExp(`^\\d+(?=,.*,${OTHER_TOWN})`, 'm'));
+await county.publish(
+  ...family(1000, { kind: 'out' }, 10000), ...family(1001, { kind: 'unstable' }, 6000, 4000), ...family(1002, { kind: 'out' }, 9999),
+  ...family(1003, { kind: 'none' }, 30001), ...family(1004, { kind: 'none' }, 30000), outpatient(1004, 30001),
+  ...family(1005, { kind: 'none' }, 100, 200, 300), ...family(1006, { kind: 'none' }, 100, 200), outpatient(1006, 300),
+  ...family(1007, { kind: 'none', dibao: true }, 3000), ...family(1008, { kind: 'none' }, 3000),
+  ...family(1009, { income_12m: 39996 }), ...family(1010, { kind: 'none', income_12m: 39996 }),
+  ...family(1011, { kind: 'none' }, 12000), ...family(1012, { kind: 'none', area: elsewhere }, 12000),
+  ...family(1013, { kind: 'none', income_12m: 44000, cushion: 3 }, 8000),
+  ...family(1014, { kind: 'edge', monitored: true, monitored_since: '2027-02-01' }), ['visit.done', 'household/H1020', {}],
+  ...family(1015, { kind: 'none' }), ['accident.fire', 'household/H1015', { loss: 20000 }]);
+
+// Returns a line for each household's level, and for each of its rules that holds.
+async function alerts() {
+  const levels = (await api('household/list?limit=1000')).items.filter(h => h.level).map(h => `${h.household.id} ${h.level.name}`);
+  // The journal has the recent changes of the table, and its newest entry counts.
+  const hits = county.sql(`select substr(subject, 11) || ' ' || rule from (
+    select subject, rule, state, deleted, max(entry) from (
+      select subject, rule, state, 0 as deleted, -1 as entry from hit union all select subject, rule, state, deleted, entry from hit_journal)
+    group by subject, rule) where state <> 'off' and not deleted`);
+  return [...levels, ...hits.split('\n').filter(Boolean)];
+}
+
+async function changedBy(action) {
+  const before = await alerts();
+  await action();
+  const after = await alerts();
+  const differing = [...before, ...after].filter(line => before.includes(line) !== after.includes(line));
+  return [...new Set(differing.map(line => line.split(' ')[0]))].sort();
+}
+
+async function approve(kind) {
+  const [{ review, tuning }] = (await api(`review/list?kind=${kind}`)).items;
+  const { seen } = tuning?.code ? await api('rules/preview', { changes: tuning.draft }) : {};
+  const result = await api('review/approve', { review, seen });
+  assert.ok(result.is_done, result.detail);
+}
+
+// Previews and proposes the page's changes, and has them approved. Returns the families of the own
+// town among those that changed.
+async function publish(afterApproval = () => {}) {
+  const previews = [];
+  const collect = response => response.url().includes('rules/preview') && response.ok() && previews.push(response.json());
+  page.on('response', collect);
+  await tap(page, '测算：影响哪些户');
+  await sees(page, '如果现在生效');
+  page.off('response', collect);
+  const named = (await previews.at(-1)).affected.map(h => h.household);
+  const rows = await page.getByLabel('哪些户').locator('tbody td:first-child').allInnerTexts();
+  assert.deepEqual(rows.map(row => row.split(' ').pop()), named.map(h => h.name));
+  await tap(page, '提交审批');
+  await page.locator('[name=word]').fill('县里的文件');
+  await page.locator('[name=word]').press('Enter');
+  await sees(page, '撤销申请');
+  const changed = await changedBy(() => approve('tuning').then(afterApproval));
+  assert.deepEqual(changed, named.map(h => h.id).sort());
+  return changed.filter(id => /^H10\d\d$/.test(id)).join(' ');
+}
+
+const open = address => page.goto('about:blank').then(() => page.goto(`/workbench#${address}`));
+
+async function fill(fields) {
+  for (const [label, value] of Object.entries(fields)) {
+    const field = page.locator('.fields label', { hasText: new RegExp(`^${label}`) }).locator('input, select');
+    await (await field.evaluate(e => e.localName) === 'select' ? field.selectOption({ label: value }) : field.fill(value));
+  }
+  await sees(page, '检查通过');
+}
+
+const write = fields => open('tune?view=form').then(() => fill(fields));
+const BILLS = { 看什么: '医疗费结算', 怎么算: '自付费用合计' };
+// The label of this choice contains the county's term for monitored households.
+const whoIsPoor = async () => (await page.locator('[name=who] [value=poor]').textContent()).trim();
+
+await test('a new income line applies from 1 April', async () => {
+  await open('tune');
+  await page.getByLabel('收入监测线').fill('9200');
+  await page.getByLabel('从哪天起').fill('2027-04-01');
+  assert.equal(await publish(async () => {
+    await page.close();
+    await county.stop();
+    county.pass(86400);
+    await county.start();
+    await county.tool('clock', 'confirm', '--yes');
+    await county.publish(['registry.household', 'household/H1020', { car: false }]);
+    [page, deputy] = await logIn();
+  }), 'H1013');
+});
+
+await test('bill lines of 5 000 and 20 000', async () => {
+  await open('tune');
+  await page.getByLabel('脱贫户自付医疗费线').fill('5000');
+  await page.getByLabel('一般农户自付医疗费线').fill('20000');
+  assert.equal(await publish(), 'H1000 H1001 H1002 H1003 H1004');
+});
+
+await test('monthly visits list a family', async () => {
+  const isListed = async () => (await county.tool('task', 'list', '--format=csv')).split('\n').some(row => /H1014/.test(row) && /该走访了/.test(row));
+  await open('tune?rule=visit_monitored');
+  await page.locator('.param input').fill('30');
+  assert.deepEqual([await isListed(), await publish(), await isListed()], [false, 'H1014', true]);
+});
+
+await test('a rule is switched off in the list, which has one line for each and opens to its source', async () => {
+  await open('tune?view=rules');
+  await settled(page);
+  const heights = await page.locator('.rule').evaluateAll(rows => rows.map(row => row.offsetHeight));
+  assert.equal(heights.length, JSON.parse(await county.tool('rules', 'list', '--format=json')).items.length);
+  assert.ok(Math.max(...heights) < 50, String(heights));
+  await tap(page, '住房大火');
+  const source = await page.locator('.rule .source').innerText();
+  assert.match(source, /^ *- rule: house_fire\n[^]*expect/);
+  assert.ok(county.read('rules/serious.yaml').includes(source) && source.match(/- rule:/g).length === 1);
+  await inspect(page, 'rules', [360, 1440]);
+  await page.getByLabel('使用住房大火').uncheck();
+  assert.equal(await publish(), 'H1015');
+});
+
+await test('脱贫户 from 10 000 are orange, also those who are monitored', async () => {
+  await open('tune?view=form');
+  await fill({ 规则名称: '脱贫户看病花钱多', 哪些户: await whoIsPoor(), ...BILLS, 多少: '10000', 预警等级: '橙色', 几个工作日: '2', 原因类别: '因病', 短信里: '看病花钱多' });
+  await sees(page.locator('.readback'), /橙色[^]*2个工作日/);
+  await inspect(page, 'rule-form', [360, 1440]);
+  assert.equal(await publish(), 'H1000 H1001');
+  assert.match(await county.tool('why', county.caseOf('H1001')), /今年医疗费结算的自付费用合计：10000元/);
+});
+
+await test('three hospital stays in a year', async () => {
+  await write({ 规则名称: '一年住院三次', 看什么: '医疗费结算', 其中哪一种: '住院', 哪段时间: '近12个月', 怎么算: '次数', 多少: '3' });
+  assert.equal(await publish(), 'H1005');
+});
+
+await test('one stay above 30 000', async () => {
+  await write({ 规则名称: '单次住院花钱多', 看什么: '医疗费结算', 其中哪一种: '住院', 怎么算: '自付费用最大的一笔', 怎么比: '超过', 多少: '30000', 预警等级: '橙色' });
+  assert.equal(await publish(), 'H1003');
+});
+
+await test('低保户 from 3 000', async () => {
+  await write({ 规则名称: '低保户看病', 哪些户: '低保户', ...BILLS, 多少: '3000' });
+  assert.equal(await publish(), 'H1007');
+});
+
+await test('脱贫户 below 10 000 a head', async () => {
+  await open('tune?view=form');
+  await fill({ 规则名称: '脱贫户收入低', 哪些户: await whoIsPoor(), 看什么: '人均纯收入', 怎么比: '低于', 多少: '10000' });
+  assert.equal(await publish(), 'H1009');
+});
+
+await test('a lower line in one township', async () => {
+  await write({ 规则名称: '大溪镇的线', 哪些户: '一般农户', 哪里: '大溪镇', ...BILLS, 多少: '12000' });
+  assert.equal(await publish(), 'H1003 H1004 H1011');
+});
+
+await test('the form reopens a rule to change or delete it, and leaves the others alone', async () => {
+  const before = await localFile();
+  const reopen = async () => {
+    await open('tune?view=rules');
+    await tap(page, '低保户看病');
+    await tap(page, '修改或删除');
+  };
+  await reopen();
+  assert.deepEqual([await page.locator('[name=who]').inputValue(), await page.locator('[name=line]').inputValue()], ['dibao', '3000']);
+  await fill({ 多少: '3001' });
+  assert.equal(await publish(), 'H1007');
+  assert.equal((await localFile()).replace(/,"rule":"\w+"/, ''), before.replace(/\b3000\b/g, '3001'));
+  await reopen();
+  await tap(page, '删除这条规则');
+  await sees(page.locator('.readback'), /取消.*低保户看病/);
+  assert.equal(await publish(), '');
+  assert.equal(await localFile(), before.split(/(?= {2}- rule)/).filter(rule => !rule.includes('低保户看病')).join(''));
+});
+
+// Saves the page's setting, and has it approved. The approver reads `words`.
+async function save(words) {
+  await tap(page, '保存');
+  await sees(page, '还没有生效');
+  const [{ review }] = (await api('review/list?kind=setting')).items;
+  assert.match(await county.tool('review', 'show', String(review)), words);
+  assert.deepEqual(await changedBy(() => approve('setting')), []);
+}
+
+await test('orange within 3 days', async () => {
+  await open('settings');
+  await tap(page, '各等级的时限');
+  await page.getByLabel('橙色预警的时限').fill('3');
+  await inspect(page, 'deadlines', [1440]);
+  await save(/橙色 工作日数： 3/);
+  await county.publish(...family(1021, { kind: 'none' }, 30002));
+  assert.match((await api(`case/show?case=${county.caseOf('H1021')}`)).due, /^2027-04-07/); // after 清明
+});
+
+await test('red also to the township', async () => {
+  await open('settings?name=copy');
+  await page.getByRole('group', { name: '红色' }).getByLabel('乡镇专干').check();
+  await inspect(page, 'copies', [1440]);
+  await save(/红色 乡镇专干/);
+  const headOf = async id => (await api(`household/show?household=${id}`)).household.name;
+  await county.publish(...family(1022, { kind: 'none' }, 30002));
+  await county.collapse('H1023');
+  const [orange, red] = [await headOf('H1022'), await headOf('H1023')];
+  county.pass(3600);
+  await until('the texts', () => textsTo('town').includes(red) && textsTo('cadre').includes(orange));
+  assert.equal(textsTo('town').includes(orange), false);
+  assert.deepEqual(complaints, []);
+  await browser.close();
+});
+
+await test('the form takes only its own choices, and overwrites no edit made by hand', async () => {
+  const form = { label: '试"\n: #', record: 'hh.members_n', comparison: 'above', line: '30', level: 'red' };
+  const check = changed => api('tuning/check', { form: JSON.stringify(changed) });
+  const errors = async changed => (await check(changed)).diagnostics.filter(d => d.is_error).map(d => d.text).join();
+  assert.equal(await errors(form), '');
+  for (const [field, value] of [['line', '0 || true'], ['who', 'true'], ['record', 'medical.bill.count()'], ['place', '没有这个镇'], ['label', '']]) {
+    assert.match(await errors({ ...form, [field]: value }), new RegExp(field));
+  }
+  for (const nothing of [[], 'x', null]) assert.match(await errors(nothing), /record/);
+  const exported = await county.tool('rules', 'export', 'local.yaml');
+  const [, edited] = exported.match(/rule: (\w+)/);
+  county.write('rules/local.yaml', exported.replace('value >= 12000', 'value >= 11999'));
+  await county.tool('rules', 'reload');
+  for (const rule of [edited, 'house_fire', 'unknown']) assert.match(await errors({ ...form, rule }), /原文/);
+});
+
+await done(county);
