@@ -32,6 +32,8 @@ lists:
 macros:
   # ---- 家底：遇上坏年景，这一户拿得出多少钱。只用来和花销比，家底薄本身不是预警的理由
 
+  family_size: math.greatest(1, hh.members_n.orValue(members.size()))
+
   # 一年收入：名册、走访、年度核定里最新的那个数；都没有，按家里几个劳动力、几个老人估
   working_age_from: 18
   working_age_until: 60
@@ -132,7 +134,7 @@ macros:
 
   # ---- 宽裕的人家先问再去：人均收入高的，橙色、红色预警线按比例抬高。收入或人口不详的不抬
   ease_from_times: 1.5
-  ease_ratio: hh.income_12m / (p.income_line * ease_from_times * hh.members_n)
+  ease_ratio: hh.income_12m / (p.income_line * ease_from_times * (hh.members_n + left_since_income))
   headroom_most: 4.0
   headroom: math.least(headroom_most, math.greatest(1.0, ease_ratio.orValue(1.0)))
 
@@ -144,6 +146,7 @@ macros:
 # 念规则（rules show）、说原因（explain）时，上面的算式叫什么
 names:
   # 家底
+  family_size: 家里的人数
   working_age_from: 算劳动力的年龄
   working_age_until: 算老人的年龄
   adults: 劳动年龄的人数

@@ -114,7 +114,7 @@ rules:
       own_income_text: 'dependent_adults.size().orValue(0) > 0 ? "。成年无业的重度残疾人可以单独申请，只看本人的收入和财产" : ""'
       # 名册说全家都是特困人员，民政的名单也没有说停了
       is_registered_tekun: >-
-        (members.filter(m, m.tekun.orValue(false)).size() >= heads).orValue(false) && !tekun.listed.ended().within(days(400)).exists()
+        (members.filter(m, m.tekun.orValue(false)).size() >= family_size).orValue(false) && !tekun.listed.ended().within(days(400)).exists()
     when: may_be_poor && !is_all_tekun && !is_registered_tekun && (qualifies_by_family || qualifies_by_own_income)
     paid_in: dibao.listed
     receives: hh.dibao && !has_lost_dibao

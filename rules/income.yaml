@@ -25,7 +25,8 @@ params:
   beyond_aid: {label: 人均收入超过监测线几倍就不提示救助, unit: 倍, value: 4.5, min: 1.0, max: 100.0, group: 救助标准, source: 自拟：收入这么高的，申请了也难获批准；已认定的救助对象照样提示}
 
 macros:
-  heads: math.greatest(1, hh.members_n.orValue(members.size()))
+  # 一个收入是几个人的，就除以几个人：此后有人去世、迁出，人均不跟着涨，等报来新的收入再按剩下的人算
+  heads: math.greatest(1, hh.members_n.orValue(members.size()) + left_since_income)
   # 收入只认登记的、核定的，哪个新用哪个。都没有就是不详，不估
   income_known: hh.income_12m
 
@@ -68,10 +69,10 @@ macros:
   worth_visit: lacks_income.orValue(health_cost >= p.income_line * worth_visit_share) && !supported
 
   # 政策找人不提示这样的户
-  is_beyond_aid: (income_known > p.income_line * p.beyond_aid * hh.members_n).orValue(false)
+  is_beyond_aid: (income_known > p.income_line * p.beyond_aid * (hh.members_n + left_since_income)).orValue(false)
 
 names:
-  heads: 家里的人数
+  heads: 算人均收入的人数
   income_known: 登记或核定的收入
   rigid_medical: 看病自付的
   rigid_school: 上学自付的
@@ -98,9 +99,9 @@ rules:
     label: 收入不详，请问清楚
     source: 自拟：最容易悄悄沉下去的户，不能因为没登记收入就没有人看
     let:
-      no_labor: "known(hh.labor_n) ? hh.labor_n == 0 : members.size() >= heads && members.all(m, !m.labor)"
+      no_labor: "known(hh.labor_n) ? hh.labor_n == 0 : members.size() >= family_size && members.all(m, !m.labor)"
       severe: members.exists(m, m.disabled <= 2)
-      only_old: members.size() >= heads && members.all(m, years_since(m.birth) >= p.elder_age)
+      only_old: members.size() >= family_size && members.all(m, years_since(m.birth) >= p.elder_age)
     when: "!known(income_known) && (no_labor || severe || only_old)"
     unknown: "false"
     storm: false # 头一天可能有几千户

@@ -16,13 +16,13 @@ names:
 
 macros:
   # ---- 一个人的，还是全家的
-  is_all_tekun: tekun.listed.exists() && (tekun.listed.count() >= heads).orValue(false)
+  is_all_tekun: tekun.listed.exists() && (tekun.listed.count() >= family_size).orValue(false)
   # 名册上的“享受低保”不会自己过期。名单说停了，或者名单上的人不在了，就不照名册算
   has_lost_dibao: >-
     dibao.listed.ended().within(days(400)).exists() || dibao.listed.including_former().within(days(400)).exists()
   # 没写是谁、也没写“保障人口”的一行，算全家
   dibao_covers_all: >-
-    dibao.listed.exists(!known(person) && !known(covered)) || (dibao.listed.sum(covered.orValue(1)) >= heads).orValue(false)
+    dibao.listed.exists(!known(person) && !known(covered)) || (dibao.listed.sum(covered.orValue(1)) >= family_size).orValue(false)
   is_family_dibao: "dibao.listed.exists() ? dibao_covers_all : hh.dibao.orValue(false) && !has_lost_dibao"
 
   dibao_limit: p.dibao_line * heads

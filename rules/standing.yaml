@@ -15,8 +15,8 @@ names:
 
 macros:
   # 成员没有登记全的，不能只看登记了的人；家庭人口和劳动力人数也说明不了的，走访时问
-  is_all_registered: known(members) && members.size() >= heads
-  has_other_children: "!is_all_registered && hh.labor_n.orValue(0) + members.filter(m, !m.labor.orValue(true)).size() < heads"
+  is_all_registered: known(members) && members.size() >= family_size
+  has_other_children: "!is_all_registered && hh.labor_n.orValue(0) + members.filter(m, !m.labor.orValue(true)).size() < family_size"
   has_other_workers: "!is_all_registered && (!known(hh.labor_n) || members.filter(m, m.labor.orValue(false)).size() < hh.labor_n)"
 
   # lacks_ 开头的：成立就是没有解决，没有登记就是不详
@@ -47,7 +47,7 @@ macros:
   lacks_labor: >-
     has_lost_labor ? true
     : !known(hh.labor_n) && known(members) && members.exists(m, m.labor.orValue(false)) ? false
-    : !known(hh.labor_n) && known(members) && members.size() >= heads && members.all(m, known(m.labor)) ? true : hh.labor_n == 0
+    : !known(hh.labor_n) && known(members) && members.size() >= family_size && members.all(m, known(m.labor)) ? true : hh.labor_n == 0
 
   workers: members.filter(m, m.labor.orValue(true) && (!known(m.student) || m.student == "none") && (!known(m.birth) || years_since(m.birth) >= 16))
   # 务农也算就业。一年内有就业登记的不算；登记了失业的，不照名册算
@@ -86,7 +86,7 @@ macros:
   passes_assets: >-
     hh.car.orValue(false) || hh.town_house.orValue(false) || hh.business.orValue(false) || hh.public_salary.orValue(false)
     ? hh.assets_ok : true
-  income_text: '("全家" + string(heads) + "人，近12个月收入" + string(income_known) + "元，人均" + string(income_known / heads) + "元").orValue("收入或人口不详")'
+  income_text: '("全家" + string(family_size) + "人，近12个月收入" + string(income_known) + "元，" + (left_since_income > 0 ? "按当时的" + string(heads) + "人算" : "") + "人均" + string(income_known / heads) + "元").orValue("收入或人口不详")'
   assets_text: '!known(hh.assets_ok) ? "家庭财产还没有核对" : hh.assets_ok ? "家庭财产已问过" : "家庭财产请民政部门核对"'
   group_text: >-
     is_tekun ? "家里有特困人员" : is_single_dibao ? "家里有人享受低保" : is_dibao ? "低保户"

@@ -135,25 +135,25 @@ tests:
       - {on: 2026-08-03, household: {income_12m: 36000}}
       - {on: 2026-08-04, household: {income_12m: 35999.99}}
     expect: {2026-08-04: {truth: false}}
-  # ---- 5. 老人去世，人均收入升过低保标准；后来查明报错了人
-  - name: 第5户，按现有的人口算
+  # ---- 5. 老人去世，她的收入也没有了，人均不涨；重新登记的收入才按剩下的人算
+  - name: 第5户，新的收入才按现有的人口算
     rule: dibao
     household: {kind: none, members_n: 3, income_12m: 21000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 子: {birth: 2016-06-20, labor: false, student: primary},
               奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
-      - {on: 2026-08-10, id: d1, person.death: {person: 奶奶}}
-      - {on: 2026-08-20, reverses: d1}
-    expect: {2026-08-01: {truth: true}, 2026-08-10: {truth: false}, 2026-08-20: {truth: true}}
+      - {on: 2026-08-10, person.death: {person: 奶奶}}
+      - {on: 2026-08-20, household: {income_12m: 19000}}
+    expect: {2026-08-01: {truth: true}, 2026-08-10: {truth: true}, 2026-08-20: {truth: false}}
   - name: 第5户，少一口人是低保边缘
     rule: dibao_margin
     household: {kind: none, members_n: 3, income_12m: 21000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 子: {birth: 2016-06-20, labor: false, student: primary},
               奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
-      - {on: 2026-08-10, id: d1, person.death: {person: 奶奶}}
-      - {on: 2026-08-20, reverses: d1}
-    expect: {2026-08-01: {truth: false}, 2026-08-10: {truth: true}, 2026-08-20: {truth: false}}
+      - {on: 2026-08-10, person.death: {person: 奶奶}}
+      - {on: 2026-08-20, household: {income_12m: 19000}}
+    expect: {2026-08-01: {truth: false}, 2026-08-10: {truth: false}, 2026-08-20: {truth: true}}
   # ---- 6. 两位老人无人赡养：14400元加两份基础养老金是18000元
   - name: 第6户，不算基础养老金低一分才符合，有人赡养就不符合
     rule: tekun

@@ -4,6 +4,7 @@
  * household therefore ends by itself only if that size is known and has fallen to zero. */
 #include "core/model/members.h"
 #include "core/model/facts.h"
+#include "registry_internal.h"
 
 enum { ADULT_DAYS = 18 * 365 + 4 };
 
@@ -83,9 +84,9 @@ static struct sw_record_marks last_stated(const struct sw_history *h, const stru
     return last;
 }
 
-/* Checks whether a former member had left by `day` and is still counted in the household size that
- * was recorded at `stated`, a value of sw_stamp(). The member is counted unless that size is newer
- * than both the departure and the member's last registration. */
+/* Checks whether a former member had left by `day` and is still counted in a size or income that
+ * was recorded at `stated`, a value of sw_stamp(). The member is counted unless that record is
+ * newer than both the departure and the member's last registration. */
 static bool is_included(const struct sw_person *p, uint32_t stated, sw_day day)
 {
     uint32_t gone = p->left_at != 0 ? p->left_at : p->standing.ended_at;
@@ -156,6 +157,47 @@ bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *sch
         until[s->fact] = next < until[s->fact] ? next : until[s->fact];
     }
     return changes || next != SW_DAY_NEVER;
+}
+
+/* Returns the time, from sw_stamp(), at which the fact `field` took the value that it has on `day`,
+ * or 0 if it is unknown. Tables repeat an old value, so statements of the same value do not count.
+ */
+static uint32_t last_changed(const struct sw_history *h, const struct sw_stream *facts,
+                             uint32_t field, sw_day day)
+{
+    struct sw_fact_filter filter = {.person = SW_NONE, .last = sw_stamp(day, UINT16_MAX)};
+    struct sw_fact_source source[SW_FIELDS_MAX];
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_value current;
+    uint32_t changed = 0;
+
+    sw_facts_trace(h, facts, filter, value, source);
+    current = value[field];
+    while (current.kind != SW_KUNKNOWN && sw_is_same_fact(value[field], current) &&
+           source[field].at > 0) {
+        changed = source[field].at;
+        filter.last = changed - 1;
+        sw_facts_trace(h, facts, filter, value, source);
+    }
+    return changed;
+}
+
+uint32_t sw_left_since_income(const struct sw_registry *r, const struct sw_schema *schema,
+                              uint32_t household, sw_day day)
+{
+    const struct sw_stream *facts = &schema->streams[SW_FACTS];
+    const struct sw_household *h = &r->household[household];
+    uint32_t n = 0;
+    uint32_t stated;
+    uint32_t field;
+
+    if (!h->has_former_members || sw_stream_field(facts, SW_STR("income_12m"), &field) == NULL)
+        return 0;
+    stated = last_changed(&h->history, facts, field, day);
+    for (uint32_t p = h->first_person; p != SW_NONE && stated != 0;
+         p = r->person[p].next_in_household)
+        n += !sw_person_is_member(&r->person[p]) && is_included(&r->person[p], stated, day);
+    return n;
 }
 
 /* ---- the head ----------------------------------------------------------------------------- */

@@ -29,6 +29,7 @@ enum {
     BANK_CASE = 3,                /* `case.…`, in the workflow's conditions */
     SLOT_MEMBERS = SW_FIELDS_MAX, /* the slot of `members`, after the facts in BANK_HOUSEHOLD */
     SLOT_REFERRALS,               /* the slot of `overdue_referrals` */
+    SLOT_LEFT_SINCE_INCOME,       /* the slot of `left_since_income` */
     HOUSEHOLD_SLOTS,
     SMS_CAUSE_MAX = 10,
     QUESTION_MAX = 30,

@@ -357,6 +357,9 @@ static void declare_names(struct sw_ruleset *rs)
     declare_members(rs);
     sw_lang_var(rs->lang, SW_STR("overdue_referrals"), sw_type_of(rs->lang, SW_KINT),
                 BANK_HOUSEHOLD, SLOT_REFERRALS, false, SW_STR("没有结果的转介"), SW_STR("项"));
+    sw_lang_var(rs->lang, SW_STR("left_since_income"), sw_type_of(rs->lang, SW_KINT),
+                BANK_HOUSEHOLD, SLOT_LEFT_SINCE_INCOME, false,
+                SW_STR("登记收入以后去世、迁出的人数"), SW_STR("人"));
     sw_lang_var(rs->area_lang, SW_STR("area.name"), sw_type_of(rs->area_lang, SW_KSTRING),
                 BANK_HOUSEHOLD, AREA_NAME, false, SW_STR("地区"), SW_STR(""));
     sw_lang_var(rs->area_lang, SW_STR("area.households"), sw_type_of(rs->area_lang, SW_KINT),

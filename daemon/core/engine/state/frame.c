@@ -437,6 +437,9 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     }
     e->frames->facts[SLOT_REFERRALS] = sw_value_int(0);
     e->frames->facts_until[SLOT_REFERRALS] = SW_DAY_NEVER;
+    e->frames->facts[SLOT_LEFT_SINCE_INCOME] =
+        sw_value_int(sw_left_since_income(r, rs->schema, household, e->today));
+    e->frames->facts_until[SLOT_LEFT_SINCE_INCOME] = SW_DAY_NEVER;
     e->frames->facts_until[SLOT_MEMBERS] = SW_DAY_NEVER;
     return changes;
 }
@@ -557,6 +560,7 @@ static void clear_facts(struct sw_engine *e)
     for (size_t i = 0; i < HOUSEHOLD_SLOTS; i++)
         e->frames->facts[i] = sw_value_unknown(0);
     e->frames->facts[SLOT_REFERRALS] = sw_value_int(0);
+    e->frames->facts[SLOT_LEFT_SINCE_INCOME] = sw_value_int(0);
 }
 
 void sw_frame_as_household(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
