@@ -101,9 +101,18 @@ macros:
     work.lost.unless(work.hired, person).unless(work.post, person).unless(work.renewed, person)
       .within(days(365))
   lost_jobs: jobless.including_former()
-  jobless_steps: lost_jobs.count() + lost_jobs.older_than(days(90)).count() + lost_jobs.older_than(days(180)).count()
+  # 报了月工资的，一期是三个月的工资；没报的，按一个劳动力的收入估
+  paid_jobs: lost_jobs.where(monthly_wage.orValue(0) > 0)
+  other_jobs: lost_jobs.where(monthly_wage.orValue(0) == 0)
+  wage_steps: >-
+    paid_jobs.sum(monthly_wage) + paid_jobs.older_than(days(90)).sum(monthly_wage)
+    + paid_jobs.older_than(days(180)).sum(monthly_wage)
+  jobless_steps: other_jobs.count() + other_jobs.older_than(days(90)).count() + other_jobs.older_than(days(180)).count()
   jobless_share: 0.25
-  work_cost: wage * jobless_share * jobless_steps
+  months_a_year: 12
+  wages_lost: wage_steps * months_a_year * jobless_share
+  work_cost: wages_lost + wage * jobless_share * jobless_steps
+  wages_ahead: paid_jobs.sum(monthly_wage) * months_a_year - wages_lost # 找不到工作的话，这一年还要少挣的
 
   # 意外：折成少了几个劳动力的收入。不论谁去世，另加办丧事的钱
   year_injured: accident.report.within(days(365)).where(outcome == "injury").count()
@@ -125,7 +134,6 @@ macros:
   # 停发的、批了没发到的待遇和分红，算一年少拿多少
   year_aid_stops: aid.stopped.within(days(365)).count()
   monthly_unpaid: aid.unpaid.within(days(365)).where(known(amount)).max(amount).orValue(0)
-  months_a_year: 12
   year_dividends_lost: asset.stopped.within(days(365)).where(known(amount)).sum(amount)
   benefit_cost: p.benefit_year * year_aid_stops + monthly_unpaid * months_a_year + year_dividends_lost
 
@@ -186,6 +194,9 @@ names:
   year_insurance: 保险赔付
   harm_cost: 受灾损失
   # 务工
+  wage_steps: 每期月工资的合计
+  wages_lost: 按月工资算少挣的
+  wages_ahead: 这一年还要少挣的工资
   jobless_steps: 失业的期数
   jobless_share: 失业一期少挣的比例
   work_cost: 务工减收

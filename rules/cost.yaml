@@ -121,6 +121,13 @@ rules:
           - {on: 2024-03-10, work.hired: {person: 李四}}
           - {on: 2024-05-10, work.hired: {person: 张三}}
         expect: {2024-01-01: 25, 2024-03-30: 25, 2024-03-31: 50, 2024-05-10: off}
+      - name: 报了月工资的，一期算三个月的工资；没报的、写0的照估的算
+        household: {kind: none, income_12m: 40000, cushion: 1}
+        events:
+          - {on: 2024-01-01, work.lost: {person: 张三, reason: cut, monthly_wage: 3000}}
+          - {on: 2024-02-01, work.lost: {person: 李四, reason: cut, monthly_wage: 0}}
+          - {on: 2024-02-10, work.hired: {person: 李四}}
+        expect: {2024-01-01: 45, 2024-02-01: 70, 2024-02-10: 45, 2024-03-31: 90, 2024-06-29: 135}
       - name: 安排了公益岗，或者原来的岗位续聘了，就不算没工作
         household: {kind: none, income_12m: 40000, cushion: 1}
         events:
@@ -286,13 +293,13 @@ rules:
     source: 模拟测算：只用登记的收入；连估算的也用，要多跑不少，找到的并不多
     category: income
     sms: 花销大
-    let: {remaining: (income_known - costs) / heads}
+    let: {remaining: (income_known - costs - wages_ahead) / heads}
     when: has_score && total_score >= p.ask_line && remaining < p.income_line
     clear: total_score < p.ask_line * clear_share || !known(remaining) || remaining >= p.income_line
     level: orange
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: '登记的收入减去花销，人均{{remaining < 0 ? "不到0元" : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元'
+    message: '登记的收入减去花销{{wages_ahead > 0 ? "和没了的全年工资" : ""}}，人均{{remaining < 0 ? "不到0元" : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元'
     tests:
       - name: 剩下的正好到线还是黄色，再少就是橙色；报销到账就过去
         household: {kind: out, members_n: 4, income_12m: 40000, cushion: 1}
@@ -311,6 +318,15 @@ rules:
           - {on: 2024-03-01, medical.bill: {person: 张三, kind: outpatient, self_paid: 300}}
           - {on: 2024-04-01, work.lost: {person: 张三, reason: cut}}
         expect: {2024-03-01: off, 2024-04-01: on}
+      - name: 没了这份工资，剩下的收入低于线，当天就是橙色；剩下的还够的不是
+        household: {kind: none, members_n: 3, income_12m: 60000, cushion: 3}
+        events:
+          - {on: 2024-03-01, work.lost: {person: 张三, reason: cut, monthly_wage: 3000}}
+          - {on: 2024-03-10, work.hired: {person: 张三}}
+          - {on: 2024-04-01, work.lost: {person: 李四, reason: closed, monthly_wage: 3500}}
+        expect:
+          2024-03-01: off
+          2024-04-01: {level: orange, message: 登记的收入减去花销和没了的全年工资，人均约6000元，低于监测线8000元}
       - name: 没登记收入的不算
         household: {kind: none, members_n: 4}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 1000}}]

@@ -286,7 +286,10 @@ events:
     feed: 人社局
     while_member: true
     retention: 3y
-    fields: {person: {type: person}, reason: {type: enum(lost_reason), optional: true}}
+    fields:
+      person: {type: person}
+      reason: {type: enum(lost_reason), optional: true}
+      monthly_wage: {type: money, optional: true, min: 0, max: 1000000, strict: true, label: 原来的月工资}
   work.hired:
     label: 就业登记
     feed: 人社局
