@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
-# 收入排队：主要按人均收入排先后，减去刚性支出和监测线比，找没有大花销、悄悄沉下去的户。只列入每周短信，不立案。
+# 收入排队：主要按人均收入排先后，减去刚性支出和监测线比，找没有大花销、悄悄沉下去的户。除了脱贫户（former_below_line），只列入每周短信，不立案。
 # 看一个村：shouwang income list --area 村的编码。页面按名字找这里的参数、算式和规则，名字不要改。
 # 写测试时的数字；县里改参数不影响测试
 test_params: {elder_age: 65, income_line: 8300, income_visit_days: 365}
@@ -133,7 +133,36 @@ rules:
         events: [{on: 2024-04-01, disability.granted: {person: 张三, grade: 2}}, {on: 2024-06-01, disability.expired: {person: 张三}}]
         expect: {2024-03-31: off, 2024-04-01: on, 2024-06-01: off}
 
-  # 先问熟人再入户。会多出不少询问，所以默认不开
+  # 没登记是否监测的，户类型是三类监测对象就当作还在监测
+  - rule: former_below_line
+    label: 脱贫户收入低于监测线
+    source: 收入低于监测线的脱贫户应当核实；已有低保、特困供养或正在监测的，已经有人管
+    category: income
+    sms: 收入低
+    let:
+      is_helped: hh.monitored.orValue(hh.kind in ["unstable", "edge", "sudden"]) || is_dibao || is_all_tekun
+    # 不写成 !is_helped：那样民政局没有消息时，这一条会一直等着
+    when: 'is_helped ? false : (is_former || hh.kind == "unstable") && income_known / heads < p.income_line'
+    score: 0
+    hard: yellow
+    ask: 2
+    unknown: "false"
+    message: "脱贫户，没有低保，也不在监测中；人均收入{{income_known / heads}}元，低于监测线{{p.income_line}}元"
+    tests:
+      - name: 正好到线不算，再少就是黄色；批了低保就过去
+        household: {kind: out, members_n: 3, income_12m: 24900}
+        events: [{on: 2024-04-01, household: {income_12m: 24897}}, {on: 2024-06-01, aid.granted: {kind: dibao}}]
+        expect: {2024-03-31: off, 2024-04-01: {truth: true, level: yellow, alert: yellow}, 2024-06-01: off}
+      - name: 脱贫不稳定户在监测中不算，消除风险以后算
+        household: {kind: unstable, members_n: 2, income_12m: 15000}
+        events: [{on: 2024-04-01, household: {monitored: true}}, {on: 2024-06-01, household: {monitored: false}}]
+        expect: {2024-03-31: off, 2024-04-01: off, 2024-06-01: on}
+      - name: 收入不详的不算；一般农户不算
+        household: {kind: out, members_n: 2}
+        events: [{on: 2024-04-01, household: {kind: none, income_12m: 5000}}]
+        expect: {2024-03-31: off, 2024-04-01: off}
+
+  # 别的农户也先问熟人再入户。会多出不少询问，所以默认不开
   - rule: income_ask
     enabled: false
     label: 收入低，先问熟人

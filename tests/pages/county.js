@@ -89,6 +89,8 @@ export class County {
     this.write('secret', 'geheim\n');
     fs.mkdirSync(`${this.work}/data`);
     fs.cpSync(shipped.rules, `${this.work}/rules`, { recursive: true });
+    // Tests give their 脱贫户 low incomes to reach the income list and benefits, and count their own cases.
+    this.edit('rules/income.yaml', '- rule: former_below_line\n', '$&    enabled: false\n');
     if (lacksNextYear) this.edit('rules/calendar.yaml', /^2027:.*/ms, '');
     this.write('shouwang.yaml', `data: data
 rules: rules
