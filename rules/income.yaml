@@ -143,8 +143,7 @@ rules:
       is_helped: hh.monitored.orValue(hh.kind in ["unstable", "edge", "sudden"]) || is_dibao || is_all_tekun
     # 不写成 !is_helped：那样民政局没有消息时，这一条会一直等着
     when: 'is_helped ? false : (is_former || hh.kind == "unstable") && income_known / heads < p.income_line'
-    score: 0
-    hard: yellow
+    level: yellow
     ask: 2
     unknown: "false"
     message: "脱贫户，没有低保，也不在监测中；人均收入{{income_known / heads}}元，低于监测线{{p.income_line}}元"

@@ -21,7 +21,7 @@ params:
     {label: 失业时长线, unit: 天, value: unset, min: 30, max: 365, group: 部门筛查标准,
      help: 家里有人登记失业这么久还没有再就业就预警；3个月填90，半年填180, source: 照本县的文件填}
 
-# 三条都是黄色；ask: 1 是迹象重，照 voting.yaml 不问就入户。
+# 都是黄色；ask: 1 是迹象重，照 voting.yaml 不问就入户。
 # 条件的前一半让没有这类记录的户不必逐户去算
 rules:
   - rule: line_medical
@@ -48,6 +48,38 @@ rules:
         household: {kind: none, income_12m: 400000, cushion: 4}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 19999.99}}, {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 0.01}}]
         expect: {2024-03-01: off, 2024-03-02: on}
+
+  # 年底的账单第二年才报来，上一条已经从头算了。已经预警过、办结过的账单本来就够线的，不再预警
+  - rule: line_medical_late
+    label: 去年自付医疗费过监测线
+    source: 同“年自付医疗费过监测线”
+    category: health
+    sms: 看病自付过线
+    let:
+      line: "hh.kind in poor_kinds ? p.bill_line_poor : p.bill_line_other"
+      bills: medical.bill.last_year()
+      paid: bills.sum(self_paid) - medical.refund.last_year().sum(amount)
+      unseen: bills.unless(alert.raised).unless(case.cleared).sum(self_paid)
+      is_over: bills.within(days(180)).exists() && paid >= line
+    when: is_over && paid - unseen < line
+    clear: "!is_over"
+    level: yellow
+    ask: 1
+    unknown: "false"
+    message: "加上迟报的账单，去年看病自付{{paid}}元，过了监测线"
+    tests:
+      - name: 去年两笔合计到线而没有预警过，今年的不算在内；最后一笔满180天就过去
+        household: {kind: none, income_12m: 400000, cushion: 4}
+        events:
+          - {on: 2023-01-02, medical.bill: {person: 张三, kind: inpatient, self_paid: 3000}}
+          - {on: 2023-12-20, medical.bill: {person: 张三, kind: inpatient, self_paid: 2000}}
+          - {on: 2024-01-05, medical.bill: {person: 张三, kind: outpatient, self_paid: 700}}
+          - {on: 2024-01-10, household: {kind: out}}
+        expect:
+          2024-01-09: off
+          2024-01-10: {level: yellow, message: 加上迟报的账单，去年看病自付5000元，过了监测线}
+          2024-06-16: on
+          2024-06-17: off
 
   - rule: line_loss
     label: 因灾损失过监测线

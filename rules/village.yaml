@@ -43,12 +43,12 @@ rules:
     sms: 遭了灾
     let:
       hailed: disaster.hail.within(days(30)).max(severity).orValue(0) >= p.hail_severity
-    when: disaster.area.within(days(30)).count() >= 1 || hailed
+    when: disaster.area.within(days(90)).count() >= 1 || hailed # 灾情报告常常一两个月以后才到
     level: orange
     ask: 2
     question: 哪些户收成没了、家里又扛不住？
     unknown: "false"
-    message: "{{area.name}}近30天遭了灾"
+    message: "{{area.name}}近期遭了灾"
     tests:
       - name: 灾情报告当天问，核报不另问，撤销就过去
         household: {kind: none, village: 石桥村}
@@ -66,18 +66,21 @@ rules:
   - rule: struck_again
     subject: village
     label: 村里再次遭灾
-    source: 自拟：上一条30天内一直成立，第二场灾要另外通知
+    source: 自拟：上一条90天内一直成立，第二场灾要另外通知
     category: disaster
     sms: 又遭了灾
     let:
-      reports: disaster.area.within(days(30))
+      reports: disaster.area.within(days(90))
+      # 近30天冰雹以外的灾：别的灾种，或者早得多的
+      other: reports.exists(!known(kind) || kind != "hail") || reports.older_than(days(35)).exists()
       hailed: disaster.hail.within(days(30)).max(severity).orValue(0) >= p.hail_severity
-    when: reports.count() >= 2 || (hailed && reports.where(!known(kind) || kind != "hail").count() >= 1)
+    when: reports.count() >= 2 || (hailed && other)
     level: orange
     ask: 2
+    each_time: true # 第三场灾
     question: 哪些户又受了损失？
     unknown: "false"
-    message: "{{area.name}}近30天不止一次遭灾"
+    message: "{{area.name}}近90天不止一次遭灾"
     tests:
       - name: 冰雹和它的灾情报告是一场灾，随后的洪灾是另一场
         household: {kind: none, village: 石桥村}
@@ -85,7 +88,13 @@ rules:
           - {on: 2024-06-03, area: 石桥村, disaster.hail: {severity: 3}}
           - {on: 2024-06-04, area: 石桥村, disaster.area: {kind: hail}}
           - {on: 2024-06-12, area: 石桥村, disaster.area: {kind: flood}}
-        expect: {2024-06-11: off, 2024-06-12: on, 2024-07-04: off}
+        expect: {2024-06-11: off, 2024-06-12: on, 2024-09-01: on, 2024-09-02: off}
+      - name: 隔了一个多月的冰雹是另一场
+        household: {kind: none, village: 石桥村}
+        events:
+          - {on: 2024-05-04, area: 石桥村, disaster.area: {kind: hail}}
+          - {on: 2024-06-20, area: 石桥村, disaster.hail: {severity: 4}}
+        expect: {2024-06-19: off, 2024-06-20: on}
       - name: 没写灾种的，不当作同一场冰雹
         household: {kind: none, village: 石桥村}
         events:

@@ -19,6 +19,7 @@ static const struct {
     {"medical.bill.between(days(29), days(31)).count()", "2"},
     {"medical.bill.between(days(30), days(31)).count()", "1"},
     {"medical.bill.this_year().count()", "3"},
+    {"medical.bill.last_year().count()", "3"},
     {"medical.bill.this(\"school_year\").count()", "4"},
     {"edu.absence.this(\"school_year\").sum(days_absent)", "10"},
     {"medical.bill.within(days(365)).older_than(days(30)).sum(self_paid)", "4800"},

@@ -363,6 +363,7 @@ static const struct step_rule steps[] = {
     {"older_than", STEP_OLDER, 1, 1, false, window},
     {"between", STEP_BETWEEN, 2, 2, false, window},
     {"this_year", STEP_YEAR, 0, 0, false, same_stream},
+    {"last_year", STEP_LAST_YEAR, 0, 0, false, same_stream},
     {"this", STEP_PERIOD, 1, 1, false, this_period},
     {"open", STEP_OPEN, 0, 0, false, by_end},
     {"ends_within", STEP_ENDS, 1, 1, false, by_end},

@@ -120,6 +120,7 @@ static int32_t days_back(const struct read *r)
         const struct window *w = &r->window[i];
         int32_t back = w->step == STEP_WITHIN || w->step == STEP_BETWEEN ? w->to.value
                        : w->step == STEP_YEAR || w->step == STEP_PERIOD  ? year
+                       : w->step == STEP_LAST_YEAR                       ? 2 * year
                                                                          : INT32_MAX;
 
         days = back < days ? back : days;
@@ -247,6 +248,7 @@ static void add_steps(struct emitter *e, const struct node *n, struct read *r,
         case STEP_OLDER:
         case STEP_BETWEEN:
         case STEP_YEAR:
+        case STEP_LAST_YEAR:
         case STEP_PERIOD:
         case STEP_OPEN:
         case STEP_ENDS: add_window(e, n, r); break;

@@ -26,7 +26,7 @@
 
 struct limits {
     /* For each time window of a query, such as within() or between(), its bounds in days. For a
-     * yearly period, such as this_year(), the first days of the current and the next period. */
+     * yearly period, such as this_year(), the first days of that period and of the next. */
     int64_t from[WINDOWS_MAX], to[WINDOWS_MAX];
     int64_t months;
 };
@@ -102,7 +102,7 @@ static struct span period_of(sw_day day, const struct window *w)
 
 static bool is_period(const struct window *w)
 {
-    return w->step == STEP_YEAR || w->step == STEP_PERIOD;
+    return w->step == STEP_YEAR || w->step == STEP_LAST_YEAR || w->step == STEP_PERIOD;
 }
 
 static bool resolve_all(const struct reading *g, const struct read *r, struct limits *l,
@@ -112,6 +112,8 @@ static bool resolve_all(const struct reading *g, const struct read *r, struct li
         if (is_period(&r->window[i])) {
             struct span s = period_of(g->frame->today, &r->window[i]);
 
+            if (r->window[i].step == STEP_LAST_YEAR)
+                s = period_of((sw_day)s.in - 1, &r->window[i]);
             l->from[i] = s.in;
             l->to[i] = s.out;
         } else if (!resolve(g, &r->window[i].from, SW_WINDOW_DAYS_MAX, &l->from[i], fault) ||
@@ -152,6 +154,12 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
         case STEP_BETWEEN: cut(&s, day + l->from[i], day + l->to[i]); break;
         case STEP_OPEN: cut(&s, day, end); break;
         case STEP_ENDS: cut(&s, end == SW_DAY_NEVER ? end : end - 1 - l->to[i], end); break;
+        case STEP_LAST_YEAR: {
+            const sw_day new_year = (sw_day)period_of(day, &r->window[i]).out;
+
+            cut(&s, new_year, period_of(new_year, &r->window[i]).out);
+            break;
+        }
         default:
             /* In a query over a yearly period, such as this_year(), an event counts until the end
              * of the period that contains its `day`. If that is not the current period, its end has

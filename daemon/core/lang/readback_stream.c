@@ -59,6 +59,7 @@ static void describe_windows(struct readback *t, const struct node *n)
         sw_readback_text(t, "前");
         break;
     case STEP_YEAR: sw_readback_text(t, "今年"); break;
+    case STEP_LAST_YEAR: sw_readback_text(t, "去年"); break;
     case STEP_PERIOD: describe_period(t, n); break;
     case STEP_BY_MONTH: describe_months(t, n); break;
     default: break;

@@ -12,6 +12,7 @@ enum step {
     STEP_OLDER,
     STEP_BETWEEN,
     STEP_YEAR,
+    STEP_LAST_YEAR,
     STEP_PERIOD,
     STEP_OPEN,
     STEP_ENDS,
