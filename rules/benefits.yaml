@@ -419,7 +419,7 @@ rules:
         || aid.stopped.within(days(400)).exists(kind == "pension" && person == member.id).orValue(false)
     when: (known(member.birth) || shows_need) && years_since(member.birth) >= p.pension_age && (!member.pension.orValue(false) || was_stopped)
     paid_in: pension.listed
-    without_list: shows_need
+    without_list: shows_need || !member.pension.orValue(true) # 确知没有领的，不必等名单
     receives: member.pension && !was_stopped
     office: 乡镇人社所
     bring: 身份证、户口本、社保卡
@@ -432,6 +432,11 @@ rules:
           - {on: 2026-08-01, list.whole: {list: pension.listed}}
           - {on: 2026-08-03, pension.listed: {person: 张三}}
         expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives}}
+      - name: 没有名单时，确知没有领的照样提示，不详的不问
+        household: {kind: none, members_n: 4, income_12m: 70000}
+        members: {张三: {birth: 1958-03-09}}
+        events: [{on: 2026-08-02, members: {张三: {pension: false}}}]
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {truth: true, claim: unknown}}
       - name: 领职工养老金的不在居民的名单上，不算漏了
         household: {kind: none}
         members: {张三: {birth: 1950-01-01, pension: true}}

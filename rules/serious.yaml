@@ -247,7 +247,7 @@ rules:
       # 写明了是谁的，他本人又批了待遇、又上了这一项的名单才算过去；没写的，要批了同一项
       own_stops: stops.where(known(person)).unless(aid.granted.where(known(person)), person).unless(aid.granted.where(!known(person)), kind)
       family_stops: stops.where(!known(person)).unless(aid.granted, kind)
-      # 名单上写着停发的，或者完整的名单上没有了的。低保转成特困供养的不算
+      # 名单上写着停发的，或者完整的名单上没有了的。低保转成特困供养的、另有一行包括全家的不算
       dibao_endings: dibao.listed.ended().within(days(60))
       own_dibao_stopped: >-
         (own_stops.where(kind == "dibao").unless(dibao.listed, person).exists() && own_stops.where(kind == "dibao").unless(tekun.listed, person).exists())
@@ -264,7 +264,7 @@ rules:
         || tekun.listed.ended().within(days(60)).exists() || pension.listed.ended().within(days(60)).exists()
         || living.listed.ended().within(days(60)).unless(tekun.listed, person).exists()
         || nursing.listed.ended().within(days(60)).unless(tekun.listed, person).exists()
-    when: own_dibao_stopped || family_dibao_stopped || other_stopped
+    when: (own_dibao_stopped && !dibao_covers_all) || family_dibao_stopped || other_stopped
     level: yellow
     ask: 2
     unknown: "false"
